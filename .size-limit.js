@@ -41,7 +41,7 @@ const page = 'first';
 /** What every visit then loads by itself, in the order of its coming. */
 const surroundings = [
   ...['workbench', 'mount', 'links', 'narration', 'panels'],
-  ...['src/app/reading/run-checker.ts', 'idle'],
+  ...['src/app/selectors/run-checker.ts', 'idle'],
 ];
 
 const questions = [

@@ -2,16 +2,16 @@ import react from '@vitejs/plugin-react';
 import type { Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
 import { BROWSER_TARGETS } from './scripts/build/browsers.ts';
-import { elementIifePlugin } from './scripts/build/element-alone.ts';
-import { precacheManifestPlugin } from './scripts/build/kept-files.ts';
+import { elementIifePlugin } from './scripts/build/element-iife.ts';
+import { ELEMENT_SCRIPT_FILE, SERVICE_WORKER_FILE } from './scripts/build/file-names.ts';
 import { linkPreviewPlugin } from './scripts/build/link-preview.ts';
-import { ELEMENT_SCRIPT_FILE, SERVICE_WORKER_FILE } from './scripts/build/names.ts';
+import { precacheManifestPlugin } from './scripts/build/precache-manifest.ts';
 import { listSlowTests } from './scripts/build/slow-tests.ts';
 import { standalonePagePlugin } from './scripts/build/standalone-page.ts';
 import { staticPagesPlugin } from './scripts/build/static-pages.ts';
+import { stubD3TransitionPlugin } from './scripts/build/stub-d3-transition.ts';
 import { swcCompress } from './scripts/build/swc-compress.ts';
 import { trimXstate } from './scripts/build/trim-xstate.ts';
-import { stubD3TransitionPlugin } from './scripts/build/without-transitions.ts';
 
 /**
  * The dev server injects inline scripts for hot reloading, which the policy rightly forbids, and has styles come by
@@ -37,13 +37,14 @@ const loadedByItself: Readonly<Record<string, RegExp>> = {
   acts: /src\/(scenario\/(acts\/acts|presets)|app\/console\/console-api)\.ts$/,
   links: /src\/scenario\/links\/link\.ts$/,
   // A question needs it that comes without the workbench.
-  volume: /src\/(graphics\/scene\/fleet\/(comb|shapes)|sim\/aurora\/settings\/volume-limits)\.ts$/,
+  volume:
+    /src\/(graphics\/scene\/fleet\/(hex-grid|shapes)|sim\/aurora\/settings\/volume-limits)\.ts$/,
   workbench: /src\/web\/workbench\/start\.ts$/,
   mount: /src\/web\/workbench\/mount\.tsx$/,
   narration:
-    /src\/(app\/browser\/fleet-sight|sim\/aurora\/narration\/narrate|app\/reading\/(follow|track))\.ts$/,
+    /src\/(app\/browser\/fleet-link-options|sim\/aurora\/narration\/narrate|app\/selectors\/timeline-data-reader)\.ts$/,
   panels: /src\/(web\/workbench\/panels\.tsx|graphics\/render\/camera\.ts)$/,
-  idle: /src\/web\/workbench\/(idle|views\/view)\.tsx$/,
+  idle: /src\/web\/workbench\/(idle-tasks|views\/view)\.tsx$/,
 };
 
 /**

@@ -1,7 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { expect } from './fixtures.ts';
-import { advanceUs } from './in-page.ts';
-import { openPanel } from './journey.ts';
+import { advanceUs } from './page-api.ts';
+import { openPanel } from './workbench-page.ts';
 
 export const sqlInput = (page: Page): Locator => page.getByRole('textbox', { name: 'SQL' });
 export const runButton = (page: Page): Locator =>

@@ -14,7 +14,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { DOC_PAGES, examplesIn } from './docs.testkit.ts';
-import { bundledProgram } from './node/cli/long/program.testkit.ts';
+import { bundledProgram } from './node/cli/long-running/program.testkit.ts';
 
 /** Commands that install, build or test the repository, each with the file that runs it or its steps. */
 const COVERED_ELSEWHERE: readonly (readonly [command: RegExp, coveredBy: string])[] = [

@@ -14,19 +14,19 @@ import { Lazy } from './sim/engine/lazy.ts';
 import { endOfInstant, millis, type Position } from './sim/engine/time.ts';
 
 const LOAD_ALL = 'src/scenario/load-all-modules.ts';
-const LOAD_ACTIONS = 'src/scenario/acts/load-action-modules.ts';
+const LOAD_ACTIONS = 'src/scenario/acts/load-rules.ts';
 
 /** Entry points that import the engine without importing `LOAD_ALL`. A path that ends in a slash covers a folder. */
 const EXEMPT: readonly string[] = [
   // The first picture runs only the built-in workload, as the last test in this file checks.
   'src/main.ts',
   // These show or check a run that another entry point has opened.
-  'src/app/reading/run-checker.ts',
-  'src/lessons/questions/heights/looks.ts',
+  'src/app/selectors/run-checker.ts',
+  'src/lessons/questions/zoom/zoom-question.ts',
   'src/sim/aurora/narration/narrate.ts',
   'src/web/landing/',
   // These load after `scenario/links/link.ts` has been requested, which imports `LOAD_ALL`.
-  'src/app/story/storyteller.ts',
+  'src/app/story/story-controller.ts',
   'src/lessons/chapters/chapters.ts',
   'src/web/embed/older-engine.ts',
   'src/web/workbench/',
@@ -35,9 +35,9 @@ const EXEMPT: readonly string[] = [
     (name) => `src/lessons/questions/${name}/${name}.ts`,
   ),
   // Only tests import these.
-  'src/lessons/glossary/introduced.ts',
-  'src/verify/commit-stalls/stall-run.ts',
-  'src/verify/invariants/twin.ts',
+  'src/lessons/glossary/term-introduction.ts',
+  'src/verify/commit-stalls/measure-stall.ts',
+  'src/verify/invariants/replica-independence.ts',
 ];
 
 interface SourceFile {

@@ -10,11 +10,11 @@ import {
 } from './app/browser/browser.ts';
 import { onDroppedFile } from './app/browser/dropped-files.ts';
 import type { ConsoleApi } from './app/console/console-api.ts';
-import type { PlayerHandle } from './app/player/begin-playing.ts';
-import { readRawSettings } from './app/store/stored.ts';
+import type { PlayerHandle } from './app/player/create-player.ts';
+import { readRawSettings } from './app/store/raw-settings.ts';
 import type { HeaderActions } from './web/landing/header.ts';
 import { createLandingPlayer, type LandingApp, mountLandingPage } from './web/landing/start.ts';
-import { showLoadFailure } from './web/workbench/notices/incomplete.ts';
+import { showLoadFailure } from './web/workbench/notices/load-failure.ts';
 import type { WorkbenchHandle } from './web/workbench/start.ts';
 
 const rootElement = document.getElementById('root');

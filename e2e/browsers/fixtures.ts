@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test as base } from '@playwright/test';
 import { preview } from 'vite';
+import { BrowserUser } from './browser-user.ts';
 import { BROWSER_TIMEOUT_MS } from './tab.ts';
-import { BrowserUser } from './visitor.ts';
 
 /** The built page at an origin where the browser has never been: a first visit, with nothing kept. */
 interface TestSite {

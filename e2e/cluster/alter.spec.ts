@@ -1,7 +1,7 @@
 import { expect, expectAccessible, test } from '../fixtures.ts';
-import { openPage, openRun } from '../in-page.ts';
-import { expectInvariantsHold, selectBySearch } from '../journey.ts';
+import { openPage, openRun } from '../page-api.ts';
 import { runSql, sqlInput, sqlResult } from '../sql.ts';
+import { expectInvariantsHold, selectBySearch } from '../workbench-page.ts';
 
 test('a column is added at once, and a page follows when it is written to', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });

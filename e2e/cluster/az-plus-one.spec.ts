@@ -1,5 +1,5 @@
 import { expect, test } from '../fixtures.ts';
-import { readState } from '../in-page.ts';
+import { readState } from '../page-api.ts';
 import {
   advanceMs,
   captionRegion,
@@ -9,7 +9,7 @@ import {
   openWarmedUpRun,
   readCommitCount,
   selectAndPressKey,
-} from '../journey.ts';
+} from '../workbench-page.ts';
 
 test('a zone gone leaves writes going, one node more makes them wait, and they go on when it is back', async ({
   page,

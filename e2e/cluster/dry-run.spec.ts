@@ -1,6 +1,6 @@
 import { expect, expectAccessible, test } from '../fixtures.ts';
-import { evaluateWhenSettled } from '../in-page.ts';
-import { advanceMs, captionRegion, clusterButton, openWarmedUpRun } from '../journey.ts';
+import { evaluateWhenSettled } from '../page-api.ts';
+import { advanceMs, captionRegion, clusterButton, openWarmedUpRun } from '../workbench-page.ts';
 
 const tell = /would have 5 of 6 segments: writes would continue\./;
 

@@ -1,5 +1,5 @@
 import { expect, test } from '../fixtures.ts';
-import { readState } from '../in-page.ts';
+import { readState } from '../page-api.ts';
 import {
   advanceMs,
   advanceUntilWriterReady,
@@ -10,7 +10,7 @@ import {
   openWarmedUpRun,
   readCommitCount,
   selectAndPressKey,
-} from '../journey.ts';
+} from '../workbench-page.ts';
 
 test('a writer that stays away is noticed and replaced: a replica opens the volume, the endpoint moves', async ({
   page,

@@ -1,7 +1,7 @@
 import { expect, expectAccessible, test } from '../fixtures.ts';
-import { advanceUs, openPage, openRun, waitUntilSettled } from '../in-page.ts';
-import { expectInvariantsHold, openWarmedUpRun, selectBySearch } from '../journey.ts';
+import { advanceUs, openPage, openRun, waitUntilSettled } from '../page-api.ts';
 import { runButton, runSql, sqlInput, sqlResult } from '../sql.ts';
+import { expectInvariantsHold, openWarmedUpRun, selectBySearch } from '../workbench-page.ts';
 
 test('a fault injection query holds writes up for as long as it says', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });

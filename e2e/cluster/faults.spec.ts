@@ -1,7 +1,14 @@
 import type { Page } from '@playwright/test';
 import { expect, test } from '../fixtures.ts';
-import { advanceUs, openPage, openRun, pressKeys, readFingerprint, readState } from '../in-page.ts';
-import { captionRegion } from '../journey.ts';
+import {
+  advanceUs,
+  openPage,
+  openRun,
+  pressKeys,
+  readFingerprint,
+  readState,
+} from '../page-api.ts';
+import { captionRegion } from '../workbench-page.ts';
 
 const node = (page: Page, name: string) =>
   page.getByRole('button', { name: new RegExp(`^Storage node ${name},`) });

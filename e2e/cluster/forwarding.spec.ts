@@ -1,7 +1,7 @@
 import { expect, expectAccessible, test } from '../fixtures.ts';
-import { openPage } from '../in-page.ts';
-import { expectInvariantsHold, selectBySearch } from '../journey.ts';
+import { openPage } from '../page-api.ts';
 import { runSql, sqlInput, sqlResult } from '../sql.ts';
+import { expectInvariantsHold, selectBySearch } from '../workbench-page.ts';
 
 test('a replica lacks one’s own write at eventual consistency, and waits for it at session', async ({
   page,

@@ -1,5 +1,5 @@
 import { expect, test } from '../fixtures.ts';
-import { readState } from '../in-page.ts';
+import { readState } from '../page-api.ts';
 import {
   advanceMs,
   chooseMenuItem,
@@ -9,7 +9,7 @@ import {
   openWarmedUpRun,
   readCommitCount,
   selectBySearch,
-} from '../journey.ts';
+} from '../workbench-page.ts';
 
 test('the volume takes another group while commits go on, under a new geometry epoch', async ({
   page,

@@ -2,9 +2,9 @@ import type { Page } from '@playwright/test';
 import { encodeLink } from '../../src/scenario/links/link.ts';
 import { findPreset } from '../../src/scenario/presets.ts';
 import { expect, expectAccessible, test } from '../fixtures.ts';
-import { openPage } from '../in-page.ts';
-import { advanceMs, captionRegion, openWarmedUpRun } from '../journey.ts';
+import { openPage } from '../page-api.ts';
 import { runSql, sqlResult } from '../sql.ts';
+import { advanceMs, captionRegion, openWarmedUpRun } from '../workbench-page.ts';
 
 const intervene = (page: Page, act: object) =>
   page.evaluate((given) => window.redoscope!.intervene(given), act);

@@ -1,5 +1,5 @@
 import { expect, test } from '../fixtures.ts';
-import { openPage, openRun } from '../in-page.ts';
+import { openPage, openRun } from '../page-api.ts';
 import { runButton, runSql, sqlInput, sqlResult } from '../sql.ts';
 
 const PEOPLE = `CREATE TABLE people (id INT AUTO_INCREMENT PRIMARY KEY, name TEXT, born DATE, height DECIMAL(4,2),

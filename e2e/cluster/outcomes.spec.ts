@@ -1,12 +1,12 @@
 import { expect, test } from '../fixtures.ts';
-import { openPage, openRun, seek } from '../in-page.ts';
+import { openPage, openRun, seek } from '../page-api.ts';
 import {
   advanceMs,
   expectEventsListed,
   openWarmedUpRun,
   readTableColumn,
   waitForViewReady,
-} from '../journey.ts';
+} from '../workbench-page.ts';
 
 const median = (values: readonly number[]): number =>
   values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)]!;

@@ -1,4 +1,5 @@
 import { expect, test } from '../fixtures.ts';
+import { runSql } from '../sql.ts';
 import {
   advanceMs,
   captionRegion,
@@ -7,8 +8,7 @@ import {
   expectEventsListed,
   expectInvariantsHold,
   openWarmedUpRun,
-} from '../journey.ts';
-import { runSql } from '../sql.ts';
+} from '../workbench-page.ts';
 
 test("the writer's patch waits for an open transaction, and keeps the sessions", async ({
   page,

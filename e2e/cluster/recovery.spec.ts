@@ -1,5 +1,5 @@
 import { expect, test } from '../fixtures.ts';
-import { readState } from '../in-page.ts';
+import { readState } from '../page-api.ts';
 import {
   advanceMs,
   clusterButton,
@@ -8,7 +8,7 @@ import {
   openWarmedUpRun,
   readCommitCount,
   selectAndPressKey,
-} from '../journey.ts';
+} from '../workbench-page.ts';
 
 test('a crashed writer recovers the volume by itself, loses nothing durable, and commits go on', async ({
   page,

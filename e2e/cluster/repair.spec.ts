@@ -1,13 +1,13 @@
 import type { Page } from '@playwright/test';
 import { expect, test } from '../fixtures.ts';
-import { readState } from '../in-page.ts';
+import { readState } from '../page-api.ts';
 import {
   advanceMs,
   chooseMenuItem,
   expectInvariantsHold,
   openWarmedUpRun,
   readCommitCount,
-} from '../journey.ts';
+} from '../workbench-page.ts';
 
 /** Who keeps the first group now, by name, and how often its membership has changed. */
 async function firstGroup(page: Page) {

@@ -1,5 +1,5 @@
 import { expect, test } from '../fixtures.ts';
-import { readState } from '../in-page.ts';
+import { readState } from '../page-api.ts';
 import {
   advanceMs,
   chooseMenuItem,
@@ -8,7 +8,7 @@ import {
   openWarmedUpRun,
   readCommitCount,
   selectBySearch,
-} from '../journey.ts';
+} from '../workbench-page.ts';
 
 test('a volume is restored from the backup into one of its own, which answers, while this one goes on', async ({
   page,

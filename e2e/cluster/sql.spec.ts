@@ -9,9 +9,9 @@ import {
   readStateWhilePlaying,
   seek,
   waitUntilSettled,
-} from '../in-page.ts';
-import { openPanel } from '../journey.ts';
+} from '../page-api.ts';
 import { runButton, runSql, sqlInput, sqlResult } from '../sql.ts';
+import { openPanel } from '../workbench-page.ts';
 
 const INSERT = "INSERT INTO orders VALUES (123, 'book')";
 const SELECT = 'SELECT * FROM orders WHERE id = 123';

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { expect, FIRST_VISIT, test } from '../fixtures.ts';
-import { holdRequests, openPage } from '../in-page.ts';
-import { advanceMs, openWarmedUpRun } from '../journey.ts';
+import { holdRequests, openPage } from '../page-api.ts';
+import { advanceMs, openWarmedUpRun } from '../workbench-page.ts';
 
 test('a sheet that is dropped on the workbench becomes a table', async ({ page }) => {
   await openWarmedUpRun(page);

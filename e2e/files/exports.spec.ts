@@ -14,8 +14,8 @@ import {
   readFingerprint,
   seek,
   waitUntilSettled,
-} from '../in-page.ts';
-import { clusterButton, openWarmedUpRun, waitForViewReady } from '../journey.ts';
+} from '../page-api.ts';
+import { clusterButton, openWarmedUpRun, waitForViewReady } from '../workbench-page.ts';
 
 const viewTab = (page: Page, name: string) =>
   page.getByRole('tablist', { name: 'Views' }).getByRole('tab', { name, exact: true });

@@ -5,7 +5,7 @@ import {
   selectBySearch,
   waitForIdleModules,
   waitForViewReady,
-} from '../journey.ts';
+} from '../workbench-page.ts';
 
 /** Pages of a PDF: its page tree says how many there are. */
 const pagesOf = (pdf: Buffer): number =>

@@ -1,8 +1,8 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import { expect, expectAccessibleInBothThemes, test } from '../fixtures.ts';
-import { readFingerprint, seek } from '../in-page.ts';
-import { openWarmedUpRun } from '../journey.ts';
+import { readFingerprint, seek } from '../page-api.ts';
+import { openWarmedUpRun } from '../workbench-page.ts';
 
 const dialogOf = (page: Page) => page.getByRole('dialog', { name: 'Share' });
 const maker = (page: Page) => dialogOf(page).getByRole('button', { name: /^Create video/ });

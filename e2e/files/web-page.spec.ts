@@ -5,8 +5,8 @@ import type { Browser, BrowserContextOptions, Page } from '@playwright/test';
 import { DEFAULT_LINK, encodeLink } from '../../src/scenario/links/link.ts';
 import { findPreset } from '../../src/scenario/presets.ts';
 import { expect, expectAccessibleInBothThemes, test } from '../fixtures.ts';
-import { evaluateWhenSettled, openPage, openRun, readFingerprint, seek } from '../in-page.ts';
-import { selectBySearch } from '../journey.ts';
+import { evaluateWhenSettled, openPage, openRun, readFingerprint, seek } from '../page-api.ts';
+import { selectBySearch } from '../workbench-page.ts';
 
 const AT_US = 12_850;
 /** No text may leave its place. */

@@ -1,7 +1,7 @@
 import type { Locator } from '@playwright/test';
 import type { CaptionTerm } from '../../src/text/terms.ts';
 import { expect, FIRST_VISIT, test } from '../fixtures.ts';
-import { waitUntilSettled } from '../in-page.ts';
+import { waitUntilSettled } from '../page-api.ts';
 import {
   actionButton,
   countControls,

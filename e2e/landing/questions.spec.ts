@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { expect, expectAccessibleInBothThemes, FIRST_VISIT, test } from '../fixtures.ts';
-import { openPage, waitUntilSettled } from '../in-page.ts';
+import { openPage, waitUntilSettled } from '../page-api.ts';
 import {
   actionButton,
   countControls,

@@ -2,7 +2,7 @@ import { cpSync, mkdirSync, readFileSync, realpathSync, writeFileSync } from 'no
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from '@playwright/test';
-import { runProgram } from './run.ts';
+import { runProgram } from './run-program.ts';
 
 const read = (path: string) => JSON.parse(readFileSync(path, 'utf8'));
 const { name, version, bin, files, scripts, allowScripts } = read('package.json');

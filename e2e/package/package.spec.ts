@@ -4,7 +4,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { expect, test } from '@playwright/test';
-import { childEnv, runProgram } from './run.ts';
+import { childEnv, runProgram } from './run-program.ts';
 
 /** The package as somebody else installs it: packed here, and unpacked in a folder that has nothing else. */
 test.describe.configure({ mode: 'serial' });

@@ -2,8 +2,8 @@ import type { Page } from '@playwright/test';
 import { encodeLink } from '../../src/scenario/links/link.ts';
 import { DEFAULT_RUN } from '../../src/scenario/presets.ts';
 import { expect, test } from '../fixtures.ts';
-import { openPage, openRun } from '../in-page.ts';
-import { waitForIdleModules } from '../journey.ts';
+import { openPage, openRun } from '../page-api.ts';
+import { waitForIdleModules } from '../workbench-page.ts';
 
 const linkOf = (seed: number): string =>
   encodeLink({ run: { ...DEFAULT_RUN, seed }, at: null, play: false, title: '', ui: {} });

@@ -12,8 +12,8 @@ import {
   readFingerprint,
   seek,
   waitUntilSettled,
-} from '../in-page.ts';
-import { selectBySearch } from '../journey.ts';
+} from '../page-api.ts';
+import { selectBySearch } from '../workbench-page.ts';
 
 /** The page is there and does what it is asked to. */
 async function expectAlive(page: Page): Promise<void> {

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { expect, expectAccessible, test } from '../fixtures.ts';
-import { openPage, readState, readStateWhilePlaying } from '../in-page.ts';
+import { openPage, readState, readStateWhilePlaying } from '../page-api.ts';
 
 /** Ten simulated minutes: millions of events, more than any machine computes before somebody stops it. */
 const FAR = 't=600s';

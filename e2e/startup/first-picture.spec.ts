@@ -1,5 +1,5 @@
 import { expect, test } from '../fixtures.ts';
-import { holdRequests } from '../in-page.ts';
+import { holdRequests } from '../page-api.ts';
 
 const SIZES = [
   [1920, 1080],

@@ -1,6 +1,6 @@
 import { expect, expectEventually, test } from '../fixtures.ts';
-import { openPage, readStateWhilePlaying } from '../in-page.ts';
-import { captionRegion } from '../journey.ts';
+import { openPage, readStateWhilePlaying } from '../page-api.ts';
+import { captionRegion } from '../workbench-page.ts';
 
 test('the workbench opens with six copies that take commits at once, and nothing in the way', async ({
   page,

@@ -5,7 +5,7 @@ import { extname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
 import { expect, test } from '../fixtures.ts';
-import { openPage, readState, seek } from '../in-page.ts';
+import { openPage, readState, seek } from '../page-api.ts';
 
 // What one of them has kept must not answer in the next.
 test.use({ serviceWorkers: 'allow', reuseContext: false });

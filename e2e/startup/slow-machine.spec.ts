@@ -1,6 +1,6 @@
 import { expect, test } from '../fixtures.ts';
-import { openPage, readStateWhilePlaying } from '../in-page.ts';
-import { openPanel, selectBySearch } from '../journey.ts';
+import { openPage, readStateWhilePlaying } from '../page-api.ts';
+import { openPanel, selectBySearch } from '../workbench-page.ts';
 
 test('on a slow machine what is asked for appears while the run plays', async ({ page }) => {
   test.slow();

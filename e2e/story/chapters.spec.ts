@@ -1,11 +1,11 @@
 import type { Locator, Page } from '@playwright/test';
-import { readingTimeMs } from '../../src/app/story/watching.ts';
+import { readingTimeMs } from '../../src/app/story/story-autoplay.ts';
+import { escapeRegExp } from '../../src/escape-regexp.testkit.ts';
 import { CHAPTERS } from '../../src/lessons/chapters/chapters.ts';
 import { parseProse } from '../../src/lessons/glossary/prose.ts';
 import type { Chapter, StoryStep } from '../../src/lessons/steps/step.ts';
-import { escapeRegExp } from '../../src/literally.testkit.ts';
 import { expect, expectAccessible, test } from '../fixtures.ts';
-import { openPage } from '../in-page.ts';
+import { openPage } from '../page-api.ts';
 
 const panel = (page: Page) => page.getByRole('complementary', { name: 'Story' });
 const article = (page: Page, chapter: Chapter, step: StoryStep) =>

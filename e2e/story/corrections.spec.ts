@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test';
 import { expect, test } from '../fixtures.ts';
-import { openRun, readState } from '../in-page.ts';
+import { openRun, readState } from '../page-api.ts';
+import { runSql } from '../sql.ts';
 import {
   advanceMs,
   clusterButton,
@@ -9,8 +10,7 @@ import {
   openWarmedUpRun,
   readTableColumn,
   waitForViewReady,
-} from '../journey.ts';
-import { runSql } from '../sql.ts';
+} from '../workbench-page.ts';
 
 const inspector = (page: Page) => page.getByRole('complementary', { name: 'Inspector' });
 
@@ -35,7 +35,7 @@ const fact = (page: Page, label: string) =>
   inspector(page).locator('dl > div').filter({ hasText: label }).first();
 
 /**
- * What the popular articles have wrong, by its id in `src/lessons/articles/corrections.ts`, and where the page shows how it is.
+ * What the popular articles have wrong, by its id in `src/lessons/articles/misconceptions.ts`, and where the page shows how it is.
  * 11 and 21 are about words alone: cards of the story tell them.
  */
 const COUNTERPARTS: readonly (readonly [

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { expect, expectAccessibleInBothThemes, test } from '../fixtures.ts';
-import { evaluateWhenSettled, seek } from '../in-page.ts';
-import { openPanel, openWarmedUpRun } from '../journey.ts';
+import { evaluateWhenSettled, seek } from '../page-api.ts';
+import { openPanel, openWarmedUpRun } from '../workbench-page.ts';
 
 const panel = (page: Page) => page.getByRole('complementary', { name: 'Story' });
 const list = (page: Page, name: string) => panel(page).getByRole('region', { name, exact: true });

@@ -2,7 +2,7 @@ import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { build } from 'vite';
 import { expect, test } from '../fixtures.ts';
-import { openPage, openRun } from '../in-page.ts';
+import { openPage, openRun } from '../page-api.ts';
 
 const at = (timeUs: number, act: object, n = 0): object => ({ at: { timeUs, n }, act });
 

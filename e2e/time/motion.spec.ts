@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { expect, test } from '../fixtures.ts';
-import { openPage, openRun, pressKeys, readFingerprint, readState, seek } from '../in-page.ts';
+import { openPage, openRun, pressKeys, readFingerprint, readState, seek } from '../page-api.ts';
 
 declare global {
   interface Window {

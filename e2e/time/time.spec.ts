@@ -10,7 +10,7 @@ import {
   readFingerprint,
   readState,
   seek,
-} from '../in-page.ts';
+} from '../page-api.ts';
 
 /** A run in which a lot happens, much of it in the same microsecond. */
 const EVENTFUL = {

@@ -10,8 +10,8 @@ import {
   readStateWhilePlaying,
   seek,
   waitUntilSettled,
-} from '../in-page.ts';
-import { captionRegion, openPanel } from '../journey.ts';
+} from '../page-api.ts';
+import { captionRegion, openPanel } from '../workbench-page.ts';
 
 /** Nothing happens by itself. */
 const QUIET = { scenario: 'quiet', seed: 41, interventions: [] };

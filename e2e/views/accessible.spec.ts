@@ -7,9 +7,9 @@ import {
   expectEventually,
   test,
 } from '../fixtures.ts';
-import { openPage, openRun, seek, waitUntilSettled } from '../in-page.ts';
-import { countCanvasWords, countVisibleControls, countVisibleWords } from '../in-sight.ts';
-import { waitForViewReady } from '../journey.ts';
+import { openPage, openRun, seek, waitUntilSettled } from '../page-api.ts';
+import { countCanvasWords, countVisibleControls, countVisibleWords } from '../visible-counts.ts';
+import { waitForViewReady } from '../workbench-page.ts';
 
 const SIZES = [
   [1440, 900],

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { expect, expectAccessible, test } from '../fixtures.ts';
-import { openRun, readState, waitUntilSettled } from '../in-page.ts';
-import { advanceMs, expandSection, openWarmedUpRun, waitForViewReady } from '../journey.ts';
+import { openRun, readState, waitUntilSettled } from '../page-api.ts';
+import { advanceMs, expandSection, openWarmedUpRun, waitForViewReady } from '../workbench-page.ts';
 
 async function open(page: Page): Promise<void> {
   await page.keyboard.press('6');

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { expect, expectAccessible, test } from '../fixtures.ts';
-import { evaluateWhenSettled } from '../in-page.ts';
-import { advanceMs, expandSection, openWarmedUpRun } from '../journey.ts';
+import { evaluateWhenSettled } from '../page-api.ts';
+import { advanceMs, expandSection, openWarmedUpRun } from '../workbench-page.ts';
 
 const comb = (page: Page) =>
   page.getByRole('group', { name: 'Fleet: one hexagon per protection group' });

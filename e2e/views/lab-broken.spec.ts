@@ -1,14 +1,14 @@
 import type { Page } from '@playwright/test';
-import type { Counterexample } from '../../src/analysis/experiments/broken/broken-story.ts';
-import { FIND_VIOLATIONS_EXPERIMENT } from '../../src/analysis/experiments/broken/find-broken.ts';
-import { SHRINK_FAILURES_EXPERIMENT } from '../../src/analysis/experiments/broken/shorten-broken.ts';
+import type { Counterexample } from '../../src/analysis/experiments/broken-rule/counterexample.ts';
+import { FIND_VIOLATIONS_EXPERIMENT } from '../../src/analysis/experiments/broken-rule/find-violations.ts';
+import { SHRINK_FAILURES_EXPERIMENT } from '../../src/analysis/experiments/broken-rule/shrink-failures.ts';
 import type { MutationName } from '../../src/sim/aurora/settings/mutations.ts';
 import '../../src/scenario/load-all-modules.ts';
 import { encodeLink } from '../../src/scenario/links/link.ts';
 import { DEFAULT_RUN } from '../../src/scenario/presets.ts';
 import { expect, expectAccessible, expectEventually, test } from '../fixtures.ts';
-import { openPage, readState } from '../in-page.ts';
-import { readTableColumn } from '../journey.ts';
+import { openPage, readState } from '../page-api.ts';
+import { readTableColumn } from '../workbench-page.ts';
 
 const linkTo = (rule: MutationName): string =>
   encodeLink({

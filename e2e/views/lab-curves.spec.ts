@@ -6,8 +6,8 @@ import { THROUGHPUT_EXPERIMENT } from '../../src/analysis/experiments/throughput
 import { encodeLink } from '../../src/scenario/links/link.ts';
 import { DEFAULT_RUN } from '../../src/scenario/presets.ts';
 import { expect, expectAccessible, expectEventually, test } from '../fixtures.ts';
-import { openPage } from '../in-page.ts';
-import { readTableColumn } from '../journey.ts';
+import { openPage } from '../page-api.ts';
+import { readTableColumn } from '../workbench-page.ts';
 
 const open = (page: Page, ui: Record<string, string>) =>
   openPage(page, encodeLink({ run: DEFAULT_RUN, at: null, play: false, title: '', ui }));

@@ -7,12 +7,12 @@ import {
   failureTimesFromParams,
   parseQuorumParams,
 } from '../../src/analysis/experiments/quorum/quorum-settings.ts';
-import { formatSignificantDigits } from '../../src/graphics/scene/experiments/quorum-words.ts';
+import { formatSignificantDigits } from '../../src/graphics/scene/experiments/quorum-text.ts';
 import { encodeLink } from '../../src/scenario/links/link.ts';
 import { DEFAULT_RUN } from '../../src/scenario/presets.ts';
 import { expect, expectAccessible, expectEventually, test } from '../fixtures.ts';
-import { openPage } from '../in-page.ts';
-import { readTableColumn } from '../journey.ts';
+import { openPage } from '../page-api.ts';
+import { readTableColumn } from '../workbench-page.ts';
 
 const linkTo = (lab: string): string =>
   encodeLink({ run: DEFAULT_RUN, at: null, play: false, title: '', ui: { view: 'lab', lab } });

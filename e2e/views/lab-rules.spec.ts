@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { csvParse } from 'd3-dsv';
-import { computeRuleStatistics } from '../../src/analysis/experiments/rules/figures.ts';
+import { computeRuleStatistics } from '../../src/analysis/experiments/rules/rule-statistics.ts';
 import { QUORUM_RULES_EXPERIMENT } from '../../src/analysis/experiments/rules/rules-experiment.ts';
 import {
   parseRulesParams,
@@ -10,13 +10,13 @@ import {
 import {
   formatLatencyWithInterval,
   formatPercentWithInterval,
-} from '../../src/graphics/scene/experiments/rules-words.ts';
+} from '../../src/graphics/scene/experiments/rules-text.ts';
 import { decodeLink, encodeLink } from '../../src/scenario/links/link.ts';
 import { DEFAULT_RUN } from '../../src/scenario/presets.ts';
 import type { Run } from '../../src/scenario/run.ts';
 import { expect, expectAccessible, expectEventually, test } from '../fixtures.ts';
-import { openPage, openRun, readState } from '../in-page.ts';
-import { expandSection, readTableColumn } from '../journey.ts';
+import { openPage, openRun, readState } from '../page-api.ts';
+import { expandSection, readTableColumn } from '../workbench-page.ts';
 
 /** Short runs with much trouble. */
 const SETTINGS = 'of=4/6,2/3&runs=60&ms=300&node=600&load=100';

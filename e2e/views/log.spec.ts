@@ -1,6 +1,6 @@
 import { expect, expectAccessible, test } from '../fixtures.ts';
-import { evaluateWhenSettled, openPage, openRun, readState, seek } from '../in-page.ts';
-import { advanceMs, openWarmedUpRun } from '../journey.ts';
+import { evaluateWhenSettled, openPage, openRun, readState, seek } from '../page-api.ts';
+import { advanceMs, openWarmedUpRun } from '../workbench-page.ts';
 
 test('the log is read cell by cell, and a record can be chosen in it', async ({ page }) => {
   await openWarmedUpRun(page);

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { expect, expectAccessible, expectEventually, test } from '../fixtures.ts';
-import { openRun, readState, seek, waitUntilSettled } from '../in-page.ts';
-import { openWarmedUpRun, waitForViewReady } from '../journey.ts';
+import { openRun, readState, seek, waitUntilSettled } from '../page-api.ts';
+import { openWarmedUpRun, waitForViewReady } from '../workbench-page.ts';
 
 async function open(page: Page): Promise<void> {
   await page.keyboard.press('5');

@@ -1,6 +1,6 @@
 import { expect, expectAccessible, test } from '../fixtures.ts';
-import { evaluateWhenSettled, openPage, seek, waitUntilSettled } from '../in-page.ts';
-import { expandSection } from '../journey.ts';
+import { evaluateWhenSettled, openPage, seek, waitUntilSettled } from '../page-api.ts';
+import { expandSection } from '../workbench-page.ts';
 
 test.beforeEach(async ({ page }) => {
   await openPage(page);

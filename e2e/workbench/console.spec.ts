@@ -1,6 +1,6 @@
 import { expect, test } from '../fixtures.ts';
-import { holdRequests, openPage, openRun, seek } from '../in-page.ts';
-import { openPanel } from '../journey.ts';
+import { holdRequests, openPage, openRun, seek } from '../page-api.ts';
+import { openPanel } from '../workbench-page.ts';
 
 test.beforeEach(async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });

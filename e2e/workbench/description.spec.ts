@@ -2,8 +2,8 @@ import type { Page } from '@playwright/test';
 import { serializeScenarioFile } from '../../src/scenario/files/file.ts';
 import { DEFAULT_RUN, findPreset } from '../../src/scenario/presets.ts';
 import { expect, expectAccessible, test } from '../fixtures.ts';
-import { openPage } from '../in-page.ts';
-import { selectBySearch } from '../journey.ts';
+import { openPage } from '../page-api.ts';
+import { selectBySearch } from '../workbench-page.ts';
 
 const description = (page: Page) => page.getByRole('region', { name: 'Scenario description' });
 

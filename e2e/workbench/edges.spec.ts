@@ -7,7 +7,7 @@ import {
   readStateWhilePlaying,
   seek,
   waitUntilSettled,
-} from '../in-page.ts';
+} from '../page-api.ts';
 import {
   advanceMs,
   captionRegion,
@@ -15,7 +15,7 @@ import {
   openWarmedUpRun,
   selectBySearch,
   waitForViewReady,
-} from '../journey.ts';
+} from '../workbench-page.ts';
 
 // What the page says where there is nothing, too little or too much to show. Bad links, storage and clipboard: bad-input.spec.ts; too new a link
 // and offline: offline.spec.ts; print: print.spec.ts.

@@ -1,7 +1,7 @@
 import { expect, test } from '../fixtures.ts';
 import { holdTimers } from '../hold-timers.ts';
-import { openPage, seek, waitUntilSettled } from '../in-page.ts';
-import { expandVolumeDetails } from '../journey.ts';
+import { openPage, seek, waitUntilSettled } from '../page-api.ts';
+import { expandVolumeDetails } from '../workbench-page.ts';
 
 test.beforeEach(async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { expect, expectAccessible, test } from '../fixtures.ts';
-import { evaluateWhenSettled, readState } from '../in-page.ts';
-import { openPanel, openWarmedUpRun } from '../journey.ts';
+import { evaluateWhenSettled, readState } from '../page-api.ts';
+import { openPanel, openWarmedUpRun } from '../workbench-page.ts';
 
 test.beforeEach(({ page }) => openWarmedUpRun(page));
 

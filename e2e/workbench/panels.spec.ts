@@ -1,6 +1,6 @@
 import { expect, expectAccessible, test } from '../fixtures.ts';
-import { evaluateWhenSettled, openPage, pressKeys, readFingerprint, seek } from '../in-page.ts';
-import { openPanel, selectBySearch } from '../journey.ts';
+import { evaluateWhenSettled, openPage, pressKeys, readFingerprint, seek } from '../page-api.ts';
+import { openPanel, selectBySearch } from '../workbench-page.ts';
 
 test.beforeEach(async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });

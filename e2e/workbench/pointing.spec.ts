@@ -8,7 +8,7 @@ import {
   pressKeys,
   readState,
   waitUntilSettled,
-} from '../in-page.ts';
+} from '../page-api.ts';
 import {
   captionRegion,
   clusterButton,
@@ -16,7 +16,7 @@ import {
   openWarmedUpRun,
   selectBySearch,
   waitForViewReady,
-} from '../journey.ts';
+} from '../workbench-page.ts';
 
 /** What can be pressed and is smaller than it should be. */
 const smallerThan = (page: Page, minPx: number) =>

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { expect, expectAccessible, test } from '../fixtures.ts';
-import { evaluateWhenSettled, openPage, readState, seek } from '../in-page.ts';
-import { captionRegion, selectBySearch } from '../journey.ts';
+import { evaluateWhenSettled, openPage, readState, seek } from '../page-api.ts';
+import { captionRegion, selectBySearch } from '../workbench-page.ts';
 
 const dialog = (page: Page) => page.getByRole('dialog', { name: 'Scenario settings' });
 const applyButton = (page: Page) => dialog(page).getByRole('button', { name: 'Apply and restart' });

@@ -1,7 +1,7 @@
 import { expect, test } from '../fixtures.ts';
-import { evaluateWhenSettled, openPage, waitUntilSettled } from '../in-page.ts';
-import { advanceMs, captionRegion, openPanel, openWarmedUpRun } from '../journey.ts';
-import { VIEWPORT_SIZES } from '../sizes.ts';
+import { evaluateWhenSettled, openPage, waitUntilSettled } from '../page-api.ts';
+import { VIEWPORT_SIZES } from '../viewport-sizes.ts';
+import { advanceMs, captionRegion, openPanel, openWarmedUpRun } from '../workbench-page.ts';
 
 for (const [width, height] of VIEWPORT_SIZES) {
   for (const colorScheme of ['light', 'dark'] as const) {

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { expect, test } from '../fixtures.ts';
-import { openPage, openRun } from '../in-page.ts';
-import { advanceMs, clusterButton, openWarmedUpRun, selectAndPressKey } from '../journey.ts';
+import { openPage, openRun } from '../page-api.ts';
+import { advanceMs, clusterButton, openWarmedUpRun, selectAndPressKey } from '../workbench-page.ts';
 
 /** Everything the status region says from now on, as it is said. */
 async function listen(page: Page): Promise<() => Promise<readonly string[]>> {

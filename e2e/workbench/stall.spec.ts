@@ -2,7 +2,7 @@ import { encodeLink } from '../../src/scenario/links/link.ts';
 import { DEFAULT_RUN } from '../../src/scenario/presets.ts';
 import { scheduleForSeed } from '../../src/verify/fuzz/batch.ts';
 import { expect, expectAccessible, test } from '../fixtures.ts';
-import { openPage, readFingerprint } from '../in-page.ts';
+import { openPage, readFingerprint } from '../page-api.ts';
 
 test('a stalled run pauses with a message, and the page stays usable', async ({ page }) => {
   const task = { faults: 'reading', mutations: ['2017-eviction-as-printed'], engine: 6 } as const;

@@ -1,6 +1,6 @@
 import { expect, expectAccessible, test } from '../fixtures.ts';
-import { readState } from '../in-page.ts';
-import { advanceMs, clusterButton, openWarmedUpRun, selectBySearch } from '../journey.ts';
+import { readState } from '../page-api.ts';
+import { advanceMs, clusterButton, openWarmedUpRun, selectBySearch } from '../workbench-page.ts';
 
 const chartTab = (page: import('@playwright/test').Page) =>
   page.getByRole('tab', { name: 'Statechart' });

@@ -1,9 +1,9 @@
 import type { Page } from '@playwright/test';
 import { expect, expectAccessible, expectAccessibleInBothThemes, test } from '../fixtures.ts';
-import { advanceUs, evaluateWhenSettled, openPage } from '../in-page.ts';
-import { openPanel, selectBySearch } from '../journey.ts';
-import { VIEWPORT_SIZES } from '../sizes.ts';
+import { advanceUs, evaluateWhenSettled, openPage } from '../page-api.ts';
 import { runSql, sqlResult } from '../sql.ts';
+import { VIEWPORT_SIZES } from '../viewport-sizes.ts';
+import { openPanel, selectBySearch } from '../workbench-page.ts';
 
 /** Colours depend on the theme and not on the size: the second theme is looked at where the layouts differ most. */
 const IN_BOTH_THEMES: readonly number[] = [1440, 390];

@@ -1,6 +1,6 @@
 import { expect, expectAccessible, test } from '../fixtures.ts';
-import { openPage } from '../in-page.ts';
-import { expandVolumeDetails, selectBySearch } from '../journey.ts';
+import { openPage } from '../page-api.ts';
+import { expandVolumeDetails, selectBySearch } from '../workbench-page.ts';
 
 test.beforeEach(async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });

@@ -1,8 +1,8 @@
 import type { Locator, Page } from '@playwright/test';
 import { expect, FIRST_VISIT, test } from '../fixtures.ts';
-import { openPage, readFingerprint, seek, waitUntilSettled } from '../in-page.ts';
-import { countVisibleControls, countVisibleWords } from '../in-sight.ts';
-import { selectBySearch } from '../journey.ts';
+import { openPage, readFingerprint, seek, waitUntilSettled } from '../page-api.ts';
+import { countVisibleControls, countVisibleWords } from '../visible-counts.ts';
+import { selectBySearch } from '../workbench-page.ts';
 
 test.describe('on a first visit', () => {
   test.use(FIRST_VISIT);

@@ -9,10 +9,10 @@ import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { benchmarkEmbeds } from './embeds.ts';
 import { benchmarkEngine } from './engine.ts';
-import { benchmarkWorkbench, withServedSite } from './page.ts';
-import { benchmarkLanding } from './simple.ts';
+import { benchmarkLanding } from './landing.ts';
 import { printTable, type ResultRow } from './table.ts';
 import { benchmarkViews } from './views.ts';
+import { benchmarkWorkbench, withServedSite } from './workbench.ts';
 
 const { values } = parseArgs({
   options: { only: { type: 'string' }, minutes: { type: 'string', default: '30' } },

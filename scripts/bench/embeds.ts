@@ -7,7 +7,7 @@ import {
   recordFrameIntervals,
   resultRow,
   type ServedSite,
-} from './subject.ts';
+} from './bench-page.ts';
 import { formatNumber, quantile, type ResultRow } from './table.ts';
 
 const SAMPLE_MS = 5_000;

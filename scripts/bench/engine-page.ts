@@ -1,4 +1,4 @@
-import { measureWallThroughputs } from './engine-runs.ts';
+import { measureWallThroughputs } from './engine-measurements.ts';
 
 declare global {
   interface Window {

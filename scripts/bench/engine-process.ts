@@ -1,3 +1,3 @@
-import { measureEngine } from './engine-runs.ts';
+import { measureEngine } from './engine-measurements.ts';
 
 console.log(JSON.stringify(measureEngine(Number(process.argv[2]))));

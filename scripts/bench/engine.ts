@@ -3,8 +3,8 @@ import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'vite';
 import { swcCompress } from '../build/swc-compress.ts';
-import type { EngineMetrics } from './engine-runs.ts';
-import { launchBrowser } from './subject.ts';
+import { launchBrowser } from './bench-page.ts';
+import type { EngineMetrics } from './engine-measurements.ts';
 import { formatNumber, formatWithRange, type ResultRow, summarizeSamples } from './table.ts';
 
 /** The engine and what measures it, as one file. */

@@ -1,6 +1,5 @@
 import type { Page } from '@playwright/test';
 import { VIEW_TABS } from '../../src/app/store/views.ts';
-import { measureInteractionLatency } from './interactions.ts';
 import {
   type BenchPage,
   closeBenchPage,
@@ -9,7 +8,8 @@ import {
   recordFrameIntervals,
   type ServedSite,
   samplePerformance,
-} from './subject.ts';
+} from './bench-page.ts';
+import { measureInteractionLatency } from './interactions.ts';
 import { formatNumber, quantile, type ResultRow } from './table.ts';
 
 const SAMPLE_MS = 4_000;

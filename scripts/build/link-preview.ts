@@ -1,5 +1,5 @@
 import type { Plugin } from 'vite';
-import { PREVIEW_IMAGE_FILE } from './names.ts';
+import { PREVIEW_IMAGE_FILE } from './file-names.ts';
 
 /**
  * Tells chats and search engines what a page is called and what it looks like. They ask for whole addresses, so the

@@ -2,8 +2,8 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { build, type Plugin } from 'vite';
 import { BROWSER_TARGETS } from './browsers.ts';
-import { fillPlaceholder } from './filled.ts';
-import { SERVICE_WORKER_FILE, STANDALONE_PAGE_FILE } from './names.ts';
+import { SERVICE_WORKER_FILE, STANDALONE_PAGE_FILE } from './file-names.ts';
+import { fillPlaceholder } from './fill-placeholder.ts';
 
 /** How a policy names a script or a style that stands in its page. */
 const cspHash = (text: string): string =>

@@ -1,5 +1,5 @@
 import { build, type Plugin } from 'vite';
-import { fillPlaceholder } from './filled.ts';
+import { fillPlaceholder } from './fill-placeholder.ts';
 
 interface PageContent {
   readonly body: string;

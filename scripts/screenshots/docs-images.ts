@@ -1,7 +1,7 @@
 /** Regenerates every image in `docs/images` from the built page: `npm run shots:docs`. */
 import type { Page } from '@playwright/test';
-import { rest } from '../../e2e/in-page.ts';
 import { deed, onward } from '../../e2e/landing/question-page.ts';
+import { rest } from '../../e2e/page-api.ts';
 import { captureBuiltPage } from './built-page.ts';
 
 interface DocsImage {

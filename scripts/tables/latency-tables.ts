@@ -80,15 +80,15 @@ function generateSource(): string {
     const deltas = buildQuantileTable(HOP_LATENCIES[name]).map(
       (us, index, all) => us - (all[index - 1] ?? 0),
     );
-    return `  ${name}: rising([${deltas.join(', ')}]),`;
+    return `  ${name}: quantilesFromDeltas([${deltas.join(', ')}]),`;
   });
-  return `import { type Quantiles, rising } from './quantiles.ts';
+  return `import { type QuantileTable, quantilesFromDeltas } from './quantiles.ts';
 
 export type TableName =
 ${hops.map((name) => `  | '${name}'`).join('\n')};
 
 /** How long each kind of hop takes. Made by \`scripts/tables/latency-tables.ts\`: change that instead. */
-export const LATENCY_TABLES: Readonly<Record<TableName, Quantiles>> = {
+export const LATENCY_TABLES: Readonly<Record<TableName, QuantileTable>> = {
 ${entries.join('\n')}
 };
 `;

@@ -1,8 +1,8 @@
 import type { Run } from '../scenario/run.ts';
-import type { ParseSql } from './answers/sql-runner.ts';
 import { type AppServices, createApp } from './app.ts';
 import type { ConsoleApi } from './console/console-api.ts';
 import { FakeFrames } from './player/player.testkit.ts';
+import type { ParseSql } from './replies/sql-runner.ts';
 import type { ViewTab } from './store/views.ts';
 import type { UrlAdapter } from './url/address-bar.ts';
 
@@ -118,6 +118,6 @@ export async function createTestApp({
   beforeStart?.(app);
   await app.start();
   // It is fetched behind the page's back, and no test may be over before it is there.
-  await import('./reading/run-checker.ts');
+  await import('./selectors/run-checker.ts');
   return { app, api: app.api.api, frames, address: addressBar, announcements, focused };
 }

@@ -1,13 +1,12 @@
 import { describeActWithTime } from '../scenario/acts/acts.ts';
 import { DEFAULT_RUN, PRESETS } from '../scenario/presets.ts';
-import type { AuroraEvent } from '../sim/aurora/aurora-happening.ts';
-import { type ParseSql, SqlRunner } from './answers/sql-runner.ts';
-import { hideStaleDescription } from './browser/description.ts';
-import { focusLatestWriteGroup } from './browser/focus.ts';
+import type { AuroraEvent } from '../sim/aurora/aurora-event.ts';
+import { focusLatestWriteGroup } from './browser/group-focus.ts';
 import { openInspectorOnSelect } from './browser/inspect-selected.ts';
-import { openWorkbenchWhenNeeded } from './browser/needs-tools.ts';
-import { warnWhenSettingsNotSaved } from './browser/not-kept.ts';
-import type { FrameScheduler } from './clock/frames.ts';
+import { openWorkbenchWhenNeeded } from './browser/needs-workbench.ts';
+import { hideStaleDescription } from './browser/scenario-description.ts';
+import { warnWhenSettingsNotSaved } from './browser/storage-warning.ts';
+import type { FrameScheduler } from './clock/frame-scheduler.ts';
 import type { Command, PageShell } from './commands/command.ts';
 import { createCommands } from './commands/commands.ts';
 import {
@@ -15,24 +14,25 @@ import {
   type ConsoleApiHandle,
   installConsoleApi,
 } from './console/console-api.ts';
+import { ActPreviewer } from './feeds/act-previewer.ts';
 import { type AnnouncerInput, initialAnnouncerState, nextAnnouncement } from './feeds/announcer.ts';
 import { createFilterPredicate, isEmptyFilter } from './feeds/filter-match.ts';
-import { ActPreviewer } from './feeds/foresight.ts';
 import { createPausePredicate } from './feeds/pause-on.ts';
 import { SummaryFeed } from './feeds/summary-feed.ts';
-import { createPlayer, DEFAULT_PLAYER_HOOKS, type PlayerHandle } from './player/begin-playing.ts';
-import { QuestionController } from './questions/asking.ts';
-import { BackgroundChecker } from './reading/checking.ts';
-import { needsManualRecovery } from './reading/standstill.ts';
-import { TimelineDataFeed } from './reading/track-feed.ts';
-import type { CheckerVerdict } from './reading/verdict.ts';
-import type { Grain } from './run/contract.ts';
+import { createPlayer, DEFAULT_PLAYER_HOOKS, type PlayerHandle } from './player/create-player.ts';
+import { QuestionController } from './questions/question-controller.ts';
+import { type ParseSql, SqlRunner } from './replies/sql-runner.ts';
+import type { Grain } from './run/player-interface.ts';
 import type { RunPlayer } from './run/run-player.ts';
+import { BackgroundChecker } from './selectors/background-checker.ts';
+import { needsManualRecovery } from './selectors/manual-recovery.ts';
+import { TimelineDataFeed } from './selectors/timeline-data-feed.ts';
+import type { CheckerVerdict } from './selectors/verdict.ts';
 import { type AppStore, createAppStore } from './store/app-store.ts';
 import { createSettingsStorage, type KeyValueStorage } from './store/storage.ts';
-import { StoryLoader } from './story/story-shelf.ts';
+import { StoryLoader } from './story/story-loader.ts';
 import type { UrlAdapter } from './url/address-bar.ts';
-import { LinkSync } from './url/link.ts';
+import { LinkSync } from './url/link-sync.ts';
 
 /** What the app needs of the world around it; a browser, or a test. */
 export interface Platform {
@@ -226,9 +226,9 @@ async function loadDeferredModules(
   const [codec, { parseFleetLinkOptions }, { narrateEvent }, { TimelineDataReader }] =
     await Promise.all([
       import('../scenario/links/link.ts'),
-      import('./browser/fleet-sight.ts'),
+      import('./browser/fleet-link-options.ts'),
       import('../sim/aurora/narration/narrate.ts'),
-      import('./reading/track.ts'),
+      import('./selectors/timeline-data-reader.ts'),
     ]);
   // From then on the address tells what was done meanwhile, which is no link to be opened.
   const fragment = addressBar.fragment();
@@ -244,7 +244,7 @@ async function startCheckerWhenReady(
   checking: BackgroundChecker,
 ): Promise<void> {
   await api.ready;
-  const { RunInvariantChecker } = await import('./reading/run-checker.ts');
+  const { RunInvariantChecker } = await import('./selectors/run-checker.ts');
   checking.setCheckerClass(RunInvariantChecker);
 }
 

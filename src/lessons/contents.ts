@@ -1,5 +1,5 @@
 import { formatCount } from '../text/format.ts';
-import { MISCONCEPTIONS } from './articles/corrections.ts';
+import { MISCONCEPTIONS } from './articles/misconceptions.ts';
 import { chapterNumberOf, PUZZLES_CHAPTER_ID } from './chapters/chapter-number.ts';
 import { PUZZLES } from './puzzles/puzzles.ts';
 import type { Chapter } from './steps/step.ts';

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import type { Act } from '../sim/aurora/intervention.ts';
 import { AZS } from '../sim/aurora/volume/topology.ts';
-import type { ActFieldSpec } from './acts/act-kind.ts';
+import type { ActFieldSpec } from './acts/act-definition.ts';
 import { actFieldSpecs } from './acts/acts.ts';
 import { workloadSchema } from './config-schema.ts';
 import { statementSchema } from './statements/statement-schema.ts';

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { AuroraEvent } from '../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../sim/aurora/aurora-event.ts';
 import type { Act, Intervention } from '../sim/aurora/intervention.ts';
-import { keyEventKindOf } from '../sim/aurora/narration/beats.ts';
+import { keyEventKindOf } from '../sim/aurora/narration/key-events.ts';
 import { narrateEvent } from '../sim/aurora/narration/narrate.ts';
-import type { NarrationLine, NarrationLookups } from '../sim/aurora/narration/told.ts';
+import type { NarrationLine, NarrationLookups } from '../sim/aurora/narration/narration-line.ts';
 import { hostOfSegment, INITIAL_WRITER_ID } from '../sim/aurora/volume/topology.ts';
 import { groupOf } from '../sim/database/pages/layout.ts';
 import { millis, START_POSITION, endOfInstant as wholeMicrosecond } from '../sim/engine/time.ts';

@@ -1,5 +1,5 @@
 import { createAuroraModel } from '../sim/aurora/aurora.ts';
-import type { AuroraSystem } from '../sim/aurora/aurora-happening.ts';
+import type { AuroraSystem } from '../sim/aurora/aurora-event.ts';
 import type { World } from '../sim/aurora/view/view-actors.ts';
 import { Kernel } from '../sim/engine/kernel/kernel.ts';
 import { type LandmarkPredicate, Timeline } from '../sim/engine/timeline.ts';

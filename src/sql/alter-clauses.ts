@@ -3,7 +3,7 @@ import {
   maskQuotesAndComments,
   replaceWithSpaces,
   type TextSpan,
-} from './text/pieces.ts';
+} from './text/split-sql.ts';
 
 /** An ALTER TABLE taken apart: the parser knows only some of its forms. */
 interface AlterClauses {

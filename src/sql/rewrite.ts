@@ -1,4 +1,4 @@
-import { maskQuotesAndComments, replaceWithSpaces } from './text/pieces.ts';
+import { maskQuotesAndComments, replaceWithSpaces } from './text/split-sql.ts';
 
 /** Stands for MySQL's `<=>`, which the parser does not know; MySQL does not know this one. */
 export const NULL_SAFE_EQUAL_PLACEHOLDER = '<@';

@@ -6,10 +6,10 @@ import {
   type ConfigOverrides,
   TestCluster,
   testConfig,
-} from '../sim/aurora/integration/trial.testkit.ts';
+} from '../sim/aurora/integration/test-cluster.testkit.ts';
 import type { Act, Intervention } from '../sim/aurora/intervention.ts';
 import { InvariantChecker } from './checker.ts';
-import { INVARIANTS } from './invariants/catalogue.ts';
+import { INVARIANTS } from './invariants/catalog.ts';
 
 /** Clusters small enough that everything meets: few pages cached, several groups, slow disks. */
 const cluster: fc.Arbitrary<ConfigOverrides> = fc

@@ -1,4 +1,4 @@
-import type { AuroraEnvelope, AuroraEvent } from '../sim/aurora/aurora-happening.ts';
+import type { AuroraEnvelope, AuroraEvent } from '../sim/aurora/aurora-event.ts';
 import type { AuroraNote, NoteOf } from '../sim/aurora/notes/notes.ts';
 import type { World } from '../sim/aurora/view/view-actors.ts';
 import {
@@ -10,13 +10,13 @@ import type { ActorId } from '../sim/engine/effect.ts';
 import type { StallError } from '../sim/engine/stall.ts';
 import { ClientHistory } from './client-history/client-history.ts';
 import { HISTORY_RULES } from './client-history/rules.ts';
-import { INVARIANTS } from './invariants/catalogue.ts';
+import { INVARIANTS } from './invariants/catalog.ts';
 import type { Breach, Invariant, InvariantChecks, Violation } from './invariants/invariant.ts';
 import { LIVENESS_AFTER_HEALING, type LivenessProperty } from './invariants/liveness.ts';
-import { LedgerUpdater } from './ledger/bookkeeper.ts';
-import { Ledger } from './ledger/books.ts';
-import type { ShadowSegmentDisk } from './ledger/copies.ts';
 import type { IssuedRecord, LogTruncation } from './ledger/entries.ts';
+import { Ledger } from './ledger/ledger.ts';
+import { LedgerUpdater } from './ledger/ledger-updater.ts';
+import type { ShadowSegmentDisk } from './ledger/shadow-disk.ts';
 import { STALL_VIOLATION_ID, stallToViolation } from './stall-violation.ts';
 
 const NO_VIOLATIONS: readonly Violation[] = [];

@@ -3,7 +3,7 @@ import {
   actAt,
   type ConfigOverrides,
   testConfig,
-} from '../sim/aurora/integration/trial.testkit.ts';
+} from '../sim/aurora/integration/test-cluster.testkit.ts';
 import { millis } from '../sim/engine/time.ts';
 import {
   type CrashTestScenario,

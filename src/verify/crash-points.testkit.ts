@@ -1,5 +1,5 @@
 import { hostAndInstanceIds } from '../sim/aurora/integration/faults.testkit.ts';
-import { TestCluster } from '../sim/aurora/integration/trial.testkit.ts';
+import { TestCluster } from '../sim/aurora/integration/test-cluster.testkit.ts';
 import type { Act, Intervention } from '../sim/aurora/intervention.ts';
 import type { AuroraNote } from '../sim/aurora/notes/notes.ts';
 import type { ClusterConfig } from '../sim/aurora/settings/config.ts';

@@ -1,6 +1,11 @@
 import { expect } from 'vitest';
 import { begin, selectOrders } from '../sim/aurora/integration/faults.testkit.ts';
-import { actAt, sqlAct, TestCluster, testConfig } from '../sim/aurora/integration/trial.testkit.ts';
+import {
+  actAt,
+  sqlAct,
+  TestCluster,
+  testConfig,
+} from '../sim/aurora/integration/test-cluster.testkit.ts';
 import {
   FAULT_END_MS,
   FAULT_START_MS,
@@ -10,7 +15,7 @@ import {
   partitionAct,
   STORAGE_HOSTS,
 } from './fault-matrix.testkit.ts';
-import { checkCommitsIndependentOfReplicas } from './invariants/twin.ts';
+import { checkCommitsIndependentOfReplicas } from './invariants/replica-independence.ts';
 
 /** When an instance had the volume open in the epoch after the first; in milliseconds. */
 const reopenedAtMs = ({ cluster }: FaultCaseRun): number =>

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { actAt } from '../sim/aurora/integration/trial.testkit.ts';
+import { actAt } from '../sim/aurora/integration/test-cluster.testkit.ts';
 import type { Slot } from '../sim/aurora/volume/topology.ts';
 import {
   actOnTargetsAt,

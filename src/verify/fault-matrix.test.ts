@@ -2,7 +2,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { type FaultCase, FaultCaseRun } from './fault-matrix.testkit.ts';
 import { INSTANCE_FAULT_CASES } from './fault-matrix-instances.testkit.ts';
 import { STORAGE_FAULT_CASES } from './fault-matrix-storage.testkit.ts';
-import { INVARIANTS } from './invariants/catalogue.ts';
+import { INVARIANTS } from './invariants/catalog.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 

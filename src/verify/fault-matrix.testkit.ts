@@ -6,7 +6,7 @@ import {
   TestCluster,
   type TimestampedNote,
   testConfig,
-} from '../sim/aurora/integration/trial.testkit.ts';
+} from '../sim/aurora/integration/test-cluster.testkit.ts';
 import type { Act, Intervention } from '../sim/aurora/intervention.ts';
 import { hostIds, initialHostOf, type Slot } from '../sim/aurora/volume/topology.ts';
 import { DEFAULT_KEYS } from '../sim/database/volume.ts';

@@ -5,13 +5,13 @@ import {
   sqlAct,
   TestCluster,
   testConfig,
-} from '../sim/aurora/integration/trial.testkit.ts';
+} from '../sim/aurora/integration/test-cluster.testkit.ts';
 import type { Intervention } from '../sim/aurora/intervention.ts';
 import type { QueryReply } from '../sim/aurora/messages/messages.ts';
 import { waitsForUndoSpace } from '../sim/aurora/view/undo-wait.ts';
-import { begin, commit, select } from '../sim/database/world.testkit.ts';
+import { begin, commit, select } from '../sim/database/database-harness.testkit.ts';
 import { millis } from '../sim/engine/time.ts';
-import { attachChecker } from './checked.testkit.ts';
+import { attachChecker } from './attach-checker.testkit.ts';
 
 const SESSION = 101;
 const ONE_GROUP = { groups: 1, pagesPerGroup: 31, hostsPerZone: 3, replicas: 1 } as const;

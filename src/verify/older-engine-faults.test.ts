@@ -6,7 +6,7 @@ import {
   idleConfig,
   sqlAct,
   TestCluster,
-} from '../sim/aurora/integration/trial.testkit.ts';
+} from '../sim/aurora/integration/test-cluster.testkit.ts';
 import type { Intervention } from '../sim/aurora/intervention.ts';
 import { DEFAULT_CLUSTER_TUNING } from '../sim/aurora/settings/config.ts';
 import type { EngineVersion } from '../sim/aurora/settings/engine-version.ts';

@@ -1,5 +1,5 @@
-import type { AuroraEvent } from '../sim/aurora/aurora-happening.ts';
-import { currentMembership, findRepairWork } from '../sim/aurora/control/control-work.ts';
+import type { AuroraEvent } from '../sim/aurora/aurora-event.ts';
+import { currentMembership, findRepairWork } from '../sim/aurora/control/repair-state.ts';
 import { type EngineVersion, engineHasRule } from '../sim/aurora/settings/engine-version.ts';
 import { waitsForUndoSpace } from '../sim/aurora/view/undo-wait.ts';
 import {

@@ -6,10 +6,10 @@ import {
   sqlAct,
   TestCluster,
   testConfig,
-} from '../sim/aurora/integration/trial.testkit.ts';
+} from '../sim/aurora/integration/test-cluster.testkit.ts';
 import { millis } from '../sim/engine/time.ts';
 import { InvariantChecker } from './checker.ts';
-import { checkCommitsIndependentOfReplicas } from './invariants/twin.ts';
+import { checkCommitsIndependentOfReplicas } from './invariants/replica-independence.ts';
 
 describe('what replicas may do to the writer (I24)', () => {
   it.each([1, 2, 3])(

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { actAt, TestCluster, testConfig } from '../sim/aurora/integration/trial.testkit.ts';
+import { actAt, TestCluster, testConfig } from '../sim/aurora/integration/test-cluster.testkit.ts';
 import type { MutationName } from '../sim/aurora/settings/mutations.ts';
 import { InvariantChecker } from './checker.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { whyActIsNoOp } from '../scenario/acts/already.ts';
+import { whyActIsNoOp } from '../scenario/acts/preconditions.ts';
 import { FAST_DETECTION } from '../sim/aurora/integration/charts-instances.testkit.ts';
 import { begin, commit, insert, selectOrders } from '../sim/aurora/integration/faults.testkit.ts';
 import {
@@ -8,14 +8,14 @@ import {
   sqlAct,
   TestCluster,
   testConfig,
-} from '../sim/aurora/integration/trial.testkit.ts';
+} from '../sim/aurora/integration/test-cluster.testkit.ts';
 import type { Act, Intervention } from '../sim/aurora/intervention.ts';
 import type { QueryReply } from '../sim/aurora/messages/messages.ts';
 import type { ClusterConfig } from '../sim/aurora/settings/config.ts';
 import { buildClusterView } from '../sim/aurora/view/cluster-view.ts';
 import { get } from '../sim/database/sorted-map.ts';
-import { describeClusterStatus } from '../status/cluster/situation.ts';
-import { attachChecker } from './checked.testkit.ts';
+import { describeClusterStatus } from '../status/cluster/cluster-status.ts';
+import { attachChecker } from './attach-checker.testkit.ts';
 
 const PATCH: Act = { op: 'patch', target: 'W' };
 const CALM = idleConfig({ detection: FAST_DETECTION });

@@ -1,6 +1,6 @@
 import { StalledRunError } from '../../scenario/links/stall-link.ts';
-import { FIND_VIOLATIONS_EXPERIMENT } from './broken/find-broken.ts';
-import { SHRINK_FAILURES_EXPERIMENT } from './broken/shorten-broken.ts';
+import { FIND_VIOLATIONS_EXPERIMENT } from './broken-rule/find-violations.ts';
+import { SHRINK_FAILURES_EXPERIMENT } from './broken-rule/shrink-failures.ts';
 import type { BatchRequest, Experiment, StalledBatch } from './experiment.ts';
 import { QUORUM_EXPERIMENT } from './quorum/quorum-experiment.ts';
 import { RECOVERY_EXPERIMENT } from './recovery/recovery-experiment.ts';

@@ -1,4 +1,4 @@
-import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { AuroraNote, NoteOf } from '../../sim/aurora/notes/notes.ts';
 import type { GroupId, LogRecord } from '../../sim/aurora/volume/record.ts';
 import { parseSegmentId, type SegmentId } from '../../sim/aurora/volume/topology.ts';

@@ -1,4 +1,4 @@
-import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import type { SegmentId } from '../../sim/aurora/volume/topology.ts';
 import type { Lsn, SessionId } from '../../sim/database/ids.ts';

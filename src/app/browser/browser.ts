@@ -1,7 +1,7 @@
-import type { FrameScheduler } from '../clock/frames.ts';
+import type { FrameScheduler } from '../clock/frame-scheduler.ts';
 import type { KeyValueStorage } from '../store/storage.ts';
 
-/** Here and in `browser-address.ts` the store touches the browser: thin, and without decisions. */
+/** Here and in `browser-url.ts` the store touches the browser: thin, and without decisions. */
 
 export const browserFrameScheduler: FrameScheduler = {
   now: () => performance.now(),

@@ -1,4 +1,4 @@
-import { findPresetRun } from '../../scenario/openings.ts';
+import { findPresetRun } from '../../scenario/preset-run.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import type { AppStore } from '../store/app-store.ts';
 

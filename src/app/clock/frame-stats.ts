@@ -1,4 +1,4 @@
-import type { FrameScheduler } from './frames.ts';
+import type { FrameScheduler } from './frame-scheduler.ts';
 
 /** Frames remembered: ten seconds of them. */
 const MAX_SAMPLES = 600;

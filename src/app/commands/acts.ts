@@ -4,7 +4,7 @@ import { AZS, type Az } from '../../sim/aurora/volume/topology.ts';
 import type { SessionId } from '../../sim/database/ids.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import { endOfInstant } from '../../sim/engine/time.ts';
-import { isPausedOrAwaiting, playUntilReply } from '../answers/answering.ts';
+import { isPausedOrAwaiting, playUntilReply } from '../replies/play-until-reply.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import type { AppStore, EntityRef } from '../store/app-store.ts';
 

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { findPresetRun } from '../../scenario/openings.ts';
+import { findPresetRun } from '../../scenario/preset-run.ts';
 import { MAX_INTERVENTIONS } from '../../scenario/run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { START_POSITION } from '../../sim/engine/time.ts';
-import { submitSqlDraft } from '../answers/answering.ts';
 import { createPausedTestApp } from '../app.testkit.ts';
+import { submitSqlDraft } from '../replies/play-until-reply.ts';
 import { closeSqlSession, performActWithToast } from './acts.ts';
 
 /** A volume at rest, a moment after its beginning. */

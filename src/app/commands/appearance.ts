@@ -1,5 +1,5 @@
 import { PALETTE_NAMES, paletteTitles } from '../../graphics/scene/theme/palettes.ts';
-import { alwaysEnabled } from './always.ts';
+import { alwaysEnabled } from './always-enabled.ts';
 import type { Command, CommandContext } from './command.ts';
 
 const THEMES = ['system', 'light', 'dark'] as const;

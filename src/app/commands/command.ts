@@ -1,7 +1,7 @@
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import type { AppStore, EntityRef } from '../store/app-store.ts';
-import type { StoryLoader } from '../story/story-shelf.ts';
+import type { StoryLoader } from '../story/story-loader.ts';
 
 export type CommandGroup = 'Time' | 'Workload' | 'Fault' | 'Inspect' | 'Story' | 'Copy' | 'Page';
 

@@ -1,12 +1,12 @@
 import type { AppStore } from '../store/app-store.ts';
-import { generalCommands } from './about.ts';
 import { appearanceCommands } from './appearance.ts';
 import type { Command, CommandContext } from './command.ts';
-import { playbackOptionCommands } from './course.ts';
 import { faultCommands } from './fault.ts';
-import { inspectCommands } from './look.ts';
-import { pageReconstructionCommand } from './page-from-log.ts';
-import { toggleSimpleViewCommand } from './simple.ts';
+import { generalCommands } from './general.ts';
+import { inspectCommands } from './inspect.ts';
+import { pageReconstructionCommand } from './page-reconstruction.ts';
+import { playbackOptionCommands } from './playback-options.ts';
+import { toggleSimpleViewCommand } from './simple-view.ts';
 import { storyCommands } from './story.ts';
 import { timeCommands } from './time.ts';
 import { workloadCommands } from './workload.ts';

@@ -1,9 +1,9 @@
-import { isPausedOrAwaiting, playUntilReply } from '../answers/answering.ts';
-import { isClickToKillActive } from '../store/look.ts';
+import { isPausedOrAwaiting, playUntilReply } from '../replies/play-until-reply.ts';
+import { isClickToKillActive } from '../store/ui-state.ts';
 import { flushImmediateEvents } from './acts.ts';
-import { alwaysEnabled } from './always.ts';
+import { alwaysEnabled } from './always-enabled.ts';
 import type { Command, CommandContext } from './command.ts';
-import { entityActionCommands } from './deed.ts';
+import { entityActionCommands } from './entity-actions.ts';
 
 /** Breaking things and healing them, and taking it back. */
 export function faultCommands(context: CommandContext): readonly Command[] {

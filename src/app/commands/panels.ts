@@ -1,6 +1,6 @@
 import { activePanel } from '../store/settings.ts';
 import type { PanelName } from '../store/storage.ts';
-import { alwaysEnabled } from './always.ts';
+import { alwaysEnabled } from './always-enabled.ts';
 import type { Command, CommandContext } from './command.ts';
 
 const PANEL_TITLES: Readonly<Record<PanelName, readonly [title: string, ...others: string[]]>> = {

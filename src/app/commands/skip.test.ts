@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { CLUSTER_ENDPOINT } from '../../sim/aurora/volume/topology.ts';
 import { FIRST_CONSOLE_SESSION } from '../../sim/database/statements/connections.ts';
-import { currentWriter } from '../../status/components/machines.ts';
+import { currentWriter } from '../../status/components/nodes.ts';
 import { createPausedTestApp } from '../app.testkit.ts';
 import { performActWithToast } from './acts.ts';
 

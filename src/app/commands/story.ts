@@ -1,4 +1,4 @@
-import { alwaysEnabled } from './always.ts';
+import { alwaysEnabled } from './always-enabled.ts';
 import type { Command, CommandContext } from './command.ts';
 
 /** The ways through the story; a presenter's remote sends the same keys. */

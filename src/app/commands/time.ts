@@ -1,15 +1,15 @@
-import { isCommitEvent } from '../../sim/aurora/narration/beats.ts';
+import { isCommitEvent } from '../../sim/aurora/narration/key-events.ts';
 import { START_POSITION } from '../../sim/engine/time.ts';
-import { isAwaitingReply } from '../answers/hindrance.ts';
 import { DEFAULT_PLAYBACK_RATE, nextPlaybackRate } from '../player/playback.ts';
-import type { Grain, StepDirection } from '../run/contract.ts';
-import { isStatusChangeOrConsoleReply } from '../run/happens-by-itself.ts';
+import { isAwaitingReply } from '../replies/blocked-reason.ts';
+import type { Grain, StepDirection } from '../run/player-interface.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { skipToEvent } from '../run/skip.ts';
+import { isStatusChangeOrConsoleReply } from '../run/skip-target.ts';
 import { currentWorkload } from '../run/workload.ts';
 import type { AppStore } from '../store/app-store.ts';
 import { PAUSE_REASONS, type PauseReason } from '../store/event-filter.ts';
-import { alwaysEnabled } from './always.ts';
+import { alwaysEnabled } from './always-enabled.ts';
 import type { Command, CommandContext } from './command.ts';
 
 /** Play, pause, step and speed. */

@@ -1,7 +1,7 @@
 import { currentWorkload } from '../run/workload.ts';
 import { performActWithToast } from './acts.ts';
 import type { Command, CommandContext } from './command.ts';
-import { entityActionCommands } from './deed.ts';
+import { entityActionCommands } from './entity-actions.ts';
 
 /** Reads and writes of the built-in workload. */
 export function workloadCommands(context: CommandContext): readonly Command[] {

@@ -1,4 +1,4 @@
-import type { Zoomable } from '../store/look.ts';
+import type { Zoomable } from '../store/ui-state.ts';
 import type { Command, CommandContext } from './command.ts';
 
 /** Looking at the picture more closely, whichever it is. */

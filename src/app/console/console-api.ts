@@ -2,10 +2,10 @@ import type { Run } from '../../scenario/run.ts';
 import { type Position, START_POSITION } from '../../sim/engine/time.ts';
 import type { FrameReport, FrameStats } from '../clock/frame-stats.ts';
 import { nextTask } from '../clock/next-task.ts';
-import type { CheckerVerdict } from '../reading/verdict.ts';
-import type { Grain, PlayerState } from '../run/contract.ts';
+import type { Grain, PlayerState } from '../run/player-interface.ts';
 import type { RunPlayer } from '../run/run-player.ts';
-import type { LinkSync } from '../url/link.ts';
+import type { CheckerVerdict } from '../selectors/verdict.ts';
+import type { LinkSync } from '../url/link-sync.ts';
 import {
   parseEventQuery,
   parsePositionArg,
@@ -15,7 +15,7 @@ import {
 } from './console-arguments.ts';
 import { type EventRow, jsonClone } from './console-events.ts';
 import type { InterventionRequest } from './console-runs.ts';
-import { queryEvents } from './events-of.ts';
+import { queryEvents } from './query-events.ts';
 
 /** `window.redoscope`: the page for scripts, documented in docs/console.md. */
 export interface ConsoleApi {

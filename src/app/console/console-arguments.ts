@@ -1,5 +1,5 @@
-import { isRecord } from '../../scenario/plain.ts';
-import { quoteValue } from '../../scenario/quoted.ts';
+import { isRecord } from '../../scenario/json-values.ts';
+import { quoteValue } from '../../scenario/quote.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
 import { endOfInstant, type Position } from '../../sim/engine/time.ts';
 

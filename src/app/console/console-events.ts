@@ -1,4 +1,4 @@
-import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { QueryResult } from '../../sim/database/statements/statement.ts';
 import type { CheckedEventQuery } from './console-arguments.ts';
 

@@ -1,13 +1,13 @@
-import { type RawRun, validateRun } from '../../scenario/check-run.ts';
 import { FIELDS_SINCE_ENGINE_5 } from '../../scenario/config-schema.ts';
 import { parseScenarioFile, SCENARIO_FILE_FORMAT } from '../../scenario/files/file.ts';
+import { isRecord } from '../../scenario/json-values.ts';
 import { decodeLink, findLinkInText } from '../../scenario/links/link.ts';
-import { collectLoadWarnings } from '../../scenario/links/remarks.ts';
-import { findPresetRun } from '../../scenario/openings.ts';
-import { isRecord } from '../../scenario/plain.ts';
+import { collectLoadWarnings } from '../../scenario/links/load-warnings.ts';
+import { findPresetRun } from '../../scenario/preset-run.ts';
 import { DEFAULT_RUN, findPreset, PRESETS } from '../../scenario/presets.ts';
-import { formatTruncatedList, quoteValue } from '../../scenario/quoted.ts';
+import { formatTruncatedList, quoteValue } from '../../scenario/quote.ts';
 import type { Run } from '../../scenario/run.ts';
+import { type RawRun, validateRun } from '../../scenario/validate-run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { clusterSettingsOf } from '../../sim/aurora/settings/config.ts';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';

@@ -1,10 +1,10 @@
 import type { Run } from '../../scenario/run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { Micros } from '../../sim/engine/time.ts';
-import type { SlicedTask } from '../clock/errand.ts';
+import type { SlicedTask } from '../clock/sliced-task.ts';
 import type { RunPlayer } from '../run/run-player.ts';
-import { DryRunRecorder, type DryRunSample } from './dry-run-reading.ts';
-import { describeDryRun } from './dry-run-words.ts';
+import { DryRunRecorder, type DryRunSample } from './dry-run-recorder.ts';
+import { describeDryRun } from './dry-run-text.ts';
 
 /** What would come of an act, as far as it was played. */
 export interface ActPreview {

@@ -2,15 +2,15 @@ import { formatSpokenClockTime } from '../../sim/aurora/narration/clock-text.ts'
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { WorkloadConfig } from '../../sim/database/workload.ts';
 import { groupStatusText, leastHealthyGroup } from '../../status/components/groups.ts';
-import { isActiveWriter } from '../../status/components/machines.ts';
+import { isActiveWriter } from '../../status/components/nodes.ts';
 import { formatCount, formatList } from '../../text/format.ts';
+import type { PlayerState } from '../run/player-interface.ts';
 import {
   describeReplicaLag,
   downComponentNames,
   segmentAvailabilityText,
   slowestReplica,
-} from '../reading/cluster-words.ts';
-import type { PlayerState } from '../run/contract.ts';
+} from '../selectors/cluster-text.ts';
 import type { AnnouncementVerbosity } from '../store/app-store.ts';
 
 /** While playing, at most one announcement in this time. */

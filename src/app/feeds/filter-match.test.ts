@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { NarrationLine } from '../../sim/aurora/narration/told.ts';
+import type { NarrationLine } from '../../sim/aurora/narration/narration-line.ts';
 import type { EventFilter } from '../store/app-store.ts';
 import { createFilterPredicate, refersToEntity } from './filter-match.ts';
 

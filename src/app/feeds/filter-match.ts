@@ -1,5 +1,5 @@
-import type { KeyEventKind } from '../../sim/aurora/narration/beats.ts';
-import type { NarrationGlyph, NarrationLine } from '../../sim/aurora/narration/told.ts';
+import type { KeyEventKind } from '../../sim/aurora/narration/key-events.ts';
+import type { NarrationGlyph, NarrationLine } from '../../sim/aurora/narration/narration-line.ts';
 import type { LsnRange } from '../../sim/aurora/volume/record.ts';
 import { zoneOfInstance } from '../../sim/aurora/volume/topology.ts';
 import { unreachable } from '../../sim/engine/assert.ts';

@@ -1,5 +1,5 @@
-import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
-import { isCommitEvent } from '../../sim/aurora/narration/beats.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
+import { isCommitEvent } from '../../sim/aurora/narration/key-events.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { unreachable } from '../../sim/engine/assert.ts';

@@ -1,12 +1,12 @@
-import type { NarrationLine } from '../../sim/aurora/narration/told.ts';
-import type { FrameScheduler } from '../clock/frames.ts';
-import { describeEngineFault } from '../player/fault-sentence.ts';
-import type { CheckerVerdict } from '../reading/verdict.ts';
+import type { NarrationLine } from '../../sim/aurora/narration/narration-line.ts';
+import type { FrameScheduler } from '../clock/frame-scheduler.ts';
+import { describeEngineFault } from '../player/engine-fault-text.ts';
 import type { RunPlayer } from '../run/run-player.ts';
+import type { CheckerVerdict } from '../selectors/verdict.ts';
 import type { AppStore, EngineFault, PlayerSummary } from '../store/app-store.ts';
+import { createStatusSelector } from './current-status.ts';
+import { EventNarrator, type NarrateEvent, type NarrationWindow } from './event-narrator.ts';
 import { createFilterPredicate } from './filter-match.ts';
-import { createStatusSelector } from './present-situation.ts';
-import { EventNarrator, type NarrateEvent, type NarrationWindow } from './telling.ts';
 
 /** React shows the run at most this often while it plays. */
 const PERIOD_MS = 100;

@@ -1,4 +1,4 @@
-import type { FrameScheduler } from '../clock/frames.ts';
+import type { FrameScheduler } from '../clock/frame-scheduler.ts';
 import { STILL_FRAME_MS } from './playback.ts';
 
 /** What comes next: a picture that moves, one that stands for a while, or a part of a long way that nobody sees. */

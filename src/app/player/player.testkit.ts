@@ -3,14 +3,14 @@ import { describeActWithTime } from '../../scenario/acts/acts.ts';
 import { DEFAULT_RUN } from '../../scenario/presets.ts';
 import type { Run, Scenario } from '../../scenario/run.ts';
 import { createAuroraModel } from '../../sim/aurora/aurora.ts';
-import type { AuroraEvent, AuroraSystem } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent, AuroraSystem } from '../../sim/aurora/aurora-event.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
-import { protocolActions, ruleAction } from '../../sim/engine/charts/step.ts';
+import { protocolActions, ruleAction } from '../../sim/engine/charts/rule-action.ts';
 import { arm, type Delivery, type RuleResult, send } from '../../sim/engine/effect.ts';
 import type { SystemModel } from '../../sim/engine/model.ts';
 import { Timeline } from '../../sim/engine/timeline.ts';
-import type { FrameScheduler } from '../clock/frames.ts';
+import type { FrameScheduler } from '../clock/frame-scheduler.ts';
 import { type TimelineFactory, toRunTimeline } from '../run/run-timeline.ts';
 import { type PlayerDeps, TimelinePlayer } from './player.ts';
 

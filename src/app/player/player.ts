@@ -1,16 +1,16 @@
 import { createActor } from 'xstate';
-import { whyActIsNoOp } from '../../scenario/acts/already.ts';
+import { whyActIsNoOp } from '../../scenario/acts/preconditions.ts';
 import { MAX_INTERVENTIONS, type Run, type Scenario } from '../../scenario/run.ts';
-import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { World } from '../../sim/aurora/view/view-actors.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import { endOfInstant, type Micros, type Position, START_POSITION } from '../../sim/engine/time.ts';
-import { type SlicedTask, TimeSlice } from '../clock/errand.ts';
-import type { FrameScheduler } from '../clock/frames.ts';
-import type { Grain, PlayerState, StepDirection } from '../run/contract.ts';
-import type { LoopRange } from '../run/course.ts';
+import type { FrameScheduler } from '../clock/frame-scheduler.ts';
+import { type SlicedTask, TimeSlice } from '../clock/sliced-task.ts';
+import type { LoopRange } from '../run/playback-bounds.ts';
+import type { Grain, PlayerState, StepDirection } from '../run/player-interface.ts';
 import {
   type ActContext,
   appendAct,
@@ -35,13 +35,13 @@ import type {
   WaitCondition,
 } from '../run/run-player.ts';
 import type { RunFork, TimelineFactory } from '../run/run-timeline.ts';
-import { ChangeNotifier } from './audience.ts';
+import { ChangeNotifier } from './change-notifier.ts';
 import { FrameLoop, type TickKind } from './frame-loop.ts';
+import { PlaybackController } from './playback-controller.ts';
 import { playerMachine } from './player-machine.ts';
 import { Playhead } from './playhead.ts';
-import { PlaybackController } from './running.ts';
 import type { EventClassifier, StepGoal } from './step-target.ts';
-import { TaskRunner } from './under-way.ts';
+import { TaskRunner } from './task-runner.ts';
 
 /** A long way is shown this often. */
 const SEEK_PROGRESS_INTERVAL_MS = 250;

@@ -1,6 +1,6 @@
 import type { Run } from '../../scenario/run.ts';
-import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
-import { findNewWriter } from '../../sim/aurora/narration/handover.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
+import { findNewWriter } from '../../sim/aurora/narration/writer-change.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { INITIAL_WRITER_ID } from '../../sim/aurora/volume/topology.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
@@ -11,8 +11,8 @@ import {
   type Position,
   START_POSITION,
 } from '../../sim/engine/time.ts';
-import { EVENTS_PER_CLOCK_CHECK, type SlicedTask, type TimeSlice } from '../clock/errand.ts';
-import type { Grain } from '../run/contract.ts';
+import { EVENTS_PER_CLOCK_CHECK, type SlicedTask, type TimeSlice } from '../clock/sliced-task.ts';
+import type { Grain } from '../run/player-interface.ts';
 import type { RunTimeline, TimelineFactory } from '../run/run-timeline.ts';
 import { SlowdownMeter, stepAnimationMs } from './playback.ts';
 import {

@@ -1,7 +1,7 @@
-import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import { type Position, START_POSITION } from '../../sim/engine/time.ts';
-import { EVENTS_PER_CLOCK_CHECK, type SlicedTask, type TimeSlice } from '../clock/errand.ts';
-import type { Grain } from '../run/contract.ts';
+import { EVENTS_PER_CLOCK_CHECK, type SlicedTask, type TimeSlice } from '../clock/sliced-task.ts';
+import type { Grain } from '../run/player-interface.ts';
 import type { RunTimeline } from '../run/run-timeline.ts';
 
 /** Which events end a step, for the grains that skip some. */

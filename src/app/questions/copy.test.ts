@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
-import type { TextItem } from '../../graphics/scene/drawing/display.ts';
+import type { TextItem } from '../../graphics/scene/drawing/display-list.ts';
 import { encloses } from '../../graphics/scene/drawing/geometry.ts';
+import { createQuestionViewport } from '../../graphics/scene/lesson-diagrams/question-viewport.ts';
 import { estimateTextWidth } from '../../graphics/scene/measure.testkit.ts';
 import { findIllegibleTexts } from '../../graphics/scene/texts.testkit.ts';
-import { createQuestionViewport } from '../../graphics/scene/world/question-room.ts';
-import { createSegmentRenderer } from '../../lessons/questions/copy/copy-picture.ts';
+import { createSegmentRenderer } from '../../lessons/questions/segment/segment-picture.ts';
 import { PRESETS } from '../../scenario/presets.ts';
-import { openTestQuestion } from './asking.testkit.ts';
+import { openTestQuestion } from './question-controller.testkit.ts';
 
 const ROOMS = [
   createQuestionViewport(1_440, 900),

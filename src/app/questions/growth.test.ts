@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { withEngine } from '../../scenario/run.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
-import { openTestQuestion } from './asking.testkit.ts';
+import { openTestQuestion } from './question-controller.testkit.ts';
 
 /** Which pages a group has, and which machines keep them. */
 const keptIn = ({ groups }: ClusterView) =>

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { PRESETS } from '../../scenario/presets.ts';
-import { openTestQuestion } from './asking.testkit.ts';
+import { openTestQuestion } from './question-controller.testkit.ts';
 
 it('looks from the volume down to a page of any run, and up again', async () => {
   const { questions, player } = await openTestQuestion('writer');

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { compareWithMysql } from '../../scenario/comparison/compare.ts';
 import { millis } from '../../sim/engine/time.ts';
-import { openTestQuestion } from './asking.testkit.ts';
+import { openTestQuestion } from './question-controller.testkit.ts';
 
 const msText = (us: number): string => (us / 1_000).toFixed(1);
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { openTestQuestion } from './asking.testkit.ts';
+import { openTestQuestion } from './question-controller.testkit.ts';
 
 it('adds three copies, and takes them back', async () => {
   const { caption, runAction, openingDurationMs, player, questions, playUntilPaused } =

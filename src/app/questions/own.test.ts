@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Act } from '../../sim/aurora/intervention.ts';
-import { currentWriter } from '../../status/components/machines.ts';
-import { openTestQuestion } from './asking.testkit.ts';
+import { currentWriter } from '../../status/components/nodes.ts';
+import { openTestQuestion } from './question-controller.testkit.ts';
 
 describe('a cluster of one’s own', () => {
   it('says what everybody waits for, and the deed ends the wait', async () => {

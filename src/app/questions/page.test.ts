@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { QuestionMoment } from '../../lessons/questions/question.ts';
-import { segmentContentsView } from '../../sim/aurora/view/view-copy.ts';
-import { openTestQuestion } from './asking.testkit.ts';
+import { segmentContentsView } from '../../sim/aurora/view/view-segment-contents.ts';
+import { openTestQuestion } from './question-controller.testkit.ts';
 
 const hostOf = ({ group }: QuestionMoment, segment: string): string | undefined =>
   group.segments.find(({ id }) => id === segment)?.host;

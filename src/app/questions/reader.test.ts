@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { NoteOf } from '../../sim/aurora/notes/notes.ts';
-import { findInstanceView } from '../../status/components/machines.ts';
-import { openTestQuestion } from './asking.testkit.ts';
+import { findInstanceView } from '../../status/components/nodes.ts';
+import { openTestQuestion } from './question-controller.testkit.ts';
 
 type Asked = Awaited<ReturnType<typeof openTestQuestion>>;
 

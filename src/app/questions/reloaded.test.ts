@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { openTestQuestion } from './asking.testkit.ts';
+import { openTestQuestion } from './question-controller.testkit.ts';
 
 it('keeps where the sliders stand', async () => {
   const { questions, reload, caption } = await openTestQuestion('odds');

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { createTimeline } from '../../scenario/open.ts';
 import type { Run } from '../../scenario/run.ts';
-import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import { seconds } from '../../sim/engine/time.ts';
-import { openTestQuestion } from './asking.testkit.ts';
+import { openTestQuestion } from './question-controller.testkit.ts';
 
 /** What happened in a run, told by itself: notes with their times. */
 function notesOf(run: Run, untilUs: number) {

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { locateLastInsertedRow } from '../../lessons/questions/row/found.ts';
-import { segmentContentsView } from '../../sim/aurora/view/view-copy.ts';
+import { locateLastInsertedRow } from '../../lessons/questions/row/row-location.ts';
+import { segmentContentsView } from '../../sim/aurora/view/view-segment-contents.ts';
 import { findRowInLeaf } from '../../sim/database/reads/tree.ts';
-import { openTestQuestion } from './asking.testkit.ts';
+import { openTestQuestion } from './question-controller.testkit.ts';
 
 /** Asks the question, and types into its field as somebody does who reads it. */
 async function typing() {

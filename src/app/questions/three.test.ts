@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { createTimeline } from '../../scenario/open.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import type { RunPlayer } from '../run/run-player.ts';
-import { openTestQuestion } from './asking.testkit.ts';
+import { openTestQuestion } from './question-controller.testkit.ts';
 
 const ASKS: Statement = {
   kind: 'select',

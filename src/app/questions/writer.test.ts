@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { currentWriter } from '../../status/components/machines.ts';
-import { openTestQuestion } from './asking.testkit.ts';
+import { currentWriter } from '../../status/components/nodes.ts';
+import { openTestQuestion } from './question-controller.testkit.ts';
 
 it('loses nothing when the writer dies, and goes on writing at a replica', async () => {
   const { caption, runAction, openingDurationMs, player, questions } =

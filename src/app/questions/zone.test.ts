@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { openTestQuestion } from './asking.testkit.ts';
+import { openTestQuestion } from './question-controller.testkit.ts';
 
 /** Another run may answer a read before anybody asks for one. */
 const SEEDS = [114, 1, 2, 3, 4, 5];

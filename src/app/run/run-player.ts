@@ -1,11 +1,11 @@
 import type { Run } from '../../scenario/run.ts';
-import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { World } from '../../sim/aurora/view/view-actors.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import type { Micros, Position } from '../../sim/engine/time.ts';
-import type { Player } from './contract.ts';
-import type { LoopRange } from './course.ts';
+import type { LoopRange } from './playback-bounds.ts';
+import type { Player } from './player-interface.ts';
 import type { RunFork } from './run-timeline.ts';
 
 /** A run left behind when its past was changed: it can be returned to. */

@@ -1,5 +1,5 @@
 import type { Run } from '../../scenario/run.ts';
-import type { AuroraEvent, AuroraSystem } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent, AuroraSystem } from '../../sim/aurora/aurora-event.ts';
 import type { Intervention } from '../../sim/aurora/intervention.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { World } from '../../sim/aurora/view/view-actors.ts';

@@ -1,4 +1,4 @@
-import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import { endOfInstant, millis } from '../../sim/engine/time.ts';
 import type { RunPlayer } from './run-player.ts';
 

@@ -1,6 +1,6 @@
 import type { WorkloadConfig } from '../../sim/database/workload.ts';
 import { comparePositions } from '../../sim/engine/time.ts';
-import type { Player } from './contract.ts';
+import type { Player } from './player-interface.ts';
 
 /** The steady workload as it stands now: the scenario's, or what somebody last set it to. */
 export function currentWorkload(player: Pick<Player, 'run' | 'position'>): WorkloadConfig {

@@ -1,14 +1,14 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
+import { type ActionPreviewSlice, actionPreviewSlice } from './action-preview.ts';
 import { type ConnectionSlice, connectionSlice } from './connection.ts';
 import { type EventFilterSlice, eventFilterSlice } from './event-filter.ts';
-import { type ActionPreviewSlice, actionPreviewSlice } from './foreseen.ts';
-import { type UiSlice, uiSlice } from './look.ts';
 import { type SettingsSlice, settingsSlice } from './settings.ts';
 import { type SqlSlice, sqlSlice } from './sql-sessions.ts';
 import type { SettingsStorage } from './storage.ts';
 import { type StorySlice, storySlice } from './story.ts';
 import { type SummarySlice, summarySlice } from './summary.ts';
 import { type ToastSlice, toastSlice } from './toasts.ts';
+import { type UiSlice, uiSlice } from './ui-state.ts';
 
 /**
  * Everything the page shows that is not the run itself, and the summary React reads of the run.
@@ -41,9 +41,8 @@ export function createAppStore(storage: SettingsStorage): AppStore {
 }
 
 export type { EntityKind, EntityRef } from '../../graphics/scene/drawing/picture.ts';
+export type { ActionPreviewState } from './action-preview.ts';
 export type { EventFilter, FilterChip, PauseReason } from './event-filter.ts';
-export type { ActionPreviewState } from './foreseen.ts';
-export type { DialogName, FleetLayoutMode, FleetScale } from './look.ts';
 export type {
   ResultTable,
   SqlHistoryEntry,
@@ -54,3 +53,4 @@ export type {
 export type { AnnouncementVerbosity, MotionSetting, ThemeSetting } from './storage.ts';
 export type { EngineFault, EventListRow, PlayerSummary, StatusSummary } from './summary.ts';
 export type { Toast } from './toasts.ts';
+export type { DialogName, FleetLayoutMode, FleetScale } from './ui-state.ts';

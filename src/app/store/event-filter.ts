@@ -1,4 +1,4 @@
-import type { NarrationLevel } from '../../sim/aurora/narration/beats.ts';
+import type { NarrationLevel } from '../../sim/aurora/narration/key-events.ts';
 import type { SliceCreator } from './slice.ts';
 
 export type FilterChip = 'selection' | 'transaction' | 'failures' | 'reads' | 'changes';

@@ -1,9 +1,9 @@
 import { LABEL_DENSITIES, type LabelDensity } from '../../graphics/scene/drawing/labels.ts';
 import { PALETTE_NAMES, type PaletteName } from '../../graphics/scene/theme/palettes.ts';
 import { parseQuestionScreenName, type QuestionScreenName } from '../../lessons/questions/names.ts';
-import { parseStepRef } from '../../lessons/steps/place.ts';
+import { parseStepRef } from '../../lessons/steps/step-ref.ts';
 import type { PaceMode } from '../player/guided-pace.ts';
-import { SETTINGS_STORAGE_KEY } from './stored.ts';
+import { SETTINGS_STORAGE_KEY } from './raw-settings.ts';
 
 /** The part of `localStorage` that is used; null when the browser refuses to hand it out at all. */
 export interface KeyValueStorage {

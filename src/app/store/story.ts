@@ -1,4 +1,4 @@
-import type { StoryStepRef } from '../../lessons/steps/place.ts';
+import type { StoryStepRef } from '../../lessons/steps/step-ref.ts';
 import type { SliceCreator } from './slice.ts';
 
 /** The lists of the story, one of which shows while nobody reads a step. */

@@ -1,12 +1,12 @@
 import type { Intervention } from '../../sim/aurora/intervention.ts';
-import type { NarrationLine } from '../../sim/aurora/narration/told.ts';
+import type { NarrationLine } from '../../sim/aurora/narration/narration-line.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { type Position, START_POSITION } from '../../sim/engine/time.ts';
-import type { SuggestedAction } from '../../status/cluster/help.ts';
-import { type CheckerVerdict, EMPTY_VERDICT } from '../reading/verdict.ts';
-import type { PlayerState } from '../run/contract.ts';
-import type { LoopRange } from '../run/course.ts';
+import type { SuggestedAction } from '../../status/cluster/suggested-actions.ts';
+import type { LoopRange } from '../run/playback-bounds.ts';
+import type { PlayerState } from '../run/player-interface.ts';
 import type { RunBranch, SeekProgress, SkippedRange } from '../run/run-player.ts';
+import { type CheckerVerdict, EMPTY_VERDICT } from '../selectors/verdict.ts';
 import type { SliceCreator } from './slice.ts';
 
 /** One row of the Events panel: an account, and where it belongs. */

@@ -1,9 +1,9 @@
 import type { Run } from '../../scenario/run.ts';
-import type { FrameScheduler } from '../clock/frames.ts';
+import type { FrameScheduler } from '../clock/frame-scheduler.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import type { AppStore } from '../store/app-store.ts';
 import type { ViewTab } from '../store/views.ts';
-import { linkUiFromState } from './link-look.ts';
+import { linkUiFromState } from './link-ui.ts';
 
 /** The page's address and clipboard. */
 export interface UrlAdapter {

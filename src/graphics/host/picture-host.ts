@@ -1,6 +1,6 @@
 import type { CameraTransform } from '../render/camera.ts';
 import { type CanvasSurface, createCanvasSurface } from '../render/surface.ts';
-import type { DisplayItem, Scene } from '../scene/drawing/display.ts';
+import type { DisplayItem, Scene } from '../scene/drawing/display-list.ts';
 import {
   type HitTarget,
   hitTargetAt,
@@ -8,11 +8,11 @@ import {
   type Viewport,
 } from '../scene/drawing/picture.ts';
 import type { Theme } from '../scene/theme/palettes.ts';
+import { currentTheme, watchTheme } from './current-theme.ts';
 import { createElement } from './dom.ts';
-import { createRenderErrorAlert } from './fault-note.ts';
+import { HitTargetButtons, type HitTargetHandlers } from './hit-target-buttons.ts';
 import styles from './picture.module.css';
-import { HitTargetButtons, type HitTargetHandlers } from './spot-buttons.ts';
-import { currentTheme, watchTheme } from './theme-now.ts';
+import { createRenderErrorAlert } from './render-error.ts';
 
 /** Makes the picture of a moment. */
 export type DrawPicture<S extends HitTarget> = (viewport: Viewport) => Picture<S>;

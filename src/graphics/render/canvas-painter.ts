@@ -11,7 +11,7 @@ import type {
   RectItem,
   TextItem,
   TrailItem,
-} from '../scene/drawing/display.ts';
+} from '../scene/drawing/display-list.ts';
 import type { SpriteCache } from './sprites.ts';
 import { TRAIL_TAPERS, taperedOutline } from './taper.ts';
 

@@ -1,4 +1,4 @@
-import type { MeasureText } from '../scene/drawing/display.ts';
+import type { MeasureText } from '../scene/drawing/display-list.ts';
 
 /** More texts than this are not remembered: most would never be asked for again. */
 const MAX_CACHED_WIDTHS = 4_000;

@@ -1,4 +1,4 @@
-import type { ExportFigure } from '../scene/drawing/plate.ts';
+import type { ExportFigure } from '../scene/drawing/export-figure.ts';
 import { paintItems } from './canvas-painter.ts';
 import { createSpriteCache } from './sprites.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Scene } from '../scene/drawing/display.ts';
+import type { Scene } from '../scene/drawing/display-list.ts';
 import { isZoomGesture } from './camera.ts';
 import { renderSceneSvg, SvgDefinitions } from './svg-painter.ts';
 import { taperedOutline } from './taper.ts';

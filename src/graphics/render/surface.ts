@@ -1,11 +1,11 @@
-import type { DirtyLayers, Scene } from '../scene/drawing/display.ts';
+import type { DirtyLayers, Scene } from '../scene/drawing/display-list.ts';
 import type { CameraTransform } from './camera.ts';
 import {
   type CanvasBuffer,
   createCanvasBuffer,
   LayerCompositor,
   resizeCanvasBuffer,
-} from './layers.ts';
+} from './layer-compositor.ts';
 import { createTextMeasurer } from './measure.ts';
 
 export interface CanvasSurface {

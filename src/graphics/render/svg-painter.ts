@@ -11,9 +11,9 @@ import type {
   Scene,
   TextItem,
   TrailItem,
-} from '../scene/drawing/display.ts';
-import type { ExportFigure } from '../scene/drawing/plate.ts';
-import { escapeXml } from './escaped.ts';
+} from '../scene/drawing/display-list.ts';
+import type { ExportFigure } from '../scene/drawing/export-figure.ts';
+import { escapeXml } from './escape-xml.ts';
 import { TRAIL_TAPERS, taperedOutline } from './taper.ts';
 
 const numberAt = (list: readonly number[], k: number): number => list[k] ?? 0;

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import type { DisplayItem, Rect, Scene, TextItem } from './drawing/display.ts';
+import { createClusterSceneBuilder, renderClusterScene } from './cluster/cluster-scene.ts';
+import type { DisplayItem, Rect, Scene, TextItem } from './drawing/display-list.ts';
 import { encloses, insetRect, overlaps, rect } from './drawing/geometry.ts';
 import { idleClusterView } from './fixtures.testkit.ts';
 import { clusterTopologyOf, layoutCluster } from './layout/layout.ts';
+import { hexagonShapeFor } from './lesson-diagrams/segments.ts';
 import { estimateTextWidth } from './measure.testkit.ts';
-import { type ReferenceFrame, referenceFrames, stillFrame } from './plates.testkit.ts';
-import { createClusterSceneBuilder, renderClusterScene } from './stage/cluster-scene.ts';
-import { hexagonShapeFor } from './world/copies.ts';
-import { diffScenes, findThemeMismatches, serializeScene } from './written.testkit.ts';
+import { type ReferenceFrame, referenceFrames, stillFrame } from './reference-frames.testkit.ts';
+import { diffScenes, findThemeMismatches, serializeScene } from './scene-snapshot.testkit.ts';
 
 const SIZES = [
   [320, 300],

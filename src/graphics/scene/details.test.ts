@@ -1,20 +1,24 @@
 /** The smaller parts: what changed, rulers, hits, ribbons, a rebuild in time. */
 import { describe, expect, it } from 'vitest';
-import { formatLsnRange, formatShortDuration } from './drawing/amount-words.ts';
-import { changeKeysOf } from './drawing/changed.ts';
-import { DEFAULT_DISPLAY_OPTIONS } from './drawing/look.ts';
+import { highlightOpacity } from './cluster/change-highlights.ts';
+import { featuredRebuild, renderClusterScene } from './cluster/cluster-scene.ts';
+import { hitTestMessage } from './cluster/hit-test-messages.ts';
+import {
+  layoutTrackTicks,
+  recentGroupLsns,
+  recordPresence,
+} from './cluster-parts/segment-track.ts';
+import { changeKeysOf } from './drawing/change-keys.ts';
+import { DEFAULT_DISPLAY_OPTIONS } from './drawing/display-options.ts';
+import { formatLsnRange, formatShortDuration } from './drawing/quantity-text.ts';
 import { idleClusterView } from './fixtures.testkit.ts';
 import { clusterTopologyOf, layoutCluster } from './layout/layout.ts';
-import { layoutTrackTicks, recentGroupLsns, recordPresence } from './machines/ruler.ts';
 import { estimateTextWidth } from './measure.testkit.ts';
-import { firstWriteView, pageRebuildView } from './plates.testkit.ts';
-import { featuredRebuild, renderClusterScene } from './stage/cluster-scene.ts';
-import { highlightOpacity } from './stage/lights.ts';
-import { hitTestMessage } from './stage/message-at.ts';
+import { bundleFlights } from './messages/flights.ts';
+import { rebuildAnimationAt } from './messages/rebuild-animation.ts';
+import { groupFlightsByEdge } from './messages/streams.ts';
+import { firstWriteView, pageRebuildView } from './reference-frames.testkit.ts';
 import { allStatesView } from './states.testkit.ts';
-import { bundleFlights } from './travel/flights.ts';
-import { rebuildAnimationAt } from './travel/rebuild-motion.ts';
-import { groupFlightsByEdge } from './travel/streams.ts';
 
 const view = idleClusterView();
 const layout = layoutCluster(

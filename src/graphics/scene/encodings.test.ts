@@ -1,15 +1,15 @@
 /** Colour is never the only difference between two states or two kinds. */
 import { describe, expect, it } from 'vitest';
 import type { FlightKind, HostView, QuorumMeterView } from '../../sim/aurora/view/view.ts';
-import type { DisplayItem } from './drawing/display.ts';
+import { renderClusterScene } from './cluster/cluster-scene.ts';
+import type { DisplayItem } from './drawing/display-list.ts';
+import { DEFAULT_DISPLAY_OPTIONS } from './drawing/display-options.ts';
 import { MESSAGE_GLYPHS } from './drawing/glyphs.ts';
 import { hexagonLogoPaths } from './drawing/hexagon.ts';
-import { DEFAULT_DISPLAY_OPTIONS } from './drawing/look.ts';
 import { idleClusterView, makeFlightView } from './fixtures.testkit.ts';
 import { clusterTopologyOf, layoutCluster } from './layout/layout.ts';
 import { estimateTextWidth } from './measure.testkit.ts';
-import { renderClusterScene } from './stage/cluster-scene.ts';
-import { flightPositionAt } from './travel/flight-path.ts';
+import { flightPositionAt } from './messages/flight-path.ts';
 
 const base = idleClusterView();
 const layout = layoutCluster(

@@ -1,9 +1,10 @@
 /** What goes wrong, and what is done about it, can be told without colour and is where one looks for it. */
 import { describe, expect, it } from 'vitest';
 import type { ClusterView, HostView, SegmentView } from '../../sim/aurora/view/view.ts';
-import type { FailoverPhase, RecoveryPhase } from '../../sim/aurora/volume/view-change.ts';
-import type { DisplayItem } from './drawing/display.ts';
-import { DEFAULT_DISPLAY_OPTIONS, type DisplayOptions } from './drawing/look.ts';
+import type { FailoverPhase, RecoveryPhase } from '../../sim/aurora/volume/control-views.ts';
+import { renderClusterScene } from './cluster/cluster-scene.ts';
+import type { DisplayItem } from './drawing/display-list.ts';
+import { DEFAULT_DISPLAY_OPTIONS, type DisplayOptions } from './drawing/display-options.ts';
 import {
   membershipChangeView,
   mixedFaultsView,
@@ -16,8 +17,7 @@ import {
 import { idleClusterView, makeFlightView } from './fixtures.testkit.ts';
 import { clusterTopologyOf, layoutCluster } from './layout/layout.ts';
 import { estimateTextWidth } from './measure.testkit.ts';
-import { renderClusterScene } from './stage/cluster-scene.ts';
-import { messageRoute } from './travel/routes.ts';
+import { messageRoute } from './messages/routes.ts';
 
 const base = idleClusterView();
 

@@ -1,12 +1,12 @@
 /** Moments in which something is being repaired, opened anew, grown, backed up or restored. */
 
 import type { ClusterView, GroupView, InstanceView } from '../../sim/aurora/view/view.ts';
-import { segmentId } from '../../sim/aurora/volume/topology.ts';
 import type {
   FailoverView,
   RecoveryView,
   TruncationRangeView,
-} from '../../sim/aurora/volume/view-change.ts';
+} from '../../sim/aurora/volume/control-views.ts';
+import { segmentId } from '../../sim/aurora/volume/topology.ts';
 import {
   DEFAULT_CLUSTER_SHAPE,
   hostOfSlot,

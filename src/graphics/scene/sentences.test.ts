@@ -2,13 +2,13 @@ import { max, range } from 'd3-array';
 import { describe, expect, it } from 'vitest';
 import { fleetFromView } from '../../analysis/history/fleet/fleet.ts';
 import { LogHistory } from '../../analysis/history/log-history.ts';
-import { interventionAt, recordRun } from '../../analysis/history/messages/played.testkit.ts';
+import { interventionAt, recordRun } from '../../analysis/history/messages/recorded-run.testkit.ts';
 import { MetricsHistory } from '../../analysis/history/metrics/metrics-history.ts';
 import { DEFAULT_RUN } from '../../scenario/presets.ts';
-import { describeFleet } from './fleet/fleet-words.ts';
+import { describeFleet } from './fleet/fleet-text.ts';
 import { renderLogPicture } from './log/log-picture.ts';
-import { lateAcksPlot } from './metrics/answers.ts';
-import { computeTimeRange } from './metrics/range.ts';
+import { lateAcksPlot } from './metrics/late-acks.ts';
+import { computeTimeRange } from './metrics/time-range.ts';
 import { renderSpacetimeDiagram } from './spacetime/diagram.ts';
 import { testViewport } from './texts.testkit.ts';
 

@@ -8,13 +8,13 @@ import type { Intervention } from '../../sim/aurora/intervention.ts';
 import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
 import { Kernel } from '../../sim/engine/kernel/kernel.ts';
 import { millis } from '../../sim/engine/time.ts';
-import type { Scene } from './drawing/display.ts';
-import { buildFleetPicture } from './fleet/fleet-sketch.ts';
+import type { Scene } from './drawing/display-list.ts';
+import { buildFleetPicture } from './fleet/fleet-picture.ts';
 import { renderLogPicture } from './log/log-picture.ts';
 import { estimateTextWidth } from './measure.testkit.ts';
+import { serializeScene } from './scene-snapshot.testkit.ts';
 import { renderSpacetimeDiagram } from './spacetime/diagram.ts';
 import { testViewport, VIEWPORT_SIZES } from './texts.testkit.ts';
-import { serializeScene } from './written.testkit.ts';
 
 const ROOMS = [VIEWPORT_SIZES[0], VIEWPORT_SIZES[2]] as const;
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { CHAPTERS } from '../chapters/chapters.ts';
-import { parseStepRef } from '../steps/place.ts';
-import { MISCONCEPTIONS } from './corrections.ts';
+import { parseStepRef } from '../steps/step-ref.ts';
+import { MISCONCEPTIONS } from './misconceptions.ts';
 
 describe('corrections', () => {
   it('are the twenty-two, each once', () => {

@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import { clusterTopologyOf, layoutCluster } from '../../graphics/scene/layout/layout.ts';
 import { DEFAULT_LINK, decodeLink, encodeLink } from '../../scenario/links/link.ts';
-import { createCheckerObserver } from '../../web/transcript/checked.ts';
-import { highlightKeysOf } from '../../web/workbench/stage/spot-names.ts';
+import { createCheckerObserver } from '../../web/transcript/checker-observer.ts';
+import { highlightKeysOf } from '../../web/workbench/stage/accessible-names.ts';
 import { evaluateCondition } from '../conditions/watch.ts';
 import { GLOSSARY } from '../glossary/glossary.ts';
 import { parseProse, proseToPlainText, wordCount } from '../glossary/prose.ts';
 import { stepTexts } from '../glossary/step-texts.ts';
-import { resolvePlaceholders } from '../steps/figures.ts';
-import { formatStepRef } from '../steps/place.ts';
-import { simulateChapter } from '../steps/walk.ts';
-import { stepRangeOf } from '../steps/way.ts';
+import { resolvePlaceholders } from '../steps/placeholders.ts';
+import { simulateChapter } from '../steps/simulate-chapter.ts';
+import { stepRangeOf } from '../steps/step-range.ts';
+import { formatStepRef } from '../steps/step-ref.ts';
 import { CHAPTERS } from './chapters.ts';
 
 it('gives every chapter and every step of it a name of its own', () => {

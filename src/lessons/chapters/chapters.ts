@@ -2,22 +2,22 @@ import type { Chapter } from '../steps/step.ts';
 import { KILL_A_NODE_CHAPTER } from './s00-kill-a-node.ts';
 import { TWO_TIERS_CHAPTER } from './s01-two-tiers.ts';
 import { SQL_TO_REDO_CHAPTER } from './s02-from-sql-to-redo.ts';
-import { RECORD_ROUTING_CHAPTER } from './s03-who-gets-the-record.ts';
+import { RECORD_ROUTING_CHAPTER } from './s03-record-routing.ts';
 import { STORAGE_NODE_CHAPTER } from './s04-inside-a-storage-node.ts';
-import { WRITE_QUORUM_CHAPTER } from './s05-four-of-six.ts';
-import { GAPS_AND_GOSSIP_CHAPTER } from './s06-lost-and-late.ts';
-import { READ_PATH_CHAPTER } from './s07-reading.ts';
+import { WRITE_QUORUM_CHAPTER } from './s05-write-quorum.ts';
+import { GAPS_AND_GOSSIP_CHAPTER } from './s06-gaps-and-gossip.ts';
+import { READ_PATH_CHAPTER } from './s07-read-path.ts';
 import { REPLICAS_CHAPTER } from './s08-replicas.ts';
-import { ZONE_FAILURE_CHAPTER } from './s09-zone-down.ts';
-import { SEGMENT_REPAIR_CHAPTER } from './s10-self-healing.ts';
+import { ZONE_FAILURE_CHAPTER } from './s09-zone-failure.ts';
+import { SEGMENT_REPAIR_CHAPTER } from './s10-segment-repair.ts';
 import { CRASH_RECOVERY_CHAPTER } from './s11-crash-recovery.ts';
 import { FAILOVER_CHAPTER } from './s12-failover.ts';
-import { VOLUME_GROWTH_CHAPTER } from './s13-growing.ts';
-import { MYSQL_COMPARISON_CHAPTER } from './s14-against-mirrored-mysql.ts';
-import { EVICTION_RULE_CHAPTER } from './s16-the-page-that-must-stay.ts';
-import { PGCL_DEFINITION_CHAPTER } from './s17-a-figure-against-its-definition.ts';
-import { FENCE_BEFORE_RECOVERY_CHAPTER } from './s18-promise-first.ts';
-import { HYDRATE_BEFORE_COUNTING_CHAPTER } from './s19-full-before-it-counts.ts';
+import { VOLUME_GROWTH_CHAPTER } from './s13-volume-growth.ts';
+import { MYSQL_COMPARISON_CHAPTER } from './s14-mysql-comparison.ts';
+import { EVICTION_RULE_CHAPTER } from './s16-eviction-rule.ts';
+import { PGCL_DEFINITION_CHAPTER } from './s17-pgcl-definition.ts';
+import { FENCE_BEFORE_RECOVERY_CHAPTER } from './s18-fence-before-recovery.ts';
+import { HYDRATE_BEFORE_COUNTING_CHAPTER } from './s19-hydrate-before-counting.ts';
 
 /** The story, in order. */
 export const CHAPTERS: readonly Chapter[] = [

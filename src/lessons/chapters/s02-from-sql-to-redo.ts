@@ -1,5 +1,5 @@
-import { QUESTION_TITLES } from '../../scenario/asks.ts';
-import { insertOrder } from '../setup/deeds.ts';
+import { QUESTION_TITLES } from '../../scenario/question-titles.ts';
+import { insertOrder } from '../setup/lesson-acts.ts';
 import { idleClusterOpening } from '../setup/openings.ts';
 import type { Chapter } from '../steps/step.ts';
 

@@ -1,4 +1,4 @@
-import { insertOrder, insertOrders } from '../setup/deeds.ts';
+import { insertOrder, insertOrders } from '../setup/lesson-acts.ts';
 import { idleClusterOpening } from '../setup/openings.ts';
 import type { Chapter } from '../steps/step.ts';
 

@@ -1,7 +1,7 @@
-import { QUESTION_TITLES } from '../../scenario/asks.ts';
 import { NO_FAILURE_DETECTION } from '../../scenario/demonstrations/demonstration.ts';
 import { PUBLISHED_REPLICA_LAG_TEXT } from '../../scenario/published.ts';
-import { insertOrder, readOneOrder, steadyLoadAct, updateOrder } from '../setup/deeds.ts';
+import { QUESTION_TITLES } from '../../scenario/question-titles.ts';
+import { insertOrder, readOneOrder, steadyLoadAct, updateOrder } from '../setup/lesson-acts.ts';
 import { idleClusterOpening } from '../setup/openings.ts';
 import type { Chapter } from '../steps/step.ts';
 

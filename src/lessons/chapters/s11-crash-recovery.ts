@@ -6,7 +6,7 @@ import {
   userSessionId,
 } from '../../scenario/demonstrations/demonstration.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
-import { insertOrder } from '../setup/deeds.ts';
+import { insertOrder } from '../setup/lesson-acts.ts';
 import { idleClusterOpening } from '../setup/openings.ts';
 import type { Chapter } from '../steps/step.ts';
 

@@ -1,11 +1,11 @@
-import { QUESTION_TITLES } from '../../scenario/asks.ts';
 import {
   insertOrderStatement,
   selectAllOrdersStatement,
   sqlAct,
   userSessionId,
 } from '../../scenario/demonstrations/demonstration.ts';
-import { insertOrder } from '../setup/deeds.ts';
+import { QUESTION_TITLES } from '../../scenario/question-titles.ts';
+import { insertOrder } from '../setup/lesson-acts.ts';
 import { idleClusterOpening, openingAfterActs } from '../setup/openings.ts';
 import type { Chapter } from '../steps/step.ts';
 

@@ -1,4 +1,4 @@
-import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { AppendLog } from '../../sim/engine/containers/append-log.ts';
@@ -9,7 +9,7 @@ import {
   notePatternsOf,
   type StoryCondition,
 } from './condition.ts';
-import { evaluateStateCondition } from './question.ts';
+import { evaluateStateCondition } from './state-condition.ts';
 
 /** Ranks are taken of so many at most. */
 const MAX_RECENT_NOTES = 1_000;

@@ -1,5 +1,5 @@
 import type { Chapter } from '../steps/step.ts';
-import { glossaryTermsUsedIn } from './explained.ts';
+import { glossaryTermsUsedIn } from './auto-terms.ts';
 import { isTermKey, type TermKey } from './glossary.ts';
 import { markedTermsIn, stepTexts } from './step-texts.ts';
 

@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it, vi } from 'vitest';
-import { validateExperimentQuery } from '../../analysis/experiments/asked-problems.ts';
+import { validateExperimentQuery } from '../../analysis/experiments/validate-query.ts';
 import { createPausedTestApp, createTestApp } from '../../app/app.testkit.ts';
 import { decodeLink } from '../../scenario/links/link.ts';
-import { findPresetRun, type PositionedRun } from '../../scenario/openings.ts';
+import { findPresetRun, type PositionedRun } from '../../scenario/preset-run.ts';
 import type { LogRecord } from '../../sim/aurora/volume/record.ts';
 import { endOfInstant, millis } from '../../sim/engine/time.ts';
-import { formatStepRef } from '../steps/place.ts';
+import { formatStepRef } from '../steps/step-ref.ts';
 import { SYSTEM_COMPARISONS } from './comparisons.ts';
 import { PAPER_GUIDE } from './guide.ts';
 import { sectionAnchor } from './papers.ts';

@@ -4,10 +4,10 @@
  */
 
 import { DEFAULT_LINK, encodeLink } from '../../scenario/links/link.ts';
-import { findPresetRun } from '../../scenario/openings.ts';
+import { findPresetRun } from '../../scenario/preset-run.ts';
 import { millis } from '../../sim/engine/time.ts';
+import type { GuideLinkTarget, PaperClaim } from './paper-claim.ts';
 import { type PaperYear, sectionAnchor } from './papers.ts';
-import type { GuideLinkTarget, PaperClaim } from './row.ts';
 import { SIGMOD_2017_CLAIMS } from './sigmod-2017.ts';
 import { SIGMOD_2018_CLAIMS } from './sigmod-2018.ts';
 

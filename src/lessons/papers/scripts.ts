@@ -10,7 +10,7 @@ import {
   updateOrderStatement,
   userSessionId,
 } from '../../scenario/demonstrations/demonstration.ts';
-import type { PositionedRun } from '../../scenario/openings.ts';
+import type { PositionedRun } from '../../scenario/preset-run.ts';
 import { seconds } from '../../sim/engine/time.ts';
 
 /** Runs for sections that no preset covers. Their links carry the whole script. */

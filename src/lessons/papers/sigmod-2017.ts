@@ -1,5 +1,5 @@
 import { PAPER_LOAD_DEMO } from '../../scenario/comparison/paper-load.ts';
-import type { PaperClaim } from './row.ts';
+import type { PaperClaim } from './paper-claim.ts';
 import { ONLINE_DDL_RUN, ZERO_DOWNTIME_PATCH_RUN } from './scripts.ts';
 
 const CALIBRATION_CAVEAT = 'The run is calibrated to the paper, so it is not a benchmark.';

@@ -1,4 +1,4 @@
-import type { PaperClaim } from './row.ts';
+import type { PaperClaim } from './paper-claim.ts';
 
 export const SIGMOD_2018_CLAIMS: readonly PaperClaim[] = [
   {

@@ -1,5 +1,5 @@
+import { deepEqual } from '../../scenario/json-values.ts';
 import { createWorld } from '../../scenario/open.ts';
-import { deepEqual } from '../../scenario/plain.ts';
 import type { Run } from '../../scenario/run.ts';
 import { clusterSettingsOf } from '../../sim/aurora/settings/config.ts';
 import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';

@@ -1,4 +1,4 @@
-import type { PositionedRun } from '../../scenario/openings.ts';
+import type { PositionedRun } from '../../scenario/preset-run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { isInstanceId, isReplicaId } from '../../sim/aurora/volume/topology.ts';
 import type { StoryCondition } from '../conditions/condition.ts';

@@ -7,7 +7,7 @@ import {
   userSessionId,
 } from '../../scenario/demonstrations/demonstration.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
-import { crashAllActs, insertOrder, partitionActs } from '../setup/deeds.ts';
+import { crashAllActs, insertOrder, partitionActs } from '../setup/lesson-acts.ts';
 import { openingWithTimedActs, type TimedActs } from '../setup/openings.ts';
 import type { Puzzle } from './puzzle.ts';
 

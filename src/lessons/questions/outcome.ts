@@ -1,10 +1,10 @@
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { millis } from '../../sim/engine/time.ts';
-import { findFailoverTarget } from '../../status/cluster/heir.ts';
-import { currentWriter, isNodeReachable } from '../../status/components/machines.ts';
+import { findFailoverTarget } from '../../status/cluster/failover-target.ts';
+import { currentWriter, isNodeReachable } from '../../status/components/nodes.ts';
+import { isVolumeOpenedEvent, UNTIL_NEW_WRITER, untilCommits } from './pause-conditions.ts';
 import type { PauseCondition } from './question.ts';
-import { isVolumeOpenedEvent, UNTIL_NEW_WRITER, untilCommits } from './until.ts';
 
 /** A machine takes 50 ms to start, and sometimes much longer until somebody tells it what it missed. */
 export const RESTART_TIMING = { timeoutUs: millis(500), rateUs: 100_000 } as const;

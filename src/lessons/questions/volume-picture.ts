@@ -1,4 +1,4 @@
-import type { MeasureText } from '../../graphics/scene/drawing/display.ts';
+import type { MeasureText } from '../../graphics/scene/drawing/display-list.ts';
 import type { HitTarget } from '../../graphics/scene/drawing/picture.ts';
 import {
   drawVolumeCapacity,
@@ -7,7 +7,7 @@ import {
   layoutVolume,
   type VolumeLayout,
   volumeBoxes,
-} from '../../graphics/scene/world/volume.ts';
+} from '../../graphics/scene/lesson-diagrams/volume.ts';
 import {
   VOLUME_SIZE_LIMITS,
   type VolumeSizeLimit,
@@ -15,10 +15,10 @@ import {
 import type { GroupView } from '../../sim/aurora/view/view.ts';
 import { countFreePages } from '../../sim/database/pages/layout.ts';
 import { formatCount, formatNumber } from '../../text/format.ts';
-import { groupHitTargets } from './group-spots.ts';
-import { createLayeredRenderer } from './layered.ts';
-import { powerHitTargets } from './machine-spots.ts';
-import { reconstructLatestPage } from './newest-page.ts';
+import { groupHitTargets } from './group-hit-targets.ts';
+import { reconstructLatestPage } from './latest-page.ts';
+import { createLayeredRenderer } from './layered-renderer.ts';
+import { powerHitTargets } from './power-hit-targets.ts';
 import type { QuestionMoment, QuestionRenderer } from './question.ts';
 
 const latestLimit = VOLUME_SIZE_LIMITS.at(-1);

@@ -1,6 +1,6 @@
 import { withActs } from '../../scenario/acts/lesson-action.ts';
 import { BASE_CONFIG, IDLE_CONFIG } from '../../scenario/demonstrations/base-config.ts';
-import type { PositionedRun } from '../../scenario/openings.ts';
+import type { PositionedRun } from '../../scenario/preset-run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import { endOfInstant, millis, START_POSITION } from '../../sim/engine/time.ts';

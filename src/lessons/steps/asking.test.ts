@@ -9,11 +9,11 @@ import { millis } from '../../sim/engine/time.ts';
 import { CRASH_RECOVERY_CHAPTER } from '../chapters/s11-crash-recovery.ts';
 import type { NotePattern, StoryCondition } from '../conditions/condition.ts';
 import { evaluateCondition } from '../conditions/watch.ts';
-import { insertOrder } from '../setup/deeds.ts';
+import { insertOrder } from '../setup/lesson-acts.ts';
 import { idleClusterOpening } from '../setup/openings.ts';
-import { resolvePlaceholders } from './figures.ts';
+import { resolvePlaceholders } from './placeholders.ts';
+import { type SimulatedStep, simulateChapter } from './simulate-chapter.ts';
 import type { Chapter, StoryStep } from './step.ts';
-import { type SimulatedStep, simulateChapter } from './walk.ts';
 
 /** A step that does something to a quiet cluster, as it goes. */
 function walked(changes: Pick<StoryStep, 'action' | 'until'> & Partial<StoryStep>): SimulatedStep {

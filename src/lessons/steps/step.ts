@@ -1,5 +1,5 @@
 import type { LessonAction } from '../../scenario/acts/lesson-action.ts';
-import type { PositionedRun } from '../../scenario/openings.ts';
+import type { PositionedRun } from '../../scenario/preset-run.ts';
 import type { NotePattern, StoryCondition } from '../conditions/condition.ts';
 
 /** The views of the page, as a step asks for them. */

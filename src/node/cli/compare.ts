@@ -1,19 +1,19 @@
 import {
-  compareWithMysql,
-  PUBLISHED_IO_RESULTS,
-  type SystemComparison,
-} from '../../scenario/comparison/compare.ts';
-import {
   calibrationCaveats,
   type IoComparisonCaveats,
   ioComparisonCaveats,
   KEY_DIFFERENCE_TEXT,
-} from '../../scenario/comparison/explained.ts';
+} from '../../scenario/comparison/caveats.ts';
+import {
+  compareWithMysql,
+  PUBLISHED_IO_RESULTS,
+  type SystemComparison,
+} from '../../scenario/comparison/compare.ts';
 import { runWithStallLink } from '../../scenario/links/stall-link.ts';
 import type { Run } from '../../scenario/run.ts';
 import { ok, type Result } from '../../sim/engine/result.ts';
 import { loadScenarioInput } from './input.ts';
-import { createProgressReporter } from './long/progress.ts';
+import { createProgressReporter } from './long-running/progress.ts';
 import type { CliCommand } from './program.ts';
 
 type CompareCommand = Extract<CliCommand, { readonly name: 'compare' }>;

@@ -2,13 +2,13 @@ import { writeFileSync } from 'node:fs';
 import { encodeLink } from '../../scenario/links/link.ts';
 import { formatPosition } from '../../scenario/position.ts';
 import type { Run } from '../../scenario/run.ts';
-import { type NodeEvent, toNodeEvents } from '../../scenario/tools/machine-events.ts';
+import { type NodeEvent, toNodeEvents } from '../../scenario/tools/node-events.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
 import { endOfInstant, type Micros } from '../../sim/engine/time.ts';
 import { formatCount } from '../../text/format.ts';
 import { loadScenarioInput } from './input.ts';
-import { simulateUntil } from './played.ts';
 import type { CliCommand } from './program.ts';
+import { simulateUntil } from './simulate-until.ts';
 
 /** A run as another tool reads it, and what has to be said beside it. */
 export interface ExportOutput {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { decodeLink } from '../../scenario/links/link.ts';
-import { runSchedule } from '../../verify/fuzz/carry-out.ts';
+import { runSchedule } from '../../verify/fuzz/run-schedule.ts';
 import FOUND from './found.json' with { type: 'json' };
 
 /** Runs that broke a rule once, each as its link, so that they stay the same however schedules are drawn. */

@@ -1,5 +1,5 @@
 import { existsSync, readFileSync, realpathSync, renameSync, writeFileSync } from 'node:fs';
-import { isRecord } from '../../scenario/plain.ts';
+import { isRecord } from '../../scenario/json-values.ts';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
 import { EMPTY_FUZZ_TOTALS, type FuzzTotals } from './fuzz-report.ts';

@@ -1,4 +1,4 @@
-import { encodeFailureLink } from '../../analysis/experiments/broken/broken-run.ts';
+import { encodeFailureLink } from '../../analysis/experiments/broken-rule/failure-run.ts';
 import type { BatchRequest } from '../../analysis/experiments/experiment.ts';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
@@ -21,9 +21,9 @@ import {
   medianEventsInThousands,
   uncoveredTransitions,
 } from './fuzz-report.ts';
-import { listenForStop } from './long/on-stop.ts';
+import { listenForStop } from './long-running/stop-listener.ts';
 import type { CliCommand } from './program.ts';
-import { createShardedJob, type ShardedJob } from './shards/question.ts';
+import { createShardedJob, type ShardedJob } from './shards/sharded-job.ts';
 import { childProcessThreads, runBatchesInParallel } from './shards/workers.ts';
 
 type FuzzCommand = Extract<CliCommand, { readonly name: 'fuzz' }>;

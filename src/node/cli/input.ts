@@ -2,12 +2,12 @@ import { closeSync, existsSync, openSync, readSync } from 'node:fs';
 import { parseScenarioFile, type SavedViewState } from '../../scenario/files/file.ts';
 import { decodeFileText, MAX_FILE_BYTES } from '../../scenario/files/file-text.ts';
 import { findPublicBaseUrl } from '../../scenario/files/run-page.ts';
-import { unescapeAndJoinLines } from '../../scenario/links/forwarded.ts';
+import { unescapeAndJoinLines } from '../../scenario/links/extract-links.ts';
 import { decodeLink, findLinkInText } from '../../scenario/links/link.ts';
-import { collectLoadWarnings } from '../../scenario/links/remarks.ts';
-import { findPresetRun } from '../../scenario/openings.ts';
+import { collectLoadWarnings } from '../../scenario/links/load-warnings.ts';
+import { findPresetRun } from '../../scenario/preset-run.ts';
 import { PRESETS } from '../../scenario/presets.ts';
-import { formatTruncatedList } from '../../scenario/quoted.ts';
+import { formatTruncatedList } from '../../scenario/quote.ts';
 import type { Run } from '../../scenario/run.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
 

@@ -1,17 +1,23 @@
-import { formatExperimentQuery, parseExperimentQuery } from '../../analysis/experiments/asked.ts';
-import { validateExperimentQuery } from '../../analysis/experiments/asked-problems.ts';
-import { mutationFromSettings } from '../../analysis/experiments/broken/asked-rule.ts';
 import {
   BROKEN_RULE_CROSS_CHECK,
   buildCounterexampleReport,
-} from '../../analysis/experiments/broken/broken-report.ts';
-import { FIND_VIOLATIONS_EXPERIMENT } from '../../analysis/experiments/broken/find-broken.ts';
-import { SHRINK_FAILURES_EXPERIMENT } from '../../analysis/experiments/broken/shorten-broken.ts';
+} from '../../analysis/experiments/broken-rule/counterexample-report.ts';
+import { FIND_VIOLATIONS_EXPERIMENT } from '../../analysis/experiments/broken-rule/find-violations.ts';
+import { mutationFromSettings } from '../../analysis/experiments/broken-rule/mutation-setting.ts';
+import { SHRINK_FAILURES_EXPERIMENT } from '../../analysis/experiments/broken-rule/shrink-failures.ts';
 import type {
   SweepExperiment,
   SweepMeasurements,
 } from '../../analysis/experiments/curves/sweep.ts';
 import type { Experiment } from '../../analysis/experiments/experiment.ts';
+import {
+  formatExperimentQuery,
+  parseExperimentQuery,
+} from '../../analysis/experiments/experiment-query.ts';
+import {
+  type ExperimentState,
+  runExperiment,
+} from '../../analysis/experiments/experiment-runner.ts';
 import { crossCheckLossRates } from '../../analysis/experiments/quorum/quorum-check.ts';
 import {
   QUORUM_EXPERIMENT,
@@ -33,17 +39,17 @@ import {
 } from '../../analysis/experiments/rules/rules-experiment.ts';
 import { buildRulesReport } from '../../analysis/experiments/rules/rules-report.ts';
 import { parseRulesParams } from '../../analysis/experiments/rules/rules-settings.ts';
-import { type ExperimentState, runExperiment } from '../../analysis/experiments/study.ts';
 import { THROUGHPUT_EXPERIMENT } from '../../analysis/experiments/throughput/throughput-experiment.ts';
+import { validateExperimentQuery } from '../../analysis/experiments/validate-query.ts';
 import { encodeLink, isPartialLink } from '../../scenario/links/link.ts';
 import { StalledRunError } from '../../scenario/links/stall-link.ts';
-import { findPresetRun } from '../../scenario/openings.ts';
+import { findPresetRun } from '../../scenario/preset-run.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { EngineVersion } from '../../sim/aurora/settings/engine-version.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
 import { loadScenarioInput } from './input.ts';
 import type { CliCommand } from './program.ts';
-import { createShardedJob, type ExperimentSpec, type ShardedJob } from './shards/question.ts';
+import { createShardedJob, type ExperimentSpec, type ShardedJob } from './shards/sharded-job.ts';
 import { childProcessThreads } from './shards/workers.ts';
 
 type LabCommand = Extract<CliCommand, { readonly name: 'lab' }>;

@@ -1,7 +1,7 @@
 import { PRESETS } from '../../scenario/presets.ts';
 import { PROTOCOL_MUTATIONS } from '../../sim/aurora/settings/mutation-list.ts';
 import { FAULT_PROFILES } from '../../verify/fuzz/profiles/profiles.ts';
-import { INVARIANTS } from '../../verify/invariants/catalogue.ts';
+import { INVARIANTS } from '../../verify/invariants/catalog.ts';
 import { LIVENESS_PROPERTIES } from '../../verify/invariants/liveness.ts';
 
 /** Something that can be named on the command line. */

@@ -4,7 +4,7 @@ import {
   PROTOCOL_MUTATIONS,
   type ProtocolMutation,
 } from '../../sim/aurora/settings/mutation-list.ts';
-import { runSchedule } from '../../verify/fuzz/carry-out.ts';
+import { runSchedule } from '../../verify/fuzz/run-schedule.ts';
 import type { FuzzSchedule } from '../../verify/fuzz/schedule.ts';
 import { parseCommandLine } from './arguments.ts';
 import CAUGHT from './mutations.json' with { type: 'json' };

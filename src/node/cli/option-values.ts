@@ -10,8 +10,8 @@ import {
 import { type MutationName, PROTOCOL_MUTATIONS } from '../../sim/aurora/settings/mutation-list.ts';
 import type { Result } from '../../sim/engine/result.ts';
 import { endOfInstant, type Micros } from '../../sim/engine/time.ts';
-import { fuzzTargetForMutation } from '../../verify/fuzz/aims.ts';
 import type { FuzzTask } from '../../verify/fuzz/batch.ts';
+import { fuzzTargetForMutation } from '../../verify/fuzz/mutation-targets.ts';
 import { FAULT_PROFILES, findFaultProfile } from '../../verify/fuzz/profiles/profiles.ts';
 
 export const MAX_SEED = 0xffff_ffff;

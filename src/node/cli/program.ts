@@ -2,7 +2,7 @@
 import { Command, type OptionValues } from '@commander-js/extra-typings';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import * as values from './option-values.ts';
-import { parseParallelOptions } from './shards/spread.ts';
+import { parseParallelOptions } from './shards/parallel-options.ts';
 import { WORKER_COMMAND } from './shards/workers.ts';
 
 /** A parsed and validated command line. An option that was not given is usually null. */

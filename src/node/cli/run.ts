@@ -18,7 +18,7 @@ import {
 } from '../../verify/older-engine-faults.ts';
 import { stallToViolation } from '../../verify/stall-violation.ts';
 import { loadScenarioInput } from './input.ts';
-import { createProgressReporter } from './long/progress.ts';
+import { createProgressReporter } from './long-running/progress.ts';
 import type { CliCommand } from './program.ts';
 import { openTraceFile, type TraceFileWriter } from './trace-file.ts';
 

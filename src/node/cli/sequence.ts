@@ -4,12 +4,12 @@ import {
   buildSequenceDiagram,
   type SequenceDiagramScope,
 } from '../../scenario/sequence/sequence.ts';
-import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import { ok, type Result } from '../../sim/engine/result.ts';
 import { endOfInstant, millis, type Position, START_POSITION } from '../../sim/engine/time.ts';
 import { loadScenarioInput } from './input.ts';
-import { simulateUntil } from './played.ts';
 import type { CliCommand } from './program.ts';
+import { simulateUntil } from './simulate-until.ts';
 
 type SequenceCommand = Extract<CliCommand, { readonly name: 'sequence' }>;
 

@@ -10,7 +10,7 @@ import type { SequenceDiagramScope } from '../../scenario/sequence/sequence.ts';
 import { PROTOCOL_MUTATIONS } from '../../sim/aurora/settings/mutation-list.ts';
 import { millis, seconds } from '../../sim/engine/time.ts';
 import { FAULT_PROFILES } from '../../verify/fuzz/profiles/profiles.ts';
-import { INVARIANTS } from '../../verify/invariants/catalogue.ts';
+import { INVARIANTS } from '../../verify/invariants/catalog.ts';
 import { LIVENESS_PROPERTIES } from '../../verify/invariants/liveness.ts';
 import { parseCommandLine } from './arguments.ts';
 import { executeCompareCommand } from './compare.ts';

@@ -1,17 +1,17 @@
 import { spawnSync } from 'node:child_process';
 import { describe, expect, it } from 'vitest';
-import { FIND_VIOLATIONS_EXPERIMENT } from '../../analysis/experiments/broken/find-broken.ts';
+import { FIND_VIOLATIONS_EXPERIMENT } from '../../analysis/experiments/broken-rule/find-violations.ts';
 import type { WorkerThread } from '../../analysis/experiments/experiment.ts';
+import { runExperiment } from '../../analysis/experiments/experiment-runner.ts';
 import { runExperimentBatch } from '../../analysis/experiments/experiments.ts';
 import { QUORUM_RULES_EXPERIMENT } from '../../analysis/experiments/rules/rules-experiment.ts';
 import { parseRulesParams } from '../../analysis/experiments/rules/rules-settings.ts';
-import { runExperiment } from '../../analysis/experiments/study.ts';
 import { decodeLink, encodeLink } from '../../scenario/links/link.ts';
 import { DEFAULT_RUN } from '../../scenario/presets.ts';
 import type { Run } from '../../scenario/run.ts';
-import { fuzzTargetForMutation } from '../../verify/fuzz/aims.ts';
 import { runFuzzBatch, scheduleForSeed } from '../../verify/fuzz/batch.ts';
-import { bundledCliPath } from './long/program.testkit.ts';
+import { fuzzTargetForMutation } from '../../verify/fuzz/mutation-targets.ts';
+import { bundledCliPath } from './long-running/program.testkit.ts';
 
 const RULE = '2017-eviction-as-printed';
 const TASK = { ...fuzzTargetForMutation(RULE), mutations: [RULE] } as const;

@@ -1,7 +1,7 @@
 import { closeSync, openSync, writeFileSync } from 'node:fs';
 import { formatTraceHeader, formatTraceLine } from '../../scenario/files/trace.ts';
 import type { Run } from '../../scenario/run.ts';
-import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
 
 /** Lines gathered before they are written: one system call for each would take most of the time. */

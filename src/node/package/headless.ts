@@ -1,5 +1,5 @@
-import type { FrameScheduler } from '../../app/clock/frames.ts';
-import { createPlayer, DEFAULT_PLAYER_HOOKS } from '../../app/player/begin-playing.ts';
+import type { FrameScheduler } from '../../app/clock/frame-scheduler.ts';
+import { createPlayer, DEFAULT_PLAYER_HOOKS } from '../../app/player/create-player.ts';
 import type { RunPlayer } from '../../app/run/run-player.ts';
 import { describeActWithTime } from '../../scenario/acts/acts.ts';
 import type { Run } from '../../scenario/run.ts';

@@ -12,22 +12,22 @@ import {
   parseInterventionArg,
   parseRunSource,
 } from '../../app/console/console-runs.ts';
-import { queryEvents } from '../../app/console/events-of.ts';
-import { EventNarrator } from '../../app/feeds/telling.ts';
-import type { Grain } from '../../app/run/contract.ts';
+import { queryEvents } from '../../app/console/query-events.ts';
+import { EventNarrator } from '../../app/feeds/event-narrator.ts';
+import type { Grain } from '../../app/run/player-interface.ts';
 import { interventionLimitMessage } from '../../app/run/run-history.ts';
 import { decodeFileText } from '../../scenario/files/file-text.ts';
+import { isRecord } from '../../scenario/json-values.ts';
 import { encodeLink } from '../../scenario/links/link.ts';
 import { withStallLink } from '../../scenario/links/stall-link.ts';
-import { isRecord } from '../../scenario/plain.ts';
-import { quoteValue } from '../../scenario/quoted.ts';
+import { quoteValue } from '../../scenario/quote.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
 import { narrateEvent } from '../../sim/aurora/narration/narrate.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { Position } from '../../sim/engine/time.ts';
 import type { Violation } from '../../verify/invariants/invariant.ts';
-import { checkInvariantsUpTo } from './checked.ts';
+import { checkInvariantsUpTo } from './check-invariants.ts';
 import { createHeadlessPlayer } from './headless.ts';
 
 /** Which events are wanted; a time alone, in microseconds, includes all of its events. */

@@ -1,14 +1,19 @@
-import './load-action-modules.ts';
+import './load-rules.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
+import { actorDisplayName } from '../../sim/aurora/narration/actor-name.ts';
 import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
-import { actorDisplayName } from '../../sim/aurora/narration/name-in.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import type { Micros } from '../../sim/engine/time.ts';
-import type { ActDefinition, ActDefinitions, ActFieldSpec, ActionProvider } from './act-kind.ts';
-import { WORKLOAD_ACTS } from './load.ts';
+import type {
+  ActDefinition,
+  ActDefinitions,
+  ActFieldSpec,
+  ActionProvider,
+} from './act-definition.ts';
 import { NETWORK_ACTS } from './network.ts';
 import { POWER_ACTS } from './power.ts';
 import { VOLUME_ACTS } from './volume.ts';
+import { WORKLOAD_ACTS } from './workload.ts';
 
 /** Every kind of act, in the order in which menus offer them: the most wanted first. */
 const ACT_DEFINITIONS: ActDefinitions = {

@@ -1,8 +1,8 @@
-import { formatPpmAsPercent } from '../../sim/aurora/narration/words.ts';
+import { formatPpmAsPercent } from '../../sim/aurora/narration/format.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { CONTROL_PLANE_ID } from '../../sim/aurora/volume/topology.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
-import { findNodeOrInstance, isDownOrDestroyed, isUp } from '../../status/components/machines.ts';
+import { findNodeOrInstance, isDownOrDestroyed, isUp } from '../../status/components/nodes.ts';
 import { findZoneView, hostsInZone } from '../../status/components/zones.ts';
 import { formatList } from '../../text/format.ts';
 import {
@@ -15,8 +15,8 @@ import {
   NO_ZONE_SELECTED_MESSAGE,
   NODE_OR_INSTANCE,
   notRunningReason,
-} from './act-kind.ts';
-import { currentDisplayName } from './name-now.ts';
+} from './act-definition.ts';
+import { currentDisplayName } from './current-name.ts';
 
 /** Any machine can be kept from hearing the next message; of a node it is known whether it will be. */
 function dropNextAction(view: ClusterView, target: ActorId | null): Action {

@@ -7,7 +7,7 @@ import {
   isUp,
   nodeStatus,
   runningReplicas,
-} from '../../status/components/machines.ts';
+} from '../../status/components/nodes.ts';
 import { isControlPlaneUp } from '../../status/components/services.ts';
 import { findZoneView } from '../../status/components/zones.ts';
 import {
@@ -21,10 +21,10 @@ import {
   NO_ZONE_SELECTED_MESSAGE,
   NODE_OR_INSTANCE,
   notRunningReason,
-} from './act-kind.ts';
-import { whyCannotAddInstance } from './already.ts';
-import { currentDisplayName } from './name-now.ts';
-import { togglePower, toggleZonePower } from './press.ts';
+} from './act-definition.ts';
+import { togglePower, toggleZonePower } from './click-action.ts';
+import { currentDisplayName } from './current-name.ts';
+import { whyCannotAddInstance } from './preconditions.ts';
 
 export function killOrRestartAction(view: ClusterView, target: ActorId | null): Action {
   const node = findNodeOrInstance(view, target);

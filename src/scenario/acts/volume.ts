@@ -1,6 +1,6 @@
 import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
 import type { ClusterView, SegmentView } from '../../sim/aurora/view/view.ts';
-import { nodeStatus } from '../../status/components/machines.ts';
+import { nodeStatus } from '../../status/components/nodes.ts';
 import {
   type ActDefinitions,
   type Action,
@@ -8,8 +8,8 @@ import {
   disabledAction,
   disableIfBlocked,
   enabledAction,
-} from './act-kind.ts';
-import { whyCannotGrow, whyCannotPatchInstance } from './already.ts';
+} from './act-definition.ts';
+import { whyCannotGrow, whyCannotPatchInstance } from './preconditions.ts';
 
 /** A copy by its own name, or the first on the node with this name. */
 const findSegment = ({ groups }: ClusterView, id: string): SegmentView | undefined =>

@@ -2,7 +2,7 @@ import { expect, it, vi } from 'vitest';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import { millis, seconds } from '../../sim/engine/time.ts';
-import { findPresetRun } from '../openings.ts';
+import { findPresetRun } from '../preset-run.ts';
 import { DEFAULT_RUN, findPreset } from '../presets.ts';
 import { compareWithMysql, type SystemComparison } from './compare.ts';
 import { toMysqlAct, toMysqlConfig } from './counterpart.ts';

@@ -1,7 +1,7 @@
-import type { AuroraMessage } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraMessage } from '../../sim/aurora/aurora-event.ts';
 import { recordBytes } from '../../sim/aurora/volume/record-bytes.ts';
-import type { SimEvent } from '../../sim/engine/happening.ts';
 import type { SystemTypes } from '../../sim/engine/model.ts';
+import type { SimEvent } from '../../sim/engine/sim-event.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import type { Timeline } from '../../sim/engine/timeline.ts';
 import type { BaselineNote } from '../../sim/mysql/notes.ts';

@@ -11,7 +11,7 @@ import {
   type BaselineConfig,
   redoLogCapacityFor,
 } from '../../sim/mysql/config.ts';
-import { INSTANCE_IDS, MIRROR_IDS, VOLUME_IDS } from '../../sim/mysql/places.ts';
+import { INSTANCE_IDS, MIRROR_IDS, VOLUME_IDS } from '../../sim/mysql/topology.ts';
 
 /** Bare records have no data that a log could be in proportion to. */
 const hasScaledLog = ({ engine, source }: ClusterConfig): boolean =>

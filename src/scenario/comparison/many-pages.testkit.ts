@@ -1,6 +1,6 @@
 import { endOfInstant, millis, seconds } from '../../sim/engine/time.ts';
 import { MULTI_PAGE_WORKLOAD, multiPageWriteAct } from '../demonstrations/demonstrations-writes.ts';
-import { findPresetRun } from '../openings.ts';
+import { findPresetRun } from '../preset-run.ts';
 import type { Run } from '../run.ts';
 
 interface ManyPagesOptions {

@@ -2,7 +2,7 @@ import type { Intervention } from '../../sim/aurora/intervention.ts';
 import { Timeline } from '../../sim/engine/timeline.ts';
 import type { BaselineIntervention } from '../../sim/mysql/act.ts';
 import { createBaselineModel } from '../../sim/mysql/baseline.ts';
-import type { BaselineSystem } from '../../sim/mysql/baseline-happening.ts';
+import type { BaselineSystem } from '../../sim/mysql/baseline-event.ts';
 import type { Run } from '../run.ts';
 import { toMysqlAct, toMysqlConfig } from './counterpart.ts';
 

@@ -1,6 +1,6 @@
 import { endOfInstant, millis } from '../../sim/engine/time.ts';
 import { BASE_CONFIG, LIGHT_WORKLOAD } from '../demonstrations/base-config.ts';
-import type { PositionedRun } from '../openings.ts';
+import type { PositionedRun } from '../preset-run.ts';
 import { DEFAULT_RUN } from '../presets.ts';
 
 /** As many transactions a second as in SIGMOD'17 Table 1, with the connections, cache and undo that so many need. */

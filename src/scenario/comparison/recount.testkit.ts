@@ -1,7 +1,7 @@
 /** Counts write I/Os and transactions from messages alone, to cross-check `compare`, which relies on notes. */
 
 import type { Micros } from '../../sim/engine/time.ts';
-import { VOLUME_IDS } from '../../sim/mysql/places.ts';
+import { VOLUME_IDS } from '../../sim/mysql/topology.ts';
 import { formatTraceLine } from '../files/trace.ts';
 import { createWorld } from '../open.ts';
 import type { Run } from '../run.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { WriteBatchMessage } from '../../sim/aurora/messages/messages.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import type { LogRecord } from '../../sim/aurora/volume/record.ts';

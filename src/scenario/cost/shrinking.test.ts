@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { testConfig } from '../../sim/aurora/integration/trial.testkit.ts';
+import { testConfig } from '../../sim/aurora/integration/test-cluster.testkit.ts';
 import { createScriptedCluster } from '../../sql/integration/cluster.testkit.ts';
 import { billedVolumeBytes, UsageMeter } from './usage.ts';
 

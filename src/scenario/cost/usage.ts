@@ -1,4 +1,4 @@
-import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { WriteBatchMessage } from '../../sim/aurora/messages/messages.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import type { GroupId, LogRecord } from '../../sim/aurora/volume/record.ts';

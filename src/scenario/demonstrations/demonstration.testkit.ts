@@ -1,11 +1,11 @@
-import type { AuroraEvent, AuroraSystem } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent, AuroraSystem } from '../../sim/aurora/aurora-event.ts';
 import type { NoteOf, NoteType } from '../../sim/aurora/notes/notes.ts';
 import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { endOfInstant, type Micros, millis } from '../../sim/engine/time.ts';
 import type { Timeline } from '../../sim/engine/timeline.ts';
 import { createTimeline } from '../open.ts';
-import { findPresetRun } from '../openings.ts';
+import { findPresetRun } from '../preset-run.ts';
 import type { Run } from '../run.ts';
 
 export type TimedNote<T extends NoteType> = NoteOf<T> & { readonly atUs: Micros };

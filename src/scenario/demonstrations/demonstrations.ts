@@ -1,7 +1,7 @@
 import { IDLE_CONFIG } from './base-config.ts';
 import { buildDemonstration, type Demonstration } from './demonstration.ts';
-import { SEGMENT_DEMO_SCRIPTS } from './demonstrations-copies.ts';
 import { REPLICA_DEMO_SCRIPTS } from './demonstrations-replicas.ts';
+import { SEGMENT_DEMO_SCRIPTS } from './demonstrations-segments.ts';
 import { VOLUME_DEMO_SCRIPTS } from './demonstrations-volume.ts';
 import { INSTANCE_DEMO_SCRIPTS } from './demonstrations-writers.ts';
 import { WRITE_DEMO_SCRIPTS } from './demonstrations-writes.ts';

@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
 import type { Micros, Position } from '../../sim/engine/time.ts';
-import { type RawIntervention, validateRun } from '../check-run.ts';
+import { deepDiff, isRecord } from '../json-values.ts';
 import { decodeLink } from '../links/link.ts';
 import {
   basePresetOf,
@@ -11,13 +11,13 @@ import {
   scenarioMetadata,
 } from '../links/payload.ts';
 import { FILE_FORMAT, upgradeToCurrentVersion } from '../links/versions.ts';
-import { deepDiff, isRecord } from '../plain.ts';
 import { formatPosition, parsePosition } from '../position.ts';
-import { validateWithSchema } from '../problems.ts';
 import type { Run } from '../run.ts';
+import { type RawIntervention, validateRun } from '../validate-run.ts';
+import { validateWithSchema } from '../validation.ts';
 import { parseLenientJson } from './lenient-json.ts';
+import { parseTraceHeader } from './parse-trace-header.ts';
 import { embedScenarioInHtml, extractScenarioFromHtml } from './run-page.ts';
-import { parseTraceHeader } from './traced-run.ts';
 
 /** What a scenario file calls itself. */
 export const SCENARIO_FILE_FORMAT = 'redoscope-scenario';

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
 import { millis, START_POSITION, endOfInstant as wholeMicrosecond } from '../../sim/engine/time.ts';
 import { createTimeline } from '../open.ts';
-import { findPresetRun } from '../openings.ts';
+import { findPresetRun } from '../preset-run.ts';
 import { DEFAULT_RUN, findPreset } from '../presets.ts';
 import type { Run } from '../run.ts';
 import { type ConsistencyPoints, type TraceEvent, TraceRecomputer } from './recompute.testkit.ts';

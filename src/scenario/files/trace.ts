@@ -1,5 +1,5 @@
-import type { AuroraEnvelope, AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
-import { isRecord } from '../plain.ts';
+import type { AuroraEnvelope, AuroraEvent } from '../../sim/aurora/aurora-event.ts';
+import { isRecord } from '../json-values.ts';
 import type { Run } from '../run.ts';
 
 /** What a trace file calls itself, and its version: see docs/trace.md. */

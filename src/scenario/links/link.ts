@@ -11,7 +11,7 @@ import {
 import { formatPosition, parsePosition } from '../position.ts';
 import { DEFAULT_RUN } from '../presets.ts';
 import type { Run } from '../run.ts';
-import { findLinkCandidates, MAX_LINK_TEXT_LENGTH } from './forwarded.ts';
+import { findLinkCandidates, MAX_LINK_TEXT_LENGTH } from './extract-links.ts';
 import { basePresetOf, type LinkContent, parseLinkPayload, toLinkPayload } from './payload.ts';
 import { LINK_FORMAT, upgradeToCurrentVersion } from './versions.ts';
 

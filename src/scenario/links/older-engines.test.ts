@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import { endOfInstant, millis } from '../../sim/engine/time.ts';
 import { createTimeline } from '../open.ts';
-import { reconfigureRun } from '../reconfigured.ts';
+import { reconfigureRun } from '../reconfigure.ts';
 import type { Run } from '../run.ts';
 import RUNS from './engine-2.json' with { type: 'json' };
 import ANSWERED_BY_2 from './engine-2-answers.json' with { type: 'json' };

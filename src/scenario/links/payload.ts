@@ -5,11 +5,11 @@ import { err, ok, type Result } from '../../sim/engine/result.ts';
 import { endOfInstant, type Position } from '../../sim/engine/time.ts';
 import { formatCount } from '../../text/format.ts';
 import { actFieldSpecs, isActOp } from '../acts/acts.ts';
-import { type RawIntervention, validateRun } from '../check-run.ts';
-import { deepDiff } from '../plain.ts';
+import { deepDiff } from '../json-values.ts';
 import { DEFAULT_RUN, findPreset } from '../presets.ts';
-import { validateWithSchema } from '../problems.ts';
 import type { Run, Scenario } from '../run.ts';
+import { type RawIntervention, validateRun } from '../validate-run.ts';
+import { validateWithSchema } from '../validation.ts';
 
 /** Small settings of the page that a link may carry; what they mean is the page's business. */
 export type LinkUiSettings = Readonly<Record<string, string | number | boolean | null>>;

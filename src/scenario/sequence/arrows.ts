@@ -1,4 +1,4 @@
-import type { AuroraEnvelope } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEnvelope } from '../../sim/aurora/aurora-event.ts';
 import type {
   QueryReply,
   RedoStreamMessage,
@@ -6,7 +6,7 @@ import type {
 } from '../../sim/aurora/messages/messages.ts';
 import type { ForwardResponse } from '../../sim/aurora/messages/messages-forwarding.ts';
 import type { NoteOf } from '../../sim/aurora/notes/notes.ts';
-import { flightKindOf, messageContent } from '../../sim/aurora/view/flight-content.ts';
+import { flightKindOf, messageContent } from '../../sim/aurora/view/message-content.ts';
 import type { FlightKind } from '../../sim/aurora/view/view.ts';
 import { messageDisplayName } from '../../text/message-names.ts';
 

@@ -3,7 +3,7 @@ import { endOfInstant, millis } from '../../sim/engine/time.ts';
 import { DemonstrationRunner } from '../demonstrations/demonstration.testkit.ts';
 import { insertOrderStatement, sqlAct, userSessionId } from '../demonstrations/demonstration.ts';
 import { DEMONSTRATIONS } from '../demonstrations/demonstrations.ts';
-import { findPresetRun } from '../openings.ts';
+import { findPresetRun } from '../preset-run.ts';
 import { PRESETS } from '../presets.ts';
 import { buildSequenceDiagram, type SequenceDiagramScope } from './sequence.ts';
 

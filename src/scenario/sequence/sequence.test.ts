@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import { millis } from '../../sim/engine/time.ts';
 import { DemonstrationRunner } from '../demonstrations/demonstration.testkit.ts';
 import {
@@ -10,9 +10,9 @@ import {
   runWithInjectionStrings,
   SAMPLE_LINK,
 } from './diagrams.testkit.ts';
-import { escapeMermaidText, mermaidComment } from './escaped.ts';
 import { type DiagramItem, type ParsedDiagram, parseSequenceDiagram } from './mermaid.testkit.ts';
-import { assignLifelines, MAX_PARTICIPANTS } from './places.ts';
+import { escapeMermaidText, mermaidComment } from './mermaid-escape.ts';
+import { assignLifelines, MAX_PARTICIPANTS } from './participants.ts';
 import {
   buildSequenceDiagram,
   MAX_DIAGRAM_CHARACTERS,

@@ -1,27 +1,32 @@
-import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { FlightKind } from '../../sim/aurora/view/view.ts';
 import type { TxnId } from '../../sim/database/ids.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
 import { endOfInstant, type Micros } from '../../sim/engine/time.ts';
 import { formatCount } from '../../text/format.ts';
 import { formatPosition } from '../position.ts';
-import { formatTruncatedList, truncateText } from '../quoted.ts';
+import { formatTruncatedList, truncateText } from '../quote.ts';
 import type { Run } from '../run.ts';
 import { formatLsnSpan } from './arrows.ts';
-import { mermaidComment } from './escaped.ts';
+import { mermaidComment } from './mermaid-escape.ts';
 import {
-  findTransactionFootprint,
-  type TransactionFootprint,
-  transactionMessageIds,
-} from './ownership.ts';
-import { assignLifelines, type Lifelines, nodeOfActor, participantDeclarations } from './places.ts';
-import { MermaidStepPrinter, type PrintedStep } from './printed.ts';
+  assignLifelines,
+  type Lifelines,
+  nodeOfActor,
+  participantDeclarations,
+} from './participants.ts';
+import { MermaidStepPrinter, type PrintedStep } from './step-printer.ts';
 import {
   buildDiagramSteps,
   type DiagramFilter,
   type DiagramStep,
   type DiagramSteps,
 } from './steps.ts';
+import {
+  findTransactionFootprint,
+  type TransactionFootprint,
+  transactionMessageIds,
+} from './transaction-messages.ts';
 
 /** What a diagram is of: one transaction, or everything in a stretch of time, both ends included. */
 export type SequenceDiagramScope =

@@ -1,4 +1,4 @@
-import type { AuroraEnvelope, AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEnvelope, AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { AuroraNote, NoteOf } from '../../sim/aurora/notes/notes.ts';
 import type { FlightKind } from '../../sim/aurora/view/view.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
@@ -6,7 +6,7 @@ import { isInstanceId } from '../../sim/aurora/volume/topology.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import { arrowKindOf, formatLsnSpan, type MessageArrow } from './arrows.ts';
-import type { TransactionFootprint } from './ownership.ts';
+import type { TransactionFootprint } from './transaction-messages.ts';
 
 /** One piece of the diagram, in the order of time. */
 export type DiagramStep = { readonly atUs: Micros } & (

@@ -1,4 +1,4 @@
-import { compareNodeNames, isClient, zoneOfNode } from '../sequence/places.ts';
+import { compareNodeNames, isClient, zoneOfNode } from '../sequence/participants.ts';
 import {
   CHILD_ORDERING_EXPLICIT,
   COUNTER_DESCRIPTOR_FIELD,

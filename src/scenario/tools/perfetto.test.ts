@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { DemonstrationRunner } from '../demonstrations/demonstration.testkit.ts';
 import { SAMPLE_LINK } from '../sequence/diagrams.testkit.ts';
+import { destinationHost, faultyRunArbitrary, nodeEventsOf } from './faulty-run.testkit.ts';
 import { buildPerfettoTrace } from './perfetto.ts';
 import { ProtobufWriter } from './protobuf.ts';
 import {
@@ -10,7 +11,6 @@ import {
   decodePerfettoTrace,
   decodeProtobufFields,
 } from './trace.testkit.ts';
-import { destinationHost, faultyRunArbitrary, nodeEventsOf } from './troubled.testkit.ts';
 
 const traceOf = (shown: DemonstrationRunner): DecodedPerfettoTrace =>
   decodePerfettoTrace(buildPerfettoTrace(nodeEventsOf(shown), shown.run, SAMPLE_LINK));

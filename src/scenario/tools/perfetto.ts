@@ -1,6 +1,5 @@
 import type { Run } from '../run.ts';
-import type { NodeEvent } from './machine-events.ts';
-import { type TrackSlice, toLagSamples, toTrackSlices } from './perfetto-marks.ts';
+import type { NodeEvent } from './node-events.ts';
 import {
   DEBUG_ANNOTATION_FIELD,
   PACKET_FIELD,
@@ -8,6 +7,7 @@ import {
   TRACK_EVENT_FIELD,
   TRACK_EVENT_TYPE,
 } from './perfetto-schema.ts';
+import { type TrackSlice, toLagSamples, toTrackSlices } from './perfetto-slices.ts';
 import { TrackRegistry } from './perfetto-tracks.ts';
 import { ProtobufWriter } from './protobuf.ts';
 

@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import { millis } from '../../sim/engine/time.ts';
 import { DemonstrationRunner } from '../demonstrations/demonstration.testkit.ts';
 import { runWithInjectionStrings, SAMPLE_LINK } from '../sequence/diagrams.testkit.ts';
+import { destinationHost, faultyRunArbitrary, nodeEventsOf } from './faulty-run.testkit.ts';
 import { buildShivizLog } from './shiviz.ts';
-import { destinationHost, faultyRunArbitrary, nodeEventsOf } from './troubled.testkit.ts';
 
 interface Logged {
   readonly host: string;

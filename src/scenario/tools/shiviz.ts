@@ -1,7 +1,7 @@
 import { formatPosition } from '../position.ts';
 import type { Run } from '../run.ts';
-import { toSingleLine } from '../sequence/escaped.ts';
-import type { NodeEvent } from './machine-events.ts';
+import { toSingleLine } from '../sequence/mermaid-escape.ts';
+import type { NodeEvent } from './node-events.ts';
 
 /** How ShiViz finds its way in the log. In the first line of a file it is used without being asked for. */
 const SHIVIZ_LINE_PATTERN = '(?<host>\\S+) (?<clock>{\\S+}) (?<time>\\S+) (?<event>.+)';

@@ -1,5 +1,5 @@
 import type { Run } from '../run.ts';
-import type { NodeEvent } from './machine-events.ts';
+import type { NodeEvent } from './node-events.ts';
 import { buildPerfettoTrace } from './perfetto.ts';
 import { buildShivizLog } from './shiviz.ts';
 

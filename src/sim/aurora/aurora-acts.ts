@@ -3,7 +3,7 @@ import { clientOfSession } from '../database/statements/connections.ts';
 import type { ActorId } from '../engine/effect.ts';
 import type { ExternalMessage, InterventionResult } from '../engine/model.ts';
 import { signal } from '../engine/signal.ts';
-import type { AuroraSystem } from './aurora-happening.ts';
+import type { AuroraSystem } from './aurora-event.ts';
 import {
   type BlockedLink,
   type NetworkState,

@@ -3,14 +3,14 @@ import type { ActorId } from '../engine/effect.ts';
 import type { ActorSpec, ExternalMessage, SystemModel } from '../engine/model.ts';
 import { signal } from '../engine/signal.ts';
 import { applyAct } from './aurora-acts.ts';
-import type { AuroraSystem } from './aurora-happening.ts';
+import type { AuroraSystem } from './aurora-event.ts';
 import type { ObjectStoreInput } from './backup/object-store.ts';
 import { objectStoreMachine } from './backup/object-store-chart.ts';
-import { lazyRestoredMachine } from './backup/restored.ts';
+import { lazyRestoredMachine } from './backup/restored-lazy.ts';
 import type { RestoredVolumeInput } from './backup/restored-volume.ts';
 import { clientMachine } from './client/client.ts';
 import type { ClientInput } from './client/client-connection.ts';
-import { type LoadGenerator, loadGeneratorMachine } from './client/load.ts';
+import { type LoadGenerator, loadGeneratorMachine } from './client/load-generator.ts';
 import {
   buildCluster,
   type Cluster,
@@ -18,10 +18,10 @@ import {
   initialSegmentsOnHost,
   isSegment,
 } from './cluster/cluster.ts';
+import { updateActiveFaults } from './cluster/injected-faults.ts';
 import { type NetworkState, sampleWorkDurationUs, transmitMessage } from './cluster/network.ts';
-import { updateActiveFaults } from './cluster/simulated.ts';
 import { type ControlInput, controlMachine } from './control/control.ts';
-import { instanceActorSpec } from './instance-birth.ts';
+import { instanceActorSpec } from './instance-spec.ts';
 import type { SetWorkloadMessage } from './messages/messages.ts';
 import type { FaultSimulationMessage } from './messages/messages-faults.ts';
 import type { ClusterConfig } from './settings/config.ts';

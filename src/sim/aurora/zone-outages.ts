@@ -1,5 +1,5 @@
 import type { InterventionResult } from '../engine/model.ts';
-import type { AuroraSystem } from './aurora-happening.ts';
+import type { AuroraSystem } from './aurora-event.ts';
 import { type NetworkState, withItem, withoutItem } from './cluster/network.ts';
 import { unavailableZones } from './cluster/zones.ts';
 import type { Act } from './intervention.ts';

@@ -11,7 +11,7 @@ import {
   withSession,
 } from './database.ts';
 import type { Lsn, PageNo, SessionId } from './ids.ts';
-import { usesMysqlSemantics } from './manual.ts';
+import { usesMysqlSemantics } from './mysql-semantics.ts';
 import { evictToFit, peekPage, touchPages } from './pages/page-cache.ts';
 import { type ReadState, stepRead } from './reads/read.ts';
 import { type GetPage, pageMiss, type ReadView } from './reads/read-view.ts';
@@ -23,7 +23,7 @@ import {
   sessionWith,
 } from './session.ts';
 import { get, remove } from './sorted-map.ts';
-import { lazyWriteStatements, runStartPhase } from './start.ts';
+import { lazyWriteStatements, runStartPhase } from './start-statement.ts';
 import { runCommit, runUndo } from './transactions/end-transaction.ts';
 import { releaseLocks, wakeSession } from './transactions/locks.ts';
 import {
@@ -34,8 +34,8 @@ import {
   waitStep,
 } from './transactions/mini-transaction.ts';
 import { failStatement, finishStatement } from './transactions/outcome.ts';
-import { runUpdateOrDelete } from './writes/change.ts';
 import { runInsert } from './writes/insert.ts';
+import { runUpdateOrDelete } from './writes/update-delete.ts';
 
 /** The point at which an instance reads: its VDL, or the replica's copy of it. */
 export interface ReadPoint {

@@ -1,5 +1,6 @@
 import { assert, InvariantError } from '../engine/assert.ts';
 import { advanceStatement } from './advance.ts';
+import { admitToCache, applyMtr } from './apply-mtr.ts';
 import {
   type Database,
   hasActiveStatement,
@@ -9,7 +10,6 @@ import {
   submitStatement,
 } from './database.ts';
 import type { Lsn, SessionId, TxnId } from './ids.ts';
-import { admitToCache, applyMtr } from './install.ts';
 import type { DraftRecord } from './pages/delta.ts';
 import { CATALOG_PAGE, type VolumeLayout } from './pages/layout.ts';
 import { catalogBodyOf, EMPTY_UNDO_BODY, emptyPage, type Page } from './pages/page.ts';

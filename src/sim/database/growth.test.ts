@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { advanceStatement } from './advance.ts';
+import { begin, DatabaseHarness, insert, rollback, select } from './database-harness.testkit.ts';
 import { groupOf } from './pages/layout.ts';
 import type { Statement } from './statements/statement.ts';
 import { DEFAULT_VOLUME, type VolumeSpec } from './volume.ts';
-import { begin, DatabaseHarness, insert, rollback, select } from './world.testkit.ts';
-import { onVolumeGrown } from './writes/more-room.ts';
+import { onVolumeGrown } from './writes/volume-growth.ts';
 
 /** Inserts rows in ascending keys from `from` until a statement cannot go on; says how many went in. */
 function fillUp(world: DatabaseHarness, from: number): number {

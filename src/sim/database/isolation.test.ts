@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { begin, commit, DatabaseHarness, put, select, update } from './database-harness.testkit.ts';
 import { oldestReadPoint } from './purge.ts';
 import type { IsolationLevel, Statement } from './statements/statement.ts';
-import { begin, commit, DatabaseHarness, put, select, update } from './world.testkit.ts';
 
 const level = (of: IsolationLevel): Statement => ({ kind: 'set-isolation', level: of });
 

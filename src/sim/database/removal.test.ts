@@ -1,10 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { submitStatement } from './database.ts';
-import type { PageNo } from './ids.ts';
-import { CATALOG_PAGE, pageIndexesInBitmap } from './pages/layout.ts';
-import { catalogBodyOf, emptyPage, type Page } from './pages/page.ts';
-import type { Statement } from './statements/statement.ts';
 import {
   begin,
   commit,
@@ -14,7 +10,11 @@ import {
   rollback,
   select,
   update,
-} from './world.testkit.ts';
+} from './database-harness.testkit.ts';
+import type { PageNo } from './ids.ts';
+import { CATALOG_PAGE, pageIndexesInBitmap } from './pages/layout.ts';
+import { catalogBodyOf, emptyPage, type Page } from './pages/page.ts';
+import type { Statement } from './statements/statement.ts';
 
 const named = (table: string) => ({ database: 'shop', table });
 const drop = (...names: readonly string[]): Statement => ({

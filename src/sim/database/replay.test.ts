@@ -2,13 +2,6 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { advanceStatement } from './advance.ts';
 import { hasActiveStatement, submitStatement } from './database.ts';
-import type { Key, Lsn, PageNo, SessionId, TxnId, Value } from './ids.ts';
-import { applyDelta, type RecordWithLsn } from './pages/delta.ts';
-import { emptyPage, MAX_LEAF_ROWS, type Page } from './pages/page.ts';
-import { cachedPages } from './pages/page-cache.ts';
-import { get } from './sorted-map.ts';
-import type { Statement } from './statements/statement.ts';
-import { DEFAULT_VOLUME } from './volume.ts';
 import {
   begin,
   commit,
@@ -19,7 +12,14 @@ import {
   rollback,
   select,
   update,
-} from './world.testkit.ts';
+} from './database-harness.testkit.ts';
+import type { Key, Lsn, PageNo, SessionId, TxnId, Value } from './ids.ts';
+import { applyDelta, type RecordWithLsn } from './pages/delta.ts';
+import { emptyPage, MAX_LEAF_ROWS, type Page } from './pages/page.ts';
+import { cachedPages } from './pages/page-cache.ts';
+import { get } from './sorted-map.ts';
+import type { Statement } from './statements/statement.ts';
+import { DEFAULT_VOLUME } from './volume.ts';
 
 type Values = readonly Value[] | null;
 

@@ -1,8 +1,8 @@
 import type { Key, Lsn, PageNo, SessionId, TxnId, UndoPointer, Value } from './ids.ts';
-import type { ResultPlan, SortKey } from './reads/answer.ts';
-import type { RowFilter } from './reads/check.ts';
 import type { PlannedAssignment } from './reads/plan-set.ts';
 import type { ReadState } from './reads/read.ts';
+import type { ResultPlan, SortKey } from './reads/result-plan.ts';
+import type { RowFilter } from './reads/row-filter.ts';
 import type { KeyRange } from './reads/tree.ts';
 import type { IsolationLevel, QueryResult, Statement } from './statements/statement.ts';
 import type { Table } from './statements/table.ts';

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { begin, commit, DatabaseHarness, rollback } from './database-harness.testkit.ts';
 import type { Value } from './ids.ts';
 import type { Select, WhereCondition } from './statements/select.ts';
 import type { Assignment, Statement } from './statements/statement.ts';
-import { begin, commit, DatabaseHarness, rollback } from './world.testkit.ts';
 
 const stock = { database: null, table: 'stock' };
 

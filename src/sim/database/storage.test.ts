@@ -1,7 +1,17 @@
 import { describe, expect, it } from 'vitest';
 import { advanceStatement } from './advance.ts';
+import { admitToCache } from './apply-mtr.ts';
 import { submitStatement } from './database.ts';
-import { admitToCache } from './install.ts';
+import {
+  begin,
+  commit,
+  DatabaseHarness,
+  insert,
+  remove,
+  rollback,
+  select,
+  update,
+} from './database-harness.testkit.ts';
 import { CATALOG_PAGE } from './pages/layout.ts';
 import { emptyPage, MAX_LEAF_ROWS } from './pages/page.ts';
 import {
@@ -17,16 +27,6 @@ import { EMPTY_COMMIT_HISTORY } from './reads/commit-history.ts';
 import { advanceRead, startReplicaRead } from './reads/read.ts';
 import type { Statement } from './statements/statement.ts';
 import { bootstrapVolume, DEFAULT_LAYOUT, DEFAULT_VOLUME } from './volume.ts';
-import {
-  begin,
-  commit,
-  DatabaseHarness,
-  insert,
-  remove,
-  rollback,
-  select,
-  update,
-} from './world.testkit.ts';
 
 /** When a statement begins that does not ask. */
 const START = { atUs: 0, lastId: 0 };

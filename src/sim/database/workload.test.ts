@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { hasActiveStatement, submitStatement } from './database.ts';
+import { DatabaseHarness, select } from './database-harness.testkit.ts';
 import type { SessionId } from './ids.ts';
 import type { Statement } from './statements/statement.ts';
 import { DEFAULT_KEYS, orderItemName } from './volume.ts';
 import { generateTransaction } from './workload.ts';
-import { DatabaseHarness, select } from './world.testkit.ts';
 
 const options = { readPermille: 200, skewPermille: 300, statementsPerTransaction: 1 };
 const randomOf = (n: number): number => Math.imul(n + 1, 0x9e3779b1) >>> 0;

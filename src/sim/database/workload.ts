@@ -1,5 +1,5 @@
 import type { TimerDelay } from '../engine/effect.ts';
-import { deriveRandom, randomIntBelow } from '../engine/random/chance.ts';
+import { deriveRandom, randomIntBelow } from '../engine/random/keyed-random.ts';
 import type { WhereCondition } from './statements/select.ts';
 import type { Statement } from './statements/statement.ts';
 import { DEFAULT_KEYS, orderItemName } from './volume.ts';

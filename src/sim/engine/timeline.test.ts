@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { SimEvent } from './happening.ts';
 import { Kernel } from './kernel/kernel.ts';
+import type { SimEvent } from './sim-event.ts';
 import { comparePositions, endOfInstant as endOf, type Position } from './time.ts';
 import { type RetentionPolicy, Timeline } from './timeline.ts';
 import {

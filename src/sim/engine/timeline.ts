@@ -1,10 +1,10 @@
-import { EventCache } from './accounts.ts';
 import { assert } from './assert.ts';
 import { type ChartDriver, createCompiledDriver } from './charts/driver.ts';
-import type { SimEvent } from './happening.ts';
+import { EventCache } from './event-cache.ts';
 import { Kernel } from './kernel/kernel.ts';
 import type { Keyframe } from './kernel/keyframe.ts';
 import type { ScheduledIntervention, SystemModel, SystemTypes } from './model.ts';
+import type { SimEvent } from './sim-event.ts';
 import { comparePositions, type Micros, type Position } from './time.ts';
 
 /** How much of a run is kept so that no moment of it is far away. */

@@ -1,7 +1,7 @@
 /** A small world with everything the kernel can do: loss, ties, timers, nesting, late births. */
 import { setup } from 'xstate';
 import { type ChartDriver, createCompiledDriver, type TransitionResult } from './charts/driver.ts';
-import { protocolActions, ruleAction } from './charts/step.ts';
+import { protocolActions, ruleAction } from './charts/rule-action.ts';
 import { AppendLog } from './containers/append-log.ts';
 import {
   type ActorId,
@@ -14,7 +14,6 @@ import {
   type RuleResult,
   send,
 } from './effect.ts';
-import type { Envelope, SimEvent } from './happening.ts';
 import type { Kernel } from './kernel/kernel.ts';
 import type {
   ActorSpec,
@@ -23,7 +22,8 @@ import type {
   SystemModel,
   SystemTypes,
 } from './model.ts';
-import { randomIntBelow } from './random/chance.ts';
+import { randomIntBelow } from './random/keyed-random.ts';
+import type { Envelope, SimEvent } from './sim-event.ts';
 import type { Position } from './time.ts';
 
 interface Write extends Message {

@@ -3,7 +3,7 @@ import type { Statement } from '../database/statements/statement.ts';
 import type { WorkloadConfig } from '../database/workload.ts';
 import type { ActorId } from '../engine/effect.ts';
 import type { Position } from '../engine/time.ts';
-import type { Zone } from './places.ts';
+import type { Zone } from './topology.ts';
 
 /** What a person can do to the mirrored database. Data with a place in the run. */
 export type BaselineAct =

@@ -5,7 +5,7 @@ import { seconds } from '../engine/time.ts';
 import { Timeline } from '../engine/timeline.ts';
 import type { BaselineAct } from './act.ts';
 import { createBaselineModel } from './baseline.ts';
-import type { BaselineSystem } from './baseline-happening.ts';
+import type { BaselineSystem } from './baseline-event.ts';
 import { BASELINE_DEFAULTS, type BaselineConfig } from './config.ts';
 import type { BaselineNote, BaselineNoteOf, BaselineNoteType } from './notes.ts';
 

@@ -13,12 +13,12 @@ import type {
 } from '../engine/model.ts';
 import { signal } from '../engine/signal.ts';
 import type { BaselineAct } from './act.ts';
-import type { BaselineSystem } from './baseline-happening.ts';
+import type { BaselineSystem } from './baseline-event.ts';
 import { type BlockVolumeInput, blockVolumeMachine } from './block-volume.ts';
 import { emptyVolumeContents } from './blocks.ts';
 import { clientMachine, createMysqlClient } from './client.ts';
 import type { BaselineConfig } from './config.ts';
-import { type LoadGenerator, loadGeneratorMachine } from './load.ts';
+import { type LoadGenerator, loadGeneratorMachine } from './load-generator.ts';
 import type {
   ReadOnceMessage,
   SetWorkloadMessage,
@@ -31,6 +31,8 @@ import {
   sampleWorkDurationUs,
   transmitMessage,
 } from './network.ts';
+import { createInstanceMemory, type MysqlInstance, ZERO_COUNTERS } from './server/mysql.ts';
+import { activeInstanceMachine, standbyInstanceMachine } from './server/mysql-chart.ts';
 import {
   actorsInZone,
   INSTANCE_IDS,
@@ -40,9 +42,7 @@ import {
   peerInstanceOf,
   VOLUME_IDS,
   type Zone,
-} from './places.ts';
-import { createInstanceMemory, type MysqlInstance, ZERO_COUNTERS } from './server/mysql.ts';
-import { activeInstanceMachine, standbyInstanceMachine } from './server/mysql-chart.ts';
+} from './topology.ts';
 
 /** Mirrored MySQL over EBS (SIGMOD'17 §3.1), as a model for the same engine. */
 export function createBaselineModel(config: BaselineConfig): SystemModel<BaselineSystem> {

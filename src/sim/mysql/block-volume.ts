@@ -2,7 +2,7 @@ import { setup } from 'xstate';
 import type { PageNo } from '../database/ids.ts';
 import { emptyPage, type Page } from '../database/pages/page.ts';
 import { forEachEntry, get, put, remove, type SortedMap } from '../database/sorted-map.ts';
-import { protocolActions, ruleAction } from '../engine/charts/step.ts';
+import { protocolActions, ruleAction } from '../engine/charts/rule-action.ts';
 import {
   type ActorId,
   arm,

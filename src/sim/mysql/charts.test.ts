@@ -13,7 +13,7 @@ import {
 import { createBaselineModel } from './baseline.ts';
 import { blockVolumeMachine } from './block-volume.ts';
 import { clientMachine } from './client.ts';
-import { loadGeneratorMachine } from './load.ts';
+import { loadGeneratorMachine } from './load-generator.ts';
 import { activeInstanceMachine, standbyInstanceMachine } from './server/mysql-chart.ts';
 
 /**

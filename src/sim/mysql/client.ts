@@ -7,7 +7,7 @@ import {
   queuedRollback,
   toStatementBatch,
 } from '../database/statements/connections.ts';
-import { protocolActions, ruleAction } from '../engine/charts/step.ts';
+import { protocolActions, ruleAction } from '../engine/charts/rule-action.ts';
 import {
   type ActorId,
   arm,
@@ -19,7 +19,7 @@ import {
 } from '../engine/effect.ts';
 import { type SignalDelivery, signal } from '../engine/signal.ts';
 import type { QueryMessage, QueryReply, SubmitStatementsMessage } from './messages.ts';
-import { INSTANCE_IDS, peerInstanceOf } from './places.ts';
+import { INSTANCE_IDS, peerInstanceOf } from './topology.ts';
 
 /** The client's end of one connection: one statement at a time. */
 export interface MysqlClient {

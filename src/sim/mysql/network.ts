@@ -1,12 +1,12 @@
 import type { InitialVolume } from '../database/volume.ts';
 import type { ActorId } from '../engine/effect.ts';
 import type { OutgoingMessage, Transmission } from '../engine/model.ts';
-import { deriveRandom, randomIntBelow } from '../engine/random/chance.ts';
+import { deriveRandom, randomIntBelow } from '../engine/random/keyed-random.ts';
 import { LATENCY_TABLES, type LatencyTableName } from '../engine/random/latency-tables.ts';
 import { sampleDurationUs } from '../engine/random/quantiles.ts';
 import type { Micros } from '../engine/time.ts';
 import type { BaselineConfig } from './config.ts';
-import { type ActorLocation, locateActor } from './places.ts';
+import { type ActorLocation, locateActor } from './topology.ts';
 
 /** What never changes during a run: the choices made, and the volumes' first content. */
 export interface BaselineSetup {

@@ -2,7 +2,7 @@ import type { Lsn, PageNo, SessionId, TxnId } from '../database/ids.ts';
 import type { ActorId, Effect } from '../engine/effect.ts';
 import type { Micros } from '../engine/time.ts';
 import type { BlockKind } from './blocks.ts';
-import type { Zone } from './places.ts';
+import type { Zone } from './topology.ts';
 
 /** One step of a mirrored write, with its beginning and end. */
 export interface WriteHop {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { begin, select } from '../database/world.testkit.ts';
+import { begin, select } from '../database/database-harness.testkit.ts';
 import {
   BASELINE_TEST_CONFIG,
   createBaselineTimeline,

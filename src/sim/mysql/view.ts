@@ -3,10 +3,10 @@ import { startMachine } from '../engine/charts/driver.ts';
 import type { ActorId } from '../engine/effect.ts';
 import type { Kernel } from '../engine/kernel/kernel.ts';
 import { baselineActorSpec } from './baseline.ts';
-import type { BaselineSystem } from './baseline-happening.ts';
+import type { BaselineSystem } from './baseline-event.ts';
 import type { BlockVolume } from './block-volume.ts';
-import { INSTANCE_IDS, MIRROR_IDS, VOLUME_IDS, ZONES, type Zone } from './places.ts';
 import type { BaselineCounters, MysqlInstance } from './server/mysql.ts';
+import { INSTANCE_IDS, MIRROR_IDS, VOLUME_IDS, ZONES, type Zone } from './topology.ts';
 
 export type BaselineKernel = Kernel<BaselineSystem>;
 

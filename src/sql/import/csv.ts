@@ -1,4 +1,4 @@
-import { printLiteral } from '../../sim/database/statements/print-words.ts';
+import { printLiteral } from '../../sim/database/statements/print-tokens.ts';
 import { type ImportPlan, planImport } from './tables.ts';
 
 const quoteIdentifier = (name: string): string => `\`${name.replaceAll('`', '')}\``;

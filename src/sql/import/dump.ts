@@ -1,6 +1,10 @@
-import { isNoOpStatement } from '../text/needless.ts';
-import { maskQuotesAndComments, splitAtTopLevelCommas, splitStatements } from '../text/pieces.ts';
-import { adaptTableDefinition, type TableDefinitionSql } from './fitted.ts';
+import { isNoOpStatement } from '../text/no-op-statements.ts';
+import {
+  maskQuotesAndComments,
+  splitAtTopLevelCommas,
+  splitStatements,
+} from '../text/split-sql.ts';
+import { adaptTableDefinition, type TableDefinitionSql } from './adapt-definition.ts';
 import { type ImportPlan, planImport, type SourceTable } from './tables.ts';
 
 /** Triggers and procedures, whose semicolons end nothing. */

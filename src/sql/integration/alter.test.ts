@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { submitStatement } from '../../sim/database/database.ts';
+import { DatabaseHarness, put } from '../../sim/database/database-harness.testkit.ts';
 import type { Value } from '../../sim/database/ids.ts';
 import { CATALOG_PAGE } from '../../sim/database/pages/layout.ts';
 import { schemaVersionOf } from '../../sim/database/statements/schema.ts';
-import { DatabaseHarness, put } from '../../sim/database/world.testkit.ts';
-import { runAndGetLastOutcome, runSqlTexts } from './typed.testkit.ts';
+import { runAndGetLastOutcome, runSqlTexts } from './run-sql.testkit.ts';
 
 const ADD = 'ALTER TABLE orders ADD n INT NOT NULL DEFAULT 7';
 const FIRST = 'SELECT * FROM orders WHERE id = 1000';

@@ -4,13 +4,13 @@ import {
   sqlAct,
   TestCluster,
   testConfig,
-} from '../../sim/aurora/integration/trial.testkit.ts';
+} from '../../sim/aurora/integration/test-cluster.testkit.ts';
 import { narrateEvent } from '../../sim/aurora/narration/narrate.ts';
+import { select } from '../../sim/database/database-harness.testkit.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
-import { select } from '../../sim/database/world.testkit.ts';
 import { endOfInstant, millis, START_POSITION } from '../../sim/engine/time.ts';
 import { createBaselineTimeline } from '../../sim/mysql/baseline.testkit.ts';
-import { attachChecker } from '../../verify/checked.testkit.ts';
+import { attachChecker } from '../../verify/attach-checker.testkit.ts';
 import { runFuzzBatch } from '../../verify/fuzz/batch.ts';
 
 const ALTER: Statement = {

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { Database } from 'node-sqlite3-wasm';
 import { expect, it } from 'vitest';
+import { DatabaseHarness } from '../../sim/database/database-harness.testkit.ts';
 import type { Value } from '../../sim/database/ids.ts';
-import { DatabaseHarness } from '../../sim/database/world.testkit.ts';
 import { parseSql } from '../parse-sql.ts';
 
 type Rows = readonly (readonly Value[])[];

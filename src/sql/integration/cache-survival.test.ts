@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { type TestCluster, testConfig } from '../../sim/aurora/integration/trial.testkit.ts';
+import { type TestCluster, testConfig } from '../../sim/aurora/integration/test-cluster.testkit.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { cachedPages } from '../../sim/database/pages/page-cache.ts';
 import { runFuzzBatch } from '../../verify/fuzz/batch.ts';

@@ -4,9 +4,9 @@ import {
   idleConfig,
   sqlAct,
   TestCluster,
-} from '../../sim/aurora/integration/trial.testkit.ts';
+} from '../../sim/aurora/integration/test-cluster.testkit.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
-import { attachChecker } from '../../verify/checked.testkit.ts';
+import { attachChecker } from '../../verify/attach-checker.testkit.ts';
 import { parseSql } from '../parse-sql.ts';
 
 export type ScriptStep = readonly [

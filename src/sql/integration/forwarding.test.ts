@@ -2,19 +2,19 @@ import { describe, expect, it } from 'vitest';
 import {
   findTransactionFootprint,
   transactionMessageIds,
-} from '../../scenario/sequence/ownership.ts';
-import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
+} from '../../scenario/sequence/transaction-messages.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import {
   actAt,
   type ConfigOverrides,
   idleConfig,
   sqlAct,
   TestCluster,
-} from '../../sim/aurora/integration/trial.testkit.ts';
+} from '../../sim/aurora/integration/test-cluster.testkit.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { lazyReplicaForwarding } from '../../sim/aurora/replica/replica-forwarding.ts';
 import { printStatement } from '../../sim/database/statements/print-statement.ts';
-import { attachChecker } from '../../verify/checked.testkit.ts';
+import { attachChecker } from '../../verify/attach-checker.testkit.ts';
 import { parseSql } from '../parse-sql.ts';
 
 type Step = readonly [ms: number, what: string | Act, endpoint?: string, session?: number];

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { TestCluster, testConfig } from '../../sim/aurora/integration/trial.testkit.ts';
+import { TestCluster, testConfig } from '../../sim/aurora/integration/test-cluster.testkit.ts';
 import { endOfInstant, millis, START_POSITION } from '../../sim/engine/time.ts';
 import { createBaselineTimeline } from '../../sim/mysql/baseline.testkit.ts';
 import { parseSql } from '../parse-sql.ts';

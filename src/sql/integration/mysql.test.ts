@@ -7,11 +7,11 @@ import {
   idleConfig,
   sqlAct,
   TestCluster,
-} from '../../sim/aurora/integration/trial.testkit.ts';
+} from '../../sim/aurora/integration/test-cluster.testkit.ts';
 import type { QueryReply } from '../../sim/aurora/messages/messages.ts';
 import type { Value } from '../../sim/database/ids.ts';
 import { printStatement } from '../../sim/database/statements/print-statement.ts';
-import { attachChecker } from '../../verify/checked.testkit.ts';
+import { attachChecker } from '../../verify/attach-checker.testkit.ts';
 import { parseSql } from '../parse-sql.ts';
 import { formatAffectedRows, runOnRealMysql } from './mysql.testkit.ts';
 

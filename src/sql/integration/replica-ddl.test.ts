@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { minReadPoint } from '../../sim/aurora/writer/read-floor.ts';
+import { minReadPoint } from '../../sim/aurora/writer/min-read-point.ts';
 import { runFuzzBatch } from '../../verify/fuzz/batch.ts';
 import { createScriptedCluster, type ScriptStep } from './cluster.testkit.ts';
 

@@ -4,16 +4,16 @@ import {
   computeAvailability,
   initialVolumeStatus,
   volumeStatusAfterEvent,
-} from '../../analysis/history/track/standing.ts';
-import { needsManualRecovery } from '../../app/reading/standstill.ts';
+} from '../../analysis/history/timeline/volume-status.ts';
+import { needsManualRecovery } from '../../app/selectors/manual-recovery.ts';
 import { toMysqlAct } from '../../scenario/comparison/counterpart.ts';
 import { statementSchema } from '../../scenario/statements/statement-schema.ts';
-import type { TestCluster } from '../../sim/aurora/integration/trial.testkit.ts';
-import { testConfig } from '../../sim/aurora/integration/trial.testkit.ts';
+import type { TestCluster } from '../../sim/aurora/integration/test-cluster.testkit.ts';
+import { testConfig } from '../../sim/aurora/integration/test-cluster.testkit.ts';
 import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
 import { printStatement } from '../../sim/database/statements/print-statement.ts';
 import { endOfInstant, millis } from '../../sim/engine/time.ts';
-import { describeClusterStatus } from '../../status/cluster/situation.ts';
+import { describeClusterStatus } from '../../status/cluster/cluster-status.ts';
 import { parseSql } from '../parse-sql.ts';
 import { createScriptedCluster } from './cluster.testkit.ts';
 

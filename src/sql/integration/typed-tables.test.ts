@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { DatabaseHarness } from '../../sim/database/database-harness.testkit.ts';
 import type { Value } from '../../sim/database/ids.ts';
-import { DatabaseHarness } from '../../sim/database/world.testkit.ts';
-import { runAndGetLastOutcome, runSqlTexts, type StatementOutcome } from './typed.testkit.ts';
+import { runAndGetLastOutcome, runSqlTexts, type StatementOutcome } from './run-sql.testkit.ts';
 
 describe('a column', () => {
   it.each<[type: string, given: string, kept: Value]>([

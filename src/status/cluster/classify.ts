@@ -9,7 +9,7 @@ import {
   findRecoveringInstance,
   isActiveWriter,
   isNodeRestarting,
-} from '../components/machines.ts';
+} from '../components/nodes.ts';
 
 /** `instance` is the writer or, during recovery, the instance that is about to become the writer. */
 type WriterStatus =

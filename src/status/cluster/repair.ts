@@ -1,7 +1,7 @@
 import type { ClusterView, GroupView, SegmentView } from '../../sim/aurora/view/view.ts';
-import { findHostView, isNodeReachable, isUp } from '../components/machines.ts';
-import type { SuggestedAction } from './help.ts';
-import { isSegmentDataIntact } from './reach.ts';
+import { findHostView, isNodeReachable, isUp } from '../components/nodes.ts';
+import { isSegmentDataIntact } from './reachability.ts';
+import type { SuggestedAction } from './suggested-actions.ts';
 
 /** Machines of its zone that could carry a new copy in the place of one. */
 const hasSpareHost = (

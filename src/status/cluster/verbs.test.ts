@@ -4,11 +4,15 @@ import {
   describeActWithTime,
   timelineFlagText,
 } from '../../scenario/acts/acts.ts';
-import { actAt, idleConfig, TestCluster } from '../../sim/aurora/integration/trial.testkit.ts';
+import {
+  actAt,
+  idleConfig,
+  TestCluster,
+} from '../../sim/aurora/integration/test-cluster.testkit.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
-import { describeClusterStatus } from './situation.ts';
+import { describeClusterStatus } from './cluster-status.ts';
 
 const KILL = ['Kill', 'killed'] as const;
 const RESTART = ['Restart', 'restarted'] as const;

@@ -1,6 +1,6 @@
 import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
-import { isActiveWriter } from './machines.ts';
+import { isActiveWriter } from './nodes.ts';
 
 /** What a group's health means for writes now. A group with a write quorum still needs a writer. */
 export function groupStatusText(view: ClusterView, { readsOk, writesOk }: GroupView): string {

@@ -1,5 +1,5 @@
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
-import { defineStatusTable } from './condition.ts';
+import { defineStatusTable } from './component-status.ts';
 
 const SERVICE_STATUSES = defineStatusTable({
   down: ['cross', 'fail', 'down'],

@@ -1,6 +1,6 @@
 import type { ClusterView, HostView, ZoneView } from '../../sim/aurora/view/view.ts';
-import { defineStatusTable } from './condition.ts';
-import { isDownOrDestroyed } from './machines.ts';
+import { defineStatusTable } from './component-status.ts';
+import { isDownOrDestroyed } from './nodes.ts';
 
 /** The first that is true of a zone is how it stands. */
 const ZONE_STATUSES = defineStatusTable({

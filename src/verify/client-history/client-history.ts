@@ -11,13 +11,13 @@ import type { QueryMessage, QueryReply } from '../../sim/aurora/messages/message
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import type { VolumeSpec } from '../../sim/database/volume.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
-import { CommitTracker, confirmCommitted, type InDoubtTransaction } from './commits.ts';
+import type { ClientSnapshot } from './check-read.ts';
+import { CommitTracker, confirmCommitted, type InDoubtTransaction } from './commit-tracker.ts';
 import { ConnectionState } from './connection-state.ts';
-import type { ClientSnapshot } from './judge-read.ts';
-import type { LogicalTime } from './rows.ts';
+import type { LogicalTime } from './row-history.ts';
 import type { HistoryAnomaly } from './rules.ts';
 import { checkSelect, snapshotForStatement, takeSnapshotAtBegin } from './session-reads.ts';
-import { TableRegistry } from './tables.ts';
+import { TableRegistry } from './table-model.ts';
 import { type DmlStatement, isDml, type ModeledWrite, modelWrites } from './writes.ts';
 
 /** A statement that waits for its reply. */

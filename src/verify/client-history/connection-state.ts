@@ -6,7 +6,7 @@ import type {
   Statement,
 } from '../../sim/database/statements/statement.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
-import type { ClientSnapshot } from './judge-read.ts';
+import type { ClientSnapshot } from './check-read.ts';
 import type { ModeledWrite } from './writes.ts';
 
 /** A transaction that a client has begun. */

@@ -1,8 +1,8 @@
 import type { Key, Value } from '../../sim/database/ids.ts';
 import type { Select } from '../../sim/database/statements/select.ts';
-import type { ModelCell, RowHistory } from './rows.ts';
-import type { TableModel } from './tables.ts';
-import { keyFilterForWhere } from './where.ts';
+import { keyFilterForWhere } from './key-filter.ts';
+import type { ModelCell, RowHistory } from './row-history.ts';
+import type { TableModel } from './table-model.ts';
 
 /** What a read says about one row: its cells, or null for a row that is absent. */
 export interface RowObservation {

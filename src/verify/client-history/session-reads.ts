@@ -1,13 +1,13 @@
 import type { Value } from '../../sim/database/ids.ts';
 import type { Select } from '../../sim/database/statements/select.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
-import type { CommitTracker } from './commits.ts';
+import { type ClientSnapshot, checkSnapshotRead } from './check-read.ts';
+import type { CommitTracker } from './commit-tracker.ts';
 import type { ConnectionState } from './connection-state.ts';
-import { type ClientSnapshot, checkSnapshotRead } from './judge-read.ts';
 import { formatObservation, observeRows, type RowObservation } from './observations.ts';
-import { areRowStatesCompatible, type LogicalTime } from './rows.ts';
+import { areRowStatesCompatible, type LogicalTime } from './row-history.ts';
 import type { HistoryAnomaly } from './rules.ts';
-import type { TableRegistry } from './tables.ts';
+import type { TableRegistry } from './table-model.ts';
 import { rowAfterWrites } from './writes.ts';
 
 /** The snapshot that a statement sent now will read or take; null if it has none. */

@@ -4,14 +4,14 @@
  * possible one.
  */
 import type { Lsn } from '../../sim/database/ids.ts';
-import type { InDoubtTransaction } from './commits.ts';
+import type { InDoubtTransaction } from './commit-tracker.ts';
 import type { RowObservation } from './observations.ts';
 import {
   areRowStatesCompatible,
   type CommittedVersion,
   type LogicalTime,
   type RowState,
-} from './rows.ts';
+} from './row-history.ts';
 import { rowAfterWrites } from './writes.ts';
 
 /** An observed row, with what each transaction in doubt would have made of it. */

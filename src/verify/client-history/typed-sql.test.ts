@@ -6,14 +6,14 @@ import {
   idleConfig,
   sqlAct,
   TestCluster,
-} from '../../sim/aurora/integration/trial.testkit.ts';
+} from '../../sim/aurora/integration/test-cluster.testkit.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { createScriptedCluster, type ScriptStep } from '../../sql/integration/cluster.testkit.ts';
 import { parseSql } from '../../sql/parse-sql.ts';
 import { InvariantChecker } from '../checker.ts';
 import { runFuzzBatch } from '../fuzz/batch.ts';
-import { SeededRng } from '../fuzz/dice.ts';
 import { USER_SESSION_PROFILES } from '../fuzz/profiles/users/user-profiles.ts';
+import { SeededRng } from '../fuzz/seeded-rng.ts';
 
 async function violationsOf(
   steps: readonly ScriptStep[],

@@ -1,14 +1,14 @@
 import type { ColumnDefinition } from '../../sim/database/statements/definition.ts';
 import type { Assignment, Statement } from '../../sim/database/statements/statement.ts';
-import type { ModelCell, RowChange, RowHistory, RowState } from './rows.ts';
+import { ALL_KEYS, keyFilterForWhere } from './key-filter.ts';
+import type { ModelCell, RowChange, RowHistory, RowState } from './row-history.ts';
 import {
   hasKey,
   type KeySet,
   type TableModel,
   type TableRegistry,
   toStoredCell,
-} from './tables.ts';
-import { ALL_KEYS, keyFilterForWhere } from './where.ts';
+} from './table-model.ts';
 
 export type DmlStatement = Extract<Statement, { readonly kind: 'insert' | 'update' | 'delete' }>;
 type Insert = Extract<DmlStatement, { readonly kind: 'insert' }>;

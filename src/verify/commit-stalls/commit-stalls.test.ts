@@ -10,13 +10,13 @@ import { PRESETS } from '../../scenario/presets.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import { type Micros, millis, seconds } from '../../sim/engine/time.ts';
 import { runFuzzBatch } from '../fuzz/batch.ts';
+import { measureLongestStall } from './measure-stall.ts';
 import { isProgressGuaranteed, listSingleFaults, type SingleFault } from './single-faults.ts';
 import {
   COMMIT_STALL_INVARIANT_ID,
   commitStallViolations,
   maxCommitStallUs,
 } from './stall-bound.ts';
-import { measureLongestStall } from './stall-run.ts';
 
 const EXHAUSTIVE_US = millis(Number(process.env['COMMIT_STALLS_MS'] ?? 0));
 

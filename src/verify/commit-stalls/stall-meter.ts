@@ -1,4 +1,4 @@
-import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { QueryReply } from '../../sim/aurora/messages/messages.ts';
 import type { SessionId } from '../../sim/database/ids.ts';
 import { isApplicationClient } from '../../sim/database/statements/connections.ts';

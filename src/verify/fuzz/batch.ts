@@ -1,14 +1,14 @@
 import { ENGINE_VERSION, type EngineVersion } from '../../sim/aurora/settings/engine-version.ts';
 import type { MutationName } from '../../sim/aurora/settings/mutations.ts';
 import type { Violation } from '../invariants/invariant.ts';
-import { invariantIdsExcept } from './aims.ts';
-import { runSchedule } from './carry-out.ts';
-import { generateSchedule } from './draw.ts';
+import { ChartCoverage, type TransitionCounts } from './chart-coverage.ts';
+import { generateSchedule } from './generate-schedule.ts';
+import { invariantIdsExcept } from './mutation-targets.ts';
 import type { FaultProfile } from './profiles/profile.ts';
 import { findFaultProfile, ROUND_ROBIN_PROFILES } from './profiles/profiles.ts';
+import { runSchedule } from './run-schedule.ts';
 import type { FuzzSchedule } from './schedule.ts';
 import { type FuzzFailure, shrinkFailure } from './shrink.ts';
-import { ChartCoverage, type TransitionCounts } from './tally.ts';
 
 /** What to try. */
 export interface FuzzTask {

@@ -2,7 +2,7 @@ import { type ClusterConfig, DEFAULT_CLUSTER_TUNING } from '../../sim/aurora/set
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import { DEFAULT_VOLUME } from '../../sim/database/volume.ts';
 import { type Micros, millis } from '../../sim/engine/time.ts';
-import type { SeededRng } from './dice.ts';
+import type { SeededRng } from './seeded-rng.ts';
 
 /** What a fault profile changes of the cluster it plays in. */
 export type ClusterOverrides = Partial<Omit<ClusterConfig, 'workload' | 'detection'>> & {

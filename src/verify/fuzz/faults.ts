@@ -12,7 +12,7 @@ import {
 } from '../../sim/aurora/volume/topology.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import { millis } from '../../sim/engine/time.ts';
-import type { SeededRng } from './dice.ts';
+import type { SeededRng } from './seeded-rng.ts';
 
 /** One thing that goes wrong, or is asked for at a bad moment: drawn for a cluster. */
 export type FaultGenerator = (rng: SeededRng, cluster: ClusterConfig) => readonly Act[];

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { INVARIANTS } from '../invariants/catalogue.ts';
+import { INVARIANTS } from '../invariants/catalog.ts';
 import { LIVENESS_PROPERTIES } from '../invariants/liveness.ts';
 import { runFuzzBatch, scheduleForSeed, shrinkFailedSeed } from './batch.ts';
-import { runSchedule } from './carry-out.ts';
 import { FAULT_PROFILES } from './profiles/profiles.ts';
+import { runSchedule } from './run-schedule.ts';
 
 const task = { faults: 'network', mutations: [] } as const;
 

@@ -6,8 +6,8 @@ import {
   RESTORED_INSTANCE_ID,
 } from '../../sim/aurora/volume/topology.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
-import type { SeededRng } from './dice.ts';
 import { replicaIds } from './faults.ts';
+import type { SeededRng } from './seeded-rng.ts';
 
 const table = { database: 'shop', table: 'orders' };
 const begin: Statement = { kind: 'begin' };

@@ -3,7 +3,7 @@ import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import type { Violation } from '../invariants/invariant.ts';
 import { STALL_VIOLATION_ID } from '../stall-violation.ts';
-import { runSchedule } from './carry-out.ts';
+import { runSchedule } from './run-schedule.ts';
 import type { FuzzSchedule } from './schedule.ts';
 
 /** A schedule that breaks an invariant, and how it does. */

@@ -1,6 +1,6 @@
 /** The conditions under which the papers promise progress, judged from which machines really work. */
 
-import { currentMemberships } from '../../sim/aurora/control/control-work.ts';
+import { currentMemberships } from '../../sim/aurora/control/repair-state.ts';
 import {
   getControlPlane,
   getSegment,
@@ -25,7 +25,7 @@ import {
   zoneOfInstance,
 } from '../../sim/aurora/volume/topology.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
-import type { Ledger } from '../ledger/books.ts';
+import type { Ledger } from '../ledger/ledger.ts';
 
 /** True for a storage node or instance that has power and a network. */
 export function isInService(world: World, node: ActorId): boolean {

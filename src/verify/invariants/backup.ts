@@ -13,7 +13,7 @@ import type { Lsn } from '../../sim/database/ids.ts';
 import type { Page } from '../../sim/database/pages/page.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import { formatNumber } from '../../text/format.ts';
-import type { Ledger } from '../ledger/books.ts';
+import type { Ledger } from '../ledger/ledger.ts';
 import { type Breach, createBreach } from './invariant.ts';
 import { expectedReadQuorum } from './quorums.ts';
 

@@ -1,7 +1,7 @@
 import type { Lsn } from '../../sim/database/ids.ts';
-import type { Ledger } from '../ledger/books.ts';
-import { checkReadQuorumCoverage } from './durable.ts';
+import type { Ledger } from '../ledger/ledger.ts';
 import { type Breach, createBreach, type Invariant } from './invariant.ts';
+import { checkReadQuorumCoverage } from './read-quorum-coverage.ts';
 
 /** I11 to I15: what was acknowledged or shown stays. */
 export const DURABILITY_INVARIANTS: readonly Invariant[] = [

@@ -7,7 +7,7 @@ import {
 } from '../../sim/aurora/volume/membership.ts';
 import { type Quorum, satisfiesQuorum } from '../../sim/aurora/volume/quorum.ts';
 import { hostOfSegment, type SegmentId, zoneOfHost } from '../../sim/aurora/volume/topology.ts';
-import type { Ledger } from '../ledger/books.ts';
+import type { Ledger } from '../ledger/ledger.ts';
 import {
   checkAnnulledRecordsDiscarded,
   checkAnnulledRecordsNotGossiped,

@@ -1,11 +1,11 @@
 import { isSegment } from '../../sim/aurora/cluster/cluster.ts';
 import type { DiskDoneMessage, GossipFillMessage } from '../../sim/aurora/messages/messages.ts';
 import type { Segment } from '../../sim/aurora/storage/segment.ts';
-import type { Envelope } from '../../sim/engine/happening.ts';
+import type { Envelope } from '../../sim/engine/sim-event.ts';
 import { isAnnulled } from '../ledger/annulled.ts';
-import type { Ledger } from '../ledger/books.ts';
-import type { ShadowSegmentDisk } from '../ledger/copies.ts';
 import type { WriterIncarnation } from '../ledger/incarnation.ts';
+import type { Ledger } from '../ledger/ledger.ts';
+import type { ShadowSegmentDisk } from '../ledger/shadow-disk.ts';
 import { type Breach, createBreach } from './invariant.ts';
 
 /** A segment acknowledges what an older epoch's writer sent, though it has promised a newer one. */

@@ -1,16 +1,16 @@
-import type { AuroraMessage } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraMessage } from '../../sim/aurora/aurora-event.ts';
 import type { NoteOf, NoteType } from '../../sim/aurora/notes/notes.ts';
 import type { Replica } from '../../sim/aurora/replica/replica.ts';
 import type { Segment } from '../../sim/aurora/storage/segment.ts';
 import type { Writer } from '../../sim/aurora/writer/writer.ts';
 import type { Lsn, PageNo } from '../../sim/database/ids.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
-import type { Envelope } from '../../sim/engine/happening.ts';
+import type { Envelope } from '../../sim/engine/sim-event.ts';
 import type { Position } from '../../sim/engine/time.ts';
-import type { Ledger } from '../ledger/books.ts';
-import type { ShadowSegmentDisk } from '../ledger/copies.ts';
 import type { IssuedRecord, LogTruncation, ObservedMembershipChange } from '../ledger/entries.ts';
 import type { WriterIncarnation } from '../ledger/incarnation.ts';
+import type { Ledger } from '../ledger/ledger.ts';
+import type { ShadowSegmentDisk } from '../ledger/shadow-disk.ts';
 
 /** What a violation can be shown by. */
 export interface Evidence {

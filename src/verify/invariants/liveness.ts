@@ -1,5 +1,5 @@
 import type { Client } from '../../sim/aurora/client/client-connection.ts';
-import { currentMemberships } from '../../sim/aurora/control/control-work.ts';
+import { currentMemberships } from '../../sim/aurora/control/repair-state.ts';
 import {
   clientIds,
   clientIn,
@@ -14,7 +14,7 @@ import { get } from '../../sim/database/sorted-map.ts';
 import { clientOfSession } from '../../sim/database/statements/connections.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import { formatCount, formatList } from '../../text/format.ts';
-import type { Ledger } from '../ledger/books.ts';
+import type { Ledger } from '../ledger/ledger.ts';
 import { isInService, isProgressPossible } from './availability.ts';
 import { type Breach, createBreach } from './invariant.ts';
 

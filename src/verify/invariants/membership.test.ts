@@ -5,11 +5,11 @@ import {
   type ConfigOverrides,
   TestCluster,
   testConfig,
-} from '../../sim/aurora/integration/trial.testkit.ts';
+} from '../../sim/aurora/integration/test-cluster.testkit.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import type { MutationName } from '../../sim/aurora/settings/mutations.ts';
 import { InvariantChecker } from '../checker.ts';
-import { Ledger } from '../ledger/books.ts';
+import { Ledger } from '../ledger/ledger.ts';
 import type { Breach } from './invariant.ts';
 import { MEMBERSHIP_INVARIANTS } from './membership.ts';
 

@@ -1,8 +1,8 @@
-import type { AuroraEnvelope } from '../../sim/aurora/aurora-happening.ts';
+import type { AuroraEnvelope } from '../../sim/aurora/aurora-event.ts';
 import { isSegment } from '../../sim/aurora/cluster/cluster.ts';
 import { parseSegmentId, type SegmentId } from '../../sim/aurora/volume/topology.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
-import type { Ledger } from '../ledger/books.ts';
+import type { Ledger } from '../ledger/ledger.ts';
 import { type Breach, createBreach, type Invariant } from './invariant.ts';
 
 /** I29, I30 and I32: members are filled before they count and kept until they do not; groups stay. */

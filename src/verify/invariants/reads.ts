@@ -3,9 +3,9 @@ import type { QueryReply, ReadPageRequest } from '../../sim/aurora/messages/mess
 import { materializePage } from '../../sim/aurora/storage/rebuild-page.ts';
 import { parseSegmentId } from '../../sim/aurora/volume/topology.ts';
 import { cachedPages, peekPage } from '../../sim/database/pages/page-cache.ts';
-import type { Envelope } from '../../sim/engine/happening.ts';
-import type { Ledger } from '../ledger/books.ts';
-import { isDeepEqual } from '../oracle/fold.ts';
+import type { Envelope } from '../../sim/engine/sim-event.ts';
+import type { Ledger } from '../ledger/ledger.ts';
+import { isDeepEqual } from '../oracle/apply-redo.ts';
 import { expectedSelectResult } from '../oracle/select.ts';
 import { type Breach, createBreach, type Invariant } from './invariant.ts';
 

@@ -1,6 +1,6 @@
 import type { Lsn, PageNo } from '../../sim/database/ids.ts';
 import { cachedPages } from '../../sim/database/pages/page-cache.ts';
-import type { Ledger } from '../ledger/books.ts';
+import type { Ledger } from '../ledger/ledger.ts';
 import { type Breach, createBreach, type Invariant } from './invariant.ts';
 
 /** I22 to I25: replicas follow the log, never ahead of what is durable. */

@@ -1,6 +1,6 @@
 import { zoneOfInstance } from '../../sim/aurora/volume/topology.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
-import type { Ledger } from '../ledger/books.ts';
+import type { Ledger } from '../ledger/ledger.ts';
 import { type Breach, createBreach, type Invariant } from './invariant.ts';
 
 function checkNotInFailedZone(instance: ActorId, ledger: Ledger): Breach | null {

@@ -1,7 +1,7 @@
 import type { Membership } from '../../sim/aurora/volume/membership.ts';
 import type { LogRecord } from '../../sim/aurora/volume/record.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
-import type { VolumeTimeline } from '../oracle/line.ts';
+import type { VolumeTimeline } from '../oracle/volume-timeline.ts';
 import type { WriterIncarnation } from './incarnation.ts';
 
 /** A group's members as seen for the first time, and as they were before. */

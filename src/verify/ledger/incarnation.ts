@@ -1,7 +1,7 @@
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
-import type { VolumeTimeline } from '../oracle/line.ts';
+import type { VolumeTimeline } from '../oracle/volume-timeline.ts';
 
 /** One life of a writer: an instance in one volume epoch, and what it may claim. */
 export class WriterIncarnation {

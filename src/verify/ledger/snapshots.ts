@@ -5,7 +5,7 @@ import { RESTORED_INSTANCE_ID } from '../../sim/aurora/volume/topology.ts';
 import type { SessionId } from '../../sim/database/ids.ts';
 import { get } from '../../sim/database/sorted-map.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
-import type { Ledger, PendingSelect } from './books.ts';
+import type { Ledger, PendingSelect } from './ledger.ts';
 
 /** Remembers at which snapshot a statement reads, as soon as its instance has chosen one. */
 export function recordSelectSnapshot(

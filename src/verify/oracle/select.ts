@@ -2,10 +2,10 @@ import type { Lsn, TxnId } from '../../sim/database/ids.ts';
 import type { CatalogBody } from '../../sim/database/pages/page.ts';
 import type { QueryResult, Statement } from '../../sim/database/statements/statement.ts';
 import type { Table } from '../../sim/database/statements/table.ts';
-import { buildSelectResult } from './answered.ts';
-import { padToSchema } from './fold.ts';
-import { equalsIgnoreCase, meetsCondition } from './holds.ts';
-import type { VolumeTimeline } from './line.ts';
+import { padToSchema } from './apply-redo.ts';
+import { equalsIgnoreCase, meetsCondition } from './conditions.ts';
+import { buildSelectResult } from './select-result.ts';
+import type { VolumeTimeline } from './volume-timeline.ts';
 
 type Select = Extract<Statement, { readonly kind: 'select' }>;
 

@@ -3,7 +3,7 @@ import { unwrapOrThrow } from '../../app/console/console-arguments.ts';
 import { parseInterventionArg } from '../../app/console/console-runs.ts';
 import { interventionLimitMessage } from '../../app/run/run-history.ts';
 import type { RunPlayer } from '../../app/run/run-player.ts';
-import { quoteValue } from '../../scenario/quoted.ts';
+import { quoteValue } from '../../scenario/quote.ts';
 import { formatList } from '../../text/format.ts';
 import { EMBED_PROTOCOL_VERSION, type EmbedRequests } from './messages.ts';
 

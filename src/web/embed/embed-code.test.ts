@@ -5,7 +5,7 @@ import {
   iframeEmbedCode,
   iframeUrl,
 } from './embed-code.ts';
-import { parseEmbedParams } from './embedding.ts';
+import { parseEmbedParams } from './embed-params.ts';
 
 const RUN = 'v1.j.eyJzYyI6InF1aWV0In0';
 const LINK = `https://host/a"b/index.html?x=1&y=2#${RUN}&t=2.500ms&simple=1`;

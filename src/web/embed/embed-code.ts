@@ -1,4 +1,4 @@
-import type { EmbedDisplayMode, EmbedTheme } from './embedding.ts';
+import type { EmbedDisplayMode, EmbedTheme } from './embed-params.ts';
 
 /** What somebody chooses who embeds a run. */
 export interface EmbedCodeOptions {

@@ -3,31 +3,31 @@ import {
   createPlayer,
   DEFAULT_PLAYER_HOOKS,
   type PlayerHandle,
-} from '../../app/player/begin-playing.ts';
-import { needsManualRecovery } from '../../app/reading/standstill.ts';
+} from '../../app/player/create-player.ts';
+import { needsManualRecovery } from '../../app/selectors/manual-recovery.ts';
 import type { EntityRef } from '../../app/store/app-store.ts';
-import { browserUrl } from '../../app/url/browser-address.ts';
+import { browserUrl } from '../../app/url/browser-url.ts';
 import { createElement } from '../../graphics/host/dom.ts';
 import { describeActWithTime } from '../../scenario/acts/acts.ts';
 import {
   createLandingRun,
   LANDING_SIM_US_PER_SECOND,
   LANDING_START_POSITION,
-} from '../../scenario/first-run.ts';
+} from '../../scenario/landing-run.ts';
 import { decodeLink, encodeLink, newerEngineWarning } from '../../scenario/links/link.ts';
 import type { LinkContent } from '../../scenario/links/payload.ts';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import type { Result } from '../../sim/engine/result.ts';
-import { SeekProgressBanner } from '../landing/long-way.ts';
-import { LandingPage } from '../landing/simple-stage.ts';
+import { LandingPage } from '../landing/landing-page.ts';
+import { SeekProgressBanner } from '../landing/seek-progress-banner.ts';
 import { installTermPopover } from '../landing/terms/term-popover.ts';
 import { createEmbedCommands } from './commands.ts';
 import styles from './embed.module.css';
-import { type EmbedParams, parseEmbedParams } from './embedding.ts';
-import { onceVisible, pauseWhenOffscreen } from './in-sight.ts';
-import { createEmbedHeader, embedCaptionHeight } from './surrounding.ts';
-import { emitEmbedEvent, forwardKeysToParent, listenForEmbedRequests } from './talk.ts';
-import { EmbedNotifier } from './teller.ts';
+import { createEmbedHeader, embedCaptionHeight } from './embed-chrome.ts';
+import { EmbedNotifier } from './embed-notifier.ts';
+import { type EmbedParams, parseEmbedParams } from './embed-params.ts';
+import { emitEmbedEvent, forwardKeysToParent, listenForEmbedRequests } from './parent-messaging.ts';
+import { onceVisible, pauseWhenOffscreen } from './visibility.ts';
 
 interface ParsedEmbedLink {
   readonly link: LinkContent;

@@ -1,10 +1,10 @@
-import type { PlayerHandle } from '../../app/player/begin-playing.ts';
-import { BackgroundChecker } from '../../app/reading/checking.ts';
-import { EngineFaultChecker } from '../../app/reading/fault-checker.ts';
+import type { PlayerHandle } from '../../app/player/create-player.ts';
 import {
   REPLAY_WITH_CURRENT_ENGINE_LABEL,
   replayWithCurrentEngine,
 } from '../../app/run/current-engine.ts';
+import { BackgroundChecker } from '../../app/selectors/background-checker.ts';
+import { EngineFaultChecker } from '../../app/selectors/engine-fault-checker.ts';
 import { createButton, createElement } from '../../graphics/host/dom.ts';
 import styles from './embed.module.css';
 

@@ -1,8 +1,8 @@
 import type { EntityRef } from '../../app/store/app-store.ts';
 import { createButton, createElement, createIcon, createSvg } from '../../graphics/host/dom.ts';
 import { hexagonLogoPaths } from '../../graphics/scene/drawing/hexagon.ts';
+import type { PageShell } from './landing-page.ts';
 import styles from './simple.module.css';
-import type { PageShell } from './simple-stage.ts';
 
 /** What the rest of the page does for the simple stage, once it is there. */
 export interface HeaderActions {

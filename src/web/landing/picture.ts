@@ -1,13 +1,16 @@
-import type { MeasureText } from '../../graphics/scene/drawing/display.ts';
+import type { MeasureText } from '../../graphics/scene/drawing/display-list.ts';
 import type { HitTarget, Picture } from '../../graphics/scene/drawing/picture.ts';
-import { describeLandingScene } from '../../graphics/scene/landing/described.ts';
-import type { LandingLayout } from '../../graphics/scene/landing/layout.ts';
+import { describeLandingScene } from '../../graphics/scene/landing/description.ts';
 import type {
   LandingDisplayOptions,
   LandingMoment,
-} from '../../graphics/scene/landing/simple-moment.ts';
-import { createLandingScene, hostsInSlotOrder } from '../../graphics/scene/landing/simple-scene.ts';
-import { powerToggleTargets } from './machines.ts';
+} from '../../graphics/scene/landing/landing-moment.ts';
+import {
+  createLandingScene,
+  hostsInSlotOrder,
+} from '../../graphics/scene/landing/landing-scene.ts';
+import type { LandingLayout } from '../../graphics/scene/landing/layout.ts';
+import { powerToggleTargets } from './hit-targets.ts';
 import type { RecordOriginTarget } from './stepping/origins.ts';
 import type { Stepper } from './stepping/stepping.ts';
 

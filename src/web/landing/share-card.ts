@@ -1,8 +1,8 @@
-import type { ShareTab } from '../../app/store/look.ts';
-import type { CopiedLink } from '../../app/url/link.ts';
+import type { ShareTab } from '../../app/store/ui-state.ts';
+import type { CopiedLink } from '../../app/url/link-sync.ts';
 import { createButton, createElement, createIcon } from '../../graphics/host/dom.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
-import { currentWriter, isDownOrDestroyed } from '../../status/components/machines.ts';
+import { currentWriter, isDownOrDestroyed } from '../../status/components/nodes.ts';
 import { formatList } from '../../text/format.ts';
 import styles from './simple.module.css';
 

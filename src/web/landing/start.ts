@@ -3,15 +3,15 @@ import {
   createPlayer,
   DEFAULT_PLAYER_HOOKS,
   type PlayerHandle,
-} from '../../app/player/begin-playing.ts';
-import { needsManualRecovery } from '../../app/reading/standstill.ts';
+} from '../../app/player/create-player.ts';
+import { needsManualRecovery } from '../../app/selectors/manual-recovery.ts';
 import {
   createLandingRun,
   LANDING_SIM_US_PER_SECOND,
   LANDING_START_POSITION,
-} from '../../scenario/first-run.ts';
+} from '../../scenario/landing-run.ts';
 import { createPageShell, type HeaderActions } from './header.ts';
-import { LandingPage } from './simple-stage.ts';
+import { LandingPage } from './landing-page.ts';
 
 /** What is there at once: a run that plays, and the stage that shows it. */
 export interface LandingApp {

@@ -1,11 +1,11 @@
-import { escapeXml } from '../../graphics/render/escaped.ts';
+import { escapeXml } from '../../graphics/render/escape-xml.ts';
 import {
   GLOSSARY,
   type GlossaryEntry,
   glossaryAnchor,
   isTermKey,
 } from '../../lessons/glossary/glossary.ts';
-import { wrapInPageLayout } from './frame.ts';
+import { wrapInPageLayout } from './page-layout.ts';
 import { sourceLinkHtml } from './source-link.ts';
 
 const ENTRIES: readonly (GlossaryEntry & { readonly anchor: string })[] = Object.keys(GLOSSARY)

@@ -1,4 +1,4 @@
-import type { GuideGlyphName } from '../../lessons/papers/row.ts';
+import type { GuideGlyphName } from '../../lessons/papers/paper-claim.ts';
 import {
   type GlyphStyle,
   QUESTION_GLYPHS,

@@ -1,5 +1,5 @@
-import { escapeXml } from '../../graphics/render/escaped.ts';
-import { MISCONCEPTIONS, type Misconception } from '../../lessons/articles/corrections.ts';
+import { escapeXml } from '../../graphics/render/escape-xml.ts';
+import { MISCONCEPTIONS, type Misconception } from '../../lessons/articles/misconceptions.ts';
 import { VERDICT_LABELS } from '../../lessons/articles/verdict.ts';
 
 /** The list of common misconceptions. `hrefOf` gives the address of the step that shows each one. */

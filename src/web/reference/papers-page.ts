@@ -1,12 +1,12 @@
-import { escapeXml } from '../../graphics/render/escaped.ts';
+import { escapeXml } from '../../graphics/render/escape-xml.ts';
 import { APPENDIX_TITLES, MISCONCEPTIONS_INTRO } from '../../lessons/contents.ts';
 import { SYSTEM_COMPARISONS, type SystemComparison } from '../../lessons/papers/comparisons.ts';
 import { PAPER_GUIDE, type PaperGuideRow } from '../../lessons/papers/guide.ts';
 import { PAPERS, type PaperYear } from '../../lessons/papers/papers.ts';
 import { plural } from '../../text/format.ts';
-import { wrapInPageLayout } from './frame.ts';
 import { glyphSvg } from './glyphs.ts';
 import { misconceptionListHtml } from './misconceptions.ts';
+import { wrapInPageLayout } from './page-layout.ts';
 import { sourceLinkHtml } from './source-link.ts';
 import { createTermLinker } from './term-links.ts';
 

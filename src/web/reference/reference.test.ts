@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { escapeXml } from '../../graphics/render/escaped.ts';
-import { MISCONCEPTIONS } from '../../lessons/articles/corrections.ts';
+import { escapeXml } from '../../graphics/render/escape-xml.ts';
+import { MISCONCEPTIONS } from '../../lessons/articles/misconceptions.ts';
 import { GLOSSARY, glossaryAnchor, isTermKey } from '../../lessons/glossary/glossary.ts';
 import { SYSTEM_COMPARISONS } from '../../lessons/papers/comparisons.ts';
 import { PAPER_GUIDE } from '../../lessons/papers/guide.ts';

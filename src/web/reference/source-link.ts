@@ -1,4 +1,4 @@
-import { escapeXml } from '../../graphics/render/escaped.ts';
+import { escapeXml } from '../../graphics/render/escape-xml.ts';
 import type { SourceCitation } from '../../lessons/glossary/entry.ts';
 
 export const sourceLinkHtml = ({ label, url }: SourceCitation): string =>

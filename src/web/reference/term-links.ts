@@ -1,4 +1,4 @@
-import { escapeXml } from '../../graphics/render/escaped.ts';
+import { escapeXml } from '../../graphics/render/escape-xml.ts';
 import { GLOSSARY, glossaryAnchor } from '../../lessons/glossary/glossary.ts';
 import { type CaptionTerm, splitAtTerms } from '../../text/terms.ts';
 

@@ -1,18 +1,18 @@
 import { VIEW_TABS } from '../../app/store/views.ts';
-import { escapeXml } from '../../graphics/render/escaped.ts';
+import { escapeXml } from '../../graphics/render/escape-xml.ts';
 import type { SharedSvgContent } from '../../graphics/render/svg-painter.ts';
-import { MISCONCEPTIONS, type Misconception } from '../../lessons/articles/corrections.ts';
+import { MISCONCEPTIONS, type Misconception } from '../../lessons/articles/misconceptions.ts';
 import { VERDICT_LABELS } from '../../lessons/articles/verdict.ts';
 import { chapterNumberOf } from '../../lessons/chapters/chapter-number.ts';
-import { resolvePlaceholders } from '../../lessons/steps/figures.ts';
-import { formatStepRef } from '../../lessons/steps/place.ts';
+import { resolvePlaceholders } from '../../lessons/steps/placeholders.ts';
 import type { Chapter, PredictionQuiz } from '../../lessons/steps/step.ts';
+import { formatStepRef } from '../../lessons/steps/step-ref.ts';
 import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
 import { formatCount } from '../../text/format.ts';
-import type { ThemeVariables } from './inks.ts';
-import { figureViewTabOf, renderStepSvg } from './picture.ts';
 import { type RecordedStep, recordChapter } from './recorder.ts';
+import { figureViewTabOf, renderStepSvg } from './step-figure.ts';
 import { clusterAltText, proseHtml } from './story-markup.ts';
+import type { ThemeVariables } from './theme-variables.ts';
 
 /** What all pictures of the document are painted with. */
 export interface FigureRenderContext {

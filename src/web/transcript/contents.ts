@@ -1,4 +1,4 @@
-import { escapeXml } from '../../graphics/render/escaped.ts';
+import { escapeXml } from '../../graphics/render/escape-xml.ts';
 import { chapterNumberOf } from '../../lessons/chapters/chapter-number.ts';
 import { CHAPTERS } from '../../lessons/chapters/chapters.ts';
 import {

@@ -1,4 +1,4 @@
-import { escapeXml } from '../../graphics/render/escaped.ts';
+import { escapeXml } from '../../graphics/render/escape-xml.ts';
 import { chapterNumberOf } from '../../lessons/chapters/chapter-number.ts';
 import { PUZZLES_CHAPTER } from '../../lessons/contents.ts';
 import type { Puzzle } from '../../lessons/puzzles/puzzle.ts';

@@ -1,17 +1,17 @@
 import { LogHistory } from '../../analysis/history/log-history.ts';
 import { MessageHistory } from '../../analysis/history/messages/message-history.ts';
 import { MetricsHistory } from '../../analysis/history/metrics/metrics-history.ts';
-import type { EventConsumer } from '../../app/reading/run-reader.ts';
+import type { EventConsumer } from '../../app/selectors/run-reader.ts';
 import { needsChecker } from '../../lessons/conditions/condition.ts';
-import type { Chapter, StoryStep } from '../../lessons/steps/step.ts';
 import {
   type InvariantObserver,
   type SimulatedStep,
   simulateChapter,
-} from '../../lessons/steps/walk.ts';
-import type { AuroraEvent } from '../../sim/aurora/aurora-happening.ts';
+} from '../../lessons/steps/simulate-chapter.ts';
+import type { Chapter, StoryStep } from '../../lessons/steps/step.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { World } from '../../sim/aurora/view/view-actors.ts';
-import { createCheckerObserver } from './checked.ts';
+import { createCheckerObserver } from './checker-observer.ts';
 
 /** Looks on at a step from the beginning of its run, and remembers what its view shows of the past. */
 class StepRecorder {

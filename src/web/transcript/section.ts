@@ -1,4 +1,4 @@
-import { escapeXml } from '../../graphics/render/escaped.ts';
+import { escapeXml } from '../../graphics/render/escape-xml.ts';
 import { APPENDIX_TITLES } from '../../lessons/contents.ts';
 
 /** A list of the story as a part of the document, under its title. */

@@ -1,5 +1,5 @@
-import { downComponentNames, segmentAvailabilityText } from '../../app/reading/cluster-words.ts';
-import { escapeXml } from '../../graphics/render/escaped.ts';
+import { downComponentNames, segmentAvailabilityText } from '../../app/selectors/cluster-text.ts';
+import { escapeXml } from '../../graphics/render/escape-xml.ts';
 import { glossaryAnchor, isTermKey } from '../../lessons/glossary/glossary.ts';
 import { type ProseToken, parseProse } from '../../lessons/glossary/prose.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';

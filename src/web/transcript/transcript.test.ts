@@ -1,16 +1,16 @@
 import { gzipSync } from 'node:zlib';
 import { describe, expect, it, vi } from 'vitest';
 import { parseStepFromUrl } from '../../app/story/story-link.ts';
-import type { DisplayItem, Scene } from '../../graphics/scene/drawing/display.ts';
-import { MISCONCEPTIONS } from '../../lessons/articles/corrections.ts';
+import type { DisplayItem, Scene } from '../../graphics/scene/drawing/display-list.ts';
+import { MISCONCEPTIONS } from '../../lessons/articles/misconceptions.ts';
 import { CHAPTERS } from '../../lessons/chapters/chapters.ts';
 import { GLOSSARY, glossaryAnchor, isTermKey } from '../../lessons/glossary/glossary.ts';
 import { proseToPlainText } from '../../lessons/glossary/prose.ts';
 import { stepTexts } from '../../lessons/glossary/step-texts.ts';
 import { PUZZLES } from '../../lessons/puzzles/puzzles.ts';
 import { chapterHtml } from './chapter.ts';
-import { ThemeVariables } from './inks.ts';
-import { SvgFragmentPool } from './parts.ts';
+import { SvgFragmentPool } from './svg-fragment-pool.ts';
+import { ThemeVariables } from './theme-variables.ts';
 import { transcript } from './transcript.ts';
 
 const themed = vi.spyOn(ThemeVariables.prototype, 'mergeThemes');

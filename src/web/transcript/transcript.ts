@@ -4,9 +4,9 @@ import { chaptersWithPuzzles } from '../../lessons/contents.ts';
 import { appendixSectionsHtml } from './appendices.ts';
 import { chapterHtml } from './chapter.ts';
 import { tableOfContentsHtml } from './contents.ts';
-import { ThemeVariables } from './inks.ts';
-import { SvgFragmentPool } from './parts.ts';
 import { puzzlesChapterHtml } from './puzzles.ts';
+import { SvgFragmentPool } from './svg-fragment-pool.ts';
+import { ThemeVariables } from './theme-variables.ts';
 
 /** The whole story as markup, to be read where nothing runs. */
 interface Transcript {

@@ -1,11 +1,11 @@
 import { useEffect } from 'react';
 import { ErrorBoundary } from 'react-error-boundary';
+import { previewPlacementOf } from './action-preview/use-action-preview.ts';
 import { ActiveDialog } from './dialogs/dialogs.tsx';
-import { previewPlacementOf } from './foresight/use-foresight.ts';
 import { PageHeader } from './header/header.tsx';
 import { useAppState, usePage } from './hooks/page.ts';
 import { useIdle } from './hooks/use-idle.ts';
-import { lazyComponent } from './kit/later.tsx';
+import { lazyComponent } from './kit/lazy-component.tsx';
 import { PageFrame } from './layout/frame.tsx';
 import { keepFocusInRegion } from './layout/regions.ts';
 import { LiveRegions } from './notices/live-regions.tsx';
@@ -22,11 +22,11 @@ const CaptionBar = lazyComponent(async () => (await loadPanels()).CaptionBar);
 const Description = lazyComponent(async () => (await loadPanels()).ScenarioDescription);
 const Panels = lazyComponent(async () => (await loadPanels()).SidePanels);
 const LandingStory = lazyComponent(
-  async () => (await import('./story/stage-story.tsx')).LandingStory,
+  async () => (await import('./story/landing-story.tsx')).LandingStory,
 );
-const IdleTasks = lazyComponent(async () => (await import('./idle.tsx')).IdleTasks);
+const IdleTasks = lazyComponent(async () => (await import('./idle-tasks.tsx')).IdleTasks);
 const PreviewPopover = lazyComponent(
-  async () => (await import('./foresight/foresight.tsx')).PreviewPopover,
+  async () => (await import('./action-preview/preview-popover.tsx')).PreviewPopover,
 );
 
 /** The whole page. */

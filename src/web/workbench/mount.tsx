@@ -2,8 +2,8 @@ import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import type { AppServices } from '../../app/app.ts';
 import { App } from './app.tsx';
-import type { ViewExportRegistry } from './hooks/offer.ts';
 import { PageContext } from './hooks/page.ts';
+import type { ViewExportRegistry } from './hooks/view-export.ts';
 import type { PrerenderedPicture } from './painting/cluster-picture.ts';
 
 /** Shows the whole page in place of its skeleton; the drawing moves into it and goes on. */

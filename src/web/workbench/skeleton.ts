@@ -1,7 +1,7 @@
 import { activePanel } from '../../app/store/settings.ts';
 import type { UserSettings } from '../../app/store/storage.ts';
 import headerStyles from './header/header.module.css';
-import { LAYOUT_MEDIA_QUERIES, layoutModeFor } from './hooks/arrangement.ts';
+import { LAYOUT_MEDIA_QUERIES, layoutModeFor } from './hooks/layout-mode.ts';
 import frameStyles from './layout/frame.module.css';
 import panelStyles from './layout/panels.module.css';
 import clusterStyles from './stage/cluster-view.module.css';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { estimateWriteAvailability } from './counted-copies.ts';
-import { delayCdf, expectedMaxDelayUs, HOP_DELAYS } from './delays.ts';
+import { estimateWriteAvailability } from './availability-model.ts';
+import { delayCdf, expectedMaxDelayUs, HOP_DELAYS } from './latency-model.ts';
 
 it('calculations import nothing but each other', () => {
   const sources = import.meta.glob<string>(['./*.ts', '!./*.test.ts'], {
@@ -8,7 +8,7 @@ it('calculations import nothing but each other', () => {
     import: 'default',
     eager: true,
   });
-  expect(Object.keys(sources)).toContain('./counted-copies.ts');
+  expect(Object.keys(sources)).toContain('./availability-model.ts');
   for (const text of Object.values(sources)) expect(text).not.toMatch(/from '(?!\.\/)/);
 });
 

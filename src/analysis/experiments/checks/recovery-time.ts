@@ -5,7 +5,7 @@ import {
   repeatDelay,
   sumDelays,
   writeQuorumCdf,
-} from './delays.ts';
+} from './latency-model.ts';
 
 const UNDO_PAGES_PER_GROUP = 3;
 

@@ -1,4 +1,4 @@
-import { expectedMaxDelayUs, HOP_DELAYS, sumDelays, writeQuorumCdf } from './delays.ts';
+import { expectedMaxDelayUs, HOP_DELAYS, sumDelays, writeQuorumCdf } from './latency-model.ts';
 
 /** Statements a second on the 32 vCPUs of an r3.8xlarge (SIGMOD'17 §6.1.1). */
 export const R3_8XLARGE_BENCHMARK = { vcpus: 32, reads: 600_000, writes: 121_000 } as const;

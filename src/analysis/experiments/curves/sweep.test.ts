@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { parseExperimentQuery } from '../asked.ts';
+import { parseExperimentQuery } from '../experiment-query.ts';
 import { crossCheckCurves, summarizeSeeds } from './curves-report.ts';
 import { runSweep } from './sweep.testkit.ts';
 import { defineSweep } from './sweep.ts';

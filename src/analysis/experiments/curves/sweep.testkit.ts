@@ -1,4 +1,4 @@
-import { parseExperimentQuery } from '../asked.ts';
+import { parseExperimentQuery } from '../experiment-query.ts';
 import type { CurvesReport } from './curves-report.ts';
 import type { SweepExperiment } from './sweep.ts';
 

@@ -1,6 +1,5 @@
-import type { QuorumRuleId } from '../rules/rule.ts';
-import { type FailureMarkovChain, markovChainForRule } from './chain.ts';
-import { type AnnualFailureRates, type MeanFailureTimes, toAnnualRates } from './failures.ts';
+import type { QuorumRuleId } from '../rules/quorum-rule.ts';
+import { type AnnualFailureRates, type MeanFailureTimes, toAnnualRates } from './failure-rates.ts';
 import {
   buildFleetRateMatrix,
   firstLossRatePerYear,
@@ -8,8 +7,9 @@ import {
   type GroupLossExposure,
   type LossFrequency,
   lossProbabilityWithinYear,
-} from './fleet.ts';
-import { type LossKind, mapLossKinds } from './group.ts';
+} from './fleet-risk.ts';
+import { type LossKind, mapLossKinds } from './group-model.ts';
+import { type FailureMarkovChain, markovChainForRule } from './markov-chain.ts';
 import { stationaryDistribution, type TransitionRateMatrix } from './stationary.ts';
 
 /** What a fleet has to expect of one loss. */

@@ -1,7 +1,7 @@
 import type { Experiment } from '../experiment.ts';
-import { QUORUM_RULES, type QuorumRuleId } from '../rules/rule.ts';
+import { QUORUM_RULES, type QuorumRuleId } from '../rules/quorum-rule.ts';
 import { SAMPLE_COUNT } from '../samples.ts';
-import { type MeanFailureTimes, toAnnualRates } from './failures.ts';
+import { type MeanFailureTimes, toAnnualRates } from './failure-rates.ts';
 import {
   emptyObservations,
   type GroupObservations,

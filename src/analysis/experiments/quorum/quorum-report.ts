@@ -1,8 +1,8 @@
-import { QUORUM_RULES, type QuorumRuleId } from '../rules/rule.ts';
+import { QUORUM_RULES, type QuorumRuleId } from '../rules/quorum-rule.ts';
+import { type ConfidenceInterval, lossRateConfidenceIntervals } from './confidence-interval.ts';
 import { calculateLossRisks, type LossRisk } from './exact.ts';
-import type { MeanFailureTimes } from './failures.ts';
-import { type LossKind, mapLossKinds } from './group.ts';
-import { type ConfidenceInterval, lossRateConfidenceIntervals } from './interval.ts';
+import type { MeanFailureTimes } from './failure-rates.ts';
+import { type LossKind, mapLossKinds } from './group-model.ts';
 import type { QuorumSamples } from './quorum-experiment.ts';
 
 /** What a rule risks, computed, and simulated as far as that has come. */

@@ -1,5 +1,5 @@
 import { type Micros, seconds } from '../../../sim/engine/time.ts';
-import type { MeanFailureTimes } from './failures.ts';
+import type { MeanFailureTimes } from './failure-rates.ts';
 
 /** Lengths of time as they stand in a link: `10s`, `6h`, `3y`. */
 const SECONDS_PER_UNIT = { s: 1, min: 60, h: 3_600, d: 86_400, y: 31_557_600 } as const;

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { seconds } from '../../../sim/engine/time.ts';
-import { QUORUM_RULES, type QuorumRuleId } from '../rules/rule.ts';
-import { solveByEnumeration } from './enumerated.testkit.ts';
+import { QUORUM_RULES, type QuorumRuleId } from '../rules/quorum-rule.ts';
+import { solveByEnumeration } from './brute-force.testkit.ts';
+import { lossRateConfidenceIntervals } from './confidence-interval.ts';
 import { calculateLossRisks } from './exact.ts';
-import { type MeanFailureTimes, toAnnualRates, YEAR_US } from './failures.ts';
-import { LOSS_KINDS, minNodeFailuresForLoss } from './group.ts';
-import { lossRateConfidenceIntervals } from './interval.ts';
+import { type MeanFailureTimes, toAnnualRates, YEAR_US } from './failure-rates.ts';
+import { simulateFleetYears } from './fleet-simulation.testkit.ts';
+import { LOSS_KINDS, minNodeFailuresForLoss } from './group-model.ts';
 import { QUORUM_EXPERIMENT } from './quorum-experiment.ts';
-import { simulateFleetYears } from './whole-fleet.testkit.ts';
 
 const HOUR_US = seconds(3_600);
 const DAY_US = 24 * HOUR_US;

@@ -1,7 +1,7 @@
-import { hashText, randomAt } from '../../../sim/engine/random/chance.ts';
-import type { QuorumRuleId } from '../rules/rule.ts';
-import type { AnnualFailureRates } from './failures.ts';
-import type { GroupLossExposure } from './fleet.ts';
+import { hashText, randomAt } from '../../../sim/engine/random/keyed-random.ts';
+import type { QuorumRuleId } from '../rules/quorum-rule.ts';
+import type { AnnualFailureRates } from './failure-rates.ts';
+import type { GroupLossExposure } from './fleet-risk.ts';
 import {
   countBits,
   groupModelForRule,
@@ -9,7 +9,7 @@ import {
   type LossKind,
   mapLossKinds,
   type ProtectionGroupModel,
-} from './group.ts';
+} from './group-model.ts';
 
 /** What was seen of one group: weighted sums, so that many can be added. */
 export interface GroupObservations {

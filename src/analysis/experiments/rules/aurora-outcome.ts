@@ -1,6 +1,6 @@
 import { createWorld } from '../../../scenario/open.ts';
 import type { Run } from '../../../scenario/run.ts';
-import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import { buildClusterView, type World } from '../../../sim/aurora/view/cluster-view.ts';
 import type { GroupId } from '../../../sim/aurora/volume/record.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
@@ -10,7 +10,7 @@ import {
   computeAvailability,
   initialVolumeStatus,
   volumeStatusAfterEvent,
-} from '../../history/track/standing.ts';
+} from '../../history/timeline/volume-status.ts';
 import { type CommitLatency, commitDeadlineUs, type RunOutcome, UptimeTracker } from './outcome.ts';
 
 /** Plays a run on Aurora's storage and counts what its clients had of it in the stretch from 0. */

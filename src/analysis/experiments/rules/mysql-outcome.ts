@@ -4,15 +4,15 @@ import type { Run } from '../../../scenario/run.ts';
 import { Kernel } from '../../../sim/engine/kernel/kernel.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import { createBaselineModel } from '../../../sim/mysql/baseline.ts';
-import type { BaselineEvent } from '../../../sim/mysql/baseline-happening.ts';
+import type { BaselineEvent } from '../../../sim/mysql/baseline-event.ts';
+import type { MysqlInstance } from '../../../sim/mysql/server/mysql.ts';
 import {
   INSTANCE_IDS,
   MIRROR_IDS,
   VOLUME_IDS,
   ZONES,
   type Zone,
-} from '../../../sim/mysql/places.ts';
-import type { MysqlInstance } from '../../../sim/mysql/server/mysql.ts';
+} from '../../../sim/mysql/topology.ts';
 import type { BaselineKernel } from '../../../sim/mysql/view.ts';
 import { type CommitLatency, commitDeadlineUs, type RunOutcome, UptimeTracker } from './outcome.ts';
 

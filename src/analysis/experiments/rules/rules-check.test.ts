@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { DEFAULT_RUN } from '../../../scenario/presets.ts';
 import type { EngineVersion } from '../../../sim/aurora/settings/engine-version.ts';
-import { parseExperimentQuery } from '../asked.ts';
+import { parseExperimentQuery } from '../experiment-query.ts';
 import { crossCheckAvailability, estimateAvailabilityByRule } from './rules-check.ts';
 import { QUORUM_RULES_EXPERIMENT } from './rules-experiment.ts';
 import { buildRulesReport } from './rules-report.ts';

@@ -1,9 +1,9 @@
-import { estimateWriteAvailability } from '../checks/counted-copies.ts';
+import { estimateWriteAvailability } from '../checks/availability-model.ts';
 import type { CrossCheck } from '../checks/cross-check.ts';
 import type { Experiment } from '../experiment.ts';
-import { supportsFastRepairRounds } from './failures.ts';
-import { computeRuleStatistics } from './figures.ts';
-import { findQuorumRule, type QuorumRuleId } from './rule.ts';
+import { findQuorumRule, type QuorumRuleId } from './quorum-rule.ts';
+import { supportsFastRepairRounds } from './random-failures.ts';
+import { computeRuleStatistics } from './rule-statistics.ts';
 import type { ResultsByRule } from './rules-experiment.ts';
 import { type RulesExperimentSetup, runConditionsFor } from './rules-settings.ts';
 

@@ -11,10 +11,10 @@ import {
 import type { Experiment } from '../experiment.ts';
 import { SAMPLE_COUNT } from '../samples.ts';
 import { measureAuroraOutcome } from './aurora-outcome.ts';
-import { generateRandomFailures } from './failures.ts';
 import { measureMysqlOutcome } from './mysql-outcome.ts';
 import type { RunOutcome } from './outcome.ts';
-import type { QuorumRuleId } from './rule.ts';
+import type { QuorumRuleId } from './quorum-rule.ts';
+import { generateRandomFailures } from './random-failures.ts';
 import {
   isSameExceptRunCount,
   type RulesExperimentSetup,

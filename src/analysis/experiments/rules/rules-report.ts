@@ -1,6 +1,6 @@
 import { encodeLink } from '../../../scenario/links/link.ts';
-import { computeRuleStatistics, type RuleStatistics } from './figures.ts';
-import type { QuorumRuleId } from './rule.ts';
+import type { QuorumRuleId } from './quorum-rule.ts';
+import { computeRuleStatistics, type RuleStatistics } from './rule-statistics.ts';
 import { createRunForRule, type ResultsByRule, type SampledCommit } from './rules-experiment.ts';
 import { type RulesExperimentSetup, runConditionsFor } from './rules-settings.ts';
 

@@ -1,7 +1,7 @@
 import type { Run } from '../../../scenario/run.ts';
 import { type Micros, millis } from '../../../sim/engine/time.ts';
-import { type RandomFailureConfig, withFastRepair } from './failures.ts';
-import { findQuorumRule, type QuorumRuleId } from './rule.ts';
+import { findQuorumRule, type QuorumRuleId } from './quorum-rule.ts';
+import { type RandomFailureConfig, withFastRepair } from './random-failures.ts';
 
 /** More than these are not told apart at a glance. */
 export const MAX_COMPARED_RULES = 4;

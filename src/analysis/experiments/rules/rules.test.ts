@@ -4,14 +4,14 @@ import { DEFAULT_RUN } from '../../../scenario/presets.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { millis } from '../../../sim/engine/time.ts';
-import { SeededRng } from '../../../verify/fuzz/dice.ts';
+import { SeededRng } from '../../../verify/fuzz/seeded-rng.ts';
 import { addToHistogram } from '../../history/metrics/histogram.ts';
 import { measureAuroraOutcome } from './aurora-outcome.ts';
-import { latencyPercentileDots } from './dots.ts';
-import { generateRandomFailures } from './failures.ts';
-import { computeRuleStatistics } from './figures.ts';
 import { measureMysqlOutcome } from './mysql-outcome.ts';
-import type { QuorumRuleId } from './rule.ts';
+import { latencyPercentileDots } from './percentile-dots.ts';
+import type { QuorumRuleId } from './quorum-rule.ts';
+import { generateRandomFailures } from './random-failures.ts';
+import { computeRuleStatistics } from './rule-statistics.ts';
 import {
   createRunForRule,
   QUORUM_RULES_EXPERIMENT,

@@ -1,7 +1,7 @@
 import { withStallLink } from '../../../scenario/links/stall-link.ts';
 import type { Run } from '../../../scenario/run.ts';
 import { createAuroraModel } from '../../../sim/aurora/aurora.ts';
-import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { World } from '../../../sim/aurora/view/view-actors.ts';
 import { Kernel } from '../../../sim/engine/kernel/kernel.ts';
 import { StallError } from '../../../sim/engine/stall.ts';
@@ -13,7 +13,7 @@ import {
   mergeLatencyHistograms,
   simulationEndUs,
   type TimeSlices,
-} from '../../history/metrics/seed-spread.ts';
+} from '../../history/metrics/latency-histograms.ts';
 import type { Experiment } from '../experiment.ts';
 
 /** So many, from the first on: whoever asks again gets the same. */

@@ -1,6 +1,6 @@
 import { IDLE_CONFIG } from '../../../scenario/demonstrations/base-config.ts';
 import { createAuroraModel } from '../../../sim/aurora/aurora.ts';
-import type { AuroraSystem } from '../../../sim/aurora/aurora-happening.ts';
+import type { AuroraSystem } from '../../../sim/aurora/aurora-event.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import { INITIAL_WRITER_ID } from '../../../sim/aurora/volume/topology.ts';

@@ -1,9 +1,9 @@
-import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { Lsn, TxnId } from '../../../sim/database/ids.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import { LogHistory, type RedoRecordHistory } from '../log-history.ts';
-import { type AckedCommit, AckedCommitHistory } from './answered-commits.ts';
-import { SubmissionTracker } from './submissions.ts';
+import { type AckedCommit, AckedCommitHistory } from './acked-commits.ts';
+import { SubmissionTracker } from './submission-tracker.ts';
 
 /** A database that opened again after a crash. */
 export interface CompletedRecovery {

@@ -4,16 +4,16 @@ import { openMysqlTimeline } from '../../../scenario/comparison/mirrored.ts';
 import { createTimeline } from '../../../scenario/open.ts';
 import { findPreset } from '../../../scenario/presets.ts';
 import type { Run } from '../../../scenario/run.ts';
-import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
-import type { SimEvent } from '../../../sim/engine/happening.ts';
 import type { SystemTypes } from '../../../sim/engine/model.ts';
+import type { SimEvent } from '../../../sim/engine/sim-event.ts';
 import { millis, seconds } from '../../../sim/engine/time.ts';
 import type { Timeline } from '../../../sim/engine/timeline.ts';
-import type { BaselineEvent } from '../../../sim/mysql/baseline-happening.ts';
+import type { BaselineEvent } from '../../../sim/mysql/baseline-event.ts';
 import { AuroraCommitHistory } from './aurora-commits.ts';
-import { MysqlCommitHistory } from './mirrored-commits.ts';
+import { MysqlCommitHistory } from './mysql-commits.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 

@@ -1,4 +1,4 @@
-import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
 
 /**

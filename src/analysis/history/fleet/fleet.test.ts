@@ -7,6 +7,7 @@ import { buildClusterView } from '../../../sim/aurora/view/cluster-view.ts';
 import { AZS } from '../../../sim/aurora/volume/topology.ts';
 import { Kernel } from '../../../sim/engine/kernel/kernel.ts';
 import { millis, seconds } from '../../../sim/engine/time.ts';
+import { extrapolateFleet, hostsPerZoneAtScale } from './extrapolate-fleet.ts';
 import {
   computeHostLossImpact,
   type FleetHost,
@@ -14,9 +15,8 @@ import {
   SLOTS_PER_GROUP,
   type StorageFleet,
 } from './fleet.ts';
-import { extrapolateFleet, hostsPerZoneAtScale } from './fleet-at-scale.ts';
 import { VOLUME_SIZE_PRESETS } from './fleet-scales.ts';
-import { computeRepairProgress } from './recoveries.ts';
+import { computeRepairProgress } from './repair-progress.ts';
 
 /** A quiet cluster in which these things were done, some time later. */
 function runWith(acts: readonly Act[] = [], untilUs: number = millis(50)) {

@@ -1,18 +1,14 @@
 import type { ClusterView, GroupView } from '../../../sim/aurora/view/view.ts';
+import type { QuorumSlotView } from '../../../sim/aurora/volume/control-views.ts';
 import type { Az, HostId, Slot } from '../../../sim/aurora/volume/topology.ts';
 import { SLOTS } from '../../../sim/aurora/volume/topology.ts';
-import type { QuorumSlotView } from '../../../sim/aurora/volume/view-change.ts';
-import { defineStatusTable } from '../../../status/components/condition.ts';
+import { defineStatusTable } from '../../../status/components/component-status.ts';
+import { isNodeReachable, isNodeRestarting, nodeStatus } from '../../../status/components/nodes.ts';
 import {
   isDownOrPartitioned,
   SEGMENT_STATUSES,
   segmentStatus,
-} from '../../../status/components/copies.ts';
-import {
-  isNodeReachable,
-  isNodeRestarting,
-  nodeStatus,
-} from '../../../status/components/machines.ts';
+} from '../../../status/components/segments.ts';
 import type { GroupPages } from './page-owners.ts';
 
 /** How a place of a group stands: as the copy in it does, unless the place itself counts for nothing. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { IDLE_CONFIG } from '../../../scenario/demonstrations/base-config.ts';
 import { createAuroraModel } from '../../../sim/aurora/aurora.ts';
-import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
 import { buildClusterView } from '../../../sim/aurora/view/cluster-view.ts';
@@ -18,8 +18,8 @@ import { Kernel } from '../../../sim/engine/kernel/kernel.ts';
 import { millis } from '../../../sim/engine/time.ts';
 import { Timeline } from '../../../sim/engine/timeline.ts';
 import { parseSql } from '../../../sql/parse-sql.ts';
+import { changesPageOwnership } from './page-allocation.ts';
 import { PageOwnerIndex } from './page-owners.ts';
-import { changesPageOwnership } from './placements.ts';
 
 /** More than a run begins with: the volume may grow. */
 const GROUPS = 8;

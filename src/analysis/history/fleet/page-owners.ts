@@ -1,4 +1,4 @@
-import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { LogRecord } from '../../../sim/aurora/volume/record.ts';
 import type { PageNo } from '../../../sim/database/ids.ts';
 import {
@@ -8,7 +8,7 @@ import {
 } from '../../../sim/database/pages/layout.ts';
 import { catalogBodyOf, type Page } from '../../../sim/database/pages/page.ts';
 import type { InitialVolume } from '../../../sim/database/volume.ts';
-import { isPageAllocationDelta, type PageAllocationDelta } from './placements.ts';
+import { isPageAllocationDelta, type PageAllocationDelta } from './page-allocation.ts';
 
 /** A table, by the name of its database and its own. */
 export interface TablePageOwner {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { millis } from '../../../sim/engine/time.ts';
 import { causalConeOfEvent, causalConeOfMessage } from './causal-cone.ts';
-import { findNextPatternEvent } from './motifs.ts';
-import { interventionAt, recordRun } from './played.testkit.ts';
+import { findNextPatternEvent } from './message-patterns.ts';
+import { interventionAt, recordRun } from './recorded-run.testkit.ts';
 
 describe('the history of messages', () => {
   it('has under way what the cluster has under way, and no more', () => {

@@ -1,21 +1,17 @@
-import type { AuroraEnvelope, AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
+import type { AuroraEnvelope, AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import { LOST_MESSAGE_TRAVEL_PERMILLE } from '../../../sim/aurora/cluster/network.ts';
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
-import { flightKindOf, messageContent } from '../../../sim/aurora/view/flight-content.ts';
+import { flightKindOf, messageContent } from '../../../sim/aurora/view/message-content.ts';
 import type { TxnId } from '../../../sim/database/ids.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
-import {
-  isDownOrDestroyed,
-  isUp,
-  type WithNodeState,
-} from '../../../status/components/machines.ts';
-import { type CommitLifecycle, CommitTracker } from '../commits/commits.ts';
+import { isDownOrDestroyed, isUp, type WithNodeState } from '../../../status/components/nodes.ts';
+import { type CommitLifecycle, CommitTracker } from '../commits/commit-tracker.ts';
 import { type CausalCone, causalConeOfEvent, causalConeOfMessage } from './causal-cone.ts';
-import { describeLocalEvent } from './deeds.ts';
 import { networkDistance } from './distance.ts';
+import { describeLocalEvent } from './local-events.ts';
+import { MedianDelayTracker } from './median-delay.ts';
 import type { ActorLocalEvent, NodeOutage, SentMessage } from './message.ts';
-import { MedianDelayTracker } from './usual-delay.ts';
 
 type MutableMessage = { -readonly [K in keyof SentMessage]: SentMessage[K] };
 

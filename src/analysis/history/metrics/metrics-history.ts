@@ -1,4 +1,4 @@
-import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import type { Micros, Position } from '../../../sim/engine/time.ts';
@@ -6,13 +6,13 @@ import {
   type AckedCommit,
   AckedCommitHistory,
   type MessageTraffic,
-} from '../commits/answered-commits.ts';
-import { SegmentHealthHistory, type SegmentHealthSample } from './copies-history.ts';
+} from '../commits/acked-commits.ts';
 import {
   LsnProgressHistory,
   type LsnProgressSample,
   type ReplicaLagSample,
-} from './frontier-history.ts';
+} from './lsn-history.ts';
+import { SegmentHealthHistory, type SegmentHealthSample } from './segment-health-history.ts';
 
 /** What the charts are drawn from. */
 export interface RunMetrics {

@@ -4,7 +4,7 @@ import type {
   ChartView,
 } from '../../../sim/aurora/view/view-chart.ts';
 import { messageDisplayName } from '../../../text/message-names.ts';
-import { stateLabel } from './plain-name.ts';
+import { stateLabel } from './state-label.ts';
 
 /** What is drawn of a chart: all of it, or, where there is little room, where it stands and where it can go. */
 export type ChartDetail = 'whole' | 'here';

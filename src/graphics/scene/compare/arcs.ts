@@ -1,5 +1,5 @@
 import { groups, max } from 'd3-array';
-import type { Rect } from '../drawing/display.ts';
+import type { Rect } from '../drawing/display-list.ts';
 import type { Micros } from '../drawing/view-types.ts';
 import type { CommitWaterfall, WaterfallBar } from './waterfall.ts';
 

@@ -1,18 +1,19 @@
 import { describe, expect, it } from 'vitest';
 import { AuroraCommitHistory } from '../../../analysis/history/commits/aurora-commits.ts';
-import { MysqlCommitHistory } from '../../../analysis/history/commits/mirrored-commits.ts';
+import { MysqlCommitHistory } from '../../../analysis/history/commits/mysql-commits.ts';
 import { openMysqlTimeline } from '../../../scenario/comparison/mirrored.ts';
 import { createTimeline } from '../../../scenario/open.ts';
 import { findPreset } from '../../../scenario/presets.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { buildClusterView } from '../../../sim/aurora/view/cluster-view.ts';
-import type { SimEvent } from '../../../sim/engine/happening.ts';
 import type { SystemTypes } from '../../../sim/engine/model.ts';
+import type { SimEvent } from '../../../sim/engine/sim-event.ts';
 import { endOfInstant, millis } from '../../../sim/engine/time.ts';
 import type { Timeline } from '../../../sim/engine/timeline.ts';
 import { buildBaselineView } from '../../../sim/mysql/view.ts';
 import type { PictureSize } from '../drawing/picture.ts';
+import { serializeScene } from '../scene-snapshot.testkit.ts';
 import {
   findIllegibleTexts,
   sceneItems,
@@ -20,11 +21,10 @@ import {
   testViewport,
   VIEWPORT_SIZES,
 } from '../texts.testkit.ts';
-import { serializeScene } from '../written.testkit.ts';
+import { type CommitHistories, commitPairAt, commitPairsUpTo } from './commit-pairs.ts';
+import { commitStatsAt, latencyChangesAt } from './commit-stats.ts';
 import { type ComparedTransaction, type ComparisonMoment, findStoppedSystems } from './moment.ts';
-import { type CommitHistories, commitPairAt, commitPairsUpTo } from './pairs.ts';
 import { buildComparisonPicture } from './picture.ts';
-import { commitStatsAt, latencyChangesAt } from './scores.ts';
 import { auroraWaterfall, mirroredWaterfall } from './waterfall.ts';
 
 function runOf(acts: readonly (readonly [ms: number, act: Act])[], preset = 'first-write'): Run {

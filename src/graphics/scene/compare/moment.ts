@@ -1,6 +1,6 @@
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import type { BaselineView } from '../../../sim/mysql/view.ts';
-import { isActiveWriter } from '../../../status/components/machines.ts';
+import { isActiveWriter } from '../../../status/components/nodes.ts';
 import type { TxnId } from '../drawing/view-types.ts';
 import type { CommitWaterfall } from './waterfall.ts';
 

@@ -1,11 +1,11 @@
 import { max } from 'd3-array';
 import { clamp, overlaps, rect } from '../drawing/geometry.ts';
+import { createSceneLayers, NARROW_VIEWPORT_PX } from '../drawing/layers.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { HitTarget, Picture, Viewport } from '../drawing/picture.ts';
-import { drawQuorumBadge } from '../drawing/seal.ts';
-import { createSceneLayers, NARROW_VIEWPORT_PX } from '../drawing/sheets.ts';
+import { drawQuorumBadge } from '../drawing/quorum-badge.ts';
 import type { Micros } from '../drawing/view-types.ts';
-import { formatLatency, niceTickStep } from '../metrics/axis-words.ts';
+import { formatLatency, niceTickStep } from '../metrics/axis-format.ts';
 import { canvasFonts, createCanvasFont } from '../theme/fonts.ts';
 import { hopArcs, type LatencyArc, roundTripArcs } from './arcs.ts';
 import {

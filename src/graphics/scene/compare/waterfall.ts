@@ -1,13 +1,13 @@
-import type { AckedCommit } from '../../../analysis/history/commits/answered-commits.ts';
+import type { AckedCommit } from '../../../analysis/history/commits/acked-commits.ts';
 import type {
   CommitPathWrite,
   MysqlCommit,
   WriteHop,
-} from '../../../analysis/history/commits/mirrored-commits.ts';
+} from '../../../analysis/history/commits/mysql-commits.ts';
 import type { RedoRecordHistory } from '../../../analysis/history/log-history.ts';
 import type { SegmentView } from '../../../sim/aurora/view/view.ts';
 import type { Micros } from '../drawing/view-types.ts';
-import { formatLatency } from '../metrics/axis-words.ts';
+import { formatLatency } from '../metrics/axis-format.ts';
 
 /** A stretch of a commit's wait, in time since the commit began to wait. */
 export interface WaterfallBar {

@@ -1,7 +1,7 @@
 import { interpolateNumber } from 'd3-interpolate';
 import { pathRound } from 'd3-path';
 import { pointRadial } from 'd3-shape';
-import type { Point, Rect } from './display.ts';
+import type { Point, Rect } from './display-list.ts';
 
 export const rect = (x: number, y: number, w: number, h: number): Rect => ({ x, y, w, h });
 

@@ -1,5 +1,5 @@
 import type { FlightKind } from '../../../sim/aurora/view/view.ts';
-import type { SceneColors } from '../theme/shades.ts';
+import type { SceneColors } from '../theme/scene-colors.ts';
 import { rect } from './geometry.ts';
 import { hexagonPath } from './hexagon.ts';
 import type { Pen } from './pen.ts';

@@ -1,4 +1,4 @@
-import type { Point } from './display.ts';
+import type { Point } from './display-list.ts';
 import { polar, polygonPath, radians } from './geometry.ts';
 
 /**

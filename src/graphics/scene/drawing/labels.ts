@@ -1,5 +1,5 @@
 import { canvasFonts } from '../theme/fonts.ts';
-import type { MeasureText, Point, Rect } from './display.ts';
+import type { MeasureText, Point, Rect } from './display-list.ts';
 import { encloses, overlaps, rect } from './geometry.ts';
 
 export interface LabelRequest {

@@ -1,6 +1,6 @@
 import type { Theme } from '../theme/palettes.ts';
-import { sceneColors } from '../theme/shades.ts';
-import type { MeasureText, Scene } from './display.ts';
+import { sceneColors } from '../theme/scene-colors.ts';
+import type { MeasureText, Scene } from './display-list.ts';
 import { Pen } from './pen.ts';
 
 /** One mark of a view: drawn by what draws it in the view, and told in words. */

@@ -1,5 +1,5 @@
 import { type CanvasFont, type CanvasFontName, canvasFonts } from '../theme/fonts.ts';
-import type { SceneColors } from '../theme/shades.ts';
+import type { SceneColors } from '../theme/scene-colors.ts';
 import type {
   DisplayItem,
   ItemRole,
@@ -9,7 +9,7 @@ import type {
   PolyItem,
   Rect,
   StrokeStyle,
-} from './display.ts';
+} from './display-list.ts';
 
 export interface TextStyle {
   readonly face: CanvasFontName | CanvasFont;

@@ -1,6 +1,6 @@
-import type { Action } from '../../../scenario/acts/act-kind.ts';
+import type { Action } from '../../../scenario/acts/act-definition.ts';
 import type { Theme } from '../theme/palettes.ts';
-import type { DirtyLayers, MeasureText, Rect, Scene } from './display.ts';
+import type { DirtyLayers, MeasureText, Rect, Scene } from './display-list.ts';
 
 export type EntityKind =
   | 'node'

@@ -1,4 +1,4 @@
-import type { DisplayItem } from './display.ts';
+import type { DisplayItem } from './display-list.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 

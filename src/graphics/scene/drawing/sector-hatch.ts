@@ -1,4 +1,4 @@
-import type { Point } from './display.ts';
+import type { Point } from './display-list.ts';
 import { pointBetween, polylinePath } from './geometry.ts';
 import { type HexagonShape, sectorCorners } from './hexagon.ts';
 

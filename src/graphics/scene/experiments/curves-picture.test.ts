@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { CurvesReport } from '../../../analysis/experiments/curves/curves-report.ts';
 import { findIllegibleTexts, testViewport } from '../texts.testkit.ts';
 import { buildCurvesPicture } from './curves-picture.ts';
-import { describeCurvePointById } from './curves-words.ts';
+import { describeCurvePointById } from './curves-text.ts';
 
 const reportOf = (
   scale: CurvesReport['scale'],

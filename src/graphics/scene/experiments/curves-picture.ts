@@ -6,17 +6,17 @@ import type {
 } from '../../../analysis/experiments/curves/curves-report.ts';
 import { formatNumber } from '../../../text/format.ts';
 import { rect } from '../drawing/geometry.ts';
+import { createSceneLayers, NARROW_VIEWPORT_PX } from '../drawing/layers.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { HitTarget, Picture, Viewport } from '../drawing/picture.ts';
-import { createSceneLayers, NARROW_VIEWPORT_PX } from '../drawing/sheets.ts';
-import { axisFromZero } from '../metrics/axis-words.ts';
+import { axisFromZero } from '../metrics/axis-format.ts';
 import { canvasFonts } from '../theme/fonts.ts';
 import {
   curvePointId,
   describeCurvePoint,
   formatCurveValue,
   provenanceLabel,
-} from './curves-words.ts';
+} from './curves-text.ts';
 
 const MARGIN_PX = 16;
 /** For the key and the unit above the chart, and for figures and unit below it. */

@@ -9,7 +9,7 @@ import {
   type LossRisk,
   type RuleRiskRow,
   summarizeRisks,
-} from './quorum-words.ts';
+} from './quorum-text.ts';
 
 const risk = (perYear: number): LossRisk => ({
   perYear,

@@ -1,13 +1,13 @@
 import { scaleLog } from 'd3-scale';
-import type { LossKind } from '../../../analysis/experiments/quorum/group.ts';
-import type { Point } from '../drawing/display.ts';
+import type { LossKind } from '../../../analysis/experiments/quorum/group-model.ts';
+import type { Point } from '../drawing/display-list.ts';
 import { clamp, rect } from '../drawing/geometry.ts';
+import { createSceneLayers, NARROW_VIEWPORT_PX } from '../drawing/layers.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { HitTarget, Picture, Viewport } from '../drawing/picture.ts';
-import { createSceneLayers, NARROW_VIEWPORT_PX } from '../drawing/sheets.ts';
 import { canvasFonts } from '../theme/fonts.ts';
-import { describeRisk, formatShortFrequency, type RuleRiskRow } from './quorum-words.ts';
-import { drawQuorumRuleIcon } from './rule-mark.ts';
+import { describeRisk, formatShortFrequency, type RuleRiskRow } from './quorum-text.ts';
+import { drawQuorumRuleIcon } from './rule-icon.ts';
 
 const AXIS_HEIGHT_PX = 64;
 const HOUR_IN_YEARS = 1 / (24 * 365.25);

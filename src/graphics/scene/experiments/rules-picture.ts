@@ -1,21 +1,21 @@
 import { least, max } from 'd3-array';
 import { type ScaleLinear, scaleLinear } from 'd3-scale';
 import { formatCount } from '../../../text/format.ts';
-import { formatShortDuration } from '../drawing/amount-words.ts';
-import type { Rect } from '../drawing/display.ts';
+import type { Rect } from '../drawing/display-list.ts';
 import { clamp, rect } from '../drawing/geometry.ts';
+import { createSceneLayers } from '../drawing/layers.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { HitTarget, Picture, Viewport } from '../drawing/picture.ts';
-import { createSceneLayers } from '../drawing/sheets.ts';
+import { formatShortDuration } from '../drawing/quantity-text.ts';
 import { canvasFonts } from '../theme/fonts.ts';
 import {
   buildDurationBars,
   type DurationBar,
   type DurationMetric,
   type RuleResultRow,
-} from './icicles.ts';
-import { drawQuorumRuleIcon } from './rule-mark.ts';
-import { formatLatencyEstimate, formatPercentWithMargin } from './rules-words.ts';
+} from './duration-bars.ts';
+import { drawQuorumRuleIcon } from './rule-icon.ts';
+import { formatLatencyEstimate, formatPercentWithMargin } from './rules-text.ts';
 
 /** An icicle, which leads to a moment of a run. */
 export interface DurationBarHitTarget extends HitTarget, Pick<DurationBar, 'example'> {

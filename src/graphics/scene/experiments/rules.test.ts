@@ -2,11 +2,11 @@ import { describe, expect, it } from 'vitest';
 import type {
   IntervalEstimate,
   RuleStatistics,
-} from '../../../analysis/experiments/rules/figures.ts';
+} from '../../../analysis/experiments/rules/rule-statistics.ts';
 import { findIllegibleTexts, sceneTexts, testViewport, VIEWPORT_SIZES } from '../texts.testkit.ts';
-import { buildDurationBars, chooseDurationMetric, type RuleResultRow } from './icicles.ts';
+import { buildDurationBars, chooseDurationMetric, type RuleResultRow } from './duration-bars.ts';
 import { buildRuleComparisonPicture } from './rules-picture.ts';
-import { summarizeRuleComparison } from './rules-words.ts';
+import { summarizeRuleComparison } from './rules-text.ts';
 
 const about = (value: number, off: number): IntervalEstimate => ({
   value,

@@ -1,14 +1,14 @@
 import type { FleetSegment, SlotStatus } from '../../../analysis/history/fleet/fleet.ts';
-import { isDownOrPartitioned } from '../../../status/components/copies.ts';
-import type { PaintStyle } from '../drawing/display.ts';
+import { isDownOrPartitioned } from '../../../status/components/segments.ts';
+import type { PaintStyle } from '../drawing/display-list.ts';
 import { type HexagonShape, sectorCenter, sectorPath } from '../drawing/hexagon.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { sectorHatchPath } from '../drawing/sector-hatch.ts';
-import { mixColors } from '../theme/colour.ts';
+import { mixColors } from '../theme/color.ts';
 import { canvasFonts } from '../theme/fonts.ts';
-import type { SceneColors } from '../theme/shades.ts';
-import { type HexCell, visibleCells } from './comb.ts';
-import type { FleetLayout, HealthColors } from './plan.ts';
+import type { SceneColors } from '../theme/scene-colors.ts';
+import { type HexCell, visibleCells } from './hex-grid.ts';
+import type { FleetLayout, HealthColors } from './layout.ts';
 import {
   CLOSED_OUTLINE_PATH,
   COMPACT_HEXAGON,

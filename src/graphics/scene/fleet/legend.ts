@@ -2,12 +2,12 @@ import {
   isDownOrPartitioned,
   SEGMENT_STATUSES,
   type SegmentStatus,
-} from '../../../status/components/copies.ts';
+} from '../../../status/components/segments.ts';
 import { sectorPath } from '../drawing/hexagon.ts';
 import type { LegendEntry } from '../drawing/legend.ts';
 import { sectorHatchPath } from '../drawing/sector-hatch.ts';
 import { sectorStyle } from './hexagons.ts';
-import { healthColorsOf } from './plan.ts';
+import { healthColorsOf } from './layout.ts';
 import { CLOSED_OUTLINE_PATH, DETAILED_HEXAGON, partialOutlinePath } from './shapes.ts';
 import { drawStripeSample } from './stripes.ts';
 

@@ -1,5 +1,5 @@
 import type { Pen } from '../drawing/pen.ts';
-import type { FleetCursor, FleetLayout } from './plan.ts';
+import type { FleetCursor, FleetLayout } from './layout.ts';
 
 /** More groups than this do not fit side by side. */
 export const MAX_MATRIX_GROUPS = 64;

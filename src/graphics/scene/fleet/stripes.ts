@@ -1,7 +1,7 @@
 import type { DatabasePages, GroupPages } from '../../../analysis/history/fleet/page-owners.ts';
 import type { Pen } from '../drawing/pen.ts';
-import { mixColors } from '../theme/colour.ts';
-import type { SceneColors } from '../theme/shades.ts';
+import { mixColors } from '../theme/color.ts';
+import type { SceneColors } from '../theme/scene-colors.ts';
 
 type PageList = DatabasePages['tables'][number]['pages'];
 

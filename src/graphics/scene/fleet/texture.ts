@@ -1,8 +1,8 @@
 import { maxIndex } from 'd3-array';
-import type { Point } from '../drawing/display.ts';
+import type { Point } from '../drawing/display-list.ts';
 import { polar, polygonPath, polylinePath } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
-import { mixColors } from '../theme/colour.ts';
+import { mixColors } from '../theme/color.ts';
 import {
   type CellRange,
   cellX,
@@ -11,8 +11,8 @@ import {
   type HexCell,
   SQRT_3,
   visibleCellRange,
-} from './comb.ts';
-import type { FleetLayout } from './plan.ts';
+} from './hex-grid.ts';
+import type { FleetLayout } from './layout.ts';
 import { sectorsPath, TINY_HEXAGON, UNIT_RADIUS } from './shapes.ts';
 
 /**

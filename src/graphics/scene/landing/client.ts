@@ -1,8 +1,8 @@
-import type { WriteLifecycle } from '../../../analysis/history/write-tale.ts';
+import type { WriteLifecycle } from '../../../analysis/history/write-lifecycle.ts';
 import type { Pen } from '../drawing/pen.ts';
+import { drawInstanceCard, layoutInstanceCard } from './instance-card.ts';
+import type { LandingMoment } from './landing-moment.ts';
 import type { LandingLayout } from './layout.ts';
-import type { LandingMoment } from './simple-moment.ts';
-import { drawInstanceCard, layoutInstanceCard } from './writer.ts';
 
 const CHECK_PATH = 'M-3.6 0.2 -1 2.9 3.8 -2.3';
 const DOT_RADIUS_PX = 8;

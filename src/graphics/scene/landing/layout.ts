@@ -1,4 +1,4 @@
-import type { Point, Rect } from '../drawing/display.ts';
+import type { Point, Rect } from '../drawing/display-list.ts';
 import { clamp } from '../drawing/geometry.ts';
 
 /** Six places, in slot order, around the quorum: zone A at the left, B below, C at the right. */

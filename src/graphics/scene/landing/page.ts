@@ -1,5 +1,5 @@
-import type { PageReadLifecycle } from '../../../analysis/history/page-tale.ts';
-import type { Point, Rect } from '../drawing/display.ts';
+import type { PageReadLifecycle } from '../../../analysis/history/page-read-lifecycle.ts';
+import type { Point, Rect } from '../drawing/display-list.ts';
 import { bottom, clamp, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { Lsn, RebuildRow } from '../drawing/view-types.ts';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { Pen } from '../drawing/pen.ts';
 import { estimateTextWidth } from '../measure.testkit.ts';
-import { sceneColors } from '../theme/shades.ts';
+import { sceneColors } from '../theme/scene-colors.ts';
 import { CARD_SLOTS, layoutLanding } from './layout.ts';
 import { drawQuorumHexagon } from './quorum.ts';
 

@@ -1,14 +1,14 @@
 import type { QuorumMeterView } from '../../../sim/aurora/view/view.ts';
 import { plural } from '../../../text/format.ts';
-import type { PaintStyle } from '../drawing/display.ts';
+import type { PaintStyle } from '../drawing/display-list.ts';
 import { clamp } from '../drawing/geometry.ts';
 import { hexagonPath, sectorCenter, sectorPath } from '../drawing/hexagon.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { sectorHatchPath } from '../drawing/sector-hatch.ts';
 import type { CanvasFontName } from '../theme/fonts.ts';
-import type { SceneColors } from '../theme/shades.ts';
+import type { SceneColors } from '../theme/scene-colors.ts';
+import type { AckTally } from './ack-tally.ts';
 import type { LandingLayout } from './layout.ts';
-import type { AckTally } from './tally.ts';
 
 type SlotState = QuorumMeterView['slots'][number]['state'] | 'read';
 

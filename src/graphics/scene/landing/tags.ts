@@ -1,17 +1,12 @@
 import { pointRadial } from 'd3-shape';
-import type { WriteLifecycle } from '../../../analysis/history/write-tale.ts';
-import type { Point, Rect } from '../drawing/display.ts';
+import type { WriteLifecycle } from '../../../analysis/history/write-lifecycle.ts';
+import type { Point, Rect } from '../drawing/display-list.ts';
 import { bottom, clamp, overlaps, right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { createCanvasFont } from '../theme/fonts.ts';
+import { flightPosition, type LandingRoutes, routeForFlight, visibleFlights } from './flights.ts';
+import type { LandingDisplayOptions, LandingMoment } from './landing-moment.ts';
 import type { LandingLayout } from './layout.ts';
-import type { LandingDisplayOptions, LandingMoment } from './simple-moment.ts';
-import {
-  flightPosition,
-  type LandingRoutes,
-  routeForFlight,
-  visibleFlights,
-} from './travellers.ts';
 
 /** From the center of a mark to the edge of its tag. */
 const GAP_PX = 15;

@@ -1,6 +1,6 @@
-import type { Point, Rect } from '../drawing/display.ts';
+import type { Point, Rect } from '../drawing/display-list.ts';
 import { center as middle, pointBetween, polar } from '../drawing/geometry.ts';
-import { PathBuilder, type Route } from '../travel/route.ts';
+import { PathBuilder, type Route } from '../messages/route.ts';
 import type { LandingLayout } from './layout.ts';
 
 /** Where each sector of the hexagon looks, in slot order, in degrees clockwise from the top. */

@@ -1,5 +1,5 @@
 import type { Az } from '../../../sim/aurora/volume/topology.ts';
-import type { Rect } from '../drawing/display.ts';
+import type { Rect } from '../drawing/display-list.ts';
 import { bottom, rect, right } from '../drawing/geometry.ts';
 import { type LayoutMetrics, TOUCH_TARGET_PX } from './layout-metrics.ts';
 import type { ClusterTopology, InstanceLayout, InstanceStackLayout } from './layout-types.ts';

@@ -1,5 +1,5 @@
 import type { SegmentId } from '../../../sim/aurora/volume/topology.ts';
-import type { Rect } from '../drawing/display.ts';
+import type { Rect } from '../drawing/display-list.ts';
 import { bottom, rect, right } from '../drawing/geometry.ts';
 import { splitIntoSpans } from '../drawing/spans.ts';
 import { type LayoutMetrics, TOUCH_TARGET_PX } from './layout-metrics.ts';

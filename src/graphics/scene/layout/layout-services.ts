@@ -1,4 +1,4 @@
-import type { Rect } from '../drawing/display.ts';
+import type { Rect } from '../drawing/display-list.ts';
 import { rect, right } from '../drawing/geometry.ts';
 import { type LayoutMetrics, TOUCH_TARGET_PX } from './layout-metrics.ts';
 import type { ClusterTopology, ServiceLayout, ZoneLayout } from './layout-types.ts';

@@ -1,9 +1,9 @@
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import type { Az, HostId, SegmentId, Slot } from '../../../sim/aurora/volume/topology.ts';
-import { currentWriter, findRecoveringInstance } from '../../../status/components/machines.ts';
-import type { Point, Rect } from '../drawing/display.ts';
+import { currentWriter, findRecoveringInstance } from '../../../status/components/nodes.ts';
+import type { Point, Rect } from '../drawing/display-list.ts';
 import type { EntityRef, HitTarget } from '../drawing/picture.ts';
-import { servicesWithStatusLabel } from './service-news.ts';
+import { servicesWithStatusLabel } from './service-status-label.ts';
 
 /** What has to be placed. Taken from a view, and equal for two views of the same cluster. */
 export interface ClusterTopology {

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Rect } from '../drawing/display.ts';
+import type { Rect } from '../drawing/display-list.ts';
 import { encloses, overlaps, rect } from '../drawing/geometry.ts';
 import { idleClusterView } from '../fixtures.testkit.ts';
 import { type ClusterLayout, clusterTopologyOf, layoutCluster } from './layout.ts';

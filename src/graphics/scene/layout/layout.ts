@@ -1,12 +1,12 @@
 import type { Az } from '../../../sim/aurora/volume/topology.ts';
-import type { Rect } from '../drawing/display.ts';
+import type { Rect } from '../drawing/display-list.ts';
 import { clamp, insetRect, rect, right } from '../drawing/geometry.ts';
 import { layoutGroups } from './layout-groups.ts';
+import { buildClusterHitTargets, expandToMinSize, minTargetSizePx } from './layout-hit-targets.ts';
 import { layoutInstances } from './layout-instances.ts';
 import { computeLayoutMetrics, type LayoutMetrics, TOUCH_TARGET_PX } from './layout-metrics.ts';
 import { layoutNodes } from './layout-nodes.ts';
 import { layoutServices } from './layout-services.ts';
-import { buildClusterHitTargets, expandToMinSize, minTargetSizePx } from './layout-spots.ts';
 import type {
   ClusterLayout,
   ClusterTopology,

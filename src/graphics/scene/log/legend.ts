@@ -6,7 +6,7 @@ import {
   drawGossipMarker,
   drawRecordBar,
   type RecordBarStyle,
-} from './bars.ts';
+} from './record-bars.ts';
 
 const barSwatch =
   (style: RecordBarStyle): LegendEntry['draw'] =>

@@ -1,6 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { LogHistory } from '../../../analysis/history/log-history.ts';
-import { interventionAt, recordRun } from '../../../analysis/history/messages/played.testkit.ts';
+import {
+  interventionAt,
+  recordRun,
+} from '../../../analysis/history/messages/recorded-run.testkit.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
 import { hitTargetAt, type PictureSize } from '../drawing/picture.ts';
 import {
@@ -10,9 +13,9 @@ import {
   testViewport,
   VIEWPORT_SIZES,
 } from '../texts.testkit.ts';
+import type { LogDisplayOptions } from './log-layout.ts';
 import { renderLogPicture } from './log-picture.ts';
-import { describeLogCursor } from './log-words.ts';
-import type { LogDisplayOptions } from './plan.ts';
+import { describeLogCursor } from './log-text.ts';
 
 const LOOK: LogDisplayOptions = {
   group: 'all',

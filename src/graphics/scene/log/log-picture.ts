@@ -1,22 +1,22 @@
 import { groups as groupedBy } from 'd3-array';
 import type { RedoRecordHistory } from '../../../analysis/history/log-history.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
-import { isDownOrDestroyed } from '../../../status/components/machines.ts';
+import { isDownOrDestroyed } from '../../../status/components/nodes.ts';
 import { overlaps, rect } from '../drawing/geometry.ts';
+import { createSceneLayers } from '../drawing/layers.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { HitTarget, Picture, Viewport } from '../drawing/picture.ts';
-import { createSceneLayers } from '../drawing/sheets.ts';
 import { canvasFonts } from '../theme/fonts.ts';
-import { columnsAckedByAll, drawLogTrack, powerButtonCenter } from './draw-ruler.ts';
-import { describeDurableLsn, describeRecord } from './log-words.ts';
-import { type LogDisplayOptions, type LogLayout, planLogLayout } from './plan.ts';
-import { annulledRangeRects, drawLsnMarkers } from './points.ts';
+import { columnsAckedByAll, drawLogTrack, powerButtonCenter } from './draw-track.ts';
 import {
   drawInstanceMarkers,
   type InstanceMarker,
   instanceMarkerTargets,
   layoutInstanceMarkers,
-} from './readers.ts';
+} from './instance-markers.ts';
+import { type LogDisplayOptions, type LogLayout, planLogLayout } from './log-layout.ts';
+import { describeDurableLsn, describeRecord } from './log-text.ts';
+import { annulledRangeRects, drawLsnMarkers } from './lsn-markers.ts';
 
 export interface LogPicture extends Picture {
   readonly layout: LogLayout;

@@ -1,5 +1,5 @@
 import { least } from 'd3-array';
-import type { Rect } from '../drawing/display.ts';
+import type { Rect } from '../drawing/display-list.ts';
 import { clamp, overlaps, rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { canvasFonts } from '../theme/fonts.ts';
@@ -11,10 +11,10 @@ import {
   timeTicks,
   valueTicks,
 } from './axes.ts';
-import { plotMarkStyle } from './inks.ts';
+import { plotMarkStyle } from './mark-styles.ts';
 import { barWidthPx, markSvgPath } from './paths.ts';
 import type { Plot, PlotPanel, PlotPoint } from './plot.ts';
-import type { TimeRange } from './range.ts';
+import type { TimeRange } from './time-range.ts';
 
 /** A chart in its place. */
 export interface ChartLayout extends Rect {

@@ -1,9 +1,9 @@
 import { max, median } from 'd3-array';
-import type { ReplicaLagSample } from '../../../analysis/history/metrics/frontier-history.ts';
+import type { ReplicaLagSample } from '../../../analysis/history/metrics/lsn-history.ts';
 import type { RunMetrics } from '../../../analysis/history/metrics/metrics-history.ts';
-import { axisFromZero, formatLatency, usToMs } from './axis-words.ts';
+import { axisFromZero, formatLatency, usToMs } from './axis-format.ts';
 import type { Plot, PlotMark } from './plot.ts';
-import { downsampleByMax, samplesInRange, type TimeRange } from './range.ts';
+import { downsampleByMax, samplesInRange, type TimeRange } from './time-range.ts';
 
 /** What Aurora's replicas usually stay under. */
 const TYPICAL_MAX_LAG_MS = 100;

@@ -1,10 +1,10 @@
 import { quantileSorted } from 'd3-array';
-import type { AckedCommit } from '../../../analysis/history/commits/answered-commits.ts';
+import type { AckedCommit } from '../../../analysis/history/commits/acked-commits.ts';
 import type { RunMetrics } from '../../../analysis/history/metrics/metrics-history.ts';
 import { formatCount } from '../../../text/format.ts';
-import { axisFromZero, formatLatency, formatThreeDigits, usToMs } from './axis-words.ts';
+import { axisFromZero, formatLatency, formatThreeDigits, usToMs } from './axis-format.ts';
 import type { Plot, PlotSeriesKind, TimeValuePoint } from './plot.ts';
-import { commitsInRange, downsampleByMax, type TimeRange } from './range.ts';
+import { commitsInRange, downsampleByMax, type TimeRange } from './time-range.ts';
 
 /** Commits that the lines look back upon. */
 const WINDOW_COMMITS = 100;

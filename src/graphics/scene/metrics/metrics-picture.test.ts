@@ -4,10 +4,10 @@ import { DEFAULT_RUN } from '../../../scenario/presets.ts';
 import { createAuroraModel } from '../../../sim/aurora/aurora.ts';
 import { Kernel } from '../../../sim/engine/kernel/kernel.ts';
 import { millis } from '../../../sim/engine/time.ts';
-import type { Scene } from '../drawing/display.ts';
+import type { Scene } from '../drawing/display-list.ts';
+import { serializeScene } from '../scene-snapshot.testkit.ts';
 import { findIllegibleTexts, testViewport, VIEWPORT_SIZES } from '../texts.testkit.ts';
-import { serializeScene } from '../written.testkit.ts';
-import { describeCostComparison } from './bill-words.ts';
+import { describeCostComparison } from './bill-text.ts';
 import {
   type MetricsChartData,
   type MetricsDisplayOptions,
@@ -16,7 +16,7 @@ import {
 } from './metrics-picture.ts';
 import type { Plot } from './plot.ts';
 import { buildMetricsPlots } from './plots.ts';
-import { computeTimeRange } from './range.ts';
+import { computeTimeRange } from './time-range.ts';
 
 const UNTIL_US = millis(60);
 const BILL = { finding: 'Aurora Standard is cheaper', origin: 'Prices: published' };

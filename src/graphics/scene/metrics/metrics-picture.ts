@@ -1,9 +1,9 @@
+import { wrapText } from '../drawing/export-figure.ts';
 import { clamp, contains, rect } from '../drawing/geometry.ts';
+import { createSceneLayers } from '../drawing/layers.ts';
 import type { HitTarget, Picture, Viewport } from '../drawing/picture.ts';
-import { wrapText } from '../drawing/plate.ts';
-import { createSceneLayers } from '../drawing/sheets.ts';
 import { canvasFonts } from '../theme/fonts.ts';
-import { formatLatency } from './axis-words.ts';
+import { formatLatency } from './axis-format.ts';
 import {
   type ChartLayout,
   type ChartReadout,
@@ -13,7 +13,7 @@ import {
   layoutChart,
 } from './chart.ts';
 import type { Plot } from './plot.ts';
-import type { TimeRange } from './range.ts';
+import type { TimeRange } from './time-range.ts';
 
 export interface MetricsChartData {
   readonly plots: readonly Plot[];

@@ -5,10 +5,10 @@ import { createAuroraModel } from '../../../sim/aurora/aurora.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
 import { Kernel } from '../../../sim/engine/kernel/kernel.ts';
 import { millis } from '../../../sim/engine/time.ts';
-import { axisFromZero, formatLatency, formatThreeDigits, formatTimeTicks } from './axis-words.ts';
+import { axisFromZero, formatLatency, formatThreeDigits, formatTimeTicks } from './axis-format.ts';
 import type { Plot, PlotMark } from './plot.ts';
 import { buildMetricsPlots, type PlotContext } from './plots.ts';
-import { computeTimeRange, downsampleByMax, samplesInRange } from './range.ts';
+import { computeTimeRange, downsampleByMax, samplesInRange } from './time-range.ts';
 
 const { config } = DEFAULT_RUN.scenario;
 const UNTIL_US = millis(400);

@@ -1,4 +1,4 @@
-import type { LsnProgressSample } from '../../../analysis/history/metrics/frontier-history.ts';
+import type { LsnProgressSample } from '../../../analysis/history/metrics/lsn-history.ts';
 
 /** A place in the run that a point of a chart stands for. */
 type RunPosition = LsnProgressSample['at'];

@@ -1,12 +1,12 @@
 import type { RunMetrics } from '../../../analysis/history/metrics/metrics-history.ts';
-import { lateAcksPlot } from './answers.ts';
-import { type QuorumSizes, segmentHealthPlot } from './copies.ts';
-import { quorumLatencyPlot } from './fan.ts';
-import { lsnProgressPlot } from './frontier.ts';
 import { replicaLagPlot } from './lag.ts';
+import { lateAcksPlot } from './late-acks.ts';
 import { commitLatencyPlot, type PendingCommit } from './latency.ts';
+import { lsnProgressPlot } from './lsn-progress.ts';
 import type { Plot } from './plot.ts';
-import type { TimeRange } from './range.ts';
+import { quorumLatencyPlot } from './quorum-latency.ts';
+import { type QuorumSizes, segmentHealthPlot } from './segment-health.ts';
+import type { TimeRange } from './time-range.ts';
 import { trafficPlot } from './traffic.ts';
 
 /** The present moment, as the charts need it. */

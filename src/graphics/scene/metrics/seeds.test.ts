@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type {
   LatencySummary,
   PercentileBand,
-} from '../../../analysis/history/metrics/seed-summary.ts';
+} from '../../../analysis/history/metrics/latency-summary.ts';
 import type { Plot } from './plot.ts';
 import { overlaySeedBands, seedTableRows } from './seeds.ts';
 

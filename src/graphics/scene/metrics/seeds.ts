@@ -2,9 +2,9 @@ import type {
   LatencyPercentiles,
   LatencySummary,
   PercentileBand,
-} from '../../../analysis/history/metrics/seed-summary.ts';
+} from '../../../analysis/history/metrics/latency-summary.ts';
 import { formatCount } from '../../../text/format.ts';
-import { axisFromZero, formatLatency, formatThreeDigits, usToMs } from './axis-words.ts';
+import { axisFromZero, formatLatency, formatThreeDigits, usToMs } from './axis-format.ts';
 import type { Plot, PlotMark, PlotPanel, TimeIntervalPoint, TimeValuePoint } from './plot.ts';
 
 /** What other seeds of the same run did. */

@@ -1,11 +1,11 @@
 import type {
   AckedCommit,
   MessageTraffic,
-} from '../../../analysis/history/commits/answered-commits.ts';
+} from '../../../analysis/history/commits/acked-commits.ts';
 import type { RunMetrics } from '../../../analysis/history/metrics/metrics-history.ts';
-import { axisFromZero, formatByteSize, formatThreeDigits } from './axis-words.ts';
+import { axisFromZero, formatByteSize, formatThreeDigits } from './axis-format.ts';
 import type { Plot, TimeIntervalPoint } from './plot.ts';
-import { commitsInRange, downsampleByMax, type TimeRange } from './range.ts';
+import { commitsInRange, downsampleByMax, type TimeRange } from './time-range.ts';
 
 /** Commits that a figure is the average of. */
 const WINDOW_COMMITS = 20;

@@ -2,10 +2,10 @@ import type { ActorLocalEvent, SentMessage } from '../../../analysis/history/mes
 import type { Pen } from '../drawing/pen.ts';
 import type { HitTarget } from '../drawing/picture.ts';
 import type { Micros } from '../drawing/view-types.ts';
-import { entityOfEvent, entityOfMessage } from './hit.ts';
+import { entityOfEvent, entityOfMessage } from './hit-test.ts';
 import type { Lane } from './lanes.ts';
-import { describeLocalEvent, describeMessage } from './message-words.ts';
-import type { SpacetimeLayout } from './seen.ts';
+import { describeLocalEvent, describeMessage } from './message-text.ts';
+import type { SpacetimeLayout } from './spacetime-types.ts';
 
 /** Something on a lane that the cursor can stand on: an end of a message, or a deed. */
 export interface CursorStop {

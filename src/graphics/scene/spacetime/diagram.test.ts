@@ -1,6 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { ActorLocalEvent, SentMessage } from '../../../analysis/history/messages/message.ts';
-import { interventionAt, recordRun } from '../../../analysis/history/messages/played.testkit.ts';
+import {
+  interventionAt,
+  recordRun,
+} from '../../../analysis/history/messages/recorded-run.testkit.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
 import { hitTargetAt, type PictureSize } from '../drawing/picture.ts';
 import {
@@ -12,13 +15,12 @@ import {
 } from '../texts.testkit.ts';
 import { cursorStopsOnLane, describeCursorStop } from './cursor.ts';
 import { renderSpacetimeDiagram, type SpacetimeDiagram } from './diagram.ts';
-
-import { messageLineOf } from './lines.ts';
-import { groupEventStreaks } from './marks.ts';
-import { describePayload } from './message-words.ts';
-import { streakIdOfTarget } from './opened.ts';
-import type { SpacetimeDisplayOptions } from './seen.ts';
-import { commitLatencyBreakdown } from './write-words.ts';
+import { groupEventStreaks } from './event-marks.ts';
+import { streakIdOfTarget } from './expanded-pill.ts';
+import { messageLineOf } from './message-lines.ts';
+import { describePayload } from './message-text.ts';
+import type { SpacetimeDisplayOptions } from './spacetime-types.ts';
+import { commitLatencyBreakdown } from './write-text.ts';
 
 const [ROOM] = VIEWPORT_SIZES;
 

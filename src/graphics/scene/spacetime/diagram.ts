@@ -1,18 +1,22 @@
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { rect } from '../drawing/geometry.ts';
+import { createSceneLayers } from '../drawing/layers.ts';
 import type { Picture, Viewport } from '../drawing/picture.ts';
-import { createSceneLayers } from '../drawing/sheets.ts';
 import { drawLaneCursor } from './cursor.ts';
+import { drawDelayedReads, drawFollowedWrite, drawRoundTripAreas } from './draw-write.ts';
+import { drawEventMarks, type StreakPill } from './event-marks.ts';
+import { drawExpandedPill, hitTestPills } from './expanded-pill.ts';
 import { drawLaneBackground, drawLaneNames, drawTimeAxis } from './frame.ts';
-import { hitTestDiagram, laneHitTargets } from './hit.ts';
+import { hitTestDiagram, laneHitTargets } from './hit-test.ts';
 import { drawMarkLabels } from './labels.ts';
-import { drawMessageLines } from './lines.ts';
-import { drawEventMarks, type StreakPill } from './marks.ts';
-import { drawExpandedPill, hitTestPills } from './opened.ts';
-import { planSpacetimeLayout } from './plan.ts';
-import { drawDelayedReads, drawFollowedWrite, drawRoundTripAreas } from './sails.ts';
-import type { SpacetimeDisplayOptions, SpacetimeHistory, SpacetimeLayout } from './seen.ts';
-import { spacetimeCaption } from './write-words.ts';
+import { drawMessageLines } from './message-lines.ts';
+import { planSpacetimeLayout } from './spacetime-layout.ts';
+import type {
+  SpacetimeDisplayOptions,
+  SpacetimeHistory,
+  SpacetimeLayout,
+} from './spacetime-types.ts';
+import { spacetimeCaption } from './write-text.ts';
 
 export interface SpacetimeDiagram extends Picture {
   readonly layout: SpacetimeLayout;

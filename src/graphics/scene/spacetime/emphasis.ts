@@ -5,7 +5,7 @@ import type {
 } from '../../../analysis/history/messages/message.ts';
 import type { FlightKind } from '../../../sim/aurora/view/view.ts';
 import type { EntityRef } from '../drawing/picture.ts';
-import type { SpacetimeLayout, VisibleMessage } from './seen.ts';
+import type { SpacetimeLayout, VisibleMessage } from './spacetime-types.ts';
 
 /** What could not have affected what the picture is about. */
 const OUTSIDE_CONE_OPACITY = 0.4;

@@ -1,13 +1,13 @@
 import { max } from 'd3-array';
 import type { NodeOutage } from '../../../analysis/history/messages/message.ts';
-import { isDownOrDestroyed } from '../../../status/components/machines.ts';
-import { formatShortDuration } from '../drawing/amount-words.ts';
+import { isDownOrDestroyed } from '../../../status/components/nodes.ts';
 import { rect } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
+import { formatShortDuration } from '../drawing/quantity-text.ts';
 import { canvasFonts } from '../theme/fonts.ts';
-import { axisIntervalsBetween, axisStartUs, timeAxisTicks } from './axis.ts';
 import type { Lane } from './lanes.ts';
-import type { SpacetimeLayout } from './seen.ts';
+import type { SpacetimeLayout } from './spacetime-types.ts';
+import { axisIntervalsBetween, axisStartUs, timeAxisTicks } from './time-axis.ts';
 
 /** Zones, lanes, and what was down. */
 export function drawLaneBackground(pen: Pen, layout: SpacetimeLayout): void {

@@ -2,15 +2,15 @@ import type {
   ActorLocalEvent,
   LocalEventKind,
 } from '../../../analysis/history/messages/message.ts';
-import { formatShortDuration } from '../drawing/amount-words.ts';
-import type { Rect } from '../drawing/display.ts';
+import type { Rect } from '../drawing/display-list.ts';
 import { rect } from '../drawing/geometry.ts';
 import { type LabelRequest, placeLabels } from '../drawing/labels.ts';
 import type { Pen } from '../drawing/pen.ts';
+import { formatShortDuration } from '../drawing/quantity-text.ts';
 import { eventOpacity, messageOpacity } from './emphasis.ts';
 import { eventKindLabel } from './event-labels.ts';
-import { messageLineOf } from './lines.ts';
-import type { SpacetimeLayout, VisibleMessage } from './seen.ts';
+import { messageLineOf } from './message-lines.ts';
+import type { SpacetimeLayout, VisibleMessage } from './spacetime-types.ts';
 
 const MAX_LABELS = 8;
 /** From here on: what is lost or slow, goes down or changes hands. */

@@ -1,5 +1,5 @@
 import type { ClusterView, InstanceView } from '../../../sim/aurora/view/view.ts';
-import { currentWriter, findRecoveringInstance } from '../../../status/components/machines.ts';
+import { currentWriter, findRecoveringInstance } from '../../../status/components/nodes.ts';
 import { formatCount } from '../../../text/format.ts';
 import type { HitTarget } from '../drawing/picture.ts';
 

@@ -1,7 +1,7 @@
 import type { FlightKind } from '../../../sim/aurora/view/view.ts';
 import { drawGlyph, drawLostMessageMark, glyphColors, MESSAGE_GLYPHS } from '../drawing/glyphs.ts';
 import type { LegendEntry } from '../drawing/legend.ts';
-import { drawQuorumBadge } from '../drawing/seal.ts';
+import { drawQuorumBadge } from '../drawing/quorum-badge.ts';
 
 const messageSwatch =
   (kind: FlightKind, dash: readonly number[] = []): LegendEntry['draw'] =>

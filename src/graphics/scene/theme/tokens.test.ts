@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { COLOR_VISION_TYPES, colorDifference, contrastRatio } from './colour.testkit.ts';
+import { COLOR_VISION_TYPES, colorDifference, contrastRatio } from './color.testkit.ts';
 import { composeTheme, PALETTE_NAMES, resolveThemeColors, type Theme } from './palettes.ts';
 import { type ColorName, messageColorNames, typeScale } from './tokens.ts';
 

@@ -1,6 +1,6 @@
 import '../../../scenario/load-all-modules.ts';
 import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
-import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import { engineHasRule } from '../../../sim/aurora/settings/engine-version.ts';
 import { DEFAULT_VOLUME } from '../../../sim/database/volume.ts';
 import { millis, START_POSITION, seconds } from '../../../sim/engine/time.ts';
@@ -8,8 +8,9 @@ import {
   currentWriter,
   isDownOrDestroyed,
   isNodeReachable,
-} from '../../../status/components/machines.ts';
+} from '../../../status/components/nodes.ts';
 import { formatCount, formatNumber } from '../../../text/format.ts';
+import { untilCommits } from '../pause-conditions.ts';
 import type {
   Question,
   QuestionAction,
@@ -17,9 +18,8 @@ import type {
   QuestionMoment,
   QuestionOpening,
 } from '../question.ts';
-import { untilCommits } from '../until.ts';
 import { CURRENT_VOLUME_LIMIT, createVolumeRenderer } from '../volume-picture.ts';
-import { bulkInsertAct } from '../write-at.ts';
+import { bulkInsertAct } from '../write-acts.ts';
 
 /** A group of so few pages is filled while one looks. */
 const PAGES_PER_GROUP = 8;

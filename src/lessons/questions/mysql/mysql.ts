@@ -10,7 +10,7 @@ import type {
   QuestionMoment,
   QuestionOpening,
 } from '../question.ts';
-import { updateRowAction } from '../write-at.ts';
+import { updateRowAction } from '../write-acts.ts';
 import { createMysqlRenderer } from './picture.ts';
 import {
   type CommitRace,

@@ -1,24 +1,24 @@
-import type { MeasureText, StrokeStyle } from '../../../graphics/scene/drawing/display.ts';
+import type { MeasureText, StrokeStyle } from '../../../graphics/scene/drawing/display-list.ts';
 import { drawGlyph } from '../../../graphics/scene/drawing/glyphs.ts';
 import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
-import { createCanvasFont } from '../../../graphics/scene/theme/fonts.ts';
+import type { QuestionViewport } from '../../../graphics/scene/lesson-diagrams/question-viewport.ts';
 import {
   drawGroupHexagon,
   type Hexagon,
   hexagonRect,
   type SegmentSector,
-} from '../../../graphics/scene/world/copies.ts';
-import type { QuestionViewport } from '../../../graphics/scene/world/question-room.ts';
-import { createLayeredRenderer } from '../layered.ts';
+} from '../../../graphics/scene/lesson-diagrams/segments.ts';
+import { createCanvasFont } from '../../../graphics/scene/theme/fonts.ts';
+import { createLayeredRenderer } from '../layered-renderer.ts';
 import type { QuestionMoment, QuestionRenderer } from '../question.ts';
+import { type CommitRace, currentCommitRace, type MysqlCommitHop } from './race.ts';
 import {
   arcPointsUpTo,
   type LatencyArc,
   layoutRaceTimeAxis,
   pointOnArc,
   type RaceTimeAxis,
-} from './clock.ts';
-import { type CommitRace, currentCommitRace, type MysqlCommitHop } from './race.ts';
+} from './time-axis.ts';
 
 interface RaceLayout {
   readonly axis: RaceTimeAxis;
@@ -259,15 +259,13 @@ function drawQuorumMarker(
   const { race } = layout;
   if (!race || nowUs < race.aurora.waitedUs) return;
   const quorumHosts = race.aurora.trips.slice(0, WRITE_QUORUM).map(({ host }) => host);
-  const sectors = group.segments
-    .slice(0, 6)
-    .map(
-      ({ slot, host }): SegmentSector => ({
-        slot,
-        host,
-        appearance: quorumHosts.includes(host) ? 'safe' : 'waits',
-      }),
-    );
+  const sectors = group.segments.slice(0, 6).map(
+    ({ slot, host }): SegmentSector => ({
+      slot,
+      host,
+      appearance: quorumHosts.includes(host) ? 'safe' : 'waits',
+    }),
+  );
   drawGroupHexagon(pen, quorumMarkerHexagon(layout), sectors, { value: '', hasQuorum: true });
 }
 

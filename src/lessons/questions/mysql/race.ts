@@ -1,14 +1,14 @@
-import { AckedCommitHistory } from '../../../analysis/history/commits/answered-commits.ts';
+import { AckedCommitHistory } from '../../../analysis/history/commits/acked-commits.ts';
 import {
   MysqlCommitHistory,
   type WriteHop,
-} from '../../../analysis/history/commits/mirrored-commits.ts';
+} from '../../../analysis/history/commits/mysql-commits.ts';
 import { openMysqlTimeline } from '../../../scenario/comparison/mirrored.ts';
 import { createTimeline } from '../../../scenario/open.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { Act, Intervention } from '../../../sim/aurora/intervention.ts';
-import type { SimEvent } from '../../../sim/engine/happening.ts';
 import type { SystemTypes } from '../../../sim/engine/model.ts';
+import type { SimEvent } from '../../../sim/engine/sim-event.ts';
 import { type Micros, millis } from '../../../sim/engine/time.ts';
 import type { Timeline } from '../../../sim/engine/timeline.ts';
 import type { BlockKind } from '../../../sim/mysql/blocks.ts';

@@ -2,7 +2,7 @@ import {
   formatApproximate,
   formatFrequency,
   MAX_REPORTED_YEARS,
-} from '../../../graphics/scene/experiments/quorum-words.ts';
+} from '../../../graphics/scene/experiments/quorum-text.ts';
 import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import { START_POSITION } from '../../../sim/engine/time.ts';
 import { formatNumber } from '../../../text/format.ts';

@@ -1,5 +1,5 @@
 import { interpolateNumber } from 'd3-interpolate';
-import type { MeasureText, Point, Rect } from '../../../graphics/scene/drawing/display.ts';
+import type { MeasureText, Point, Rect } from '../../../graphics/scene/drawing/display-list.ts';
 import { clamp } from '../../../graphics/scene/drawing/geometry.ts';
 import { hexagonPath } from '../../../graphics/scene/drawing/hexagon.ts';
 import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
@@ -7,17 +7,17 @@ import {
   formatFrequency,
   formatShortFrequency,
   MAX_REPORTED_YEARS,
-} from '../../../graphics/scene/experiments/quorum-words.ts';
-import { createCanvasFont } from '../../../graphics/scene/theme/fonts.ts';
+} from '../../../graphics/scene/experiments/quorum-text.ts';
+import type { QuestionViewport } from '../../../graphics/scene/lesson-diagrams/question-viewport.ts';
 import {
   drawGroupHexagon,
   type Hexagon,
   hexagonRect,
   type SegmentSector,
   segmentSectorRect,
-} from '../../../graphics/scene/world/copies.ts';
-import type { QuestionViewport } from '../../../graphics/scene/world/question-room.ts';
-import { createLayeredRenderer } from '../layered.ts';
+} from '../../../graphics/scene/lesson-diagrams/segments.ts';
+import { createCanvasFont } from '../../../graphics/scene/theme/fonts.ts';
+import { createLayeredRenderer } from '../layered-renderer.ts';
 import type { QuestionMoment, QuestionRenderer } from '../question.ts';
 import { annualLossRatesFor } from './risks.ts';
 

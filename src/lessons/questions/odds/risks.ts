@@ -7,7 +7,7 @@ import {
   type QuorumExperimentParams,
   type QuorumSettingName,
 } from '../../../analysis/experiments/quorum/quorum-settings.ts';
-import { formatSettingValue } from '../../../graphics/scene/experiments/quorum-words.ts';
+import { formatSettingValue } from '../../../graphics/scene/experiments/quorum-text.ts';
 import type { QuestionInput } from '../question.ts';
 
 /** How often a year data is lost with three copies, and with six. */

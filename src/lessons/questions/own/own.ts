@@ -1,8 +1,8 @@
 import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
-import { currentWriter } from '../../../status/components/machines.ts';
+import { currentWriter } from '../../../status/components/nodes.ts';
 import { spellCount } from '../../../text/format.ts';
 import type { Question, QuestionCaption, QuestionMoment, QuestionOpening } from '../question.ts';
-import { clusterStatusCaption } from '../told.ts';
+import { clusterStatusCaption } from '../status-caption.ts';
 import { createSandboxRenderer } from './picture.ts';
 
 /** Nothing happens by itself: all that comes is the reader's own doing. */

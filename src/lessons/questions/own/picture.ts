@@ -1,11 +1,4 @@
-import type { MeasureText } from '../../../graphics/scene/drawing/display.ts';
-import {
-  type HexagonCenterLabel,
-  type SegmentAppearance,
-  type SegmentSector,
-  segmentSectorsOf,
-} from '../../../graphics/scene/world/copies.ts';
-import { singleClientY } from '../../../graphics/scene/world/question-room.ts';
+import type { MeasureText } from '../../../graphics/scene/drawing/display-list.ts';
 import {
   drawGroupDiagram,
   drawGroupFlights,
@@ -13,17 +6,24 @@ import {
   groupDiagramBoxes,
   groupHostIds,
   layoutGroupDiagram,
-} from '../../../graphics/scene/world/strung-group.ts';
+} from '../../../graphics/scene/lesson-diagrams/group-diagram.ts';
+import { singleClientY } from '../../../graphics/scene/lesson-diagrams/question-viewport.ts';
+import {
+  type HexagonCenterLabel,
+  type SegmentAppearance,
+  type SegmentSector,
+  segmentSectorsOf,
+} from '../../../graphics/scene/lesson-diagrams/segments.ts';
 import {
   drawZoneLabels,
   zoneLabelsAroundHexagon,
-} from '../../../graphics/scene/world/zone-names.ts';
+} from '../../../graphics/scene/lesson-diagrams/zone-labels.ts';
 import type { SegmentView } from '../../../sim/aurora/view/view.ts';
-import { findRecoveringInstance } from '../../../status/components/machines.ts';
+import { findRecoveringInstance } from '../../../status/components/nodes.ts';
 import { plural } from '../../../text/format.ts';
-import { describeNodeStatuses } from '../describe-machines.ts';
-import { createLayeredRenderer } from '../layered.ts';
-import { powerHitTargets } from '../machine-spots.ts';
+import { describeNodeStatuses } from '../describe-nodes.ts';
+import { createLayeredRenderer } from '../layered-renderer.ts';
+import { powerHitTargets } from '../power-hit-targets.ts';
 import type { QuestionMoment, QuestionRenderer } from '../question.ts';
 
 /** Who has answered: to whoever opens the volume, else for the newest change. */

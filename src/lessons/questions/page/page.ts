@@ -1,10 +1,13 @@
-import { PAGE_READ_STAGES, type PageReadLifecycle } from '../../../analysis/history/page-tale.ts';
-import type { MeasureText } from '../../../graphics/scene/drawing/display.ts';
+import {
+  PAGE_READ_STAGES,
+  type PageReadLifecycle,
+} from '../../../analysis/history/page-read-lifecycle.ts';
+import type { MeasureText } from '../../../graphics/scene/drawing/display-list.ts';
 import type { Run } from '../../../scenario/run.ts';
 import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
-import type { AuroraEvent } from '../../../sim/aurora/aurora-happening.ts';
+import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { HostView, InstanceView } from '../../../sim/aurora/view/view.ts';
-import type { SegmentPageView } from '../../../sim/aurora/view/view-copy.ts';
+import type { SegmentPageView } from '../../../sim/aurora/view/view-segment-contents.ts';
 import { type Micros, millis, seconds } from '../../../sim/engine/time.ts';
 import {
   findHostView,
@@ -12,12 +15,8 @@ import {
   isDownOrDestroyed,
   isNodeReachable,
   isUp,
-} from '../../../status/components/machines.ts';
+} from '../../../status/components/nodes.ts';
 import { capitalize, spellCount } from '../../../text/format.ts';
-import { createSegmentRenderer } from '../copy/copy-picture.ts';
-import { describePageContents } from '../copy/page-lines.ts';
-import { ROWS_PER_PAGE } from '../copy/pages.ts';
-import type { UncachedRow } from '../lacked-rows.ts';
 import type {
   PauseCondition,
   Question,
@@ -25,7 +24,11 @@ import type {
   QuestionMoment,
   QuestionOpening,
 } from '../question.ts';
-import { getPageQuestionState, type NextPageRead, type PageQuestionState } from './seen.ts';
+import { ROWS_PER_PAGE } from '../segment/page-grid.ts';
+import { describePageContents } from '../segment/page-lines.ts';
+import { createSegmentRenderer } from '../segment/segment-picture.ts';
+import type { UncachedRow } from '../uncached-rows.ts';
+import { getPageQuestionState, type NextPageRead, type PageQuestionState } from './page-state.ts';
 
 /** So many stations a page has passed that is built. */
 const STAGE_COUNT_WHEN_BUILT = PAGE_READ_STAGES.indexOf('built') + 1;

@@ -1,40 +1,40 @@
-import type { MeasureText, Rect } from '../../../graphics/scene/drawing/display.ts';
+import type { MeasureText, Rect } from '../../../graphics/scene/drawing/display-list.ts';
 import { right } from '../../../graphics/scene/drawing/geometry.ts';
 import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
-import type { LandingDisplayOptions } from '../../../graphics/scene/landing/simple-moment.ts';
-import { type DirectedRoute, drawFlight } from '../../../graphics/scene/landing/travellers.ts';
-import { createCanvasFont } from '../../../graphics/scene/theme/fonts.ts';
-import { PathBuilder } from '../../../graphics/scene/travel/route.ts';
+import { type DirectedRoute, drawFlight } from '../../../graphics/scene/landing/flights.ts';
+import type { LandingDisplayOptions } from '../../../graphics/scene/landing/landing-moment.ts';
+import { instanceLabel } from '../../../graphics/scene/lesson-diagrams/group-diagram.ts';
+import { drawInstance } from '../../../graphics/scene/lesson-diagrams/instance.ts';
+import type { QuestionViewport } from '../../../graphics/scene/lesson-diagrams/question-viewport.ts';
 import {
   drawGroupHexagon,
   hexagonRect,
   segmentSectorRect,
   segmentSectorsOf,
-} from '../../../graphics/scene/world/copies.ts';
-import { drawInstance } from '../../../graphics/scene/world/instance.ts';
-import type { QuestionViewport } from '../../../graphics/scene/world/question-room.ts';
-import { instanceLabel } from '../../../graphics/scene/world/strung-group.ts';
+} from '../../../graphics/scene/lesson-diagrams/segments.ts';
+import { PathBuilder } from '../../../graphics/scene/messages/route.ts';
+import { createCanvasFont } from '../../../graphics/scene/theme/fonts.ts';
 import type { FlightView, InstanceView } from '../../../sim/aurora/view/view.ts';
-import { currentWriter, isDownOrDestroyed } from '../../../status/components/machines.ts';
+import { currentWriter, isDownOrDestroyed } from '../../../status/components/nodes.ts';
 import { plural } from '../../../text/format.ts';
-import { describeNodeStatuses } from '../describe-machines.ts';
-import { createLayeredRenderer } from '../layered.ts';
-import { powerHitTargets } from '../machine-spots.ts';
+import { describeNodeStatuses } from '../describe-nodes.ts';
+import { createLayeredRenderer } from '../layered-renderer.ts';
+import { powerHitTargets } from '../power-hit-targets.ts';
 import type { QuestionMoment, QuestionRenderer } from '../question.ts';
-import {
-  instanceBoxAt,
-  layoutReplicaLag,
-  pxPerUs,
-  type ReplicaLagLayout,
-  routeToStorage,
-} from './ground.ts';
 import {
   animatedReplicaLagUs,
   formatUsAsMs,
   type ReplicaLagHistory,
   replicaLagHistory,
   replicaLagUs,
-} from './pursuit.ts';
+} from './lag-history.ts';
+import {
+  instanceBoxAt,
+  layoutReplicaLag,
+  pxPerUs,
+  type ReplicaLagLayout,
+  routeToStorage,
+} from './layout.ts';
 
 /** Trails show where things were at this pace. */
 const MAX_TRAIL_RATE_US = 500;

@@ -8,7 +8,7 @@ import {
   isNodeReachable,
   isNodeRestarting,
   isUp,
-} from '../../../status/components/machines.ts';
+} from '../../../status/components/nodes.ts';
 import type {
   PauseCondition,
   Question,
@@ -17,7 +17,6 @@ import type {
   QuestionMoment,
   QuestionOpening,
 } from '../question.ts';
-import { replicaLagPicture } from './picture.ts';
 import {
   type CommitSample,
   formatUsAsMs,
@@ -25,7 +24,8 @@ import {
   type ReplicaLagHistory,
   replicaLagHistory,
   replicaLagUs,
-} from './pursuit.ts';
+} from './lag-history.ts';
+import { replicaLagPicture } from './picture.ts';
 
 const RATE_US = 500;
 /** A reader that falls behind takes longer to be seen. */

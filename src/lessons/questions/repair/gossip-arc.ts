@@ -1,10 +1,10 @@
 import { interpolateNumber, quantize } from 'd3-interpolate';
 import { pointRadial } from 'd3-shape';
-import type { Point } from '../../../graphics/scene/drawing/display.ts';
+import type { Point } from '../../../graphics/scene/drawing/display-list.ts';
 import { sectorSide } from '../../../graphics/scene/drawing/hexagon.ts';
 import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
+import type { Hexagon } from '../../../graphics/scene/lesson-diagrams/segments.ts';
 import { createCanvasFont } from '../../../graphics/scene/theme/fonts.ts';
-import type { Hexagon } from '../../../graphics/scene/world/copies.ts';
 
 const ARC_STEPS = 32;
 const ARROWHEAD_PX = 8;

@@ -1,26 +1,26 @@
-import type { MeasureText, Rect } from '../../../graphics/scene/drawing/display.ts';
+import type { MeasureText, Rect } from '../../../graphics/scene/drawing/display-list.ts';
 import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
-import { drawZones } from '../../../graphics/scene/landing/ground.ts';
-import type { LandingDisplayOptions } from '../../../graphics/scene/landing/simple-moment.ts';
-import { createCanvasFont } from '../../../graphics/scene/theme/fonts.ts';
+import type { LandingDisplayOptions } from '../../../graphics/scene/landing/landing-moment.ts';
+import { drawZones } from '../../../graphics/scene/landing/zones.ts';
+import type { QuestionViewport } from '../../../graphics/scene/lesson-diagrams/question-viewport.ts';
+import { drawPagesAlongRoute, drawRibbon } from '../../../graphics/scene/lesson-diagrams/ribbon.ts';
 import {
   drawGroupHexagon,
   hexagonRect,
   type SegmentSector,
   segmentSectorRect,
   segmentSectorsOf,
-} from '../../../graphics/scene/world/copies.ts';
-import type { QuestionViewport } from '../../../graphics/scene/world/question-room.ts';
-import { drawPagesAlongRoute, drawRibbon } from '../../../graphics/scene/world/ribbon.ts';
-import { findHostView, isDownOrDestroyed } from '../../../status/components/machines.ts';
+} from '../../../graphics/scene/lesson-diagrams/segments.ts';
+import { createCanvasFont } from '../../../graphics/scene/theme/fonts.ts';
+import { findHostView, isDownOrDestroyed } from '../../../status/components/nodes.ts';
 import { formatList, plural } from '../../../text/format.ts';
-import { createLayeredRenderer } from '../layered.ts';
-import { powerHitTargets } from '../machine-spots.ts';
+import { createLayeredRenderer } from '../layered-renderer.ts';
+import { powerHitTargets } from '../power-hit-targets.ts';
 import type { QuestionMoment, QuestionRenderer } from '../question.ts';
+import { activeRepairsOf, downHostsInGroup } from './active-repairs.ts';
 import { drawGossipArc } from './gossip-arc.ts';
 import { lastCompletedRepair } from './last-repair.ts';
-import { activeRepairsOf, downHostsInGroup } from './repairs.ts';
-import { layoutRepair, type RepairLayout } from './sets.ts';
+import { layoutRepair, type RepairLayout } from './layout.ts';
 
 /** How long a sheet takes to where the next one was. */
 const PAGE_ANIMATION_PERIOD_US = 2_000_000;

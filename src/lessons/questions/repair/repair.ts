@@ -9,7 +9,7 @@ import {
   isDownOrDestroyed,
   isNodeReachable,
   isNodeRestarting,
-} from '../../../status/components/machines.ts';
+} from '../../../status/components/nodes.ts';
 import { formatCount, formatList } from '../../../text/format.ts';
 import type {
   PauseCondition,
@@ -19,12 +19,17 @@ import type {
   QuestionOpening,
 } from '../question.ts';
 import {
+  type ActiveRepair,
+  activeRepairsOf,
+  downHostsInGroup,
+  spareHostsFor,
+} from './active-repairs.ts';
+import {
   type CompletedRepair,
   lastCompletedRepair,
   newestReplacementSegment,
 } from './last-repair.ts';
 import { repairPicture } from './picture.ts';
-import { type ActiveRepair, activeRepairsOf, downHostsInGroup, spareHostsFor } from './repairs.ts';
 
 /** Slow enough to see a machine missed for a while, fast enough for ten gigabytes. */
 const RATE_US = seconds(2.4);

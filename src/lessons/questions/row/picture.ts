@@ -1,7 +1,10 @@
-import type { MeasureText, Rect } from '../../../graphics/scene/drawing/display.ts';
+import type { MeasureText, Rect } from '../../../graphics/scene/drawing/display-list.ts';
 import { hexagonPath } from '../../../graphics/scene/drawing/hexagon.ts';
 import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
-import { createCanvasFont } from '../../../graphics/scene/theme/fonts.ts';
+import {
+  drawPageWithRows,
+  type PageRowDisplay,
+} from '../../../graphics/scene/lesson-diagrams/page-rows.ts';
 import {
   drawGroupHexagon,
   type Hexagon,
@@ -9,17 +12,17 @@ import {
   type SegmentSector,
   segmentSectorRect,
   segmentSectorsOf,
-} from '../../../graphics/scene/world/copies.ts';
-import { drawPageWithRows, type PageRowDisplay } from '../../../graphics/scene/world/page-rows.ts';
+} from '../../../graphics/scene/lesson-diagrams/segments.ts';
+import { createCanvasFont } from '../../../graphics/scene/theme/fonts.ts';
 import type { GroupView } from '../../../sim/aurora/view/view.ts';
 import { formatCount, formatList } from '../../../text/format.ts';
-import { pageBoxKey } from '../copy/pages.ts';
-import { groupHitTargets } from '../group-spots.ts';
-import { createLayeredRenderer } from '../layered.ts';
-import { powerHitTargets } from '../machine-spots.ts';
+import { groupHitTargets } from '../group-hit-targets.ts';
+import { createLayeredRenderer } from '../layered-renderer.ts';
+import { powerHitTargets } from '../power-hit-targets.ts';
 import type { QuestionMoment, QuestionRenderer } from '../question.ts';
-import { locateLastInsertedRow, type RowLocation } from './found.ts';
-import { layoutRowLocation, type RowLocationLayout, zoomBeamPolygons } from './places.ts';
+import { pageBoxKey } from '../segment/page-grid.ts';
+import { layoutRowLocation, type RowLocationLayout, zoomBeamPolygons } from './layout.ts';
+import { locateLastInsertedRow, type RowLocation } from './row-location.ts';
 
 interface RowScene extends RowLocationLayout {
   readonly narrow: boolean;

@@ -6,8 +6,9 @@ import {
   currentWriter,
   isDownOrDestroyed,
   isNodeReachable,
-} from '../../../status/components/machines.ts';
+} from '../../../status/components/nodes.ts';
 import { spellCount } from '../../../text/format.ts';
+import { untilCommits } from '../pause-conditions.ts';
 import type {
   Question,
   QuestionAction,
@@ -16,11 +17,10 @@ import type {
   QuestionMoment,
   QuestionOpening,
 } from '../question.ts';
-import { untilCommits } from '../until.ts';
-import { insertRowsAct } from '../write-at.ts';
-import { locateLastInsertedRow, type RowLocation } from './found.ts';
+import { insertRowsAct } from '../write-acts.ts';
 import { rowLocationPicture } from './picture.ts';
-import { INITIAL_ROW_WORDS, primaryKeyForWord } from './words.ts';
+import { locateLastInsertedRow, type RowLocation } from './row-location.ts';
+import { INITIAL_ROW_WORDS, primaryKeyForWord } from './word-keys.ts';
 
 const GROUP_COUNT = 7;
 const PAGES_PER_GROUP = 8;

@@ -1,22 +1,22 @@
-import type { Rect } from '../../../graphics/scene/drawing/display.ts';
+import type { Rect } from '../../../graphics/scene/drawing/display-list.ts';
 import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
-import { createCanvasFont } from '../../../graphics/scene/theme/fonts.ts';
+import {
+  type GroupDiagramLayout,
+  groupDiagramBoxes,
+} from '../../../graphics/scene/lesson-diagrams/group-diagram.ts';
+import {
+  centeredRect,
+  type QuestionViewport,
+} from '../../../graphics/scene/lesson-diagrams/question-viewport.ts';
 import {
   drawSegmentSector,
   hexagonShapeFor,
   type SegmentSector,
-} from '../../../graphics/scene/world/copies.ts';
-import {
-  centeredRect,
-  type QuestionViewport,
-} from '../../../graphics/scene/world/question-room.ts';
-import { writerWireRoutes } from '../../../graphics/scene/world/strings.ts';
-import {
-  type GroupDiagramLayout,
-  groupDiagramBoxes,
-} from '../../../graphics/scene/world/strung-group.ts';
+} from '../../../graphics/scene/lesson-diagrams/segments.ts';
+import { writerWireRoutes } from '../../../graphics/scene/lesson-diagrams/writer-wires.ts';
+import { createCanvasFont } from '../../../graphics/scene/theme/fonts.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
-import { findInstanceView } from '../../../status/components/machines.ts';
+import { findInstanceView } from '../../../status/components/nodes.ts';
 
 /** One half of a group that is torn in two, below the instance that reaches it. */
 export interface PartitionHalfLayout extends GroupDiagramLayout {

@@ -1,10 +1,7 @@
-import type { MeasureText, Rect } from '../../../graphics/scene/drawing/display.ts';
+import type { MeasureText, Rect } from '../../../graphics/scene/drawing/display-list.ts';
 import { polar } from '../../../graphics/scene/drawing/geometry.ts';
 import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
-import { drawZones } from '../../../graphics/scene/landing/ground.ts';
-import { type SegmentSector, segmentSectorsOf } from '../../../graphics/scene/world/copies.ts';
-import { drawInstance } from '../../../graphics/scene/world/instance.ts';
-import type { QuestionViewport } from '../../../graphics/scene/world/question-room.ts';
+import { drawZones } from '../../../graphics/scene/landing/zones.ts';
 import {
   drawGroupDiagram,
   drawGroupFlights,
@@ -13,25 +10,31 @@ import {
   instanceLabel,
   layoutGroupDiagram,
   groupDiagramBoxes as placesOfGroup,
-} from '../../../graphics/scene/world/strung-group.ts';
-import { currentWriter, isDownOrDestroyed } from '../../../status/components/machines.ts';
+} from '../../../graphics/scene/lesson-diagrams/group-diagram.ts';
+import { drawInstance } from '../../../graphics/scene/lesson-diagrams/instance.ts';
+import type { QuestionViewport } from '../../../graphics/scene/lesson-diagrams/question-viewport.ts';
+import {
+  type SegmentSector,
+  segmentSectorsOf,
+} from '../../../graphics/scene/lesson-diagrams/segments.ts';
+import { currentWriter, isDownOrDestroyed } from '../../../status/components/nodes.ts';
 import { formatList, plural } from '../../../text/format.ts';
-import { createLayeredRenderer } from '../layered.ts';
-import { powerHitTargets } from '../machine-spots.ts';
+import { createLayeredRenderer } from '../layered-renderer.ts';
+import { powerHitTargets } from '../power-hit-targets.ts';
 import type { QuestionMoment, QuestionRenderer } from '../question.ts';
+import { type ClientReplyKind, drawClientReply } from './client-reply.ts';
+import {
+  isNetworkPartitioned,
+  segmentsHoldingCommit,
+  segmentsReachableFrom,
+  writeQuorumSizeOf,
+} from './group-state.ts';
 import {
   drawHalfHexagon,
   layoutPartitionHalves,
   type PartitionHalfLayout,
   partitionHalfBoxes,
 } from './halves.ts';
-import { type ClientReplyKind, drawClientReply } from './heard.ts';
-import {
-  isNetworkPartitioned,
-  segmentsHoldingCommit,
-  segmentsReachableFrom,
-  writeQuorumSizeOf,
-} from './holders.ts';
 
 /** A group that hangs together, or its two halves. */
 interface PartitionLayout {

@@ -1,14 +1,15 @@
 import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import type { Act, Intervention } from '../../../sim/aurora/intervention.ts';
 import { endOfInstant, millis, seconds } from '../../../sim/engine/time.ts';
-import { FAILOVER_DELAY_TEXT, isFailoverPending } from '../../../status/cluster/heir.ts';
+import { FAILOVER_DELAY_TEXT, isFailoverPending } from '../../../status/cluster/failover-target.ts';
 import {
   currentWriter,
   findRecoveringInstance,
   isDownOrDestroyed,
-} from '../../../status/components/machines.ts';
+} from '../../../status/components/nodes.ts';
 import { capitalize, spellCount, spellNumber } from '../../../text/format.ts';
-import { nodeDisplayName } from '../describe-machines.ts';
+import { nodeDisplayName } from '../describe-nodes.ts';
+import { isVolumeOpenedEvent, UNTIL_NEW_WRITER, untilWriteStage } from '../pause-conditions.ts';
 import type {
   PauseCondition,
   Question,
@@ -17,14 +18,13 @@ import type {
   QuestionMoment,
   QuestionOpening,
 } from '../question.ts';
-import { isVolumeOpenedEvent, UNTIL_NEW_WRITER, untilWriteStage } from '../until.ts';
-import { insertRowsAct } from '../write-at.ts';
+import { insertRowsAct } from '../write-acts.ts';
 import {
   isNetworkPartitioned,
   segmentsHoldingCommit,
   segmentsReachableFrom,
   writeQuorumSizeOf,
-} from './holders.ts';
+} from './group-state.ts';
 import { quorumOfThreePicture } from './picture.ts';
 
 const RATE_US = 500;

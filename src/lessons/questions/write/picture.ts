@@ -1,14 +1,14 @@
-import type { MeasureText, Rect } from '../../../graphics/scene/drawing/display.ts';
+import type { MeasureText, Rect } from '../../../graphics/scene/drawing/display-list.ts';
 import { bottom, right } from '../../../graphics/scene/drawing/geometry.ts';
 import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
+import type { LandingMoment } from '../../../graphics/scene/landing/landing-moment.ts';
 import type { LandingLayout } from '../../../graphics/scene/landing/layout.ts';
-import type { LandingMoment } from '../../../graphics/scene/landing/simple-moment.ts';
+import { drawPageOutline } from '../../../graphics/scene/lesson-diagrams/page-outline.ts';
+import { centeredRect } from '../../../graphics/scene/lesson-diagrams/question-viewport.ts';
 import { createCanvasFont } from '../../../graphics/scene/theme/fonts.ts';
-import { centeredRect } from '../../../graphics/scene/world/question-room.ts';
-import { drawPageOutline } from '../../../graphics/scene/world/sheet.ts';
-import { createSixNodeRenderer, toLandingMoment } from '../plates.ts';
 import type { QuestionMoment, QuestionRenderer } from '../question.ts';
-import { latestUserWrite } from './own-write.ts';
+import { createSixNodeRenderer, toLandingMoment } from '../six-node-picture.ts';
+import { latestUserWrite } from './user-write.ts';
 
 /** Until somebody writes, nothing is counted. */
 function userWriteMoment(moment: QuestionMoment): LandingMoment {

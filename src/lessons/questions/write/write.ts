@@ -1,9 +1,10 @@
-import { groupQuorumStatus } from '../../../analysis/history/group-standing.ts';
-import type { WRITE_STAGES, WriteLifecycle } from '../../../analysis/history/write-tale.ts';
+import { groupQuorumStatus } from '../../../analysis/history/group-status.ts';
+import type { WRITE_STAGES, WriteLifecycle } from '../../../analysis/history/write-lifecycle.ts';
 import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import { millis } from '../../../sim/engine/time.ts';
-import { currentWriter, isNodeReachable } from '../../../status/components/machines.ts';
+import { currentWriter, isNodeReachable } from '../../../status/components/nodes.ts';
 import { capitalize, formatCount, spellCount, spellNumber } from '../../../text/format.ts';
+import { untilWriteStage } from '../pause-conditions.ts';
 import type {
   PauseCondition,
   Question,
@@ -12,10 +13,9 @@ import type {
   QuestionMoment,
   QuestionOpening,
 } from '../question.ts';
-import { untilWriteStage } from '../until.ts';
-import { updateRowAction } from '../write-at.ts';
-import { latestUserWrite } from './own-write.ts';
+import { updateRowAction } from '../write-acts.ts';
 import { writePathPicture } from './picture.ts';
+import { latestUserWrite } from './user-write.ts';
 
 /** Slow enough to see where each message goes. */
 const RATE_US = 250;

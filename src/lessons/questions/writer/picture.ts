@@ -1,13 +1,6 @@
-import type { MeasureText } from '../../../graphics/scene/drawing/display.ts';
+import type { MeasureText } from '../../../graphics/scene/drawing/display-list.ts';
 import { bottom, center } from '../../../graphics/scene/drawing/geometry.ts';
 import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
-import { createCanvasFont } from '../../../graphics/scene/theme/fonts.ts';
-import {
-  type HexagonCenterLabel,
-  type SegmentSector,
-  segmentSectorsOf,
-} from '../../../graphics/scene/world/copies.ts';
-import type { QuestionViewport } from '../../../graphics/scene/world/question-room.ts';
 import {
   drawGroupDiagram,
   drawGroupFlights,
@@ -16,19 +9,26 @@ import {
   groupDiagramBoxes,
   groupHostIds,
   layoutGroupDiagram,
-} from '../../../graphics/scene/world/strung-group.ts';
+} from '../../../graphics/scene/lesson-diagrams/group-diagram.ts';
+import type { QuestionViewport } from '../../../graphics/scene/lesson-diagrams/question-viewport.ts';
+import {
+  type HexagonCenterLabel,
+  type SegmentSector,
+  segmentSectorsOf,
+} from '../../../graphics/scene/lesson-diagrams/segments.ts';
+import { createCanvasFont } from '../../../graphics/scene/theme/fonts.ts';
 import type { InstanceView } from '../../../sim/aurora/view/view.ts';
 import {
   currentWriter,
   findRecoveringInstance,
   isDownOrDestroyed,
-} from '../../../status/components/machines.ts';
+} from '../../../status/components/nodes.ts';
 import { plural } from '../../../text/format.ts';
-import { describeNodeStatuses } from '../describe-machines.ts';
-import { createLayeredRenderer } from '../layered.ts';
-import { powerHitTargets } from '../machine-spots.ts';
+import { describeNodeStatuses } from '../describe-nodes.ts';
+import { createLayeredRenderer } from '../layered-renderer.ts';
+import { powerHitTargets } from '../power-hit-targets.ts';
 import type { QuestionMoment, QuestionRenderer } from '../question.ts';
-import { segmentsReportedToRecovery } from './told.ts';
+import { segmentsReportedToRecovery } from './recovery-progress.ts';
 
 /** Those who told the one that takes over where the log ends have a say; the others are as they were. */
 function sectorsAt(moment: QuestionMoment): readonly SegmentSector[] {

@@ -1,7 +1,7 @@
 import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import type { InstanceView } from '../../../sim/aurora/view/view.ts';
 import { millis, seconds } from '../../../sim/engine/time.ts';
-import { FAILOVER_DELAY_TEXT, isFailoverPending } from '../../../status/cluster/heir.ts';
+import { FAILOVER_DELAY_TEXT, isFailoverPending } from '../../../status/cluster/failover-target.ts';
 import {
   currentWriter,
   findRecoveringInstance,
@@ -9,9 +9,10 @@ import {
   isNodeReachable,
   isNodeRestarting,
   runningReplicas,
-} from '../../../status/components/machines.ts';
+} from '../../../status/components/nodes.ts';
 import { capitalize, formatCount, formatList, plural } from '../../../text/format.ts';
-import { nodeDisplayName } from '../describe-machines.ts';
+import { nodeDisplayName } from '../describe-nodes.ts';
+import { isVolumeOpenedEvent, untilCommits } from '../pause-conditions.ts';
 import type {
   PauseCondition,
   Question,
@@ -19,10 +20,9 @@ import type {
   QuestionMoment,
   QuestionOpening,
 } from '../question.ts';
-import { isVolumeOpenedEvent, untilCommits } from '../until.ts';
-import { updateRowAction } from '../write-at.ts';
+import { updateRowAction } from '../write-acts.ts';
 import { failoverPicture } from './picture.ts';
-import { failoverDurationUs } from './told.ts';
+import { failoverDurationUs } from './recovery-progress.ts';
 
 const RATE_US = 500;
 

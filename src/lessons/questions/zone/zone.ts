@@ -1,25 +1,25 @@
 import {
   type GroupQuorumStatus,
   groupQuorumStatus,
-} from '../../../analysis/history/group-standing.ts';
+} from '../../../analysis/history/group-status.ts';
 import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { FIRST_CONSOLE_SESSION } from '../../../sim/database/statements/connections.ts';
 import { printStatement } from '../../../sim/database/statements/print-statement.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
 import { type Micros, millis } from '../../../sim/engine/time.ts';
-import { suggestSegmentRestore } from '../../../status/cluster/help.ts';
-import { laggingSegments } from '../../../status/components/behind.ts';
+import { suggestSegmentRestore } from '../../../status/cluster/suggested-actions.ts';
 import {
   currentWriter,
   findHostView,
   isNodeReachable,
   isNodeRestarting,
-} from '../../../status/components/machines.ts';
+} from '../../../status/components/nodes.ts';
+import { laggingSegments } from '../../../status/components/segment-lag.ts';
 import { downZoneIds } from '../../../status/components/zones.ts';
 import { capitalize, spellCount, spellNumber } from '../../../text/format.ts';
 import { RESTART_TIMING } from '../outcome.ts';
-import { createSixNodeRenderer } from '../plates.ts';
+import { untilWriteStage } from '../pause-conditions.ts';
 import type {
   PauseCondition,
   Question,
@@ -28,7 +28,7 @@ import type {
   QuestionMoment,
   QuestionOpening,
 } from '../question.ts';
-import { untilWriteStage } from '../until.ts';
+import { createSixNodeRenderer } from '../six-node-picture.ts';
 
 const RATE_US = 700;
 const { config } = SIX_COPIES_PRESET;

@@ -5,7 +5,7 @@ import { err, ok, type Result } from '../../../sim/engine/result.ts';
 import { type ExportOutput, writeExportFile } from '../export.ts';
 import { loadScenarioInput } from '../input.ts';
 import type { CliCommand } from '../program.ts';
-import { findDistFolder } from './page-folder.ts';
+import { findDistFolder } from './dist-folder.ts';
 
 /** Puts a run into the page that plays one alone, as the page itself does. */
 export function executeHtmlCommand(

@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net';
 import { extname, join } from 'node:path';
 import { err, ok, type Result } from '../../../sim/engine/result.ts';
 import type { CliCommand } from '../program.ts';
-import { findDistFolder } from './page-folder.ts';
+import { findDistFolder } from './dist-folder.ts';
 
 type OpenCommand = Extract<CliCommand, { readonly name: 'open' }>;
 

@@ -8,7 +8,6 @@ import {
 } from '../../../sim/aurora/settings/engine-version.ts';
 import { err, ok, type Result } from '../../../sim/engine/result.ts';
 import { formatNumber } from '../../../text/format.ts';
-import type { ShardedJob } from './question.ts';
 import {
   createResultsHeader,
   type ResultsHeader,
@@ -24,6 +23,7 @@ import {
   SINGLE_SHARD,
   shardPieces,
 } from './shard.ts';
+import type { ShardedJob } from './sharded-job.ts';
 
 interface JoinOutput {
   /** What one machine would have answered that had done the same. */

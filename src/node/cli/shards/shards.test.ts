@@ -3,13 +3,13 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, truncateSync, writeFileSy
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { bundledCliPath } from '../long/program.testkit.ts';
-import { jobFromArgv } from '../question-of.ts';
+import { jobFromArgv } from '../create-job.ts';
+import { bundledCliPath } from '../long-running/program.testkit.ts';
 import { executeJoinCommand, quoteForShell } from './join.ts';
-import type { ShardedJob } from './question.ts';
 import { createResultsHeader, formatResultsLine } from './results-file.ts';
+import { runShard } from './run-shard.ts';
 import { parseShard, SINGLE_SHARD, shardPieces } from './shard.ts';
-import { runShard } from './share.ts';
+import type { ShardedJob } from './sharded-job.ts';
 import { runBatchInProcess } from './workers.ts';
 
 /** A question, from the words of its command. */

@@ -1,9 +1,9 @@
 import { setup } from 'xstate';
-import { protocolActions, ruleAction } from '../../engine/charts/step.ts';
+import { protocolActions, ruleAction } from '../../engine/charts/rule-action.ts';
 import { type Delivery, type Effect, type RuleResult, send } from '../../engine/effect.ts';
 import { Lazy } from '../../engine/lazy.ts';
 import type { RestoreVolumeRequest } from '../messages/messages.ts';
-import type { BackupUploadAck, BackupUploadRequest } from '../messages/messages-upkeep.ts';
+import type { BackupUploadAck, BackupUploadRequest } from '../messages/messages-maintenance.ts';
 import { note } from '../notes/note.ts';
 import {
   backedUpLsn,

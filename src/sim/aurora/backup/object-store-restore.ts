@@ -7,7 +7,7 @@ import type {
   RestoreDataMessage,
   RestoredGroup,
   VdlTimestamp,
-} from '../messages/messages-upkeep.ts';
+} from '../messages/messages-maintenance.ts';
 import type { GroupId } from '../volume/record.ts';
 import { RESTORED_INSTANCE_ID } from '../volume/topology.ts';
 import { latestRestorePoint, type ObjectStore } from './object-store.ts';

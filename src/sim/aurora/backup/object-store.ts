@@ -6,7 +6,7 @@ import { AppendLog } from '../../engine/containers/append-log.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import { type Micros, seconds } from '../../engine/time.ts';
-import type { BackupUploadRequest, VdlTimestamp } from '../messages/messages-upkeep.ts';
+import type { BackupUploadRequest, VdlTimestamp } from '../messages/messages-maintenance.ts';
 import type { GroupId, LogRecord } from '../volume/record.ts';
 
 /** One group's log in the object store, above the snapshot. */

@@ -6,12 +6,12 @@ import { EMPTY_COMMIT_HISTORY } from '../../database/reads/commit-history.ts';
 import { advanceRead, startReplicaRead } from '../../database/reads/read.ts';
 import { commitHistoryFromUndo, listUndoPages } from '../../database/recovery.ts';
 import type { QueryResult } from '../../database/statements/statement.ts';
-import { protocolActions, ruleAction } from '../../engine/charts/step.ts';
+import { protocolActions, ruleAction } from '../../engine/charts/rule-action.ts';
 import { arm, type Delivery, type Effect, type RuleResult } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import { type SignalDelivery, signal } from '../../engine/signal.ts';
 import type { QueryMessage } from '../messages/messages.ts';
-import type { RestoreDataMessage, RestoredGroup } from '../messages/messages-upkeep.ts';
+import type { RestoreDataMessage, RestoredGroup } from '../messages/messages-maintenance.ts';
 import { replyWithError, replyWithResult } from '../messages/reply.ts';
 import { note } from '../notes/note.ts';
 import {

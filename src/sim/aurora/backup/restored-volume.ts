@@ -5,7 +5,7 @@ import { get, put, type SortedMap } from '../../database/sorted-map.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
-import type { RestoredGroup, VdlTimestamp } from '../messages/messages-upkeep.ts';
+import type { RestoredGroup, VdlTimestamp } from '../messages/messages-maintenance.ts';
 
 /** A connection to the restored volume, and the database it is in. */
 interface RestoredSession {

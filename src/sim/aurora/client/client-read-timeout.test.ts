@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { select } from '../../database/world.testkit.ts';
+import { select } from '../../database/database-harness.testkit.ts';
 import { millis } from '../../engine/time.ts';
 import {
   actAt,
@@ -7,7 +7,7 @@ import {
   sqlAct,
   TestCluster,
   testConfig,
-} from '../integration/trial.testkit.ts';
+} from '../integration/test-cluster.testkit.ts';
 
 /** Hardly any page is cached, so reads at an isolated replica soon need storage. */
 const COLD = { replicas: 1, cachePages: 16 } as const;

@@ -4,7 +4,7 @@ import {
   queuedRollback,
   toStatementBatch,
 } from '../../database/statements/connections.ts';
-import { protocolActions, ruleAction } from '../../engine/charts/step.ts';
+import { protocolActions, ruleAction } from '../../engine/charts/rule-action.ts';
 import {
   type ActorId,
   arm,
@@ -31,6 +31,7 @@ import {
   newClient,
   type PendingStatement,
 } from './client-connection.ts';
+import { endInjectedFault, startInjectedFault } from './client-fault-injection.ts';
 import {
   dropLateReply,
   rerouteIfUnresponsive,
@@ -48,7 +49,6 @@ import {
   startReconnect,
   updateWriterAddress,
 } from './client-reconnect.ts';
-import { endInjectedFault, startInjectedFault } from './client-simulation.ts';
 
 /** Takes statements in; the first goes out at once when the connection is idle. */
 function submit(

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { attachChecker } from '../../../verify/checked.testkit.ts';
+import { attachChecker } from '../../../verify/attach-checker.testkit.ts';
 import { sessionOf } from '../../database/database.ts';
 import type { Statement } from '../../database/statements/statement.ts';
 import {
@@ -10,7 +10,7 @@ import {
   selectOrders,
   update,
 } from '../integration/faults.testkit.ts';
-import { actAt, idleConfig, sqlAct, TestCluster } from '../integration/trial.testkit.ts';
+import { actAt, idleConfig, sqlAct, TestCluster } from '../integration/test-cluster.testkit.ts';
 import type { Act, Intervention } from '../intervention.ts';
 import type { QueryReply } from '../messages/messages.ts';
 import { DEFAULT_CLUSTER_TUNING } from '../settings/config.ts';

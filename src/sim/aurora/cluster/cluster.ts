@@ -3,7 +3,7 @@ import { CATALOG_PAGE, undoPageOf } from '../../database/pages/layout.ts';
 import { emptyPage, type Page } from '../../database/pages/page.ts';
 import { bootstrapVolume, type InitialVolume } from '../../database/volume.ts';
 import type { ActorId } from '../../engine/effect.ts';
-import { createGroupRouting, type GroupRouting } from '../access/seats.ts';
+import { createGroupRouting, type GroupRouting } from '../access/group-routing.ts';
 import type { ClusterConfig } from '../settings/config.ts';
 import { comparisonOptionsFor } from '../settings/instance-settings.ts';
 import type { MaintenanceSettings } from '../storage/segment.ts';

@@ -1,12 +1,12 @@
 import type { ActorId } from '../../engine/effect.ts';
 import type { OutgoingMessage, Transmission } from '../../engine/model.ts';
-import { deriveRandom, randomIntBelow } from '../../engine/random/chance.ts';
+import { deriveRandom, randomIntBelow } from '../../engine/random/keyed-random.ts';
 import { LATENCY_TABLES, type LatencyTableName } from '../../engine/random/latency-tables.ts';
 import { sampleDurationUs } from '../../engine/random/quantiles.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { ActorLocation, HostId } from '../volume/topology.ts';
 import type { Cluster } from './cluster.ts';
-import { type ActiveFault, sampleFaultLossOrDelay } from './simulated.ts';
+import { type ActiveFault, sampleFaultLossOrDelay } from './injected-faults.ts';
 
 /** What is wrong with the network and the hosts on it, right now. */
 export interface NetworkState {

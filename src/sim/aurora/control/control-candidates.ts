@@ -15,7 +15,7 @@ import {
   type RepairState,
   withMembership,
   withPendingReplacement,
-} from './control-work.ts';
+} from './repair-state.ts';
 
 /**
  * A look at one wanted member: a host is asked to carry it, or the next one when the last has not answered

@@ -11,7 +11,7 @@ import {
 } from './control-state.ts';
 
 export const lazyControlGrowth = new Lazy<typeof import('./control-growth.ts')>();
-export const lazyQuorumChange = new Lazy<typeof import('./control-reform.ts')>();
+export const lazyQuorumChange = new Lazy<typeof import('./control-quorum-change.ts')>();
 
 export function onGeometryRequest(
   control: ControlPlaneState,

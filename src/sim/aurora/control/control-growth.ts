@@ -29,13 +29,13 @@ import {
 import { satisfiesQuorum } from '../volume/quorum.ts';
 import { type HostId, parseSegmentId, type SegmentId, zoneOfHost } from '../volume/topology.ts';
 import { chooseHostForSlot } from './control-hosts.ts';
-import { applyQuorumChangeToNewGroup } from './control-reform.ts';
+import { applyQuorumChangeToNewGroup } from './control-quorum-change.ts';
 import {
   type ControlPlaneState,
   canCreateGroupOnQuorum,
   type VolumeGrowthState,
 } from './control-state.ts';
-import { currentMembership, currentMemberships, withMembership } from './control-work.ts';
+import { currentMembership, currentMemberships, withMembership } from './repair-state.ts';
 
 /** So long the hosts are given before others are asked (protocol choice). */
 const GROWTH_RETRY_US = 1_000_000;

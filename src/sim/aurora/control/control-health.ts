@@ -22,7 +22,7 @@ import {
 } from '../volume/topology.ts';
 import { type ControlPlaneState, isZoneAvailableFor } from './control-state.ts';
 import { requestReplacements } from './control-suspects.ts';
-import { currentMemberships, findRepairWork } from './control-work.ts';
+import { currentMemberships, findRepairWork } from './repair-state.ts';
 
 /** A node is asked this many times before it is suspected, so that one lost message does not start a repair. */
 const HEALTH_CHECK_ATTEMPTS = 5;

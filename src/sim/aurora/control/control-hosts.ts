@@ -15,7 +15,7 @@ import {
   findRepairWork,
   type PendingReplacement,
   type RepairState,
-} from './control-work.ts';
+} from './repair-state.ts';
 
 /**
  * The host that is to carry a place of a group, an old one's or a new one's: in the zone of the place, none

@@ -5,7 +5,7 @@ import {
   TestCluster,
   type TimestampedNote,
   testConfig,
-} from '../integration/trial.testkit.ts';
+} from '../integration/test-cluster.testkit.ts';
 import type { GossipFillMessage } from '../messages/messages.ts';
 import { onCatchUpGossipFill } from '../storage/segment-gossip.ts';
 import { getControlPlane } from '../view/view-actors.ts';

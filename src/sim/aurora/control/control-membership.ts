@@ -34,7 +34,7 @@ import {
   withoutRepairWork,
   withPendingReplacement,
   withRepairWork,
-} from './control-work.ts';
+} from './repair-state.ts';
 
 /**
  * A look at a group that changes: hosts are asked to carry new members, members to record the present

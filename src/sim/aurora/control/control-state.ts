@@ -7,7 +7,7 @@ import type { TruncationRange } from '../volume/epochs.ts';
 import type { Membership } from '../volume/membership.ts';
 import type { GroupId } from '../volume/record.ts';
 import { type Az, type HostId, type SegmentId, zoneOfInstance } from '../volume/topology.ts';
-import type { RepairState } from './control-work.ts';
+import type { RepairState } from './repair-state.ts';
 
 /** What the control plane has to know to let the volume grow. */
 export interface GrowthSettings extends Pick<ClusterConfig, 'pagesPerGroup' | 'maxGroups'> {

@@ -4,6 +4,7 @@ import { note } from '../notes/note.ts';
 import type { MembershipStep } from '../notes/notes-membership.ts';
 import { engineHasRule } from '../settings/engine-version.ts';
 import { hasMutation } from '../settings/mutations.ts';
+import { formatQuorum, toMemberLetters } from '../volume/format-quorum.ts';
 import { type Membership, readQuorumOf, writeQuorumOf } from '../volume/membership.ts';
 import {
   beginQuorumChange,
@@ -17,7 +18,6 @@ import {
 import { highestQuorumLsn, satisfiesQuorum } from '../volume/quorum.ts';
 import type { GroupId } from '../volume/record.ts';
 import type { SegmentId } from '../volume/topology.ts';
-import { formatQuorum, toMemberLetters } from '../volume/view-quorum.ts';
 import type { ControlPlaneState } from './control-state.ts';
 import {
   currentMembership,
@@ -25,7 +25,7 @@ import {
   type PendingReplacement,
   REPAIR_TIMEOUT_ROUNDS,
   updatePendingReplacements,
-} from './control-work.ts';
+} from './repair-state.ts';
 
 /** Changes of one group that go on together: expressions double with each (protocol choice). */
 const MAX_CONCURRENT_REPLACEMENTS = 2;

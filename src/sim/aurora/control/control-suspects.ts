@@ -37,7 +37,7 @@ import {
   scheduleRepairRound,
   withPendingReplacement,
   withRepairWork,
-} from './control-work.ts';
+} from './repair-state.ts';
 
 /** The writer suspects a member: the search for another begins (SIGMOD'18 §4.1). */
 export const onSegmentSuspected = (

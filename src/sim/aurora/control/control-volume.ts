@@ -19,7 +19,7 @@ import { designatedWriter, endpointMessageOf } from './control-endpoint.ts';
 import { enterReconnectingPhase, recordVolumeClaim } from './control-failover.ts';
 import { restartGrowthIfPending } from './control-geometry.ts';
 import type { ControlPlaneState } from './control-state.ts';
-import { currentMemberships } from './control-work.ts';
+import { currentMemberships } from './repair-state.ts';
 
 /**
  * Opening for writing raises the volume epoch by compare-and-set (SIGMOD'18 §2.4): of two who want to,

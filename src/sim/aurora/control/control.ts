@@ -1,5 +1,5 @@
 import { setup } from 'xstate';
-import { protocolActions, ruleAction } from '../../engine/charts/step.ts';
+import { protocolActions, ruleAction } from '../../engine/charts/rule-action.ts';
 import {
   type ActorId,
   type Delivery,
@@ -74,7 +74,7 @@ import {
   rearmLostHostTimers,
 } from './control-suspects.ts';
 import { onOpenVolume, onVolumeReady, recordTruncationRange } from './control-volume.ts';
-import { newRepairState, type RepairSettings } from './control-work.ts';
+import { newRepairState, type RepairSettings } from './repair-state.ts';
 
 /** No host is patched unless somebody orders it. */
 export const lazyHostPatching = new Lazy<typeof import('./control-patch.ts')>();

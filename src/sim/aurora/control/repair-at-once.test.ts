@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { actAt, rawLogConfig, TestCluster } from '../integration/trial.testkit.ts';
+import { actAt, rawLogConfig, TestCluster } from '../integration/test-cluster.testkit.ts';
 
 /** How long after its order each of two members, copied in 8 ms, has been replaced. */
 function replacedAfterMs(engine: 4 | 5): readonly number[] {

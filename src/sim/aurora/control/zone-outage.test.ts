@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { attachChecker } from '../../../verify/checked.testkit.ts';
+import { attachChecker } from '../../../verify/attach-checker.testkit.ts';
 import { seconds } from '../../engine/time.ts';
 import {
   actAt,
   type ConfigOverrides,
   idleConfig,
   TestCluster,
-} from '../integration/trial.testkit.ts';
+} from '../integration/test-cluster.testkit.ts';
 import type { Act, Intervention } from '../intervention.ts';
 import { DEFAULT_CLUSTER_TUNING } from '../settings/config.ts';
 import { instanceIds } from '../view/view-actors.ts';

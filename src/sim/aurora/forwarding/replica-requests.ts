@@ -9,7 +9,7 @@ import type { QueryMessage } from '../messages/messages.ts';
 import type { ForwardRequest } from '../messages/messages-forwarding.ts';
 import { replyWithResult } from '../messages/reply.ts';
 import { note } from '../notes/note.ts';
-import type { ForwardingSession } from '../replica/forwarder-state.ts';
+import type { ForwardingSession } from '../replica/forwarding-session-state.ts';
 import { cloneReplica, type Replica } from '../replica/replica.ts';
 import { executeOnReplica } from '../replica/replica-sessions.ts';
 import { executeTransactionControl } from '../replica/replica-transactions.ts';
@@ -25,7 +25,7 @@ import {
   replicaSessionOf,
   saveForwardingSession,
   updateReplicaSession,
-} from './forwarder.ts';
+} from './forwarding-session.ts';
 import { REPEATABLE_READ_REQUIRED_ERROR, routeStatement } from './route.ts';
 
 const ENGINE_TOO_OLD_ERROR =

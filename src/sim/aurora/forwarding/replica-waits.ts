@@ -8,7 +8,7 @@ import type {
   ForwardTimerMessage,
 } from '../messages/messages-forwarding.ts';
 import { note } from '../notes/note.ts';
-import type { ForwardingSession, PendingStatement } from '../replica/forwarder-state.ts';
+import type { ForwardingSession, PendingStatement } from '../replica/forwarding-session-state.ts';
 import { cloneReplica, type Replica } from '../replica/replica.ts';
 import { engineHasRule } from '../settings/engine-version.ts';
 import {
@@ -22,7 +22,7 @@ import {
   rollBackAtWriter,
   saveForwardingSession,
   updateReplicaSession,
-} from './forwarder.ts';
+} from './forwarding-session.ts';
 import { admitRead, dispatchStatement, findAbortReason } from './replica-requests.ts';
 
 export { abortForwardedTransaction, rollBackAtWriter };

@@ -1,6 +1,6 @@
 import { isReadStatement } from '../../database/reads/read.ts';
 import type { Statement } from '../../database/statements/statement.ts';
-import type { ForwardingSession } from '../replica/forwarder-state.ts';
+import type { ForwardingSession } from '../replica/forwarding-session-state.ts';
 import type { ReplicaSession } from '../replica/replica.ts';
 
 /** Where a statement of a session that forwards is run: `read` is here too, once the level allows it. */

@@ -6,11 +6,11 @@ import {
   submitStatement,
 } from '../../database/database.ts';
 import type { SessionId } from '../../database/ids.ts';
+import { scheduleSession } from '../../database/schedule-session.ts';
 import { get } from '../../database/sorted-map.ts';
 import { clientOfSession } from '../../database/statements/connections.ts';
 import type { Statement } from '../../database/statements/statement.ts';
 import { abortTransaction } from '../../database/transactions/outcome.ts';
-import { scheduleSession } from '../../database/turn.ts';
 import {
   type ActorId,
   type Delivery,
@@ -37,7 +37,7 @@ import {
   disarmForwardTimer,
   IDLE_TIMEOUT_ERROR,
   upsertById,
-} from './forwarder.ts';
+} from './forwarding-session.ts';
 
 type ForwardResult = ForwardResponse['answer'];
 

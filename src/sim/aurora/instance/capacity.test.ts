@@ -5,7 +5,7 @@ import {
   rawLogConfig,
   TestCluster,
   testConfig,
-} from '../integration/trial.testkit.ts';
+} from '../integration/test-cluster.testkit.ts';
 
 describe('the one sender of an instance', () => {
   it('delays no commit while it is free', () => {

@@ -1,6 +1,6 @@
 import { setup } from 'xstate';
-import type { RunSessionTimer } from '../../database/turn.ts';
-import { protocolActions, ruleAction } from '../../engine/charts/step.ts';
+import type { RunSessionTimer } from '../../database/schedule-session.ts';
+import { protocolActions, ruleAction } from '../../engine/charts/rule-action.ts';
 import type { Delivery } from '../../engine/effect.ts';
 import type { SignalDelivery } from '../../engine/signal.ts';
 import type { ReadOverdueMessage } from '../access/page-fetch.ts';
@@ -38,12 +38,6 @@ import type {
   VolumeRefusedMessage,
 } from '../messages/recovery-messages.ts';
 import {
-  onLateTruncateResponse,
-  onReReplicationAck,
-  retryReReplication,
-  startReReplication,
-} from '../recovery/recovery-complete.ts';
-import {
   onRecoveryPageResponse,
   onVolumeReadyAcked,
   openRecoveredVolume,
@@ -56,6 +50,12 @@ import {
   onRecoveryReadResponse,
   retryRecoveryReads,
 } from '../recovery/recovery-poll.ts';
+import {
+  onLateTruncateResponse,
+  onReReplicationAck,
+  retryReReplication,
+  startReReplication,
+} from '../recovery/recovery-replicate.ts';
 import {
   onTruncateResponse,
   onTruncationRecorded,
@@ -112,7 +112,7 @@ import {
   registerWithControlPlane,
   restartAfterRefusedClaim,
   restartInstance,
-} from './instance-life.ts';
+} from './instance-lifecycle.ts';
 import { onMembershipRequest, updateReplicaMembership } from './instance-membership.ts';
 import { lazyInstancePatching, withPatchHandling } from './patching.ts';
 import {

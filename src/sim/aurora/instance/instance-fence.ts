@@ -12,7 +12,7 @@ import { abortReplicaTransactions, failRunningStatements } from '../replica/repl
 import { requestStreamAttach } from '../replica/replica-stream.ts';
 import { scheduleHeartbeat } from './heartbeat.ts';
 import type { Instance } from './instance.ts';
-import { clearVolatileState } from './instance-life.ts';
+import { clearVolatileState } from './instance-lifecycle.ts';
 
 const NEW_WRITER_ERROR = 'This replica switched to a new writer. Run the statement again.';
 const STREAM_GAP_ERROR =

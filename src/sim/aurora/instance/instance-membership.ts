@@ -1,5 +1,5 @@
 import { type Delivery, NO_EFFECTS, type RuleResult, send } from '../../engine/effect.ts';
-import { applyMembershipUpdate, isNewerMembershipOrGeometry } from '../access/seats.ts';
+import { applyMembershipUpdate, isNewerMembershipOrGeometry } from '../access/group-routing.ts';
 import type { MembershipMessage, MembershipRequest } from '../messages/messages-membership.ts';
 import { cloneReplica, newReplicaGroup, type Replica } from '../replica/replica.ts';
 import type { Instance } from './instance.ts';

@@ -19,7 +19,7 @@ import type { PatchView, SpooledSessions } from '../writer/patch-state.ts';
 import type { Writer } from '../writer/writer.ts';
 import { sendHeartbeat } from './heartbeat.ts';
 import type { Instance } from './instance.ts';
-import { clearVolatileState, restartInstance } from './instance-life.ts';
+import { clearVolatileState, restartInstance } from './instance-lifecycle.ts';
 import { withSurvivingCache } from './surviving-cache.ts';
 
 /** How often the instant is looked for, and for how long (protocol choice). */

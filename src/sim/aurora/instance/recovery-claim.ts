@@ -11,7 +11,7 @@ import {
 } from '../../engine/effect.ts';
 import { type Signal, signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
-import { createGroupRouting } from '../access/seats.ts';
+import { createGroupRouting } from '../access/group-routing.ts';
 import type {
   OpenVolumeRequest,
   RoleAssignmentMessage,

@@ -8,7 +8,7 @@ import { newReplicaSession } from '../replica/replica-transactions.ts';
 import { engineHasRule } from '../settings/engine-version.ts';
 import { hasMutation } from '../settings/mutations.ts';
 import type { Instance } from './instance.ts';
-import { refuseQuery } from './instance-life.ts';
+import { refuseQuery } from './instance-lifecycle.ts';
 
 const FAILOVER_ERROR =
   'The connection was lost in a failover, and any open transaction was rolled back. Start it again.';

@@ -8,7 +8,7 @@ import { abortReplicaTransactions } from '../replica/replica-sessions.ts';
 import { replayMissedStream } from '../replica/replica-stream.ts';
 import { abortSessionTransaction } from '../replica/replica-transactions.ts';
 import type { Instance } from './instance.ts';
-import { restartInstance } from './instance-life.ts';
+import { restartInstance } from './instance-lifecycle.ts';
 import { withSurvivingCache } from './surviving-cache.ts';
 
 const FELL_BEHIND_ERROR =

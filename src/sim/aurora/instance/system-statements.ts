@@ -4,7 +4,7 @@ import type { QueryMessage } from '../messages/messages.ts';
 import type { Instance } from './instance.ts';
 
 /** What is asked of an instance about itself, which only people do. */
-export const lazySystemStatements = new Lazy<typeof import('../system/take-statement.ts')>();
+export const lazySystemStatements = new Lazy<typeof import('../system/system-statement.ts')>();
 
 /** A rule for statements that leaves those to the instance. */
 export const withSystemStatements =

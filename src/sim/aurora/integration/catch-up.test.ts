@@ -1,7 +1,7 @@
 import { describe, expect, it, vi } from 'vitest';
-import { attachChecker } from '../../../verify/checked.testkit.ts';
+import { attachChecker } from '../../../verify/attach-checker.testkit.ts';
 import { SLOTS } from '../volume/topology.ts';
-import { actAt, rawLogConfig, TestCluster, testConfig } from './trial.testkit.ts';
+import { actAt, rawLogConfig, TestCluster, testConfig } from './test-cluster.testkit.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 

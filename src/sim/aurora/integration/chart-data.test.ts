@@ -11,7 +11,7 @@ import { actorSpecFor } from '../aurora.ts';
 import { objectStoreMachine } from '../backup/object-store-chart.ts';
 import { restoredVolumeMachine } from '../backup/restored-chart.ts';
 import { clientMachine } from '../client/client.ts';
-import { loadGeneratorMachine } from '../client/load.ts';
+import { loadGeneratorMachine } from '../client/load-generator.ts';
 import { buildCluster } from '../cluster/cluster.ts';
 import { controlMachine } from '../control/control.ts';
 import {
@@ -21,7 +21,7 @@ import {
 } from '../instance/instance-chart.ts';
 import { addedSegmentMachine, segmentMachine } from '../storage/segment-chart.ts';
 import { storageNodeMachine } from '../storage/storage-node-chart.ts';
-import { testConfig } from './trial.testkit.ts';
+import { testConfig } from './test-cluster.testkit.ts';
 
 const MACHINES: readonly AnyStateMachine[] = [
   writerMachine,

@@ -6,7 +6,7 @@ import type { Client } from '../client/client-connection.ts';
 import { clientIn } from '../view/view-actors.ts';
 import { INITIAL_EPOCHS } from '../volume/epochs.ts';
 import { begin, selectOrders, update } from './faults.testkit.ts';
-import { actAt, idleConfig, sqlAct, TestCluster, testConfig } from './trial.testkit.ts';
+import { actAt, idleConfig, sqlAct, TestCluster, testConfig } from './test-cluster.testkit.ts';
 
 const RUNNING_TRANSITIONS = 'HEARTBEAT_DUE CRASH→down';
 

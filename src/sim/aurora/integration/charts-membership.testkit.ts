@@ -3,7 +3,7 @@ import { startMachine as born, createCompiledDriver } from '../../engine/charts/
 import { actorSpecFor } from '../aurora.ts';
 import { initialMembership } from '../volume/membership.ts';
 import { beginReplacement, completeReplacement } from '../volume/membership-steps.ts';
-import { actAt, TestCluster, testConfig } from './trial.testkit.ts';
+import { actAt, TestCluster, testConfig } from './test-cluster.testkit.ts';
 
 const stopWorkloadAt = (ms: number) =>
   actAt(ms, { op: 'workload', workload: { ...testConfig().workload, on: false } });

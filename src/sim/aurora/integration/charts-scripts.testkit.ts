@@ -7,7 +7,7 @@ import {
   sqlAct,
   TestCluster,
   testConfig,
-} from './trial.testkit.ts';
+} from './test-cluster.testkit.ts';
 
 const stopWorkload = actAt(700, {
   op: 'workload',

@@ -6,11 +6,11 @@ import {
   createInterpretedDriver,
 } from '../../engine/charts/driver.ts';
 import { actorSpecFor } from '../aurora.ts';
-import type { AuroraEvent } from '../aurora-happening.ts';
+import type { AuroraEvent } from '../aurora-event.ts';
 import { objectStoreMachine } from '../backup/object-store-chart.ts';
 import { restoredVolumeMachine } from '../backup/restored-chart.ts';
 import { clientMachine } from '../client/client.ts';
-import { loadGeneratorMachine } from '../client/load.ts';
+import { loadGeneratorMachine } from '../client/load-generator.ts';
 import { controlMachine } from '../control/control.ts';
 import { writerMachine } from '../instance/instance-chart.ts';
 import { segmentMachine } from '../storage/segment-chart.ts';
@@ -24,7 +24,7 @@ import {
 } from './charts-instances.testkit.ts';
 import { injectRareMembershipMessages, MEMBERSHIP_SCRIPTS } from './charts-membership.testkit.ts';
 import { CHART_COVERAGE_SCRIPTS } from './charts-scripts.testkit.ts';
-import { TestCluster, testConfig } from './trial.testkit.ts';
+import { TestCluster, testConfig } from './test-cluster.testkit.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 

@@ -2,7 +2,13 @@ import { describe, expect, it, vi } from 'vitest';
 import { createCompiledDriver, createInterpretedDriver } from '../../engine/charts/driver.ts';
 import type { Intervention } from '../intervention.ts';
 import { begin, commit, put, selectOrders, update } from './faults.testkit.ts';
-import { actAt, type ConfigOverrides, sqlAct, TestCluster, testConfig } from './trial.testkit.ts';
+import {
+  actAt,
+  type ConfigOverrides,
+  sqlAct,
+  TestCluster,
+  testConfig,
+} from './test-cluster.testkit.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 

@@ -1,14 +1,20 @@
 import { describe, expect, it, vi } from 'vitest';
-import { attachChecker } from '../../../verify/checked.testkit.ts';
+import { attachChecker } from '../../../verify/attach-checker.testkit.ts';
 import type { Statement } from '../../database/statements/statement.ts';
 import { DEFAULT_VOLUME, type VolumeSpec } from '../../database/volume.ts';
-import { currentMembership } from '../control/control-work.ts';
+import { currentMembership } from '../control/repair-state.ts';
 import type { QueryReply } from '../messages/messages.ts';
 import { getControlPlane } from '../view/view-actors.ts';
 import { membersOf } from '../volume/membership.ts';
 import { parseSegmentId, zoneOfHost } from '../volume/topology.ts';
 import { onWriteRefused } from '../writer/writer-membership.ts';
-import { actAt, type ConfigOverrides, idleConfig, sqlAct, TestCluster } from './trial.testkit.ts';
+import {
+  actAt,
+  type ConfigOverrides,
+  idleConfig,
+  sqlAct,
+  TestCluster,
+} from './test-cluster.testkit.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 

@@ -8,7 +8,7 @@ import {
   rawLogConfig,
   TestCluster,
   testConfig,
-} from './trial.testkit.ts';
+} from './test-cluster.testkit.ts';
 
 const RUNS = 4;
 const COMMITS = 5_000;

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { attachChecker } from '../../../verify/checked.testkit.ts';
+import { attachChecker } from '../../../verify/attach-checker.testkit.ts';
 import type { Intervention } from '../intervention.ts';
 import { arbitraryFault, arbitraryUserRequest, replicaIdsOf } from './faults.testkit.ts';
 import {
@@ -9,7 +9,7 @@ import {
   healAllAt,
   TestCluster,
   testConfig,
-} from './trial.testkit.ts';
+} from './test-cluster.testkit.ts';
 
 /** What is still open in a cluster that was left alone after everything came back. */
 function open(trial: TestCluster): readonly string[] {

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { Kernel } from '../../engine/kernel/kernel.ts';
 import { millis } from '../../engine/time.ts';
 import { createAuroraModel } from '../aurora.ts';
-import { idleConfig } from './trial.testkit.ts';
+import { idleConfig } from './test-cluster.testkit.ts';
 
 it('chance takes no more memory the more pages are read', () => {
   const workload = { on: true, perSecond: 400, readPermille: 800, skewPermille: 0 };

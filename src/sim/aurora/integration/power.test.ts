@@ -3,7 +3,7 @@ import { transmitMessage } from '../cluster/network.ts';
 import { DEFAULT_CLUSTER_TUNING } from '../settings/config.ts';
 import { buildClusterView } from '../view/cluster-view.ts';
 import { hostView } from '../view/view-storage.ts';
-import { actAt, idleConfig, TestCluster } from './trial.testkit.ts';
+import { actAt, idleConfig, TestCluster } from './test-cluster.testkit.ts';
 
 const slowAndCutOff = [
   actAt(1, { op: 'slow', target: 'B2', on: true }),

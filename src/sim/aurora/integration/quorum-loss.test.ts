@@ -6,7 +6,7 @@ import {
   TestCluster,
   type TimestampedNote,
   testConfig,
-} from './trial.testkit.ts';
+} from './test-cluster.testkit.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 

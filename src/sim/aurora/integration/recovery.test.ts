@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { FAST_DETECTION } from './charts-instances.testkit.ts';
-import { actAt, TestCluster, testConfig } from './trial.testkit.ts';
+import { actAt, TestCluster, testConfig } from './test-cluster.testkit.ts';
 
 describe('a writer that crashes and is restored', () => {
   it('opens the volume in the next epoch, above what it annulled, phase by phase', () => {

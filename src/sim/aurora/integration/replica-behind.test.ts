@@ -1,12 +1,18 @@
 import { describe, expect, it, vi } from 'vitest';
-import { attachChecker } from '../../../verify/checked.testkit.ts';
+import { attachChecker } from '../../../verify/attach-checker.testkit.ts';
 import { cachedPages } from '../../database/pages/page-cache.ts';
 import { millis, seconds } from '../../engine/time.ts';
 import type { Intervention } from '../intervention.ts';
-import { minReadPoint } from '../writer/read-floor.ts';
+import { minReadPoint } from '../writer/min-read-point.ts';
 import { begin, selectOrders } from './faults.testkit.ts';
 import { SnapshotReadChecker } from './snapshots.testkit.ts';
-import { actAt, type ConfigOverrides, sqlAct, TestCluster, testConfig } from './trial.testkit.ts';
+import {
+  actAt,
+  type ConfigOverrides,
+  sqlAct,
+  TestCluster,
+  testConfig,
+} from './test-cluster.testkit.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 

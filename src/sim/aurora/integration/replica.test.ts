@@ -1,18 +1,18 @@
 import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
-import { attachChecker } from '../../../verify/checked.testkit.ts';
+import { attachChecker } from '../../../verify/attach-checker.testkit.ts';
 import { emptyPage } from '../../database/pages/page.ts';
 import { cachedPages } from '../../database/pages/page-cache.ts';
 import { EMPTY_COMMIT_HISTORY } from '../../database/reads/commit-history.ts';
 import type { Delivery, Effect } from '../../engine/effect.ts';
-import { createGroupRouting } from '../access/seats.ts';
+import { createGroupRouting } from '../access/group-routing.ts';
 import type { RedoStreamMessage, ReplicaAttachResponse } from '../messages/messages.ts';
 import { newReplica, type Replica } from '../replica/replica.ts';
 import { onAttachResponse, onRedoStream } from '../replica/replica-stream.ts';
 import { initialMembership } from '../volume/membership.ts';
 import type { LogRecord } from '../volume/record.ts';
-import { minReadPoint } from '../writer/read-floor.ts';
-import { actAt, TestCluster, testConfig, testInstanceSettings } from './trial.testkit.ts';
+import { minReadPoint } from '../writer/min-read-point.ts';
+import { actAt, TestCluster, testConfig, testInstanceSettings } from './test-cluster.testkit.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 

@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest';
-import { attachChecker } from '../../../verify/checked.testkit.ts';
+import { attachChecker } from '../../../verify/attach-checker.testkit.ts';
 import type { Value } from '../../database/ids.ts';
 import type { Statement } from '../../database/statements/statement.ts';
 import type { Intervention } from '../intervention.ts';
@@ -13,7 +13,13 @@ import {
   selectOrders,
   update,
 } from './faults.testkit.ts';
-import { actAt, type ConfigOverrides, idleConfig, sqlAct, TestCluster } from './trial.testkit.ts';
+import {
+  actAt,
+  type ConfigOverrides,
+  idleConfig,
+  sqlAct,
+  TestCluster,
+} from './test-cluster.testkit.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 

@@ -3,7 +3,7 @@ import { describe, expect, it, vi } from 'vitest';
 import type { ActorId } from '../../engine/effect.ts';
 import type { Act, Intervention } from '../intervention.ts';
 import { segmentId } from '../volume/topology.ts';
-import { minReadPoint } from '../writer/read-floor.ts';
+import { minReadPoint } from '../writer/min-read-point.ts';
 import {
   arbitraryFault,
   arbitraryUserRequest,
@@ -12,7 +12,7 @@ import {
   selectOrders,
 } from './faults.testkit.ts';
 import { SnapshotReadChecker } from './snapshots.testkit.ts';
-import { actAt, idleConfig, sqlAct, TestCluster, testConfig } from './trial.testkit.ts';
+import { actAt, idleConfig, sqlAct, TestCluster, testConfig } from './test-cluster.testkit.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 

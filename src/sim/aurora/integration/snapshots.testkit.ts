@@ -2,11 +2,11 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Key, Lsn, TxnId, Value } from '../../database/ids.ts';
 import { get } from '../../database/sorted-map.ts';
 import type { Statement } from '../../database/statements/statement.ts';
-import type { AuroraEvent } from '../aurora-happening.ts';
+import type { AuroraEvent } from '../aurora-event.ts';
 import type { QueryMessage, QueryReply } from '../messages/messages.ts';
 import type { LogRecord } from '../volume/record.ts';
 import { INITIAL_WRITER_ID } from '../volume/topology.ts';
-import type { TestCluster } from './trial.testkit.ts';
+import type { TestCluster } from './test-cluster.testkit.ts';
 
 type Values = readonly Value[];
 type Select = Extract<Statement, { readonly kind: 'select' }>;

@@ -13,8 +13,8 @@ import type { RecoveryReadResponse } from '../messages/recovery-messages.ts';
 import { ENGINE_VERSION } from '../settings/engine-version.ts';
 import { newSegment, type Segment } from '../storage/segment.ts';
 import { onGossipFill, onGossipRequest } from '../storage/segment-gossip.ts';
-import { storeRecords } from '../storage/segment-hold.ts';
 import { onRecoveryReadRequest, onTruncateRequest } from '../storage/segment-recovery.ts';
+import { storeRecords } from '../storage/segment-store-records.ts';
 import { onWriteBatch, onWritePersisted } from '../storage/segment-write.ts';
 import { INITIAL_EPOCHS, type TruncationRange } from '../volume/epochs.ts';
 import {

@@ -3,7 +3,7 @@ import type { Key, Row, TxnId, Value } from '../../database/ids.ts';
 import { applyDelta } from '../../database/pages/delta.ts';
 import { emptyPage, type Page } from '../../database/pages/page.ts';
 import { millis } from '../../engine/time.ts';
-import type { AuroraEvent } from '../aurora-happening.ts';
+import type { AuroraEvent } from '../aurora-event.ts';
 import { backedUpLsn, latestRestorePoint } from '../backup/object-store.ts';
 import { getRestoredPage, type RestoredVolume } from '../backup/restored-volume.ts';
 import type { QueryReply, ReadPageResponse } from '../messages/messages.ts';
@@ -19,7 +19,7 @@ import {
   sqlAct,
   TestCluster,
   testConfig,
-} from './trial.testkit.ts';
+} from './test-cluster.testkit.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 

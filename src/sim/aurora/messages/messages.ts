@@ -10,7 +10,7 @@ import type { GroupId, LogRecord } from '../volume/record.ts';
 import type { Az, SegmentId } from '../volume/topology.ts';
 import type { SimulatedFault } from './messages-faults.ts';
 import type { GeometryMessage } from './messages-growth.ts';
-import type { BackgroundStep } from './messages-upkeep.ts';
+import type { BackgroundStep } from './messages-maintenance.ts';
 
 /** A boxcar of redo for one segment, fully ordered by LSN (SIGMOD'17 §3.2). */
 export interface WriteBatchMessage {

@@ -1,9 +1,14 @@
 import { formatCount, formatList } from '../../../text/format.ts';
 import type { NoteOf } from '../notes/notes.ts';
 import type { FaultNote } from '../notes/notes-faults.ts';
+import { formatDuration, formatPpmAsPercent } from './format.ts';
+import type {
+  NarrationContext,
+  NarrationGlyph,
+  NoteDescription,
+  NoteNarrators,
+} from './narration-line.ts';
 import { PUBLISHED_RULES, type PublishedRule } from './rules.ts';
-import type { NarrationContext, NarrationGlyph, NoteDescription, NoteNarrators } from './told.ts';
-import { formatDuration, formatPpmAsPercent } from './words.ts';
 import { describeWriterPatch } from './writer-patch.ts';
 
 /** What was done to the cluster from outside, and what it is in consequence. */

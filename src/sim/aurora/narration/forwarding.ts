@@ -1,8 +1,8 @@
 import type { ForwardingNote } from '../notes/notes-forwarding.ts';
+import { formatDuration } from './format.ts';
+import type { NoteNarrators } from './narration-line.ts';
 import { PUBLISHED_RULES } from './rules.ts';
 import { sessionDisplayName } from './sql.ts';
-import type { NoteNarrators } from './told.ts';
-import { formatDuration } from './words.ts';
 
 /** Writes that go through a replica, and the reads of their sessions. */
 export const FORWARDING_NARRATORS: NoteNarrators<ForwardingNote['type']> = {

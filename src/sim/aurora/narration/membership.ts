@@ -2,14 +2,14 @@ import { formatCount, formatNumber } from '../../../text/format.ts';
 import type { NoteOf } from '../notes/notes.ts';
 import type { MembershipNote, MembershipStep } from '../notes/notes-membership.ts';
 import { CONTROL_PLANE_ID, parseSegmentId, type SegmentId } from '../volume/topology.ts';
-import { PUBLISHED_RULES } from './rules.ts';
+import { formatDuration, groupLabel, groupOfSegment } from './format.ts';
 import {
   type NarrationContext,
   type NoteDescription,
   type NoteNarrators,
   singleLsnRange,
-} from './told.ts';
-import { formatDuration, groupLabel, groupOfSegment } from './words.ts';
+} from './narration-line.ts';
+import { PUBLISHED_RULES } from './rules.ts';
 
 /** A member by its letter, as the papers speak of F and G. */
 const memberLetter = (segment: SegmentId): string => parseSegmentId(segment).member.toUpperCase();

@@ -1,13 +1,13 @@
 import { messageDisplayName } from '../../../text/message-names.ts';
-import type { AuroraEnvelope, AuroraEvent } from '../aurora-happening.ts';
+import type { AuroraEnvelope, AuroraEvent } from '../aurora-event.ts';
 import type { LsnRange } from '../volume/record.ts';
 import { CONTROL_PLANE_ID, RESTORED_INSTANCE_ID, type SegmentId } from '../volume/topology.ts';
-import type { NarrationLevel } from './beats.ts';
-import { actorDisplayName } from './name-in.ts';
+import { actorDisplayName } from './actor-name.ts';
+import { formatLsnRange, MAX_SENTENCE_LENGTH, truncateText } from './format.ts';
+import type { NarrationLevel } from './key-events.ts';
+import type { NarrationLine, NarrationLookups, NarrationRefs } from './narration-line.ts';
 import { expandNarrationRefs } from './refs.ts';
 import { PUBLISHED_RULES, type PublishedRule } from './rules.ts';
-import type { NarrationLine, NarrationLookups, NarrationRefs } from './told.ts';
-import { formatLsnRange, MAX_SENTENCE_LENGTH, truncateText } from './words.ts';
 
 /** Messages that a paper describes. How all others came about is this program's own. */
 const RULE_BY_MESSAGE_TYPE: Readonly<Record<string, PublishedRule>> = {

@@ -1,8 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import type { AuroraEvent } from '../aurora-happening.ts';
+import type { AuroraEvent } from '../aurora-event.ts';
 import type { AuroraNote } from '../notes/notes.ts';
-import { isCommitEvent, keyEventKindOf } from './beats.ts';
+import { formatDuration, formatPpmAsPercent, MAX_SENTENCE_LENGTH } from './format.ts';
+import { isCommitEvent, keyEventKindOf } from './key-events.ts';
 import { narrateEvent } from './narrate.ts';
 import {
   EXTREME_NOTES,
@@ -12,7 +13,6 @@ import {
   TYPICAL_NOTES,
 } from './notes.testkit.ts';
 import { PUBLISHED_RULES, UNPUBLISHED_SOURCE_LABEL } from './rules.ts';
-import { formatDuration, formatPpmAsPercent, MAX_SENTENCE_LENGTH } from './words.ts';
 
 const sentences = (event: AuroraEvent): readonly string[] =>
   narrateEvent(event, TEST_LOOKUPS).map(({ sentence }) => sentence);

@@ -1,18 +1,13 @@
-import type { AuroraEvent } from '../aurora-happening.ts';
+import type { AuroraEvent } from '../aurora-event.ts';
 import type { AuroraNote, NoteType } from '../notes/notes.ts';
-import { keyEventKindOfNote, narrationLevelOfNote } from './beats.ts';
+import { actorDisplayName } from './actor-name.ts';
 import { FAULT_NARRATORS } from './faults.ts';
 import { FORWARDING_NARRATORS } from './forwarding.ts';
 import { GROWTH_NARRATORS } from './growth.ts';
+import { keyEventKindOfNote, narrationLevelOfNote } from './key-events.ts';
+import { MAINTENANCE_NARRATORS } from './maintenance.ts';
 import { MEMBERSHIP_NARRATORS } from './membership.ts';
 import { narrateMessage } from './messages.ts';
-import { actorDisplayName } from './name-in.ts';
-import { PAGE_NARRATORS } from './pages.ts';
-import { RECOVERY_NARRATORS } from './recovery.ts';
-import { expandNarrationRefs } from './refs.ts';
-import { REPLICA_NARRATORS } from './replicas.ts';
-import { SQL_NARRATORS } from './sql.ts';
-import { STORAGE_NARRATORS } from './storage.ts';
 import type {
   NarrationContext,
   NarrationLine,
@@ -20,8 +15,13 @@ import type {
   NoteDescription,
   NoteMap,
   NoteNarrators,
-} from './told.ts';
-import { MAINTENANCE_NARRATORS } from './upkeep.ts';
+} from './narration-line.ts';
+import { PAGE_NARRATORS } from './pages.ts';
+import { RECOVERY_NARRATORS } from './recovery.ts';
+import { expandNarrationRefs } from './refs.ts';
+import { REPLICA_NARRATORS } from './replicas.ts';
+import { SQL_NARRATORS } from './sql.ts';
+import { STORAGE_NARRATORS } from './storage.ts';
 import { WRITE_PATH_NARRATORS } from './write-path.ts';
 
 /** One teller for every type of note: leaving one out does not compile. */

@@ -1,9 +1,9 @@
 import type { Message } from '../../engine/effect.ts';
-import type { Envelope } from '../../engine/happening.ts';
-import type { AuroraEnvelope, AuroraEvent } from '../aurora-happening.ts';
+import type { Envelope } from '../../engine/sim-event.ts';
+import type { AuroraEnvelope, AuroraEvent } from '../aurora-event.ts';
 import type { AuroraNote, NoteOf, NoteType } from '../notes/notes.ts';
 import type { LogRecord } from '../volume/record.ts';
-import type { NarrationLookups } from './told.ts';
+import type { NarrationLookups } from './narration-line.ts';
 
 /** Where things are in the tests: slots a…f of every group on A1 A2 B2 B1 C1 C2, 16 pages a group. */
 export const TEST_LOOKUPS: NarrationLookups = {

@@ -1,14 +1,14 @@
 import { formatCount } from '../../../text/format.ts';
 import type { NoteOf } from '../notes/notes.ts';
 import type { PageReadNote } from '../notes/notes-pages.ts';
-import { PUBLISHED_RULES, type PublishedRule } from './rules.ts';
+import { appendTruncated, formatDuration, groupLabel } from './format.ts';
 import {
   type NarrationContext,
   type NoteDescription,
   type NoteNarrators,
   singleLsnRange,
-} from './told.ts';
-import { appendTruncated, formatDuration, groupLabel } from './words.ts';
+} from './narration-line.ts';
+import { PUBLISHED_RULES, type PublishedRule } from './rules.ts';
 
 /** A page on its way back from storage. */
 export const PAGE_NARRATORS: NoteNarrators<PageReadNote['type']> = {

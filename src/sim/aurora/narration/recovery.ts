@@ -3,16 +3,16 @@ import { messageDisplayName } from '../../../text/message-names.ts';
 import { clientOfSession } from '../../database/statements/connections.ts';
 import type { NoteOf } from '../notes/notes.ts';
 import type { FailoverStep, RecoveryNote } from '../notes/notes-recovery.ts';
-import type { RecoveryPhase } from '../volume/view-change.ts';
-import { PUBLISHED_RULES, type PublishedRule } from './rules.ts';
+import type { RecoveryPhase } from '../volume/control-views.ts';
+import { formatDuration, formatLsnRange, groupLabel } from './format.ts';
 import {
   type NarrationContext,
   type NarrationGlyph,
   type NoteDescription,
   type NoteNarrators,
   singleLsnRange,
-} from './told.ts';
-import { formatDuration, formatLsnRange, groupLabel } from './words.ts';
+} from './narration-line.ts';
+import { PUBLISHED_RULES, type PublishedRule } from './rules.ts';
 
 /** How the volume is opened anew, by whom, and what becomes of those who do not know yet. */
 export const RECOVERY_NARRATORS: NoteNarrators<RecoveryNote['type']> = {

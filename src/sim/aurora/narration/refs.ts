@@ -1,6 +1,6 @@
 import type { HostId } from '../volume/topology.ts';
-import type { NarrationLookups, NarrationRefs } from './told.ts';
-import { groupOfSegment } from './words.ts';
+import { groupOfSegment } from './format.ts';
+import type { NarrationLookups, NarrationRefs } from './narration-line.ts';
 
 const unique = <T>(items: readonly T[]): readonly T[] => [...new Set(items)];
 

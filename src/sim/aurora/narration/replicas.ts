@@ -1,15 +1,15 @@
 import { formatCount } from '../../../text/format.ts';
 import type { NoteOf } from '../notes/notes.ts';
 import type { ReplicaNote } from '../notes/notes-replicas.ts';
-import { PUBLISHED_RULES } from './rules.ts';
-import { sessionDisplayName, txnDisplayName } from './sql.ts';
+import { formatDuration, formatLsnRange } from './format.ts';
 import {
   type NarrationContext,
   type NoteDescription,
   type NoteNarrators,
   singleLsnRange,
-} from './told.ts';
-import { formatDuration, formatLsnRange } from './words.ts';
+} from './narration-line.ts';
+import { PUBLISHED_RULES } from './rules.ts';
+import { sessionDisplayName, txnDisplayName } from './sql.ts';
 
 /** The log stream from the writer to its replicas. */
 export const REPLICA_NARRATORS: NoteNarrators<ReplicaNote['type']> = {

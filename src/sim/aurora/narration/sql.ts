@@ -2,9 +2,9 @@ import { formatCount } from '../../../text/format.ts';
 import { type SessionId, SYSTEM_TXN, type TxnId } from '../../database/ids.ts';
 import { clientOfSession } from '../../database/statements/connections.ts';
 import type { SqlNote } from '../notes/notes-sql.ts';
+import { appendTruncated } from './format.ts';
+import type { NoteNarrators } from './narration-line.ts';
 import { PUBLISHED_RULES } from './rules.ts';
-import type { NoteNarrators } from './told.ts';
-import { appendTruncated } from './words.ts';
 
 /** A session as its client is called on screen; recovery's own are negative. */
 export function sessionDisplayName(session: SessionId | null): string {

@@ -3,21 +3,21 @@ import type { Lsn } from '../../database/ids.ts';
 import type { NoteOf } from '../notes/notes.ts';
 import type { WritePathNote } from '../notes/notes-write-path.ts';
 import type { LogRecord } from '../volume/record.ts';
-import { PUBLISHED_RULES } from './rules.ts';
-import { sessionDisplayName, txnDisplayName } from './sql.ts';
-import {
-  type NarrationContext,
-  type NoteDescription,
-  type NoteNarrators,
-  singleLsnRange,
-} from './told.ts';
 import {
   appendTruncated,
   formatDuration,
   formatLsnRange,
   groupLabel,
   groupOfSegment,
-} from './words.ts';
+} from './format.ts';
+import {
+  type NarrationContext,
+  type NoteDescription,
+  type NoteNarrators,
+  singleLsnRange,
+} from './narration-line.ts';
+import { PUBLISHED_RULES } from './rules.ts';
+import { sessionDisplayName, txnDisplayName } from './sql.ts';
 
 /** The write path at the writer, from records to the answered commit. */
 export const WRITE_PATH_NARRATORS: NoteNarrators<WritePathNote['type']> = {

@@ -2,9 +2,9 @@ import type { Lsn, SessionId } from '../../database/ids.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { StaleEpochReason } from '../messages/messages.ts';
+import type { RecoveryPhase } from '../volume/control-views.ts';
 import type { GroupId } from '../volume/record.ts';
 import type { SegmentId } from '../volume/topology.ts';
-import type { RecoveryPhase } from '../volume/view-change.ts';
 
 /** Epochs and truncation at a segment, recovery, failover (SIGMOD'17 §4.3, SIGMOD'18 §2.4). */
 export type RecoveryNote =

@@ -1,13 +1,13 @@
 import type { FaultNote } from './notes-faults.ts';
 import type { ForwardingNote } from './notes-forwarding.ts';
 import type { VolumeGrowthNote } from './notes-growth.ts';
+import type { MaintenanceNote } from './notes-maintenance.ts';
 import type { MembershipNote } from './notes-membership.ts';
 import type { PageReadNote } from './notes-pages.ts';
 import type { RecoveryNote } from './notes-recovery.ts';
 import type { ReplicaNote } from './notes-replicas.ts';
 import type { SqlNote } from './notes-sql.ts';
 import type { StorageNote } from './notes-storage.ts';
-import type { MaintenanceNote } from './notes-upkeep.ts';
 import type { WritePathNote } from './notes-write-path.ts';
 
 /**

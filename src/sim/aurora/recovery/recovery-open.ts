@@ -1,11 +1,11 @@
+import { admitToCache } from '../../database/apply-mtr.ts';
 import { databaseWith, openDatabase } from '../../database/database.ts';
 import type { PageNo } from '../../database/ids.ts';
-import { admitToCache } from '../../database/install.ts';
 import { CATALOG_PAGE, groupOf } from '../../database/pages/layout.ts';
 import type { Page } from '../../database/pages/page.ts';
 import { peekPage } from '../../database/pages/page-cache.ts';
 import { listUndoPages, recoverOpenTransactions } from '../../database/recovery.ts';
-import { scheduleSession } from '../../database/turn.ts';
+import { scheduleSession } from '../../database/schedule-session.ts';
 import {
   arm,
   type Delivery,

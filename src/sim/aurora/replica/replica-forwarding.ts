@@ -3,7 +3,7 @@ import { Lazy } from '../../engine/lazy.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { QueryMessage } from '../messages/messages.ts';
 import type { ForwardResponse, ForwardTimerMessage } from '../messages/messages-forwarding.ts';
-import type { ForwardingSession } from './forwarder-state.ts';
+import type { ForwardingSession } from './forwarding-session-state.ts';
 import type { Replica } from './replica.ts';
 
 /** A replica's part in write forwarding, from `protocol/forwarding`: nothing but a typed SET leads there. */

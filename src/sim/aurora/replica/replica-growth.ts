@@ -1,6 +1,6 @@
 import { Vector } from '../../engine/containers/vector.ts';
 import type { Mutable } from '../../engine/mutable.ts';
-import { createGroupRouting } from '../access/seats.ts';
+import { createGroupRouting } from '../access/group-routing.ts';
 import type { GeometryMessage } from '../messages/messages-growth.ts';
 import { newReplicaGroup, type Replica, type ReplicaGroup } from './replica.ts';
 

@@ -10,11 +10,12 @@ import {
   touchPage,
 } from '../../database/pages/page-cache.ts';
 import { advanceRead, startReplicaRead } from '../../database/reads/read.ts';
+import { type RunSessionTimer, scheduleSessionAfter } from '../../database/schedule-session.ts';
 import { FIRST_CONSOLE_SESSION } from '../../database/statements/connections.ts';
-import { type RunSessionTimer, scheduleSessionAfter } from '../../database/turn.ts';
 import { type Delivery, disarm, type Effect, type RuleResult } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
+import { refreshMembershipOnRefusal } from '../access/group-routing.ts';
 import {
   type ReadCandidate,
   type ReadOverdueMessage,
@@ -23,9 +24,8 @@ import {
   smoothLatency,
   timedOutSegments,
 } from '../access/page-fetch.ts';
-import { reserveVcpu } from '../access/processors.ts';
-import { refreshMembershipOnRefusal } from '../access/seats.ts';
 import { statusQueryTimerName } from '../access/status-query.ts';
+import { reserveVcpu } from '../access/vcpus.ts';
 import type { QueryMessage, ReadPageResponse, ReadRefusedMessage } from '../messages/messages.ts';
 import {
   replyWithDisconnect,

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { begin, commit, selectOrders } from '../integration/faults.testkit.ts';
-import { actAt, sqlAct, TestCluster, testConfig } from '../integration/trial.testkit.ts';
+import { actAt, sqlAct, TestCluster, testConfig } from '../integration/test-cluster.testkit.ts';
 import { type ReplicaStatus, replicaStatusOf } from './replica-status.ts';
 
 const statusIn = (trial: TestCluster, id = 'R1'): ReplicaStatus =>

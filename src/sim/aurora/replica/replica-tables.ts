@@ -1,7 +1,7 @@
 import { CATALOG_PAGE } from '../../database/pages/layout.ts';
 import { catalogBodyOf } from '../../database/pages/page.ts';
 import { peekPage } from '../../database/pages/page-cache.ts';
-import { findTable } from '../../database/reads/plan.ts';
+import { findTable } from '../../database/reads/catalog-lookup.ts';
 import { Lazy } from '../../engine/lazy.ts';
 import type { Replica, ReplicaSession } from './replica.ts';
 

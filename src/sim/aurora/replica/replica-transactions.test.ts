@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
-import { attachChecker } from '../../../verify/checked.testkit.ts';
+import { attachChecker } from '../../../verify/attach-checker.testkit.ts';
 import type { IsolationLevel, Statement } from '../../database/statements/statement.ts';
 import {
   arbitraryUserRequest,
@@ -18,9 +18,9 @@ import {
   sqlAct,
   TestCluster,
   testConfig,
-} from '../integration/trial.testkit.ts';
+} from '../integration/test-cluster.testkit.ts';
 import type { Act, Intervention } from '../intervention.ts';
-import { minReadPoint } from '../writer/read-floor.ts';
+import { minReadPoint } from '../writer/min-read-point.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 

@@ -1,6 +1,6 @@
 import { DEFAULT_ISOLATION } from '../../database/database.ts';
 import type { Lsn } from '../../database/ids.ts';
-import { isolationSetMessage } from '../../database/start.ts';
+import { isolationSetMessage } from '../../database/start-statement.ts';
 import type { IsolationLevel, Statement } from '../../database/statements/statement.ts';
 import { type EngineVersion, engineHasRule } from '../settings/engine-version.ts';
 import type { Replica, ReplicaSession } from './replica.ts';

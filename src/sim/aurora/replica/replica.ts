@@ -9,14 +9,14 @@ import { Vector } from '../../engine/containers/vector.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
+import type { GroupRouting } from '../access/group-routing.ts';
 import type { PendingPageRead } from '../access/page-fetch.ts';
-import type { GroupRouting } from '../access/seats.ts';
 import type { ReplicaStatusQuery } from '../access/status-query.ts';
 import type { RedoStreamMessage } from '../messages/messages.ts';
 import type { InstanceSettings } from '../settings/instance-settings.ts';
 import type { TruncationRange } from '../volume/epochs.ts';
 import type { LogRecord } from '../volume/record.ts';
-import type { ForwardingSession } from './forwarder-state.ts';
+import type { ForwardingSession } from './forwarding-session-state.ts';
 import { type StreamRate, ZERO_STREAM_RATE } from './stream-rate.ts';
 
 /** A transaction on a replica: it only reads here, so all there is to it is what it sees. */

@@ -43,7 +43,7 @@ const RULE_INTRODUCED_IN = {
   'free pages are read': 5,
   /** A recovery whose read quorum is replaced before it has decided asks the new members. */
   'the read quorum is of now': 5,
-  /** What people type does what MySQL's manual says: see `database/manual.ts`. */
+  /** What people type does what MySQL's manual says: see `sim/database/mysql-semantics.ts`. */
   'statements by the manual': 6,
   /** A replica tells the writer how far it lags. */
   'lag is reported': 6,

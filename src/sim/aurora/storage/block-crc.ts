@@ -8,7 +8,7 @@ import type {
 } from '../../database/pages/page.ts';
 import { undoChainPages } from '../../database/pages/undo-chain.ts';
 import type { DatabaseEntry, DroppedTree } from '../../database/statements/table.ts';
-import { finalizeHash, hashText, mixHash } from '../../engine/random/chance.ts';
+import { finalizeHash, hashText, mixHash } from '../../engine/random/keyed-random.ts';
 
 /**
  * The check sum of a block (SIGMOD'17 §3.3 step 8: "periodically validate CRC codes on pages"): 32 bits

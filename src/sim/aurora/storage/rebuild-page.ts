@@ -3,7 +3,7 @@ import { applyDelta } from '../../database/pages/delta.ts';
 import { emptyPage, type Page } from '../../database/pages/page.ts';
 import { engineHasRule } from '../settings/engine-version.ts';
 import type { LogRecord } from '../volume/record.ts';
-import { checksumMatches } from './block-check.ts';
+import { checksumMatches } from './block-checksum.ts';
 import type { Segment } from './segment.ts';
 import type { StoredPage } from './stored-page.ts';
 

@@ -3,7 +3,7 @@ import type { Mutable } from '../../engine/mutable.ts';
 import { signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { DiskJob, DiskRequest, WriteAckMessage } from '../messages/messages.ts';
-import type { BackgroundStep } from '../messages/messages-upkeep.ts';
+import type { BackgroundStep } from '../messages/messages-maintenance.ts';
 import type { LogRecord } from '../volume/record.ts';
 import type { Segment } from './segment.ts';
 

@@ -7,7 +7,7 @@ import type {
   BackupUploadRequest,
   ConsistencyPointsMessage,
   VdlTimestamp,
-} from '../messages/messages-upkeep.ts';
+} from '../messages/messages-maintenance.ts';
 import { note } from '../notes/note.ts';
 import { OBJECT_STORE_ID } from '../volume/topology.ts';
 import { isVersionIntact } from './rebuild-page.ts';

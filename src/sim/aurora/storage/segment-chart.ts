@@ -1,5 +1,5 @@
 import { setup } from 'xstate';
-import { protocolActions, ruleAction } from '../../engine/charts/step.ts';
+import { protocolActions, ruleAction } from '../../engine/charts/rule-action.ts';
 import type { Delivery } from '../../engine/effect.ts';
 import type { SignalDelivery } from '../../engine/signal.ts';
 import type {
@@ -13,6 +13,12 @@ import type {
 } from '../messages/messages.ts';
 import type { InitSegmentMessage } from '../messages/messages-growth.ts';
 import type {
+  BackupUploadAck,
+  ConsistencyPointsMessage,
+  FetchBlockRequest,
+  FetchBlockResponse,
+} from '../messages/messages-maintenance.ts';
+import type {
   CopyChunkRequest,
   CopyChunkResponse,
   EraseSegmentMessage,
@@ -20,12 +26,6 @@ import type {
   MembershipMessage,
   MembershipRequest,
 } from '../messages/messages-membership.ts';
-import type {
-  BackupUploadAck,
-  ConsistencyPointsMessage,
-  FetchBlockRequest,
-  FetchBlockResponse,
-} from '../messages/messages-upkeep.ts';
 import type { RecoveryReadRequest, TruncateRequest } from '../messages/recovery-messages.ts';
 import { newSegment, type Segment, type SegmentInput } from './segment.ts';
 import { queueBackgroundStep } from './segment-background.ts';

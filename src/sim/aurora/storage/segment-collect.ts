@@ -1,7 +1,7 @@
 import type { Lsn } from '../../database/ids.ts';
 import { arm, type Delivery, type Effect, type RuleResult } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
-import { deriveRandom, randomIntBelow } from '../../engine/random/chance.ts';
+import { deriveRandom, randomIntBelow } from '../../engine/random/keyed-random.ts';
 import { signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { DiskDoneMessage } from '../messages/messages.ts';

@@ -1,6 +1,6 @@
 import type { Lsn } from '../../database/ids.ts';
 import { arm, type Delivery, type Effect, type RuleResult, send } from '../../engine/effect.ts';
-import { deriveRandom, randomIntBelow } from '../../engine/random/chance.ts';
+import { deriveRandom, randomIntBelow } from '../../engine/random/keyed-random.ts';
 import { type Signal, signal } from '../../engine/signal.ts';
 import type { DiskDoneMessage, GossipFillMessage, GossipMessage } from '../messages/messages.ts';
 import { note } from '../notes/note.ts';
@@ -24,8 +24,8 @@ import {
   staleEpochNote,
   withoutAnnulledRecords,
 } from './segment-epochs.ts';
-import { storeRecords } from './segment-hold.ts';
 import { hasBasePages, requestMembershipIfNewer } from './segment-membership.ts';
+import { storeRecords } from './segment-store-records.ts';
 import { newStoredPage } from './stored-page.ts';
 
 /** Once so many ticks have taught nothing, the period is ten times as long: a dead peer costs little. */

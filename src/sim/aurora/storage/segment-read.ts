@@ -13,7 +13,7 @@ import type {
 } from '../messages/messages.ts';
 import { note } from '../notes/note.ts';
 import { hasMutation } from '../settings/mutations.ts';
-import { checksumMatches } from './block-check.ts';
+import { checksumMatches } from './block-checksum.ts';
 import { pageRecordsBetween, pageVersionAt, versionIndexAt } from './rebuild-page.ts';
 import { cloneSegment, isKnownBadBlock, type PageRebuild, type Segment } from './segment.ts';
 import { diskRequestFor } from './segment-background.ts';

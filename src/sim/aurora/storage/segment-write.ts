@@ -20,8 +20,8 @@ import {
   findStaleEpochReason,
   refuseStaleRequest,
 } from './segment-epochs.ts';
-import { storeRecords } from './segment-hold.ts';
 import { reportIfReplacement, requestMembershipIfNewer } from './segment-membership.ts';
+import { storeRecords } from './segment-store-records.ts';
 
 /**
  * Step 1: into the incoming queue, in memory; the disk is asked to persist (SIGMOD'17 §3.3). A writer

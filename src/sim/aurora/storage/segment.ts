@@ -4,7 +4,7 @@ import { AppendLog } from '../../engine/containers/append-log.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
-import type { VdlTimestamp } from '../messages/messages-upkeep.ts';
+import type { VdlTimestamp } from '../messages/messages-maintenance.ts';
 import type { EngineVersion } from '../settings/engine-version.ts';
 import type { MutationName } from '../settings/mutations.ts';
 import type { Epochs, TruncationRange } from '../volume/epochs.ts';

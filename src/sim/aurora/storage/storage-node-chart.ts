@@ -1,5 +1,5 @@
 import { setup } from 'xstate';
-import { protocolActions, ruleAction } from '../../engine/charts/step.ts';
+import { protocolActions, ruleAction } from '../../engine/charts/rule-action.ts';
 import {
   arm,
   type Delivery,

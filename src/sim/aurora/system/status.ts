@@ -1,6 +1,6 @@
 import type { Value } from '../../database/ids.ts';
-import { buildResult, planResult } from '../../database/reads/answer.ts';
-import { matchesFilters } from '../../database/reads/check.ts';
+import { buildResult, planResult } from '../../database/reads/result-plan.ts';
+import { matchesFilters } from '../../database/reads/row-filter.ts';
 import { planFilters } from '../../database/reads/where.ts';
 import type { ColumnType } from '../../database/statements/column-type.ts';
 import { simTimeToDateTime } from '../../database/statements/date-text.ts';

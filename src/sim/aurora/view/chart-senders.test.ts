@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import { chartOf, flattenChartStates } from '../../engine/charts/chart.ts';
-import type { AuroraEnvelope, AuroraEvent } from '../aurora-happening.ts';
+import type { AuroraEnvelope, AuroraEvent } from '../aurora-event.ts';
 import { objectStoreMachine } from '../backup/object-store-chart.ts';
 import { restoredVolumeMachine } from '../backup/restored-chart.ts';
 import { clientMachine } from '../client/client.ts';
-import { loadGeneratorMachine } from '../client/load.ts';
+import { loadGeneratorMachine } from '../client/load-generator.ts';
 import { isSegment } from '../cluster/cluster.ts';
 import { controlMachine } from '../control/control.ts';
 import { writerMachine } from '../instance/instance-chart.ts';

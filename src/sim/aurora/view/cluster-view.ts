@@ -1,6 +1,6 @@
 import { unavailableZones } from '../cluster/zones.ts';
 import { AZS, type Az, nextReplicaId } from '../volume/topology.ts';
-import { minReadPoint } from '../writer/read-floor.ts';
+import { minReadPoint } from '../writer/min-read-point.ts';
 import { maxAllocatableLsn } from '../writer/writer.ts';
 import type { ClusterView, HostView, ZoneView } from './view.ts';
 import {

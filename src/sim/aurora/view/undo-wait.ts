@@ -1,5 +1,5 @@
 import { get } from '../../database/sorted-map.ts';
-import type { AuroraEvent } from '../aurora-happening.ts';
+import type { AuroraEvent } from '../aurora-event.ts';
 import { isInstanceId } from '../volume/topology.ts';
 import { getInstance, type World } from './view-actors.ts';
 

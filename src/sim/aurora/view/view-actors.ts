@@ -3,7 +3,7 @@ import { startMachine } from '../../engine/charts/driver.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import type { Kernel } from '../../engine/kernel/kernel.ts';
 import { actorSpecFor } from '../aurora.ts';
-import type { AuroraSystem } from '../aurora-happening.ts';
+import type { AuroraSystem } from '../aurora-event.ts';
 import type { ObjectStore } from '../backup/object-store.ts';
 import type { RestoredVolume } from '../backup/restored-volume.ts';
 import type { Client } from '../client/client-connection.ts';

@@ -2,12 +2,12 @@ import type { Lsn } from '../../database/ids.ts';
 import { latestRestorePoint } from '../backup/object-store.ts';
 import { isVersionIntact } from '../storage/rebuild-page.ts';
 import type { Segment } from '../storage/segment.ts';
-import { RESTORED_INSTANCE_ID } from '../volume/topology.ts';
 import type {
   CorruptPageView,
   ObjectStoreView,
   RestoredVolumeView,
-} from '../volume/view-change.ts';
+} from '../volume/control-views.ts';
+import { RESTORED_INSTANCE_ID } from '../volume/topology.ts';
 import { getObjectStore, getRestoredVolume, type World } from './view-actors.ts';
 
 /** The object store: how far the volume could be restored now. */

@@ -1,10 +1,10 @@
-import type { AuroraEnvelope } from '../aurora-happening.ts';
+import type { AuroraEnvelope } from '../aurora-event.ts';
 import { LOST_MESSAGE_TRAVEL_PERMILLE } from '../cluster/network.ts';
 import type { WriteAckMessage } from '../messages/messages.ts';
 import { countSlotsWhere } from '../volume/membership.ts';
 import type { SegmentId } from '../volume/topology.ts';
 import type { WriterGroup } from '../writer/writer.ts';
-import { flightKindOf, type MessageContent, messageContent } from './flight-content.ts';
+import { flightKindOf, type MessageContent, messageContent } from './message-content.ts';
 import type { FlightKind, FlightView } from './view.ts';
 import { getCurrentWriter, type World } from './view-actors.ts';
 

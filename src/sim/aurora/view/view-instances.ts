@@ -8,7 +8,7 @@ import { isAtUndoLimit } from '../../database/transactions/undo-space.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import type { PendingPageRead } from '../access/page-fetch.ts';
 import { isSegment } from '../cluster/cluster.ts';
-import { worstFaultAffecting } from '../cluster/simulated.ts';
+import { worstFaultAffecting } from '../cluster/injected-faults.ts';
 import { lazyInstancePatching } from '../instance/patching.ts';
 import type { Replica, ReplicaSession } from '../replica/replica.ts';
 import { replicaStatusOf } from '../replica/replica-status.ts';

@@ -1,10 +1,10 @@
 import type { Micros } from '../../engine/time.ts';
-import type { GroupRepairWork } from '../control/control-work.ts';
+import type { GroupRepairWork } from '../control/repair-state.ts';
 import type { Segment } from '../storage/segment.ts';
 import { hydrationPercent } from '../storage/segment-hydrate.ts';
+import type { ControlPlaneView, QuorumSlotView, ReplacementView } from '../volume/control-views.ts';
 import type { Membership, Replacement, SlotAssignment } from '../volume/membership.ts';
 import { parseSegmentId, type SegmentId } from '../volume/topology.ts';
-import type { ControlPlaneView, QuorumSlotView, ReplacementView } from '../volume/view-change.ts';
 import type { SegmentView } from './view.ts';
 import { type ActorState, getControlPlane, getSegment, type World } from './view-actors.ts';
 

@@ -1,15 +1,15 @@
 import { forEachEntry } from '../../database/sorted-map.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import { sortByFailoverPriority } from '../control/failover-order.ts';
-import { readQuorumOf, writeQuorumOf } from '../volume/membership.ts';
-import { minQuorumSize, type Quorum, satisfiesQuorum } from '../volume/quorum.ts';
-import type { SegmentId } from '../volume/topology.ts';
 import type {
   ControlPlaneView,
   EndpointView,
   RecoveryPhase,
   RecoveryView,
-} from '../volume/view-change.ts';
+} from '../volume/control-views.ts';
+import { readQuorumOf, writeQuorumOf } from '../volume/membership.ts';
+import { minQuorumSize, type Quorum, satisfiesQuorum } from '../volume/quorum.ts';
+import type { SegmentId } from '../volume/topology.ts';
 import { recountsQuorumsOnRetry } from '../writer/recovery.ts';
 import type { GroupRecoveryPoll } from '../writer/recovery-state.ts';
 import type { Writer, WriterGroup } from '../writer/writer.ts';

@@ -1,4 +1,4 @@
-import type { ControlPlaneView } from '../volume/view-change.ts';
+import type { ControlPlaneView } from '../volume/control-views.ts';
 import type { ClusterView, InstanceView } from './view.ts';
 import { getControlPlane, getCurrentWriter, type World } from './view-actors.ts';
 import { objectStoreView, restoredVolumeView } from './view-backup.ts';

@@ -1,7 +1,8 @@
-import { worstFaultAffecting } from '../cluster/simulated.ts';
+import { worstFaultAffecting } from '../cluster/injected-faults.ts';
 import type { WriteBatchMessage } from '../messages/messages.ts';
 import type { Segment } from '../storage/segment.ts';
 import { hydrationPercent } from '../storage/segment-hydrate.ts';
+import { formatQuorum, toMemberLetters } from '../volume/format-quorum.ts';
 import {
   countSlotsWhere,
   findSlotAssignment,
@@ -18,7 +19,6 @@ import {
   type Slot,
   zoneOfHost,
 } from '../volume/topology.ts';
-import { formatQuorum, toMemberLetters } from '../volume/view-quorum.ts';
 import type { WriterGroup } from '../writer/writer.ts';
 import type { GroupView, HostView, QuorumMeterView, SegmentView } from './view.ts';
 import {

@@ -3,10 +3,6 @@ import type { ActorId } from '../../engine/effect.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { ReplicaStatus } from '../replica/replica-status.ts';
 import type { QuorumModelName } from '../settings/config.ts';
-import type { Epochs } from '../volume/epochs.ts';
-import type { Quorum } from '../volume/quorum.ts';
-import type { GroupId, LsnRange } from '../volume/record.ts';
-import type { Az, HostId, SegmentId, Slot } from '../volume/topology.ts';
 import type {
   ControlPlaneView,
   CorruptPageView,
@@ -16,11 +12,15 @@ import type {
   RecoveryView,
   RestoredVolumeView,
   TruncationRangeView,
-} from '../volume/view-change.ts';
+} from '../volume/control-views.ts';
+import type { Epochs } from '../volume/epochs.ts';
+import type { Quorum } from '../volume/quorum.ts';
+import type { GroupId, LsnRange } from '../volume/record.ts';
+import type { Az, HostId, SegmentId, Slot } from '../volume/topology.ts';
 import type { PatchView } from '../writer/patch-state.ts';
-import type { FlightView, PageRebuildView } from './view-motion.ts';
+import type { FlightView, PageRebuildView } from './flight-view.ts';
 
-export type { FlightKind, FlightView, PageRebuildView } from './view-motion.ts';
+export type { FlightKind, FlightView, PageRebuildView } from './flight-view.ts';
 
 /**
  * What may be shown of a moment: plain data derived from the actors and from messages in flight.

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { IDLE_CONFIG } from '../../../scenario/demonstrations/base-config.ts';
 import { chooseHostForSlot } from '../control/control-hosts.ts';
-import { newRepairState, type RepairState, withMembership } from '../control/control-work.ts';
-import { assignHostPairs } from './grown-pairs.ts';
+import { newRepairState, type RepairState, withMembership } from '../control/repair-state.ts';
+import { assignHostPairs } from './host-pairs.ts';
 import { initialMembership, membersOf, type SlotAssignment } from './membership.ts';
 import { azOfSlot, type HostId, hostOfSegment } from './topology.ts';
 

@@ -7,7 +7,7 @@ import {
   sqlAct,
   TestCluster,
   testConfig,
-} from '../integration/trial.testkit.ts';
+} from '../integration/test-cluster.testkit.ts';
 import type { Intervention } from '../intervention.ts';
 import { BATCH_SEND_US } from '../writer/writer-sender.ts';
 import { SLOTS } from './topology.ts';

@@ -1,5 +1,5 @@
+import { admitToCache } from '../../database/apply-mtr.ts';
 import type { Database } from '../../database/database.ts';
-import { admitToCache } from '../../database/install.ts';
 import type { Page } from '../../database/pages/page.ts';
 import { cachedPages, peekPage } from '../../database/pages/page-cache.ts';
 import { type Effect, NO_EFFECTS } from '../../engine/effect.ts';

@@ -1,4 +1,4 @@
-import { onVolumeGrown } from '../../database/writes/more-room.ts';
+import { onVolumeGrown } from '../../database/writes/volume-growth.ts';
 import { Vector } from '../../engine/containers/vector.ts';
 import {
   arm,
@@ -10,7 +10,7 @@ import {
 } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import { type Signal, signal } from '../../engine/signal.ts';
-import { createGroupRouting } from '../access/seats.ts';
+import { createGroupRouting } from '../access/group-routing.ts';
 import type { GeometryMessage, GeometryRequest } from '../messages/messages-growth.ts';
 import { note } from '../notes/note.ts';
 import { engineHasRule } from '../settings/engine-version.ts';

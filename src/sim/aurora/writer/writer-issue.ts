@@ -11,7 +11,7 @@ import { hasMutation } from '../settings/mutations.ts';
 import { trackIssuedRecord } from '../volume/points.ts';
 import type { GroupId, LogRecord } from '../volume/record.ts';
 import { recordBytes } from '../volume/record-bytes.ts';
-import { minReadPoint } from './read-floor.ts';
+import { minReadPoint } from './min-read-point.ts';
 import {
   cloneWriter,
   cloneWriterGroup,

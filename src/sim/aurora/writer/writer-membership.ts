@@ -3,7 +3,7 @@ import {
   applyMembershipUpdate,
   isNewerMembershipOrGeometry,
   requestMembershipIfStale,
-} from '../access/seats.ts';
+} from '../access/group-routing.ts';
 import type { StaleEpochRefusal } from '../messages/messages.ts';
 import type { GeometryRequest } from '../messages/messages-growth.ts';
 import type { MembershipMessage } from '../messages/messages-membership.ts';

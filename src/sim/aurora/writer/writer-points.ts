@@ -1,9 +1,9 @@
 import { arm, type Delivery, type Effect, type RuleResult, send } from '../../engine/effect.ts';
 import { type Signal, signal } from '../../engine/signal.ts';
-import type { ConsistencyPointsMessage } from '../messages/messages-upkeep.ts';
+import type { ConsistencyPointsMessage } from '../messages/messages-maintenance.ts';
 import { engineHasRule } from '../settings/engine-version.ts';
 import type { SegmentId } from '../volume/topology.ts';
-import { minReadPoint } from './read-floor.ts';
+import { minReadPoint } from './min-read-point.ts';
 import { cloneWriter, type Writer, type WriterGroup } from './writer.ts';
 import { POINTS_UPDATE_DELAY_US } from './writer-wake.ts';
 

@@ -1,9 +1,10 @@
 import type { PageNo, SessionId } from '../../database/ids.ts';
 import { groupOf } from '../../database/pages/layout.ts';
-import { scheduleSession } from '../../database/turn.ts';
+import { scheduleSession } from '../../database/schedule-session.ts';
 import { type Delivery, disarm, type Effect, type RuleResult } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
+import { refreshMembershipOnRefusal } from '../access/group-routing.ts';
 import {
   type PendingPageRead,
   type ReadCandidate,
@@ -13,7 +14,6 @@ import {
   smoothLatency,
   timedOutSegments,
 } from '../access/page-fetch.ts';
-import { refreshMembershipOnRefusal } from '../access/seats.ts';
 import type { ReadPageResponse, ReadRefusedMessage } from '../messages/messages.ts';
 import { note } from '../notes/note.ts';
 import { INITIAL_EPOCHS } from '../volume/epochs.ts';

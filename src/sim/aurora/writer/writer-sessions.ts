@@ -1,4 +1,5 @@
 import { advanceStatement, armLockWaitTimeout } from '../../database/advance.ts';
+import { applyMtr } from '../../database/apply-mtr.ts';
 import {
   type Database,
   databaseWith,
@@ -7,34 +8,33 @@ import {
   submitStatement,
 } from '../../database/database.ts';
 import type { SessionId } from '../../database/ids.ts';
-import { applyMtr } from '../../database/install.ts';
 import { pageIndexesInBitmap } from '../../database/pages/layout.ts';
 import { peekPage } from '../../database/pages/page-cache.ts';
 import { purgeStep } from '../../database/purge.ts';
 import { commitLsnOf } from '../../database/reads/commit-history.ts';
+import {
+  type RunSessionTimer,
+  scheduleSession,
+  scheduleSessionAfter,
+} from '../../database/schedule-session.ts';
 import type { SessionWait } from '../../database/session.ts';
 import { get } from '../../database/sorted-map.ts';
 import { FIRST_CONSOLE_SESSION } from '../../database/statements/connections.ts';
 import { isDdlStatement } from '../../database/statements/definition.ts';
 import type { StatementProgress } from '../../database/transactions/mini-transaction.ts';
 import { abortTransaction } from '../../database/transactions/outcome.ts';
-import {
-  type RunSessionTimer,
-  scheduleSession,
-  scheduleSessionAfter,
-} from '../../database/turn.ts';
 import { arm, type Delivery, type Effect, type RuleResult } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import { type Signal, signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
-import { reserveVcpu } from '../access/processors.ts';
+import { reserveVcpu } from '../access/vcpus.ts';
 import type { QueryMessage, RawWriteMessage } from '../messages/messages.ts';
 import { replyWithError, replyWithRefusal, replyWithResult } from '../messages/reply.ts';
 import { note } from '../notes/note.ts';
 import { engineHasRule } from '../settings/engine-version.ts';
 import { hasMutation } from '../settings/mutations.ts';
 import type { LogRecord } from '../volume/record.ts';
-import { minReadPoint } from './read-floor.ts';
+import { minReadPoint } from './min-read-point.ts';
 import {
   cloneWriter,
   incrementCounter,

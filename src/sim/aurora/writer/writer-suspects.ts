@@ -9,7 +9,7 @@ import {
 } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import { type Signal, signal } from '../../engine/signal.ts';
-import { requestMembershipIfStale } from '../access/seats.ts';
+import { requestMembershipIfStale } from '../access/group-routing.ts';
 import type {
   SuspectRespondingMessage,
   SuspectSegmentMessage,

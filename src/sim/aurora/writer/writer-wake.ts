@@ -1,11 +1,11 @@
 import { runnableSessions } from '../../database/advance.ts';
-import { scheduleSession } from '../../database/turn.ts';
+import { scheduleSession } from '../../database/schedule-session.ts';
 import { arm, type Effect } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import { signal } from '../../engine/signal.ts';
 import { note } from '../notes/note.ts';
 import type { GroupId } from '../volume/record.ts';
-import { minReadPoint } from './read-floor.ts';
+import { minReadPoint } from './min-read-point.ts';
 import { maxAllocatableLsn, type Writer } from './writer.ts';
 
 /** Purge works in the background, one mini-transaction at a time. */

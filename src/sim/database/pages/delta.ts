@@ -1,7 +1,7 @@
 import { Lazy } from '../../engine/lazy.ts';
 import { isKeyBefore, type Key, type Lsn, type PageNo, type Row, type TxnId } from '../ids.ts';
 import { padRowToSchema, type TableSchema } from '../statements/schema.ts';
-import type { CatalogDelta } from './catalogue-delta.ts';
+import type { CatalogDelta } from './catalog-delta.ts';
 import {
   type CatalogBody,
   type ChildPointer,
@@ -16,7 +16,7 @@ import {
 import { dropOldestUndoPage, extendUndoChain } from './undo-chain.ts';
 
 /** The built-in workload leaves the catalogue as it is. */
-export const lazyCatalogDeltas = new Lazy<typeof import('./catalogue-delta.ts')>();
+export const lazyCatalogDeltas = new Lazy<typeof import('./catalog-delta.ts')>();
 
 /** A small change to one page: what a redo record carries, and all that ever reaches storage. */
 export type PageDelta =

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { DatabaseHarness, insert, remove } from '../database-harness.testkit.ts';
 import type { Page } from '../pages/page.ts';
 import type { WhereCondition } from '../statements/select.ts';
-import { DatabaseHarness, insert, remove } from '../world.testkit.ts';
 import { parseExplainRows, type VisitedPage } from './explain.ts';
 
 const at = (is: '=' | '>=' | '<', value: number): WhereCondition => ({ column: 'id', is, value });

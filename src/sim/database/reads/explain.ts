@@ -3,7 +3,7 @@ import type { PageNo, Row, TxnId, Value } from '../ids.ts';
 import type { CatalogBody } from '../pages/page.ts';
 import type { Explain, QueryResult } from '../statements/statement.ts';
 import type { Table } from '../statements/table.ts';
-import { findTable } from './plan.ts';
+import { findTable } from './catalog-lookup.ts';
 import type { GetPage, PageCorruption, PageMiss } from './read-view.ts';
 import { type KeyRange, type LeafRows, readLeafRows } from './tree.ts';
 import { planWhere } from './where.ts';

@@ -4,8 +4,8 @@ import type { Value } from '../ids.ts';
 import { toStoredValue } from '../statements/column-value.ts';
 import type { ValueExpr } from '../statements/statement.ts';
 import { primaryKeyOf, type Table } from '../statements/table.ts';
-import { type EvalContext, evaluateForColumn } from './given.ts';
-import { findColumnIndex } from './plan.ts';
+import { findColumnIndex } from './catalog-lookup.ts';
+import { type EvalContext, evaluateForColumn } from './value-expr.ts';
 
 /** Rows to insert, and what AUTO_INCREMENT had to do with them. */
 export interface InsertPlan {

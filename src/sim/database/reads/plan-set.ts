@@ -9,9 +9,9 @@ import {
 } from '../statements/column-value.ts';
 import type { ArithmeticExpr, Assignment } from '../statements/statement.ts';
 import { type Column, isSameName, type Table } from '../statements/table.ts';
-import { type EvalContext, evaluateForColumn } from './given.ts';
-import { findColumnIndex } from './plan.ts';
+import { findColumnIndex } from './catalog-lookup.ts';
 import { lazyQueries } from './read.ts';
+import { type EvalContext, evaluateForColumn } from './value-expr.ts';
 
 /** An assignment with its columns found. */
 export interface PlannedAssignment {

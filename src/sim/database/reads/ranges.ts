@@ -1,6 +1,6 @@
 import { isKeyBefore } from '../ids.ts';
 import { type KeyBound, rangeFromBounds, withLowerBound, withUpperBound } from './bounds.ts';
-import type { RowFilter } from './check.ts';
+import type { RowFilter } from './row-filter.ts';
 import type { KeyRange } from './tree.ts';
 
 /** Whether a check is no more than a bound of the key, so that a scan within the range need not look at it. */

@@ -9,11 +9,8 @@ import type { ShowStatement } from '../statements/definition.ts';
 import { padRowToSchema } from '../statements/schema.ts';
 import type { QueryResult, Statement } from '../statements/statement.ts';
 import type { Table } from '../statements/table.ts';
-import type { ResultPlan } from './answer.ts';
-import type { RowFilter } from './check.ts';
+import { findDatabase, findTable } from './catalog-lookup.ts';
 import type { ExplainScan } from './explain.ts';
-import type { EvalContext } from './given.ts';
-import { findDatabase, findTable } from './plan.ts';
 import {
   type GetPage,
   type PageCorruption,
@@ -21,8 +18,11 @@ import {
   type ReadView,
   visibleVersion,
 } from './read-view.ts';
+import type { ResultPlan } from './result-plan.ts';
+import type { RowFilter } from './row-filter.ts';
 import { isRowSelected, planRowSelection } from './selection.ts';
 import { type KeyRange, rangeAfterKey, readLeafRows } from './tree.ts';
+import type { EvalContext } from './value-expr.ts';
 
 type Select = Extract<Statement, { readonly kind: 'select' }>;
 export type ReadStatement =
@@ -31,10 +31,10 @@ export type ReadStatement =
 
 /** What the built-in workload never asks for: it reads rows as they are. */
 export const lazyQueries = new Lazy<
-  typeof import('./answer.ts') &
+  typeof import('./result-plan.ts') &
     typeof import('./explain.ts') &
-    typeof import('./seen-table.ts') &
-    typeof import('./set-term.ts') &
+    typeof import('./visible-table.ts') &
+    typeof import('./set-expression.ts') &
     typeof import('./show.ts') &
     typeof import('./values.ts')
 >();

@@ -4,11 +4,13 @@ import type { Value } from '../ids.ts';
 import type { WhereCondition } from '../statements/select.ts';
 import type { Table } from '../statements/table.ts';
 import { simpleKeyRange } from './bounds.ts';
-import type { RowFilter } from './check.ts';
+import type { RowFilter } from './row-filter.ts';
 import type { WherePlan } from './where.ts';
 
 /** Conditions that the built-in workload never has: it only says which keys it wants. */
-export const lazyConditions = new Lazy<typeof import('./where.ts') & typeof import('./check.ts')>();
+export const lazyConditions = new Lazy<
+  typeof import('./where.ts') & typeof import('./row-filter.ts')
+>();
 
 /** The keys to scan for a WHERE, and what their rows must satisfy. */
 export function planRowSelection(

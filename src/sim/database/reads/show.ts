@@ -2,13 +2,13 @@ import { ok, type Result } from '../../engine/result.ts';
 import type { Value } from '../ids.ts';
 import type { CatalogBody } from '../pages/page.ts';
 import type { ShowStatement } from '../statements/definition.ts';
+import { printColumnType } from '../statements/print-column-type.ts';
 import { printDdl, toCreateTable } from '../statements/print-definition.ts';
 import type { QueryResult } from '../statements/statement.ts';
 import type { Column, Table } from '../statements/table.ts';
-import { printColumnType } from '../statements/type-text.ts';
 import { toDisplayValue } from '../statements/typed-value.ts';
+import { findTable, resolveDatabase } from './catalog-lookup.ts';
 import { matchesLike } from './like.ts';
-import { findTable, resolveDatabase } from './plan.ts';
 
 /** What SHOW and DESCRIBE answer, from the catalogue alone. */
 export function executeShow(

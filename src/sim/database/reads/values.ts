@@ -1,5 +1,5 @@
 import type { QueryResult, SelectValues } from '../statements/statement.ts';
-import { type EvalContext, evaluateValueExpr } from './given.ts';
+import { type EvalContext, evaluateValueExpr } from './value-expr.ts';
 
 /** SELECT without a table, with what depends on the moment as it is now. */
 export const evaluateSelectValues = (

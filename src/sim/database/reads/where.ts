@@ -3,13 +3,13 @@ import type { Key, Value } from '../ids.ts';
 import type { ColumnType } from '../statements/column-type.ts';
 import { toComparableValue } from '../statements/column-value.ts';
 import { normalizeDateTime } from '../statements/date-text.ts';
+import { printColumnType } from '../statements/print-column-type.ts';
 import type { WhereCondition } from '../statements/select.ts';
 import type { Table } from '../statements/table.ts';
-import { printColumnType } from '../statements/type-text.ts';
-import type { RowFilter } from './check.ts';
+import { findColumnIndex } from './catalog-lookup.ts';
 import { comparisonKey, isCollated } from './collation.ts';
-import { findColumnIndex } from './plan.ts';
 import { isKeyBound, scanRangeFor } from './ranges.ts';
+import type { RowFilter } from './row-filter.ts';
 import type { KeyRange } from './tree.ts';
 
 /** A WHERE against one table: the keys to scan, and what their rows must satisfy. */

@@ -6,8 +6,8 @@ import type { Column } from './table.ts';
 /** All that the built-in workload does without: it gives whole numbers for BIGINT and short texts for VARCHAR. */
 export const lazyValueConversion = new Lazy<
   typeof import('./typed-value.ts') &
-    typeof import('./converted.ts') &
-    typeof import('./unconverted.ts')
+    typeof import('./coerce.ts') &
+    typeof import('./legacy-type-checks.ts')
 >();
 
 /** What a row keeps for a value as SQL writes it, or why the column cannot hold it. */

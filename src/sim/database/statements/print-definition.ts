@@ -1,8 +1,8 @@
 import type { ColumnType } from './column-type.ts';
 import type { AddedColumn, ColumnDefinition, CreateTable, DdlStatement } from './definition.ts';
-import { printIdentifier, printLiteral, printTableName } from './print-words.ts';
+import { printColumnType } from './print-column-type.ts';
+import { printIdentifier, printLiteral, printTableName } from './print-tokens.ts';
 import type { Column, Table } from './table.ts';
-import { printColumnType } from './type-text.ts';
 import { toDisplayValue } from './typed-value.ts';
 
 export function printDdl(statement: DdlStatement): string {

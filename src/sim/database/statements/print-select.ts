@@ -1,4 +1,4 @@
-import { printIdentifier, printLiteral, printTableName } from './print-words.ts';
+import { printIdentifier, printLiteral, printTableName } from './print-tokens.ts';
 import type {
   OrCondition,
   OrderByItem,

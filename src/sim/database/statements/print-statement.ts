@@ -5,7 +5,7 @@ import {
   printLiteral,
   printTableName,
   printValueExpr,
-} from './print-words.ts';
+} from './print-tokens.ts';
 import type { ComparisonOperator, RowSelection, Select, WhereCondition } from './select.ts';
 import type { Assignment, IsolationLevel, Statement } from './statement.ts';
 

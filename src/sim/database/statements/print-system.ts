@@ -1,5 +1,5 @@
 import { printSelect } from './print-select.ts';
-import { printAliasedValue, printIdentifier, printLiteral } from './print-words.ts';
+import { printAliasedValue, printIdentifier, printLiteral } from './print-tokens.ts';
 import type { DiskFaultTarget, FaultInjection, SystemStatement, SystemVariable } from './system.ts';
 
 export function printSystemStatement(statement: SystemStatement): string {

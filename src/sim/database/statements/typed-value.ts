@@ -10,9 +10,9 @@ import {
   TYPE_LIMITS,
 } from './column-type.ts';
 import { normalizeDate, normalizeDateTime } from './date-text.ts';
+import { validateLegacyComparison, validateLegacyValue } from './legacy-type-checks.ts';
+import { printColumnType } from './print-column-type.ts';
 import type { Column } from './table.ts';
-import { printColumnType } from './type-text.ts';
-import { validateLegacyComparison, validateLegacyValue } from './unconverted.ts';
 
 export { simTimeToDateTime } from './date-text.ts';
 

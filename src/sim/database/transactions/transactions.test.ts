@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import { submitStatement } from '../database.ts';
-import type { Statement } from '../statements/statement.ts';
 import {
   begin,
   commit,
@@ -12,7 +11,8 @@ import {
   rollback,
   select,
   update,
-} from '../world.testkit.ts';
+} from '../database-harness.testkit.ts';
+import type { Statement } from '../statements/statement.ts';
 
 const rowsOf = (world: DatabaseHarness, id: number, from: number, to: number): unknown => {
   const result = world.runOk(id, select(from, to));

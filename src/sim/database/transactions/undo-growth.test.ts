@@ -1,7 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { applyDelta, type PageDelta } from '../pages/delta.ts';
-import { emptyPage, type Page, type UndoEntry, undoBodyOf } from '../pages/page.ts';
-import { nextUndoSlot, undoChainPages, undoEntryAt } from '../pages/undo-chain.ts';
 import {
   begin,
   commit,
@@ -10,7 +7,10 @@ import {
   rollback,
   select,
   update,
-} from '../world.testkit.ts';
+} from '../database-harness.testkit.ts';
+import { applyDelta, type PageDelta } from '../pages/delta.ts';
+import { emptyPage, type Page, type UndoEntry, undoBodyOf } from '../pages/page.ts';
+import { nextUndoSlot, undoChainPages, undoEntryAt } from '../pages/undo-chain.ts';
 import { MAX_UNDO_ENTRIES, UNDO_LIMIT_ERROR } from './undo-space.ts';
 
 const growing = (undoLimit = MAX_UNDO_ENTRIES): DatabaseHarness =>

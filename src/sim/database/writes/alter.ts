@@ -2,7 +2,7 @@ import { err, ok, type Result } from '../../engine/result.ts';
 import type { Database } from '../database.ts';
 import type { Value } from '../ids.ts';
 import type { CatalogBody } from '../pages/page.ts';
-import { findTable } from '../reads/plan.ts';
+import { findTable } from '../reads/catalog-lookup.ts';
 import type { Session } from '../session.ts';
 import { isNumberType, isTextType } from '../statements/column-type.ts';
 import type { AddedColumn, AlterTable } from '../statements/definition.ts';

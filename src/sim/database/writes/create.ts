@@ -1,11 +1,11 @@
 import { formatList } from '../../../text/format.ts';
 import { type Database, databaseWith, withPhase, withSession } from '../database.ts';
 import { SYSTEM_TXN } from '../ids.ts';
-import { usesMysqlSemantics } from '../manual.ts';
+import { usesMysqlSemantics } from '../mysql-semantics.ts';
 import type { DraftRecord } from '../pages/delta.ts';
 import { CATALOG_PAGE } from '../pages/layout.ts';
 import type { CatalogBody } from '../pages/page.ts';
-import { resolveDatabase } from '../reads/plan.ts';
+import { resolveDatabase } from '../reads/catalog-lookup.ts';
 import type { GetPage } from '../reads/read-view.ts';
 import type { Session } from '../session.ts';
 import { isTextType } from '../statements/column-type.ts';
@@ -18,8 +18,8 @@ import {
   type StatementStep,
 } from '../transactions/mini-transaction.ts';
 import { failStatement, finishStatement, messageResult } from '../transactions/outcome.ts';
+import { allocatePages, onVolumeFull } from './page-allocator.ts';
 import { planCreateTable, validateName } from './plan-table.ts';
-import { allocatePages, onVolumeFull } from './space.ts';
 
 /**
  * CREATE or ALTER is a transaction of one mini-transaction: atomic without undo, its last record, the change to

@@ -10,7 +10,7 @@ import { SYSTEM_TXN } from '../ids.ts';
 import type { DraftRecord, PageDelta } from '../pages/delta.ts';
 import { CATALOG_PAGE } from '../pages/layout.ts';
 import type { CatalogBody } from '../pages/page.ts';
-import { findDatabase, findTable } from '../reads/plan.ts';
+import { findDatabase, findTable } from '../reads/catalog-lookup.ts';
 import type { GetPage } from '../reads/read-view.ts';
 import type { Session } from '../session.ts';
 import type { DropOrTruncate } from '../statements/definition.ts';
@@ -24,7 +24,7 @@ import {
   type StatementStep,
 } from '../transactions/mini-transaction.ts';
 import { failStatement, finishStatement, messageResult } from '../transactions/outcome.ts';
-import { allocatePages, onVolumeFull } from './space.ts';
+import { allocatePages, onVolumeFull } from './page-allocator.ts';
 
 /** What a removal concerns, and what is said of it. */
 interface RemovalPlan {

@@ -8,7 +8,7 @@ import {
   withSession,
 } from '../database.ts';
 import type { Row } from '../ids.ts';
-import { usesMysqlSemantics } from '../manual.ts';
+import { usesMysqlSemantics } from '../mysql-semantics.ts';
 import { MAX_LEAF_ROWS } from '../pages/page.ts';
 import { applySetClause } from '../reads/plan-set.ts';
 import type { GetPage } from '../reads/read-view.ts';
@@ -29,7 +29,7 @@ import {
   failStatement,
   finishStatement,
 } from '../transactions/outcome.ts';
-import { writeRow } from './change-row.ts';
+import { writeRow } from './write-row.ts';
 
 /** The built-in workload fills no leaf of the default volume. */
 export const lazyPageSplit = new Lazy<typeof import('./split.ts')>();

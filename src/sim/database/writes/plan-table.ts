@@ -1,10 +1,10 @@
 import { err, ok, type Result } from '../../engine/result.ts';
 import { type ColumnType, INTEGER_MAX_VALUES, TYPE_LIMITS } from '../statements/column-type.ts';
 import type { ColumnDefinition, CreateTable } from '../statements/definition.ts';
+import { LEGACY_MAX_VARCHAR_LENGTH } from '../statements/legacy-type-checks.ts';
+import { printColumnType } from '../statements/print-column-type.ts';
 import { type Column, isSameName, type Table } from '../statements/table.ts';
-import { printColumnType } from '../statements/type-text.ts';
 import { toStoredValue } from '../statements/typed-value.ts';
-import { LEGACY_MAX_VARCHAR_LENGTH } from '../statements/unconverted.ts';
 
 const MAX_NAME_LENGTH = 64;
 

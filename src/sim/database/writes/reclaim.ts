@@ -3,7 +3,7 @@ import type { DraftRecord } from '../pages/delta.ts';
 import { CATALOG_PAGE, groupOf, spaceMapPageOf, type VolumeLayout } from '../pages/layout.ts';
 import type { Page } from '../pages/page.ts';
 import { type GetPage, type PageMiss, pageMiss } from '../reads/read-view.ts';
-import { draftFreePages } from './space.ts';
+import { draftFreePages } from './page-allocator.ts';
 
 interface ReclaimStep {
   readonly kind: 'drafts';

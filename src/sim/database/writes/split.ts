@@ -17,7 +17,7 @@ import {
   onVolumeFull,
   type PageAllocation,
   type VolumeFull,
-} from './space.ts';
+} from './page-allocator.ts';
 
 type TreePage = BranchPage | LeafPage;
 

@@ -24,7 +24,7 @@ import {
   startMachine,
   type TransitionResult,
 } from './driver.ts';
-import { ruleAction } from './step.ts';
+import { ruleAction } from './rule-action.ts';
 
 const told = ({ snapshot, context, effects, accepted }: TransitionResult) => ({
   value: snapshot.value,

@@ -8,7 +8,7 @@ import {
   setup,
 } from 'xstate';
 import type { RuleResult } from '../effect.ts';
-import { protocolActions, ruleAction } from './step.ts';
+import { protocolActions, ruleAction } from './rule-action.ts';
 
 export interface TestContext {
   readonly n: number;

@@ -10,7 +10,7 @@ import {
   initialTransition,
 } from 'xstate';
 import { disarm, type Effect, type Message, NO_EFFECTS, type Rule } from '../effect.ts';
-import { ruleOfAction } from './step.ts';
+import { ruleOfAction } from './rule-action.ts';
 
 /** What one event did to one machine. `accepted` is false when the chart has no transition for it. */
 export interface TransitionResult {

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { createMachine } from 'xstate';
 import { createInterpretedDriver } from '../charts/driver.ts';
 import { arm, type Effect, type Message } from '../effect.ts';
-import type { Envelope, SimEvent } from '../happening.ts';
 import type { SystemModel, SystemTypes } from '../model.ts';
+import type { Envelope, SimEvent } from '../sim-event.ts';
 import { comparePositions } from '../time.ts';
 import { freezingDriver, kernelDigest, positionOf, toyModel } from '../toy.testkit.ts';
 import {

@@ -1,8 +1,8 @@
 import { setup } from 'xstate';
-import { protocolActions, ruleAction } from '../charts/step.ts';
+import { protocolActions, ruleAction } from '../charts/rule-action.ts';
 import { arm, type Delivery, type Effect, type RuleResult } from '../effect.ts';
-import type { SimEvent } from '../happening.ts';
 import type { SystemModel, SystemTypes } from '../model.ts';
+import type { SimEvent } from '../sim-event.ts';
 import { freezingDriver, type ToyAct, type ToySystem, toyModel } from '../toy.testkit.ts';
 import { Kernel } from './kernel.ts';
 

@@ -2,17 +2,17 @@ import { assert } from '../assert.ts';
 import { type ChartDriver, createCompiledDriver, startMachine } from '../charts/driver.ts';
 import { CowArray } from '../containers/cow-array.ts';
 import type { ActorId, Effect, Message, Note, TimerDelay } from '../effect.ts';
-import type { Envelope, SimEvent } from '../happening.ts';
 import type { InterventionResult, SystemModel, SystemTypes } from '../model.ts';
-import { deriveRandom, mixHash, randomAt, randomIntBelow } from '../random/chance.ts';
-import { ActorDirectory, type ActorEntry, type ActorLink } from '../random/directory.ts';
+import { ActorDirectory, type ActorEntry, type ActorLink } from '../random/actor-directory.ts';
+import { deriveRandom, mixHash, randomAt, randomIntBelow } from '../random/keyed-random.ts';
+import type { Envelope, SimEvent } from '../sim-event.ts';
 import { LoopLimitError, MAX_EVENTS_PER_INSTANT, StallError } from '../stall.ts';
 import type { Micros, Position } from '../time.ts';
-import { type ArmedTimer, NO_TIMERS, withoutTimer, withTimer } from './armed.ts';
-import { ReusableBuffer } from './gathered.ts';
+import { type ArmedTimer, NO_TIMERS, withoutTimer, withTimer } from './armed-timers.ts';
 import type { Actor, Keyframe } from './keyframe.ts';
 import { mixNoteIntoHash } from './note-hash.ts';
 import { EnvelopeQueue, type QueuedEnvelope } from './queue.ts';
+import { ReusableBuffer } from './reusable-buffer.ts';
 
 const EXTERNAL_SENDER: ActorId = 'outside';
 

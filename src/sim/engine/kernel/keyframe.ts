@@ -1,7 +1,7 @@
 import type { AnyMachineSnapshot, AnyStateMachine } from 'xstate';
 import type { CowArraySnapshot } from '../containers/cow-array.ts';
 import type { Position } from '../time.ts';
-import type { ArmedTimer } from './armed.ts';
+import type { ArmedTimer } from './armed-timers.ts';
 import type { QueuedEnvelope } from './queue.ts';
 
 /** A running actor: where its chart is, what it knows, and which of its timers are armed. */

@@ -1,5 +1,5 @@
 import type { Note } from '../effect.ts';
-import { mixHash } from '../random/chance.ts';
+import { mixHash } from '../random/keyed-random.ts';
 
 /** Folds a note's numbers into a hash: LSNs, counts and times, whatever the note has. */
 export function mixNoteIntoHash(hash: number, note: Note): number {

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Message } from '../effect.ts';
-import type { Envelope } from '../happening.ts';
+import type { Envelope } from '../sim-event.ts';
 import { EnvelopeQueue } from './queue.ts';
 
 const flight = (atUs: number, order: number): Envelope<Message> => ({

@@ -1,6 +1,6 @@
 import type { Message } from '../effect.ts';
-import type { Envelope } from '../happening.ts';
-import type { ActorLink } from '../random/directory.ts';
+import type { ActorLink } from '../random/actor-directory.ts';
+import type { Envelope } from '../sim-event.ts';
 import type { Micros } from '../time.ts';
 
 /** What a queue orders by. */

@@ -4,7 +4,7 @@ import {
   HOP_LATENCIES,
   inverseNormalCdf,
 } from '../../../../scripts/tables/latency-tables.ts';
-import { hashText, randomAt } from './chance.ts';
+import { hashText, randomAt } from './keyed-random.ts';
 import { LATENCY_TABLES, type LatencyTableName } from './latency-tables.ts';
 import { QUANTILE_COUNT, sampleDurationUs } from './quantiles.ts';
 

@@ -1,6 +1,6 @@
 import { setup } from 'xstate';
-import type { RunSessionTimer } from '../../database/turn.ts';
-import { protocolActions, ruleAction } from '../../engine/charts/step.ts';
+import type { RunSessionTimer } from '../../database/schedule-session.ts';
+import { protocolActions, ruleAction } from '../../engine/charts/rule-action.ts';
 import { type Delivery, disarm, type RuleResult } from '../../engine/effect.ts';
 import type { Signal, SignalDelivery } from '../../engine/signal.ts';
 import type {

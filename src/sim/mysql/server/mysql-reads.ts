@@ -1,7 +1,7 @@
+import { admitToCache } from '../../database/apply-mtr.ts';
 import type { PageNo, SessionId } from '../../database/ids.ts';
-import { admitToCache } from '../../database/install.ts';
 import { peekPage } from '../../database/pages/page-cache.ts';
-import { scheduleSession } from '../../database/turn.ts';
+import { scheduleSession } from '../../database/schedule-session.ts';
 import { type Delivery, type Effect, type RuleResult, send } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import { signal } from '../../engine/signal.ts';

@@ -4,8 +4,8 @@ import { applyDelta, type RecordWithLsn } from '../../database/pages/delta.ts';
 import { CATALOG_PAGE } from '../../database/pages/layout.ts';
 import type { Page } from '../../database/pages/page.ts';
 import { listUndoPages, recoverOpenTransactions } from '../../database/recovery.ts';
+import { scheduleSession } from '../../database/schedule-session.ts';
 import { forEachEntry, get, put } from '../../database/sorted-map.ts';
-import { scheduleSession } from '../../database/turn.ts';
 import {
   arm,
   type Delivery,

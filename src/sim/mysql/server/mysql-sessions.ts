@@ -1,4 +1,5 @@
 import { advanceStatement, armLockWaitTimeout } from '../../database/advance.ts';
+import { applyMtr } from '../../database/apply-mtr.ts';
 import {
   databaseWith,
   hasActiveStatement,
@@ -6,12 +7,11 @@ import {
   submitStatement,
 } from '../../database/database.ts';
 import type { SessionId } from '../../database/ids.ts';
-import { applyMtr } from '../../database/install.ts';
 import { peekPage } from '../../database/pages/page-cache.ts';
 import { oldestReadPoint, purgeStep } from '../../database/purge.ts';
+import { type RunSessionTimer, scheduleSession } from '../../database/schedule-session.ts';
 import { get } from '../../database/sorted-map.ts';
 import type { StatementProgress } from '../../database/transactions/mini-transaction.ts';
-import { type RunSessionTimer, scheduleSession } from '../../database/turn.ts';
 import { arm, type Delivery, type Effect, type RuleResult } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import { signal } from '../../engine/signal.ts';

@@ -1,5 +1,5 @@
 import { runnableSessions } from '../../database/advance.ts';
-import { scheduleSession } from '../../database/turn.ts';
+import { scheduleSession } from '../../database/schedule-session.ts';
 import type { Effect } from '../../engine/effect.ts';
 import type { MysqlInstance } from './mysql.ts';
 

@@ -1,8 +1,8 @@
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
 import { seconds } from '../../../sim/engine/time.ts';
-import type { SeededRng } from '../dice.ts';
 import * as f from '../faults.ts';
+import type { SeededRng } from '../seeded-rng.ts';
 import type { FaultProfile } from './profile.ts';
 
 const table = { database: 'shop', table: 'orders' } as const;

@@ -3,8 +3,8 @@ import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import { INITIAL_WRITER_ID } from '../../../sim/aurora/volume/topology.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
 import type { DiskFaultTarget, FaultInjection } from '../../../sim/database/statements/system.ts';
-import type { SeededRng } from '../dice.ts';
 import * as f from '../faults.ts';
+import type { SeededRng } from '../seeded-rng.ts';
 import type { FaultProfile } from './profile.ts';
 
 /** Sessions of their own: others may be waiting for a row. */

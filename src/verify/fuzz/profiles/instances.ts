@@ -8,7 +8,7 @@ import {
   failSegmentHosts,
   NO_OVERRIDES,
   type TimedActs,
-} from './profile-parts.ts';
+} from './profile-helpers.ts';
 
 /** Trouble with whoever writes and reads: F9 to F12. */
 export const INSTANCE_PROFILES: readonly FaultProfile[] = [

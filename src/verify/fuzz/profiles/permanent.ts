@@ -2,8 +2,8 @@ import type { Act } from '../../../sim/aurora/intervention.ts';
 import { AZS } from '../../../sim/aurora/volume/topology.ts';
 import { millis } from '../../../sim/engine/time.ts';
 import type { ClusterOverrides } from '../cluster.ts';
-import type { SeededRng } from '../dice.ts';
 import * as f from '../faults.ts';
+import type { SeededRng } from '../seeded-rng.ts';
 import type { FaultProfile } from './profile.ts';
 
 /** Short repair rounds keep these runs short, since most of them end with a repair. */

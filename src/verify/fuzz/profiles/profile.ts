@@ -3,8 +3,8 @@ import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import { RULES_REQUIRING_DURABILITY } from '../../client-history/rules.ts';
 import type { ClusterOverrides } from '../cluster.ts';
-import type { SeededRng } from '../dice.ts';
 import type { FaultGenerator } from '../faults.ts';
+import type { SeededRng } from '../seeded-rng.ts';
 
 /** What nobody claims when a group has lost what only the backup has. */
 export const INVARIANTS_BROKEN_BY_DATA_LOSS: readonly string[] = [

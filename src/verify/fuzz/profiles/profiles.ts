@@ -1,8 +1,8 @@
 import * as f from '../faults.ts';
-import { TARGETED_PROFILES } from './aimed.ts';
 import { FORWARDING_PROFILE } from './forwarding.ts';
 import { FAULT_INJECTION_PROFILE } from './injection.ts';
 import { INSTANCE_PROFILES } from './instances.ts';
+import { MAINTENANCE_PROFILES } from './maintenance.ts';
 import { WRITER_PATCH_PROFILE } from './patch.ts';
 import { PERMANENT_FAULT_PROFILES } from './permanent.ts';
 import type { FaultProfile } from './profile.ts';
@@ -13,7 +13,7 @@ import { SCHEMA_CHANGE_PROFILE } from './schemas.ts';
 import { SINGLE_FAULT_PROFILE } from './single-fault.ts';
 import { STORAGE_PROFILES } from './storage.ts';
 import { TABLE_DDL_PROFILE } from './tables.ts';
-import { MAINTENANCE_PROFILES } from './upkeep.ts';
+import { TARGETED_PROFILES } from './targeted.ts';
 import { USER_SESSION_PROFILES } from './users/user-profiles.ts';
 
 /** Every kind of trouble by itself, in the order of the fault matrix. */

@@ -12,10 +12,10 @@ import {
 } from '../../../sim/aurora/volume/topology.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
 import { millis } from '../../../sim/engine/time.ts';
-import type { SeededRng } from '../dice.ts';
 import * as f from '../faults.ts';
+import type { SeededRng } from '../seeded-rng.ts';
 import type { FaultProfile } from './profile.ts';
-import { actsAtPermille, type TimedActs } from './profile-parts.ts';
+import { actsAtPermille, type TimedActs } from './profile-helpers.ts';
 
 const RARE_TIMINGS_PROFILE: FaultProfile = {
   id: 'odd-moments',

@@ -3,8 +3,8 @@ import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import { CLUSTER_ENDPOINT } from '../../../sim/aurora/volume/topology.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
 import { seconds } from '../../../sim/engine/time.ts';
-import type { SeededRng } from '../dice.ts';
 import * as f from '../faults.ts';
+import type { SeededRng } from '../seeded-rng.ts';
 import type { FaultProfile } from './profile.ts';
 
 /** The table of the built-in workload. */

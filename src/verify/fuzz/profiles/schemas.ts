@@ -2,8 +2,8 @@ import type { Act } from '../../../sim/aurora/intervention.ts';
 import { CLUSTER_ENDPOINT } from '../../../sim/aurora/volume/topology.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
-import type { SeededRng } from '../dice.ts';
 import * as f from '../faults.ts';
+import type { SeededRng } from '../seeded-rng.ts';
 import type { FaultProfile } from './profile.ts';
 
 /** The table of the built-in workload. */

@@ -1,6 +1,6 @@
 import * as f from '../faults.ts';
 import { type FaultProfile, INVARIANTS_BROKEN_BY_DATA_LOSS } from './profile.ts';
-import { crashZonePlusHosts, failSegmentHosts, NO_OVERRIDES } from './profile-parts.ts';
+import { crashZonePlusHosts, failSegmentHosts, NO_OVERRIDES } from './profile-helpers.ts';
 
 /** Trouble with storage and what carries its messages: F1 to F8, in the order of the fault matrix. */
 export const STORAGE_PROFILES: readonly FaultProfile[] = [

@@ -1,7 +1,7 @@
 import { INITIAL_WRITER_ID } from '../../../sim/aurora/volume/topology.ts';
 import type { Statement } from '../../../sim/database/statements/statement.ts';
-import type { SeededRng } from '../dice.ts';
 import * as f from '../faults.ts';
+import type { SeededRng } from '../seeded-rng.ts';
 import type { FaultProfile } from './profile.ts';
 
 const TABLE_NAMES = ['orders', 'left', 'right'] as const;

@@ -6,7 +6,10 @@ import {
   questionNumber,
 } from '../../../lessons/questions/names.ts';
 import type { QuestionCaption } from '../../../lessons/questions/question.ts';
-import { QUESTION_SUMMARIES, questionScreenTitle } from '../../../lessons/questions/words.ts';
+import {
+  QUESTION_SUMMARIES,
+  questionScreenTitle,
+} from '../../../lessons/questions/question-text.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import landingStyles from '../simple.module.css';
 import styles from './questions.module.css';

@@ -1,7 +1,13 @@
 import { createButton, createElement, createIcon, createSvg } from '../../../graphics/host/dom.ts';
-import { findNearestInDirection, isArrowKey } from '../../../graphics/scene/drawing/neighbour.ts';
+import {
+  findNearestInDirection,
+  isArrowKey,
+} from '../../../graphics/scene/drawing/spatial-navigation.ts';
 import type { QuestionName, QuestionScreenName } from '../../../lessons/questions/names.ts';
-import { QUESTION_SUMMARIES, questionScreenTitle } from '../../../lessons/questions/words.ts';
+import {
+  QUESTION_SUMMARIES,
+  questionScreenTitle,
+} from '../../../lessons/questions/question-text.ts';
 import landingStyles from '../simple.module.css';
 import { createQuestionGlyph } from './glyphs.ts';
 import styles from './question-list.module.css';

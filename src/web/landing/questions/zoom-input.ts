@@ -1,4 +1,4 @@
-import type { Point } from '../../../graphics/scene/drawing/display.ts';
+import type { Point } from '../../../graphics/scene/drawing/display-list.ts';
 
 /** Closer, or farther, at a place on the stage. */
 export type ZoomHandler = (direction: 1 | -1, at: Point | null) => void;

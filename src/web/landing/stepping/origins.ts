@@ -2,17 +2,17 @@ import {
   findRecordSource,
   findStatementForRecord,
 } from '../../../analysis/history/record-origin.ts';
-import type { LifecycleTracker } from '../../../app/reading/tales.ts';
+import type { LifecycleTracker } from '../../../app/selectors/lifecycle-tracker.ts';
 import type { HitTarget } from '../../../graphics/scene/drawing/picture.ts';
-import type { LandingLayout } from '../../../graphics/scene/landing/layout.ts';
-import { pageRect, rowRects } from '../../../graphics/scene/landing/page.ts';
-import { cardLogRect } from '../../../graphics/scene/landing/plate.ts';
-import type { LandingMoment } from '../../../graphics/scene/landing/simple-moment.ts';
+import type { LandingMoment } from '../../../graphics/scene/landing/landing-moment.ts';
 import {
   recentLsnsOf,
   segmentCardRect,
   segmentsInSlotOrder,
-} from '../../../graphics/scene/landing/simple-scene.ts';
+} from '../../../graphics/scene/landing/landing-scene.ts';
+import type { LandingLayout } from '../../../graphics/scene/landing/layout.ts';
+import { cardLogRect } from '../../../graphics/scene/landing/node-card.ts';
+import { pageRect, rowRects } from '../../../graphics/scene/landing/page.ts';
 import type { SegmentView } from '../../../sim/aurora/view/view.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
 

@@ -1,15 +1,15 @@
-import type { PageReadLifecycle } from '../../../analysis/history/page-tale.ts';
-import type { WriteLifecycle } from '../../../analysis/history/write-tale.ts';
-import { tallyAcks } from '../../../graphics/scene/landing/tally.ts';
+import type { PageReadLifecycle } from '../../../analysis/history/page-read-lifecycle.ts';
+import type { WriteLifecycle } from '../../../analysis/history/write-lifecycle.ts';
+import { tallyAcks } from '../../../graphics/scene/landing/ack-tally.ts';
 import {
   currentWriter,
   findInstanceView,
   isActiveWriter,
-} from '../../../status/components/machines.ts';
+} from '../../../status/components/nodes.ts';
 import { capitalize, plural, spellCount, spellNumber } from '../../../text/format.ts';
-import type { LandingState } from '../read-moment.ts';
-import type { Caption } from '../sentence.ts';
-import { isLifecycleComplete } from '../steps.ts';
+import type { Caption } from '../landing-caption.ts';
+import type { LandingState } from '../landing-state.ts';
+import { isLifecycleComplete } from '../lifecycle-stages.ts';
 
 function statementKindText({ text }: WriteLifecycle): string {
   const verb = /^\s*(INSERT|UPDATE|DELETE)\b/i.exec(text)?.[1]?.toUpperCase() ?? 'write';

@@ -1,12 +1,12 @@
 /** Everything that only stepping through a write needs. Loaded on demand, to keep it out of the first script. */
 
-import type { LifecycleTracker } from '../../../app/reading/tales.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
+import type { LifecycleTracker } from '../../../app/selectors/lifecycle-tracker.ts';
 import { drawPage } from '../../../graphics/scene/landing/page.ts';
-import type { LandingState } from '../read-moment.ts';
+import type { LandingState } from '../landing-state.ts';
 import { describeRecordOrigin, recordOriginTargets } from './origins.ts';
 import { stepCaption } from './step-captions.ts';
-import { isWriteStuck, StepController } from './walk.ts';
+import { isWriteStuck, StepController } from './step-controller.ts';
 
 /** What the playback bar shows while the user steps. */
 export interface StepProgress {

@@ -1,9 +1,9 @@
-import type { WriteMilestone } from '../../../app/reading/moment-of.ts';
+import type { WriteMilestone } from '../../../app/selectors/milestone-position.ts';
 import type { EntityRef } from '../../../app/store/app-store.ts';
-import type { ActionTargetKind } from '../../../scenario/acts/act-kind.ts';
+import type { ActionTargetKind } from '../../../scenario/acts/act-definition.ts';
 import { ACTION_PROVIDERS } from '../../../scenario/acts/acts.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
-import { findHostView } from '../../../status/components/machines.ts';
+import { findHostView } from '../../../status/components/nodes.ts';
 import { type MenuAction, powerMenuAction, toMenuAction } from './power-action.ts';
 import { findSegment, findSegments } from './segments.ts';
 

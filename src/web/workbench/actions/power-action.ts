@@ -1,13 +1,13 @@
-import type { WriteMilestone } from '../../../app/reading/moment-of.ts';
+import type { WriteMilestone } from '../../../app/selectors/milestone-position.ts';
 import type { EntityRef } from '../../../app/store/app-store.ts';
-import type { Action, ActionProvider } from '../../../scenario/acts/act-kind.ts';
+import type { Action, ActionProvider } from '../../../scenario/acts/act-definition.ts';
 import { ACTION_PROVIDERS } from '../../../scenario/acts/acts.ts';
+import { clickActionFor } from '../../../scenario/acts/click-action.ts';
 import {
   togglePartitionAction,
   toggleZonePartitionAction,
 } from '../../../scenario/acts/network.ts';
 import { killOrRestartAction, killOrRestartZoneAction } from '../../../scenario/acts/power.ts';
-import { clickActionFor } from '../../../scenario/acts/press.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { findZoneView } from '../../../status/components/zones.ts';

@@ -1,6 +1,6 @@
 import type { ClusterView, SegmentView } from '../../../sim/aurora/view/view.ts';
 import type { SegmentId } from '../../../sim/aurora/volume/topology.ts';
-import { segmentStatus } from '../../../status/components/copies.ts';
+import { segmentStatus } from '../../../status/components/segments.ts';
 
 /** How a copy stands, and how much of it there is while it is being filled. */
 export function segmentStatusText(view: ClusterView, segment: SegmentView): string {

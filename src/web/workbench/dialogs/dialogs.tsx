@@ -2,7 +2,7 @@ import type { ComponentType } from 'react';
 import { ErrorBoundary } from 'react-error-boundary';
 import type { DialogName } from '../../../app/store/app-store.ts';
 import { useAppState, usePage } from '../hooks/page.ts';
-import { lazyComponent } from '../kit/later.tsx';
+import { lazyComponent } from '../kit/lazy-component.tsx';
 
 const DIALOGS: Readonly<Record<DialogName, ComponentType>> = {
   help: lazyComponent(async () => (await import('./help.tsx')).HelpDialog),
@@ -16,7 +16,7 @@ const DIALOGS: Readonly<Record<DialogName, ComponentType>> = {
   about: lazyComponent(async () => (await import('./about.tsx')).AboutDialog),
   palette: lazyComponent(async () => (await import('./palette/palette.tsx')).PaletteDialog),
   chart: lazyComponent(
-    async () => (await import('../inspector/chart/whole-chart.tsx')).FullChartDialog,
+    async () => (await import('../inspector/chart/full-chart-dialog.tsx')).FullChartDialog,
   ),
   'raw-link': lazyComponent(async () => (await import('./raw-link.tsx')).RawLinkDialog),
 };

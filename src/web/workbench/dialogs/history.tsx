@@ -4,7 +4,7 @@ import { endOfInstant } from '../../../sim/engine/time.ts';
 import { capitalize, formatCount } from '../../../text/format.ts';
 import { usePage, useRunSummary } from '../hooks/page.ts';
 import { Dialog } from '../kit/dialog.tsx';
-import { listTimelineLandmarks } from '../playback/track-words.ts';
+import { listTimelineLandmarks } from '../playback/timeline-text.ts';
 import styles from './history.module.css';
 
 /** The ways this run has gone: futures that were left, what was done and undone, and its moments to go to. */

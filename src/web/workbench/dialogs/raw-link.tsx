@@ -1,7 +1,7 @@
 import { useAppState } from '../hooks/page.ts';
 import { Button } from '../kit/button.tsx';
 import { Dialog } from '../kit/dialog.tsx';
-import { CopyField, useClipboard } from './share/copying.tsx';
+import { CopyField, useClipboard } from './share/clipboard.tsx';
 
 /** A link that could not be opened, as it came. */
 export function RawLinkDialog() {

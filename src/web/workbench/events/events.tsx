@@ -1,6 +1,6 @@
 import { useAppState, useCommand, usePage, useRunSummary } from '../hooks/page.ts';
 import { Button } from '../kit/button.tsx';
-import { EventFilterBar } from './event-filter-line.tsx';
+import { EventFilterBar } from './event-filter-bar.tsx';
 import { EventList } from './event-list.tsx';
 import styles from './events.module.css';
 

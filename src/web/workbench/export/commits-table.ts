@@ -1,10 +1,10 @@
-import type { AckedCommit } from '../../../analysis/history/commits/answered-commits.ts';
+import type { AckedCommit } from '../../../analysis/history/commits/acked-commits.ts';
 import { MetricsHistory } from '../../../analysis/history/metrics/metrics-history.ts';
-import { IncrementalRunReader } from '../../../app/reading/run-reader.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
+import { IncrementalRunReader } from '../../../app/selectors/run-reader.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { formatCount } from '../../../text/format.ts';
-import type { ExportedTable } from './table-text.ts';
+import type { ExportedTable } from './table-formats.ts';
 
 const ACK_NUMBERS = [1, 2, 3, 4, 5, 6] as const;
 

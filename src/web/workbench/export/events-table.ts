@@ -1,9 +1,9 @@
-import { EventNarrator } from '../../../app/feeds/telling.ts';
+import { EventNarrator } from '../../../app/feeds/event-narrator.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import { narrateEvent } from '../../../sim/aurora/narration/narrate.ts';
 import type { LsnRange } from '../../../sim/aurora/volume/record.ts';
 import { formatNumber } from '../../../text/format.ts';
-import type { ExportedTable } from './table-text.ts';
+import type { ExportedTable } from './table-formats.ts';
 
 const COLUMNS: ExportedTable['columns'] = [
   { key: 'event', heading: 'Event (number in the run)' },

@@ -1,11 +1,14 @@
 import { createTextMeasurer } from '../../../graphics/render/measure.ts';
 import { renderPng } from '../../../graphics/render/png.ts';
 import { renderFigureSvg } from '../../../graphics/render/svg-painter.ts';
-import { buildExportFigure, type ExportFigure } from '../../../graphics/scene/drawing/plate.ts';
+import {
+  buildExportFigure,
+  type ExportFigure,
+} from '../../../graphics/scene/drawing/export-figure.ts';
 import type { Theme } from '../../../graphics/scene/theme/palettes.ts';
 import type { PageServices } from '../hooks/page.ts';
-import { buildLegendRows } from './legend-of.ts';
-import { currentExportCaption } from './words-now.ts';
+import { currentExportCaption } from './export-caption.ts';
+import { buildLegendRows } from './legend.ts';
 
 interface PictureExportOptions {
   readonly theme: Theme;

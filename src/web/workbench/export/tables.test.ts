@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { createPausedTestApp } from '../../../app/app.testkit.ts';
-import { buildCostTable } from './bill-table.ts';
 import { buildCommitsTable } from './commits-table.ts';
+import { buildCostTable } from './cost-table.ts';
 import { buildEventsTable } from './events-table.ts';
-import type { ExportedTable } from './table-text.ts';
+import type { ExportedTable } from './table-formats.ts';
 
 const LINK = 'https://example.test/#v1';
 

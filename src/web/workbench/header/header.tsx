@@ -4,8 +4,8 @@ import { VIEW_TABS } from '../../../app/store/views.ts';
 import { useAppState, useCommand, usePage, useRunSummary } from '../hooks/page.ts';
 import { useMediaQuery } from '../hooks/use-media.ts';
 import { Button, IconButton } from '../kit/button.tsx';
-import { Logo } from '../kit/glyphs/mark.tsx';
-import { LazyPopupTrigger, lazyPopup } from '../kit/opens-later.tsx';
+import { Logo } from '../kit/glyphs/logo.tsx';
+import { LazyPopupTrigger, lazyPopup } from '../kit/lazy-popup.tsx';
 import { Tab, TabList } from '../kit/tabs.tsx';
 import styles from './header.module.css';
 

@@ -1,11 +1,11 @@
 import type { AppServices } from '../../../app/app.ts';
-import { showScenarioDescription } from '../../../app/browser/description.ts';
-import { notifyAdjustedSettings } from '../../../app/url/link.ts';
+import { showScenarioDescription } from '../../../app/browser/scenario-description.ts';
+import { notifyAdjustedSettings } from '../../../app/url/link-sync.ts';
 import { parseScenarioFile, serializeScenarioFile } from '../../../scenario/files/file.ts';
 import { decodeFileText, MAX_FILE_BYTES } from '../../../scenario/files/file-text.ts';
 import { newerEngineWarning } from '../../../scenario/links/link.ts';
 import { downloadText } from '../export/download.ts';
-import { LINK_COLUMN_HEADER } from '../export/table-text.ts';
+import { LINK_COLUMN_HEADER } from '../export/table-formats.ts';
 
 type FileOpenContext = Pick<AppServices, 'player' | 'store' | 'sqlRunner' | 'questions'>;
 

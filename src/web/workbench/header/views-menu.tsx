@@ -3,8 +3,8 @@ import type { ReactElement } from 'react';
 import { isViewTab, VIEW_TABS } from '../../../app/store/views.ts';
 import { useAppState, usePage } from '../hooks/page.ts';
 import { useMediaQuery } from '../hooks/use-media.ts';
+import { AutoOpenMenu } from '../kit/auto-open-menu.tsx';
 import styles from '../kit/menu.module.css';
-import { AutoOpenMenu } from '../kit/opened-menu.tsx';
 
 /** The ways to look at the run; on a phone also what it is. */
 export function ViewsMenu({ trigger }: { readonly trigger: ReactElement }) {

@@ -5,7 +5,7 @@ import type { Command } from '../../../app/commands/command.ts';
 import type { AppState, PlayerSummary } from '../../../app/store/app-store.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import type { PrerenderedPicture } from '../painting/cluster-picture.ts';
-import type { ViewExportRegistry } from './offer.ts';
+import type { ViewExportRegistry } from './view-export.ts';
 
 /** Everything behind the page, made once in `start.ts`, and what was drawn before there was a page. */
 export interface PageServices extends AppServices {

@@ -1,4 +1,4 @@
-import { isClickToKillActive } from '../../../app/store/look.ts';
+import { isClickToKillActive } from '../../../app/store/ui-state.ts';
 import { useAppState } from './page.ts';
 
 /** Whether a click on the picture in sight kills. */

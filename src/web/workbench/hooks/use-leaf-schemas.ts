@@ -1,4 +1,4 @@
-import { type LeafSchemaVersion, leafSchemaVersions } from '../../../app/reading/leaf-schemas.ts';
+import { type LeafSchemaVersion, leafSchemaVersions } from '../../../app/selectors/leaf-schemas.ts';
 import { usePage } from './page.ts';
 
 /** The leaves of altered tables at the present moment. */

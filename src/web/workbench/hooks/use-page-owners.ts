@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import type { GroupPages, PageOwnerIndex } from '../../../analysis/history/fleet/page-owners.ts';
-import { PageOwnersReader } from '../../../app/reading/page-owners-reader.ts';
+import { PageOwnersReader } from '../../../app/selectors/page-owners-reader.ts';
 import { usePage } from './page.ts';
 
 /** Whose the pages of a group are. */

@@ -1,7 +1,7 @@
+import { previewableAct } from '../action-preview/previewable-act.ts';
+import { useActionPreview } from '../action-preview/use-action-preview.ts';
 import type { MenuAction } from '../actions/power-action.ts';
-import { previewableAct } from '../foresight/foreseeable.ts';
-import { useActionPreview } from '../foresight/use-foresight.ts';
-import { useRunMenuAction } from '../hooks/use-perform.ts';
+import { useRunMenuAction } from '../hooks/use-run-action.ts';
 import { Button } from '../kit/button.tsx';
 
 /** How much a button of an action stands out. */

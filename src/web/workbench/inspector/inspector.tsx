@@ -1,10 +1,10 @@
 import { useAppState, useClusterView } from '../hooks/page.ts';
-import { lazyComponent } from '../kit/later.tsx';
+import { lazyComponent } from '../kit/lazy-component.tsx';
 import styles from './inspector.module.css';
-import { VolumeSummary } from './the-volume.tsx';
+import { VolumeSummary } from './volume-summary.tsx';
 
 const LazySelectionInspector = lazyComponent(
-  async () => (await import('./selected.tsx')).SelectionInspector,
+  async () => (await import('./selection-inspector.tsx')).SelectionInspector,
   VolumeSummary,
 );
 

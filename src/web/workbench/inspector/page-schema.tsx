@@ -2,7 +2,7 @@ import type { PageNo } from '../../../sim/database/ids.ts';
 import { schemaVersionOf } from '../../../sim/database/statements/schema.ts';
 import { formatList } from '../../../text/format.ts';
 import { useLeafSchemas } from '../hooks/use-leaf-schemas.ts';
-import { KeyFigures } from './facts/figures.tsx';
+import { KeyFigures } from './facts/key-figures.tsx';
 import styles from './inspector.module.css';
 
 /** Of a leaf of an altered table: whether it has followed, and how many others have. */

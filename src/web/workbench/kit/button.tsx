@@ -1,7 +1,7 @@
 import type { LucideIcon } from 'lucide-react';
 import { type ComponentProps, memo } from 'react';
 import styles from './button.module.css';
-import { classNames } from './classes.ts';
+import { classNames } from './class-names.ts';
 
 type ButtonKind = 'plain' | 'primary' | 'danger' | 'quiet';
 

@@ -3,7 +3,7 @@ import { Dialog as Radix } from 'radix-ui';
 import { type ReactNode, useState } from 'react';
 import { usePage } from '../hooks/page.ts';
 import { IconButton } from './button.tsx';
-import { classNames } from './classes.ts';
+import { classNames } from './class-names.ts';
 import styles from './dialog.module.css';
 
 interface FrameProps {

@@ -1,4 +1,4 @@
-import { formatShortDuration } from '../../../graphics/scene/drawing/amount-words.ts';
+import { formatShortDuration } from '../../../graphics/scene/drawing/quantity-text.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 
 /** LSNs are names, not amounts: digits without separators. */

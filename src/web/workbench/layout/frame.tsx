@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { useAppState } from '../hooks/page.ts';
-import { useLayoutMode } from '../hooks/use-arrangement.ts';
+import { useLayoutMode } from '../hooks/use-layout-mode.ts';
 import { useOpenPanel } from '../hooks/use-panel.ts';
 import { RegionErrorBoundary } from '../kit/region-boundary.tsx';
 import styles from './frame.module.css';

@@ -1,10 +1,10 @@
 import type { ComponentType } from 'react';
 import type { PanelName } from '../../../app/store/storage.ts';
 import { usePage } from '../hooks/page.ts';
-import { useLayoutMode } from '../hooks/use-arrangement.ts';
+import { useLayoutMode } from '../hooks/use-layout-mode.ts';
 import { useOpenPanel } from '../hooks/use-panel.ts';
 import { Inspector } from '../inspector/inspector.tsx';
-import { lazyComponent } from '../kit/later.tsx';
+import { lazyComponent } from '../kit/lazy-component.tsx';
 import { RegionErrorBoundary } from '../kit/region-boundary.tsx';
 import { Tab, TabList } from '../kit/tabs.tsx';
 import { PanelSplitter } from './panel-splitter.tsx';
@@ -14,7 +14,7 @@ const EventsPanel = lazyComponent(async () => (await import('../events/events.ts
 const SqlConsole = lazyComponent(
   async () => (await import('../sql-console/sql-console.tsx')).SqlConsole,
 );
-const Story = lazyComponent(async () => (await import('../story/story.tsx')).StoryPanel);
+const Story = lazyComponent(async () => (await import('../story/story-panel.tsx')).StoryPanel);
 
 interface Panel {
   readonly id: PanelName;

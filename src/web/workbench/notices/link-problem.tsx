@@ -1,9 +1,9 @@
 import { RotateCw } from 'lucide-react';
-import { browserUrl } from '../../../app/url/browser-address.ts';
+import { browserUrl } from '../../../app/url/browser-url.ts';
 import { useAppState, usePage } from '../hooks/page.ts';
 import { Button } from '../kit/button.tsx';
 import { CopyTextButton } from '../kit/copy-details.tsx';
-import { Logo } from '../kit/glyphs/mark.tsx';
+import { Logo } from '../kit/glyphs/logo.tsx';
 import { reloadPage } from '../offline/reload-page.ts';
 import styles from './link-problem.module.css';
 

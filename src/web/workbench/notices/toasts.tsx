@@ -1,8 +1,8 @@
 import { useAppState, useRunSummary } from '../hooks/page.ts';
-import { useInlineUndoToast } from '../hooks/use-done-below.ts';
-import { lazyComponent } from '../kit/later.tsx';
-import { UpdateNotice } from './newer.tsx';
+import { useInlineUndoToast } from '../hooks/use-inline-undo-toast.ts';
+import { lazyComponent } from '../kit/lazy-component.tsx';
 import styles from './toasts.module.css';
+import { UpdateNotice } from './update-notice.tsx';
 
 const Toast = lazyComponent(async () => (await import('../panels.tsx')).ToastNotice);
 const OlderEngineNotice = lazyComponent(

@@ -1,8 +1,10 @@
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import { PictureHost } from '../../../graphics/host/picture-host.ts';
 import { createCrossFade } from '../../../graphics/render/cross-fade.ts';
-import type { DisplayItem, Scene } from '../../../graphics/scene/drawing/display.ts';
-import { DEFAULT_DISPLAY_OPTIONS } from '../../../graphics/scene/drawing/look.ts';
+import { createClusterSceneBuilder } from '../../../graphics/scene/cluster/cluster-scene.ts';
+import { hitTestMessage } from '../../../graphics/scene/cluster/hit-test-messages.ts';
+import type { DisplayItem, Scene } from '../../../graphics/scene/drawing/display-list.ts';
+import { DEFAULT_DISPLAY_OPTIONS } from '../../../graphics/scene/drawing/display-options.ts';
 import type {
   HitTarget,
   Picture,
@@ -15,10 +17,8 @@ import {
   type LayoutOptions,
   layoutCluster,
 } from '../../../graphics/scene/layout/layout.ts';
-import { createClusterSceneBuilder } from '../../../graphics/scene/stage/cluster-scene.ts';
-import { hitTestMessage } from '../../../graphics/scene/stage/message-at.ts';
 import type { Theme } from '../../../graphics/scene/theme/palettes.ts';
-import { DisplayOptionsReader, type UserDisplayOptions } from './look-reader.ts';
+import { DisplayOptionsReader, type UserDisplayOptions } from './display-options-reader.ts';
 
 /** The drawing that lives before the page around it does. */
 export interface PrerenderedPicture {

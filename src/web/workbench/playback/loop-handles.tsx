@@ -1,5 +1,5 @@
 import type { KeyboardEvent, PointerEvent, RefObject } from 'react';
-import type { LoopRange } from '../../../app/run/course.ts';
+import type { LoopRange } from '../../../app/run/playback-bounds.ts';
 import { formatSpokenClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { usePage } from '../hooks/page.ts';
 import styles from './timeline.module.css';

@@ -1,6 +1,6 @@
-import type { AvailabilityLevel } from '../../../analysis/history/track/standing.ts';
-import type { TimelineData } from '../../../analysis/history/track/track-history.ts';
-import type { LoopRange } from '../../../app/run/course.ts';
+import type { TimelineData } from '../../../analysis/history/timeline/timeline-history.ts';
+import type { AvailabilityLevel } from '../../../analysis/history/timeline/volume-status.ts';
+import type { LoopRange } from '../../../app/run/playback-bounds.ts';
 import type { ThemeColors } from '../../../graphics/scene/theme/tokens.ts';
 import { isFault } from '../../../scenario/acts/acts.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';

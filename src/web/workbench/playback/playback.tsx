@@ -1,19 +1,19 @@
 import { ChevronDown, ChevronsRight, Pause, Play, RotateCcw } from 'lucide-react';
-import { formatShortDuration } from '../../../graphics/scene/drawing/amount-words.ts';
+import { formatShortDuration } from '../../../graphics/scene/drawing/quantity-text.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { useAppState, useCommand, useRunSummary } from '../hooks/page.ts';
-import { useLayoutMode } from '../hooks/use-arrangement.ts';
+import { useLayoutMode } from '../hooks/use-layout-mode.ts';
 import { Button, IconButton } from '../kit/button.tsx';
 import { CommandButton } from '../kit/command-button.tsx';
 import { formatPlaybackRate, formatRateDuration } from '../kit/format.ts';
-import { LazyPopupTrigger, lazyPopup } from '../kit/opens-later.tsx';
-import { SimulatedBadge } from '../kit/simulated.tsx';
+import { LazyPopupTrigger, lazyPopup } from '../kit/lazy-popup.tsx';
+import { SimulatedBadge } from '../kit/simulated-badge.tsx';
 import styles from './playback.module.css';
 import { SeekProgress } from './seek-progress.tsx';
 import { TimelineTrack } from './timeline.tsx';
 
-const TimeToolsMenu = lazyPopup(async () => (await import('./time-tools.tsx')).TimeToolsMenu);
-const SpeedMenu = lazyPopup(async () => (await import('./speeds.tsx')).SpeedMenu);
+const TimeToolsMenu = lazyPopup(async () => (await import('./time-tools-menu.tsx')).TimeToolsMenu);
+const SpeedMenu = lazyPopup(async () => (await import('./speed-menu.tsx')).SpeedMenu);
 
 /** The run in time: play it, skip to what happens next, go anywhere on its line, and the tools of clock and speed. */
 export function PlaybackBar() {

@@ -4,7 +4,7 @@ import {
   STOP_SEEK_LABEL,
   seekAnnouncement,
   seekProgressText,
-} from '../../../app/reading/way-words.ts';
+} from '../../../app/selectors/seek-text.ts';
 import { usePage, useRunSummary } from '../hooks/page.ts';
 import { Button } from '../kit/button.tsx';
 import { keepFocusInRegion } from '../layout/regions.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { DownsampledTimestamps } from '../../../analysis/history/track/thinned-times.ts';
+import { DownsampledTimestamps } from '../../../analysis/history/timeline/downsampled-times.ts';
 import { keyEventScale, linearScale, timelineEndUs } from './timeline-scale.ts';
 
 function beatsAt(times: readonly number[], max?: number): DownsampledTimestamps {

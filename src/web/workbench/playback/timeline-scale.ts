@@ -1,5 +1,5 @@
 import { bisectRight } from 'd3-array';
-import type { DownsampledTimestamps } from '../../../analysis/history/track/thinned-times.ts';
+import type { DownsampledTimestamps } from '../../../analysis/history/timeline/downsampled-times.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 
 /** Where moments stand on the track: shares of its width from 0 to 1. */

@@ -1,6 +1,6 @@
 import { type PointerEvent, useEffect, useMemo, useRef, useState } from 'react';
-import type { TimelineData } from '../../../analysis/history/track/track-history.ts';
-import { divergenceTimeUs } from '../../../app/reading/track.ts';
+import type { TimelineData } from '../../../analysis/history/timeline/timeline-history.ts';
+import { divergenceTimeUs } from '../../../app/selectors/timeline-data-reader.ts';
 import { resolveThemeColors } from '../../../graphics/scene/theme/palettes.ts';
 import {
   formatClockTime,
@@ -10,11 +10,11 @@ import { endOfInstant, type Micros } from '../../../sim/engine/time.ts';
 import { useAppState, usePage, useRunSummary } from '../hooks/page.ts';
 import { useElementSize } from '../hooks/use-element-size.ts';
 import { useTheme } from '../hooks/use-theme.ts';
-import { lazyComponent } from '../kit/later.tsx';
+import { lazyComponent } from '../kit/lazy-component.tsx';
 import { type AbandonedBranchSpan, paintTimeline, type TimelinePaintState } from './paint-track.ts';
 import styles from './timeline.module.css';
 import { keyEventScale, linearScale, type TimeScale, timelineEndUs } from './timeline-scale.ts';
-import { availabilityAt, describeAvailability, describeIncidentsAt } from './track-words.ts';
+import { availabilityAt, describeAvailability, describeIncidentsAt } from './timeline-text.ts';
 
 const LoopHandles = lazyComponent(async () => (await import('./loop-handles.tsx')).LoopHandles);
 

@@ -1,9 +1,9 @@
 import { useEffect, useState } from 'react';
 import { createPortal, flushSync } from 'react-dom';
 import { usePage } from '../hooks/page.ts';
+import { capturePrintContent, type PrintContent } from './print-content.ts';
+import { PrintSections } from './print-sections.tsx';
 import styles from './print-sheet.module.css';
-import { capturePrintContent, type PrintContent } from './printed.ts';
-import { PrintSections } from './sheet-parts.tsx';
 import { resolvePrintSheetReady } from './sheet-ready.ts';
 
 /** What is printed in place of the page: the moment as a document. There only while the browser prints. */

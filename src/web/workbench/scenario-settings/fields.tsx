@@ -1,9 +1,14 @@
 import { useId } from 'react';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
-import { useDraftInput } from '../hooks/use-typing.ts';
+import { useDraftInput } from '../hooks/use-draft-input.ts';
+import { CheckboxOption } from './checkbox-option.tsx';
 import styles from './fields.module.css';
-import { CheckboxOption } from './option.tsx';
-import type { AnySetting, ChoiceSetting, NumberSetting, ToggleSetting } from './switches.ts';
+import type {
+  AnySetting,
+  ChoiceSetting,
+  NumberSetting,
+  ToggleSetting,
+} from './setting-definitions.ts';
 
 /** What a dialog is about to apply. */
 export interface SettingsDraft {

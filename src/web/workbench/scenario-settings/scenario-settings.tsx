@@ -1,17 +1,17 @@
 import { type ReactNode, type SyntheticEvent, useRef, useState } from 'react';
 import { REPLAY_WITH_CURRENT_ENGINE_LABEL } from '../../../app/run/current-engine.ts';
-import { presetConfig, reconfigureRun } from '../../../scenario/reconfigured.ts';
+import { presetConfig, reconfigureRun } from '../../../scenario/reconfigure.ts';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import { ENGINE_VERSION } from '../../../sim/aurora/settings/engine-version.ts';
 import { formatCount } from '../../../text/format.ts';
 import { usePage } from '../hooks/page.ts';
 import { Button } from '../kit/button.tsx';
 import { Dialog } from '../kit/dialog.tsx';
-import { ProtocolMutationOptions } from './broken-rules.tsx';
 import { SettingField, type SettingsDraft } from './fields.tsx';
+import { ProtocolMutationOptions } from './mutation-options.tsx';
 import styles from './scenario-settings.module.css';
-import { SETTING_GROUPS } from './switch-groups.ts';
-import { type AnySetting, type NumberSetting, parseNumberSetting } from './switches.ts';
+import { type AnySetting, type NumberSetting, parseNumberSetting } from './setting-definitions.ts';
+import { SETTING_GROUPS } from './setting-groups.ts';
 
 const NO_PROBLEMS: SettingsDraft['problems'] = new Map();
 

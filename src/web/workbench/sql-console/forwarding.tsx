@@ -1,6 +1,6 @@
 import { type ReactNode, useEffect, useRef } from 'react';
 import type { ReplicaWait, SqlHistoryEntry } from '../../../app/store/sql-sessions.ts';
-import { formatShortDuration } from '../../../graphics/scene/drawing/amount-words.ts';
+import { formatShortDuration } from '../../../graphics/scene/drawing/quantity-text.ts';
 import { printStatement } from '../../../sim/database/statements/print-statement.ts';
 import type { ReadConsistency } from '../../../sim/database/statements/statement.ts';
 import type { Micros } from '../../../sim/engine/time.ts';

@@ -2,7 +2,7 @@ import { greatest, sum } from 'd3-array';
 import { dsvFormat } from 'd3-dsv';
 import type { AppServices } from '../../../app/app.ts';
 import { CLUSTER_ENDPOINT } from '../../../sim/aurora/volume/topology.ts';
-import { printIdentifier } from '../../../sim/database/statements/print-words.ts';
+import { printIdentifier } from '../../../sim/database/statements/print-tokens.ts';
 import { isSameName } from '../../../sim/database/statements/table.ts';
 import { importCsvRows } from '../../../sql/import/csv.ts';
 import { importSqlDump } from '../../../sql/import/dump.ts';

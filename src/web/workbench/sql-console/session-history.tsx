@@ -1,17 +1,17 @@
 import { useEffect, useRef } from 'react';
-import { isLookingForWriter } from '../../../app/answers/hindrance.ts';
+import { isLookingForWriter } from '../../../app/replies/blocked-reason.ts';
 import type { ResultTable, SqlHistoryEntry, SqlSession } from '../../../app/store/app-store.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { CLUSTER_ENDPOINT, RESTORED_INSTANCE_ID } from '../../../sim/aurora/volume/topology.ts';
 import { useAppState, useCommand, usePage, useRunSummary } from '../hooks/page.ts';
 import { useElementSize } from '../hooks/use-element-size.ts';
-import { lazyComponent } from '../kit/later.tsx';
+import { lazyComponent } from '../kit/lazy-component.tsx';
 import { keepFocusInRegion } from '../layout/regions.ts';
-import { ResultSummary, type SqlResultOutcome } from './came-from.tsx';
+import { ResultSummary, type SqlResultOutcome } from './result-summary.tsx';
 import styles from './sql-console.module.css';
 
 const LazyExplainPath = lazyComponent(
-  async () => (await import('../way/pages-way.tsx')).ExplainRowLocation,
+  async () => (await import('../lineage/row-location.tsx')).ExplainRowLocation,
 );
 const WriteForwardingDetails = lazyComponent(
   async () => (await import('./forwarding.tsx')).WriteForwardingDetails,

@@ -5,8 +5,8 @@ import { useAppState, usePage } from '../hooks/page.ts';
 import { IconButton } from '../kit/button.tsx';
 import { Tab, TabList } from '../kit/tabs.tsx';
 import { SessionHistory } from './session-history.tsx';
-import { SqlEditor } from './sql-box.tsx';
 import styles from './sql-console.module.css';
+import { SqlEditor } from './sql-editor.tsx';
 
 /** What somebody has asked the database, and a box to ask it more. */
 export function SqlConsole() {

@@ -1,16 +1,16 @@
 import { DropdownMenu } from 'radix-ui';
 import { Fragment, useState } from 'react';
 import type { EntityRef } from '../../../app/store/app-store.ts';
+import { MenuPreview } from '../action-preview/menu-preview.tsx';
+import { previewableAct } from '../action-preview/previewable-act.ts';
+import { type PreviewPlacement, useActionPreview } from '../action-preview/use-action-preview.ts';
 import { INLINE_ACTION_COUNT, menuActionsFor } from '../actions/actions.ts';
 import type { MenuAction, MenuActionGroup } from '../actions/power-action.ts';
-import { previewableAct } from '../foresight/foreseeable.ts';
-import { MenuPreview } from '../foresight/menu-foresight.tsx';
-import { type PreviewPlacement, useActionPreview } from '../foresight/use-foresight.ts';
 import { useAppState, useClusterView, useCommand, usePage } from '../hooks/page.ts';
 import { useMediaQuery } from '../hooks/use-media.ts';
 import { useOpenPanel } from '../hooks/use-panel.ts';
-import { useRunMenuAction } from '../hooks/use-perform.ts';
-import { entityDetails } from '../inspector/facts/facts.ts';
+import { useRunMenuAction } from '../hooks/use-run-action.ts';
+import { entityDetails } from '../inspector/facts/entity-details.ts';
 import styles from '../kit/menu.module.css';
 
 /** What stands together; what is mended keeps the place where it was broken. */

@@ -3,15 +3,15 @@ import type { Camera } from '../../../graphics/render/camera.ts';
 import type { PictureSize } from '../../../graphics/scene/drawing/picture.ts';
 import { type ClusterLayout, clusterTopologyOf } from '../../../graphics/scene/layout/layout.ts';
 import { useAppState, usePage, useRunSummary } from '../hooks/page.ts';
-import { useViewExport } from '../hooks/showing.ts';
 import { IDENTITY_TRANSFORM, useCamera } from '../hooks/use-camera.ts';
 import { useMediaQuery } from '../hooks/use-media.ts';
 import { useReducedMotion } from '../hooks/use-reduced-motion.ts';
-import { useRegisterZoomTarget } from '../hooks/use-zoomable.ts';
-import { lazyComponent } from '../kit/later.tsx';
+import { useViewExport } from '../hooks/use-view-export.ts';
+import { useRegisterZoomTarget } from '../hooks/use-zoom-target.ts';
+import { lazyComponent } from '../kit/lazy-component.tsx';
 import { ClusterPicture } from '../painting/cluster-picture.ts';
 import styles from './cluster-view.module.css';
-import { useSelectMessageOnClick } from './use-message-pick.ts';
+import { useSelectMessageOnClick } from './use-select-message-on-click.ts';
 
 const OverlayGrid = lazyComponent(async () => (await import('../panels.tsx')).OverlayGrid);
 

@@ -1,20 +1,20 @@
 import { type FocusEvent, type KeyboardEvent, memo, useMemo, useRef, useState } from 'react';
 import type { EntityRef } from '../../../app/store/app-store.ts';
 import type { CameraTransform } from '../../../graphics/render/camera.ts';
-import type { Rect } from '../../../graphics/scene/drawing/display.ts';
+import { focusedGroup } from '../../../graphics/scene/cluster-parts/quorum-sets.ts';
+import type { Rect } from '../../../graphics/scene/drawing/display-list.ts';
 import type { ClusterLayout, GridHitTarget } from '../../../graphics/scene/layout/layout.ts';
-import { focusedGroup } from '../../../graphics/scene/machines/quorum-readings.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
+import { previewableAct } from '../action-preview/previewable-act.ts';
+import { type PreviewPlacement, useActionPreview } from '../action-preview/use-action-preview.ts';
 import { type MenuAction, powerMenuAction } from '../actions/power-action.ts';
-import { previewableAct } from '../foresight/foreseeable.ts';
-import { type PreviewPlacement, useActionPreview } from '../foresight/use-foresight.ts';
 import { useAppState, usePage, useRunSummary } from '../hooks/page.ts';
 import { useMediaQuery } from '../hooks/use-media.ts';
-import { useRunMenuAction } from '../hooks/use-perform.ts';
-import { useThrottledSummary } from '../hooks/use-slow-summary.ts';
-import { nextHitTargetForKey } from './neighbour.ts';
+import { useRunMenuAction } from '../hooks/use-run-action.ts';
+import { useThrottledSummary } from '../hooks/use-throttled-summary.ts';
+import { entityAccessibleName, highlightKeysOf } from './accessible-names.ts';
+import { nextHitTargetForKey } from './grid-navigation.ts';
 import styles from './overlay-grid.module.css';
-import { entityAccessibleName, highlightKeysOf } from './spot-names.ts';
 
 /** Whether a thing is pointed out: by its name, or with all of its kind. */
 const matchesHighlight = (selector: string, name: string): boolean =>

@@ -1,7 +1,7 @@
 import { useDeferredValue } from 'react';
-import { isClusterDiagramVisible } from '../../../app/store/look.ts';
+import { isClusterDiagramVisible } from '../../../app/store/ui-state.ts';
 import { useAppState } from '../hooks/page.ts';
-import { lazyComponent } from '../kit/later.tsx';
+import { lazyComponent } from '../kit/lazy-component.tsx';
 import { ActionMenu } from './action-menu-loader.tsx';
 import { ClusterView } from './cluster-view.tsx';
 import styles from './stage.module.css';
@@ -11,7 +11,7 @@ const ViewContent = lazyComponent(
   () => <div className={styles['view']} aria-busy />,
 );
 const FollowedTransactionBar = lazyComponent(
-  async () => (await import('./follow-write.tsx')).FollowedTransactionBar,
+  async () => (await import('./followed-transaction-bar.tsx')).FollowedTransactionBar,
 );
 const Legend = lazyComponent(async () => (await import('./legend.tsx')).Legend);
 

@@ -1,9 +1,9 @@
 import { Check, X } from 'lucide-react';
-import type { StoryController } from '../../../app/story/storyteller.ts';
+import type { StoryController } from '../../../app/story/story-controller.ts';
 import type { PredictionQuiz } from '../../../lessons/steps/step.ts';
 import { useAppState } from '../hooks/page.ts';
-import { StoryText } from './prose.tsx';
-import styles from './story.module.css';
+import styles from './story-panel.module.css';
+import { StoryText } from './story-text.tsx';
 
 interface PredictionFormProps {
   readonly prediction: PredictionQuiz;

@@ -1,14 +1,14 @@
 import { Check, Lightbulb, Link, List, RotateCcw, Target, X } from 'lucide-react';
-import { restartPuzzle } from '../../../app/story/puzzling.ts';
+import { restartPuzzle } from '../../../app/story/puzzle-session.ts';
 import type { PuzzleVerdict } from '../../../lessons/puzzles/judge.ts';
 import type { Puzzle } from '../../../lessons/puzzles/puzzle.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { useCommand, usePage, useRunSummary } from '../hooks/page.ts';
 import { Button } from '../kit/button.tsx';
-import styles from './pages.module.css';
-import { StoryText } from './prose.tsx';
-import storyStyles from './story.module.css';
-import { usePuzzleResult } from './use-judgement.ts';
+import styles from './story-list-page.module.css';
+import storyStyles from './story-panel.module.css';
+import { StoryText } from './story-text.tsx';
+import { usePuzzleResult } from './use-puzzle-result.ts';
 
 interface PuzzlePanelProps {
   readonly puzzle: Puzzle;

@@ -9,18 +9,21 @@ import {
   RotateCcw,
 } from 'lucide-react';
 import { type KeyboardEvent, useEffect, useRef } from 'react';
-import { ANIMATION_SKIPPED_MESSAGE, type StoryController } from '../../../app/story/storyteller.ts';
+import {
+  ANIMATION_SKIPPED_MESSAGE,
+  type StoryController,
+} from '../../../app/story/story-controller.ts';
 import { chapterNumberOf } from '../../../lessons/chapters/chapter-number.ts';
-import { formatStepRef } from '../../../lessons/steps/place.ts';
 import type { Chapter } from '../../../lessons/steps/step.ts';
+import { formatStepRef } from '../../../lessons/steps/step-ref.ts';
 import { useAppState, usePage } from '../hooks/page.ts';
 import { Button, IconButton } from '../kit/button.tsx';
-import { ChapterMisconceptions } from './cards.tsx';
 import { ChapterTerms, useChapterTerms } from './chapter-terms.tsx';
+import { ChapterMisconceptions } from './misconception-cards.tsx';
 import { PredictionForm } from './prediction.tsx';
-import { StoryText } from './prose.tsx';
-import styles from './story.module.css';
-import { useHeadingFocus } from './use-arrival.ts';
+import styles from './story-panel.module.css';
+import { StoryText } from './story-text.tsx';
+import { useHeadingFocus } from './use-heading-focus.ts';
 import type { CurrentStoryStep } from './use-story.ts';
 
 interface StepPanelProps {

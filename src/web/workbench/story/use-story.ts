@@ -1,6 +1,6 @@
 import { useCallback, useEffect, useState } from 'react';
 import type { ActiveStoryStep } from '../../../app/store/story.ts';
-import type { StoryController } from '../../../app/story/storyteller.ts';
+import type { StoryController } from '../../../app/story/story-controller.ts';
 import { chapterNumberOf } from '../../../lessons/chapters/chapter-number.ts';
 import type { Chapter, StoryStep } from '../../../lessons/steps/step.ts';
 import { useAppState, usePage } from '../hooks/page.ts';

@@ -1,5 +1,5 @@
 import type { ElementSize } from '../hooks/use-element-size.ts';
-import { FRAMES_PER_SECOND } from './film.ts';
+import { FRAMES_PER_SECOND } from './video-renderer.ts';
 
 /** A kind of file, and how its pictures are packed. */
 export interface VideoFormat {

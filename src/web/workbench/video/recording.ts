@@ -1,6 +1,6 @@
-import { EncoderWatchdog } from './encoder-watch.ts';
+import { EncoderWatchdog } from './encoder-watchdog.ts';
 import { bitrateFor, type VideoFormat } from './encoding.ts';
-import { FRAMES_PER_SECOND } from './film.ts';
+import { FRAMES_PER_SECOND } from './video-renderer.ts';
 
 /** What flew past leaves traces until the next whole picture; and players go to one at once. */
 const KEY_FRAME_INTERVAL_S = 1;

@@ -1,5 +1,5 @@
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
-import { nodeStatusWithSegments } from '../../../status/components/copies.ts';
+import { nodeStatusWithSegments } from '../../../status/components/segments.ts';
 
 /** A row for each storage node: its name, its zone, how it stands, what it holds, and what waits for its disk. */
 export function clusterTableRows(view: ClusterView): readonly (readonly (string | number)[])[] {

@@ -1,7 +1,7 @@
 import { useEffect } from 'react';
 import type { ViewTab } from '../../../app/store/views.ts';
 import { useAppState, usePage } from '../hooks/page.ts';
-import { lazyComponent } from '../kit/later.tsx';
+import { lazyComponent } from '../kit/lazy-component.tsx';
 import { RegionErrorBoundary } from '../kit/region-boundary.tsx';
 import styles from './view.module.css';
 

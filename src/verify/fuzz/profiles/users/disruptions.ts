@@ -2,8 +2,8 @@ import type { Act } from '../../../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../../../sim/aurora/settings/config.ts';
 import { INITIAL_WRITER_ID, zoneOfInstance } from '../../../../sim/aurora/volume/topology.ts';
 import type { ActorId } from '../../../../sim/engine/effect.ts';
-import type { SeededRng } from '../../dice.ts';
 import * as f from '../../faults.ts';
+import type { SeededRng } from '../../seeded-rng.ts';
 
 /** A fault, and the acts that end it. */
 export type Disruption = (

@@ -1,5 +1,5 @@
 import type { Statement } from '../../../../sim/database/statements/statement.ts';
-import type { SeededRng } from '../../dice.ts';
+import type { SeededRng } from '../../seeded-rng.ts';
 
 const table = { database: 'shop', table: 'orders' } as const;
 

@@ -10,10 +10,10 @@ import type { Statement } from '../../../../sim/database/statements/statement.ts
 import type { ActorId } from '../../../../sim/engine/effect.ts';
 import { seconds } from '../../../../sim/engine/time.ts';
 import type { ClusterOverrides } from '../../cluster.ts';
-import type { SeededRng } from '../../dice.ts';
 import * as f from '../../faults.ts';
+import type { SeededRng } from '../../seeded-rng.ts';
 import type { FaultProfile } from '../profile.ts';
-import { actsAtPermille, type TimedActs } from '../profile-parts.ts';
+import { actsAtPermille, type TimedActs } from '../profile-helpers.ts';
 import * as d from './disruptions.ts';
 import {
   forwardingScript,

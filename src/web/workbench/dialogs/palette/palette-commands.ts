@@ -1,8 +1,8 @@
 import type { Command } from '../../../../app/commands/command.ts';
 import { ACTION_PROVIDERS } from '../../../../scenario/acts/acts.ts';
-import { commandEntryId } from './palette-deeds.ts';
-import type { PaletteEntry } from './palette-lines.ts';
-import { COMMAND_KEYWORDS } from './palette-words.ts';
+import { commandEntryId } from './palette-actions.ts';
+import type { PaletteEntry } from './palette-entries.ts';
+import { COMMAND_KEYWORDS } from './palette-keywords.ts';
 
 /** The registry of commands, each that can be found as a line. */
 export const commandEntries = (commands: readonly Command[]): readonly PaletteEntry[] =>

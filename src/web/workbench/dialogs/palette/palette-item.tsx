@@ -2,7 +2,7 @@ import { Command as Menu } from 'cmdk';
 import { flushSync } from 'react-dom';
 import { usePage } from '../../hooks/page.ts';
 import styles from './palette.module.css';
-import type { PaletteEntry } from './palette-lines.ts';
+import type { PaletteEntry } from './palette-entries.ts';
 
 /** One line. The palette has closed before anything is done: nothing else could have the focus. */
 export function PaletteItem({ entry }: { readonly entry: PaletteEntry }) {

@@ -1,14 +1,14 @@
 import { nextTask } from '../../../../app/clock/next-task.ts';
-import { switchExperiment } from '../../../../app/experiments/turn-to.ts';
+import { switchExperiment } from '../../../../app/experiments/switch-experiment.ts';
 import { sessionNumber } from '../../../../app/store/sql-sessions.ts';
-import { findPresetRun } from '../../../../scenario/openings.ts';
+import { findPresetRun } from '../../../../scenario/preset-run.ts';
 import { CLUSTER_ENDPOINT } from '../../../../sim/aurora/volume/topology.ts';
 import { START_POSITION } from '../../../../sim/engine/time.ts';
-import { isUp } from '../../../../status/components/machines.ts';
+import { isUp } from '../../../../status/components/nodes.ts';
 import { downloadRunFile, promptOpenFile } from '../../header/scenario-files.ts';
 import type { PageServices } from '../../hooks/page.ts';
 import { focusWhenMounted } from '../../layout/regions.ts';
-import type { PaletteEntry } from './palette-lines.ts';
+import type { PaletteEntry } from './palette-entries.ts';
 
 /** What can be done to the page and has no key: whoever wants it looks for it here. */
 export const pageCommandEntries = (

@@ -1,6 +1,6 @@
 import { SYSTEM_COMPARISONS } from '../../../../lessons/papers/comparisons.ts';
 import { PAPER_GUIDE, type PaperGuideRow } from '../../../../lessons/papers/guide.ts';
-import type { PaletteEntry } from './palette-lines.ts';
+import type { PaletteEntry } from './palette-entries.ts';
 
 /** A claim is a whole sentence, so it matches many words. Lessons and commands on the same subject come first. */
 const CLAIM_WEIGHT = 0.7;

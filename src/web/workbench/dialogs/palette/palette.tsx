@@ -3,10 +3,10 @@ import { Search } from 'lucide-react';
 import { useState } from 'react';
 import { DialogClose, DialogFrame, DialogTitle } from '../../kit/dialog.tsx';
 import styles from './palette.module.css';
-import { usePaletteActions } from './palette-deeds.ts';
-import { PalettePreview } from './palette-foresight.tsx';
+import { usePaletteActions } from './palette-actions.ts';
 import { PaletteItem } from './palette-item.tsx';
-import { useSearchResults } from './palette-offer.ts';
+import { PalettePreview } from './palette-preview.tsx';
+import { useSearchResults } from './palette-results.ts';
 
 /** Before the dialog looks for something to focus itself. */
 const focusOnMount = (input: HTMLInputElement | null): void => input?.focus();

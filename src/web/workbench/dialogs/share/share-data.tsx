@@ -3,15 +3,15 @@ import type { RunPlayer } from '../../../../app/run/run-player.ts';
 import type { UserSettings } from '../../../../app/store/storage.ts';
 import { encodeLink } from '../../../../scenario/links/link.ts';
 import type { TraceViewerId } from '../../../../scenario/tools/tools.ts';
-import { buildCostTable } from '../../export/bill-table.ts';
 import { buildCommitsTable } from '../../export/commits-table.ts';
+import { buildCostTable } from '../../export/cost-table.ts';
 import { downloadBlob, downloadText, exportFileName } from '../../export/download.ts';
 import { buildEventsTable } from '../../export/events-table.ts';
-import { exportSequenceDiagram } from '../../export/sequence-now.ts';
-import { type ExportedTable, toCsv, toJson } from '../../export/table-text.ts';
+import { exportSequenceDiagram } from '../../export/sequence-export.ts';
+import { type ExportedTable, toCsv, toJson } from '../../export/table-formats.ts';
 import { downloadRunFile } from '../../header/scenario-files.ts';
-import type { ExportableTable } from '../../hooks/offer.ts';
 import { usePage, useRunSummary } from '../../hooks/page.ts';
+import type { ExportableTable } from '../../hooks/view-export.ts';
 import styles from './share.module.css';
 
 type TableBuilder = (
@@ -175,7 +175,7 @@ function SequenceDiagramExport() {
 function TraceExport() {
   const { player, links, store } = usePage();
   const save = async (tool: TraceViewerId): Promise<void> => {
-    const { buildTraceFile } = await import('../../export/tool-file.ts');
+    const { buildTraceFile } = await import('../../export/trace-file.ts');
     const file = buildTraceFile(player, links.currentLink(), tool);
     const { scenario, seed } = player.run();
     if (file !== null)

@@ -9,8 +9,8 @@ import {
 } from '../../../embed/embed-code.ts';
 import { usePage } from '../../hooks/page.ts';
 import { Button } from '../../kit/button.tsx';
-import { CopyField, useClipboard } from './copying.tsx';
-import { DisclosureRow, SelectRow } from './rows.tsx';
+import { CopyField, useClipboard } from './clipboard.tsx';
+import { DisclosureRow, SelectRow } from './form-rows.tsx';
 import styles from './share.module.css';
 import { LinkTooLargeNotice } from './share-link.tsx';
 

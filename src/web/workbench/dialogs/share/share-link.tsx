@@ -1,14 +1,14 @@
 import { Share2 } from 'lucide-react';
 import { useState } from 'react';
-import type { LinkIncludeFlags } from '../../../../app/url/link.ts';
+import type { LinkIncludeFlags } from '../../../../app/url/link-sync.ts';
 import { isPartialLink } from '../../../../scenario/links/link.ts';
 import { downloadRunFile } from '../../header/scenario-files.ts';
 import { useAppState, usePage, useRunSummary } from '../../hooks/page.ts';
 import { Button, IconButton } from '../../kit/button.tsx';
-import { CopyField, useClipboard } from './copying.tsx';
-import { LinkQrCode, useQrCodeShortcut } from './link-code.tsx';
+import { CopyField, useClipboard } from './clipboard.tsx';
+import { CheckboxGroupRow, SelectRow, TextInputRow } from './form-rows.tsx';
 import { LinkContents } from './link-contents.tsx';
-import { CheckboxGroupRow, SelectRow, TextInputRow } from './rows.tsx';
+import { LinkQrCode, useQrCodeShortcut } from './link-qr-code.tsx';
 import styles from './share.module.css';
 
 /** `question`: as anybody finds it who comes to the question, by a link short enough to be read out. */

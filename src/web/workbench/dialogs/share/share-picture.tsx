@@ -8,12 +8,12 @@ import {
 import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
 import { formatCount, formatList } from '../../../../text/format.ts';
 import { downloadBlob, downloadText, exportFileName } from '../../export/download.ts';
+import { currentExportCaption } from '../../export/export-caption.ts';
 import { captureCurrentPicture, type ExportedPicture } from '../../export/picture.ts';
-import { currentExportCaption } from '../../export/words-now.ts';
 import { type PageServices, useAppState, usePage } from '../../hooks/page.ts';
 import { useTheme } from '../../hooks/use-theme.ts';
 import { Button } from '../../kit/button.tsx';
-import { CheckboxGroupRow, DisclosureRow, SelectRow } from './rows.tsx';
+import { CheckboxGroupRow, DisclosureRow, SelectRow } from './form-rows.tsx';
 import styles from './share.module.css';
 
 const SCOPE_OPTIONS = [

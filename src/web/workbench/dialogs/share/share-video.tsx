@@ -4,19 +4,19 @@ import { composeTheme, isDarkTheme } from '../../../../graphics/scene/theme/pale
 import { type PageServices, useAppState, usePage } from '../../hooks/page.ts';
 import { useTheme } from '../../hooks/use-theme.ts';
 import { formatRateDuration } from '../../kit/format.ts';
+import { suggestVideoTimeRange } from '../../video/time-range.ts';
+import { VideoExporter } from '../../video/video-exporter.ts';
 import {
   formatTimeInput,
   outputPixelSize,
   parseTimeRangeInput,
   type TimeRangeInput,
   VIDEO_SIZES,
-} from '../../video/asked.ts';
-import type { VideoSpec } from '../../video/film.ts';
-import { suggestVideoTimeRange } from '../../video/stretch.ts';
-import { VideoExporter } from '../../video/studio.ts';
-import { FirstFramePreview, VideoExportControls } from './make-video.tsx';
-import { CheckboxGroupRow, DisclosureRow, SelectRow, TextInputRow } from './rows.tsx';
+} from '../../video/video-options.ts';
+import type { VideoSpec } from '../../video/video-renderer.ts';
+import { CheckboxGroupRow, DisclosureRow, SelectRow, TextInputRow } from './form-rows.tsx';
 import styles from './share.module.css';
+import { FirstFramePreview, VideoExportControls } from './video-export.tsx';
 
 const SIZES = VIDEO_SIZES.map((frameSize) => {
   const { width, height } = outputPixelSize(frameSize);

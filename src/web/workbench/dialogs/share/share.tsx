@@ -1,9 +1,9 @@
 import { Activity, type ComponentType, useEffect, useState } from 'react';
-import { pauseTemporarily } from '../../../../app/run/hold-time.ts';
-import type { ShareTab } from '../../../../app/store/look.ts';
+import { pauseTemporarily } from '../../../../app/run/pause-temporarily.ts';
+import type { ShareTab } from '../../../../app/store/ui-state.ts';
 import { usePage } from '../../hooks/page.ts';
 import { DialogClose, DialogFrame, DialogTitle } from '../../kit/dialog.tsx';
-import { lazyComponent } from '../../kit/later.tsx';
+import { lazyComponent } from '../../kit/lazy-component.tsx';
 import { Tab, TabList } from '../../kit/tabs.tsx';
 import styles from './share.module.css';
 import { ShareDataTab } from './share-data.tsx';

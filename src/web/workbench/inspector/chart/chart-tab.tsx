@@ -5,10 +5,10 @@ import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
 import { usePage } from '../../hooks/page.ts';
 import { useElementSize } from '../../hooks/use-element-size.ts';
 import { Button } from '../../kit/button.tsx';
-import { AcceptedEvents } from './accepts.tsx';
+import { AcceptedEvents } from './accepted-events.tsx';
 import styles from './chart-tab.module.css';
 import { ChartDiagram } from './diagram.tsx';
-import { activeStatePaths, describeLastEvent } from './state-words.ts';
+import { activeStatePaths, describeLastEvent } from './state-text.ts';
 import { useActorChart } from './use-chart.ts';
 
 interface ChartTabProps {

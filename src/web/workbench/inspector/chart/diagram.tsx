@@ -11,7 +11,7 @@ import {
 } from '../../../../graphics/scene/chart/layout.ts';
 import type { ChartView } from '../../../../sim/aurora/view/view-chart.ts';
 import styles from './diagram.module.css';
-import { describeState } from './state-words.ts';
+import { describeState } from './state-text.ts';
 
 interface ChartDiagramProps {
   readonly chart: ChartView;

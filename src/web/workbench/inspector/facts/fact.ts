@@ -1,5 +1,5 @@
 import type { TermKey } from '../../../../lessons/glossary/glossary.ts';
-import type { ComponentStatus } from '../../../../status/components/condition.ts';
+import type { ComponentStatus } from '../../../../status/components/component-status.ts';
 
 /** One line of an inspector: what is measured, and its value. */
 export interface InspectorFact {

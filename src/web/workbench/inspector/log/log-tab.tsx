@@ -1,6 +1,6 @@
 import type { EntityRef } from '../../../../app/store/app-store.ts';
 import type { ClusterView, SegmentView } from '../../../../sim/aurora/view/view.ts';
-import { isDownOrDestroyed } from '../../../../status/components/machines.ts';
+import { isDownOrDestroyed } from '../../../../status/components/nodes.ts';
 import { formatCount } from '../../../../text/format.ts';
 import { findSegment, findSegments } from '../../actions/segments.ts';
 import { formatLsn } from '../../kit/format.ts';

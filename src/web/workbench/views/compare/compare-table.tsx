@@ -2,18 +2,18 @@ import {
   type CommitPair,
   commitPairAt,
   commitPairsUpTo,
-} from '../../../../graphics/scene/compare/pairs.ts';
-import { formatLatency } from '../../../../graphics/scene/metrics/axis-words.ts';
+} from '../../../../graphics/scene/compare/commit-pairs.ts';
+import { formatLatency } from '../../../../graphics/scene/metrics/axis-format.ts';
 import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
 import { formatCount } from '../../../../text/format.ts';
 import { useAppState, useClusterView, useRunSummary } from '../../hooks/page.ts';
 import { DataTable } from '../frame/data-table.tsx';
 import styles from './compare.module.css';
+import { CompareStatsTable, LatencySinceFaultNote } from './compare-stats.tsx';
+import { buildTransactionWaterfalls, selectedTxnId } from './compared-moment.ts';
 import { AuroraOnlyNote } from './faults.tsx';
-import { CompareStatsTable, LatencySinceFaultNote } from './numbers.tsx';
-import { PublishedResults } from './published.tsx';
-import { buildTransactionWaterfalls, selectedTxnId } from './shown.ts';
-import { useComparedRuns } from './use-comparison.ts';
+import { PublishedResults } from './published-results.tsx';
+import { useComparedRuns } from './use-compared-runs.ts';
 
 const MAX_ROWS = 100;
 

@@ -1,16 +1,16 @@
 import { type KeyboardEvent, useState } from 'react';
+import { commitPairsUpTo } from '../../../../graphics/scene/compare/commit-pairs.ts';
 import type { WaterfallCursor } from '../../../../graphics/scene/compare/moment.ts';
-import { commitPairsUpTo } from '../../../../graphics/scene/compare/pairs.ts';
 import {
   buildComparisonPicture,
   type ComparisonPicture,
 } from '../../../../graphics/scene/compare/picture.ts';
 import { useAppState, usePage, useRunSummary } from '../../hooks/page.ts';
-import { ViewCanvas } from '../frame/view-picture.tsx';
-import { ComparePanel } from './compare-telling.tsx';
-import { barAtCursor, moveBarCursor } from './moves.ts';
-import { selectedTxnId, useComparedMoment } from './shown.ts';
-import { useComparedRuns } from './use-comparison.ts';
+import { ViewCanvas } from '../frame/view-canvas.tsx';
+import { ComparePanel } from './compare-panel.tsx';
+import { selectedTxnId, useComparedMoment } from './compared-moment.ts';
+import { barAtCursor, moveBarCursor } from './keyboard-navigation.ts';
+import { useComparedRuns } from './use-compared-runs.ts';
 
 const KEYBOARD_HINT = 'Arrow keys move between hops; Page Up and Page Down change the transaction.';
 

@@ -1,5 +1,5 @@
 import { performActWithToast } from '../../../../app/commands/acts.ts';
-import type { Action } from '../../../../scenario/acts/act-kind.ts';
+import type { Action } from '../../../../scenario/acts/act-definition.ts';
 import { describeActWithTime, whyNoMysqlCounterpart } from '../../../../scenario/acts/acts.ts';
 import {
   killOrRestartAction,
@@ -14,7 +14,7 @@ import {
   currentWriter,
   findInstanceView,
   isDownOrDestroyed,
-} from '../../../../status/components/machines.ts';
+} from '../../../../status/components/nodes.ts';
 import { formatCount } from '../../../../text/format.ts';
 import { useClusterView, usePage, useRunSummary } from '../../hooks/page.ts';
 import { Button } from '../../kit/button.tsx';

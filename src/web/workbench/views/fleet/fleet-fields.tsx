@@ -1,6 +1,6 @@
 import { Search } from 'lucide-react';
 import { type FormEvent, useState } from 'react';
-import { extrapolationProblem } from '../../../../analysis/history/fleet/fleet-at-scale.ts';
+import { extrapolationProblem } from '../../../../analysis/history/fleet/extrapolate-fleet.ts';
 import { VOLUME_SIZE_PRESETS } from '../../../../analysis/history/fleet/fleet-scales.ts';
 import type { FleetScale } from '../../../../app/store/app-store.ts';
 import { formatCount, formatNumber } from '../../../../text/format.ts';

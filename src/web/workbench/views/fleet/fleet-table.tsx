@@ -1,6 +1,6 @@
 import { fleetFromView, type StorageFleet } from '../../../../analysis/history/fleet/fleet.ts';
-import { describeSegmentState } from '../../../../graphics/scene/fleet/fleet-words.ts';
-import { formatPageCounts } from '../../../../graphics/scene/fleet/owner-words.ts';
+import { describeSegmentState } from '../../../../graphics/scene/fleet/fleet-text.ts';
+import { formatPageCounts } from '../../../../graphics/scene/fleet/page-owner-text.ts';
 import { formatCount, formatNumber } from '../../../../text/format.ts';
 import { useClusterView } from '../../hooks/page.ts';
 import { usePageOwners } from '../../hooks/use-page-owners.ts';

@@ -1,32 +1,32 @@
 import { type KeyboardEvent, type RefObject, useRef, useState } from 'react';
+import { extrapolationProblem } from '../../../../analysis/history/fleet/extrapolate-fleet.ts';
 import type { StorageFleet } from '../../../../analysis/history/fleet/fleet.ts';
-import { extrapolationProblem } from '../../../../analysis/history/fleet/fleet-at-scale.ts';
 import type { EntityRef, FleetLayoutMode, FleetScale } from '../../../../app/store/app-store.ts';
 import type { Camera } from '../../../../graphics/render/camera.ts';
-import { cellOfGroup } from '../../../../graphics/scene/fleet/comb.ts';
 import {
   buildFleetPicture,
   entityAtCursor,
   type FleetPicture,
   parseFleetCursor,
-} from '../../../../graphics/scene/fleet/fleet-sketch.ts';
-import { describeGroup, describeSegment } from '../../../../graphics/scene/fleet/fleet-words.ts';
-import { MAX_MATRIX_GROUPS } from '../../../../graphics/scene/fleet/matrix.ts';
+} from '../../../../graphics/scene/fleet/fleet-picture.ts';
+import { describeGroup, describeSegment } from '../../../../graphics/scene/fleet/fleet-text.ts';
+import { cellOfGroup } from '../../../../graphics/scene/fleet/hex-grid.ts';
 import {
   type FleetCursor,
   type FleetLayout,
   fleetHexGrid,
   maxFleetZoom,
-} from '../../../../graphics/scene/fleet/plan.ts';
+} from '../../../../graphics/scene/fleet/layout.ts';
+import { MAX_MATRIX_GROUPS } from '../../../../graphics/scene/fleet/matrix.ts';
 import { parseSegmentId, type SegmentId } from '../../../../sim/aurora/volume/topology.ts';
 import { useAppState, usePage, useRunSummary } from '../../hooks/page.ts';
-import { useRegisterZoomTarget } from '../../hooks/use-zoomable.ts';
-import { ViewCanvas } from '../frame/view-picture.tsx';
-import { FleetPanel } from './fleet-telling.tsx';
-import { moveFleetCursor } from './moves.ts';
-import { describeLossTarget, hostLossTarget, searchFleet } from './targets.ts';
+import { useRegisterZoomTarget } from '../../hooks/use-zoom-target.ts';
+import { ViewCanvas } from '../frame/view-canvas.tsx';
+import { FleetPanel } from './fleet-panel.tsx';
+import { moveFleetCursor } from './keyboard-navigation.ts';
+import { describeLossTarget, hostLossTarget, searchFleet } from './loss-targets.ts';
 import { useFleet } from './use-fleet.ts';
-import { useLossSelection } from './use-target.ts';
+import { useLossSelection } from './use-loss-selection.ts';
 
 const KEYBOARD_HINT = 'Arrow keys move between protection groups, or between segments with Shift';
 

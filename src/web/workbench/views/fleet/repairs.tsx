@@ -1,4 +1,4 @@
-import { formatShortDuration } from '../../../../graphics/scene/drawing/amount-words.ts';
+import { formatShortDuration } from '../../../../graphics/scene/drawing/quantity-text.ts';
 import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
 import { PanelNote } from '../frame/panel.tsx';
 

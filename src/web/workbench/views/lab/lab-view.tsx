@@ -1,20 +1,20 @@
 import type { ReactElement } from 'react';
-import { parseExperimentQuery } from '../../../../analysis/experiments/asked.ts';
-import { validateExperimentQuery } from '../../../../analysis/experiments/asked-problems.ts';
-import { switchExperiment } from '../../../../app/experiments/turn-to.ts';
+import { parseExperimentQuery } from '../../../../analysis/experiments/experiment-query.ts';
+import { validateExperimentQuery } from '../../../../analysis/experiments/validate-query.ts';
+import { switchExperiment } from '../../../../app/experiments/switch-experiment.ts';
 import { useAppState, usePage } from '../../hooks/page.ts';
 import { Tab, TabList } from '../../kit/tabs.tsx';
 import { ViewPanel } from '../frame/panel.tsx';
-import { BrokenRuleChart } from './broken/broken-question.tsx';
-import { BrokenRuleTable } from './broken/broken-table.tsx';
-import { SweepChart } from './curves/sweep-question.tsx';
-import { SWEEP_TABS } from './curves/sweep-sheets.ts';
+import { BrokenRuleChart } from './broken-rule/broken-rule-chart.tsx';
+import { BrokenRuleTable } from './broken-rule/broken-rule-table.tsx';
+import { SweepChart } from './curves/sweep-chart.tsx';
 import { SweepTable } from './curves/sweep-table.tsx';
+import { SWEEP_TABS } from './curves/sweep-tabs.ts';
 import styles from './lab.module.css';
-import { QuorumLossChart } from './quorum/quorum-question.tsx';
-import { QuorumLossTable } from './quorum/quorum-table.tsx';
-import { QuorumRulesChart } from './rules/rules-question.tsx';
-import { QuorumRulesTable } from './rules/rules-table.tsx';
+import { QuorumLossChart } from './quorum/quorum-loss-chart.tsx';
+import { QuorumLossTable } from './quorum/quorum-loss-table.tsx';
+import { QuorumRulesChart } from './rules/quorum-rules-chart.tsx';
+import { QuorumRulesTable } from './rules/quorum-rules-table.tsx';
 
 interface ExperimentTab {
   readonly id: string;

@@ -4,9 +4,9 @@ import { describeLogCell, logTableRows } from '../../../../graphics/scene/log/ro
 import { formatCount } from '../../../../text/format.ts';
 import { useAppState, useClusterView } from '../../hooks/page.ts';
 import { DataTable } from '../frame/data-table.tsx';
-import { ProtectionGroupSelect } from '../frame/group-choice.tsx';
+import { ProtectionGroupSelect } from '../frame/group-select.tsx';
 import styles from '../view.module.css';
-import { useLogHistory } from './use-log.ts';
+import { useLogHistory } from './use-log-history.ts';
 
 const MAX_ROWS = 200;
 

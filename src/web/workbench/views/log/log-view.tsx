@@ -1,19 +1,19 @@
 import { type KeyboardEvent, useRef, useState } from 'react';
 import type { EntityRef } from '../../../../app/store/app-store.ts';
 import { clamp } from '../../../../graphics/scene/drawing/geometry.ts';
-import { type LogPicture, renderLogPicture } from '../../../../graphics/scene/log/log-picture.ts';
-import { describeLogCursor } from '../../../../graphics/scene/log/log-words.ts';
 import {
   type LogDisplayOptions,
   type LogLayout,
   MAX_COLUMN_PX,
   MIN_COLUMN_PX,
-} from '../../../../graphics/scene/log/plan.ts';
+} from '../../../../graphics/scene/log/log-layout.ts';
+import { type LogPicture, renderLogPicture } from '../../../../graphics/scene/log/log-picture.ts';
+import { describeLogCursor } from '../../../../graphics/scene/log/log-text.ts';
 import { useAppState, usePage } from '../../hooks/page.ts';
-import { useRegisterZoomTarget } from '../../hooks/use-zoomable.ts';
-import { ViewCanvas } from '../frame/view-picture.tsx';
-import { LogViewPanel } from './log-telling.tsx';
-import { useLogHistory } from './use-log.ts';
+import { useRegisterZoomTarget } from '../../hooks/use-zoom-target.ts';
+import { ViewCanvas } from '../frame/view-canvas.tsx';
+import { LogViewPanel } from './log-panel.tsx';
+import { useLogHistory } from './use-log-history.ts';
 
 const ZOOM_FACTOR = 1.25;
 const PAGE_COLUMNS = 10;

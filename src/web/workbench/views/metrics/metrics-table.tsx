@@ -1,14 +1,14 @@
-import type { CommitAck } from '../../../../analysis/history/commits/commits.ts';
-import type { LsnProgressSample } from '../../../../analysis/history/metrics/frontier-history.ts';
+import type { CommitAck } from '../../../../analysis/history/commits/commit-tracker.ts';
+import type { LsnProgressSample } from '../../../../analysis/history/metrics/lsn-history.ts';
 import type { RunMetrics } from '../../../../analysis/history/metrics/metrics-history.ts';
 import {
   formatByteSize,
   formatThreeDigits,
   usToMs,
-} from '../../../../graphics/scene/metrics/axis-words.ts';
+} from '../../../../graphics/scene/metrics/axis-format.ts';
 import { buildMetricsPlots } from '../../../../graphics/scene/metrics/plots.ts';
-import { commitsInRange } from '../../../../graphics/scene/metrics/range.ts';
 import { SEED_TABLE_HEADERS, seedTableRows } from '../../../../graphics/scene/metrics/seeds.ts';
+import { commitsInRange } from '../../../../graphics/scene/metrics/time-range.ts';
 import {
   averageTrafficPerCommit,
   messageCount,
@@ -16,10 +16,10 @@ import {
 import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
 import { formatCount } from '../../../../text/format.ts';
 import { DataTable } from '../frame/data-table.tsx';
-import { CostSummary } from './bill-bar.tsx';
-import { useCostEstimate } from './use-bill.ts';
+import { CostSummary } from './cost-summary.tsx';
+import { useCostEstimate } from './use-cost-estimate.ts';
 import { useMetrics } from './use-metrics.ts';
-import { useSeedRuns } from './use-seeds.ts';
+import { useSeedRuns } from './use-seed-runs.ts';
 
 const MAX_ROWS = 200;
 const ACK_NUMBERS = [1, 2, 3, 4, 5, 6] as const;

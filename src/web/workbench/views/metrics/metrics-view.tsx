@@ -1,6 +1,6 @@
 import { type KeyboardEvent, useMemo, useState } from 'react';
 import { clamp } from '../../../../graphics/scene/drawing/geometry.ts';
-import { describeCostComparison } from '../../../../graphics/scene/metrics/bill-words.ts';
+import { describeCostComparison } from '../../../../graphics/scene/metrics/bill-text.ts';
 import { type ChartReadout, pointIndexAtTime } from '../../../../graphics/scene/metrics/chart.ts';
 import {
   type ChartHitTarget,
@@ -11,18 +11,18 @@ import {
 } from '../../../../graphics/scene/metrics/metrics-picture.ts';
 import type { Plot } from '../../../../graphics/scene/metrics/plot.ts';
 import { buildMetricsPlots } from '../../../../graphics/scene/metrics/plots.ts';
-import type { TimeRangeLength } from '../../../../graphics/scene/metrics/range.ts';
 import { overlaySeedBands } from '../../../../graphics/scene/metrics/seeds.ts';
+import type { TimeRangeLength } from '../../../../graphics/scene/metrics/time-range.ts';
 import { comparePositions, endOfInstant } from '../../../../sim/engine/time.ts';
 import { useAppState, usePage } from '../../hooks/page.ts';
-import { useApplyAct } from '../../hooks/use-perform.ts';
-import { PublishCaption } from '../frame/says.ts';
-import { ViewCanvas } from '../frame/view-picture.tsx';
-import { CostSummary } from './bill-bar.tsx';
-import { MetricsPanel } from './metrics-telling.tsx';
-import { useCostEstimate } from './use-bill.ts';
+import { useApplyAct } from '../../hooks/use-run-action.ts';
+import { PublishCaption } from '../frame/publish-caption.ts';
+import { ViewCanvas } from '../frame/view-canvas.tsx';
+import { CostSummary } from './cost-summary.tsx';
+import { MetricsPanel } from './metrics-panel.tsx';
+import { useCostEstimate } from './use-cost-estimate.ts';
 import { useMetrics } from './use-metrics.ts';
-import { useSeedRuns } from './use-seeds.ts';
+import { useSeedRuns } from './use-seed-runs.ts';
 
 const KEYBOARD_HINT = 'Arrow keys move between points; Enter jumps to that time.';
 

@@ -7,10 +7,10 @@ import {
   pricesWithOverrides,
 } from '../../../../scenario/cost/prices.ts';
 import { useAppState, usePage } from '../../hooks/page.ts';
-import { useDraftInput } from '../../hooks/use-typing.ts';
+import { useDraftInput } from '../../hooks/use-draft-input.ts';
 import { Button } from '../../kit/button.tsx';
-import { parseNumberSetting } from '../../scenario-settings/switches.ts';
-import styles from './bill.module.css';
+import { parseNumberSetting } from '../../scenario-settings/setting-definitions.ts';
+import styles from './cost-summary.module.css';
 
 /** Every price with its source, to be changed; what was typed stays with this browser. */
 export function PriceFields() {

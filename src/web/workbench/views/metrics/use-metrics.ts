@@ -3,17 +3,17 @@ import {
   MetricsHistory,
   type RunMetrics,
 } from '../../../../analysis/history/metrics/metrics-history.ts';
-import { plotContextOf } from '../../../../app/reading/metrics-present.ts';
-import { IncrementalRunReader } from '../../../../app/reading/run-reader.ts';
+import { plotContextOf } from '../../../../app/selectors/plot-context.ts';
+import { IncrementalRunReader } from '../../../../app/selectors/run-reader.ts';
 import type { PlotContext } from '../../../../graphics/scene/metrics/plots.ts';
 import {
   computeTimeRange,
   type TimeRange,
   type TimeRangeLength,
-} from '../../../../graphics/scene/metrics/range.ts';
+} from '../../../../graphics/scene/metrics/time-range.ts';
 import { comparePositions } from '../../../../sim/engine/time.ts';
 import { usePage } from '../../hooks/page.ts';
-import { useThrottledSummary } from '../../hooks/use-slow-summary.ts';
+import { useThrottledSummary } from '../../hooks/use-throttled-summary.ts';
 
 /** While the run plays. All charts are made anew each time, and nobody reads figures faster. */
 const CHART_REFRESH_MS = 500;

@@ -3,11 +3,11 @@ import {
   deliveryStatusOf,
   describePayload,
   messageKindLabel,
-} from '../../../../graphics/scene/spacetime/message-words.ts';
+} from '../../../../graphics/scene/spacetime/message-text.ts';
 import { formatCount } from '../../../../text/format.ts';
 import { useClusterView } from '../../hooks/page.ts';
 import { DataTable } from '../frame/data-table.tsx';
-import { useMessageHistory } from './use-messages.ts';
+import { useMessageHistory } from './use-message-history.ts';
 
 const MAX_ROWS = 200;
 

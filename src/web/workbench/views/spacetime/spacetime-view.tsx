@@ -10,16 +10,19 @@ import {
   renderSpacetimeDiagram,
   type SpacetimeDiagram,
 } from '../../../../graphics/scene/spacetime/diagram.ts';
-import { streakIdOfTarget } from '../../../../graphics/scene/spacetime/opened.ts';
-import { MAX_PX_PER_MS, MIN_PX_PER_MS } from '../../../../graphics/scene/spacetime/plan.ts';
-import type { SpacetimeLayout } from '../../../../graphics/scene/spacetime/seen.ts';
+import { streakIdOfTarget } from '../../../../graphics/scene/spacetime/expanded-pill.ts';
+import {
+  MAX_PX_PER_MS,
+  MIN_PX_PER_MS,
+} from '../../../../graphics/scene/spacetime/spacetime-layout.ts';
+import type { SpacetimeLayout } from '../../../../graphics/scene/spacetime/spacetime-types.ts';
 import { useAppState, usePage, useRunSummary } from '../../hooks/page.ts';
-import { useRegisterZoomTarget } from '../../hooks/use-zoomable.ts';
-import { ViewCanvas } from '../frame/view-picture.tsx';
-import { findCursorStop, moveLaneCursor } from './moves.ts';
-import { SpacetimePanel } from './spacetime-telling.tsx';
-import { type SpacetimeReadout, useFindMessagePattern } from './use-find.ts';
-import { useMessageHistory } from './use-messages.ts';
+import { useRegisterZoomTarget } from '../../hooks/use-zoom-target.ts';
+import { ViewCanvas } from '../frame/view-canvas.tsx';
+import { findCursorStop, moveLaneCursor } from './keyboard-navigation.ts';
+import { SpacetimePanel } from './spacetime-panel.tsx';
+import { type SpacetimeReadout, useFindMessagePattern } from './use-find-pattern.ts';
+import { useMessageHistory } from './use-message-history.ts';
 
 const KEYBOARD_HINT =
   'Arrow keys move between events, Enter selects one, Page Up and Page Down scroll, and + and − zoom.';

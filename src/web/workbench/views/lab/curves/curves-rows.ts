@@ -1,5 +1,5 @@
 import type { CurvesReport } from '../../../../../analysis/experiments/curves/curves-report.ts';
-import type { ExportableTable } from '../../../hooks/offer.ts';
+import type { ExportableTable } from '../../../hooks/view-export.ts';
 
 /** Every point as data. */
 export const curvesExportRows = ({

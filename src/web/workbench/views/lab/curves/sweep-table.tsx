@@ -2,10 +2,10 @@ import {
   curvePointId,
   formatCurveValue,
   provenanceLabel,
-} from '../../../../../graphics/scene/experiments/curves-words.ts';
+} from '../../../../../graphics/scene/experiments/curves-text.ts';
 import { DataTable } from '../../frame/data-table.tsx';
-import { SweepExperimentLayout } from './sweep-frame.tsx';
-import type { SweepTab } from './sweep-sheets.ts';
+import { SweepExperimentLayout } from './sweep-layout.tsx';
+import type { SweepTab } from './sweep-tabs.ts';
 
 /** The figures behind the chart. */
 export const SweepTable = (tab: SweepTab) => (

@@ -4,10 +4,10 @@ import {
   type QuorumExperimentParams,
   type QuorumSettingName,
 } from '../../../../../analysis/experiments/quorum/quorum-settings.ts';
-import { formatSettingValue } from '../../../../../graphics/scene/experiments/quorum-words.ts';
+import { formatSettingValue } from '../../../../../graphics/scene/experiments/quorum-text.ts';
 import { formatNumber } from '../../../../../text/format.ts';
 import styles from './quorum.module.css';
-import type { QuorumExperimentState } from './use-quorum.ts';
+import type { QuorumExperimentState } from './use-quorum-experiment.ts';
 
 const SETTING_LABELS: readonly (readonly [QuorumSettingName, string])[] = [
   ['node', 'Each node fails'],

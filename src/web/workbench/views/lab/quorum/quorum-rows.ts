@@ -1,9 +1,9 @@
-import { LOSS_KINDS } from '../../../../../analysis/experiments/quorum/group.ts';
+import { LOSS_KINDS } from '../../../../../analysis/experiments/quorum/group-model.ts';
 import {
   LOSS_DESCRIPTIONS,
   type RuleRiskRow,
-} from '../../../../../graphics/scene/experiments/quorum-words.ts';
-import type { ExportableTable } from '../../../hooks/offer.ts';
+} from '../../../../../graphics/scene/experiments/quorum-text.ts';
+import type { ExportableTable } from '../../../hooks/view-export.ts';
 
 const COLUMNS: ExportableTable['columns'] = [
   { key: 'rule', heading: 'Rule' },

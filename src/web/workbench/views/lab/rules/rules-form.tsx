@@ -1,12 +1,12 @@
 import type { PropsWithChildren } from 'react';
-import { QUORUM_RULES } from '../../../../../analysis/experiments/rules/rule.ts';
+import { QUORUM_RULES } from '../../../../../analysis/experiments/rules/quorum-rule.ts';
 import { MAX_COMPARED_RULES } from '../../../../../analysis/experiments/rules/rules-settings.ts';
-import { formatShortDuration } from '../../../../../graphics/scene/drawing/amount-words.ts';
+import { formatShortDuration } from '../../../../../graphics/scene/drawing/quantity-text.ts';
 import { formatCount, formatNumber } from '../../../../../text/format.ts';
 import { Button } from '../../../kit/button.tsx';
 import { ButtonGroup, CollapsibleSection } from '../../frame/panel.tsx';
-import { SelectField } from '../choice.tsx';
-import type { RulesExperimentState } from './use-rules.ts';
+import { SelectField } from '../select-field.tsx';
+import type { RulesExperimentState } from './use-rules-experiment.ts';
 
 const formatFailureInterval = (ms: number): string =>
   ms === 0 ? 'never' : `every ${formatShortDuration(ms * 1_000)}`;

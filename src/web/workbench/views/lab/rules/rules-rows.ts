@@ -1,6 +1,6 @@
-import type { IntervalEstimate } from '../../../../../analysis/experiments/rules/figures.ts';
-import type { RuleResultRow } from '../../../../../graphics/scene/experiments/icicles.ts';
-import type { ExportableTable } from '../../../hooks/offer.ts';
+import type { IntervalEstimate } from '../../../../../analysis/experiments/rules/rule-statistics.ts';
+import type { RuleResultRow } from '../../../../../graphics/scene/experiments/duration-bars.ts';
+import type { ExportableTable } from '../../../hooks/view-export.ts';
 
 const estimateColumns = (key: string, head: string, unit: string): ExportableTable['columns'] => [
   { key, heading: `${head} (${unit}, simulated)` },

@@ -1,0 +1,186 @@
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { ALL_FORMATS, BufferSource, Input } from 'mediabunny';
+import { VIEW_TABS, type ViewTab } from '../../src/app/store/views.ts';
+import { open } from '../../src/node/package/redoscope.ts';
+import { encodeLink } from '../../src/scenario/links/link.ts';
+import { DEFAULT_RUN } from '../../src/scenario/presets.ts';
+import { expect } from '../fixtures.ts';
+import { type BrowserUser, expectPoll } from './browser-user.ts';
+import { test } from './fixtures.ts';
+import { ENTER_KEY } from './tab.ts';
+
+const ALL_LIVE = 'Aurora sends each redo record to six storage nodes.';
+const FIVE_LEFT = 'Five nodes left: writes continue.';
+
+/** The workbench at a view; its laboratory is asked little. */
+const linkTo = (view: ViewTab): string =>
+  encodeLink({
+    run: DEFAULT_RUN,
+    at: { timeUs: 9_000, n: 0 },
+    play: false,
+    title: '',
+    ui: { view, lab: 'rules?of=4/6,2/3&runs=20&ms=100&load=100' },
+  });
+
+/** How many colours the largest canvas has: one where nothing is drawn. */
+const colors = (visitor: BrowserUser): Promise<number> =>
+  visitor.evaluate(() => {
+    const pen = new OffscreenCanvas(320, 200).getContext('2d')!;
+    for (const layer of document.querySelectorAll('main canvas'))
+      if (layer instanceof HTMLCanvasElement && layer.width * layer.height > 100_000)
+        pen.drawImage(layer, 0, 0, 320, 200);
+    return new Set(new Uint32Array(pen.getImageData(0, 0, 320, 200).data.buffer)).size;
+  });
+
+test('the first minute: five write on, three wait, and one that comes back is enough', async ({
+  visitor,
+  site,
+}) => {
+  await visitor.open(site.url);
+  await visitor.expectText('#says', ALL_LIVE);
+  expect(await colors(visitor)).toBeGreaterThan(50);
+  for (const [action, says] of [
+    ['Kill A1', FIVE_LEFT],
+    ['Kill B1', 'Four nodes left: just enough for a write quorum.'],
+    ['Kill C1', 'Three nodes left: writes stop.'],
+    ['Restart B1', 'B1 is back: writes continue.'],
+  ] as const) {
+    await visitor.click(action);
+    await visitor.expectText('#says', says);
+  }
+  await visitor.click('All tools');
+  await visitor.expectText('[aria-label=Views] [aria-selected=true]', 'Cluster');
+});
+
+test('on a narrow screen a tap kills', async ({ visitor, site }) => {
+  await visitor.tab.resize(500, 844);
+  await visitor.open(site.url);
+  await visitor.tap('Kill A1');
+  await expectPoll(() => visitor.textOf('#says, [role=menu]')).toBe(FIVE_LEFT);
+});
+
+test('a question is answered, and leads to the next', async ({ visitor, site }) => {
+  await visitor.open(`${site.url}#q=write`);
+  await visitor.expectText('#stage [aria-haspopup=dialog]', 'What does a write send?');
+  const [action, answered] = ['[data-is=deed]', '[data-answered=true]'];
+  for (let actions = 0; ; actions++) {
+    await visitor.waitUntilSettled();
+    await visitor.expectText(`${action}, ${answered}`, /\w/);
+    if ((await visitor.count(answered)) > 0) break;
+    expect(actions).toBeLessThan(8);
+    const before = await visitor.textOf('#says');
+    await visitor.click(await visitor.textOf(action));
+    await expectPoll(() => visitor.textOf('#says')).not.toBe(before);
+  }
+  await visitor.click('Where do pages come from?');
+  await visitor.expectText('#stage [aria-haspopup=dialog]', 'Where do pages come from?');
+});
+
+test('a link that is shared opens the same moment, here and in Node', async ({ visitor, site }) => {
+  await visitor.open(site.url);
+  await visitor.click('Kill B1');
+  await visitor.expectText('#says', FIVE_LEFT);
+  await visitor.click('Share');
+  await visitor.expectText('[role=dialog] h2', /./);
+  expect(await visitor.textOf('[role=dialog] h2')).toBe('Link copied');
+  const code = await visitor.evaluate(() => {
+    const { width, height } = document.querySelector('[role=dialog] svg')!.getBoundingClientRect();
+    return Math.min(width, height);
+  });
+  expect(code).toBeGreaterThan(300);
+  const link = await visitor.evaluate(
+    () => document.querySelector<HTMLInputElement>('input[aria-label=Link]')!.value,
+  );
+  const moment = () =>
+    visitor.evaluate(() => [window.redoscope!.hash(), window.redoscope!.position()]);
+  const shared = await moment();
+  await visitor.click('Share');
+  await expectPoll(() => visitor.count('[role=dialog][hidden] input')).toBe(1);
+  await visitor.open(link);
+  await visitor.expectText('#says', FIVE_LEFT);
+  expect(await moment()).toEqual(shared);
+  const inNode = open(link);
+  expect([inNode.hash(), inNode.position()]).toEqual(shared);
+});
+
+test('the workbench draws every view, and answers SQL', async ({ visitor, site }) => {
+  await visitor.open(site.url + linkTo('lab'));
+  for (const { title } of VIEW_TABS.toReversed()) {
+    await visitor.click(title);
+    await visitor.expectText('[aria-label=Views] [aria-selected=true]', title);
+    await expectPoll(() => visitor.count('main [aria-busy=true]')).toBe(0);
+    await expectPoll(() => colors(visitor)).toBeGreaterThan(50);
+  }
+  await visitor.click('Play');
+  await visitor.click('SQL');
+  await expectPoll(() => visitor.count('#sql')).toBe(1);
+  await visitor.tab.click('mouse', () => document.querySelector('#sql')!, null);
+  await visitor.tab.type(`select id from orders where id = 1010${ENTER_KEY}`);
+  await visitor.expectText('[role=log] td', '1010');
+});
+
+test('Share saves a picture, and a video that has all its frames', async ({ visitor, site }) => {
+  await visitor.open(site.url + linkTo('cluster'));
+  await visitor.click('Share');
+  await visitor.click('Picture');
+  const picture = await visitor.download('PNG', /\.png$/);
+  expect(picture.toString('latin1', 1, 4)).toBe('PNG');
+  expect(picture.toString('latin1')).toContain(site.url);
+  await visitor.click('Video');
+  await visitor.fill('From', '3 ms');
+  await visitor.fill('To', '3.25 ms');
+  const video = await visitor.download(/^Create video/, /\.(mp4|webm)$/);
+  const file = new Input({ source: new BufferSource(video), formats: ALL_FORMATS });
+  const track = await file.getPrimaryVideoTrack();
+  expect(await track?.computePacketStats()).toMatchObject({ packetCount: 15 });
+});
+
+test('without its server the page opens again, its workers count runs, and the story can be read', async ({
+  visitor,
+  site,
+}) => {
+  await visitor.open(site.url);
+  await expectPoll(() => visitor.evaluate(() => navigator.serviceWorker.controller !== null)).toBe(
+    true,
+  );
+  await site.close();
+  await visitor.open(site.url + linkTo('lab'));
+  await visitor.expectText('main', 'Simulated: 20 runs of 100 ms');
+  await visitor.goto(`${site.url}transcript.html`);
+  const underline = () => {
+    const word = document.querySelector('.word');
+    return word && getComputedStyle(word).textDecorationStyle;
+  };
+  await expectPoll(() => visitor.evaluate(underline)).toBe('dotted');
+});
+
+test('in an article of another origin a run obeys the article and the reader', async ({
+  visitor,
+  site,
+}) => {
+  const article = `<!doctype html><title>Article</title><script src="${site.url}redo-scope.js"></script>
+    <redo-scope></redo-scope>`;
+  const host = createServer((_, response) =>
+    response.setHeader('Content-Type', 'text/html').end(article),
+  );
+  await once(host.listen(0, '127.0.0.1'), 'listening');
+  try {
+    await visitor.goto(`http://localhost:${(host.address() as AddressInfo).port}/`);
+    await expectPoll(() => visitor.count('redo-scope:defined')).toBe(1);
+    const says = await visitor.evaluate(() => {
+      type Scope = Element & { intervene(act: object): Promise<string> };
+      return document.querySelector<Scope>('redo-scope')!.intervene({ op: 'crash', target: 'B1' });
+    });
+    expect(says).toMatch(/^B1 killed at/);
+    await visitor.tab.switchToFrame(
+      () => document.querySelector('redo-scope')!.shadowRoot!.querySelector('iframe')!,
+    );
+    await visitor.expectText('#says', FIVE_LEFT);
+    await visitor.click('Kill A1');
+    await visitor.expectText('#says', 'Four nodes left: just enough for a write quorum.');
+  } finally {
+    host.close();
+  }
+});

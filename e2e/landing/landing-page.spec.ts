@@ -1,0 +1,431 @@
+import { readFileSync } from 'node:fs';
+import type { Page } from '@playwright/test';
+import {
+  expect,
+  expectAccessible,
+  expectAccessibleInBothThemes,
+  expectEventually,
+  FIRST_VISIT,
+  test,
+} from '../fixtures.ts';
+import { readStateWhilePlaying, waitUntilSettled } from '../page-api.ts';
+
+test.use(FIRST_VISIT);
+
+const says = (page: Page) => page.locator('#says');
+const machine = (page: Page, name: string) =>
+  page.getByRole('button', { name: new RegExp(`^(Kill|Restart|Reconnect) ${name}$`) });
+
+test('the first screen names what it draws, within 14 controls and 70 words', async ({ page }) => {
+  await page.goto('/');
+  await expect(says(page)).toHaveText('Aurora sends each redo record to six storage nodes.');
+  await expect(page.getByText('How Amazon Aurora stores your data', { exact: true })).toBeVisible();
+  await expect(page.locator('[data-term]')).toHaveCount(4);
+  await page.evaluate(() => window.redoscope!.ready);
+  const controls = page.locator('button:visible, input:visible, select:visible, a:visible');
+  expect(await controls.count()).toBeLessThanOrEqual(14);
+  // Every 100 µs of one write, so that the fullest frame is among them.
+  const frames = await page.evaluate(async () => {
+    const { pause, seek, displayList } = window.redoscope!;
+    await pause();
+    const texts: (readonly string[])[] = [];
+    for (let us = 2_500; us < 5_000; us += 100) {
+      await seek(us);
+      const items = displayList() as readonly { readonly text?: string }[];
+      // The labels of the buttons over the picture are transparent until hovered.
+      const parts = document.querySelectorAll<HTMLElement>('header, #stage > section, footer');
+      // biome-ignore lint/performance/useDomNodeTextContent: only what can be seen counts
+      const written = [...parts].map((part) => part.innerText);
+      texts.push([...written, ...items.flatMap(({ text }) => text ?? [])]);
+    }
+    return texts;
+  });
+  const labels = ['Writer', 'storage node', 'Availability Zone', 'redo record', 'ack'];
+  expect(frames.flat()).toEqual(expect.arrayContaining([...labels, 'of 4 acks', 'durable']));
+  const wordsIn = (texts: readonly string[]) => texts.join(' ').match(/\S*[a-z]\S*/gi) ?? [];
+  expect(Math.max(...frames.map((texts) => wordsIn(texts).length))).toBeLessThanOrEqual(70);
+});
+
+test('a click on the first picture counts, however early it comes', async ({ page }) => {
+  // What comes after the first picture is held back: nothing but the stage is there.
+  let letCome = (): void => {};
+  const held = new Promise<void>((resolve) => {
+    letCome = resolve;
+  });
+  const document = await (await page.request.get('/')).text();
+  await page.route('**/*.js', async (route) => {
+    const [name = ''] = new URL(route.request().url()).pathname.split('/').slice(-1);
+    if (!document.includes(name)) await held;
+    await route.continue();
+  });
+  await page.goto('/', { waitUntil: 'commit' });
+  await machine(page, 'A1').click();
+  await expect(says(page)).toHaveText('Five nodes left: writes continue.');
+  letCome();
+  await page.evaluate(() => window.redoscope!.ready);
+  await expect(machine(page, 'A1')).toHaveAccessibleName('Restart A1');
+  const { hosts } = await readStateWhilePlaying(page);
+  expect(hosts.find(({ id }) => id === 'A1')?.state).toBe('down');
+});
+
+test('killed by mouse: five write on, three wait, and one that comes back is enough', async ({
+  page,
+}) => {
+  await page.goto('/');
+  await machine(page, 'A1').click();
+  await expect(says(page)).toHaveText('Five nodes left: writes continue.');
+  await machine(page, 'B1').click();
+  await expect(says(page)).toHaveText('Four nodes left: just enough for a write quorum.');
+  await machine(page, 'C1').click();
+  await expect(says(page)).toHaveText('Three nodes left: writes stop.');
+  await machine(page, 'B1').click();
+  await expect(says(page)).toHaveText('B1 is back: writes continue.');
+  await machine(page, 'A1').click();
+  await machine(page, 'C1').click();
+  await expect(says(page)).toHaveText('All six nodes are up again.');
+  await page.getByRole('button', { name: 'Step through a write' }).click();
+  await expect(says(page)).toHaveText('A client sends an UPDATE to the writer.');
+});
+
+test('what is killed while time stands still is dead at once', async ({ page }) => {
+  await page.goto('/');
+  await page.getByRole('button', { name: 'Pause' }).click();
+  await machine(page, 'A1').click();
+  await expect(says(page)).toHaveText('Five nodes left: writes continue.');
+  await page.getByRole('button', { name: 'Undo' }).click();
+  await expect(says(page)).toHaveText('Aurora sends each redo record to six storage nodes.');
+});
+
+test('killed by keys alone, and taken back', async ({ page }) => {
+  await page.goto('/');
+  await page.evaluate(() => window.redoscope!.ready);
+  for (const name of ['A2', 'B2', 'C2']) {
+    await machine(page, name).focus();
+    await page.keyboard.press('Enter');
+    await expect(machine(page, name)).toHaveAccessibleName(`Restart ${name}`);
+    await expect(machine(page, name)).toBeFocused();
+  }
+  await expect(says(page)).toHaveText(/^Three nodes left: writes stop/);
+  await page.keyboard.press('Control+z');
+  await expect(machine(page, 'C2')).toHaveAccessibleName('Kill C2');
+});
+
+test('a zone and the writer can be killed by their names', async ({ page }) => {
+  await page.goto('/');
+  await machine(page, 'A1').hover();
+  await page.getByRole('button', { name: 'Kill Availability Zone C' }).click();
+  await expect(says(page)).toHaveText('Availability Zone C is down: writes continue.');
+  await page.getByRole('button', { name: 'Kill the writer' }).click();
+  await expect(says(page)).toHaveText('The writer is down. Storage still has the data.');
+  await expectEventually(says(page)).toHaveText(/R1 is now the writer|Zone C is down/);
+});
+
+const STATIONS = [
+  'A client sends an UPDATE to the writer.',
+  'Only the redo records cross the network.',
+  /writes the records to disk, then acknowledges\.$/,
+  'Four acks: the write is durable.',
+  /^The writer confirms the commit/,
+];
+const PAGE = [
+  /^Read replica R1 needs page/,
+  /finds an older version/,
+  /reconstructs the page from its redo log/,
+];
+
+test('one write in five steps, there and back, then a page from the log', async ({ page }) => {
+  await page.goto('/');
+  const step = page.getByRole('button', {
+    name: /^(Step through a write|Next step|Read it back)$/,
+  });
+  const { x } = (await step.boundingBox())!;
+  for (const expected of STATIONS) {
+    await step.click();
+    await expect(says(page)).toHaveText(expected);
+  }
+  // Whoever presses again without looking still goes forward.
+  expect((await step.boundingBox())!.x).toBe(x);
+  await page.getByRole('button', { name: 'Continue with the questions' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
+  const back = page.getByRole('button', { name: 'Previous step' });
+  for (const expected of STATIONS.slice(0, -1).reverse()) {
+    await back.click();
+    await expect(says(page)).toHaveText(expected);
+  }
+  for (const expected of [...STATIONS.slice(1), ...PAGE]) {
+    await step.click();
+    await expect(says(page)).toHaveText(expected);
+  }
+  await page
+    .getByRole('button', { name: /^Show which redo record wrote row/ })
+    .first()
+    .click();
+  await expect(says(page)).toHaveText(/^Redo record \d+ wrote this row\.$/);
+  await expect(page.getByText(/^UPDATE shop\.orders/)).toBeVisible();
+});
+
+test('a key lets time run after a step, and keys go on from the sentence', async ({ page }) => {
+  await page.goto('/');
+  await page.evaluate(() => window.redoscope!.ready);
+  await page.getByRole('button', { name: 'Step' }).click();
+  await expect(says(page)).toHaveText('A client sends an UPDATE to the writer.');
+  await page.keyboard.press('k');
+  await expect(says(page)).toHaveText('Aurora sends each redo record to six storage nodes.');
+  await machine(page, 'A1').click();
+  await page.getByRole('button', { name: 'Undo' }).focus();
+  await page.keyboard.press('Enter');
+  await expect(machine(page, 'A1')).toHaveAccessibleName('Kill A1');
+  await expect(says(page)).toBeFocused();
+});
+
+test('the number in the middle turns: the same moment under another rule', async ({ page }) => {
+  await page.goto('/');
+  await machine(page, 'A1').click();
+  await machine(page, 'B1').click();
+  await expect(says(page)).toHaveText('Four nodes left: just enough for a write quorum.');
+  const dial = page.getByLabel('Write quorum', { exact: true });
+  await dial.selectOption('6 of 6');
+  await expect(says(page)).toHaveText(/^Four nodes left: writes stop/);
+  await dial.selectOption('3 of 6');
+  await expect(says(page)).toHaveText('Four nodes left: writes continue.');
+  await dial.selectOption('4 of 6 (Aurora)');
+  await expect(says(page)).toHaveText('Four nodes left: just enough for a write quorum.');
+});
+
+test('share copies the link at once, and it opens the same stage', async ({
+  page,
+  context,
+  elsewhere,
+}) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  await page.goto('/');
+  await machine(page, 'B2').click();
+  await expect(says(page)).toHaveText('Five nodes left: writes continue.');
+  await page.getByRole('button', { name: 'Share' }).click();
+  const card = page.getByRole('dialog', { name: 'Share' });
+  await expect(card).toContainText('Link copied');
+  await expect(card).toContainText('with B2 down');
+  await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
+  const link = await page.evaluate(() => navigator.clipboard.readText());
+  await expect(card.getByLabel('Link')).toHaveValue(link);
+  await expectAccessible(page);
+  await page.keyboard.press('Escape');
+  await expect(card).toBeHidden();
+  await expect(page.getByRole('button', { name: 'Share' })).toBeFocused();
+  // Time goes on where it ran before.
+  await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();
+  await page.getByRole('button', { name: 'Share' }).click();
+  await card.getByRole('button', { name: 'Close' }).click();
+  await expect(card).toBeHidden();
+  const other = await elsewhere(link);
+  await expect(machine(other, 'B2')).toHaveAccessibleName('Restart B2');
+});
+
+test('all tools and back, at the same moment, remembered', async ({ page }) => {
+  await page.goto('/');
+  await machine(page, 'C1').click();
+  await page.getByRole('button', { name: 'Pause' }).click();
+  await waitUntilSettled(page);
+  const clock = await page.locator('footer output').textContent();
+  await page.getByRole('button', { name: 'All tools' }).click();
+  await expect(page.getByRole('button', { name: /^Storage node C1, down/ })).toBeVisible();
+  await expect(page.getByText(clock ?? '').first()).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Simple view', exact: true })).toBeFocused();
+  await page.reload();
+  const simple = page.getByRole('button', { name: 'Simple view', exact: true });
+  await simple.click();
+  await expect(says(page)).toBeVisible();
+  await expect(page.getByRole('button', { name: 'All tools' })).toBeFocused();
+  await page.reload();
+  await expect(says(page)).toBeVisible();
+});
+
+test('the story is read where the sentence stands', async ({ page }) => {
+  await page.goto('/');
+  await page.evaluate(() => window.redoscope!.ready);
+  await page.keyboard.press('Control+k');
+  await page.getByRole('combobox').fill('quorum');
+  await expect(page.getByRole('option').first()).toHaveText(/^Four of six/);
+  await page.keyboard.press('Enter');
+  const story = page.locator('#stage-story');
+  await expect(story).toBeVisible();
+  await expect(says(page)).toBeHidden();
+  await expectAccessible(page);
+  await story.getByRole('button', { name: 'Leave the story' }).click();
+  await expect(says(page)).toBeVisible();
+});
+
+test('stepping and the questions are still offered once writes stop', async ({ page }) => {
+  await page.goto('/');
+  for (const name of ['A1', 'B1', 'C1']) await machine(page, name).click();
+  await expect(says(page)).toHaveText('Three nodes left: writes stop.');
+  await expect(page.getByText('A read quorum (3 of 6)')).toBeVisible();
+  await expect
+    .poll(() => page.evaluate(() => JSON.stringify(window.redoscope!.displayList())))
+    .toContain('"waiting"');
+  await page.getByRole('button', { name: 'Step through a write' }).click();
+  await expect(page.getByRole('list', { name: 'Steps' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Next step' })).toBeDisabled();
+  await machine(page, 'B1').click();
+  await expect(page.getByRole('button', { name: 'Next step' })).toBeEnabled();
+  await page.getByRole('button', { name: '12 questions' }).click();
+  await page.getByRole('button', { name: 'What does a write send?' }).click();
+  await expect(page.locator('#stage')).toContainText('What does a write send?');
+  await expect(says(page)).not.toHaveText(/nodes left/);
+});
+
+test('a picture of the stage is taken with its sentence', async ({ page }) => {
+  await page.goto('/');
+  await machine(page, 'A1').click();
+  await page.getByRole('button', { name: 'Share' }).click();
+  await page.getByRole('button', { name: 'Picture' }).click();
+  const saved = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'SVG' }).click();
+  const picture = readFileSync(await (await saved).path(), 'utf8');
+  expect(picture).toContain('Five nodes left: writes continue.');
+  expect(picture).toContain('down');
+});
+
+test('presenting is this stage in larger type', async ({ page }) => {
+  await page.goto('/');
+  const heightPx = async () => (await says(page).boundingBox())?.height ?? 0;
+  const before = await heightPx();
+  await page.keyboard.press('Control+k');
+  await page.getByRole('combobox').fill('present');
+  await page.keyboard.press('Enter');
+  await expect.poll(heightPx).toBeGreaterThan(before * 1.2);
+  await machine(page, 'A1').click();
+  await expect(says(page)).toHaveText('Five nodes left: writes continue.');
+  await page.getByRole('button', { name: 'All tools' }).click();
+  await page.getByRole('button', { name: 'Simple view', exact: true }).click();
+  await expect.poll(heightPx).toBe(before);
+});
+
+test('the other button opens what can be done to a machine', async ({ page }) => {
+  await page.goto('/');
+  await machine(page, 'A1').click({ button: 'right' });
+  const menu = page.getByRole('menu');
+  await expect(menu).toBeVisible();
+  await expect(menu.getByRole('menuitem').first()).toBeVisible();
+});
+
+test('a zone is cut off from its menu: it lives, cannot be reached, and can be reconnected', async ({
+  page,
+}) => {
+  await page.goto('/');
+  await page.evaluate(() => window.redoscope!.ready);
+  await machine(page, 'A1').hover();
+  const choose = async (name: RegExp) => {
+    await machine(page, 'Availability Zone C').click({ button: 'right' });
+    await page.getByRole('menuitem', { name }).click();
+  };
+  await choose(/^Partition Availability Zone C/);
+  await expect(says(page)).toHaveText('Availability Zone C is partitioned: writes continue.');
+  await choose(/^Reconnect Availability Zone C/);
+  await expect(says(page)).toHaveText('All six nodes are up again.');
+});
+
+test('nothing is inaccessible, at rest and while stepping', async ({ page }) => {
+  await page.goto('/');
+  await page.evaluate(() => window.redoscope!.ready);
+  await expectAccessibleInBothThemes(page);
+  await page.getByRole('button', { name: 'Step' }).click();
+  await expect(says(page)).toHaveText('A client sends an UPDATE to the writer.');
+  await expectAccessibleInBothThemes(page);
+});
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+
+  for (const [name, part, says] of [
+    ['the writer', 'writer-name', 'The writer is down. Storage still has the data.'],
+    ['Availability Zone C', 'zone:C.name', 'Availability Zone C is down: writes continue.'],
+  ] as const) {
+    test(`the very first tap on ${name} kills it`, async ({ page }) => {
+      await page.goto('/');
+      await page.evaluate(() => window.redoscope!.ready);
+      const { x, y } = await page.evaluate((id) => {
+        const items = window.redoscope!.displayList() as readonly {
+          id: string;
+          x: number;
+          y: number;
+        }[];
+        return items.find((item) => item.id === id)!;
+      }, part);
+      await page.touchscreen.tap(x + 4, y - 4);
+      await expect(page.locator('#says')).toHaveText(says);
+    });
+  }
+
+  test('killed and stepped with a thumb; everything is larger than a finger', async ({ page }) => {
+    await page.goto('/');
+    await page.getByRole('button', { name: 'Step' }).tap();
+    await expect(says(page)).toHaveText('A client sends an UPDATE to the writer.');
+    await page.getByRole('button', { name: 'Play', exact: true }).tap();
+    for (const name of ['A1', 'B1', 'C1']) await machine(page, name).tap();
+    await expect(says(page)).toHaveText('Three nodes left: writes stop.');
+    await expect(page.getByText('Tap a failed node to restart it.')).toBeVisible();
+    await machine(page, 'C1').tap();
+    await expect(says(page)).toHaveText('C1 is back: writes continue.');
+    for (const control of await page.locator('button:visible, select:visible').all()) {
+      const box = await control.boundingBox();
+      expect(Math.min(box?.width ?? 0, box?.height ?? 0)).toBeGreaterThanOrEqual(24);
+    }
+    const { scrollWidth, clientWidth } = await page.evaluate(() => document.documentElement);
+    expect(scrollWidth).toBe(clientWidth);
+  });
+
+  test('the phone sends the link on by its own means', async ({ page }) => {
+    await page.addInitScript(() => {
+      Object.assign(navigator, {
+        share: async ({ url }: ShareData) => {
+          document.title = url ?? '';
+        },
+      });
+    });
+    await page.goto('/');
+    await machine(page, 'A1').tap();
+    await page.getByRole('button', { name: 'Share' }).tap();
+    await page.getByRole('button', { name: 'Send to…' }).tap();
+    await expect(page).toHaveTitle(/#v1\..*simple=1$/);
+  });
+});
+
+test('after the last step, the first question and a kill both return to the running cluster', async ({
+  page,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('/');
+  const stepToCommit = async () => {
+    for (const expected of STATIONS) {
+      await page.getByRole('button', { name: /^(Step through a write|Next step)$/ }).click();
+      await expect(says(page)).toHaveText(expected);
+    }
+  };
+  await stepToCommit();
+  await page.getByRole('button', { name: 'Continue with the questions' }).click();
+  await page.getByRole('button', { name: /How many nodes can fail/ }).click();
+  await expect(page.getByText('Click a node to kill it.')).toBeVisible();
+  await stepToCommit();
+  await machine(page, 'A1').click();
+  await expect(says(page)).toHaveText('Five nodes left: writes continue.');
+});
+
+// The first formatter loads locale data, which delays the picture by about a tenth.
+test('no Intl formatter is created before the first picture', async ({ page }) => {
+  await page.addInitScript(() => {
+    for (const name of ['NumberFormat', 'PluralRules', 'ListFormat'] as const) {
+      const watched = new Proxy(Intl[name], {
+        construct(target, args) {
+          if (performance.getEntriesByName('redoscope:first-picture').length === 0)
+            performance.mark('early-intl');
+          return Reflect.construct(target, args);
+        },
+      });
+      Object.assign(Intl, { [name]: watched });
+    }
+  });
+  await page.goto('/');
+  await page.evaluate(() => window.redoscope!.ready);
+  expect(await page.evaluate(() => performance.getEntriesByName('early-intl').length)).toBe(0);
+});

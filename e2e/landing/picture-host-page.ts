@@ -1,0 +1,33 @@
+/** The page of `picture-host.spec.ts`: a picture of two boxes, seen through a camera. */
+import { PictureHost } from '../../src/graphics/host/picture-host.ts';
+import { createCamera } from '../../src/graphics/render/camera.ts';
+import type { HitTarget, Viewport } from '../../src/graphics/scene/drawing/picture.ts';
+
+const LEFT: HitTarget = {
+  ...{ id: 'left', name: 'Left', entity: { kind: 'node', id: 'A1' } },
+  ...{ x: 50, y: 100, w: 60, h: 40 },
+};
+/** It has no button as long as nobody has turned to the picture. */
+const RIGHT: HitTarget = { ...LEFT, id: 'right', name: 'Right', x: 290, isDeferred: true };
+
+const picture = ({ widthPx: width, heightPx: height }: Viewport) => ({
+  scene: { width, height, background: 'white', ground: [], actors: [], front: [] },
+  hitTargets: [LEFT, RIGHT],
+  description: `Two boxes on ${width} by ${height}`,
+});
+
+const container = document.createElement('main');
+container.style.cssText = 'position:relative;width:400px;height:300px';
+document.body.style.margin = '0';
+document.body.append(container);
+const reportInTitle = (text: string): void => {
+  document.title = text;
+};
+const host = new PictureHost(container, {
+  onInvalidate: () => host.show(picture),
+  activate: ({ name }) => reportInTitle(`pressed ${name}`),
+  openMenu: ({ kind, id }) => reportInTitle(`menu of ${kind} ${id}`),
+});
+host.show(picture);
+const camera = createCamera(container, (transform) => host.setCamera(transform));
+addEventListener('dblclick', () => camera.zoomIn());

@@ -1,0 +1,46 @@
+import { expect, test } from '@playwright/test';
+import { build } from 'vite';
+
+/** The page in one piece, without the product around it. */
+async function hostPage(): Promise<string> {
+  const made = await build({
+    configFile: false,
+    publicDir: false,
+    logLevel: 'error',
+    build: {
+      write: false,
+      lib: { entry: 'e2e/landing/picture-host-page.ts', formats: ['iife'], name: 'host' },
+    },
+  });
+  const outputs = [made].flat().flatMap((each) => ('output' in each ? each.output : []));
+  const script = outputs.flatMap((part) => (part.type === 'chunk' ? part.code : []));
+  const style = outputs.flatMap((part) => (part.type === 'asset' ? String(part.source) : []));
+  return `<!doctype html><style>${style}</style><body><script>${script}</script>`;
+}
+
+test('a picture is seen, pressed and asked through the camera that its host is handed', async ({
+  page,
+}) => {
+  await page.setContent(await hostPage());
+  const left = page.getByRole('button', { name: 'Left' });
+  const right = page.getByRole('button', { name: 'Right' });
+  await expect(page.getByRole('img', { name: 'Two boxes on 400 by 300' })).toBeVisible();
+  await expect(left).toHaveCount(1);
+  await expect(right).toHaveCount(0);
+  // Half as large again, around the middle of what was 400 × 300.
+  await page.evaluate(() => dispatchEvent(new Event('dblclick')));
+  await expect.poll(() => left.boundingBox()).toEqual({ x: -25, y: 75, width: 90, height: 60 });
+  // Neither has the pointer moved nor a key been pressed: there is nothing but the drawing at that place.
+  await page.evaluate(() => {
+    const place = { clientX: 370, clientY: 100, bubbles: true };
+    document.elementFromPoint(370, 100)?.dispatchEvent(new MouseEvent('click', place));
+  });
+  await expect(page).toHaveTitle('pressed Right');
+  await left.click({ button: 'right', position: { x: 60, y: 20 } });
+  await expect(page).toHaveTitle('menu of node A1');
+  await expect(right).toBeVisible();
+  await page.locator('main').evaluate((main) => {
+    main.style.width = '500px';
+  });
+  await expect(page.getByRole('img', { name: 'Two boxes on 500 by 300' })).toBeVisible();
+});

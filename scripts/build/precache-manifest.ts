@@ -1,0 +1,55 @@
+import { createHash } from 'node:crypto';
+import { readdirSync, readFileSync } from 'node:fs';
+import type { Plugin } from 'vite';
+import {
+  ELEMENT_SCRIPT_FILE,
+  PREVIEW_IMAGE_FILE,
+  SERVICE_WORKER_FILE,
+  STANDALONE_PAGE_FILE,
+} from './file-names.ts';
+import { fillPlaceholder } from './fill-placeholder.ts';
+
+/** Letters of alphabets that the page is not written in come from the network when there is one. */
+const isNonLatinFont = (name: string): boolean =>
+  /-(cyrillic|greek|vietnamese|latin-ext)/.test(name);
+
+const urlOf = (name: string): string => (name === 'index.html' ? './' : name);
+
+/**
+ * Tells the service worker what there is to keep, and gives that a name which changes with any of it. The page
+ * bears the same name.
+ */
+export const precacheManifestPlugin: Plugin = {
+  name: 'kept-files',
+  apply: 'build',
+  // After the page itself has been written.
+  enforce: 'post',
+  generateBundle(_, bundle) {
+    const worker = bundle[SERVICE_WORKER_FILE];
+    // Builds for Node have none.
+    if (worker?.type !== 'chunk') return;
+    const page = bundle['index.html'];
+    const built = Object.values(bundle).filter(
+      ({ fileName }) => fileName !== SERVICE_WORKER_FILE && fileName !== ELEMENT_SCRIPT_FILE,
+    );
+    if (page?.type !== 'asset') this.error('the page is not there to be kept');
+    const hash = createHash('sha256');
+    const manifest: (readonly [address: string, hashed: boolean])[] = [];
+    for (const file of built) {
+      if (file.fileName.startsWith('.') || isNonLatinFont(file.fileName)) continue;
+      hash.update(file.fileName).update(file.type === 'chunk' ? file.code : file.source);
+      if (file.fileName === STANDALONE_PAGE_FILE) continue;
+      manifest.push([urlOf(file.fileName), !file.fileName.endsWith('.html')]);
+    }
+    for (const name of readdirSync('public').filter((each) => each !== PREVIEW_IMAGE_FILE)) {
+      hash.update(name).update(readFileSync(`public/${name}`));
+      manifest.push([name, false]);
+    }
+    const version = hash.digest('hex').slice(0, 16);
+    // The page asks for the one of its own version.
+    manifest.push([`${STANDALONE_PAGE_FILE}?${version}`, true]);
+    const codeWithManifest = fillPlaceholder(worker.code, '__KEPT__', JSON.stringify(manifest));
+    worker.code = fillPlaceholder(codeWithManifest, '__VERSION__', JSON.stringify(version));
+    page.source = fillPlaceholder(String(page.source), '__VERSION__', version);
+  },
+};

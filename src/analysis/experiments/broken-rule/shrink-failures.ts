@@ -1,0 +1,38 @@
+import { runSchedule } from '../../../verify/fuzz/run-schedule.ts';
+import { shrinkFailure } from '../../../verify/fuzz/shrink.ts';
+import type { Experiment } from '../experiment.ts';
+import { buildCounterexample, type Counterexample } from './counterexample.ts';
+import { type BrokenRuleSetup, scheduleWithBrokenRule } from './find-violations.ts';
+
+export interface ShrinkFailuresSetup extends BrokenRuleSetup {
+  /** Seeds that failed. */
+  readonly seeds: readonly number[];
+}
+
+/** Makes failures smaller, each by itself, and tells the shortest. Each part is a seed that failed. */
+export const SHRINK_FAILURES_EXPERIMENT: Experiment<
+  ShrinkFailuresSetup,
+  readonly Counterexample[],
+  Counterexample | null
+> = {
+  id: 'shorten-broken',
+  jobCount: ({ seeds }) => seeds.length,
+  runBatch: ({ rule, seeds, engine }, from, to) =>
+    seeds.slice(from - 1, to).flatMap((seed) => {
+      const schedule = scheduleWithBrokenRule(rule, seed, engine);
+      const [violation] = runSchedule(schedule).violations;
+      return violation ? [buildCounterexample(shrinkFailure({ schedule, violation }))] : [];
+    }),
+  initialResult: () => null,
+  merge: (best, batch) =>
+    batch.reduce(
+      (shortest, next) => (shortest === null || isShorter(next, shortest) ? next : shortest),
+      best,
+    ),
+};
+
+/** Fewest acts, then fewest events. */
+function isShorter(a: Counterexample, b: Counterexample): boolean {
+  const extraActs = a.broken.interventions.length - b.broken.interventions.length;
+  return extraActs < 0 || (extraActs === 0 && a.violation.count < b.violation.count);
+}

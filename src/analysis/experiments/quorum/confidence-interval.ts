@@ -1,0 +1,80 @@
+import type { QuorumRuleId } from '../rules/quorum-rule.ts';
+import { SAMPLE_COUNT, STUDENT_T_95 } from '../samples.ts';
+import { type MeanFailureTimes, toAnnualRates } from './failure-rates.ts';
+import {
+  buildFleetRateMatrix,
+  firstLossRatePerYear,
+  type GroupLossExposure,
+} from './fleet-risk.ts';
+import { type LossKind, mapLossKinds } from './group-model.ts';
+import type { QuorumSamples } from './quorum-experiment.ts';
+import { emptyObservations, type GroupObservations, mergeObservations } from './simulation.ts';
+
+/** How often a year it comes to a loss, by simulation: the true number lies between these 95 times in 100. */
+export interface ConfidenceInterval {
+  readonly value: number;
+  readonly low: number;
+  readonly high: number;
+}
+
+/** Samples that differ by more have seen too little to be trusted even with that. */
+const MAX_RELATIVE_ERROR = 0.5;
+
+/** How often a fleet loses what, as simulated; null for what was not seen often enough. */
+export function lossRateConfidenceIntervals(
+  rule: QuorumRuleId,
+  samples: QuorumSamples,
+  failures: MeanFailureTimes,
+  groups: number,
+): Readonly<Record<LossKind, ConfidenceInterval | null>> {
+  const observations = samples.map((sample) => sample[rule]);
+  const rates = toAnnualRates(failures);
+  const [all, leaveOneOut] = jackknifeSums(rule, observations);
+  return mapLossKinds((loss) => {
+    const perYear = (each: GroupObservations): number =>
+      firstLossRatePerYear(buildFleetRateMatrix(exposuresPerYear(each, loss), rates, groups));
+    if (observations.length < SAMPLE_COUNT || observations.some(({ years }) => years === 0))
+      return null;
+    const value = perYear(all);
+    // How much it would change without one of the samples (jackknife).
+    const estimates = leaveOneOut.map(perYear);
+    const mean = estimates.reduce((sum, estimate) => sum + estimate, 0) / SAMPLE_COUNT;
+    const squares = estimates.reduce(
+      (sum, estimate) => sum + (estimate - mean) * (estimate - mean),
+      0,
+    );
+    const margin = STUDENT_T_95 * Math.sqrt((squares * (SAMPLE_COUNT - 1)) / SAMPLE_COUNT);
+    return margin > value * MAX_RELATIVE_ERROR
+      ? null
+      : { value, low: value - margin, high: value + margin };
+  });
+}
+
+/** All samples together, and all but each. */
+function jackknifeSums(
+  rule: QuorumRuleId,
+  observations: readonly GroupObservations[],
+): readonly [GroupObservations, readonly GroupObservations[]] {
+  const prefixSums = (samples: readonly GroupObservations[]): readonly GroupObservations[] => {
+    let sum = emptyObservations(rule);
+    return [sum, ...samples.map((sample) => (sum = mergeObservations(sum, sample)))];
+  };
+  const before = prefixSums(observations);
+  const after = prefixSums(observations.toReversed()).toReversed();
+  const empty = emptyObservations(rule);
+  const leaveOneOut = observations.map((_, i) =>
+    mergeObservations(before[i] ?? empty, after[i + 1] ?? empty),
+  );
+  return [before.at(-1) ?? empty, leaveOneOut];
+}
+
+const exposuresPerYear = (
+  { years, exposures }: GroupObservations,
+  loss: LossKind,
+): readonly GroupLossExposure[] =>
+  exposures[loss].map((each) => ({
+    well: each.well / years,
+    lost: each.lost / years,
+    byNodePerYear: each.byNodePerYear / years,
+    byZonePerYear: each.byZonePerYear / years,
+  }));

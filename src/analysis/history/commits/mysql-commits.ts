@@ -1,0 +1,139 @@
+import type { SessionId, TxnId } from '../../../sim/database/ids.ts';
+import type { Micros } from '../../../sim/engine/time.ts';
+import type { BaselineEvent } from '../../../sim/mysql/baseline-event.ts';
+import type { BlockKind } from '../../../sim/mysql/blocks.ts';
+import type { BaselineNote, BaselineNoteOf, WriteHop } from '../../../sim/mysql/notes.ts';
+import type { CompletedRecovery } from './aurora-commits.ts';
+import { SubmissionTracker } from './submission-tracker.ts';
+
+export type { WriteHop } from '../../../sim/mysql/notes.ts';
+
+/** One write that a commit waits for, step by step: each begins where the one before ends. */
+export interface CommitPathWrite {
+  readonly block: BlockKind;
+  readonly hops: readonly WriteHop[];
+}
+
+/** What was written so far, pages included. */
+export interface CumulativeWrites {
+  /** By the instance, to its own volume. */
+  readonly ios: number;
+  /** By all four volumes, each to its disk. */
+  readonly storedIos: number;
+  readonly bytes: number;
+}
+
+/** A commit of the mirrored database. */
+export interface MysqlCommit {
+  readonly txn: TxnId;
+  /** What the work is called on either system; null when no client asked for it. */
+  readonly key: string | null;
+  /** The statement that committed. */
+  readonly text: string;
+  readonly queuedUs: Micros;
+  /** When the group it was written in began: before, it waits for the group ahead. */
+  readonly groupStartUs: Micros;
+  readonly returnedUs: Micros;
+  readonly waitedUs: Micros;
+  /** In the order of time. */
+  readonly path: readonly CommitPathWrite[];
+  readonly written: CumulativeWrites;
+}
+
+/** A client waits for these; pages, their double-write and checkpoints are written behind. */
+const COMMIT_PATH_BLOCK_KINDS: readonly BlockKind[] = ['redo', 'metadata', 'binlog'];
+
+const MAX_COMMITS = 1_000;
+
+/** Commits of the mirrored database, and what each waited for. */
+export class MysqlCommitHistory {
+  readonly #submissions = new SubmissionTracker();
+  readonly #texts = new Map<SessionId, string>();
+  #all: MysqlCommit[] = [];
+  #byKey = new Map<string, MysqlCommit>();
+  #recoveries: readonly CompletedRecovery[] = [];
+  #written: CumulativeWrites = { ios: 0, storedIos: 0, bytes: 0 };
+  #startedMidRun: boolean | null = null;
+  #hasEvicted = false;
+  #groupStartUs: Micros = 0;
+  #path: readonly CommitPathWrite[] = [];
+
+  /** In the order they were answered: the newest thousand or so. */
+  get all(): readonly MysqlCommit[] {
+    return this.#all;
+  }
+  /** Whether they are all there were: none came before what was read, or has been let go of. */
+  get isComplete(): boolean {
+    return this.#startedMidRun !== true && !this.#hasEvicted;
+  }
+  get recoveries(): readonly CompletedRecovery[] {
+    return this.#recoveries;
+  }
+
+  findByKey(key: string): MysqlCommit | null {
+    return this.#byKey.get(key) ?? null;
+  }
+
+  read(event: BaselineEvent): void {
+    this.#startedMidRun ??= event.count > 1;
+    this.#submissions.read(event);
+    for (const note of event.notes) this.#onNote(note, event.timeUs);
+  }
+
+  #onNote(note: BaselineNote, atUs: Micros): void {
+    switch (note.type) {
+      case 'statement':
+        this.#texts.set(note.session, note.text);
+        break;
+      case 'write-begun': {
+        const { ios, bytes } = this.#written;
+        this.#written = { ...this.#written, ios: ios + note.ios, bytes: bytes + note.bytes };
+        break;
+      }
+      case 'block-stored': {
+        const { storedIos } = this.#written;
+        this.#written = { ...this.#written, storedIos: storedIos + note.ios };
+        break;
+      }
+      case 'group-begun':
+        this.#groupStartUs = atUs;
+        this.#path = [];
+        break;
+      case 'write-done':
+        if (COMMIT_PATH_BLOCK_KINDS.includes(note.block))
+          this.#path = [...this.#path, { block: note.block, hops: note.hops }];
+        break;
+      case 'commit-returned':
+        this.#onCommitReturned(note, atUs);
+        break;
+      case 'recovered':
+        this.#recoveries = [...this.#recoveries, { atUs, tookUs: note.tookUs }];
+    }
+  }
+
+  #onCommitReturned(
+    { txn, session, waitedUs }: BaselineNoteOf<'commit-returned'>,
+    returnedUs: Micros,
+  ): void {
+    const key = this.#submissions.keyOf(session);
+    const commit: MysqlCommit = {
+      txn,
+      key,
+      returnedUs,
+      waitedUs,
+      queuedUs: returnedUs - waitedUs,
+      text: (session !== null && this.#texts.get(session)) || '',
+      groupStartUs: this.#groupStartUs,
+      path: this.#path,
+      written: this.#written,
+    };
+    this.#all.push(commit);
+    if (key !== null) this.#byKey.set(key, commit);
+    if (this.#all.length <= 2 * MAX_COMMITS) return;
+    this.#hasEvicted = true;
+    this.#all = this.#all.slice(-MAX_COMMITS);
+    this.#byKey = new Map(
+      this.#all.flatMap((each) => (each.key === null ? [] : [[each.key, each]])),
+    );
+  }
+}

@@ -1,0 +1,198 @@
+import type { ClusterView, HostView } from '../../../sim/aurora/view/view.ts';
+import { assignHostPairs } from '../../../sim/aurora/volume/host-pairs.ts';
+import { satisfiesQuorum } from '../../../sim/aurora/volume/quorum.ts';
+import {
+  modelReadQuorum,
+  modelWriteQuorum,
+  segmentKindOf,
+  slotsOfModel,
+} from '../../../sim/aurora/volume/quorum-model.ts';
+import { AZS, SLOTS, type Slot } from '../../../sim/aurora/volume/topology.ts';
+import {
+  isNodeReachable,
+  isNodeRestarting,
+  isUp,
+  nodeStatus,
+} from '../../../status/components/nodes.ts';
+import { downZoneIds } from '../../../status/components/zones.ts';
+import { spellCount } from '../../../text/format.ts';
+import {
+  allocateFleetArrays,
+  createFleet,
+  type FleetHost,
+  reachableSlotMask,
+  SLOT_STATUSES,
+  SLOTS_PER_GROUP,
+  type SlotStatus,
+  type StorageFleet,
+  slotStatusCode,
+} from './fleet.ts';
+import type { RepairProgress, SegmentRepairState } from './repair-progress.ts';
+
+/** Segments that a host carries at scale (our choice: none is published). 64 groups then fit the run's 12 hosts. */
+export const SEGMENTS_PER_HOST = 32;
+
+/** Hosts in each zone at that size: no fewer than the run has. */
+export const hostsPerZoneAtScale = (groups: number, liveHostsPerZone: number): number =>
+  Math.max(2, liveHostsPerZone, Math.ceil((2 * groups) / SEGMENTS_PER_HOST));
+
+/** Why the run's rules cannot be laid out; null when they can. */
+export const extrapolationProblem = ({ volume }: ClusterView): string | null =>
+  slotsOfModel(volume.model).length === SLOTS_PER_GROUP
+    ? null
+    : `This scenario has ${spellCount(slotsOfModel(volume.model).length, 'segment')} per protection group instead of six.`;
+
+/** The hosts that each size is laid on, which hardly ever changes. */
+const placementCache = new Map<string, Uint16Array>();
+
+function cachedHostPairs(groups: number, perZone: number): Uint16Array {
+  const key = `${groups} ${perZone}`;
+  const cached = placementCache.get(key);
+  if (cached !== undefined) return cached;
+  const pairs = assignHostPairs(groups, perZone);
+  placementCache.set(key, pairs);
+  return pairs;
+}
+
+/**
+ * A volume of so many groups by the rules of the run: each group placed as the control plane places a new
+ * one, the same quorum. Hosts and zones that are away in the run are away here, by zone and number. As large a share
+ * of their copies is mended as in the run, the first groups first.
+ */
+export function extrapolateFleet(
+  view: ClusterView,
+  groups: number,
+  repairs: RepairProgress = { hosts: {}, zones: {} },
+): StorageFleet {
+  const liveHostsPerZone = view.hosts.length / AZS.length;
+  const perZone = hostsPerZoneAtScale(groups, liveHostsPerZone);
+  const pairs = cachedHostPairs(groups, perZone);
+  const loads = new Uint16Array(perZone);
+  for (const host of pairs) loads[host] = (loads[host] ?? 0) + 1;
+  const hosts = extrapolateHosts(view, perZone, loads);
+  const states = Uint8Array.from(hosts, ({ status }) => slotStatusCode(status));
+  const quorums = buildQuorumTables(view);
+  const arrays = allocateFleetArrays(groups);
+  const isExcluded = (k: number): boolean => ((quorums.includedMask >> k) & 1) === 0;
+  for (let index = 0; index < arrays.hostIndexes.length; index++) {
+    const k = index % SLOTS_PER_GROUP;
+    const host = (k >> 1) * perZone + (pairs[((index - k) / SLOTS_PER_GROUP) * 2 + (k & 1)] ?? 0);
+    arrays.hostIndexes[index] = host;
+    arrays.statusCodes[index] = isExcluded(k) ? EXCLUDED_STATUS_CODE : (states[host] ?? 0);
+  }
+  applyRepairProgress(arrays, hosts, repairs);
+  for (let group = 0; group < groups; group++) {
+    const mask = reachableSlotMask(arrays.statusCodes, group);
+    arrays.healthyCounts[group] = quorums.healthyCounts[mask] ?? 0;
+    arrays.writesOk[group] = quorums.writes[mask] ?? 0;
+    arrays.readsOk[group] = quorums.reads[mask] ?? 0;
+  }
+  const unknown = () => null;
+  return createFleet({ ...arrays, extrapolated: true, hosts, groupView: unknown, pages: unknown });
+}
+
+const STATUS_CODE_AFTER_REPAIR: Readonly<Partial<Record<SegmentRepairState, number>>> = {
+  moved: slotStatusCode(SLOT_STATUSES.well),
+  filling: slotStatusCode(SLOT_STATUSES.filling),
+  'catching up': slotStatusCode(SLOT_STATUSES['catching up']),
+};
+
+/** Gives each copy the fate that the run has at the same share of its node's copies, or of its zone's. */
+function applyRepairProgress(
+  { groupCount, hostIndexes, statusCodes }: ReturnType<typeof allocateFleetArrays>,
+  hosts: readonly ExtrapolatedHost[],
+  repairs: RepairProgress,
+): void {
+  const statesByHost = hosts.map(({ id, az }) => repairs.zones[az] ?? repairs.hosts[id] ?? []);
+  for (let index = 0; index < hostIndexes.length; index++) {
+    const [group, hostIndex] = [Math.floor(index / SLOTS_PER_GROUP), hostIndexes[index] ?? 0];
+    const hostStates = statesByHost[hostIndex] ?? [];
+    const repairState = hostStates[Math.floor((group * hostStates.length) / groupCount)];
+    const state = repairState && STATUS_CODE_AFTER_REPAIR[repairState];
+    if (state === undefined || statusCodes[index] === EXCLUDED_STATUS_CODE) continue;
+    const to =
+      repairState === 'catching up'
+        ? hostIndex
+        : pickReplacementHost(hosts, hostIndex, hostIndexes[index ^ 1], group);
+    if (to === undefined) continue;
+    hostIndexes[index] = to;
+    statusCodes[index] = state;
+  }
+}
+
+/** A node of the same zone that answers and has no other copy of the group. */
+function pickReplacementHost(
+  hosts: readonly ExtrapolatedHost[],
+  hostIndex: number,
+  taken: number | undefined,
+  group: number,
+) {
+  const free = hosts.flatMap(({ az, downReason }, i) =>
+    az === hosts[hostIndex]?.az && downReason === null && i !== taken ? i : [],
+  );
+  return free[group % free.length];
+}
+
+const { well: HEALTHY, isolated: ISOLATED, down: DOWN } = SLOT_STATUSES;
+const EXCLUDED_STATUS_CODE = slotStatusCode(SLOT_STATUSES['not counted']);
+
+type ExtrapolatedHost = FleetHost & { readonly status: SlotStatus };
+
+/** As the run's own host of that name stands, or else its zone. */
+function extrapolateHostStatus(
+  host: HostView | undefined,
+  isZoneDown: boolean,
+): Pick<ExtrapolatedHost, 'downReason' | 'status'> {
+  if (host ? isNodeReachable(host) : !isZoneDown) return { downReason: null, status: HEALTHY };
+  if (host === undefined) return { downReason: DOWN.label, status: DOWN };
+  return { downReason: nodeStatus(host).label, status: isUp(host) ? ISOLATED : DOWN };
+}
+
+function extrapolateHosts(
+  view: ClusterView,
+  perZone: number,
+  loads: Uint16Array,
+): readonly ExtrapolatedHost[] {
+  const liveHosts = new Map(view.hosts.map((host) => [host.id, host]));
+  const downZones = downZoneIds(view);
+  return AZS.flatMap((az) =>
+    Array.from({ length: perZone }, (_, i): ExtrapolatedHost => {
+      const id = `${az}${i + 1}`;
+      const host = liveHosts.get(id);
+      const isRestarting = host !== undefined && isNodeRestarting(host);
+      return {
+        id,
+        az,
+        segments: loads[i] ?? 0,
+        isRestarting,
+        ...extrapolateHostStatus(host, downZones.includes(az)),
+      };
+    }),
+  );
+}
+
+/** For each set of places that answer, as bits: how many hold, and whether they are quorums. */
+function buildQuorumTables(view: ClusterView) {
+  const excluded = (view.groups[0]?.places ?? [])
+    .filter(({ struck }) => struck)
+    .map(({ slot }) => slot);
+  const model = excluded.length > 0 ? '3/4' : view.volume.model;
+  const isIncluded = (slot: Slot): boolean => !excluded.includes(slot);
+  const members = SLOTS.filter(isIncluded).map((member) => ({
+    member,
+    kind: segmentKindOf(model, member),
+  }));
+  const [write, read] = [modelWriteQuorum(model, members), modelReadQuorum(model, members)];
+  const size = 1 << SLOTS_PER_GROUP;
+  const healthyCounts = new Uint8Array(size);
+  const writes = new Uint8Array(size);
+  const reads = new Uint8Array(size);
+  for (let mask = 0; mask < size; mask++) {
+    const has = (slot: Slot): boolean => ((mask >> SLOTS.indexOf(slot)) & 1) === 1;
+    healthyCounts[mask] = members.filter(({ member }) => has(member)).length;
+    writes[mask] = satisfiesQuorum(write, has) ? 1 : 0;
+    reads[mask] = satisfiesQuorum(read, has) ? 1 : 0;
+  }
+  const includedMask = SLOTS.reduce((bits, slot, k) => bits | (isIncluded(slot) ? 1 << k : 0), 0);
+  return { healthyCounts, writes, reads, includedMask };
+}

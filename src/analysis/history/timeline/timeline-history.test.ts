@@ -1,0 +1,147 @@
+import { describe, expect, it } from 'vitest';
+import { IDLE_CONFIG } from '../../../scenario/demonstrations/base-config.ts';
+import { FAST_FAILURE_DETECTION } from '../../../scenario/demonstrations/demonstration.ts';
+import { createAuroraModel } from '../../../sim/aurora/aurora.ts';
+import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
+import type { Act, Intervention } from '../../../sim/aurora/intervention.ts';
+import { buildClusterView } from '../../../sim/aurora/view/cluster-view.ts';
+import type { ClusterView } from '../../../sim/aurora/view/view.ts';
+import { Kernel } from '../../../sim/engine/kernel/kernel.ts';
+import { millis } from '../../../sim/engine/time.ts';
+import { DownsampledTimestamps } from './downsampled-times.ts';
+import { TimelineHistory } from './timeline-history.ts';
+import {
+  computeAvailability,
+  initialVolumeStatus,
+  volumeStatusAfterEvent,
+  volumeStatusFromView,
+} from './volume-status.ts';
+
+const CONFIG = { ...IDLE_CONFIG, ...FAST_FAILURE_DETECTION };
+
+const script = (...acts: readonly (readonly [ms: number, act: Act])[]): readonly Intervention[] =>
+  acts.map(([ms, act]) => ({ at: { timeUs: millis(ms), n: 0 }, act }));
+
+/** Every event of a run, with a look at the cluster after it. */
+function* run(
+  interventions: readonly Intervention[],
+  untilMs: number,
+): Generator<[AuroraEvent, () => ClusterView]> {
+  const world = new Kernel(createAuroraModel(CONFIG), 1, interventions);
+  while ((world.nextUs() ?? Number.POSITIVE_INFINITY) <= millis(untilMs)) {
+    const event = world.step();
+    if (event === null) return;
+    yield [event, () => buildClusterView(world)];
+  }
+}
+
+function track(interventions: readonly Intervention[], untilMs: number): TimelineHistory {
+  const history = new TimelineHistory(CONFIG);
+  for (const [event] of run(interventions, untilMs)) history.read(event);
+  return history;
+}
+
+/** How far writes can go, and the copies of the worst group, as the view has them. */
+function seenIn({ groups }: ClusterView): readonly [string, number] {
+  const readable = groups.every(({ readsOk }) => readsOk);
+  const writable = groups.every(({ writesOk }) => writesOk);
+  const waiting = readable ? 'waits' : 'lost';
+  return [writable ? 'yes' : waiting, Math.min(...groups.map(({ healthy }) => healthy))];
+}
+
+const ZONE_AND_ONE = script(
+  [5, { op: 'crash-zone', az: 'C' }],
+  [8, { op: 'crash', target: 'B2' }],
+  [11, { op: 'crash', target: 'A1' }],
+  [14, { op: 'restore', target: 'A1' }],
+  [17, { op: 'restore', target: 'B2' }],
+  [20, { op: 'restore-zone', az: 'C' }],
+);
+
+describe('availability', () => {
+  it('is what the view says of the quorums after each event', () => {
+    let standing = initialVolumeStatus(CONFIG);
+    let looks = 0;
+    for (const [event, view] of run(ZONE_AND_ONE, 3_000)) {
+      const before = standing;
+      standing = volumeStatusAfterEvent(standing, event, CONFIG);
+      if (standing === before) continue;
+      looks++;
+      const { worst, writes } = computeAvailability({ ...standing, stuck: new Set() }, CONFIG);
+      expect([writes, worst?.healthy ?? 6]).toEqual(seenIn(view()));
+    }
+    expect(looks).toBeGreaterThan(10);
+  });
+
+  it('goes from yes to waiting to lost and back when a zone and two nodes go and come', () => {
+    const levels = track(ZONE_AND_ONE, 3_000).availability.map(({ writes }) => writes);
+    const changes = levels.filter((level, i) => level !== levels[i - 1]);
+    expect(changes).toEqual(['yes', 'waits', 'lost', 'waits', 'yes']);
+  });
+
+  it('waits while nobody has the volume open, and knows who opened it', () => {
+    const history = track(script([20, { op: 'crash', target: 'W' }]), 3_000);
+    const writes = history.availability.map(({ writes, stallReason }) => [writes, stallReason]);
+    expect(writes).toContainEqual(['waits', 'no writer']);
+    expect(writes.at(-1)).toEqual(['yes', null]);
+    expect(history.epochs).toEqual([{ epoch: 2, atUs: expect.any(Number), writer: 'R1' }]);
+    const done = history.incidents.filter(({ toUs }) => toUs !== null);
+    expect(done.map(({ kind, id }) => `${kind} ${id}`)).toEqual(
+      expect.arrayContaining(['failover W', 'recovery R1']),
+    );
+    const reads = history.availability.map((each) => each.reads);
+    expect(new Set(reads)).toEqual(new Set(['yes']));
+  });
+
+  it('can be taken up from a look at the cluster, also after a repair', () => {
+    const lost = script([20, { op: 'lose', target: 'B2' }]);
+    let standing = initialVolumeStatus(CONFIG);
+    let end: ClusterView | null = null;
+    for (const [event, view] of run(lost, 4_000)) {
+      standing = volumeStatusAfterEvent(standing, event, CONFIG);
+      if (event.timeUs > millis(3_990)) end ??= view();
+    }
+    const seen = computeAvailability(volumeStatusFromView(end!, CONFIG), CONFIG);
+    expect(seen.writes).toBe('yes');
+    expect(computeAvailability(standing, CONFIG)).toEqual(seen);
+    const moved = [...standing.memberships.values()].filter(({ epoch }) => epoch > 1);
+    expect(moved.length).toBeGreaterThan(0);
+  });
+});
+
+describe('what is forgotten', () => {
+  it('from a fork on is as if it had never been read', () => {
+    const history = track(ZONE_AND_ONE, 3_000);
+    const shorter = track(ZONE_AND_ONE, 9.999);
+    history.truncateFrom(millis(10));
+    expect(history.incidents).toEqual(shorter.incidents);
+    expect(history.availability).toEqual(shorter.availability);
+    expect(history.commits.times).toEqual(shorter.commits.times);
+    expect(history.keyEvents.times).toEqual(shorter.keyEvents.times);
+    expect(history.keyEvents.count).toBeGreaterThan(3);
+  });
+
+  it('is said, and what it led to is looked at', () => {
+    const history = new TimelineHistory(CONFIG);
+    const gap = { fromUs: millis(2), toUs: millis(12) };
+    const events = [...run(ZONE_AND_ONE, 12)];
+    for (const [event] of events) if (event.timeUs < gap.fromUs) history.read(event);
+    history.skipGap(gap, events.at(-1)![1]());
+    expect(history.gaps).toEqual([gap]);
+    expect(history.availability.map(({ writes }) => writes)).toEqual(['yes', 'lost']);
+    const down = history.incidents.map(({ id }) => id);
+    expect(down).toEqual(expect.arrayContaining(['A1', 'B2', 'C1', 'C']));
+  });
+});
+
+describe('thinned times', () => {
+  it('keep every second, then every fourth, and how many there were', () => {
+    const times = new DownsampledTimestamps(8);
+    for (let at = 1; at <= 16; at++) times.add(at * 10);
+    expect(times.count).toBe(16);
+    expect([times.stride, times.times]).toEqual([4, [40, 80, 120, 160]]);
+    times.truncateFrom(100);
+    expect(times.times).toEqual([40, 80]);
+    expect(times.count).toBe(8);
+  });
+});

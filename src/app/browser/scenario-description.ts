@@ -1,0 +1,38 @@
+import type { LinkUiSettings } from '../../scenario/links/payload.ts';
+import { findPresetRun } from '../../scenario/preset-run.ts';
+import { DEFAULT_RUN, PRESETS } from '../../scenario/presets.ts';
+import type { Scenario } from '../../scenario/run.ts';
+import { SIX_COPIES_PRESET } from '../../scenario/six-copies.ts';
+import type { Position } from '../../sim/engine/time.ts';
+import type { RunPlayer } from '../run/run-player.ts';
+import type { AppStore } from '../store/app-store.ts';
+
+/** The scenarios that the page opens with. Reloading one must not add anything to the default screen. */
+const DEFAULT_SCENARIO_IDS: readonly string[] = [DEFAULT_RUN.scenario.id, SIX_COPIES_PRESET.id];
+
+/**
+ * Shows the description of a scenario that was opened from a link or a file. A custom description is always shown,
+ * and a built-in one only at time zero or where its script opens. Story steps, questions and the Lab have their own text.
+ */
+export function showScenarioDescription(
+  store: AppStore,
+  scenario: Scenario,
+  at: Position | null,
+  ui: LinkUiSettings = {},
+): void {
+  const hasOwnText = ui['ch'] !== undefined || ui['q'] !== undefined || ui['view'] === 'lab';
+  const isCustom = scenario.says !== '' && PRESETS.every(({ says }) => says !== scenario.says);
+  const startTimes = [0, findPresetRun(scenario.id)?.at.timeUs];
+  const isStart =
+    startTimes.includes(at?.timeUs ?? 0) &&
+    scenario.says !== '' &&
+    !DEFAULT_SCENARIO_IDS.includes(scenario.id);
+  store.getState().setDescribedScenario(!hasOwnText && (isCustom || isStart) ? scenario : null);
+}
+
+/** Hides the description once the run uses another scenario or other settings. */
+export function hideStaleDescription(player: RunPlayer, store: AppStore): void {
+  const { describedScenario, setDescribedScenario } = store.getState();
+  if (describedScenario !== null && describedScenario !== player.run().scenario)
+    setDescribedScenario(null);
+}

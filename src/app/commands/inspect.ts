@@ -1,0 +1,137 @@
+import type { TxnId } from '../../sim/database/ids.ts';
+import type { EntityRef } from '../store/app-store.ts';
+import { isClickToKillActive } from '../store/ui-state.ts';
+import { VIEW_TABS } from '../store/views.ts';
+import { alwaysEnabled } from './always-enabled.ts';
+import type { Command, CommandContext } from './command.ts';
+import { panelCommands } from './panels.ts';
+import { zoomCommands } from './zoom.ts';
+
+const GROUP_KEYS = [1, 2, 3, 4, 5, 6, 7, 8, 9] as const;
+
+/** What is looked at: selection, groups, panels. */
+export function inspectCommands(context: CommandContext): readonly Command[] {
+  const { store } = context;
+  return [
+    ...VIEW_TABS.map(
+      (view, i): Command => ({
+        id: `view-${view.id}`,
+        group: 'Inspect',
+        title: () => `${view.title} view`,
+        keys: [`${i + 1}`],
+        enabled: alwaysEnabled,
+        isPressed: () => store.getState().tab === view.id,
+        run: () => store.getState().setTab(view.id),
+      }),
+    ),
+    {
+      id: 'as-table',
+      group: 'Inspect',
+      title: () =>
+        store.getState().asTable ? 'Show the view as a diagram' : 'Show the view as a table',
+      keys: ['Shift+T'],
+      enabled: alwaysEnabled,
+      isPressed: () => store.getState().asTable,
+      run: () => store.getState().setAsTable(!store.getState().asTable),
+    },
+    {
+      id: 'legend',
+      group: 'Inspect',
+      title: () => (store.getState().legend ? 'Hide the legend' : 'Show the legend'),
+      keys: [],
+      enabled: alwaysEnabled,
+      isPressed: () => store.getState().legend,
+      run: () => store.getState().setLegend(!store.getState().legend),
+    },
+    {
+      id: 'bill',
+      group: 'Inspect',
+      title: () => 'Show estimated cost',
+      keys: [],
+      enabled: alwaysEnabled,
+      run: () => {
+        store.getState().setTab('metrics');
+        store.getState().setBillOpen(true);
+      },
+    },
+    ...zoomCommands(context),
+    ...GROUP_KEYS.map((digit) => focusGroupCommand(context, digit)),
+    menuCommand(context),
+    followWriteCommand(context),
+    escapeCommand(context),
+    ...panelCommands(context),
+  ];
+}
+
+function focusGroupCommand({ player, store }: CommandContext, digit: number): Command {
+  const group = digit - 1;
+  return {
+    id: `focus-group-${group}`,
+    group: 'Inspect',
+    title: () => `Show protection group ${group}`,
+    keys: [`Shift+${digit}`],
+    enabled: () =>
+      group < player.view().groups.length || `This volume has no protection group ${group}.`,
+    isPressed: () => store.getState().focusGroup === group,
+    run: () => store.getState().setFocusGroup(group),
+  };
+}
+
+/** Actions for what keyboard focus is on, else for the selection. */
+function menuCommand({ shell, store }: CommandContext): Command {
+  const subject = (): EntityRef | null => shell.focusedEntity() ?? store.getState().selection;
+  return {
+    id: 'menu',
+    group: 'Inspect',
+    title: () =>
+      shell.focusedEntity() ? 'Actions for the focused item' : 'Actions for the selected item',
+    keys: ['M'],
+    stageKeys: ['F2'],
+    enabled: () => subject() !== null || 'Select something first.',
+    run: () => store.getState().openMenu(subject()),
+  };
+}
+
+/** Leads the eye along one write: the transaction selected, else the newest; or along none when it does already. */
+function followWriteCommand({ store }: CommandContext): Command {
+  const txnToFollow = (): TxnId | null => {
+    const { selection, summary } = store.getState();
+    if (selection?.kind === 'transaction') return Number(selection.id);
+    const lastTxnRow = summary.eventRows.findLast(
+      ({ future, refs }) => !future && refs.txns.length > 0,
+    );
+    return summary.view?.transactions.at(-1)?.txn ?? lastTxnRow?.refs.txns.at(-1) ?? null;
+  };
+  return {
+    id: 'follow',
+    group: 'Inspect',
+    title: () =>
+      store.getState().followedTxn === null ? 'Follow one write' : 'Stop following the write',
+    keys: [],
+    enabled: () =>
+      store.getState().followedTxn !== null ||
+      txnToFollow() !== null ||
+      'There is no write to follow yet. Press W to send one.',
+    isPressed: () => store.getState().followedTxn !== null,
+    run: () =>
+      store.getState().followTxn(store.getState().followedTxn === null ? txnToFollow() : null),
+  };
+}
+
+/** One layer at a time: menu, dialog, legend, kill mode, followed write, selection. */
+const escapeCommand = ({ store }: CommandContext): Command => ({
+  id: 'escape',
+  group: 'Inspect',
+  title: () => 'Close, exit kill mode, or clear the selection',
+  keys: ['Escape'],
+  enabled: alwaysEnabled,
+  run: () => {
+    const state = store.getState();
+    if (state.menu) state.openMenu(null);
+    else if (state.dialog) state.openDialog(null);
+    else if (state.legend) state.setLegend(false);
+    else if (isClickToKillActive(state)) state.setKillMode(false);
+    else if (state.followedTxn !== null) state.followTxn(null);
+    else state.select(null);
+  },
+});

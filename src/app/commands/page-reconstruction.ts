@@ -1,0 +1,104 @@
+import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
+import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
+import type { Micros } from '../../sim/engine/time.ts';
+import { runningReplicas } from '../../status/components/nodes.ts';
+import type { RunPlayer } from '../run/run-player.ts';
+import { findRowUncachedOnReplica } from '../selectors/uncached-row.ts';
+import { isClusterDiagramVisible } from '../store/ui-state.ts';
+import { performActWithToast } from './acts.ts';
+import type { Command, CommandContext } from './command.ts';
+
+type PageNote = Extract<AuroraNote, { readonly type: `page-${string}` }>;
+type PageRequestedNote = Extract<AuroraNote, { readonly type: 'page-requested' }>;
+
+/**
+ * What becomes of the question, and how fast time runs until then: messages take some tenths of a millisecond,
+ * and each record that is put into the page a few microseconds.
+ */
+const PLAYBACK_STAGES: readonly (readonly [until: PageNote['type'], rateUs: Micros])[] = [
+  ['page-base', 100],
+  ['page-answered', 5],
+  ['page-admitted', 100],
+];
+/** A page that nobody brings is not waited for longer. */
+const STAGE_TIMEOUT_US = 5_000;
+
+const findPageRequest = ({ notes }: AuroraEvent): PageRequestedNote | undefined =>
+  notes.find((note) => note.type === 'page-requested');
+
+/** True, or why no page has to be built. */
+function checkUncachedPage(player: RunPlayer): true | string {
+  if (findRowUncachedOnReplica(player)) return true;
+  return runningReplicas(player.view()).length > 0
+    ? 'The replica has no modified page to fetch from storage yet. Run some writes first.'
+    : 'No read replica is available.';
+}
+
+/** Plays until something has come. False when it has not, or somebody did something else meanwhile. */
+function playUntil(
+  player: RunPlayer,
+  predicate: (event: AuroraEvent) => boolean,
+): Promise<boolean> {
+  const untilUs = player.position().timeUs + STAGE_TIMEOUT_US;
+  let hasMatched = false;
+  const observe = (event: AuroraEvent): boolean => {
+    hasMatched ||= predicate(event);
+    return hasMatched;
+  };
+  player.playUntil({ matches: observe, deadlineUs: () => untilUs, onTimeout: () => {} });
+  return new Promise((resolve) => {
+    const unsubscribe = player.subscribe(() => {
+      if (player.isWaiting()) return;
+      unsubscribe();
+      resolve(hasMatched);
+    });
+  });
+}
+
+/** Goes to where a page is asked for, and plays slowly from there until it has come. */
+async function playPageReconstruction(player: RunPlayer): Promise<void> {
+  player.stepTo((event) => findPageRequest(event) !== undefined);
+  if (!(await player.settled())) return;
+  player.finishStep();
+  const last = player.eventAt(player.count());
+  const request = last && findPageRequest(last);
+  if (!request) return;
+  const originalRateUs = player.rateUs();
+  let appliedRateUs = originalRateUs;
+  // Whoever chooses another speed meanwhile keeps it.
+  const setRate = (rateUs: Micros): void => {
+    if (player.rateUs() !== appliedRateUs) return;
+    player.setRate(rateUs);
+    appliedRateUs = rateUs;
+  };
+  for (const [until, rateUs] of PLAYBACK_STAGES) {
+    setRate(rateUs);
+    const isNext = (note: AuroraNote): boolean =>
+      note.type === until && note.page === request.page && note.instance === request.instance;
+    if (!(await playUntil(player, ({ notes }) => notes.some(isNext)))) break;
+  }
+  setRate(originalRateUs);
+}
+
+/** Reads at a replica what its memory lacks, and shows how a storage node builds the page. */
+export const pageReconstructionCommand = ({ player, store }: CommandContext): Command => ({
+  id: 'page-from-log',
+  group: 'Workload',
+  title: () => 'Watch a page being reconstructed',
+  keys: [],
+  enabled: () => checkUncachedPage(player),
+  act: () => findRowUncachedOnReplica(player)?.readAct ?? null,
+  run: async () => {
+    const row = findRowUncachedOnReplica(player);
+    if (!row) return;
+    const { setAsTable, setLanding, setTab } = store.getState();
+    setLanding(false);
+    if (!isClusterDiagramVisible(store.getState())) {
+      setTab('cluster');
+      setAsTable(false);
+    }
+    const run = player.run();
+    performActWithToast(player, store, row.readAct);
+    if (player.run() !== run && (await player.settled())) await playPageReconstruction(player);
+  },
+});

@@ -1,0 +1,106 @@
+import type { LoopRange } from '../run/playback-bounds.ts';
+import type { RunPlayer } from '../run/run-player.ts';
+import type { AppStore } from '../store/app-store.ts';
+import { alwaysEnabled } from './always-enabled.ts';
+import type { Command, CommandContext } from './command.ts';
+
+/** How time is played and laid out: pace, scale, loop, and the ways a run has gone. */
+export function playbackOptionCommands({ player, store }: CommandContext): readonly Command[] {
+  return [
+    skipIdleCommand(store),
+    timeScaleCommand(store),
+    ...loopCommands(player),
+    {
+      id: 'history',
+      group: 'Time',
+      title: () => 'Run history',
+      keywords: ['history of this run'],
+      keys: [],
+      enabled: alwaysEnabled,
+      run: () => store.getState().openDialog('history'),
+    },
+  ];
+}
+
+function skipIdleCommand(store: AppStore): Command {
+  const isGuided = (): boolean => store.getState().settings.pace === 'guided';
+  return {
+    id: 'guided-pace',
+    group: 'Time',
+    title: () => 'Skip idle time',
+    keywords: ['guided pace'],
+    keys: [],
+    enabled: alwaysEnabled,
+    isPressed: isGuided,
+    run: () => store.getState().updateSettings({ pace: isGuided() ? 'steady' : 'guided' }),
+  };
+}
+
+function timeScaleCommand(store: AppStore): Command {
+  const isScaledByKeyEvents = (): boolean => store.getState().settings.timeScale === 'beats';
+  return {
+    id: 'beats-scale',
+    group: 'Time',
+    title: () => 'Scale the timeline by key events',
+    keywords: ['timeline in beats'],
+    keys: [],
+    enabled: alwaysEnabled,
+    isPressed: isScaledByKeyEvents,
+    run: () =>
+      store.getState().updateSettings({ timeScale: isScaledByKeyEvents() ? 'time' : 'beats' }),
+  };
+}
+
+/** A new loop is a fifth of the run, this at least. */
+const MIN_LOOP_HALF_WIDTH_US = 1_000;
+
+/** Around a moment, within what has been computed. */
+function loopAround(shownUs: number, edgeUs: number): LoopRange {
+  const halfWidthUs = Math.max(MIN_LOOP_HALF_WIDTH_US, edgeUs / 10);
+  const toUs = Math.min(shownUs + halfWidthUs, Math.max(edgeUs, 2 * halfWidthUs));
+  return { fromUs: Math.max(0, toUs - 2 * halfWidthUs), toUs };
+}
+
+function loopCommands(player: RunPlayer): readonly Command[] {
+  const currentLoop = (): LoopRange =>
+    player.loop() ?? loopAround(player.shownUs(), player.edge().timeUs);
+  return [
+    {
+      id: 'loop',
+      group: 'Time',
+      title: () => (player.loop() ? 'Stop looping' : 'Loop around this moment'),
+      keywords: ['repeat'],
+      keys: [],
+      enabled: alwaysEnabled,
+      isPressed: () => player.loop() !== null,
+      run: () => player.setLoop(player.loop() ? null : currentLoop()),
+    },
+    {
+      id: 'loop-from',
+      group: 'Time',
+      title: () => 'Set loop start here',
+      keys: [],
+      enabled: alwaysEnabled,
+      run: () => player.setLoop(withLoopStart(player.shownUs(), currentLoop())),
+    },
+    {
+      id: 'loop-to',
+      group: 'Time',
+      title: () => 'Set loop end here',
+      keys: [],
+      enabled: () => player.shownUs() > 0 || 'Already at the start of the run.',
+      run: () => player.setLoop(withLoopEnd(player.shownUs(), currentLoop())),
+    },
+  ];
+}
+
+/** The other end stays where it is, unless that would be before this one. */
+const withLoopStart = (fromUs: number, { toUs }: LoopRange): LoopRange => ({
+  fromUs,
+  toUs: toUs > fromUs ? toUs : fromUs + MIN_LOOP_HALF_WIDTH_US,
+});
+
+const withLoopEnd = (toUs: number, { fromUs }: LoopRange): LoopRange => ({
+  fromUs: fromUs < toUs ? fromUs : Math.max(0, toUs - MIN_LOOP_HALF_WIDTH_US),
+  toUs,
+});

@@ -1,0 +1,21 @@
+import { comparePositions } from '../../sim/engine/time.ts';
+import { findFirstEventAtOrAfter } from '../run/find-first-event.ts';
+import type { RunPlayer } from '../run/run-player.ts';
+import type { CheckedEventQuery } from './console-arguments.ts';
+import { type EventRow, matchesEventQuery, toEventRow } from './console-events.ts';
+
+/** The events that somebody wants, oldest first: one at a time, since all of a long run would fill the memory. */
+export function* queryEvents(player: RunPlayer, query: CheckedEventQuery): Generator<EventRow> {
+  let remaining = query.limit;
+  for (
+    let count = query.from ? findFirstEventAtOrAfter(player, query.from) : 1;
+    remaining > 0;
+    count++
+  ) {
+    const event = player.eventAt(count);
+    if (event === null || comparePositions(event, query.to ?? event) > 0) return;
+    if (!matchesEventQuery(event, query)) continue;
+    yield toEventRow(event);
+    remaining--;
+  }
+}

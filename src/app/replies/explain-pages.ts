@@ -1,0 +1,49 @@
+import { reconstructLatestPage } from '../../lessons/questions/latest-page.ts';
+import { getCurrentWriter } from '../../sim/aurora/view/view-actors.ts';
+import type { SessionId } from '../../sim/database/ids.ts';
+import { CATALOG_PAGE } from '../../sim/database/pages/layout.ts';
+import { catalogBodyOf, type Page } from '../../sim/database/pages/page.ts';
+import { peekPage } from '../../sim/database/pages/page-cache.ts';
+import type { ExplainScan, VisitedPage } from '../../sim/database/reads/explain.ts';
+import { lazyQueries } from '../../sim/database/reads/read.ts';
+import { get } from '../../sim/database/sorted-map.ts';
+import type { Statement } from '../../sim/database/statements/statement.ts';
+import type { RunPlayer } from '../run/run-player.ts';
+
+/**
+ * The pages that an EXPLAIN of a statement would name, found without asking the cluster anything: none where it
+ * looks for no rows.
+ */
+export function listPagesVisited(
+  player: Pick<RunPlayer, 'view' | 'inspect'>,
+  session: SessionId,
+  statement: Statement,
+): readonly VisitedPage[] {
+  if (statement.kind !== 'select' && statement.kind !== 'update') return [];
+  return player.inspect((world) => {
+    const { cache, sessions } = getCurrentWriter(world).context.db;
+    const getPage = (pageNo: number): Page | undefined =>
+      peekPage(cache, pageNo) ?? reconstructLatestPage({ view: player.view() }, world, pageNo);
+    const catalog = getPage(CATALOG_PAGE);
+    if (!catalog) return [];
+    const started = lazyQueries.module.startExplainScan(
+      { kind: 'explain', of: statement },
+      catalogBodyOf(catalog),
+      get(sessions, session)?.database ?? null,
+    );
+    return started.ok ? runExplainScan(started.value, getPage) : [];
+  });
+}
+
+function runExplainScan(
+  initial: ExplainScan,
+  getPage: (pageNo: number) => Page | undefined,
+): readonly VisitedPage[] {
+  let scan = initial;
+  while (scan.rest !== null) {
+    const next = lazyQueries.module.stepExplainScan(scan, scan.rest, getPage);
+    if (next.stop) return [];
+    scan = next.scan;
+  }
+  return scan.pages;
+}

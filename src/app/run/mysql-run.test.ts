@@ -1,0 +1,146 @@
+import { beforeEach, expect, it } from 'vitest';
+import { openMysqlTimeline } from '../../scenario/comparison/mirrored.ts';
+import { createTimeline } from '../../scenario/open.ts';
+import { DEFAULT_RUN, PRESETS } from '../../scenario/presets.ts';
+import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
+import { endOfInstant, millis } from '../../sim/engine/time.ts';
+import { buildBaselineView } from '../../sim/mysql/view.ts';
+import { FakeFrames } from '../player/player.testkit.ts';
+import { TimelinePlayer } from '../player/player.ts';
+import { MirroredMysqlRun } from './mysql-run.ts';
+import { toRunTimeline } from './run-timeline.ts';
+
+let frames: FakeFrames;
+let player: TimelinePlayer;
+let mirrored: MirroredMysqlRun;
+let moves = 0;
+
+beforeEach(() => {
+  frames = new FakeFrames();
+  player = new TimelinePlayer(
+    {
+      open: (run) => toRunTimeline(createTimeline(run), buildClusterView),
+      frames,
+      scenarios: () => PRESETS,
+      eventClassifier: { isKeyEvent: () => false, isCommit: () => false },
+      pausePredicate: () => null,
+      reducedMotion: () => false,
+      onNothingAhead: () => {},
+      skipsIdleTime: () => false,
+      onSliceComputed: () => {},
+      describeAct: () => '',
+    },
+    DEFAULT_RUN,
+  );
+  mirrored = new MirroredMysqlRun({ player, frames });
+  moves = 0;
+});
+
+const watch = () => mirrored.subscribe(() => moves++);
+const seek = (ms: number): void => {
+  player.seek(endOfInstant(millis(ms)));
+  frames.advance(2_000);
+};
+
+/** How many commits the other system has, computed afresh to where the player stands. */
+function afreshCommits(): number {
+  const timeline = openMysqlTimeline(player.run());
+  timeline.seek(endOfInstant(player.shownUs()));
+  return buildBaselineView(timeline.kernel).counters.commits;
+}
+
+it('computes nothing until somebody watches, and nothing more when nobody does', () => {
+  seek(50);
+  expect(mirrored.view()).toBeNull();
+  const stop = watch();
+  frames.advance(500);
+  expect(mirrored.isCaughtUp).toBe(true);
+  expect(mirrored.timeUs).toBe(player.shownUs());
+  stop();
+  const before = mirrored.version();
+  seek(80);
+  expect(mirrored.version()).toBe(before);
+  expect(frames.pendingCount).toBe(0);
+});
+
+it('stands where the player stands, on the way there and back', () => {
+  watch();
+  for (const ms of [120, 30, 200]) {
+    seek(ms);
+    expect(mirrored.isCaughtUp).toBe(true);
+    expect(mirrored.timeUs).toBe(millis(ms));
+    expect(mirrored.view()?.counters).toEqual(
+      expect.objectContaining({ commits: commitsUntil(ms) }),
+    );
+  }
+});
+
+const commitsUntil = (ms: number): number =>
+  mirrored.commits.all.filter(({ returnedUs }) => returnedUs <= millis(ms)).length;
+
+it('what was known ahead stays known after going back', () => {
+  watch();
+  seek(200);
+  const { length } = mirrored.commits.all;
+  seek(20);
+  expect(mirrored.commits.all.length).toBe(length);
+});
+
+const told = (): readonly string[] =>
+  mirrored.commits.all.map(({ txn, returnedUs }) => `${txn} ${returnedUs}`);
+const stateOfB = () => mirrored.view()?.volumes.find(({ id }) => id === 'ebsB')?.state;
+
+it('forks with the run, and comes back with undo', () => {
+  watch();
+  seek(150);
+  const before = told();
+  seek(60);
+  player.intervene({ op: 'slow', target: 'B1', on: true });
+  seek(150);
+  expect(stateOfB()).toBe('slow');
+  expect(told().length).toBeGreaterThan(0);
+  expect(told().length).toBeLessThan(before.length);
+  expect(mirrored.view()?.counters.commits).toBe(afreshCommits());
+  player.undo();
+  frames.advance(2_000);
+  expect(stateOfB()).toBe('up');
+  expect(told()).toEqual(before);
+});
+
+it('begins anew with another world', () => {
+  watch();
+  seek(100);
+  player.open({ ...DEFAULT_RUN, seed: 5 });
+  frames.advance(100);
+  expect(mirrored.timeUs).toBe(0);
+  expect(mirrored.commits.all).toEqual([]);
+  seek(100);
+  expect(mirrored.commits.all.length).toBeGreaterThan(5);
+});
+
+it('takes a long way in slices, and says that it lies behind', () => {
+  seek(400);
+  frames.costMs = 4;
+  watch();
+  expect(mirrored.isCaughtUp).toBe(false);
+  const from = mirrored.timeUs;
+  const seen = moves;
+  frames.advance(40);
+  expect(mirrored.timeUs).toBeGreaterThan(from);
+  expect(moves).toBeGreaterThan(seen);
+  frames.costMs = 0;
+  frames.advance(3_000);
+  expect(mirrored.isCaughtUp).toBe(true);
+  expect(mirrored.timeUs).toBe(millis(400));
+});
+
+it('follows while it plays, and asks for no frame of its own', () => {
+  watch();
+  player.play();
+  frames.advance(320);
+  expect(mirrored.timeUs).toBeGreaterThan(0);
+  expect(player.shownUs() - mirrored.timeUs).toBeLessThan(millis(1));
+  player.pause();
+  frames.advance(100);
+  expect(frames.pendingCount).toBe(0);
+});

@@ -1,0 +1,25 @@
+import { expect, it } from 'vitest';
+import { createPausedTestApp } from '../app.testkit.ts';
+import { milestonePosition } from './milestone-position.ts';
+
+it('finds when a record was sent, when it was durable, and when its commit was answered, in this order', async () => {
+  const { app, api } = await createPausedTestApp();
+  await api.seek(20_000);
+  const { player } = app;
+  const lsn = 1004;
+  const sent = milestonePosition(player, { kind: 'sending', lsn });
+  const durable = milestonePosition(player, { kind: 'durability', lsn });
+  expect(sent!.timeUs).toBeGreaterThan(0);
+  expect(durable!.timeUs).toBeGreaterThan(sent!.timeUs);
+  await api.seek(durable!);
+  expect(player.view().volume.vdl).toBeGreaterThanOrEqual(lsn);
+  await api.seek({ timeUs: durable!.timeUs, n: durable!.n - 1 });
+  expect(player.view().volume.vdl).toBeLessThan(lsn);
+});
+
+it('finds nothing for what has not happened', async () => {
+  const { app, api } = await createPausedTestApp();
+  await api.seek(5_000);
+  expect(milestonePosition(app.player, { kind: 'durability', lsn: 9_999 })).toBeNull();
+  expect(milestonePosition(app.player, { kind: 'answer', txn: 9_999 })).toBeNull();
+});

@@ -1,0 +1,26 @@
+import { changesPageOwnership } from '../../analysis/history/fleet/page-allocation.ts';
+import { PageOwnerIndex } from '../../analysis/history/fleet/page-owners.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
+import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
+import { bootstrapVolume } from '../../sim/database/volume.ts';
+import type { RunPlayer } from '../run/run-player.ts';
+
+/** Whose pages are at the present position; the same object for as long as nobody gets any. */
+export class PageOwnersReader {
+  #config: ClusterConfig | null = null;
+  #last: AuroraEvent | null = null;
+  #owners: PageOwnerIndex | null = null;
+
+  current(player: RunPlayer): PageOwnerIndex {
+    const { config } = player.run().scenario;
+    const events = player.landmarks().filter(changesPageOwnership);
+    const last = events.at(-1) ?? null;
+    // Another past has other accounts: the last of them stands for all before it.
+    if (this.#owners === null || config !== this.#config || last !== this.#last) {
+      this.#config = config;
+      this.#last = last;
+      this.#owners = new PageOwnerIndex(bootstrapVolume(config.volume, config), config, events);
+    }
+    return this.#owners;
+  }
+}

@@ -1,0 +1,65 @@
+import { expect, it } from 'vitest';
+import type { TimelineData } from '../../analysis/history/timeline/timeline-history.ts';
+import { millis } from '../../sim/engine/time.ts';
+import { createPausedTestApp } from '../app.testkit.ts';
+import { positionAt } from '../player/player.testkit.ts';
+import { TimelineDataReader } from './timeline-data-reader.ts';
+
+const told = ({ commits, keyEvents, incidents, availability, epochs, gaps }: TimelineData) => ({
+  commits: [...commits.times],
+  beats: [...keyEvents.times],
+  levels: availability.map(({ fromUs, writes, reads }) => `${fromUs} ${writes} ${reads}`),
+  stretches: incidents,
+  epochs,
+  unread: gaps,
+});
+
+it('what a fork leaves as it was is kept, and the rest is read anew', async () => {
+  const { app } = await createPausedTestApp();
+  const { player, timelineFeed } = app;
+  player.seek(positionAt(millis(5)));
+  player.intervene({ op: 'crash-zone', az: 'C' });
+  player.seek(positionAt(millis(40)));
+  expect(told(timelineFeed.data()!).stretches.length).toBeGreaterThan(3);
+  player.seek(positionAt(millis(20)));
+  player.intervene({ op: 'crash', target: 'B2' });
+  player.seek(positionAt(millis(60)));
+  const kept = told(timelineFeed.data()!);
+  expect(kept).toEqual(told(new TimelineDataReader().readToEdge(player)));
+  expect(kept.levels.at(-1)).toMatch(/waits yes$/);
+  expect(kept.stretches).toContainEqual({
+    kind: 'machine',
+    id: 'B2',
+    toUs: null,
+    fromUs: expect.any(Number),
+  });
+
+  player.undo(2);
+  expect(told(timelineFeed.data()!).stretches).toEqual([]);
+});
+
+it('a long way is read as it is gone; of what nobody read only the end is claimed', async () => {
+  const { app, frames } = await createPausedTestApp();
+  const { player } = app;
+  player.seek(positionAt(millis(5)));
+  player.intervene({ op: 'crash', target: 'B2' });
+  frames.costMs = 1;
+  player.seek(positionAt(2_000_000));
+  while (player.seekProgress()) frames.advance(16);
+  frames.costMs = 0;
+  expect(player.cachedRange().from).toBeGreaterThan(1);
+  expect(told(app.timelineFeed.data()!).unread).toEqual([]);
+  expect(told(app.timelineFeed.data()!).commits.length).toBeGreaterThan(500);
+
+  const late = new TimelineDataReader();
+  const { gaps, incidents } = late.readToEdge(player);
+  expect(gaps).toEqual([{ fromUs: 0, toUs: 2_000_000 }]);
+  expect(incidents.map(({ id, fromUs }) => [id, fromUs])).toEqual([['B2', 2_000_000]]);
+
+  // B2 is down since long before: who begins anew where nobody read has to know it.
+  player.seek(positionAt(1_000_000));
+  while (player.seekProgress()) frames.advance(16);
+  player.intervene({ op: 'crash-zone', az: 'C' });
+  player.seek(positionAt(1_010_000));
+  expect(told(late.readToEdge(player)).levels.at(-1)).toMatch(/waits yes$/);
+});

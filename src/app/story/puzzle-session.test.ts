@@ -1,0 +1,75 @@
+import { expect, it, vi } from 'vitest';
+import type { Puzzle } from '../../lessons/puzzles/puzzle.ts';
+import { PUZZLES } from '../../lessons/puzzles/puzzles.ts';
+import { endOfInstant, millis } from '../../sim/engine/time.ts';
+import { createPausedTestApp } from '../app.testkit.ts';
+import { openPuzzle, restartPuzzle, startPuzzleCheck } from './puzzle-session.ts';
+
+const puzzle = PUZZLES.find(({ id }) => id === 'without-the-writer') as Puzzle;
+const LATER = endOfInstant(millis(1_500));
+
+it('opens a puzzle where it begins, judges what was done there, and keeps what was solved', async () => {
+  const { app, frames } = await createPausedTestApp();
+  const { player, store } = app;
+  const parts = { player, store, frames };
+  const tell = vi.fn();
+  openPuzzle(app, puzzle);
+  expect(player.run()).toEqual(puzzle.opening.run);
+  expect(store.getState().puzzle).toEqual({ id: puzzle.id, hintsShown: 0 });
+  startPuzzleCheck(parts, puzzle, tell);
+  expect(tell).toHaveBeenLastCalledWith({ solved: null, broken: null });
+  for (const target of ['C2', 'C1']) player.intervene({ op: 'restore', target });
+  player.seek(LATER);
+  await player.settled();
+  startPuzzleCheck(parts, puzzle, tell);
+  expect(tell).toHaveBeenLastCalledWith({ solved: expect.anything(), broken: null });
+  expect(store.getState().settings.story.done).toEqual(['s15.without-the-writer']);
+});
+
+it('judges between frames, where that takes long, and not at all once it is ended', async () => {
+  const { app, frames } = await createPausedTestApp();
+  const { player, store } = app;
+  openPuzzle(app, puzzle);
+  player.seek(LATER);
+  await player.settled();
+  frames.costMs = 5;
+  const [tell, tellEnded] = [vi.fn(), vi.fn()];
+  const end = startPuzzleCheck({ player, store, frames }, puzzle, tellEnded);
+  startPuzzleCheck({ player, store, frames }, puzzle, tell);
+  expect(tell).not.toHaveBeenCalled();
+  end();
+  frames.advance(30_000);
+  expect(tell).toHaveBeenCalledExactlyOnceWith({ solved: null, broken: null });
+  expect(tellEnded).not.toHaveBeenCalled();
+});
+
+it('goes on with a run that is of the puzzle, until it is begun anew', async () => {
+  const { app } = await createPausedTestApp();
+  const { player } = app;
+  openPuzzle(app, puzzle);
+  player.intervene({ op: 'restore', target: 'W' });
+  const { interventions } = player.run();
+  openPuzzle(app, puzzle);
+  expect(player.run().interventions).toEqual(interventions);
+  restartPuzzle(app, puzzle);
+  expect(player.run()).toEqual(puzzle.opening.run);
+});
+
+it('says that a run cannot be judged which the simulation cannot carry out', async () => {
+  const { app, frames } = await createPausedTestApp();
+  const { player, store } = app;
+  const { scenario } = puzzle.opening.run;
+  const impossible = { ...scenario, config: { ...scenario.config, groups: -1 } };
+  const run = { ...puzzle.opening.run, scenario: impossible };
+  const tell = vi.fn();
+  startPuzzleCheck(
+    { player: { ...player, run: () => run, position: () => LATER } as never, store, frames },
+    { ...puzzle, opening: { ...puzzle.opening, run } },
+    tell,
+  );
+  frames.advance(1_000);
+  expect(tell).toHaveBeenCalledExactlyOnceWith({
+    solved: null,
+    broken: expect.objectContaining({ says: expect.stringContaining('cannot be checked') }),
+  });
+});

@@ -1,0 +1,87 @@
+import { describe, expect, it } from 'vitest';
+import type { NoteOf } from '../../sim/aurora/notes/notes.ts';
+import { createTestApp } from '../app.testkit.ts';
+import { runToCompletion } from '../clock/sliced-task.ts';
+import type { RunPlayer } from '../run/run-player.ts';
+import { LogRecordReader } from './find-record.ts';
+import { TransactionReader } from './transaction-reader.ts';
+import type { TransactionTrace } from './transaction-trace.ts';
+
+function told(player: RunPlayer, txn: number): TransactionTrace {
+  const account = runToCompletion(new TransactionReader(player, txn).read());
+  if (account.kind !== 'told') throw new Error(`transaction ${txn} is ${account.kind}`);
+  return account.trace;
+}
+
+const returned = (player: RunPlayer): readonly NoteOf<'commit-returned'>[] =>
+  player
+    .events()
+    .flatMap(({ notes }) => notes)
+    .filter((note) => note.type === 'commit-returned');
+
+describe('the account of a transaction', () => {
+  it('tells each stage with its moment, in order', async () => {
+    const { app, frames } = await createTestApp();
+    frames.advance(12_000);
+    const [first] = returned(app.player);
+    const { stages, acks: answers } = told(app.player, first!.txn);
+    expect(stages.map(({ kind, done }) => [kind, done])).toEqual([
+      ['statement', true],
+      ['records', true],
+      ['sent', true],
+      ['stored', true],
+      ['acknowledged', true],
+      ['durable', true],
+      ['returned', true],
+      ['replicas', true],
+      ['stragglers', true],
+    ]);
+    const times = stages.map(({ doneAt }) => doneAt!.timeUs);
+    expect(times.slice(0, 3)).toEqual(times.slice(0, 3).toSorted((a, b) => a - b));
+    expect(times.slice(3, 7)).toEqual(times.slice(3, 7).toSorted((a, b) => a - b));
+    const acks = stages[4]!.points.map(({ segment }) => segment?.split('/')[0]);
+    expect(acks.filter((group) => group === acks.at(-1))).toHaveLength(4);
+    const last = answers.filter(({ segment }) => segment.startsWith(`${acks.at(-1)}/`));
+    expect(last.map(({ completesQuorum }) => completesQuorum)).toEqual([
+      false,
+      false,
+      false,
+      true,
+      false,
+      false,
+    ]);
+  });
+
+  it('is the same long after accounts of its events were let go of', {
+    timeout: 60_000,
+  }, async () => {
+    const { app, api } = await createTestApp();
+    await api.open('busy');
+    await api.seek(30_000);
+    const [first] = returned(app.player);
+    const then = told(app.player, first!.txn);
+    for (let ms = 100; app.player.cachedRange().from < 20_000; ms += 100)
+      await api.seek(ms * 1_000);
+    const count = app.player.count();
+    const now = told(app.player, first!.txn);
+    expect(now.records).toEqual(then.records);
+    expect(now.stages.slice(0, 7)).toEqual(then.stages.slice(0, 7));
+    expect(app.player.count()).toBe(count);
+    const { lsn } = then.records[0]!;
+    expect(runToCompletion(new LogRecordReader(app.player, lsn).read())).toMatchObject({
+      lsn,
+      txn: first!.txn,
+    });
+  });
+
+  it('says when there is none yet, and when there will be none', async () => {
+    const { app, api } = await createTestApp();
+    await api.seek(20_000);
+    const [first] = returned(app.player);
+    const kindOf = (txn: number) =>
+      runToCompletion(new TransactionReader(app.player, txn).read()).kind;
+    expect([kindOf(1), kindOf(999_999)]).toEqual(['older', 'unknown']);
+    await api.seek(0);
+    expect(kindOf(first!.txn)).toBe('ahead');
+  });
+});

@@ -1,0 +1,128 @@
+import type { EntityRef, HitTarget } from '../scene/drawing/picture.ts';
+import { findNearestInDirection, isArrowKey } from '../scene/drawing/spatial-navigation.ts';
+import { createButton, createElement } from './dom.ts';
+import styles from './picture.module.css';
+
+export interface HitTargetHandlers<S extends HitTarget> {
+  /** Does what pressing it does; what cannot be done now does not come here. */
+  activate(hitTarget: S): void;
+  /** Opens everything that can be done to a thing. */
+  openMenu(entity: EntityRef): void;
+}
+
+/** The buttons over a picture: for fingers, keyboards, voices and screen readers alike. */
+export class HitTargetButtons<S extends HitTarget> {
+  readonly root = createElement('div', styles['buttons']);
+  readonly #handlers: HitTargetHandlers<S>;
+  readonly #buttons = new Map<string, HTMLButtonElement>();
+  /** Why what was pressed cannot be done now, beside it. */
+  readonly #reasonTooltip = createElement('p', styles['reason']);
+  #rejectedId = '';
+  #targets: readonly S[] = [];
+  /** Somebody has turned to the picture. */
+  #hasInteracted = false;
+
+  constructor(container: HTMLElement, handlers: HitTargetHandlers<S>) {
+    this.#handlers = handlers;
+    const { root } = this;
+    root.hidden = true;
+    root.role = 'group';
+    root.ariaLabel = 'Cluster';
+    this.#reasonTooltip.role = 'status';
+    root.append(this.#reasonTooltip);
+    root.addEventListener('contextmenu', (event) => {
+      const stands = this.#targetOf(event.target)?.entity;
+      if (!stands) return;
+      event.preventDefault();
+      handlers.openMenu(stands);
+    });
+    root.addEventListener('keydown', (event) => this.#moveFocus(event));
+    root.addEventListener('focusout', () => this.#showDisabledReason());
+    const onFirstInteraction = (): void => {
+      container.dataset['awake'] = '';
+      this.#hasInteracted = true;
+      this.#render();
+    };
+    container.addEventListener('pointermove', onFirstInteraction, { once: true });
+    // A press on the picture focuses what is around it: a button that came then would take its click away.
+    root.addEventListener('focusin', onFirstInteraction, { once: true });
+  }
+
+  #targetOf(target: EventTarget | null): S | undefined {
+    return this.#targets.find(({ id }) => this.#buttons.get(id) === target);
+  }
+
+  /** Arrow keys go on to the nearest button that way. */
+  #moveFocus(event: KeyboardEvent): void {
+    const { key, target, altKey, ctrlKey, metaKey, shiftKey } = event;
+    const from = this.#targetOf(target);
+    if (!from || !isArrowKey(key) || altKey || ctrlKey || metaKey || shiftKey) return;
+    event.preventDefault();
+    const next = findNearestInDirection(this.#targets, from, key, (hitTarget) => hitTarget);
+    if (next) this.#buttons.get(next.id)?.focus();
+  }
+
+  activate(hitTarget: S): void {
+    this.#showDisabledReason(hitTarget);
+    if (!this.#rejectedId) this.#handlers.activate(hitTarget);
+  }
+
+  /** Tells why something cannot be done, for as long as that is so. */
+  #showDisabledReason(hitTarget?: S): void {
+    const reason = hitTarget?.action?.reason ?? '';
+    this.#rejectedId = reason && (hitTarget?.id ?? '');
+    if (this.#reasonTooltip.textContent === reason) return;
+    this.#reasonTooltip.textContent = reason;
+    if (hitTarget)
+      this.#reasonTooltip.style.cssText = `--x:${hitTarget.x + hitTarget.w / 2}px;top:${hitTarget.y + hitTarget.h}px`;
+  }
+
+  show(targets: readonly S[]): void {
+    // Even to hide what is hidden has the page's styles computed anew.
+    if (targets === this.#targets || targets.length + this.#targets.length === 0) return;
+    this.#targets = targets;
+    this.#render();
+  }
+
+  #render(): void {
+    if (this.#rejectedId)
+      this.#showDisabledReason(this.#targets.find(({ id }) => id === this.#rejectedId));
+    const visible = this.#targets.filter(({ isDeferred }) => this.#hasInteracted || !isDeferred);
+    this.root.hidden = visible.length === 0;
+    for (const hitTarget of visible) updateButton(this.#ensureButton(hitTarget), hitTarget);
+    for (const [id, node] of this.#buttons) {
+      if (visible.some((hitTarget) => hitTarget.id === id)) continue;
+      node.remove();
+      this.#buttons.delete(id);
+    }
+  }
+
+  #ensureButton({ id, entity }: S): HTMLButtonElement {
+    const existing = this.#buttons.get(id);
+    if (existing) return existing;
+    const onClick = (): void => {
+      const hitTarget = this.#targetOf(node);
+      if (hitTarget) this.activate(hitTarget);
+    };
+    const node = createButton(styles['target'], onClick, createElement('span', undefined));
+    if (entity) Object.assign(node.dataset, { target: entity.id, kind: entity.kind });
+    this.#buttons.set(id, node);
+    this.root.append(node);
+    return node;
+  }
+}
+
+function updateButton(node: HTMLButtonElement, { name, action, x, y, w, h }: HitTarget): void {
+  const css = `left:${x}px;top:${y}px;width:${w}px;height:${h}px`;
+  const reason = action?.reason ?? '';
+  const cacheKey = `${name}${reason}${css}`;
+  if (node.dataset['said'] === cacheKey) return;
+  node.dataset['said'] = cacheKey;
+  node.style.cssText = css;
+  node.dataset['tone'] = action ? (action.on ? 'mends' : 'kills') : 'tells';
+  node.ariaLabel = name;
+  node.ariaDescription = reason;
+  node.ariaDisabled = String(reason !== '');
+  const labelSpan = node.firstElementChild;
+  if (labelSpan) labelSpan.textContent = name;
+}

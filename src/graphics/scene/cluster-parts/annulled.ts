@@ -1,0 +1,27 @@
+import type { TruncationRangeView } from '../../../sim/aurora/volume/control-views.ts';
+import type { Rect } from '../drawing/display-list.ts';
+import type { Pen } from '../drawing/pen.ts';
+import type { Lsn } from '../drawing/view-types.ts';
+
+/** Whether a record was cancelled by a recovery. */
+export const isInAnnulledRange = ({ above, upTo }: TruncationRangeView, lsn: Lsn): boolean =>
+  above < lsn && lsn <= upTo;
+
+/**
+ * Numbers that never come back: a hatched block between two posts. One who has not heard of it yet has
+ * the block's outline only, around what it still holds.
+ */
+export function drawAnnulledRange(
+  pen: Pen,
+  name: string,
+  box: Rect,
+  isKnownToSegment: boolean,
+): void {
+  const { colors } = pen;
+  if (isKnownToSegment) pen.hatch(`${name}-hatch`, box, 0, colors.failStroke, 0.75, 4);
+  pen.rect(`${name}-frame`, 'state', box, 0, {
+    stroke: colors.failStroke,
+    width: 1,
+    ...(isKnownToSegment ? {} : { dash: [2, 2] }),
+  });
+}

@@ -1,0 +1,237 @@
+import type { ClusterView, GroupView, SegmentView } from '../../../sim/aurora/view/view.ts';
+import type { RecoveryView } from '../../../sim/aurora/volume/control-views.ts';
+import { findRecoveringInstance } from '../../../status/components/nodes.ts';
+import { plural } from '../../../text/format.ts';
+import { hexagonPath, sectorPath, sectorSide } from '../drawing/hexagon.ts';
+import type { Pen } from '../drawing/pen.ts';
+import type { GroupHexagonLayout, HexagonLayout } from '../layout/layout-types.ts';
+import {
+  drawGroupHexagon,
+  type HexagonCenterLabel,
+  hexagonShapeFor,
+  type SegmentAppearance,
+  type SegmentSector,
+  segmentSectorsOf,
+} from '../lesson-diagrams/segments.ts';
+import {
+  type MemberSector,
+  type QuorumSetStatus,
+  recoveryQuorumSets,
+  writeQuorumSets,
+} from './quorum-sets.ts';
+
+const SECTOR_STYLES: Readonly<Record<MemberSector['state'], SegmentAppearance>> = {
+  acked: 'safe',
+  stored: 'stored',
+  sent: 'sent',
+  missing: 'waits',
+  down: 'dead',
+  struck: 'empty',
+};
+
+/** Middles and size of two or four hexagons that share the place of one. */
+function layoutSubHexagons(count: number, { x, y, r }: HexagonLayout): readonly HexagonLayout[] {
+  const [across, small] = count === 2 ? [0.4, 0.38] : [0.34, 0.3];
+  const rows = count === 2 ? [-0.06] : [-0.34, 0.34];
+  return rows.flatMap((down) =>
+    [-1, 1].map((side) => ({ x: x + side * r * across, y: y + r * down, r: r * small })),
+  );
+}
+
+const MEMBER_LETTER_MIN_RADIUS_PX = 30;
+const COUNT_MIN_RADIUS_PX = 28;
+const CAPTION_MIN_RADIUS_PX = 84;
+/** From this radius, "of 4 acks" fits between the sectors. */
+const UNIT_MIN_RADIUS_PX = 100;
+
+/** Where a place changes hands the old member is dashed and the new one dotted, each with its letter beside it. */
+function drawMembershipChanges(
+  pen: Pen,
+  { x, y, r }: HexagonLayout,
+  { sectors }: QuorumSetStatus,
+): void {
+  for (const { slot, member, role } of sectors) {
+    if (role === 'settled') continue;
+    const tone = role === 'new' ? pen.colors.text : pen.colors.warnText;
+    pen.path(`${role}-${member}`, 'mark', sectorPath(slot, hexagonShapeFor(r)), [x, y, 1], {
+      stroke: tone,
+      width: 1.75,
+      dash: role === 'new' ? [1, 3] : [5, 3],
+    });
+    if (r < MEMBER_LETTER_MIN_RADIUS_PX) continue;
+    const [a, b] = sectorSide(slot, r + 11);
+    pen.text(`letter-${member}`, member, x + (a.x + b.x) / 2, y + (a.y + b.y) / 2 + 4.5, {
+      face: 'name',
+      fill: tone,
+      align: 'center',
+      role: 'detail',
+    });
+  }
+}
+
+/** A number alone is larger; the smallest hexagons have no room for one. */
+function fitCenterLabel(label: HexagonCenterLabel, { r }: HexagonLayout): HexagonCenterLabel {
+  if (r < COUNT_MIN_RADIUS_PX) return { ...label, value: '' };
+  return label.caption === undefined ? { ...label, valuePx: Math.round(r * 0.58) } : label;
+}
+
+function drawQuorumSet(
+  pen: Pen,
+  place: HexagonLayout,
+  group: GroupView,
+  quorumSet: QuorumSetStatus,
+  label: HexagonCenterLabel,
+  idPrefix: string,
+): void {
+  const segmentByMember = new Map(group.segments.map((segment) => [segment.member, segment]));
+  const sectors = quorumSet.sectors.map(({ slot, member, state }): SegmentSector => {
+    const segment = segmentByMember.get(member);
+    const id = `${idPrefix}${segment?.id ?? member}`;
+    return { id, slot, host: segment?.host ?? '', appearance: SECTOR_STYLES[state] };
+  });
+  drawGroupHexagon(pen, place, sectors, fitCenterLabel(label, place));
+  drawMembershipChanges(pen, place, quorumSet);
+}
+
+/** How many have answered, of how many that have to. */
+function ackCountLabel(
+  { writesOk }: GroupView,
+  { acked, needed, hasQuorum }: QuorumSetStatus,
+  isRecovering: boolean,
+  r: number,
+): HexagonCenterLabel {
+  const isDurable = hasQuorum && (isRecovering || writesOk);
+  const unit = isRecovering || r < UNIT_MIN_RADIUS_PX ? '' : ' acks';
+  const caption =
+    isDurable && !isRecovering ? 'durable' : needed === null ? '' : `of ${needed}${unit}`;
+  return {
+    value: String(acked),
+    hasQuorum: isDurable,
+    ...(r < CAPTION_MIN_RADIUS_PX || caption === '' ? {} : { caption }),
+  };
+}
+
+/** A group to which nothing was written yet: what there is of it. */
+function drawIdleGroup(
+  pen: Pen,
+  view: ClusterView,
+  group: GroupView,
+  place: HexagonLayout,
+  isSmall: boolean,
+): void {
+  const idleStyle = ({ state }: SegmentView): SegmentAppearance =>
+    state === 'absent' ? 'empty' : 'rest';
+  const sectors = segmentSectorsOf({ view, group }, idleStyle).map((sector, k) => {
+    return { ...sector, id: group.segments[k]?.id ?? sector.host };
+  });
+  const small = isSmall ? {} : { caption: plural(group.healthy, 'copy', 'copies') };
+  drawGroupHexagon(
+    pen,
+    place,
+    sectors,
+    fitCenterLabel({ value: String(group.healthy), ...small }, place),
+  );
+}
+
+/** What the hexagon tells: who has answered a recovery, or who has the newest record; nothing before the first. */
+function displayedQuorumSets(group: GroupView, recovery: RecoveryView | null) {
+  if (recovery) return recoveryQuorumSets(group, recovery);
+  return group.meter ? writeQuorumSets(group, group.meter) : [];
+}
+
+/**
+ * The group at hand: who has its newest record, or has answered whoever opens the volume. While members change
+ * there is one hexagon for each set that has to agree.
+ */
+export function drawFocusedGroup(
+  pen: Pen,
+  view: ClusterView,
+  group: GroupView,
+  place: HexagonLayout,
+): void {
+  const isSmall = place.r < CAPTION_MIN_RADIUS_PX;
+  const recovery = findRecoveringInstance(view)?.recovery ?? null;
+  const quorumSets = displayedQuorumSets(group, recovery);
+  const [only, second] = quorumSets;
+  if (!only) {
+    drawIdleGroup(pen, view, group, place, isSmall);
+    return;
+  }
+  const labelOf = (quorumSet: QuorumSetStatus, { r }: HexagonLayout): HexagonCenterLabel =>
+    ackCountLabel(group, quorumSet, recovery !== null, r);
+  if (!second) {
+    drawQuorumSet(pen, place, group, only, labelOf(only, place), '');
+    return;
+  }
+  drawQuorumSetsOutline(pen, place, quorumSets);
+  const places = layoutSubHexagons(quorumSets.length, place);
+  for (const [k, subHexagon] of places.entries()) {
+    const quorumSet = quorumSets[k];
+    if (!quorumSet) continue;
+    const idPrefix = quorumSet.members.join('');
+    pen.withOwner(`${pen.owner}.${idPrefix}`, 1, () =>
+      drawQuorumSet(
+        pen,
+        subHexagon,
+        group,
+        quorumSet,
+        labelOf(quorumSet, subHexagon),
+        `${idPrefix}:`,
+      ),
+    );
+  }
+}
+
+/** All the sets together, and how they are joined. */
+function drawQuorumSetsOutline(
+  pen: Pen,
+  { x, y, r }: HexagonLayout,
+  quorumSets: readonly QuorumSetStatus[],
+): void {
+  const { colors } = pen;
+  pen.path('around', 'seal', hexagonPath(r + 1), [x, y, 1], {
+    fill: colors.surface,
+    stroke: colors.lineStrong,
+    width: 1.25,
+  });
+  // Four of them leave no room for words.
+  if (quorumSets.length > 2) return;
+  const joiner = quorumSets[1]?.operator ?? '';
+  pen.text('joiner', joiner, x, y + r * 0.62, {
+    face: 'dense',
+    fill: colors.muted,
+    align: 'center',
+  });
+}
+
+/** A group among the others: full the one at hand, dashed and crossed one that cannot be written. */
+export function drawSmallGroup(
+  pen: Pen,
+  { id, x, y, r }: GroupHexagonLayout,
+  { writesOk }: GroupView,
+  isFocused: boolean,
+): void {
+  const { colors } = pen;
+  pen.withOwner(`group:${id}`, 1, () => {
+    const edge = writesOk
+      ? { stroke: isFocused ? colors.text : colors.lineStrong, width: 1.25 }
+      : { stroke: colors.failStroke, width: 1.75, dash: [3, 2] };
+    const fill = isFocused ? colors.text : colors.surface;
+    pen.path('small', 'seal', hexagonPath(r), [x, y, 1], { fill, ...edge });
+  });
+}
+
+/** How many groups found no room beside the others. */
+export function drawHiddenGroupCount(
+  pen: Pen,
+  places: readonly GroupHexagonLayout[],
+  hiddenCount: number,
+): void {
+  const [first, last] = [places[0], places.at(-1)];
+  if (!first || !last || hiddenCount <= 0) return;
+  const x = Math.max(...places.map((place) => place.x)) + last.r + 8;
+  pen.text('more-groups', `+${hiddenCount}`, x, (first.y + last.y) / 2 + 4.5, {
+    face: 'dense',
+    fill: pen.colors.muted,
+  });
+}

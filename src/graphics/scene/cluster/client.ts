@@ -1,0 +1,42 @@
+import type { ClusterView } from '../../../sim/aurora/view/view.ts';
+import { findInstanceView, isNodeReachable } from '../../../status/components/nodes.ts';
+import { bottom } from '../drawing/geometry.ts';
+import type { Pen } from '../drawing/pen.ts';
+import {
+  type ClusterLayout,
+  findWriterLayout,
+  type InstanceLayout,
+} from '../layout/layout-types.ts';
+
+/** Whether clients get no answer for longer than a write takes. */
+function areClientsBlocked(view: ClusterView, writer: InstanceLayout | undefined): boolean {
+  if (view.clients.every(({ waitingSinceUs }) => waitingSinceUs === null)) return false;
+  const instance = findInstanceView(view, writer?.id ?? null);
+  if (!instance || !isNodeReachable(instance) || instance.stalled !== null) return true;
+  return view.groups.some(({ writesOk }) => !writesOk);
+}
+
+/** Who asks, above whoever answers: an open ring while it waits; and below, what the group hangs by. */
+export function drawClient(pen: Pen, view: ClusterView, layout: ClusterLayout): void {
+  const { colors } = pen;
+  const { client, hexagon } = layout;
+  const { x, y, r } = client;
+  const writer = findWriterLayout(layout);
+  const isWaiting = areClientsBlocked(view, writer);
+  const style = isWaiting
+    ? { fill: colors.surface, stroke: colors.redoStroke, width: 2.5 }
+    : { fill: colors.lineStrong };
+  pen.withOwner('clients', 1, () => {
+    if (writer)
+      pen.lines('way', 'edge', [x, y + r, x, writer.rect.y], {
+        stroke: colors.lineStrong,
+        width: 1.25,
+      });
+    pen.circle('client', 'port', x, y, r, style);
+  });
+  if (!writer) return;
+  const stem = [hexagon.x, bottom(writer.rect), hexagon.x, hexagon.y - hexagon.r - 1];
+  pen.withOwner(writer.id, 1, () =>
+    pen.lines('stem', 'edge', stem, { stroke: colors.text, width: 2 }),
+  );
+}

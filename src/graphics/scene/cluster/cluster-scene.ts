@@ -1,0 +1,251 @@
+/**
+ * The cluster as a picture: a pure function of a view, a time and a way of looking. Ground and actors
+ * follow the view; only the front follows the time between two events.
+ */
+import type { ClusterView, PageRebuildView } from '../../../sim/aurora/view/view.ts';
+import type {
+  DisplayItem,
+  LayerName,
+  MeasureText,
+  PaintPatch,
+  Rect,
+  Scene,
+} from '../drawing/display-list.ts';
+import type { DisplayOptions } from '../drawing/display-options.ts';
+import { dimUnhighlightedItems, highlightedOwners } from '../drawing/highlight.ts';
+import { Pen } from '../drawing/pen.ts';
+import type { Micros } from '../drawing/view-types.ts';
+import type { ClusterLayout } from '../layout/layout-types.ts';
+import { drawFlightLabels } from '../messages/flight-labels.ts';
+import { drawFlights } from '../messages/flights.ts';
+import { drawHydration } from '../messages/hydration.ts';
+import {
+  diffNodeDrawings,
+  type NodeDrawing,
+  nodePaintArea,
+  reuseIfUnchanged,
+} from '../messages/node-drawings.ts';
+import { drawPageRebuild } from '../messages/rebuild-scene.ts';
+import { drawEdgeTraffic } from '../messages/streams.ts';
+import { sceneColors } from '../theme/scene-colors.ts';
+import { drawChangeHighlights } from './change-highlights.ts';
+import { clusterDrawables, SELECTION_DRAWABLE_ID } from './drawables.ts';
+import { backgroundCacheKey, drawClusterBackground } from './zones.ts';
+
+type DisplayList = readonly DisplayItem[];
+
+function backgroundItems(
+  view: ClusterView,
+  layout: ClusterLayout,
+  options: DisplayOptions,
+  measure: MeasureText,
+): DisplayList {
+  const pen = new Pen(sceneColors(options.theme), measure);
+  drawClusterBackground(pen, view, layout, options);
+  return dimUnhighlightedItems(pen.items, highlightedOwners(view, options), options, pen.colors);
+}
+
+/** The actors one by one: what an event changes is mostly one of them. */
+function actorChunks(
+  view: ClusterView,
+  layout: ClusterLayout,
+  options: DisplayOptions,
+  measure: MeasureText,
+  previous: readonly NodeDrawing[],
+): readonly NodeDrawing[] {
+  const colors = sceneColors(options.theme);
+  const highlighted = highlightedOwners(view, options);
+  return clusterDrawables(view, layout, options).map(({ node, box, inputs, draw }, k) => {
+    // What is dimmed follows from messages too, which are no input of anything.
+    const dependencies = highlighted ? null : inputs;
+    const reused = dependencies && reuseIfUnchanged(previous[k], node, dependencies);
+    if (reused) return reused;
+    const pen = new Pen(colors, measure);
+    draw(pen);
+    const items =
+      node === SELECTION_DRAWABLE_ID
+        ? pen.items
+        : dimUnhighlightedItems(pen.items, highlighted, options, colors);
+    return { node, area: nodePaintArea(box), items, inputs: dependencies };
+  });
+}
+
+const flattenChunks = (chunks: readonly NodeDrawing[]): DisplayList =>
+  chunks.flatMap(({ items }) => items);
+
+/** The rebuild to show: the followed one, else the one that began last. One at a time. */
+export function featuredRebuild(
+  view: ClusterView,
+  options: DisplayOptions,
+): PageRebuildView | null {
+  const { followedRead } = options;
+  const followed = view.rebuilds.find(
+    ({ instance, page }) => instance === followedRead?.instance && page === followedRead.page,
+  );
+  return followed ?? view.rebuilds[view.rebuilds.length - 1] ?? null;
+}
+
+function foregroundItems(
+  view: ClusterView,
+  shownUs: Micros,
+  layout: ClusterLayout,
+  options: DisplayOptions,
+  measure: MeasureText,
+): DisplayList {
+  const pen = new Pen(sceneColors(options.theme), measure);
+  drawChangeHighlights(pen, view, shownUs, layout, options);
+  drawHydration(pen, view, layout, options);
+  const rebuild = featuredRebuild(view, options);
+  const drawFeaturedRebuild = (): readonly Rect[] => {
+    if (!rebuild) return [];
+    const area = drawPageRebuild(pen, rebuild, layout, shownUs, options.followedRead !== null);
+    return area ? [area] : [];
+  };
+  if (options.lod >= 2) {
+    drawEdgeTraffic(pen, view, layout, options);
+    drawFeaturedRebuild();
+    return pen.items;
+  }
+  const bundles = drawFlights(pen, view, shownUs, layout, options);
+  drawFlightLabels(pen, bundles, layout, options, drawFeaturedRebuild());
+  return pen.items;
+}
+
+const sceneBase = (layout: ClusterLayout, options: DisplayOptions) => ({
+  width: layout.viewport.widthPx,
+  height: layout.viewport.heightPx,
+  background: sceneColors(options.theme).stage,
+});
+
+/** The whole picture of a moment. `measure` gives the width of a text in a CSS font. */
+export function renderClusterScene(
+  view: ClusterView,
+  shownUs: Micros,
+  layout: ClusterLayout,
+  options: DisplayOptions,
+  measure: MeasureText,
+): Scene {
+  return {
+    ...sceneBase(layout, options),
+    ground: backgroundItems(view, layout, options, measure),
+    actors: flattenChunks(actorChunks(view, layout, options, measure, [])),
+    front: foregroundItems(view, shownUs, layout, options, measure),
+  };
+}
+
+/** Which layers differ from the frame before; `patches` when it is only parts of the actors. */
+export interface LayerChanges extends Readonly<Record<LayerName, boolean>> {
+  readonly patches: readonly PaintPatch[] | null;
+}
+
+export interface ClusterFrame {
+  readonly scene: Scene;
+  readonly dirty: LayerChanges;
+}
+
+interface FrameCache {
+  readonly view: ClusterView;
+  readonly layout: ClusterLayout;
+  readonly options: DisplayOptions;
+  readonly ground: DisplayList;
+  /** What the ground was drawn from. */
+  readonly backgroundKey: string;
+  readonly chunks: readonly NodeDrawing[];
+  readonly actors: DisplayList;
+}
+
+/** The layers below the front, taken over from the frame before as far as they are the same. */
+function updateCachedLayers(
+  view: ClusterView,
+  layout: ClusterLayout,
+  options: DisplayOptions,
+  measure: MeasureText,
+  last: FrameCache | null,
+): { readonly cache: FrameCache; readonly dirty: Omit<LayerChanges, 'front'> } {
+  const sameLayoutAndOptions =
+    last !== null && last.layout === layout && hasSameOptions(last.options, options);
+  if (sameLayoutAndOptions && last.view === view && hasSameSelection(last.options, options)) {
+    return { cache: { ...last, options }, dirty: { ground: false, actors: false, patches: null } };
+  }
+  const highlighted = highlightedOwners(view, options) ?? [];
+  const backgroundKey = `${backgroundCacheKey(view, options)} ${[...highlighted].join()}`;
+  const isBackgroundCurrent = sameLayoutAndOptions && last.backgroundKey === backgroundKey;
+  const ground = isBackgroundCurrent
+    ? last.ground
+    : backgroundItems(view, layout, options, measure);
+  const chunks = actorChunks(
+    view,
+    layout,
+    options,
+    measure,
+    sameLayoutAndOptions ? last.chunks : [],
+  );
+  if (!sameLayoutAndOptions) {
+    const cache = {
+      view,
+      layout,
+      options,
+      ground,
+      backgroundKey,
+      chunks,
+      actors: flattenChunks(chunks),
+    };
+    return { cache, dirty: { ground: true, actors: true, patches: null } };
+  }
+  const patches = diffNodeDrawings(last.chunks, chunks);
+  const isUnchanged = patches !== null && patches.length === 0;
+  return {
+    cache: {
+      view,
+      layout,
+      options,
+      chunks,
+      ground,
+      backgroundKey,
+      actors: isUnchanged ? last.actors : flattenChunks(chunks),
+    },
+    dirty: { ground: !isBackgroundCurrent, actors: !isUnchanged, patches },
+  };
+}
+
+/**
+ * The same picture frame by frame: between two events only the front is made anew, and at an event
+ * only what it changed is to be painted. `clearCache` when fonts have arrived.
+ */
+export function createClusterSceneBuilder(measure: MeasureText) {
+  let last: FrameCache | null = null;
+  return {
+    frame(
+      view: ClusterView,
+      shownUs: Micros,
+      layout: ClusterLayout,
+      options: DisplayOptions,
+    ): ClusterFrame {
+      const { cache, dirty } = updateCachedLayers(view, layout, options, measure, last);
+      last = cache;
+      const { ground, actors } = cache;
+      const front = foregroundItems(view, shownUs, layout, options, measure);
+      const scene = { ...sceneBase(layout, options), ground, actors, front };
+      return { scene, dirty: { ...dirty, front: true } };
+    },
+    clearCache(): void {
+      last = null;
+    },
+  };
+}
+
+const hasSameSelection = (a: DisplayOptions, b: DisplayOptions): boolean =>
+  a.selection === b.selection && a.hover === b.hover;
+
+/** Whether two ways of looking give the same ground and actors, but for what is pointed at. */
+function hasSameOptions(a: DisplayOptions, b: DisplayOptions): boolean {
+  return (
+    a === b ||
+    (a.theme === b.theme &&
+      a.focusGroup === b.focusGroup &&
+      a.followedTxn === b.followedTxn &&
+      a.awaited === b.awaited &&
+      a.followedRead === b.followedRead &&
+      a.moreContrast === b.moreContrast)
+  );
+}

@@ -1,0 +1,63 @@
+import type { AckedCommit } from '../../../analysis/history/commits/acked-commits.ts';
+import type { AuroraCommitHistory } from '../../../analysis/history/commits/aurora-commits.ts';
+import type {
+  MysqlCommit,
+  MysqlCommitHistory,
+} from '../../../analysis/history/commits/mysql-commits.ts';
+import type { Micros, TxnId } from '../drawing/view-types.ts';
+
+/** What was committed on either system. */
+export interface CommitHistories {
+  readonly aurora: Pick<
+    AuroraCommitHistory,
+    'all' | 'isComplete' | 'keyOf' | 'recordOf' | 'recoveries'
+  >;
+  readonly mysql: Pick<MysqlCommitHistory, 'all' | 'isComplete' | 'findByKey' | 'recoveries'>;
+}
+
+/** The same transaction on both systems: Aurora has answered it, MySQL perhaps not yet. */
+export interface CommitPair {
+  readonly aurora: AckedCommit;
+  readonly mysql: MysqlCommit | null;
+}
+
+interface CompletedCommitPair extends CommitPair {
+  readonly mysql: MysqlCommit;
+}
+
+const returnTimeUs = ({ returned }: AckedCommit): Micros => returned.timeUs;
+
+/** Every transaction that both have answered by now, in the order of the later answers. */
+export function commitPairsUpTo(
+  { aurora, mysql }: CommitHistories,
+  nowUs: Micros,
+): readonly CompletedCommitPair[] {
+  const byKey = new Map(aurora.all.map((commit) => [aurora.keyOf(commit.txn), commit]));
+  const pairs: CompletedCommitPair[] = [];
+  for (const commit of mysql.all) {
+    if (commit.returnedUs > nowUs) break;
+    const other = commit.key === null ? undefined : byKey.get(commit.key);
+    if (other && returnTimeUs(other) <= nowUs) pairs.push({ aurora: other, mysql: commit });
+  }
+  return pairs;
+}
+
+/** The transaction asked for, or else the latest that both have answered. */
+export function commitPairAt(
+  histories: CommitHistories,
+  nowUs: Micros,
+  selectedTxn: TxnId | null,
+): CommitPair | null {
+  const { aurora, mysql } = histories;
+  const selected =
+    selectedTxn === null ? undefined : aurora.all.find(({ txn }) => txn === selectedTxn);
+  if (selected && returnTimeUs(selected) <= nowUs) {
+    const key = aurora.keyOf(selected.txn);
+    const mysqlCommit = key === null ? null : mysql.findByKey(key);
+    return {
+      aurora: selected,
+      mysql: mysqlCommit && mysqlCommit.returnedUs <= nowUs ? mysqlCommit : null,
+    };
+  }
+  return commitPairsUpTo(histories, nowUs).at(-1) ?? null;
+}

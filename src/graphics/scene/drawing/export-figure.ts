@@ -1,0 +1,217 @@
+import { type CanvasFontName, canvasFonts } from '../theme/fonts.ts';
+import type { Theme } from '../theme/palettes.ts';
+import { sceneColors } from '../theme/scene-colors.ts';
+import type { DisplayItem, MeasureText, PaintStyle, Rect, Scene } from './display-list.ts';
+import { LEGEND_SYMBOL_SIZE, type LegendEntry } from './legend.ts';
+import { Pen } from './pen.ts';
+
+/** One line of a legend: a mark, if it has one, its name and what it means. */
+export interface LegendRow {
+  /** A shape of sixteen units a side. */
+  readonly symbol: (PaintStyle & { readonly d: string }) | null;
+  /** What draws the mark as its view does. */
+  readonly draw?: LegendEntry['draw'];
+  readonly name: string;
+  readonly description: string;
+}
+
+/** Everything a picture has to say about itself once it is alone in the world. */
+export interface FigureText {
+  readonly title: string;
+  /** How to read the picture. */
+  readonly caption: string;
+  /** Scenario, simulated time, seed: one after another. */
+  readonly facts: readonly string[];
+  readonly link: string;
+  readonly legend: readonly LegendRow[];
+}
+
+/** A picture with its words around it: display lists, each at its place. */
+export interface ExportFigure {
+  readonly width: number;
+  readonly height: number;
+  /** Null for none: whatever it is laid upon shows through. */
+  readonly background: string | null;
+  /** Nothing of a part is drawn outside of it. */
+  readonly parts: readonly (Rect & { readonly items: readonly DisplayItem[] })[];
+}
+
+const MARGIN_PX = 24;
+const GAP_PX = 12;
+const COLUMN_GAP_PX = 24;
+const MIN_COLUMN_WIDTH_PX = 240;
+const SYMBOL_SIZE_PX = 16;
+/** Long links are whole in what the file says of itself; under the picture this much of them stands. */
+const MAX_LINK_LINES = 4;
+
+interface TextBlock {
+  readonly pen: Pen;
+  readonly width: number;
+  /** Where the next line begins. */
+  y: number;
+}
+
+/** Puts a picture between its title and its legend. */
+export function buildExportFigure(
+  picture: Scene,
+  text: FigureText,
+  { theme, transparent }: { readonly theme: Theme; readonly transparent: boolean },
+  measure: MeasureText,
+): ExportFigure {
+  const w = picture.width;
+  const width = w + 2 * MARGIN_PX;
+  const header = createTextBlock(theme, measure, w);
+  drawHeader(header, text);
+  const footer = createTextBlock(theme, measure, w);
+  drawLegend(footer, text.legend);
+  drawLink(footer, text.link);
+  const top = MARGIN_PX + header.y + GAP_PX;
+  const below = top + picture.height + GAP_PX;
+  const backgroundRect: DisplayItem = {
+    kind: 'rect',
+    id: 'ground',
+    role: 'frame',
+    x: 0,
+    y: 0,
+    r: 4,
+    w,
+    h: picture.height,
+    fill: picture.background,
+  };
+  const { actors, front } = picture;
+  const items = [...(transparent ? [] : [backgroundRect]), ...picture.ground, ...actors, ...front];
+  return {
+    width,
+    height: Math.ceil(below + footer.y + MARGIN_PX),
+    background: transparent ? null : header.pen.colors.bg,
+    parts: [
+      { x: MARGIN_PX, y: MARGIN_PX, w, h: header.y, items: header.pen.items },
+      { x: MARGIN_PX, y: top, w, h: picture.height, items },
+      { x: MARGIN_PX, y: below, w, h: footer.y, items: footer.pen.items },
+    ],
+  };
+}
+
+const createTextBlock = (theme: Theme, measure: MeasureText, width: number): TextBlock => ({
+  pen: new Pen(sceneColors(theme), measure),
+  width,
+  y: 0,
+});
+
+function drawHeader(block: TextBlock, { title, caption, facts }: FigureText): void {
+  const { text, muted } = block.pen.colors;
+  writeParagraph(block, title, { face: 'count', fill: text, lineHeight: 30 });
+  writeParagraph(block, caption, { face: 'dense', fill: muted, lineHeight: 20 });
+  writeParagraph(block, facts.join('  ·  '), { face: 'figure', fill: muted, lineHeight: 18 });
+}
+
+function drawLink(block: TextBlock, link: string): void {
+  const { faint } = block.pen.colors;
+  const { font } = canvasFonts.microMono;
+  const lines = wrapMonospace(link, font, block.width, block.pen.measure);
+  const visibleLines = lines.slice(0, MAX_LINK_LINES);
+  if (lines.length > MAX_LINK_LINES) {
+    visibleLines[MAX_LINK_LINES - 1] = `${(visibleLines.at(-1) ?? '').slice(0, -1)}…`;
+  }
+  block.y += GAP_PX;
+  for (const line of visibleLines)
+    writeLine(block, line, { face: 'microMono', fill: faint, lineHeight: 15 });
+}
+
+interface LineStyle {
+  readonly face: CanvasFontName;
+  readonly fill: string;
+  readonly lineHeight: number;
+  readonly x?: number;
+  readonly maxWidth?: number;
+}
+
+/** Writes a text over as many lines as it takes. */
+function writeParagraph(block: TextBlock, text: string, style: LineStyle): void {
+  const maxWidth = style.maxWidth ?? block.width;
+  const lines = wrapText(text, canvasFonts[style.face].font, maxWidth, block.pen.measure);
+  for (const line of lines) writeLine(block, line, style);
+}
+
+function writeLine(
+  block: TextBlock,
+  text: string,
+  { face, fill, lineHeight, x = 0 }: LineStyle,
+): void {
+  const { pen } = block;
+  pen.text(`line ${pen.items.length}`, text, x, block.y + lineHeight * 0.75, { face, fill });
+  block.y += lineHeight;
+}
+
+/** In as many columns as there is room for, each as high as the others or a row higher. */
+function drawLegend(block: TextBlock, legend: readonly LegendRow[]): void {
+  const { pen, width } = block;
+  const columns = Math.max(
+    1,
+    Math.floor((width + COLUMN_GAP_PX) / (MIN_COLUMN_WIDTH_PX + COLUMN_GAP_PX)),
+  );
+  const columnWidth = (width - COLUMN_GAP_PX * (columns - 1)) / columns;
+  const rows = Math.ceil(legend.length / columns);
+  const top = block.y;
+  let bottom = top;
+  for (let column = 0; column < columns; column++) {
+    block.y = top;
+    const x = column * (columnWidth + COLUMN_GAP_PX);
+    for (const row of legend.slice(column * rows, (column + 1) * rows))
+      drawLegendRow(block, row, x, columnWidth);
+    bottom = Math.max(bottom, block.y);
+  }
+  block.y = bottom;
+  pen.owner = '';
+}
+
+function drawLegendRow(block: TextBlock, row: LegendRow, x: number, maxWidth: number): void {
+  const { symbol, draw, name, description } = row;
+  const { pen } = block;
+  const { text, muted } = pen.colors;
+  const indent = draw ? LEGEND_SYMBOL_SIZE.width + 8 : symbol ? SYMBOL_SIZE_PX + 8 : 0;
+  const center = {
+    x: x + LEGEND_SYMBOL_SIZE.width / 2,
+    y: block.y + LEGEND_SYMBOL_SIZE.height / 2 - 1,
+  };
+  if (draw) pen.withOwner(`mark ${name}`, 1, () => draw(pen, center));
+  if (symbol) {
+    const { d, ...style } = symbol;
+    pen.path(`mark ${name}`, 'icon', d, [x, block.y + 1, 1], style);
+  }
+  const at = { x: x + indent, maxWidth: maxWidth - indent };
+  if (name) writeParagraph(block, name, { face: 'name', fill: text, lineHeight: 18, ...at });
+  writeParagraph(block, description, { face: 'caption', fill: muted, lineHeight: 16, ...at });
+  block.y += 6;
+}
+
+/** A text in lines of no more than so many pixels, broken between words. */
+export function wrapText(
+  text: string,
+  font: string,
+  maxWidth: number,
+  measure: MeasureText,
+): readonly string[] {
+  const lines: string[] = [];
+  for (const word of text.split(' ')) {
+    const line = lines.at(-1);
+    const longer = line === undefined ? word : `${line} ${word}`;
+    if (line === undefined || measure(longer, font) > maxWidth) lines.push(word);
+    else lines[lines.length - 1] = longer;
+  }
+  return lines;
+}
+
+/** A text without words, cut wherever a line is full. Its font has letters of one width. */
+function wrapMonospace(
+  text: string,
+  font: string,
+  maxWidth: number,
+  measure: MeasureText,
+): string[] {
+  const charsPerLine = Math.max(8, Math.floor(maxWidth / Math.max(1, measure('0', font))));
+  const lines: string[] = [];
+  for (let at = 0; at < text.length; at += charsPerLine)
+    lines.push(text.slice(at, at + charsPerLine));
+  return lines;
+}

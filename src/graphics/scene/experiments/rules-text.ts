@@ -1,0 +1,120 @@
+import type { PercentileDot } from '../../../analysis/experiments/rules/percentile-dots.ts';
+import type {
+  IntervalEstimate,
+  RuleStatistics,
+} from '../../../analysis/experiments/rules/rule-statistics.ts';
+import type { WriteOutage } from '../../../analysis/experiments/rules/rules-experiment.ts';
+import { formatCount, formatList, formatNumber } from '../../../text/format.ts';
+import { formatLatency } from '../metrics/axis-format.ts';
+
+/** A rule by name, and what clients had under it. */
+export interface RuleResult {
+  readonly name: string;
+  readonly stats: RuleStatistics;
+}
+
+/** A part of all as a percentage, with more digits the nearer it is to all of it. */
+function formatPercent(fraction: number): string {
+  const missing = (1 - fraction) * 100;
+  if (missing === 0) return '100%';
+  const digits = Math.min(4, Math.max(0, 1 - Math.floor(Math.log10(missing))));
+  return `${(100 - missing).toFixed(digits)}%`;
+}
+
+/** A part that is not known exactly, to the digit that means something, and how far off it may be: `99.4 ± 0.3%`. */
+export function formatPercentWithMargin(
+  { value, low, high }: IntervalEstimate,
+  withRange = true,
+): string {
+  const margin = Math.max((value ?? 0) - (low ?? 0), (high ?? 1) - (value ?? 0)) * 100;
+  if (value === null || margin === 0) return formatPercent(value ?? 0);
+  // Nothing has gone wrong so far.
+  if (value === 1) return withRange && margin >= 0.5 ? `over ${Math.floor(100 - margin)}%` : '100%';
+  const digits = Math.min(4, Math.max(0, -Math.floor(Math.log10(margin))));
+  const range = withRange ? ` ± ${margin.toFixed(digits)}` : '';
+  return `${(value * 100).toFixed(digits)}${range}%`;
+}
+
+/** A length of waiting; where nobody waited to its end, what it is longer than. */
+export const formatLatencyEstimate = ({ value, low }: IntervalEstimate): string =>
+  value === null ? (low === null ? 'never' : `over ${formatLatency(low)}`) : formatLatency(value);
+
+const formatCommitWait = (us: number | null): string =>
+  us === null ? 'never completed' : formatLatency(us);
+
+/** `1.02 ms (1.01 ms to 1.03 ms)`. */
+export function formatLatencyWithInterval({ value, low, high }: IntervalEstimate): string {
+  if (value === null) return low === null ? 'never completed' : `over ${formatLatency(low)}`;
+  return `${formatLatency(value)} (${formatLatency(low ?? value)} to ${high === null ? 'unbounded' : formatLatency(high)})`;
+}
+
+export const formatPercentWithInterval = ({ value, low, high }: IntervalEstimate): string =>
+  `${formatPercent(value ?? 0)} (${formatPercent(low ?? 0)} to ${formatPercent(high ?? 1)})`;
+
+const formatLossyRuns = ({ lossyRuns, runs }: RuleStatistics): string =>
+  `in ${formatNumber(lossyRuns)} of ${formatCount(runs, 'run')}`;
+
+const writeUnavailability = ({ stats }: RuleResult): number => 1 - (stats.writable.value ?? 0);
+
+/** Two counts that so many runs would hardly give if the rules were alike. */
+const losesSignificantlyMore = (a: RuleStatistics, b: RuleStatistics): boolean =>
+  a.lossyRuns - b.lossyRuns > 2 * Math.sqrt(a.lossyRuns + b.lossyRuns);
+
+const NOISE_CAVEAT = 'This could be noise.';
+
+/**
+ * What sets the rules apart: answered writes that were lost, else time without writes, else waiting. `differsSignificantly` tells
+ * whether the time without writes differs by more than chance.
+ */
+export function summarizeRuleComparison(
+  results: readonly RuleResult[],
+  differsSignificantly: (a: RuleStatistics, b: RuleStatistics) => boolean,
+): string {
+  const [first] = results;
+  if (!first) return '';
+  const byLoss = results.toSorted((a, b) => a.stats.lossyRuns - b.stats.lossyRuns);
+  const [safe = first, unsafe = first] = [byLoss[0], byLoss.at(-1)];
+  if (losesSignificantlyMore(unsafe.stats, safe.stats))
+    return `With ${unsafe.name}, acknowledged commits were lost ${formatLossyRuns(unsafe.stats)}; with ${safe.name}, ${
+      safe.stats.lossyRuns === 0 ? 'none were lost' : formatLossyRuns(safe.stats)
+    }.`;
+  const byWrites = results.toSorted((a, b) => writeUnavailability(a) - writeUnavailability(b));
+  const [best = first, worst = first] = [byWrites[0], byWrites.at(-1)];
+  if (writeUnavailability(worst) === 0) return describeLatencies(results);
+  const isSignificant = best === worst || differsSignificantly(best.stats, worst.stats);
+  return (
+    describeAvailability(best, worst) +
+    (isSignificant ? describeLostCommits(unsafe) : ` ${NOISE_CAVEAT}`)
+  );
+}
+
+const describeLostCommits = ({ name, stats }: RuleResult): string =>
+  stats.lossyRuns === 0
+    ? ''
+    : ` With ${name}, ${formatCount(stats.lossyRuns, 'run')} lost acknowledged commits.`;
+
+function describeLatencies(results: readonly RuleResult[]): string {
+  if (results.every(({ stats }) => stats.commits === 0))
+    return 'Writes were always available, but no client wrote.';
+  const waits = results.map(
+    ({ name, stats }) => `${formatCommitWait(stats.p50Us.value)} with ${name}`,
+  );
+  return `Writes were always available. Median latency: ${formatList(waits)}.`;
+}
+
+function describeAvailability(best: RuleResult, worst: RuleResult): string {
+  const { writable } = best.stats;
+  const availability = `With ${best.name}, writes were available ${formatPercentWithMargin(writable, false)} of the time`;
+  if (best === worst) return `${availability}.`;
+  return `${availability}; with ${worst.name}, ${formatPercentWithMargin(worst.stats.writable, false)}.`;
+}
+
+export const describeWriteOutage = (name: string, { seed, lengthUs, lost }: WriteOutage): string =>
+  `${name}, seed ${formatNumber(seed)}: writes were unavailable for ${formatLatency(lengthUs)}${lost > 0 ? `, ${formatCount(lost, 'acknowledged commit')} lost` : ''} (simulated).`;
+
+/** One commit of a hundred, for whoever points at it. */
+export const describePercentileDot = (
+  name: string,
+  { percentile, waitedUs, seed }: PercentileDot,
+): string =>
+  `${name}, seed ${formatNumber(seed)}: ${formatCommitWait(waitedUs)}, ${percentile === 100 ? 'the slowest commit' : `slower than ${percentile}% of commits`} (simulated).`;

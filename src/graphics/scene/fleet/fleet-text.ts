@@ -1,0 +1,153 @@
+import type { FleetSegment, StorageFleet } from '../../../analysis/history/fleet/fleet.ts';
+import {
+  capitalize,
+  formatCount,
+  formatList,
+  formatNumber,
+  plural,
+  spellNumber,
+} from '../../../text/format.ts';
+
+import { describePageOwners } from './page-owner-text.ts';
+
+/** Whether writes go on, in words, in the order of `HEALTH_LEVELS`. */
+const HEALTH_LABELS = [
+  'the read quorum is lost',
+  'writes are blocked',
+  'writes continue',
+  'writes continue',
+  'writes continue',
+] as const;
+
+/** One group in a sentence: how it fares, whose its pages are, and how far it has come. */
+export function describeGroup(fleet: StorageFleet, group: number): string {
+  const pages = fleet.pages(group);
+  const parts = [
+    describeGroupHealth(fleet, group),
+    ...(pages ? [describePageOwners(pages)] : []),
+    describeGroupProgress(fleet, group),
+  ];
+  return `PG ${group}: ${parts.join(' ')}`;
+}
+
+/** How many copies of a group answer and what follows from it. */
+function describeGroupHealth(fleet: StorageFleet, group: number): string {
+  const available = fleet.healthyCounts[group] ?? 0;
+  const health = HEALTH_LABELS[fleet.health[group] ?? 0];
+  return `${available} of ${countMembers(fleet, group)} segments are available, so ${health}.`;
+}
+
+function describeGroupProgress(fleet: StorageFleet, group: number): string {
+  const live = fleet.groupView(group);
+  return live
+    ? `PGCL ${live.pgcl}, membership epoch ${live.membershipEpoch}.`
+    : 'Extrapolated, not simulated.';
+}
+
+function countMembers(fleet: StorageFleet, group: number): number {
+  const segments = [0, 1, 2, 3, 4, 5].map((k) => fleet.segmentAt(group, k));
+  return segments.filter((segment) => segment !== null && segment.status.name !== 'not counted')
+    .length;
+}
+
+/** One copy of a group in a sentence. */
+export function describeSegment(fleet: StorageFleet, group: number, segment: FleetSegment): string {
+  return `PG ${group}, segment ${segment.slot} on ${segment.host.id}: ${describeSegmentState(fleet, group, segment)}. ${describeGroupHealth(fleet, group)} ${describeGroupProgress(fleet, group)}`;
+}
+
+/** The state of a copy, and who is on the way to take its place. */
+export function describeSegmentState(
+  fleet: StorageFleet,
+  group: number,
+  { slot, status, host }: FleetSegment,
+): string {
+  const place = fleet.groupView(group)?.places.find((each) => each.slot === slot);
+  const replacement = place?.replacement;
+  if (!replacement) return status.label;
+  const progress = replacement.hydrated ? 'fully copied' : `${replacement.percent}% copied`;
+  if (replacement.host === host.id) return `${progress}, replacing segment ${place?.member}`;
+  return `${status.label}; its replacement on ${replacement.host} is ${progress}`;
+}
+
+interface LossImpact {
+  readonly segments: number;
+  readonly minCopies: number;
+  /** How many groups have how many copies left. */
+  readonly histogram: readonly number[];
+  /** Why none of them answers already; null while one does. */
+  readonly downReason: string | null;
+}
+
+/** What the loss of a node, or of several, would leave. */
+export function describeNodeLoss(
+  name: string,
+  { segments, minCopies, histogram, downReason }: LossImpact,
+): string {
+  const segmentsText = formatCount(segments, 'segment');
+  const all = histogram.reduce((sum, count) => sum + count, 0);
+  const worstCount = histogram[minCopies] ?? 0;
+  const worstText =
+    worstCount === all ? '' : ` (${formatCount(worstCount, 'has', 'have')} exactly ${minCopies})`;
+  const remainder = `every protection group has at least ${minCopies} of 6 segments${worstText}`;
+  return downReason === null
+    ? `Losing ${name} takes away ${segmentsText}. Then ${remainder}.`
+    : `${name} (${segmentsText}): ${downReason}. Now ${remainder}.`;
+}
+
+const FULL_HEALTH = HEALTH_LABELS.length - 1;
+const descriptionCache = new WeakMap<StorageFleet, string>();
+
+/** What the fleet says first: what is away, and how far harm or healing has come. */
+export function describeFleet(fleet: StorageFleet): string {
+  const text =
+    descriptionCache.get(fleet) ??
+    `${describeUnavailableNodes(fleet)}${describeAffectedGroups(fleet)}`;
+  descriptionCache.set(fleet, text);
+  return text;
+}
+
+function describeUnavailableNodes({ hosts, extrapolated }: StorageFleet): string {
+  const unavailable = hosts.filter((host) => host.downReason !== null);
+  const zones = [...new Set(unavailable.map(({ az }) => az))].filter((az) =>
+    hosts.every((host) => host.az !== az || host.downReason !== null),
+  );
+  const single = unavailable.filter(({ az }) => !zones.includes(az)).map(({ id }) => id);
+  const names = [
+    ...zones.map((az) => `AZ ${az}`),
+    ...(single.length + zones.length > 2 && single.length > 1
+      ? [`${spellNumber(single.length)} storage nodes`]
+      : single),
+  ];
+  if (names.length === 0) return '';
+
+  const starting = unavailable.filter((host) => host.isRestarting);
+  // Nodes that the run does not have go with their zone.
+  const isStarting = unavailable.every(
+    (host) =>
+      starting.includes(host) ||
+      (extrapolated && zones.includes(host.az) && starting.some(({ az }) => az === host.az)),
+  );
+  return `${capitalize(formatList(names))} ${plural(zones.length + single.length, 'is', 'are')} ${isStarting ? 'restarting' : 'unavailable'}. `;
+}
+
+function describeAffectedGroups(fleet: StorageFleet): string {
+  const { groupCount, writesOk, health } = fleet;
+  const count = (predicate: (group: number) => boolean): number =>
+    writesOk.reduce((sum, _, group) => sum + Number(predicate(group)), 0);
+  const subject = (part: number): string => {
+    if (groupCount === 1) return 'The protection group';
+    return part === groupCount
+      ? `All ${formatNumber(groupCount)} protection groups`
+      : `${formatNumber(part)} of ${formatNumber(groupCount)} protection groups`;
+  };
+  const waiting = count((group) => writesOk[group] === 0);
+  if (waiting > 0) return `${subject(waiting)} cannot accept writes.`;
+  const repairing = count((group) => fleet.repairingMasks[group] !== 0);
+  if (repairing > 0)
+    return `${subject(repairing)} ${plural(repairing, 'is', 'are')} being repaired.`;
+  const degraded = count((group) => health[group] !== FULL_HEALTH);
+  if (degraded === 0) return `${subject(groupCount)} ${plural(groupCount, 'is', 'are')} healthy.`;
+  if (degraded === groupCount)
+    return `${subject(groupCount)} ${plural(groupCount, 'keeps its', 'keep their')} write quorum.`;
+  return `${subject(degraded)} ${plural(degraded, 'is', 'are')} degraded, but writes continue.`;
+}

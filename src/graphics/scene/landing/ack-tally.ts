@@ -1,0 +1,34 @@
+import type { QuorumMeterView } from '../../../sim/aurora/view/view.ts';
+import { findHostView, isNodeReachable } from '../../../status/components/nodes.ts';
+import type { LandingMoment } from './landing-moment.ts';
+
+/** The acks that the hexagon shows. Captions and the screen-reader description use the same count. */
+export type AckTally = Omit<QuorumMeterView, 'lsn'> & {
+  /** The last write is durable, but no new one can be: `acked` is the number of nodes that are up. */
+  readonly countsNodes?: true;
+};
+
+/** The meter follows the last record sent, so it still shows the previous write until a new one leaves the writer. */
+const isMeterStale = (
+  { lsn, durable }: QuorumMeterView,
+  { write, stepping }: LandingMoment,
+): boolean =>
+  write?.stages.length === 1 &&
+  lsn < (write.records[0] ?? Infinity) &&
+  (durable || stepping === true);
+
+export function tallyAcks(moment: LandingMoment): AckTally {
+  const { view, group, page, needed } = moment;
+  const { meter, healthy, writesOk } = group;
+  if (!meter || page || isMeterStale(meter, moment))
+    return { slots: [], acked: 0, needed, durable: false };
+  // An ack stays valid after its node fails, but the count must never exceed the nodes that are left.
+  if (writesOk) return { ...meter, acked: Math.min(meter.acked, healthy) };
+  if (meter.durable) return { ...meter, acked: healthy, durable: false, countsNodes: true };
+  const slots = meter.slots.filter(({ host }) => {
+    const node = findHostView(view, host);
+    return node && isNodeReachable(node);
+  });
+  const acked = Math.min(healthy, slots.filter(({ state }) => state === 'acked').length);
+  return { slots, acked, needed, durable: false };
+}

@@ -1,0 +1,167 @@
+import { interpolateNumber } from 'd3-interpolate';
+import type { FlightView } from '../../../sim/aurora/view/view.ts';
+import { drawGlyph, drawLostMessageMark, glyphColors, MESSAGE_GLYPHS } from '../drawing/glyphs.ts';
+import { hexagonPath } from '../drawing/hexagon.ts';
+import type { Pen } from '../drawing/pen.ts';
+import type { Micros } from '../drawing/view-types.ts';
+import { flightPathFraction } from '../messages/flight-progress.ts';
+import { pointOnRoute, type Route } from '../messages/route.ts';
+import type { LandingDisplayOptions, LandingMoment } from './landing-moment.ts';
+import type { LandingLayout } from './layout.ts';
+import { routeBetweenNodes } from './wires.ts';
+
+/** What is shown between the quorum and a copy; the way back is the same way. */
+const OUTBOUND_KINDS: readonly FlightView['kind'][] = ['redo', 'page-request', 'recovery'];
+const INBOUND_KINDS: readonly FlightView['kind'][] = ['ack', 'page', 'refusal', 'recovery-answer'];
+const PEER_KINDS: readonly FlightView['kind'][] = ['gossip', 'gossip-fill', 'hydration'];
+
+/** A trail shows where its message was in this share of a second of the screen. */
+const TRAIL_SECONDS = 0.26;
+const TRAIL_POINTS = 9;
+/** A wave lasts so much of a second of the screen. */
+const RIPPLE_SECONDS = 1.1;
+const waveScale = interpolateNumber(1, 4.4);
+const waveAlpha = interpolateNumber(0.7, 0);
+const waveWidth = interpolateNumber(3.5, 0.5);
+
+/** The ways there are, made once for a layout. */
+export interface LandingRoutes {
+  readonly wires: readonly Route[];
+  /** From the client down to the writer. */
+  readonly client: Route;
+}
+
+/** A route, and whether it is gone from its end. */
+export interface DirectedRoute {
+  readonly route: Route;
+  readonly isReversed: boolean;
+}
+
+/** By which way a message goes; null for those that this picture leaves out. */
+export function routeForFlight(
+  { kind, fromHost, toHost }: FlightView,
+  hosts: readonly string[],
+  routes: LandingRoutes,
+  layout: LandingLayout,
+): DirectedRoute | null {
+  const [from, to] = [hosts.indexOf(fromHost), hosts.indexOf(toHost)];
+  const wire = (k: number, isReversed: boolean): DirectedRoute | null => {
+    const route = routes.wires[k];
+    return route ? { route, isReversed } : null;
+  };
+  if (OUTBOUND_KINDS.includes(kind)) return wire(to, false);
+  if (INBOUND_KINDS.includes(kind)) return wire(from, true);
+  if (PEER_KINDS.includes(kind) && from >= 0 && to >= 0) {
+    return { route: routeBetweenNodes(layout, from, to), isReversed: false };
+  }
+  if (kind === 'query') return { route: routes.client, isReversed: false };
+  return kind === 'reply' ? { route: routes.client, isReversed: true } : null;
+}
+
+function drawTrail(
+  pen: Pen,
+  flight: FlightView,
+  route: DirectedRoute,
+  { shownUs, rateUs }: LandingDisplayOptions,
+): void {
+  const points: number[] = [];
+  for (let k = 0; k < TRAIL_POINTS; k++) {
+    const sampleUs = shownUs - (rateUs * TRAIL_SECONDS * k) / (TRAIL_POINTS - 1);
+    const { x, y } = flightPosition(route, flight, sampleUs);
+    points.push(x, y);
+    if (sampleUs <= flight.sentUs) break;
+  }
+  const { stroke } = glyphColors(pen.colors, MESSAGE_GLYPHS[flight.kind].color);
+  pen.items.push({
+    kind: 'tail',
+    id: `${flight.id}.tail`,
+    role: 'tail',
+    of: String(flight.id),
+    points,
+    stroke,
+    width: 10,
+  });
+}
+
+export function flightPosition(
+  { route, isReversed }: DirectedRoute,
+  flight: FlightView,
+  atUs: Micros,
+) {
+  const progress = flightPathFraction(flight, atUs);
+  return pointOnRoute(route, isReversed ? 1 - progress : progress);
+}
+
+/** A message on its way, where it is at this moment. */
+export function drawFlight(
+  pen: Pen,
+  flight: FlightView,
+  route: DirectedRoute,
+  options: LandingDisplayOptions,
+  scale: number,
+): void {
+  const { x, y } = flightPosition(route, flight, options.shownUs);
+  const lossProgress =
+    flight.lost === null ? 0 : flightPathFraction(flight, options.shownUs) / flight.reach;
+  if (!options.reducedMotion && lossProgress < 0.9) drawTrail(pen, flight, route, options);
+  pen.withOwner(String(flight.id), 1, () => {
+    if (lossProgress < 0.9) drawGlyph(pen, flight.kind, x, y, { scale });
+    else drawLostMessageMark(pen, x, y, 1);
+  });
+}
+
+/** A step shows only its own messages: no writes during a read, and no late acks for the previous write. */
+export function visibleFlights({
+  view,
+  page,
+  write,
+  stepping,
+}: LandingMoment): readonly FlightView[] {
+  if (page) return view.flights.filter(({ kind }) => kind === 'page-request' || kind === 'page');
+  if (!stepping || !write) return view.flights;
+  const first = write.records[0] ?? Infinity;
+  return view.flights.filter(
+    ({ kind, last }) => (kind !== 'redo' && kind !== 'ack') || (last ?? first) >= first,
+  );
+}
+
+/** All messages that this picture shows. */
+export function drawVisibleFlights(
+  pen: Pen,
+  moment: LandingMoment,
+  hosts: readonly string[],
+  routes: LandingRoutes,
+  layout: LandingLayout,
+  options: LandingDisplayOptions,
+): void {
+  const scale = layout.narrow ? 1.15 : 1.5;
+  for (const flight of visibleFlights(moment)) {
+    const route = routeForFlight(flight, hosts, routes, layout);
+    if (route) drawFlight(pen, flight, route, options, scale);
+  }
+}
+
+/** When the newest write became durable; null while it has not. */
+function durableAtUs({ write, page, group, stepping }: LandingMoment): Micros | null {
+  // A step pauses time, which would freeze the wave across the picture.
+  return page || stepping || !group.writesOk ? null : (write?.stages[3]?.timeUs ?? null);
+}
+
+/** The fourth answer is told to the last row of the room: an outline that grows and fades. */
+export function drawQuorumRipple(
+  pen: Pen,
+  moment: LandingMoment,
+  { center, r }: LandingLayout,
+  { shownUs, rateUs, reducedMotion }: LandingDisplayOptions,
+): void {
+  const sinceUs = durableAtUs(moment);
+  if (sinceUs === null || reducedMotion) return;
+  const progress = (shownUs - sinceUs) / (rateUs * RIPPLE_SECONDS);
+  if (progress < 0 || progress >= 1) return;
+  pen.withOwner('wave', waveAlpha(progress), () =>
+    pen.path('outline', 'light', hexagonPath(r), [center.x, center.y, waveScale(progress)], {
+      stroke: pen.colors.ackStroke,
+      width: waveWidth(progress),
+    }),
+  );
+}

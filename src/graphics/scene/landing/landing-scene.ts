@@ -1,0 +1,212 @@
+import type { SegmentView } from '../../../sim/aurora/view/view.ts';
+import {
+  findHostView,
+  isDownOrDestroyed,
+  isNodeReachable,
+  nodeStatus,
+} from '../../../status/components/nodes.ts';
+import type { DisplayItem, MeasureText, Rect, Scene } from '../drawing/display-list.ts';
+import { Pen } from '../drawing/pen.ts';
+import type { Lsn } from '../drawing/view-types.ts';
+import { PathBuilder } from '../messages/route.ts';
+import { sceneColors } from '../theme/scene-colors.ts';
+import { type AckTally, tallyAcks } from './ack-tally.ts';
+import { drawClient } from './client.ts';
+import { drawQuorumRipple, drawVisibleFlights, type LandingRoutes } from './flights.ts';
+import type { LandingDisplayOptions, LandingMoment } from './landing-moment.ts';
+import { CARD_SLOTS, type LandingLayout } from './layout.ts';
+import { drawNodeCard, type NodeCard, type NodeCardLabel } from './node-card.ts';
+import { drawOtherHosts, layoutOtherHosts } from './other-hosts.ts';
+import type { drawPage } from './page.ts';
+import { drawQuorumHexagon, type QuorumSlot } from './quorum.ts';
+import { drawMessageTags, formatWriteLsnRange } from './tags.ts';
+import { buildWireRoutes } from './wires.ts';
+import { drawZones } from './zones.ts';
+
+/** Records that have a place on every plate. */
+const MAX_RECENT_RECORDS = 12;
+
+/** The member of each place, in slot order. */
+export const segmentsInSlotOrder = ({
+  group,
+}: Pick<LandingMoment, 'group'>): readonly SegmentView[] =>
+  CARD_SLOTS.flatMap((slot) => group.segments.find((segment) => segment.slot === slot) ?? []);
+
+/** Whose copy stands at each place, in slot order; '' where a rule does with fewer copies. */
+export const hostsInSlotOrder = ({ group }: Pick<LandingMoment, 'group'>): readonly string[] =>
+  CARD_SLOTS.map((slot) => group.segments.find((member) => member.slot === slot)?.host ?? '');
+
+/** The plate of a copy. */
+export function segmentCardRect(
+  moment: Pick<LandingMoment, 'group'>,
+  { cards }: LandingLayout,
+  segment: string,
+): Rect | undefined {
+  const member = segmentsInSlotOrder(moment).find(({ id }) => id === segment);
+  return member && cards[hostsInSlotOrder(moment).indexOf(member.host)];
+}
+
+/** The newest records that any copy holds, oldest first. */
+export function recentLsnsOf(segments: readonly SegmentView[]): readonly Lsn[] {
+  const lsns = segments.flatMap(({ recent, ahead }) => [
+    ...recent,
+    ...ahead.flatMap(({ first, last }) => [first, last]),
+  ]);
+  return [...new Set(lsns)].sort((a, b) => a - b).slice(-MAX_RECENT_RECORDS);
+}
+
+/** One node is labeled as the example of its kind. During a step, the node that stored the write first shows LSNs. */
+function cardLabels(moment: LandingMoment): ReadonlyMap<string | undefined, NodeCardLabel> {
+  const { write, stepping } = moment;
+  const segments = segmentsInSlotOrder(moment);
+  const first = stepping ? segments.find(({ host }) => host === write?.storedBy) : undefined;
+  const example = [segments[0], segments.at(-1)].find((segment) => segment !== first);
+  const labels = new Map<string | undefined, NodeCardLabel>();
+  labels.set(example?.host, { kind: 'name', alternatives: ['storage node'] });
+  if (first && write) {
+    const range = formatWriteLsnRange(write);
+    const alternatives = write.stages.length === 3 ? [`SCL ${first.scl}`] : [`LSN ${range}`, range];
+    labels.set(first.host, { kind: 'lsn', alternatives });
+  }
+  return labels;
+}
+
+function buildNodeCards(moment: LandingMoment, { slots }: AckTally): readonly NodeCard[] {
+  const { view, write, page, selectedLsn } = moment;
+  const labels = cardLabels(moment);
+  const segments = segmentsInSlotOrder(moment);
+  const recentLsns = recentLsnsOf(segments);
+  const writeLsns = (!page && write?.records) || [];
+  return segments.map((segment) => {
+    const host = findHostView(view, segment.host);
+    const meterSlot = slots.find(({ host }) => host === segment.host);
+    const downStatus = host && !isNodeReachable(host) ? nodeStatus(host) : null;
+    const isPoweredOff = host !== undefined && isDownOrDestroyed(host);
+    const acked = meterSlot?.state === 'acked';
+    const label = labels.get(segment.host);
+    return {
+      name: segment.host,
+      downStatus,
+      isPoweredOff,
+      segment,
+      recentLsns,
+      writeLsns,
+      acked,
+      selectedLsn,
+      label,
+    };
+  });
+}
+
+function slotState(
+  { page }: LandingMoment,
+  { slots }: AckTally,
+  card: NodeCard,
+): QuorumSlot['state'] {
+  if (page?.segment === card.segment.id) return 'read';
+  if (card.downStatus) return 'down';
+  return slots.find(({ host }) => host === card.name)?.state ?? 'missing';
+}
+
+/** Machines, client and quorum: what an event may change. */
+export function buildActorLayer(
+  moment: LandingMoment,
+  layout: LandingLayout,
+  routes: LandingRoutes,
+  pen: Pen,
+): readonly DisplayItem[] {
+  const tally = tallyAcks(moment);
+  const cards = buildNodeCards(moment, tally);
+  const hosts = hostsInSlotOrder(moment);
+  for (const card of cards) {
+    const k = hosts.indexOf(card.name);
+    const box = layout.cards[k];
+    const wire = routes.wires[k];
+    if (!box || !wire) continue;
+    const up = card.downStatus === null;
+    const stroke = { stroke: pen.colors.wire, width: 1.25, ...(up ? {} : { dash: [3, 5] }) };
+    pen.withOwner(card.name, 1, () => {
+      pen.poly('wire', 'edge', wire.samples, stroke);
+      drawNodeCard(pen, card, box, layout);
+    });
+  }
+  drawOtherHosts(pen, layoutOtherHosts(moment.view, hosts, layout), layout);
+  drawClient(pen, moment, layout);
+  const slots = cards.map((card) => ({
+    slot: card.segment.slot,
+    name: card.name,
+    state: slotState(moment, tally, card),
+    acked: card.acked,
+  }));
+  drawQuorumHexagon(pen, layout, slots, tally);
+  return pen.items;
+}
+
+/** The ways that messages take in a picture of this layout. */
+export function buildLandingRoutes(layout: LandingLayout): LandingRoutes {
+  const { client, writer } = layout;
+  const clientRoute = new PathBuilder()
+    .lineTo(client.x, client.y)
+    .lineTo(client.x, writer.y)
+    .toRoute();
+  return { wires: buildWireRoutes(layout), client: clientRoute };
+}
+
+/**
+ * The simple stage, frame by frame: the ground is made for a layout, plates and quorum for an event, and only
+ * what moves for every frame.
+ */
+export function createLandingScene(measure: MeasureText) {
+  let groundCache: {
+    layout: LandingLayout;
+    theme: string;
+    ground: readonly DisplayItem[];
+    routes: LandingRoutes;
+  } | null = null;
+  let actorCache: { moment: LandingMoment; actors: readonly DisplayItem[] } | null = null;
+  return {
+    /** `pageRenderer`: what draws a page, which is wanted long after the first picture. */
+    frame(
+      moment: LandingMoment,
+      layout: LandingLayout,
+      options: LandingDisplayOptions,
+      pageRenderer?: typeof drawPage,
+    ) {
+      const colors = sceneColors(options.theme);
+      const isGroundDirty = groundCache?.layout !== layout || groundCache.theme !== options.theme;
+      if (groundCache === null || isGroundDirty) {
+        const pen = new Pen(colors, measure);
+        drawZones(pen, layout);
+        groundCache = {
+          layout,
+          theme: options.theme,
+          ground: pen.items,
+          routes: buildLandingRoutes(layout),
+        };
+        actorCache = null;
+      }
+      const { ground, routes } = groundCache;
+      const isNewMoment = actorCache?.moment !== moment;
+      if (actorCache === null || isNewMoment) {
+        actorCache = {
+          moment,
+          actors: buildActorLayer(moment, layout, routes, new Pen(colors, measure)),
+        };
+      }
+      const pen = new Pen(colors, measure);
+      const hosts = hostsInSlotOrder(moment);
+      drawQuorumRipple(pen, moment, layout, options);
+      drawVisibleFlights(pen, moment, hosts, routes, layout, options);
+      drawMessageTags(pen, moment, hosts, routes, layout, options);
+      const { page, selectedLsn } = moment;
+      const card = page && segmentCardRect(moment, layout, page.segment);
+      if (page && card) pageRenderer?.(pen, page, layout, card, selectedLsn);
+      const size = { width: layout.widthPx, height: layout.heightPx, background: colors.stage };
+      const scene: Scene = { ...size, ground, actors: actorCache.actors, front: pen.items };
+      return {
+        scene,
+        dirty: { ground: isGroundDirty, actors: isGroundDirty || isNewMoment, front: true },
+      };
+    },
+  };
+}

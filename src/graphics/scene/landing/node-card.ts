@@ -1,0 +1,165 @@
+import type { SegmentView } from '../../../sim/aurora/view/view.ts';
+import type { NodeStatus } from '../../../status/components/nodes.ts';
+import type { Rect } from '../drawing/display-list.ts';
+import { bottom, right } from '../drawing/geometry.ts';
+import { drawIcon } from '../drawing/icons.ts';
+import type { Pen } from '../drawing/pen.ts';
+import type { Lsn } from '../drawing/view-types.ts';
+import { canvasFonts, createCanvasFont } from '../theme/fonts.ts';
+import type { LandingLayout } from './layout.ts';
+
+/** One copy of the log, as it is drawn. */
+export interface NodeCard {
+  readonly name: string;
+  /** How its host stands; null for one that answers. Others hold their log, and answer nobody. */
+  readonly downStatus: NodeStatus | null;
+  /** It has no power. */
+  readonly isPoweredOff: boolean;
+  readonly segment: SegmentView;
+  /** The newest records of the group: each has its place on every plate. */
+  readonly recentLsns: readonly Lsn[];
+  /** Of them, those of the newest write. */
+  readonly writeLsns: readonly Lsn[];
+  /** The writer knows that this copy has the newest write. */
+  readonly acked: boolean;
+  /** The record that somebody wants to know more about. */
+  readonly selectedLsn: Lsn | null;
+  readonly label?: NodeCardLabel | undefined;
+}
+
+/** A line under the node's name: what kind of thing it is, or a position in its log. */
+export interface NodeCardLabel {
+  readonly kind: 'name' | 'lsn';
+  /** Alternatives, longest first. */
+  readonly alternatives: readonly string[];
+}
+
+const hasRecord = ({ scl, ahead }: SegmentView, lsn: Lsn): boolean =>
+  lsn <= scl || ahead.some(({ first, last }) => lsn >= first && lsn <= last);
+
+const cardPadding = ({ w, h }: Rect): number => (w < 110 ? 10 : h < 60 ? 8 : h < 90 ? 11 : 14);
+
+/** Where a plate shows its log. */
+export function cardLogRect(card: Rect): Rect {
+  const pad = cardPadding(card);
+  const h = Math.min(28, card.h * 0.4);
+  return { x: card.x + pad - 4, y: bottom(card) - h - 2, w: card.w - 2 * pad + 8, h };
+}
+
+/** By how much the plate of a copy is hatched. */
+function hatchOpacity({ downStatus, isPoweredOff }: NodeCard): number {
+  if (isPoweredOff) return 0.4;
+  return downStatus === null || downStatus.name === 'isolated' ? 0 : 0.16;
+}
+
+function drawStatus(pen: Pen, { downStatus }: NodeCard, box: Rect, pad: number): void {
+  const { colors } = pen;
+  const small = box.w < 110;
+  const y = box.y + pad + (small ? 7 : 8);
+  const x = right(box) - pad - (small ? 6 : 8);
+  const icon = downStatus?.icon ?? 'power';
+  // The name needs the rest of the line.
+  const fits =
+    downStatus && pen.measure(downStatus.label, canvasFonts.name.font) <= box.w - 2 * pad - 46;
+  if (!fits || small) {
+    const sizePx = small ? 14 : 18;
+    drawIcon(pen, icon, x, y, sizePx, downStatus ? colors.failText : colors.faint);
+  } else {
+    const how = { face: 'name', fill: colors.failText, align: 'right' } as const;
+    const w = pen.text('state', downStatus.label, right(box) - pad, y + 4, how);
+    drawIcon(pen, icon, right(box) - pad - w - 10, y, 12, colors.failText);
+  }
+}
+
+/** Its log: a tick for each of the newest records that it holds, in colour those of the newest write. */
+function drawLog(pen: Pen, card: NodeCard, box: Rect, pad: number): void {
+  const { colors } = pen;
+  const { recentLsns, writeLsns, acked, downStatus, segment, selectedLsn } = card;
+  const base = bottom(box) - pad + 1;
+  const [left, end] = [box.x + pad, right(box) - pad];
+  const tickColor = downStatus ? colors.ghost : colors.tick;
+  pen.lines('log', 'ruler', [left, base, end, base], { stroke: tickColor, width: 1.5 });
+  const pitch = (end - left - 6) / Math.max(11, recentLsns.length - 1);
+  const height = Math.min(17, box.h * 0.2);
+  const stored = recentLsns.flatMap((lsn, k) =>
+    hasRecord(segment, lsn) ? [{ lsn, x: left + 3 + k * pitch }] : [],
+  );
+  const old = stored.filter(({ lsn }) => !writeLsns.includes(lsn));
+  const marks = old.flatMap(({ x }) => [x, base, x, base - height * 0.62]);
+  pen.lines('records', 'ruler', marks, { stroke: tickColor, width: 1.5 });
+  const size = { w: Math.min(5, pitch - 1.5), h: height };
+  for (const { lsn, x } of stored)
+    if (writeLsns.includes(lsn))
+      drawRecordTick(pen, lsn, { x, y: base - 1, ...size }, acked, lsn === selectedLsn ? 3 : 1);
+}
+
+/** A change on the ruler of a copy that has it: green once the writer knows. `x` is its middle, `y` its foot. */
+export function drawRecordTick(
+  pen: Pen,
+  lsn: Lsn,
+  { x, y, w, h }: Rect,
+  acked: boolean,
+  width = 1,
+): void {
+  const { colors } = pen;
+  const [fill, stroke] = acked ? [colors.ack, colors.ackStroke] : [colors.redo, colors.redoStroke];
+  const bar = { x: x - w / 2, y: y - h, w, h };
+  pen.rect(`record-${lsn}`, 'pip', bar, 1.5, { fill, stroke, width });
+}
+
+/** The plate of a machine: dashed while it does not answer, hatched without power. */
+export function drawCardFrame(pen: Pen, box: Rect, up: boolean, hatch: number, alpha = 1): void {
+  const { colors } = pen;
+  const edge = up
+    ? { stroke: colors.lineStrong, width: 1.25 }
+    : { stroke: colors.failStroke, width: 2, dash: [6, 4] };
+  pen.rect('plate', 'frame', box, 10, { fill: colors.surface, ...edge }, alpha);
+  if (hatch > 0) pen.hatch('down', box, 10, colors.fail, hatch);
+}
+
+/** Between the name and the log. A plate too low for a third line has its label outside, away from the hexagon. */
+function labelPosition(box: Rect, { narrow, center, widthPx }: LandingLayout) {
+  const [x, y] = [box.x + cardPadding(box), box.y + box.h / 2 + 4];
+  const maxWidth = box.w - 2 * cardPadding(box) + 4;
+  if (box.h >= 72) return { x, y, maxWidth, align: 'left' } as const;
+  if (narrow) return { x, y: box.y - 5, maxWidth, align: 'left' } as const;
+  return box.x < center.x
+    ? ({ x: box.x - 6, y, maxWidth: box.x - 12, align: 'right' } as const)
+    : ({ x: right(box) + 6, y, maxWidth: widthPx - right(box) - 12, align: 'left' } as const);
+}
+
+function drawLabel(pen: Pen, { label, acked }: NodeCard, box: Rect, layout: LandingLayout): void {
+  if (!label) return;
+  const { colors } = pen;
+  const size = box.w < 110 || box.h < 90 ? 12 : 14;
+  const isName = label.kind === 'name';
+  const face = isName
+    ? createCanvasFont('ui', size, 500)
+    : createCanvasFont('mono', Math.min(size, 13), 600);
+  const fill = isName ? colors.muted : acked ? colors.ackText : colors.redoText;
+  const { x, y, maxWidth, align } = labelPosition(box, layout);
+  pen.text('label', pen.pickFittingText(label.alternatives, face, maxWidth), x, y, {
+    face,
+    fill,
+    align,
+  });
+}
+
+/** A storage node with its copy: its name, its power, its log. */
+export function drawNodeCard(pen: Pen, card: NodeCard, box: Rect, layout: LandingLayout): void {
+  const { colors } = pen;
+  const small = box.w < 110;
+  const low = box.h < 60;
+  const pad = cardPadding(box);
+  const up = card.downStatus === null;
+  drawCardFrame(pen, box, up, hatchOpacity(card));
+  const face = small || low ? 'countSmall' : 'plate';
+  const fill = up ? colors.text : colors.failText;
+  pen.text('name', card.name, box.x + pad, box.y + pad + (face === 'plate' ? 15 : 12), {
+    face,
+    fill,
+  });
+  drawStatus(pen, card, box, pad);
+  drawLabel(pen, card, box, layout);
+  drawLog(pen, card, box, pad);
+}

@@ -1,0 +1,228 @@
+import type {
+  ClusterView,
+  FlightView,
+  GroupView,
+  InstanceView,
+} from '../../../sim/aurora/view/view.ts';
+import {
+  currentWriter,
+  findRecoveringInstance,
+  isDownOrDestroyed,
+  isNodeReachable,
+} from '../../../status/components/nodes.ts';
+import type { DisplayItem, Rect } from '../drawing/display-list.ts';
+import type { Pen } from '../drawing/pen.ts';
+import { type DirectedRoute, drawFlight } from '../landing/flights.ts';
+import type { LandingDisplayOptions } from '../landing/landing-moment.ts';
+import { drawZones } from '../landing/zones.ts';
+import type { Route } from '../messages/route.ts';
+import { drawInstance } from './instance.ts';
+import { centeredRect, type QuestionViewport } from './question-viewport.ts';
+import {
+  drawGroupHexagon,
+  type Hexagon,
+  type HexagonCenterLabel,
+  hexagonRect,
+  type SegmentSector,
+  segmentSectorRect,
+} from './segments.ts';
+import { writerWireRoutes } from './writer-wires.ts';
+
+/** A group that hangs from whoever writes, the other instances beside it, and clients above. */
+export interface GroupDiagramLayout {
+  readonly hexagon: Hexagon;
+  /** Whoever the group hangs from, and the others, each with its place. */
+  readonly instances: readonly { readonly instance: InstanceView; readonly box: Rect }[];
+  /** The ways from the first seat to the copies, in slot order. */
+  readonly wires: readonly Route[];
+  readonly clientsY: number;
+}
+
+/** Whoever opens the volume has it from the first step; until somebody does, it is still the old writer's. */
+const volumeOwner = (view: ClusterView): InstanceView | undefined =>
+  findRecoveringInstance(view) ?? currentWriter(view);
+
+/** Middle and radius of the hexagon, as it was drawn. */
+interface HexagonDesign {
+  readonly cy: number;
+  readonly r: number;
+  /** Where the other instances stand on phones. */
+  readonly replicasY?: number;
+}
+
+/** Gives everything its place. */
+export function layoutGroupDiagram(
+  view: ClusterView,
+  viewport: QuestionViewport,
+  { cy, r, replicasY = 124 }: HexagonDesign = viewport.narrow
+    ? { cy: 352, r: 92 }
+    : { cy: 434, r: 152 },
+): GroupDiagramLayout {
+  const { narrow, scale, toScreen } = viewport;
+  const size = (px: number): number => px * scale;
+  const [cx, ownerY] = narrow ? [195, 162] : [720, 186];
+  const hexagon = { ...toScreen(cx, cy), r: size(r) };
+  const owner = volumeOwner(view);
+  const others = view.instances.filter((each) => each !== owner);
+  const positions = narrow
+    ? [[cx + 130, replicasY] as const, [cx - 130, replicasY] as const]
+    : [[cx + 300, 150] as const, [cx - 300, 150] as const];
+  const box = (x: number, y: number, isLong: boolean): Rect => {
+    const [w, h] = narrow ? [isLong ? 104 : 76, 36] : [isLong ? 148 : 112, 52];
+    return centeredRect(toScreen(x, y), Math.max(isLong ? 96 : 60, size(w)), Math.max(28, size(h)));
+  };
+  const instances = [
+    ...(owner ? [{ instance: owner, box: box(cx, ownerY, true) }] : []),
+    ...others.flatMap((instance, i) => {
+      const position = positions[i];
+      return position
+        ? [{ instance, box: box(position[0], position[1], instance.id === 'W') }]
+        : [];
+    }),
+  ];
+  const from = toScreen(cx, ownerY + (narrow ? 18 : 26));
+  const wires = writerWireRoutes(hexagon, from, narrow ? scale * 0.56 : scale);
+  return { hexagon, instances, wires, clientsY: toScreen(0, narrow ? 88 : 102).y };
+}
+
+/** Where its parts stand, for whoever moves between pictures. */
+export const groupDiagramBoxes = (
+  { hexagon, instances }: GroupDiagramLayout,
+  sectors: readonly SegmentSector[],
+): Readonly<Record<string, Rect>> => ({
+  group: hexagonRect(hexagon),
+  ...Object.fromEntries(sectors.map(({ host, slot }) => [host, segmentSectorRect(hexagon, slot)])),
+  ...Object.fromEntries(instances.map(({ instance, box }) => [instance.id, box])),
+});
+
+/** Zones lie around the group. */
+export function drawZoneBackground(
+  pen: Pen,
+  { hexagon }: GroupDiagramLayout,
+  { narrow }: QuestionViewport,
+): void {
+  drawZones(pen, { center: hexagon, narrow, zones: [], short: true });
+}
+
+function drawClients(
+  pen: Pen,
+  { instances, clientsY: y }: GroupDiagramLayout,
+  viewport: QuestionViewport,
+  singleClient: boolean,
+): void {
+  const { colors } = pen;
+  const [owner] = instances;
+  if (!owner) return;
+  const { instance, box } = owner;
+  const x = box.x + box.w / 2;
+  const isServed = isNodeReachable(instance);
+  const r = viewport.narrow ? 6 : 8;
+  const spacing = (viewport.narrow ? 26 : 44) * viewport.scale;
+  for (const i of singleClient ? [0] : [-1, 0, 1]) {
+    const at = x + i * spacing;
+    if (isServed) {
+      const wire = [at, y + r, x + i * spacing * 0.3, box.y];
+      pen.lines(`client-${i}.way`, 'edge', wire, { stroke: colors.wire, width: 1.25 });
+    }
+    const dotStyle = isServed
+      ? { fill: colors.lineStrong }
+      : { fill: colors.stage, stroke: colors.redoStroke, width: 2.5 };
+    pen.withOwner(`client-${i}`, 1, () => pen.circle('dot', 'port', at, y, r, dotStyle));
+  }
+  if (singleClient) return;
+  const label = isServed ? 'clients' : 'clients waiting';
+  const textStyle = { face: 'client', fill: colors.muted, align: 'right' } as const;
+  pen.text('clients', label, x - spacing - r - 10, y + 5, textStyle);
+}
+
+/** The label of an instance. The original writer is named by its role, so its label changes after a failover. */
+export function instanceLabel({ id }: Pick<InstanceView, 'id'>, isWriter: boolean): string {
+  if (id !== 'W') return id;
+  return isWriter ? 'Writer' : 'Old writer';
+}
+
+/** What is to be seen of a group and its instances. */
+interface GroupDiagramContent {
+  readonly sectors: readonly SegmentSector[];
+  readonly centerLabel: HexagonCenterLabel;
+  /** All that can be switched off has the sign of it. */
+  readonly showPower?: boolean;
+  /** The only client is the reader. */
+  readonly singleClient?: boolean;
+}
+
+/** Instances, clients, strings and copies as they are at one moment. */
+export function drawGroupDiagram(
+  pen: Pen,
+  group: GroupDiagramLayout,
+  viewport: QuestionViewport,
+  { sectors, centerLabel, showPower = false, singleClient = false }: GroupDiagramContent,
+): readonly DisplayItem[] {
+  const { colors } = pen;
+  const { instances, wires, hexagon } = group;
+  const [owner] = instances;
+  if (owner && !isDownOrDestroyed(owner.instance)) {
+    sectors.forEach(({ appearance, host }, i) => {
+      const samples = wires[i]?.samples ?? [];
+      const stroke =
+        appearance === 'safe'
+          ? { stroke: colors.ackStroke, width: 2 }
+          : appearance === 'dead'
+            ? { stroke: colors.ghost, width: 1.25, dash: [2, 5] }
+            : { stroke: colors.lineStrong, width: 1.25 };
+      pen.withOwner(host, 1, () => pen.poly('string', 'edge', samples, stroke));
+    });
+  }
+  drawClients(pen, group, viewport, singleClient);
+  instances.forEach(({ instance, box }, i) => {
+    const appearance = {
+      name: instanceLabel(instance, i === 0),
+      isWriter: i === 0,
+      dead: isDownOrDestroyed(instance),
+      isRecovering: instance.state === 'recovering',
+      showPower,
+    };
+    pen.withOwner(instance.id, 1, () => drawInstance(pen, box, appearance));
+  });
+  drawGroupHexagon(pen, hexagon, sectors, { ...centerLabel, showPower });
+  return pen.items;
+}
+
+const TO_STORAGE_KINDS: readonly FlightView['kind'][] = ['redo', 'page-request', 'recovery'];
+const FROM_STORAGE_KINDS: readonly FlightView['kind'][] = [
+  'ack',
+  'page',
+  'refusal',
+  'recovery-answer',
+];
+
+/** By which string a message goes; null for those that are not shown. */
+function flightRouteOf(
+  { kind, fromHost, toHost, from, to }: FlightView,
+  { wires, instances: [owner] }: GroupDiagramLayout,
+  hosts: readonly string[],
+): DirectedRoute | null {
+  const isDown = TO_STORAGE_KINDS.includes(kind) && from === owner?.instance.id;
+  const isUp = FROM_STORAGE_KINDS.includes(kind) && to === owner?.instance.id;
+  const route = wires[hosts.indexOf(isDown ? toHost : fromHost)];
+  return route && (isDown || isUp) ? { route, isReversed: isUp } : null;
+}
+
+/** What travels between whoever writes and the copies. */
+export function drawGroupFlights(
+  pen: Pen,
+  view: ClusterView,
+  group: GroupDiagramLayout,
+  hosts: readonly string[],
+  display: LandingDisplayOptions,
+  scale: number,
+): void {
+  for (const flight of view.flights) {
+    const route = flightRouteOf(flight, group, hosts);
+    if (route) drawFlight(pen, flight, route, display, scale);
+  }
+}
+
+/** Who has each of the six places, in slot order. */
+export const groupHostIds = ({ segments }: GroupView): readonly string[] =>
+  segments.slice(0, 6).map(({ host }) => host);

@@ -1,0 +1,63 @@
+import type { Point } from '../drawing/display-list.ts';
+import { pointBetween, polar } from '../drawing/geometry.ts';
+import { type HexGrid, hexRadiusThrough } from './hex-grid.ts';
+import type { QuestionViewport } from './question-viewport.ts';
+import type { Hexagon } from './segments.ts';
+
+/** Fingers need so much from one group to the next. */
+const TOUCH_SPACING_PX = 44;
+/** Closer together where there are many groups. */
+const SPACING_SHRINK_FACTOR = 0.85;
+const MIN_SPACING_PX = 2;
+
+/** A place on a hexagon that stands on a point: so many sides clockwise from its top. */
+function pointOnHexagon(origin: Point, r: number, sides: number): Point {
+  const degrees = 60 * Math.floor(sides);
+  return pointBetween(polar(degrees, r, origin), polar(degrees + 60, r, origin), sides % 1);
+}
+
+/** Places so far apart, on one hexagon around the other, as far as the room goes. */
+function positionsWithSpacing(
+  spacingPx: number,
+  grid: HexGrid,
+  viewport: QuestionViewport,
+  maxCount: number,
+): readonly Hexagon[] {
+  const { large, clearR } = grid;
+  const half = {
+    w: viewport.widthPx / 2 - spacingPx / 2,
+    h: (viewport.captionY - viewport.top) / 2 - spacingPx / 2,
+  };
+  const positions: Hexagon[] = [];
+  const farthest = hexRadiusThrough(half.w, half.h);
+  for (
+    let r = clearR + spacingPx * 0.6;
+    r < farthest && positions.length < maxCount;
+    r += (spacingPx * 2) / Math.sqrt(3)
+  ) {
+    const perSide = Math.max(1, Math.round(r / spacingPx));
+    // The first is on the right, the others follow clockwise.
+    const first = perSide + Math.floor(perSide / 2);
+    for (let i = first; i < first + 6 * perSide; i++) {
+      const { x, y } = pointOnHexagon(large, r, i / perSide);
+      const isInside = Math.abs(x - large.x) <= half.w && Math.abs(y - large.y) <= half.h;
+      if (isInside) positions.push({ x, y, r: 0.48 * Math.min(spacingPx, r / perSide) });
+    }
+  }
+  return positions;
+}
+
+/** Where so many groups stand around the large one: as large as fingers need while there is room. */
+export function layoutGroupHexagons(
+  grid: HexGrid,
+  viewport: QuestionViewport,
+  count: number,
+): readonly Hexagon[] {
+  let spacingPx = TOUCH_SPACING_PX;
+  let positions = positionsWithSpacing(spacingPx, grid, viewport, count);
+  while (positions.length < count && spacingPx > MIN_SPACING_PX) {
+    spacingPx *= SPACING_SHRINK_FACTOR;
+    positions = positionsWithSpacing(spacingPx, grid, viewport, count);
+  }
+  return positions.slice(0, count);
+}

@@ -1,0 +1,83 @@
+import { interpolateNumber } from 'd3-interpolate';
+import type { Point } from '../drawing/display-list.ts';
+import { polar } from '../drawing/geometry.ts';
+import { drawGlyph } from '../drawing/glyphs.ts';
+import type { Pen } from '../drawing/pen.ts';
+import { PathBuilder, pointOnRoute, type Route } from '../messages/route.ts';
+
+/** A side of something: its middle, and whither it looks, in degrees clockwise from the top. */
+export interface RibbonEndpoint extends Point {
+  readonly angleDeg: number;
+}
+
+/** How far a ribbon goes straight on before it turns: a share of its way, and at least so much. */
+const CONTROL_DISTANCE_RATIO = 0.42;
+
+const ribbonWidth = interpolateNumber(0.3, 1);
+const sheetScale = interpolateNumber(0.75, 1.25);
+
+/** From one side to another: it leaves and comes at right angles. */
+export function ribbonRoute(from: RibbonEndpoint, to: RibbonEndpoint, minPx: number): Route {
+  const controlDistance = Math.max(
+    minPx,
+    CONTROL_DISTANCE_RATIO * Math.hypot(to.x - from.x, to.y - from.y),
+  );
+  return new PathBuilder()
+    .lineTo(from.x, from.y)
+    .curveTo(
+      polar(from.angleDeg, controlDistance, from),
+      polar(to.angleDeg, controlDistance, to),
+      to.x,
+      to.y,
+    )
+    .toRoute();
+}
+
+/** The outline of a band along points, two numbers each; `halfWidthAt`: half its width at a share of them. */
+export function bandOutline(
+  points: readonly number[],
+  halfWidthAt: (fraction: number) => number,
+): readonly number[] {
+  const [forwardEdge, returnEdge]: [number[], number[]] = [[], []];
+  const last = points.length - 2;
+  for (let i = 0; i <= last; i += 2) {
+    const [x = 0, y = 0] = points.slice(i, i + 2);
+    const [ax = x, ay = y] = points.slice(Math.max(0, i - 2));
+    const [bx = x, distance = y] = points.slice(Math.min(last, i + 2));
+    const length = Math.hypot(bx - ax, distance - ay) || 1;
+    const half = halfWidthAt(i / last);
+    const [dx, dy] = [(-(distance - ay) / length) * half, ((bx - ax) / length) * half];
+    forwardEdge.push(x + dx, y + dy);
+    returnEdge.unshift(x - dx, y - dy);
+  }
+  return [...forwardEdge, ...returnEdge];
+}
+
+/** Content on its way: it widens to where it goes. */
+export function drawRibbon(pen: Pen, { samples }: Route, widthPx: number): void {
+  const band = bandOutline(samples, (fraction) => (widthPx / 2) * ribbonWidth(fraction));
+  pen.withOwner(pen.owner, 0.5, () =>
+    pen.poly('ribbon', 'tail', band, { fill: pen.colors.page }, true),
+  );
+}
+
+/** Sheets on a ribbon, evenly apart; `phase`: how far each has come to the place of the next, from 0 to 1. */
+export function drawPagesAlongRoute(
+  pen: Pen,
+  route: Route,
+  {
+    count,
+    phase,
+    scale,
+  }: { readonly count: number; readonly phase: number; readonly scale: number },
+): void {
+  for (let i = 0; i < count; i++) {
+    const fraction = (i + phase) / count;
+    const { x, y } = pointOnRoute(route, fraction);
+    // It comes out of one thing, and goes into another.
+    const opacity = Math.min(1, 8 * fraction, 8 * (1 - fraction));
+    pen.withOwner(`${pen.owner}.${i}`, opacity, () =>
+      drawGlyph(pen, 'page', x, y, { scale: scale * sheetScale(fraction) }),
+    );
+  }
+}

@@ -1,0 +1,113 @@
+import { easeSinInOut } from 'd3-ease';
+import type { DisplayItem, Point, Rect } from '../drawing/display-list.ts';
+import { center, clamp, contains, pointBetween } from '../drawing/geometry.ts';
+
+/** What can be seen, and where things are in it that may be seen elsewhere, too. */
+export interface DiagramFrame {
+  readonly items: readonly DisplayItem[];
+  readonly boxes: Readonly<Record<string, Rect>>;
+}
+
+/** Items drawn alike, and how: `screen = k · item + (x, y)`, with so much strength. */
+export interface TransitionLayer {
+  readonly items: readonly DisplayItem[];
+  readonly scale: number;
+  readonly x: number;
+  readonly y: number;
+  readonly opacity: number;
+}
+
+const sizeOf = ({ w, h }: Rect): number => Math.sqrt(Math.max(1, w * h));
+
+/** From one place to another: the middle goes straight, the size grows evenly. */
+function interpolateTransform(
+  source: Rect,
+  from: Rect,
+  to: Rect,
+  progress: number,
+): Omit<TransitionLayer, 'items' | 'opacity'> {
+  const size = sizeOf(from) * (sizeOf(to) / sizeOf(from)) ** progress;
+  const scale = size / sizeOf(source);
+  const { x, y } = pointBetween(center(from), center(to), progress);
+  const middle = center(source);
+  return { scale, x: x - middle.x * scale, y: y - middle.y * scale };
+}
+
+/** The largest thing that both show is what the camera moves around; null where they share nothing. */
+function findAnchor(from: DiagramFrame, to: DiagramFrame): string | null {
+  const shared = Object.keys(from.boxes).filter((name) => name in to.boxes);
+  const sizeIn = ({ boxes }: DiagramFrame, name: string): number => {
+    const box = boxes[name];
+    return box ? sizeOf(box) : 0;
+  };
+  const size = (name: string): number => Math.max(sizeIn(from, name), sizeIn(to, name));
+  return shared.reduce<string | null>(
+    (best, name) => (best === null || size(name) > size(best) ? name : best),
+    null,
+  );
+}
+
+/** One picture on its way: what both show goes to its new place, all else with the camera. */
+function layersOf(
+  frame: DiagramFrame,
+  from: DiagramFrame,
+  to: DiagramFrame,
+  progress: number,
+  opacity: number,
+) {
+  const anchor = findAnchor(from, to);
+  const layers: TransitionLayer[] = [];
+  let batch: DisplayItem[] = [];
+  let name: string | null | undefined;
+  for (const item of frame.items) {
+    const isShared = item.of !== undefined && item.of in from.boxes && item.of in to.boxes;
+    const anchorId = isShared ? (item.of ?? anchor) : anchor;
+    if (anchorId !== name || batch.length === 0) {
+      batch = [];
+      name = anchorId;
+      const [source, a, b] = [frame, from, to].map(({ boxes }) =>
+        anchorId ? boxes[anchorId] : undefined,
+      );
+      const transform =
+        source && a && b ? interpolateTransform(source, a, b, progress) : { scale: 1, x: 0, y: 0 };
+      layers.push({ items: batch, ...transform, opacity });
+    }
+    batch.push(item);
+  }
+  return layers;
+}
+
+const smoothstep = (progress: number): number => easeSinInOut(clamp(progress, 0, 1));
+
+/** What lies between two pictures, bottom first: the old one goes as the new one comes, around what both show. */
+export const transitionLayers = (
+  from: DiagramFrame,
+  to: DiagramFrame,
+  progress: number,
+): readonly TransitionLayer[] => [
+  ...layersOf(from, from, to, progress, 1 - smoothstep((progress - 0.35) / 0.5)),
+  ...layersOf(to, from, to, progress, smoothstep((progress - 0.15) / 0.5)),
+];
+
+/** Less is no way to go. */
+const MIN_MOVE_PX = 8;
+
+/** Whether anything that both pictures show stands elsewhere in the later one, or there is nothing in common. */
+export function hasLayoutMoved(before: DiagramFrame['boxes'], now: DiagramFrame['boxes']): boolean {
+  const shared = Object.entries(now).filter(([name]) => name in before);
+  return (
+    shared.length === 0 ||
+    shared.some(([name, box]) => {
+      const [a, b] = [center(before[name] ?? box), center(box)];
+      const grown = Math.abs(sizeOf(before[name] ?? box) - sizeOf(box));
+      return Math.hypot(a.x - b.x, a.y - b.y) + grown > MIN_MOVE_PX;
+    })
+  );
+}
+
+/** The smallest thing at a place that other pictures show as well; null where there is none. */
+export function entityIdAt(frame: DiagramFrame | null, at: Point): string | null {
+  const hits = Object.entries(frame?.boxes ?? {}).filter(([, box]) => contains(box, at));
+  const [smallest] = hits.sort(([, a], [, b]) => a.w * a.h - b.w * b.h);
+  return smallest?.[0] ?? null;
+}

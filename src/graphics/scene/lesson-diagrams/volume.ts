@@ -1,0 +1,175 @@
+import type { ClusterView, GroupView } from '../../../sim/aurora/view/view.ts';
+import type { Rect } from '../drawing/display-list.ts';
+import { polygonPath } from '../drawing/geometry.ts';
+import { hexagonCorners, hexagonPath } from '../drawing/hexagon.ts';
+import type { Pen } from '../drawing/pen.ts';
+import { SQRT_3 } from '../fleet/hex-grid.ts';
+import { CLOSED_OUTLINE_PATH, COMPACT_HEXAGON, sectorsPath, UNIT_RADIUS } from '../fleet/shapes.ts';
+import { layoutGroupHexagons } from './group-positions.ts';
+import { type HexGrid, layoutHexGrid } from './hex-grid.ts';
+import type { QuestionViewport } from './question-viewport.ts';
+import {
+  drawGroupHexagon,
+  type Hexagon,
+  hexagonRect,
+  type SegmentAppearance,
+  segmentSectorRect,
+  segmentSectorsOf,
+  segmentStyle,
+} from './segments.ts';
+
+/** One group of the run, and where it stands. */
+interface PlacedGroup {
+  readonly group: GroupView;
+  readonly hexagon: Hexagon;
+}
+
+/** A volume: one of its groups large, the others around it, and room for those to come. */
+export interface VolumeLayout {
+  readonly grid: HexGrid;
+  readonly large: PlacedGroup;
+  readonly others: readonly PlacedGroup[];
+  /** Where the next group will be. */
+  readonly next: Hexagon | undefined;
+}
+
+/** What there is to be shown of it. */
+export interface VolumeLayoutInput {
+  readonly view: ClusterView;
+  /** The group that is held large. */
+  readonly large: GroupView;
+  /** So many groups there may be. */
+  readonly maxGroups: number;
+}
+
+export function layoutVolume(
+  { view, large, maxGroups }: VolumeLayoutInput,
+  viewport: QuestionViewport,
+): VolumeLayout {
+  const grid = layoutHexGrid(viewport, maxGroups - 1);
+  const others = view.groups.filter((group) => group !== large);
+  const positions = layoutGroupHexagons(grid, viewport, others.length + 1);
+  return {
+    grid,
+    large: { group: large, hexagon: grid.large },
+    others: positions.flatMap((hexagon, i) => {
+      const group = others[i];
+      return group ? [{ group, hexagon }] : [];
+    }),
+    next: positions[others.length],
+  };
+}
+
+/** How much of its place a small hexagon takes. */
+const CELL_FILL_RATIO = 0.8;
+
+/** Room for groups: thousands of hexagons in one woven area. */
+export function drawVolumeCapacity(pen: Pen, { grid }: VolumeLayout): void {
+  const { large, r, area, unusedAreas, gap } = grid;
+  const background = { fill: pen.colors.stage };
+  const [tileW, tileH] = [SQRT_3 * r, 3 * r];
+  // A tile has one whole hexagon, and the quarters of four others.
+  const centers = [0, 1].flatMap((x) => [-0.5, 2.5].map((y) => [x * tileW, y * r] as const));
+  const d = [[tileW / 2, r] as const, ...centers]
+    .map(([x, y]) => polygonPath(hexagonCorners(r * CELL_FILL_RATIO, { x, y }), 3))
+    .join('');
+  const at = { x: large.x - tileW / 2, y: large.y - r };
+  pen.pattern('room', 'band', area, { at, tileW, tileH, parts: [{ d, fill: pen.colors.line }] });
+  unusedAreas.forEach((rest, i) => {
+    pen.rect(`over ${i}`, 'band', rest, 0, background);
+  });
+  pen.poly('gap', 'band', gap, background, true);
+}
+
+/** Smaller ones show no copies. */
+const MIN_SECTORS_RADIUS_PX = 11;
+
+/** Whether all pages of a group are taken, or it has been added last, to be filled. */
+export type GroupAppearance = Extract<SegmentAppearance, 'full' | 'change' | 'rest'>;
+
+/** A group beside the large one; too small for its copies, it is red where writes wait. */
+function drawSmallGroup(
+  pen: Pen,
+  { group, hexagon }: PlacedGroup,
+  view: ClusterView,
+  appearance: GroupAppearance,
+): void {
+  const { colors } = pen;
+  const { x, y, r } = hexagon;
+  const healthyStyle = segmentStyle(appearance, colors);
+  clearCell(pen, hexagon);
+  if (r < MIN_SECTORS_RADIUS_PX) {
+    const style = group.writesOk ? healthyStyle : { fill: colors.fail };
+    pen.path('all', 'sector', hexagonPath(r * 0.9), [x, y, 1], style);
+    return;
+  }
+  const transform = [x, y, r / UNIT_RADIUS] as const;
+  const sectors = segmentSectorsOf({ view, group }, () => appearance);
+  const aliveMask = sectors.reduce(
+    (bits, sector, i) => bits | (sector.appearance === 'dead' ? 0 : 1 << i),
+    0,
+  );
+  const stroke = group.writesOk ? colors.lineStrong : colors.failStroke;
+  pen.path('outline', 'seal', CLOSED_OUTLINE_PATH, transform, {
+    fill: colors.surface,
+    stroke,
+    width: 1.25,
+  });
+  pen.path('alive', 'sector', sectorsPath(aliveMask, COMPACT_HEXAGON), transform, healthyStyle);
+  if (aliveMask === ALL_SEGMENTS_MASK) return;
+  const dead = { stroke: colors.failStroke, width: 1.25 };
+  pen.path(
+    'dead',
+    'sector',
+    sectorsPath(ALL_SEGMENTS_MASK - aliveMask, COMPACT_HEXAGON),
+    transform,
+    dead,
+  );
+}
+
+const ALL_SEGMENTS_MASK = 63;
+
+const clearCell = (pen: Pen, { x, y, r }: Hexagon): void =>
+  pen.path('place', 'band', hexagonPath(r * 1.2), [x, y, 1], { fill: pen.colors.stage });
+
+/** Six machines are asked to carry one more group. */
+function drawPendingGroup(pen: Pen, at: Hexagon): void {
+  const stroke = { stroke: pen.colors.redoStroke, width: 1.75, dash: [1, 4] };
+  clearCell(pen, at);
+  pen.path('coming', 'seal', hexagonPath(at.r * 0.95), [at.x, at.y, 1], stroke);
+}
+
+/** The groups that there are; `appearances`: how each is, by its number. */
+export function drawVolumeGroups(
+  pen: Pen,
+  { large, others, next }: VolumeLayout,
+  view: ClusterView,
+  appearances: readonly GroupAppearance[],
+): void {
+  const appearanceOf = ({ group }: PlacedGroup): GroupAppearance => appearances[group.id] ?? 'rest';
+  const sectors = segmentSectorsOf({ view, group: large.group }, () => appearanceOf(large));
+  drawGroupHexagon(pen, large.hexagon, sectors, { value: '10', caption: 'GB' });
+  for (const each of others)
+    pen.withOwner(`group:${each.group.id}`, 1, () =>
+      drawSmallGroup(pen, each, view, appearanceOf(each)),
+    );
+  if (view.control.growing && next) drawPendingGroup(pen, next);
+}
+
+/** Where everything is, for whoever moves between pictures. */
+export const volumeBoxes = (
+  { large, others }: VolumeLayout,
+  view: ClusterView,
+): Readonly<Record<string, Rect>> => ({
+  ...Object.fromEntries(
+    others.map(({ group, hexagon }) => [`group:${group.id}`, hexagonRect(hexagon)]),
+  ),
+  [`group:${large.group.id}`]: hexagonRect(large.hexagon),
+  group: hexagonRect(large.hexagon),
+  ...Object.fromEntries(
+    segmentSectorsOf({ view, group: large.group }, () => 'full').map(({ host, slot }) => [
+      host,
+      segmentSectorRect(large.hexagon, slot),
+    ]),
+  ),
+});

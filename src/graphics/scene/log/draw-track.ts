@@ -1,0 +1,171 @@
+import type { RedoRecordHistory } from '../../../analysis/history/log-history.ts';
+import type { SegmentView } from '../../../sim/aurora/view/view.ts';
+import { isDownOrDestroyed } from '../../../status/components/nodes.ts';
+import { isDownOrPartitioned, segmentStatus } from '../../../status/components/segments.ts';
+import { drawPowerButton } from '../cluster-parts/power.ts';
+import type { Point, Rect } from '../drawing/display-list.ts';
+import { clamp } from '../drawing/geometry.ts';
+import type { Pen } from '../drawing/pen.ts';
+import { canvasFonts } from '../theme/fonts.ts';
+import { type LogLayout, lsnRightEdgeX, trackBaselineY } from './log-layout.ts';
+import {
+  drawGapMarker,
+  drawGossipMarker,
+  drawRecordBar,
+  type RecordBarStyle,
+  recordBarStyle,
+  tickLineCoords,
+} from './record-bars.ts';
+import { recordCellState } from './rows.ts';
+import type { LogTrack } from './tracks.ts';
+
+/** Records in a row that a copy lacks, by where they would stand. */
+interface Gap {
+  readonly fromX: number;
+  toX: number;
+  count: number;
+}
+
+/** For each column in the picture, whether every copy has answered for it. */
+export const columnsAckedByAll = ({ columns, from, to, tracks }: LogLayout): readonly boolean[] =>
+  columns.slice(from, to).map(
+    (column) =>
+      column.kind === 'record' &&
+      tracks.every(({ segmentOf }) => {
+        const segment = segmentOf(column.entry.group);
+        return !segment || recordCellState(segment, column.entry) === 'acknowledged';
+      }),
+  );
+
+/** Where the sign of power of a dead copy stands. */
+export const powerButtonCenter = (layout: LogLayout, row: number): Point => ({
+  x: layout.right - 12,
+  y: trackBaselineY(layout, row) - Math.min(24, layout.rowPx * 0.4),
+});
+
+/** One ruler: its name, its records, and where it breaks off. */
+export function drawLogTrack(
+  pen: Pen,
+  layout: LogLayout,
+  row: number,
+  ackedByAll: readonly boolean[],
+): void {
+  const track = layout.tracks[row];
+  if (!track) return;
+  const { colors } = pen;
+  const { left, right, narrow, rowPx, view } = layout;
+  const y = trackBaselineY(layout, row);
+  const { gaps, endX } = drawRecords(pen, layout, track, y, ackedByAll);
+  const isUnavailable =
+    track.segment !== null && isDownOrPartitioned(segmentStatus(view, track.segment));
+  const ends = [
+    left,
+    ...gaps.flatMap(({ fromX, toX }) => [fromX, toX]),
+    isUnavailable ? endX : right,
+  ];
+  pen.lines(
+    'line',
+    'ruler',
+    ends.flatMap((x) => [x, y]),
+    { stroke: colors.text, width: 1.5 },
+  );
+  if (isUnavailable) {
+    const dashed = { stroke: colors.failStroke, width: 1.5, dash: [5, 4] };
+    pen.lines('gone', 'state', [endX, y, right, y], dashed);
+  }
+  pen.text('name', track.name, narrow ? 8 : 24, y, {
+    face: rowPx < 24 ? 'name' : narrow ? 'clientName' : 'plate',
+    fill: isUnavailable ? colors.failText : colors.text,
+    maxWidth: left - 10,
+  });
+  const labelY = y - Math.min(16, rowPx * 0.25);
+  for (const gap of gaps) drawLabeledGap(pen, gap, y, labelY);
+  if (!track.segment) return;
+  drawSegmentStatus(pen, layout, track.segment, { x: endX + 12, y: labelY });
+  if (isDownOrDestroyed(track.segment))
+    drawPowerButton(pen, powerButtonCenter(layout, row), 18, true);
+}
+
+function drawLabeledGap(pen: Pen, gap: Gap, y: number, labelY: number): void {
+  const { fromX, toX, count } = gap;
+  const textStyle = {
+    face: 'name',
+    fill: pen.colors.failText,
+    align: 'center',
+  } as const;
+  drawGapMarker(pen, `gap ${fromX}`, fromX, toX, y);
+  const text = pen.pickFittingText(
+    [`${count} missing`, `${count}`, ''],
+    textStyle.face,
+    toX - fromX + 6,
+  );
+  pen.text(`missing ${fromX}`, text, (fromX + toX) / 2, labelY, textStyle);
+}
+
+/** How a copy stands that is not well, behind its last record. */
+function drawSegmentStatus(
+  pen: Pen,
+  layout: LogLayout,
+  segment: SegmentView,
+  { x, y }: Point,
+): void {
+  const status = segmentStatus(layout.view, segment);
+  const face = layout.narrow ? 'name' : 'clientName';
+  const w = pen.measure(status.label, canvasFonts[face].font);
+  // The label steps past the VDL line rather than lying across it.
+  const vdlX = layout.durable && lsnRightEdgeX(layout, layout.durable.lsn);
+  const left = vdlX !== null && vdlX > x && vdlX < x + w + 6 ? vdlX + 12 : x;
+  if (status.icon === null || left + w > layout.right - 28) return;
+  const fill = isDownOrPartitioned(status) ? pen.colors.failText : pen.colors.muted;
+  pen.text('condition', status.label, left, y, { face, fill });
+}
+
+/** Draws what a ruler has; tells what it lacks, and where its last record ends. */
+function drawRecords(
+  pen: Pen,
+  layout: LogLayout,
+  track: LogTrack,
+  y: number,
+  ackedByAll: readonly boolean[],
+) {
+  const { columns, from, to, xOf, columnPx, rowPx } = layout;
+  const [w, h] = [clamp(columnPx * 0.38, 3, 12), Math.min(56, rowPx * 0.64)];
+  const ticks: number[] = [];
+  const gaps: Gap[] = [];
+  let endX = layout.left;
+  let previousStyle: RecordBarStyle = 'none';
+  for (let index = from; index < to; index++) {
+    const column = columns[index];
+    const segment = column?.kind === 'record' && track.segmentOf(column.entry.group);
+    if (!segment) continue;
+    const { entry } = column;
+    const style = recordBarStyle(segment, entry, ackedByAll[index - from] ?? false);
+    const box: Rect = { x: xOf(index) + (columnPx - w) / 2, y: y - h, w, h };
+    if (style === 'gap') addOrExtendGap(gaps, previousStyle === 'gap', xOf(index), xOf(index + 1));
+    else if (style === 'everywhere') ticks.push(...tickLineCoords(box));
+    else drawRecordBar(pen, `${style} ${entry.lsn}`, style, box);
+    drawGossipOrigin(pen, entry, segment, style, box);
+    if (style !== 'none') endX = xOf(index + 1);
+    previousStyle = style;
+  }
+  pen.lines('everywhere', 'ruler', ticks, { stroke: pen.colors.tick, width: 1.25 });
+  return { gaps, endX };
+}
+
+function drawGossipOrigin(
+  pen: Pen,
+  entry: RedoRecordHistory,
+  { id }: SegmentView,
+  style: RecordBarStyle,
+  box: Rect,
+): void {
+  if (entry.stored.get(id)?.via !== 'gossip') return;
+  const top = style === 'everywhere' ? box.y + box.h / 2 : box.y;
+  drawGossipMarker(pen, `gossip ${entry.lsn}`, box.x + box.w / 2, top - 6);
+}
+
+function addOrExtendGap(gaps: Gap[], extendsLast: boolean, fromX: number, toX: number): void {
+  const last = extendsLast ? gaps.at(-1) : undefined;
+  if (!last) gaps.push({ fromX, toX, count: 1 });
+  else Object.assign(last, { toX, count: last.count + 1 });
+}

@@ -1,0 +1,98 @@
+import { groups as groupedBy } from 'd3-array';
+import { isActiveWriter, runningReplicas } from '../../../status/components/nodes.ts';
+import { formatList, plural } from '../../../text/format.ts';
+import type { Rect } from '../drawing/display-list.ts';
+import { rect } from '../drawing/geometry.ts';
+import type { Pen } from '../drawing/pen.ts';
+import type { HitTarget } from '../drawing/picture.ts';
+import { canvasFonts } from '../theme/fonts.ts';
+import { type LogLayout, lsnRightEdgeX } from './log-layout.ts';
+
+/** Instances that have come equally far, as one capsule above the rulers. */
+export interface InstanceMarker extends Rect {
+  readonly ids: readonly string[];
+  readonly text: string;
+  readonly isWriter: boolean;
+  /** Where it stands on the rulers. */
+  readonly lsnX: number;
+}
+
+const GAP_PX = 6;
+const markerFont = ({ narrow, top }: LogLayout) =>
+  narrow || top < 56 ? canvasFonts.name : canvasFonts.clientName;
+
+/** From right to left, each as near to its place as the one before allows; what finds no room is left out. */
+export function layoutInstanceMarkers(
+  layout: LogLayout,
+  { measure }: Pen,
+): readonly InstanceMarker[] {
+  const { view, top, widthPx } = layout;
+  const replicas = groupedBy(runningReplicas(view), ({ readPoint }) =>
+    lsnRightEdgeX(layout, readPoint),
+  ).map(([lsnX, all]) => {
+    const ids = all.map(({ id }) => id);
+    return {
+      lsnX,
+      ids,
+      text: ids.length > 2 ? `${ids.length} replicas` : ids.join(' '),
+      isWriter: false,
+    };
+  });
+  const writers = view.instances
+    .filter(isActiveWriter)
+    .slice(0, 1)
+    .map(({ id }) => {
+      const lsnX = lsnRightEdgeX(layout, Math.max(view.volume.allocated, view.volume.vdl));
+      return { lsnX, ids: [id], text: id === 'W' ? 'Writer' : `${id} (writer)`, isWriter: true };
+    });
+  const h = Math.min(34, top - 12);
+  const markers: InstanceMarker[] = [];
+  let freeX = widthPx - GAP_PX;
+  for (const { lsnX, ...each } of [
+    ...writers,
+    ...replicas.toSorted((a, b) => (b.lsnX ?? 0) - (a.lsnX ?? 0)),
+  ]) {
+    const w = measure(each.text, markerFont(layout).font) + h * 0.8;
+    const x = Math.min((lsnX ?? 0) - w / 2, freeX - w);
+    if (lsnX === null || x < -w / 2) continue;
+    markers.push({ ...each, lsnX, ...rect(x, Math.max(2, (top - h) * 0.4), w, h) });
+    freeX = x - GAP_PX;
+  }
+  // At the beginning of a log there is room to the right only.
+  const shift = Math.max(0, -freeX);
+  return markers.map((marker) => ({ ...marker, x: marker.x + shift }));
+}
+
+/** How far the writer has written and each replica reads. */
+export function drawInstanceMarkers(
+  pen: Pen,
+  layout: LogLayout,
+  markers: readonly InstanceMarker[],
+): void {
+  const { colors } = pen;
+  const face = markerFont(layout);
+  for (const { ids, text, isWriter, lsnX, x, y, w, h } of markers)
+    pen.withOwner(ids.join(' '), 1, () => {
+      const leaderLine = [x + w / 2, y + h, lsnX, layout.top - 2, lsnX, layout.bottom];
+      pen.poly('line', 'ruler', leaderLine, { stroke: colors.lineStrong, width: 1 });
+      const outline = isWriter
+        ? { stroke: colors.text, width: 2 }
+        : { stroke: colors.lineStrong, width: 1.25 };
+      pen.rect('capsule', 'frame', rect(x, y, w, h), h / 2, { fill: colors.surface, ...outline });
+      const textStyle = { face, fill: colors.text, align: 'center' } as const;
+      pen.text('name', text, x + w / 2, y + h / 2 + face.size * 0.36, textStyle);
+    });
+}
+
+export const instanceMarkerTargets = (
+  { view }: LogLayout,
+  markers: readonly InstanceMarker[],
+): readonly HitTarget[] =>
+  markers.map(({ ids, isWriter, x, y, w, h }) => {
+    const [id = ''] = ids;
+    const point = view.instances.find((each) => each.id === id)?.readPoint;
+    const name = isWriter
+      ? `The writer’s latest LSN is ${Math.max(view.volume.allocated, view.volume.vdl)}.`
+      : `${formatList(ids)} ${plural(ids.length, 'serves', 'serve')} reads as of LSN ${point}.`;
+    return { id: `reader ${id}`, name, entity: { kind: 'instance', id }, x, y, w, h };
+  });

@@ -1,0 +1,132 @@
+import type { RedoRecordHistory } from '../../../analysis/history/log-history.ts';
+import type { ClusterView, GroupView, SegmentView } from '../../../sim/aurora/view/view.ts';
+import { findRecoveringInstance } from '../../../status/components/nodes.ts';
+import { clamp } from '../drawing/geometry.ts';
+import { NARROW_VIEWPORT_PX } from '../drawing/layers.ts';
+import type { PictureSize } from '../drawing/picture.ts';
+import type { Lsn } from '../drawing/view-types.ts';
+import { buildLogColumns, type LogColumn } from './columns.ts';
+import { buildLogTracks, type LogTrack, segmentsCompleteTo } from './tracks.ts';
+
+/** How the log is looked at. */
+export interface LogDisplayOptions {
+  readonly group: number | 'all';
+  /** The record selected, and the one pointed at; null for none. */
+  readonly selected: number | null;
+  readonly hovered: number | null;
+  /** Null lets the picture choose. */
+  readonly columnPx: number | null;
+  /** How many of the newest columns lie off to the right. */
+  readonly scrollColumns: number;
+  readonly cursor: { readonly row: number; readonly column: number } | null;
+}
+
+export const MIN_COLUMN_PX = 6;
+export const MAX_COLUMN_PX = 40;
+/** Below this, capsules and figures take less room. */
+const COMPACT_HEIGHT_PX = 340;
+/** LSNs that nobody was given take the room of so many records. */
+const ANNULLED_RANGE_COLUMNS = 3;
+const ZONE_GAP_PX = 8;
+
+/** Where everything of the log stands. */
+export interface LogLayout extends PictureSize {
+  readonly view: ClusterView;
+  readonly options: LogDisplayOptions;
+  readonly groups: readonly GroupView[];
+  readonly tracks: readonly LogTrack[];
+  /** All columns, oldest first, and which of them are in the picture. */
+  readonly columns: readonly LogColumn[];
+  readonly from: number;
+  readonly to: number;
+  readonly columnPx: number;
+  readonly narrow: boolean;
+  /** The ends of the rulers, and of the zones that they lie in. */
+  readonly left: number;
+  readonly right: number;
+  readonly top: number;
+  readonly bottom: number;
+  readonly rowPx: number;
+  /** What is safe, and who has all of that in each group; null while a new writer has to find out. */
+  readonly durable: {
+    readonly lsn: Lsn;
+    readonly completeSegments: readonly (readonly SegmentView[])[];
+  } | null;
+  /** Where a column begins. */
+  xOf(column: number): number;
+  /** Where the room of a ruler begins. */
+  yOf(row: number): number;
+}
+
+export function planLogLayout(
+  view: ClusterView,
+  entries: readonly RedoRecordHistory[],
+  options: LogDisplayOptions,
+  { widthPx, heightPx }: PictureSize,
+): LogLayout {
+  const groups = view.groups.filter(({ id }) => options.group === 'all' || id === options.group);
+  const tracks = buildLogTracks(groups);
+  const columns = buildLogColumns(entries, options.group, view);
+  const narrow = widthPx < NARROW_VIEWPORT_PX;
+  const [left, right] = narrow ? [44, widthPx - 10] : [92, widthPx - 36];
+  const columnPx = options.columnPx ?? (narrow ? 16 : 24);
+  const widthOf = (index: number): number =>
+    columnPx * (columns[index]?.kind === 'cancelled' ? ANNULLED_RANGE_COLUMNS : 1);
+  // The newest record leaves room for a sign of power.
+  const { from, to, xs } = fitColumns(
+    columns.length,
+    options.scrollColumns,
+    widthOf,
+    right - left - 44,
+  );
+  const top = heightPx < COMPACT_HEIGHT_PX ? 34 : clamp(heightPx * 0.15, 56, 100);
+  const bottom = heightPx - (heightPx < COMPACT_HEIGHT_PX ? 26 : 42);
+  const zones = [...new Set(tracks.map(({ az }) => az))];
+  const rowPx = Math.max(4, (bottom - top - (zones.length - 1) * ZONE_GAP_PX) / tracks.length);
+  const recovery = findRecoveringInstance(view)?.recovery;
+  const lsn = recovery ? recovery.vdl : view.volume.vdl;
+  return {
+    ...{ view, options, groups, tracks, columns, from, to, columnPx, narrow },
+    ...{ widthPx, heightPx, left, right, top, bottom, rowPx },
+    durable:
+      lsn === null ? null : { lsn, completeSegments: segmentsCompleteTo(lsn, groups, entries) },
+    xOf: (column) => left + (xs[column - from] ?? 0),
+    yOf: (row) => top + row * rowPx + zones.indexOf(tracks[row]?.az ?? '') * ZONE_GAP_PX,
+  };
+}
+
+/** The columns that fit, up to so many before the newest, and where each begins. */
+function fitColumns(
+  count: number,
+  scrollColumns: number,
+  widthOf: (index: number) => number,
+  availablePx: number,
+) {
+  let to = clamp(count - scrollColumns, Math.min(1, count), count);
+  let from = to;
+  let usedPx = 0;
+  for (; from > 0 && usedPx + widthOf(from - 1) <= availablePx; from--) usedPx += widthOf(from - 1);
+  for (; from === 0 && to < count && usedPx + widthOf(to) <= availablePx; to++)
+    usedPx += widthOf(to);
+  const xs = [0];
+  for (let index = from; index < to; index++) xs.push((xs.at(-1) ?? 0) + widthOf(index));
+  return { from, to, xs };
+}
+
+const lastLsnOf = (column: LogColumn): Lsn =>
+  column.kind === 'record' ? column.entry.lsn : column.last;
+
+/** The right edge of the last column at or below an LSN; null where that lies beyond the picture's end. */
+export function lsnRightEdgeX({ columns, from, to, xOf }: LogLayout, lsn: Lsn): number | null {
+  const next = columns[to];
+  if (next && lastLsnOf(next) <= lsn) return null;
+  for (let index = to - 1; index >= from; index--) {
+    const column = columns[index];
+    if (column && lastLsnOf(column) <= lsn) return xOf(index + 1);
+  }
+  return xOf(from);
+}
+
+/** The line of a ruler: its records stand on it. */
+export const trackBaselineY = ({ yOf, rowPx }: LogLayout, row: number): number =>
+  Math.round(yOf(row) + rowPx * 0.82) + 0.5;

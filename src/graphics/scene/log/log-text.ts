@@ -1,0 +1,56 @@
+import { min } from 'd3-array';
+import type { RedoRecordHistory } from '../../../analysis/history/log-history.ts';
+import { findRecoveringInstance } from '../../../status/components/nodes.ts';
+import { capitalize, formatCount, plural, spellCount } from '../../../text/format.ts';
+
+import { formatLsnRange } from '../drawing/quantity-text.ts';
+import type { LogLayout } from './log-layout.ts';
+import { describeRecordOnSegment, recordCellState } from './rows.ts';
+
+/** What the log says first: how far it is safe, and who has all of that. */
+export function describeDurableLsn({ durable, groups, view, options }: LogLayout): string {
+  if (groups.length === 0) return `PG ${options.group} does not exist yet.`;
+  if (durable === null) {
+    const id = findRecoveringInstance(view)?.id;
+    return `${id === 'W' ? 'The writer' : id} is asking the segments for their SCLs to find the VDL.`;
+  }
+  const count = min(durable.completeSegments, ({ length }) => length) ?? 0;
+  const allEqual = durable.completeSegments.every(({ length }) => length === count);
+  const segments = capitalize(`${allEqual ? '' : 'at least '}${spellCount(count, 'segment')}`);
+  const groupSuffix = groups.length === 1 ? ` of PG ${groups[0]?.id}` : ' of each PG';
+  const subject = view.groups.length === 1 ? segments : segments + groupSuffix;
+  return `The durable LSN (VDL) is ${durable.lsn}. ${subject} ${plural(count, 'is', 'are')} complete up to it.`;
+}
+
+/** A record and who has it, in a sentence. */
+export function describeRecord(entry: RedoRecordHistory, { view }: LogLayout): string {
+  const { lsn, group, page, cpl, volumeDurableUs, durableUs, annulled } = entry;
+  const prefix = `Redo record ${lsn}, PG ${group}, page ${page}${cpl ? ', end of its mini-transaction' : ''}`;
+  if (annulled) return `${prefix}: truncated by crash recovery.`;
+  const segments = view.groups[group]?.segments ?? [];
+  const holders = segments.filter((segment) =>
+    ['stored', 'acknowledged'].includes(recordCellState(segment, entry)),
+  );
+  const durable =
+    volumeDurableUs !== null
+      ? 'durable'
+      : durableUs !== null
+        ? 'waiting for earlier records to become durable'
+        : 'not durable yet';
+  return `${prefix}: stored on ${holders.length} of ${segments.length} segments, ${durable}.`;
+}
+
+/** What stands under the cursor, in words. */
+export function describeLogCursor(layout: LogLayout, row: number, column: number): string {
+  const current = layout.columns[column];
+  if (current === undefined) return '';
+  if (current.kind === 'others')
+    return `${formatCount(current.count, 'redo record')} of other protection groups, LSN ${formatLsnRange(current.first, current.last, 1)}`;
+  if (current.kind === 'cancelled')
+    return `LSNs ${current.first} to ${current.last} were truncated by crash recovery`;
+  const { entry } = current;
+  const segment = layout.tracks[row]?.segmentOf(entry.group);
+  const segmentText =
+    segment && `LSN ${entry.lsn} on ${segment.host}: ${describeRecordOnSegment(segment, entry)}. `;
+  return `${segmentText ?? ''}${describeRecord(entry, layout)}`;
+}

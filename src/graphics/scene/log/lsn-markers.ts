@@ -1,0 +1,129 @@
+import type { Rect } from '../drawing/display-list.ts';
+import { clamp, rect } from '../drawing/geometry.ts';
+import type { Pen, TextStyle } from '../drawing/pen.ts';
+import { canvasFonts, createCanvasFont } from '../theme/fonts.ts';
+import type { LogColumn } from './columns.ts';
+import { type LogLayout, lsnRightEdgeX, trackBaselineY } from './log-layout.ts';
+import { drawConsistencyPoint } from './record-bars.ts';
+
+const VDL_FONT = createCanvasFont('mono', 15, 650);
+
+/** Something written below the rulers. */
+interface AxisLabel extends Pick<TextStyle, 'fill'> {
+  readonly x: number;
+  readonly text: string;
+  readonly isVdl?: boolean;
+}
+
+/** The line across all rulers up to which everything is safe, and the numbers below them. */
+export function drawLsnMarkers(pen: Pen, layout: LogLayout): void {
+  const { colors } = pen;
+  const { durable, top, bottom, groups, view } = layout;
+  const vdlX = durable && lsnRightEdgeX(layout, durable.lsn);
+  const labels: AxisLabel[] = [];
+  if (durable && vdlX !== null) {
+    drawVdlLine(pen, layout, vdlX);
+    labels.push({ x: vdlX, text: `VDL ${durable.lsn}`, fill: colors.ackText, isVdl: true });
+  }
+  // The points that lead up to it show where they are ahead of it.
+  const [only] = groups.length === 1 ? groups : [];
+  const completeLsns = [
+    ['VCL', view.volume.vcl],
+    ...(only ? [['PGCL', only.pgcl] as const] : []),
+  ] as const;
+  for (const [name, lsn] of durable ? completeLsns : []) {
+    const x = lsnRightEdgeX(layout, lsn);
+    if (x === null || x <= (labels.at(-1)?.x ?? 0)) continue;
+    pen.lines(name, 'ruler', [x, top, x, bottom], {
+      stroke: colors.ackStroke,
+      width: 1.25,
+      dash: [5, 4],
+    });
+    labels.push({ x, text: name, fill: colors.ackText });
+  }
+  drawAxisLabels(pen, layout, [...labels, ...recordAxisLabels(pen, layout)]);
+}
+
+function drawVdlLine(pen: Pen, layout: LogLayout, x: number): void {
+  const { colors } = pen;
+  const { top, bottom, tracks, durable, groups, rowPx } = layout;
+  pen.lines('safe', 'seal', [x, top - 2, x, bottom + 2], { stroke: colors.ackStroke, width: 3 });
+  tracks.forEach(({ segmentOf }, row) => {
+    const isComplete = groups.every(({ id }, i) =>
+      durable?.completeSegments[i]?.some((segment) => segment === segmentOf(id)),
+    );
+    const dot = { fill: colors.ack, stroke: colors.band, width: 2 };
+    if (isComplete)
+      pen.circle(
+        `safe ${row}`,
+        'mark',
+        x,
+        trackBaselineY(layout, row),
+        Math.min(6.5, rowPx / 4),
+        dot,
+      );
+  });
+}
+
+/** Marks consistency points; names the record that is selected, and the first and last in the picture. */
+function recordAxisLabels(pen: Pen, layout: LogLayout): readonly AxisLabel[] {
+  const { columns, from, to, xOf, columnPx, bottom, options } = layout;
+  const records = columns
+    .slice(from, to)
+    .flatMap((column, i) =>
+      column.kind === 'record' ? { ...column.entry, x: xOf(from + i) + columnPx / 2 } : [],
+    );
+  for (const { lsn, cpl, x } of records)
+    if (cpl) drawConsistencyPoint(pen, `cpl ${lsn}`, x, bottom + 6);
+  const labeled = [records.find(({ lsn }) => lsn === options.selected), records.at(-1), records[0]];
+  return labeled.flatMap((record, i) =>
+    record
+      ? {
+          x: record.x,
+          text: String(record.lsn),
+          fill: i === 0 ? pen.colors.selected : pen.colors.muted,
+        }
+      : [],
+  );
+}
+
+/** In their order, as far as they have room. */
+function drawAxisLabels(
+  pen: Pen,
+  { bottom, heightPx, widthPx }: LogLayout,
+  labels: readonly AxisLabel[],
+): void {
+  const occupied: (readonly [number, number])[] = [];
+  for (const { x, text, fill, isVdl } of labels) {
+    const face = isVdl ? VDL_FONT : canvasFonts.figure;
+    const half = pen.measure(text, face.font) / 2 + 4;
+    const middle = clamp(x, half, widthPx - half);
+    if (occupied.some(([left, right]) => middle + half > left && middle - half < right)) continue;
+    occupied.push([middle - half, middle + half]);
+    const y = Math.min(heightPx - 3, bottom + 26);
+    pen.text(`figure ${occupied.length}`, text, middle, y, { face, fill, align: 'center' });
+  }
+}
+
+const isAnnulled = (
+  column: LogColumn | undefined,
+  { above, upTo }: { above: number; upTo: number },
+) => {
+  const lsn = column?.kind === 'record' ? column.entry.lsn : (column?.last ?? 0);
+  return lsn > above && lsn <= upTo;
+};
+
+/** What recoveries have annulled, across all rulers: where each range is, and what it is called. */
+export function annulledRangeRects(
+  layout: LogLayout,
+): readonly (Rect & { readonly label: string })[] {
+  const { view, columns, from, to, xOf, top, bottom } = layout;
+  const visible = columns.slice(from, to);
+  return view.volume.ranges.flatMap((range) => {
+    const first = visible.findIndex((column) => isAnnulled(column, range));
+    if (first < 0) return [];
+    const last = visible.findLastIndex((column) => isAnnulled(column, range));
+    const [x, endX] = [xOf(from + first), xOf(from + last + 1)];
+    return { ...rect(x, top, endX - x, bottom - top), label: `${range.above + 1}–${range.upTo}` };
+  });
+}

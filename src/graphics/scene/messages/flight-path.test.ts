@@ -1,0 +1,152 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { idleClusterView, makeFlightView } from '../fixtures.testkit.ts';
+import { clusterTopologyOf, layoutCluster } from '../layout/layout.ts';
+import { allStatesView } from '../states.testkit.ts';
+import { flightPositionAt, trailPoints } from './flight-path.ts';
+import { flightPathFraction, flightTimeFraction } from './flight-progress.ts';
+import { segmentWireRoute } from './routes.ts';
+
+const layout = layoutCluster(
+  clusterTopologyOf(idleClusterView()),
+  { widthPx: 792, heightPx: 640 },
+  { coarsePointer: false, focusGroup: 0 },
+);
+const flights = allStatesView().flights;
+const anyFlight = fc.constantFrom(...flights);
+const share = fc.double({ min: 0, max: 1, noNaN: true });
+
+describe('a message in flight', () => {
+  it('is where its share of the time says, and nowhere else', () => {
+    fc.assert(
+      fc.property(fc.integer({ min: 1, max: 9_999 }), share, (hop, part) => {
+        const one = makeFlightView({
+          id: 1,
+          kind: 'redo',
+          from: 'W',
+          to: '0/a',
+          sentUs: 100,
+          dueUs: 100 + hop,
+        });
+        expect(flightTimeFraction(one, 100 + hop * part)).toBeCloseTo(part, 9);
+      }),
+    );
+  });
+
+  it('covers equal lengths in equal times, whatever its curve', () => {
+    fc.assert(
+      fc.property(anyFlight, fc.integer({ min: 0, max: 9 }), (one, k) => {
+        const at = (part: number) =>
+          flightPositionAt(one, layout, one.sentUs + (one.dueUs - one.sentUs) * part);
+        const { route } = at(0);
+        const a = at(k / 10).at;
+        const b = at((k + 1) / 10).at;
+        // A chord is never longer than its arc, and hardly shorter on curves as calm as these.
+        const chord = Math.hypot(b.x - a.x, b.y - a.y);
+        expect(chord).toBeLessThanOrEqual(route.length / 10 + 1);
+      }),
+    );
+  });
+
+  it('never goes back', () => {
+    fc.assert(
+      fc.property(anyFlight, share, share, (one, a, b) => {
+        const at = (part: number) =>
+          flightPathFraction(one, one.sentUs + (one.dueUs - one.sentUs) * part);
+        expect(at(Math.max(a, b))).toBeGreaterThanOrEqual(at(Math.min(a, b)));
+      }),
+    );
+  });
+
+  it('has a tail of places where it was', () => {
+    const one = makeFlightView({ id: 1, kind: 'redo', from: 'W', to: '0/e', toHost: 'C1' });
+    const head = flightPositionAt(one, layout, 12_800);
+    const points = trailPoints(head, 12_800);
+    expect([points[0], points[1]]).toEqual([head.at.x, head.at.y]);
+    const before = flightPositionAt(one, layout, 12_670).at;
+    expect(points.slice(-2)).toEqual([before.x, before.y]);
+  });
+
+  it('has no tail before it left', () => {
+    const one = makeFlightView({ id: 1, kind: 'redo', from: 'W', to: '0/e', toHost: 'C1' });
+    const points = trailPoints(flightPositionAt(one, layout, one.sentUs), one.sentUs);
+    expect(points).toHaveLength(2);
+  });
+
+  it('goes only part of the way when it is lost, and is doomed only at the end', () => {
+    const lost = makeFlightView({
+      id: 1,
+      kind: 'redo',
+      from: 'W',
+      to: '0/e',
+      toHost: 'C1',
+      lost: 'down',
+      reach: 0.6,
+    });
+    expect(flightPathFraction(lost, lost.dueUs)).toBeCloseTo(0.6);
+    expect(flightPositionAt(lost, layout, lost.sentUs + 200).lossProgress).toBe(0);
+    expect(flightPositionAt(lost, layout, lost.dueUs).lossProgress).toBe(1);
+  });
+});
+
+/** Whether two ways cross anywhere. */
+function cross(a: readonly number[], b: readonly number[]): boolean {
+  const side = (k: number, x: number, y: number, way: readonly number[]): number =>
+    (way[k + 2]! - way[k]!) * (y - way[k + 1]!) - (way[k + 3]! - way[k + 1]!) * (x - way[k]!);
+  for (let i = 0; i < a.length - 2; i += 2)
+    for (let j = 0; j < b.length - 2; j += 2) {
+      const parted = side(i, b[j]!, b[j + 1]!, a) * side(i, b[j + 2]!, b[j + 3]!, a);
+      const other = side(j, a[i]!, a[i + 1]!, b) * side(j, a[i + 2]!, a[i + 3]!, b);
+      if (parted < 0 && other < 0) return true;
+    }
+  return false;
+}
+
+describe('the ways', () => {
+  const sizes = [
+    [1440, 692],
+    [1088, 692],
+    [968, 548],
+    [390, 508],
+    [390, 384],
+    [320, 300],
+  ] as const;
+  const cases = sizes.flatMap((size) =>
+    ['W', 'R1', 'R2'].flatMap((lead) => [2, 4].map((nodes) => [lead, nodes, size] as const)),
+  );
+  it.each(cases)(
+    'from the group below %s to %i nodes a zone never cross at %j',
+    (writerId, nodes, size) => {
+      const view = idleClusterView({
+        hostsPerZone: nodes,
+        replicas: 2,
+        groups: nodes === 2 ? 1 : 4,
+      });
+      for (const { id, segments } of view.groups.slice(0, 2)) {
+        const [widthPx, heightPx] = size;
+        const options = { coarsePointer: widthPx < 560, focusGroup: id };
+        const placed = layoutCluster(
+          { ...clusterTopologyOf(view), writerId },
+          { widthPx, heightPx },
+          options,
+        );
+        const ways = segments.map(
+          (one) => segmentWireRoute(placed, writerId, one.id, one.host).samples,
+        );
+        const crossing = ways.flatMap((way, k) =>
+          ways
+            .slice(k + 1)
+            .flatMap((other, j) => (cross(way, other) ? [`${k} and ${k + 1 + j}`] : [])),
+        );
+        expect(crossing).toEqual([]);
+      }
+    },
+  );
+  it('are the same for a record and its acknowledgement', () => {
+    const out = makeFlightView({ id: 1, kind: 'redo', from: 'W', to: '0/d', toHost: 'B2' });
+    const back = makeFlightView({ id: 2, kind: 'ack', from: '0/d', to: 'W', fromHost: 'B2' });
+    const start = flightPositionAt(out, layout, out.sentUs).at;
+    const end = flightPositionAt(back, layout, back.dueUs).at;
+    expect([end.x, end.y]).toEqual([start.x, start.y]);
+  });
+});

@@ -1,0 +1,152 @@
+import { groups, max, median } from 'd3-array';
+import type { AckedCommit } from '../../../analysis/history/commits/acked-commits.ts';
+import type { CommitAck } from '../../../analysis/history/commits/commit-tracker.ts';
+import type { RunMetrics } from '../../../analysis/history/metrics/metrics-history.ts';
+import { formatCount, formatNumber, plural, spellNumber } from '../../../text/format.ts';
+import type { Micros } from '../drawing/view-types.ts';
+import { axisFromZero, formatLatency, usToMs } from './axis-format.ts';
+import type { PendingCommit } from './latency.ts';
+import type { Plot, PlotMark, TimeValuePoint } from './plot.ts';
+import { commitsInRange, downsampleByMax, type TimeRange } from './time-range.ts';
+
+/** An answer that came when its commit had returned. */
+interface LateAck extends Pick<CommitAck, 'host' | 'atUs'> {
+  readonly queuedUs: Micros;
+}
+
+/** A wait is long from so many times the usual one on, and never below the least. */
+const SLOW_FACTOR = 3;
+const MIN_SLOW_US = 4_000;
+/** The answers of one stalled copy end within this. */
+const STALL_BURST_US = 2_000;
+const MAX_STALLS = 12;
+
+const ackLatencyUs = ({ atUs, queuedUs }: LateAck): Micros => atUs - queuedUs;
+
+const lateAcksOf = ({ acks, returned, queuedUs }: AckedCommit): readonly LateAck[] =>
+  acks
+    .filter(({ atUs }) => atUs > returned.timeUs)
+    .map(({ host, atUs }) => ({ host, atUs, queuedUs }));
+
+/** Commits below, and on the same scale above them the answers that they did not wait for. */
+export function lateAcksPlot(
+  metrics: RunMetrics,
+  range: TimeRange,
+  nowUs: Micros,
+  waiting: readonly PendingCommit[],
+): Plot {
+  const inRange = commitsInRange(metrics.commits, range).filter(
+    ({ queuedUs }) => queuedUs >= range.fromUs,
+  );
+  const upToNow = inRange.filter(({ returned }) => returned.timeUs <= nowUs);
+  const sampled = downsampleByMax(
+    inRange,
+    ({ acks, queuedUs }) => (acks.at(-1)?.atUs ?? 0) - queuedUs,
+  );
+  const medianUs = median(upToNow, ({ waitedUs }) => waitedUs);
+  const slowUs = Math.max(MIN_SLOW_US, SLOW_FACTOR * (medianUs ?? 0));
+  const late = sampled.flatMap(lateAcksOf);
+  const stalls = findStalls(late, slowUs);
+  const commits = sampled.map(
+    ({ queuedUs, waitedUs }): TimeValuePoint => [queuedUs, usToMs(waitedUs)],
+  );
+  const ackPoints = late.map(ackPoint);
+  const waitingPoints = waiting.map(
+    ({ sinceUs }): TimeValuePoint => [nowUs, usToMs(Math.max(0, nowUs - sinceUs))],
+  );
+  const highest = max([...commits, ...ackPoints, ...waitingPoints], ([, ms]) => ms) ?? 0;
+  return {
+    id: 'answers',
+    name: 'Commits and late acks',
+    summary: summarize(upToNow, nowUs, slowUs, waiting),
+    keyMetric: {
+      label: 'Median latency',
+      shortLabel: 'Median',
+      value: medianUs === undefined ? '–' : formatLatency(medianUs),
+    },
+    legend:
+      'Each stem is a commit, drawn at its start time. Dots are acks that arrived after the commit. Rings are commits still waiting.',
+    isStepwise: false,
+    panels: [
+      {
+        unit: 'ms',
+        ...axisFromZero([highest * 1.08], 0.5, 5),
+        guides: [],
+        annotations: stalls.map((first) => ({ at: ackPoint(first), text: `${first.host} stalls` })),
+        marks: [
+          ...stalls.map(stallArea),
+          { kind: 'rings', series: 'late answer', label: null, points: ackPoints },
+          { kind: 'stems', series: 'commit', label: null, points: commits },
+          { kind: 'rings', series: 'waiting', label: null, points: waitingPoints },
+        ],
+      },
+    ],
+    points: sampled.map((commit) => {
+      const { returned, queuedUs, txn, waitedUs } = commit;
+      const last = lateAcksOf(commit).at(-1);
+      const lastAckText = last
+        ? `; the last ack, from ${last.host}, took ${formatLatency(ackLatencyUs(last))}`
+        : '';
+      const description = `Transaction ${txn} committed in ${formatLatency(waitedUs)}${lastAckText}`;
+      return { timeUs: queuedUs, value: usToMs(waitedUs), at: returned, txn, description };
+    }),
+  };
+}
+
+const ackPoint = (ack: LateAck): TimeValuePoint => [ack.queuedUs, usToMs(ackLatencyUs(ack))];
+
+/** Whoever asks a stalled copy later waits less for it: its answers lie on a slope. */
+const stallArea = (first: LateAck): PlotMark => ({
+  kind: 'area',
+  series: 'stall',
+  label: null,
+  stepped: false,
+  points: [
+    [first.queuedUs, 0, usToMs(ackLatencyUs(first))],
+    [first.atUs, 0, 0],
+  ],
+});
+
+/** The first answer of each stall, the longest first: it took long, and others of its node came with it. */
+function findStalls(late: readonly LateAck[], slowUs: Micros): readonly LateAck[] {
+  const firsts = groups(late, ({ host }) => host).flatMap(([, hostAcks]) =>
+    hostAcks.filter((ack, i) => {
+      const arrivedTogether = (other?: LateAck): boolean =>
+        other !== undefined && Math.abs(other.atUs - ack.atUs) <= STALL_BURST_US;
+      const isSlow =
+        ackLatencyUs(ack) > slowUs && ack.queuedUs + slowUs < (hostAcks[i + 1]?.atUs ?? 0);
+      return isSlow && !arrivedTogether(hostAcks[i - 1]) && arrivedTogether(hostAcks[i + 1]);
+    }),
+  );
+  return firsts.sort((a, b) => ackLatencyUs(b) - ackLatencyUs(a)).slice(0, MAX_STALLS);
+}
+
+function summarize(
+  commits: readonly AckedCommit[],
+  nowUs: Micros,
+  slowUs: Micros,
+  waiting: readonly PendingCommit[],
+): string {
+  const oldestUs = max(waiting, ({ sinceUs }) => nowUs - sinceUs) ?? 0;
+  if (oldestUs > slowUs)
+    return `${formatCount(waiting.length, 'commit is', 'commits are')} waiting, the oldest for ${formatLatency(oldestUs)}`;
+  const slowestUs = max(commits, ({ waitedUs }) => waitedUs);
+  if (slowestUs === undefined) return 'No commits in this time range';
+  const delayed = commits.filter(({ waitedUs }) => waitedUs > slowUs).length;
+  if (delayed > 0)
+    return `${formatNumber(delayed)} of ${formatCount(commits.length, 'commit')} ${plural(delayed, 'was', 'were')} slow, taking up to ${formatLatency(slowestUs)}`;
+  const late = commits.flatMap(lateAcksOf).filter(({ atUs }) => atUs <= nowUs);
+  const latestUs = max(late, ackLatencyUs) ?? 0;
+  if (latestUs <= slowestUs)
+    return `Commits took ${formatLatency(slowestUs)} at most, and no ack took longer`;
+  const hosts = [
+    ...new Set(late.filter((ack) => ackLatencyUs(ack) > slowUs).map(({ host }) => host)),
+  ];
+  const subject =
+    hosts.length > 1
+      ? `Acks from ${spellNumber(hosts.length)} nodes`
+      : hosts[0]
+        ? `Acks from ${hosts[0]}`
+        : 'Acks';
+  return `${subject} took up to ${formatLatency(latestUs)}, but commits only ${formatLatency(slowestUs)}`;
+}

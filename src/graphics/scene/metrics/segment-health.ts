@@ -1,0 +1,73 @@
+import type { RunMetrics } from '../../../analysis/history/metrics/metrics-history.ts';
+import type { SegmentHealthSample } from '../../../analysis/history/metrics/segment-health-history.ts';
+import type { Plot, TimeValuePoint } from './plot.ts';
+import { samplesInRange, type TimeRange } from './time-range.ts';
+
+/** How many copies a write, and a recovery, needs. */
+export interface QuorumSizes {
+  readonly write: number;
+  readonly read: number;
+}
+
+/** How many copies of the group that is worst off are well. */
+export function segmentHealthPlot(
+  metrics: RunMetrics,
+  range: TimeRange,
+  nowUs: number,
+  { write, read }: QuorumSizes,
+): Plot {
+  const inRange = samplesInRange(metrics.segmentHealth, range);
+  const current = inRange.findLast(({ at }) => at.timeUs <= nowUs) ?? inRange[0];
+  const maxSegments = Math.max(6, ...inRange.map(({ copies }) => copies));
+  const changes = inRange.map(
+    ({ at, healthy }): TimeValuePoint => [Math.max(range.fromUs, at.timeUs), healthy],
+  );
+  const line = changes.concat(changes.slice(-1).map(([, healthy]) => [range.dataEndUs, healthy]));
+  return {
+    id: 'copies',
+    name: 'Healthy segments',
+    summary: current ? summarize(current, write) : 'No segment data in this time range',
+    keyMetric: {
+      label: 'Healthy segments',
+      shortLabel: 'Segments',
+      value: current ? `${current.healthy} of ${current.copies}` : '–',
+    },
+    legend:
+      'The line follows the protection group with the fewest healthy segments. Dashed lines mark the write and read quorums.',
+    isStepwise: true,
+    panels: [
+      {
+        unit: '',
+        domain: [0, maxSegments + 0.6],
+        ticks: [0, 2, 4, 6].filter((tick) => tick <= maxSegments),
+        guides: [
+          { value: write, label: `write: ${write}` },
+          { value: read, label: `read: ${read}` },
+        ],
+        marks: [
+          {
+            kind: 'area',
+            series: 'short of copies',
+            label: null,
+            stepped: true,
+            points: line.map(([timeUs, healthy]) => [timeUs, Math.min(healthy, write), write]),
+          },
+          { kind: 'line', series: 'copies', label: null, stepped: true, points: line },
+        ],
+      },
+    ],
+    points: inRange.map((sample) => ({
+      timeUs: Math.max(range.fromUs, sample.at.timeUs),
+      value: sample.healthy,
+      at: sample.at,
+      txn: null,
+      description: `${summarize(sample, write)}. The write quorum is ${write} and the read quorum is ${read}`,
+    })),
+  };
+}
+
+function summarize({ group, healthy, copies }: SegmentHealthSample, write: number): string {
+  if (healthy === copies) return `All ${copies} segments of every protection group are healthy`;
+  const consequence = healthy >= write ? 'writes continue' : 'its writes are blocked';
+  return `PG ${group} has ${healthy} of ${copies} healthy segments, so ${consequence}`;
+}

@@ -1,0 +1,85 @@
+import { createHash } from 'node:crypto';
+import type { DisplayItem, Scene } from './drawing/display-list.ts';
+import type { Theme } from './theme/palettes.ts';
+import { type SceneColors, sceneColors } from './theme/scene-colors.ts';
+
+/** So much of a shape as shows that it has changed. Commas and spaces are equivalent in path data. */
+const hashShape = (shape: string): string =>
+  ` #${createHash('sha1')
+    .update(
+      shape.replaceAll(',', ' ').replace(/-?\d*\.?\d+/g, (n) => String(Math.round(Number(n)))),
+    )
+    .digest('hex')
+    .slice(0, 4)}`;
+
+const themeOf = ({ background }: Scene): Theme =>
+  sceneColors('dark').stage === background ? 'dark' : 'light';
+
+/** Colours by the names that they have in a theme: `fill/stroke`. */
+function formatColors(item: DisplayItem, colors: SceneColors): string {
+  const colorName = (color: string): string =>
+    Object.entries(colors).find(([, value]) => value === color)?.[0] ?? color;
+  const fill = 'fill' in item && item.fill !== undefined ? colorName(item.fill) : '';
+  const stroke = 'stroke' in item && item.stroke !== undefined ? `/${colorName(item.stroke)}` : '';
+  const dashed = 'dash' in item && item.dash && item.dash.length > 0 ? '--' : '';
+  return fill || stroke ? ` ${fill}${stroke}${dashed}` : '';
+}
+
+function shapeDigest(item: DisplayItem): string {
+  if (item.kind === 'path') return hashShape(item.d);
+  return 'points' in item && item.points.length > 4 ? hashShape(item.points.join(' ')) : '';
+}
+
+/** One line an item: enough to see any change, little enough to read. */
+function formatItem(item: DisplayItem, colors: SceneColors): string {
+  const { kind, id, role } = item;
+  const position = 'points' in item ? item.points.slice(0, 4) : [item.x, item.y];
+  const extent =
+    'h' in item ? [item.w, item.h] : 'w' in item ? [item.w] : 'r' in item ? [item.r] : [];
+  const at = [...position, ...extent].map((n) => Math.round(n)).join(' ');
+  const text = kind === 'text' ? ` "${item.text}"` : '';
+  const faded = item.alpha === undefined ? '' : ` ~${item.alpha.toFixed(2)}`;
+  return `${role} ${kind} ${id} ${at}${shapeDigest(item)}${text}${formatColors(item, colors)}${faded}`;
+}
+
+const LAYERS = ['ground', 'actors', 'front'] as const;
+
+const formatLayer = (scene: Scene, layer: (typeof LAYERS)[number]): readonly string[] =>
+  scene[layer].map((item) => formatItem(item, sceneColors(themeOf(scene))));
+
+/** A scene as text, layer by layer: what snapshots keep. */
+export const serializeScene = (scene: Scene): string =>
+  LAYERS.flatMap((layer) => [`— ${layer}`, ...formatLayer(scene, layer)]).join('\n');
+
+/** The lines of a scene that another does not have, and the names of what only the other has. */
+export const diffScenes = (from: Scene, to: Scene): string =>
+  LAYERS.flatMap((layer) => {
+    const before = new Set(formatLayer(from, layer));
+    const ids = new Set(to[layer].map(({ id }) => id));
+    const removed = from[layer].flatMap(({ id }) => (ids.has(id) ? [] : [id]));
+    return [
+      `— ${layer}`,
+      ...(removed.length > 0 ? [`without ${removed.join(', ')}`] : []),
+      ...formatLayer(to, layer).filter((line) => !before.has(line)),
+    ];
+  }).join('\n');
+
+/** Items that a dark picture and a light one do not share, but for the colours of their names and how strong they are. */
+export function findThemeMismatches(dark: Scene, light: Scene): readonly string[] {
+  const [a, b] = [sceneColors('dark'), sceneColors('light')];
+  const names = Object.keys(a) as (keyof SceneColors)[];
+  const isSame = (one: unknown, other: unknown): boolean =>
+    one !== null && typeof one === 'object' && other !== null && typeof other === 'object'
+      ? Object.keys({ ...one, ...other }).every(
+          (key) =>
+            key === 'alpha' ||
+            isSame(one[key as keyof typeof one], other[key as keyof typeof other]),
+        )
+      : one === other || names.some((name) => a[name] === one && b[name] === other);
+  return LAYERS.flatMap((layer) => {
+    const others = new Map(light[layer].map((item) => [item.id, item]));
+    const shared = dark[layer].filter((item) => isSame(item, others.get(item.id)));
+    const same = new Set(shared.map(({ id }) => id));
+    return [...dark[layer], ...light[layer]].flatMap(({ id }) => (same.has(id) ? [] : [id]));
+  });
+}

@@ -1,0 +1,161 @@
+import type { SentMessage } from '../../../analysis/history/messages/message.ts';
+import type { StrokeStyle } from '../drawing/display-list.ts';
+import { clamp, rect } from '../drawing/geometry.ts';
+import { drawLostMessageMark } from '../drawing/glyphs.ts';
+import type { Pen } from '../drawing/pen.ts';
+import { drawQuorumBadge } from '../drawing/quorum-badge.ts';
+import { type MessageLine, messageLineOf } from './message-lines.ts';
+import type { FollowedWrite, SegmentRoundTrip, SpacetimeLayout } from './spacetime-types.ts';
+
+/** How much of a sail's colour shows: four lie upon each other. */
+const ROUND_TRIP_OPACITY = 0.13;
+
+function lineUnlessLost(layout: SpacetimeLayout, message: SentMessage | null): MessageLine | null {
+  const [from, to] = message
+    ? [layout.lanes.forActor(message.from), layout.lanes.forActor(message.to)]
+    : [];
+  return message && from && to && message.lost === null
+    ? messageLineOf(layout, { message, from, to })
+    : null;
+}
+
+/** A sail for each round trip that counted: what it covers, the write has waited for. */
+export function drawRoundTripAreas(pen: Pen, layout: SpacetimeLayout): void {
+  for (const { redo, ack, role } of layout.write?.roundTrips ?? []) {
+    const [outbound, inbound] = [lineUnlessLost(layout, redo), lineUnlessLost(layout, ack)];
+    if (!outbound || inbound?.state !== 'arrived' || role === 'late') continue;
+    const corners = [
+      outbound.x0,
+      outbound.y0,
+      outbound.x1,
+      outbound.y1,
+      inbound.x0,
+      inbound.y0,
+      inbound.x1,
+      inbound.y1,
+    ];
+    const gradient = { fill: pen.colors.redo, fade: pen.colors.ack };
+    const opacity = role === 'decides' ? 2 * ROUND_TRIP_OPACITY : ROUND_TRIP_OPACITY;
+    pen.withOwner(`sail ${redo?.to}`, opacity, () =>
+      pen.poly('cloth', 'edge', corners, gradient, true),
+    );
+  }
+}
+
+const ROLE_DRAW_ORDER: readonly SegmentRoundTrip['role'][] = ['late', 'open', 'counted', 'decides'];
+
+/** The write that is followed, in colour: from its client to every copy, and back. */
+export function drawFollowedWrite(pen: Pen, layout: SpacetimeLayout): void {
+  const { write } = layout;
+  if (!write) return;
+  const size = clamp(layout.lanes.stepPx / 10, 4, 6.5);
+  const trips = write.roundTrips.toSorted(
+    (a, b) => ROLE_DRAW_ORDER.indexOf(a.role) - ROLE_DRAW_ORDER.indexOf(b.role),
+  );
+  for (const trip of trips)
+    pen.withOwner(`trip ${trip.redo?.to ?? trip.ack?.from}`, 1, () =>
+      drawRoundTrip(pen, layout, trip, size),
+    );
+  pen.withOwner('write', 1, () => drawClientAndCommit(pen, layout, write, size));
+}
+
+const lineCoords = ({ x0, y0, x1, y1 }: MessageLine): readonly number[] => [x0, y0, x1, y1];
+
+function drawRoundTrip(
+  pen: Pen,
+  layout: SpacetimeLayout,
+  { redo, ack, role }: SegmentRoundTrip,
+  size: number,
+): void {
+  const { colors } = pen;
+  const [outbound, inbound] = [lineUnlessLost(layout, redo), lineUnlessLost(layout, ack)];
+  const isLate = role === 'late';
+  const line = (stroke: string): StrokeStyle =>
+    isLate
+      ? { stroke: colors.lineStrong, width: 1.25, dash: [6, 4] }
+      : { stroke, width: role === 'decides' ? 3 : 2 };
+  const hollow = { fill: colors.surface, stroke: colors.lineStrong, width: 1.5 };
+  const half = isLate ? size * 0.8 : size;
+  if (outbound) pen.lines('there', 'flight', lineCoords(outbound), line(colors.redoStroke));
+  if (outbound && ack && outbound.state === 'arrived') {
+    const disk = { stroke: isLate ? colors.lineStrong : colors.text, width: half * 0.9 };
+    pen.lines(
+      'disk',
+      'mark',
+      [outbound.x1, outbound.y1, layout.xOf(ack.sentUs), outbound.y1],
+      disk,
+    );
+  }
+  if (inbound) {
+    pen.lines('back', 'flight', lineCoords(inbound), line(colors.ackStroke));
+    const ring = isLate ? hollow : { fill: colors.surface, stroke: colors.ackStroke, width: 2.5 };
+    pen.circle('answer', 'flight', inbound.x1, inbound.y1, half, ring);
+  }
+  if (!outbound) return;
+  const square = isLate ? hollow : { fill: colors.redo, stroke: colors.redoStroke, width: 1.25 };
+  pen.rect(
+    'change',
+    'flight',
+    rect(outbound.x1 - half, outbound.y1 - half, 2 * half, 2 * half),
+    2,
+    square,
+  );
+}
+
+/** The client who asks and is answered, and between them the moment that made the write safe. */
+function drawClientAndCommit(
+  pen: Pen,
+  layout: SpacetimeLayout,
+  write: FollowedWrite,
+  size: number,
+): void {
+  const { colors } = pen;
+  const { durableUs, interruptedUs, instance } = write.commit;
+  const [query, reply] = [lineUnlessLost(layout, write.query), lineUnlessLost(layout, write.reply)];
+  const y = layout.lanes.forActor(instance)?.y ?? 0;
+  if (query) {
+    pen.lines('query', 'flight', lineCoords(query), { stroke: colors.text, width: 1.75 });
+    pen.circle('asks', 'mark', query.x0, query.y0, size, {
+      fill: colors.surface,
+      stroke: colors.redoStroke,
+      width: 2.5,
+    });
+  }
+  if (reply)
+    pen.lines('reply', 'flight', lineCoords(reply), { stroke: colors.ackStroke, width: 1.75 });
+  if (reply?.state === 'arrived') {
+    const { x1: x, y1: top } = reply;
+    const checkMark = [-0.55, 0, -0.12, 0.45, 0.6, -0.42].map(
+      (offset, k) => (k % 2 ? top : x) + offset * size,
+    );
+    pen.circle('answered', 'mark', x, top, size * 1.35, { fill: colors.ack });
+    pen.poly('tick', 'mark', checkMark, { stroke: colors.onAck, width: 2 });
+  }
+  if (interruptedUs !== null) drawLostMessageMark(pen, layout.xOf(interruptedUs), y, 1);
+  if (durableUs === null) return;
+  const counted = write.roundTrips.filter(({ role }) => role !== 'late').map(({ slot }) => slot);
+  drawQuorumBadge(pen, { x: layout.xOf(durableUs), y }, size * 4.2, counted);
+}
+
+/** The time for which a replica kept a read waiting. */
+function drawDelayedRead(pen: Pen, fromX: number, toX: number, y: number): void {
+  const box = rect(fromX, y - 4, Math.max(2, toX - fromX), 8);
+  pen.rect(
+    'held',
+    'edge',
+    box,
+    2,
+    { fill: pen.colors.page, stroke: pen.colors.pageStroke, width: 1 },
+    0.7,
+  );
+}
+
+export function drawDelayedReads(pen: Pen, { events, xOf }: SpacetimeLayout): void {
+  for (const { event, lane } of events) {
+    const { id, atUs, waitedUs } = event;
+    if (waitedUs !== undefined)
+      pen.withOwner(`held ${id}`, 1, () =>
+        drawDelayedRead(pen, xOf(atUs - waitedUs), xOf(atUs), lane.y),
+      );
+  }
+}

@@ -1,0 +1,213 @@
+import { bisectRight } from 'd3-array';
+import type {
+  ActorLocalEvent,
+  LocalEventKind,
+} from '../../../analysis/history/messages/message.ts';
+import type { Rect } from '../drawing/display-list.ts';
+import { overlaps, rect } from '../drawing/geometry.ts';
+import type { Pen } from '../drawing/pen.ts';
+import { canvasFonts } from '../theme/fonts.ts';
+import type { SceneColors } from '../theme/scene-colors.ts';
+import { eventOpacity, isRoutineMark } from './emphasis.ts';
+import { eventKindLabel } from './event-labels.ts';
+import type { Lane } from './lanes.ts';
+import type { SpacetimeLayout, VisibleEvent } from './spacetime-types.ts';
+
+/** Deeds of one kind in a row at one place. */
+export interface EventStreak {
+  readonly kind: LocalEventKind;
+  readonly lane: Lane;
+  /** At least one, in order. */
+  readonly events: readonly ActorLocalEvent[];
+}
+
+/** From so many on, a run is one pill. */
+export const MIN_PILL_EVENTS = 3;
+
+/** The deeds of each lane in runs of the same kind with no message of that lane and no other deed between. */
+export function groupEventStreaks({
+  events,
+  messages,
+}: Pick<SpacetimeLayout, 'events' | 'messages'>): readonly EventStreak[] {
+  const ordinals = messageOrdinalsByLane(messages);
+  const last = new Map<string, { kind: LocalEventKind; lane: Lane; events: ActorLocalEvent[] }>();
+  const streaks: EventStreak[] = [];
+  for (const { event, lane } of events) {
+    const current = last.get(lane.id);
+    const prior = current?.events.at(-1);
+    const isInterrupted = prior
+      ? hasMessageBetween(ordinals.get(lane.id) ?? [], prior.n, event.n)
+      : true;
+    if (current?.kind === event.action && !isInterrupted) current.events.push(event);
+    else {
+      const streak = { kind: event.action, lane, events: [event] };
+      last.set(lane.id, streak);
+      streaks.push(streak);
+    }
+  }
+  return streaks;
+}
+
+/** Whether a message was sent or received after one event and before or with another. */
+const hasMessageBetween = (ordinals: readonly number[], after: number, upTo: number): boolean =>
+  (ordinals[bisectRight(ordinals, after)] ?? Number.POSITIVE_INFINITY) <= upTo;
+
+/** The numbers of the events in which a message left or reached each lane, in order. */
+function messageOrdinalsByLane(
+  messages: SpacetimeLayout['messages'],
+): ReadonlyMap<string, readonly number[]> {
+  const ordinals = new Map<string, number[]>();
+  const add = (lane: Lane, n: number | null): void => {
+    if (n === null) return;
+    const existing = ordinals.get(lane.id);
+    if (existing) existing.push(n);
+    else ordinals.set(lane.id, [n]);
+  };
+  for (const { message, from, to } of messages) {
+    add(from, message.sentN);
+    add(to, message.arrivedN);
+  }
+  for (const each of ordinals.values()) each.sort((a, b) => a - b);
+  return ordinals;
+}
+
+type Shape = 'dot' | 'ring' | 'tick' | 'bar' | 'cross' | 'notch' | 'diamond' | 'square';
+
+/** A shape for every deed: what is rare and weighty is large. */
+const EVENT_SHAPES: Readonly<
+  Record<LocalEventKind, readonly [Shape, 'redo' | 'ack' | 'page' | 'gossip' | 'fail' | 'plain']>
+> = {
+  persist: ['square', 'redo'],
+  gap: ['notch', 'fail'],
+  fill: ['diamond', 'gossip'],
+  coalesce: ['square', 'page'],
+  collect: ['tick', 'plain'],
+  truncate: ['bar', 'fail'],
+  'new epoch': ['tick', 'plain'],
+  replay: ['dot', 'page'],
+  close: ['tick', 'redo'],
+  queue: ['tick', 'plain'],
+  durable: ['bar', 'ack'],
+  return: ['dot', 'ack'],
+  apply: ['dot', 'redo'],
+  skip: ['ring', 'plain'],
+  'read view': ['tick', 'page'],
+  'read held': ['bar', 'page'],
+  'page in': ['square', 'page'],
+  stall: ['cross', 'fail'],
+  recover: ['ring', 'plain'],
+  open: ['bar', 'ack'],
+  fenced: ['cross', 'fail'],
+  failover: ['ring', 'plain'],
+  member: ['ring', 'gossip'],
+  'bad block': ['cross', 'fail'],
+  down: ['cross', 'fail'],
+  up: ['ring', 'ack'],
+};
+
+function eventColor(colors: SceneColors, kind: LocalEventKind): string {
+  switch (EVENT_SHAPES[kind][1]) {
+    case 'redo':
+      return colors.redoStroke;
+    case 'ack':
+      return colors.ackStroke;
+    case 'page':
+      return colors.pageStroke;
+    case 'gossip':
+      return colors.gossipStroke;
+    case 'fail':
+      return colors.failText;
+    case 'plain':
+      return colors.muted;
+  }
+}
+
+/** A run that stands as one pill, and the room that it takes. */
+export interface StreakPill {
+  readonly streak: EventStreak;
+  readonly box: Rect;
+}
+
+/** Draws every run; returns those that became pills. What every write brings about is a notch in its lane. */
+export function drawEventMarks(pen: Pen, layout: SpacetimeLayout): readonly StreakPill[] {
+  const pills: StreakPill[] = [];
+  const notches = layout.events.flatMap(({ event, lane: { y } }) => {
+    const x = layout.xOf(event.atUs);
+    return isRoutineMark(event) ? [x, y - 2.5, x, y + 2.5] : [];
+  });
+  pen.lines('routine', 'mark', notches, { stroke: pen.colors.ghost, width: 1 });
+  if (notches.length === 4 * layout.events.length) return pills;
+  for (const streak of groupEventStreaks(layout)) {
+    const [first] = streak.events;
+    if (first === undefined || isRoutineMark(first)) continue;
+    const opacity = Math.max(...streak.events.map((event) => eventOpacity(layout, event)));
+    pen.withOwner(`e${first.id}`, opacity, () => {
+      const box =
+        streak.events.length >= MIN_PILL_EVENTS ? drawPill(pen, layout, streak, pills) : null;
+      if (box) pills.push({ streak, box });
+      else
+        for (const event of streak.events) drawEventMark(pen, layout, { event, lane: streak.lane });
+    });
+  }
+  return pills;
+}
+
+const PILL_HEIGHT_PX = 20;
+
+/** One pill above the lane, with a bar over the time of the run; null where another one stands. */
+function drawPill(
+  pen: Pen,
+  { xOf }: SpacetimeLayout,
+  { kind, lane: { y }, events }: EventStreak,
+  others: readonly StreakPill[],
+): Rect | null {
+  const { colors } = pen;
+  const [x0, x1] = [xOf(events[0]?.atUs ?? 0), xOf(events.at(-1)?.atUs ?? 0)];
+  const text = `${eventKindLabel(kind)} ×${events.length}`;
+  const w = pen.measure(text, canvasFonts.dense.font) + 14;
+  const box = rect((x0 + x1 - w) / 2, y - 7 - PILL_HEIGHT_PX, w, PILL_HEIGHT_PX);
+  if (others.some((other) => overlaps(other.box, box))) return null;
+  const stroke = eventColor(colors, kind);
+  pen.lines('run', 'mark', [x0, y, Math.max(x1, x0 + 2), y], { stroke, width: 4 });
+  pen.rect('pill', 'chip', box, PILL_HEIGHT_PX / 2, { fill: colors.surface, stroke, width: 1 });
+  const textStyle = { face: 'dense', fill: colors.text, align: 'center' } as const;
+  pen.text('pill text', text, box.x + w / 2, box.y + 14.5, textStyle);
+  return box;
+}
+
+const drawEventMark = (pen: Pen, { xOf }: SpacetimeLayout, { event, lane }: VisibleEvent): void =>
+  drawEventShape(pen, `mark ${event.id}`, event.action, xOf(event.atUs), lane.y);
+
+/** The mark of a deed, centred on a point. */
+function drawEventShape(pen: Pen, name: string, kind: LocalEventKind, x: number, y: number): void {
+  const stroke = eventColor(pen.colors, kind);
+  const line = { stroke, width: 1.5 };
+  switch (EVENT_SHAPES[kind][0]) {
+    case 'dot':
+      pen.circle(name, 'mark', x, y, 2.25, { fill: stroke });
+      break;
+    case 'ring':
+      pen.circle(name, 'mark', x, y, 4, { fill: pen.colors.stage, ...line });
+      break;
+    case 'tick':
+      pen.lines(name, 'mark', [x, y - 4, x, y + 4], line);
+      break;
+    case 'bar':
+      pen.lines(name, 'mark', [x, y - 12, x, y + 12], { stroke, width: 3 });
+      break;
+    case 'cross':
+      pen.lines(name, 'mark', [x - 4, y - 4, x + 4, y + 4, x + 4, y - 4, x - 4, y + 4], {
+        stroke,
+        width: 2.25,
+      });
+      break;
+    case 'notch':
+      pen.poly(name, 'mark', [x - 5, y - 5, x + 5, y - 5, x, y + 3], { fill: stroke }, true);
+      break;
+    case 'diamond':
+      pen.poly(name, 'mark', [x, y - 5, x + 5, y, x, y + 5, x - 5, y], { fill: stroke }, true);
+      break;
+    case 'square':
+      pen.rect(name, 'mark', rect(x - 2.5, y - 2.5, 5, 5), 1, { fill: stroke });
+  }
+}

@@ -1,0 +1,70 @@
+import { clamp, contains, rect } from '../drawing/geometry.ts';
+import type { Pen } from '../drawing/pen.ts';
+import type { HitTarget } from '../drawing/picture.ts';
+import { canvasFonts } from '../theme/fonts.ts';
+import type { StreakPill } from './event-marks.ts';
+import { describeEventStreak, formatTimestampMs } from './message-text.ts';
+import type { SpacetimeLayout } from './spacetime-types.ts';
+
+/** How a run of deeds is called. */
+const streakIdOf = ({ streak }: StreakPill): string => streak.events[0]?.id ?? '';
+
+const PILL_ID_PREFIX = 'pill ';
+
+/** The run that a spot unfolds; null when it is no pill. */
+export const streakIdOfTarget = ({ id }: HitTarget): string | null =>
+  id.startsWith(PILL_ID_PREFIX) ? id.slice(PILL_ID_PREFIX.length) : null;
+
+/** The pill at a place: pressing it tells its deeds one by one. */
+export function hitTestPills(
+  layout: SpacetimeLayout,
+  pills: readonly StreakPill[],
+  px: number,
+  py: number,
+): HitTarget | null {
+  const pill = pills.find(({ box }) => contains(box, { x: px, y: py }));
+  if (pill === undefined || px < layout.leftPx) return null;
+  const hint =
+    layout.options.expandedStreak === streakIdOf(pill) ? 'Click to collapse.' : 'Click to expand.';
+  const name = `${describeEventStreak(layout.view, pill.streak.events)} ${hint}`;
+  return { id: `${PILL_ID_PREFIX}${streakIdOf(pill)}`, name, entity: null, ...pill.box };
+}
+
+const MAX_ROWS = 8;
+const ROW_PX = 17;
+const PAD_PX = 9;
+
+/** The deeds of the opened run on a card beside its pill, oldest first. */
+export function drawExpandedPill(
+  pen: Pen,
+  layout: SpacetimeLayout,
+  pills: readonly StreakPill[],
+): void {
+  const pill = pills.find((each) => streakIdOf(each) === layout.options.expandedStreak);
+  if (pill === undefined) return;
+  const { events } = pill.streak;
+  const rows = events
+    .slice(0, MAX_ROWS)
+    .map(({ atUs, text }) => `${formatTimestampMs(atUs)}  ${text}`);
+  if (events.length > MAX_ROWS) rows.push(`and ${events.length - MAX_ROWS} more`);
+  const maxWidth = layout.widthPx - layout.leftPx - 2 * PAD_PX - 8;
+  const textWidth = Math.min(
+    maxWidth,
+    Math.max(...rows.map((row) => pen.measure(row, canvasFonts.dense.font))),
+  );
+  const [w, h] = [textWidth + 2 * PAD_PX, rows.length * ROW_PX + 2 * PAD_PX - 4];
+  const x = clamp(pill.box.x, layout.leftPx + 4, layout.widthPx - w - 4);
+  const y = clamp(pill.box.y + pill.box.h + 4, 4, Math.max(4, layout.heightPx - h - 4));
+  const { colors } = pen;
+  pen.withOwner('opened', 1, () => {
+    pen.rect('card', 'frame', rect(x, y, w, h), 6, {
+      fill: colors.surface,
+      stroke: colors.lineStrong,
+      width: 1,
+    });
+    rows.forEach((row, i) => {
+      const textStyle = { face: 'dense', fill: colors.text, maxWidth: textWidth } as const;
+      pen.text(`row ${i}`, row, x + PAD_PX, y + PAD_PX + 10 + i * ROW_PX, textStyle);
+    });
+  });
+}

@@ -1,0 +1,92 @@
+import { bisector } from 'd3-array';
+import type { CommitLifecycle } from '../../../analysis/history/commits/commit-tracker.ts';
+import type { ActorLocalEvent, SentMessage } from '../../../analysis/history/messages/message.ts';
+import type { ClusterView } from '../../../sim/aurora/view/view.ts';
+import type { Micros } from '../drawing/view-types.ts';
+import type {
+  FollowedWrite,
+  SegmentRoundTrip,
+  SpacetimeDisplayOptions,
+} from './spacetime-types.ts';
+
+/**
+ * The commit that the picture is about: the one chosen; none where something else is; else the newest that is seen
+ * from its beginning to its safety, else the newest of which anything is seen.
+ */
+export function chooseCommitToFollow(
+  commits: readonly CommitLifecycle[],
+  { group, selected, cursor }: SpacetimeDisplayOptions,
+  selectedMark: ActorLocalEvent | SentMessage | null,
+  { fromUs, toUs }: { readonly fromUs: Micros; readonly toUs: Micros },
+): CommitLifecycle | null {
+  const visible = commits.filter(
+    (commit) =>
+      commit.closedUs <= toUs &&
+      (commit.durableUs ?? commit.interruptedUs ?? toUs) >= fromUs &&
+      (group === 'all' || commit.group === group),
+  );
+  const isFullyVisible = ({ closedUs, durableUs }: CommitLifecycle): boolean =>
+    closedUs >= fromUs && durableUs !== null && durableUs <= toUs;
+  if (selectedMark === null) return visible.findLast(isFullyVisible) ?? visible.at(-1) ?? null;
+  const cursorLsn =
+    cursor && 'action' in selectedMark && selectedMark.action === 'return'
+      ? selectedMark.lsn
+      : null;
+  const id = Number(selected?.id);
+  const isSelected = ({ lsn, txn }: CommitLifecycle): boolean =>
+    lsn === cursorLsn ||
+    (selected?.kind === 'record' && lsn === id) ||
+    (selected?.kind === 'transaction' && txn === id);
+  return visible.findLast(isSelected) ?? null;
+}
+
+const sendTimeBisector = bisector((message: SentMessage) => message.sentUs);
+
+/** The messages by which a commit's record went to each copy and was answered. */
+export function traceFollowedWrite(
+  commit: CommitLifecycle,
+  messages: readonly SentMessage[],
+  { groups }: ClusterView,
+): FollowedWrite {
+  const { lsn, txn, instance, closedUs, acks } = commit;
+  const first = sendTimeBisector.left(messages, closedUs);
+  const laterMessages = messages.slice(first);
+  const segments = groups[commit.group ?? -1]?.segments ?? [];
+  const roundTrips = segments.flatMap(({ id, slot }): readonly SegmentRoundTrip[] => {
+    const receivedAck = acks.find(({ segment }) => segment === id);
+    const ackMessages = laterMessages.filter(
+      ({ kind, from, last }) => kind === 'ack' && from === id && (last ?? 0) >= lsn,
+    );
+    const ack =
+      ackMessages.find(({ dueUs }) => dueUs === receivedAck?.atUs) ?? ackMessages[0] ?? null;
+    const sent = laterMessages.filter(
+      (message) => message.to === id && carriesRecord(message, lsn),
+    );
+    const delivered = sent.find(
+      (each) => each.lost === null && each.dueUs <= (ack?.sentUs ?? each.dueUs),
+    );
+    const redo = delivered ?? sent[0] ?? null;
+    return redo || ack ? [{ redo, ack, slot, role: quorumRoleOf(commit, receivedAck) }] : [];
+  });
+  const reply =
+    laterMessages.find(({ kind, txns }) => kind === 'reply' && txns.includes(txn)) ?? null;
+  const isQuery = ({ kind, from, to }: SentMessage): boolean =>
+    kind === 'query' && from === reply?.to && to === instance;
+  const query = reply && messages.findLast((message, i) => i < first && isQuery(message));
+  return { commit, roundTrips, query: query ?? null, reply };
+}
+
+const carriesRecord = ({ kind, first, last }: SentMessage, lsn: number): boolean =>
+  kind === 'redo' && (first ?? 0) <= lsn && lsn <= (last ?? 0);
+
+function quorumRoleOf(
+  { quorumUs, acks }: CommitLifecycle,
+  receivedAck: CommitLifecycle['acks'][number] | undefined,
+): SegmentRoundTrip['role'] {
+  if (quorumUs === null) return receivedAck ? 'counted' : 'open';
+  if (!receivedAck || receivedAck.atUs > quorumUs) return 'late';
+  if (receivedAck.completesQuorum) return 'decides';
+  // Two may come in one microsecond.
+  const deciding = acks.findIndex(({ completesQuorum }) => completesQuorum);
+  return deciding >= 0 && acks.indexOf(receivedAck) > deciding ? 'late' : 'counted';
+}

@@ -1,0 +1,94 @@
+import type { SentMessage } from '../../../analysis/history/messages/message.ts';
+import { drawGlyph, drawLostMessageMark, glyphColors, MESSAGE_GLYPHS } from '../drawing/glyphs.ts';
+import type { Pen } from '../drawing/pen.ts';
+import { isRoutineMark, messageOpacity } from './emphasis.ts';
+import type { SpacetimeLayout, VisibleMessage } from './spacetime-types.ts';
+
+/** A message in the picture: from where it was sent to where it has come. */
+export interface MessageLine {
+  readonly x0: number;
+  readonly y0: number;
+  readonly x1: number;
+  readonly y1: number;
+  readonly state: 'under way' | 'arrived' | 'lost';
+}
+
+export function messageLineOf(
+  { xOf, options }: SpacetimeLayout,
+  { message, from, to }: VisibleMessage,
+): MessageLine {
+  const { sentUs, dueUs, lost, reach } = message;
+  const [x0, endX] = [xOf(sentUs), xOf(dueUs)];
+  const endY = from.y + (to.y - from.y) * reach;
+  if (dueUs <= options.nowUs)
+    return { x0, y0: from.y, x1: endX, y1: endY, state: lost === null ? 'arrived' : 'lost' };
+  const nowX = xOf(options.nowUs);
+  const progress = endX > x0 ? Math.min(1, (nowX - x0) / (endX - x0)) : 1;
+  return { x0, y0: from.y, x1: nowX, y1: from.y + (endY - from.y) * progress, state: 'under way' };
+}
+
+/** Every message but those of the write that is followed: routine ones without colour, a few strokes for all. */
+export function drawMessageLines(pen: Pen, layout: SpacetimeLayout): void {
+  const { write, cone, selectedMark, options } = layout;
+  const writeMessages = [
+    write?.query,
+    write?.reply,
+    ...(write?.roundTrips.flatMap(({ redo, ack }) => [redo, ack]) ?? []),
+  ];
+  const strokes = { cone: [] as number[], plain: [] as number[], aside: [] as number[] };
+  const highlighted: VisibleMessage[] = [];
+  const others = layout.messages.filter(
+    ({ message }) => !writeMessages.includes(message) || message.lost !== null,
+  );
+  for (const visible of others) {
+    const { message } = visible;
+    if (
+      message === selectedMark ||
+      options.hoveredMarkId === `m${message.order}` ||
+      !isRoutineMark(message)
+    ) {
+      highlighted.push(visible);
+      continue;
+    }
+    const { x0, y0, x1, y1 } = messageLineOf(layout, visible);
+    strokes[cone?.messages.has(message.order) ? 'cone' : strokeGroupOf(visible)].push(
+      x0,
+      y0,
+      x1,
+      y1,
+    );
+  }
+  const { ghost, muted } = pen.colors;
+  pen.lines('aside', 'flight', strokes.aside, { stroke: ghost, width: 1 }, 0.35);
+  pen.lines('plain', 'flight', strokes.plain, { stroke: ghost, width: 1 }, 0.8);
+  pen.lines('cone', 'flight', strokes.cone, { stroke: muted, width: 1 }, 0.8);
+  for (const visible of highlighted)
+    pen.withOwner(`m${visible.message.order}`, messageOpacity(layout, visible), () =>
+      drawMessage(pen, layout, visible),
+    );
+}
+
+/** What goes to replicas, and to the copies of other groups, steps back furthest. */
+const strokeGroupOf = ({ message, from, to }: VisibleMessage): 'plain' | 'aside' =>
+  message.kind === 'stream' || from.kind === 'others' || to.kind === 'others' ? 'aside' : 'plain';
+
+/** A message in its colour, with the shape of its kind at the head. */
+function drawMessage(pen: Pen, layout: SpacetimeLayout, visible: VisibleMessage): void {
+  const { message } = visible;
+  const { x0, y0, x1, y1, state } = messageLineOf(layout, visible);
+  const { stroke } = glyphColors(pen.colors, MESSAGE_GLYPHS[message.kind].color);
+  const style = { stroke, width: 1.5, ...dashOf(message, layout.history.isSlow(message)) };
+  pen.lines('line', 'flight', [x0, y0, x1, y1], style);
+  if (state === 'lost') drawLostMessageMark(pen, x1, y1, 1);
+  else
+    drawGlyph(pen, message.kind, x1, y1, {
+      isUndo: message.undoes > 0 && message.undoes === message.count,
+    });
+  if (message.ignored)
+    pen.circle('unheard', 'mark', x1, y1, 8, { stroke: pen.colors.failText, width: 1.25 });
+}
+
+function dashOf({ kind }: SentMessage, slow: boolean): { readonly dash?: readonly number[] } {
+  if (slow) return { dash: [8, 5] };
+  return MESSAGE_GLYPHS[kind].line === 'dotted' ? { dash: [1.5, 3] } : {};
+}

@@ -1,0 +1,117 @@
+import type { ActorLocalEvent, SentMessage } from '../../../analysis/history/messages/message.ts';
+import type { ClusterView, FlightKind } from '../../../sim/aurora/view/view.ts';
+import { formatCount } from '../../../text/format.ts';
+import { formatLsnRange, formatShortDuration } from '../drawing/quantity-text.ts';
+import type { Micros } from '../drawing/view-types.ts';
+import { eventKindLabel } from './event-labels.ts';
+
+const MESSAGE_KIND_LABELS: Readonly<Record<FlightKind, string>> = {
+  query: 'Statement',
+  reply: 'Reply',
+  redo: 'Redo batch',
+  ack: 'Acknowledgment',
+  stream: 'Redo stream',
+  feedback: 'Replica feedback',
+  'page-request': 'Page request',
+  page: 'Page',
+  refusal: 'Rejection',
+  gossip: 'Gossip',
+  'gossip-fill': 'Gossip fill',
+  recovery: 'Recovery request',
+  'recovery-answer': 'Recovery response',
+  hydration: 'Repair data',
+  backup: 'Backup',
+  heartbeat: 'Heartbeat',
+  order: 'Control message',
+};
+
+export const messageKindLabel = (kind: FlightKind): string => MESSAGE_KIND_LABELS[kind];
+
+type Actors = Pick<ClusterView, 'groups' | 'instances'>;
+
+const SERVICE_NAMES: Readonly<Record<string, string>> = {
+  control: 'the control plane',
+  S3: 'S3',
+  cluster: 'the cluster endpoint',
+  restored: 'the restored volume',
+};
+
+/** An actor as it is called on screen: `PG 0 segment c on B2`, `R1`, `app1`. */
+export function actorDisplayName({ groups, instances }: Actors, actor: string): string {
+  if (actor === 'W' && instances.some(({ id, role }) => id === actor && role === 'writer'))
+    return 'the writer';
+  const [group, member] = actor.split('/');
+  if (member === undefined) return SERVICE_NAMES[actor] ?? actor;
+  const segment = groups[Number(group)]?.segments.find(({ id }) => id === actor);
+  return `PG ${group} segment ${member.split('@')[0]}${segment ? ` on ${segment.host}` : ''}`;
+}
+
+const recordsText = (first: number | null, last: number | null, count: number): string =>
+  first === null || last === null
+    ? formatCount(count, 'record')
+    : `LSN ${formatLsnRange(first, last, count)}`;
+
+/** What a message carries, in words; empty when that says nothing. */
+export function describePayload({ kind, first, last, count, page, label }: SentMessage): string {
+  if (page !== null)
+    return `page ${page}${kind === 'page' && last !== null ? ` as of LSN ${last}` : ''}`;
+
+  if (count > 0) return recordsText(first, last, count);
+  // An ack for a batch names that batch, which can lie beyond a gap and so above the SCL.
+  if (kind === 'ack' || kind === 'gossip') return `SCL ${last}`;
+  if (kind === 'stream') return 'VDL update only';
+  return kind === 'query' || kind === 'reply' || kind === 'feedback' ? '' : label;
+}
+
+export type DeliveryStatus = 'in flight' | 'arrived' | 'slow' | 'ignored' | 'lost';
+
+export function deliveryStatusOf(
+  message: SentMessage,
+  nowUs: Micros,
+  slow: boolean,
+): DeliveryStatus {
+  if (message.dueUs > nowUs) return 'in flight';
+  if (message.lost !== null) return 'lost';
+  if (message.ignored) return 'ignored';
+  return slow ? 'slow' : 'arrived';
+}
+
+/** A moment in milliseconds. */
+export const formatTimestampMs = (us: Micros): string => `${(us / 1_000).toFixed(3)} ms`;
+
+/** A message in a sentence. */
+export function describeMessage(
+  view: Actors,
+  message: SentMessage,
+  nowUs: Micros,
+  slow: boolean,
+): string {
+  const { kind, from, to, sentUs, dueUs, lost } = message;
+  const payload = describePayload(message);
+  const subject = `${MESSAGE_KIND_LABELS[kind]}${payload ? ` (${payload})` : ''}`;
+  const route = `${actorDisplayName(view, from)} to ${actorDisplayName(view, to)}`;
+  const duration = formatShortDuration(dueUs - sentUs);
+  const outcome = {
+    'in flight': 'still in flight',
+    arrived: `took ${duration}`,
+    slow: `took ${duration} (slow)`,
+    ignored: `took ${duration} and was ignored`,
+    lost: `never arrived (${lost})`,
+  }[deliveryStatusOf(message, nowUs, slow)];
+  return `${subject} from ${route}: sent at ${formatTimestampMs(sentUs)}, ${outcome}.`;
+}
+
+/** What somebody did, in a sentence. */
+export const describeLocalEvent = (view: Actors, { actor, text, atUs }: ActorLocalEvent): string =>
+  `At ${formatTimestampMs(atUs)}, ${actorDisplayName(view, actor)} ${text}.`;
+
+/** A run of deeds of one kind. */
+export function describeEventStreak(view: Actors, events: readonly ActorLocalEvent[]): string {
+  const [first] = events;
+  const last = events.at(-1);
+  if (first === undefined || last === undefined) return '';
+  if (events.length === 1) return describeLocalEvent(view, first);
+  const span =
+    last.atUs > first.atUs ? ` within ${formatShortDuration(last.atUs - first.atUs)}` : '';
+  return `${events.length} “${eventKindLabel(first.action)}” events in a row${span}. ${describeLocalEvent(view, last)}`;
+}

@@ -1,0 +1,127 @@
+import { bisector } from 'd3-array';
+import type { ActorLocalEvent } from '../../../analysis/history/messages/message.ts';
+import type { ClusterView } from '../../../sim/aurora/view/view.ts';
+import { clamp } from '../drawing/geometry.ts';
+import { NARROW_VIEWPORT_PX } from '../drawing/layers.ts';
+import type { PictureSize } from '../drawing/picture.ts';
+import type { Micros } from '../drawing/view-types.ts';
+import { findLastMarkForEntity, findMarkById } from './emphasis.ts';
+import { chooseCommitToFollow, traceFollowedWrite } from './followed-write.ts';
+import { type LaneLayout, layoutLanes } from './lanes.ts';
+import type {
+  SpacetimeDisplayOptions,
+  SpacetimeHistory,
+  SpacetimeLayout,
+  VisibleEvent,
+  VisibleMessage,
+} from './spacetime-types.ts';
+import { buildTimeAxis } from './time-axis.ts';
+
+/** What is seen at once when nobody has chosen a scale: a write from its statement to its last answer. */
+const DEFAULT_WINDOW_MS = 2.5;
+export const MIN_PX_PER_MS = 0.5;
+export const MAX_PX_PER_MS = 4_000;
+const TIME_AXIS_HEIGHT_PX = 40;
+/** Free behind the present moment, for what has just arrived. */
+const END_PADDING_PX = 40;
+
+export function planSpacetimeLayout(
+  view: ClusterView,
+  history: SpacetimeHistory,
+  options: SpacetimeDisplayOptions,
+  { widthPx, heightPx }: PictureSize,
+): SpacetimeLayout {
+  const narrow = widthPx < NARROW_VIEWPORT_PX;
+  const leftPx = narrow ? 58 : 92;
+  const bottomPx = heightPx - (narrow ? TIME_AXIS_HEIGHT_PX * 0.65 : TIME_AXIS_HEIGHT_PX);
+  const plotWidthPx = Math.max(2 * END_PADDING_PX, widthPx - leftPx);
+  const lanes = cachedLanes(view, options.group, bottomPx);
+  const pxPerMs = options.pxPerMs ?? (plotWidthPx - END_PADDING_PX) / DEFAULT_WINDOW_MS;
+  const span = { fromUs: historyStartUs(history), toUs: options.nowUs };
+  const axis = buildTimeAxis(history.activePeriods, span, pxPerMs / 1_000, options.collapseIdle);
+  const maxScrollPx = Math.max(0, axis.lengthPx + END_PADDING_PX - plotWidthPx);
+  const scrollPx = clamp(
+    options.endUs === null ? maxScrollPx : axis.pxOf(options.endUs) - plotWidthPx,
+    0,
+    maxScrollPx,
+  );
+  const fromUs = axis.usAt(scrollPx);
+  const toUs = Math.min(options.nowUs, axis.usAt(scrollPx + plotWidthPx));
+  const visible = {
+    messages: visibleMessages(history, lanes, fromUs, toUs),
+    events: visibleEvents(history, lanes, fromUs, toUs),
+  };
+  const selectedMark =
+    findMarkById(visible, options.cursor?.markId ?? null) ??
+    findLastMarkForEntity(visible, options.selected);
+  const commit = chooseCommitToFollow(history.commits, options, selectedMark, { fromUs, toUs });
+  const returnEvent =
+    commit &&
+    history.events.findLast(({ action, lsn }) => action === 'return' && lsn === commit.lsn);
+  const coneApex =
+    findMarkById(visible, options.hoveredMarkId) ??
+    (commit && !options.cursor ? returnEvent : selectedMark);
+  return {
+    ...{ view, history, options, lanes, axis, widthPx, heightPx, leftPx, bottomPx, narrow },
+    ...{ scrollPx, toUs, selectedMark, ...visible },
+    write: commit && traceFollowedWrite(commit, history.messages, view),
+    cone: coneApex ? history.causalConeOf(coneApex) : null,
+    xOf: (us) => leftPx + axis.pxOf(us) - scrollPx,
+  };
+}
+
+/** A picture is drawn with every frame, and its view changes with events only. */
+const laneCache = new WeakMap<ClusterView, { readonly key: string; readonly lanes: LaneLayout }>();
+
+function cachedLanes(
+  view: ClusterView,
+  group: SpacetimeDisplayOptions['group'],
+  heightPx: number,
+): LaneLayout {
+  const key = `${group} ${heightPx}`;
+  const cached = laneCache.get(view);
+  if (cached?.key === key) return cached.lanes;
+  const lanes = layoutLanes(view, group, heightPx);
+  laneCache.set(view, { key, lanes });
+  return lanes;
+}
+
+/** A breath before the first thing that is kept. */
+const historyStartUs = ({ activePeriods }: SpacetimeHistory): Micros =>
+  Math.max(0, (activePeriods[0]?.fromUs ?? 0) - 100);
+
+function visibleMessages(
+  history: SpacetimeHistory,
+  lanes: LaneLayout,
+  fromUs: Micros,
+  toUs: Micros,
+): readonly VisibleMessage[] {
+  const visible: VisibleMessage[] = [];
+  for (const message of history.inFlightBetween(fromUs, toUs)) {
+    if (message.kind === 'heartbeat') continue;
+    const from = lanes.forActor(message.from);
+    const to = lanes.forActor(message.to);
+    if (from && to && from !== to) visible.push({ message, from, to });
+  }
+  return visible;
+}
+
+const eventTimeBisector = bisector((event: ActorLocalEvent) => event.atUs);
+
+function visibleEvents(
+  { events }: SpacetimeHistory,
+  lanes: LaneLayout,
+  fromUs: Micros,
+  toUs: Micros,
+): readonly VisibleEvent[] {
+  const visible: VisibleEvent[] = [];
+  for (let i = eventTimeBisector.left(events, fromUs); i < events.length; i++) {
+    const event = events[i];
+    if (event === undefined || event.atUs > toUs) break;
+    const lane = lanes.forActor(event.actor);
+    // What others do by themselves would only crowd their one lane, but for what concerns everybody.
+    if (lane && (lane.kind !== 'others' || event.action === 'failover'))
+      visible.push({ event, lane });
+  }
+  return visible;
+}

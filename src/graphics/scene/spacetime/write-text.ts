@@ -1,0 +1,89 @@
+import type { ActorLocalEvent, SentMessage } from '../../../analysis/history/messages/message.ts';
+import { spellOrdinal } from '../../../status/components/ordinals.ts';
+import { capitalize, plural, spellCount, spellNumber } from '../../../text/format.ts';
+import { formatShortDuration } from '../drawing/quantity-text.ts';
+import type { Micros } from '../drawing/view-types.ts';
+import { isRoutineMark } from './emphasis.ts';
+import { actorDisplayName, messageKindLabel } from './message-text.ts';
+import type { FollowedWrite, SpacetimeLayout } from './spacetime-types.ts';
+
+/** What the diagram says first: of its write, else of what is chosen, else of the last thing out of the ordinary. */
+export function spacetimeCaption(layout: SpacetimeLayout): string {
+  const { write, selectedMark, events, messages, history } = layout;
+  if (write) return describeWrite(write);
+  const mark = selectedMark ?? events.findLast(({ event }) => !isRoutineMark(event))?.event;
+  if (mark) return describeMark(layout, mark);
+  if (history.activePeriods.length === 0) return 'Nothing has happened yet.';
+  const count = messages.length;
+  return `This time range has ${spellCount(count, 'message')} and no commits on these segments.`;
+}
+
+function describeMark(
+  { view, lanes }: SpacetimeLayout,
+  mark: ActorLocalEvent | SentMessage,
+): string {
+  const nameOf = (actor: string): string => {
+    const lane = lanes.forActor(actor);
+    if (actor === 'W') return 'the writer';
+    return lane?.kind === 'member' ? lane.name : actorDisplayName(view, actor);
+  };
+  if ('action' in mark) return capitalize(`${nameOf(mark.actor)} ${mark.text}.`);
+  return `${messageKindLabel(mark.kind)} from ${nameOf(mark.from)} to ${nameOf(mark.to)}.`;
+}
+
+const formatAckCount = (count: number): string => spellCount(count, 'ack');
+
+function describeWrite({ commit, roundTrips }: FollowedWrite): string {
+  const { quorumUs, durableUs, interruptedUs, acks } = commit;
+  if (interruptedUs !== null) return 'The writer stopped before this write was durable.';
+  if (quorumUs === null && durableUs === null)
+    return `This write is waiting for a write quorum: ${formatAckCount(acks.length)} so far.`;
+  const deciding = acks.findIndex(({ completesQuorum }) => completesQuorum);
+  const count = deciding + 1 || acks.filter(({ atUs }) => atUs <= (quorumUs ?? atUs)).length;
+  if (durableUs === null)
+    return `This write has ${formatAckCount(count)}, but earlier writes are not durable yet.`;
+  if (durableUs !== quorumUs)
+    return `This write had ${formatAckCount(count)}, then waited for earlier writes to be durable.`;
+  if (deciding < 0) return `This write is durable with ${formatAckCount(count)}.`;
+  return `The ${spellOrdinal(count)} ack completed the write quorum.${describeRemainingAcks({ commit, roundTrips }, count)}`;
+}
+
+/** What became of the answers that were not among so many. */
+function describeRemainingAcks(
+  { commit, roundTrips }: Pick<FollowedWrite, 'commit' | 'roundTrips'>,
+  count: number,
+): string {
+  const late = roundTrips.filter(({ role }) => role === 'late');
+  // A copy with a gap answers too, but not for this record.
+  const early = late.filter(({ ack }) => ack?.lost === null && ack.dueUs < (commit.quorumUs ?? 0));
+  if (early.length > 0)
+    return ` ${capitalize(formatAckCount(early.length))} did not count because of a gap.`;
+  if (late.length === 0) return '';
+  if (commit.acks.length === count + late.length)
+    return ` ${capitalize(spellNumber(late.length))} more arrived later.`;
+  return ` The other ${spellNumber(late.length)} ${plural(late.length, 'is', 'are')} not needed.`;
+}
+
+/** Where the time of a safe write went, along the trip that decided; together it is the whole wait. */
+export function commitLatencyBreakdown({
+  commit,
+  roundTrips,
+}: FollowedWrite): readonly (readonly [string, Micros])[] {
+  const { redo, ack } = roundTrips.find(({ role }) => role === 'decides') ?? {};
+  if (!redo || !ack || redo.lost !== null || commit.durableUs === null) return [];
+  const parts = [
+    ['Batching', redo.sentUs - commit.closedUs],
+    ['Network, outbound', redo.dueUs - redo.sentUs],
+    ['Disk write', ack.sentUs - redo.dueUs],
+    ['Network, return', ack.dueUs - ack.sentUs],
+    ['Waiting for earlier writes', commit.durableUs - ack.dueUs],
+  ] as const;
+  return parts.filter(([, us]) => us > 0);
+}
+
+/** How a write stands, in a few words. */
+export function writeStatusLabel({ commit }: FollowedWrite): string {
+  const { durableUs, interruptedUs, closedUs } = commit;
+  if (durableUs !== null) return `durable after ${formatShortDuration(durableUs - closedUs)}`;
+  return interruptedUs === null ? 'not durable yet' : 'writer stopped';
+}

@@ -1,0 +1,47 @@
+import { mixColors as mix } from './color.ts';
+import { isDarkTheme, resolveThemeColors, type Theme } from './palettes.ts';
+import type { ThemeColors } from './tokens.ts';
+
+/** The palette and the in-between tones that only the stage needs. */
+export interface SceneColors extends ThemeColors {
+  readonly dark: boolean;
+  /** A zone: a breath away from the stage. */
+  readonly band: string;
+  readonly bandDown: string;
+  readonly node: string;
+  readonly nodeLine: string;
+  readonly card: string;
+  readonly chipFocus: string;
+  readonly wire: string;
+  readonly tick: string;
+  readonly ghost: string;
+}
+
+function computeSceneColors(theme: Theme): SceneColors {
+  const base = resolveThemeColors(theme);
+  const dark = isDarkTheme(theme);
+  return {
+    ...base,
+    dark,
+    band: dark ? mix(base.stage, base.surface, 0.5) : mix(base.stage, base.raised, 0.62),
+    bandDown: dark ? mix(base.stage, '#000000', 0.28) : mix(base.raised, base.line, 0.3),
+    node: dark ? mix(base.surface, base.stage, 0.18) : base.surface,
+    nodeLine: mix(base.line, base.lineStrong, dark ? 0.12 : 0.25),
+    card: dark ? mix(base.surface, base.raised, 0.55) : base.surface,
+    chipFocus: dark ? mix(base.raised, base.line, 0.28) : mix(base.surface, base.raised, 0.75),
+    wire: mix(base.line, base.lineStrong, dark ? 0.2 : 0.3),
+    tick: mix(base.lineStrong, base.muted, dark ? 0.45 : 0.5),
+    ghost: mix(base.line, base.lineStrong, dark ? 0.55 : 0.5),
+  };
+}
+
+const colorCache = new Map<Theme, SceneColors>();
+
+/** The same object for the same theme, so that it can be compared by identity. */
+export function sceneColors(theme: Theme): SceneColors {
+  const cached = colorCache.get(theme);
+  if (cached) return cached;
+  const computed = computeSceneColors(theme);
+  colorCache.set(theme, computed);
+  return computed;
+}

@@ -1,0 +1,164 @@
+import { describe, expect, it } from 'vitest';
+import { changesPageOwnership } from '../../analysis/history/fleet/page-allocation.ts';
+import { PageOwnerIndex } from '../../analysis/history/fleet/page-owners.ts';
+import { openMysqlTimeline } from '../../scenario/comparison/mirrored.ts';
+import { createTimeline } from '../../scenario/open.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
+import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
+import { bootstrapVolume } from '../../sim/database/volume.ts';
+import type { Micros } from '../../sim/engine/time.ts';
+import { isNoteOfType } from '../../sim/mysql/baseline.testkit.ts';
+import type { BaselineNote, BaselineNoteOf, BaselineNoteType } from '../../sim/mysql/notes.ts';
+import { type SimulatedStep, simulateChapter } from '../steps/simulate-chapter.ts';
+import { VOLUME_GROWTH_CHAPTER } from './s13-volume-growth.ts';
+import { MYSQL_COMPARISON_CHAPTER } from './s14-mysql-comparison.ts';
+
+/** What chapters claim of things that the steps' own conditions cannot ask about. */
+
+/** A walked step by its name. */
+const stepOf = (walked: readonly SimulatedStep[], id: string): SimulatedStep =>
+  walked.find(({ step }) => step.id === id)!;
+
+describe('whose pages are where, in the chapter on growing', () => {
+  const walked = simulateChapter(VOLUME_GROWTH_CHAPTER);
+
+  /** The databases with pages in each group, at the end of a step. */
+  function databasesAfter(id: string): readonly (readonly string[])[] {
+    const { end, view } = stepOf(walked, id);
+    const { config } = end.run.scenario;
+    const timeline = createTimeline(end.run);
+    const placing: AuroraEvent[] = [];
+    while (timeline.position.timeUs < end.at.timeUs) {
+      const event = timeline.stepForward();
+      if (event === null) break;
+      if (changesPageOwnership(event)) placing.push(event);
+    }
+    const owners = new PageOwnerIndex(bootstrapVolume(config.volume, config), config, placing);
+    return view.groups.map((group) =>
+      owners.groupPages(group.id).databases.map(({ database }) => database),
+    );
+  }
+
+  it('both databases have pages in both groups', () => {
+    expect(databasesAfter('mixed')).toEqual([
+      ['shop', 'blog'],
+      ['shop', 'blog'],
+    ]);
+  });
+
+  it('the third takes pages beside theirs', () => {
+    const after = databasesAfter('another');
+    const withBank = after.filter((databases) => databases.includes('bank'));
+    expect(withBank.length).toBeGreaterThan(0);
+    for (const databases of withBank) expect(databases.length).toBeGreaterThan(1);
+  });
+
+  it('and the new group gets pages when the others are full', () => {
+    expect(databasesAfter('fill')[2]?.length).toBeGreaterThan(0);
+  });
+});
+
+describe('what MySQL does, in the chapter that compares', () => {
+  const walked = simulateChapter(MYSQL_COMPARISON_CHAPTER);
+  const told = mirroredNotes(walked.at(-1)!);
+
+  /** What MySQL told during a step. */
+  function during<T extends BaselineNoteType>(id: string, type: T): readonly BaselineNoteOf<T>[] {
+    const { start, end } = stepOf(walked, id);
+    return told.flatMap(({ atUs, note }) =>
+      atUs > start.at.timeUs && atUs <= end.at.timeUs && isNoteOfType(note, type) ? [note] : [],
+    );
+  }
+
+  const waits = (id: string): readonly number[] =>
+    during(id, 'commit-returned').map(({ waitedUs }) => waitedUs);
+
+  it('the same write takes it several times as long, every step after the one before', () => {
+    const [aurora] = auroraWaits(stepOf(walked, 'same'));
+    const [mysql] = waits('same');
+    expect(mysql).toBeGreaterThan(3 * (aurora ?? 0));
+    const onPath = during('same', 'write-done').filter(({ block }) =>
+      ['redo', 'binlog'].includes(block),
+    );
+    expect(onPath.map(({ block }) => block)).toEqual(['redo', 'binlog']);
+    for (const { hops } of onPath) {
+      expect(hops.map(({ step }) => step)).toEqual([
+        'volume',
+        'mirror',
+        'to standby',
+        'standby volume',
+        'standby mirror',
+        'ack',
+      ]);
+      for (const [i, hop] of hops.entries()) if (i > 0) expect(hop.fromUs).toBe(hops[i - 1]?.toUs);
+    }
+  });
+
+  it('it writes pages and their double-write behind, and far more bytes a commit', () => {
+    const writes = during('load', 'write-begun');
+    const kinds = new Set(writes.map(({ block }) => block));
+    for (const kind of ['redo', 'binlog', 'page', 'double-write']) expect(kinds).toContain(kind);
+    const bytes = writes.reduce((sum, write) => sum + write.bytes, 0) / waits('load').length;
+    const { start, end } = stepOf(walked, 'load');
+    const redo = auroraNotes(end.run, start.at.timeUs, end.at.timeUs).reduce(
+      (sum, note) => sum + (note.type === 'batch-sent' ? 6 * note.bytes : 0),
+      0,
+    );
+    expect(bytes).toBeGreaterThan((5 * redo) / auroraWaits(stepOf(walked, 'load')).length);
+  });
+
+  it('a slow disk slows its commits, and those of Aurora hardly', () => {
+    expect(median(waits('slow'))).toBeGreaterThan(1.5 * median(waits('load')));
+    const before = median(auroraWaits(stepOf(walked, 'load')));
+    expect(median(auroraWaits(stepOf(walked, 'slow')))).toBeLessThan(1.2 * before);
+  });
+
+  it('without the zone of its standby it answers nobody', () => {
+    const { start } = stepOf(walked, 'zone');
+    expect(told.some(({ note }) => note.type === 'zone' && note.state === 'down')).toBe(true);
+    // What the standby had confirmed before is still answered.
+    const late = told.filter(
+      ({ atUs, note }) => note.type === 'commit-returned' && atUs > start.at.timeUs + 50_000,
+    );
+    expect(late).toEqual([]);
+  });
+});
+
+interface Told<N> {
+  readonly atUs: Micros;
+  readonly note: N;
+}
+
+/** Everything MySQL tells until the end of a step. */
+function mirroredNotes({ end }: SimulatedStep): readonly Told<BaselineNote>[] {
+  const timeline = openMysqlTimeline(end.run);
+  const told: Told<BaselineNote>[] = [];
+  while ((timeline.nextUs() ?? Number.POSITIVE_INFINITY) <= end.at.timeUs) {
+    const { notes, timeUs } = timeline.stepForward()!;
+    told.push(...notes.map((note) => ({ atUs: timeUs, note })));
+  }
+  return told;
+}
+
+function auroraNotes(
+  run: SimulatedStep['end']['run'],
+  from: Micros,
+  to: Micros,
+): readonly AuroraNote[] {
+  const timeline = createTimeline(run);
+  const told: AuroraNote[] = [];
+  while ((timeline.nextUs() ?? Number.POSITIVE_INFINITY) <= to) {
+    const { notes, timeUs } = timeline.stepForward()!;
+    if (timeUs > from) told.push(...notes);
+  }
+  return told;
+}
+
+/** How long each commit of Aurora waited during a step. */
+const auroraWaits = ({ start, end }: SimulatedStep): readonly number[] =>
+  auroraNotes(end.run, start.at.timeUs, end.at.timeUs).flatMap((note) =>
+    note.type === 'commit-returned' ? [note.waitedUs] : [],
+  );
+
+const median = (values: readonly number[]): number =>
+  values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)] ?? 0;

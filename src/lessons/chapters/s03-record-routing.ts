@@ -1,0 +1,143 @@
+import { insertOrder, insertOrdersInTransaction, USER_SESSION } from '../setup/lesson-acts.ts';
+import { idleClusterOpening } from '../setup/openings.ts';
+import type { Chapter } from '../steps/step.ts';
+
+export const RECORD_ROUTING_CHAPTER: Chapter = {
+  id: 's03',
+  title: 'Where a record goes',
+  minutes: 2,
+  question: 'Which storage nodes receive a redo record, and what decides that?',
+  opening: idleClusterOpening(),
+  corrections: ['3', '4', '5'],
+  steps: [
+    {
+      id: 'one-group',
+      title: 'Six nodes out of 12',
+      intro:
+        'These 12 storage nodes hold four [[protection groups (PGs)|PG]] of six [[segments|segment]] each, so every node serves some groups but not others. Which nodes receive the [[redo records|redo record]] for a row? Write one row and watch where they go.',
+      view: 'cluster',
+      focus: ['group:1'],
+      prediction: {
+        question: 'Which nodes receive this row’s redo records?',
+        choices: [
+          {
+            text: 'All 12; nodes without the page ignore them',
+            feedback:
+              'A broadcast would work, but half of the traffic would be wasted. The writer knows which nodes store each page.',
+          },
+          {
+            text: 'Three, one per Availability Zone',
+            feedback:
+              'Three Availability Zones (AZs) suggest three copies. Aurora keeps two in each, so that it can lose an AZ plus one more node.',
+          },
+          {
+            text: 'Six, two per Availability Zone',
+            correct: true,
+            feedback:
+              'Only the six nodes that hold the page’s protection group receive the records (SIGMOD 2017, §3.2).',
+          },
+        ],
+      },
+      action: { label: 'Write one row', acts: [insertOrder(7, 'tea')], autoplay: true },
+      until: { noted: { type: 'commit-returned' } },
+      hint: 'Press W, then let the simulation run.',
+      outcome:
+        'The writer sent the records directly to the six nodes of PG {group}. A common misconception is that the other nodes receive them too and ignore them. In fact, nothing is sent to those nodes (SIGMOD 2017, §3.2 and §5).',
+      placeholders: {
+        group: { of: { type: 'batch-sent' }, which: 'first', field: 'group', as: 'name' },
+      },
+      claims: [
+        { noted: { type: 'batch-sent', group: 1 } },
+        ...[0, 2, 3].map((group) => ({ not: { noted: { type: 'batch-sent' as const, group } } })),
+        { noted: { type: 'received', segment: '1/f' } },
+      ],
+      presenterNotes: 'Ask the audience to find a node that received nothing, and to explain why.',
+    },
+    {
+      id: 'another-group',
+      title: 'Different page, different nodes',
+      intro:
+        'Now write a row at the other end of the same table. It lands on a different page, which belongs to a different protection group.',
+      view: 'cluster',
+      focus: ['group:0'],
+      action: {
+        label: 'Write a row with a distant key',
+        acts: [insertOrder(2195, 'pot')],
+        autoplay: true,
+      },
+      until: {
+        all: [
+          { any: [0, 2, 3].map((group) => ({ noted: { type: 'batch-sent' as const, group } })) },
+          { noted: { type: 'commit-returned' } },
+        ],
+      },
+      hint: 'Press W until a row lands in a protection group other than PG 1.',
+      outcome:
+        'This time PG {group} received the records. Aurora is often said to send its log to “six storage nodes”. That is true of one protection group, but each group has its own six. A 64 TB volume has 6,400 groups, or 38,400 segments, spread over many nodes (SIGMOD 2018, §4).',
+      placeholders: {
+        group: { of: { type: 'batch-sent' }, which: 'first', field: 'group', as: 'name' },
+      },
+      claims: [
+        { noted: { type: 'batch-sent', group: 0 } },
+        { not: { noted: { type: 'batch-sent', group: 1 } } },
+      ],
+      presenterNotes:
+        'One table spans two protection groups. Storage deals in page numbers, not tables.',
+    },
+    {
+      id: 'the-map',
+      title: 'Mapping pages to groups',
+      intro:
+        'The page number determines the [[protection group|PG]]. Each group holds a fixed range of pages, and a page never moves to another group. In the Fleet view, select two groups in turn, and compare their pages and their nodes.',
+      view: 'fleet',
+      focus: ['group:0', 'group:1'],
+      action: { label: 'Select PG 0, then PG 1', selects: ['group:0', 'group:1'], autoplay: false },
+      until: { selected: ['group'], distinct: 2 },
+      hint: 'Press 4 to open the Fleet view, then click two hexagons in turn.',
+      outcome:
+        'A common misconception is that the query engine chooses the protection group. That engine knows nothing about groups. Below the SQL layer, the writer’s storage driver sorts redo records by page and sends each group its share (SIGMOD 2017, §3.2; SIGMOD 2018, §2.2).',
+      claims: [{ check: 'groups', atLeast: 2 }],
+      presenterNotes:
+        'Ask what the SQL layer would need to know to choose a group. It deals in tables and rows. Pages exist only below it, and the page number determines the group.',
+    },
+    {
+      id: 'two-groups',
+      title: 'One transaction, two groups',
+      intro:
+        'What if one transaction changes pages in two protection groups? Write two rows in a single transaction. Each group receives only its own redo records, and the two groups never communicate.',
+      view: 'cluster',
+      focus: ['group:0', 'group:1'],
+      action: {
+        label: 'Write two rows in one transaction',
+        acts: [
+          insertOrdersInTransaction([
+            [8, 'mug'],
+            [2196, 'rug'],
+          ]),
+        ],
+        autoplay: true,
+      },
+      until: {
+        all: [
+          { noted: { type: 'pgcl', group: 0 } },
+          { noted: { type: 'pgcl', group: 1 } },
+          { noted: { type: 'commit-returned', session: USER_SESSION } },
+        ],
+      },
+      hint: "In the SQL panel, run: BEGIN; INSERT INTO orders VALUES (8, 'mug'); INSERT INTO orders VALUES (2196, 'rug'); COMMIT;",
+      outcome:
+        'Four segments in each group acknowledged, and the commit returned after {waited}. There was no voting and no two-phase commit. Because all records share one order, the writer has only one condition to check, and can check it locally: is everything up to the [[commit record]] durable?',
+      placeholders: {
+        waited: { of: { type: 'commit-returned' }, field: 'waitedUs', as: 'duration' },
+      },
+      claims: [
+        { noted: { type: 'batch-sent', group: 0 } },
+        { noted: { type: 'batch-sent', group: 1 } },
+        { not: { noted: { type: 'batch-sent', group: 2 } } },
+        { not: { noted: { type: 'batch-sent', group: 3 } } },
+      ],
+      presenterNotes:
+        'If the audience knows two-phase commit, ask which component would be the coordinator and what it would have to log.',
+    },
+  ],
+};

@@ -1,0 +1,197 @@
+import { NO_FAILURE_DETECTION } from '../../scenario/demonstrations/demonstration.ts';
+import {
+  dropNextMessageTo,
+  insertOrder,
+  readOneOrder,
+  steadyLoadAct,
+  updateOrder,
+} from '../setup/lesson-acts.ts';
+import { idleClusterOpening } from '../setup/openings.ts';
+import type { Chapter } from '../steps/step.ts';
+
+const COMMIT_RETURNED = { type: 'commit-returned' } as const;
+const ACKED_BY_FOUR = { type: 'acked', copies: 4 } as const;
+
+export const WRITE_QUORUM_CHAPTER: Chapter = {
+  id: 's05',
+  title: 'Four of six',
+  minutes: 3,
+  question: 'How many segments must acknowledge a write before it commits?',
+  opening: idleClusterOpening(NO_FAILURE_DETECTION),
+  corrections: ['1', '12', '21'],
+  steps: [
+    {
+      id: 'count',
+      title: 'Count the acks',
+      intro:
+        'With an Availability Zone (AZ) down, four [[acknowledgments (acks)|acknowledgement]] were enough to commit. Does the writer wait for all six when all six are up? Or would three do, one per AZ? The redo records go to six [[segments|segment]], and each sends an ack once they are on its disk. Watch the hexagon count the acks, and note when the commit returns.',
+      view: 'cluster',
+      focus: ['group:1'],
+      prediction: {
+        question: 'After how many acks does the commit return?',
+        choices: [
+          {
+            text: 'Three, one per AZ',
+            feedback:
+              'This is a common misconception. Three of six is not a majority: after a crash, a writer that could reach only the other three would never find the record. A write needs four (SIGMOD 2017, §2.1).',
+          },
+          {
+            text: 'Four of six',
+            correct: true,
+            feedback:
+              'Any four of the six segments overlap with any three. So whichever three are asked later, at least one has the record.',
+          },
+          {
+            text: 'All six',
+            feedback:
+              'Then every commit would wait for the slowest disk, and a single failed node would stop all writes.',
+          },
+        ],
+      },
+      action: { label: 'Write one row', acts: [insertOrder(7, 'tea')], autoplay: true },
+      until: { noted: COMMIT_RETURNED },
+      hint: 'Press W, then let the simulation run.',
+      outcome:
+        'The fourth ack advanced the [[volume durable LSN (VDL)|VDL]] to the [[commit record]], and the commit returned after {waited}. The writer did not wait for the other two. Four of six is the [[write quorum]] of a [[protection group (PG)|PG]]: the number of segments that must store a record before it is durable.',
+      placeholders: { waited: { of: COMMIT_RETURNED, field: 'waitedUs', as: 'duration' } },
+      claims: [{ noted: ACKED_BY_FOUR }, { not: { noted: { type: 'acked', copies: 5 } } }],
+      presenterNotes:
+        'Take a vote before you run the step. Then point out the two acks that arrive after the commit has returned.',
+    },
+    {
+      id: 'pace',
+      title: 'Commit latency under load',
+      intro:
+        'One commit is a small sample. Have the application write 400 times per second, and look at two measures of commit latency. Half of all commits finish within the [[median|p50]], and 99% finish within the [[99th percentile (p99)|p99]].',
+      view: 'metrics',
+      focus: ['instance:W'],
+      action: { label: 'Start the workload', acts: [steadyLoadAct(400)], autoplay: true },
+      until: { noted: COMMIT_RETURNED, times: 200 },
+      hint: 'Press U to start the workload, then let the simulation run for 200 commits.',
+      outcome:
+        'In this step, median commit latency was {median} and p99 was {most}. To chart both, click “Max latency” in the Inspect tab. A commit waits only for the fourth of six acks, so one or two slow segments should make no difference. Let’s test that.',
+      placeholders: {
+        median: { of: COMMIT_RETURNED, rank: 0.5, field: 'waitedUs' },
+        most: { of: COMMIT_RETURNED, rank: 0.99, field: 'waitedUs' },
+      },
+      claims: [
+        { quantile: 0.5, of: COMMIT_RETURNED, field: 'waitedUs', atMostUs: 1_150 },
+        { quantile: 0.99, of: COMMIT_RETURNED, field: 'waitedUs', atMostUs: 2_000 },
+      ],
+      presenterNotes: 'Write both numbers on the board, to compare with the next step.',
+    },
+    {
+      id: 'slow',
+      title: 'One slow node',
+      intro:
+        'Now make node C1’s disk and network ten times slower. Two of the four protection groups have a segment on that node. Does the median change? Does p99?',
+      view: 'metrics',
+      focus: ['node:C1'],
+      action: {
+        label: 'Slow down node C1',
+        acts: [{ op: 'slow', target: 'C1', on: true }],
+        autoplay: true,
+      },
+      until: {
+        all: [{ noted: { type: 'node', state: 'slow' } }, { noted: COMMIT_RETURNED, times: 200 }],
+      },
+      hint: 'Select node C1 and press Z, then let the simulation run.',
+      outcome:
+        'The median was {median} and p99 was {most}: almost unchanged. A common misconception is that commits are fast because all nodes have the same data at the same time. C1 receives every record late, and it makes no difference. Commits are fast because any four acks form a [[write quorum]] (SIGMOD 2018, §2.3; SIGMOD 2017, §3.2).',
+      placeholders: {
+        median: { of: COMMIT_RETURNED, rank: 0.5, field: 'waitedUs' },
+        most: { of: COMMIT_RETURNED, rank: 0.99, field: 'waitedUs' },
+      },
+      claims: [
+        { check: 'node', id: 'C1', is: 'slow' },
+        { quantile: 0.5, of: COMMIT_RETURNED, field: 'waitedUs', atMostUs: 1_150 },
+        { quantile: 0.99, of: COMMIT_RETURNED, field: 'waitedUs', atMostUs: 2_000 },
+      ],
+      presenterNotes:
+        'Ask what two slow nodes would do, and then three. The quorum hides two slow segments in a protection group, but not three.',
+    },
+    {
+      id: 'three',
+      title: 'Only three acks',
+      intro:
+        'This is a new, idle cluster. Drop the next message to three of PG 1’s six segments, then write a row. Only three segments can acknowledge it. Watch the client.',
+      view: 'cluster',
+      focus: ['group:1'],
+      opening: idleClusterOpening(NO_FAILURE_DETECTION),
+      action: {
+        label: 'Drop three messages and write a row',
+        acts: [...dropNextMessageTo('1/b', '1/d', '1/f'), insertOrder(7, 'tea')],
+        autoplay: true,
+      },
+      until: {
+        all: [
+          { noted: { type: 'drop-armed' }, times: 3 },
+          { noted: { type: 'acked', copies: 3 } },
+          { check: 'waiting', atLeast: 1 },
+        ],
+      },
+      hint: 'Select nodes A4, B4, and C4 in turn, pressing D on each. Then insert order 7 in the SQL panel.',
+      outcome:
+        'The record at LSN {lsn} has only three acks, so it is not durable. Its transaction stays in the [[commit queue]], the writer’s list of commits that are waiting for the [[VDL]]. The write has not failed: the other three segments will get the record from their peers.',
+      placeholders: { lsn: { of: { type: 'acked', copies: 3 }, field: 'lsn', as: 'name' } },
+      claims: [{ not: { noted: ACKED_BY_FOUR } }, { not: { noted: COMMIT_RETURNED } }],
+      presenterNotes:
+        'Keep the simulation paused. The next step must happen before gossip delivers the missing records.',
+    },
+    {
+      id: 'own-four',
+      title: 'Four acks are not always enough',
+      intro:
+        'While that commit is waiting, write a row to PG 0, where no messages are lost. Will this second commit return? Also read a row from the writer, to check whether the writer is blocked.',
+      view: 'cluster',
+      focus: ['group:0', 'group:1'],
+      action: {
+        label: 'Write to PG 0 and read a row',
+        acts: [updateOrder(1500, 'pot'), readOneOrder(1500, 'W')],
+        autoplay: true,
+      },
+      until: {
+        all: [
+          { noted: ACKED_BY_FOUR },
+          { check: 'waiting', atLeast: 2 },
+          { noted: { type: 'replied' } },
+        ],
+      },
+      hint: 'Select the writer and press W until a row lands in another protection group. Then press R.',
+      outcome:
+        'The record at LSN {lsn} has four acks, but its commit waits too. A commit returns only when all earlier records, in every protection group, are durable as well. The writer is not blocked, though: commits are asynchronous, so no thread waits for them, and the read has already returned (SIGMOD 2017, §4.2.2).',
+      placeholders: { lsn: { of: ACKED_BY_FOUR, field: 'lsn', as: 'name' } },
+      claims: [
+        { not: { noted: COMMIT_RETURNED } },
+        { not: { noted: { type: 'vdl' } } },
+        { noted: { type: 'replied', instance: 'W' } },
+      ],
+      presenterNotes:
+        'Diagrams of quorum writes often suggest that four acks are all a commit needs. Ask what could be lost if the second commit had returned and the writer had then crashed.',
+    },
+    {
+      id: 'together',
+      title: 'One VDL for the whole volume',
+      intro:
+        'Run the simulation. The segments of PG 1 will use [[gossip]] to fetch the missing records. Watch the [[VDL]] and the two waiting clients.',
+      view: 'cluster',
+      focus: ['instance:W', 'group:1'],
+      action: { label: 'Run the simulation', autoplay: true },
+      until: { noted: COMMIT_RETURNED, times: 2 },
+      hint: 'Press Space.',
+      outcome:
+        'A fourth segment caught up, the VDL jumped from {from} to {to}, and both commits returned. A common misconception is that replicating the log is what keeps the nodes consistent. Consistency comes from having one writer that assigns every LSN and counts the acks, so the storage nodes never need to run a consensus protocol (SIGMOD 2018, §2.3).',
+      placeholders: {
+        from: { of: { type: 'vdl' }, field: 'from', as: 'name' },
+        to: { of: { type: 'vdl' }, field: 'to', as: 'name' },
+      },
+      claims: [
+        { not: { noted: { type: 'vdl' }, times: 2 } },
+        { noted: { type: 'gossip-filled' } },
+        { not: { check: 'waiting', atLeast: 1 } },
+      ],
+      presenterNotes:
+        'Replication alone does not order anything; the LSNs do. Ask how LSNs could be assigned if there were two writers.',
+    },
+  ],
+};

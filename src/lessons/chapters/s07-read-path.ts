@@ -1,0 +1,198 @@
+import { NO_FAILURE_DETECTION } from '../../scenario/demonstrations/demonstration.ts';
+import {
+  dropNextMessageTo,
+  readOneOrder,
+  readOrderRange,
+  updateEvictAndReread,
+  updateOrder,
+} from '../setup/lesson-acts.ts';
+import { idleClusterOpening } from '../setup/openings.ts';
+import type { Chapter } from '../steps/step.ts';
+
+const COMMIT_RETURNED = { type: 'commit-returned' } as const;
+const PAGE_REQUESTED = { type: 'page-requested' } as const;
+const PAGE_ADMITTED = { type: 'page-admitted' } as const;
+/** The leaf with the orders 1960 to 2010. */
+const UNCACHED_PAGE = 25;
+const PAGE_ANSWERED = { type: 'page-answered', page: UNCACHED_PAGE } as const;
+const PAGE_BASE = { type: 'page-base', page: UNCACHED_PAGE } as const;
+const RECORD_APPLIED = { type: 'record-applied' } as const;
+const PAGE_EVICTED = { type: 'evicted', page: UNCACHED_PAGE } as const;
+
+const OPENING = idleClusterOpening({ ...NO_FAILURE_DETECTION, cachePages: 16, replicas: 0 });
+
+/** The leaf with the orders up to 1050, which the cache begins with. */
+const UPDATED_PAGE = 20;
+const UPDATED_PAGE_EVICTED = { type: 'evicted', page: UPDATED_PAGE } as const;
+const UPDATED_PAGE_ANSWERED = { type: 'page-answered', page: UPDATED_PAGE } as const;
+
+export const READ_PATH_CHAPTER: Chapter = {
+  id: 's07',
+  title: 'Reading without a quorum',
+  minutes: 2,
+  question: 'How many segments does a read contact, and where is the page reconstructed?',
+  opening: OPENING,
+  corrections: ['8', '22'],
+  steps: [
+    {
+      id: 'miss',
+      title: 'A cache miss',
+      intro:
+        'The writer keeps pages in its [[buffer cache]], which holds only 16 here. Most reads are served from that cache. Read order 2000, whose page is not cached. This is a [[cache miss|miss]], so the page must come from storage.',
+      view: 'cluster',
+      focus: ['instance:W', 'group:1'],
+      prediction: {
+        question: 'A write needs four of six segments. How many does a read contact?',
+        choices: [
+          {
+            text: 'One',
+            correct: true,
+            feedback:
+              'The writer knows from the acks which segments are up to date. Any one of those is enough.',
+          },
+          {
+            text: 'Three, to overlap with the write quorum',
+            feedback:
+              'The arithmetic is right, and an instance with no other information would need three. But the writer has tracked every ack, so it knows which segment to ask.',
+          },
+          {
+            text: 'All six, keeping the newest version',
+            feedback:
+              'That would send six pages over the network instead of one. Even an ordinary quorum system needs only three, though in practice it asks about five (SIGMOD 2018, §3).',
+          },
+        ],
+      },
+      action: { label: 'Read order 2000', acts: [readOneOrder(2000, 'W')], autoplay: true },
+      until: { all: [{ noted: PAGE_REQUESTED }, { noted: PAGE_ADMITTED }] },
+      hint: 'Press R until you read a row whose page is not cached.',
+      outcome:
+        'The writer asked only one segment, {segment}, and the page arrived after {waited}. Reads are sometimes said to return immediately, but that is true only of cache hits. This read took a network round trip, plus some work on the storage node (SIGMOD 2017, §4.2.3).',
+      placeholders: {
+        segment: { of: PAGE_REQUESTED, field: 'segment', as: 'name' },
+        waited: { of: PAGE_ADMITTED, field: 'waitedUs', as: 'duration' },
+      },
+      claims: [
+        { noted: { type: 'page-requested', page: UNCACHED_PAGE, hedged: false } },
+        { not: { noted: PAGE_REQUESTED, times: 2 } },
+        { check: 'cached', instance: 'W', page: UNCACHED_PAGE, is: true },
+      ],
+      presenterNotes:
+        'The instance asks a second segment if the first is slower than expected, and occasionally to measure latency (SIGMOD 2018, §3.1). This improves speed; it is not needed for correctness.',
+    },
+    {
+      id: 'change',
+      title: 'Update the row twice',
+      intro:
+        'The page is now in the writer’s buffer cache. Update the row twice. The writer changes the cached page and sends storage the [[redo records|redo record]] for both updates, but never the page itself.',
+      view: 'cluster',
+      focus: ['instance:W', 'segment:1/a'],
+      action: {
+        label: 'Update order 2000 twice',
+        acts: [updateOrder(2000, 'tea'), updateOrder(2000, 'pot')],
+        autoplay: true,
+      },
+      until: { noted: COMMIT_RETURNED, times: 2 },
+      hint: 'Press W twice.',
+      outcome:
+        'Both commits returned. The current page exists only in the writer’s memory. The segments hold an older [[page version]] plus the later redo records. If the cached page is lost, any of them can reconstruct it.',
+      claims: [
+        { check: 'cached', instance: 'W', page: UNCACHED_PAGE, is: true },
+        { not: { noted: { type: 'coalesced', page: UNCACHED_PAGE } } },
+      ],
+      presenterNotes:
+        'Ask how many pages the writer has written so far. Answer: none, and it never will.',
+    },
+    {
+      id: 'evict',
+      title: 'Evict the page',
+      intro:
+        'The buffer cache is full. Read many other rows, so that the modified page is pushed out. A traditional database would write it to disk first. What does Aurora’s writer do?',
+      view: 'cluster',
+      focus: ['instance:W', 'group:1'],
+      action: {
+        label: 'Read orders 1000 to 1900',
+        acts: [readOrderRange(1000, 1900, 'W')],
+        autoplay: true,
+      },
+      until: { any: [{ noted: PAGE_EVICTED }, { noted: { type: 'evicted' }, times: 12 }] },
+      hint: 'Select the writer and press R repeatedly. Each cache miss pushes a page out of the cache.',
+      outcome:
+        'The writer [[evicted|eviction]] a page without writing it anywhere. The only condition is that every change to the page is durable. Its last change had LSN {lsn} and the [[volume durable LSN (VDL)|VDL]] was {vdl}, so storage can reconstruct the page.',
+      placeholders: {
+        lsn: { of: { type: 'evicted' }, field: 'lsn', as: 'name' },
+        vdl: { of: { type: 'evicted' }, field: 'vdl', as: 'name' },
+      },
+      claims: [
+        { noted: PAGE_EVICTED },
+        { not: { noted: { type: 'batch-sent' } } },
+        { check: 'cached', instance: 'W', page: UNCACHED_PAGE, is: false },
+      ],
+      presenterNotes:
+        'The eviction rule is: page LSN at or below the VDL. Chapter 16 breaks it on purpose.',
+    },
+    {
+      id: 'rebuild',
+      title: 'Old version plus redo records',
+      intro:
+        'The page that holds order 2000 is no longer cached. Read that order again. The request includes a [[read point]], which is the [[VDL]] at the time of the read. In the Space-time view, time runs to the right and each slanted line is a message. Watch the segment that receives the request.',
+      view: 'spacetime',
+      focus: ['segment:1/a'],
+      action: {
+        label: 'Read order 2000 again',
+        acts: [readOneOrder(2000, 'W')],
+        autoplay: true,
+      },
+      until: {
+        all: [{ noted: RECORD_APPLIED }, { noted: { ...PAGE_ADMITTED, page: UNCACHED_PAGE } }],
+      },
+      hint: 'Read order 2000 in the SQL panel, then let the simulation run.',
+      outcome:
+        'Segment {segment} took its page version from LSN {base}, applied {applied} later redo records up to read point {point}, and returned the page. A common misconception is that the database instance reads the log and reconstructs the page. The storage node does that, and no log is sent back (SIGMOD 2017, §3.2).',
+      placeholders: {
+        segment: { of: PAGE_ANSWERED, field: 'segment', as: 'name' },
+        base: { of: PAGE_BASE, field: 'lsn', as: 'name' },
+        applied: { of: PAGE_ANSWERED, field: 'applied', as: 'number' },
+        point: { of: PAGE_ANSWERED, field: 'readPoint', as: 'name' },
+      },
+      claims: [
+        { noted: { ...RECORD_APPLIED, page: UNCACHED_PAGE }, times: 2 },
+        { not: { noted: { type: 'coalesced', page: UNCACHED_PAGE } } },
+        { check: 'cached', instance: 'W', page: UNCACHED_PAGE, is: true },
+      ],
+      presenterNotes:
+        'The old version stays in place, and new versions are stored next to it. Aurora has no equivalent of flushing dirty pages.',
+    },
+    {
+      id: 'behind',
+      title: 'Reads avoid stale segments',
+      intro:
+        'The cluster has been reset. The nearest segments that hold order 1000 are on A3 and A4, in the writer’s own Availability Zone (AZ). Make both of them miss an update to that row. Then evict its page and read the row again before they catch up. Which segment does the writer ask?',
+      view: 'spacetime',
+      focus: ['segment:1/a', 'segment:1/b'],
+      opening: OPENING,
+      action: {
+        label: 'Drop two messages, update, evict, and read',
+        acts: [...dropNextMessageTo('1/a', '1/b'), updateEvictAndReread(1000, 'jar', 1200, 1990)],
+        autoplay: true,
+      },
+      until: {
+        all: [
+          { noted: { type: 'drop-armed' }, times: 2 },
+          { noted: UPDATED_PAGE_EVICTED },
+          { noted: UPDATED_PAGE_ANSWERED },
+        ],
+      },
+      hint: 'Press D on nodes A3 and A4. Then, in the SQL panel, update order 1000, read other rows to evict its page, and read it again.',
+      outcome:
+        'The writer asked segment {segment}, in another AZ: farther away, but up to date. It knew from the [[acks|acknowledgement]] which segments were behind. This bookkeeping is why a normal read needs no quorum. Only after a crash, when the bookkeeping is lost, must the writer ask a [[read quorum]] of three.',
+      placeholders: { segment: { of: UPDATED_PAGE_ANSWERED, field: 'segment', as: 'name' } },
+      claims: [
+        { not: { noted: { ...UPDATED_PAGE_ANSWERED, segment: '1/a' } } },
+        { not: { noted: { ...UPDATED_PAGE_ANSWERED, segment: '1/b' } } },
+        { not: { noted: { type: 'page-refused' } } },
+      ],
+      presenterNotes:
+        'Chapter 11 shows what happens when the writer crashes and loses this bookkeeping.',
+    },
+  ],
+};

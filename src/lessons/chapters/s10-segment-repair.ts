@@ -1,0 +1,212 @@
+import { QUESTION_TITLES } from '../../scenario/question-titles.ts';
+import { insertOrder } from '../setup/lesson-acts.ts';
+import { idleClusterOpening } from '../setup/openings.ts';
+import type { Chapter } from '../steps/step.ts';
+
+/** One group, and in each zone a third node for a copy that needs another place. */
+const ONE_GROUP_CONFIG = {
+  groups: 1,
+  maxGroups: 1,
+  pagesPerGroup: 31,
+  hostsPerZone: 3,
+  replicas: 1,
+};
+
+export const SEGMENT_REPAIR_CHAPTER: Chapter = {
+  id: 's10',
+  title: 'Repairing a segment',
+  minutes: 3,
+  question: QUESTION_TITLES.repair,
+  opening: idleClusterOpening(ONE_GROUP_CONFIG),
+  corrections: [],
+  steps: [
+    {
+      id: 'lose',
+      title: 'Destroy a node',
+      intro:
+        'A crashed [[storage node|node]] usually comes back with its disk intact, but some never do. This volume has one [[protection group (PG)|PG]], stored as six copies called [[segments|segment]], and node B2 holds one of them. Destroy B2 and its disk. Does a repair start?',
+      view: 'cluster',
+      focus: ['node:B2', 'group:0'],
+      action: { label: 'Destroy node B2', acts: [{ op: 'lose', target: 'B2' }], autoplay: true },
+      until: { check: 'healthy', group: 0, copies: 5 },
+      hint: 'Select node B2, press M for its actions, and choose “Destroy B2”.',
+      outcome:
+        'Not yet. Five segments remain, one more than the [[write quorum]]. A node that stops responding may come back, so Aurora waits briefly before replacing its segments.',
+      claims: [
+        { check: 'node', id: 'B2', is: 'lost' },
+        { check: 'healthy', group: 0, copies: 5 },
+        { check: 'writes', group: 0, are: 'possible' },
+        { not: { noted: { type: 'suspected' } } },
+      ],
+      presenterNotes:
+        'Ask which component should detect the failure, and how. The writer notices a missing ack only when it writes, so something else must also monitor the nodes.',
+    },
+    {
+      id: 'suspect',
+      title: 'Detecting the failure',
+      intro:
+        'Write one row and let the simulation run. Five segments acknowledge it, but the sixth does not. A segment becomes suspect when the writer stops getting its acks, or when a monitoring agent cannot reach its node (SIGMOD 2018, §4.1). The [[control plane]], which tracks the members of every protection group, then picks a replacement node in the same Availability Zone.',
+      view: 'cluster',
+      focus: ['group:0'],
+      action: { label: 'Write one row', acts: [insertOrder(7, 'tea')], autoplay: true },
+      until: {
+        all: [
+          { noted: { type: 'membership', step: 'added' } },
+          { check: 'write sets', group: 0, count: 2 },
+        ],
+      },
+      hint: 'Press W, then let the simulation run for about one simulated second.',
+      outcome:
+        'The row committed immediately. The segment was marked suspect {silence} after the write, and a new, empty segment was created on node B3. This raised the [[membership epoch]], the version number of the group’s member list. Segments reject requests that are based on an older list.',
+      placeholders: {
+        silence: { from: { type: 'batch-sent' }, to: { type: 'suspected' } },
+      },
+      claims: [
+        { noted: { type: 'commit-returned' } },
+        { noted: { type: 'suspected', group: 0 } },
+        { noted: { type: 'host-chosen', segment: '0/g@B3' } },
+        { noted: { type: 'membership', epoch: 2, step: 'added' } },
+        { not: { noted: { type: 'hydrated' } } },
+      ],
+      presenterNotes:
+        'The one-second timeout is Redoscope’s choice; the papers give no figure. A suspect segment may turn out to be healthy.',
+    },
+    {
+      id: 'both',
+      title: 'Two memberships at once',
+      intro:
+        'The new segment is empty, and the suspect one may still come back. So during this [[membership change|quorum set]], two member lists are in force: the old six and the new six, which differ in one segment. Write a row while both apply.',
+      view: 'cluster',
+      focus: ['group:0'],
+      prediction: {
+        question: 'What does a write need while the new segment is being filled?',
+        choices: [
+          {
+            text: 'Four of the old six, as before',
+            feedback:
+              'Then only three of the new six might have the write, which would be too few once the old list is dropped.',
+          },
+          {
+            text: 'Four of the old six and four of the new six',
+            correct: true,
+            feedback:
+              'Whichever list is kept in the end, it has every write. Any four of the five segments on both lists satisfy both quorums.',
+          },
+          {
+            text: 'It has to wait until the repair is done',
+            feedback:
+              'Then every repair would stop the database. In Aurora, writes never wait for a membership change.',
+          },
+        ],
+      },
+      action: {
+        label: 'Write another row',
+        acts: [insertOrder(8, 'milk')],
+        autoplay: true,
+      },
+      until: { noted: { type: 'commit-returned' } },
+      hint: 'Press W while the new segment is still being filled.',
+      outcome:
+        'The commit returned after {waited}, with four acks from the old list and four from the new one. A rule that combines quorums like this is called a [[quorum set]]. The new segment does not count toward a [[read quorum]] yet, because it lacks the older records.',
+      placeholders: {
+        waited: { of: { type: 'commit-returned' }, field: 'waitedUs', as: 'duration' },
+      },
+      claims: [
+        { not: { noted: { type: 'hydrated' } } },
+        { not: { noted: { type: 'membership' } } },
+        { check: 'write sets', group: 0, count: 2 },
+      ],
+      presenterNotes:
+        'Point to the two hexagons joined by “and”: there is one for each member list, and each must reach four. Excluding the empty segment from read quorums is Redoscope’s rule. The paper’s quorum set includes it, and chapter 19 shows why that is unsafe.',
+    },
+    {
+      id: 'filled',
+      title: 'Filling the new segment',
+      intro:
+        'The new segment copies its data from its peers, a process called [[hydration]]. It first copies up to 10 GB of pages, then the redo records that were written in the meantime. Run the simulation. When is the old member list dropped?',
+      view: 'fleet',
+      focus: ['node:B3', 'group:0'],
+      action: { label: 'Run the simulation', autoplay: true },
+      until: {
+        all: [
+          { check: 'write sets', group: 0, count: 1 },
+          { check: 'healthy', group: 0, copies: 6 },
+        ],
+      },
+      hint: 'Press Space. “Skip idle time” shortens the wait.',
+      outcome:
+        'Once the new segment had caught up, it counted toward read quorums too, and a second membership change dropped the old list. Hydration took {took} at the copy speed set for this run. The paper estimates about 10 seconds for 10 GB over a 10 Gbps link (SIGMOD 2017, §2.2).',
+      placeholders: { took: { from: { type: 'copied' }, to: { type: 'hydrated' } } },
+      claims: [
+        { noted: { type: 'hydrated', group: 0 } },
+        { noted: { type: 'membership', epoch: 3, step: 'forward' } },
+        { check: 'healthy', group: 0, copies: 6 },
+      ],
+      presenterNotes:
+        'Fast repair is what makes the data durable. To lose a read quorum, a second segment and an AZ that contains neither segment would have to fail within these few seconds (SIGMOD 2017, §2.2).',
+    },
+    {
+      id: 'again',
+      title: 'A node that only crashes',
+      intro:
+        'This time the node crashes but keeps its disk. Kill node C2 and write a row. Will its segment be replaced anyway?',
+      view: 'cluster',
+      focus: ['node:C2', 'group:0'],
+      action: {
+        label: 'Kill node C2 and write one row',
+        acts: [{ op: 'crash', target: 'C2' }, insertOrder(9, 'salt')],
+        autoplay: true,
+      },
+      until: {
+        all: [
+          { noted: { type: 'membership', step: 'added' } },
+          { check: 'write sets', group: 0, count: 2 },
+        ],
+      },
+      hint: 'Select node C2 and press X. Then press W and let the simulation run.',
+      outcome:
+        'Yes. The writer stopped getting acks from C2, and there is no way to tell whether it will come back. Its segment was marked suspect, and a replacement was added on node C3. Two member lists are in force again while the new segment hydrates. This time, though, everything that C2 acknowledged is still on its disk.',
+      claims: [
+        { noted: { type: 'commit-returned' } },
+        { noted: { type: 'suspected', by: 'W' } },
+        { noted: { type: 'host-chosen', segment: '0/h@C3' } },
+        { check: 'write sets', group: 0, count: 2 },
+        { check: 'node', id: 'C2', is: 'down' },
+        { check: 'writes', group: 0, are: 'possible' },
+        { not: { noted: { type: 'hydrated' } } },
+      ],
+      presenterNotes:
+        'Ask what should happen if C2 comes back now, when the new segment is half full.',
+    },
+    {
+      id: 'back',
+      title: 'The old segment returns',
+      intro:
+        'Restart node C2 before [[hydration]] finishes. C2 lacks only the records written while it was down, and it gets those from its peers by [[gossip]]. Which segment is kept, the old one or the new one?',
+      view: 'cluster',
+      focus: ['node:C2', 'group:0'],
+      action: {
+        label: 'Restart node C2',
+        acts: [{ op: 'restore', target: 'C2' }],
+        autoplay: true,
+      },
+      until: {
+        all: [
+          { noted: { type: 'membership', step: 'back' } },
+          { check: 'write sets', group: 0, count: 1 },
+        ],
+      },
+      hint: 'Select node C2 and press X before the new segment is full. Then let the simulation run.',
+      outcome:
+        'The old segment is kept, and the half-filled one is discarded. A [[membership change|quorum set]] is reversible, because the old member list stays in force throughout. Wrongly suspecting a node wastes some copying, but never delays a commit.',
+      claims: [
+        { not: { noted: { type: 'hydrated' } } },
+        { noted: { type: 'gossip-filled', segment: '0/f' } },
+        { check: 'node', id: 'C2', is: 'up' },
+        { check: 'writes', group: 0, are: 'possible' },
+      ],
+      presenterNotes:
+        'Compare this with a design that first declares a node dead and then moves its data. There, a wrong decision is expensive.',
+    },
+  ],
+};

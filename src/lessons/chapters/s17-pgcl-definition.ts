@@ -1,0 +1,169 @@
+import { IDLE_CONFIG } from '../../scenario/demonstrations/base-config.ts';
+import { WRITE_DEMO_SCRIPTS } from '../../scenario/demonstrations/demonstrations-writes.ts';
+import type { PositionedRun } from '../../scenario/preset-run.ts';
+import type { MutationName } from '../../sim/aurora/settings/mutations.ts';
+import { hostIds } from '../../sim/aurora/volume/topology.ts';
+import { crashAllActs } from '../setup/lesson-acts.ts';
+import { openingWithTimedActs } from '../setup/openings.ts';
+import type { Chapter } from '../steps/step.ts';
+
+const HOSTS_PER_ZONE = 4;
+/** The figure's record 104. */
+const FIGURE_RECORD_104_LSN = 1005;
+/** By then the first five records of the figure were sent; the others come later. */
+const FIRST_FIVE_RECORDS_SENT_MS = 14;
+
+/** Figure 3 up to its record 104, with nodes that cannot gossip: the holes stay as they are drawn. */
+function figure3Opening(mutations: readonly MutationName[]): PositionedRun {
+  const script = WRITE_DEMO_SCRIPTS.find(({ id }) => id === 'figure-3');
+  const hosts = hostIds(HOSTS_PER_ZONE);
+  const isolateNodes = { op: 'partition', from: hosts, to: hosts, on: true } as const;
+  const figureActs = (script?.acts ?? []).filter(([ms]) => ms < FIRST_FIVE_RECORDS_SENT_MS);
+  return openingWithTimedActs(
+    { ...script?.config?.(IDLE_CONFIG), mutations },
+    [[0.5, isolateNodes], ...figureActs],
+    0.8,
+  );
+}
+
+/** The writer and half of group 2 go down; the writer comes back. */
+const crashAndRestartWriter = [
+  ...crashAllActs(['W', 'A1', 'A2', 'C2']),
+  { op: 'restore', target: 'W' } as const,
+] as const;
+
+export const PGCL_DEFINITION_CHAPTER: Chapter = {
+  id: 's17',
+  title: 'Figure 3 versus the text',
+  minutes: 3,
+  question: 'Does a record that is stored after a gap count toward the write quorum?',
+  opening: figure3Opening(['per-record-with-max-scl']),
+  corrections: [],
+  steps: [
+    {
+      id: 'drawn',
+      title: 'The figure as drawn',
+      intro:
+        'Figure 3 of SIGMOD 2018 shows which [[segments|segment]] have which records, and this run reproduces its gaps. The figure counts each record separately: four [[acks|acknowledgement]] make it durable. Here, [[protection group (PG)|PG]] 2 has LSNs 1001, 1003, and 1005, which are 100, 102, and 104 in the figure. Nodes A2 and B2 never receive 1003, and B1 and C1 never receive 1005.',
+      view: 'log',
+      focus: ['group:2'],
+      prediction: {
+        question:
+          'PG 2 is on A1, A2, B1, B2, C1, and C2. Up to which LSN are four of them complete, with no gap?',
+        choices: [
+          {
+            text: 'LSN 1005',
+            feedback:
+              'Four segments have 1005, and the paper’s figure counts that as enough. But two of those lack 1003, so they hold 1005 after a gap.',
+          },
+          {
+            text: 'LSN 1003',
+            correct: true,
+            feedback:
+              'A1, B1, C1, and C2 are all complete up to at least 1003. This is how the paper’s definition counts (SIGMOD 2018, §2.3).',
+          },
+          {
+            text: 'LSN 1001',
+            feedback:
+              'All six segments are complete up to 1001. But four are enough, and four have 1003 as well.',
+          },
+        ],
+      },
+      action: { label: 'Run the figure’s writes', autoplay: true },
+      until: { noted: { type: 'commit-returned', lsn: FIGURE_RECORD_104_LSN } },
+      hint: 'Press Space, or step with the period key (.), until LSN 1005 is durable.',
+      outcome:
+        'LSN 1005 got its fourth ack, so it became PG 2’s [[protection group complete LSN (PGCL)|PGCL]], the point up to which the group counts as durable. The commit returned after {waited}. The paper reads its figure the same way, giving a PGCL of 104 (§2.3). But two of those four segments, on A2 and B2, hold the record after a gap.',
+      placeholders: {
+        waited: {
+          of: { type: 'commit-returned', lsn: FIGURE_RECORD_104_LSN },
+          field: 'waitedUs',
+          as: 'duration',
+        },
+      },
+      claims: [
+        { noted: { type: 'pgcl', group: 2, to: FIGURE_RECORD_104_LSN } },
+        { check: 'gap', segment: '2/b', open: true },
+        { check: 'gap', segment: '2/d', open: true },
+      ],
+      presenterNotes:
+        'In the Log view, go through PG 2’s segments one by one, and have the audience call out each SCL.',
+    },
+    {
+      id: 'lost',
+      title: 'Recover using SCLs',
+      intro:
+        'Now the writer and nodes A1, A2, and C2 crash. Three segments of PG 2 remain, which is enough for [[crash recovery|recovery]]. In this run, recovery asks each for its [[segment complete LSN (SCL)|SCL]] and takes the highest. So commits counted individual records, but recovery counts only gap-free logs. Are the two rules compatible?',
+      view: 'log',
+      focus: ['group:2', 'node:B2'],
+      action: {
+        label: 'Kill all four, then restart the writer',
+        acts: crashAndRestartWriter,
+        autoplay: true,
+      },
+      until: { violated: 'I13' },
+      hint: 'Kill W, A1, A2, and C2 by pressing X on each. Then restart W.',
+      outcome:
+        'No. B1 and C1 reported an SCL of 1003, and B2 reported 1001. B2 does hold 1005, after its gap, but recovery did not ask about that and truncated the record. A client had already been told “committed”. The checker reports a violation of [[invariant]] I13: acknowledged commits must survive recovery.',
+      claims: [
+        { noted: { type: 'recovery-points', annulled: 1 } },
+        { noted: { type: 'recovery-answered', segment: '2/c', scl: 1003 } },
+        { noted: { type: 'recovery-answered', segment: '2/e', scl: 1003 } },
+        { noted: { type: 'recovery-answered', segment: '2/d', scl: 1001 } },
+      ],
+      presenterNotes:
+        'Let the audience find the lost record in the picture before the checker reports it.',
+    },
+    {
+      id: 'text',
+      title: 'The rule as defined',
+      intro:
+        'The paper’s text defines a different rule: the [[PGCL]] is the highest LSN that the [[SCLs|SCL]] of four segments have reached. This run has the same records and gaps, but uses that rule. Will the commit at LSN 1005 return?',
+      view: 'log',
+      focus: ['group:2'],
+      opening: figure3Opening([]),
+      action: { label: 'Run the figure’s writes again', autoplay: true },
+      until: {
+        all: [
+          { noted: { type: 'pgcl', group: 2, to: 1003 } },
+          { check: 'gap', segment: '2/b', open: true },
+          { check: 'gap', segment: '2/d', open: true },
+          { check: 'clock', atLeastUs: 16_000 },
+        ],
+      },
+      hint: 'Press Space, or step with the period key (.), until no messages are in flight.',
+      outcome:
+        'No. Four segments have LSN 1005, but its commit waits for gossip to fill a gap. PG 2’s PGCL is 1003, and the [[volume complete LSN (VCL)|VCL]] is 1004. In the figure’s numbering these are 102 and 103, whereas the paper gives 104 for both.',
+      claims: [
+        { noted: { type: 'vcl', to: 1004 } },
+        { not: { noted: { type: 'commit-returned', lsn: FIGURE_RECORD_104_LSN } } },
+        { noted: { type: 'commit-returned', lsn: 1004 } },
+      ],
+      presenterNotes:
+        'Either way of counting can be made safe. The bug comes from mixing them: committing by individual records but recovering by SCLs.',
+    },
+    {
+      id: 'kept',
+      title: 'The same crash',
+      intro:
+        'Now the same nodes crash. Any three of the six segments include one of the four that were complete, so the highest [[SCL]] reported is never below an acknowledged commit. Redoscope’s recovery also merges the individual records that the three segments hold, which can only preserve more of the log.',
+      view: 'log',
+      focus: ['group:2'],
+      action: {
+        label: 'Kill all four, then restart the writer',
+        acts: crashAndRestartWriter,
+        autoplay: true,
+      },
+      until: { noted: { type: 'recovery-points' } },
+      hint: 'Kill W, A1, A2, and C2 by pressing X on each. Then restart W.',
+      outcome:
+        'No acknowledged commit is lost. Recovery even keeps LSN 1005, because together the three segments have every record up to it. It waits for a fourth segment before opening the volume. An unacknowledged commit may survive a crash; an acknowledged commit must.',
+      claims: [
+        { not: { violated: 'I13' } },
+        { noted: { type: 'recovery-points', vdl: FIGURE_RECORD_104_LSN, annulled: 0 } },
+      ],
+      presenterNotes:
+        'A client that gets no reply to a commit does not know the outcome. Ask what it should do.',
+    },
+  ],
+};

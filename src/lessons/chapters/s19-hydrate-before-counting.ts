@@ -1,0 +1,198 @@
+import { NO_FAILURE_DETECTION } from '../../scenario/demonstrations/demonstration.ts';
+import type { MutationName } from '../../sim/aurora/settings/mutations.ts';
+import { crashAllActs, insertOrder, partitionActs } from '../setup/lesson-acts.ts';
+import { openingWithTimedActs, type TimedActs } from '../setup/openings.ts';
+import type { Chapter } from '../steps/step.ts';
+
+/** Two sides of a network: the writer with four of six copies, and two copies with a spare node. */
+const WRITER_SIDE = ['W', 'A1', 'A2', 'B1', 'C2'];
+const ISOLATED_SIDE = ['B2', 'C1', 'C3'];
+const NEW_SEGMENT = '0/g@C3';
+
+/** One group on two of three nodes a zone; a copy is made in less than 100 ms. */
+const partitionedOpening = (
+  mutations: readonly MutationName[],
+  extraActs: TimedActs = [],
+  atMs = 1.5,
+) =>
+  openingWithTimedActs(
+    {
+      ...NO_FAILURE_DETECTION,
+      replicas: 0,
+      groups: 1,
+      maxGroups: 1,
+      pagesPerGroup: 31,
+      hostsPerZone: 3,
+      copyMbps: 1_000_000,
+      backupEveryUs: 0,
+      scrubEveryUs: 0,
+      mutations,
+    },
+    [...partitionActs(WRITER_SIDE, ISOLATED_SIDE).map((act) => [1, act] as const), ...extraActs],
+    atMs,
+  );
+
+const replaceSegment = { op: 'replace', target: '0/f', reason: 'suspected' } as const;
+
+/** The left side loses its power, the network is whole again, and the writer starts. */
+const crashWriterSideAndRecover = [
+  ...crashAllActs(WRITER_SIDE),
+  ...partitionActs(WRITER_SIDE, ISOLATED_SIDE, false),
+  { op: 'restore', target: 'W' } as const,
+];
+
+export const HYDRATE_BEFORE_COUNTING_CHAPTER: Chapter = {
+  id: 's19',
+  title: 'Hydrate before counting',
+  minutes: 4,
+  question: 'When can a new segment count toward a read quorum?',
+  opening: partitionedOpening(['count-empty-member']),
+  corrections: [],
+  steps: [
+    {
+      id: 'write',
+      title: 'Four segments have the row',
+      intro:
+        'The network is partitioned. The writer can reach nodes A1, A2, B1, and C2. Nodes B2 and C1 are on the other side, along with the spare node C3. Four of six [[segments|segment]] are still a [[write quorum]], so write a row.',
+      view: 'cluster',
+      focus: ['group:0', 'node:B2', 'node:C1'],
+      action: { label: 'Write one row', acts: [insertOrder(7, 'tea')], autoplay: true },
+      until: { noted: { type: 'commit-returned' } },
+      hint: 'Press W, then let the simulation run.',
+      outcome:
+        'The commit returned after {waited}, with four acks. Nodes B2 and C1 did not receive the row, and cannot get it while the network is partitioned.',
+      placeholders: {
+        waited: { of: { type: 'commit-returned' }, field: 'waitedUs', as: 'duration' },
+      },
+      claims: [
+        { noted: { type: 'acked', copies: 4 } },
+        { noted: { type: 'persisted', segment: '0/f' } },
+        { not: { noted: { type: 'persisted', segment: '0/d' } } },
+        { not: { noted: { type: 'persisted', segment: '0/e' } } },
+      ],
+      presenterNotes: 'Write the names of the four nodes on the board. You will need them shortly.',
+    },
+    {
+      id: 'join',
+      title: 'A new segment joins',
+      intro:
+        'The segment on C2 is marked suspect, and a new one on C3 will replace it. During such a change, the paper’s [[quorum set]] for reads is three of the old six or three of the new six (SIGMOD 2018, §4.1). In this run, recovery takes that literally: the new segment counts toward a [[read quorum]] immediately.',
+      view: 'cluster',
+      focus: ['node:C3', 'node:C2', 'group:0'],
+      prediction: {
+        question: 'When is it safe for recovery to count the new segment’s reply?',
+        choices: [
+          {
+            text: 'As soon as it is a member',
+            feedback:
+              'That is what the quorum set says, taken literally. But then one of the three segments may be empty.',
+          },
+          {
+            text: 'Once it has everything that was durable when it joined',
+            correct: true,
+            feedback:
+              'Then it can stand in for the segment that it replaces, and any three of six again include every durable record.',
+          },
+          {
+            text: 'Once its pages have been copied',
+            feedback:
+              'If the source segment lacks the row, the copied pages lack it too. What matters is how far the new segment’s log is complete.',
+          },
+        ],
+      },
+      action: { label: 'Replace the segment on C2', acts: [replaceSegment], autoplay: true },
+      until: {
+        all: [
+          { violated: 'I29' },
+          { noted: { type: 'segment-state', segment: NEW_SEGMENT, state: 'complete' } },
+        ],
+      },
+      hint: 'Select node C2, press M for its actions, and choose “Replace C2 (repair)”. Then let the simulation run until the copy finishes.',
+      outcome:
+        'The checker immediately reported a violation of [[invariant]] I29: an empty segment counted toward a read quorum. The new segment then copied its data from B2, a peer on its own side of the partition. B2 does not have the row, so neither does the new segment.',
+      claims: [
+        { noted: { type: 'hydrated', segment: NEW_SEGMENT, scl: 0 } },
+        { noted: { type: 'copied', segment: NEW_SEGMENT, source: '0/d' } },
+        { not: { noted: { type: 'membership', step: 'forward' } } },
+      ],
+      presenterNotes: 'Ask which three of the seven segments lack the row.',
+    },
+    {
+      id: 'miss',
+      title: 'A read quorum without the row',
+      intro:
+        'Now the writer and all four nodes that have the row lose power. Then the network is reconnected and the writer restarts. Only B2, C1, and C3 can reply. That is two of the old six segments, but three of the new six.',
+      view: 'cluster',
+      focus: ['node:B2', 'node:C1', 'node:C3'],
+      action: { label: 'Kill the writer’s side', acts: crashWriterSideAndRecover, autoplay: true },
+      until: { violated: 'I13' },
+      hint: 'Click “Show me”. It kills the writer’s side, reconnects the network, and restarts W all at once.',
+      outcome:
+        'B2, C1, and C3 replied, which is a [[read quorum]] by the paper’s definition. None of them has the row, so recovery truncated the log before it. An acknowledged commit is lost (invariant I13), even though the four nodes that have it are only down, not destroyed.',
+      claims: [
+        { noted: { type: 'recovery-answered', segment: NEW_SEGMENT, hasReadQuorum: true } },
+        { noted: { type: 'recovery-points', vdl: 1000 } },
+      ],
+      presenterNotes:
+        'In this model, there are 450 ways to pair a minimal write quorum from before the change with a minimal read quorum during it. Ten of those pairs do not overlap.',
+    },
+    {
+      id: 'wait',
+      title: 'Wait instead',
+      intro:
+        'Here is the same run with the rule from chapter 10. The new segment counts only after [[hydration]], once it has everything that was durable when it joined. The row has been written, the replacement has started, and the power has failed. Now [[crash recovery|recovery]] queries the segments.',
+      view: 'cluster',
+      focus: ['node:B2', 'node:C1', 'node:C3'],
+      opening: partitionedOpening(
+        [],
+        [
+          [2, insertOrder(7, 'tea')],
+          [20, replaceSegment],
+          ...crashWriterSideAndRecover.map((act) => [320, act] as const),
+        ],
+        321,
+      ),
+      action: { label: 'Run recovery', autoplay: true },
+      until: { noted: { type: 'recovery-answered', answers: 3 } },
+      hint: 'Press Space and wait until three segments have replied.',
+      outcome:
+        'The same three segments replied, but the new one is not fully hydrated, so only two count. Recovery waits. The price is that the database cannot accept writes for now. In return, nothing is lost.',
+      claims: [
+        { noted: { type: 'recovery-answered', segment: NEW_SEGMENT, hasReadQuorum: false } },
+        { check: 'instance', id: 'W', is: 'recovering' },
+        { check: 'reads', group: 0, are: 'waiting' },
+        { not: { any: [{ violated: 'I13' }, { violated: 'I29' }] } },
+      ],
+      presenterNotes:
+        'The design gives up availability here to preserve durability: waiting is acceptable, but losing a commit is not.',
+    },
+    {
+      id: 'kept',
+      title: 'One of the four is enough',
+      intro:
+        'Restart node A1, one of the four that have the row. Its reply completes a [[read quorum]]: three of the old six.',
+      view: 'cluster',
+      focus: ['node:A1', 'node:C3'],
+      action: {
+        label: 'Restart A1',
+        acts: [{ op: 'restore', target: 'A1' }],
+        autoplay: true,
+      },
+      until: {
+        all: [
+          { noted: { type: 'recovery-points' } },
+          { noted: { type: 'hydrated', segment: NEW_SEGMENT } },
+        ],
+      },
+      hint: 'Select node A1 and press X, then let the simulation run.',
+      outcome:
+        'Recovery found the row and kept it. [[Gossip|gossip]] also delivered it to the new segment, which is now hydrated and counts toward quorums. Every acknowledged commit survived, and no invariant was violated. That is the end of the story. The cluster is yours to experiment with.',
+      claims: [
+        { noted: { type: 'recovery-points', vdl: 1003 } },
+        { noted: { type: 'hydrated', segment: NEW_SEGMENT, scl: 1003 } },
+        { not: { any: [{ violated: 'I13' }, { violated: 'I29' }] } },
+      ],
+      presenterNotes: 'Any one of the four nodes would have worked. Try another.',
+    },
+  ],
+};

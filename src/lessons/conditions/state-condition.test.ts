@@ -1,0 +1,51 @@
+import { describe, expect, it } from 'vitest';
+import { createWorld } from '../../scenario/open.ts';
+import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
+import type { ClusterView } from '../../sim/aurora/view/view.ts';
+import { insertOrder } from '../setup/lesson-acts.ts';
+import { idleClusterOpening } from '../setup/openings.ts';
+import { evaluateStateCondition } from './state-condition.ts';
+
+const atRest = idleClusterOpening();
+const world = createWorld({
+  ...atRest.run,
+  interventions: [{ at: atRest.at, act: insertOrder(7, 'tea') }],
+});
+const before = buildClusterView(world);
+
+/** What is to be seen right after the first event that tells this. */
+function whenTold(type: string): ClusterView {
+  for (;;) {
+    const event = world.step();
+    if (event === null) throw new Error(`Nothing told ${type}.`);
+    if (event.notes.some((note) => note.type === type)) return buildClusterView(world);
+  }
+}
+
+describe('what can be asked of a moment', () => {
+  it('knows how copies are spread over zones', () => {
+    expect(evaluateStateCondition({ check: 'spread', copies: 2 }, before)).toBe(true);
+    expect(evaluateStateCondition({ check: 'spread', copies: 3 }, before)).toBe(false);
+  });
+
+  it('knows which commits wait, and whether a replica has heard of all that is durable', () => {
+    const waits = { check: 'waiting', atLeast: 1 } as const;
+    const knows = { check: 'caught-up', instance: 'R1' } as const;
+    expect([evaluateStateCondition(waits, before), evaluateStateCondition(knows, before)]).toEqual([
+      false,
+      true,
+    ]);
+    const queued = whenTold('commit-queued');
+    expect([evaluateStateCondition(waits, queued), evaluateStateCondition(knows, queued)]).toEqual([
+      true,
+      true,
+    ]);
+    const returned = whenTold('commit-returned');
+    expect([
+      evaluateStateCondition(waits, returned),
+      evaluateStateCondition(knows, returned),
+    ]).toEqual([false, false]);
+    const heard = whenTold('commit-noticed');
+    expect(evaluateStateCondition(knows, heard)).toBe(true);
+  });
+});

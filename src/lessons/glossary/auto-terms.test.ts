@@ -1,0 +1,98 @@
+import { describe, expect, it } from 'vitest';
+import { splitAtTerms } from '../../text/terms.ts';
+import { CHAPTERS } from '../chapters/chapters.ts';
+import { QUESTION_SUMMARIES } from '../questions/question-text.ts';
+import { glossaryTermsUsedIn, parseProseWithAutoTerms } from './auto-terms.ts';
+import { prerequisiteTerms } from './chapter-terms.ts';
+import { GLOSSARY, type GlossaryEntry } from './glossary.ts';
+import { parseProse, proseToPlainText } from './prose.ts';
+import { markedTermsIn, stepTexts } from './step-texts.ts';
+
+const marked = (text: string, after?: string): readonly string[] =>
+  parseProseWithAutoTerms(text, after).flatMap((piece) =>
+    piece.kind === 'term' ? [`${piece.text} → ${piece.term}`] : [],
+  );
+
+const plain = (text: string): string => proseToPlainText(text, new Map());
+
+describe('automatic term marks', () => {
+  it('mark the first use of each term', () => {
+    expect(marked('Segments gossip. A segment evicts no commit record.')).toEqual([
+      'Segments → segment',
+      'gossip → gossip',
+      'evicts → eviction',
+      'commit record → commit record',
+    ]);
+  });
+
+  it('prefer the longest term, even where it is not marked again', () => {
+    expect(marked('The volume durable LSN (VDL), a page version, a page version')).toEqual([
+      'volume durable LSN (VDL) → VDL',
+      'page version → page version',
+    ]);
+    expect(marked('AZ+1 raises the membership epoch')).toEqual([
+      'AZ+1 → AZ+1',
+      'membership epoch → membership epoch',
+    ]);
+  });
+
+  it('leave a term to its explicit mark or to the text above', () => {
+    expect(marked('A segment is one [[copy|segment]].')).toEqual(['copy → segment']);
+    expect(marked('An ack from a segment', 'Six segments')).toEqual(['ack → acknowledgement']);
+  });
+
+  it('change no word of the story', () => {
+    for (const text of CHAPTERS.flatMap(({ steps }) => steps.flatMap(stepTexts))) {
+      const words = (pieces: ReturnType<typeof parseProse>): string =>
+        pieces.map((piece) => (piece.kind === 'figure' ? piece.name : piece.text)).join('');
+      expect(words(parseProseWithAutoTerms(text))).toBe(words(parseProse(text)));
+    }
+  });
+});
+
+it('lists no prerequisite terms for the first chapter, and only earlier terms for a later one', () => {
+  expect(prerequisiteTerms(CHAPTERS[0]!, CHAPTERS)).toEqual([]);
+  const failover = prerequisiteTerms(CHAPTERS.find(({ id }) => id === 's12')!, CHAPTERS);
+  expect(failover).toEqual(expect.arrayContaining(['VDL', 'epoch', 'read quorum', 'segment']));
+  expect(failover).not.toContain('failover');
+  expect(failover).not.toContain('scrub');
+});
+
+const LINKED = QUESTION_SUMMARIES.flatMap(({ name, chapter }) =>
+  chapter ? [[name, CHAPTERS.find(({ id }) => id === chapter)!] as const] : [],
+);
+
+describe.each(LINKED)('the chapter that question "%s" links to', (_, chapter) => {
+  const texts = chapter.steps.flatMap(stepTexts);
+
+  it('lists or introduces every term that it uses', () => {
+    const defined = new Set([
+      ...prerequisiteTerms(chapter, CHAPTERS),
+      ...texts.flatMap(markedTermsIn),
+    ]);
+    expect(texts.flatMap(glossaryTermsUsedIn).filter((term) => !defined.has(term))).toEqual([]);
+  });
+
+  it('lets every key term explain itself in each step', () => {
+    for (const { intro, outcome } of chapter.steps) {
+      const explained = [...glossaryTermsUsedIn(intro), ...glossaryTermsUsedIn(outcome)];
+      const used = splitAtTerms(plain(`${intro} ${outcome}`)).flatMap(({ term }) => term ?? []);
+      // "Membership epoch" and "geometry epoch" have their own entries.
+      const isExplained = (term: string): boolean => explained.some((key) => key.endsWith(term));
+      expect(used.filter((term) => !isExplained(term))).toEqual([]);
+    }
+  });
+});
+
+describe.each(CHAPTERS)('chapter $id', ({ steps }) => {
+  const text = plain(steps.flatMap(stepTexts).join(' ')).toLowerCase();
+
+  it('spells out the consistency points where it first uses them', () => {
+    for (const key of ['SCL', 'PGCL', 'VCL', 'VDL'] as const) {
+      const { term }: GlossaryEntry = GLOSSARY[key];
+      const first = text.search(new RegExp(`\\b${key}s?\\b`, 'i'));
+      if (first < 0) continue;
+      expect(text.slice(first - term.length - 2, first)).toBe(`${term.toLowerCase()} (`);
+    }
+  });
+});

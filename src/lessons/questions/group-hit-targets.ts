@@ -1,0 +1,15 @@
+import type { Rect } from '../../graphics/scene/drawing/display-list.ts';
+import type { HitTarget } from '../../graphics/scene/drawing/picture.ts';
+
+const GROUP_KEY_PREFIX = 'group:';
+
+/** Every group of a picture can be looked into: its place has the name that the camera goes by. */
+export const groupHitTargets = (boxes: Readonly<Record<string, Rect>>): readonly HitTarget[] =>
+  Object.entries(boxes).flatMap(([name, rect]) => {
+    if (!name.startsWith(GROUP_KEY_PREFIX)) return [];
+    const id = name.slice(GROUP_KEY_PREFIX.length);
+    const entity = { kind: 'group', id } as const;
+    return [
+      { id: name, name: `Zoom in on protection group ${id}`, entity, isDeferred: true, ...rect },
+    ];
+  });

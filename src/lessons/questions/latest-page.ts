@@ -1,0 +1,31 @@
+import type { GroupView } from '../../sim/aurora/view/view.ts';
+import type { World } from '../../sim/aurora/view/view-actors.ts';
+import { segmentContentsView } from '../../sim/aurora/view/view-segment-contents.ts';
+import { applyDelta } from '../../sim/database/pages/delta.ts';
+import type { Page } from '../../sim/database/pages/page.ts';
+import type { QuestionMoment } from './question.ts';
+
+/** The group that a page belongs to: its number tells. */
+export const groupOfPage = (
+  { view }: Pick<QuestionMoment, 'view'>,
+  no: number,
+): GroupView | undefined =>
+  view.groups.find(({ firstPage, lastPage }) => no >= firstPage && no <= lastPage);
+
+/** A page as the copy would make it that has most of the log. */
+export function reconstructLatestPage(
+  moment: Pick<QuestionMoment, 'view'>,
+  world: World,
+  no: number,
+): Page | undefined {
+  const fullSegments =
+    groupOfPage(moment, no)?.segments.filter(({ kind }) => kind === 'full') ?? [];
+  const [first, ...others] = fullSegments;
+  if (!first) return undefined;
+  const best = others.reduce((highest, each) => (each.scl > highest.scl ? each : highest), first);
+  const { stored, laterRecords } = segmentContentsView(world, best.id).page(no);
+  return laterRecords.reduce<Page>(
+    (page, { lsn, delta }) => applyDelta(page, no, lsn, delta),
+    stored,
+  );
+}

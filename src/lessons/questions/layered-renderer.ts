@@ -1,0 +1,113 @@
+import type { DisplayItem, MeasureText, Rect } from '../../graphics/scene/drawing/display-list.ts';
+import { Pen } from '../../graphics/scene/drawing/pen.ts';
+import type { HitTarget } from '../../graphics/scene/drawing/picture.ts';
+import type { LandingDisplayOptions } from '../../graphics/scene/landing/landing-moment.ts';
+import type { QuestionViewport } from '../../graphics/scene/lesson-diagrams/question-viewport.ts';
+import { sceneColors } from '../../graphics/scene/theme/scene-colors.ts';
+import type { QuestionMoment, QuestionPicture, QuestionRenderer } from './question.ts';
+
+/** The parts of a picture, each made only when what it depends on has changed. */
+interface LayerCallbacks<Layout> {
+  /** Where everything stands at this moment. */
+  layout(moment: QuestionMoment, viewport: QuestionViewport): Layout;
+  /** What stays as long as nothing moves to another place. */
+  drawGround(pen: Pen, layout: Layout, viewport: QuestionViewport): void;
+  /** What an event may change. */
+  drawActors(pen: Pen, layout: Layout, moment: QuestionMoment, viewport: QuestionViewport): void;
+  /** What moves with time. */
+  drawFront(pen: Pen, layout: Layout, moment: QuestionMoment, display: LandingDisplayOptions): void;
+  hitTargets(
+    layout: Layout,
+    moment: QuestionMoment,
+    viewport: QuestionViewport,
+  ): readonly HitTarget[];
+  boxes(layout: Layout, moment: QuestionMoment): Readonly<Record<string, Rect>>;
+  /** For those who do not see it. */
+  describe(moment: QuestionMoment, layout: Layout): string;
+}
+
+interface CachedLayers<Layout>
+  extends Pick<QuestionPicture, 'hitTargets' | 'description' | 'boxes'> {
+  readonly moment: QuestionMoment;
+  readonly viewport: QuestionViewport;
+  readonly theme: LandingDisplayOptions['theme'];
+  readonly layout: Layout;
+  readonly ground: readonly DisplayItem[];
+  readonly actors: readonly DisplayItem[];
+}
+
+/** Draws a picture in three layers, bottom first. */
+export function createLayeredRenderer<Layout>(
+  measure: MeasureText,
+  callbacks: LayerCallbacks<Layout>,
+): QuestionRenderer {
+  let cached: CachedLayers<Layout> | null = null;
+  const buildLayers = (
+    moment: QuestionMoment,
+    viewport: QuestionViewport,
+    display: LandingDisplayOptions,
+  ): CachedLayers<Layout> => {
+    const { theme } = display;
+    const colors = sceneColors(theme);
+    const layout = callbacks.layout(moment, viewport);
+    const isSameDisplay = cached?.viewport === viewport && cached.theme === theme;
+    const ground = new Pen(colors, measure);
+    callbacks.drawGround(ground, layout, viewport);
+    const actors = new Pen(colors, measure);
+    callbacks.drawActors(actors, layout, moment, viewport);
+    return {
+      moment,
+      viewport,
+      theme,
+      layout,
+      // Most events leave it as it was, and what is the same object is not painted again.
+      ground:
+        cached && isSameDisplay && isDeepEqual(cached.ground, ground.items)
+          ? cached.ground
+          : ground.items,
+      actors: actors.items,
+      hitTargets: callbacks.hitTargets(layout, moment, viewport),
+      boxes: callbacks.boxes(layout, moment),
+      description: callbacks.describe(moment, layout),
+    };
+  };
+  return (moment, viewport, display) => {
+    const previous = cached;
+    if (
+      previous?.moment !== moment ||
+      previous.viewport !== viewport ||
+      previous.theme !== display.theme
+    ) {
+      cached = buildLayers(moment, viewport, display);
+    }
+    const current = cached ?? buildLayers(moment, viewport, display);
+    const colors = sceneColors(display.theme);
+    const front = new Pen(colors, measure);
+    callbacks.drawFront(front, current.layout, moment, display);
+    const { ground, actors, hitTargets, boxes, description } = current;
+    const size = { width: viewport.widthPx, height: viewport.heightPx, background: colors.stage };
+    return {
+      scene: { ...size, ground, actors, front: front.items },
+      dirty: {
+        ground: ground !== previous?.ground,
+        actors: actors !== previous?.actors,
+        front: true,
+      },
+      hitTargets,
+      boxes,
+      description: description ?? '',
+    };
+  };
+}
+
+/** What is the same object is not looked into. */
+function isDeepEqual(a: unknown, b: unknown): boolean {
+  if (a === b) return true;
+  if (typeof a !== 'object' || typeof b !== 'object' || !a || !b) return false;
+  const entries = Object.entries(a);
+  const others = new Map(Object.entries(b));
+  return (
+    entries.length === others.size &&
+    entries.every(([name, value]) => isDeepEqual(value, others.get(name)))
+  );
+}

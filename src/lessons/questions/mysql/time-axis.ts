@@ -1,0 +1,115 @@
+import { easeSinInOut } from 'd3-ease';
+import { interpolateNumber, quantize } from 'd3-interpolate';
+import type { Point } from '../../../graphics/scene/drawing/display-list.ts';
+import type { QuestionViewport } from '../../../graphics/scene/lesson-diagrams/question-viewport.ts';
+
+/** One clock for both ways: above it what goes side by side, below it what goes one after another. */
+export interface RaceTimeAxis {
+  readonly scale: number;
+  readonly narrow: boolean;
+  readonly axisY: number;
+  readonly startX: number;
+  readonly endX: number;
+  /** How high and how deep a way may swing. */
+  readonly maxHeightPx: number;
+  readonly maxDepthPx: number;
+  /** Where figures end, above and below. */
+  readonly auroraY: number;
+  readonly mysqlY: number;
+  readonly latencyFontPx: number;
+  readonly labelFontPx: number;
+  readonly markerRadius: number;
+  /** So many microseconds are as long as the clock. */
+  readonly lengthUs: number;
+  /** Maps microseconds to an x coordinate. */
+  xAt(us: number): number;
+}
+
+const WIDE_DESIGN = {
+  axisY: 318,
+  from: 96,
+  to: 1_344,
+  height: 226,
+  depth: 104,
+  auroraY: 176,
+  mysqlY: 562,
+  latencyFont: 72,
+  labelFont: 17,
+  marker: 26,
+} as const;
+
+const PHONE_DESIGN = {
+  axisY: 258,
+  from: 24,
+  to: 366,
+  height: 130,
+  depth: 64,
+  auroraY: 112,
+  mysqlY: 428,
+  latencyFont: 34,
+  labelFont: 14,
+  marker: 15,
+} as const;
+
+export function layoutRaceTimeAxis(
+  { narrow, scale, toScreen }: QuestionViewport,
+  lengthUs: number,
+): RaceTimeAxis {
+  const design = narrow ? PHONE_DESIGN : WIDE_DESIGN;
+  const [startX, endX] = [toScreen(design.from, 0).x, toScreen(design.to, 0).x];
+  const interpolateX = interpolateNumber(startX, endX);
+  return {
+    scale,
+    narrow,
+    axisY: toScreen(0, design.axisY).y,
+    startX,
+    endX,
+    maxHeightPx: design.height * scale,
+    maxDepthPx: design.depth * scale,
+    auroraY: toScreen(0, design.auroraY).y,
+    mysqlY: toScreen(0, design.mysqlY).y,
+    latencyFontPx: Math.round(design.latencyFont * scale),
+    labelFontPx: Math.max(13, Math.round(design.labelFont * scale)),
+    markerRadius: Math.max(15, design.marker * scale),
+    lengthUs,
+    // d3-scale would put this question over its size limit.
+    xAt: (us) => interpolateX(us / lengthUs),
+  };
+}
+
+/** A way through time that swings up or down from the clock and comes back to it. */
+export interface LatencyArc {
+  readonly fromUs: number;
+  readonly toUs: number;
+  readonly side: 'up' | 'down';
+}
+
+function arcOffsetPx(axis: RaceTimeAxis, { fromUs, toUs, side }: LatencyArc): number {
+  const w = axis.xAt(toUs) - axis.xAt(fromUs);
+  const { maxHeightPx, maxDepthPx, scale } = axis;
+  return side === 'up'
+    ? -Math.min(maxHeightPx, 36 * scale + w * 0.62)
+    : Math.min(maxDepthPx, 22 * scale + w * 0.5);
+}
+
+/** Where somebody is on their way at a time: right above or below it. */
+export function pointOnArc(axis: RaceTimeAxis, arc: LatencyArc, us: number): Point {
+  const fraction = Math.min(1, Math.max(0, (us - arc.fromUs) / (arc.toUs - arc.fromUs)));
+  const x = axis.xAt(interpolateNumber(arc.fromUs, arc.toUs)(fraction));
+  return { x, y: axis.axisY + arcOffsetPx(axis, arc) * 2 * Math.sqrt(fraction * (1 - fraction)) };
+}
+
+const ARC_SAMPLES = 28;
+
+/** The way so far: all numbers of its points. */
+export function arcPointsUpTo(axis: RaceTimeAxis, arc: LatencyArc, us: number): readonly number[] {
+  const { fromUs, toUs } = arc;
+  const fraction = Math.min(1, Math.max(0, (us - fromUs) / (toUs - fromUs)));
+  // Even steps of the angle: the ends are the steepest.
+  const angleFraction = Math.acos(1 - 2 * fraction) / Math.PI;
+  const timeAt = interpolateNumber(fromUs, toUs);
+  return quantize((t) => {
+    const { x, y } = pointOnArc(axis, arc, timeAt(easeSinInOut(angleFraction * t)));
+    return [x, y];
+  }, ARC_SAMPLES + 1).flat();
+}

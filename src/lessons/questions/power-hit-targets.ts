@@ -1,0 +1,45 @@
+import type { Rect } from '../../graphics/scene/drawing/display-list.ts';
+import type { EntityKind, HitTarget } from '../../graphics/scene/drawing/picture.ts';
+import { clickActionFor } from '../../scenario/acts/click-action.ts';
+import type { ClusterView } from '../../sim/aurora/view/view.ts';
+import { currentWriter, findHostView, findInstanceView } from '../../status/components/nodes.ts';
+import { findZoneView } from '../../status/components/zones.ts';
+import { nodeDisplayName } from './describe-nodes.ts';
+
+/** Fingers need so much. */
+const MIN_TOUCH_TARGET_PX = 44;
+
+const expandToTouchSize = ({ x, y, w, h }: Rect): Rect => {
+  const [dx, dy] = [
+    Math.max(0, MIN_TOUCH_TARGET_PX - w) / 2,
+    Math.max(0, MIN_TOUCH_TARGET_PX - h) / 2,
+  ];
+  return { x: x - dx, y: y - dy, w: w + 2 * dx, h: h + 2 * dy };
+};
+
+/** What has power; null for all else that has a place. */
+function killableKindOf(view: ClusterView, id: string): EntityKind | null {
+  if (findZoneView(view, id)) return 'zone';
+  if (findInstanceView(view, id)) return 'instance';
+  return findHostView(view, id) ? 'node' : null;
+}
+
+function entityLabel(view: ClusterView, kind: EntityKind, id: string): string {
+  if (kind === 'zone') return `Availability Zone ${id}`;
+  return id === 'W' && currentWriter(view)?.id !== id ? 'the old writer' : nodeDisplayName(id);
+}
+
+/** Everything in a picture that has power can be killed and brought back where it stands. */
+export const powerHitTargets = (
+  view: ClusterView,
+  boxes: Readonly<Record<string, Rect>>,
+): readonly HitTarget[] =>
+  Object.entries(boxes).flatMap(([id, rect]) => {
+    const kind = killableKindOf(view, id);
+    if (kind === null) return [];
+    const action = clickActionFor(view, id);
+    const name = `${action.on ? 'Restart' : 'Kill'} ${entityLabel(view, kind, id)}`;
+    return [
+      { id, name, entity: { kind, id }, action, isDeferred: true, ...expandToTouchSize(rect) },
+    ];
+  });

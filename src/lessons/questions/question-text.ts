@@ -1,0 +1,98 @@
+import { QUESTION_TITLES } from '../../scenario/question-titles.ts';
+import type { QuestionName, QuestionScreenName } from './names.ts';
+
+interface QuestionSummary {
+  readonly name: QuestionName;
+  readonly question: string;
+  readonly answer: string;
+  /** The chapter of the story that has more about it. */
+  readonly chapter?: string;
+}
+
+/** The twelve questions in their order: what is asked, and the answer to keep. */
+export const QUESTION_SUMMARIES: readonly QuestionSummary[] = [
+  {
+    name: 'copies',
+    question: 'How many nodes can fail?',
+    answer: 'Writes (4 of 6) survive two failures. Data and quorum reads (3 of 6) survive three.',
+  },
+  {
+    name: 'write',
+    question: QUESTION_TITLES.write,
+    answer: 'Redo records, never pages.',
+    chapter: 's02',
+  },
+  {
+    name: 'page',
+    question: 'Where do pages come from?',
+    answer: 'A storage node reconstructs them from its redo log.',
+    chapter: 's04',
+  },
+  {
+    name: 'reader',
+    question: QUESTION_TITLES.reader,
+    answer: 'Milliseconds, and the writer does not wait for them.',
+    chapter: 's08',
+  },
+  {
+    name: 'writer',
+    question: QUESTION_TITLES.writer,
+    answer: 'Failover: a replica is promoted, and no commit is lost.',
+    chapter: 's12',
+  },
+  {
+    name: 'zone',
+    question: QUESTION_TITLES.zone,
+    answer: 'Writes continue. Lose one more node (AZ+1) and data survives.',
+    chapter: 's09',
+  },
+  {
+    name: 'repair',
+    question: QUESTION_TITLES.repair,
+    answer: 'A new node copies it from a peer, in seconds.',
+    chapter: 's10',
+  },
+  {
+    name: 'growth',
+    question: 'How does the volume grow?',
+    answer: 'Aurora adds a protection group for every 10 GB.',
+    chapter: 's13',
+  },
+  {
+    name: 'row',
+    question: 'Where is my row?',
+    answer: 'On one page, in one protection group, on six storage nodes.',
+    chapter: 's01',
+  },
+  {
+    name: 'mysql',
+    question: QUESTION_TITLES.mysql,
+    answer: 'One parallel round trip instead of 12 sequential hops.',
+    chapter: 's14',
+  },
+  {
+    name: 'odds',
+    question: 'How likely is data loss?',
+    answer: 'Less than once in 10 billion years, if failures are independent.',
+  },
+  {
+    name: 'three',
+    question: 'Why not a write quorum of three?',
+    answer: 'Two sets of three need not overlap, so a commit can be lost.',
+    chapter: 's18',
+  },
+];
+
+const EXTRA_SCREEN_TITLES = { answers: 'All 12 answers', own: 'Try your own' } as const;
+
+const findSummary = (name: QuestionScreenName): QuestionSummary | undefined =>
+  QUESTION_SUMMARIES.find((each) => each.name === name);
+
+/** What leads there. */
+export const questionScreenTitle = (name: QuestionScreenName): string =>
+  name === 'answers' || name === 'own'
+    ? EXTRA_SCREEN_TITLES[name]
+    : (findSummary(name)?.question ?? '');
+
+export const relatedChapterId = (name: QuestionScreenName): string | null =>
+  findSummary(name)?.chapter ?? null;

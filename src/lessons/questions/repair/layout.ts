@@ -1,0 +1,84 @@
+import type { Rect } from '../../../graphics/scene/drawing/display-list.ts';
+import { sectorSide } from '../../../graphics/scene/drawing/hexagon.ts';
+import {
+  centeredRect,
+  type QuestionViewport,
+} from '../../../graphics/scene/lesson-diagrams/question-viewport.ts';
+import {
+  type RibbonEndpoint,
+  ribbonRoute,
+} from '../../../graphics/scene/lesson-diagrams/ribbon.ts';
+import type { Hexagon } from '../../../graphics/scene/lesson-diagrams/segments.ts';
+import type { Route } from '../../../graphics/scene/messages/route.ts';
+import type { HostView } from '../../../sim/aurora/view/view.ts';
+import type { QuestionMoment } from '../question.ts';
+import { activeRepairsOf, spareHostsFor } from './active-repairs.ts';
+
+/** Where everything stands: one set of six, or two of which the second has a copy that is being made. */
+export interface RepairLayout {
+  readonly oldSet: Hexagon;
+  readonly newSet: Hexagon | null;
+  /** From the copy that fills to the one that is filled. */
+  readonly ribbon: Route | null;
+  /** Machines without a copy, while there is one set. */
+  readonly spares: readonly { readonly host: HostView; readonly box: Rect }[];
+  readonly scale: number;
+}
+
+/** The middle of a copy's outer side. */
+function sectorSideAt({ x, y, r }: Hexagon, slot: string): RibbonEndpoint {
+  const [a, b] = sectorSide(slot, r);
+  const [dx, dy] = [(a.x + b.x) / 2, (a.y + b.y) / 2];
+  return { x: x + dx, y: y + dy, angleDeg: (Math.atan2(dx, -dy) * 180) / Math.PI };
+}
+
+const SPARE_POSITIONS = {
+  wide: { A: [390, 318], B: [720, 540], C: [1_050, 318] },
+  narrow: { A: [32, 238], B: [195, 400], C: [358, 238] },
+} as const;
+
+/** One set in the middle, and around it who else could have a copy. */
+function layoutSingleSet(
+  { view, group }: QuestionMoment,
+  { narrow, scale, toScreen }: QuestionViewport,
+): RepairLayout {
+  const oldSet = {
+    ...toScreen(narrow ? 195 : 720, narrow ? 238 : 318),
+    r: (narrow ? 118 : 176) * scale,
+  };
+  const spares = spareHostsFor(view, group).map((host) => {
+    const [x, y] = SPARE_POSITIONS[narrow ? 'narrow' : 'wide'][host.az];
+    return {
+      host,
+      box: centeredRect(
+        toScreen(x, y),
+        Math.max(48, narrow ? 0 : 76 * scale),
+        Math.max(36, 44 * scale),
+      ),
+    };
+  });
+  return { oldSet, newSet: null, ribbon: null, spares, scale };
+}
+
+/** Side by side, so that the place of the new copy looks to the set that fills it. */
+export function layoutRepair(moment: QuestionMoment, viewport: QuestionViewport): RepairLayout {
+  const { group } = moment;
+  const [first] = activeRepairsOf(group);
+  if (!first) return layoutSingleSet(moment, viewport);
+  const { narrow, scale, toScreen } = viewport;
+  const side = 'abc'.includes(first.slot) ? -1 : 1;
+  const above = 'cd'.includes(first.slot) ? 1 : -1;
+  const hexagon = (sign: 1 | -1): Hexagon => ({
+    ...(narrow
+      ? toScreen(195 + sign * side * 86, 253 + sign * above * 97)
+      : toScreen(720 + sign * side * 348, 310)),
+    r: (narrow ? 92 : 172) * scale,
+  });
+  const [oldSet, newSet] = [hexagon(1), hexagon(-1)];
+  const sourceSegment = group.segments.slice(0, 6).find(({ host }) => host === first.source);
+  const minPx = (narrow ? 56 : 90) * scale;
+  const ribbon =
+    sourceSegment &&
+    ribbonRoute(sectorSideAt(oldSet, sourceSegment.slot), sectorSideAt(newSet, first.slot), minPx);
+  return { oldSet, newSet, ribbon: ribbon ?? null, spares: [], scale };
+}

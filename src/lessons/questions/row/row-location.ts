@@ -1,0 +1,52 @@
+import type { GroupView, SegmentView } from '../../../sim/aurora/view/view.ts';
+import { getCurrentWriter } from '../../../sim/aurora/view/view-actors.ts';
+import { CATALOG_PAGE } from '../../../sim/database/pages/layout.ts';
+import { catalogBodyOf, type Page } from '../../../sim/database/pages/page.ts';
+import { peekPage } from '../../../sim/database/pages/page-cache.ts';
+import { descendToLeaf, findRowInLeaf, type LeafPage } from '../../../sim/database/reads/tree.ts';
+import { findHostView, isDownOrDestroyed } from '../../../status/components/nodes.ts';
+import { groupOfPage, reconstructLatestPage } from '../latest-page.ts';
+import type { QuestionMoment } from '../question.ts';
+
+/** A row, on the page where it is, in the group of that page. */
+export interface RowLocation {
+  readonly key: number;
+  readonly leaf: LeafPage;
+  readonly group: GroupView;
+  /** The copies that have all of the page. */
+  readonly holders: readonly SegmentView[];
+}
+
+/** The number of the row that was asked for last; null while none was. */
+function lastInsertedKey({ run, view }: QuestionMoment): number | null {
+  const keys = run.interventions.flatMap(({ at, act }) => {
+    if (at.timeUs > view.timeUs || act.op !== 'sql') return [];
+    const [statement] = act.statements;
+    const key = statement?.kind === 'insert' ? statement.rows[0]?.[0] : null;
+    return typeof key === 'number' ? [key] : [];
+  });
+  return keys.at(-1) ?? null;
+}
+
+/** The row that was put there last, as whoever writes finds it; null until it is there. */
+export function locateLastInsertedRow(moment: QuestionMoment): RowLocation | null {
+  const key = lastInsertedKey(moment);
+  if (key === null) return null;
+  return moment.inspect((world) => {
+    const { cache } = getCurrentWriter(world).context.db;
+    const getPage = (no: number): Page | undefined =>
+      peekPage(cache, no) ?? reconstructLatestPage(moment, world, no);
+    const catalog = getPage(CATALOG_PAGE);
+    const root = catalog && catalogBodyOf(catalog).databases[0]?.tables[0]?.root;
+    const path = root === undefined ? null : descendToLeaf(getPage, root, key);
+    if (path?.kind !== 'path' || !findRowInLeaf(path.leaf, key)) return null;
+    const { leaf } = path;
+    const group = groupOfPage(moment, leaf.no);
+    if (!group) return null;
+    const holders = group.segments.filter(({ scl, host }) => {
+      const node = findHostView(moment.view, host);
+      return scl >= leaf.lsn && node !== undefined && !isDownOrDestroyed(node);
+    });
+    return { key, leaf, group, holders };
+  });
+}

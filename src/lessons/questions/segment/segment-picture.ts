@@ -1,0 +1,154 @@
+import type { MeasureText, Rect } from '../../../graphics/scene/drawing/display-list.ts';
+import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
+import {
+  drawLogRuler,
+  drawRulerRecords,
+} from '../../../graphics/scene/lesson-diagrams/log-ruler.ts';
+import { drawPageOutline } from '../../../graphics/scene/lesson-diagrams/page-outline.ts';
+import {
+  drawPageWithRows,
+  pageOutlineStroke,
+} from '../../../graphics/scene/lesson-diagrams/page-rows.ts';
+import {
+  drawGroupHexagon,
+  hexagonRect,
+  type SegmentSector,
+} from '../../../graphics/scene/lesson-diagrams/segments.ts';
+import {
+  drawStorageNodeFrame,
+  drawStorageNodeName,
+} from '../../../graphics/scene/lesson-diagrams/storage-node-layout.ts';
+import { findHostView, isDownOrDestroyed } from '../../../status/components/nodes.ts';
+import { capitalize, formatCount, spellCount } from '../../../text/format.ts';
+import { createLayeredRenderer } from '../layered-renderer.ts';
+import { powerHitTargets } from '../power-hit-targets.ts';
+import type { QuestionMoment, QuestionRenderer } from '../question.ts';
+import {
+  drawRedoConnectors,
+  layoutSegmentPicture,
+  type SegmentFocus,
+  type SegmentPictureLayout,
+} from './layout.ts';
+import { drawPageGrid, layoutPageGrid, pageBoxKey } from './page-grid.ts';
+import { drawPageReadAnimation, drawRequester } from './requester.ts';
+
+export type { SegmentFocus } from './layout.ts';
+
+/** One page as it is made of the old one and of the log. */
+function drawReconstructedPage(pen: Pen, layout: SegmentPictureLayout): void {
+  const { visiblePages, pageBox } = layout;
+  for (const page of visiblePages) {
+    if (page.state === 'made') {
+      const storedPageBox = {
+        ...pageBox,
+        x: pageBox.x - pageBox.w * 0.034,
+        y: pageBox.y - pageBox.h * 0.032,
+      };
+      pen.withOwner('stored', 0.8, () =>
+        drawPageOutline(pen, storedPageBox, pageOutlineStroke(pen, 'stored', 1)),
+      );
+    }
+    drawRedoConnectors(pen, layout, ({ isApplied }) => isApplied);
+    pen.withOwner(pageBoxKey(page.no), 1, () => drawPageWithRows(pen, pageBox, page));
+  }
+}
+
+/** Which of the six it is, and how the others are. */
+const groupSectors = (
+  { view }: QuestionMoment,
+  { groupView, segment }: SegmentPictureLayout,
+): readonly SegmentSector[] =>
+  groupView.segments.slice(0, 6).map(({ id, slot, host }) => {
+    const node = findHostView(view, host);
+    const isDead = node !== undefined && isDownOrDestroyed(node);
+    // They belong to the group here: the machine with this name is the frame around all.
+    return { slot, host: slot, appearance: isDead ? 'dead' : id === segment.id ? 'page' : 'waits' };
+  });
+
+function drawActors(pen: Pen, layout: SegmentPictureLayout, moment: QuestionMoment): void {
+  const { segment, ruler, contents, focus, group, pages, visiblePages } = layout;
+  const host = findHostView(moment.view, segment.host);
+  drawLogRuler(pen, ruler);
+  drawStorageNodeName(pen, layout, segment.host, host !== undefined && isDownOrDestroyed(host));
+  pen.withOwner('group', 1, () =>
+    drawGroupHexagon(pen, group, groupSectors(moment, layout), { value: '' }),
+  );
+  drawRequester(pen, layout);
+  if (focus.page === null) drawPageGrid(pen, visiblePages, layoutPageGrid(contents.pages, pages));
+  else drawReconstructedPage(pen, layout);
+  // Of all pages, those with rows are enough: each change of a row has others that serve it.
+  const changes = visiblePages.flatMap((page) =>
+    focus.page === null && !page.hasRows ? [] : page.changes,
+  );
+  // A replica reads as of its own read point, so the finished page may leave out the newest records.
+  const isFinished =
+    focus.page !== null && visiblePages[0]?.state === 'made' && layout.rebuild === null;
+  const rulerRecords = changes.map(({ lsn, isApplied }) => ({
+    lsn,
+    at: contents.indexOfLsn(lsn),
+    isUnused: isFinished && !isApplied,
+  }));
+  drawRulerRecords(
+    pen,
+    ruler,
+    rulerRecords.toSorted((a, b) => a.at - b.at),
+  );
+}
+
+/** The reader, as far as it is shown. */
+const requesterBox = ({
+  requesterView,
+  requester,
+}: SegmentPictureLayout): Readonly<Record<string, Rect>> =>
+  requesterView && requester ? { [requesterView.id]: requester } : {};
+
+function segmentPictureBoxes(layout: SegmentPictureLayout): Readonly<Record<string, Rect>> {
+  const { segment, frame, group, pageBox, contents, focus, pages } = layout;
+  return {
+    [segment.host]: frame,
+    group: hexagonRect(group),
+    ...(focus.page === null
+      ? layoutPageGrid(contents.pages, pages)
+      : { [pageBoxKey(focus.page)]: pageBox }),
+    ...requesterBox(layout),
+  };
+}
+
+function describeSegmentPicture({
+  segment,
+  contents,
+  focus,
+  requesterView,
+  visiblePages: [page],
+}: SegmentPictureLayout): string {
+  const log = `The segment on ${segment.host} has a log of ${formatCount(contents.records, 'redo record')}`;
+  if (focus.page === null || !page)
+    return `${log} and ${formatCount(contents.pages.length, 'page')}.`;
+  const rows = page.lines.map(({ key, text, oldText }) =>
+    oldText === null ? `${key} ${text}` : `${key} ${text} (was ${oldText})`,
+  );
+  const newer = page.changes.filter(({ isApplied }) => !isApplied).length;
+  const pending = `${capitalize(spellCount(newer, 'record is', 'records are'))} waiting to be applied to page ${page.no}.`;
+  const requesterText = requesterView ? ` The page is for ${requesterView.id}.` : '';
+  return `${log}. ${pending}${requesterText} Its contents: ${rows.join('; ') || 'empty'}.`;
+}
+
+/**
+ * One copy of any group: its log as a ruler, and above it one of its pages as it is made of that log, or all of them.
+ * The changes that came after the stored page stand on the ruler; those that were applied lead to their rows.
+ */
+export const createSegmentRenderer = (
+  measure: MeasureText,
+  focusOf: (moment: QuestionMoment) => SegmentFocus,
+): QuestionRenderer =>
+  createLayeredRenderer<SegmentPictureLayout>(measure, {
+    layout: (moment, viewport) => layoutSegmentPicture(moment, viewport, focusOf(moment)),
+    drawGround: (pen, layout, viewport) =>
+      drawStorageNodeFrame(pen, layout, viewport, layout.segment.host),
+    drawActors,
+    drawFront: drawPageReadAnimation,
+    boxes: segmentPictureBoxes,
+    hitTargets: (layout, { view }) =>
+      powerHitTargets(view, { [layout.segment.host]: layout.name, ...requesterBox(layout) }),
+    describe: (_, layout) => describeSegmentPicture(layout),
+  });

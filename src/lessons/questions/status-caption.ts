@@ -1,0 +1,15 @@
+import { describeClusterStatus } from '../../status/cluster/cluster-status.ts';
+import type { QuestionCaption, QuestionMoment } from './question.ts';
+
+/** What everybody waits for, whatever the question; null while nothing is amiss. */
+export function clusterStatusCaption({ view, group, run }: QuestionMoment): QuestionCaption | null {
+  const status = describeClusterStatus(view, run.scenario.config.detection, group);
+  if (!status) return null;
+  const { headline, detail, action, isWaiting } = status;
+  return {
+    headline,
+    detail,
+    isWaiting,
+    ...(action ? { action: { label: action.label, acts: [action.act] } } : {}),
+  };
+}

@@ -1,0 +1,63 @@
+import { formatDuration } from '../../sim/aurora/narration/format.ts';
+import { formatNumber } from '../../text/format.ts';
+import type { NotePattern } from '../conditions/condition.ts';
+import {
+  getNoteField,
+  noteFieldQuantile,
+  type PatternMatches,
+  type PatternWatch,
+} from '../conditions/watch.ts';
+import type { StoryStep, TextPlaceholder } from './step.ts';
+
+/** What has to be watched for the figures of a step. */
+export const placeholderPatterns = ({ placeholders = {} }: StoryStep): readonly NotePattern[] =>
+  Object.values(placeholders).flatMap((placeholder) =>
+    'from' in placeholder ? [placeholder.from, placeholder.to] : [placeholder.of],
+  );
+
+/** What the run tells for each `{name}` of a step; a name without a value when nothing told it yet. */
+export function resolvePlaceholders(
+  { placeholders = {} }: StoryStep,
+  watch: PatternWatch,
+): ReadonlyMap<string, string> {
+  const values = new Map<string, string>();
+  for (const [name, placeholder] of Object.entries(placeholders)) {
+    const text = placeholderText(placeholder, watch);
+    if (text !== null) values.set(name, text);
+  }
+  return values;
+}
+
+function placeholderText(placeholder: TextPlaceholder, watch: PatternWatch): string | null {
+  if ('from' in placeholder)
+    return formatDurationBetween(
+      matchesFor(watch, placeholder.from),
+      matchesFor(watch, placeholder.to),
+    );
+  const matches = matchesFor(watch, placeholder.of);
+  if (!matches) return null;
+  if ('count' in placeholder) return formatNumber(matches.count);
+  if ('rank' in placeholder) {
+    const value = noteFieldQuantile(matches, placeholder.field, placeholder.rank);
+    return value === undefined ? null : formatDuration(value);
+  }
+  const note = placeholder.which === 'first' ? matches.first : matches.last;
+  const value = note === null ? undefined : getNoteField(note, placeholder.field);
+  if (typeof value === 'number')
+    return placeholder.as === 'duration'
+      ? formatDuration(value)
+      : formatPlaceholderNumber(value, placeholder);
+  return typeof value === 'string' ? value : null;
+}
+
+const matchesFor = (watch: PatternWatch, pattern: NotePattern): PatternMatches | undefined =>
+  watch.find((matches) => matches.pattern === pattern);
+
+const formatDurationBetween = (
+  from: PatternMatches | undefined,
+  to: PatternMatches | undefined,
+): string | null => (from?.first && to?.last ? formatDuration(to.lastUs - from.firstUs) : null);
+
+/** Names such as LSNs have no separators; quantities have. */
+const formatPlaceholderNumber = (value: number, placeholder: TextPlaceholder): string =>
+  'as' in placeholder && placeholder.as === 'name' ? `${value}` : formatNumber(value);

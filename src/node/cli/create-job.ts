@@ -1,0 +1,26 @@
+import type { EngineVersion } from '../../sim/aurora/settings/engine-version.ts';
+import { err, ok, type Result } from '../../sim/engine/result.ts';
+import { parseCommandLine } from './arguments.ts';
+import { createFuzzJob } from './fuzz.ts';
+import { createLabJob } from './lab.ts';
+import type { CliCommand } from './program.ts';
+import type { ShardedJob } from './shards/sharded-job.ts';
+
+/** What a command asks, as something that many machines can share. */
+export function jobFromCommand(
+  command: CliCommand,
+  olderEngine?: EngineVersion,
+): Result<ShardedJob> {
+  if (command.name === 'fuzz') return ok(createFuzzJob(command, olderEngine));
+  if (command.name === 'lab') return createLabJob(command, olderEngine);
+  return err(`${command.name} cannot be split into shards.`);
+}
+
+/** The same from the words of a command. */
+export function jobFromArgv(
+  argv: readonly string[],
+  olderEngine?: EngineVersion,
+): Result<ShardedJob> {
+  const command = parseCommandLine(argv);
+  return command.ok ? jobFromCommand(command.value, olderEngine) : command;
+}

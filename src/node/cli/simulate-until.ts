@@ -1,0 +1,20 @@
+import { runWithStallLink } from '../../scenario/links/stall-link.ts';
+import { createWorld } from '../../scenario/open.ts';
+import type { Run } from '../../scenario/run.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
+import type { Micros } from '../../sim/engine/time.ts';
+import { createProgressReporter } from './long-running/progress.ts';
+
+/** The events of a run up to a time that may change on the way. */
+export function* simulateUntil(run: Run, untilUs: () => Micros): Generator<AuroraEvent> {
+  const world = createWorld(run);
+  const reportProgress = createProgressReporter(untilUs);
+  const step = () => world.step();
+  for (;;) {
+    const nextUs = world.nextUs();
+    const event = nextUs === null || nextUs > untilUs() ? null : runWithStallLink(run, step);
+    if (event === null) return;
+    reportProgress(event);
+    yield event;
+  }
+}

@@ -1,0 +1,71 @@
+import type { Act } from '../../sim/aurora/intervention.ts';
+import type { ClusterView, ZoneView } from '../../sim/aurora/view/view.ts';
+import {
+  findNodeOrInstance,
+  isDownOrDestroyed,
+  isNodeRestarting,
+  type NodeOrInstanceView,
+  nodeStatus,
+} from '../../status/components/nodes.ts';
+import { findOutageZone, findZoneView, zoneStatus } from '../../status/components/zones.ts';
+import type { Action } from './act-definition.ts';
+import { currentDisplayName } from './current-name.ts';
+
+/** What a press does, or why it does nothing now; `on`: it mends. */
+export type ClickAction = Pick<Action, 'act' | 'reason' | 'on'>;
+
+const faultAction = (act: Act): ClickAction => ({ act, reason: null, on: false });
+const repairAction = (act: Act): ClickAction => ({ act, reason: null, on: true });
+const inProgressAction = (name: string, status = 'restarting'): ClickAction => ({
+  act: null,
+  reason: `${name} is already ${status}.`,
+  on: true,
+});
+
+/** Why an instance cannot restart; null if it can. */
+export function whyCannotRestart(view: ClusterView, id: string): string | null {
+  const az = findOutageZone(view, id);
+  return az && `${id} cannot start while Availability Zone ${az} is down. Restart the AZ first.`;
+}
+
+/** Crash what is up, restore what is down. */
+export function togglePower(view: ClusterView, node: NodeOrInstanceView): ClickAction {
+  const { id: target } = node;
+  if (isNodeRestarting(node))
+    return inProgressAction(
+      currentDisplayName(view, target),
+      'isNew' in node ? 'starting' : undefined,
+    );
+  const reason = whyCannotRestart(view, target);
+  if (reason) return { act: null, reason, on: true };
+  return isDownOrDestroyed(node)
+    ? repairAction({ op: 'restore', target })
+    : faultAction({ op: 'crash', target });
+}
+
+/** Take a zone down, or bring all of it back. */
+export function toggleZonePower(view: ClusterView, zone: ZoneView): ClickAction {
+  const { az } = zone;
+  const { name } = zoneStatus(view, zone);
+  if (name === 'restarting') return inProgressAction(`Availability Zone ${az}`);
+  return name === 'down'
+    ? repairAction({ op: 'restore-zone', az })
+    : faultAction({ op: 'crash-zone', az });
+}
+
+/**
+ * What one press on a machine or a zone does, in every picture: it breaks what is whole, and brings back what is
+ * dead or cut off.
+ */
+export function clickActionFor(view: ClusterView, id: string): ClickAction {
+  const zone = findZoneView(view, id);
+  if (zone)
+    return zoneStatus(view, zone).name === 'isolated'
+      ? repairAction({ op: 'isolate-zone', az: zone.az, on: false })
+      : toggleZonePower(view, zone);
+  const node = findNodeOrInstance(view, id);
+  if (!node) return { act: null, reason: `${id} is not part of this cluster.`, on: false };
+  return nodeStatus(node).name === 'isolated'
+    ? repairAction({ op: 'isolate', target: node.id, on: false })
+    : togglePower(view, node);
+}

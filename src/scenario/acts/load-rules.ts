@@ -1,0 +1,38 @@
+/**
+ * Fills the `Lazy` slots that a menu action or a preset can need before `src/scenario/load-all-modules.ts` has loaded.
+ */
+
+import { lazyRestore } from '../../sim/aurora/backup/object-store-chart.ts';
+import * as restore from '../../sim/aurora/backup/object-store-restore.ts';
+import { lazyHostPatching } from '../../sim/aurora/control/control.ts';
+import { lazyControlGrowth, lazyQuorumChange } from '../../sim/aurora/control/control-geometry.ts';
+import * as growth from '../../sim/aurora/control/control-growth.ts';
+import * as patch from '../../sim/aurora/control/control-patch.ts';
+import * as reform from '../../sim/aurora/control/control-quorum-change.ts';
+import * as ddl from '../../sim/aurora/replica/replica-ddl.ts';
+import { lazyReplicaDdl } from '../../sim/aurora/replica/replica-tables.ts';
+import { lazyChecksums } from '../../sim/aurora/storage/block-checksum.ts';
+import * as crc from '../../sim/aurora/storage/block-crc.ts';
+import * as blockRules from '../../sim/aurora/storage/segment-block-repair.ts';
+import { lazyBlockRepair } from '../../sim/aurora/storage/segment-scrub.ts';
+import { lazyWriterGrowth } from '../../sim/aurora/writer/writer-geometry.ts';
+import * as writerRules from '../../sim/aurora/writer/writer-growth.ts';
+import { lazyCatalogEffects } from '../../sim/database/apply-mtr.ts';
+import * as catalog from '../../sim/database/pages/catalog-delta.ts';
+import { lazyCatalogDeltas } from '../../sim/database/pages/delta.ts';
+import { onDropOrTruncate } from '../../sim/database/writes/after-drop.ts';
+import { lazyPageSplit } from '../../sim/database/writes/insert.ts';
+import { onPagesFreed } from '../../sim/database/writes/page-allocator.ts';
+import { splitForInsert } from '../../sim/database/writes/split.ts';
+
+lazyPageSplit.load({ splitForInsert });
+lazyCatalogDeltas.load(catalog);
+lazyCatalogEffects.load({ onDropOrTruncate, onPagesFreed });
+lazyHostPatching.load(patch);
+lazyChecksums.load(crc);
+lazyControlGrowth.load(growth);
+lazyQuorumChange.load(reform);
+lazyWriterGrowth.load(writerRules);
+lazyBlockRepair.load(blockRules);
+lazyReplicaDdl.load(ddl);
+lazyRestore.load(restore);

@@ -1,0 +1,75 @@
+import type { Act } from '../../sim/aurora/intervention.ts';
+import type { ClusterView } from '../../sim/aurora/view/view.ts';
+import type { Az } from '../../sim/aurora/volume/topology.ts';
+import {
+  findHostView,
+  findInstanceView,
+  findNodeOrInstance,
+  isDownOrDestroyed,
+  isUp,
+} from '../../status/components/nodes.ts';
+import { findZoneView } from '../../status/components/zones.ts';
+import { controlPlaneDownReason } from './act-definition.ts';
+import { whyCannotRestart } from './click-action.ts';
+import { currentDisplayName } from './current-name.ts';
+
+/** Only one group is added at a time. */
+export const whyCannotGrow = ({ control }: ClusterView): string | null =>
+  control.growing && 'A protection group is already being added.';
+
+/** Why an instance takes no patch; null for all else. */
+export function whyCannotPatchInstance(view: ClusterView, id: string): string | null {
+  const instance = findInstanceView(view, id);
+  if (!instance) return null;
+  if (instance.patching || instance.patch?.phase === 'waiting')
+    return 'A patch is already in progress.';
+  return instance.role === 'writer' && isUp(instance) ? null : `${id} is not a running writer.`;
+}
+
+/** Why no instance can be created in a zone; null if one can. */
+export function whyCannotAddInstance(view: ClusterView, az: Az): string | null {
+  if (findZoneView(view, az)?.unavailable) return `Availability Zone ${az} is unavailable.`;
+  if (findZoneView(view, az)?.isFull)
+    return `Availability Zone ${az} already has the maximum of five replicas.`;
+  return controlPlaneDownReason(view);
+}
+
+/** Why an act would change nothing, since things stand so already; null for all else, which need no `getView`. */
+export function whyActIsNoOp(getView: () => ClusterView, act: Act): string | null {
+  switch (act.op) {
+    case 'crash': {
+      const view = getView();
+      const node = findNodeOrInstance(view, act.target);
+      return node && isDownOrDestroyed(node)
+        ? `${currentDisplayName(view, act.target)} is already down.`
+        : null;
+    }
+    case 'crash-zone': {
+      const { hosts, instances } = getView();
+      const inZone = [...hosts, ...instances].filter(({ az }) => az === act.az);
+      return inZone.every(isDownOrDestroyed)
+        ? `Availability Zone ${act.az} is already down.`
+        : null;
+    }
+    case 'restore':
+      return whyCannotRestart(getView(), act.target);
+    case 'add-instance':
+      return whyCannotAddInstance(getView(), act.az);
+    case 'lose':
+      return findHostView(getView(), act.target)?.state === 'lost'
+        ? `${act.target} is already destroyed.`
+        : null;
+    case 'isolate': {
+      const view = getView();
+      return act.on && findNodeOrInstance(view, act.target)?.isolated
+        ? `${currentDisplayName(view, act.target)} is already partitioned.`
+        : null;
+    }
+    case 'patch':
+      return whyCannotPatchInstance(getView(), act.target);
+    case 'grow':
+      return whyCannotGrow(getView());
+    default:
+      return null;
+  }
+}

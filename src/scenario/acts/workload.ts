@@ -1,0 +1,113 @@
+import type { ClusterView } from '../../sim/aurora/view/view.ts';
+import { CLUSTER_ENDPOINT, RESTORED_INSTANCE_ID } from '../../sim/aurora/volume/topology.ts';
+import type { ActorId } from '../../sim/engine/effect.ts';
+import { findInstanceView, isUp, runningReplicas } from '../../status/components/nodes.ts';
+import { capitalize, formatCount, spellCount } from '../../text/format.ts';
+import {
+  type ActDefinitions,
+  type Action,
+  type ActTargetType,
+  disabledAction,
+  enabledAction,
+  notRunningReason,
+} from './act-definition.ts';
+
+const ENDPOINT_TARGETS: readonly ActTargetType[] = ['instance', 'endpoint'];
+
+const BURST_SIZE = 20;
+
+/** One read: at the instance selected, else at a replica, else at the writer. */
+function readAction(view: ClusterView, selected: ActorId | null): Action {
+  const title = 'Read a row';
+  const selectedInstance = findInstanceView(view, selected);
+  if (selectedInstance && !isUp(selectedInstance))
+    return disabledAction(title, notRunningReason(view, selectedInstance));
+  const instance = selectedInstance ?? runningReplicas(view)[0] ?? view.instances.find(isUp);
+  if (!instance) return disabledAction(title, 'No instance is available to read from.');
+  const targetName = instance.role === 'writer' ? 'the writer' : instance.id;
+  return {
+    ...enabledAction(`${title} from ${targetName}`, { op: 'read', target: instance.id }),
+    shortTitle: title,
+  };
+}
+
+function writeAction(view: ClusterView, count: number): Action {
+  const title = `Write ${spellCount(count, 'transaction')}`;
+  const up = view.instances.some((each) => each.role === 'writer' && isUp(each));
+  const action = up
+    ? enabledAction(title, { op: 'write', count })
+    : disabledAction(title, 'The writer is down.');
+  return { ...action, shortTitle: 'Write' };
+}
+
+/** The object of "sent to". */
+function describeRecipient(target: ActorId, nameOf: (actor: ActorId) => string): string {
+  if (target === RESTORED_INSTANCE_ID) return 'the restored volume';
+  return target === CLUSTER_ENDPOINT || nameOf(target) !== target ? 'the writer' : target;
+}
+
+const countLabel = (n: number, noun: string): string => (n > 1 ? formatCount(n, noun) : noun);
+
+/** What is asked of the database. */
+export const WORKLOAD_ACTS = {
+  write: {
+    fields: { count: { min: 1, max: 10_000 } },
+    describe: ({ count }) => `${capitalize(spellCount(count, 'write'))} sent`,
+    flagText: ({ count }) => countLabel(count, 'write'),
+    providers: [
+      {
+        id: 'write',
+        group: 'Workload',
+        targets: ['writer'],
+        keys: 'W',
+        synonyms: ['insert', 'add a row', 'commit'],
+        action: (view) => writeAction(view, 1),
+      },
+      {
+        id: 'burst',
+        group: 'Workload',
+        targets: [],
+        keys: 'B',
+        synonyms: [],
+        action: (view) => writeAction(view, BURST_SIZE),
+      },
+    ],
+  },
+  read: {
+    fields: { target: ENDPOINT_TARGETS },
+    describe: ({ target }, nameOf) => `One read sent to ${describeRecipient(target, nameOf)}`,
+    flagText: () => 'read',
+    providers: [
+      {
+        id: 'read',
+        group: 'Workload',
+        targets: ['instance'],
+        keys: 'R',
+        synonyms: ['select', 'query'],
+        action: readAction,
+      },
+    ],
+  },
+  sql: {
+    fields: {
+      session: { min: 1, max: 1_000_000 },
+      endpoint: ENDPOINT_TARGETS,
+      statements: 'statements',
+      text: 'text',
+    },
+    describe: ({ endpoint }, nameOf) => `SQL sent to ${describeRecipient(endpoint, nameOf)}`,
+    flagText: () => 'SQL',
+    whyNoCounterpart: () => 'console SQL goes only to Aurora’s instances',
+  },
+  records: {
+    fields: { groups: 'groups' },
+    describe: ({ groups }) => `${capitalize(spellCount(groups.length, 'redo record'))} written`,
+    flagText: ({ groups }) => countLabel(groups.length, 'record'),
+    whyNoCounterpart: () => 'it accepts statements, not raw redo records',
+  },
+  workload: {
+    fields: { workload: 'workload' },
+    describe: ({ workload }) => `Steady workload turned ${workload.on ? 'on' : 'off'}`,
+    flagText: ({ workload }) => `workload ${workload.on ? 'on' : 'off'}`,
+  },
+} satisfies Partial<ActDefinitions>;

@@ -1,0 +1,206 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { arbitraryLink } from '../run.testkit.ts';
+import { MAX_LINK_TEXT_LENGTH } from './extract-links.ts';
+import { decodeLink, encodeLink, findLinkInText } from './link.ts';
+import type { LinkContent } from './payload.ts';
+
+/** What a program does to a text with a link in it; `at`, from 0 to 1, says where. */
+type Program = (text: string, at: number) => string;
+
+const PAGE = 'https://example.org/redoscope/';
+
+const put = (text: string, at: number, what: string): string => {
+  const place = Math.floor(at * text.length);
+  return text.slice(0, place) + what + text.slice(place);
+};
+/** Broken into lines, with something at the end and at the beginning of each. */
+const wrapped = (text: string, at: number, end = '', start = ''): string => {
+  const width = 40 + Math.floor(at * 60);
+  // An escape of mail is never broken.
+  const piece = new RegExp(`(?:=3D|.){1,${width}}`, 'g');
+  const lines = text.split('\n').flatMap((line) => line.match(piece) ?? ['']);
+  return lines.join(`${end}\n${start}`);
+};
+const around = (before: string, after: string): Program => {
+  return (text) => before + text + after;
+};
+
+const PROGRAMS: Readonly<Record<string, Program>> = {
+  // Mail
+  'broken into lines': (text, at) => wrapped(text, at),
+  'broken into flowed lines': (text, at) => wrapped(text, at, ' '),
+  'quoted in an answer': (text, at) => `> ${wrapped(text, at, '', '> ')}`,
+  'quoted twice': (text, at) => `>> ${wrapped(text, at, '', '>> ')}`,
+  'quoted-printable': (text, at) => wrapped(text.replaceAll('=', '=3D'), at, '='),
+  'in angle brackets': around('<', '>'),
+  'behind a guard': (text) =>
+    `https://guard.example/?url=${encodeURIComponent(text)}&data=05%7C02&reserved=0`,
+  // Chat
+  'at the end of a sentence': around('Look at this: ', '.'),
+  'in parentheses': around('(see ', ')'),
+  'in quotes': around('"', '"'),
+  'in single quotes': around("'", "'"),
+  'before a comma': around('', ', and tell me'),
+  'before a space': around('', ' it stops here'),
+  'before another paragraph': around('', '\n\nThanks, and see you'),
+  'in bold': around('**', '**'),
+  'in italics': around('_', '_'),
+  'as Markdown': around('[the moment](', ')'),
+  'as Markdown with its address': (text) => `[${text}](${text})`,
+  'escaped for Markdown': (text) => text.replace(/[_*~[\]()#-]/g, '\\$&'),
+  'in HTML': (text) => `<a href="${text.replaceAll('&', '&amp;')}">`,
+  'in HTML, by numbers': (text) => text.replace(/[&#=_]/g, (char) => `&#${char.charCodeAt(0)};`),
+  'with a zero-width space': (text, at) => put(text, at, '\u200b'),
+  'with a soft hyphen': (text, at) => put(text, at, '\u00ad'),
+  'with marks of direction': around('\u2068', '\u2069'),
+  'followed by a byte-order mark': around('\ufeff', '\ufeff'),
+  // Trackers and address bars
+  'with a tracker before its fragment': (text) => text.replace(/#(?=v1)/, '?fbclid=IwAR0_x-1#'),
+  'with a tracker behind it': around('', '?fbclid=IwAR0_x-1'),
+  'with a campaign behind it': around('', '&utm_source=news&utm_medium=mail'),
+  'with a text to find': around('', ':~:text=six%20copies'),
+  'with & escaped': (text) => text.replaceAll('&', '%26'),
+  'with = escaped': (text) => text.replaceAll('=', '%3D'),
+  'with _ escaped': (text) => text.replaceAll('_', '%5F'),
+  'with # escaped': (text) => text.replaceAll('#', '%23'),
+  'escaped as a whole': (text) => encodeURIComponent(text),
+  'joined by an address bar': (text, at) => `${wrapped(text, at, '', '> ')}`.replaceAll('\n', ''),
+  'escaped for a shell': (text) => text.replace(/[&#=?()<>;]/g, '\\$&'),
+};
+
+/** What becomes of an address of one line where a shell or a program reads it next. */
+const LAST: typeof PROGRAMS = {
+  'broken for a shell': (text, at) => (text.includes('\n') ? text : wrapped(text, at, '\\')),
+  'in JSON': (text) =>
+    text.includes('\n')
+      ? text
+      : JSON.stringify(text).replaceAll('&', '\\u0026').replaceAll('=', '\\u003d'),
+};
+
+const names = Object.keys(PROGRAMS);
+const lastNames = Object.keys(LAST);
+type Step = readonly [program: string, at: number];
+
+const through = (text: string, way: readonly Step[]): string =>
+  way.reduce((each, [name, at]) => (PROGRAMS[name] ?? LAST[name])!(each, at), text);
+
+const place = fc.double({ min: 0, max: 1, maxExcluded: true, noNaN: true });
+const step = (among: readonly string[]) => fc.tuple(fc.constantFrom(...among), place);
+const way: fc.Arbitrary<readonly Step[]> = fc
+  .tuple(
+    fc.uniqueArray(step(names), { selector: ([name]) => name, minLength: 1, maxLength: 3 }),
+    fc.option(step(lastNames)),
+  )
+  .map(([sent, read]) => (read === null ? sent : [...sent, read]));
+
+function opensTheSame(given: LinkContent, steps: readonly Step[]): void {
+  const opened = decodeLink(through(PAGE + encodeLink(given), steps));
+  expect(opened).toMatchObject({ ok: true, value: { link: given, adjusted: [] } });
+}
+
+describe('a forwarded link opens the same moment', () => {
+  it.each([...names, ...lastNames])('%s', (name) => {
+    fc.assert(
+      fc.property(arbitraryLink, place, (given, at) => opensTheSame(given, [[name, at]])),
+      { numRuns: 25 },
+    );
+  });
+
+  it('after several programs, one after another', () => {
+    fc.assert(fc.property(arbitraryLink, way, opensTheSame), { numRuns: 300 });
+  });
+
+  it('as it was written', () => {
+    fc.assert(
+      fc.property(arbitraryLink, (given) => {
+        const written = encodeLink(given);
+        expect(findLinkInText(`${PAGE}?embed=1${written}`)).toBe(written);
+      }),
+    );
+  });
+});
+
+it.each([
+  ['#ch=s05.count', '#ch=s05.count'],
+  ['https://a.example/#ch=s05.count.', '#ch=s05.count'],
+  ['<https://a.example/#ch%3Ds05.count>', '#ch=s05.count'],
+  ['#ch=s05.count&utm_source=mail', '#ch=s05.count'],
+  ['#ch=s05.count?fbclid=x', '#ch=s05.count'],
+  ['#ch=s05.a-long\u00ad-name, you know', '#ch=s05.a-long-name'],
+  ['#ch=3Ds05.co=\nunt', '#ch=s05.count'],
+  ['#ch=s07', '#ch=s07'],
+  ['Read https://a.example/#ch=s07.', '#ch=s07'],
+  ['#ch%3Ds07&utm_source=mail', '#ch=s07'],
+])('%j is a step of the story, or a chapter', (text, written) =>
+  expect(findLinkInText(text)).toBe(written),
+);
+
+it.each([
+  ['#q=writer', 'writer'],
+  ['#q=5', '5'],
+  ['#q=Writer', 'writer'],
+  ['#Q=WRITER', 'writer'],
+  ['#q=writer.', 'writer'],
+  ['<https://a.example/#q=writer>', 'writer'],
+  ['See https://a.example/#q=writer, and tell me', 'writer'],
+  ['#q%3Dwriter', 'writer'],
+  ['https://a.example/%23q%3Dwriter', 'writer'],
+  ['#q=writer&utm_source=x', 'writer'],
+  ['#q=writer?fbclid=x', 'writer'],
+  ['#q = writer', 'writer'],
+  ['#q=nowhere', 'nowhere'],
+])('%j asks a question', (text, question) => expect(findLinkInText(text)).toBe(`#q=${question}`));
+
+it.each([
+  '#top',
+  '#introduction',
+  '#:~:text=six%20copies',
+  '#/settings',
+  '#utm_source=news.example&utm_medium=mail',
+  '#fbclid=IwAR0_x-1',
+  'https://a.example/',
+  'No link at all.',
+])('%j is nothing of ours', (text) => expect(findLinkInText(text)).toBe(''));
+
+it.each([
+  ['#v', /cut off/],
+  ['#v1', /cut off/],
+  ['#&t=5ms', /cut off|damaged/],
+  ['#&simple=1', /cut off|damaged/],
+  ['#t=5ms', /cut off|damaged/],
+  ['#.d.I0YNAAI&t=1ms', /damaged/],
+  ['#V1.D.I0YNAAI', /damaged/],
+  ['#ch=', /damaged/],
+  ['#ch=nowhere', /damaged/],
+])('%j is what is left of a link, and says so', (text, problem) => {
+  expect(decodeLink(text)).toMatchObject({ ok: false, problem: expect.stringMatching(problem) });
+});
+
+it('a text of any length is read in no time that somebody would notice', () => {
+  for (const part of [
+    '#',
+    '<',
+    ' ',
+    '>',
+    '%',
+    '%41',
+    '=',
+    '\\',
+    '&#',
+    '-',
+    '_',
+    '.',
+    '\n',
+    '#v1.d.',
+    '> ',
+  ])
+    expect(typeof findLinkInText(part.repeat(MAX_LINK_TEXT_LENGTH / part.length))).toBe('string');
+}, 20_000);
+
+it.each([
+  'https://urldefense.proofpoint.com/v2/url?u=https-3A__example.org_redoscope_-23v1.d.a-2Db-5Fc-26t-3D12.850ms&d=DwMFaQ&c=x-y_z&e=',
+  'https://urldefense.com/v3/__https://example.org/redoscope/*v1.d.a-b_c&t=12.850ms__;Iw!!AbC!dE_f-g$',
+])('takes a link out of Proofpoint’s: %s', (guarded) => {
+  expect(findLinkInText(guarded)).toBe('#v1.d.a-b_c&t=12.850ms');
+});

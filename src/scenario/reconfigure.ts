@@ -1,0 +1,27 @@
+import type { ClusterConfig } from '../sim/aurora/settings/config.ts';
+import type { Result } from '../sim/engine/result.ts';
+import { deepDiff } from './json-values.ts';
+import { basePresetOf, configDiffFromPreset, scenarioMetadata } from './links/payload.ts';
+import type { Run } from './run.ts';
+import { validateRun } from './validate-run.ts';
+import type { Validated } from './validation.ts';
+
+/** The same seed and interventions under another configuration, or why that cannot be. */
+export function reconfigureRun(run: Run, config: ClusterConfig): Result<Validated<Run>> {
+  const { scenario, seed, interventions } = run;
+  const base = basePresetOf(scenario);
+  return validateRun({
+    preset: base.id,
+    metadata: deepDiff(scenarioMetadata(base), scenarioMetadata(scenario)),
+    changes: configDiffFromPreset(base, config),
+    engineVersion: config.engine,
+    seed,
+    interventions,
+  });
+}
+
+/** The configuration of the preset that a run started from, for the engine that plays the run. */
+export const presetConfig = ({ scenario }: Run): ClusterConfig => ({
+  ...basePresetOf(scenario).config,
+  engine: scenario.config.engine,
+});

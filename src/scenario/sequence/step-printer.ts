@@ -1,0 +1,119 @@
+import type { PgclRule } from '../../sim/aurora/settings/config.ts';
+import type { GroupId } from '../../sim/aurora/volume/record.ts';
+import type { Lsn } from '../../sim/database/ids.ts';
+import { endOfInstant } from '../../sim/engine/time.ts';
+import { formatCount } from '../../text/format.ts';
+import { formatPosition } from '../position.ts';
+import { arrowheadOf, arrowLabel, type MessageArrow } from './arrows.ts';
+import { escapeMermaidText } from './mermaid-escape.ts';
+import type { Lifelines } from './participants.ts';
+import { QuorumAckCounter } from './quorum-ack-counter.ts';
+import type { DiagramStep } from './steps.ts';
+
+/** A step in Mermaid's words, and how many messages it shows. */
+export interface PrintedStep {
+  readonly atUs: number;
+  readonly lines: readonly string[];
+  readonly messageCount: number;
+  /** How many blocks it leaves open, or closes. */
+  readonly depthChange: -1 | 0 | 1;
+}
+
+/** Readable on light and on dark paper. */
+const SHADED_BLOCK = 'rect rgba(128, 128, 128, 0.15)';
+
+/**
+ * Prints steps one after another. A volume is called durable by so many of six only when that many
+ * acknowledgements have been drawn: of the records in `lastLsnByGroup`, or else of those acknowledged last.
+ */
+export class MermaidStepPrinter {
+  readonly #lifelines: Lifelines;
+  readonly #lastLsnByGroup: ReadonlyMap<GroupId, Lsn> | null;
+  readonly #ackCounter: QuorumAckCounter;
+  /** How far whoever was heard of last has come: with it the quorum was complete. */
+  #lastAck: readonly [GroupId, Lsn] | null = null;
+
+  constructor(
+    lifelines: Lifelines,
+    lastLsnByGroup: ReadonlyMap<GroupId, Lsn> | null,
+    rule: PgclRule,
+  ) {
+    this.#lifelines = lifelines;
+    this.#lastLsnByGroup = lastLsnByGroup;
+    this.#ackCounter = new QuorumAckCounter(rule);
+  }
+
+  /** Null for what has no lifeline to stand on. */
+  print(step: DiagramStep): PrintedStep | null {
+    const { atUs } = step;
+    switch (step.kind) {
+      case 'arrow': {
+        const line = this.#printArrow(step.arrow);
+        return line === null ? null : { atUs, lines: [line], messageCount: 1, depthChange: 0 };
+      }
+      case 'fan':
+        return this.#printFanOut(step);
+      case 'note':
+        return this.#printNote(step.over, atUs, step.text);
+      case 'durable':
+        return this.#printNote(step.over, atUs, this.#durableText(step.vdl));
+      case 'wait': {
+        const lines = step.on ? [SHADED_BLOCK] : ['end'];
+        return { atUs, lines, messageCount: 0, depthChange: step.on ? 1 : -1 };
+      }
+    }
+  }
+
+  #printArrow(arrow: MessageArrow): string | null {
+    const from = this.#lifelines.nameOf(arrow.from);
+    const to = this.#lifelines.nameOf(arrow.to);
+    if (from === null || to === null || from === to) return null;
+    const { envelope, ackNote } = arrow;
+    if (envelope.type === 'ACK' && ackNote !== null && arrow.lossReason === null) {
+      const { group, scl } = envelope.message;
+      this.#ackCounter.add(envelope.message, ackNote);
+      this.#lastAck = [group, Math.max(scl, ackNote.lsn)];
+    }
+    return `${from}${arrowheadOf(arrow)}${to}: ${escapeMermaidText(arrowLabel(arrow))}`;
+  }
+
+  #printFanOut({
+    atUs,
+    group,
+    arrows,
+  }: Extract<DiagramStep, { readonly kind: 'fan' }>): PrintedStep | null {
+    const branches = arrows.flatMap((arrow) => {
+      const line = this.#printArrow(arrow);
+      return line === null ? [] : [{ line, to: arrow.to }];
+    });
+    if (branches.length === 0) return null;
+    const title = `par ${formatPosition(endOfInstant(atUs))}, to ${formatCount(branches.length, 'segment')} of PG ${group}`;
+    const lines = branches.flatMap(({ line, to }, i) => [i === 0 ? title : `and to ${to}`, line]);
+    return { atUs, lines: [...lines, 'end'], messageCount: branches.length, depthChange: 0 };
+  }
+
+  #durableText(vdl: Lsn): string {
+    const tally = this.#ackCounter.weakestQuorum(this.#lastLsnByGroup ?? this.#lastAckUpTo(vdl));
+    if (tally === null) return `VDL ${vdl}`;
+    return `durable (${tally.copies} of ${tally.members}), VDL ${vdl}`;
+  }
+
+  /** What lies beyond the VDL is not what became durable. */
+  #lastAckUpTo(vdl: Lsn): ReadonlyMap<GroupId, Lsn> {
+    if (this.#lastAck === null) return new Map();
+    const [group, lsn] = this.#lastAck;
+    return new Map([[group, Math.min(lsn, vdl)]]);
+  }
+
+  #printNote(node: string, atUs: number, label: string): PrintedStep | null {
+    const over = this.#lifelines.nameOf(node);
+    if (over === null) return null;
+    const text = `${formatPosition(endOfInstant(atUs))} ${label}`;
+    return {
+      atUs,
+      lines: [`Note over ${over}: ${escapeMermaidText(text)}`],
+      messageCount: 0,
+      depthChange: 0,
+    };
+  }
+}

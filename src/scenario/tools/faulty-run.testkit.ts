@@ -1,0 +1,47 @@
+import fc from 'fast-check';
+import type { AuroraEnvelope } from '../../sim/aurora/aurora-event.ts';
+import type { Act } from '../../sim/aurora/intervention.ts';
+import { endOfInstant, type Micros, millis } from '../../sim/engine/time.ts';
+import { DemonstrationRunner } from '../demonstrations/demonstration.testkit.ts';
+import { type NodeEvent, toNodeEvents } from './node-events.ts';
+
+/** What a person breaks while clients write, and mends again. */
+const ACTS: readonly Act[] = [
+  { op: 'crash', target: 'B1' },
+  { op: 'restore', target: 'B1' },
+  { op: 'crash', target: 'W' },
+  { op: 'isolate', target: 'C1', on: true },
+  { op: 'isolate', target: 'C1', on: false },
+  { op: 'loss', ppm: 200_000 },
+  { op: 'duplicate', ppm: 300_000 },
+  { op: 'promote', target: null },
+  { op: 'crash-zone', az: 'A' },
+  { op: 'restore-zone', az: 'A' },
+];
+
+/** Short runs in which machines fail and come back, and messages get lost or come twice. */
+export const faultyRunArbitrary: fc.Arbitrary<DemonstrationRunner> = fc
+  .record({
+    seed: fc.nat(0xffff_ffff),
+    acts: fc.array(fc.record({ ms: fc.nat(6), act: fc.constantFrom(...ACTS) }), { maxLength: 6 }),
+  })
+  .map(({ seed, acts }) => {
+    const sorted = acts.toSorted((a, b) => a.ms - b.ms);
+    const interventions = sorted.map(({ ms, act }) => ({ at: endOfInstant(millis(ms)), act }));
+    return new DemonstrationRunner('busy', { seed, interventions }).runToMs(8);
+  });
+
+export const nodeEventsOf = (
+  { events, run }: DemonstrationRunner,
+  fromUs: Micros = 0,
+): readonly NodeEvent[] => [...toNodeEvents(events, run.scenario, fromUs)];
+
+/** The machine that a message arrives on, as the network sees it; null when it never left one. */
+export function destinationHost(
+  { timeline }: DemonstrationRunner,
+  { from, to }: AuroraEnvelope,
+): string | null {
+  const { placeOf } = timeline.kernel.network.cluster;
+  const { host } = placeOf(to);
+  return from === 'outside' || host === placeOf(from).host ? null : host;
+}

@@ -1,0 +1,235 @@
+import * as v from 'valibot';
+import type { Act, Intervention } from '../sim/aurora/intervention.ts';
+import { type ClusterConfig, clusterSettingsOf } from '../sim/aurora/settings/config.ts';
+import { supportedEngineVersion } from '../sim/aurora/settings/engine-version.ts';
+import {
+  AZS,
+  CLUSTER_ENDPOINT,
+  hostIds,
+  MAX_REPLICAS,
+  RESTORED_INSTANCE_ID,
+} from '../sim/aurora/volume/topology.ts';
+import { bootstrapVolume } from '../sim/database/volume.ts';
+import { InvariantError } from '../sim/engine/assert.ts';
+import { err, ok, type Result } from '../sim/engine/result.ts';
+import { comparePositions, type Position } from '../sim/engine/time.ts';
+import { formatNumber } from '../text/format.ts';
+import { actSchema } from './act-schema.ts';
+import type { ActTargetType } from './acts/act-definition.ts';
+import { ACT_OPS, actFieldSpecs, isActOp } from './acts/acts.ts';
+import { configSchema } from './config-schema.ts';
+import { applyDiff, deepDiff, isNestedTooDeeply, isRecord } from './json-values.ts';
+import { findPreset, PRESETS } from './presets.ts';
+import { formatTruncatedList, quoteValue } from './quote.ts';
+import { nestedTooDeeplyMessage, type Validated, validateWithSchema } from './validation.ts';
+import './load-all-modules.ts';
+import { MAX_INTERVENTIONS, type Run, type Scenario } from './run.ts';
+
+/** A run as somebody outside describes it: a preset, and what is different from it. */
+export interface RawRun {
+  readonly preset: string;
+  readonly metadata: unknown;
+  readonly changes: unknown;
+  /** The version of the engine that made it. */
+  readonly engineVersion: number;
+  readonly seed: number;
+  readonly interventions: readonly RawIntervention[];
+}
+
+export interface RawIntervention {
+  readonly at: Position;
+  readonly act: unknown;
+}
+
+/** One day of simulated time. */
+const MAX_RUN_LENGTH_US = 86_400_000_000;
+
+const truncatedString = (maxLength: number) =>
+  v.pipe(
+    v.string(),
+    v.transform((input) => input.slice(0, maxLength)),
+  );
+
+/** What a scenario says of itself, beside its configuration. */
+const metadataSchema = v.strictObject({
+  id: truncatedString(60),
+  title: truncatedString(60),
+  says: truncatedString(200),
+  lengthUs: v.pipe(
+    v.number(),
+    v.transform((input) => Math.min(Math.max(Math.round(input), 1), MAX_RUN_LENGTH_US)),
+  ),
+});
+
+/** The run that a description means, or the first thing that is wrong with it. */
+export function validateRun(raw: RawRun, actName?: string): Result<Validated<Run>> {
+  if (isNestedTooDeeply(raw)) return err(nestedTooDeeplyMessage('The scenario'));
+  const preset = findPreset(raw.preset);
+  if (preset === undefined) {
+    const presetIds = formatTruncatedList(PRESETS.map(({ id }) => id));
+    return err(`Unknown scenario ${quoteValue(raw.preset)}. Available scenarios: ${presetIds}.`);
+  }
+  const scenario = validateScenario(preset, raw);
+  if (!scenario.ok) return scenario;
+  const acts = validateInterventions(raw.interventions, scenario.value.value.config, actName);
+  if (!acts.ok) return acts;
+  if (Number.isNaN(raw.seed)) return err('The seed must be a whole number.');
+  const seed = Math.min(Math.max(Math.round(raw.seed), 0), 0xffff_ffff);
+  const run: Run = { scenario: scenario.value.value, seed, interventions: acts.value.value };
+  const seedAdjustments =
+    seed === raw.seed ? [] : [`The seed was adjusted from ${raw.seed} to ${seed}.`];
+  const adjustments = [
+    ...scenario.value.adjustments,
+    ...seedAdjustments,
+    ...acts.value.adjustments,
+  ];
+  return ok({ value: run, adjustments });
+}
+
+function validateScenario(
+  preset: Scenario,
+  { metadata, changes, engineVersion }: RawRun,
+): Result<Validated<Scenario>> {
+  const { config: base, ...rest } = preset;
+  const validMetadata = validateWithSchema(
+    metadataSchema,
+    applyDiff(rest, metadata),
+    'The scenario',
+  );
+  if (!validMetadata.ok) return validMetadata;
+  const settings = validateWithSchema(
+    configSchema,
+    applyDiff(clusterSettingsOf(base), changes),
+    'The configuration',
+  );
+  if (!settings.ok) return settings;
+  const config = reusePresetVolume(base, {
+    ...settings.value.value,
+    engine: supportedEngineVersion(engineVersion),
+  });
+  const message = findVolumeError(base, config);
+  if (message !== null) return err(message);
+  return ok({
+    value: { ...validMetadata.value.value, config },
+    adjustments: [...validMetadata.value.adjustments, ...settings.value.adjustments],
+  });
+}
+
+/** The preset's very volume where it says the same: what it begins with is known by that. */
+const reusePresetVolume = (preset: ClusterConfig, config: ClusterConfig): ClusterConfig =>
+  deepDiff(preset.volume, config.volume) === undefined
+    ? { ...config, volume: preset.volume }
+    : config;
+
+/** Whether the data fit: the only way to know is to build the volume, so only a changed one is. */
+function findVolumeError(preset: ClusterConfig, config: ClusterConfig): string | null {
+  const shape = ({ volume, groups, pagesPerGroup }: ClusterConfig) =>
+    ({ volume, groups, pagesPerGroup }) as const;
+  if (deepDiff(shape(preset), shape(config)) === undefined) return null;
+  try {
+    bootstrapVolume(config.volume, config);
+    return null;
+  } catch (error) {
+    if (!(error instanceof InvariantError)) throw error;
+    return 'The volume cannot be built: its tables are invalid or do not fit. Check them, or increase "groups" or "pagesPerGroup".';
+  }
+}
+
+function validateInterventions(
+  raw: readonly RawIntervention[],
+  config: ClusterConfig,
+  actName: string | undefined,
+): Result<Validated<readonly Intervention[]>> {
+  if (raw.length > MAX_INTERVENTIONS) {
+    return err(
+      `The run has ${formatNumber(raw.length)} actions, and the limit is ${formatNumber(MAX_INTERVENTIONS)}.`,
+    );
+  }
+  const interventions: Intervention[] = [];
+  const adjustments: string[] = [];
+  // Only the run can tell which replicas these interventions create.
+  const addsInstances = raw.some(({ act }) => isRecord(act) && act['op'] === 'add-instance');
+  const maxConfig = addsInstances ? { ...config, replicas: MAX_REPLICAS } : config;
+  for (const [index, { at, act }] of raw.entries()) {
+    const label = actName ?? `Action ${index + 1}`;
+    const result = validateAct(act, maxConfig, label);
+    if (!result.ok) return result;
+    if (at.timeUs > MAX_RUN_LENGTH_US)
+      return err(`${label} is scheduled after the one-day limit of a run.`);
+    interventions.push({ at, act: result.value.value });
+    adjustments.push(...result.value.adjustments);
+  }
+  // Stable, so that those at one position stay in the order in which they were written.
+  const value = interventions.toSorted((a, b) => comparePositions(a.at, b.at));
+  return ok({ value, adjustments });
+}
+
+function validateAct(act: unknown, config: ClusterConfig, label: string): Result<Validated<Act>> {
+  const op = isRecord(act) ? act['op'] : undefined;
+  if (!isActOp(op)) {
+    const reason = op === undefined ? 'is missing "op"' : `has an unknown op, ${quoteValue(op)}`;
+    return err(`${label} ${reason}. Valid ops: ${ACT_OPS.join(', ')}.`);
+  }
+  const result = validateWithSchema(actSchema(op), act, label);
+  if (!result.ok) return result;
+  const message = findTargetError(result.value.value, config);
+  return message === null ? result : err(`${label}: ${message}`);
+}
+
+const instanceIds = ({ replicas }: ClusterConfig): readonly string[] => [
+  'W',
+  ...Array.from({ length: replicas }, (_, i) => `R${i + 1}`),
+];
+
+/** An instance that a failover makes: whether, only the run can tell. */
+const REPLACEMENT_WRITER_PATTERN = /^W[2-9]\d?$/;
+
+function findTargetError(act: Act, config: ClusterConfig): string | null {
+  if (act.op === 'records') return findRawRecordsError(act.groups, config);
+  const fields: Readonly<Record<string, unknown>> = { ...act };
+  for (const [field, fieldType] of Object.entries(actFieldSpecs(act.op))) {
+    const target = fields[field];
+    if (!Array.isArray(fieldType) || typeof target !== 'string') continue;
+    const message = findNameError(target, fieldType, config);
+    if (message !== null) return message;
+  }
+  return null;
+}
+
+function findNameError(
+  target: string,
+  targetKinds: readonly ActTargetType[],
+  config: ClusterConfig,
+): string | null {
+  if (targetKinds.includes('segment') && isSegmentName(target, config)) return null;
+  const hosts = targetKinds.includes('host') ? hostIds(config.hostsPerZone) : [];
+  const zones = targetKinds.includes('zone') ? AZS : [];
+  const endpoints = targetKinds.includes('endpoint')
+    ? [CLUSTER_ENDPOINT, RESTORED_INSTANCE_ID]
+    : [];
+  const instances = targetKinds.includes('instance') ? instanceIds(config) : [];
+  const validNames = [...instances, ...endpoints, ...hosts, ...zones];
+  if (validNames.includes(target)) return null;
+  if (targetKinds.includes('instance') && REPLACEMENT_WRITER_PATTERN.test(target)) return null;
+  if (validNames.length === 0)
+    return `${quoteValue(target)} is not a segment of this cluster. Segments have names like 0/c.`;
+  return `${quoteValue(target)} is not in this cluster. Valid targets: ${formatTruncatedList(validNames)}.`;
+}
+
+/** Bare records overwrite what the database keeps in their place. */
+function findRawRecordsError(groups: readonly number[], config: ClusterConfig): string | null {
+  if (config.source !== 'records')
+    return 'raw redo records can be written only when "source" is "records".';
+  const unknown = groups.find((group) => group >= config.groups);
+  return unknown === undefined
+    ? null
+    : `protection group ${unknown} is not in this cluster, which has ${config.groups}, numbered from 0.`;
+}
+
+/** Members a group starts with are `0/c`, later ones `0/g@B4`; groups may come while the volume grows. */
+function isSegmentName(target: string, config: ClusterConfig): boolean {
+  const [, group, host] = /^(\d{1,6})\/(?:[a-f]|[a-z]\d{0,3}@([ABC]\d{1,3}))$/.exec(target) ?? [];
+  if (group === undefined) return false;
+  if (host !== undefined && !hostIds(config.hostsPerZone).includes(host)) return false;
+  return Number(group) < Math.max(config.groups, config.maxGroups);
+}

@@ -1,0 +1,91 @@
+import * as v from 'valibot';
+import { err, ok, type Result } from '../sim/engine/result.ts';
+import { plural } from '../text/format.ts';
+import { deepDiff, isNestedTooDeeply, isRecord } from './json-values.ts';
+import { quoteValue, truncateText } from './quote.ts';
+
+/** A value that was accepted, and what had to be changed for that, one sentence each. */
+export interface Validated<T> {
+  readonly value: T;
+  readonly adjustments: readonly string[];
+}
+
+/** For what holds lists within lists without end. */
+export const nestedTooDeeplyMessage = (label: string): string =>
+  `${label} is nested too deeply to open.`;
+
+/**
+ * Checks a value from outside against a schema that may bring numbers into range. `label` begins the
+ * sentences: "The configuration".
+ */
+export function validateWithSchema<T>(
+  schema: v.GenericSchema<unknown, T>,
+  value: unknown,
+  label: string,
+): Result<Validated<T>> {
+  if (isNestedTooDeeply(value)) return err(nestedTooDeeplyMessage(label));
+  // Only the first problem is told, and of the rest there may be a million.
+  const result = v.safeParse(schema, value, { abortEarly: true });
+  if (!result.success) return err(describeIssue(result.issues[0], label));
+  return ok({
+    value: result.output,
+    adjustments: describeAdjustments(value, result.output, label),
+  });
+}
+
+function describeIssue(issue: v.BaseIssue<unknown>, label: string): string {
+  const path = v.getDotPath(issue);
+  const subject = path === null ? label : `${label}: ${quoteValue(path)}`;
+  if (issue.expected === 'never') return `${subject} is not a known field.`;
+  // Of a field that is not there, its own name is what is expected.
+  if (issue.path?.at(-1)?.origin === 'key') return `${label} is missing ${quoteValue(path)}.`;
+  const received = truncateText(issue.received);
+  if (!issue.type.endsWith('_length'))
+    return `${subject} must be ${describeExpected(issue)}, but is ${received}.`;
+  const limit = Number(issue.requirement);
+  const unit =
+    typeof issue.input === 'string'
+      ? plural(limit, 'character')
+      : plural(limit, 'entry', 'entries');
+  return `${subject} must have ${describeExpected(issue)} ${unit}, but has ${received}.`;
+}
+
+const TYPE_LABELS: ReadonlyMap<string, string> = new Map([
+  ['number', 'a number'],
+  ['string', 'text'],
+  ['boolean', 'true or false'],
+  ['Array', 'a list'],
+  ['Object', 'an object'],
+]);
+
+function describeExpected({ type, expected }: v.BaseIssue<unknown>): string {
+  if (type.endsWith('integer')) return 'a whole number';
+  if (expected === null) return 'valid';
+  return (
+    TYPE_LABELS.get(expected) ??
+    truncateText(expected).replace(/^<=/, 'at most ').replace(/^>=/, 'at least ')
+  );
+}
+
+/** One sentence for every number that is no longer what was given. */
+function describeAdjustments(input: unknown, output: unknown, label: string): readonly string[] {
+  return changedLeaves(input, deepDiff(input, output), '').map(
+    ({ path, from, to }) =>
+      `${label}: ${path} was adjusted from ${truncateText(`${from}`)} to ${to}.`,
+  );
+}
+
+interface ChangedLeaf {
+  readonly path: string;
+  readonly from: unknown;
+  readonly to: unknown;
+}
+
+function changedLeaves(input: unknown, change: unknown, path: string): readonly ChangedLeaf[] {
+  // What was not given has only been filled in.
+  if (input === undefined || change === undefined) return [];
+  if (!isRecord(input) || !isRecord(change)) return [{ path, from: input, to: change }];
+  return Object.keys(change).flatMap((key) =>
+    changedLeaves(input[key], change[key], path === '' ? key : `${path}.${key}`),
+  );
+}

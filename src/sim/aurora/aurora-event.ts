@@ -1,0 +1,39 @@
+import type { EventFrom } from 'xstate';
+import type { InterventionMessage, SystemTypes } from '../engine/model.ts';
+import type { Envelope, SimEvent } from '../engine/sim-event.ts';
+import type { objectStoreMachine } from './backup/object-store-chart.ts';
+import type { restoredVolumeMachine } from './backup/restored-chart.ts';
+import type { clientMachine } from './client/client.ts';
+import type { loadGeneratorMachine } from './client/load-generator.ts';
+import type { NetworkState } from './cluster/network.ts';
+import type { controlMachine } from './control/control.ts';
+import type { writerMachine } from './instance/instance-chart.ts';
+import type { Intervention } from './intervention.ts';
+import type { AuroraNote } from './notes/notes.ts';
+import type { segmentMachine } from './storage/segment-chart.ts';
+import type { storageNodeMachine } from './storage/storage-node-chart.ts';
+
+/** Every chart of the cluster. */
+type AuroraChart =
+  | typeof clientMachine
+  | typeof controlMachine
+  | typeof loadGeneratorMachine
+  | typeof objectStoreMachine
+  | typeof restoredVolumeMachine
+  | typeof segmentMachine
+  | typeof storageNodeMachine
+  | typeof writerMachine;
+
+/** Whatever a chart takes, and what a person does. */
+export type AuroraMessage = EventFrom<AuroraChart>['message'] | InterventionMessage<Intervention>;
+
+/** The cluster as the engine knows it. */
+export interface AuroraSystem extends SystemTypes {
+  readonly network: NetworkState;
+  readonly intervention: Intervention;
+  readonly note: AuroraNote;
+  readonly message: AuroraMessage;
+}
+
+export type AuroraEvent = SimEvent<AuroraSystem>;
+export type AuroraEnvelope = Envelope<AuroraMessage>;

@@ -1,0 +1,30 @@
+import { ok, type Result } from '../../engine/result.ts';
+import type { Value } from '../ids.ts';
+import { evaluateArithmetic } from '../statements/arithmetic.ts';
+import type { ArithmeticExpr } from '../statements/statement.ts';
+import { isSameName, type Table } from '../statements/table.ts';
+import { toDisplayValue } from '../statements/typed-value.ts';
+import { findColumnIndex } from './catalog-lookup.ts';
+
+/** Finds the columns that a term of SET speaks of, or says which is missing. */
+export function validateSetExpression(table: Table, term: ArithmeticExpr): Result<unknown> {
+  if (typeof term !== 'object' || term === null) return ok(null);
+  if (!('op' in term)) return findColumnIndex(table, 'of' in term ? term.of : term.inserted);
+  const left = validateSetExpression(table, term.left);
+  return left.ok ? validateSetExpression(table, term.right) : left;
+}
+
+/** What it comes to for a row. */
+export const evaluateSetExpression = (
+  { columns }: Table,
+  term: ArithmeticExpr,
+  row: readonly Value[],
+  inserted: readonly Value[],
+): Result<Value> =>
+  evaluateArithmetic(term, 'stored', (operand) => {
+    const [name, values] = 'of' in operand ? [operand.of, row] : [operand.inserted, inserted];
+    const at = columns.findIndex((column) => isSameName(column.name, name));
+    const type = columns[at]?.type;
+    const value = type ? toDisplayValue(type, values[at] ?? null) : null;
+    return { value, isDouble: type?.kind === 'double' };
+  });

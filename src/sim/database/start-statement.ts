@@ -1,0 +1,285 @@
+import { Lazy } from '../engine/lazy.ts';
+import { err, ok, type Result } from '../engine/result.ts';
+import { type Database, ensureTransaction, withPhase, withSession } from './database.ts';
+import { SYSTEM_TXN } from './ids.ts';
+import { usesMysqlSemantics } from './mysql-semantics.ts';
+import { CATALOG_PAGE } from './pages/layout.ts';
+import { catalogBodyOf } from './pages/page.ts';
+import { findTable } from './reads/catalog-lookup.ts';
+import { planInsert } from './reads/plan-insert.ts';
+import { planSetClause } from './reads/plan-set.ts';
+import { INSTANCE_ONLY_ERROR, lazyQueries, type ReadStatement, startRead } from './reads/read.ts';
+import { type GetPage, pageMiss } from './reads/read-view.ts';
+import { planRowSelection } from './reads/selection.ts';
+import type { EvalContext } from './reads/value-expr.ts';
+import {
+  type ActiveStatement,
+  type Session,
+  type StatementPhase,
+  sessionWith,
+  transactionWith,
+} from './session.ts';
+import type { DdlStatement } from './statements/definition.ts';
+import { printIsolationLevel } from './statements/print-statement.ts';
+import type { IsolationLevel, Statement } from './statements/statement.ts';
+import type { Table } from './statements/table.ts';
+import {
+  continueStep,
+  miniTransactionStep,
+  pageMissStep,
+  type StatementStep,
+} from './transactions/mini-transaction.ts';
+import { failStatement, messageResult, READ_ONLY_TXN_ERROR } from './transactions/outcome.ts';
+
+/** What the built-in workload never does: definitions, savepoints, changes of rows in an order. */
+export const lazyWriteStatements = new Lazy<
+  typeof import('./writes/create.ts') &
+    typeof import('./writes/alter.ts') &
+    typeof import('./writes/drop.ts') &
+    typeof import('./writes/pick-rows.ts') &
+    typeof import('./writes/locking-read.ts') &
+    typeof import('./transactions/savepoint.ts') &
+    typeof import('./transactions/lock-wait.ts')
+>();
+
+type WriteStatement = Extract<Statement, { readonly kind: 'insert' | 'update' | 'delete' }>;
+
+/** Takes a statement's first step: names are found and values checked before anything changes. */
+export function runStartPhase(
+  db: Database,
+  session: Session,
+  work: ActiveStatement,
+  getPage: GetPage,
+  atUs: number,
+): StatementStep {
+  const { statement } = work;
+  switch (statement.kind) {
+    case 'begin':
+      return startTransaction(db, session, statement);
+    case 'savepoint':
+    case 'rollback-to':
+    case 'release-savepoint':
+      return lazyWriteStatements.module.runSavepointStatement(db, session, statement);
+    case 'set-isolation': {
+      const { level } = statement;
+      return enterPhase(
+        db,
+        sessionWith(session, { isolation: level }),
+        replyPhase(isolationSetMessage(level)),
+      );
+    }
+    case 'set-consistency':
+    case 'set-read-committed':
+      return enterPhase(
+        db,
+        session,
+        replyPhase('This setting has no effect on the writer. It applies only to read replicas.'),
+      );
+    case 'set-lock-wait':
+      return lazyWriteStatements.module.setLockWaitTimeout(db, session, statement.seconds);
+    case 'system':
+      return failStatement(db, session, INSTANCE_ONLY_ERROR);
+    case 'commit':
+      return enterPhase(db, session, {
+        kind: 'commit',
+        onward: replyPhase('Transaction committed.'),
+      });
+    case 'rollback': {
+      const onward = replyPhase('Transaction rolled back.');
+      return enterPhase(db, session, { kind: 'undo', to: null, whole: true, onward });
+    }
+    case 'select':
+      if (statement.lock)
+        return lazyWriteStatements.module.startLockingRead(db, session, statement, getPage);
+      return startReadStatement(db, session, statement, atUs);
+    case 'use':
+    case 'values':
+    case 'explain':
+    case 'show-databases':
+    case 'show-tables':
+    case 'describe':
+    case 'show-create-table':
+      return startReadStatement(db, session, statement, atUs);
+    case 'create-database':
+    case 'create-table':
+    case 'alter-table':
+    case 'drop-database':
+    case 'drop-table':
+    case 'truncate-table':
+      return startDdl(db, session, statement, getPage, atUs);
+    case 'insert':
+    case 'update':
+    case 'delete': {
+      const context = {
+        atUs,
+        lastId: session.lastId,
+        byManual: usesMysqlSemantics(db, session.id),
+      };
+      return startWrite(db, session, statement, getPage, context);
+    }
+  }
+}
+
+/** What is answered when a session has chosen a level. */
+export const isolationSetMessage = (level: IsolationLevel): string =>
+  `Isolation level set to ${printIsolationLevel(level)}, starting with the next transaction.`;
+
+const replyPhase = (message: string): StatementPhase => ({
+  kind: 'reply',
+  result: messageResult(message),
+});
+
+const enterPhase = (db: Database, session: Session, phase: StatementPhase): StatementStep =>
+  continueStep(withSession(db, withPhase(session, phase)));
+
+/** BEGIN, CREATE, ALTER, DROP and TRUNCATE commit an open transaction first. */
+const commitFirst = (db: Database, session: Session): StatementStep =>
+  enterPhase(db, session, { kind: 'commit', onward: { kind: 'start' } });
+
+function startTransaction(
+  db: Database,
+  session: Session,
+  { readOnly, snapshot }: Extract<Statement, { readonly kind: 'begin' }>,
+): StatementStep {
+  if (session.txn !== null) return commitFirst(db, session);
+  const { db: next, session: updated, txn } = ensureTransaction(db, session, true);
+  const view =
+    snapshot && txn.isolation === 'repeatable-read' ? Math.max(db.vdl, db.readable) : null;
+  const opened = sessionWith(updated, {
+    txn: transactionWith(txn, { readOnly: readOnly === true, view }),
+  });
+  return enterPhase(next, opened, replyPhase('Transaction started.'));
+}
+
+/**
+ * At REPEATABLE READ the first SELECT of a transaction takes the read view of all of them; at READ
+ * COMMITTED each takes its own.
+ */
+function startReadStatement(
+  db: Database,
+  session: Session,
+  statement: ReadStatement,
+  atUs: number,
+): StatementStep {
+  const { txn, database, lastId } = session;
+  const lsn = txn?.view ?? Math.max(db.vdl, db.readable);
+  const updated =
+    statement.kind === 'select' && txn?.isolation === 'repeatable-read'
+      ? sessionWith(session, { txn: transactionWith(txn, { view: lsn }) })
+      : session;
+  return enterPhase(db, updated, {
+    kind: 'read',
+    lsn,
+    read: startRead(statement, database, { atUs, lastId }),
+  });
+}
+
+function startDdl(
+  db: Database,
+  session: Session,
+  statement: DdlStatement,
+  getPage: GetPage,
+  atUs: number,
+): StatementStep {
+  if (session.txn?.explicit) return commitFirst(db, session);
+  const page = getPage(CATALOG_PAGE);
+  if (page === undefined) return pageMissStep(db, pageMiss(CATALOG_PAGE));
+  const catalog = catalogBodyOf(page);
+  const { createDatabase, createTable, alterTable, dropOrTruncate } = lazyWriteStatements.module;
+  switch (statement.kind) {
+    case 'create-database':
+      return createDatabase(db, session, catalog, statement);
+    case 'create-table':
+      return createTable(db, session, catalog, statement, getPage);
+    case 'alter-table':
+      return alterTable(db, session, catalog, statement, atUs);
+    default:
+      return dropOrTruncate(db, session, catalog, statement, getPage);
+  }
+}
+
+function startWrite(
+  db: Database,
+  session: Session,
+  statement: WriteStatement,
+  getPage: GetPage,
+  context: EvalContext,
+): StatementStep {
+  if (session.txn?.readOnly) return failStatement(db, session, READ_ONLY_TXN_ERROR);
+  const page = getPage(CATALOG_PAGE);
+  if (page === undefined) return pageMissStep(db, pageMiss(CATALOG_PAGE));
+  const catalog = catalogBodyOf(page);
+  const table = findTable(catalog, statement.table, session.database);
+  if (!table.ok) return failStatement(db, session, table.problem);
+  if (statement.kind === 'insert') return startInsert(db, session, table.value, statement, context);
+  const phase = planChange(table.value, statement, context);
+  return phase.ok
+    ? enterPhase(db, session, phase.value)
+    : failStatement(db, session, phase.problem);
+}
+
+/**
+ * An INSERT that takes numbers of AUTO_INCREMENT first writes down how far they have come: outside of its
+ * transaction, so that what is taken back leaves a gap, and a restart gives no number twice.
+ */
+function startInsert(
+  db: Database,
+  session: Session,
+  table: Table,
+  statement: Extract<Statement, { readonly kind: 'insert' }>,
+  context: EvalContext,
+): StatementStep {
+  const planned = planInsert(table, statement.columns, statement.rows, context);
+  if (!planned.ok) return failStatement(db, session, planned.problem);
+  const { onDuplicate: mode } = statement;
+  const setters = typeof mode === 'string' ? ok(mode) : planSetClause(table, mode, context);
+  if (!setters.ok) return failStatement(db, session, setters.problem);
+  const { rows, nextAutoIncrement, firstId } = planned.value;
+  const onDuplicate = setters.value;
+  const inserting = withSession(
+    db,
+    withPhase(session, {
+      kind: 'insert',
+      table,
+      rows,
+      onDuplicate,
+      next: 0,
+      skipped: 0,
+      updated: 0,
+      firstId,
+    }),
+  );
+  if (nextAutoIncrement === undefined || nextAutoIncrement === table.next)
+    return continueStep(inserting);
+  const delta = { kind: 'count-to', root: table.root, next: nextAutoIncrement } as const;
+  return miniTransactionStep(db, inserting, session, [
+    { page: CATALOG_PAGE, kind: 'data', txn: SYSTEM_TXN, delta },
+  ]);
+}
+
+function planChange(
+  table: Table,
+  statement: Exclude<WriteStatement, { readonly kind: 'insert' }>,
+  context: EvalContext,
+): Result<StatementPhase> {
+  const where = planRowSelection(table, statement.where);
+  if (!where.ok) return where;
+  const { checks, range: rest } = where.value;
+  const set = statement.kind === 'delete' ? ok(null) : planSetClause(table, statement.set, context);
+  if (!set.ok) return set;
+  if (set.value?.length === 0) return err('SET is empty: name a column and its new value.');
+  const change = {
+    kind: 'change',
+    table,
+    checks,
+    set: set.value,
+    rest,
+    changed: 0,
+    same: 0,
+  } as const;
+  const { order: orderBy = [], limit = null } = statement;
+  if (orderBy.length === 0 && limit === null) return ok(change);
+  const order = lazyQueries.module.planOrderBy(table, orderBy);
+  if (!order.ok) return order;
+  return ok({ kind: 'pick', order: order.value, limit, found: [], rest, onward: change });
+}

@@ -1,0 +1,92 @@
+import {
+  type Database,
+  ensureTransaction,
+  sessionOf,
+  withPhase,
+  withSession,
+} from '../database.ts';
+import type { Value } from '../ids.ts';
+import { usesMysqlSemantics } from '../mysql-semantics.ts';
+import { CATALOG_PAGE } from '../pages/layout.ts';
+import { catalogBodyOf } from '../pages/page.ts';
+import { findTable } from '../reads/catalog-lookup.ts';
+import { type GetPage, pageMiss } from '../reads/read-view.ts';
+import { buildResult, planResult, scanRowLimit } from '../reads/result-plan.ts';
+import { matchesFilters } from '../reads/row-filter.ts';
+import { readLeafRows } from '../reads/tree.ts';
+import { planWhere } from '../reads/where.ts';
+import type { Session, StatementPhase } from '../session.ts';
+import type { Select } from '../statements/select.ts';
+import { waitForRowLock } from '../transactions/deadlock.ts';
+import { acquireRowLock, findRowLockConflict } from '../transactions/locks.ts';
+import {
+  continueStep,
+  pageMissStep,
+  type StatementStep,
+} from '../transactions/mini-transaction.ts';
+import { failStatement, finishStatement, READ_ONLY_TXN_ERROR } from '../transactions/outcome.ts';
+
+type LockPhase = Extract<StatementPhase, { readonly kind: 'lock' }>;
+
+/** Begins a SELECT that locks what it finds. */
+export function startLockingRead(
+  db: Database,
+  session: Session,
+  select: Select,
+  getPage: GetPage,
+): StatementStep {
+  if (select.lock === 'update' && session.txn?.readOnly && usesMysqlSemantics(db, session.id))
+    return failStatement(db, session, READ_ONLY_TXN_ERROR);
+  const page = getPage(CATALOG_PAGE);
+  if (page === undefined) return pageMissStep(db, pageMiss(CATALOG_PAGE));
+  const table = findTable(catalogBodyOf(page), select.table, session.database);
+  if (!table.ok) return failStatement(db, session, table.problem);
+  const where = planWhere(table.value, select.where);
+  if (!where.ok) return failStatement(db, session, where.problem);
+  const answer = planResult(table.value, select);
+  if (!answer.ok) return failStatement(db, session, answer.problem);
+  const { checks, range: rest } = where.value;
+  const phase: LockPhase = {
+    kind: 'lock',
+    table: table.value,
+    checks,
+    answer: answer.value,
+    found: [],
+    rest,
+  };
+  return continueStep(withSession(db, withPhase(session, phase)));
+}
+
+/**
+ * Takes it one leaf further. Like a change it reads the newest versions, and waits for the lock of any row in its
+ * range that another transaction holds.
+ */
+export function runLockingRead(
+  before: Database,
+  session: Session,
+  phase: LockPhase,
+  getPage: GetPage,
+): StatementStep {
+  const { table, checks, answer, found, rest } = phase;
+  const rowLimit = scanRowLimit(answer);
+  if (rest === null || found.length === rowLimit) {
+    return finishStatement(before, session, buildResult(answer, found));
+  }
+  const opened = ensureTransaction(before, session, false);
+  const { id } = opened.session;
+  const leaf = readLeafRows(getPage, table, rest);
+  if (leaf.kind === 'miss') return pageMissStep(opened.db, leaf);
+  if (leaf.kind === 'damage') return failStatement(opened.db, opened.session, leaf.problem);
+  let { db } = opened;
+  const all: (readonly Value[])[] = [...found];
+  for (const { key, values, deleted } of leaf.rows) {
+    if (all.length === rowLimit) break;
+    const wait = findRowLockConflict(db, id, table, key);
+    if (wait !== null) return waitForRowLock(db, id, wait);
+    if (deleted || !matchesFilters(values, checks)) continue;
+    db = acquireRowLock(db, sessionOf(db, id), table, key);
+    all.push(values);
+  }
+  const next: LockPhase = { ...phase, found: all, rest: leaf.rest };
+  return continueStep(withSession(db, withPhase(sessionOf(db, id), next)));
+}

@@ -1,0 +1,54 @@
+import { type Database, ensureTransaction, withPhase, withSession } from '../database.ts';
+import type { GetPage } from '../reads/read-view.ts';
+import { sortRows } from '../reads/result-plan.ts';
+import { matchesFilters } from '../reads/row-filter.ts';
+import { type KeyRange, readLeafRows } from '../reads/tree.ts';
+import type { Session, StatementPhase } from '../session.ts';
+import { primaryKeyOf } from '../statements/table.ts';
+import { waitForRowLock } from '../transactions/deadlock.ts';
+import { findRowLockConflict } from '../transactions/locks.ts';
+import {
+  continueStep,
+  pageMissStep,
+  type StatementStep,
+} from '../transactions/mini-transaction.ts';
+import { failStatement } from '../transactions/outcome.ts';
+
+type PickPhase = Extract<StatementPhase, { readonly kind: 'pick' }>;
+
+/**
+ * Takes the choice of rows for an UPDATE or DELETE with ORDER BY or LIMIT one leaf further. Nothing is changed
+ * before all are known. It waits for locks as the change itself does.
+ */
+export function pickRowsToChange(
+  before: Database,
+  session: Session,
+  phase: PickPhase,
+  getPage: GetPage,
+): StatementStep {
+  const { rest, onward, order, limit, found } = phase;
+  const { table, checks } = onward;
+  if (rest === null) {
+    const picked = sortRows(found, order).slice(0, limit ?? undefined);
+    const ranges = picked.reduceRight<KeyRange | null>((next, row) => {
+      const key = primaryKeyOf(table, row);
+      return { from: key, fromOpen: false, to: key, toOpen: false, next };
+    }, null);
+    return continueStep(withSession(before, withPhase(session, { ...onward, rest: ranges })));
+  }
+  const { db, session: txnSession } = ensureTransaction(before, session, false);
+  const leaf = readLeafRows(getPage, table, rest);
+  if (leaf.kind === 'miss') return pageMissStep(db, leaf);
+  if (leaf.kind === 'damage') return failStatement(db, txnSession, leaf.problem);
+  for (const row of leaf.rows) {
+    const wait = findRowLockConflict(db, txnSession.id, table, row.key);
+    if (wait !== null) return waitForRowLock(db, txnSession.id, wait);
+  }
+  const matching = leaf.rows.filter(
+    ({ deleted, values }) => !deleted && matchesFilters(values, checks),
+  );
+  const all = [...found, ...matching.map(({ values }) => values)];
+  const isLimitReached = order.length === 0 && limit !== null && all.length >= limit;
+  const next: PickPhase = { ...phase, found: all, rest: isLimitReached ? null : leaf.rest };
+  return continueStep(withSession(db, withPhase(txnSession, next)));
+}

@@ -1,0 +1,18 @@
+import { expectTypeOf, it } from 'vitest';
+import { AuroraCommitHistory } from '../../analysis/history/commits/aurora-commits.ts';
+import { MysqlCommitHistory } from '../../analysis/history/commits/mysql-commits.ts';
+import type { AuroraEvent } from '../aurora/aurora-event.ts';
+import type { SystemTypes } from '../engine/model.ts';
+import type { SimEvent } from '../engine/sim-event.ts';
+import type { BaselineEvent } from './baseline-event.ts';
+
+// The compiler holds these: `tsc` fails when one system's readers take what happened on the other.
+it('what happened on one system is refused by readers of the other', () => {
+  expectTypeOf(new AuroraCommitHistory().read).parameter(0).toEqualTypeOf<AuroraEvent>();
+  expectTypeOf(new MysqlCommitHistory().read).parameter(0).toEqualTypeOf<BaselineEvent>();
+  expectTypeOf<BaselineEvent>().not.toExtend<AuroraEvent>();
+  expectTypeOf<AuroraEvent>().not.toExtend<BaselineEvent>();
+  expectTypeOf<BaselineEvent['notes']>().not.toExtend<AuroraEvent['notes']>();
+  expectTypeOf<BaselineEvent['envelope']>().not.toExtend<AuroraEvent['envelope']>();
+  expectTypeOf<SimEvent<SystemTypes>>().not.toExtend<AuroraEvent>();
+});

@@ -1,0 +1,100 @@
+import { TYPE_LIMITS } from '../../sim/database/statements/column-type.ts';
+import { maskQuotesAndComments } from '../text/split-sql.ts';
+
+/** Words of a definition, what stands for them, and the sentence that says so. */
+type RewriteRule = readonly [pattern: RegExp, replacement: string, warning?: string];
+
+/** After a column's name. */
+const typeConversionRule = (types: string, replacement: string): RewriteRule => [
+  new RegExp(`(?<=^\\S+ )(${types})\\b(?: ?\\([^)]*\\))?`, 'i'),
+  replacement,
+  `$1 was converted to ${replacement}.`,
+];
+
+const NOT_ENFORCED_WARNING = 'UNIQUE and CHECK are not enforced.';
+const ROW_ID_WARNING =
+  'A row_id key was added to each table that has no single-column primary key.';
+const COLLATION_WARNING = 'Text comparisons are case- and accent-insensitive.';
+
+/** Parts of a table that go whole. A dump has its foreign keys unchecked while it is read; here they stay so. */
+const REMOVAL_RULES: readonly RewriteRule[] = [
+  [/^(?:constraint (?:\S+ )?)?foreign key[ (].*/i, '', 'Foreign keys were skipped.'],
+  [/^(?:constraint (?:\S+ )?)?(?:unique|check)[ (].*/i, '', NOT_ENFORCED_WARNING],
+  [/^(?:fulltext|spatial|key|index)[ (].*/i, ''],
+];
+
+const COLUMN_RULES: readonly RewriteRule[] = [
+  typeConversionRule(
+    '(?:tiny|medium|long)text|(?:tiny|medium|long)?blob|(?:var)?binary|json',
+    'TEXT',
+  ),
+  typeConversionRule('enum|set|time', 'VARCHAR(255)'),
+  typeConversionRule('float|real|double(?= ?\\()', 'DOUBLE'),
+  typeConversionRule('year', 'SMALLINT'),
+  [
+    /(?<=^\S+ (?:decimal|numeric) ?\( ?)(?:1[6-9]|[2-6]\d)\b/i,
+    String(TYPE_LIMITS.decimal),
+    `DECIMAL precision was reduced to ${TYPE_LIMITS.decimal} digits.`,
+  ],
+  [
+    /(?<=^\S+ (?:decimal|numeric) ?\( ?15, ?)[1-3]\d\b/i,
+    '6',
+    'DECIMAL columns with 10 or more decimal places now have 6 decimal places.',
+  ],
+  [/ unique(?: key)?\b/i, '', NOT_ENFORCED_WARNING],
+  [/ collate \w+_(?:bin|cs)\b/i, '', COLLATION_WARNING],
+];
+
+const ENGINE_RULE: RewriteRule = [
+  /\bengine ?= ?(?!innodb)\w+/i,
+  '',
+  'All tables were converted to InnoDB.',
+];
+const COMPOSITE_PRIMARY_KEY = /^(?:constraint (?:\S+ )?)?primary key[^(]*\([^)]*,.*/i;
+
+/** What stands in quotes is never taken for words. */
+function applyRule(
+  text: string,
+  [pattern, replacement, warning]: RewriteRule,
+  warnings: Set<string>,
+): string {
+  const match = pattern.exec(maskQuotesAndComments(text));
+  if (match === null) return text;
+  if (warning) warnings.add(warning.replace('$1', match[1]?.toUpperCase() ?? ''));
+  return text.slice(0, match.index) + replacement + text.slice(match.index + match[0].length);
+}
+
+/** What stands for a key where no single column is one. */
+function ensurePrimaryKey(parts: readonly string[], warnings: Set<string>): readonly string[] {
+  const findPart = (pattern: RegExp) =>
+    parts.findIndex((part) => pattern.test(maskQuotesAndComments(part)));
+  if (findPart(/\bprimary key\b/i) >= 0) return parts;
+  const autoIncrementIndex = findPart(/ auto_increment\b/i);
+  if (autoIncrementIndex >= 0)
+    return parts.with(autoIncrementIndex, `${parts[autoIncrementIndex]} PRIMARY KEY`);
+  warnings.add(ROW_ID_WARNING);
+  // Last, where rows that name no columns leave it out.
+  return [...parts, 'row_id INT AUTO_INCREMENT PRIMARY KEY'];
+}
+
+/** What stands in a table's brackets, and after them. */
+export interface TableDefinitionSql {
+  readonly parts: readonly string[];
+  readonly options: string;
+}
+
+/** What follows a table's name, with the nearest that there is here for what there is not; `warnings` hears of each. */
+export function adaptTableDefinition(
+  { parts, options }: TableDefinitionSql,
+  warnings: Set<string>,
+): string {
+  const rules: readonly RewriteRule[] = [
+    ...REMOVAL_RULES,
+    [COMPOSITE_PRIMARY_KEY, ''],
+    ...COLUMN_RULES,
+  ];
+  const adapted = parts.map((part) =>
+    rules.reduce((text, each) => applyRule(text, each, warnings), part),
+  );
+  return `(${ensurePrimaryKey(adapted.filter(Boolean), warnings).join(', ')})${applyRule(options, ENGINE_RULE, warnings)}`;
+}

@@ -1,0 +1,38 @@
+import { expect } from 'vitest';
+import { DatabaseHarness } from '../../sim/database/database-harness.testkit.ts';
+import type { Value } from '../../sim/database/ids.ts';
+import { printStatement } from '../../sim/database/statements/print-statement.ts';
+import type { StatementProgress } from '../../sim/database/transactions/mini-transaction.ts';
+import { parseSql } from '../parse-sql.ts';
+
+export type StatementOutcome = readonly (readonly Value[])[] | string;
+
+/** What people type one after another, and what each statement is answered. */
+export async function runSqlTexts(
+  world: DatabaseHarness,
+  texts: readonly string[],
+  session = 1,
+): Promise<readonly StatementOutcome[]> {
+  const outcomes: StatementOutcome[] = [];
+  for (const text of texts) {
+    const parsed = await parseSql(text);
+    if (!parsed.ok) outcomes.push(parsed.problem);
+    for (const statement of parsed.ok ? parsed.value : []) {
+      expect(await parseSql(printStatement(statement))).toEqual({ ok: true, value: [statement] });
+      outcomes.push(toOutcome(world.run(session, statement)));
+      world.makeDurable();
+    }
+  }
+  return outcomes;
+}
+
+function toOutcome(progress: StatementProgress): StatementOutcome {
+  if (progress.kind !== 'done')
+    return progress.kind === 'failed' ? progress.problem : progress.kind;
+  return progress.result.kind === 'rows' ? progress.result.rows : progress.result.says;
+}
+
+export const runAndGetLastOutcome = async (
+  ...texts: readonly string[]
+): Promise<StatementOutcome | undefined> =>
+  (await runSqlTexts(new DatabaseHarness().open(1), texts)).at(-1);

@@ -1,0 +1,143 @@
+import type { Statement } from '../sim/database/statements/statement.ts';
+import type { TableName } from '../sim/database/statements/table.ts';
+import { rejectUnsupported } from './ast.ts';
+import { parseAlterSystem } from './parse-alter-system.ts';
+import { parseIdentifier, parseLiteral } from './parse-primitives.ts';
+import { parseSetStatement } from './parse-set.ts';
+
+const NAME = '(`[^`]+`|[\\w$]+)';
+const TABLE = `(?:${NAME}\\.)?${NAME}`;
+const QUOTED = String.raw`('(?:[^'\\]|\\.|'')*'|"[^"]*")`;
+const LIKE = `(?: like ${QUOTED})?`;
+const FROM = `(?:(?: from| in) ${NAME})?`;
+
+type CaptureGroups = readonly (string | undefined)[];
+
+/** Short statements that the parser lacks, by their words. */
+const STATEMENT_PATTERNS: readonly (readonly [
+  pattern: string,
+  read: (match: CaptureGroups) => Statement,
+])[] = [
+  [
+    '(commit|rollback) work',
+    ([verb]) => ({ kind: verb?.toLowerCase() === 'commit' ? 'commit' : 'rollback' }),
+  ],
+  ['set (.+)', ([words = '']) => parseSetStatement(words)],
+  ['alter system ?(.*)', ([words = '']) => parseAlterSystem(words)],
+  [
+    `show(?: (global)| session| local)? variables(?:(?: like| where variable_name(?: like| ?=)) ?${QUOTED})?`,
+    ([global, like]) => ({
+      kind: 'system',
+      does: 'show-variables',
+      like: parseLikePattern(like).like ?? '%',
+      ...(global ? { global: true } : {}),
+    }),
+  ],
+  ['show volume status', () => ({ kind: 'system', does: 'show-volume-status' })],
+  [`savepoint ${NAME}`, ([name]) => ({ kind: 'savepoint', name: unquoteIdentifier(name) })],
+  [
+    `rollback(?: work)? to(?: savepoint)? ${NAME}`,
+    ([name]) => ({ kind: 'rollback-to', name: unquoteIdentifier(name) }),
+  ],
+  [
+    `release savepoint ${NAME}`,
+    ([name]) => ({ kind: 'release-savepoint', name: unquoteIdentifier(name) }),
+  ],
+  [
+    'start transaction ((?:with consistent snapshot|read only|read write)(?: ?, ?(?:with consistent snapshot|read only|read write))*)',
+    ([modes = '']) => ({
+      kind: 'begin',
+      ...(/only/i.test(modes) ? { readOnly: true } : {}),
+      ...(/snapshot/i.test(modes) ? { snapshot: true } : {}),
+    }),
+  ],
+  [
+    `(?:describe|desc|explain|show(?: full)? (?:columns|fields) (?:from|in)) ${TABLE}`,
+    ([database, table]) => ({ kind: 'describe', table: tableName(database, table) }),
+  ],
+  [
+    `show (?:columns|fields) (?:from|in) ${NAME} (?:from|in) ${NAME}`,
+    ([table, database]) => ({ kind: 'describe', table: tableName(database, table) }),
+  ],
+  [
+    `show(?: full)? tables${FROM}${LIKE}`,
+    ([database, like]) => ({
+      kind: 'show-tables',
+      ...(database === undefined ? {} : { database: unquoteIdentifier(database) }),
+      ...parseLikePattern(like),
+    }),
+  ],
+  [
+    `show (?:databases|schemas)${LIKE}`,
+    ([like]) => ({ kind: 'show-databases', ...parseLikePattern(like) }),
+  ],
+  [
+    `drop (?:database|schema)( if exists)? ${NAME}`,
+    ([ifThere, name]) => ({
+      kind: 'drop-database',
+      name: unquoteIdentifier(name),
+      ifThere: ifThere !== undefined,
+    }),
+  ],
+];
+
+const REGEX_PARSERS = STATEMENT_PATTERNS.map(([words, parse]) => ({
+  regex: new RegExp(`^${words}$`, 'is'),
+  parse,
+}));
+
+const tableName = (database: string | undefined, table: string | undefined): TableName => ({
+  database: database === undefined ? null : unquoteIdentifier(database),
+  table: unquoteIdentifier(table),
+});
+
+const unquoteIdentifier = (word: string | undefined): string =>
+  parseIdentifier(word?.replace(/^`|`$/g, ''), 'table, database or savepoint');
+
+function parseLikePattern(quoted: string | undefined): { readonly like?: string } {
+  if (quoted === undefined) return {};
+  const value = quoted.slice(1, -1);
+  return { like: String(parseLiteral({ type: 'single_quote_string', value })) };
+}
+
+/** What MySQL has and this page has not, by how it begins, and what to do instead. */
+const UNSUPPORTED_STATEMENTS: readonly (readonly [begins: string, instead: string])[] = [
+  ['alter (?!table\\b)\\w+', 'the only supported ALTER is ALTER TABLE … ADD COLUMN'],
+  ['rename table', 'create a new table and insert the rows into it'],
+  ['create (?:unique )?index', 'only the primary key is indexed'],
+  ['create(?: or replace)? view', 'run the SELECT directly'],
+  ['create(?: definer ?= ?\\S+)? trigger', 'put the trigger’s statements in your transaction'],
+  ['create (?:procedure|function|event)', 'run its statements directly'],
+  ['call mysql\\.\\w+', 'the RDS stored procedures are not simulated'],
+  ['call', 'run the procedure’s statements directly'],
+  ['create (?:user|role)|grant|revoke', 'users and privileges are not simulated'],
+  ['lock tables?', 'only row locks are simulated'],
+  ['commit and chain|rollback and chain', 'end the transaction, then run BEGIN'],
+  ['show (?:index|indexes|keys)', 'only the primary key is indexed, and DESCRIBE shows it'],
+  [
+    'show (?!create table|(?:full )?(?:tables|columns|fields)|databases|schemas)(?:(?:global|session|full|engine|create|table|replica|slave|master|binary) )?\\w+',
+    'use SHOW TABLES, DATABASES, COLUMNS, CREATE TABLE, VARIABLES LIKE, or VOLUME STATUS',
+  ],
+  ['load data', 'use INSERT'],
+  ['prepare|execute|deallocate', 'run the statement directly'],
+];
+
+const UNSUPPORTED_MATCHERS = UNSUPPORTED_STATEMENTS.map(([begins, suggestion]) => ({
+  prefix: new RegExp(`^(?:${begins})\\b`, 'i'),
+  suggestion,
+}));
+
+/** Whether a statement is read by its words, or refused by them, without the parser. */
+export const isHandledByRegex = (sql: string): boolean =>
+  REGEX_PARSERS.some((parser) => parser.regex.test(sql)) ||
+  UNSUPPORTED_MATCHERS.some(({ prefix }) => prefix.test(sql));
+
+export function parseByRegex(sql: string): Statement {
+  for (const parser of REGEX_PARSERS) {
+    const match = parser.regex.exec(sql);
+    if (match !== null) return parser.parse(match.slice(1));
+  }
+  const matcher = UNSUPPORTED_MATCHERS.find(({ prefix }) => prefix.test(sql));
+  const keyword = matcher?.prefix.exec(sql)?.[0].toUpperCase() ?? 'This statement';
+  return rejectUnsupported(keyword, matcher?.suggestion ?? 'leave it out');
+}

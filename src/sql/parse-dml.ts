@@ -1,0 +1,183 @@
+import type { RowSelection } from '../sim/database/statements/select.ts';
+import type {
+  ArithmeticExpr,
+  Assignment,
+  Statement,
+} from '../sim/database/statements/statement.ts';
+import type { TableName } from '../sim/database/statements/table.ts';
+import { MAX_TABLE_COLUMNS } from '../sim/database/statements/table.ts';
+import {
+  type AstNode,
+  childNodes,
+  isAstNode,
+  rejectSql,
+  rejectUnknownFields,
+  rejectUnsupported,
+  requireChild,
+} from './ast.ts';
+import { parseArithmetic } from './parse-arithmetic.ts';
+import { parseLimit, parseOrderByItem } from './parse-order-limit.ts';
+import {
+  calledFunctionName,
+  isLiteral,
+  parseColumnRef,
+  parseIdentifier,
+  parseLiteral,
+  parseTableName,
+  parseTableWithAlias,
+} from './parse-primitives.ts';
+import { parseValueExpr } from './parse-value-expr.ts';
+import { parseWhere } from './parse-where.ts';
+import { DEFAULT_PLACEHOLDER } from './rewrite.ts';
+
+const MAX_ROWS_PER_INSERT = 200;
+
+export function parseInsert(node: AstNode): Statement {
+  const supportedFields = [
+    'type',
+    'table',
+    'columns',
+    'values',
+    'set',
+    'prefix',
+    'on_duplicate_update',
+  ];
+  rejectUnknownFields(node, supportedFields);
+  const table = parseTableName(node, 'table');
+  return {
+    kind: 'insert',
+    table,
+    ...parseInsertedData(node),
+    onDuplicate: parseOnDuplicate(node, table),
+  };
+}
+
+type Insert = Extract<Statement, { readonly kind: 'insert' }>;
+
+function parseInsertedData(node: AstNode): Pick<Insert, 'columns' | 'rows'> {
+  if (Array.isArray(node['set'])) {
+    const set = childNodes(node, 'set');
+    const columns = parseColumnList(set.map((each) => each['column']));
+    return { columns, rows: [set.map((each) => parseValueExpr(requireChild(each, 'value')))] };
+  }
+  const values = requireChild(node, 'values');
+  if (values['type'] !== 'values') return rejectUnsupported('INSERT … SELECT', 'use VALUES');
+  return {
+    columns: parseColumnList(node['columns']),
+    rows: parseRows(childNodes(values, 'values')),
+  };
+}
+
+/** What becomes of rows whose keys are there already. */
+function parseOnDuplicate(node: AstNode, table: TableName): Insert['onDuplicate'] {
+  const update = node['on_duplicate_update'];
+  const hasIgnore = String(node['prefix']).startsWith('ignore');
+  if (node['type'] === 'replace') return 'replace';
+  if (!isAstNode(update)) return hasIgnore ? 'ignore' : [];
+  if (hasIgnore) return rejectUnsupported('IGNORE with ON DUPLICATE KEY UPDATE', 'use one of them');
+  return parseSetClause(update, table);
+}
+
+function parseColumnList(columns: unknown): readonly string[] | null {
+  if (!Array.isArray(columns)) return null;
+  if (columns.length > MAX_TABLE_COLUMNS)
+    return rejectSql(`Too many columns: the limit is ${MAX_TABLE_COLUMNS}.`);
+  return columns.map((column) => parseIdentifier(column, 'column'));
+}
+
+function parseRows(lists: readonly AstNode[]): Insert['rows'] {
+  if (lists.length > MAX_ROWS_PER_INSERT) {
+    return rejectSql(
+      `Too many rows: the limit is ${MAX_ROWS_PER_INSERT} per INSERT. Split it into several statements.`,
+    );
+  }
+  return lists.map((list) => {
+    const row = childNodes(list, 'value');
+    if (row.length > MAX_TABLE_COLUMNS)
+      return rejectSql(`Too many values: the limit is ${MAX_TABLE_COLUMNS} per row.`);
+    return row.map(parseValueExpr);
+  });
+}
+
+export function parseUpdate(node: AstNode): Statement {
+  rejectUnknownFields(node, ['type', 'table', 'set', 'where', 'orderby', 'limit']);
+  const { table, scope } = parseTableWithAlias(node, 'table');
+  return {
+    kind: 'update',
+    table,
+    set: parseSetClause(node, scope),
+    ...parseRowSelection(node, scope),
+  };
+}
+
+export function parseDelete(node: AstNode): Statement {
+  rejectUnknownFields(node, ['type', 'table', 'from', 'where', 'orderby', 'limit']);
+  // What stands between DELETE and FROM.
+  if (childNodes(node, 'table').length > 1)
+    return rejectUnsupported('JOIN', 'delete from one table at a time');
+  const { table, scope } = parseTableWithAlias(node, 'from');
+  return { kind: 'delete', table, ...parseRowSelection(node, scope) };
+}
+
+/** Which rows are changed, in what order, and how many at most. */
+function parseRowSelection(node: AstNode, scope: TableName): Omit<RowSelection, 'table'> {
+  const order = childNodes(node, 'orderby').map((part) => parseOrderByItem(part, [], scope));
+  const { limit, offset } = parseLimit(node);
+  if (offset !== undefined)
+    return rejectUnsupported('OFFSET in UPDATE or DELETE', 'use a narrower WHERE clause');
+  return {
+    where: parseWhere(node, scope),
+    ...(order.length > 0 ? { order } : {}),
+    ...(limit === null ? {} : { limit }),
+  };
+}
+
+function parseSetClause(node: AstNode, table: TableName): readonly Assignment[] {
+  const assignments = childNodes(node, 'set');
+  if (assignments.length > MAX_TABLE_COLUMNS)
+    return rejectSql(`Too many columns: the limit is ${MAX_TABLE_COLUMNS}.`);
+  return assignments.map((each) => parseAssignment(each, table));
+}
+
+function parseAssignment(node: AstNode, table: TableName): Assignment {
+  rejectUnknownFields(node, ['column', 'value', 'table']);
+  const column = parseColumnRef(
+    { type: 'column_ref', table: node['table'], column: node['column'] },
+    table,
+  );
+  const value = requireChild(node, 'value');
+  if (isLiteral(value)) return { column, value: parseValueExpr(value) };
+  if (value['type'] === 'column_ref' && value['column'] !== DEFAULT_PLACEHOLDER)
+    return { column, of: parseColumnRef(value, table), plus: 0 };
+  const operand = (each: AstNode): ArithmeticExpr => {
+    if (each['type'] === 'column_ref') return { of: parseColumnRef(each, table) };
+    if (calledFunctionName(each) !== 'VALUES') return parseLiteral(each);
+    const [inserted] = childNodes(requireChild(each, 'args'), 'value');
+    return { inserted: parseColumnRef(inserted ?? {}, table) };
+  };
+  const isExpression =
+    /^(?:bi|u)nary_expr$/.test(String(value['type'])) || calledFunctionName(value) === 'VALUES';
+  return isExpression
+    ? simplifyAssignment(column, parseArithmetic(value, operand))
+    : { column, value: parseValueExpr(value) };
+}
+
+const isNumber = (term: ArithmeticExpr): term is number | string =>
+  typeof term === 'number' || (typeof term === 'string' && /^-?\d{1,19}\.\d{1,19}$/.test(term));
+
+/** VALUES(…) alone and `column ± number`, which are most of what is asked, have forms of their own. */
+function simplifyAssignment(column: string, term: ArithmeticExpr): Assignment {
+  if (typeof term !== 'object' || term === null) return { column, value: term };
+  if ('inserted' in term) return { column, ...term };
+  if (!('op' in term) || (term.op !== '+' && term.op !== '-')) return { column, term };
+  const { op, left, right } = term;
+  const [base, amount] = op === '+' && isNumber(left) ? [right, left] : [left, right];
+  if (typeof base !== 'object' || base === null || !('of' in base) || !isNumber(amount))
+    return { column, term };
+  return { column, of: base.of, plus: op === '-' ? negate(amount) : amount };
+}
+
+function negate(number: number | string): number | string {
+  if (typeof number === 'number') return 0 - number;
+  return number.startsWith('-') ? number.slice(1) : `-${number}`;
+}

@@ -1,0 +1,100 @@
+import { printArithmetic } from '../sim/database/statements/print-select.ts';
+import type { SelectValues, Statement } from '../sim/database/statements/statement.ts';
+import type { SystemVariable } from '../sim/database/statements/system.ts';
+import {
+  type AstNode,
+  childNodes,
+  rejectSql,
+  rejectUnknownFields,
+  rejectUnsupported,
+  requireChild,
+  stringField,
+} from './ast.ts';
+import { evaluateConstant, parseArithmetic } from './parse-arithmetic.ts';
+import { parseLimit } from './parse-order-limit.ts';
+import {
+  calledFunctionName,
+  describeNode,
+  isLiteral,
+  parseIdentifier,
+  parseLiteral,
+} from './parse-primitives.ts';
+import { parseValueExpr } from './parse-value-expr.ts';
+
+type ValueColumn = SelectValues['columns'][number];
+interface ResultColumn {
+  readonly value: ValueColumn['value'] | SystemVariable;
+  readonly as: string;
+}
+
+const MAX_HEADER_LENGTH = 64;
+
+const isValueColumn = (column: ResultColumn): column is ValueColumn =>
+  typeof column.value !== 'object' || column.value?.is !== 'variable';
+
+/** SELECT without a table: values, arithmetic, and what a session can ask of itself and its server. */
+export function parseSelectWithoutTable(node: AstNode): Statement {
+  rejectUnknownFields(node, ['type', 'columns', 'from', 'into', 'limit']);
+  const { limit, offset } = parseLimit(node);
+  if (limit === 0 || offset) return rejectUnsupported('This LIMIT without a table', 'leave it out');
+  const columns = childNodes(node, 'columns').map((part): ResultColumn => {
+    rejectUnknownFields(part, ['expr', 'type', 'as']);
+    const { value, as } = parseResultColumn(requireChild(part, 'expr'));
+    const header = as === '' ? "''" : as.slice(0, MAX_HEADER_LENGTH);
+    return { value, as: part['as'] ? parseIdentifier(part['as'], 'column') : header };
+  });
+  return columns.every(isValueColumn)
+    ? { kind: 'values', columns }
+    : { kind: 'system', does: 'select-variables', columns };
+}
+
+/** A value, and what stands above it when it has no alias: how it is written. */
+function parseResultColumn(node: AstNode): ResultColumn {
+  if (node['type'] === 'column_ref') return rejectSql('A column needs a table: add a FROM clause.');
+  if (node['type'] === 'var' && node['prefix'] === '@@') return parseSystemVariable(node);
+  if (node['type'] === 'binary_expr' || node['type'] === 'unary_expr') {
+    const term = parseArithmetic(node, parseLiteral);
+    return {
+      value: evaluateConstant(term, 'shown'),
+      as: printArithmetic(term).replaceAll("'", ''),
+    };
+  }
+  if (isLiteral(node)) return parseLiteralColumn(node);
+  const functionName = calledFunctionName(node);
+  if (functionName === null) return rejectUnsupported(describeNode(node), 'use a literal value');
+  return { value: parseFunctionCall(node, functionName), as: `${functionName}()` };
+}
+
+function parseLiteralColumn(node: AstNode): ResultColumn {
+  const value = parseValueExpr(node);
+  const booleanText = value ? 'TRUE' : 'FALSE';
+  return { value, as: node['type'] === 'bool' ? booleanText : String(value ?? 'NULL') };
+}
+
+function parseSystemVariable(node: AstNode): ResultColumn {
+  const parts = [
+    stringField(node, 'name'),
+    ...(Array.isArray(node['members']) ? node['members'] : []),
+  ];
+  const name = parseIdentifier(parts.at(-1), 'variable').toLowerCase();
+  const global = parts.length > 1 && /^global$/i.test(String(parts[0]));
+  return {
+    value: { is: 'variable', name, ...(global ? { global } : {}) },
+    as: `@@${parts.join('.')}`,
+  };
+}
+
+function parseFunctionCall(node: AstNode, functionName: string): ResultColumn['value'] {
+  if (functionName === 'DATABASE' || functionName === 'SCHEMA') return { is: 'database' };
+  if (functionName === 'VERSION') return { is: 'variable', name: 'version' };
+  if (functionName === 'AURORA_VERSION')
+    return rejectUnsupported(
+      `${functionName}()`,
+      'Redoscope models the Aurora papers, not a specific release',
+    );
+  if (functionName === 'SLEEP')
+    return rejectUnsupported('SLEEP()', 'play the run to let time pass');
+  return /USER$/.test(functionName)
+    ? rejectUnsupported(`${functionName}()`, 'users are not simulated')
+    : parseValueExpr(node);
+}

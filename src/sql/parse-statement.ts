@@ -1,0 +1,103 @@
+import type { Statement } from '../sim/database/statements/statement.ts';
+import type { TableName } from '../sim/database/statements/table.ts';
+import {
+  type AstNode,
+  isAstNode,
+  rejectSql,
+  rejectUnknownFields,
+  rejectUnsupported,
+  requireChild,
+  stringField,
+} from './ast.ts';
+import { toExplainStatement } from './explain.ts';
+import { parseAlterTable } from './parse-alter.ts';
+import { parseByRegex } from './parse-by-regex.ts';
+import { parseCreate } from './parse-create.ts';
+import { parseDelete, parseInsert, parseUpdate } from './parse-dml.ts';
+import { parseDrop } from './parse-drop.ts';
+import { parseIdentifier, parseTableName } from './parse-primitives.ts';
+import { parseSelect } from './parse-select.ts';
+
+/** What can be done here, for sentences that say so. */
+export const SUPPORTED_STATEMENTS_TEXT =
+  'SELECT, INSERT, UPDATE, DELETE, EXPLAIN, BEGIN, COMMIT, ROLLBACK, SET, CREATE, ALTER, DROP, TRUNCATE, DESCRIBE, USE, or SHOW';
+
+/** One statement of the parser's tree as ours; throws a `Refusal` for anything that has no place there. */
+export function astToStatement(node: unknown): Statement {
+  if (!isAstNode(node)) return rejectSql('No SQL statement found.');
+  switch (node['type']) {
+    case 'plain':
+      return parseByRegex(stringField(node, 'words') ?? '');
+    case 'select':
+      return parseSelect(node);
+    case 'explain':
+      return toExplainStatement(astToStatement(requireChild(node, 'expr')));
+    case 'insert':
+    case 'replace':
+      return parseInsert(node);
+    case 'update':
+      return parseUpdate(node);
+    case 'delete':
+      return parseDelete(node);
+    case 'create':
+      return parseCreate(node);
+    case 'alter':
+      return parseAlterTable(node);
+    case 'drop':
+      return parseDrop(node);
+    case 'truncate':
+      return { kind: 'truncate-table', name: parseTableName(node, 'name') };
+    case 'use':
+      return { kind: 'use', database: parseIdentifier(node['db'], 'database') };
+    case 'transaction':
+      return parseTransactionControl(requireChild(node, 'expr'));
+    case 'show':
+      return parseShow(node);
+    case 'desc':
+      return describeTableStatement({
+        database: null,
+        table: parseIdentifier(node['table'], 'table'),
+      });
+    default: {
+      const keyword = stringField(node, 'type')?.replaceAll('_', ' ').toUpperCase() ?? 'This';
+      return rejectUnsupported(keyword, `use ${SUPPORTED_STATEMENTS_TEXT}`);
+    }
+  }
+}
+
+function parseTransactionControl(node: AstNode): Statement {
+  rejectUnknownFields(node, ['action', 'keyword']);
+  switch (stringField(requireChild(node, 'action'), 'value')?.toLowerCase()) {
+    case 'begin':
+    case 'start':
+      return { kind: 'begin' };
+    case 'commit':
+      return { kind: 'commit' };
+    case 'rollback':
+      return { kind: 'rollback' };
+    default:
+      return rejectUnsupported('This transaction statement', 'use BEGIN, COMMIT, or ROLLBACK');
+  }
+}
+
+function parseShow(node: AstNode): Statement {
+  if (node['keyword'] === 'columns') return describeTableStatement(parseTableName(node, 'from'));
+  if (node['keyword'] === 'create' && node['suffix'] === 'table') {
+    return {
+      kind: 'show-create-table',
+      table: parseTableName({ table: [node['table']] }, 'table'),
+    };
+  }
+  const keyword = String(node['keyword'] ?? '').toUpperCase();
+  if (keyword !== 'TABLES' && keyword !== 'DATABASES') {
+    return rejectUnsupported(
+      `SHOW ${keyword}`.trim(),
+      'use SHOW TABLES, DATABASES, COLUMNS, or CREATE TABLE',
+    );
+  }
+  if (isAstNode(node['expr']))
+    return rejectUnsupported(`SHOW ${keyword} with LIKE`, 'leave LIKE out');
+  return { kind: keyword === 'TABLES' ? 'show-tables' : 'show-databases' };
+}
+
+const describeTableStatement = (table: TableName): Statement => ({ kind: 'describe', table });

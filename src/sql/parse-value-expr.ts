@@ -1,0 +1,28 @@
+import type { Value } from '../sim/database/ids.ts';
+import type { ValueExpr } from '../sim/database/statements/statement.ts';
+import { type AstNode, rejectUnsupported, stringField } from './ast.ts';
+import { decimalLiteralText } from './parse-arithmetic.ts';
+import { calledFunctionName, parseLiteral } from './parse-primitives.ts';
+import { DEFAULT_PLACEHOLDER } from './rewrite.ts';
+
+/** Functions whose value is known when the statement runs. */
+const RUNTIME_FUNCTIONS: Readonly<Record<string, Exclude<ValueExpr, Value>>> = {
+  NOW: { is: 'now' },
+  CURRENT_TIMESTAMP: { is: 'now' },
+  CURDATE: { is: 'today' },
+  CURRENT_DATE: { is: 'today' },
+  LAST_INSERT_ID: { is: 'last-id' },
+};
+
+const DATE_LITERAL_TYPES = ['date', 'datetime', 'timestamp'];
+
+/** What an INSERT or a SET gives for a column. */
+export function parseValueExpr(node: AstNode): ValueExpr {
+  if (DATE_LITERAL_TYPES.includes(String(node['type']))) return stringField(node, 'value');
+  if (node['type'] === 'column_ref' && node['column'] === DEFAULT_PLACEHOLDER)
+    return { is: 'default' };
+  if (node['type'] === 'bool') return node['value'] === true ? 1 : 0;
+  if (node['type'] !== 'function') return decimalLiteralText(node) ?? parseLiteral(node);
+  const name = calledFunctionName(node) ?? '';
+  return RUNTIME_FUNCTIONS[name] ?? rejectUnsupported(`${name}()`, 'use a literal value');
+}

@@ -1,0 +1,98 @@
+import { MAX_CONDITION_DEPTH, MAX_CONDITIONS } from '../scenario/statements/value-schema.ts';
+import type { WhereCondition } from '../sim/database/statements/select.ts';
+import type { TableName } from '../sim/database/statements/table.ts';
+import { type AstNode, childNodes, isAstNode, rejectSql, requireChild } from './ast.ts';
+import { buildDisjunction, operatorName, parsePredicate } from './parse-condition.ts';
+import { calledFunctionName } from './parse-primitives.ts';
+
+/** A WHERE as a list of conditions that must all hold; none when there is no WHERE. */
+export function parseWhere(statement: AstNode, scope: TableName): readonly WhereCondition[] {
+  const where = statement['where'];
+  const conditions = isAstNode(where) ? parseBooleanExpr(where, scope, true) : [];
+  if (countConditions(conditions) > MAX_CONDITIONS) {
+    return rejectSql(`Too many conditions: the limit is ${MAX_CONDITIONS} per WHERE clause.`);
+  }
+  if (nestingDepth(conditions) <= MAX_CONDITION_DEPTH) return conditions;
+  return rejectSql(`OR is nested too deeply: the limit is ${MAX_CONDITION_DEPTH} levels.`);
+}
+
+const countConditions = (conditions: readonly WhereCondition[]): number =>
+  conditions.reduce(
+    (sum, each) => sum + (each.is === 'any' ? countConditions(each.of.flat()) : 1),
+    0,
+  );
+
+const nestingDepth = (conditions: readonly WhereCondition[]): number =>
+  Math.max(
+    0,
+    ...conditions.map((each) => (each.is === 'any' ? 1 + nestingDepth(each.of.flat()) : 0)),
+  );
+
+/**
+ * What has to hold so that a condition is true, or false. NOT is carried inwards to the comparisons, which
+ * changes nothing where values are NULL: a comparison with NULL is neither true nor false.
+ */
+function parseBooleanExpr(
+  node: AstNode,
+  scope: TableName,
+  isTrue: boolean,
+): readonly WhereCondition[] {
+  const parseOperand = ({ node: each, isNegated }: Operand): readonly WhereCondition[] =>
+    isAndOr(each) || negatedOperand(each) !== null
+      ? parseBooleanExpr(each, scope, isNegated !== isTrue)
+      : parsePredicate(each, scope, isNegated !== isTrue);
+  const alternatives = splitAtOr(node);
+  return isTrue
+    ? buildDisjunction(alternatives.map((operands) => operands.flatMap(parseOperand)))
+    : alternatives.flatMap((operands) => buildDisjunction(operands.map(parseOperand)));
+}
+
+/** What stands between ANDs and ORs, and whether a NOT stands before it. */
+interface Operand {
+  readonly node: AstNode;
+  readonly isNegated: boolean;
+}
+
+type LogicToken = Operand | 'and' | 'or';
+
+/**
+ * The operands of a condition: those joined by AND together, apart where an OR stands between them. The
+ * parser ranks both alike, so its tree is taken for no more than the order in which they are written.
+ */
+function splitAtOr(node: AstNode): readonly (readonly Operand[])[] {
+  const alternatives: Operand[][] = [[]];
+  for (const part of flattenLogic(node)) {
+    if (part === 'or') alternatives.push([]);
+    else if (part !== 'and') alternatives.at(-1)?.push(part);
+  }
+  return alternatives;
+}
+
+function flattenLogic(node: AstNode): readonly LogicToken[] {
+  if (isAndOr(node)) {
+    const [left, right] = [requireChild(node, 'left'), requireChild(node, 'right')].map(
+      flattenUnlessParenthesized,
+    );
+    return [...(left ?? []), operatorName(node) === 'OR' ? 'or' : 'and', ...(right ?? [])];
+  }
+  const negated = negatedOperand(node);
+  if (negated === null) return [{ node, isNegated: false }];
+  const [first, ...rest] = flattenUnlessParenthesized(negated);
+  return typeof first === 'object'
+    ? [{ node: first.node, isNegated: !first.isNegated }, ...rest]
+    : [];
+}
+
+const flattenUnlessParenthesized = (node: AstNode): readonly LogicToken[] =>
+  node['parentheses'] ? [{ node, isNegated: false }] : flattenLogic(node);
+
+const isAndOr = (node: AstNode): boolean => ['AND', '&&', 'OR'].includes(operatorName(node));
+
+/** What NOT stands before; null when there is none. With a bracket after it the parser sees a function. */
+function negatedOperand(node: AstNode): AstNode | null {
+  if (['NOT', '!'].includes(operatorName(node))) return requireChild(node, 'expr');
+  if (calledFunctionName(node) !== 'NOT') return null;
+  const [negated, another] = childNodes(requireChild(node, 'args'), 'value');
+  if (negated === undefined || another !== undefined) return rejectSql('NOT needs one condition.');
+  return { ...negated, parentheses: true };
+}

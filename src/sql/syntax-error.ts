@@ -1,0 +1,77 @@
+import { isAstNode } from './ast.ts';
+import { SUPPORTED_STATEMENTS_TEXT } from './parse-statement.ts';
+import { findSyntaxHint } from './text/syntax-hints.ts';
+
+const SUPPORTED_VERBS = new Set(
+  'select insert replace update delete explain describe desc begin start savepoint release commit rollback set create alter drop truncate use show'.split(
+    ' ',
+  ),
+);
+
+/** What MySQL knows and this page does not. */
+const UNSUPPORTED_VERBS = new Set(
+  'analyze call check checksum do flush grant handler kill load lock optimize purge rename repair reset revoke table unlock values with xa'.split(
+    ' ',
+  ),
+);
+
+/** Why the parser could not read a text. `parsed`: the other words in which it was given to it. */
+export function describeSyntaxError(text: string, error: unknown, parsed = text): string {
+  const stop = errorOffset(parsed, error);
+  // What follows the place is mostly as it was typed.
+  const offset = stop === null ? null : Math.max(0, stop + text.length - parsed.length);
+  const verb = statementVerbAt(text, offset ?? 0);
+  if (UNSUPPORTED_VERBS.has(verb.toLowerCase())) {
+    return `${verb.toUpperCase()} is not supported in Redoscope: use ${SUPPORTED_STATEMENTS_TEXT}.`;
+  }
+  const cause = findSyntaxHint(text, offset ?? 0);
+  if (cause !== null)
+    return offset && text.includes('\n')
+      ? `${cause} Parsing stopped at ${formatLineAndColumn(text, offset)}.`
+      : cause;
+  if (verb !== '' && !SUPPORTED_VERBS.has(verb.toLowerCase())) {
+    return `“${verb}” is not a known statement: use ${SUPPORTED_STATEMENTS_TEXT}.`;
+  }
+  return offset === null ? describeUnlocatedError(error) : describeErrorAt(text, offset);
+}
+
+function describeErrorAt(text: string, offset: number): string {
+  // The parser may stop inside a word that begins like one it knows.
+  const from = /\w/.test(text[offset] ?? '') ? text.slice(0, offset).search(/\w*$/) : offset;
+  const location = formatLineAndColumn(text, from);
+  const rest = text.slice(from).trim();
+  if (rest === '') return `The statement ends unexpectedly at ${location}.`;
+  return `Syntax error near “${errorExcerpt(rest)}” at ${location}.`;
+}
+
+/** Where in the text the parser stopped. It counts from the first character that is no space. */
+function errorOffset(text: string, error: unknown): number | null {
+  const start =
+    isAstNode(error) && isAstNode(error['location']) ? error['location']['start'] : null;
+  const offset = isAstNode(start) ? start['offset'] : null;
+  return typeof offset === 'number' ? offset + text.length - text.trimStart().length : null;
+}
+
+/** The parser understood every word, but refuses what they say. */
+function describeUnlocatedError(error: unknown): string {
+  const row = error instanceof Error ? /value count at row (\d+)/.exec(error.message)?.[1] : null;
+  return row
+    ? `Row ${row} has the wrong number of values: give one value per listed column.`
+    : 'This statement could not be parsed. Simplify it.';
+}
+
+/** The word that the statement around an offset begins with. */
+function statementVerbAt(text: string, offset: number): string {
+  const statement = text.slice(text.slice(0, offset).lastIndexOf(';') + 1);
+  return /^\s*([a-z_]+)/i.exec(statement)?.[1] ?? '';
+}
+
+const errorExcerpt = (text: string): string => {
+  const [line = ''] = text.split('\n');
+  return line.length > 20 ? `${line.slice(0, 20)}…` : line;
+};
+
+function formatLineAndColumn(text: string, offset: number): string {
+  const before = text.slice(0, offset).split('\n');
+  return `line ${before.length}, column ${(before.at(-1)?.length ?? 0) + 1}`;
+}

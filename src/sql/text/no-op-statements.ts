@@ -1,0 +1,41 @@
+import { type StatementText, splitAtTopLevelCommas } from './split-sql.ts';
+
+const IGNORED_SETTINGS =
+  'foreign_key_checks|unique_checks|sql_notes|sql_log_bin|character_set_\\w+|collation_connection|gtid_purged';
+const SCOPE = '(?:session |global |@@(?:session\\.|global\\.)?)?';
+
+/** What dumps and drivers set around their data. Here it is so anyway, or there is nothing that it would be about. */
+const NO_OP_ASSIGNMENT = new RegExp(
+  `^(?:${[
+    '(?:names|character set|charset) .+',
+    `${SCOPE}autocommit ?= ?(?:1|on|true)`,
+    `${SCOPE}sql_safe_updates ?= ?(?:0|off|false)`,
+    `${SCOPE}time_zone ?= ?(?:['"](?:\\+0?0:00|utc)['"]|@\\w+)`,
+    // Some modes change what a text means.
+    `${SCOPE}sql_mode ?=(?!.*(?:ansi|pipes|backslash|precedence|pad_char)).+`,
+    `${SCOPE}(?:${IGNORED_SETTINGS}) ?=.+`,
+    // What keeps such a setting, to put it back in the end.
+    '@\\w+ ?= ?@@.+',
+  ].join('|')})$`,
+  'i',
+);
+
+const isNoOpSet = (sql: string): boolean =>
+  /^set /i.test(sql) &&
+  splitAtTopLevelCommas(sql.slice('set '.length)).every((each) => NO_OP_ASSIGNMENT.test(each));
+
+/** Whether a statement among these asks for nothing. Tables that the same text locks and unlocks keep nobody out for long. */
+export const isNoOpStatement = (
+  { normalized }: StatementText,
+  all: readonly StatementText[],
+): boolean =>
+  isNoOpSet(normalized) ||
+  (/^set sql_safe_updates ?=/i.test(normalized) &&
+    normalized === all.at(-1)?.normalized &&
+    all.length > 1) ||
+  /^(?:alter table \S+ (?:dis|en)able keys|unlock tables?)$/i.test(normalized) ||
+  (/^lock tables? /i.test(normalized) &&
+    all.some((piece) => /^unlock tables?$/i.test(piece.normalized)));
+
+export const NO_OP_STATEMENT_MESSAGE =
+  'This statement is not needed in Redoscope: text is always Unicode, autocommit is on outside BEGIN, and only rows are locked.';

@@ -1,0 +1,112 @@
+import { hasUnclosedQuote, maskQuotesAndComments } from './split-sql.ts';
+
+const unsupportedMessage = (feature: string, suggestion: string): string =>
+  `${feature} is not supported in Redoscope: ${suggestion}.`;
+
+const TYPES =
+  '(?:tiny|small|medium|big)?int|integer|dec(?:imal)?|numeric|float|double|bit|bool(?:ean)?|serial|(?:var)?(?:char|binary)|(?:tiny|medium|long)?(?:text|blob)|date(?:time)?|time(?:stamp)?|year|enum|set|json';
+const RESERVED =
+  'order|group|desc|from|to|select|table|where|values|rank|range|read|condition|limit|interval|default|column|use';
+const NON_COLUMN_KEYWORDS = 'constraint|primary|foreign|unique|key|index|check|fulltext|spatial';
+const COLUMN_DEFINITION_START = String.raw`^\s*create\s+table\b[^(]*(?:\(|\(.*?,)\s*`;
+
+/**
+ * Why the parser may have stopped: slips, what belongs to a program or a manual, and what MySQL has that the parser has
+ * not. `$1` stands for what the brackets found.
+ */
+const SYNTAX_HINTS: readonly (readonly [pattern: RegExp, hint: string])[] = [
+  [
+    /^\s*(?:\$\s*)?(mysql|mysqldump|psql|aws|sudo)\s/i,
+    '“$1” is a shell command, not SQL. This console is already connected to the cluster.',
+  ],
+  [
+    /^\s*(source|exit|quit|status|help)\b/i,
+    '“$1” is a mysql client command, not SQL. To import a .sql file, drop it on the page.',
+  ],
+  [
+    /^\s*delimiter\b/i,
+    unsupportedMessage('DELIMITER', 'procedures and triggers are not simulated'),
+  ],
+  [/^\s*merge\b/i, 'MySQL has no MERGE: write INSERT … ON DUPLICATE KEY UPDATE.'],
+  [/^\s*end\s*$/i, 'MySQL does not end a transaction with END: write COMMIT.'],
+  [
+    /^\s*(?:(?:const|let|await)\s+)?[\w.]+\s*[(=]\s*[\w. (]*```/,
+    'This looks like application code: paste only the SQL inside its quotes.',
+  ],
+  [
+    /(%s|%\(\w+\)s|\$?\{+\s*\w*\s*\}+|<\w+>|\.\.\.|…)/,
+    '“$1” is a placeholder: replace it with a real value.',
+  ],
+  [/(?:^|\s)\/\//, 'A comment in SQL begins with -- or #, not with //.'],
+  [/,\s*(\)|from\b|where\b)/i, 'Remove the extra comma before “$1”.'],
+  [
+    /^\s*(?!select|insert|update|delete|replace|create|explain|desc|alter|show)(\w+)[^\n]*?(?::|\)\s)\s*(?:select|insert|update|delete)\s/i,
+    '“$1 …” looks like a log prefix: remove it.',
+  ],
+  [/^\s*select\b(?!.*\bfrom\b).*\s(form)\s/is, '“$1” is misspelled: write FROM.'],
+  [
+    /^\s*update\b.*\bset\s+\w+\s*=\s*(?:`+|[\w.]+)\s+(\w+)\s*=/is,
+    'A comma is missing before “$1”.',
+  ],
+  [
+    /\b(?:table|from|into|^\s*update)\s+(order|group|desc|rank|range|condition|select)\b(?!\s+by)/i,
+    '“$1” is a reserved word: put it in backticks to use it as a name.',
+  ],
+  [/==/, 'SQL compares with =, not ==.'],
+  [/\w\s*([-+*])=/, 'MySQL has no $1=: write n = n $1 1.'],
+  [
+    /^\s*update\b.*\bset\b(?:(?!\bwhere\b).)*\band\b/is,
+    'Assignments in SET are separated by commas, not by AND.',
+  ],
+  [/^\s*delete\s*\*/i, 'DELETE removes whole rows: leave the * out.'],
+  [
+    new RegExp(String.raw`${COLUMN_DEFINITION_START}(${RESERVED})\s`, 'is'),
+    '“$1” is a reserved word: put it in backticks to use it as a name.',
+  ],
+  [
+    new RegExp(
+      String.raw`${COLUMN_DEFINITION_START}(?!(?:${NON_COLUMN_KEYWORDS})\b)[\w\x60]+\s+(?!(?:${TYPES})\b)([a-z]\w*)`,
+      'is',
+    ),
+    unsupportedMessage(
+      'The type $1',
+      'use INT, BIGINT, DECIMAL, DOUBLE, VARCHAR(n), TEXT, DATE, or DATETIME',
+    ),
+  ],
+  [/\bdouble\s+precision\b/i, unsupportedMessage('DOUBLE PRECISION', 'write DOUBLE')],
+  [/\bfrom\s+(\w+)\s*\(/i, '$1() is a function, and MySQL can select only from tables.'],
+  [
+    /\b(partition\s+by|(?:force|use|ignore)\s+(?:index|key)|low_priority|high_priority|delayed|(?<=update\s+|delete\s+)ignore|(?<=explain\s+)(?:analyze|format|extended)|cascade|restrict)\b/i,
+    unsupportedMessage('$1', 'leave it out'),
+  ],
+];
+
+/** A line that begins a statement, where the one before has not ended. */
+const MISSING_SEMICOLON =
+  /\S(?<!\b(?:key|for|on|explain)|\()\s*\n\s*(select|insert|update|delete|create|drop|commit|rollback|show)\b.*$/i;
+
+const countOccurrences = (text: string, character: string): number =>
+  text.split(character).length - 1;
+
+/** Why the statement around an offset cannot be read; null where nothing that is known is wrong with it. */
+export function findSyntaxHint(text: string, offset: number): string | null {
+  if (hasUnclosedQuote(text))
+    return "A closing quote is missing. To put a quote inside a string, double it: 'it''s'.";
+  const mask = maskQuotesAndComments(text);
+  const from = mask.slice(0, offset).lastIndexOf(';') + 1;
+  const statement = mask.slice(from, `${mask};`.indexOf(';', offset));
+  for (const [pattern, hint] of SYNTAX_HINTS) {
+    const match = pattern.exec(statement);
+    if (match) return hint.replaceAll('$1', () => match[1] ?? '');
+  }
+  const next = MISSING_SEMICOLON.exec(
+    mask.slice(from, `${mask}\n`.indexOf('\n', offset)).trimEnd(),
+  );
+  if (next) return `A semicolon is missing before ${next[1]}: end each statement with one.`;
+  const unclosedParens = countOccurrences(statement, '(') - countOccurrences(statement, ')');
+  // With more words ahead, something else has stopped it.
+  if (unclosedParens === 0 || !/^\s*(?:[;)]|$)/.test(mask.slice(offset))) return null;
+  return unclosedParens > 0
+    ? 'A closing parenthesis is missing.'
+    : 'There is an extra closing parenthesis.';
+}

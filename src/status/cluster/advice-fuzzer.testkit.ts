@@ -1,0 +1,180 @@
+import { createAuroraModel } from '../../sim/aurora/aurora.ts';
+import type { Act } from '../../sim/aurora/intervention.ts';
+import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
+import { buildClusterView, type World } from '../../sim/aurora/view/cluster-view.ts';
+import type { ClusterView } from '../../sim/aurora/view/view.ts';
+import { createCompiledDriver } from '../../sim/engine/charts/driver.ts';
+import { Kernel } from '../../sim/engine/kernel/kernel.ts';
+import { type Micros, millis } from '../../sim/engine/time.ts';
+import { randomSmallCluster } from '../../verify/fuzz/cluster.ts';
+import * as f from '../../verify/fuzz/faults.ts';
+import { SeededRng } from '../../verify/fuzz/seeded-rng.ts';
+import { describeClusterStatus } from './cluster-status.ts';
+import type { ClusterStatus } from './status-types.ts';
+
+const driver = createCompiledDriver();
+
+const FAULT_GENERATORS: readonly f.FaultGenerator[] = [
+  ...[f.crashHost, f.crashHost, f.crashHost, f.restoreHost, f.destroyHost, f.destroyRestartingHost],
+  ...[f.crashWriter, f.crashWriter, f.crashInstance, f.restoreInstance, f.crashReplica],
+  ...[
+    f.crashZone,
+    f.crashZone,
+    f.restoreZone,
+    f.toggleIsolation(f.storageHostIds),
+    f.toggleIsolation(f.allInstanceIds),
+  ],
+  ...[
+    f.toggleControlPlane,
+    f.toggleControlPlane,
+    f.promoteReplica,
+    f.replaceSegment,
+    f.patchHostOrZone,
+    f.toggleExtendedZoneLoss,
+    f.growVolume,
+    f.corruptPage,
+  ],
+  ...[
+    f.toggleSlowNode,
+    f.dropNextMessage,
+    f.setMessageLoss,
+    f.setMessageDuplication,
+    f.partitionWriter,
+    f.partitionNetwork,
+    f.healPartitions,
+  ],
+  (rng) => [
+    { op: 'isolate-zone', az: rng.pick(['A', 'B', 'C'] as const), on: rng.chancePermille(700) },
+  ],
+];
+
+/** How long anything may take in so small a cluster: a new instance, a new copy. */
+const PROGRESS_TIMEOUT_US = millis(8_000);
+const POLL_INTERVAL_US = millis(50);
+const MAX_ROUNDS = 60;
+
+const runTo = (world: World, untilUs: Micros): void => {
+  while ((world.nextUs() ?? Number.POSITIVE_INFINITY) <= untilUs) world.step();
+  world.advanceClock(untilUs);
+};
+
+const countCommits = (world: World): number => buildClusterView(world).counters.commits;
+
+const formatStatus = (status: ClusterStatus | null): string =>
+  status
+    ? `${status.headline} [${status.action?.label ?? '-'}]${status.isWaiting ? ' …' : ''}${status.blocksWrites ? ' !' : ''}`
+    : 'all is well';
+
+/** How a cluster stands, as far as somebody sees it who waits. */
+const clusterFingerprint = ({ hosts, instances, groups, clients }: ClusterView): string =>
+  JSON.stringify([
+    clients.map(({ endpoint }) => endpoint),
+    hosts.map(({ state }) => state),
+    instances.map(({ role, state, recovery }) => [
+      role,
+      state,
+      recovery?.phase,
+      recovery?.groups.map(({ answered }) => answered.length),
+    ]),
+    groups.map(({ places, segments }) => [places, segments.map(({ state }) => state)]),
+  ]);
+
+/** A cluster, and what was done and said in it. */
+export class StatusTestCluster {
+  readonly transcript: string[] = [];
+  readonly config: ClusterConfig;
+  #world: World;
+
+  constructor(config: ClusterConfig, seed: number) {
+    this.config = config;
+    this.#world = new Kernel(createAuroraModel(config), seed, [], driver) as World;
+  }
+
+  get world(): World {
+    return this.#world;
+  }
+
+  status(world = this.#world): ClusterStatus | null {
+    return describeClusterStatus(buildClusterView(world), this.config.detection);
+  }
+
+  advance(us: Micros): void {
+    runTo(this.#world, this.#world.position.timeUs + us);
+  }
+
+  act(acts: readonly Act[]): void {
+    const at = this.#world.position;
+    this.#world = this.#world.fork(acts.map((act) => ({ at, act }))) as World;
+    this.advance(0);
+    this.log(acts.map((act) => JSON.stringify(act)).join(' '));
+  }
+
+  log(message: string): void {
+    this.transcript.push(`${this.#world.position.timeUs} ${message}`);
+  }
+
+  /** Whether a write that is asked for now is answered, or it is said later why not. */
+  commitsOrReportsBlock(): boolean {
+    const at = this.#world.position;
+    const fork = this.#world.fork([{ at, act: { op: 'write', count: 1 } }]) as World;
+    const before = countCommits(fork);
+    while (fork.position.timeUs < at.timeUs + PROGRESS_TIMEOUT_US) {
+      runTo(fork, fork.position.timeUs + POLL_INTERVAL_US);
+      if (countCommits(fork) > before || this.status(fork)?.blocksWrites) return true;
+    }
+    return false;
+  }
+
+  /** Whether time alone changes how the cluster stands. */
+  changesOverTime(): boolean {
+    const before = clusterFingerprint(buildClusterView(this.#world));
+    const fork = this.#world.fork([]) as World;
+    const untilUs = fork.position.timeUs + PROGRESS_TIMEOUT_US;
+    while (fork.position.timeUs < untilUs) {
+      runTo(fork, fork.position.timeUs + POLL_INTERVAL_US);
+      if (clusterFingerprint(buildClusterView(fork)) !== before) return true;
+    }
+    return false;
+  }
+}
+
+/** A small cluster that got into trouble by chance. */
+export function createRandomlyFaultedCluster(seed: number): StatusTestCluster {
+  const rng = new SeededRng(seed);
+  const quorumModel = rng.pick(['4/6', '4/6', '4/6', '3/4', '2/3', 'full-tail', '6/6'] as const);
+  const baseConfig = randomSmallCluster(rng, {
+    detectsFailures: rng.chancePermille(850),
+    steadyLoad: true,
+    perSecond: 40,
+  });
+  const config: ClusterConfig = { ...baseConfig, quorumModel, tailPpm: 0 };
+  const cluster = new StatusTestCluster(config, seed);
+  cluster.advance(millis(10));
+  for (let i = rng.between(1, 6); i > 0; i--) {
+    cluster.act(rng.pick(FAULT_GENERATORS)?.(rng, config) ?? []);
+    cluster.advance(millis(rng.pick([0, 1, 20, 200])));
+  }
+  return cluster;
+}
+
+/** What is wrong with what is said now; null when it is right. */
+function findStatusError(cluster: StatusTestCluster, status: ClusterStatus | null): string | null {
+  if (status?.isWaiting && !cluster.changesOverTime()) return 'time does not help';
+  if (!status?.blocksWrites) return cluster.commitsOrReportsBlock() ? null : 'writes do not go on';
+  const isRestored = buildClusterView(cluster.world).restored?.state === 'open';
+  return status.isWaiting || status.action || isRestored ? null : 'nothing is proposed';
+}
+
+/** Does what the sentence says until writes go on again; what was wrong with it, or null. */
+export function findMisleadingAdvice(cluster: StatusTestCluster): string | null {
+  for (let round = 0; round <= MAX_ROUNDS; round++) {
+    const status = cluster.status();
+    cluster.log(formatStatus(status));
+    const error = findStatusError(cluster, status);
+    if (error !== null) return error;
+    if (!status?.blocksWrites || (!status.action && !status.isWaiting)) return null;
+    if (status.action) cluster.act([status.action.act]);
+    cluster.advance(status.action ? POLL_INTERVAL_US : 4 * POLL_INTERVAL_US);
+  }
+  return 'it never ends';
+}

@@ -1,0 +1,42 @@
+import type { ClusterView } from '../../sim/aurora/view/view.ts';
+import {
+  isDownOrDestroyed,
+  isNodeRestarting,
+  nodeStatus,
+  runningReplicas,
+} from '../components/nodes.ts';
+import { isControlPlaneUp } from '../components/services.ts';
+import type { ClusterStatus } from './status-types.ts';
+import { RESTART_CONTROL_PLANE_ACTION, suggestRestart } from './suggested-actions.ts';
+
+/** Writer and copies are well, but whoever would step in for them is not; null while all are. */
+export function describeFailoverReadiness(view: ClusterView): ClusterStatus | null {
+  const { instances } = view;
+  const base = { blocksWrites: false, isWaiting: false } as const;
+  if (!isControlPlaneUp(view)) {
+    const detail = 'Failover and repair need the control plane, which is down.';
+    return {
+      ...base,
+      headline: 'Writes continue, but failover is unavailable.',
+      detail,
+      action: RESTART_CONTROL_PLANE_ACTION,
+    };
+  }
+  const restarting = instances.find(isNodeRestarting);
+  if (restarting) {
+    const detail = 'Next it asks the control plane for its role: writer or replica.';
+    return {
+      ...base,
+      headline: `Writes continue. ${restarting.id} is ${nodeStatus(restarting).label}.`,
+      detail,
+      action: null,
+      isWaiting: true,
+    };
+  }
+  const downInstance = instances.find(isDownOrDestroyed);
+  if (!downInstance || runningReplicas(view).length > 0) return null;
+  const detail = 'A failover would have to create a new instance, which takes longer.';
+  // Whoever wrote once is one among others.
+  const action = { ...suggestRestart(downInstance.id), label: `Restart ${downInstance.id}` };
+  return { ...base, headline: 'Writes continue. No read replica is left.', detail, action };
+}

@@ -1,0 +1,31 @@
+import { describeAvailableSegments } from './describe-storage.ts';
+import type { ClusterStatus, StatusContext } from './status-types.ts';
+import { suggestSegmentRestore } from './suggested-actions.ts';
+
+const FAULT_LABELS = {
+  'replica-failure': 'a replica failure',
+  'disk-failure': 'a disk failure',
+  'disk-congestion': 'disk congestion',
+} as const;
+
+/** A fault that a query has asked for, and that ends by itself; null where there is none, or writes wait for another. */
+export function describeInjectedFault({
+  view,
+  writer,
+  group,
+  quorumShortfall,
+}: StatusContext): ClusterStatus | null {
+  const all = view.simulated ?? [];
+  const fault =
+    all.find(({ is }) => is === 'disk-failure') ?? (quorumShortfall === 0 ? all[0] : undefined);
+  if (!fault) return null;
+  const seconds = Math.ceil((fault.untilUs - view.timeUs) / 1_000_000);
+  const segmentsText = group.healthy < group.copies ? `${describeAvailableSegments(group)} ` : '';
+  return {
+    headline: `Writes ${quorumShortfall > 0 ? 'are blocked' : 'continue'}. A query injected ${FAULT_LABELS[fault.is]}.`,
+    detail: `${segmentsText}The fault ends within ${seconds} s.`,
+    action: suggestSegmentRestore(view, writer),
+    blocksWrites: quorumShortfall > 0,
+    isWaiting: true,
+  };
+}

@@ -1,0 +1,64 @@
+import type { ClusterView, GroupView, QuorumMeterView } from '../../sim/aurora/view/view.ts';
+import { capitalize, spellCount, spellNumber } from '../../text/format.ts';
+import { lastWrittenGroupId } from '../components/groups.ts';
+import { spellOrdinal } from '../components/ordinals.ts';
+
+/** A copy that somebody looks at, and which it was to answer for the newest change. */
+export interface SelectedNodeAck {
+  readonly host: string;
+  readonly ackRank: number;
+}
+
+/** The answers so far, or that of the copy which is looked at. */
+const describeAcks = (acked: number, selected: SelectedNodeAck | null): string =>
+  selected
+    ? `${selected.host} sent the ${spellOrdinal(selected.ackRank)} ack.`
+    : `${capitalize(spellCount(acked, 'ack'))} received.`;
+
+function describePendingWrite(
+  { acked, needed }: QuorumMeterView,
+  copies: number,
+  selected: SelectedNodeAck | null,
+): string {
+  if (acked === 0)
+    return `The latest redo record is on its way to ${spellCount(copies, 'storage node')}.`;
+  const missing = needed - acked;
+  // While a copy changes, two quorums have to be complete.
+  if (missing <= 0)
+    return `${describeAcks(acked, selected)} The new membership also needs a quorum.`;
+  const shortfallText = `The write quorum needs ${spellNumber(missing)} more.`;
+  return `${describeAcks(acked, selected)} ${shortfallText}`;
+}
+
+function describeDurableWrite(
+  { acked, needed }: QuorumMeterView,
+  copies: number,
+  selected: SelectedNodeAck | null,
+): string {
+  if (selected) {
+    const quorumText =
+      selected.ackRank === needed
+        ? 'That made the write durable.'
+        : `The write quorum is ${spellNumber(needed)}.`;
+    return `${describeAcks(acked, selected)} ${quorumText}`;
+  }
+  if (acked === copies) return `All ${spellCount(copies, 'segment')} have the latest redo record.`;
+  return acked === needed
+    ? `The ${spellOrdinal(needed)} ack made the write durable.`
+    : `${describeAcks(acked, null)} The write quorum is ${spellNumber(needed)}.`;
+}
+
+/** How far the newest write has come. */
+export function describeLatestWrite(
+  view: ClusterView,
+  selected: SelectedNodeAck | null = null,
+): string {
+  const group: GroupView | undefined = view.groups[lastWrittenGroupId(view) ?? -1];
+  if (!group?.meter) return 'Nothing has been written yet.';
+  const { meter, copies } = group;
+  if (!meter.durable) return describePendingWrite(meter, copies, selected);
+  // Another group’s part of the log may lie before it.
+  return view.volume.vcl < meter.lsn
+    ? 'The latest redo record has its quorum, but an earlier one does not.'
+    : describeDurableWrite(meter, copies, selected);
+}

@@ -1,0 +1,112 @@
+import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
+import { capitalize, formatCount, plural, spellCount } from '../../text/format.ts';
+import { formatNodesWithVerb } from '../components/node-names.ts';
+import { classifyStorage, restartingHostIds } from './classify.ts';
+import { laggingHostsBlockingWrites } from './reachability.ts';
+import { findRemedy, findRemedyOrBackup } from './remedy.ts';
+import { countRecordsNotBackedUp, repairProgressPercent } from './repair.ts';
+import type { ClusterStatus, StatusContext } from './status-types.ts';
+
+/** Longer than a commit takes that waits for nothing but its answers. */
+const SLOW_COMMIT_THRESHOLD_US = 5_000;
+
+export const formatMoreSegments = (count: number): string => spellCount(count, 'more segment');
+
+export const describeAvailableSegments = ({ healthy, copies }: GroupView): string =>
+  `${healthy} of ${copies} segments ${plural(healthy, 'is', 'are')} available.`;
+
+/** Which group, where others are better off. */
+export const formatGroupSuffix = ({ groups }: ClusterView, { id, healthy }: GroupView): string =>
+  groups.every((each) => each.healthy === healthy) ? '' : ` in PG ${id}`;
+
+export const describeRestartingNodes = (names: readonly string[]): string =>
+  `${formatNodesWithVerb(names)} restarting`;
+
+function describeStorageRestart(names: readonly string[], blocksWrites: boolean): ClusterStatus {
+  return {
+    headline: `${capitalize(describeRestartingNodes(names))}.`,
+    detail: 'Gossip will then fill in any missed redo records.',
+    action: null,
+    blocksWrites,
+    isWaiting: true,
+  };
+}
+
+export const describeRepairProgress = (percent: number): string =>
+  `Repair is rebuilding a segment: ${percent}% copied.`;
+
+/** Too few copies answer for a write. */
+function describeLostWriteQuorum(context: StatusContext): ClusterStatus {
+  const { view, group, quorumShortfall } = context;
+  const { healthy } = group;
+  const remedy = findRemedyOrBackup(context);
+  const groupSuffix = formatGroupSuffix(view, group);
+  const base = { blocksWrites: true, ...remedy };
+  const notBackedUpCount = countRecordsNotBackedUp(group);
+  const isAtRisk = healthy > 0 && !group.readsOk && notBackedUpCount > 0;
+  const reads = healthy > 0 ? 'Reads continue.' : 'A node that is down keeps its data.';
+  const risk = `${formatCount(notBackedUpCount, 'redo record is', 'redo records are')} not backed up yet.`;
+  const detail = `${describeAvailableSegments(group)} ${isAtRisk ? risk : reads}`;
+  if (remedy.action === null && !remedy.isWaiting)
+    return { ...base, headline: `Too many segments are destroyed${groupSuffix}.`, detail };
+  if (remedy.action?.target === 'S3') {
+    const backupText =
+      notBackedUpCount > 0
+        ? `The backup is missing up to ${formatCount(notBackedUpCount, 'redo record')}.`
+        : 'The backup has every redo record.';
+    return {
+      ...base,
+      headline: `Too many segments are destroyed${groupSuffix}.`,
+      detail: backupText,
+    };
+  }
+  const percent = repairProgressPercent(view, group);
+  const progressText = percent === null ? detail : describeRepairProgress(percent);
+  const headline =
+    percent === null || remedy.action
+      ? `Writes are blocked: the write quorum needs ${formatMoreSegments(quorumShortfall)}${groupSuffix}.`
+      : 'Writes are blocked until a segment is repaired.';
+  return { ...base, headline, detail: progressText };
+}
+
+/** Enough copies answer, but some of them lack what others have, and confirm no write before. */
+function describeLaggingSegments(context: StatusContext): ClusterStatus | null {
+  const { view, writer } = context;
+  const hasSlowCommit = writer?.waitingCommits.some(
+    ({ sinceUs }) => view.timeUs - sinceUs > SLOW_COMMIT_THRESHOLD_US,
+  );
+  if (!hasSlowCommit) return null;
+  const lagging = [
+    ...new Set(view.groups.flatMap((group) => laggingHostsBlockingWrites(view, group, writer))),
+  ];
+  if (lagging.length === 0) return null;
+  return {
+    headline: `Writes are blocked: ${formatNodesWithVerb(lagging)} catching up.`,
+    detail: 'A segment counts toward the write quorum only after it has filled its gaps.',
+    action: findRemedy(context).action,
+    blocksWrites: true,
+    isWaiting: true,
+  };
+}
+
+/** Copies are away or on their way back; null while all of them answer. */
+export function describeStorageStatus(context: StatusContext): ClusterStatus | null {
+  const { view, group, quorumShortfall, writer } = context;
+  const state = classifyStorage(view, group, quorumShortfall === 0);
+  if (state === 'restarting')
+    return describeStorageRestart(restartingHostIds(view), quorumShortfall > 0);
+  if (state === 'no-quorum') return describeLostWriteQuorum(context);
+  const lagging = describeLaggingSegments(context);
+  if (lagging) return lagging;
+  if (state === 'healthy') return null;
+  const predicate = 'needs only a write quorum, not every segment.';
+  return {
+    headline: `Writes continue with ${spellCount(group.healthy, 'segment')}${formatGroupSuffix(view, group)}.`,
+    detail:
+      writer?.id === 'W'
+        ? `The writer ${predicate}`
+        : `${writer?.id}, the new writer, ${predicate}`,
+    blocksWrites: false,
+    ...findRemedy(context),
+  };
+}

@@ -1,0 +1,22 @@
+import { expect, it } from 'vitest';
+import { idleConfig, TestCluster } from '../../sim/aurora/integration/test-cluster.testkit.ts';
+import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
+import { describeClusterStatus } from './cluster-status.ts';
+
+function situationWith(entries: number, isAtLimit: boolean) {
+  const { kernel, config } = new TestCluster(idleConfig()).runTo(10);
+  const view = buildClusterView(kernel);
+  const undoOverflow = { entries, limit: 1_000, isAtLimit };
+  const instances = view.instances.map((each) =>
+    each.role === 'writer' ? { ...each, undoOverflow } : each,
+  );
+  return describeClusterStatus({ ...view, instances }, config.detection);
+}
+
+it('reports undo that has grown only once it is at its limit', () => {
+  expect(situationWith(500, false)).toBeNull();
+  expect(situationWith(992, true)).toMatchObject({
+    headline: 'Writes fail: undo has reached its size limit.',
+    blocksWrites: true,
+  });
+});

@@ -1,0 +1,30 @@
+import { isNodeReachable } from '../components/nodes.ts';
+import type { ClusterStatus, StatusContext } from './status-types.ts';
+
+const UNDO_AT_LIMIT_STATUS: ClusterStatus = {
+  headline: 'Writes fail: undo has reached its size limit.',
+  detail: 'An open transaction holds back purge. End it with COMMIT or ROLLBACK.',
+  action: null,
+  blocksWrites: true,
+  isWaiting: false,
+};
+
+/** Undo is at its limit or, before engine 7, full while purge waits for a silent replica; null otherwise. */
+export function describeUndoStall({
+  view,
+  writer,
+  quorumShortfall,
+}: StatusContext): ClusterStatus | null {
+  if (quorumShortfall === 0 && writer?.undoOverflow?.isAtLimit) return UNDO_AT_LIMIT_STATUS;
+  const unresponsiveId = writer?.undoHeldBy?.find((id) =>
+    view.instances.some((each) => each.id === id && (!isNodeReachable(each) || each.simulated)),
+  );
+  if (quorumShortfall > 0 || unresponsiveId === undefined) return null;
+  return {
+    headline: 'Writes are waiting for undo space.',
+    detail: `${unresponsiveId} is not responding and may still need old row versions. The writer will detach it shortly.`,
+    action: null,
+    blocksWrites: true,
+    isWaiting: true,
+  };
+}

@@ -1,0 +1,227 @@
+import type { ClusterView, InstanceView } from '../../sim/aurora/view/view.ts';
+import { capitalize, formatCount } from '../../text/format.ts';
+import {
+  findInstanceView,
+  isDownOrDestroyed,
+  isNodeRestarting,
+  nodeStatus,
+} from '../components/nodes.ts';
+import { spellOrdinal } from '../components/ordinals.ts';
+import { isControlPlaneUp } from '../components/services.ts';
+import { findOutageZone, findZoneView } from '../components/zones.ts';
+import { classifyWriter, restartingHostIds } from './classify.ts';
+import { describePatchStatus } from './describe-patch.ts';
+import {
+  describeRepairProgress,
+  describeRestartingNodes,
+  formatGroupSuffix,
+  formatMoreSegments,
+} from './describe-storage.ts';
+import { findFailoverTarget } from './failover-target.ts';
+import { canReachReadQuorum, reachableSegments } from './reachability.ts';
+import { findRemedyOrBackup } from './remedy.ts';
+import { repairProgressPercent } from './repair.ts';
+import type { ClusterStatus, StatusContext } from './status-types.ts';
+import {
+  instanceDisplayName,
+  RESTART_CONTROL_PLANE_ACTION,
+  type SuggestedAction,
+  suggestReconnect,
+  suggestReconnectLinks,
+  suggestRestart,
+  suggestZoneRestart,
+} from './suggested-actions.ts';
+
+const blockedStatus = (
+  headline: string,
+  detail: string,
+  isWaiting: boolean,
+  action: SuggestedAction | null = null,
+): ClusterStatus => ({ headline, detail, isWaiting, action, blocksWrites: true });
+
+const FAILOVER_ACTION: SuggestedAction = {
+  label: 'Fail over',
+  act: { op: 'promote', target: null },
+  target: 'control',
+};
+
+const capitalizedName = (id: string): string => capitalize(instanceDisplayName(id));
+
+/** Whether somebody has yet to answer who can, or the next step needs no more than have. */
+function canRecoveryProgress({ view }: StatusContext, instance: InstanceView): boolean {
+  const { recovery } = instance;
+  if (!recovery || recovery.phase === 'claiming') return true;
+  if (
+    recovery.phase === 'polling' &&
+    view.groups.every((group) => canReachReadQuorum(view, group, instance))
+  )
+    return true;
+  return recovery.groups.some(({ id, answered }) => {
+    const group = view.groups[id];
+    return (
+      group &&
+      reachableSegments(view, group, instance).some((segment) => !answered.includes(segment.id))
+    );
+  });
+}
+
+/** Somebody opens the volume. */
+function describeRecovery(context: StatusContext, instance: InstanceView): ClusterStatus {
+  const { view, group, quorumShortfall, detection } = context;
+  const subject = capitalizedName(instance.id);
+  if (instance.isolated)
+    return blockedStatus(
+      `${subject} cannot recover the volume: it is partitioned.`,
+      'After a timeout, the control plane tries another instance.',
+      detection.on,
+      suggestReconnect(instance.id),
+    );
+  if (quorumShortfall === 0) {
+    // Copies that lack something have it from each other.
+    const reconnectAction = view.hosts.some(({ cutFrom }) => cutFrom.length > 0)
+      ? suggestReconnectLinks(view)
+      : null;
+    const why = 'It asks a read quorum of segments where the redo log ends.';
+    return blockedStatus(
+      `${subject} is recovering the volume.`,
+      why,
+      reconnectAction === null,
+      reconnectAction,
+    );
+  }
+  const starting = restartingHostIds(view);
+  if (starting.length > 0)
+    return blockedStatus(
+      `${subject} cannot recover yet: ${describeRestartingNodes(starting)}.`,
+      'Until then, too few segments are available for a quorum.',
+      true,
+    );
+  const groupSuffix = formatGroupSuffix(view, group);
+  const { action, isWaiting } = findRemedyOrBackup(context);
+  const willProgress = isWaiting || canRecoveryProgress(context, instance);
+  if (!canReachReadQuorum(view, group, instance)) {
+    const says = `${subject} cannot recover yet: it needs ${formatMoreSegments(quorumShortfall)}${groupSuffix}.`;
+    return blockedStatus(
+      says,
+      'Without a read quorum, it cannot find where the redo log ends.',
+      willProgress,
+      action,
+    );
+  }
+  const percent = repairProgressPercent(view, group);
+  const cause = percent === null ? 'no write quorum' : 'repair is in progress';
+  // Short enough for two lines on a phone, also while a membership change combines several quorums.
+  const reason =
+    quorumShortfall === 1 && 'k' in group.write
+      ? `it needs a ${spellOrdinal(group.write.k)} segment`
+      : cause;
+  const says = `${subject} cannot recover yet: ${reason}${groupSuffix}.`;
+  const why =
+    percent === null
+      ? 'A read quorum shows where the log ends, but truncating the log needs a write quorum.'
+      : describeRepairProgress(percent);
+  return blockedStatus(says, why, willProgress, action);
+}
+
+/** What makes an instance serve that is to write, or whoever else is dead; null where another has to be asked. */
+function suggestInstanceRestore(
+  view: ClusterView,
+  candidate: InstanceView | undefined,
+): SuggestedAction | null {
+  if (candidate?.isolated) return suggestReconnect(candidate.id);
+  const downInstance =
+    candidate && isDownOrDestroyed(candidate) ? candidate : view.instances.find(isDownOrDestroyed);
+  if (!downInstance) return null;
+  const az = findOutageZone(view, downInstance.id);
+  return az ? suggestZoneRestart(az) : suggestRestart(downInstance.id);
+}
+
+/** No instance is alive, and the control plane cannot create one, because the zone for that is unavailable. */
+function describeBlockedFailover(
+  view: ClusterView,
+  candidate: InstanceView | undefined,
+): ClusterStatus | null {
+  const writerZone = findZoneView(view, findInstanceView(view, 'W')?.az ?? null);
+  if (!writerZone?.unavailable || findFailoverTarget(view)) return null;
+  const az = view.zones.find((zone) => !zone.unavailable && !zone.isFull)?.az;
+  const create: SuggestedAction | undefined = az && {
+    label: `Create an instance in AZ ${az}`,
+    act: { op: 'add-instance', az },
+    target: 'control',
+  };
+  return blockedStatus(
+    `No writer: Availability Zone ${writerZone.az} is ${writerZone.unavailable === 'outage' ? 'down' : 'partitioned'}.`,
+    'There is no replica to promote.',
+    false,
+    create ?? suggestInstanceRestore(view, candidate),
+  );
+}
+
+/** Nobody writes, and nobody opens the volume yet. */
+function describeMissingWriter(context: StatusContext): ClusterStatus {
+  const { view, detection, quorumShortfall } = context;
+  const { control, endpoint } = view;
+  const candidate = findInstanceView(view, control.failover?.target ?? endpoint.writer);
+  const storageAction = quorumShortfall > 0 ? findRemedyOrBackup(context).action : null;
+  if (candidate && isNodeRestarting(candidate)) {
+    const why = candidate.isNew
+      ? 'Creating an instance takes much longer than promoting a replica.'
+      : 'Next it asks a read quorum of segments where the redo log ends.';
+    return blockedStatus(
+      `${capitalizedName(candidate.id)} is ${nodeStatus(candidate).label}.`,
+      why,
+      true,
+      storageAction,
+    );
+  }
+  const blocked = describeBlockedFailover(view, candidate);
+  if (blocked) return blocked;
+  const failoverTarget = findFailoverTarget(view);
+  const seconds = detection.instanceUs / 1_000_000;
+  if (detection.on && failoverTarget)
+    return blockedStatus(
+      `No writer: ${failoverTarget.id} will be promoted.`,
+      `Failover starts after ${formatCount(seconds, 'second')} without a heartbeat, in case the network is just slow.`,
+      true,
+      // It could not open with too few copies.
+      storageAction,
+    );
+  const why = 'Storage still has every committed write.';
+  return blockedStatus(
+    'No writer is available.',
+    why,
+    detection.on,
+    suggestInstanceRestore(view, candidate) ?? FAILOVER_ACTION,
+  );
+}
+
+/** Whether an instance that restarts has all it needs to open the volume again. */
+const canReopenVolume = (
+  { view, quorumShortfall }: StatusContext,
+  { isolated }: InstanceView,
+): boolean => quorumShortfall === 0 && !isolated && !view.control.failover;
+
+/** Somebody opens the volume, or will; null while there is a writer. */
+export function describeWriterStatus(context: StatusContext): ClusterStatus | null {
+  const { view } = context;
+  const { control, endpoint } = view;
+  const { state, instance: asker } = classifyWriter(view);
+  const hasWriter = state === 'writing';
+  const isEndpointCurrent =
+    asker?.id === endpoint.writer && control.failover?.phase !== 'reconnecting';
+  if (hasWriter && (isEndpointCurrent || isControlPlaneUp(view))) return null;
+  if (!isControlPlaneUp(view)) {
+    const subject = hasWriter
+      ? `Clients cannot find ${instanceDisplayName(asker.id)}`
+      : 'No failover';
+    const why = 'The control plane chooses the writer and points the cluster endpoint at it.';
+    return blockedStatus(
+      `${subject}: the control plane is down.`,
+      why,
+      false,
+      RESTART_CONTROL_PLANE_ACTION,
+    );
+  }
+  if (asker?.patching && canReopenVolume(context, asker)) return describePatchStatus(asker);
+  return state === 'recovering' ? describeRecovery(context, asker) : describeMissingWriter(context);
+}

@@ -1,0 +1,121 @@
+import type { Act } from '../../sim/aurora/intervention.ts';
+import type { ClusterView, GroupView, InstanceView } from '../../sim/aurora/view/view.ts';
+import type { Az } from '../../sim/aurora/volume/topology.ts';
+import { isNodeRestarting } from '../components/nodes.ts';
+import { hostsInZone, zoneStatus } from '../components/zones.ts';
+import {
+  countUnreachableSegments,
+  groupQuorumShortfall,
+  hostsPartitionedFrom,
+} from './reachability.ts';
+
+/** What a reader can do to end a wait: what it is called, the act, and where its sign of power is. */
+export interface SuggestedAction {
+  readonly label: string;
+  readonly act: Act;
+  readonly target: string;
+}
+
+/** A deed, and the storage nodes that it would bring back. */
+interface RestoreOption {
+  readonly action: SuggestedAction;
+  readonly restoredHosts: readonly string[];
+}
+
+/** Whom a sentence is about: the first writer by what it does. */
+export const instanceDisplayName = (id: string): string => (id === 'W' ? 'the writer' : id);
+
+export const suggestRestart = (target: string): SuggestedAction => ({
+  label: `Restart ${instanceDisplayName(target)}`,
+  act: { op: 'restore', target },
+  target,
+});
+
+export const suggestReconnect = (target: string): SuggestedAction => ({
+  label: `Reconnect ${instanceDisplayName(target)}`,
+  act: { op: 'isolate', target, on: false },
+  target,
+});
+
+export const suggestZoneRestart = (az: Az): SuggestedAction => ({
+  label: `Restart AZ ${az}`,
+  act: { op: 'restore-zone', az },
+  target: az,
+});
+
+/** Whole zones that are dead or cut off: their machines come back together. */
+function zoneRestoreOptions(view: ClusterView): readonly RestoreOption[] {
+  return view.zones.flatMap((zone): readonly RestoreOption[] => {
+    const { az } = zone;
+    const { name } = zoneStatus(view, zone);
+    const restoredHosts = hostsInZone(view, az).map(({ id }) => id);
+    if (name === 'down') return [{ action: suggestZoneRestart(az), restoredHosts }];
+    if (name !== 'isolated') return [];
+    const act: Act = { op: 'isolate-zone', az, on: false };
+    return [{ action: { label: `Reconnect AZ ${az}`, act, target: az }, restoredHosts }];
+  });
+}
+
+/** Every link that carries nothing although both ends are well. */
+export function suggestReconnectLinks({ hosts, instances }: ClusterView): SuggestedAction {
+  const cut = [...hosts, ...instances].filter((node) => node.cutFrom.length > 0);
+  const endpoints = [...new Set(cut.flatMap(({ id, cutFrom: peers }) => [id, ...peers]))];
+  return {
+    label: 'Reconnect all links',
+    act: { op: 'partition', from: endpoints, to: endpoints, on: false },
+    target: cut[0]?.id ?? '',
+  };
+}
+
+function linkRestoreOptions(
+  view: ClusterView,
+  writer: InstanceView | undefined,
+): readonly RestoreOption[] {
+  const restoredHosts = writer ? hostsPartitionedFrom(view, writer) : [];
+  return restoredHosts.length > 0 ? [{ action: suggestReconnectLinks(view), restoredHosts }] : [];
+}
+
+/** All that could bring copies back, single machines first. */
+function allRestoreOptions(
+  view: ClusterView,
+  writer: InstanceView | undefined,
+): readonly RestoreOption[] {
+  const zones = zoneRestoreOptions(view);
+  const zoneHostIds = zones.flatMap(({ restoredHosts }) => restoredHosts);
+  const hostOptions = view.hosts
+    .filter((host) => !zoneHostIds.includes(host.id) && !isNodeRestarting(host))
+    .flatMap((host): readonly RestoreOption[] => {
+      if (host.state === 'down')
+        return [{ action: suggestRestart(host.id), restoredHosts: [host.id] }];
+      return host.isolated ? [{ action: suggestReconnect(host.id), restoredHosts: [host.id] }] : [];
+    });
+  return [...hostOptions, ...linkRestoreOptions(view, writer), ...zones];
+}
+
+/** Whom to bring back first, so that the fewest copies are missing; null where nobody can be. */
+export function suggestSegmentRestore(
+  view: ClusterView,
+  writer?: InstanceView,
+): SuggestedAction | null {
+  const sum = (count: (group: GroupView) => number): number =>
+    view.groups.reduce((all, group) => all + count(group), 0);
+  const totalShortfall = (restoredHosts: readonly string[]): number =>
+    sum((group) => groupQuorumShortfall(view, group, writer, restoredHosts));
+  const totalUnreachable = (restoredHosts: readonly string[]): number =>
+    sum((group) => countUnreachableSegments(view, group, writer, restoredHosts));
+  // Nobody waits: then whoever is away comes back all the same.
+  const countMissing = totalShortfall([]) > 0 ? totalShortfall : totalUnreachable;
+  let [best, fewest]: [SuggestedAction | null, number] = [null, countMissing([])];
+  for (const { action, restoredHosts } of allRestoreOptions(view, writer)) {
+    const remaining = countMissing(restoredHosts);
+    if (remaining < fewest) [best, fewest] = [action, remaining];
+    if (countMissing === totalUnreachable && best) break;
+  }
+  return best;
+}
+
+export const RESTART_CONTROL_PLANE_ACTION: SuggestedAction = {
+  label: 'Restart the control plane',
+  act: { op: 'control', on: true },
+  target: 'control',
+};

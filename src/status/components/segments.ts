@@ -1,0 +1,45 @@
+import type { ClusterView, SegmentView } from '../../sim/aurora/view/view.ts';
+import { type ComponentStatus, defineStatusTable } from './component-status.ts';
+import { findHostView, type NodeOrInstanceView, type NodeStatus, nodeStatus } from './nodes.ts';
+import { laggingSegments } from './segment-lag.ts';
+
+/** The first that is true of a copy is how it stands. */
+export const SEGMENT_STATUSES = defineStatusTable({
+  replaced: ['ban', 'well', 'replaced'],
+  down: ['cross', 'fail', 'down'],
+  isolated: ['unlink', 'fail', 'partitioned'],
+  'to come': ['copy', 'well', 'being created'],
+  filling: ['copy', 'warn', 'being repaired'],
+  suspected: ['question', 'warn', 'suspect'],
+  damaged: ['warning', 'fail', 'corrupted'],
+  'catching up': ['catching', 'warn', 'catching up'],
+  well: [null, 'well', 'up to date'],
+});
+
+export type SegmentStatus = (typeof SEGMENT_STATUSES)[keyof typeof SEGMENT_STATUSES];
+
+export function segmentStatus(
+  view: ClusterView,
+  { state, host, damage, simulated }: SegmentView,
+): SegmentStatus {
+  if (state === 'retired') return SEGMENT_STATUSES.replaced;
+  if (state === 'down') return SEGMENT_STATUSES.down;
+  if (findHostView(view, host)?.isolated || simulated === 'disk-failure')
+    return SEGMENT_STATUSES.isolated;
+  if (state === 'absent') return SEGMENT_STATUSES['to come'];
+  if (state === 'hydrating') return SEGMENT_STATUSES.filling;
+  if (state === 'suspected') return SEGMENT_STATUSES.suspected;
+  if (damage.length > 0) return SEGMENT_STATUSES.damaged;
+  return state === 'catching up' ? SEGMENT_STATUSES['catching up'] : SEGMENT_STATUSES.well;
+}
+
+/** Whether a copy is out of reach because its machine is. */
+export const isDownOrPartitioned = ({ name }: ComponentStatus): boolean =>
+  name === 'down' || name === 'isolated';
+
+/** How a machine stands, with the copies on it. */
+export const nodeStatusWithSegments = (view: ClusterView, node: NodeOrInstanceView): NodeStatus =>
+  nodeStatus(
+    node,
+    view.groups.some((group) => laggingSegments(group).some(({ host }) => host === node.id)),
+  );

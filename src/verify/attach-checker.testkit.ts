@@ -1,0 +1,13 @@
+import type { TestCluster } from '../sim/aurora/integration/test-cluster.testkit.ts';
+import { InvariantChecker } from './checker.ts';
+
+/** Holds a trial to every invariant after each event: the first that is broken ends the test. */
+export function attachChecker(cluster: TestCluster): InvariantChecker {
+  const checker = new InvariantChecker(cluster.kernel);
+  cluster.watch((event) => {
+    checker.observe(event, cluster.kernel);
+    const [violation] = checker.violations;
+    if (violation !== undefined) throw new Error(`${violation.invariant}: ${violation.says}`);
+  });
+  return checker;
+}

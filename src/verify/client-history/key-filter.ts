@@ -1,0 +1,53 @@
+import type { Key } from '../../sim/database/ids.ts';
+import type { ComparisonOperator, WhereCondition } from '../../sim/database/statements/select.ts';
+import { hasKey, type KeySet, type TableModel } from './table-model.ts';
+
+/** The keys that a WHERE can select. `isExact` if it selects every existing row among them. */
+export interface KeyFilter {
+  readonly keys: KeySet;
+  readonly isExact: boolean;
+}
+
+export const ALL_KEYS: KeySet = () => true;
+const UNMODELED_FILTER: KeyFilter = { keys: ALL_KEYS, isExact: false };
+
+const COMPARATORS: Readonly<Record<Exclude<ComparisonOperator, '='>, (a: Key, b: Key) => boolean>> =
+  {
+    '!=': (a, b) => a !== b,
+    '<': (a, b) => a < b,
+    '<=': (a, b) => a <= b,
+    '>': (a, b) => a > b,
+    '>=': (a, b) => a >= b,
+  };
+
+/** Only comparisons of the primary key are evaluated. Any other condition may hold for any row. */
+export function keyFilterForWhere(table: TableModel, where: readonly WhereCondition[]): KeyFilter {
+  const filters = where.map((condition) => keyFilterForCondition(table, condition));
+  const passes = (key: Key): boolean => filters.every(({ keys }) => hasKey(keys, key));
+  const listed = filters.map(({ keys }) => keys).find((keys) => typeof keys !== 'function');
+  return { keys: listed?.filter(passes) ?? passes, isExact: filters.every(isExact) };
+}
+
+const isExact = (filter: KeyFilter): boolean => filter.isExact;
+
+function keyFilterForCondition(table: TableModel, condition: WhereCondition): KeyFilter {
+  if (condition.is === 'any')
+    return unionFilters(condition.of.map((all) => keyFilterForWhere(table, all)));
+  const { is, column } = condition;
+  if (!('value' in condition) || table.columnIndex(column) !== table.keyColumn)
+    return UNMODELED_FILTER;
+  const bound = table.keyOf(condition.value);
+  if (bound === undefined) return UNMODELED_FILTER;
+  if (is === '=') return { keys: [bound], isExact: true };
+  if (!(is in COMPARATORS)) return UNMODELED_FILTER;
+  const compare = COMPARATORS[is as keyof typeof COMPARATORS];
+  return { keys: (key) => compare(key, bound), isExact: true };
+}
+
+function unionFilters(filters: readonly KeyFilter[]): KeyFilter {
+  const sets = filters.map(({ keys }) => keys);
+  const keys: KeySet = sets.every((set) => typeof set !== 'function')
+    ? [...new Set(sets.flat())]
+    : (key) => sets.some((set) => hasKey(set, key));
+  return { keys, isExact: filters.every(isExact) };
+}

@@ -1,0 +1,185 @@
+import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
+import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
+import type { MutationName } from '../../sim/aurora/settings/mutations.ts';
+import {
+  AZS,
+  isInstanceId,
+  SLOTS,
+  segmentId,
+  zoneOfHost,
+  zoneOfInstance,
+} from '../../sim/aurora/volume/topology.ts';
+import { type Micros, millis } from '../../sim/engine/time.ts';
+import { randomSmallCluster } from './cluster.ts';
+import {
+  allInstanceIds,
+  type FaultGenerator,
+  healPartitionsAct,
+  storageHostIds,
+} from './faults.ts';
+import { type FaultProfile, INVARIANTS_BROKEN_BY_DATA_LOSS } from './profiles/profile.ts';
+import { randomRequest } from './requests.ts';
+import type { FuzzSchedule } from './schedule.ts';
+import { SeededRng } from './seeded-rng.ts';
+
+/** Simulated time that everything may take to be well again: gossip, repair and attaching are slow. */
+const RECOVERY_TIMEOUT_US = millis(30_000);
+const FIRST_FAULT_US = millis(15);
+/** Many short ones find more than few long ones, and some things only a longer one comes to. */
+const SHORT_RUN_MS = [25, 50] as const;
+const LONG_RUN_MS = [60, 120] as const;
+const LONG_RUN_PERMILLE = 200;
+const BURST_COUNT = 5;
+const MAX_REQUESTS = 4;
+/** Once healed, the volume is written to again: whoever is the writer then has to answer. */
+const POST_HEAL_WRITE_DELAY_US = millis(20);
+const POST_HEAL_WRITE_COUNT = 8;
+/** With so many hosts a group may have lost what only the backup has: outside of what the design survives. */
+const DATA_LOSS_HOST_COUNT = 4;
+/** A swarm's seed draws so many kinds of trouble. */
+const MAX_SWARM_FAULT_KINDS = 5;
+
+/** The schedule that a seed stands for. The same seed gives the same one, on every machine. */
+export function generateSchedule(
+  profile: FaultProfile,
+  seed: number,
+  mutations: readonly MutationName[] = [],
+): FuzzSchedule {
+  const rng = new SeededRng(seed);
+  const cluster = { ...randomSmallCluster(rng, profile.overrides(rng)), mutations };
+  const [minMs, maxMs] =
+    profile.lengthMs ?? (rng.chancePermille(LONG_RUN_PERMILLE) ? LONG_RUN_MS : SHORT_RUN_MS);
+  const lengthUs = millis(rng.between(minMs, maxMs));
+  const kinds =
+    profile.id === 'swarm'
+      ? rng.sample(profile.faults, rng.between(2, MAX_SWARM_FAULT_KINDS))
+      : profile.faults;
+  const permanent = profile.permanentFaults?.(rng, cluster) ?? [];
+  const generated = [
+    ...permanent.map((act) => interventionAt(rng.below(lengthUs), act)),
+    ...(profile.scriptOnly ? [] : initialMessageLoss(rng)),
+    ...scriptedInterventions(profile, rng, cluster, lengthUs),
+    ...randomFaults(rng, cluster, lengthUs, kinds, profile.faultCount),
+    ...(profile.scriptOnly ? [] : backgroundLoad(rng, cluster, lengthUs)),
+  ];
+  const { heals, ignoredInvariants } = guaranteesAfter(generated, profile);
+  const repairs = heals && !profile.scriptOnly ? healingInterventions(cluster, lengthUs) : [];
+  const healing = repairs.filter(({ act }) => !permanent.some((fault) => undoesFault(act, fault)));
+  return {
+    profile: profile.id,
+    config: cluster,
+    seed,
+    interventions: [...generated.toSorted((a, b) => a.at.timeUs - b.at.timeUs), ...healing],
+    healedUs: heals ? lengthUs : null,
+    endUs: heals ? lengthUs + (profile.recoveryTimeoutUs ?? RECOVERY_TIMEOUT_US) : lengthUs,
+    ignoredInvariants,
+    ...(profile.boundsCommitStalls && { boundsCommitStalls: true }),
+  };
+}
+
+/** Whether all has to be well again, and what may be broken. */
+function guaranteesAfter(
+  generated: readonly Intervention[],
+  { heals = true, ignoredInvariants = [] }: FaultProfile,
+): Pick<FaultProfile, 'heals'> & Pick<FuzzSchedule, 'ignoredInvariants'> {
+  const lost = new Set(generated.flatMap(({ act }) => (act.op === 'lose' ? [act.target] : [])));
+  return lost.size < DATA_LOSS_HOST_COUNT
+    ? { heals, ignoredInvariants }
+    : { heals: false, ignoredInvariants: INVARIANTS_BROKEN_BY_DATA_LOSS };
+}
+
+const interventionAt = (timeUs: Micros, act: Act): Intervention => ({ at: { timeUs, n: 0 }, act });
+
+/** So that something goes wrong in every one. */
+const initialMessageLoss = (rng: SeededRng): readonly Intervention[] => [
+  interventionAt(rng.below(FIRST_FAULT_US), {
+    op: 'drop-next',
+    target: segmentId(0, rng.pick(SLOTS) ?? 'a'),
+  }),
+];
+
+const scriptedInterventions = (
+  { script }: FaultProfile,
+  rng: SeededRng,
+  cluster: ClusterConfig,
+  lengthUs: Micros,
+): readonly Intervention[] =>
+  (script?.(rng, cluster) ?? []).map(({ atPermille, act }) =>
+    interventionAt(Math.floor((lengthUs * atPermille) / 1_000), act),
+  );
+
+function randomFaults(
+  rng: SeededRng,
+  cluster: ClusterConfig,
+  lengthUs: Micros,
+  kinds: readonly FaultGenerator[],
+  [min, max]: FaultProfile['faultCount'],
+): readonly Intervention[] {
+  return Array.from({ length: rng.between(min, max) }, () => {
+    const timeUs = rng.below(lengthUs);
+    return (rng.pick(kinds)?.(rng, cluster) ?? []).map((act) => interventionAt(timeUs, act));
+  }).flat();
+}
+
+/** What goes on beside the trouble. */
+const backgroundLoad = (
+  rng: SeededRng,
+  cluster: ClusterConfig,
+  lengthUs: Micros,
+): readonly Intervention[] => [
+  ...randomRequests(rng, cluster, lengthUs),
+  ...(cluster.workload.on ? [] : randomBursts(rng, lengthUs)),
+];
+
+const randomRequests = (
+  rng: SeededRng,
+  cluster: ClusterConfig,
+  lengthUs: Micros,
+): readonly Intervention[] =>
+  Array.from({ length: rng.below(MAX_REQUESTS + 1) }, () =>
+    interventionAt(rng.below(lengthUs), randomRequest(rng, cluster)),
+  );
+
+/** Load that comes all at once, now and then. */
+const randomBursts = (rng: SeededRng, lengthUs: Micros): readonly Intervention[] =>
+  Array.from({ length: BURST_COUNT }, () =>
+    interventionAt(rng.below(lengthUs), { op: 'write', count: rng.between(2, 6) }),
+  );
+
+/** True if a healing act would restart or reconnect a machine that a permanent fault has taken out. */
+function undoesFault(healing: Act, fault: Act): boolean {
+  if (healing.op === 'slow') return false;
+  if ('target' in healing && 'target' in fault) return healing.target === fault.target;
+  const az = affectedZone(healing);
+  return az !== null && az === affectedZone(fault);
+}
+
+function affectedZone(act: Act): string | null {
+  if ('az' in act) return act.az;
+  if (!('target' in act) || act.target === null) return null;
+  return isInstanceId(act.target) ? zoneOfInstance(act.target) : zoneOfHost(act.target);
+}
+
+/** Everything broken is whole again, and the load stops. */
+function healingInterventions(cluster: ClusterConfig, timeUs: Micros): readonly Intervention[] {
+  const acts: Act[] = [
+    { op: 'workload', workload: { ...cluster.workload, on: false } },
+    { op: 'control', on: true },
+    { op: 'loss', ppm: 0 },
+    { op: 'duplicate', ppm: 0 },
+    healPartitionsAct(cluster),
+    // Instances that were started in the place of others are known to their zones alone.
+    ...AZS.map((az): Act => ({ op: 'restore-zone', az })),
+  ];
+  for (const target of [...storageHostIds(cluster), ...allInstanceIds(cluster)])
+    acts.push(
+      { op: 'isolate', target, on: false },
+      { op: 'slow', target, on: false },
+      { op: 'restore', target },
+    );
+  const finalWrites: Act = { op: 'write', count: POST_HEAL_WRITE_COUNT };
+  return [
+    ...acts.map((act) => interventionAt(timeUs, act)),
+    interventionAt(timeUs + POST_HEAL_WRITE_DELAY_US, finalWrites),
+  ];
+}

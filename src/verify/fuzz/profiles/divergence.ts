@@ -1,0 +1,194 @@
+import type { Act } from '../../../sim/aurora/intervention.ts';
+import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
+import {
+  AZS,
+  INITIAL_WRITER_ID,
+  initialHostOf,
+  replicaId,
+  SLOTS,
+  segmentId,
+  zoneOfHost,
+} from '../../../sim/aurora/volume/topology.ts';
+import type { ClusterOverrides } from '../cluster.ts';
+import type { SeededRng } from '../seeded-rng.ts';
+import type { FaultProfile } from './profile.ts';
+import { actsAtPermille, crashActs, type TimedActs } from './profile-helpers.ts';
+
+const REPLICA = replicaId(0);
+
+/** A permille is a fifth of a millisecond. */
+export const SCRIPT_LENGTH_MS = [200, 200] as const;
+
+/** Nothing happens but what a profile says. */
+export const SCRIPT_ONLY_DEFAULTS = {
+  matrixRows: [],
+  faults: [],
+  faultCount: [0, 0],
+  scriptOnly: true,
+  heals: false,
+} as const;
+
+/** One group, a replica to take over, and no load. */
+export const idleClusterOverrides = (rng: SeededRng): ClusterOverrides => ({
+  groups: 1,
+  pagesPerGroup: 31,
+  hostsPerZone: 2,
+  replicas: 1,
+  connections: 3,
+  steadyLoad: false,
+  pgclRule: rng.pick(['scl', 'perRecord']),
+});
+
+export const writerPartitionActs = (hosts: readonly string[], on: boolean): readonly Act[] =>
+  hosts.length === 0 ? [] : [{ op: 'partition', from: [INITIAL_WRITER_ID], to: hosts, on }];
+
+/** Acts one after another. */
+class ScriptBuilder {
+  readonly #rng: SeededRng;
+  readonly acts: TimedActs[] = [];
+  #atPermille = 0;
+
+  constructor(rng: SeededRng) {
+    this.#rng = rng;
+  }
+
+  wait(min: number, max: number): this {
+    this.#atPermille += this.#rng.between(min, max);
+    return this;
+  }
+
+  add(...acts: readonly Act[]): this {
+    this.acts.push(actsAtPermille(this.#atPermille, acts));
+    return this;
+  }
+
+  /** So many times in a thousand. */
+  maybeAdd(permille: number, ...acts: readonly Act[]): this {
+    return this.#rng.chancePermille(permille) ? this.add(...acts) : this;
+  }
+}
+
+/** Copies that a write does not reach: one of each zone, or any. */
+const pickMissedHosts = (rng: SeededRng, hosts: readonly string[]): readonly string[] =>
+  rng.chancePermille(200)
+    ? AZS.flatMap((az) =>
+        rng.sample(
+          hosts.filter((id) => zoneOfHost(id) === az),
+          1,
+        ),
+      )
+    : rng.sample(hosts, rng.pick([0, 2, 2, 3, 4, 5]));
+
+/** A few writes that reach some copies each. Returns those that have everything. */
+function addDivergentWrites(
+  script: ScriptBuilder,
+  rng: SeededRng,
+  hosts: readonly string[],
+): readonly string[] {
+  let complete = hosts;
+  for (let remaining = rng.between(1, 3); remaining > 0; remaining--) {
+    const missed = pickMissedHosts(rng, hosts);
+    complete = complete.filter((host) => !missed.includes(host));
+    script
+      .add(...writerPartitionActs(missed, true), { op: 'write', count: rng.between(1, 2) })
+      .wait(2, 40)
+      .add(...writerPartitionActs(missed, false));
+  }
+  return complete;
+}
+
+/** What comes between the last write and the crash. */
+type BeforeCrashActs = (rng: SeededRng, complete: readonly string[]) => readonly Act[];
+
+/**
+ * Writes that reach some copies each, none of which may ask another. Then the writer crashes, mostly with those that
+ * have everything, and now and then whoever came after it.
+ */
+const divergenceScript =
+  (beforeCrash: BeforeCrashActs = () => []) =>
+  (rng: SeededRng, { hostsPerZone }: ClusterConfig): TimedActs => {
+    const hosts = SLOTS.map((slot) => initialHostOf(hostsPerZone, 0, slot));
+    const script = new ScriptBuilder(rng).wait(5, 20);
+    script.maybeAdd(700, { op: 'partition', from: hosts, to: hosts, on: true });
+    const complete = addDivergentWrites(script, rng, hosts);
+    const beforeCrashActs = beforeCrash(rng, complete);
+    script.maybeAdd(200, { op: 'read', target: REPLICA }).add(...beforeCrashActs);
+    script.wait(0, beforeCrashActs.length > 0 ? 150 : 10);
+    const crashed = rng.chancePermille(700)
+      ? complete.slice(0, 4)
+      : rng.sample(hosts, rng.below(4));
+    script.add(...crashActs([INITIAL_WRITER_ID, ...crashed]));
+    if (rng.chancePermille(400)) {
+      const next = rng.chancePermille(700) ? complete : rng.sample(hosts, 2);
+      script.wait(130, 200).add({ op: 'read', target: REPLICA }).wait(10, 40);
+      script.add(...crashActs([REPLICA, ...next]));
+      script.add(
+        ...[INITIAL_WRITER_ID, ...crashed].map((target): Act => ({ op: 'restore', target })),
+      );
+    }
+    return script.acts.flat();
+  };
+
+/** A member is replaced, mostly one that has everything. */
+const replaceMember: BeforeCrashActs = (rng, complete) => {
+  const target = rng.pick(complete) ?? segmentId(0, rng.pick(SLOTS) ?? 'a');
+  return [{ op: 'replace', target, reason: 'hot' }];
+};
+
+/** A zone goes and is given up for long. */
+const loseZoneLongTerm: BeforeCrashActs = (rng) => {
+  const az = rng.pick(AZS) ?? 'C';
+  return [
+    { op: 'crash-zone', az },
+    { op: 'extended-loss', az, on: true },
+  ];
+};
+
+/** Copies that differ when the writer crashes, in all the ways in which a quorum can be counted. */
+export const DIVERGENCE_PROFILES: readonly FaultProfile[] = [
+  {
+    ...SCRIPT_ONLY_DEFAULTS,
+    id: 'copies-apart',
+    title: 'A crash with diverged segments',
+    says: 'Each write reaches only some segments, and gossip is blocked. Then the writer and some storage nodes crash.',
+    overrides: idleClusterOverrides,
+    lengthMs: SCRIPT_LENGTH_MS,
+    script: divergenceScript(),
+  },
+  {
+    ...SCRIPT_ONLY_DEFAULTS,
+    id: 'tails-apart',
+    title: 'A crash with diverged full and tail segments',
+    says: 'Three full and three tail segments diverge, and then the writer crashes.',
+    overrides: (rng) => ({ ...idleClusterOverrides(rng), quorumModel: 'full-tail' }),
+    lengthMs: SCRIPT_LENGTH_MS,
+    script: divergenceScript(),
+  },
+  {
+    ...SCRIPT_ONLY_DEFAULTS,
+    id: 'groups-apart',
+    title: 'One of two protection groups falls behind',
+    says: 'The segments of one protection group diverge while a second, on separate storage nodes, receives every write. Then the writer crashes.',
+    overrides: (rng) => ({ ...idleClusterOverrides(rng), groups: 2, hostsPerZone: 4 }),
+    lengthMs: SCRIPT_LENGTH_MS,
+    script: divergenceScript(),
+  },
+  {
+    ...SCRIPT_ONLY_DEFAULTS,
+    id: 'member-replaced',
+    title: 'A crash after a diverged segment is replaced',
+    says: 'Segments diverge, one of them is replaced, and then the writer crashes.',
+    overrides: (rng) => ({ ...idleClusterOverrides(rng), hostsPerZone: 3 }),
+    lengthMs: SCRIPT_LENGTH_MS,
+    script: divergenceScript(replaceMember),
+  },
+  {
+    ...SCRIPT_ONLY_DEFAULTS,
+    id: 'zone-given-up',
+    title: 'A crash with diverged segments and a 3 of 4 quorum',
+    says: 'Segments diverge, an Availability Zone fails and the write quorum changes to 3 of 4, and then the writer crashes.',
+    overrides: idleClusterOverrides,
+    lengthMs: SCRIPT_LENGTH_MS,
+    script: divergenceScript(loseZoneLongTerm),
+  },
+];

@@ -1,0 +1,55 @@
+import type { Act } from '../../../sim/aurora/intervention.ts';
+import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
+import { AZS, initialHostOf, SLOTS, type Slot } from '../../../sim/aurora/volume/topology.ts';
+import type { ActorId } from '../../../sim/engine/effect.ts';
+import * as f from '../faults.ts';
+import type { SeededRng } from '../seeded-rng.ts';
+import type { FaultProfile } from './profile.ts';
+
+export type TimedActs = readonly { readonly atPermille: number; readonly act: Act }[];
+
+/** Hosts that carry some places of one group: what a quorum depends on. */
+function hostsOfSlots(
+  rng: SeededRng,
+  cluster: ClusterConfig,
+  slots: readonly Slot[],
+): readonly ActorId[] {
+  const group = rng.below(cluster.groups);
+  return slots.map((slot) => initialHostOf(cluster.hostsPerZone, group, slot));
+}
+
+export const actsAtPermille = (atPermille: number, acts: readonly Act[]): TimedActs =>
+  acts.map((act) => ({ atPermille, act }));
+
+export const crashActs = (targets: readonly ActorId[]): readonly Act[] =>
+  targets.map((target) => ({ op: 'crash', target }));
+
+/** A whole zone goes, and perhaps some copies more. */
+export function crashZonePlusHosts(extraHosts: number): NonNullable<FaultProfile['script']> {
+  return (rng, cluster) => {
+    const az = rng.pick(AZS) ?? 'C';
+    const others = f.storageHostIds(cluster).filter((host) => !host.startsWith(az));
+    const atPermille = rng.between(200, 600);
+    return actsAtPermille(atPermille, [
+      { op: 'crash-zone', az },
+      ...crashActs(rng.sample(others, extraHosts)),
+    ]);
+  };
+}
+
+/** So many places of one group go at once. */
+export function failSegmentHosts(
+  count: number,
+  op: 'crash' | 'lose' | 'isolate',
+): NonNullable<FaultProfile['script']> {
+  return (rng, cluster) => {
+    const targets = hostsOfSlots(rng, cluster, rng.sample(SLOTS, count));
+    const atPermille = op === 'lose' ? rng.between(500, 800) : rng.between(200, 600);
+    return actsAtPermille(
+      atPermille,
+      targets.map((target): Act => (op === 'isolate' ? { op, target, on: true } : { op, target })),
+    );
+  };
+}
+
+export const NO_OVERRIDES = (): object => ({});

@@ -1,0 +1,193 @@
+import type { Act } from '../../../sim/aurora/intervention.ts';
+import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
+import {
+  AZS,
+  CONTROL_PLANE_ID,
+  INITIAL_WRITER_ID,
+  OBJECT_STORE_ID,
+  replicaId,
+  SLOTS,
+  segmentId,
+} from '../../../sim/aurora/volume/topology.ts';
+import type { Statement } from '../../../sim/database/statements/statement.ts';
+import { millis } from '../../../sim/engine/time.ts';
+import * as f from '../faults.ts';
+import { randomRequest } from '../requests.ts';
+import type { SeededRng } from '../seeded-rng.ts';
+import {
+  DIVERGENCE_PROFILES,
+  idleClusterOverrides,
+  SCRIPT_LENGTH_MS,
+  SCRIPT_ONLY_DEFAULTS,
+  writerPartitionActs,
+} from './divergence.ts';
+import type { FaultProfile } from './profile.ts';
+import { actsAtPermille, type TimedActs } from './profile-helpers.ts';
+
+/** Some copies miss the next message, whatever it is; nobody has to mend that. */
+function dropOneMessageScript(rng: SeededRng): TimedActs {
+  const missed = rng.sample(SLOTS, rng.below(7));
+  const lost = missed.map((slot): Act => ({ op: 'drop-next', target: segmentId(0, slot) }));
+  return [
+    ...actsAtPermille(5, lost),
+    ...actsAtPermille(rng.between(6, 20), [{ op: 'write', count: rng.between(1, 2) }]),
+  ];
+}
+
+function oldWriterScript(rng: SeededRng): TimedActs {
+  const writes = Array.from({ length: rng.between(2, 6) }, () =>
+    actsAtPermille(rng.between(60, 320), [{ op: 'write', count: rng.between(1, 3) }]),
+  );
+  return [
+    ...actsAtPermille(rng.between(5, 20), [
+      { op: 'partition', from: [INITIAL_WRITER_ID], to: [CONTROL_PLANE_ID], on: true },
+    ]),
+    ...writes.flat(),
+  ];
+}
+
+function blackoutScript(rng: SeededRng): TimedActs {
+  const atPermille = rng.between(10, 60);
+  return AZS.flatMap(
+    (az): TimedActs => [
+      { atPermille, act: { op: 'crash-zone', az } },
+      { atPermille: atPermille + 5, act: { op: 'restore-zone', az } },
+    ],
+  );
+}
+
+const OPEN_READ_STATEMENTS: readonly Statement[] = [
+  { kind: 'begin' },
+  {
+    kind: 'select',
+    table: { database: 'shop', table: 'orders' },
+    columns: 'all',
+    where: [],
+    limit: null,
+  },
+];
+
+/** Somebody looks once and leaves the transaction open, or the object store hears nothing. */
+function delayGcScript(rng: SeededRng, cluster: ClusterConfig): TimedActs {
+  const partitionStore: Act = {
+    op: 'partition',
+    from: f.storageHostIds(cluster),
+    to: [OBJECT_STORE_ID],
+    on: true,
+  };
+  const endpoint = replicaId(0);
+  const openRead: Act = {
+    op: 'sql',
+    session: 105,
+    endpoint,
+    statements: OPEN_READ_STATEMENTS,
+    text: '',
+  };
+  return [partitionStore, openRead].flatMap((act) =>
+    rng.chancePermille(500) ? actsAtPermille(rng.between(20, 600), [act]) : [],
+  );
+}
+
+const partitionWriterFromHosts: f.FaultGenerator = (rng, cluster) =>
+  writerPartitionActs(
+    rng.sample(f.storageHostIds(cluster), rng.between(1, 2)),
+    rng.chancePermille(700),
+  );
+const clientRequest: f.FaultGenerator = (rng, cluster) => [randomRequest(rng, cluster)];
+
+/**
+ * Trouble in an order that random schedules seldom come to; who, when and how many is drawn. Runs are short, so that
+ * many can be tried and the ones that fail can be told.
+ */
+export const TARGETED_PROFILES: readonly FaultProfile[] = [
+  ...DIVERGENCE_PROFILES,
+  {
+    ...SCRIPT_ONLY_DEFAULTS,
+    id: 'lost-once',
+    title: 'A few lost messages',
+    says: 'Some segments miss one message each, and the cluster has two seconds to catch up.',
+    overrides: (rng) => ({
+      ...idleClusterOverrides(rng),
+      groups: rng.between(1, 2),
+      detectsFailures: false,
+    }),
+    lengthMs: SCRIPT_LENGTH_MS,
+    recoveryTimeoutUs: millis(2_000),
+    heals: true,
+    script: dropOneMessageScript,
+  },
+  {
+    ...SCRIPT_ONLY_DEFAULTS,
+    id: 'old-writer',
+    title: 'Clients keep using an old writer',
+    says: 'The control plane loses contact with the writer and fails over, while clients keep writing to the old one.',
+    overrides: idleClusterOverrides,
+    lengthMs: SCRIPT_LENGTH_MS,
+    script: oldWriterScript,
+  },
+  {
+    ...SCRIPT_ONLY_DEFAULTS,
+    id: 'blackout',
+    title: 'Total power failure',
+    says: 'All three Availability Zones fail at once during writes, then restart.',
+    overrides: (rng) => ({
+      ...idleClusterOverrides(rng),
+      steadyLoad: true,
+      perSecond: 1_200,
+      readPermille: 0,
+    }),
+    lengthMs: SCRIPT_LENGTH_MS,
+    script: blackoutScript,
+  },
+  {
+    ...SCRIPT_ONLY_DEFAULTS,
+    id: 'reading',
+    title: 'Reads while segments diverge',
+    says: 'Clients update rows and read them, also from a read replica, while segments miss writes and pages are corrupted.',
+    overrides: (rng) => ({
+      ...idleClusterOverrides(rng),
+      cachePages: 16,
+      steadyLoad: rng.chancePermille(500),
+      perSecond: 400,
+    }),
+    lengthMs: [20, 60],
+    faults: [
+      clientRequest,
+      clientRequest,
+      clientRequest,
+      clientRequest,
+      partitionWriterFromHosts,
+      f.corruptPage,
+      f.toggleSlowNode,
+      f.dropNextMessage,
+    ],
+    faultCount: [6, 20],
+  },
+  {
+    ...SCRIPT_ONLY_DEFAULTS,
+    id: 'damage-read',
+    title: 'Reads of corrupt pages',
+    says: 'Pages are corrupted on disk, and clients then query their rows.',
+    overrides: (rng) => ({ ...idleClusterOverrides(rng), cachePages: 16 }),
+    lengthMs: [20, 40],
+    faults: [clientRequest, f.corruptPage, f.corruptPage, f.corruptPage],
+    faultCount: [6, 30],
+  },
+  {
+    ...SCRIPT_ONLY_DEFAULTS,
+    id: 'old-log',
+    title: 'Old redo records are garbage collected',
+    says: 'Writes run long enough for garbage collection to start, while a long read is open or the backup store is unreachable.',
+    overrides: (rng) => ({
+      ...idleClusterOverrides(rng),
+      detectsFailures: false,
+      steadyLoad: true,
+      perSecond: 40,
+      readPermille: 0,
+      backupEveryUs: millis(50),
+      quorumModel: rng.pick(['4/6', 'full-tail']),
+    }),
+    lengthMs: [1_100, 1_500],
+    script: delayGcScript,
+  },
+];

@@ -1,0 +1,283 @@
+import type { AuroraEnvelope, AuroraEvent, AuroraMessage } from '../../sim/aurora/aurora-event.ts';
+import { isSegment } from '../../sim/aurora/cluster/cluster.ts';
+import { currentMembership } from '../../sim/aurora/control/repair-state.ts';
+import type {
+  DiskDoneMessage,
+  QueryMessage,
+  QueryReply,
+  ReplicaAttachResponse,
+} from '../../sim/aurora/messages/messages.ts';
+import type { AuroraNote, NoteOf } from '../../sim/aurora/notes/notes.ts';
+import { getControlPlane } from '../../sim/aurora/view/view-actors.ts';
+import type { TruncationRange } from '../../sim/aurora/volume/epochs.ts';
+import type { SegmentId } from '../../sim/aurora/volume/topology.ts';
+import { zoneOfHost } from '../../sim/aurora/volume/topology.ts';
+import { minReadPoint } from '../../sim/aurora/writer/min-read-point.ts';
+import type { Envelope } from '../../sim/engine/sim-event.ts';
+import type { IssuedRecord, LogTruncation } from './entries.ts';
+import type { WriterIncarnation } from './incarnation.ts';
+import type { Ledger } from './ledger.ts';
+import type { ShadowSegmentDisk } from './shadow-disk.ts';
+import {
+  recordSelectSnapshot,
+  recordSnapshotAfterCpuWait,
+  recordSnapshotOnReadAdmitted,
+} from './snapshots.ts';
+
+/** Who wants to know before something enters the books. */
+export interface LedgerHooks {
+  onIssue(issue: IssuedRecord): void;
+  onTruncation(truncation: LogTruncation): void;
+  onWriterOpened(writer: WriterIncarnation): void;
+}
+
+/** The group whose PGCL an event may have moved; none for most. */
+function affectedGroup(message: AuroraMessage): number {
+  if (message.type === 'ACK') return message.group;
+  return message.type === 'MEMBERSHIP' ? message.membership.group : -1;
+}
+
+/** Writes into the books what each event says. */
+export class LedgerUpdater {
+  readonly #ledger: Ledger;
+  readonly #hooks: LedgerHooks;
+
+  constructor(ledger: Ledger, hooks: LedgerHooks) {
+    this.#ledger = ledger;
+    this.#hooks = hooks;
+  }
+
+  /** What has to be known before the event is judged. */
+  beforeChecks(event: AuroraEvent): void {
+    const { envelope, accepted } = event;
+    this.#recordTruncations(event);
+    this.#detectOpenedWriter(envelope.to);
+    for (const note of event.notes)
+      if (note.type === 'mtr-closed') this.#onMtrClosed(envelope.to, note);
+      else if (note.type === 'segment-state') this.#onSegmentState(note);
+    if (!accepted) return;
+    if (envelope.type === 'DISK_DONE' && isSegment(envelope.to))
+      this.#onDiskDone(envelope.to, envelope, event.notes);
+    else if (envelope.type === 'ATTACHED') this.#onAttached(envelope);
+    this.#advanceVclAndVdl(envelope.to);
+    if (envelope.type === 'QUERY') this.#onQuery(envelope);
+    else if (envelope.type === 'RUN')
+      recordSnapshotAfterCpuWait(this.#ledger, envelope.to, envelope.message.session);
+  }
+
+  #onQuery(flight: Envelope<QueryMessage>): void {
+    const ledger = this.#ledger;
+    if (ledger.replicaState(flight.to)) ledger.sessions.onQuery(flight, ledger.maxAckedLsn);
+    recordSelectSnapshot(ledger, flight.to, flight.message);
+  }
+
+  /** After a note was judged. */
+  recordNote(note: AuroraNote): void {
+    if (note.type === 'replica-applied' || note.type === 'replica-skipped')
+      this.#ledger.replicaProgress(note.replica).lastRecordLsn = note.lsn;
+    else if (note.type === 'vdl')
+      this.#ledger.vdlReachedUs.set(note.to, this.#ledger.world.position.timeUs);
+    else if (note.type === 'recovery' && note.phase === 'opening')
+      this.#onRecoveryComplete(note.instance);
+    else if (note.type === 'read-view') this.#ledger.replicaProgress(note.replica).vdl = note.to;
+    else if (note.type === 'read-admitted') recordSnapshotOnReadAdmitted(this.#ledger, note);
+    else if (note.type === 'zone' || note.type === 'node') this.#onPowerChange(note);
+    else this.#onMembershipNote(note);
+  }
+
+  #onPowerChange(note: NoteOf<'zone' | 'node'>): void {
+    const { outages, world } = this.#ledger;
+    if (note.type === 'node') {
+      if (note.state === 'restarting') outages.delete(zoneOfHost(note.host));
+    } else if (note.state === 'restored') outages.delete(note.az);
+    else if (!outages.has(note.az)) outages.set(note.az, world.position.timeUs);
+  }
+
+  /** A recovery is complete: the end of what it annulled is durable, without a record. */
+  #onRecoveryComplete(instance: string): void {
+    const vdl = this.#ledger.writerState(instance)?.volume.vdl;
+    if (vdl !== undefined) this.#ledger.vdlReachedUs.set(vdl, this.#ledger.world.position.timeUs);
+  }
+
+  /** Who keeps a group, and how many groups there are. */
+  #onMembershipNote(note: AuroraNote): void {
+    const { membershipHistory, world } = this.#ledger;
+    if (note.type === 'membership' || note.type === 'group-founded') {
+      const { repair } = getControlPlane(world).context;
+      membershipHistory.onDecided(
+        currentMembership(repair, note.group),
+        this.#ledger.maxPgcl(note.group),
+      );
+    }
+    if (note.type === 'membership-adopted') this.#onMembershipAdopted(note);
+    else if (note.type === 'group-founded') {
+      membershipHistory.groupCount = note.group + 1;
+      membershipHistory.geometryEpoch = note.epoch;
+    } else if (note.type === 'geometry') membershipHistory.geometryEpoch = note.epoch;
+  }
+
+  #onMembershipAdopted({ actor, group, epoch }: NoteOf<'membership-adopted'>): void {
+    const { membershipHistory, cluster } = this.#ledger;
+    if (isSegment(actor)) membershipHistory.onRecorded(actor, epoch);
+    const writerGroup = this.#ledger.writerState(actor)?.groups.at(group);
+    const incarnation = this.#ledger.activeIncarnation(actor);
+    if (writerGroup === undefined || incarnation === undefined) return;
+    membershipHistory.onAdopted(
+      writerGroup.membership,
+      incarnation.pgcl.get(group) ?? cluster.firstLsn,
+    );
+  }
+
+  /** After the event was judged. */
+  afterChecks({ envelope, sent }: AuroraEvent): void {
+    const disk = this.#ledger.currentDisk;
+    if (disk !== null) this.#recordSegmentState(disk);
+    else this.#recordWriterPositions(envelope);
+    for (const each of sent) if (each.type === 'REPLY') this.#onReply(each);
+  }
+
+  /** What was annulled is learnt from whoever knows it first: the metadata service, as a rule. */
+  #recordTruncations({ notes }: AuroraEvent): void {
+    for (const note of notes) if (note.type === 'range-recorded') this.#recordTruncation(note);
+    const disk = this.#ledger.currentDisk;
+    if (disk === null) return;
+    const segment = this.#ledger.segmentState(disk.id);
+    if (segment === null || segment.ranges.length === disk.ranges.length) return;
+    for (const range of segment.ranges) this.#recordTruncation(range);
+    const last = segment.ranges[segment.ranges.length - 1];
+    const timeline = last && this.#ledger.timelineForEpoch(last.epoch);
+    if (timeline !== undefined) disk.truncate(timeline, segment.ranges);
+  }
+
+  #recordTruncation(range: TruncationRange): void {
+    const ledger = this.#ledger;
+    if (ledger.timelineForEpoch(range.epoch) !== undefined) return;
+    const { epoch, above, upTo } = range;
+    const beforeChecks = ledger.timeline;
+    this.#hooks.onTruncation({
+      epoch,
+      above,
+      upTo,
+      beforeChecks,
+      afterChecks: ledger.forkTimeline(range),
+    });
+  }
+
+  /** An instance that has the volume open for the first time in this epoch. */
+  #detectOpenedWriter(instance: string): void {
+    const ledger = this.#ledger;
+    const writer = ledger.writerState(instance);
+    if (writer?.recovery) ledger.sessions.onPromoted(instance);
+    if (writer === null || ledger.activeIncarnation(instance) !== undefined) return;
+    if (!ledger.isOpen(instance)) return;
+    const incarnation = ledger.addIncarnation(writer);
+    this.#hooks.onWriterOpened(incarnation);
+    for (const { id, membership, points } of writer.groups) {
+      // It went by these from its first write on: nothing became durable without whom they add.
+      ledger.membershipHistory.onAdopted(membership, 0);
+      // What recovery found durable was so by the quorums of then: members may have changed since.
+      incarnation.pgcl.set(id, points.pgcl);
+    }
+  }
+
+  #onMtrClosed(instance: string, { records, mtr }: NoteOf<'mtr-closed'>): void {
+    const writer = this.#ledger.activeIncarnation(instance);
+    if (writer === undefined) return;
+    // The event that issues may have moved VDL first.
+    this.#advanceVclAndVdl(instance);
+    records.forEach((record, i) => {
+      this.#hooks.onIssue({ record, mtr, isLastInMtr: i === records.length - 1, writer });
+      writer.timeline.add(record);
+    });
+  }
+
+  /** Whatever a disk has finished for a segment that is up is held from then on. */
+  #onDiskDone(
+    id: SegmentId,
+    { message }: Envelope<DiskDoneMessage>,
+    notes: readonly AuroraNote[],
+  ): void {
+    const { job } = message;
+    const disk = this.#ledger.disk(id);
+    // A write that waited for the disk while a newer epoch was promised is refused, and not there.
+    const isStored = notes.some(({ type }) => type === 'persisted');
+    if (job.kind === 'write' && isStored) disk.store(job.write.records);
+    if (job.kind !== 'fill') return;
+    const { blocks } = job.fill;
+    // A full copy has no use for the floor of a peer that keeps no pages.
+    const usable = blocks !== null && (blocks.pages.length > 0 || this.#isTail(id));
+    if (usable) disk.rebase(blocks.floor);
+    disk.store(job.fill.records);
+  }
+
+  /** A copy that is emptied, or begins to be filled. */
+  #onSegmentState({ segment, state }: NoteOf<'segment-state'>): void {
+    const disk = this.#ledger.disk(segment);
+    if (state === 'absent') disk.wipe();
+    else if (state === 'hydrating') disk.isWiped = false;
+    else if (state === 'complete' && disk.isWiped) disk.onGroupCreated();
+  }
+
+  #isTail(id: SegmentId): boolean {
+    return this.#ledger.segmentState(id)?.kind === 'tail';
+  }
+
+  /** An attached replica begins at the writer's VDL, and may go on from there in the same event. */
+  #onAttached({ to, message }: Envelope<ReplicaAttachResponse>): void {
+    const progress = this.#ledger.replicaProgress(to);
+    const { vdl, epoch } = message;
+    progress.timeline = this.#ledger.timelineForEpoch(epoch) ?? this.#ledger.timeline;
+    progress.vdl = vdl;
+    progress.lastRecordLsn = vdl;
+  }
+
+  #advanceVclAndVdl(instance: string): void {
+    const writer = this.#ledger.writerState(instance);
+    if (writer === null || !this.#ledger.isOpen(instance)) return;
+    const { groups } = writer;
+    this.#ledger
+      .activeIncarnation(instance)
+      ?.advance((group) => groups.at(group)?.points.pgcl ?? 0);
+  }
+
+  #recordSegmentState(disk: ShadowSegmentDisk): void {
+    const segment = this.#ledger.segmentState(disk.id);
+    if (segment === null) return;
+    disk.pgmrpl = segment.pgmrpl;
+    disk.epochs = segment.epochs;
+    if (disk.floor === segment.floor) return;
+    disk.setGcFloor(segment.floor);
+    const { coalescedLsn } = this.#ledger;
+    if (segment.kind === 'full')
+      coalescedLsn.set(
+        segment.group,
+        Math.max(coalescedLsn.get(segment.group) ?? 0, segment.floor),
+      );
+  }
+
+  /** What a writer claimed with this event it may not take back. */
+  #recordWriterPositions({ to, message }: AuroraEnvelope): void {
+    const writer = this.#ledger.writerState(to);
+    const incarnation = this.#ledger.activeIncarnation(to);
+    if (writer === null || incarnation === undefined || !this.#ledger.isOpen(to)) return;
+    incarnation.pgmrpl = minReadPoint(writer);
+    const group = writer.groups.at(affectedGroup(message));
+    if (group !== undefined) incarnation.pgcl.set(group.id, group.points.pgcl);
+  }
+
+  #onReply(flight: Envelope<QueryReply>): void {
+    const ledger = this.#ledger;
+    const { from, message } = flight;
+    ledger.sessions.onReply(flight);
+    const { commit, result, session } = message;
+    if (commit !== null) ledger.maxAckedLsn = Math.max(ledger.maxAckedLsn, commit.lsn);
+    if (session === null) return;
+    const select = ledger.pendingSelects(from).get(session);
+    ledger.pendingSelects(from).delete(session);
+    if (select === undefined || result === null) return;
+    ledger.maxReadLsn = Math.max(
+      ledger.maxReadLsn,
+      ledger.timelineOf(from).lastConsistencyPoint(select.lsn),
+    );
+  }
+}

@@ -1,0 +1,70 @@
+import type { QueryMessage, QueryReply } from '../../sim/aurora/messages/messages.ts';
+import type { Lsn, SessionId } from '../../sim/database/ids.ts';
+import type { ReadConsistency } from '../../sim/database/statements/statement.ts';
+import type { ActorId } from '../../sim/engine/effect.ts';
+import type { Envelope } from '../../sim/engine/sim-event.ts';
+
+/** What a replica has promised a session, by what its client asked and was told. */
+interface TrackedSession {
+  level: ReadConsistency | '';
+  /** What it asked last. */
+  query: QueryMessage;
+  /** Its last commit through this replica. */
+  ownCommitLsn: Lsn;
+  /** The last commit that anybody had been told of when it asked for its present read view. */
+  globalCommitLsn: Lsn;
+  /** `viewing` once its transaction has a read view, which it keeps. */
+  transaction: 'none' | 'begun' | 'viewing';
+}
+
+/** Sessions that have asked a replica for a read consistency. */
+export class SessionConsistencyTracker {
+  readonly #sessions = new Map<ActorId, Map<SessionId, TrackedSession>>();
+
+  get(replica: ActorId, session: SessionId | null): TrackedSession | undefined {
+    return session === null ? undefined : this.#sessions.get(replica)?.get(session);
+  }
+
+  onQuery({ to, message: query }: Envelope<QueryMessage>, maxAckedLsn: Lsn): void {
+    const { session, statement } = query;
+    const tracked = this.get(to, session);
+    if (tracked) {
+      tracked.query = query;
+      if (tracked.transaction !== 'viewing') tracked.globalCommitLsn = maxAckedLsn;
+    } else if (statement.kind === 'set-consistency') {
+      const fresh: TrackedSession = {
+        level: '',
+        query,
+        ownCommitLsn: 0,
+        globalCommitLsn: 0,
+        transaction: 'none',
+      };
+      this.#sessions.set(to, new Map(this.#sessions.get(to)).set(session, fresh));
+    }
+  }
+
+  onReply({ from, message: { session, commit, result } }: Envelope<QueryReply>): void {
+    const tracked = this.get(from, session);
+    if (!tracked) return;
+    const { statement } = tracked.query;
+    if (commit !== null) tracked.ownCommitLsn = commit.lsn;
+    // One that fails may have taken the view nevertheless.
+    if (statement.kind === 'select' && !statement.lock && tracked.transaction === 'begun')
+      tracked.transaction = 'viewing';
+    if (result !== null) applySuccessfulQuery(tracked);
+  }
+
+  /** A replica that becomes the writer ends its connections. */
+  onPromoted(replica: ActorId): void {
+    this.#sessions.delete(replica);
+  }
+}
+
+function applySuccessfulQuery(tracked: TrackedSession): void {
+  const { statement } = tracked.query;
+  if (statement.kind === 'begin') tracked.transaction = statement.snapshot ? 'viewing' : 'begun';
+  if (statement.kind === 'commit' || statement.kind === 'rollback') tracked.transaction = 'none';
+  if (statement.kind !== 'set-consistency') return;
+  tracked.level = statement.level;
+  if (statement.level === '') tracked.ownCommitLsn = 0;
+}

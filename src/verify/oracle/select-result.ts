@@ -1,0 +1,128 @@
+import type { Key, Value } from '../../sim/database/ids.ts';
+import type { Aggregate, Select, SelectItem } from '../../sim/database/statements/select.ts';
+import type { QueryResult } from '../../sim/database/statements/statement.ts';
+import type { Table } from '../../sim/database/statements/table.ts';
+import { columnComparator, type ValueComparator } from './collation.ts';
+import { columnIndexOf } from './conditions.ts';
+import { toDisplayValue } from './value-conversion.ts';
+
+type Row = readonly Value[];
+
+/** One column of the answer, made of each row or, where any of them is an aggregate, of all rows. */
+interface ResultColumn {
+  readonly title: string;
+  readonly isAggregate?: true;
+  readonly evaluate: (rows: readonly Row[]) => Value;
+  readonly compare: ValueComparator;
+}
+
+/** What a SELECT says of the rows that its WHERE leaves, which come in key order. */
+export function buildSelectResult(table: Table, select: Select, rows: readonly Row[]): QueryResult {
+  const { columns, offset = 0 } = select;
+  const limit = columns === 'count' ? null : select.limit;
+  const resultColumns = outputsOf(columns).flatMap((output) => resultColumnsFor(table, output));
+  const groups = resultColumns.some(({ isAggregate }) => isAggregate)
+    ? [rows]
+    : sortRows(table, select, rows).map((row) => [row]);
+  const resultRows = groups.map((group) => resultColumns.map(({ evaluate }) => evaluate(group)));
+  const isSameRow = (a: Row) => (b: Row) =>
+    resultColumns.every(({ compare }, i) => compare(a[i] ?? null, b[i] ?? null) === 0);
+  const distinctRows = select.distinct
+    ? resultRows.filter((row, i) => resultRows.findIndex(isSameRow(row)) === i)
+    : resultRows;
+  return {
+    kind: 'rows',
+    columns: resultColumns.map(({ title }) => title),
+    rows: distinctRows.filter((_, i) => i >= offset && (limit === null || i < offset + limit)),
+  };
+}
+
+function outputsOf(columns: Select['columns']): readonly SelectItem[] {
+  if (columns === 'all') return [{ all: true }];
+  return columns === 'count' ? [{ of: 'count', column: null }] : columns;
+}
+
+function resultColumnsFor(table: Table, output: SelectItem): readonly ResultColumn[] {
+  if (typeof output === 'string') {
+    const index = columnIndexOf(table, output);
+    const column = table.columns[index];
+    const evaluate = ([row]: readonly Row[]) => toDisplayValue(column?.type, row?.[index] ?? null);
+    return [{ title: column?.name ?? '', evaluate, compare: columnComparator(table, index) }];
+  }
+  if ('all' in output) return table.columns.flatMap(({ name }) => resultColumnsFor(table, name));
+  if ('value' in output) {
+    const title = output.as ?? String(output.value ?? 'NULL');
+    return [{ title, evaluate: () => output.value, compare: columnComparator(table, -1) }];
+  }
+  if (!('of' in output))
+    return resultColumnsFor(table, output.column).map((resultColumn) => ({
+      ...resultColumn,
+      title: output.as,
+    }));
+  const argument = `${output.distinct ? 'distinct ' : ''}${output.column ?? '*'}`;
+  return [
+    {
+      title: output.as ?? `${output.of}(${argument})`,
+      isAggregate: true,
+      evaluate: (rows) => evaluateAggregate(table, output, rows),
+      compare: columnComparator(table, -1),
+    },
+  ];
+}
+
+function evaluateAggregate(
+  table: Table,
+  { of, column, distinct }: Aggregate,
+  rows: readonly Row[],
+): Value {
+  if (column === null) return rows.length;
+  const index = columnIndexOf(table, column);
+  const compare = columnComparator(table, index);
+  const all = rows.map((row) => row[index] ?? null).filter((value) => value !== null);
+  const values = distinct
+    ? all.filter((value, i) => all.findIndex((other) => compare(value, other) === 0) === i)
+    : all;
+  if (of === 'count') return values.length;
+  return toDisplayValue(table.columns[index]?.type, aggregateValues(of, values, compare));
+}
+
+function aggregateValues(
+  fn: Aggregate['of'],
+  values: readonly Key[],
+  compare: ValueComparator,
+): Value {
+  const [lowest = null] = values.toSorted(compare);
+  if (fn === 'min' || lowest === null) return lowest;
+  if (fn === 'max') return values.toSorted((a, b) => compare(b, a))[0] ?? null;
+  if (values.some((value) => !Number.isSafeInteger(value))) return aggregateFloats(fn, values);
+  let sum = 0n;
+  for (const value of values) sum += BigInt(value);
+  if (fn === 'sum') return Number.isSafeInteger(Number(sum)) ? Number(sum) : `${sum}`;
+  return formatQuotient(sum, BigInt(values.length));
+}
+
+/** Numbers with fractions are added one by one. */
+function aggregateFloats(fn: Aggregate['of'], values: readonly Key[]): number {
+  let sum = 0;
+  for (const value of values) sum += Number(value);
+  return fn === 'sum' ? sum : sum / values.length;
+}
+
+/** A quotient with four digits after the point, halves away from zero. */
+function formatQuotient(sum: bigint, count: bigint): string {
+  const truncated = (sum * 10_000n) / count;
+  const remainder = sum * 10_000n - truncated * count;
+  const sign = remainder < 0n ? -1n : 1n;
+  const nearest = remainder * sign * 2n >= count ? truncated + sign : truncated;
+  const digits = `${nearest < 0n ? -nearest : nearest}`.padStart(5, '0');
+  return `${nearest < 0n ? '-' : ''}${digits.slice(0, -4)}.${digits.slice(-4)}`;
+}
+
+function sortRows(table: Table, { order = [] }: Select, rows: readonly Row[]): readonly Row[] {
+  const comparators = order.map(({ by, descending }) => {
+    const index = columnIndexOf(table, by);
+    const compare = columnComparator(table, index);
+    return (a: Row, b: Row) => (descending ? -1 : 1) * compare(a[index] ?? null, b[index] ?? null);
+  });
+  return rows.toSorted((a, b) => comparators.reduce((result, next) => result || next(a, b), 0));
+}

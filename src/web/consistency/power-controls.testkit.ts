@@ -1,0 +1,71 @@
+import { hostsInSlotOrder } from '../../graphics/scene/landing/landing-scene.ts';
+import { estimateTextWidth } from '../../graphics/scene/measure.testkit.ts';
+import type { Action } from '../../scenario/acts/act-definition.ts';
+import type { GroupView } from '../../sim/aurora/view/view.ts';
+import { powerToggleTargets } from '../landing/hit-targets.ts';
+import { menuActionsFor } from '../workbench/actions/actions.ts';
+import { type MenuAction, powerMenuAction } from '../workbench/actions/power-action.ts';
+import { findPaletteActions } from '../workbench/dialogs/palette/palette-actions.ts';
+import {
+  type EntityInView,
+  findGroupNotOnHost,
+  LANDING_LAYOUT,
+  landingMomentOf,
+} from './status-displays.testkit.ts';
+
+/** What a press does, or why it does nothing. */
+export type ClickOutcome = Pick<Action, 'act' | 'reason'>;
+
+const clickOutcomeOf = ({ effect, disabledReason }: MenuAction): ClickOutcome => ({
+  act: 'act' in effect ? effect.act : null,
+  reason: disabledReason ?? null,
+});
+
+/** A place on the page where things can be switched off and on; empty where this one has no switch. */
+export interface PowerControl {
+  readonly name: string;
+  outcomesFor(subject: EntityInView): readonly ClickOutcome[];
+}
+
+function landingClickOutcomes(
+  { id, view }: EntityInView,
+  group: GroupView,
+): readonly ClickOutcome[] {
+  const targets = powerToggleTargets(
+    { ...landingMomentOf(view), group },
+    hostsInSlotOrder({ group }),
+    LANDING_LAYOUT,
+    estimateTextWidth,
+  );
+  return targets.flatMap(({ id: name, action }) => (name === id && action ? [action] : []));
+}
+
+export const POWER_CONTROLS: readonly PowerControl[] = [
+  {
+    name: 'simple stage',
+    outcomesFor: (subject) => landingClickOutcomes(subject, subject.view.groups[0]!),
+  },
+  {
+    name: 'simple stage: small plate',
+    outcomesFor: (subject) =>
+      subject.kind === 'node'
+        ? landingClickOutcomes(subject, findGroupNotOnHost(subject.view, subject.id))
+        : [],
+  },
+  {
+    name: 'power switch of the workbench',
+    outcomesFor: ({ kind, id, view }) =>
+      kind === 'segment' ? [] : [clickOutcomeOf(powerMenuAction(view, id))],
+  },
+  {
+    name: 'menu and inspector',
+    outcomesFor: ({ kind, id, view }) => menuActionsFor(view, { kind, id }).map(clickOutcomeOf),
+  },
+  {
+    name: 'palette',
+    outcomesFor: ({ kind, id, view }) =>
+      findPaletteActions(view, '', { selection: { kind, id }, commands: [] }).map(({ action }) =>
+        clickOutcomeOf(action),
+      ),
+  },
+];

@@ -1,0 +1,239 @@
+import { fleetFromView } from '../../analysis/history/fleet/fleet.ts';
+import { statusAnnouncement } from '../../app/feeds/announcer.ts';
+import { downComponentNames } from '../../app/selectors/cluster-text.ts';
+import type { EntityKind, EntityRef } from '../../app/store/app-store.ts';
+import { renderClusterScene } from '../../graphics/scene/cluster/cluster-scene.ts';
+import type { DisplayItem, Scene } from '../../graphics/scene/drawing/display-list.ts';
+import { DEFAULT_DISPLAY_OPTIONS } from '../../graphics/scene/drawing/display-options.ts';
+import { describeGroup, describeSegmentState } from '../../graphics/scene/fleet/fleet-text.ts';
+import { layoutInstanceCard } from '../../graphics/scene/landing/instance-card.ts';
+import type { LandingMoment } from '../../graphics/scene/landing/landing-moment.ts';
+import { createLandingScene } from '../../graphics/scene/landing/landing-scene.ts';
+import { layoutLanding } from '../../graphics/scene/landing/layout.ts';
+import { clusterTopologyOf, layoutCluster } from '../../graphics/scene/layout/layout.ts';
+import { estimateTextWidth } from '../../graphics/scene/measure.testkit.ts';
+import { LIGHT_WORKLOAD } from '../../scenario/demonstrations/base-config.ts';
+import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
+import { landingCaption } from '../landing/landing-caption.ts';
+import { deriveLandingState } from '../landing/landing-state.ts';
+import { formatDownNodes } from '../landing/share-card.ts';
+import { entityDetails } from '../workbench/inspector/facts/entity-details.ts';
+import { entityAccessibleName } from '../workbench/stage/accessible-names.ts';
+import { clusterTableRows } from '../workbench/views/cluster-rows.ts';
+import {
+  describeLossTarget,
+  hostLossTarget,
+  zoneLossTarget,
+} from '../workbench/views/fleet/loss-targets.ts';
+
+/** A thing at a moment. */
+export interface EntityInView extends EntityRef {
+  readonly view: ClusterView;
+}
+
+/** A place on the page that says how a thing stands. */
+export interface StatusDisplay {
+  readonly name: string;
+  readonly kinds: readonly EntityKind[];
+  /** What it leaves unsaid: what does not keep a thing from its work, whatever it likes, or all but the dead. */
+  readonly omits: 'trifles' | 'anything' | 'the living';
+  /** True if it shows the condition's own label rather than a paraphrase. */
+  readonly usesLabel?: true;
+  /** Null where it does not show this very thing. */
+  textFor(subject: EntityInView): string | null;
+}
+
+const VIEWPORT = { widthPx: 1_200, heightPx: 860 } as const;
+
+const joinTextItems = ({ ground, actors, front }: Scene, matches: (item: DisplayItem) => boolean) =>
+  [...ground, ...actors, ...front]
+    .flatMap((item) => (item.kind === 'text' && matches(item) ? [item.text] : []))
+    .join(' ');
+
+/** The words of a thing's badge, or the name of its sign where there is no room for words. */
+function badgeText(scene: Scene, id: string): string {
+  const text = joinTextItems(scene, (item) => [`${id}.badge`, `${id}.state`].includes(item.id));
+  const icons = scene.actors.flatMap((item) => item.id.split(`${id}.icon-`)[1] ?? []);
+  const iconNames = icons.filter((icon) => icon !== 'power').map((icon) => `(${icon})`);
+  // What has no power is hatched, and needs no words.
+  const isHatched = [...scene.ground, ...scene.actors].some((item) => item.id === `${id}.down`);
+  return text || iconNames.join(' ') || (isHatched ? 'down' : '');
+}
+
+function workbenchScene(view: ClusterView): Scene {
+  const layout = layoutCluster(clusterTopologyOf(view), VIEWPORT, {
+    coarsePointer: false,
+    focusGroup: 0,
+  });
+  return renderClusterScene(view, view.timeUs, layout, DEFAULT_DISPLAY_OPTIONS, estimateTextWidth);
+}
+
+export const LANDING_LAYOUT = layoutLanding(1_280, 720);
+
+const readLandingMoment = (view: ClusterView, group = 0) =>
+  deriveLandingState(view, { write: null, page: null }, group, { page: null, selectedLsn: null });
+
+export const landingMomentOf = (view: ClusterView, group = 0): LandingMoment =>
+  readLandingMoment(view, group).moment;
+
+function landingScene(view: ClusterView, group = 0): Scene {
+  const options = {
+    theme: 'dark',
+    shownUs: view.timeUs,
+    rateUs: 500,
+    reducedMotion: true,
+  } as const;
+  return createLandingScene(estimateTextWidth).frame(
+    landingMomentOf(view, group),
+    LANDING_LAYOUT,
+    options,
+  ).scene;
+}
+
+/** The group that a node has no copy of: there it stands among the others. */
+export const findGroupNotOnHost = ({ groups }: ClusterView, host: string): GroupView =>
+  groups.find(({ segments }) => segments.every((each) => each.host !== host))!;
+
+export const STATUS_DISPLAYS: readonly StatusDisplay[] = [
+  {
+    name: 'simple stage: plate',
+    kinds: ['node'],
+    omits: 'trifles',
+    usesLabel: true,
+    textFor: ({ id, view }) => badgeText(landingScene(view), id),
+  },
+  {
+    name: 'simple stage: small plate',
+    kinds: ['node'],
+    omits: 'the living',
+    textFor: ({ id, view }) => {
+      const { actors } = landingScene(view, findGroupNotOnHost(view, id).id);
+      return actors.some((item) => item.id === `${id}.down`) ? 'dead' : '';
+    },
+  },
+  {
+    name: 'simple stage: writer',
+    kinds: ['instance'],
+    omits: 'trifles',
+    usesLabel: true,
+    textFor: ({ id, view }) =>
+      layoutInstanceCard(landingMomentOf(view), LANDING_LAYOUT, estimateTextWidth)?.id === id
+        ? joinTextItems(landingScene(view), (item) =>
+            ['writer-name', 'writer-detail'].includes(item.id),
+          )
+        : null,
+  },
+  {
+    name: 'simple stage: sentence',
+    kinds: ['node', 'instance', 'zone', 'group'],
+    omits: 'anything',
+    textFor: ({ kind, id, view }) => {
+      const { headline } = landingCaption({
+        ...readLandingMoment(view),
+        interventions: [],
+        lostCommitLsn: null,
+      });
+      const namePattern = id === 'W' ? /writer|database/i : new RegExp(`\\b${id}\\b`);
+      return kind === 'group' || namePattern.test(headline) ? headline : '';
+    },
+  },
+  {
+    name: 'Share: what is dead',
+    kinds: ['node', 'instance'],
+    omits: 'the living',
+    textFor: ({ id, view }) => {
+      const name = id === 'W' ? /writer/ : new RegExp(`\\b${id}\\b`);
+      return name.test(formatDownNodes(view)) ? 'dead' : '';
+    },
+  },
+  {
+    name: 'stage: badge',
+    kinds: ['node', 'instance', 'zone'],
+    omits: 'trifles',
+    usesLabel: true,
+    textFor: ({ id, view }) => badgeText(workbenchScene(view), id),
+  },
+  {
+    name: 'stage: mark of a service',
+    kinds: ['service'],
+    omits: 'trifles',
+    textFor: ({ id, view }) => badgeText(workbenchScene(view), id),
+  },
+  {
+    name: 'stage: badge of a copy, in its node',
+    kinds: ['segment'],
+    omits: 'anything',
+    textFor: ({ id, view }) => badgeText(workbenchScene(view), id),
+  },
+  {
+    name: 'stage: name that is read out',
+    kinds: ['node', 'instance', 'zone', 'segment', 'service'],
+    omits: 'trifles',
+    usesLabel: true,
+    textFor: ({ kind, id, view }) => entityAccessibleName(view, { kind, id }),
+  },
+  {
+    name: 'inspector',
+    kinds: ['node', 'instance', 'zone', 'segment', 'group', 'service'],
+    omits: 'trifles',
+    usesLabel: true,
+    textFor: ({ kind, id, view }) => {
+      const facts = entityDetails(view, { kind, id });
+      return facts?.status?.label ?? facts?.description ?? '';
+    },
+  },
+  {
+    name: 'table of the cluster',
+    kinds: ['node'],
+    omits: 'trifles',
+    usesLabel: true,
+    textFor: ({ id, view }) => String(clusterTableRows(view).find(([name]) => name === id)?.[2]),
+  },
+  {
+    name: 'Fleet: list of nodes',
+    kinds: ['node', 'zone'],
+    omits: 'trifles',
+    usesLabel: true,
+    textFor: ({ kind, id, view }) => {
+      const fleet = fleetFromView(view);
+      return describeLossTarget(
+        fleet,
+        kind === 'zone' ? zoneLossTarget(fleet, id as 'A') : hostLossTarget({ id }),
+      ).split(' with')[0]!;
+    },
+  },
+  {
+    name: 'Fleet: copy, and its table',
+    kinds: ['segment'],
+    omits: 'trifles',
+    usesLabel: true,
+    textFor: ({ view }) => {
+      const fleet = fleetFromView(view);
+      return describeSegmentState(fleet, 0, fleet.segmentAt(0, 0)!);
+    },
+  },
+  {
+    name: 'Fleet: group',
+    kinds: ['group'],
+    omits: 'trifles',
+    textFor: ({ id, view }) => describeGroup(fleetFromView(view), Number(id)),
+  },
+  {
+    name: 'status that is read out: group',
+    kinds: ['group'],
+    omits: 'trifles',
+    textFor: ({ view }) =>
+      statusAnnouncement(view, { shownUs: 0, state: 'paused', workload: LIGHT_WORKLOAD }),
+  },
+  {
+    name: 'status that is read out',
+    kinds: ['node', 'instance', 'zone'],
+    omits: 'the living',
+    textFor: ({ id, view }) => {
+      const names = { W: 'the writer', A: 'Availability Zone A' } as Readonly<
+        Record<string, string>
+      >;
+      return downComponentNames(view).includes(names[id] ?? id) ? 'down' : '';
+    },
+  },
+];

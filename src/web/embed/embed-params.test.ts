@@ -1,0 +1,68 @@
+import { describe, expect, it } from 'vitest';
+import { endOfInstant as allOf } from '../../sim/engine/time.ts';
+import { parseEmbedParams } from './embed-params.ts';
+
+const RUN = 'v1.j.eyJzYyI6InF1aWV0In0';
+const USUAL = {
+  run: `#${RUN}`,
+  show: 'controls',
+  theme: null,
+  plays: false,
+  from: null,
+  until: null,
+  problems: [],
+};
+
+describe('the address of an embedded run', () => {
+  it('needs no more than the run', () => {
+    expect(parseEmbedParams(`#${RUN}&embed=1`)).toEqual(USUAL);
+    expect(parseEmbedParams('#embed=1')).toEqual({ ...USUAL, run: '' });
+  });
+
+  it('says what is shown, in which colours, of which stretch, and whether it plays', () => {
+    const fragment = `#${RUN}&t=2.5ms&play=1&embed=1&simple=1&show=picture&theme=dark&until=4ms`;
+    const asked = {
+      ...USUAL,
+      show: 'picture',
+      theme: 'dark',
+      plays: true,
+      from: allOf(2_500),
+      until: allOf(4_000),
+    };
+    expect(parseEmbedParams(fragment)).toEqual(asked);
+    expect(parseEmbedParams(fragment.replaceAll('&', '&amp;amp;'))).toEqual(asked);
+    expect(parseEmbedParams(fragment.replaceAll('&', '%26').replaceAll('=', '%3D'))).toEqual(asked);
+    expect(parseEmbedParams(fragment.replaceAll('&', '&#038;'))).toEqual(asked);
+  });
+
+  it('lets the later of two count, so that what is said beside a link comes before what it says', () => {
+    const read = parseEmbedParams(`#${RUN}&t=1ms&play=1&embed=1&t=2ms&autoplay=0`);
+    expect(read).toEqual({ ...USUAL, from: allOf(2_000) });
+    expect(parseEmbedParams(`#${RUN}&embed=1&autoplay=true`)).toEqual({ ...USUAL, plays: true });
+  });
+
+  it('takes no stretch that ends before the first run begins', () => {
+    const { until, problems } = parseEmbedParams('#embed=1&until=2ms');
+    expect([until, problems.length]).toEqual([null, 1]);
+    expect(parseEmbedParams('#embed=1&until=3ms').until).toEqual(allOf(3_000));
+  });
+
+  it.each([
+    [
+      'show=everything',
+      'show: "everything" is not a valid value. Use controls, steps, sentence, or picture.',
+    ],
+    ['theme=', 'theme: "" is not a valid value. Use system, light, or dark.'],
+    ['tehme=dark', 'Unknown embed parameter "tehme". Use show, theme, t, until, or autoplay.'],
+    ['toString=1', 'Unknown embed parameter "toString". Use show, theme, t, until, or autoplay.'],
+    ['t=soon', 't: "soon" is not a valid time. Use a form like 12.850ms, 1.5s, or 400us.'],
+    ['t=5ms&until=5ms', 'until: the end time must be after the start time.'],
+  ])('says what is wrong with %s', (parameter, problem) => {
+    const { problems, until, show } = parseEmbedParams(`#${RUN}&embed=1&${parameter}`);
+    expect({ problems, until, show }).toEqual({
+      problems: [problem],
+      until: null,
+      show: 'controls',
+    });
+  });
+});

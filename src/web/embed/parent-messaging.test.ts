@@ -1,0 +1,114 @@
+import { afterEach, describe, expect, it, vi } from 'vitest';
+import { nextTask } from '../../app/clock/next-task.ts';
+import { createPlayer, DEFAULT_PLAYER_HOOKS } from '../../app/player/create-player.ts';
+import { FakeFrames } from '../../app/player/player.testkit.ts';
+import { describeActWithTime } from '../../scenario/acts/acts.ts';
+import { createLandingRun, LANDING_START_POSITION } from '../../scenario/landing-run.ts';
+import { createEmbedCommands } from './commands.ts';
+import { EmbedNotifier } from './embed-notifier.ts';
+import { listenForEmbedRequests } from './parent-messaging.ts';
+
+type Message = { readonly [field: string]: unknown };
+
+const CRASH = { type: 'intervene', act: { op: 'crash', target: 'B1' } };
+
+/** A run in a frame, and the page around it. No wall time passes for what is told. */
+async function host() {
+  const heard: Message[] = [];
+  const parent = { postMessage: (message: Message) => heard.push(message) };
+  let hear = (_: object): unknown => null;
+  vi.stubGlobal('parent', parent);
+  vi.stubGlobal('window', {});
+  vi.stubGlobal('location', {});
+  vi.stubGlobal('addEventListener', (_: string, listener: typeof hear) => {
+    hear = listener;
+  });
+  vi.spyOn(performance, 'now').mockReturnValue(1_000);
+  const frames = new FakeFrames();
+  const { player } = createPlayer(frames, createLandingRun(), {
+    ...DEFAULT_PLAYER_HOOKS,
+    describeAct: describeActWithTime,
+  });
+  player.seek(LANDING_START_POSITION);
+  const says = (): string =>
+    `${player.view().hosts.filter(({ state }) => state === 'down').length} down`;
+  const teller = new EmbedNotifier(player, says, []);
+  listenForEmbedRequests(createEmbedCommands(player, teller));
+  await teller.ready;
+  const first = heard.splice(0);
+  const ask = (...requests: readonly Message[]) =>
+    Promise.all(
+      requests.map((asked) => hear({ source: parent, data: { redoscope: 1, ...asked } })),
+    );
+  const told = (type: string) => heard.filter((message) => message['type'] === type);
+  return { frames, player, first, heard, ask, told };
+}
+
+afterEach(() => {
+  vi.unstubAllGlobals();
+  vi.restoreAllMocks();
+});
+
+describe('the page around a run', () => {
+  it('hears that it is ready, where it stands and what it says; again, if it came too late', async () => {
+    const { first, heard, ask } = await host();
+    expect(first.map(({ type }) => type)).toEqual(['ready', 'at', 'step']);
+    await ask({ type: 'ready', id: 1 });
+    expect(heard).toEqual([...first, { redoscope: 1, type: 'answer', id: 1, says: '0 down' }]);
+  });
+
+  it.each([{ type: 'seek', at: 5_000 }, { type: 'play' }, { type: 'pause' }])(
+    'is answered with a sentence: %j',
+    async (asked) => {
+      const { heard, ask } = await host();
+      await ask({ ...asked, id: 7 });
+      expect(heard.at(-1)).toEqual({ redoscope: 1, type: 'answer', id: 7, says: '0 down' });
+    },
+  );
+
+  it('has its requests done in their order', async () => {
+    const { ask, told } = await host();
+    // Each message comes in a task of its own.
+    const crash = ask(CRASH);
+    await Promise.resolve();
+    await Promise.all([crash, ask({ type: 'seek', at: 14_000 })]);
+    expect(told('act')).toMatchObject([{ says: 'B1 killed at 2.450 ms' }]);
+  });
+
+  it('hears of an act, of what came of it and of nothing in between, and then the answer', async () => {
+    const { heard, ask } = await host();
+    await ask(CRASH);
+    expect(heard).toMatchObject([
+      { type: 'act' },
+      { type: 'at' },
+      { type: 'step', says: '1 down' },
+      { type: 'answer', says: 'B1 killed at 2.450 ms' },
+    ]);
+  });
+
+  it('hears at once that it plays, and then every station of a write', async () => {
+    const { frames, ask, told } = await host();
+    await ask({ type: 'play', rateUs: 1_000 });
+    expect(told('at')).toMatchObject([{ playing: true }]);
+    for (let frame = 0; frame < 250; frame++) {
+      frames.advance(16);
+      await nextTask();
+    }
+    expect(told('at')).toHaveLength(1);
+    const stations = told('step').map(({ write }) => write);
+    expect(stations.join()).toContain('asked,sent,stored,durable,answered');
+  });
+
+  it('hears no sentence of what a long way passes, and can end it', async () => {
+    const { frames, player, ask, told } = await host();
+    frames.costMs = 9;
+    const far = ask({ type: 'seek', at: 600_000_000 });
+    for (let frame = 0; frame < 20; frame++) {
+      frames.advance(16);
+      await nextTask();
+    }
+    expect([player.state(), told('step')]).toEqual(['seeking', []]);
+    await Promise.all([far, ask({ type: 'pause' })]);
+    expect(told('at').at(-1)).toMatchObject({ ...player.position(), playing: false });
+  });
+});

@@ -1,0 +1,42 @@
+import type { FrameScheduler } from '../../app/clock/frame-scheduler.ts';
+
+/** Frames that stop where the page around this one is scrolled elsewhere, as they do in a hidden tab. */
+export function pauseWhenOffscreen(frames: FrameScheduler): FrameScheduler {
+  const listeners = new Set<() => void>();
+  let isVisible = false;
+  const observer = new IntersectionObserver((entries) => {
+    const isIntersecting = entries.at(-1)?.isIntersecting ?? false;
+    if (isIntersecting === isVisible) return;
+    isVisible = isIntersecting;
+    for (const listener of listeners) listener();
+  });
+  observer.observe(document.documentElement);
+  return {
+    now: () => frames.now(),
+    request: (callback) => frames.request(callback),
+    cancel: (request) => frames.cancel(request),
+    after: (ms, callback) => frames.after(ms, callback),
+    isVisible: () => isVisible && frames.isVisible(),
+    onVisibilityChange: (listener) => {
+      listeners.add(listener);
+      const unsubscribe = frames.onVisibilityChange(listener);
+      return () => {
+        listeners.delete(listener);
+        unsubscribe();
+      };
+    },
+  };
+}
+
+/** Calls back once the middle of this page is in sight. */
+export function onceVisible(container: HTMLElement, callback: () => void): void {
+  const sentinel = document.createElement('i');
+  sentinel.style.cssText = 'position:absolute;inset:50%;inline-size:1px;block-size:1px';
+  container.append(sentinel);
+  new IntersectionObserver((entries, observer) => {
+    if (!entries.some(({ isIntersecting }) => isIntersecting)) return;
+    observer.disconnect();
+    sentinel.remove();
+    callback();
+  }).observe(sentinel);
+}

@@ -1,0 +1,54 @@
+import { createButton, createElement, createIcon } from '../../graphics/host/dom.ts';
+import { markGlossaryTerms } from '../../graphics/host/terms.ts';
+import type { CaptionTerm } from '../../text/terms.ts';
+import type { Caption } from './landing-caption.ts';
+import styles from './simple.module.css';
+
+/** A link at the end of the second line. */
+export type CaptionLink = readonly [label: string, onClick: () => void];
+
+/** The headline and the line under it. Each part is replaced only when its text changes, so it keeps the focus. */
+export class CaptionBox {
+  readonly root = createElement('section', styles['words']);
+  readonly #headline = createElement('h2', styles['says']);
+  readonly #detail = createElement('span', undefined);
+  readonly #prompt = createElement('span', undefined);
+  readonly #link = createButton(styles['link'], () => this.#onLinkClick?.());
+  #onLinkClick: (() => void) | undefined;
+  #renderedKey = '';
+
+  constructor() {
+    this.#headline.ariaLive = 'polite';
+    this.#headline.id = 'says';
+    this.#headline.tabIndex = -1;
+    const action = createElement('span', styles['prompt'], this.#prompt, ' ', this.#link);
+    this.root.append(this.#headline, createElement('p', styles['act'], this.#detail, ' ', action));
+  }
+
+  get says(): string {
+    return this.#headline.textContent;
+  }
+
+  render({ headline, detail, prompt = '' }: Caption, link: CaptionLink | null): void {
+    const [label = '', onClick] = link ?? [];
+    this.#onLinkClick = onClick;
+    const key = [headline, detail, prompt, label].join('|');
+    if (key === this.#renderedKey) return;
+    this.#renderedKey = key;
+    const focused = this.root.querySelector(':focus');
+    const markedTerms = new Set<CaptionTerm>();
+    const setLine = (
+      line: HTMLElement,
+      text: string,
+      parts = markGlossaryTerms(text, markedTerms),
+    ): void => {
+      if (line.textContent !== text) line.replaceChildren(...parts);
+    };
+    setLine(this.#headline, headline);
+    setLine(this.#detail, detail);
+    setLine(this.#prompt, prompt, prompt ? [createIcon('power'), prompt] : []);
+    setLine(this.#link, label, [label]);
+    this.#link.hidden = link === null;
+    if (focused?.matches('[hidden]') || focused?.isConnected === false) this.#headline.focus();
+  }
+}

@@ -1,0 +1,284 @@
+import { expect, it } from 'vitest';
+import { createPlayer, DEFAULT_PLAYER_HOOKS } from '../../app/player/create-player.ts';
+import { FakeFrames } from '../../app/player/player.testkit.ts';
+import { LifecycleTracker } from '../../app/selectors/lifecycle-tracker.ts';
+import { layoutLanding } from '../../graphics/scene/landing/layout.ts';
+import { estimateTextWidth } from '../../graphics/scene/measure.testkit.ts';
+import { sceneColors } from '../../graphics/scene/theme/scene-colors.ts';
+import { createLandingRun } from '../../scenario/landing-run.ts';
+import type { Act } from '../../sim/aurora/intervention.ts';
+import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
+import { endOfInstant, millis } from '../../sim/engine/time.ts';
+import { spellNumber } from '../../text/format.ts';
+import { type CaptionState, landingCaption } from './landing-caption.ts';
+import { deriveLandingState, type LandingState } from './landing-state.ts';
+import { createLandingPicture } from './picture.ts';
+import { createStepper, type Stepper } from './stepping/stepping.ts';
+
+const HOSTS = ['A1', 'A2', 'B1', 'B2', 'C1', 'C2'];
+const SEEDS = Array.from({ length: 12 }, (_, k) => 114 + k);
+const LAYOUT = layoutLanding(1_440, 900);
+const INK = sceneColors('light');
+
+/** What a viewer sees, read back from the display list alone. */
+function pictureOf({ moment, view }: LandingState, steps?: Stepper) {
+  const look = { theme: 'light', shownUs: view.timeUs, rateUs: 500, reducedMotion: true } as const;
+  const { scene } = createLandingPicture(estimateTextWidth)(moment, LAYOUT, look, steps);
+  const items = [...scene.actors, ...scene.front];
+  const texts = items.filter((item) => item.kind === 'text');
+  const text = (id: string): string => texts.find((item) => item.id === id)?.text ?? '';
+  const sectors = items.filter((item) => item.id.endsWith('.sector'));
+  const inState = (state: string) => HOSTS.filter((host) => text(`${host}.state`) === state);
+  return {
+    text,
+    inState,
+    allText: texts.map((item) => item.text),
+    up: inState('').length,
+    acks: Number(text('count')),
+    unit: text('needed'),
+    writer: `${text('writer-name')} ${text('writer-detail')}`.trim(),
+    greenSectors: sectors.filter((item) => 'fill' in item && item.fill === INK.ack).length,
+    highlightedRows: items.filter((item) => item.id.endsWith('-lit')).length,
+    writeMarks: view.flights.filter(
+      ({ id, kind }) => ['redo', 'ack'].includes(kind) && items.some(({ of }) => of === `${id}`),
+    ),
+  };
+}
+
+type Picture = ReturnType<typeof pictureOf>;
+type Check = (picture: Picture, caption: string) => void;
+
+const nodesLeft: Check = ({ up }, caption) =>
+  expect(caption.toLowerCase()).toMatch(new RegExp(`\\b${spellNumber(up)} nodes? (left|are up)`));
+
+const noQuorum: Check = ({ acks, unit, greenSectors, up, text }) => {
+  expect(acks).toBeLessThan(4);
+  if (/^nodes? up$/.test(unit)) expect(acks).toBe(up);
+  else {
+    expect([unit, greenSectors]).toEqual(['of 4 acks', acks]);
+    // A committed write must never look as if it lacked acks.
+    expect(text('news')).not.toMatch(/^committed/);
+  }
+};
+
+const stopped: Check = (picture, caption) => {
+  nodesLeft(picture, caption);
+  noQuorum(picture, caption);
+};
+
+const allUp: Check = ({ up }) => expect(up).toBe(6);
+
+function expectNamed(nodes: readonly string[], caption: string): void {
+  expect(nodes.length).toBeGreaterThan(0);
+  if (nodes.length > 2) expect(caption.toLowerCase()).toContain(spellNumber(nodes.length));
+  else for (const node of nodes) expect(caption).toMatch(new RegExp(`${node}|Zone ${node[0]}`));
+}
+
+const CHECKS: Record<CaptionState, Check> = {
+  healthy: (picture) => expect([picture.up, picture.writer]).toEqual([6, 'Writer']),
+  'other-quorum': ({ unit }, caption) =>
+    expect(['durable', `of ${/were (\d)/.exec(caption)?.[1]} acks`]).toContain(unit),
+  'nodes-down': nodesLeft,
+  'bare-quorum': nodesLeft,
+  'unsafe-quorum': nodesLeft,
+  'zone-down': (picture, caption) => expectNamed(picture.inState('down'), caption),
+  'writes-stop': (picture, caption) => {
+    stopped(picture, caption);
+    expect(caption).toContain('A read quorum (3 of 6)');
+  },
+  'below-read-quorum': (picture, caption) => {
+    nodesLeft(picture, caption);
+    expect(picture.up).toBeLessThan(3);
+    expect(picture.unit).not.toBe('durable');
+    expect(caption).toContain('read quorum of three');
+  },
+  'no-current-node': nodesLeft,
+  'all-down': ({ up, acks, greenSectors }) => expect([up, acks, greenSectors]).toEqual([0, 0, 0]),
+  partitioned: (picture, caption) => {
+    expectNamed(picture.inState('partitioned'), caption);
+    expect(caption).toContain(`reach ${spellNumber(picture.up)} node`);
+    if (caption.includes('writes stop')) noQuorum(picture, caption);
+  },
+  restarting: (picture, caption) => expectNamed(picture.inState('restarting'), caption),
+  'catching-up': ({ inState }, caption) => {
+    for (const node of inState('down')) expect(caption).not.toContain(node);
+  },
+  'node-back': (picture, caption) => {
+    nodesLeft(picture, caption);
+    expect(picture.inState('').some((node) => caption.startsWith(node))).toBe(true);
+  },
+  'all-back': allUp,
+  'writer-away': ({ writer }, caption) =>
+    expect(writer).toBe(caption.includes('partitioned') ? 'Writer partitioned' : 'Writer down'),
+  'writer-restarting': ({ writer }) => expect(writer).toMatch(/^Writer (restarting|recovering)$/),
+  'recovery-blocked': stopped,
+  promoting: ({ writer }) => expect(writer).toMatch(/R1 recovering$/),
+  promoted: ({ writer }) => expect(writer).toBe('Writer R1'),
+  'commit-lost': ({ writer }) => expect(writer).toBe('Writer R1'),
+};
+
+function open(seed: number, config: Partial<ClusterConfig> = {}) {
+  const { scenario } = createLandingRun();
+  const run = {
+    scenario: { ...scenario, config: { ...scenario.config, ...config } },
+    seed,
+    interventions: [],
+  };
+  const { player } = createPlayer(new FakeFrames(), run, {
+    ...DEFAULT_PLAYER_HOOKS,
+    reducedMotion: () => true,
+  });
+  player.seek(endOfInstant(millis(3)));
+  return { player, reader: new LifecycleTracker(player) };
+}
+
+/** An action, or how many milliseconds to wait and how often to look meanwhile. */
+type Script = readonly (Act | readonly [ms: number, looks: number])[];
+
+const kill = (target: string): Act => ({ op: 'crash', target });
+const restart = (target: string): Act => ({ op: 'restore', target });
+const partition = (target: string): Act => ({ op: 'isolate', target, on: true });
+const reconnect = (target: string): Act => ({ op: 'isolate', target, on: false });
+
+/** Each seed fails the nodes in another order, and at other points of a write. */
+function scriptsFor(seed: number): readonly (readonly [Script, Partial<ClusterConfig>?])[] {
+  const nodes = HOSTS.map((_, k) => HOSTS[(seed + k * (seed % 4 < 2 ? 1 : 5)) % 6] ?? '');
+  const [first, others] = [nodes.slice(0, 3), nodes.slice(3)];
+  const [stale, current] = [nodes.slice(0, 2), nodes.slice(2)];
+  const swap = [...others.map(kill), ...first.map(restart)];
+  const pause = [1 + (seed % 7) * 0.45, 3] as const;
+  const inTurn = (acts: readonly Act[]): Script => acts.flatMap((act) => [act, pause]);
+  const quickFailover = {
+    detection: {
+      ...createLandingRun().scenario.config.detection,
+      heartbeatUs: 5_000,
+      instanceUs: 20_000,
+    },
+  };
+  return [
+    [[pause, ...inTurn(nodes.map(kill))]],
+    [inTurn(nodes.slice(0, 4).map(partition))],
+    [[...inTurn(first.map(kill)), ...first.flatMap((id): Script => [restart(id), [60, 12]])]],
+    [[{ op: 'crash-zone', az: seed % 2 ? 'A' : 'C' }, pause, partition('W'), pause]],
+    [[...first.map(kill), kill('W'), pause]],
+    [[kill('W'), pause, restart('W'), pause]],
+    [[kill('W'), [60, 40]], quickFailover],
+    [[...stale.map(partition), [8, 1], ...current.map(kill), ...stale.map(reconnect), pause]],
+    [
+      [pause, ...inTurn(first.map(kill)), [6, 1], ...swap, [90, 2], kill('W'), [120, 4]],
+      { ...quickFailover, mutations: ['three-writes'] },
+    ],
+  ];
+}
+
+function* momentsOf(seed: number, script: Script, config?: Partial<ClusterConfig>) {
+  const { player, reader } = open(seed, config);
+  for (const step of script) {
+    if ('op' in step) {
+      player.executeAct(step);
+      continue;
+    }
+    const [ms, looks] = step;
+    for (let k = 0; k < looks; k++) {
+      player.seek(endOfInstant(player.position().timeUs + millis(ms / looks)));
+      const read = deriveLandingState(player.view(), reader.current(), null, {
+        page: null,
+        selectedLsn: null,
+      });
+      yield {
+        ...read,
+        interventions: player.run().interventions,
+        lostCommitLsn: reader.lostCommitLsn(),
+      };
+    }
+  }
+}
+
+it('draws what the caption says, in every state of the first screen', () => {
+  const reached = new Set<CaptionState>();
+  for (const seed of SEEDS)
+    for (const [script, config] of scriptsFor(seed))
+      for (const read of momentsOf(seed, script, config)) {
+        const { state, headline, detail } = landingCaption(read);
+        const picture = pictureOf(read);
+        reached.add(state);
+        expect(picture.acks, headline).toBeLessThanOrEqual(picture.up);
+        CHECKS[state](picture, `${headline} ${detail}`);
+      }
+  expect([...reached].sort()).toEqual(Object.keys(CHECKS).sort());
+});
+
+const showsRead: Check = ({ writer, writeMarks, acks, unit, allText }, caption) => {
+  expect([acks, unit]).toEqual([1, 'node read']);
+  if (caption.startsWith('Read replica R1')) expect(writer).toBe('R1 read replica');
+  if (caption.startsWith('The writer')) expect(writer).toBe('Writer');
+  expect(writeMarks).toEqual([]);
+  const page = /page \d+/.exec(caption)?.[0];
+  if (page) expect(allText).toContain(page);
+};
+
+const STEP_CHECKS: Record<string, Check> = {
+  Query: ({ acks, unit, greenSectors, writeMarks, text }, caption) => {
+    expect([acks, unit, greenSectors, writeMarks]).toEqual([0, 'of 4 acks', 0, []]);
+    expect(caption).toContain(text('news').split(' ')[0]);
+  },
+  'Redo sent': ({ acks, writeMarks, allText }) => {
+    expect(acks).toBe(0);
+    expect(new Set(writeMarks.map(({ kind }) => kind))).toEqual(new Set(['redo']));
+    expect(allText).toContainEqual(expect.stringMatching(/^LSN \d+–\d+$/));
+  },
+  Persisted: ({ text, unit }, caption) => {
+    expect(text(`${caption.slice(0, 2)}.label`)).toMatch(/^SCL \d+$/);
+    expect(unit).toBe('of 4 acks');
+  },
+  Quorum: ({ acks, unit, greenSectors, up, text }, caption) => {
+    expect([acks, greenSectors, unit]).toEqual([4, 4, 'durable']);
+    expect(caption).toMatch(/^Four acks/);
+    expect(text('writer-detail')).toBe(`VDL ${/advances to (\d+)/.exec(caption)?.[1]}`);
+    expect(/The last .* later/.exec(caption)?.[0]).toBe(
+      [undefined, 'The last ack arrives later', 'The last two acks arrive later'][up - 4],
+    );
+  },
+  Commit: ({ text, unit }) => expect(`${unit}, ${text('news')}`).toMatch(/^durable, committed/),
+  Request: showsRead,
+  'Old version': (picture, caption) => {
+    showsRead(picture, caption);
+    expect(picture.highlightedRows).toBe(0);
+  },
+  'Redo applied': (picture, caption) => {
+    showsRead(picture, caption);
+    const count = picture.highlightedRows;
+    const rows = ['', 'highlighted row'][count] ?? `${spellNumber(count)} highlighted rows`;
+    expect(/changed the (.*)\./.exec(caption)?.[1] ?? '').toBe(rows);
+  },
+  'Page returned': showsRead,
+};
+
+it('draws what the caption says, at every step of a write and of the read that follows', async () => {
+  const reached = new Set<string>();
+  for (const seed of SEEDS) {
+    const { player, reader } = open(seed);
+    for (const host of ['A2', 'C1'].slice(0, seed % 3)) player.executeAct(kill(host));
+    const steps = createStepper(player, reader, () => {});
+    const now = (): LandingState => {
+      const [lifecycles, { mode }] = [reader.current(), steps.controller];
+      const details = {
+        page: mode === 'page' ? lifecycles.page : null,
+        stepping: mode === 'write',
+      };
+      return deriveLandingState(player.view(), lifecycles, null, { ...details, selectedLsn: null });
+    };
+    for (let k = 0; k < 9; k++) {
+      steps.forward(now());
+      // A step may take two moves: to the replica hearing of the commit, then to its read.
+      for (let move = 0; move < 3; move++) await player.settled();
+      const read = now();
+      const { labels, reachedCount: count } = steps.stepProgress(read, true);
+      const name = labels[count - 1] ?? '';
+      const caption = steps.stepCaption(read);
+      reached.add(name);
+      STEP_CHECKS[name]?.(pictureOf(read, steps), `${caption?.headline} ${caption?.detail}`);
+    }
+  }
+  expect([...reached].sort()).toEqual(Object.keys(STEP_CHECKS).sort());
+});

@@ -1,0 +1,31 @@
+import { type GroupQuorumStatus, groupQuorumStatus } from '../../analysis/history/group-status.ts';
+import type { LatestLifecycles } from '../../app/selectors/lifecycle-tracker.ts';
+import type { LandingMoment } from '../../graphics/scene/landing/landing-moment.ts';
+import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
+import type { GroupId } from '../../sim/aurora/volume/record.ts';
+import { lastWrittenGroupId } from '../../status/components/groups.ts';
+
+/** Everything that is read of one moment. */
+export interface LandingState {
+  readonly view: ClusterView;
+  readonly group: GroupView;
+  readonly lifecycles: LatestLifecycles;
+  readonly quorumStatus: GroupQuorumStatus;
+  readonly moment: LandingMoment;
+}
+
+/** The protection group to show is the one written to last where none is asked for. */
+export function deriveLandingState(
+  view: ClusterView,
+  lifecycles: LatestLifecycles,
+  requestedGroup: GroupId | null,
+  details: Pick<LandingMoment, 'page' | 'selectedLsn' | 'stepping'>,
+): LandingState {
+  const group = view.groups[requestedGroup ?? lastWrittenGroupId(view) ?? 0] ?? view.groups[0];
+  if (!group) throw new Error('every volume has a group');
+  const { write } = lifecycles;
+  const quorumStatus = groupQuorumStatus(view, group, write);
+  const { writeQuorum, isWriteStalled } = quorumStatus;
+  const moment = { view, group, write, needed: writeQuorum, isStalled: isWriteStalled, ...details };
+  return { view, group, lifecycles, quorumStatus, moment };
+}

@@ -1,0 +1,21 @@
+import { groupQuorumStatus } from '../../../analysis/history/group-status.ts';
+import type { QuestionCaption, QuestionMoment } from '../../../lessons/questions/question.ts';
+import { clusterStatusCaption } from '../../../lessons/questions/status-caption.ts';
+import { landingCaption } from '../landing-caption.ts';
+
+/** What is true of any cluster: said where a question has nothing of its own to say. */
+export function fallbackCaption(moment: QuestionMoment): QuestionCaption {
+  const { view, group, write, run, lostCommitLsn } = moment;
+  const statusCaption = lostCommitLsn === null ? clusterStatusCaption(moment) : null;
+  if (statusCaption) return statusCaption;
+  const quorumStatus = groupQuorumStatus(view, group, write);
+  const interventions = run.interventions.filter(({ at }) => at.timeUs <= view.timeUs);
+  const { headline, detail } = landingCaption({
+    view,
+    group,
+    quorumStatus,
+    interventions,
+    lostCommitLsn,
+  });
+  return { headline, detail };
+}

@@ -1,0 +1,72 @@
+import type { AppServices } from '../../../app/app.ts';
+import type { QuestionController } from '../../../app/questions/question-controller.ts';
+import type { RunPlayer } from '../../../app/run/run-player.ts';
+import type { AppStore } from '../../../app/store/app-store.ts';
+import { openStoryList } from '../../../app/story/story-list.ts';
+import { landingDiagramFrame } from '../../../graphics/scene/lesson-diagrams/landing-frame.ts';
+import { entityIdAt } from '../../../graphics/scene/lesson-diagrams/transition.ts';
+import { isNodeReachable } from '../../../status/components/nodes.ts';
+import { type LandingPage, STORY_PANEL_ID } from '../landing-page.ts';
+import { listenForPresenterKeys } from './presenter-keys.ts';
+import { QuestionListDialog } from './question-list.ts';
+import { listenForZoom } from './zoom-input.ts';
+
+/** From the first stage, too, one can look closer, or from farther away. */
+export function enableLandingZoom(
+  landingPage: Pick<LandingPage, 'root' | 'displayList'>,
+  asking: QuestionController,
+): void {
+  const stage = landingPage.root.querySelector('main');
+  if (!stage) return;
+  listenForZoom(stage, (direction, point) => {
+    // There the story is read.
+    if (stage.querySelector(`#${STORY_PANEL_ID}:not([hidden])`)) return;
+    const name = point && entityIdAt(landingDiagramFrame(landingPage.displayList()), point);
+    void asking.zoom(direction, name);
+  });
+}
+
+/** Lists the questions over the first stage. `openSecondQuestion` opens the second one, with a transition between the pictures. */
+export function openQuestionList(
+  landingPage: Pick<LandingPage, 'root' | 'stopStepping'>,
+  { store, questions, story }: AppServices,
+  openSecondQuestion: () => void,
+): void {
+  const list = new QuestionListDialog({
+    open: (name) => (name === 'write' ? openSecondQuestion() : void questions.open(name)),
+    onSelectCurrent: () => landingPage.stopStepping(),
+    openStoryList: (page) => {
+      questions.saveState();
+      openStoryList(store, story, page);
+    },
+  });
+  list.root.addEventListener('close', () => list.root.remove());
+  landingPage.root.append(list.root);
+  list.open('copies', store.getState().settings.seen);
+}
+
+interface PresenterKeyDeps {
+  readonly player: RunPlayer;
+  readonly store: AppStore;
+  openSecondQuestion(): void;
+}
+
+/** On the first stage a lecturer's key kills one copy after another, until the question is answered. */
+export function enableLandingPresenterKeys(
+  landingPage: LandingPage,
+  { player, store, openSecondQuestion }: PresenterKeyDeps,
+): void {
+  listenForPresenterKeys({
+    isOn: () => {
+      const { presenting, story } = store.getState();
+      return presenting && story === null && landingPage.root.isConnected;
+    },
+    onward: () => {
+      const next = player.view().hosts.find(isNodeReachable);
+      if (landingPage.isReadyToAdvance() || !next) openSecondQuestion();
+      else player.executeAct({ op: 'crash', target: next.id });
+    },
+    back: () => player.undo(),
+    leave: () => store.getState().setPresenting(false),
+  });
+}

@@ -1,0 +1,173 @@
+import { createButton, createElement, createSvg } from '../../../graphics/host/dom.ts';
+import { markGlossaryTerms } from '../../../graphics/host/terms.ts';
+import { type QuestionScreenName, questionNumber } from '../../../lessons/questions/names.ts';
+import type { QuestionAction, QuestionCaption } from '../../../lessons/questions/question.ts';
+import { questionScreenTitle, relatedChapterId } from '../../../lessons/questions/question-text.ts';
+import type { CaptionTerm } from '../../../text/terms.ts';
+import landingStyles from '../simple.module.css';
+import styles from './questions.module.css';
+import { type FieldOfKind, QuestionSliders } from './sliders.ts';
+
+interface CaptionBoxCallbacks {
+  runAction(action: QuestionAction): void;
+  setSlider(slider: number, step: number): void;
+  undo(): void;
+  /** Opens all questions. */
+  openList(): void;
+  /** Opens what the story has about this one. */
+  openChapter(chapter: string): void;
+}
+
+const LIST_ICON_PATH = 'M4 6h16M4 12h16M4 18h10';
+
+/** What figures rest on, over the picture until somebody presses elsewhere. */
+function createAssumptionsPopup(text: string): HTMLElement {
+  const link = createElement('summary', landingStyles['link'], 'Assumptions');
+  const details = createElement(
+    'details',
+    styles['assumptions'],
+    link,
+    createElement('p', undefined, text),
+  );
+  details.addEventListener('focusout', () => {
+    details.open = false;
+  });
+  return details;
+}
+
+/** The question, one sentence, one line of why, and what to do. */
+export class QuestionCaptionBox {
+  readonly root = createElement('section', styles['caption']);
+  readonly #callbacks: CaptionBoxCallbacks;
+  readonly #number = createElement('b', undefined);
+  readonly #title = new Text();
+  readonly #headline = createElement('h2', styles['headline']);
+  readonly #detail = createElement('p', styles['detail']);
+  readonly #actionsForm = createElement('form', styles['actions']);
+  readonly #sliders: QuestionSliders;
+  readonly #rendered = new Map<HTMLElement, string>();
+  #caption: QuestionCaption | null = null;
+  /** What somebody types; null where there is nothing to type. */
+  #input: HTMLInputElement | null = null;
+  #renderedKey = '';
+  #example: string | undefined;
+
+  constructor(callbacks: CaptionBoxCallbacks) {
+    this.#callbacks = callbacks;
+    this.#sliders = new QuestionSliders(callbacks.setSlider);
+    const list = createButton(
+      styles['title'],
+      callbacks.openList,
+      createSvg('0 0 24 24', LIST_ICON_PATH),
+      this.#number,
+      this.#title,
+    );
+    list.ariaHasPopup = 'dialog';
+    this.#headline.id = 'says';
+    this.#headline.tabIndex = -1;
+    this.#headline.ariaLive = 'polite';
+    const lines = createElement('div', undefined, this.#headline, this.#detail);
+    this.#actionsForm.addEventListener('submit', (event) => {
+      event.preventDefault();
+      this.#submit();
+    });
+    this.root.append(list, lines, this.#sliders.root, this.#actionsForm);
+  }
+
+  get says(): string {
+    return this.#headline.textContent;
+  }
+
+  render(name: QuestionScreenName, caption: QuestionCaption, canUndo: boolean): void {
+    const { headline, detail, action, inputs = [], assumptions, isAnswered } = caption;
+    this.#caption = caption;
+    this.#sliders.render(inputs.filter((field) => field.kind === 'slider'));
+    const textField = inputs.find((field) => field.kind === 'text');
+    const key = JSON.stringify([
+      name,
+      headline,
+      detail,
+      action?.label,
+      textField,
+      assumptions,
+      canUndo,
+      isAnswered,
+    ]);
+    if (key === this.#renderedKey) return;
+    this.#renderedKey = key;
+    this.#number.textContent = String(questionNumber(name) ?? '');
+    this.#title.data = questionScreenTitle(name);
+    this.#renderCaption(headline, detail);
+    this.#renderActions(caption, canUndo, caption.isAnswered ? relatedChapterId(name) : null);
+  }
+
+  /** A line is rendered only when it changes, so a focused term keeps the focus and is not announced again. */
+  #renderCaption(says: string, why: string): void {
+    const markedTerms = new Set<CaptionTerm>();
+    for (const [line, text] of [
+      [this.#headline, says],
+      [this.#detail, why],
+    ] as const) {
+      // Each term is marked once, so the second line also depends on the terms of the first.
+      const key = JSON.stringify([text, ...markedTerms]);
+      const content = markGlossaryTerms(text, markedTerms);
+      if (this.#rendered.get(line) !== key) line.replaceChildren(...content);
+      this.#rendered.set(line, key);
+    }
+  }
+
+  /** Keys go on from the button that takes the place of the one that was pressed. */
+  #renderActions(
+    { action, inputs, assumptions, isAnswered }: QuestionCaption,
+    canUndo: boolean,
+    chapter: string | null,
+  ): void {
+    const hadFocus = this.#actionsForm.contains(document.activeElement);
+    const textField = inputs?.find((field) => field.kind === 'text');
+    this.#syncInput(textField);
+    // One button at a time is filled: once the answer is there, the way on.
+    const className = `${landingStyles['button']} ${landingStyles[isAnswered ? 'line' : 'filled']} ${styles['action']}`;
+    const primary = action && createButton(className, () => this.#submit(), action.label);
+    if (primary) primary.dataset['is'] = 'deed';
+    this.#actionsForm.replaceChildren(
+      ...(this.#input ? [this.#input] : []),
+      ...(primary ? [primary] : []),
+      ...(canUndo ? [createButton(landingStyles['link'], this.#callbacks.undo, 'Undo')] : []),
+      ...(assumptions ? [createAssumptionsPopup(assumptions)] : []),
+      ...(chapter ? [createMoreButton(() => this.#callbacks.openChapter(chapter))] : []),
+    );
+    if (hadFocus) (this.#actionsForm.querySelector('button') ?? this.#headline).focus();
+  }
+
+  /** What somebody has begun to type stays. */
+  #syncInput(textField: FieldOfKind<'text'> | undefined): void {
+    if (textField?.example !== this.#example)
+      this.#input = textField ? createTextInput(textField) : null;
+    this.#example = textField?.example;
+  }
+
+  #submit(): void {
+    const { action, inputs } = this.#caption ?? {};
+    const textField = inputs?.find((field) => field.kind === 'text');
+    const primary = textField && this.#input ? textField.actionFor(this.#input.value) : action;
+    if (primary) this.#callbacks.runAction(primary);
+  }
+}
+
+/** A phone has room for one word of it. */
+const createMoreButton = (open: () => void): HTMLButtonElement =>
+  createButton(
+    landingStyles['link'],
+    open,
+    'More',
+    createElement('span', styles['about'], ' about this'),
+  );
+
+/** With an example, which goes with the first key. */
+function createTextInput({ label, example }: FieldOfKind<'text'>): HTMLInputElement {
+  const input = createElement('input', styles['input']);
+  Object.assign(input, { value: example, maxLength: 40, spellcheck: false, autocomplete: 'off' });
+  input.ariaLabel = label;
+  input.addEventListener('focus', () => input.select());
+  return input;
+}

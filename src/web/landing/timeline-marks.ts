@@ -1,0 +1,46 @@
+import type { RunPlayer } from '../../app/run/run-player.ts';
+import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
+import type { Act } from '../../sim/aurora/intervention.ts';
+
+/** Whether an act makes somebody fall silent: a machine or a zone crashed, or was cut off. */
+export const isCrashOrIsolation = (act: Act): boolean =>
+  /^(crash|isolate)/.test(act.op) && (!('on' in act) || act.on);
+
+const isFaultEvent = ({ envelope }: AuroraEvent): boolean =>
+  envelope.type === 'INTERVENTION' && isCrashOrIsolation(envelope.message.intervention.act);
+
+/** Which events of a run have a mark on the track, by their number. */
+export class TimelineMarks {
+  readonly #player: RunPlayer;
+  #run: unknown = null;
+  #scannedTo = 0;
+  faults: readonly number[] = [];
+  commits: readonly number[] = [];
+
+  constructor(player: RunPlayer) {
+    this.#player = player;
+  }
+
+  /** Looks at what has happened since it was last asked. True when there is more to show. */
+  refresh(): boolean {
+    const { from, to } = this.#player.cachedRange();
+    const run = this.#player.run();
+    if (run !== this.#run || to < this.#scannedTo) {
+      this.#run = run;
+      this.#scannedTo = Math.max(0, from - 1);
+      this.faults = [];
+      this.commits = [];
+    } else if (to === this.#scannedTo) return false;
+    const faults: number[] = [];
+    const commits: number[] = [];
+    for (let count = this.#scannedTo + 1; count <= to; count++) {
+      const event = this.#player.eventAt(count);
+      if (event && isFaultEvent(event)) faults.push(count);
+      if (event?.notes.some(({ type }) => type === 'commit-returned')) commits.push(count);
+    }
+    this.#scannedTo = to;
+    if (faults.length > 0) this.faults = [...this.faults, ...faults];
+    if (commits.length > 0) this.commits = [...this.commits, ...commits];
+    return true;
+  }
+}

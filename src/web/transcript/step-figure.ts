@@ -1,0 +1,142 @@
+import { fleetFromView } from '../../analysis/history/fleet/fleet.ts';
+import { plotContextOf } from '../../app/selectors/plot-context.ts';
+import type { ViewTab } from '../../app/store/views.ts';
+import { renderSceneSvg, type SharedSvgContent } from '../../graphics/render/svg-painter.ts';
+import { renderClusterScene } from '../../graphics/scene/cluster/cluster-scene.ts';
+import type { Scene } from '../../graphics/scene/drawing/display-list.ts';
+import {
+  chooseDetailLevel,
+  DEFAULT_DISPLAY_OPTIONS,
+} from '../../graphics/scene/drawing/display-options.ts';
+import type { Viewport } from '../../graphics/scene/drawing/picture.ts';
+import { buildFleetPicture } from '../../graphics/scene/fleet/fleet-picture.ts';
+import { clusterTopologyOf, layoutCluster } from '../../graphics/scene/layout/layout.ts';
+import { renderLogPicture } from '../../graphics/scene/log/log-picture.ts';
+import { renderChartGrid } from '../../graphics/scene/metrics/metrics-picture.ts';
+import { buildMetricsPlots } from '../../graphics/scene/metrics/plots.ts';
+import { computeTimeRange } from '../../graphics/scene/metrics/time-range.ts';
+import { renderSpacetimeDiagram } from '../../graphics/scene/spacetime/diagram.ts';
+import type { ColorScheme } from '../../graphics/scene/theme/tokens.ts';
+import type { StoryStep } from '../../lessons/steps/step.ts';
+import type { ClusterView } from '../../sim/aurora/view/view.ts';
+import { estimateTextWidth } from './font-metrics.ts';
+import type { RecordedStep } from './recorder.ts';
+import type { ThemeVariables } from './theme-variables.ts';
+
+/** As wide as a phone can show it readably and a book without waste. */
+const WIDTH_PX = 520;
+const HEIGHT_PX: Readonly<Record<FigureViewTab, number>> = {
+  cluster: 400,
+  log: 400,
+  spacetime: 460,
+  fleet: 300,
+  metrics: 230,
+};
+/** In a picture nothing moves too fast. */
+const HOP_MS = 1_000;
+
+/** A view that a picture can show: one of a single system. */
+export type FigureViewTab = Exclude<ViewTab, 'compare' | 'lab'>;
+
+/** The view that a step is pictured in: its own, except where another system stands beside this one. */
+export const figureViewTabOf = ({ step: { view } }: RecordedStep): FigureViewTab =>
+  view === 'compare' ? 'cluster' : view;
+
+/** The end of a step as SVG, the same for light and dark. */
+export function renderStepSvg(
+  recorded: RecordedStep,
+  variables: ThemeVariables,
+  shared: SharedSvgContent,
+): string {
+  const scene = variables.mergeThemes(
+    buildStepScene(recorded, 'light'),
+    buildStepScene(recorded, 'dark'),
+  );
+  return renderSceneSvg(scene, { shared });
+}
+
+function buildStepScene(recorded: RecordedStep, theme: ColorScheme): Scene {
+  const { view, recorder } = recorded;
+  const tab = figureViewTabOf(recorded);
+  const viewport = {
+    widthPx: WIDTH_PX,
+    heightPx: HEIGHT_PX[tab],
+    theme,
+    measure: estimateTextWidth,
+  };
+  const group = focusGroupOf(recorded);
+  const baseOptions = { group, selected: null, cursor: null };
+  switch (tab) {
+    case 'log': {
+      const options = { ...baseOptions, hovered: null, columnPx: null, scrollColumns: 0 };
+      return renderLogPicture(view, recorder.log.entries, options, viewport).scene;
+    }
+    case 'spacetime': {
+      const options = {
+        ...baseOptions,
+        pxPerMs: null,
+        collapseIdle: true,
+        endUs: null,
+        hoveredMarkId: null,
+      };
+      const now = { labels: 'usual', nowUs: view.timeUs, expandedStreak: null } as const;
+      return renderSpacetimeDiagram(view, recorder.messages, { ...options, ...now }, viewport)
+        .scene;
+    }
+    case 'fleet': {
+      const camera = { k: 1, x: 0, y: 0 };
+      const options = { ...baseOptions, form: 'comb', camera, hosts: new Set<string>() } as const;
+      return buildFleetPicture(
+        fleetFromView(view),
+        { ...options, theme },
+        viewport,
+        estimateTextWidth,
+      ).scene;
+    }
+    case 'metrics':
+      return buildMetricsFigure(recorded, viewport);
+    case 'cluster':
+      return buildClusterFigure(view, group, theme, viewport);
+  }
+}
+
+function buildClusterFigure(
+  view: ClusterView,
+  group: number,
+  theme: ColorScheme,
+  viewport: Viewport,
+): Scene {
+  const layout = layoutCluster(clusterTopologyOf(view), viewport, {
+    coarsePointer: false,
+    focusGroup: group,
+  });
+  const lod = chooseDetailLevel(view.flights.length, HOP_MS, false, 0);
+  const options = { ...DEFAULT_DISPLAY_OPTIONS, theme, focusGroup: group, lod };
+  return renderClusterScene(view, view.timeUs, layout, options, estimateTextWidth);
+}
+
+function buildMetricsFigure(
+  { step, view, end, recorder }: RecordedStep,
+  viewport: Viewport,
+): Scene {
+  const { metrics } = recorder;
+  const nowUs = view.timeUs;
+  metrics.syncWithView(view, end.at);
+  const range = computeTimeRange(metrics, { nowUs, edgeUs: nowUs }, 'auto');
+  const plots = buildMetricsPlots(metrics, range, plotContextOf(view, nowUs));
+  const charts = chartIdsFor(step);
+  const chartData = { plots: plots.filter(({ id }) => charts.includes(id)), range, nowUs };
+  return renderChartGrid(chartData, viewport).scene;
+}
+
+/** Of all charts a book has room for those that a step is about. */
+const chartIdsFor = ({ focus }: StoryStep): readonly string[] =>
+  focus.some((target) => target.startsWith('instance:R')) ? ['latency', 'lag'] : ['latency'];
+
+/** The group that a step points out; otherwise the one that was written last. */
+function focusGroupOf({ step, view }: RecordedStep): number {
+  const groupTarget = step.focus.find((target) => target.startsWith('group:'));
+  if (groupTarget) return Number(groupTarget.slice('group:'.length));
+  const newest = Math.max(...view.groups.map(({ tail }) => tail));
+  return view.groups.find(({ tail }) => tail === newest)?.id ?? 0;
+}

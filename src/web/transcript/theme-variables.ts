@@ -1,0 +1,122 @@
+import type { DisplayItem, PaintStyle, Scene } from '../../graphics/scene/drawing/display-list.ts';
+
+/** What colours have in common that a picture may be told in: one for each brightness. */
+type LightDarkPair = readonly [light: string, dark: string];
+
+const COLOR_KEYS = ['fill', 'stroke', 'fade'] as const;
+
+/**
+ * Colours and fonts of all pictures in a document, each under a short name of its own: so a picture is as
+ * good in the dark, and says everything once. One for each theme would weigh seven times as much.
+ */
+export class ThemeVariables {
+  readonly #namesByValue = new Map<string, string>();
+
+  /** One picture for both themes, made of the same picture in each. */
+  mergeThemes(light: Scene, dark: Scene): Scene {
+    return {
+      ...light,
+      background: this.#colorVariable([light.background, dark.background]),
+      ground: this.#mergeItems(light.ground, dark.ground),
+      actors: this.#mergeItems(light.actors, dark.actors),
+      front: this.#mergeItems(light.front, dark.front),
+    };
+  }
+
+  /** The declarations that give each name its value. */
+  get css(): string {
+    return [...this.#namesByValue].map(([value, name]) => `${name}:${value}`).join(';');
+  }
+
+  /** Both lists in their order: what only one theme has is not seen in the other. */
+  #mergeItems(
+    lights: readonly DisplayItem[],
+    darks: readonly DisplayItem[],
+  ): readonly DisplayItem[] {
+    const merged: DisplayItem[] = [];
+    const [inLight, inDark] = [idsOf(lights), idsOf(darks)];
+    let next = 0;
+    const takeDark = (): DisplayItem | undefined => {
+      for (; next < darks.length; next++) {
+        const dark = darks[next];
+        if (!dark || inLight.has(dark.id)) return dark;
+        merged.push(this.#mergeItem(makeInvisible(dark), dark));
+      }
+      return undefined;
+    };
+    for (const light of lights) {
+      const dark = takeDark();
+      if (dark?.id === light.id) {
+        merged.push(...this.#mergeOrSplit(light, dark));
+        next++;
+      } else if (inDark.has(light.id)) {
+        throw new Error(`The themes of a picture have ${light.id} in another order.`);
+      } else merged.push(this.#mergeItem(light, makeInvisible(light)));
+    }
+    takeDark();
+    return merged;
+  }
+
+  /** One item, or two where a theme has more than colours of its own. */
+  #mergeOrSplit(light: DisplayItem, dark: DisplayItem): readonly DisplayItem[] {
+    if (geometryKey(light) === geometryKey(dark)) return [this.#mergeItem(light, dark)];
+    return [
+      this.#mergeItem(light, makeInvisible(light)),
+      this.#mergeItem({ ...makeInvisible(dark), id: `${dark.id} dark` }, dark),
+    ];
+  }
+
+  /** An item of both themes, which have it in the same form. */
+  #mergeItem(light: DisplayItem, dark: DisplayItem): DisplayItem {
+    if (light.kind === 'weave' && dark.kind === 'weave') {
+      const parts = light.parts.map((part, k) => ({
+        ...part,
+        ...this.#mergeColors(part, dark.parts[k] ?? part),
+      }));
+      return { ...light, parts };
+    }
+    const font = light.kind === 'text' ? { font: this.#variableFor(light.font) } : {};
+    return { ...light, ...this.#mergeColors(light, dark), ...font };
+  }
+
+  #mergeColors(light: object, dark: object): Readonly<Record<string, string>> {
+    const [lights, darks] = [new Map(Object.entries(light)), new Map(Object.entries(dark))];
+    const variables: Record<string, string> = {};
+    for (const part of COLOR_KEYS) {
+      const [lightValue, darkValue] = [lights.get(part), darks.get(part)];
+      if (typeof lightValue === 'string')
+        variables[part] = this.#colorVariable([lightValue, String(darkValue ?? lightValue)]);
+    }
+    return variables;
+  }
+
+  #colorVariable([light, dark]: LightDarkPair): string {
+    return this.#variableFor(light === dark ? light : `light-dark(${light},${dark})`);
+  }
+
+  #variableFor(value: string): string {
+    const name = this.#namesByValue.get(value) ?? `--${this.#namesByValue.size.toString(36)}`;
+    this.#namesByValue.set(value, name);
+    return `var(${name})`;
+  }
+}
+
+const idsOf = (items: readonly DisplayItem[]): ReadonlySet<string> =>
+  new Set(items.map(({ id }) => id));
+
+const isColorKey = (key: string): boolean => COLOR_KEYS.some((color) => color === key);
+
+/** All of an item but which colours it has. */
+const geometryKey = (item: DisplayItem): string =>
+  JSON.stringify(item, (key, value) => (isColorKey(key) && value !== undefined ? '' : value));
+
+function makeInvisible(item: DisplayItem): DisplayItem {
+  if (item.kind !== 'weave') return withTransparentPaint(item);
+  return { ...item, parts: item.parts.map(withTransparentPaint) };
+}
+
+const withTransparentPaint = <T extends PaintStyle>(item: T): T => ({
+  ...item,
+  ...(item.fill === undefined ? {} : { fill: 'transparent' }),
+  ...(item.stroke === undefined ? {} : { stroke: 'transparent' }),
+});

@@ -1,0 +1,45 @@
+import { useEffect } from 'react';
+import type { MenuAction } from '../actions/power-action.ts';
+import { useAppState, usePage } from '../hooks/page.ts';
+import styles from './preview-text.module.css';
+import { PreviewText } from './preview-text.tsx';
+import { previewableAct } from './previewable-act.ts';
+import { PREVIEW_ELEMENT_ID, previewPlacementOf } from './use-action-preview.ts';
+
+/** As long as no item is pointed at, the first is asked for. */
+const DEFAULT_REQUESTER_ID = 'menu first';
+
+interface MenuPreviewProps {
+  readonly defaultAction: MenuAction | undefined;
+  readonly actions: readonly MenuAction[];
+}
+
+/** The foot of a menu: what the item pointed at would do, or else the first that does something. */
+export function MenuPreview({ defaultAction, actions }: MenuPreviewProps) {
+  const { actionPreview } = usePage();
+  const foreseen = useAppState((state) => state.preview);
+  const act = defaultAction ? previewableAct(defaultAction) : null;
+  const key = JSON.stringify(act);
+  const isIdle = foreseen === null || foreseen.controlId === DEFAULT_REQUESTER_ID;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: an act that says the same is the same.
+  useEffect(() => {
+    if (act && isIdle)
+      actionPreview.request({ requesterId: DEFAULT_REQUESTER_ID, act, shouldAnnounce: false });
+  }, [key, isIdle, actionPreview]);
+  useEffect(() => () => actionPreview.cancel(DEFAULT_REQUESTER_ID), [actionPreview]);
+  if (!act) return null;
+  const menuPreview =
+    foreseen && previewPlacementOf(foreseen.controlId) === 'menu' ? foreseen : null;
+  const previewedKey = JSON.stringify(menuPreview?.act);
+  const previewedAction =
+    actions.find((action) => JSON.stringify(previewableAct(action)) === previewedKey) ??
+    defaultAction;
+  return (
+    <div className={styles['footer']} id={menuPreview ? PREVIEW_ELEMENT_ID : undefined}>
+      <span className={styles['title']}>
+        {previewedAction?.description ?? previewedAction?.label}
+      </span>
+      <PreviewText result={menuPreview?.result ?? null} />
+    </div>
+  );
+}

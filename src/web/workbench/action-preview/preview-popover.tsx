@@ -1,0 +1,87 @@
+import { useEffect, useLayoutEffect, useRef } from 'react';
+import { createPortal } from 'react-dom';
+import type { ActionPreviewState } from '../../../app/store/app-store.ts';
+import { useAppState, usePage } from '../hooks/page.ts';
+import { classNames } from '../kit/class-names.ts';
+import popover from '../kit/popover.module.css';
+import styles from './preview-text.module.css';
+import { PreviewText } from './preview-text.tsx';
+import { PREVIEW_ELEMENT_ID } from './use-action-preview.ts';
+
+const GAP_PX = 6;
+const VIEWPORT_MARGIN_PX = 8;
+
+const findRequesterElement = ({
+  controlId,
+}: Pick<ActionPreviewState, 'controlId'>): HTMLElement | null =>
+  document.querySelector(`[data-asks="${CSS.escape(controlId)}"]`);
+
+/** What the control pointed at would do, beside that control and above everything. */
+export function PreviewPopover() {
+  const { actionPreview } = usePage();
+  const box = useRef<HTMLSpanElement>(null);
+  const request = useAppState((state) => state.preview);
+  const controlId = request?.controlId;
+  useLayoutEffect(() => {
+    const control = request && findRequesterElement(request);
+    if (box.current && control) positionPopover(box.current, control);
+  });
+  useEffect(() => {
+    if (controlId === undefined) return;
+    const dismiss = (): void => actionPreview.cancel(controlId);
+    // Also where the control is only pointed at and has no focus.
+    const onKeyDown = (event: KeyboardEvent): void => {
+      if (event.key !== 'Escape') return;
+      event.stopPropagation();
+      dismiss();
+    };
+    addEventListener('keydown', onKeyDown, true);
+    // Only where the control goes along: events scroll by themselves while a run plays.
+    const onScroll = ({ target }: Event): void => {
+      if (target instanceof Node && target.contains(findRequesterElement({ controlId }))) dismiss();
+    };
+    addEventListener('scroll', onScroll, true);
+    return () => {
+      removeEventListener('keydown', onKeyDown, true);
+      removeEventListener('scroll', onScroll, true);
+    };
+  }, [controlId, actionPreview]);
+  if (!request) return null;
+  // In the region of the control, so that it belongs to it; above everything all the same.
+  const region = findRequesterElement(request)?.closest('aside, main, section') ?? document.body;
+  return createPortal(
+    <span
+      ref={box}
+      key={request.controlId}
+      id={PREVIEW_ELEMENT_ID}
+      popover="manual"
+      role="tooltip"
+      className={classNames(popover['popover'], styles['floating'])}
+      onPointerLeave={() => actionPreview.cancel(request.controlId)}
+    >
+      <PreviewText result={request.result} />
+    </span>,
+    region,
+  );
+}
+
+/** Left of the controls it stands among, so that it is in nobody's way; without room there, below or above. */
+function positionPopover(tooltip: HTMLElement, control: HTMLElement): void {
+  if (!tooltip.matches(':popover-open')) tooltip.showPopover();
+  const { width, height } = tooltip.getBoundingClientRect();
+  const controlBox = control.getBoundingClientRect();
+  const group = control.closest('[role=group]')?.getBoundingClientRect() ?? controlBox;
+  const leftOfGroup = group.left - GAP_PX - width;
+  const below = group.bottom + GAP_PX;
+  const above = Math.max(VIEWPORT_MARGIN_PX, group.top - GAP_PX - height);
+  const maxTop = innerHeight - height - VIEWPORT_MARGIN_PX;
+  const [left, top] =
+    leftOfGroup >= VIEWPORT_MARGIN_PX
+      ? [leftOfGroup, Math.min(controlBox.top, maxTop)]
+      : [
+          Math.min(controlBox.left, innerWidth - width - VIEWPORT_MARGIN_PX),
+          below <= maxTop ? below : above,
+        ];
+  tooltip.style.setProperty('inset-inline-start', `${Math.max(VIEWPORT_MARGIN_PX, left)}px`);
+  tooltip.style.setProperty('inset-block-start', `${top}px`);
+}

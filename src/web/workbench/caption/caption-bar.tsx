@@ -1,0 +1,181 @@
+import { useEffect, useState } from 'react';
+import type { ActionPreviewState, Toast } from '../../../app/store/app-store.ts';
+import { VIEW_TABS } from '../../../app/store/views.ts';
+import { PREVIEW_ELEMENT_ID, previewPlacementOf } from '../action-preview/use-action-preview.ts';
+import { useAppState, useCommand, usePage, useRunSummary } from '../hooks/page.ts';
+import { useInlineUndoToast } from '../hooks/use-inline-undo-toast.ts';
+import { useKillMode } from '../hooks/use-kill-mode.ts';
+import { useSuggestedAction } from '../hooks/use-suggested-action.ts';
+import { Button } from '../kit/button.tsx';
+import { TermText } from '../kit/term-text.tsx';
+import { useToastAutoDismiss } from '../notices/toast.tsx';
+import styles from './caption-bar.module.css';
+import { ViolationIndicator } from './violation-indicator.tsx';
+
+/** One sentence below the picture, with the button that helps; what the thing pointed at would do takes its place. */
+export function CaptionBar() {
+  const foreseen = useAppState((state) => state.preview);
+  const answer =
+    foreseen && previewPlacementOf(foreseen.controlId) === 'stage' ? foreseen.result : null;
+  return (
+    <div className={styles['bar']}>
+      {answer ? <PreviewCaption preview={answer} /> : <StatusCaption />}
+      <ViolationIndicator />
+    </div>
+  );
+}
+
+function PreviewCaption({
+  preview,
+}: {
+  readonly preview: NonNullable<ActionPreviewState['result']>;
+}) {
+  const [first, ...rest] = preview.sentences;
+  return (
+    <div id={PREVIEW_ELEMENT_ID} className={styles['caption']}>
+      <p className={styles['headline']}>{first ?? 'Previewing the outcome…'}</p>
+      <p className={styles['detail']}>{rest.join(' ')}</p>
+    </div>
+  );
+}
+
+/** Sentences of more letters are written smaller. */
+const SMALL_FONT_MIN_LENGTH = 76;
+/** The longest headline that fits two lines on a phone at full size. */
+const PHONE_MAX_LENGTH = 52;
+
+/** What the view in sight says first, else what is so; a table says how to read it until something is the matter. */
+function useCaption() {
+  const tab = useAppState((state) => state.tab);
+  const viewCaption = useAppState((state) => state.viewCaption);
+  const { headline, action, awaits } = useRunSummary((summary) => summary.status);
+  const suggestedAction = useSuggestedAction();
+  // The laboratory is about other runs.
+  const needsAttention = tab !== 'lab' && (action !== null || awaits);
+  if (viewCaption)
+    return {
+      ...viewCaption,
+      isSmall: viewCaption.text.length > SMALL_FONT_MIN_LENGTH,
+      detail: needsAttention ? headline : '',
+    };
+  if (tab === 'cluster' || needsAttention)
+    return {
+      text: headline,
+      action: suggestedAction,
+      isSmall: headline.length > SMALL_FONT_MIN_LENGTH,
+      detail: null,
+    };
+  const howToRead = VIEW_TABS.find(({ id }) => id === tab)?.description ?? '';
+  return { text: howToRead, action: null, isSmall: true, detail: null };
+}
+
+/** The sentence and its deed; beneath it what was just done, else one line more. */
+function StatusCaption() {
+  const { text, action, isSmall, detail } = useCaption();
+  const killMode = useKillMode();
+  const toast = useInlineUndoToast();
+  const headline = killMode ? 'Click a node, instance, or AZ to kill it.' : text;
+  const secondLine =
+    detail === null ? (
+      <StatusDetailLine headline={headline} />
+    ) : (
+      <SecondLine text={detail} headline={headline} />
+    );
+  const actionButton = action && (
+    <Button kind="primary" onClick={action.run}>
+      {action.label}
+    </Button>
+  );
+  return (
+    <>
+      <div
+        className={styles['caption']}
+        data-small={isSmall || undefined}
+        data-long={headline.length > PHONE_MAX_LENGTH || undefined}
+      >
+        <p className={styles['headline']}>{killMode ? headline : <TermText text={headline} />}</p>
+        {toast ? (
+          <p className={styles['detail']} role="status">
+            {toast.text}
+          </p>
+        ) : (
+          secondLine
+        )}
+      </div>
+      {killMode ? <ExitKillModeButton /> : actionButton}
+      {toast ? <UndoButton toast={toast} /> : null}
+    </>
+  );
+}
+
+function SecondLine({ text, headline }: { readonly text: string; readonly headline: string }) {
+  return (
+    <p className={styles['detail']}>
+      <TermText text={text} precedingText={headline} />
+    </p>
+  );
+}
+
+function ExitKillModeButton() {
+  const { store } = usePage();
+  return (
+    <Button shortcut="Esc" onClick={() => store.getState().setKillMode(false)}>
+      Done
+    </Button>
+  );
+}
+
+/** The way back from what was just done, for as long as a notice stands. */
+function UndoButton({ toast }: { readonly toast: Toast }) {
+  const command = useCommand('undo');
+  const timerHandlers = useToastAutoDismiss(toast.id);
+  return (
+    <span {...timerHandlers}>
+      <Button kind="quiet" shortcut={command.keys[0]} onClick={() => void command.run()}>
+        Undo
+      </Button>
+    </span>
+  );
+}
+
+/** Whether time has gone on while it stands, and what is so is still so: then what happened is what is new. */
+function useHasStepped(): boolean {
+  const isPaused = useRunSummary(({ state }) => state === 'paused');
+  const says = useRunSummary(({ status }) => status.headline);
+  const count = useRunSummary((summary) => summary.count);
+  const [baseline, setBaseline] = useState({ isPaused, says, count });
+  if (baseline.isPaused !== isPaused || baseline.says !== says)
+    setBaseline({ isPaused, says, count });
+  return isPaused && baseline.says === says && baseline.count !== count;
+}
+
+/** How long a step back says what it undid, before what happened last is said again. */
+const STEP_BACK_NOTICE_MS = 2_500;
+
+/** Why that is so, else what happened last. Read aloud by the status region, not from here. */
+function StatusDetailLine({ headline }: { readonly headline: string }) {
+  const tab = useAppState((state) => state.tab);
+  const why = useRunSummary((summary) => summary.status.detail);
+  const lastEventText = useRunSummary((summary) => summary.caption);
+  const undid = useRunSummary((summary) => summary.undoCaption);
+  const count = useRunSummary((summary) => summary.count);
+  const hasStepped = useHasStepped();
+  const [expiredAtCount, setExpiredAtCount] = useState(-1);
+  useEffect(() => {
+    if (undid === '') return;
+    const timer = setTimeout(() => setExpiredAtCount(count), STEP_BACK_NOTICE_MS);
+    return () => {
+      clearTimeout(timer);
+      setExpiredAtCount(-1);
+    };
+  }, [undid, count]);
+  if (tab === 'lab') return null;
+  const showsStepBack = undid !== '' && expiredAtCount !== count;
+  const current = hasStepped ? lastEventText : why || lastEventText;
+  return (
+    <SecondLine
+      text={showsStepBack ? `Stepped back over: ${undid}` : current}
+      headline={headline}
+    />
+  );
+}

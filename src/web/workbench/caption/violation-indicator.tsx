@@ -1,0 +1,39 @@
+import { ShieldAlert } from 'lucide-react';
+import { useState } from 'react';
+import { formatCount } from '../../../text/format.ts';
+import { useRunSummary } from '../hooks/page.ts';
+import { lazyComponent } from '../kit/lazy-component.tsx';
+import styles from './violation-indicator.module.css';
+
+const ViolationsCard = lazyComponent(
+  async () => (await import('./violations-card.tsx')).ViolationsCard,
+);
+
+/** Rules of the protocol that this run has broken: nothing, while all hold. */
+export function ViolationIndicator() {
+  const { violations } = useRunSummary((summary) => summary.checker);
+  // Put away, a card stays away until another rule is broken.
+  const [dismissedCount, setDismissedCount] = useState(0);
+  if (violations.length === 0) return null;
+  const open = violations.length > dismissedCount;
+  const label = `${formatCount(violations.length, 'invariant')} violated`;
+  return (
+    <>
+      <button
+        type="button"
+        className={styles['badge']}
+        aria-expanded={open}
+        onClick={() => setDismissedCount(open ? violations.length : 0)}
+      >
+        <ShieldAlert aria-hidden="true" />
+        {label}
+      </button>
+      {open ? (
+        <ViolationsCard
+          violations={violations}
+          onClose={() => setDismissedCount(violations.length)}
+        />
+      ) : null}
+    </>
+  );
+}

@@ -1,0 +1,117 @@
+import { Link, X } from 'lucide-react';
+import type { EntityRef } from '../../../app/store/app-store.ts';
+import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
+import { ENGINE_VERSION } from '../../../sim/aurora/settings/engine-version.ts';
+import { PROTOCOL_MUTATIONS } from '../../../sim/aurora/settings/mutation-list.ts';
+import { formatList } from '../../../text/format.ts';
+import type { Evidence, Violation } from '../../../verify/invariants/invariant.ts';
+import { useCommand, usePage } from '../hooks/page.ts';
+import { Button, IconButton } from '../kit/button.tsx';
+import styles from './violation-indicator.module.css';
+
+interface ViolationsCardProps {
+  readonly violations: readonly Violation[];
+  onClose(): void;
+}
+
+/** The rules that did not hold, each with its moment and what shows it; and whose fault that is. */
+export function ViolationsCard({ violations, onClose }: ViolationsCardProps) {
+  return (
+    <section className={styles['card']} aria-label="Invariant violations" role="alert">
+      <IconButton className={styles['close']} label="Dismiss" icon={X} onClick={onClose} />
+      {violations.map((violation, index) => (
+        <ViolationDetails key={violation.invariant} violation={violation} isFirst={index === 0} />
+      ))}
+      <ViolationCause violations={violations} />
+    </section>
+  );
+}
+
+interface ViolationDetailsProps {
+  readonly violation: Violation;
+  /** The others often follow from it: they are folded. */
+  readonly isFirst: boolean;
+}
+
+function ViolationDetails({ violation, isFirst }: ViolationDetailsProps) {
+  const { player } = usePage();
+  const copyLink = useCommand('copy-link');
+  const { invariant, title, says, at, evidence } = violation;
+  return (
+    <details open={isFirst}>
+      <summary>
+        {invariant}: {title}
+      </summary>
+      <p>{says}</p>
+      <EvidenceList evidence={evidence} />
+      <div className={styles['actions']}>
+        <Button kind="primary" onClick={() => player.seek(at)}>
+          Go to {formatClockTime(at.timeUs)}
+        </Button>
+        <Button
+          icon={Link}
+          onClick={() => {
+            player.seek(at);
+            void copyLink.run();
+          }}
+        >
+          Copy link
+        </Button>
+      </div>
+    </details>
+  );
+}
+
+/** The records, pages, copies and instances that show it: pressing one selects it. */
+function EvidenceList({ evidence }: { readonly evidence: Evidence }) {
+  const { store } = usePage();
+  const { lsns = [], pages = [], segments = [], instances = [] } = evidence;
+  const entities: readonly (readonly [EntityRef['kind'], string, string])[] = [
+    ...lsns.map((lsn) => ['record', `${lsn}`, `LSN ${lsn}`] as const),
+    ...pages.map((page) => ['page', `${page}`, `page ${page}`] as const),
+    ...segments.map((id) => ['segment', id, `segment ${id}`] as const),
+    ...instances.map((id) => ['instance', id, id] as const),
+  ];
+  if (entities.length === 0) return null;
+  return (
+    <ul className={styles['evidence']} aria-label="Evidence">
+      {entities.slice(0, MAX_EVIDENCE_ITEMS).map(([kind, id, label]) => (
+        <li key={`${kind} ${id}`}>
+          <button type="button" onClick={() => store.getState().select({ kind, id })}>
+            {label}
+          </button>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+const MAX_EVIDENCE_ITEMS = 12;
+
+/** A rule that was broken on purpose is expected to be noticed; anything else is a bug of ours. */
+function ViolationCause({ violations }: { readonly violations: readonly Violation[] }) {
+  const { player } = usePage();
+  const { mutations, engine } = player.run().scenario.config;
+  const activeMutations = PROTOCOL_MUTATIONS.filter(({ id }) => mutations.includes(id));
+  const violated = new Set(violations.map(({ invariant }) => invariant));
+  if (activeMutations.length === 0)
+    return (
+      <p className={styles['cause']}>
+        {engine === ENGINE_VERSION
+          ? 'No protocol rule was deliberately broken in this run, so this is a bug in Redoscope. Please report it with the link.'
+          : 'This run uses an older engine version, including its bugs. You can replay it with the current engine in Scenario settings.'}
+      </p>
+    );
+  const isExpected = activeMutations.some(({ caughtBy }) =>
+    caughtBy.some((id) => violated.has(id)),
+  );
+  return (
+    <p className={styles['cause']}>
+      {isExpected
+        ? 'As expected, because this run deliberately breaks a protocol rule: '
+        : 'This run deliberately breaks a protocol rule: '}
+      {formatList(activeMutations.map(({ title }) => `“${title}”`))}.{' '}
+      {activeMutations.map(({ says }) => says).join(' ')}
+    </p>
+  );
+}

@@ -1,0 +1,83 @@
+import type { Command } from '../../../../app/commands/command.ts';
+import type { EntityRef } from '../../../../app/store/app-store.ts';
+import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
+import { nodeStatus } from '../../../../status/components/nodes.ts';
+import { zoneStatus } from '../../../../status/components/zones.ts';
+import { menuActionsFor } from '../../actions/actions.ts';
+import type { MenuAction } from '../../actions/power-action.ts';
+import { useAppState, usePage, useRunSummary } from '../../hooks/page.ts';
+
+/** The palette's name for a command. */
+export const commandEntryId = ({ id }: Pick<Command, 'id'>): string => `do ${id}`;
+
+/** Something that can be done to one thing, and the palette's name for it. */
+export interface PaletteAction {
+  readonly id: string;
+  readonly action: MenuAction;
+}
+
+/** What can be done to whatever is named in what was typed, or else is selected, and is no command already. */
+export function usePaletteActions(query: string): readonly PaletteAction[] {
+  const { commands } = usePage();
+  const view = useRunSummary((summary) => summary.view);
+  const selection = useAppState((state) => state.selection);
+  return view ? findPaletteActions(view, query, { selection, commands }) : [];
+}
+
+interface PaletteActionContext {
+  readonly selection: EntityRef | null;
+  readonly commands: readonly Command[];
+}
+
+export function findPaletteActions(
+  view: ClusterView,
+  query: string,
+  { selection, commands }: PaletteActionContext,
+): readonly PaletteAction[] {
+  const target = findEntityInQuery(view, query) ?? selection;
+  const titles = new Set(commands.map(({ title }) => title()));
+  const actions = (target ? [target] : defaultTargets(view, query)).flatMap((entity) =>
+    menuActionsFor(view, entity).map((action) => ({
+      id: `${entity.id} ${action.id}`.toLowerCase(),
+      action,
+    })),
+  );
+  return actions.filter(
+    ({ action: { effect, label } }, i) =>
+      'act' in effect &&
+      !titles.has(label) &&
+      actions.findIndex(({ action }) => action.label === label) === i,
+  );
+}
+
+/** Who types what to do and not to whom means any: one of each kind that has not been touched, if there is one. */
+function defaultTargets(view: ClusterView, query: string): readonly EntityRef[] {
+  if (query.trim() === '') return [];
+  const { hosts, instances, zones } = view;
+  const zone = zones.findLast((each) => zoneStatus(view, each).tone === 'well') ?? zones[0];
+  const host = hosts.findLast((each) => nodeStatus(each).tone === 'well');
+  const writer = instances.find(({ role }) => role === 'writer');
+  const replica = instances.find(({ role }) => role === 'replica');
+  return [
+    ...(zone ? [{ kind: 'zone', id: zone.az } as const] : []),
+    ...(host ? [{ kind: 'node', id: host.id } as const] : []),
+    ...[writer, replica].flatMap((each) =>
+      each ? [{ kind: 'instance', id: each.id } as const] : [],
+    ),
+    { kind: 'service', id: 'control' },
+    { kind: 'service', id: 'S3' },
+  ];
+}
+
+/** The machine that one of the words typed is the name of. */
+export function findEntityInQuery(
+  { hosts, instances }: ClusterView,
+  query: string,
+): EntityRef | null {
+  const words = query.toUpperCase().split(/\s+/);
+  const isNamed = ({ id }: { readonly id: string }): boolean => words.includes(id);
+  const host = hosts.find(isNamed);
+  if (host) return { kind: 'node', id: host.id };
+  const instance = instances.find(isNamed);
+  return instance ? { kind: 'instance', id: instance.id } : null;
+}

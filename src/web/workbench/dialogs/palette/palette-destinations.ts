@@ -1,0 +1,113 @@
+import { openPuzzle } from '../../../../app/story/puzzle-session.ts';
+import { openStoryList } from '../../../../app/story/story-list.ts';
+import { chapterNumberOf } from '../../../../lessons/chapters/chapter-number.ts';
+import { CHAPTERS } from '../../../../lessons/chapters/chapters.ts';
+import {
+  APPENDIX_TITLES,
+  chaptersWithPuzzles,
+  PUZZLES_CHAPTER,
+} from '../../../../lessons/contents.ts';
+import { GLOSSARY, type GlossaryEntry, isTermKey } from '../../../../lessons/glossary/glossary.ts';
+import { PUZZLES } from '../../../../lessons/puzzles/puzzles.ts';
+import { QUESTION_SUMMARIES } from '../../../../lessons/questions/question-text.ts';
+import type { Chapter } from '../../../../lessons/steps/step.ts';
+import type { PageServices } from '../../hooks/page.ts';
+import type { PaletteEntry } from './palette-entries.ts';
+import { CHAPTER_KEYWORDS, GLOSSARY_KEYWORDS, QUESTION_KEYWORDS } from './palette-keywords.ts';
+
+type DestinationContext = Pick<PageServices, 'questions' | 'player' | 'story' | 'store'>;
+
+/** Somewhere to go and read. */
+export interface PaletteDestination
+  extends Pick<PaletteEntry, 'id' | 'name' | 'category' | 'keywords' | 'description'> {
+  open(page: DestinationContext): void;
+}
+
+const chapterDestination = (chapter: Chapter): PaletteDestination => {
+  const { id, title, question, steps } = chapter;
+  return {
+    id: `chapter ${id}`,
+    name: title,
+    category: `chapter · ${chapterNumberOf(chapter)}`,
+    description: question,
+    keywords: [
+      `chapter ${chapterNumberOf(chapter)}`,
+      ...(CHAPTER_KEYWORDS[id] ?? []),
+      ...steps.map((step) => step.title),
+    ],
+    open: ({ story }) => void story.open({ chapter: id, step: steps[0].id }),
+  };
+};
+
+const PUZZLES_DESTINATION: PaletteDestination = {
+  id: `chapter ${PUZZLES_CHAPTER.id}`,
+  name: PUZZLES_CHAPTER.title,
+  category: `chapter · ${chapterNumberOf(PUZZLES_CHAPTER)}`,
+  description: PUZZLES_CHAPTER.question,
+  keywords: [`chapter ${chapterNumberOf(PUZZLES_CHAPTER)}`, 'exercises', 'challenges', 'quiz'],
+  open: ({ store, story }) => openStoryList(store, story, 'puzzles'),
+};
+
+/** The chapters of the story in order, the puzzles, and the lists to look things up in. */
+const STORY_DESTINATIONS: readonly PaletteDestination[] = [
+  ...chaptersWithPuzzles(CHAPTERS).map((each) =>
+    'steps' in each ? chapterDestination(each) : PUZZLES_DESTINATION,
+  ),
+  ...PUZZLES.map(
+    (puzzle, i): PaletteDestination => ({
+      id: `puzzle ${puzzle.id}`,
+      name: puzzle.title,
+      category: `puzzle · ${i + 1}`,
+      description: puzzle.goal,
+      keywords: [`puzzle ${i + 1}`],
+      open: (page) => {
+        openStoryList(page.store, page.story, 'puzzles');
+        openPuzzle(page, puzzle);
+      },
+    }),
+  ),
+  {
+    id: 'list glossary',
+    name: APPENDIX_TITLES.glossary,
+    category: 'story',
+    description: 'Definitions of the terms that Redoscope uses, with their sources.',
+    keywords: ['words', 'terms', 'acronyms', 'definitions'],
+    open: () => location.assign('./glossary.html'),
+  },
+];
+
+/** Each glossary term with its definition. Choosing one opens the run that shows it. */
+export const GLOSSARY_DESTINATIONS: readonly PaletteDestination[] = Object.keys(GLOSSARY)
+  .filter(isTermKey)
+  .map((key) => {
+    const { term, acronym, definition, demoLink }: GlossaryEntry = GLOSSARY[key];
+    return {
+      id: `word ${key}`,
+      name: acronym ? `${term} (${acronym})` : term,
+      category: 'term',
+      description: definition,
+      keywords: [term, ...(acronym ? [acronym] : []), ...(GLOSSARY_KEYWORDS[key] ?? [])],
+      open: () => location.assign(demoLink),
+    };
+  });
+
+/** The twelve questions, each as it begins. */
+export const QUESTION_DESTINATIONS: readonly PaletteDestination[] = QUESTION_SUMMARIES.map(
+  ({ name, question }, i) => ({
+    id: `question ${name}`,
+    name: question,
+    category: `question · ${i + 1}`,
+    keywords: [`question ${i + 1}`, ...(QUESTION_KEYWORDS[name] ?? [])],
+    open: ({ questions, story, store }) => {
+      story.close();
+      store.getState().setLanding(true);
+      void questions.open(name, true);
+    },
+  }),
+);
+
+/** The story, and what its words mean. */
+export const STORY_AND_GLOSSARY_DESTINATIONS: readonly PaletteDestination[] = [
+  ...STORY_DESTINATIONS,
+  ...GLOSSARY_DESTINATIONS,
+];

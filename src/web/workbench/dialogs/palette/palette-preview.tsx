@@ -1,0 +1,62 @@
+import { useCommandState } from 'cmdk';
+import { useEffect } from 'react';
+import type { Act } from '../../../../sim/aurora/intervention.ts';
+import { PreviewText } from '../../action-preview/preview-text.tsx';
+import { previewableAct } from '../../action-preview/previewable-act.ts';
+import { PREVIEW_ELEMENT_ID } from '../../action-preview/use-action-preview.ts';
+import { useAppState, usePage } from '../../hooks/page.ts';
+import styles from './palette.module.css';
+import { commandEntryId, type PaletteAction } from './palette-actions.ts';
+import type { PaletteEntry } from './palette-entries.ts';
+
+const REQUESTER_ID = 'palette item';
+
+interface PalettePreviewProps {
+  readonly entries: readonly PaletteEntry[];
+  readonly actions: readonly PaletteAction[];
+}
+
+/** The foot of the palette: what the highlighted line would do to the run, why that cannot be, or what it is about. */
+export function PalettePreview({ entries, actions }: PalettePreviewProps) {
+  const entryId = useCommandState(({ value }) => value);
+  const { actionPreview } = usePage();
+  const act = useHighlightedAct(entryId, actions);
+  const entry = entries.find((each) => each.id === entryId);
+  const hint = entry?.disabledReason ?? entry?.description;
+  const foreseen = useAppState((state) => state.preview);
+  const key = JSON.stringify(act);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: an act that says the same is the same.
+  useEffect(() => {
+    // The page outside of a dialog is not heard: what is found out is said in here.
+    if (act) actionPreview.request({ requesterId: REQUESTER_ID, act, shouldAnnounce: false });
+    else actionPreview.cancel(REQUESTER_ID);
+  }, [key, actionPreview]);
+  useEffect(() => () => actionPreview.cancel(REQUESTER_ID), [actionPreview]);
+  const result = foreseen?.controlId === REQUESTER_ID ? foreseen.result : null;
+  return (
+    <>
+      {act ? (
+        <div className={styles['footer']} id={PREVIEW_ELEMENT_ID}>
+          <PreviewText result={result} />
+        </div>
+      ) : hint ? (
+        <p className={styles['footer']}>{hint}</p>
+      ) : null}
+      <span role="status" aria-label="Predicted effect" className="visually-hidden">
+        {result?.done ? result.sentences.join(' ') : ''}
+      </span>
+    </>
+  );
+}
+
+/** What the highlighted line would do to the run; null where it does nothing. */
+function useHighlightedAct(entryId: string, actions: readonly PaletteAction[]): Act | null {
+  const { commands } = usePage();
+  const command = commands.find((each) => commandEntryId(each) === entryId);
+  if (command) {
+    const isFault = command.group === 'Fault' && command.enabled() === true;
+    return isFault ? (command.act?.() ?? null) : null;
+  }
+  const paletteAction = actions.find((each) => each.id === entryId);
+  return paletteAction ? previewableAct(paletteAction.action) : null;
+}

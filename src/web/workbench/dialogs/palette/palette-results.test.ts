@@ -1,0 +1,210 @@
+import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import { createPausedTestApp } from '../../../../app/app.testkit.ts';
+import { EMPTY_VERDICT } from '../../../../app/selectors/verdict.ts';
+import { findPaletteActions } from './palette-actions.ts';
+import { type PaletteEntry, rankEntries } from './palette-entries.ts';
+import { CHAPTER_KEYWORDS, COMMAND_KEYWORDS } from './palette-keywords.ts';
+import { allPaletteEntries } from './palette-results.ts';
+
+const { app } = await createPausedTestApp();
+
+beforeAll(() => {
+  vi.stubGlobal('document', { fullscreenElement: null, fullscreenEnabled: true });
+});
+afterAll(() => {
+  vi.unstubAllGlobals();
+});
+
+function offer(text: string): readonly PaletteEntry[] {
+  const view = app.player.view();
+  const actions = findPaletteActions(view, text, { selection: null, commands: app.commands });
+  const summary = { view, branches: [], checker: { ...EMPTY_VERDICT, invariantCount: 17 } };
+  return allPaletteEntries(app, { actions, summary, perform: () => {} });
+}
+
+/** What somebody gets who types and presses Enter. */
+const first = (typed: string): string | undefined => rankEntries(typed, offer(typed))[0]?.id;
+
+it.each([
+  ['where is my row', 'question row'],
+  ['find a row', 'page row'],
+  ['aws', 'do bill'],
+  ['quorum', 'chapter s05'],
+  ['Four of six', 'chapter s05'],
+  ['3 of 6', 'chapter s05'],
+  ['how many copies', 'question copies'],
+  ['question 3', 'question page'],
+  ['chapter 5', 'chapter s05'],
+  ['fail-over', 'chapter s12'],
+  ['fail over', 'w fail-over'],
+  ['failover time', 'chapter s12'],
+  ['what is aurora', 'chapter s01'],
+  ['split brain', 'chapter s18'],
+  ['consistency', 'chapter s08'],
+  ['repair', 'chapter s10'],
+  ['disk full', 'chapter s13'],
+  ['what is a page', 'word page'],
+  ['vdl', 'word VDL'],
+  ['VCL', 'word VCL'],
+  ['SCL', 'word SCL'],
+  ['LSN', 'word LSN'],
+  ['what does VDL mean?', 'word VDL'],
+  ['multi-AZ', 'question zone'],
+  ['multi az', 'question zone'],
+  ['Paxos', 'system raft-paxos'],
+  ['raft', 'system raft-paxos'],
+  ['Spanner', 'system spanner'],
+  ['aurora vs spanner', 'system spanner'],
+  ['Neon', 'system neon'],
+  ['dsql', 'system aurora-dsql'],
+  ['paper', 'paper guide'],
+  ['cache', 'word buffer cache'],
+  ['backup', 'word backup'],
+  ['puzzles', 'chapter s15'],
+  ['a lagging replica', 'puzzle late-replica'],
+  ['how does it work', 'do story'],
+  ['tutorial', 'do story'],
+  ['cluster', 'do view-cluster'],
+  ['storage nodes', 'do view-cluster'],
+  ['log', 'do view-log'],
+  ['space time', 'do view-spacetime'],
+  ['timeline', 'do view-spacetime'],
+  ['messages over time', 'do view-spacetime'],
+  ['fleet', 'do view-fleet'],
+  ['chart', 'do view-metrics'],
+  ['latency', 'do view-metrics'],
+  ['compare', 'do view-compare'],
+  ['mysql', 'do view-compare'],
+  ['lab', 'do view-lab'],
+  ['experiment', 'do view-lab'],
+  ['compare rules', 'page lab rules'],
+  ['2 of 3', 'page lab rules'],
+  ['probability', 'page lab quorum'],
+  ['durability', 'page lab quorum'],
+  ['break a rule', 'page lab broken'],
+  ['fuzz', 'page lab broken'],
+  ['cost', 'do bill'],
+  ['table', 'do as-table'],
+  ['rebuild a page', 'do page-from-log'],
+  ['coalesce', 'do page-from-log'],
+  ['simple', 'do simple'],
+  ['all tools', 'do simple'],
+  ['partition', 'do isolate'],
+  ['network failure', 'c isolate-zone'],
+  ['zone down', 'c crash-zone'],
+  ['outage', 'c crash-zone'],
+  ['slow disk', 'c4 slow'],
+  ['packet loss', 'c4 drop'],
+  ['promote', 'r1 promote'],
+  ['kill', 'do crash'],
+  ['node failure', 'do crash'],
+  ['insert', 'do write'],
+  ['traffic', 'do workload'],
+  ['pause', 'do play'],
+  ['speed', 'do faster'],
+  ['undo', 'do undo'],
+  ['zoom', 'do zoom-in'],
+  ['search', 'do filter'],
+  ['seed', 'do scenario'],
+  ['more replicas', 'do scenario'],
+  ['help', 'do help'],
+  ['shortcuts', 'do help'],
+  ['share', 'do share'],
+  ['export', 'do share'],
+  ['link', 'do copy-link'],
+  ['pdf', 'do print'],
+  ['presentation', 'do presenting'],
+  ['colour blind', 'do colours-okabe-ito'],
+  ['fullscreen', 'page full screen'],
+  ['dark mode', 'page theme dark'],
+  ['sql', 'page sql'],
+  ['reset', 'page anew'],
+  ['screenshot', 'page picture'],
+  ['csv', 'page data'],
+  ['import', 'page open'],
+  ['import csv', 'page open'],
+  ['sql file', 'page open'],
+  // What Aurora has and the model has not.
+  ['clone', 'do about'],
+  ['backtrack', 'do about'],
+  ['global database', 'do about'],
+  ['serverless', 'do about'],
+  ['save', 'page save'],
+  ['html', 'page web'],
+  ['video', 'page video'],
+  ['rules', 'page rules'],
+  ['gif', 'page video'],
+  ['mp4', 'page video'],
+  ['breakpoint', 'do pause-on-failure'],
+  ['reboot', 'do crash'],
+  ['deadlock', 'page deadlock'],
+  ['isolation level', 'page isolation'],
+  ['reproduce', 'do copy-link'],
+  ['long running transaction', 'page open transaction'],
+  ['one-way partition', 'w cut-control'],
+  // By the names that buttons and menus had.
+  ['legend', 'do legend'],
+  ['data table', 'do as-table'],
+  ['show the view as a table', 'do as-table'],
+  ['follow one write', 'do follow'],
+  ['kill mode', 'do crash'],
+  ['theme', 'page theme dark'],
+  ['keyboard help', 'do help'],
+  ['settings', 'do settings'],
+  ['scenario settings', 'do scenario'],
+  ['about', 'do about'],
+  ['history', 'do history'],
+  ['undo the last intervention', 'do undo'],
+  ['redo', 'do redo'],
+  ['switch back', 'do switch-back'],
+  ['copy link', 'do copy-link'],
+  ['print this moment', 'do print'],
+  ['open a scenario file', 'page open'],
+  ['save this run as a file', 'page save'],
+  ['console', 'do panel-sql'],
+  ['inspector', 'do panel-inspect'],
+  ['show inspector and events', 'do panel-inspect'],
+  ['show story and console', 'do panel'],
+  ['show all protection groups', 'groups all'],
+  ['protection group of the newest write', 'groups newest'],
+  ['repeat', 'do loop'],
+  ['guided pace', 'do guided-pace'],
+  ['timeline in beats', 'do beats-scale'],
+  ['pause on a lost write quorum', 'do pause-on-quorum-lost'],
+  ['zoom in', 'do zoom-in'],
+  ['steady', 'do workload'],
+  // What the picture leaves out while all is well.
+  ['control plane', 'see service control'],
+  ['object store', 'see service S3'],
+  ['copy on b1', 'see segment 0/c'],
+])('“%s” finds %s first', (typed, item) => {
+  expect(first(typed)).toBe(item);
+});
+
+it.each([
+  ['Table 1', ['SIGMOD 2017 §3.2']],
+  ['Figure 4', ['SIGMOD 2017 §3.3', 'SIGMOD 2018 §2.4']],
+  ['fig. 4 2018', ['SIGMOD 2018 §2.4']],
+])('“%s” finds only the sections that have it', (typed, sections) => {
+  expect([...new Set(rankEntries(typed, offer(typed)).map(({ category }) => category))]).toEqual(
+    sections,
+  );
+});
+
+it.each(['cockroach', 'kafka', 'mongo atlas', 'table 99'])('“%s” finds nothing', (typed) => {
+  expect(rankEntries(typed, offer(typed))).toEqual([]);
+});
+
+it.each(['clone', 'czone', 'rplc', 'kz', 'giv', 'isol', 'corru'])(
+  '“%s” does nothing to the run',
+  (typed) => {
+    expect(rankEntries(typed, offer(typed))[0]?.changesRun).toBeFalsy();
+  },
+);
+
+it('has other words only for what there is, and each thing once', () => {
+  const items = offer('anything').map(({ id }) => id);
+  expect(new Set(items).size).toBe(items.length);
+  const named = [...Object.keys(COMMAND_KEYWORDS), ...Object.keys(CHAPTER_KEYWORDS)];
+  expect(named.filter((id) => !items.some((item) => item.endsWith(` ${id}`)))).toEqual([]);
+});

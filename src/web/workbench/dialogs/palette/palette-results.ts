@@ -1,0 +1,256 @@
+import { openScenario } from '../../../../app/browser/open-scenario.ts';
+import {
+  parseLsn,
+  parseTimeUs,
+  parseTxnOrPageRef,
+} from '../../../../app/clock/parse-destination.ts';
+import type { CheckerVerdict } from '../../../../app/selectors/verdict.ts';
+import type { EntityRef, EventListRow, PlayerSummary } from '../../../../app/store/app-store.ts';
+import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
+import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
+import { formatCount } from '../../../../text/format.ts';
+import type { MenuAction } from '../../actions/power-action.ts';
+import { type PageServices, usePage, useRunSummary } from '../../hooks/page.ts';
+import { useRunMenuAction } from '../../hooks/use-run-action.ts';
+import type { PaletteAction } from './palette-actions.ts';
+import { commandEntries, searchKeywordsFor } from './palette-commands.ts';
+import {
+  GLOSSARY_DESTINATIONS,
+  type PaletteDestination,
+  QUESTION_DESTINATIONS,
+  STORY_AND_GLOSSARY_DESTINATIONS,
+} from './palette-destinations.ts';
+import { type PaletteEntry, rankEntries } from './palette-entries.ts';
+import { pageCommandEntries } from './palette-page.ts';
+import { PAPER_GUIDE_ENTRIES } from './palette-papers.ts';
+
+type PaletteContext = Pick<
+  PageServices,
+  'questions' | 'commands' | 'player' | 'sqlRunner' | 'store' | 'story'
+>;
+
+/** A moment, record, transaction or page that was typed: there whatever else is found. */
+function useJumpEntries(query: string): readonly PaletteEntry[] {
+  const { player, store } = usePage();
+  const allocated = useRunSummary((summary) => summary.view?.volume.allocated ?? 0);
+  const timeUs = parseTimeUs(query);
+  const lsn = parseLsn(query);
+  const entries: PaletteEntry[] = [];
+  if (timeUs !== null) {
+    entries.push({
+      id: `moment ${timeUs}`,
+      name: `Go to ${formatClockTime(timeUs)}`,
+      category: 'time',
+      onSelect: () => player.seek({ timeUs, n: Number.MAX_SAFE_INTEGER }),
+    });
+  }
+  const inspectEntry = (selection: EntityRef): PaletteEntry => ({
+    id: `${selection.kind} ${selection.id}`,
+    name: `Inspect ${selection.kind} ${selection.id}`,
+    category: selection.kind,
+    needsWorkbench: true,
+    onSelect: () => store.getState().select(selection),
+  });
+  if (lsn !== null && lsn <= allocated)
+    entries.push(inspectEntry({ kind: 'record', id: String(lsn) }));
+  const numbered = parseTxnOrPageRef(query);
+  if (numbered !== null) entries.push(inspectEntry(numbered));
+  return entries;
+}
+
+/** What has no control on the page, in the order in which it is wanted: there before anything is typed. */
+const DEFAULT_ENTRY_IDS = [
+  ...['do legend', 'do as-table', 'do follow', 'page rules', 'do help'],
+  ...['do settings', 'page full screen', 'do print', 'page theme dark', 'page theme light'],
+  ...['page open', 'page save', 'do about'],
+];
+
+/** What answers what was typed; `actions` is what can be done to what is selected, or was typed. */
+export function useSearchResults(
+  query: string,
+  actions: readonly PaletteAction[],
+): readonly PaletteEntry[] {
+  const page = usePage();
+  const perform = useRunMenuAction();
+  const summary = useRunSummary((each) => each);
+  const jumpEntries = useJumpEntries(query);
+  const entries = allPaletteEntries(page, { actions, perform, summary });
+  return query.trim() === ''
+    ? DEFAULT_ENTRY_IDS.flatMap((item) => entries.find((entry) => entry.id === item) ?? [])
+    : [
+        ...jumpEntries,
+        ...rankEntries(query, [...entries, ...eventEntries(page, summary.eventRows, query)]),
+      ];
+}
+
+interface EntrySources {
+  readonly actions: readonly PaletteAction[];
+  readonly summary: Pick<PlayerSummary, 'view' | 'branches' | 'checker'>;
+  perform(action: MenuAction): void;
+}
+
+/** Everything that can be found. */
+export function allPaletteEntries(
+  page: PaletteContext,
+  { actions, perform, summary }: EntrySources,
+): readonly PaletteEntry[] {
+  const { commands, player, store } = page;
+  const { view, branches, checker } = summary;
+  // Two commands may come to the same while nothing is selected.
+  const commandItems = [...commandEntries(commands), ...pageCommandEntries(page)];
+  return [
+    ...destinationEntries(page, QUESTION_DESTINATIONS),
+    ...commandItems.filter(
+      ({ name }, i) => commandItems.findIndex((entry) => entry.name === name) === i,
+    ),
+    ...invariantEntries(page, checker),
+    ...(view && view.groups.length > 1 ? groupFocusEntries(page) : []),
+    ...(view ? entityEntries(view) : []).map(({ selection, ...thing }) => ({
+      ...thing,
+      id: `see ${selection.kind} ${selection.id}`,
+      needsWorkbench: true,
+      onSelect: () => store.getState().select(selection),
+    })),
+    ...actions.map(({ id, action }) => ({
+      id,
+      name: action.label,
+      category: 'command',
+      keywords: searchKeywordsFor(action.id),
+      disabledReason: action.disabledReason,
+      changesRun: true,
+      onSelect: () => perform(action),
+    })),
+    ...destinationEntries(page, STORY_AND_GLOSSARY_DESTINATIONS),
+    ...PAPER_GUIDE_ENTRIES,
+    ...player.scenarios().map(({ id, title, says: description }) => ({
+      id: `scenario ${id}`,
+      name: title,
+      category: 'scenario',
+      description,
+      onSelect: () => player.keepPlayingAcross(() => openScenario(player, store, id)),
+    })),
+    // Runs that were left when their past was changed.
+    ...branches.map(({ id, title, leftAt }) => ({
+      id: `branch ${id}`,
+      name: `${title}, left at ${formatClockTime(leftAt.timeUs)}`,
+      category: 'branch',
+      onSelect: () => player.switchToBranch(id),
+    })),
+  ];
+}
+
+interface EntityEntry extends Pick<PaletteEntry, 'name' | 'category' | 'keywords'> {
+  readonly selection: EntityRef;
+}
+
+function entityEntries(view: ClusterView): readonly EntityEntry[] {
+  const entryFor = (kind: EntityRef['kind'], id: string, category: string): EntityEntry => ({
+    name: id,
+    category,
+    keywords: [category, `${id}, ${category}`],
+    selection: { kind, id },
+  });
+  return [
+    ...view.instances.map(({ id, role }) => entryFor('instance', id, role)),
+    ...view.hosts.map(({ id, az }) => entryFor('node', id, `storage node · AZ ${az}`)),
+    ...view.zones.map(({ az }) => ({
+      ...entryFor('zone', az, 'Availability Zone'),
+      name: `Availability Zone ${az}`,
+      keywords: [`zone ${az}`, `AZ ${az}`],
+    })),
+    ...view.groups.map(({ id }) => ({
+      ...entryFor('group', String(id), 'protection group'),
+      name: `PG ${id}`,
+      keywords: [`protection group ${id}`, `group ${id}`, `PG ${id}, protection group`],
+    })),
+    // The picture has these only while they have something to tell.
+    { ...entryFor('service', 'control', 'service'), name: 'Control plane' },
+    ...(view.store ? [entryFor('service', 'S3', 'object store')] : []),
+    ...(view.restored
+      ? [{ ...entryFor('service', 'restored', 'service'), name: 'Restored volume' }]
+      : []),
+    ...view.groups.flatMap(({ segments }) =>
+      segments.map(({ id, host, group, slot }) => ({
+        ...entryFor('segment', id, 'segment'),
+        name: `Segment of PG ${group} on ${host}`,
+        keywords: [`copy on ${host}`, `PG ${group} slot ${slot}`],
+      })),
+    ),
+  ];
+}
+
+/** How well the rules of the protocol hold in this run. */
+function invariantEntries(
+  page: PaletteContext,
+  { invariantCount, violations }: CheckerVerdict,
+): readonly PaletteEntry[] {
+  const [first] = violations;
+  if (invariantCount === 0) return [];
+  return [
+    {
+      id: 'page rules',
+      name: first
+        ? formatCount(violations.length, 'invariant violation')
+        : `All ${invariantCount} invariants hold`,
+      category: 'checker',
+      keywords: ['rules', 'invariants', 'checker', 'is it correct'],
+      onSelect: () => {
+        if (first) page.player.seek(first.at);
+        else GLOSSARY_DESTINATIONS.find(({ id }) => id === 'word invariant')?.open(page);
+      },
+    },
+  ];
+}
+
+/** Which groups the picture is about. */
+const groupFocusEntries = ({ store }: PaletteContext): readonly PaletteEntry[] => [
+  {
+    id: 'groups all',
+    name: 'Show all protection groups',
+    category: 'command',
+    needsWorkbench: true,
+    onSelect: () => store.getState().setFocusGroup('all'),
+  },
+  {
+    id: 'groups newest',
+    name: 'Show the protection group of the latest write',
+    category: 'command',
+    needsWorkbench: true,
+    onSelect: () => store.getState().setFocusGroup(null),
+  },
+];
+
+const MAX_EVENT_RESULTS = 3;
+/** What happened counts less than what there is. */
+const EVENT_WEIGHT = 0.7;
+
+/** The newest of the events at hand that the words are in. */
+function eventEntries(
+  { player }: PaletteContext,
+  events: readonly EventListRow[],
+  query: string,
+): readonly PaletteEntry[] {
+  const words = query.toLowerCase().split(/\s+/);
+  return events
+    .filter(({ sentence }) => words.every((word) => sentence.toLowerCase().includes(word)))
+    .slice(-MAX_EVENT_RESULTS)
+    .toReversed()
+    .map(({ key, sentence, position }) => ({
+      id: `event ${key}`,
+      name: sentence,
+      category: `${formatClockTime(position.timeUs)} · event`,
+      weight: EVENT_WEIGHT,
+      onSelect: () => player.seek(position),
+    }));
+}
+
+const destinationEntries = (
+  page: PaletteContext,
+  destinations: readonly PaletteDestination[],
+): readonly PaletteEntry[] =>
+  destinations.map(({ open, ...destination }) => ({
+    ...destination,
+    onSelect: () => {
+      open(page);
+    },
+  }));

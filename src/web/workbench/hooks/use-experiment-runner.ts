@@ -1,0 +1,43 @@
+import { useSyncExternalStore } from 'react';
+import type { Experiment } from '../../../analysis/experiments/experiment.ts';
+import {
+  ExperimentRunner,
+  type ExperimentState,
+} from '../../../analysis/experiments/experiment-runner.ts';
+import { browserWorkerThreads } from '../../../app/experiments/threads.ts';
+import type { RunPlayer } from '../../../app/run/run-player.ts';
+import { usePage } from './page.ts';
+
+/** Picture and table show the same study, and it outlives either. */
+const runnersByPlayer = new WeakMap<RunPlayer, Map<string, unknown>>();
+
+/** The page's study of an experiment. `onCreate` is called with each new one. */
+export function useExperimentRunner<S, B, R>(
+  experiment: Experiment<S, B, R>,
+  onCreate?: (runner: ExperimentRunner<S, B, R>) => void,
+): readonly [state: ExperimentState<S, R>, runner: ExperimentRunner<S, B, R>] {
+  const { player } = usePage();
+  const runners = runnersByPlayer.get(player) ?? new Map<string, unknown>();
+  runnersByPlayer.set(player, runners);
+  let runner = runners.get(experiment.id) as ExperimentRunner<S, B, R> | undefined;
+  if (runner === undefined) {
+    runner = new ExperimentRunner(experiment, browserWorkerThreads());
+    runners.set(experiment.id, runner);
+    onCreate?.(runner);
+  }
+  return [useSyncExternalStore(runner.subscribe, runner.state), runner];
+}
+
+/** Calls back each time that a study has come to its end, or was stopped. */
+export function onExperimentEnd<S, B, R>(
+  runner: ExperimentRunner<S, B, R>,
+  callback: (state: ExperimentState<S, R>) => void,
+): void {
+  let wasRunning = false;
+  runner.subscribe(() => {
+    const state = runner.state();
+    const hasEnded = wasRunning && !state.isRunning;
+    wasRunning = state.isRunning;
+    if (hasEnded) callback(state);
+  });
+}

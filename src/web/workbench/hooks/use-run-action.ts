@@ -1,0 +1,43 @@
+import { useCallback } from 'react';
+import { performActWithToast } from '../../../app/commands/acts.ts';
+import {
+  milestonePosition,
+  type WriteMilestone,
+} from '../../../app/selectors/milestone-position.ts';
+import type { Act } from '../../../sim/aurora/intervention.ts';
+import type { MenuAction } from '../actions/power-action.ts';
+import { type PageServices, usePage } from './page.ts';
+
+/** Applies an act to the run and says so, with a way back. */
+export function useApplyAct(): (act: Act) => void {
+  const { player, store } = usePage();
+  return useCallback((act) => performActWithToast(player, store, act), [player, store]);
+}
+
+/** Carries out what an action says, or says why it cannot be done. */
+export function useRunMenuAction(): (action: MenuAction) => void {
+  const page = usePage();
+  return useCallback(
+    ({ effect, disabledReason }) => {
+      const { select, setFocusGroup, followTxn, toast } = page.store.getState();
+      if (disabledReason) toast(disabledReason, { tone: 'problem' });
+      else if ('select' in effect) select(effect.select);
+      else if ('focusGroup' in effect) setFocusGroup(effect.focusGroup);
+      else if ('follow' in effect) followTxn(effect.follow);
+      else if ('goTo' in effect) seekToMilestone(page, effect.goTo);
+      else if (effect.act) performActWithToast(page.player, page.store, effect.act);
+    },
+    [page],
+  );
+}
+
+function seekToMilestone({ player, store }: PageServices, milestone: WriteMilestone): void {
+  const at = milestonePosition(player, milestone);
+  if (at) player.seek(at);
+  else
+    store
+      .getState()
+      .toast('That event happened before this run started, or has not happened yet.', {
+        tone: 'problem',
+      });
+}

@@ -1,0 +1,24 @@
+import { useEffect, useRef } from 'react';
+import { usePage } from './page.ts';
+import type { SceneSnapshotFn } from './view-export.ts';
+
+const alwaysReady = (): boolean => true;
+
+/** Offers a view's picture for export and print as long as the view is on screen. */
+export function useViewExport(
+  snapshot: SceneSnapshotFn,
+  isReady: () => boolean = alwaysReady,
+): void {
+  const { viewExports, store } = usePage();
+  const latest = useRef({ snapshot, isReady });
+  latest.current = { snapshot, isReady };
+  useEffect(
+    () =>
+      viewExports.register({
+        view: store.getState().tab,
+        snapshot: (options) => latest.current.snapshot(options),
+        isReady: () => latest.current.isReady(),
+      }),
+    [viewExports, store],
+  );
+}

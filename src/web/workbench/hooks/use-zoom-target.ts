@@ -1,0 +1,25 @@
+import { useEffect, useRef } from 'react';
+import type { Zoomable } from '../../../app/store/ui-state.ts';
+import { usePage } from './page.ts';
+
+/** Offers the picture in sight to the commands that look closer. */
+export function useRegisterZoomTarget(picture: Zoomable): void {
+  const { store } = usePage();
+  const latest = useRef(picture);
+  latest.current = picture;
+  const canReveal = picture.zoomTo !== undefined;
+  useEffect(() => {
+    const target: Zoomable = {
+      zoomIn: () => latest.current.zoomIn(),
+      zoomOut: () => latest.current.zoomOut(),
+      fit: () => latest.current.fit(),
+      ...(canReveal ? { zoomTo: (selection) => latest.current.zoomTo?.(selection) ?? false } : {}),
+    };
+    const { setZoomable } = store.getState();
+    setZoomable(target);
+    return () => {
+      // The next view may have offered itself already.
+      if (store.getState().zoomable === target) setZoomable(null);
+    };
+  }, [store, canReveal]);
+}

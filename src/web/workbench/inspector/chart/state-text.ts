@@ -1,0 +1,77 @@
+import { stateLabel } from '../../../../graphics/scene/chart/state-label.ts';
+import { actorDisplayName } from '../../../../sim/aurora/narration/actor-name.ts';
+import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
+import type { EventSender } from '../../../../sim/aurora/view/chart-senders.ts';
+import {
+  type ChartState,
+  type ChartView,
+  flattenChartStates,
+} from '../../../../sim/aurora/view/view-chart.ts';
+import { formatCount } from '../../../../text/format.ts';
+import { messageDisplayName } from '../../../../text/message-names.ts';
+import type { LastActorEvent } from './last-event.ts';
+
+/** Who sends events to an actor, as a heading; told in this order. */
+export const SENDER_LABELS: Readonly<Record<EventSender, string>> = {
+  person: 'The user',
+  clock: 'Its own timers',
+  self: 'Itself',
+  segment: 'Segments',
+  instance: 'Instances',
+  node: 'Its storage node',
+  client: 'Clients',
+  control: 'The control plane',
+  application: 'The application',
+  store: 'The object store',
+  restored: 'The restored volume',
+};
+
+const stateName = (path: string): string => stateLabel(path.slice(path.lastIndexOf('.') + 1));
+
+/** Where it stands as paths from the outermost state inwards: one for each region. */
+export function activeStatePaths({ active }: ChartView): readonly (readonly string[])[] {
+  const innermost = active.filter((path) => !active.some((other) => other.startsWith(`${path}.`)));
+  return innermost.map((path) => path.split('.').map(stateLabel));
+}
+
+/** One state, whether it is lit, and where each event leads from there. */
+export function describeState({ chart, active }: ChartView, path: string): string {
+  const state = flattenChartStates(chart).find((each) => each.path === path);
+  if (!state) return '';
+  const suffix = active.includes(path) ? ' (current state)' : '';
+  return `${stateLabel(state.name)}${suffix}: ${describeTransitions(state)}.`;
+}
+
+function describeTransitions({ transitions: moves, states }: ChartState): string {
+  const transitions = moves.flatMap(({ event, to, guarded }) =>
+    to === null
+      ? []
+      : [`${messageDisplayName(event)} ${guarded ? 'may lead' : 'leads'} to ${stateName(to)}`],
+  );
+  const internalCount = new Set(moves.filter(({ to }) => to === null).map(({ event }) => event))
+    .size;
+  return [
+    ...transitions,
+    ...(internalCount > 0
+      ? [`${formatCount(internalCount, 'event')} handled without a state change`]
+      : []),
+    ...(states.length > 0 ? [formatCount(states.length, 'substate')] : []),
+    ...(moves.length === 0 && states.length === 0 ? ['accepts no events'] : []),
+  ].join('; ');
+}
+
+/** What came last, from whom, and whether it moved anything. */
+export function describeLastEvent(
+  { simEvent, transition }: LastActorEvent,
+  writer: string,
+): string {
+  const { envelope, timeUs } = simEvent;
+  const sender =
+    envelope.timer !== null || envelope.from === envelope.to
+      ? ''
+      : ` from ${envelope.from === 'outside' ? 'the user' : actorDisplayName(envelope.from, writer)}`;
+  const change = transition
+    ? `${stateName(transition.from)} → ${stateName(transition.to)}`
+    : 'no state change';
+  return `${messageDisplayName(envelope.type)}${sender} at ${formatClockTime(timeUs)}: ${change}`;
+}

@@ -1,0 +1,42 @@
+import type { GroupPages } from '../../../../analysis/history/fleet/page-owners.ts';
+import type { EntityRef } from '../../../../app/store/app-store.ts';
+import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
+import { clientDetails, pageDetails, recordDetails, transactionDetails } from './data-details.ts';
+import type { EntityDetails } from './fact.ts';
+import { instanceDetails, storageNodeDetails } from './node-details.ts';
+import { serviceDetails } from './service-details.ts';
+import { groupDetails, segmentDetails, zoneDetails } from './storage-details.ts';
+
+/**
+ * Facts of what is selected; null when it is not there at this moment. Of a group they say whose its pages
+ * are when that is told.
+ */
+export function entityDetails(
+  view: ClusterView,
+  selection: EntityRef,
+  pages: (group: number) => GroupPages | null = () => null,
+): EntityDetails | null {
+  const { kind, id } = selection;
+  switch (kind) {
+    case 'node':
+      return storageNodeDetails(view, id);
+    case 'instance':
+      return instanceDetails(view, id);
+    case 'segment':
+      return segmentDetails(view, id);
+    case 'group':
+      return groupDetails(view, Number(id), pages);
+    case 'zone':
+      return zoneDetails(view, id);
+    case 'client':
+      return clientDetails(view, id);
+    case 'service':
+      return serviceDetails(view, id);
+    case 'record':
+      return recordDetails(view, Number(id));
+    case 'transaction':
+      return transactionDetails(view, Number(id));
+    case 'page':
+      return pageDetails(view, Number(id));
+  }
+}

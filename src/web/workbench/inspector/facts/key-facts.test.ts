@@ -1,0 +1,69 @@
+import { expect, it } from 'vitest';
+import type { EntityRef } from '../../../../app/store/app-store.ts';
+import { allStatesView } from '../../../../graphics/scene/states.testkit.ts';
+import { menuActionsFor } from '../../actions/actions.ts';
+import { entityKeyFacts } from './key-facts.ts';
+import { volumeSummaryFacts } from './volume-facts.ts';
+
+const view = allStatesView();
+const THINGS: readonly (readonly [kind: EntityRef['kind'], id: string])[] = [
+  ['node', 'B2'],
+  ['segment', '0/f'],
+  ['instance', 'W'],
+  ['instance', 'R1'],
+  ['group', '1'],
+  ['zone', 'C'],
+  ['client', 'app1'],
+  ['service', 'control'],
+  ['page', '7'],
+  ['record', '1041'],
+];
+
+it.each(THINGS)('of a %s (%s) a few facts come first', (kind, id) => {
+  const facts = entityKeyFacts(view, { kind, id });
+  expect(facts.length).toBeGreaterThan(0);
+  expect(facts.length).toBeLessThanOrEqual(4);
+  expect(new Set(facts.map(({ label }) => label)).size).toBe(facts.length);
+  for (const { value } of facts) expect(value).not.toMatch(/^$|NaN|undefined/);
+});
+
+it('clients that wait for long are told before a replica that lags', () => {
+  const labels = (sinceUs: number): string | undefined => {
+    const clients = view.clients.map((each) => ({
+      ...each,
+      waitingSinceUs: view.timeUs - sinceUs,
+    }));
+    return volumeSummaryFacts({ ...view, clients })[4]?.label;
+  };
+  expect([labels(900), labels(7_000_000)]).toEqual(['Max replica lag', 'Max client wait']);
+});
+
+it('what is safe is unknown while somebody opens the volume, until the copies have told', () => {
+  const safe = (vdl: number | null): readonly (string | undefined)[] => {
+    const recovery = {
+      ...({ phase: 'polling', sinceUs: 0, epoch: 2, groups: [], hangs: false } as const),
+      ...{ vcl: vdl, vdl, range: null },
+    };
+    const instances = view.instances.map((each) =>
+      each.id === 'R1' ? { ...each, state: 'recovering' as const, recovery } : each,
+    );
+    const facts = volumeSummaryFacts({ ...view, instances });
+    return ['Durable LSN (VDL)', 'Latest LSN'].map(
+      (label) => facts.find((fact) => fact.label === label)?.value,
+    );
+  };
+  expect([safe(null), safe(1_041)]).toEqual([
+    ['–', '–'],
+    ['1041', '1041'],
+  ]);
+});
+
+it.each([
+  ['node', 'A2', ['Kill A2', 'Restore speed of A2', 'Partition A2 from the network']],
+  ['instance', 'R1', ['Kill R1', 'Promote R1 to writer', 'Partition R1 from the network']],
+  ['segment', '0/a', ['Kill A1', 'Replace this segment of PG 0', 'Corrupt page 7 of PG 0 on A1']],
+] as const)('what is wanted most of a %s comes first', (kind, id, wanted) => {
+  const labels = menuActionsFor(view, { kind, id }).map(({ label }) => label);
+  expect(labels.slice(0, 3)).toEqual(wanted);
+  expect(new Set(labels).size).toBe(labels.length);
+});

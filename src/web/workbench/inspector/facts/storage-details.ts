@@ -1,0 +1,279 @@
+import type { GroupPages } from '../../../../analysis/history/fleet/page-owners.ts';
+import type { ClusterView, GroupView, SegmentView } from '../../../../sim/aurora/view/view.ts';
+import type { QuorumSlotView } from '../../../../sim/aurora/volume/control-views.ts';
+import { groupStatusText } from '../../../../status/components/groups.ts';
+import { findHostView, isDownOrDestroyed } from '../../../../status/components/nodes.ts';
+import {
+  nodeStatusWithSegments,
+  type SegmentStatus,
+  segmentStatus,
+} from '../../../../status/components/segments.ts';
+import { findZoneView, hostsInZone, zoneStatus } from '../../../../status/components/zones.ts';
+import { formatCount, formatNumber } from '../../../../text/format.ts';
+import { findSegment, findSegments, segmentStatusText } from '../../actions/segments.ts';
+import { formatLsn } from '../../kit/format.ts';
+import type { EntityDetails, FactTable, InspectorFact } from './fact.ts';
+
+export function groupDetails(
+  view: ClusterView,
+  id: number,
+  pagesOf: (group: number) => GroupPages | null,
+): EntityDetails | null {
+  const group = view.groups[id];
+  if (!group) return null;
+  const pages = pagesOf(id);
+  return {
+    kind: 'Protection group',
+    name: `PG ${id}`,
+    location: `pages ${group.firstPage}–${group.lastPage}`,
+    description: `${group.healthy} of ${group.copies} segments up: ${groupStatusText(view, group)}.`,
+    statePath: null,
+    facts: [
+      { label: 'Complete LSN (PGCL)', term: 'PGCL', value: formatLsn(group.pgcl) },
+      { label: 'Latest LSN', term: 'LSN', value: formatLsn(group.tail) },
+      { label: 'Write quorum', term: 'write quorum', value: group.writeText },
+      { label: 'Read quorum (for recovery)', term: 'read quorum', value: group.readText },
+      { label: 'Writes', value: group.writesOk ? 'possible' : 'blocked: no write quorum' },
+      {
+        label: 'Crash recovery',
+        term: 'recovery',
+        value: group.readsOk ? 'possible' : 'blocked: no read quorum',
+      },
+      {
+        label: 'Membership epoch',
+        term: 'membership epoch',
+        value: formatNumber(group.membershipEpoch),
+      },
+      ...group.places.flatMap(replacementFact),
+      { label: 'Pages', value: `${group.firstPage}–${group.lastPage} (representing 10 GB)` },
+    ],
+    tables: [segmentsTable(view, group), ...(pages ? [ownersTable(pages)] : [])],
+  };
+}
+
+const segmentsTable = (view: ClusterView, group: GroupView) => ({
+  caption: 'Segments',
+  columns: ['Member', 'Node', 'SCL', 'State'],
+  rows: group.segments.map((segment) => [
+    segment.member,
+    segment.host,
+    formatLsn(segment.scl),
+    segmentStatusText(view, segment),
+  ]),
+});
+
+/** Whose the pages are: one row a table, then the engine's own, then what is free. */
+const ownersTable = (group: GroupPages): FactTable => ({
+  caption: 'Pages by owner (storage nodes do not track ownership)',
+  columns: ['Owner', 'Contents', 'Count', 'Pages'],
+  rows: [
+    ...group.databases.flatMap(({ database, tables }) =>
+      tables.map(({ table, pages }) => [database, `table ${table}`, ...pageCountAndRanges(pages)]),
+    ),
+    ...SYSTEM_PAGE_KINDS.flatMap(([kind, label]) =>
+      group[kind].length > 0 ? [['system', label, ...pageCountAndRanges(group[kind])]] : [],
+    ),
+    ['none', 'free', ...pageCountAndRanges(group.free)],
+  ],
+});
+
+const SYSTEM_PAGE_KINDS = [
+  ['catalogue', 'catalog'],
+  ['undo', 'undo log'],
+  ['map', 'free page map'],
+] as const;
+
+const pageCountAndRanges = (pages: readonly number[]): readonly string[] => [
+  formatNumber(pages.length),
+  formatPageRanges(pages),
+];
+
+/** Ascending numbers as stretches: "5–7, 9". */
+function formatPageRanges(pages: readonly number[]): string {
+  const ranges: { readonly from: number; to: number }[] = [];
+  for (const page of pages) {
+    const last = ranges.at(-1);
+    if (last?.to === page - 1) last.to = page;
+    else ranges.push({ from: page, to: page });
+  }
+  const parts = ranges.map(({ from, to }) => (from === to ? `${from}` : `${from}–${to}`));
+  return parts.join(', ') || 'none';
+}
+
+/** Who takes over a place, and how far it has come. */
+const replacementFact = ({ member, replacement }: QuorumSlotView): readonly InspectorFact[] =>
+  replacement
+    ? [
+        {
+          label: `Replacing segment ${member} with ${replacement.member}`,
+          term: 'hydration',
+          value: replacement.hydrated
+            ? `fully copied to ${replacement.host}`
+            : `${replacement.percent}% copied to ${replacement.host}`,
+        },
+      ]
+    : [];
+
+const STORAGE_STEP_LABELS = [
+  'Receive redo records',
+  'Persist and acknowledge',
+  'Sort records and find gaps',
+  'Gossip with peers',
+  'Coalesce records into pages',
+  'Back up to S3',
+  'Garbage collect old versions',
+  'Validate page checksums',
+];
+
+export function segmentDetails(view: ClusterView, id: string): EntityDetails | null {
+  const segment = findSegment(view, id);
+  if (!segment) return null;
+  return {
+    kind: 'Segment',
+    name: `PG ${segment.group} on ${segment.host}`,
+    location: `AZ ${segment.az}`,
+    status: segmentStatus(view, segment),
+    description: describeSegment(view, segment),
+    statePath: segment.chart,
+    facts: [
+      { label: 'Segment complete LSN (SCL)', term: 'SCL', value: formatLsn(segment.scl) },
+      { label: 'Slot in protection group', value: segment.slot },
+      { label: 'Highest LSN stored', value: formatLsn(segment.highest) },
+      { label: 'Gaps in log', term: 'gap', value: gapsText(segment) },
+      {
+        label: 'SCL acked to the writer',
+        term: 'acknowledgement',
+        value: formatLsn(segment.ackedScl),
+      },
+      { label: 'Redo records in log', value: formatNumber(segment.hotRecords) },
+      { label: 'Garbage collected to LSN', value: formatLsn(segment.floor) },
+      { label: 'Min read point (PGMRPL)', term: 'PGMRPL', value: formatLsn(segment.pgmrpl) },
+      { label: 'Backed up to LSN', term: 'backup', value: formatLsn(segment.backedUpTo) },
+      {
+        label: 'Segment type',
+        term: 'F/T',
+        value: segment.kind === 'full' ? 'full (log and pages)' : 'tail (log only)',
+      },
+      { label: 'Volume epoch', term: 'epoch', value: formatNumber(segment.epochs.volume) },
+      {
+        label: 'Membership epoch',
+        term: 'membership epoch',
+        value: formatNumber(segment.epochs.membership),
+      },
+      {
+        label: 'Geometry epoch',
+        term: 'geometry epoch',
+        value: formatNumber(segment.epochs.geometry),
+      },
+      ...segment.ranges.map(({ epoch, above, upTo }) => ({
+        label: `LSNs truncated in epoch ${epoch}`,
+        term: 'truncated' as const,
+        value: `(${above}, ${upTo}]`,
+      })),
+      ...segment.damage.map(({ page, state }) => ({
+        label: `Corruption in page ${page}`,
+        term: 'scrub' as const,
+        value: state,
+      })),
+      ...segment.steps.flatMap((times, index) =>
+        times > 0
+          ? [{ label: STORAGE_STEP_LABELS[index] ?? '', value: formatCount(times, 'time') }]
+          : [],
+      ),
+    ],
+    tables: [
+      {
+        caption: 'Materialized pages, newest first',
+        columns: ['Page', 'Page LSN', 'Pending redo'],
+        rows: segment.pages
+          .slice(0, 12)
+          .map(({ page, lsn, chain }) => [String(page), formatLsn(lsn), formatNumber(chain)]),
+      },
+    ],
+  };
+}
+
+function describeSegment(view: ClusterView, segment: SegmentView): string {
+  switch (segmentStatus(view, segment).name) {
+    case 'down':
+      return findHostView(view, segment.host)?.segments.includes(segment.id)
+        ? 'Its data is still on the storage node’s disk.'
+        : 'Its data was lost with the storage node’s disk.';
+    case 'filling':
+      return `This segment is ${segment.percent ?? 0}% copied. It counts toward the write quorum, but not yet the read quorum.`;
+    case 'suspected':
+      return 'A replacement segment is being built. This one can still rejoin if it recovers first.';
+    case 'replaced':
+      return 'This segment has been replaced. It is no longer in any quorum and rejects requests.';
+    case 'to come':
+      return 'This segment has not been created yet.';
+    default:
+  }
+  if (segment.ahead.length === 0) return '';
+  return `Redo records after LSN ${formatLsn(segment.scl)} are missing. Gossip will fetch them from peers.`;
+}
+
+function gapsText({ ahead, scl }: SegmentView): string {
+  const [first] = ahead;
+  if (!first) return 'none';
+  return `${formatCount(ahead.length, 'gap')}, starting after ${formatLsn(scl)}`;
+}
+
+/** Copies that have nothing to show: they are away, or not whole yet. */
+const UNREADABLE_STATUSES: readonly SegmentStatus['name'][] = [
+  'replaced',
+  'down',
+  'to come',
+  'filling',
+];
+
+/** How much of the data a zone alone could show: it has a part only of what has a whole copy there. */
+function completenessText(view: ClusterView, az: string): string {
+  const readableCounts = view.groups.map(
+    ({ segments }) =>
+      segments.filter(
+        (segment) =>
+          segment.az === az && !UNREADABLE_STATUSES.includes(segmentStatus(view, segment).name),
+      ).length,
+  );
+  const coveredGroups = readableCounts.filter((copies) => copies > 0).length;
+  if (coveredGroups === view.groups.length)
+    return `all (${Math.min(...readableCounts)} of 6 copies)`;
+  return `${coveredGroups} of ${formatCount(view.groups.length, 'PG')}`;
+}
+
+export function zoneDetails(view: ClusterView, az: string): EntityDetails | null {
+  const zone = findZoneView(view, az);
+  if (!zone) return null;
+  const hosts = hostsInZone(view, az);
+  const segments = findSegments(
+    view,
+    hosts.flatMap((host) => host.segments),
+  );
+  const instances = view.instances.filter((each) => each.az === az);
+  return {
+    kind: 'Availability Zone',
+    name: `AZ ${az}`,
+    location: '',
+    status: zoneStatus(view, zone),
+    description: '',
+    statePath: null,
+    facts: [
+      { label: 'Instances', value: instances.map(({ id }) => id).join(', ') || 'none' },
+      { label: 'Segments', term: 'segment', value: formatNumber(segments.length) },
+      { label: 'Volume data in this AZ', value: completenessText(view, az) },
+      { label: 'Segments down', value: formatNumber(segments.filter(isDownOrDestroyed).length) },
+    ],
+    tables: [
+      {
+        caption: 'Storage nodes',
+        columns: ['Node', 'State', 'Segments'],
+        rows: hosts.map((host) => [
+          host.id,
+          nodeStatusWithSegments(view, host).label,
+          formatNumber(host.segments.length),
+        ]),
+      },
+    ],
+  };
+}

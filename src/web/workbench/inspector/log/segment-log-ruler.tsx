@@ -1,0 +1,78 @@
+import type { ClusterView, SegmentView } from '../../../../sim/aurora/view/view.ts';
+import { describeSegmentLog, layoutLogRuler } from './ruler-layout.ts';
+import { segmentLogWindow } from './segment-log.ts';
+import styles from './segment-log-ruler.module.css';
+
+interface SegmentLogRulerProps {
+  readonly view: ClusterView;
+  readonly segment: SegmentView;
+  /** Its machine has several. */
+  readonly showsGroup: boolean;
+}
+
+const BASELINE_Y = 92;
+const PENDING_TICK_HEIGHT_PX = 38;
+const TEXT_Y = { above: 16, below: 128 } as const;
+/** From the ruler to what is said of a place on it. */
+const POINTER_Y = { above: [26, 46], below: [97, 111] } as const;
+
+/** The log of one copy, as wide as the panel: places are shares of its width, so that type keeps its size. */
+export function SegmentLogRuler({ view, segment, showsGroup }: SegmentLogRulerProps) {
+  const log = segmentLogWindow(view, segment);
+  const layout = layoutLogRuler(log, showsGroup ? `PG ${segment.group}` : '');
+  return (
+    <svg
+      className={styles['ruler']}
+      role="img"
+      aria-label={`Redo log of PG ${segment.group} on ${segment.host}: ${describeSegmentLog(log)}`}
+    >
+      {log.ticks.map(({ lsn, status }, index) => (
+        <Tick key={lsn} status={status} at={layout.ticks[index] ?? 0} />
+      ))}
+      {log.breaks.map(({ after, annulled }, index) => (
+        <text
+          key={after}
+          x={`${layout.breaks[index]}%`}
+          y={BASELINE_Y - 5}
+          textAnchor="middle"
+          data-break={annulled ? 'annulled' : 'left out'}
+        >
+          {annulled ? '//' : '…'}
+        </text>
+      ))}
+      <line className={styles['baseline']} x1="0" x2="100%" y1={BASELINE_Y} y2={BASELINE_Y} />
+      {layout.labels.map(({ kind, row, at, text, anchor }) => (
+        <g key={`${kind} ${at}`} data-of={kind}>
+          {kind !== 'complete' && kind !== 'safe' ? null : (
+            <line x1={`${at}%`} x2={`${at}%`} y1={POINTER_Y[row][0]} y2={POINTER_Y[row][1]} />
+          )}
+          <text x={`${at}%`} y={TEXT_Y[row]} textAnchor={anchor}>
+            {text}
+          </text>
+        </g>
+      ))}
+    </svg>
+  );
+}
+
+interface TickProps {
+  readonly status: ReturnType<typeof segmentLogWindow>['ticks'][number]['status'];
+  readonly at: number;
+}
+
+/** Changes that are not safe yet stand tall, the others are ticks. */
+function Tick({ status, at }: TickProps) {
+  const x = `${at}%`;
+  if (status === 'safe' || status === 'missing') {
+    const height = status === 'safe' ? 17 : 8;
+    return <line data-stands={status} x1={x} x2={x} y1={BASELINE_Y - height} y2={BASELINE_Y} />;
+  }
+  return (
+    <rect
+      data-stands={status}
+      x={x}
+      y={BASELINE_Y - PENDING_TICK_HEIGHT_PX}
+      height={PENDING_TICK_HEIGHT_PX}
+    />
+  );
+}

@@ -1,0 +1,78 @@
+import { describe, expect, it } from 'vitest';
+import {
+  DEFAULT_CLUSTER_SHAPE,
+  idleClusterView,
+  LATEST_LSN,
+  makeSegmentView,
+} from '../../../../graphics/scene/fixtures.testkit.ts';
+import type { ClusterView, SegmentView } from '../../../../sim/aurora/view/view.ts';
+import { describeSegmentLog, layoutLogRuler } from './ruler-layout.ts';
+import { segmentLogWindow } from './segment-log.ts';
+
+const view = idleClusterView();
+const durableTo = (vdl: number): ClusterView => ({ ...view, volume: { ...view.volume, vdl } });
+const annulled: ClusterView = {
+  ...view,
+  volume: { ...view.volume, ranges: [{ epoch: 4, above: LATEST_LSN, upTo: 2_041 }] },
+};
+
+const whole = makeSegmentView(0, 'a', DEFAULT_CLUSTER_SHAPE);
+const late = makeSegmentView(0, 'b', DEFAULT_CLUSTER_SHAPE, 3);
+const CASES: readonly (readonly [
+  name: string,
+  view: ClusterView,
+  copy: SegmentView,
+  says: string,
+])[] = [
+  ['complete', view, whole, 'SCL 1042, durable to 1042'],
+  ['ahead of what is safe', durableTo(1_039), whole, 'SCL 1042, durable to 1039'],
+  ['late', view, late, 'SCL 1039, durable to 1042, later records missing'],
+  [
+    'with a gap',
+    view,
+    { ...late, ahead: [{ first: 1_041, last: 1_042 }] },
+    'SCL 1039, durable to 1042, 2 records after a gap, later records missing',
+  ],
+  [
+    'far behind',
+    view,
+    { ...makeSegmentView(0, 'c', DEFAULT_CLUSTER_SHAPE, 12), recent: [], scl: 1_030 },
+    'SCL 1030, durable to 1042, later records missing',
+  ],
+  ['after a recovery', annulled, whole, 'SCL 1042, durable to 1042, LSNs 1043–2041 truncated'],
+  [
+    'empty',
+    view,
+    { ...whole, scl: 0, recent: [] },
+    'no records yet, durable to 1042, later records missing',
+  ],
+];
+
+describe.each(CASES)('the log of a copy that is %s', (_, moment, copy, says) => {
+  const log = segmentLogWindow(moment, copy);
+  const marks = layoutLogRuler(log, 'group 0');
+
+  it('is told in words', () => expect(describeSegmentLog(log)).toBe(says));
+
+  it('stands on its ruler, in order', () => {
+    expect(marks.ticks).toEqual(marks.ticks.toSorted((a, b) => a - b));
+    for (const at of [...marks.ticks, ...marks.breaks]) {
+      expect(at).toBeGreaterThan(0);
+      expect(at).toBeLessThan(100);
+    }
+  });
+
+  it('has its points named', () => {
+    const named = marks.labels.map(({ text }) => text);
+    for (const point of says.split(', ').filter((each) => /^SCL| to |truncated/.test(each)))
+      expect(named).toContain(point.replace(/^LSNs \d+–\d+ /, ''));
+  });
+});
+
+it('a change that only its disk has is told from one that the writer knows of', () => {
+  const copy = { ...whole, ackedScl: 1_040 };
+  const { ticks } = segmentLogWindow(durableTo(1_039), copy);
+  expect(ticks.slice(-4).map(({ status }) => status)).toEqual([
+    ...['safe', 'answered', 'stored', 'stored'],
+  ]);
+});

@@ -1,0 +1,153 @@
+import { X } from 'lucide-react';
+import { type PropsWithChildren, useEffect, useRef, useState } from 'react';
+import type { EntityRef } from '../../../app/store/app-store.ts';
+import { formatShortDuration } from '../../../graphics/scene/drawing/quantity-text.ts';
+import type { ClusterView, SegmentView } from '../../../sim/aurora/view/view.ts';
+import { findHostView } from '../../../status/components/nodes.ts';
+import { findSegment, findSegments } from '../actions/segments.ts';
+import { useAppState, usePage } from '../hooks/page.ts';
+import { usePageOwners } from '../hooks/use-page-owners.ts';
+import { IconButton } from '../kit/button.tsx';
+import { StatusBadge } from '../kit/glyphs/status-badge.tsx';
+import { TermText } from '../kit/term-text.tsx';
+import { RedoRecordOrigin } from '../lineage/redo-record-origin.tsx';
+import { TransactionTimeline } from '../lineage/transaction-timeline.tsx';
+import { entityDetails } from './facts/entity-details.ts';
+import type { EntityDetails } from './facts/fact.ts';
+import { entityKeyFacts } from './facts/key-facts.ts';
+import { KeyFigures } from './facts/key-figures.tsx';
+import { lastDiskWriteLatencyUs } from './facts/last-write.ts';
+import styles from './inspector.module.css';
+import { SegmentLogRuler } from './log/segment-log-ruler.tsx';
+import { PageSchemaVersion } from './page-schema.tsx';
+import { QuickActions } from './quick-actions.tsx';
+import { QuorumMeter } from './quorum/quorum-meter.tsx';
+import { RestoreForm } from './restore-form.tsx';
+import { type InspectorTabName, InspectorTabs } from './tabs.tsx';
+import { VolumeSummary } from './volume-summary.tsx';
+
+interface SelectionProps {
+  readonly view: ClusterView;
+  readonly selection: EntityRef;
+}
+
+/** What is selected, or the volume where that is not there at this moment. */
+export function SelectionInspector({
+  view,
+  selection,
+  children,
+}: PropsWithChildren<SelectionProps>) {
+  const owners = usePageOwners();
+  // What somebody looks at of one thing is of interest of the next one, too.
+  const [tab, setTab] = useState<InspectorTabName | null>(null);
+  const facts = entityDetails(view, selection, (group) => owners().groupPages(group));
+  useChartRequest(selection, () => setTab('Statechart'));
+  const top = useRef<HTMLDivElement>(null);
+  const key = `${selection.kind} ${selection.id}`;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: another thing is read from its name on.
+  useEffect(() => {
+    top.current?.scrollTo(0, 0);
+  }, [key]);
+  if (!facts) return <VolumeSummary view={view} />;
+  return (
+    <div ref={top} className={styles['inspector']}>
+      <EntityHeader facts={facts} />
+      <EntityOverview key={key} {...{ view, selection, facts }} />
+      <InspectorTabs {...{ view, selection, facts, tab }} onSelect={setTab} />
+      {children}
+    </div>
+  );
+}
+
+/** Somebody asked for the statechart of what is selected. */
+function useChartRequest({ kind, id }: EntityRef, show: () => void): void {
+  const { store } = usePage();
+  const isRequested = useAppState(
+    ({ chartAsked }) => chartAsked?.kind === kind && chartAsked.id === id,
+  );
+  useEffect(() => {
+    if (!isRequested) return;
+    show();
+    store.getState().requestChart(null);
+  });
+}
+
+/** Its name, where it is, what it is, and how it stands. */
+function EntityHeader({ facts }: { readonly facts: EntityDetails }) {
+  const { store } = usePage();
+  return (
+    <header className={styles['head']}>
+      <h2 className={styles['name']}>{facts.name}</h2>
+      <p className={styles['location']}>{facts.location}</p>
+      <IconButton
+        label="Clear the selection"
+        icon={X}
+        shortcut="Esc"
+        onClick={() => store.getState().select(null)}
+      />
+      <p className={styles['kind']}>
+        {facts.kind ? <TermText text={facts.kind} /> : null}
+        {facts.kind && facts.status ? ', ' : null}
+        {facts.status ? <StatusBadge status={facts.status} /> : null}
+      </p>
+    </header>
+  );
+}
+
+interface EntityOverviewProps extends SelectionProps {
+  readonly facts: EntityDetails;
+}
+
+function EntityOverview({ view, selection, facts }: EntityOverviewProps) {
+  const { player } = usePage();
+  const focus = useAppState((state) => state.focusGroup);
+  const segment = selectedSegment(view, selection, focus);
+  const diskUs = segment ? lastDiskWriteLatencyUs(player, segment.host) : null;
+  const disk =
+    diskUs === null ? [] : [{ label: 'Last disk write time', value: formatShortDuration(diskUs) }];
+  const showsGroup = selection.kind === 'node' && segmentsOnHost(view, selection.id).length > 1;
+  return (
+    <>
+      {segment ? <SegmentLogRuler {...{ view, segment, showsGroup }} /> : null}
+      <QuickActions view={view} selection={selection} />
+      <div className={styles['explanation']}>
+        <EntityExplanation {...{ view, selection, facts }} />
+      </div>
+      {selection.kind === 'page' ? <PageSchemaVersion page={Number(selection.id)} /> : null}
+      <KeyFigures facts={[...disk, ...entityKeyFacts(view, selection)]} />
+    </>
+  );
+}
+
+/** What takes more than a figure. */
+function EntityExplanation({ view, selection: { kind, id }, facts }: EntityOverviewProps) {
+  const group = view.groups[Number(id)];
+  if (kind === 'group' && group) return <QuorumMeter view={view} group={group} />;
+  if (kind === 'transaction') return <TransactionTimeline txn={Number(id)} />;
+  if (kind === 'record') return <RedoRecordOrigin lsn={Number(id)} />;
+  return (
+    <>
+      {facts.description === '' ? null : (
+        <p className={styles['description']}>
+          <TermText text={facts.description} precedingText={facts.kind ?? ''} />
+        </p>
+      )}
+      {id === 'S3' && view.store ? <RestoreForm store={view.store} /> : null}
+    </>
+  );
+}
+
+const segmentsOnHost = (view: ClusterView, host: string): readonly SegmentView[] =>
+  findSegments(view, findHostView(view, host)?.segments ?? []);
+
+/** The copy whose log is shown: of a node with several, that of the group in focus. */
+function selectedSegment(
+  view: ClusterView,
+  { kind, id }: EntityRef,
+  focus: number | 'all',
+): SegmentView | undefined {
+  if (kind === 'segment') return findSegment(view, id);
+  if (kind !== 'node') return undefined;
+  const segments = segmentsOnHost(view, id);
+  return segments.find(({ group }) => group === focus) ?? segments[0];
+}

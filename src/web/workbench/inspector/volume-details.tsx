@@ -1,0 +1,27 @@
+import { focusedGroup } from '../../../graphics/scene/cluster-parts/quorum-sets.ts';
+import type { ClusterView } from '../../../sim/aurora/view/view.ts';
+import { useAppState, useRunSummary } from '../hooks/page.ts';
+import { FactDefinitionList } from './facts/fact-list.tsx';
+import { volumeDetailFacts } from './facts/volume-facts.ts';
+import styles from './inspector.module.css';
+import { QuorumMeter } from './quorum/quorum-meter.tsx';
+
+/** What experts look up: every point of the log by its name, the write quorum, and whether all rules hold. */
+export function VolumeDetails({ view }: { readonly view: ClusterView }) {
+  const focus = useAppState((state) => state.focusGroup);
+  const { invariantCount, violations } = useRunSummary((summary) => summary.checker);
+  const group = focusedGroup(view, focus);
+  return (
+    <div className={styles['expanded']}>
+      <FactDefinitionList facts={volumeDetailFacts(view)} />
+      {group ? <QuorumMeter view={view} group={group} /> : null}
+      {invariantCount > 0 ? (
+        <p>
+          {violations.length === 0
+            ? `All ${invariantCount} invariants hold`
+            : `${violations.length} of ${invariantCount} invariants violated`}
+        </p>
+      ) : null}
+    </div>
+  );
+}

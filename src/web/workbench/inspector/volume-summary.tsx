@@ -1,0 +1,28 @@
+import { useState } from 'react';
+import type { ClusterView } from '../../../sim/aurora/view/view.ts';
+import { lazyComponent } from '../kit/lazy-component.tsx';
+import { KeyFigures } from './facts/key-figures.tsx';
+import { volumeSummaryFacts } from './facts/volume-facts.ts';
+import styles from './inspector.module.css';
+
+const VolumeDetails = lazyComponent(
+  async () => (await import('./volume-details.tsx')).VolumeDetails,
+);
+
+/** The whole volume in a few lines, until something is selected. */
+export function VolumeSummary({ view }: { readonly view: ClusterView }) {
+  const [open, setOpen] = useState(false);
+  return (
+    <div className={styles['inspector']}>
+      <h2 className={styles['name']}>Cluster volume</h2>
+      <KeyFigures facts={volumeSummaryFacts(view)} />
+      <details
+        className={styles['more']}
+        onToggle={({ currentTarget }) => setOpen(currentTarget.open)}
+      >
+        <summary>More</summary>
+        {open ? <VolumeDetails view={view} /> : null}
+      </details>
+    </div>
+  );
+}

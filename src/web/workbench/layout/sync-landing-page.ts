@@ -1,0 +1,100 @@
+import type { AppServices } from '../../../app/app.ts';
+import { pauseTemporarily } from '../../../app/run/pause-temporarily.ts';
+import { ALL_TOOLS_BUTTON_ID, createPageShell, type HeaderActions } from '../../landing/header.ts';
+import { SeekProgressBanner } from '../../landing/seek-progress-banner.ts';
+import type { ShareCard } from '../../landing/share-card.ts';
+import type { LandingApp } from '../../landing/start.ts';
+import type { ViewExportRegistry } from '../hooks/view-export.ts';
+import { focusWhenMounted } from './regions.ts';
+import { LandingStageSwitcher, type LandingStageView } from './stage-switcher.ts';
+
+/** The glyphs that the simple view draws, for the legend of an exported image. */
+const LANDING_LEGEND_GLYPHS = ['redo', 'ack', 'page'];
+
+/**
+ * Shows the simple stage whenever the store says so, in place of the workbench. `loaded`: links can be opened
+ * and made; who came by one sees nothing else before.
+ */
+export function syncLandingPage(
+  app: AppServices,
+  viewExports: ViewExportRegistry,
+  first: LandingApp | undefined,
+  loaded: Promise<void>,
+): HeaderActions {
+  const { store, links, api, commands, questions } = app;
+  let card: ShareCard | null = null;
+  let stageRoot: HTMLElement | null = null;
+  /** What lets time go on once the card is closed: each press of Share holds it. */
+  const resumeCallbacks: (() => void)[] = [];
+  const openCard = async (): Promise<void> => {
+    // Safari lets a page copy only during the press, and not once something has been loaded.
+    const copying = loaded.then(() => links.copyLink(questions.shortUrlHash()));
+    const [cardModule] = await Promise.all([import('../../landing/share-card.ts'), loaded]);
+    card ??= new cardModule.ShareCard({
+      openShareDialog: (tab) => {
+        // The same moment, from one card to the other.
+        app.player.pause();
+        store.getState().openShareDialog(tab);
+      },
+      onClose: () => {
+        for (const resume of resumeCallbacks.splice(0)) resume();
+      },
+    });
+    stageRoot?.append(card.root);
+    await card.open(app.player.view(), copying);
+  };
+  const tools: HeaderActions = {
+    share: () => {
+      // The moment that is shared must not run away.
+      const resume = pauseTemporarily(app.player);
+      if (links.fitsInLink()) {
+        resumeCallbacks.push(resume);
+        // A second press closes it.
+        if (card && !card.root.hidden) card.close();
+        else void openCard();
+      } else store.getState().openShareDialog('link');
+    },
+    openMenu: (subject) => store.getState().openMenu(subject),
+    openQuestions: () => void stages.openQuestions(),
+    openTools: () => void commands.find(({ id }) => id === 'simple')?.run(),
+  };
+  /** Takes the stage's picture away from those who want one elsewhere. */
+  let unregister = (): void => {};
+  let wasSimple: boolean | null = null;
+  const attachStage = (stage: LandingStageView): void => {
+    stageRoot = stage.root;
+    if (card) stageRoot.append(card.root);
+    api.setDisplayList(() => stage.displayList());
+    api.setReady();
+    unregister = viewExports.register({
+      view: 'cluster',
+      snapshot: ({ theme }) => stage.snapshot(theme),
+      isReady: () => true,
+      overrides: { caption: () => stage.says, marks: LANDING_LEGEND_GLYPHS },
+    });
+  };
+  const seekProgress = new SeekProgressBanner(app.player);
+  const onStageChange = (stage: LandingStageView | null): void => {
+    unregister();
+    if (stage) attachStage(stage);
+    const isSimple = stage !== null;
+    seekProgress.setEnabled(isSimple);
+    // The button that was pressed is gone: keys go on from the one that leads back.
+    if (wasSimple !== null && wasSimple !== isSimple)
+      focusWhenMounted(isSimple ? ALL_TOOLS_BUTTON_ID : 'show-simple');
+    wasSimple = isSimple;
+  };
+  const stages = new LandingStageSwitcher(
+    app,
+    first?.stage ?? null,
+    () => createPageShell(tools),
+    onStageChange,
+  );
+  const startSync = (): void => {
+    void stages.sync();
+    store.subscribe(() => void stages.sync());
+  };
+  if (first) startSync();
+  else void loaded.then(startSync);
+  return tools;
+}

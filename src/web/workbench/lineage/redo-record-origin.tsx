@@ -1,0 +1,46 @@
+import { useState } from 'react';
+import { LogRecordReader } from '../../../app/tracing/find-record.ts';
+import type { Lsn } from '../../../sim/database/ids.ts';
+import { describeDelta } from '../../../sim/database/pages/describe-delta.ts';
+import { capitalize } from '../../../text/format.ts';
+import { usePage } from '../hooks/page.ts';
+import { useTimeSlicedTask } from '../hooks/use-sliced-task.ts';
+import { EntityLink, StepList, StepListItem } from './step-list.tsx';
+
+/** What a record changes, and for whom; nothing of one that came with the volume. */
+export function RedoRecordOrigin({ lsn }: { readonly lsn: Lsn }) {
+  const { player } = usePage();
+  const [reader] = useState(() => new LogRecordReader(player, lsn));
+  const record = useTimeSlicedTask(reader);
+  if (!record) return null;
+  return (
+    <StepList label={`Origin of redo record ${lsn}`}>
+      <StepListItem
+        title={
+          record.txn === 0 ? (
+            'Written by the database engine, outside any transaction'
+          ) : (
+            <>
+              Written by{' '}
+              <EntityLink kind="transaction" id={record.txn}>
+                transaction {record.txn}
+              </EntityLink>
+            </>
+          )
+        }
+      >
+        <p>
+          {capitalize(describeDelta(record.delta))} on{' '}
+          <EntityLink kind="page" id={record.page}>
+            page {record.page}
+          </EntityLink>
+          , in{' '}
+          <EntityLink kind="group" id={record.group}>
+            PG {record.group}
+          </EntityLink>
+          .
+        </p>
+      </StepListItem>
+    </StepList>
+  );
+}

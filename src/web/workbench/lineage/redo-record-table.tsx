@@ -1,0 +1,42 @@
+import { useState } from 'react';
+import type { LogRecord } from '../../../sim/aurora/volume/record.ts';
+import { describeDelta } from '../../../sim/database/pages/describe-delta.ts';
+import styles from './step-list.module.css';
+import { EntityLink } from './step-list.tsx';
+
+/** More are shown when they are asked for. */
+const INITIAL_ROW_COUNT = 8;
+
+/** Redo records with what each changes, and on which page. */
+export function RedoRecordTable({ records }: { readonly records: readonly LogRecord[] }) {
+  const [showsAll, setShowsAll] = useState(false);
+  const visible = showsAll ? records : records.slice(0, INITIAL_ROW_COUNT);
+  return (
+    <>
+      <table className={styles['rows']}>
+        <tbody>
+          {visible.map(({ lsn, page, delta }) => (
+            <tr key={lsn}>
+              <td>
+                <EntityLink kind="record" id={lsn}>
+                  {lsn}
+                </EntityLink>
+              </td>
+              <td>{describeDelta(delta)}</td>
+              <td>
+                <EntityLink kind="page" id={page}>
+                  page {page}
+                </EntityLink>
+              </td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      {visible.length < records.length ? (
+        <button type="button" className={styles['to']} onClick={() => setShowsAll(true)}>
+          Show {records.length - visible.length} more
+        </button>
+      ) : null}
+    </>
+  );
+}

@@ -1,0 +1,173 @@
+import { useEffect, useRef } from 'react';
+import { groupOfPage } from '../../../lessons/questions/latest-page.ts';
+import type { ClusterView, GroupView, HostView } from '../../../sim/aurora/view/view.ts';
+import type { Value } from '../../../sim/database/ids.ts';
+import { parseExplainRows, type VisitedPage } from '../../../sim/database/reads/explain.ts';
+import { schemaVersionOf } from '../../../sim/database/statements/schema.ts';
+import { findHostView } from '../../../status/components/nodes.ts';
+import { nodeStatusWithSegments } from '../../../status/components/segments.ts';
+import { formatCount } from '../../../text/format.ts';
+import { useClusterView } from '../hooks/page.ts';
+import { useLeafSchemas } from '../hooks/use-leaf-schemas.ts';
+import { UnhealthyStatusBadge } from '../kit/glyphs/status-badge.tsx';
+import styles from './step-list.module.css';
+import { EntityLink, StepList, StepListItem } from './step-list.tsx';
+
+/** The nodes that have a copy of a group. */
+const hostsOf = (view: ClusterView, { segments }: GroupView): readonly HostView[] =>
+  segments.flatMap(({ host }) => findHostView(view, host) ?? []);
+
+const instancesCaching = ({ instances }: ClusterView, page: number): readonly string[] =>
+  instances.filter(({ cache }) => cache.some((cached) => cached.page === page)).map(({ id }) => id);
+
+/** What an EXPLAIN has answered. */
+export const ExplainRowLocation = ({ rows }: { readonly rows: readonly (readonly Value[])[] }) => (
+  <RowLocation pages={parseExplainRows(rows)} />
+);
+
+/** Where the rows of a statement are: their pages, who stores these, and who has them in memory now. */
+export function RowLocation({ pages }: { readonly pages: readonly VisitedPage[] }) {
+  const view = useClusterView();
+  const container = useRef<HTMLDivElement>(null);
+  // This code may have come after the answer was given its place.
+  useEffect(() => {
+    // Browsers differ in whether it gives anything back, which React would take for something to call.
+    container.current?.scrollIntoView({ block: 'nearest' });
+  }, []);
+  const leaves = pages.filter(({ kind }) => kind === 'leaf');
+  const [leaf, secondLeaf] = leaves;
+  if (!view || !leaf) return null;
+  const branches = pages.filter(({ kind }) => kind === 'branch');
+  return (
+    <div ref={container}>
+      {secondLeaf ? (
+        <PageLocationTable leaves={leaves} view={view} />
+      ) : (
+        <SinglePageLocation leaf={leaf} branches={branches} view={view} />
+      )}
+    </div>
+  );
+}
+
+interface SinglePageLocationProps {
+  readonly leaf: VisitedPage;
+  readonly branches: readonly VisitedPage[];
+  readonly view: ClusterView;
+}
+
+function SinglePageLocation({ leaf, branches, view }: SinglePageLocationProps) {
+  const group = groupOfPage({ view }, leaf.page);
+  const leafSchema = useLeafSchemas().find(({ page }) => page === leaf.page);
+  const cachingInstances = instancesCaching(view, leaf.page);
+  return (
+    <StepList label="Row location">
+      {branches.length > 0 ? (
+        <StepListItem title="B+tree path">
+          <p className={styles['things']}>
+            {branches.map(({ page }) => (
+              <EntityLink key={page} kind="page" id={page}>
+                page {page}
+              </EntityLink>
+            ))}
+          </p>
+        </StepListItem>
+      ) : null}
+      <StepListItem
+        title={
+          <EntityLink kind="page" id={leaf.page}>
+            Page {leaf.page}
+          </EntityLink>
+        }
+      >
+        <LeafRowSummary leaf={leaf} />
+        {leafSchema ? (
+          <p>
+            Schema version {leafSchema.version} of {schemaVersionOf(leafSchema.table.schema)}
+          </p>
+        ) : null}
+      </StepListItem>
+      {group ? (
+        <StepListItem
+          title={
+            <EntityLink kind="group" id={group.id}>
+              PG {group.id}
+            </EntityLink>
+          }
+        >
+          <p className={styles['things']}>
+            {hostsOf(view, group).map((host) => (
+              <EntityLink key={host.id} kind="node" id={host.id} isBadge>
+                {host.id} <UnhealthyStatusBadge status={nodeStatusWithSegments(view, host)} />
+              </EntityLink>
+            ))}
+          </p>
+        </StepListItem>
+      ) : null}
+      <StepListItem title={cachingInstances.length > 0 ? 'Cached on' : 'Not in any buffer cache'}>
+        <p className={styles['things']}>
+          {cachingInstances.map((id) => (
+            <EntityLink key={id} kind="instance" id={id} isBadge>
+              {id}
+            </EntityLink>
+          ))}
+        </p>
+      </StepListItem>
+    </StepList>
+  );
+}
+
+const LeafRowSummary = ({ leaf: { rows, transaction } }: Pick<SinglePageLocationProps, 'leaf'>) =>
+  transaction === null ? (
+    <p>The row does not exist. It would be stored on this page.</p>
+  ) : (
+    <p>
+      {formatCount(rows ?? 0, 'row')}, last written by{' '}
+      <EntityLink kind="transaction" id={transaction}>
+        transaction {transaction}
+      </EntityLink>
+    </p>
+  );
+
+interface PageLocationTableProps {
+  readonly leaves: readonly VisitedPage[];
+  readonly view: ClusterView;
+}
+
+function PageLocationTable({ leaves, view }: PageLocationTableProps) {
+  const schemas = new Map(useLeafSchemas().map((each) => [each.page, each]));
+  const [leafSchema] = leaves.flatMap(({ page }) => schemas.get(page) ?? []);
+  return (
+    <table className={styles['rows']}>
+      {leafSchema ? (
+        <caption>The latest schema version is v{schemaVersionOf(leafSchema.table.schema)}.</caption>
+      ) : null}
+      <thead>
+        <tr>
+          <th scope="col">{formatCount(leaves.length, 'page')}</th>
+          <th scope="col">Rows</th>
+
+          <th scope="col">Group</th>
+          <th scope="col">Cached on</th>
+        </tr>
+      </thead>
+      <tbody>
+        {leaves.map(({ page, rows }) => (
+          <tr key={page}>
+            <td>
+              <EntityLink kind="page" id={page}>
+                page {page}
+              </EntityLink>
+            </td>
+            <td>
+              {rows}
+              {schemas.has(page) ? ` in v${schemas.get(page)?.version}` : null}
+            </td>
+
+            <td>PG {groupOfPage({ view }, page)?.id}</td>
+            <td>{instancesCaching(view, page).join(' ')}</td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}

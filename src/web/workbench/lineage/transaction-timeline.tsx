@@ -1,0 +1,131 @@
+import { Check } from 'lucide-react';
+import type { ReactNode } from 'react';
+import {
+  type SegmentAck,
+  TRACE_STAGE_TITLES,
+  type TraceStageKind,
+  type TransactionFailure,
+  type TransactionTrace,
+} from '../../../app/tracing/transaction-trace.ts';
+import type { GroupId } from '../../../sim/aurora/volume/record.ts';
+import { parseSegmentId } from '../../../sim/aurora/volume/topology.ts';
+import type { TxnId } from '../../../sim/database/ids.ts';
+import { clientOfSession } from '../../../sim/database/statements/connections.ts';
+import { useTransactionHistory } from '../hooks/use-transaction.ts';
+import { RedoRecordTable } from './redo-record-table.tsx';
+import styles from './step-list.module.css';
+import { EntityLink, StepList, StepListItem, TimestampLink } from './step-list.tsx';
+
+/** All that became of a transaction, from its statement to its client's answer. */
+export function TransactionTimeline({ txn }: { readonly txn: TxnId }) {
+  const lookup = useTransactionHistory(txn);
+  switch (lookup?.kind) {
+    case undefined:
+      return <p aria-busy="true">Finding the start of this transaction…</p>;
+    case 'older':
+      return (
+        <p>
+          This transaction finished before the run started. Its writes are part of the initial data.
+        </p>
+      );
+    case 'unknown':
+      return <p>No transaction with this ID has started yet.</p>;
+    case 'ahead':
+      return (
+        <p>
+          This transaction starts at <TimestampLink at={lookup.at} sinceUs={null} />.
+        </p>
+      );
+    case 'told':
+      return <TimelineStages lifecycle={lookup.trace} />;
+  }
+}
+
+const FAILURE_LABELS: Readonly<Record<TransactionFailure, string>> = {
+  'rolled back': 'Rolled back: later redo records undo its changes',
+  lost: 'Lost when the writer failed, and never reported as committed',
+  unheard: 'The writer failed before it could reply to the client',
+};
+
+function TimelineStages({ lifecycle }: { readonly lifecycle: TransactionTrace }) {
+  const { txn, session, records, acks, stages, failure } = lifecycle;
+  const groups = [...new Set(records.map(({ group }) => group))];
+  const startUs = stages[0]?.doneAt?.timeUs ?? null;
+  const [statement] = stages;
+  return (
+    <StepList label={`Timeline of transaction ${txn}`}>
+      <TimelineStage kind="statement" lifecycle={lifecycle}>
+        {statement?.points.map(({ text, at }) => (
+          <code key={`${at.timeUs} ${at.n}`}>{text}</code>
+        ))}
+      </TimelineStage>
+      <TimelineStage kind="records" lifecycle={lifecycle}>
+        <RedoRecordTable records={records} />
+      </TimelineStage>
+      <TimelineStage kind="acknowledged" lifecycle={lifecycle}>
+        {groups.map((group) => (
+          <GroupAcks
+            key={group}
+            group={group}
+            acks={acks.filter(({ segment }) => parseSegmentId(segment).group === group)}
+            startUs={startUs}
+          />
+        ))}
+      </TimelineStage>
+      <TimelineStage kind="durable" lifecycle={lifecycle} />
+      <TimelineStage kind="returned" lifecycle={lifecycle}>
+        {session === null ? null : <p>to {clientOfSession(session)}</p>}
+      </TimelineStage>
+      <TimelineStage kind="replicas" lifecycle={lifecycle} />
+      {failure ? <StepListItem title={FAILURE_LABELS[failure]} failed /> : null}
+    </StepList>
+  );
+}
+
+interface TimelineStageProps {
+  readonly kind: TraceStageKind;
+  readonly lifecycle: TransactionTrace;
+  readonly children?: ReactNode;
+}
+
+/** What a way that ended badly did not come to is left out. */
+function TimelineStage({ kind, lifecycle: { stages, failure }, children }: TimelineStageProps) {
+  const at = stages.find((stage) => stage.kind === kind)?.doneAt ?? null;
+  if (at === null && failure !== null) return null;
+  const sinceUs = kind === 'statement' ? null : (stages[0]?.doneAt?.timeUs ?? null);
+  return (
+    <StepListItem
+      title={TRACE_STAGE_TITLES[kind]}
+      completed={at !== null}
+      time={at ? <TimestampLink at={at} sinceUs={sinceUs} /> : null}
+    >
+      {children}
+    </StepListItem>
+  );
+}
+
+interface GroupAcksProps {
+  readonly group: GroupId;
+  readonly acks: readonly SegmentAck[];
+  readonly startUs: number | null;
+}
+
+/** Who answered and when, the first of them first. */
+const GroupAcks = ({ group, acks, startUs }: GroupAcksProps) => (
+  <div className={styles['group']}>
+    <EntityLink kind="group" id={group}>
+      PG {group}
+    </EntityLink>
+    <ol className={styles['answers']}>
+      {acks.map(({ segment, host, at, completesQuorum }) => (
+        <li key={segment} data-seals={completesQuorum || undefined}>
+          <EntityLink kind="node" id={host} isBadge>
+            {host}
+          </EntityLink>
+          <TimestampLink at={at} sinceUs={startUs} />
+          {completesQuorum ? <Check role="img" aria-label="completes the write quorum" /> : null}
+        </li>
+      ))}
+    </ol>
+  </div>
+);

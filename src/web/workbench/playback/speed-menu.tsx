@@ -1,0 +1,47 @@
+import { Check } from 'lucide-react';
+import { DropdownMenu } from 'radix-ui';
+import type { ReactElement } from 'react';
+import { PLAYBACK_RATES } from '../../../app/player/playback.ts';
+import { usePage, useRunSummary } from '../hooks/page.ts';
+import { AutoOpenMenu } from '../kit/auto-open-menu.tsx';
+import { formatRateDuration } from '../kit/format.ts';
+import styles from '../kit/menu.module.css';
+import { CommandToggleItems } from './toggle-items.tsx';
+
+/** How much simulated time a second of the screen shows. */
+export function SpeedMenu({ trigger }: { readonly trigger: ReactElement }) {
+  const { player } = usePage();
+  const rateUs = useRunSummary((summary) => summary.rateUs);
+  const slowBy = useRunSummary((summary) => summary.slowBy);
+  const keys = { [PLAYBACK_RATES[0] ?? 0]: '<', [PLAYBACK_RATES.at(-1) ?? 0]: '>' };
+  return (
+    <AutoOpenMenu trigger={trigger} label="Speed" region="playback">
+      <DropdownMenu.Label className={styles['label']}>Simulated time per second</DropdownMenu.Label>
+      <DropdownMenu.RadioGroup
+        value={String(rateUs)}
+        onValueChange={(rate) => player.setRate(Number(rate))}
+      >
+        {PLAYBACK_RATES.map((rate) => (
+          <DropdownMenu.RadioItem key={rate} value={String(rate)} className={styles['item']}>
+            {formatRateDuration(rate)}
+            <DropdownMenu.ItemIndicator className={styles['check']}>
+              <Check aria-hidden="true" />
+            </DropdownMenu.ItemIndicator>
+            {rate === rateUs ? null : (
+              <span className={styles['keys']} aria-hidden="true">
+                {keys[rate]}
+              </span>
+            )}
+          </DropdownMenu.RadioItem>
+        ))}
+      </DropdownMenu.RadioGroup>
+      <DropdownMenu.Separator className={styles['separator']} />
+      <CommandToggleItems ids={['guided-pace']} />
+      {slowBy < 1.5 ? null : (
+        <DropdownMenu.Label className={styles['label']}>
+          Running {Math.round(slowBy)}× slower than selected
+        </DropdownMenu.Label>
+      )}
+    </AutoOpenMenu>
+  );
+}

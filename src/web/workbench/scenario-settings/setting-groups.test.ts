@@ -1,0 +1,71 @@
+import { describe, expect, it } from 'vitest';
+import { configSchema } from '../../../scenario/config-schema.ts';
+import { DEFAULT_RUN } from '../../../scenario/presets.ts';
+import { reconfigureRun } from '../../../scenario/reconfigure.ts';
+import { validateWithSchema } from '../../../scenario/validation.ts';
+import {
+  type ClusterConfig,
+  type ClusterSettings,
+  clusterSettingsOf,
+} from '../../../sim/aurora/settings/config.ts';
+import { parseNumberSetting } from './setting-definitions.ts';
+import { SETTING_GROUPS } from './setting-groups.ts';
+
+const { config } = DEFAULT_RUN.scenario;
+const all = SETTING_GROUPS.flatMap(({ settings }) => settings);
+const numbers = all.flatMap((one) => (one.kind === 'number' ? [one] : []));
+const choices = all.flatMap((one) => (one.kind === 'choice' ? [one] : []));
+
+/** "replicas", "detection.on": every setting that is not a list of things. */
+const namesOf = ({ volume: _, mutations: __, ...rest }: ClusterSettings): readonly string[] =>
+  Object.entries(rest).flatMap(([key, value]) =>
+    typeof value === 'object' ? Object.keys(value).map((inner) => `${key}.${inner}`) : [key],
+  );
+
+/** Sentences about what was brought into range. */
+function adjusted(changed: ClusterConfig): readonly string[] {
+  const result = validateWithSchema(configSchema, clusterSettingsOf(changed), 'It');
+  if (!result.ok) throw new Error(result.problem);
+  return result.value.adjustments;
+}
+
+describe('the switches of a scenario', () => {
+  it('cover every setting but tables and broken rules', () => {
+    expect(all.map(({ id }) => id).toSorted()).toEqual(
+      namesOf(clusterSettingsOf(config)).toSorted(),
+    );
+  });
+
+  it.each(numbers.map((one) => [one.label, one] as const))(
+    '%s: takes exactly what a link may hold',
+    (_, { write, min, max, read }) => {
+      expect(read(write(config, min))).toBe(min);
+      expect(adjusted(write(config, min))).toEqual([]);
+      expect(adjusted(write(config, max))).toEqual([]);
+      expect(adjusted(write(config, max + 1))).toHaveLength(1);
+      if (min > 0) expect(adjusted(write(config, min - 1))).toHaveLength(1);
+    },
+  );
+
+  it.each(choices.map((one) => [one.label, one] as const))(
+    '%s: offers what a link may hold',
+    (_, { options, write, read }) => {
+      for (const { value } of options) {
+        const result = reconfigureRun(DEFAULT_RUN, write(config, value));
+        expect(result.ok && read(result.value.value.scenario.config)).toBe(value);
+      }
+    },
+  );
+
+  it('are told what a text should be', () => {
+    const replicas = numbers.find(({ id }) => id === 'replicas')!;
+    const loss = numbers.find(({ id }) => id === 'lossPpm')!;
+    expect(parseNumberSetting(replicas, ' 3 ')).toEqual({ value: 3 });
+    expect(parseNumberSetting(loss, '0,5')).toEqual({ value: 0.5 });
+    for (const text of ['', 'many', '-1', '16', '1.5'])
+      expect(parseNumberSetting(replicas, text)).toEqual({
+        problem: 'Enter a whole number from 0 to 15.',
+      });
+    expect(parseNumberSetting(loss, '101')).toEqual({ problem: 'Enter a number from 0% to 100%.' });
+  });
+});

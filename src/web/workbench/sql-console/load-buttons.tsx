@@ -1,0 +1,50 @@
+import { Ellipsis } from 'lucide-react';
+import { currentWorkload } from '../../../app/run/workload.ts';
+import { useCommand, usePage, useRunSummary } from '../hooks/page.ts';
+import { Button, IconButton } from '../kit/button.tsx';
+import { LazyPopupTrigger, lazyPopup } from '../kit/lazy-popup.tsx';
+
+const LoadOptionsMenu = lazyPopup(async () => (await import('./load-menu.tsx')).LoadOptionsMenu);
+
+/** One write without typing. */
+export function SingleWriteButton() {
+  const command = useCommand('write');
+  useRunSummary((summary) => summary.view);
+  const enabled = command.enabled();
+  return (
+    <Button
+      shortcut={command.keys[0]}
+      title={enabled === true ? command.title() : enabled}
+      aria-disabled={enabled !== true}
+      onClick={() => void command.run()}
+    >
+      Write
+    </Button>
+  );
+}
+
+/** Applications that write and read by themselves. */
+export function SteadyLoadToggle() {
+  const { player } = usePage();
+  const command = useCommand('workload');
+  useRunSummary((summary) => summary.interventions);
+  useRunSummary((summary) => summary.position);
+  return (
+    <Button
+      shortcut={command.keys[0]}
+      title={command.title()}
+      aria-pressed={currentWorkload(player).on}
+      onClick={() => void command.run()}
+    >
+      Steady load
+    </Button>
+  );
+}
+
+/** What is wanted less often. */
+export const LoadOptionsButton = () => (
+  <LazyPopupTrigger
+    popup={LoadOptionsMenu}
+    trigger={<IconButton label="Load and session options" icon={Ellipsis} aria-haspopup="menu" />}
+  />
+);

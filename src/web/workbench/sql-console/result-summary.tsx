@@ -1,0 +1,98 @@
+import { useState } from 'react';
+import type { SqlHistoryEntry, SqlOutcome } from '../../../app/store/app-store.ts';
+import { formatShortDuration } from '../../../graphics/scene/drawing/quantity-text.ts';
+import { groupOfPage } from '../../../lessons/questions/latest-page.ts';
+import type { ClusterView } from '../../../sim/aurora/view/view.ts';
+import { CLUSTER_ENDPOINT, RESTORED_INSTANCE_ID } from '../../../sim/aurora/volume/topology.ts';
+import { formatCount, plural } from '../../../text/format.ts';
+import { useClusterView } from '../hooks/page.ts';
+import { lazyComponent } from '../kit/lazy-component.tsx';
+import { TermText } from '../kit/term-text.tsx';
+import { EntityLink } from '../lineage/step-list.tsx';
+import styles from './sql-console.module.css';
+
+const LazyPagesPath = lazyComponent(
+  async () => (await import('../lineage/row-location.tsx')).RowLocation,
+);
+
+export type SqlResultOutcome = Extract<SqlOutcome, { readonly kind: 'result' }>;
+
+/** Whoever follows a way to a thing, which another panel shows, finds it open when they come back. */
+const expandedResults = new WeakSet<SqlResultOutcome>();
+
+interface ResultSummaryProps {
+  readonly endpoint: SqlHistoryEntry['endpoint'];
+  readonly result: SqlResultOutcome;
+}
+
+/** In a line or two: how much there is, how long it took, who had it, and where it is. */
+export function ResultSummary({ endpoint, result }: ResultSummaryProps) {
+  const { tables, response, pages } = result;
+  const view = useClusterView();
+  const [isOpen, setOpen] = useState(expandedResults.has(result));
+  const toggle = (): void => {
+    if (isOpen) expandedResults.delete(result);
+    else expandedResults.add(result);
+    setOpen(!isOpen);
+  };
+  const last = tables.at(-1);
+  const locationText = view && rowLocationText(result, view);
+  return (
+    <>
+      <p className={styles['summary']}>
+        {last && last.columns.length > 0 ? (
+          <>
+            {last.message} in {formatShortDuration(response.latencyUs)}
+            <TermText text={sourceText(endpoint, result)} />
+          </>
+        ) : (
+          <>
+            {last?.message} <CommitSummary result={result} />
+          </>
+        )}{' '}
+        {locationText ? (
+          <button type="button" aria-expanded={isOpen} onClick={toggle}>
+            {locationText}
+          </button>
+        ) : null}
+      </p>
+      {isOpen ? <LazyPagesPath pages={pages} /> : null}
+    </>
+  );
+}
+
+/** What was written has a way of its own. */
+const CommitSummary = ({ result: { response } }: Pick<ResultSummaryProps, 'result'>) =>
+  response.txn === null ? null : (
+    <>
+      Committed in {formatShortDuration(response.latencyUs)}, as{' '}
+      <EntityLink kind="transaction" id={response.txn}>
+        transaction {response.txn}
+      </EntityLink>
+      .
+    </>
+  );
+
+function sourceText(
+  endpoint: string,
+  { response: { from, fetchedPage, waits } }: SqlResultOutcome,
+): string {
+  if (from === RESTORED_INSTANCE_ID) return ', from the restored volume.';
+  if (waits?.at(-1)?.type === 'forward-answered') return `, forwarded through ${from}.`;
+  const source = endpoint === CLUSTER_ENDPOINT ? 'the writer' : from;
+  return fetchedPage
+    ? `: ${source} read the page from storage.`
+    : `, from ${source}’s buffer cache.`;
+}
+
+/** The page of the rows, or how many such rows may be on; null where none were looked for. */
+function rowLocationText({ pages, tables }: SqlResultOutcome, view: ClusterView): string | null {
+  const leaves = pages.filter(({ kind }) => kind === 'leaf');
+  const [leaf, other] = leaves;
+  if (!leaf) return null;
+  if (other) return `Matching rows can be on ${formatCount(leaves.length, 'page')}.`;
+  const group = groupOfPage({ view }, leaf.page);
+  const locationText = `on page ${leaf.page}${group ? `, in protection group ${group.id}` : ''}.`;
+  if (leaf.transaction === null) return `A matching row would be ${locationText}`;
+  return `${plural(Math.max(1, tables[0]?.rows.length ?? 0), 'The row is', 'The rows are')} ${locationText}`;
+}

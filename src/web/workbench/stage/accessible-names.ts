@@ -1,0 +1,94 @@
+import type { EntityRef } from '../../../app/store/app-store.ts';
+import type { GridHitTarget } from '../../../graphics/scene/layout/layout.ts';
+import type {
+  ClusterView,
+  HostView,
+  InstanceView,
+  SegmentView,
+} from '../../../sim/aurora/view/view.ts';
+import { INITIAL_WRITER_ID } from '../../../sim/aurora/volume/topology.ts';
+import { groupStatusText } from '../../../status/components/groups.ts';
+import { findHostView, findInstanceView, nodeStatus } from '../../../status/components/nodes.ts';
+import { nodeStatusWithSegments, segmentStatus } from '../../../status/components/segments.ts';
+import { serviceStatus } from '../../../status/components/services.ts';
+import { findZoneView, zoneStatus } from '../../../status/components/zones.ts';
+import { formatCount, formatList } from '../../../text/format.ts';
+import { findSegment, findSegments } from '../actions/segments.ts';
+
+/** What a spot is called where things are pointed out: by itself, and by the copies that it stands for. */
+export const highlightKeysOf = ({
+  entity: { kind, id },
+  segments = [],
+}: GridHitTarget): readonly string[] => [
+  `${kind}:${id}`,
+  ...segments.map((segmentId) => `segment:${segmentId}`),
+];
+
+/** What a spot is called, with its state in words. */
+export function entityAccessibleName(view: ClusterView, { kind, id }: EntityRef): string {
+  switch (kind) {
+    case 'group': {
+      const group = view.groups[Number(id)];
+      return `PG ${id}, ${group ? groupStatusText(view, group) : 'not created yet'}`;
+    }
+    case 'client':
+      return `Clients: ${formatCount(view.clients.length, 'connection')}, ${formatCount(view.counters.commits, 'commit')} completed`;
+    case 'zone': {
+      const zone = findZoneView(view, id);
+      return `Availability Zone ${id}, ${zone ? zoneStatus(view, zone).label : 'unknown'}`;
+    }
+    case 'service':
+      return describeService(view, id);
+    case 'instance':
+      return describeInstance(findInstanceView(view, id));
+    case 'segment':
+      return describeSegment(view, findSegment(view, id));
+    default: {
+      const host = findHostView(view, id);
+      return host ? describeStorageNode(view, host) : id;
+    }
+  }
+}
+
+function describeService(view: ClusterView, id: string): string {
+  const status = serviceStatus(view, id)?.label ?? 'not created yet';
+  if (id === 'S3')
+    return `Object store, ${status}, backed up to LSN ${view.store?.backedUpTo ?? 0}`;
+  return `${id === 'control' ? 'Control plane' : 'Restored volume'}, ${status}`;
+}
+
+const ROLE_LABELS: Readonly<Record<InstanceView['role'], string>> = {
+  writer: 'Writer',
+  zombie: 'Old writer',
+  replica: 'Replica',
+};
+
+function describeInstance(instance: InstanceView | undefined): string {
+  if (!instance) return '';
+  const { id, role, readPoint } = instance;
+  const idSuffix = role === 'writer' && id === INITIAL_WRITER_ID ? '' : ` ${id}`;
+  const lsnLabel = role === 'replica' ? 'read point' : 'VDL';
+  return `${ROLE_LABELS[role]}${idSuffix}, ${nodeStatus(instance).label}, ${lsnLabel} ${readPoint}`;
+}
+
+function describeSegment(view: ClusterView, segment: SegmentView | undefined): string {
+  if (!segment) return '';
+  const { group, slot, host, scl, ahead } = segment;
+  const gap = ahead.length > 0 ? ', records missing' : '';
+  const status = segmentStatus(view, segment).label;
+  return `Segment PG ${group} slot ${slot} on ${host}, ${status}, SCL ${scl}${gap}`;
+}
+
+function describeStorageNode(view: ClusterView, host: HostView): string {
+  const segments = findSegments(view, host.segments);
+  const segmentList = formatList(segments.map(({ group, slot }) => `PG ${group} slot ${slot}`));
+  return [
+    `Storage node ${host.id}`,
+    nodeStatusWithSegments(view, host).label,
+    ...(segmentList ? [`holds ${segmentList}`] : []),
+    ...segments.filter(({ ahead }) => ahead.length > 0).map(describeMissingRecords),
+  ].join(', ');
+}
+
+const describeMissingRecords = ({ group, scl }: SegmentView): string =>
+  `PG ${group} missing records after LSN ${scl}`;

@@ -1,0 +1,119 @@
+import { Check, X } from 'lucide-react';
+import {
+  TRACE_STAGE_TITLES,
+  type TraceStage,
+  type TraceStageKind,
+} from '../../../app/tracing/transaction-trace.ts';
+import { formatShortDuration } from '../../../graphics/scene/drawing/quantity-text.ts';
+import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
+import type { TxnId } from '../../../sim/database/ids.ts';
+import { usePage } from '../hooks/page.ts';
+import { useTransactionHistory } from '../hooks/use-transaction.ts';
+import { IconButton } from '../kit/button.tsx';
+import styles from './followed-transaction-bar.module.css';
+
+/** As long as a column is wide; the whole title is read aloud and shown when pointed at. */
+const SHORT_STAGE_LABELS: Readonly<Record<TraceStageKind, string>> = {
+  statement: 'Statement',
+  records: 'Redo',
+  sent: 'Sent',
+  stored: 'On disk',
+  acknowledged: 'Quorum',
+  durable: 'Durable',
+  returned: 'Commit',
+  replicas: 'Replicas',
+  stragglers: 'Last acks',
+};
+
+const EMPTY_PROGRESS = {
+  stages: (Object.keys(TRACE_STAGE_TITLES) as readonly TraceStageKind[]).map(
+    (kind): TraceStage => ({
+      kind,
+      title: TRACE_STAGE_TITLES[kind],
+      done: false,
+      doneAt: null,
+      points: [],
+    }),
+  ),
+  currentStage: null,
+};
+
+/** One write on its way: the stages it goes through, each with its own clock. */
+export function FollowedTransactionBar({ txn }: { readonly txn: TxnId }) {
+  const { store } = usePage();
+  const lookup = useTransactionHistory(txn);
+  const { stages, currentStage } = lookup?.kind === 'told' ? lookup.trace : EMPTY_PROGRESS;
+  const startUs = stages.find(({ doneAt }) => doneAt !== null)?.doneAt?.timeUs ?? null;
+  return (
+    <section className={styles['strip']} aria-label={`Following transaction ${txn}`}>
+      <p className={styles['title']}>
+        Following
+        <button
+          type="button"
+          onClick={() => store.getState().select({ kind: 'transaction', id: String(txn) })}
+        >
+          transaction {txn}
+        </button>
+      </p>
+      <ol className={styles['stages']} tabIndex={0}>
+        {stages.map((stage) => (
+          <StageButton
+            key={stage.kind}
+            stage={stage}
+            isCurrent={stage.kind === currentStage}
+            startUs={startUs}
+          />
+        ))}
+      </ol>
+      <IconButton
+        label="Stop following"
+        icon={X}
+        onClick={() => store.getState().followTxn(null)}
+      />
+    </section>
+  );
+}
+
+interface StageButtonProps {
+  readonly stage: TraceStage;
+  readonly isCurrent: boolean;
+  readonly startUs: number | null;
+}
+
+function StageButton({
+  stage: { kind, title, done, doneAt, points },
+  isCurrent,
+  startUs,
+}: StageButtonProps) {
+  const { player } = usePage();
+  const last = points.at(-1);
+  const clock = doneAt ? formatStageTime(doneAt.timeUs, startUs) : isCurrent ? 'now' : '';
+  const detail = last ? `${title}. ${last.actor}: ${last.text}` : title;
+  return (
+    <li
+      className={styles['stage']}
+      data-done={done || undefined}
+      aria-current={isCurrent ? 'step' : undefined}
+    >
+      <button
+        type="button"
+        title={doneAt ? `${detail}. Go to ${formatClockTime(doneAt.timeUs)}` : detail}
+        aria-disabled={doneAt === null}
+        onClick={() => doneAt && player.seek(doneAt)}
+      >
+        <i aria-hidden="true">{done ? <Check /> : null}</i>
+        <span className={styles['name']} aria-hidden="true">
+          {SHORT_STAGE_LABELS[kind]}
+        </span>
+        <span className="visually-hidden">{title}</span>
+        <span className={styles['clock']}>{clock}</span>
+      </button>
+    </li>
+  );
+}
+
+/** The first stage shows the clock; the others what has passed since. */
+const formatStageTime = (timeUs: number, startUs: number | null): string =>
+  startUs === null || timeUs === startUs
+    ? formatClockTime(timeUs)
+    : `+${formatShortDuration(timeUs - startUs)}`;

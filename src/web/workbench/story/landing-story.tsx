@@ -1,0 +1,118 @@
+import { ArrowLeft, ArrowRight, Play, RotateCcw, X } from 'lucide-react';
+import { useState } from 'react';
+import { createPortal } from 'react-dom';
+import type { StoryController } from '../../../app/story/story-controller.ts';
+import { formatStepRef } from '../../../lessons/steps/step-ref.ts';
+import { STORY_PANEL_ID } from '../../landing/landing-page.ts';
+import { usePage } from '../hooks/page.ts';
+import { Button, IconButton } from '../kit/button.tsx';
+import { prerequisiteTermsLabel, TermDefinitions, useChapterTerms } from './chapter-terms.tsx';
+import styles from './landing-story.module.css';
+import { PredictionForm } from './prediction.tsx';
+import { StoryText } from './story-text.tsx';
+import { type CurrentStoryStep, useCurrentStoryStep, useStoryController } from './use-story.ts';
+
+/** The story on the simple stage: a step's words where the stage's own sentence is, below a large picture. */
+export function LandingStory() {
+  const { controller } = useStoryController();
+  const reading = useCurrentStoryStep(controller);
+  const container = document.getElementById(STORY_PANEL_ID);
+  if (!controller || !reading || !container) return null;
+  return createPortal(<LandingStep current={reading} controller={controller} />, container);
+}
+
+interface StepProps {
+  readonly current: CurrentStoryStep;
+  readonly controller: StoryController;
+}
+
+function LandingStep({ current, controller }: StepProps) {
+  const { story } = usePage();
+  const { progress, chapter, chapterNumber, step, stepIndex } = current;
+  const terms = useChapterTerms(current, controller.chapters);
+  // There is no room for both, so the definitions replace the text until the step or its result changes.
+  const contentKey = `${formatStepRef(progress)} ${progress.done}`;
+  const [termsShownFor, setTermsShownFor] = useState<string | null>(null);
+  const showsTerms = termsShownFor === contentKey;
+  return (
+    <article className={styles['step']} aria-label={`${chapter.title}: ${step.title}`}>
+      <header className={styles['header']}>
+        <h2>{stepIndex === 0 ? chapter.title : step.title}</h2>
+        <p>
+          Chapter {chapterNumber}, step {stepIndex + 1} of {chapter.steps.length}
+          {terms.length > 0 ? (
+            <button type="button" onClick={() => setTermsShownFor(showsTerms ? null : contentKey)}>
+              {showsTerms ? 'Back to the step' : prerequisiteTermsLabel(terms)}
+            </button>
+          ) : null}
+        </p>
+      </header>
+      <div
+        key={`${contentKey} ${showsTerms}`}
+        className={styles['text']}
+        role="group"
+        aria-label={showsTerms ? prerequisiteTermsLabel(terms) : 'Step text'}
+        tabIndex={0}
+      >
+        {showsTerms ? (
+          <TermDefinitions terms={terms} />
+        ) : (
+          <StepText current={current} controller={controller} />
+        )}
+      </div>
+      <div className={styles['navigation']}>
+        <IconButton label="Leave the story" icon={X} onClick={() => story.close()} />
+        <IconButton label="Back" icon={ArrowLeft} onClick={() => controller.back()} />
+        <StepActionPrompt current={current} controller={controller} />
+        <Button
+          kind={progress.done ? 'primary' : 'plain'}
+          icon={ArrowRight}
+          onClick={() => controller.next()}
+        >
+          Next
+        </Button>
+      </div>
+    </article>
+  );
+}
+
+function StepText({ current: { progress, step }, controller }: StepProps) {
+  return (
+    <>
+      <p>
+        {progress.done ? (
+          <StoryText text={step.outcome} values={progress.figures} />
+        ) : (
+          <StoryText text={step.intro} />
+        )}
+      </p>
+      {step.prediction && !progress.done ? (
+        <PredictionForm
+          prediction={step.prediction}
+          controller={controller}
+          precedingText={step.intro}
+        />
+      ) : null}
+    </>
+  );
+}
+
+/** What to do, or what to do instead where somebody has gone elsewhere. */
+function StepActionPrompt({ current: { progress, step }, controller }: StepProps) {
+  if (progress.hasLeftRun) {
+    return (
+      <Button icon={RotateCcw} onClick={() => controller.restartStep()}>
+        Return to the story
+      </Button>
+    );
+  }
+  if (progress.done) return null;
+  return (
+    <>
+      <p>{step.action.label}</p>
+      <Button kind="primary" icon={Play} onClick={() => controller.show()}>
+        Show me
+      </Button>
+    </>
+  );
+}

@@ -1,0 +1,73 @@
+import { Check } from 'lucide-react';
+import type { StoryIndexTab } from '../../../app/store/story.ts';
+import { chapterNumberOf } from '../../../lessons/chapters/chapter-number.ts';
+import { APPENDIX_TITLES, PUZZLES_CHAPTER } from '../../../lessons/contents.ts';
+import type { QuestionName } from '../../../lessons/questions/names.ts';
+import { QUESTION_SUMMARIES } from '../../../lessons/questions/question-text.ts';
+import { parseStepRef } from '../../../lessons/steps/step-ref.ts';
+import { createQuestionGlyph } from '../../landing/questions/glyphs.ts';
+import { useAppState, usePage } from '../hooks/page.ts';
+import styles from './question-list.module.css';
+import { useHeadingFocus } from './use-heading-focus.ts';
+
+const LIST_PAGE_LINKS: readonly (readonly [page: StoryIndexTab, title: string])[] = [
+  ['chapters', 'Chapters'],
+  ['puzzles', PUZZLES_CHAPTER.title],
+  ['read', 'Misconceptions'],
+];
+
+/** The twelve questions, each with a stage of its own; below them, quietly, all else there is to read. */
+export function QuestionList() {
+  const { questions, store } = usePage();
+  const seen = useAppState((state) => state.settings.seen);
+  const heading = useHeadingFocus();
+  return (
+    <div className={styles['page']}>
+      <h2 ref={heading} tabIndex={-1} className="visually-hidden">
+        Twelve questions
+      </h2>
+      <ol className={styles['questions']}>
+        {QUESTION_SUMMARIES.map(({ name, question }) => (
+          <li key={name}>
+            <button type="button" onClick={() => void questions.show(name)}>
+              <QuestionGlyph question={name} />
+              {seen.includes(name) ? <Check role="img" aria-label="Viewed:" /> : null}
+              <span>{question}</span>
+            </button>
+          </li>
+        ))}
+      </ol>
+      <nav className={styles['lists']} aria-label="Further reading">
+        <ContinueStoryButton />
+        {LIST_PAGE_LINKS.map(([page, title]) => (
+          <button key={page} type="button" onClick={() => store.getState().setStoryPage(page)}>
+            {title}
+          </button>
+        ))}
+        <a href="./papers.html">{APPENDIX_TITLES.papers}</a>
+        <a href="./glossary.html">{APPENDIX_TITLES.glossary}</a>
+      </nav>
+    </div>
+  );
+}
+
+/** The same small picture as in the list on the stage of the questions. */
+const QuestionGlyph = ({ question }: { readonly question: QuestionName }) => (
+  <i
+    aria-hidden="true"
+    ref={(element) => element?.replaceChildren(createQuestionGlyph(question))}
+  />
+);
+
+/** Where somebody has begun to read. */
+function ContinueStoryButton() {
+  const { story } = usePage();
+  const last = useAppState((state) => state.settings.story.last);
+  const location = last === null ? null : parseStepRef(last);
+  if (!location) return null;
+  return (
+    <button type="button" data-begun onClick={() => void story.open()}>
+      Continue chapter {chapterNumberOf({ id: location.chapter })}
+    </button>
+  );
+}

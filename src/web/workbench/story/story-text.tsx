@@ -1,0 +1,72 @@
+import { useMemo, useRef } from 'react';
+import { parseProseWithAutoTerms } from '../../../lessons/glossary/auto-terms.ts';
+import { isTermKey, type TermKey } from '../../../lessons/glossary/glossary.ts';
+import type { ProseToken } from '../../../lessons/glossary/prose.ts';
+import { usePage } from '../hooks/page.ts';
+import { SceneGlyph } from '../kit/glyphs/glyph.tsx';
+import { Term } from '../kit/term.tsx';
+import styles from './story-panel.module.css';
+import { termHighlightOf } from './term-highlights.ts';
+
+interface StoryTextProps {
+  readonly text: string;
+  /** What the run told, for {names} in the text. */
+  readonly values?: ReadonlyMap<string, string>;
+  /** A text shown above this one. Its terms are not marked again automatically. */
+  readonly precedingText?: string;
+}
+
+const NO_VALUES: ReadonlyMap<string, string> = new Map();
+
+/** A text of the story: its words of the glossary explain themselves and point at the stage, its figures are the run's. */
+export function StoryText({ text, values = NO_VALUES, precedingText }: StoryTextProps) {
+  const tokens = useMemo(() => parseProseWithAutoTerms(text, precedingText), [text, precedingText]);
+  return tokens.map((piece, i) => (
+    // biome-ignore lint/suspicious/noArrayIndexKey: the pieces of a text keep their order.
+    <StoryTextToken key={i} token={piece} values={values} />
+  ));
+}
+
+function StoryTextToken({
+  token,
+  values,
+}: { readonly token: ProseToken } & Required<Pick<StoryTextProps, 'values'>>) {
+  if (token.kind === 'text') return token.text;
+  if (token.kind === 'figure') {
+    return <span className={styles['value']}>{values.get(token.name) ?? '…'}</span>;
+  }
+  if (!isTermKey(token.term)) return token.text;
+  if (token.automatic) return <Term name={token.term}>{token.text}</Term>;
+  return <HighlightingTerm term={token.term} text={token.text} />;
+}
+
+/** A word with its mark; pointed at, what it means is pointed out on the stage as well. */
+function HighlightingTerm({ term, text }: { readonly term: TermKey; readonly text: string }) {
+  const { store } = usePage();
+  const { glyph, selectors } = termHighlightOf(term);
+  // A long term may wrap, but its glyph stays with its first word.
+  const [firstWord = ''] = text.split(' ');
+  /** What the step itself points out. */
+  const previousHighlight = useRef<readonly string[]>([]);
+  const show = (): void => {
+    const { highlighted, setHighlighted } = store.getState();
+    if (selectors.length === 0 || highlighted === selectors) return;
+    previousHighlight.current = highlighted;
+    setHighlighted(selectors);
+  };
+  const hide = (): void => {
+    const { highlighted, setHighlighted } = store.getState();
+    if (highlighted === selectors) setHighlighted(previousHighlight.current);
+  };
+  return (
+    <span onPointerEnter={show} onPointerLeave={hide} onFocus={show} onBlur={hide}>
+      <Term name={term}>
+        <span className={styles['nowrap']}>
+          {glyph ? <SceneGlyph name={glyph} /> : null}
+          {firstWord}
+        </span>
+        {text.slice(firstWord.length)}
+      </Term>
+    </span>
+  );
+}

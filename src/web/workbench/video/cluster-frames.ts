@@ -1,0 +1,76 @@
+import type { RunPlayer } from '../../../app/run/run-player.ts';
+import { createClusterSceneBuilder } from '../../../graphics/scene/cluster/cluster-scene.ts';
+import {
+  type ClusterLayout,
+  clusterTopologyOf,
+  layoutCluster,
+} from '../../../graphics/scene/layout/layout.ts';
+import type { ClusterView } from '../../../sim/aurora/view/view.ts';
+import { lastWrittenGroupId } from '../../../status/components/groups.ts';
+import {
+  DisplayOptionsReader,
+  type UserDisplayOptions,
+} from '../painting/display-options-reader.ts';
+import type { FrameBuilderOptions, VideoFrameBuilder } from './frame-builder.ts';
+import { createLatestCaptionReader } from './latest-caption.ts';
+
+/** Room for a sentence of two lines and the clock. */
+const CAPTION_HEIGHT_PX = 116;
+
+/** What is chosen on the workbench; the group in focus is null where it goes with the newest write. */
+export type WorkbenchDisplayOptions = Pick<
+  UserDisplayOptions,
+  'selection' | 'followedTxn' | 'labels'
+> & {
+  readonly focusGroup: UserDisplayOptions['focusGroup'] | null;
+};
+
+/** The whole cluster, as the workbench has it, and what happened last. */
+export function createClusterFrameBuilder(
+  player: RunPlayer,
+  displayOptions: WorkbenchDisplayOptions,
+  options: FrameBuilderOptions,
+): VideoFrameBuilder {
+  const { size, theme, rateUs, measure } = options;
+  const viewport = { widthPx: size.width, heightPx: size.height - CAPTION_HEIGHT_PX };
+  const { count, eventAt } = player;
+  const displayReader = new DisplayOptionsReader({
+    state: () => 'playing',
+    rateUs: () => rateUs,
+    count,
+    eventAt,
+  });
+  const latestCaption = createLatestCaptionReader(player);
+  const { frame } = createClusterSceneBuilder(measure);
+  const layoutOf = createLayoutCache(viewport);
+  return (shownUs, timeS) => {
+    const view = player.view();
+    const focusGroup = displayOptions.focusGroup ?? lastWrittenGroupId(view) ?? 0;
+    const userOptions = { ...displayOptions, focusGroup, theme };
+    const fixedOptions = {
+      hover: null,
+      awaited: null,
+      reducedMotion: false,
+      moreContrast: false,
+    } as const;
+    const display = displayReader.read({ ...userOptions, ...fixedOptions }, view, timeS * 1_000);
+    const { scene, dirty } = frame(view, shownUs, layoutOf(view, focusGroup), display);
+    return { scene, dirty, caption: latestCaption(), captionY: viewport.heightPx };
+  };
+}
+
+/** The same layout for as long as nobody comes or goes. */
+function createLayoutCache(viewport: ClusterLayout['viewport']) {
+  let last: { readonly key: string; readonly layout: ClusterLayout } | null = null;
+  return (view: ClusterView, focusGroup: UserDisplayOptions['focusGroup']): ClusterLayout => {
+    const topology = clusterTopologyOf(view);
+    const key = JSON.stringify([topology, focusGroup]);
+    if (last?.key !== key) {
+      last = {
+        key,
+        layout: layoutCluster(topology, viewport, { coarsePointer: false, focusGroup }),
+      };
+    }
+    return last.layout;
+  };
+}

@@ -1,0 +1,134 @@
+import { nextTask } from '../../../app/clock/next-task.ts';
+import type { RunPlayer } from '../../../app/run/run-player.ts';
+import type { CanvasSurface } from '../../../graphics/render/surface.ts';
+import type { DisplayItem } from '../../../graphics/scene/drawing/display-list.ts';
+import { wrapText } from '../../../graphics/scene/drawing/export-figure.ts';
+import { Pen } from '../../../graphics/scene/drawing/pen.ts';
+import { canvasFonts } from '../../../graphics/scene/theme/fonts.ts';
+import type { Theme } from '../../../graphics/scene/theme/palettes.ts';
+import { sceneColors } from '../../../graphics/scene/theme/scene-colors.ts';
+import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
+import { endOfInstant, type Micros } from '../../../sim/engine/time.ts';
+import type { ElementSize } from '../hooks/use-element-size.ts';
+import { type CaptionCue, CaptionTrack } from './captions.ts';
+import { createClusterFrameBuilder, type WorkbenchDisplayOptions } from './cluster-frames.ts';
+import type { VideoFrameBuilder, VideoFrameContent } from './frame-builder.ts';
+import { createLandingFrameBuilder } from './landing-frames.ts';
+
+export const FRAMES_PER_SECOND = 60;
+/** Height of a line, in sizes of its letters. */
+const LINE_HEIGHT = 1.2;
+
+/** A shape of picture: its size in CSS pixels, and how many pixels each of them becomes. */
+export interface VideoSize extends ElementSize {
+  readonly scale: number;
+}
+
+/** What is to be filmed, and how. */
+export interface VideoSpec {
+  readonly fromUs: Micros;
+  readonly toUs: Micros;
+  readonly rateUs: Micros;
+  readonly size: VideoSize;
+  readonly theme: Theme;
+  /** Sentences stand in the picture. */
+  readonly burnInCaptions: boolean;
+  /** Six copies around a quorum, or the whole cluster. */
+  readonly isSimpleView: boolean;
+  readonly displayOptions: WorkbenchDisplayOptions;
+}
+
+export const videoDurationS = ({
+  fromUs,
+  toUs,
+  rateUs,
+}: Pick<VideoSpec, 'fromUs' | 'toUs' | 'rateUs'>) => (toUs - fromUs) / rateUs;
+
+export const videoFrameCount = (spec: Pick<VideoSpec, 'fromUs' | 'toUs' | 'rateUs'>): number =>
+  Math.max(1, Math.round(videoDurationS(spec) * FRAMES_PER_SECOND));
+
+/** A stretch of a run, frame by frame. The same plan gives the same frames on every machine. */
+export class VideoRenderer {
+  readonly #player: RunPlayer;
+  readonly #spec: VideoSpec;
+  readonly #buildFrame: VideoFrameBuilder;
+  readonly #captions = new CaptionTrack();
+  readonly #surface: CanvasSurface;
+
+  constructor(player: RunPlayer, spec: VideoSpec, surface: CanvasSurface) {
+    this.#player = player;
+    this.#spec = spec;
+    this.#surface = surface;
+    const { size, theme, rateUs, isSimpleView, displayOptions } = spec;
+    const options = { size, theme, rateUs, measure: surface.measure };
+    const { focusGroup } = displayOptions;
+    this.#buildFrame = isSimpleView
+      ? createLandingFrameBuilder(player, focusGroup === 'all' ? null : focusGroup, options)
+      : createClusterFrameBuilder(player, displayOptions, options);
+  }
+
+  /** Puts a frame on the canvas. Frames come one after the other. */
+  async renderFrame(frame: number): Promise<void> {
+    const { content, caption, shownUs } = await this.#seekToFrame(frame);
+    const { width, height } = this.#spec.size;
+    const captionItems = this.#drawCaption(
+      content,
+      this.#spec.burnInCaptions ? caption : '',
+      shownUs,
+    );
+    const { scene, dirty } = content;
+    const front = [...scene.front, ...captionItems];
+    this.#surface.paint({ ...scene, width, height, front }, dirty);
+  }
+
+  /** All that is said, without painting anything. */
+  async cues(): Promise<readonly CaptionCue[]> {
+    const frames = videoFrameCount(this.#spec);
+    for (let frame = 0; frame < frames; frame++) {
+      if (frame % FRAMES_PER_SECOND === 0) await nextTask();
+      await this.#seekToFrame(frame);
+    }
+    return this.#captions.cues(frames / FRAMES_PER_SECOND);
+  }
+
+  async #seekToFrame(frame: number) {
+    const timeS = frame / FRAMES_PER_SECOND;
+    const shownUs = this.#spec.fromUs + timeS * this.#spec.rateUs;
+    this.#player.seek(endOfInstant(Math.floor(shownUs)));
+    await this.#player.settled();
+    const fault = this.#player.fault();
+    if (fault) throw fault;
+    const content = this.#buildFrame(shownUs, timeS);
+    return { content, caption: this.#captions.textAt(timeS, content.caption), shownUs };
+  }
+
+  /** The sentence, and which moment it is, below the picture. */
+  #drawCaption(
+    { captionY }: VideoFrameContent,
+    sentence: string,
+    shownUs: number,
+  ): readonly DisplayItem[] {
+    const { theme, size: form } = this.#spec;
+    const { width, height } = form;
+    const pen = new Pen(sceneColors(theme), this.#surface.measure);
+    const { text, muted, stage } = pen.colors;
+    const captionBounds = { x: 0, y: captionY, w: width, h: height - captionY };
+    pen.rect('words', 'frame', captionBounds, 0, { fill: stage });
+    const [centerX, maxWidth, clockY] = [width / 2, width - 48, height - 20];
+    const { measure } = this.#surface;
+    const face =
+      measure(sentence, canvasFonts.countLarge.font) <= maxWidth ? 'countLarge' : 'count';
+    const { font, size } = canvasFonts[face];
+    const lines = wrapText(sentence, font, maxWidth, measure);
+    // In the middle between the picture and the clock.
+    const top =
+      (captionY + clockY - canvasFonts.reading.size - lines.length * size * LINE_HEIGHT) / 2;
+    for (const [i, line] of lines.entries()) {
+      const style = { face, fill: text, align: 'center' } as const;
+      pen.text(`line ${i}`, line, centerX, top + (i + 0.8) * size * LINE_HEIGHT, style);
+    }
+    const clock = `${formatClockTime(shownUs)}, simulated`;
+    pen.text('clock', clock, centerX, clockY, { face: 'reading', fill: muted, align: 'center' });
+    return pen.items;
+  }
+}

@@ -1,0 +1,83 @@
+import type { CommitHistories } from '../../../../graphics/scene/compare/commit-pairs.ts';
+import type { ComparisonPicture } from '../../../../graphics/scene/compare/picture.ts';
+import { toggleSlowAction } from '../../../../scenario/acts/power.ts';
+import { PAPER_LOAD_DEMO } from '../../../../scenario/comparison/paper-load.ts';
+import { usePage } from '../../hooks/page.ts';
+import { useApplyAct } from '../../hooks/use-run-action.ts';
+import { useSuggestedAction } from '../../hooks/use-suggested-action.ts';
+import { CollapsibleSection, ViewPanel } from '../frame/panel.tsx';
+import { PublishCaption } from '../frame/publish-caption.ts';
+import { CompareStatsTable, LatencySinceFaultNote } from './compare-stats.tsx';
+import { AuroraOnlyNote, CompareFaultButtons, SLOW_DISK_NODE } from './faults.tsx';
+import { PublishedResults } from './published-results.tsx';
+
+interface TransactionSelectProps {
+  getCommits(): CommitHistories;
+  /** The transaction that stays in the picture; null lets it go with the newest. */
+  readonly pinnedTxn: number | null;
+  setPinnedTxn(txn: number | null): void;
+}
+
+/** What the comparison says first, both systems in figures, and what can be done to both. */
+export function ComparePanel(
+  props: TransactionSelectProps & { readonly comparison: ComparisonPicture },
+) {
+  const { comparison, getCommits } = props;
+  const { player } = usePage();
+  const suggestedAction = useSuggestedAction();
+  const intervene = useApplyAct();
+  const { transaction } = comparison.moment;
+  const { act, on } = toggleSlowAction(player.view(), SLOW_DISK_NODE);
+  const slowDiskAction = act && {
+    label: on ? 'Restore disk speed' : 'Slow down a disk',
+    run: () => intervene(act),
+  };
+  const hops = {
+    aurora: transaction?.aurora.hops ?? null,
+    mysql: transaction?.mysql?.hops ?? null,
+  };
+  return (
+    <>
+      <PublishCaption text={comparison.description} action={suggestedAction ?? slowDiskAction} />
+      <ViewPanel>
+        <CompareStatsTable getCommits={getCommits} hops={hops}>
+          <TransactionSelect {...props} />
+        </CompareStatsTable>
+        <CollapsibleSection name="Faults">
+          <CompareFaultButtons />
+        </CollapsibleSection>
+        <CollapsibleSection
+          name="Published results"
+          defaultOpen={player.run().scenario.id === PAPER_LOAD_DEMO.run.scenario.id}
+        >
+          <PublishedResults getCommits={getCommits} />
+        </CollapsibleSection>
+        <LatencySinceFaultNote getCommits={getCommits} />
+        <AuroraOnlyNote />
+      </ViewPanel>
+    </>
+  );
+}
+
+const MAX_LISTED_TRANSACTIONS = 20;
+
+function TransactionSelect({ getCommits, pinnedTxn, setPinnedTxn }: TransactionSelectProps) {
+  const nowUs = usePage().player.shownUs();
+  const newest = getCommits()
+    .aurora.all.filter(({ returned }) => returned.timeUs <= nowUs)
+    .slice(-MAX_LISTED_TRANSACTIONS)
+    .map(({ txn }) => txn);
+  const listed = new Set([...newest.reverse(), ...(pinnedTxn === null ? [] : [pinnedTxn])]);
+  return (
+    <select
+      aria-label="Transaction shown"
+      value={pinnedTxn ?? ''}
+      onChange={({ target: { value } }) => setPinnedTxn(value === '' ? null : Number(value))}
+    >
+      <option value="">Latest</option>
+      {[...listed].map((txn) => (
+        <option key={txn} value={txn}>{`Transaction ${txn}`}</option>
+      ))}
+    </select>
+  );
+}

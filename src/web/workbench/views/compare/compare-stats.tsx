@@ -1,0 +1,105 @@
+import type { ReactNode } from 'react';
+import type { CommitHistories } from '../../../../graphics/scene/compare/commit-pairs.ts';
+import {
+  commitStatsAt,
+  latencyChangesAt,
+  type MedianLatencyChange,
+} from '../../../../graphics/scene/compare/commit-stats.ts';
+import type { ComparedSystem } from '../../../../graphics/scene/compare/moment.ts';
+import { formatByteSize, formatLatency } from '../../../../graphics/scene/metrics/axis-format.ts';
+import { describeActWithTime, isFault } from '../../../../scenario/acts/acts.ts';
+import { formatNumber } from '../../../../text/format.ts';
+import { usePage, useRunSummary } from '../../hooks/page.ts';
+import { PanelNote } from '../frame/panel.tsx';
+import styles from './compare.module.css';
+
+export const formatOrDash = (value: number | null, format: (value: number) => string): string =>
+  value === null ? '–' : format(value);
+
+interface SideBySideTableProps {
+  readonly name: string;
+  /** What is counted, and its figure on either side. */
+  readonly rows: readonly (readonly [label: string, textOf: (side: ComparedSystem) => string])[];
+  /** What stands above the names of the rows. */
+  readonly children?: ReactNode;
+}
+
+/** Figures of both systems beside each other. */
+export function SideBySideTable({ name, rows, children }: SideBySideTableProps) {
+  return (
+    <table className={styles['side-by-side']} aria-label={name}>
+      <thead>
+        <tr>
+          <td>{children}</td>
+          <th scope="col">Aurora</th>
+          <th scope="col">MySQL</th>
+        </tr>
+      </thead>
+      <tbody>
+        {rows.map(([label, textOf]) => (
+          <tr key={label}>
+            <th scope="row">{label}</th>
+            <td>{textOf('aurora')}</td>
+            <td>{textOf('mysql')}</td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+interface CompareStatsTableProps extends Pick<SideBySideTableProps, 'children'> {
+  getCommits(): CommitHistories;
+  /** Messages in a row before the commit shown was answered; null while none is shown. */
+  readonly hops: Readonly<Record<ComparedSystem, number | null>>;
+}
+
+/** Both systems over the run so far, what decides first. */
+export function CompareStatsTable({ getCommits, hops, children }: CompareStatsTableProps) {
+  const stats = commitStatsAt(
+    getCommits(),
+    useRunSummary((summary) => summary.shownUs),
+  );
+  return (
+    <>
+      <SideBySideTable
+        name="Both systems over the run so far, simulated"
+        rows={[
+          ['Sequential hops', (side) => formatOrDash(hops[side], String)],
+          ['Median latency', (side) => formatOrDash(stats[side].p50Us, formatLatency)],
+          ['p99 latency', (side) => formatOrDash(stats[side].p99Us, formatLatency)],
+          ['Bytes per commit', (side) => formatOrDash(stats[side].bytes, formatByteSize)],
+          [
+            stats.aurora.isPartial ? 'Recent commits' : 'Commits',
+            (side) => formatNumber(stats[side].commits),
+          ],
+        ]}
+      >
+        {children}
+      </SideBySideTable>
+      <PanelNote>Offered load limits the commit counts.</PanelNote>
+    </>
+  );
+}
+
+/** How the median commit has changed since the last fault. */
+export function LatencySinceFaultNote({ getCommits }: Pick<CompareStatsTableProps, 'getCommits'>) {
+  const { player } = usePage();
+  const nowUs = useRunSummary((summary) => summary.shownUs);
+  const lastFault = player
+    .run()
+    .interventions.findLast(({ act, at }) => at.timeUs <= nowUs && isFault(act));
+  if (!lastFault) return null;
+  const { timeUs } = lastFault.at;
+  const { aurora, mysql } = latencyChangesAt(getCommits(), timeUs, nowUs);
+  const description = describeActWithTime(lastFault.act, timeUs, player.writerAt(lastFault.at));
+  return (
+    <PanelNote>
+      {description}. Median commit latency before and after:{' '}
+      <b>Aurora {formatLatencyChange(aurora)}</b>, <b>MySQL {formatLatencyChange(mysql)}</b>
+    </PanelNote>
+  );
+}
+
+const formatLatencyChange = ({ beforeUs, afterUs }: MedianLatencyChange): string =>
+  `${formatOrDash(beforeUs, formatLatency)} → ${afterUs === null ? 'no commits yet' : formatLatency(afterUs)}`;

@@ -1,0 +1,99 @@
+import { useRef } from 'react';
+import type { EntityRef } from '../../../../app/store/app-store.ts';
+import {
+  type CommitHistories,
+  type CommitPair,
+  commitPairAt,
+} from '../../../../graphics/scene/compare/commit-pairs.ts';
+import {
+  type ComparedTransaction,
+  type ComparisonMoment,
+  findStoppedSystems,
+} from '../../../../graphics/scene/compare/moment.ts';
+import {
+  auroraWaterfall,
+  mirroredWaterfall,
+} from '../../../../graphics/scene/compare/waterfall.ts';
+import type { Run } from '../../../../scenario/run.ts';
+import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
+import { usePage } from '../../hooks/page.ts';
+import type { ComparedRuns } from './use-compared-runs.ts';
+
+/** The transaction that is selected; null when something else is, or nothing. */
+export const selectedTxnId = (selection: EntityRef | null): number | null =>
+  selection?.kind === 'transaction' ? Number(selection.id) : null;
+
+/** One transaction's wait on both systems. */
+export function buildTransactionWaterfalls(
+  pair: CommitPair,
+  { aurora }: CommitHistories,
+  { groups }: ClusterView,
+  nowUs: number,
+): ComparedTransaction {
+  const { aurora: commit, mysql } = pair;
+  const segments = groups.find(({ id }) => id === commit.group)?.segments ?? [];
+  return {
+    txn: commit.txn,
+    mysqlTxn: mysql?.txn ?? null,
+    text: mysql?.text ?? '',
+    aurora: auroraWaterfall(commit, aurora.recordOf(commit.lsn), segments, nowUs),
+    mysql: mysql && mirroredWaterfall(mysql),
+  };
+}
+
+/** Why there is no transaction to compare. */
+function emptyStateText({ scenario }: Run, { aurora }: CommitHistories): string {
+  if (scenario.config.source === 'records') return 'This scenario has no transactions to compare.';
+  return aurora.isComplete
+    ? 'No transaction has committed on both systems yet.'
+    : 'MySQL has not yet committed any of Aurora’s recent transactions.';
+}
+
+/** While time runs, a transaction stays to be looked at for so long. */
+const MIN_DISPLAY_MS = 1_500;
+
+/** What there is to be drawn at the present moment. */
+export function useComparedMoment(
+  { mirrored, getCommits }: ComparedRuns,
+  requestedTxn: number | null,
+): () => ComparisonMoment {
+  const { player, frames } = usePage();
+  const displayed = useRef<{
+    readonly pair: CommitPair;
+    readonly run: unknown;
+    readonly sinceMs: number;
+  }>(null);
+  const currentPair = (
+    commits: CommitHistories,
+    nowUs: number,
+    txn: number | null,
+  ): CommitPair | null => {
+    const last = displayed.current;
+    const playing = player.state() === 'playing';
+    const now = frames.now();
+    const isHeld = last?.run === player.run() && now - last.sinceMs < MIN_DISPLAY_MS;
+    if (playing && requestedTxn === null && isHeld) return last.pair;
+    const pair = commitPairAt(commits, nowUs, txn);
+    displayed.current = pair && { pair, run: player.run(), sinceMs: now };
+    return pair;
+  };
+  return () => {
+    const view = player.view();
+    const commits = getCommits();
+    const nowUs = player.shownUs();
+    const stopped = findStoppedSystems(view, mirrored.isCaughtUp ? mirrored.view() : null);
+    // What MySQL answered last says nothing of a MySQL that has stopped.
+    const newest = commits.aurora.all.findLast(({ returned }) => returned.timeUs <= nowUs);
+    const pair = currentPair(
+      commits,
+      nowUs,
+      requestedTxn ?? (stopped.mysql ? (newest?.txn ?? null) : null),
+    );
+    return {
+      stopped,
+      isBehind: !mirrored.isCaughtUp && player.state() !== 'playing',
+      transaction: pair && buildTransactionWaterfalls(pair, commits, view, nowUs),
+      emptyText: emptyStateText(player.run(), commits),
+    };
+  };
+}

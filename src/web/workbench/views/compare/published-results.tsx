@@ -1,0 +1,83 @@
+import type { CommitHistories } from '../../../../graphics/scene/compare/commit-pairs.ts';
+import { commitStatsAt } from '../../../../graphics/scene/compare/commit-stats.ts';
+import type { ComparedSystem } from '../../../../graphics/scene/compare/moment.ts';
+import {
+  formatLatency,
+  formatThreeDigits,
+} from '../../../../graphics/scene/metrics/axis-format.ts';
+import {
+  ioComparisonCaveats,
+  OFFERED_LOAD_CAVEAT,
+} from '../../../../scenario/comparison/caveats.ts';
+import { PUBLISHED_IO_RESULTS } from '../../../../scenario/comparison/compare.ts';
+import { PAPER_LOAD_DEMO } from '../../../../scenario/comparison/paper-load.ts';
+import { findPresetRun } from '../../../../scenario/preset-run.ts';
+import { engineHasRule } from '../../../../sim/aurora/settings/engine-version.ts';
+import { formatNumber } from '../../../../text/format.ts';
+import { useCommand, usePage, useRunSummary } from '../../hooks/page.ts';
+import { Button } from '../../kit/button.tsx';
+import { ButtonGroup, PanelNote } from '../frame/panel.tsx';
+import { formatOrDash, SideBySideTable } from './compare-stats.tsx';
+
+/** The paper's own measurement beside the simulated one, what is calibrated, and why they differ. */
+export function PublishedResults({ getCommits }: { getCommits(): CommitHistories }) {
+  const { player } = usePage();
+  const costCommand = useCommand('bill');
+  const stats = commitStatsAt(
+    getCommits(),
+    useRunSummary((summary) => summary.shownUs),
+  );
+  const { id, config } = player.run().scenario;
+  // Load brings Aurora's figure down, and size MySQL's up: one after the other.
+  const isPaperLoad = id === PAPER_LOAD_DEMO.run.scenario.id;
+  const otherLoad = isPaperLoad ? findPresetRun('many-pages') : PAPER_LOAD_DEMO;
+  const { putIn, left } = ioComparisonCaveats(config.engine);
+  const isCalibrated = engineHasRule(config.engine, 'one sender');
+  const formatIos = (side: ComparedSystem, ios: number | null): string =>
+    formatOrDash(
+      ios,
+      (value) => `${formatThreeDigits(value)}${side === 'aurora' && isCalibrated ? '*' : ''}`,
+    );
+  return (
+    <>
+      <SideBySideTable
+        name="Published and simulated"
+        rows={[
+          [
+            'I/Os per commit, published',
+            (side) => String(PUBLISHED_IO_RESULTS[side].iosPerTransaction),
+          ],
+          ['I/Os per commit, simulated', (side) => formatIos(side, stats[side].ios)],
+          ['Disk writes per commit, all copies', (side) => formatIos(side, stats[side].storedIos)],
+          [
+            'Last recovery time, simulated',
+            (side) => formatOrDash(stats[side].recoveryUs, formatLatency),
+          ],
+        ]}
+      />
+      <PanelNote>
+        {isCalibrated ? '* ' : ''}
+        {putIn} {left}
+      </PanelNote>
+      {id === 'many-pages' ? (
+        <PanelNote>
+          This short run is not a general result. Aurora needs fewer I/Os here because four
+          transactions share each batch. Sent individually at the same rate, they need more I/Os
+          than on MySQL.
+        </PanelNote>
+      ) : null}
+      <PanelNote>{OFFERED_LOAD_CAVEAT}</PanelNote>
+      <ButtonGroup name="Other loads">
+        {otherLoad ? (
+          <Button onClick={() => player.replaceRun(otherLoad.run, otherLoad.at)}>
+            {isPaperLoad ? 'Run a load with many pages' : 'Run the paper’s load'}
+          </Button>
+        ) : null}
+        <Button onClick={() => void costCommand.run()}>{costCommand.title()}</Button>
+      </ButtonGroup>
+      <PanelNote>
+        {`Published (${PUBLISHED_IO_RESULTS.source}): in 30\u00a0minutes of write-only SysBench on 100\u00a0GB, Aurora committed ${formatNumber(PUBLISHED_IO_RESULTS.aurora.transactions)} transactions and MySQL ${formatNumber(PUBLISHED_IO_RESULTS.mysql.transactions)}. I/Os are counted at the database instance, so they include all six of Aurora’s copies but not MySQL’s mirrors or standby.`}
+      </PanelNote>
+    </>
+  );
+}

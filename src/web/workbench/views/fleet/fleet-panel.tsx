@@ -1,0 +1,143 @@
+import { SEGMENTS_PER_HOST } from '../../../../analysis/history/fleet/extrapolate-fleet.ts';
+import type { StorageFleet } from '../../../../analysis/history/fleet/fleet.ts';
+import { VOLUME_SIZE_PRESETS } from '../../../../analysis/history/fleet/fleet-scales.ts';
+import type { FleetPicture } from '../../../../graphics/scene/fleet/fleet-picture.ts';
+import { MAX_MATRIX_GROUPS } from '../../../../graphics/scene/fleet/matrix.ts';
+import { killOrRestartZoneAction } from '../../../../scenario/acts/power.ts';
+import {
+  VOLUME_SIZE_LIMITS,
+  volumeLimitsText,
+} from '../../../../sim/aurora/settings/volume-limits.ts';
+import { AZS } from '../../../../sim/aurora/volume/topology.ts';
+import { formatCount, formatNumber } from '../../../../text/format.ts';
+import { findMenuAction } from '../../actions/power-action.ts';
+import { usePage } from '../../hooks/page.ts';
+import { useApplyAct, useRunMenuAction } from '../../hooks/use-run-action.ts';
+import { useSuggestedAction } from '../../hooks/use-suggested-action.ts';
+import type { InspectorFact } from '../../inspector/facts/fact.ts';
+import { KeyFigures } from '../../inspector/facts/key-figures.tsx';
+import { Button } from '../../kit/button.tsx';
+import {
+  ButtonGroup,
+  CollapsibleSection,
+  PanelNote,
+  PanelTitle,
+  ViewPanel,
+} from '../frame/panel.tsx';
+import { PublishCaption } from '../frame/publish-caption.ts';
+import { ZoomButtons } from '../frame/zoom-buttons.tsx';
+import { type FleetControlProps, FleetSearchBox, VolumeSizeSelect } from './fleet-fields.tsx';
+import { LossTargetPicker } from './loss-target-picker.tsx';
+import { countGroupsBySegmentsUp } from './loss-targets.ts';
+import { RepairProgressList } from './repairs.tsx';
+import type { LossSelection } from './use-loss-selection.ts';
+
+interface FleetPanelProps extends FleetControlProps {
+  readonly picture: FleetPicture;
+  readonly lossSelection: LossSelection;
+}
+
+/** How far harm or healing has come, how many groups have how many copies, and the tools of the fleet. */
+export function FleetPanel({
+  picture: { description, layout },
+  lossSelection,
+  ...controls
+}: FleetPanelProps) {
+  const { player } = usePage();
+  const suggestedAction = useSuggestedAction();
+  const intervene = useApplyAct();
+  const { fleet } = layout;
+  const view = player.view();
+  const { act, on } = killOrRestartZoneAction(view, 'C');
+  const zoneAction = act && {
+    label: on ? 'Restart AZ C' : 'Kill AZ C',
+    run: () => intervene(act),
+  };
+  const scale = fleet.extrapolated
+    ? VOLUME_SIZE_PRESETS.find(({ groups }) => groups === fleet.groupCount)
+    : undefined;
+  return (
+    <>
+      <PublishCaption text={description} action={suggestedAction ?? zoneAction} />
+      <ViewPanel>
+        <PanelTitle subtitle={scale?.size ?? `${formatNumber(fleet.groupCount * 10)} GB`}>
+          <VolumeSizeSelect {...controls} />
+        </PanelTitle>
+        {scale ? <PanelNote>Extrapolated from this run, not simulated in full.</PanelNote> : null}
+        <KeyFigures facts={availabilityFacts(fleet)} />
+        <FleetSearchBox {...controls} />
+        <VolumeButtons isMatrix={layout.options.form === 'matrix'} groupCount={fleet.groupCount} />
+        <CollapsibleSection name="What if">
+          <LossTargetPicker
+            {...{
+              fleet,
+              active: lossSelection.active,
+              onHover: lossSelection.hover,
+              onSelect: lossSelection.toggle,
+            }}
+            nodesPerZone={view.hosts.length / AZS.length}
+          />
+        </CollapsibleSection>
+        <CollapsibleSection name="More">
+          <ZoomButtons />
+          <PanelNote>
+            {scale
+              ? `${scale.size}: ${scale.source}. Segments are placed as in this run, on ${formatNumber(fleet.hosts.length)} storage nodes with at most ${SEGMENTS_PER_HOST} each (our assumption). Failures and repair progress mirror this run; a real volume this large would take longer to repair.`
+              : `This run has written to ${formatCount(view.groups.filter(({ meter }) => meter !== null).length, 'protection group')}.`}{' '}
+            A single blocked write holds back the VDL of the whole volume.
+          </PanelNote>
+          <PanelNote>{`The published size limit is ${VOLUME_SIZE_LIMITS.at(-1)?.size}. ${volumeLimitsText()}`}</PanelNote>
+        </CollapsibleSection>
+        <RepairProgressList view={view} />
+      </ViewPanel>
+    </>
+  );
+}
+
+/** How many groups have how many copies that answer, and how many wait. */
+const availabilityFacts = (fleet: StorageFleet): readonly InspectorFact[] => [
+  ...countGroupsBySegmentsUp(fleet)
+    .map((groups, segmentsUp) => ({
+      groups,
+      label: `PGs with ${formatCount(segmentsUp, 'segment')} up`,
+    }))
+    .filter(({ groups }) => groups > 0)
+    .map(({ groups, label }) => ({ label, term: 'PG' as const, value: formatNumber(groups) }))
+    .reverse(),
+  {
+    label: 'PGs without write quorum',
+    term: 'write quorum',
+    value: formatNumber(fleet.writesOk.filter((ok) => ok === 0).length),
+  },
+];
+
+function VolumeButtons({
+  isMatrix,
+  groupCount,
+}: {
+  readonly isMatrix: boolean;
+  readonly groupCount: number;
+}) {
+  const { player, store } = usePage();
+  const perform = useRunMenuAction();
+  const { setFleet, toast } = store.getState();
+  const grow = findMenuAction(player.view(), 'grow', 'control');
+  const tooMany = groupCount > MAX_MATRIX_GROUPS;
+  const toggleMatrix = (): void => {
+    const reason = `The placement matrix shows at most ${MAX_MATRIX_GROUPS} protection groups; this volume has ${formatNumber(groupCount)}.`;
+    if (tooMany) toast(reason, { tone: 'problem' });
+    else setFleet({ form: isMatrix ? 'comb' : 'matrix' });
+  };
+  return (
+    <ButtonGroup name="Volume">
+      <Button aria-pressed={isMatrix} aria-disabled={tooMany} onClick={toggleMatrix}>
+        Placement matrix
+      </Button>
+      {grow ? (
+        <Button aria-disabled={grow.disabledReason !== undefined} onClick={() => perform(grow)}>
+          Grow by 10 GB
+        </Button>
+      ) : null}
+    </ButtonGroup>
+  );
+}

@@ -1,0 +1,29 @@
+import { useState } from 'react';
+import { useAppState } from '../../hooks/page.ts';
+import { hostLossTarget, type LossTarget } from './loss-targets.ts';
+
+/** The nodes whose loss is considered. */
+export interface LossSelection {
+  /** Those pointed at or chosen in this view, else a node that is so anywhere on the page: their copies are outlined. */
+  readonly active: LossTarget | null;
+  hover(target: LossTarget | null): void;
+  select(target: LossTarget | null): void;
+  toggle(target: LossTarget): void;
+}
+
+export function useLossSelection(): LossSelection {
+  const [hovered, hover] = useState<LossTarget | null>(null);
+  const [selected, select] = useState<LossTarget | null>(null);
+  const id = useAppState(({ hover, selection }) =>
+    hover?.kind === 'node' ? hover.id : selection?.kind === 'node' ? selection.id : null,
+  );
+  const localTarget = hovered ?? selected;
+  const toggle = (target: LossTarget): void =>
+    select(selected?.name === target.name ? null : target);
+  return {
+    active: localTarget ?? (id === null ? null : hostLossTarget({ id })),
+    hover,
+    select,
+    toggle,
+  };
+}

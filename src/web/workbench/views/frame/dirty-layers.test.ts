@@ -1,0 +1,39 @@
+import { expect, it } from 'vitest';
+import { rect } from '../../../../graphics/scene/drawing/geometry.ts';
+import { createSceneLayers } from '../../../../graphics/scene/drawing/layers.ts';
+import { testViewport } from '../../../../graphics/scene/texts.testkit.ts';
+import { findDirtyLayers } from './dirty-layers.ts';
+
+function sceneOf({ groundX = 0, actorsX = 0, frontX = 0 }) {
+  const { ground, actors, front, scene } = createSceneLayers(testViewport());
+  ground.rect('band', 'band', rect(groundX, 0, 9, 9), 0, { fill: 'red' });
+  actors.lines('line', 'mark', [0, 0, actorsX, 9], { stroke: 'red', dash: [2, 5] });
+  front.text('name', 'A1', frontX, 9, { face: 'name', fill: 'red' });
+  return scene;
+}
+
+const STILL = sceneOf({});
+
+it('has nothing painted of a scene that was drawn anew and is the same', () => {
+  expect(findDirtyLayers(STILL, sceneOf({}))).toEqual({
+    ground: false,
+    actors: false,
+    front: false,
+  });
+});
+
+it('finds one number that differs, in any layer', () => {
+  expect(findDirtyLayers(STILL, sceneOf({ groundX: 1 })).ground).toBe(true);
+  expect(findDirtyLayers(STILL, sceneOf({ actorsX: 1 })).actors).toBe(true);
+  expect(findDirtyLayers(STILL, sceneOf({ frontX: 1 }))).toMatchObject({
+    actors: false,
+    front: true,
+  });
+});
+
+it('leaves alone what stands beside a scrolling part, until that changes', () => {
+  const scrollArea = rect(50, 0, 100, 100);
+  const frontOf = (now: Parameters<typeof sceneOf>[0]) =>
+    findDirtyLayers(STILL, { ...sceneOf(now), scrollArea }).front;
+  expect([frontOf({ actorsX: 1 }), frontOf({ actorsX: 1, frontX: 1 })]).toEqual([false, true]);
+});

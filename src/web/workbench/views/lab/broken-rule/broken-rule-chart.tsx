@@ -1,0 +1,140 @@
+import { type ReactNode, useEffect, useState } from 'react';
+import { BROKEN_RULE_CROSS_CHECK } from '../../../../../analysis/experiments/broken-rule/counterexample-report.ts';
+import type { ViewAction } from '../../../../../app/store/ui-state.ts';
+import {
+  buildCounterexamplePicture,
+  type CounterexamplePicture,
+  type StepHitTarget,
+} from '../../../../../graphics/scene/experiments/counterexample-picture.ts';
+import { usePage } from '../../../hooks/page.ts';
+import { Button } from '../../../kit/button.tsx';
+import { ButtonGroup, CollapsibleSection } from '../../frame/panel.tsx';
+import { ViewCanvas } from '../../frame/view-canvas.tsx';
+import { ExperimentLayout } from '../experiment-layout.tsx';
+import { nextChartTargetForKey } from '../keyboard-navigation.ts';
+import styles from '../lab.module.css';
+import { BrokenRuleSelect } from './broken-rule-select.tsx';
+import { describeCounterexample, describeSearchEffort } from './broken-rule-text.ts';
+import { CounterexampleSteps } from './counterexample-steps.tsx';
+import { useBrokenRuleExperiment } from './use-broken-rule-experiment.ts';
+
+/** A rule is broken, and the shortest run that suffers from it stands beside the same acts with the rule. */
+export function BrokenRuleChart() {
+  const { counterexample, open } = useBrokenRuleExperiment();
+  const [selection, setSelection] = useState<{
+    readonly owner: unknown;
+    readonly hitTarget: StepHitTarget;
+  } | null>(null);
+  // In another picture it is nowhere.
+  const cursor = selection && selection.owner === counterexample ? selection.hitTarget : null;
+  const onKey = (key: string, { hitTargets }: CounterexamplePicture): boolean => {
+    if (key === 'Enter' && cursor) open(cursor.run, cursor.step);
+    const next = nextChartTargetForKey(key, cursor?.id ?? null, hitTargets);
+    if (next) setSelection({ owner: counterexample, hitTarget: next });
+    return next !== undefined || key === 'Enter';
+  };
+  return (
+    <BrokenRuleExperimentLayout>
+      {counterexample === null ? null : (
+        <div className={styles['chart']}>
+          <ViewCanvas<CounterexamplePicture>
+            label="The same actions with the rule broken and in place"
+            hint="Arrow keys move between steps; Enter opens the run at that step."
+            readout={cursor?.name ?? null}
+            onKey={({ key }, picture) => onKey(key, picture)}
+            onClick={(hitTarget) => {
+              const { run, step } = hitTarget as StepHitTarget;
+              open(run, step);
+              return true;
+            }}
+            draw={(viewport) =>
+              buildCounterexamplePicture(counterexample, cursor?.id ?? null, viewport)
+            }
+          />
+        </div>
+      )}
+    </BrokenRuleExperimentLayout>
+  );
+}
+
+/** The rule, what comes of it so far, and the rules to choose from, around a picture or a table. */
+export function BrokenRuleExperimentLayout({ children }: { readonly children: ReactNode }) {
+  const { links } = usePage();
+  const experiment = useBrokenRuleExperiment();
+  const { rule, search, minimization, counterexample } = experiment;
+  const isCurrentRule = search.setup?.rule === rule.id;
+  const { framesDone, frameCount } = minimization;
+  const stall = isCurrentRule ? search.result?.stall : undefined;
+  // It begins by itself, as every question does.
+  useEffect(() => {
+    if (!isCurrentRule) experiment.start(rule);
+  });
+  return (
+    <ExperimentLayout
+      question={`${rule.title}. ${rule.says}`}
+      answer={
+        counterexample ? describeCounterexample(counterexample) : searchStatusText(experiment)
+      }
+      action={primaryAction(experiment)}
+      progress={
+        isCurrentRule && minimization.isRunning ? (
+          <progress aria-label="Minimizing the failing run" value={framesDone} max={frameCount} />
+        ) : null
+      }
+      problem={
+        search.error ?? minimization.error ?? (stall ? `A run was skipped: ${stall.message}` : null)
+      }
+      stall={stall}
+      sampleText={isCurrentRule ? describeSearchEffort(search) : ''}
+      check={counterexample && BROKEN_RULE_CROSS_CHECK}
+      settings={
+        <>
+          <BrokenRuleSelect />
+          {counterexample ? (
+            <ButtonGroup name="Failing run">
+              <Button onClick={() => void links.copyFragment(counterexample.link)}>
+                Copy link
+              </Button>
+            </ButtonGroup>
+          ) : null}
+          {counterexample ? (
+            <CollapsibleSection name="Step by step">
+              <CounterexampleSteps counterexample={counterexample} />
+            </CollapsibleSection>
+          ) : null}
+        </>
+      }
+    >
+      {children}
+    </ExperimentLayout>
+  );
+}
+
+type BrokenRuleExperiment = ReturnType<typeof useBrokenRuleExperiment>;
+
+function searchStatusText({ rule, search, minimization }: BrokenRuleExperiment): string {
+  if (search.setup?.rule !== rule.id || search.isRunning)
+    return 'Searching for a run that fails without this rule.';
+  if (minimization.isRunning) return 'Found a failing run. Reducing it to the fewest actions.';
+  if (search.result === null) return 'What would go wrong without this rule?';
+  if (search.result.failed.length > 0)
+    return 'A run failed, but the search was stopped before it was minimized.';
+  return 'No run has failed so far.';
+}
+
+/** Begins the search, stops it, or plays what it found. */
+function primaryAction({
+  rule,
+  search,
+  minimization,
+  counterexample,
+  start,
+  stop,
+  play,
+}: BrokenRuleExperiment): ViewAction {
+  const isCurrentRule = search.setup?.rule === rule.id;
+  if (isCurrentRule && (search.isRunning || minimization.isRunning))
+    return { label: 'Stop', run: stop };
+  if (isCurrentRule && counterexample !== null) return { label: 'Play the failure', run: play };
+  return { label: 'Break the rule', run: () => start(rule) };
+}

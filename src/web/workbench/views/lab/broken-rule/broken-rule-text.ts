@@ -1,0 +1,32 @@
+import type { Counterexample } from '../../../../../analysis/experiments/broken-rule/counterexample.ts';
+import type {
+  BrokenRuleSetup,
+  ViolationSearchResult,
+} from '../../../../../analysis/experiments/broken-rule/find-violations.ts';
+import { describeViolationImpact } from '../../../../../analysis/experiments/broken-rule/impact.ts';
+import type { ExperimentState } from '../../../../../analysis/experiments/experiment-runner.ts';
+import { formatCount, formatNumber } from '../../../../../text/format.ts';
+
+/** What went wrong, and what it takes. */
+export function describeCounterexample({
+  broken,
+  violation: { invariant, title },
+}: Counterexample): string {
+  const actionCount = broken.interventions.length;
+  const causeText =
+    actionCount === 0
+      ? 'Normal load is enough to cause it.'
+      : `It takes ${formatCount(actionCount, 'action')}.`;
+  return `${describeViolationImpact(invariant, title)} ${causeText}`;
+}
+
+/** How much was tried, and how fast. */
+export function describeSearchEffort({
+  result,
+  elapsedMs,
+}: ExperimentState<BrokenRuleSetup, ViolationSearchResult>): string {
+  if (result === null) return '';
+  const { seeds, events } = result;
+  const eventsPerSecond = Math.round((events * 1_000) / Math.max(1, elapsedMs) / 100) * 100;
+  return `${formatCount(seeds, 'run')} searched in ${(elapsedMs / 1_000).toFixed(1)} s (${formatCount(events, 'event')}, ${formatNumber(eventsPerSecond)} per second).`;
+}

@@ -1,0 +1,100 @@
+import type {
+  Counterexample,
+  CounterexampleStep,
+} from '../../../../../analysis/experiments/broken-rule/counterexample.ts';
+import {
+  type BrokenRuleSetup,
+  FIND_VIOLATIONS_EXPERIMENT,
+  type ViolationSearchResult,
+} from '../../../../../analysis/experiments/broken-rule/find-violations.ts';
+import { mutationFromSettings } from '../../../../../analysis/experiments/broken-rule/mutation-setting.ts';
+import {
+  SHRINK_FAILURES_EXPERIMENT,
+  type ShrinkFailuresSetup,
+} from '../../../../../analysis/experiments/broken-rule/shrink-failures.ts';
+import type { ExperimentState } from '../../../../../analysis/experiments/experiment-runner.ts';
+import { PLAYBACK_RATES } from '../../../../../app/player/playback.ts';
+import type { ProtocolMutation } from '../../../../../sim/aurora/settings/mutation-list.ts';
+import { type Position, START_POSITION } from '../../../../../sim/engine/time.ts';
+import { usePage } from '../../../hooks/page.ts';
+import { onExperimentEnd, useExperimentRunner } from '../../../hooks/use-experiment-runner.ts';
+import { useExperimentSettings } from '../use-experiment-settings.ts';
+import { useRunOpener } from '../use-run-opener.ts';
+import { describeCounterexample } from './broken-rule-text.ts';
+
+interface BrokenRuleExperimentState {
+  /** The rule that is asked about. */
+  readonly rule: ProtocolMutation;
+  readonly search: ExperimentState<BrokenRuleSetup, ViolationSearchResult>;
+  readonly minimization: ExperimentState<ShrinkFailuresSetup, Counterexample | null>;
+  /** What was found for this rule. */
+  readonly counterexample: Counterexample | null;
+  /** Breaks a rule, and looks for a run that suffers from it. */
+  start(rule: ProtocolMutation): void;
+  stop(): void;
+  /** Plays the run that went wrong, from its first act to where it shows. */
+  play(): void;
+  /** Opens one of the two runs at a line of their story. */
+  open(run: 'broken' | 'whole', line: CounterexampleStep): void;
+}
+
+/** A story plays for so long at most, but no faster than can be followed. */
+const MAX_PLAYBACK_S = 15;
+const MIN_RATE_US = 1_000;
+
+/** The search for a run that a broken rule spoils, and its story: picture and table show the same. */
+export function useBrokenRuleExperiment(): BrokenRuleExperimentState {
+  const { player, announce } = usePage();
+  const runOpener = useRunOpener();
+  const { settings, update } = useExperimentSettings('broken');
+  const [minimization, minimizer] = useExperimentRunner(SHRINK_FAILURES_EXPERIMENT, (study) =>
+    onExperimentEnd(study, ({ result }) => result && announce(describeCounterexample(result))),
+  );
+  const [search, searcher] = useExperimentRunner(FIND_VIOLATIONS_EXPERIMENT, (study) =>
+    onExperimentEnd(study, ({ setup, result }) => {
+      const isFound =
+        result !== null &&
+        result.failed.length > 0 &&
+        FIND_VIOLATIONS_EXPERIMENT.canStopEarly?.(result);
+      if (setup && isFound) minimizer.start({ ...setup, seeds: result.failed });
+    }),
+  );
+  const rule = mutationFromSettings(settings);
+  const counterexample = search.setup?.rule === rule.id ? minimization.result : null;
+  const open = (run: 'broken' | 'whole', at: Position): void => {
+    if (counterexample === null) return;
+    const toastText =
+      run === 'broken' ? `Rule broken: ${rule.title}.` : 'The same actions with the rule in place.';
+    runOpener.open(counterexample[run], at, { tab: 'cluster', toastText });
+  };
+  return {
+    rule,
+    search,
+    minimization,
+    counterexample,
+    start: ({ id }) => {
+      update({ rule: id });
+      minimizer.reset();
+      searcher.start({ rule: id, engine: player.run().scenario.config.engine });
+    },
+    stop: () => {
+      minimizer.stop();
+      searcher.stop();
+    },
+    play: () => {
+      if (counterexample === null) return;
+      const { at, count } = counterexample.violation;
+      const from = counterexample.broken.interventions[0]?.at ?? START_POSITION;
+      open('broken', from);
+      // Some show only after seconds in which little happens.
+      const minRateUs = Math.max(MIN_RATE_US, (at.timeUs - from.timeUs) / MAX_PLAYBACK_S);
+      player.setRate(PLAYBACK_RATES.findLast((rateUs) => rateUs <= 2 * minRateUs) ?? minRateUs);
+      player.playUntil({
+        matches: (event) => event.count >= count,
+        deadlineUs: () => at.timeUs,
+        onTimeout: () => undefined,
+      });
+    },
+    open: (run, { at }) => open(run, at),
+  };
+}

@@ -1,0 +1,74 @@
+import { type ReactNode, useEffect, useMemo } from 'react';
+import type { CurvesReport } from '../../../../../analysis/experiments/curves/curves-report.ts';
+import { formatCount } from '../../../../../text/format.ts';
+import { usePage } from '../../../hooks/page.ts';
+import { onExperimentEnd, useExperimentRunner } from '../../../hooks/use-experiment-runner.ts';
+import { ExperimentLayout, experimentStatusProps } from '../experiment-layout.tsx';
+import { SelectField } from '../select-field.tsx';
+import { useExperimentSettings } from '../use-experiment-settings.ts';
+import { useExportableRows } from '../use-export.ts';
+import { curvesExportRows } from './curves-rows.ts';
+import { SWEEP_SETTING_LABELS, SWEEP_VALUE_LABELS, type SweepTab } from './sweep-tabs.ts';
+
+interface SweepExperimentLayoutProps extends SweepTab {
+  children(report: CurvesReport | null): ReactNode;
+}
+
+/** The question, its answer so far and its settings around a picture or a table. It begins by itself. */
+export function SweepExperimentLayout({ sweep, question, children }: SweepExperimentLayoutProps) {
+  const { announce } = usePage();
+  const { settings, update } = useExperimentSettings(sweep.id);
+  const [state, study] = useExperimentRunner(sweep, (created) =>
+    onExperimentEnd(created, ({ result, framesDone, frameCount }) => {
+      if (result && framesDone === frameCount) announce('The experiment has finished.');
+    }),
+  );
+  const { setup, result, framesDone, isRunning } = state;
+  const params = sweep.parseSettings(settings);
+  const isCurrent = JSON.stringify(setup) === JSON.stringify(params);
+  useEffect(() => {
+    if (!isCurrent) study.start(params);
+  });
+  const report = useMemo(
+    () => (isCurrent && setup && result ? sweep.report(setup, result) : null),
+    [sweep, isCurrent, setup, result],
+  );
+  useExportableRows(() => report && curvesExportRows(report));
+  const isAwaited = report === null && (isRunning || !isCurrent);
+  const size = sweep.jobCount(params);
+  // What grows is not set.
+  const fields = Object.entries(sweep.choices).filter(([name]) => name !== params['over']);
+  return (
+    <ExperimentLayout
+      question={question}
+      answer={
+        report?.answer ??
+        (isAwaited
+          ? 'Running the experiment…'
+          : 'The experiment was stopped before it had a result.')
+      }
+      isPending={isAwaited}
+      {...experimentStatusProps({
+        state,
+        startLabel: framesDone === size ? null : `Simulate ${formatCount(size, 'run')}`,
+        start: () => study.start(params),
+        stop: () => study.stop(),
+      })}
+      sampleText={report ? `Simulated: ${formatCount(framesDone, 'run')}.` : ''}
+      assumptions={report?.basis ?? ''}
+      check={report?.check ?? null}
+      settings={fields.map(([name, values]) => (
+        <SelectField
+          key={name}
+          label={name === 'over' ? 'Vary' : (SWEEP_SETTING_LABELS[name] ?? name)}
+          value={params[name] ?? values[0]}
+          options={values.toSorted((a, b) => Number(a) - Number(b) || 0)}
+          formatOption={(value) => SWEEP_VALUE_LABELS[value] ?? value}
+          onChange={(value) => update({ [name]: value === values[0] ? null : value })}
+        />
+      ))}
+    >
+      {children(report)}
+    </ExperimentLayout>
+  );
+}

@@ -1,0 +1,68 @@
+import { useEffect, useMemo } from 'react';
+import type { ExperimentState } from '../../../../../analysis/experiments/experiment-runner.ts';
+import type { MeanFailureTimes } from '../../../../../analysis/experiments/quorum/failure-rates.ts';
+import { minNodeFailuresForLoss } from '../../../../../analysis/experiments/quorum/group-model.ts';
+import {
+  QUORUM_EXPERIMENT,
+  type QuorumSamples,
+} from '../../../../../analysis/experiments/quorum/quorum-experiment.ts';
+import { buildQuorumReport } from '../../../../../analysis/experiments/quorum/quorum-report.ts';
+import {
+  failureTimesFromParams,
+  parseQuorumParams,
+  type QuorumExperimentParams,
+} from '../../../../../analysis/experiments/quorum/quorum-settings.ts';
+import {
+  findQuorumRule,
+  slotsForRule,
+} from '../../../../../analysis/experiments/rules/quorum-rule.ts';
+import type { RuleRiskRow } from '../../../../../graphics/scene/experiments/quorum-text.ts';
+import { useExperimentRunner } from '../../../hooks/use-experiment-runner.ts';
+import { useExperimentSettings } from '../use-experiment-settings.ts';
+
+/** The simulation begins when a slider has rested for so long. */
+const DEBOUNCE_MS = 400;
+
+export interface QuorumExperimentState {
+  readonly params: QuorumExperimentParams;
+  readonly rows: readonly RuleRiskRow[];
+  readonly state: ExperimentState<MeanFailureTimes, QuorumSamples>;
+  update(changes: Readonly<Record<string, string | null>>): void;
+}
+
+/** What every rule risks: computed at once, and simulated soon after. Picture and table show the same. */
+export function useQuorumExperiment(): QuorumExperimentState {
+  const { settings, update } = useExperimentSettings('quorum');
+  const [state, study] = useExperimentRunner(QUORUM_EXPERIMENT);
+  const params = parseQuorumParams(settings);
+  const { node, zone, down, repair } = params;
+  const groups = Number(params.groups);
+  const failures = useMemo(
+    () => failureTimesFromParams({ node, zone, down, repair }),
+    [node, zone, down, repair],
+  );
+  const isCurrent = state.setup !== null && areFailuresEqual(state.setup, failures);
+  useEffect(() => {
+    if (isCurrent) return;
+    const timer = setTimeout(() => study.start(failures), DEBOUNCE_MS);
+    return () => clearTimeout(timer);
+  }, [isCurrent, study, failures]);
+  const samples = isCurrent ? state.result : null;
+  const rows = useMemo(
+    () =>
+      buildQuorumReport(failures, groups, samples ?? []).map(
+        ({ rule, risks }): RuleRiskRow => ({
+          id: rule,
+          name: findQuorumRule(rule)?.name ?? rule,
+          slots: slotsForRule(rule),
+          risks,
+          nodesBeyondZone: minNodeFailuresForLoss(rule, 'reads', 1),
+        }),
+      ),
+    [samples, failures, groups],
+  );
+  return { params, rows, state, update };
+}
+
+const areFailuresEqual = (a: MeanFailureTimes, b: MeanFailureTimes): boolean =>
+  JSON.stringify(a) === JSON.stringify(b);

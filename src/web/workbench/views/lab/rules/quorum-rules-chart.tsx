@@ -1,0 +1,166 @@
+import { type ReactNode, useState } from 'react';
+import type { ExperimentState } from '../../../../../analysis/experiments/experiment-runner.ts';
+import { availabilityDiffersSignificantly } from '../../../../../analysis/experiments/rules/rule-statistics.ts';
+import type { ResultsByRule } from '../../../../../analysis/experiments/rules/rules-experiment.ts';
+import {
+  MAX_RUNS,
+  type RulesExperimentSetup,
+  runConditionsFor,
+} from '../../../../../analysis/experiments/rules/rules-settings.ts';
+import { formatShortDuration } from '../../../../../graphics/scene/drawing/quantity-text.ts';
+import {
+  chooseDurationMetric,
+  type DurationMetric,
+} from '../../../../../graphics/scene/experiments/duration-bars.ts';
+import {
+  buildRuleComparisonPicture,
+  type DurationBarHitTarget,
+  type RuleComparisonPicture,
+} from '../../../../../graphics/scene/experiments/rules-picture.ts';
+import { summarizeRuleComparison } from '../../../../../graphics/scene/experiments/rules-text.ts';
+import { formatCount } from '../../../../../text/format.ts';
+import { ViewCanvas } from '../../frame/view-canvas.tsx';
+import { ExperimentLayout, experimentStatusProps } from '../experiment-layout.tsx';
+import { nextChartTargetForKey } from '../keyboard-navigation.ts';
+import styles from '../lab.module.css';
+import { SelectField } from '../select-field.tsx';
+import { useExperimentSettings } from '../use-experiment-settings.ts';
+import { useExportableRows } from '../use-export.ts';
+import { RulesSettingsForm } from './rules-form.tsx';
+import { rulesExportRows } from './rules-rows.ts';
+import { useRulesCrossCheck } from './use-rules-cross-check.ts';
+import {
+  type RulesExperimentState,
+  useAutoStartExperiment,
+  useRulesExperiment,
+} from './use-rules-experiment.ts';
+
+const METRIC_HINTS: Readonly<Record<DurationMetric, string>> = {
+  standstills: 'Each spike shows how long writes were unavailable in one run.',
+  waits: 'Each spike is one percentile of commit latency.',
+};
+const CHART_METRICS = ['standstills', 'waits'] as const;
+const METRIC_LABELS = { standstills: 'write downtime', waits: 'commit latency' } as const;
+
+/** The same load and the same failures under several rules, on many seeds. */
+export function QuorumRulesChart() {
+  const used = useRulesExperiment();
+  const { rows, open, state } = used;
+  const { settings, update } = useExperimentSettings('rules');
+  const metric =
+    CHART_METRICS.find((each) => each === settings.get('show')) ?? chooseDurationMetric(rows);
+  const [selection, setSelection] = useState<{
+    readonly owner: unknown;
+    readonly hitTarget: DurationBarHitTarget;
+  } | null>(null);
+  // Another question has other icicles.
+  const cursor = selection && selection.owner === state.setup ? selection.hitTarget : null;
+  const onKey = (key: string, { hitTargets }: RuleComparisonPicture): boolean => {
+    if (key === 'Enter' && cursor) open(cursor.rule, cursor.example);
+    const next = nextChartTargetForKey(key, cursor?.id ?? null, hitTargets);
+    if (next) setSelection({ owner: state.setup, hitTarget: next });
+    return next !== undefined || key === 'Enter';
+  };
+  return (
+    <RulesExperimentLayout
+      experiment={used}
+      chartSettings={
+        <SelectField<DurationMetric>
+          label="Chart"
+          value={metric}
+          options={CHART_METRICS}
+          formatOption={(each) => METRIC_LABELS[each]}
+          onChange={(show) => update({ show })}
+        />
+      }
+    >
+      <div className={styles['chart']}>
+        <ViewCanvas<RuleComparisonPicture>
+          label="Compare rules: one column per quorum rule"
+          hint={`${METRIC_HINTS[metric]} Arrow keys move between spikes; Enter opens the run.`}
+          readout={cursor?.name ?? null}
+          isReady={() => rows.length > 0}
+          onKey={({ key }, picture) => onKey(key, picture)}
+          onClick={(hitTarget) => {
+            const { rule, example } = hitTarget as DurationBarHitTarget;
+            open(rule, example);
+            return true;
+          }}
+          draw={(viewport) =>
+            buildRuleComparisonPicture(rows, { metric, cursor: cursor?.id ?? null }, viewport)
+          }
+        />
+      </div>
+    </RulesExperimentLayout>
+  );
+}
+
+interface RulesExperimentLayoutProps {
+  readonly experiment: RulesExperimentState;
+  /** What only the picture can be asked. */
+  readonly chartSettings?: ReactNode;
+  readonly children: ReactNode;
+}
+
+/** The question, its answer so far, and what it is asked about, around a picture or a table. */
+export function RulesExperimentLayout({
+  experiment,
+  chartSettings,
+  children,
+}: RulesExperimentLayoutProps) {
+  const { params, state, rows, run, update, start, stop } = experiment;
+  useAutoStartExperiment(experiment);
+  useExportableRows(() => {
+    const answer = rulesExportRows(rows);
+    return answer && { ...answer, run: state.setup?.run ?? run };
+  });
+  const check = useRulesCrossCheck(experiment);
+  const isStale = state.setup !== null && state.setup.run !== run;
+  // Whoever has seen as many as asked for may want to be surer.
+  const runs =
+    isStale || state.framesDone < params.runs ? params.runs : Math.min(MAX_RUNS, 3 * params.runs);
+  const runMore = (): void => {
+    if (runs !== params.runs) update({ runs: String(runs) });
+    start(runs);
+  };
+  // The first runs begin by themselves, once this is on screen.
+  const isAwaited = rows.length === 0 && (state.isRunning || state.setup === null);
+  const placeholderText = isAwaited
+    ? 'Running the experiment…'
+    : 'The experiment was stopped before it had a result.';
+  return (
+    <ExperimentLayout
+      question="Would another quorum do better?"
+      answer={
+        rows.length > 0
+          ? summarizeRuleComparison(rows, availabilityDiffersSignificantly)
+          : placeholderText
+      }
+      isPending={isAwaited}
+      {...experimentStatusProps({
+        state,
+        startLabel: `Simulate ${formatCount(runs, 'run')}`,
+        start: runMore,
+        stop,
+      })}
+      sampleText={
+        isStale
+          ? 'These results are from a different run. Simulate again to update them.'
+          : describeSampleSize(state)
+      }
+      assumptions={`Every quorum rule faces the same failures.${params.byHand ? '' : ' Only storage nodes fail. Failures and repairs are accelerated so that even short runs include them.'}`}
+      check={check}
+      settings={<RulesSettingsForm {...experiment}>{chartSettings}</RulesSettingsForm>}
+    >
+      {children}
+    </ExperimentLayout>
+  );
+}
+
+const describeSampleSize = ({
+  setup,
+  framesDone,
+}: ExperimentState<RulesExperimentSetup, ResultsByRule>): string =>
+  setup
+    ? `Simulated: ${formatCount(framesDone, 'run')} of ${formatShortDuration(runConditionsFor(setup).untilUs)}.`
+    : '';

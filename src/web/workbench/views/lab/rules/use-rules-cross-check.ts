@@ -1,0 +1,26 @@
+import { useEffect, useMemo } from 'react';
+import type { CrossCheck } from '../../../../../analysis/experiments/checks/cross-check.ts';
+import {
+  AVAILABILITY_ESTIMATE_EXPERIMENT,
+  crossCheckAvailability,
+} from '../../../../../analysis/experiments/rules/rules-check.ts';
+import { useExperimentRunner } from '../../../hooks/use-experiment-runner.ts';
+import type { RulesExperimentState } from './use-rules-experiment.ts';
+
+/** The check of the answer on screen. It begins when there is one, so as not to delay it. */
+export function useRulesCrossCheck({
+  rows,
+  state: { setup, result },
+}: RulesExperimentState): CrossCheck | null {
+  const [checkState, study] = useExperimentRunner(AVAILABILITY_ESTIMATE_EXPERIMENT);
+  const resultSetup = rows.length > 0 ? setup : null;
+  useEffect(() => {
+    if (resultSetup && checkState.setup !== resultSetup) study.start(resultSetup);
+  }, [resultSetup, checkState.setup, study]);
+  return useMemo(() => {
+    if (!resultSetup || !result) return null;
+    if (checkState.setup === resultSetup && checkState.result)
+      return crossCheckAvailability(resultSetup, result, checkState.result);
+    return { verdict: 'none', says: checkState.error ?? 'The cross-check is still running.' };
+  }, [resultSetup, result, checkState]);
+}

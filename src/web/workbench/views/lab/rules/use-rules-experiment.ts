@@ -1,0 +1,135 @@
+import { useEffect, useMemo } from 'react';
+import type { ExperimentState } from '../../../../../analysis/experiments/experiment-runner.ts';
+import { latencyPercentileDots } from '../../../../../analysis/experiments/rules/percentile-dots.ts';
+import {
+  findQuorumRule,
+  type QuorumRuleId,
+  slotsForRule,
+} from '../../../../../analysis/experiments/rules/quorum-rule.ts';
+import { computeRuleStatistics } from '../../../../../analysis/experiments/rules/rule-statistics.ts';
+import {
+  createRunForRule,
+  QUORUM_RULES_EXPERIMENT,
+  type ResultsByRule,
+  type SampledCommit,
+} from '../../../../../analysis/experiments/rules/rules-experiment.ts';
+import {
+  isSameExceptRunCount,
+  parseRulesParams,
+  type RulesExperimentParams,
+  type RulesExperimentSetup,
+  runConditionsFor,
+} from '../../../../../analysis/experiments/rules/rules-settings.ts';
+import type { RuleResultRow } from '../../../../../graphics/scene/experiments/duration-bars.ts';
+import { isFault } from '../../../../../scenario/acts/acts.ts';
+import type { Run } from '../../../../../scenario/run.ts';
+import { useAppState, usePage, useRunSummary } from '../../../hooks/page.ts';
+import { onExperimentEnd, useExperimentRunner } from '../../../hooks/use-experiment-runner.ts';
+import { useExperimentSettings } from '../use-experiment-settings.ts';
+import { useRunOpener } from '../use-run-opener.ts';
+
+export interface RulesExperimentState {
+  readonly params: RulesExperimentParams;
+  readonly state: ExperimentState<RulesExperimentSetup, ResultsByRule>;
+  /** What has come so far, a row for each rule; empty before there is enough. */
+  readonly rows: readonly RuleResultRow[];
+  /** The run that is asked about. */
+  readonly run: Run;
+  update(changes: Readonly<Record<string, string | null>>): void;
+  start(runs: number): void;
+  stop(): void;
+  /** Opens a run where the waiting begins. */
+  open(rule: string, example: Pick<SampledCommit, 'seed' | 'queuedUs'>): void;
+}
+
+/** As many as give a first answer. */
+const INITIAL_RUN_COUNT = 20;
+
+/** At the usual rate those few runs would mostly show no failure that matters. */
+const INITIAL_SETTINGS = { node: '3000' };
+
+/** The comparison of rules: picture and table show the same. */
+export function useRulesExperiment(): RulesExperimentState {
+  const { player, announce } = usePage();
+  const { settings, update } = useExperimentSettings('rules');
+  const { isLabRunOpen, open } = useRunOpener();
+  const [state, study] = useExperimentRunner(QUORUM_RULES_EXPERIMENT, (created) =>
+    onExperimentEnd(created, ({ framesDone }) => {
+      if (framesDone > INITIAL_RUN_COUNT) announce('The experiment has finished.');
+    }),
+  );
+  const params = parseRulesParams(settings);
+  // Told anew when another run is opened.
+  useRunSummary((summary) => summary.view);
+  const { setup, result } = state;
+  const run = isLabRunOpen && setup ? setup.run : player.run();
+  const rows = useMemo(() => buildRuleRows(setup, result), [setup, result]);
+  return {
+    params,
+    state,
+    rows,
+    run,
+    update,
+    start: (runs) => study.start({ run, asked: { ...params, runs } }),
+    stop: () => study.stop(),
+    open: (rule, { seed, queuedUs }) => {
+      if (setup === null) return;
+      const tab = rule === 'mysql' ? 'compare' : 'cluster';
+      const toastText = `Opened seed ${seed} with ${findQuorumRule(rule)?.name ?? rule}.`;
+      const at = { timeUs: queuedUs, n: 0 };
+      open(createRunForRule(runConditionsFor(setup), rule as QuorumRuleId, seed), at, {
+        tab,
+        toastText,
+      });
+    },
+  };
+}
+
+/**
+ * Tries a few runs unasked whenever something else is asked, but not when another run is opened. Whoever comes with a
+ * broken cluster wants to know about that.
+ */
+export function useAutoStartExperiment({
+  params,
+  run,
+  state: { setup },
+  update,
+  start,
+}: RulesExperimentState): void {
+  const hasNoSettings = useAppState(({ labQuery }) => labQuery === '');
+  const paramsChanged = setup === null || !isSameExceptRunCount(setup.asked, params);
+  const paramsKey = JSON.stringify({ ...params, runs: 0 });
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the others are new with every run.
+  useEffect(() => {
+    const hasFaults = run.interventions.some(({ act }) => isFault(act));
+    if (setup === null && hasNoSettings)
+      update(hasFaults ? { fails: 'by-hand' } : INITIAL_SETTINGS);
+    else if (paramsChanged) start(INITIAL_RUN_COUNT);
+  }, [paramsChanged, paramsKey]);
+}
+
+function buildRuleRows(
+  setup: RulesExperimentSetup | null,
+  result: ResultsByRule | null,
+): readonly RuleResultRow[] {
+  if (setup === null || result === null) return [];
+  const { untilUs } = runConditionsFor(setup);
+  return setup.asked.rules.flatMap((id): RuleResultRow[] => {
+    const ruleResult = result[id];
+    const stats = ruleResult && computeRuleStatistics(ruleResult, untilUs);
+    if (!ruleResult || !stats) return [];
+    const { worst, standstills: outages } = ruleResult;
+    const name = findQuorumRule(id)?.name ?? id;
+    return [
+      {
+        id,
+        name,
+        slots: slotsForRule(id),
+        stats,
+        dots: latencyPercentileDots(ruleResult),
+        worst,
+        outages,
+      },
+    ];
+  });
+}

@@ -1,0 +1,91 @@
+import { min } from 'd3-array';
+import type { LogLayout } from '../../../../graphics/scene/log/log-layout.ts';
+import type { LogPicture } from '../../../../graphics/scene/log/log-picture.ts';
+import { runningReplicas } from '../../../../status/components/nodes.ts';
+import { useApplyAct } from '../../hooks/use-run-action.ts';
+import { useSuggestedAction } from '../../hooks/use-suggested-action.ts';
+import type { InspectorFact } from '../../inspector/facts/fact.ts';
+import { KeyFigures } from '../../inspector/facts/key-figures.tsx';
+import { durableLsnFact, latestLsnFact } from '../../inspector/facts/volume-facts.ts';
+import { formatLsn } from '../../kit/format.ts';
+import { ProtectionGroupSelect } from '../frame/group-select.tsx';
+import { CollapsibleSection, PanelTitle, ViewPanel } from '../frame/panel.tsx';
+import { PublishCaption } from '../frame/publish-caption.ts';
+import { ZoomButtons } from '../frame/zoom-buttons.tsx';
+
+/** Further replicas are among the points that are folded away. */
+const MAX_LISTED_REPLICAS = 2;
+
+/** What the log says first, and its points in figures. */
+export function LogViewPanel({
+  picture: { description, layout },
+}: {
+  readonly picture: LogPicture;
+}) {
+  const suggestedAction = useSuggestedAction();
+  const intervene = useApplyAct();
+  const { view } = layout;
+  const readers = runningReplicas(view).map(({ id, readPoint }) =>
+    lsnFact(`${id} read point`, readPoint),
+  );
+  const range = view.volume.ranges.at(-1);
+  const annulled = range
+    ? [{ label: 'Truncated LSNs', value: `${range.above + 1}–${range.upTo}` }]
+    : [];
+  // A gap is what there is to see here, and one lost message makes it.
+  const dropTarget = layout.tracks.at(-2)?.segmentOf(layout.groups[0]?.id ?? 0);
+  const dropAction = dropTarget && {
+    label: `Drop a message to ${dropTarget.host}`,
+    run: () => intervene({ op: 'drop-next', target: dropTarget.id }),
+  };
+  return (
+    <>
+      <PublishCaption text={description} action={suggestedAction ?? dropAction ?? null} />
+      <ViewPanel>
+        <PanelTitle>Redo log</PanelTitle>
+        <KeyFigures
+          facts={[
+            latestLsnFact(view),
+            durableLsnFact(view),
+            ...readers.slice(0, MAX_LISTED_REPLICAS),
+            ...annulled,
+          ]}
+        />
+        <ProtectionGroupSelect />
+        <CollapsibleSection name="More">
+          <AdditionalLsnFacts plan={layout} replicaFacts={readers.slice(MAX_LISTED_REPLICAS)} />
+          <ZoomButtons />
+        </CollapsibleSection>
+      </ViewPanel>
+    </>
+  );
+}
+
+const lsnFact = (label: string, lsn: number): InspectorFact => ({ label, value: formatLsn(lsn) });
+
+function AdditionalLsnFacts({
+  plan,
+  replicaFacts,
+}: {
+  readonly plan: LogLayout;
+  readonly replicaFacts: readonly InspectorFact[];
+}) {
+  const { groups, view } = plan;
+  const [onlyGroup] = groups.length === 1 ? groups : [];
+  const floor = min(groups, ({ segments }) => min(segments, (segment) => segment.floor));
+  const facts = [
+    ...replicaFacts,
+    ...(onlyGroup
+      ? [
+          {
+            ...lsnFact(`PG ${onlyGroup.id} complete LSN (PGCL)`, onlyGroup.pgcl),
+            term: 'PGCL' as const,
+          },
+        ]
+      : []),
+    { ...lsnFact('Volume complete LSN (VCL)', view.volume.vcl), term: 'VCL' as const },
+    { ...lsnFact('Min read point (PGMRPL)', view.volume.pgmrpl), term: 'PGMRPL' as const },
+    lsnFact('Garbage-collected up to', floor ?? 0),
+  ];
+  return <KeyFigures facts={facts} />;
+}

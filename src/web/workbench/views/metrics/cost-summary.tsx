@@ -1,0 +1,90 @@
+import type { CostEstimate } from '../../../../app/selectors/cost-estimate.ts';
+import { formatShortDuration } from '../../../../graphics/scene/drawing/quantity-text.ts';
+import {
+  BILL_LINE_ITEMS,
+  describeCostComparison,
+  formatExactDollars,
+} from '../../../../graphics/scene/metrics/bill-text.ts';
+import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
+import { formatNumber } from '../../../../text/format.ts';
+import { useAppState, usePage } from '../../hooks/page.ts';
+import styles from './cost-summary.module.css';
+import { PriceFields } from './price-fields.tsx';
+
+/** Which configuration is cheaper for what the run does; opened, the whole bill and its prices. */
+export function CostSummary({ estimate }: { readonly estimate: CostEstimate }) {
+  const { store } = usePage();
+  const open = useAppState((state) => state.billOpen);
+  return (
+    <details
+      className={styles['bill']}
+      open={open}
+      onToggle={({ currentTarget }) => store.getState().setBillOpen(currentTarget.open)}
+    >
+      <summary>{describeCostComparison(estimate.bill.total)}</summary>
+      {open ? (
+        <>
+          <CostTable {...estimate} />
+          <PriceFields />
+        </>
+      ) : null}
+    </details>
+  );
+}
+
+const MILLION = 1_000_000;
+
+/** `37`, `946 million`. */
+const formatAmount = (amount: number): string =>
+  amount < MILLION
+    ? formatNumber(Math.round(amount))
+    : `${formatNumber(Number((amount / MILLION).toPrecision(3)))}\u00a0million`;
+
+function CostTable({ usage, measuredUs, bill }: CostEstimate) {
+  const { writeIos, readIos, fromUs } = usage;
+  const usageSoFar: Partial<Record<string, number>> = { writes: writeIos, reads: readIos };
+  const since = fromUs > 0 ? ` since ${formatClockTime(fromUs)}` : '';
+  return (
+    <table>
+      <caption>
+        Usage in {formatShortDuration(measuredUs)} of simulated time{since}, counted as AWS bills it
+        and projected to a 730-hour month.
+      </caption>
+      <thead>
+        <tr>
+          <td />
+          {['So far', 'Per month', 'Standard', 'I/O-Optimized'].map((header) => (
+            <th key={header} scope="col">
+              {header}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {BILL_LINE_ITEMS.map(([part, name, unit]) => {
+          const { amount, standard, optimized } = bill.lines[part];
+          const counted = usageSoFar[part];
+          return (
+            <tr key={part}>
+              <th scope="row">{name}</th>
+              <td>{counted === undefined ? '' : formatNumber(counted)}</td>
+              <td>
+                {formatAmount(amount)}
+                {unit === 'GB' ? ' GB' : ''}
+              </td>
+              <td>{formatExactDollars(standard)}</td>
+              <td>{formatExactDollars(optimized)}</td>
+            </tr>
+          );
+        })}
+        <tr>
+          <th scope="row">Total</th>
+          <td />
+          <td />
+          <td>{formatExactDollars(bill.total.standard)}</td>
+          <td>{formatExactDollars(bill.total.optimized)}</td>
+        </tr>
+      </tbody>
+    </table>
+  );
+}

@@ -1,0 +1,126 @@
+import { MAX_SEEDS } from '../../../../analysis/experiments/seeds/seed-runs.ts';
+import type { CostEstimate } from '../../../../app/selectors/cost-estimate.ts';
+import type { ViewAction } from '../../../../app/store/ui-state.ts';
+import { formatShortDuration } from '../../../../graphics/scene/drawing/quantity-text.ts';
+import { formatRoundedDollars } from '../../../../graphics/scene/metrics/bill-text.ts';
+import type {
+  MetricsChartData,
+  MetricsDisplayOptions,
+} from '../../../../graphics/scene/metrics/metrics-picture.ts';
+import {
+  RANGE_LENGTHS_US,
+  type TimeRange,
+  type TimeRangeLength,
+} from '../../../../graphics/scene/metrics/time-range.ts';
+import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
+import { formatCount } from '../../../../text/format.ts';
+import { useAppState, useRunSummary } from '../../hooks/page.ts';
+import { useSuggestedAction } from '../../hooks/use-suggested-action.ts';
+import { Button } from '../../kit/button.tsx';
+import { ButtonGroup, PanelNote, PanelTitle, ViewPanel } from '../frame/panel.tsx';
+import { PublishCaption } from '../frame/publish-caption.ts';
+import styles from './metrics.module.css';
+import { SeedRunsStatus } from './seed-runs-status.tsx';
+import { useSeedRuns } from './use-seed-runs.ts';
+
+interface MetricsPanelProps extends MetricsChartData {
+  readonly caption: string;
+  readonly estimate: CostEstimate;
+  /** Nothing from before is known any more; 0 while all is. */
+  readonly retainedFromUs: number;
+  readonly span: TimeRangeLength;
+  readonly open: MetricsDisplayOptions['expanded'];
+  setSpan(span: TimeRangeLength): void;
+  setOpen(open: MetricsDisplayOptions['expanded']): void;
+}
+
+/** What the large chart finds, and the figure of each chart, which opens it. */
+export function MetricsPanel(props: MetricsPanelProps) {
+  const { caption, plots, range, estimate, retainedFromUs, open, setOpen } = props;
+  const suggestedAction = useSuggestedAction();
+  const isBlocked = useRunSummary(({ status }) => status.awaited !== null);
+  const seedsAction = useSeedRunsAction(range);
+  const isBillOpen = useAppState((state) => state.billOpen);
+  const setBill = useAppState((state) => state.setBillOpen);
+  const seedsFinding = (plots.find(({ id }) => id === open) ?? plots[0])?.seedSummary;
+  const { standard, optimized } = estimate.bill.total;
+  return (
+    <>
+      <PublishCaption text={caption} action={isBlocked ? suggestedAction : seedsAction} />
+      <ViewPanel>
+        <PanelTitle>
+          <TimeRangeSelect {...props} />
+        </PanelTitle>
+        {plots.map(({ id, keyMetric }) => (
+          <MetricButton
+            key={id}
+            label={keyMetric.label}
+            value={keyMetric.value}
+            isOpen={id === open}
+            onOpen={() => setOpen(id)}
+          />
+        ))}
+        <MetricButton
+          label="Cost per month"
+          value={formatRoundedDollars(Math.min(standard, optimized))}
+          isOpen={isBillOpen}
+          onOpen={() => setBill(!isBillOpen)}
+        />
+        <ButtonGroup name="Charts">
+          <Button
+            aria-pressed={open === 'all'}
+            onClick={() => setOpen(open === 'all' ? 'answers' : 'all')}
+          >
+            All charts
+          </Button>
+          {isBlocked ? <Button onClick={seedsAction.run}>{seedsAction.label}</Button> : null}
+        </ButtonGroup>
+        {seedsFinding ? <PanelNote>{seedsFinding}</PanelNote> : null}
+        <SeedRunsStatus />
+        {retainedFromUs > 0 ? (
+          <PanelNote>Data before {formatClockTime(retainedFromUs)} was discarded.</PanelNote>
+        ) : null}
+      </ViewPanel>
+    </>
+  );
+}
+
+/** Begins, stops and takes away what other seeds did. */
+function useSeedRunsAction(range: TimeRange): ViewAction {
+  const { state, start, stop, clear } = useSeedRuns();
+  if (state.isRunning) return { label: 'Stop running seeds', run: stop };
+  if (state.result) return { label: 'Clear other seeds', run: clear };
+  return { label: `Run ${formatCount(MAX_SEEDS, 'seed')}`, run: () => start(range) };
+}
+
+interface MetricButtonProps {
+  readonly label: string;
+  readonly value: string;
+  readonly isOpen: boolean;
+  onOpen(): void;
+}
+
+const MetricButton = ({ label, value, isOpen, onOpen }: MetricButtonProps) => (
+  <button type="button" className={styles['metric']} aria-pressed={isOpen} onClick={onOpen}>
+    <span>{label}</span> <b>{value}</b>
+  </button>
+);
+
+/** How much time the charts show. */
+function TimeRangeSelect({ span, setSpan }: Pick<MetricsPanelProps, 'span' | 'setSpan'>) {
+  return (
+    <select
+      aria-label="Time range"
+      value={span}
+      onChange={({ target: { value } }) =>
+        setSpan(value === 'auto' || value === 'all' ? value : Number(value))
+      }
+    >
+      <option value="auto">Latest commits</option>
+      {RANGE_LENGTHS_US.map((each) => (
+        <option key={each} value={each}>{`Last ${formatShortDuration(each)}`}</option>
+      ))}
+      <option value="all">Whole run</option>
+    </select>
+  );
+}

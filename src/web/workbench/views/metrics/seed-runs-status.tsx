@@ -1,0 +1,58 @@
+import { describeActWithTime } from '../../../../scenario/acts/acts.ts';
+import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
+import { formatCount, formatNumber } from '../../../../text/format.ts';
+import { usePage } from '../../hooks/page.ts';
+import { ExperimentProgress } from '../../kit/progress.tsx';
+import { PanelNote } from '../frame/panel.tsx';
+import { StalledRunLink } from '../frame/stalled-run-link.tsx';
+import { useSeedRuns } from './use-seed-runs.ts';
+
+/** How far the other seeds are, and what they are; nothing before anybody asked for them. */
+export function SeedRunsStatus() {
+  const { state } = useSeedRuns();
+  const { isRunning, result, error } = state;
+  if (error !== null)
+    return (
+      <PanelNote>
+        {error} <StalledRunLink stall={state.stall} />
+      </PanelNote>
+    );
+  if (!isRunning && !result) return null;
+  return (
+    <section aria-label="Other seeds">
+      <PanelNote>
+        {isRunning ? <ExperimentProgress unit="seed" state={state} /> : <SeedRunsSummary />}
+      </PanelNote>
+    </section>
+  );
+}
+
+/** What was run, and what it cannot tell. */
+function SeedRunsSummary() {
+  const { player } = usePage();
+  const { setup, result, framesDone } = useSeedRuns().state;
+  if (!setup || !result) return null;
+  const { run, slices } = setup;
+  const { waiting, refused, broken } = result;
+  const acts = run.interventions.filter(({ at }) => at.timeUs <= slices.toUs);
+  const rejectedActs = acts.filter(({ at }) => refused.has(at.timeUs));
+  return (
+    <>
+      {`Seeds 1 to ${formatNumber(framesDone)} of this scenario`}
+      {acts.length > 0 ? ` with its ${formatCount(acts.length, 'action')}` : ''}
+      {`, ${formatClockTime(slices.fromUs)} to ${formatClockTime(slices.toUs)}. The band spans p5 to p95, and its line is the median. `}
+      {rejectedActs.map(({ act, at }, i) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: the acts of a run keep their places.
+        <span key={i}>
+          {`In ${formatCount(refused.get(at.timeUs) ?? 0, 'seed')}, “${describeActWithTime(act, at.timeUs, player.writerAt(at))}” had no effect. `}
+        </span>
+      ))}
+      {waiting > 0
+        ? `The results exclude ${formatCount(waiting, 'commit')} still waiting at the end. `
+        : ''}
+      {broken > 0
+        ? `${formatCount(broken, 'seed')} ended early because of a bug in the simulator.`
+        : ''}
+    </>
+  );
+}

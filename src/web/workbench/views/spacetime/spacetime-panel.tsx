@@ -1,0 +1,91 @@
+import { useState } from 'react';
+import {
+  MESSAGE_PATTERNS,
+  type MessagePattern,
+} from '../../../../analysis/history/messages/message-patterns.ts';
+import type { SpacetimeDiagram } from '../../../../graphics/scene/spacetime/diagram.ts';
+import {
+  commitLatencyBreakdown,
+  writeStatusLabel,
+} from '../../../../graphics/scene/spacetime/write-text.ts';
+import { formatNumber } from '../../../../text/format.ts';
+import { useRunSummary } from '../../hooks/page.ts';
+import { useSuggestedAction } from '../../hooks/use-suggested-action.ts';
+import { KeyFigures } from '../../inspector/facts/key-figures.tsx';
+import { Button } from '../../kit/button.tsx';
+import { ProtectionGroupSelect } from '../frame/group-select.tsx';
+import {
+  ButtonGroup,
+  CollapsibleSection,
+  PanelNote,
+  PanelTitle,
+  ViewPanel,
+} from '../frame/panel.tsx';
+import { PublishCaption } from '../frame/publish-caption.ts';
+import { ZoomButtons } from '../frame/zoom-buttons.tsx';
+import type { FindMessagePattern } from './use-find-pattern.ts';
+
+interface SpacetimePanelProps {
+  readonly diagram: SpacetimeDiagram;
+  readonly findPattern: FindMessagePattern;
+  onCompressIdleChange(compressIdle: boolean): void;
+}
+
+/** What the diagram says first, the patterns to go to, and where the time of its write went. */
+export function SpacetimePanel({
+  diagram: { description, layout },
+  findPattern,
+  onCompressIdleChange,
+}: SpacetimePanelProps) {
+  const [pattern, setPattern] = useState<MessagePattern>('Quorum write');
+  const suggestedAction = useSuggestedAction();
+  const isBlocked = useRunSummary(({ status }) => status.awaited !== null);
+  const { write, options } = layout;
+  const findNext = (each: MessagePattern): void => {
+    setPattern(each);
+    findPattern(each, 1);
+  };
+  const parts = write ? commitLatencyBreakdown(write) : [];
+  return (
+    <>
+      <PublishCaption
+        text={description}
+        action={
+          isBlocked ? suggestedAction : { label: 'Next write', run: () => findNext('Quorum write') }
+        }
+      />
+      <ViewPanel>
+        {write ? (
+          <PanelTitle subtitle={writeStatusLabel(write)}>{`LSN ${write.commit.lsn}`}</PanelTitle>
+        ) : (
+          <PanelTitle>Messages</PanelTitle>
+        )}
+        <PanelNote>Jump to the next:</PanelNote>
+        <ButtonGroup name="Jump to the next">
+          {MESSAGE_PATTERNS.map((each) => (
+            <Button key={each} onClick={() => findNext(each)}>
+              {each}
+            </Button>
+          ))}
+        </ButtonGroup>
+        <ProtectionGroupSelect />
+        <CollapsibleSection name="More">
+          <ButtonGroup name="Time">
+            <Button onClick={() => findPattern(pattern, -1)}>{`Previous: ${pattern}`}</Button>
+            <Button
+              aria-pressed={options.collapseIdle}
+              onClick={() => onCompressIdleChange(!options.collapseIdle)}
+            >
+              Compress idle time
+            </Button>
+          </ButtonGroup>
+          <ZoomButtons />
+        </CollapsibleSection>
+        {/* Last, since they come and go with every write. */}
+        <KeyFigures
+          facts={parts.map(([label, us]) => ({ label, value: `${formatNumber(us)} µs` }))}
+        />
+      </ViewPanel>
+    </>
+  );
+}

@@ -1,0 +1,107 @@
+import { describeLocalEvent } from '../../../../analysis/history/messages/local-events.ts';
+import {
+  findNextPatternEvent,
+  findPatternEndNote,
+  type MessagePattern,
+} from '../../../../analysis/history/messages/message-patterns.ts';
+import type { RunPlayer } from '../../../../app/run/run-player.ts';
+import {
+  actorDisplayName,
+  formatTimestampMs,
+} from '../../../../graphics/scene/spacetime/message-text.ts';
+import type { AuroraEvent } from '../../../../sim/aurora/aurora-event.ts';
+import { usePage } from '../../hooks/page.ts';
+import type { LaneCursor } from './keyboard-navigation.ts';
+
+/** What brings about a pattern that is nowhere yet. */
+const PATTERN_TRIGGER_HINTS: Readonly<Record<MessagePattern, string>> = {
+  'Quorum write': 'write a row',
+  'Gap repair': 'drop a message to a segment and keep writing',
+  'Page read': 'read a row that is not in the buffer cache',
+  Recovery: 'kill the writer and restart it',
+  Failover: 'promote a read replica',
+};
+
+/** Goes to the end of a pattern, later or earlier. */
+export type FindMessagePattern = (pattern: MessagePattern, direction: 1 | -1) => void;
+
+/** What keys, or the search for a pattern, have gone to. */
+export interface SpacetimeReadout {
+  readonly cursor: LaneCursor | null;
+  readonly text: string;
+  /** The group that it is of, where the picture has to turn to that. */
+  readonly group: number | null;
+  /** The event that the run stood at. */
+  readonly eventCount: number;
+}
+
+export function useFindMessagePattern(
+  onFound: (readout: SpacetimeReadout) => void,
+): FindMessagePattern {
+  const { player } = usePage();
+  const show = (
+    pattern: MessagePattern,
+    found: AuroraEvent | null,
+    notFoundText: string,
+    suffix = '',
+  ): void => {
+    const end = found && describePatternEnd(pattern, found);
+    if (!found || !end) {
+      const text = `${pattern}: ${notFoundText} in the recorded history. To cause one, ${PATTERN_TRIGGER_HINTS[pattern]}.`;
+      onFound({ cursor: null, text, group: null, eventCount: player.count() });
+      return;
+    }
+    player.pause();
+    player.seek({ timeUs: found.timeUs, n: found.n });
+    const actorLabel = actorDisplayName(player.view(), end.actor);
+    onFound({
+      cursor: { lane: end.actor, markId: end.mark },
+      text: `${pattern}: ${actorLabel} ${end.says}, at ${formatTimestampMs(found.timeUs)}.${suffix}`,
+      group: groupOfEvent(found, end.actor),
+      eventCount: found.count,
+    });
+  };
+  return async (pattern, direction) => {
+    const currentCount = player.count();
+    const recorded = findNextPatternEvent(player, pattern, currentCount, direction);
+    if (recorded || direction === -1) return show(pattern, recorded, 'none earlier');
+    const later = await searchAhead(player, pattern);
+    if (later) show(pattern, later, 'none');
+    else if (later === null)
+      show(
+        pattern,
+        findNextPatternEvent(player, pattern, currentCount + 1, -1),
+        'none',
+        ' This is the last one.',
+      );
+  };
+}
+
+/** Looks beyond what was computed: null when none is on its way, undefined when the search was cut short. */
+async function searchAhead(
+  player: RunPlayer,
+  pattern: MessagePattern,
+): Promise<AuroraEvent | null | undefined> {
+  let found: AuroraEvent | null = null;
+  player.stepTo((event) => {
+    found = findPatternEndNote(pattern, event) && event;
+    return found !== null;
+  });
+  const didSettle = await player.settled();
+  return found && !didSettle ? undefined : found;
+}
+
+/** Who completes a pattern, and how its mark in the diagram is called. */
+function describePatternEnd(pattern: MessagePattern, event: AuroraEvent) {
+  const note = findPatternEndNote(pattern, event);
+  const description = note && describeLocalEvent(note, event.envelope.to);
+  if (!description) return null;
+  const { actor = event.envelope.to, text } = description;
+  return { actor, says: text, mark: `e${event.count}.${event.notes.indexOf(note)}` };
+}
+
+/** The group whose copy completes a pattern, or has sent what does. */
+function groupOfEvent({ envelope }: AuroraEvent, actor: string): number | null {
+  const segmentId = [actor, envelope.from].find((id) => id.includes('/'));
+  return segmentId === undefined ? null : Number.parseInt(segmentId, 10);
+}

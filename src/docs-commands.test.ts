@@ -14,7 +14,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { DOC_PAGES, examplesIn } from './docs.testkit.ts';
-import { bundledProgram } from './node/cli/long-running/program.testkit.ts';
+import { bundledCliPath } from './node/cli/long-running/program.testkit.ts';
 
 /** Commands that install, build or test the repository, each with the file that runs it or its steps. */
 const COVERED_ELSEWHERE: readonly (readonly [command: RegExp, coveredBy: string])[] = [
@@ -67,7 +67,7 @@ let root = '';
 
 beforeAll(() => {
   root = mkdtempSync(join(tmpdir(), 'redoscope-docs-'));
-  cpSync(dirname(bundledProgram()), join(root, 'lib'), { recursive: true });
+  cpSync(dirname(bundledCliPath()), join(root, 'lib'), { recursive: true });
   symlinkSync(resolve('node_modules'), join(root, 'node_modules'));
   writeFileSync(join(root, 'package.json'), '{ "type": "module" }');
   // `html` fills in a page from the build. Unit tests run without one, so it gets the page's template.

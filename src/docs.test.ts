@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { CODE_BLOCKS, DOC_PAGES } from './docs.testkit.ts';
-import { commandFrom } from './node/cli/arguments.ts';
+import { parseCommandLine } from './node/cli/arguments.ts';
 import { createProgram } from './node/cli/program.ts';
 
 /** The names that GitHub gives to the headings of a page. */

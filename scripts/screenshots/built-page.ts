@@ -1,12 +1,12 @@
 import { type Browser, chromium } from '@playwright/test';
-import { openCommand } from '../../src/node/cli/page/open.ts';
+import { executeOpenCommand } from '../../src/node/cli/page/open.ts';
 import { findBrowser } from '../setup/browser.mjs';
 
 /** Serves `dist/`, runs `capture` with Chromium and the page's URL, then exits the process. */
 export async function captureBuiltPage(
   capture: (browser: Browser, url: string) => Promise<void>,
 ): Promise<never> {
-  const url = await openCommand({ name: 'open', port: 0 });
+  const url = await executeOpenCommand({ name: 'open', port: 0 });
   if (!url.ok) throw new Error(url.problem);
   const executablePath = findBrowser();
   const browser = await chromium.launch({

@@ -1,7 +1,5 @@
 /** Regenerates every image in `docs/images` from the built page: `npm run shots:docs`. */
 import type { Page } from '@playwright/test';
-import { deed, onward } from '../../e2e/landing/question-page.ts';
-import { rest } from '../../e2e/page-api.ts';
 import { captureBuiltPage } from './built-page.ts';
 
 interface DocsImage {
@@ -20,13 +18,21 @@ const pauseDuringWrite = (page: Page): Promise<void> =>
     await window.redoscope?.seek(3_458);
   });
 
+/** Waits until playback has paused and the next frame has been painted. */
+async function waitUntilPaused(page: Page): Promise<void> {
+  await page.evaluate(() => new Promise(requestAnimationFrame));
+  await page.waitForFunction(() => Object(window.redoscope?.state()).state === 'paused');
+  await page.evaluate(() => new Promise(requestAnimationFrame));
+}
+
 /** Takes each action that the question suggests. Playback pauses at the same event every time. */
 async function answerQuestion(page: Page): Promise<void> {
-  await onward(page).waitFor();
-  await rest(page);
-  while ((await onward(page).getAttribute('data-answered')) !== 'true') {
-    await deed(page).press('Enter');
-    await rest(page);
+  const nextButton = page.locator('#playback button[data-answered]');
+  await nextButton.waitFor();
+  await waitUntilPaused(page);
+  while ((await nextButton.getAttribute('data-answered')) !== 'true') {
+    await page.locator('[data-is=deed]').press('Enter');
+    await waitUntilPaused(page);
   }
 }
 
@@ -44,8 +50,6 @@ await captureBuiltPage(async (browser, url) => {
       // Questions then skip their animations. The first screen needs its messages in flight.
       reducedMotion: fragment === '' ? 'no-preference' : 'reduce',
     });
-    // tsx wraps named functions in `__name`, including those that `rest` runs in the page.
-    await page.addInitScript('globalThis.__name = (fn) => fn');
     await page.goto(`${url}${fragment}`);
     await prepare(page);
     await page.evaluate(async () => {

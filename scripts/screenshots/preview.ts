@@ -20,7 +20,7 @@ await captureBuiltPage(async (browser, url) => {
     deviceScaleFactor: 1.5,
     reducedMotion: 'reduce',
   });
-  await page.goto(`${url}${momentWorthSeeing()}&embed=1&show=sentence&theme=light`);
+  await page.goto(`${url}${previewLink()}&embed=1&show=sentence&theme=light`);
   await page.getByText('Five nodes left').waitFor();
   await page.evaluate(() => document.fonts.ready);
   // What leads on from the page leads nowhere from its picture.

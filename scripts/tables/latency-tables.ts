@@ -84,11 +84,11 @@ function generateSource(): string {
   });
   return `import { type QuantileTable, quantilesFromDeltas } from './quantiles.ts';
 
-export type TableName =
+export type LatencyTableName =
 ${hops.map((name) => `  | '${name}'`).join('\n')};
 
 /** How long each kind of hop takes. Made by \`scripts/tables/latency-tables.ts\`: change that instead. */
-export const LATENCY_TABLES: Readonly<Record<TableName, QuantileTable>> = {
+export const LATENCY_TABLES: Readonly<Record<LatencyTableName, QuantileTable>> = {
 ${entries.join('\n')}
 };
 `;

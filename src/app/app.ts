@@ -107,17 +107,24 @@ function isGuided(store: AppStore, player: RunPlayer): boolean {
   return settings.pace === 'guided' || story !== null || isShortened;
 }
 
+/** Creates the store, with the subscriptions that react to its own changes. */
+function createWiredStore(platform: Platform): AppStore {
+  const store = createAppStore(createSettingsStorage(platform.storage));
+  openWorkbenchWhenNeeded(store);
+  openInspectorOnSelect(store);
+  warnWhenSettingsNotSaved(store);
+  return store;
+}
+
 /** Puts the parts together, around a run that may be playing already. */
 export function createApp(
   platform: Platform,
   playing = createPlayer(platform.frames, DEFAULT_RUN, DEFAULT_PLAYER_HOOKS),
 ): AppServices {
-  const store = createAppStore(createSettingsStorage(platform.storage));
-  openWorkbenchWhenNeeded(store);
-  openInspectorOnSelect(store);
-  warnWhenSettingsNotSaved(store);
+  const store = createWiredStore(platform);
   const { player, frames, stats } = playing;
   const announcements = new AnnouncementBus();
+  const { announce } = announcements;
   const reducedMotion = (): boolean => {
     const { motion } = store.getState().settings;
     return motion === 'system' ? platform.reducedMotion() : motion === 'reduced';
@@ -136,7 +143,7 @@ export function createApp(
     frames,
     verdict,
     reducedMotion,
-    announce: announcements.announce,
+    announce,
   });
   const questions = new QuestionController({ player, store, reducedMotion });
   const links = new LinkSync({
@@ -148,12 +155,7 @@ export function createApp(
     address: platform.addressBar,
   });
   const sqlRunner = new SqlRunner({ player, store, parse: platform.parse ?? parseSqlLazily });
-  const actionPreview = new ActPreviewer({
-    player,
-    store,
-    frames,
-    announce: announcements.announce,
-  });
+  const actionPreview = new ActPreviewer({ player, store, frames, announce });
   playing.setHooks({
     scenarios: () => PRESETS,
     reducedMotion,
@@ -168,7 +170,7 @@ export function createApp(
   feed.onRefresh(() => sqlRunner.refresh());
   feed.onRefresh(() => focusLatestWriteGroup(player, store));
   feed.onRefresh(() => hideStaleDescription(player, store));
-  feed.onRefresh(createAnnouncer({ player, store, frames, feed, say: announcements.announce }));
+  feed.onRefresh(createAnnouncer({ player, store, frames, feed, say: announce }));
   // What came of a step is more than the event that it came with, and the last word is what is heard.
   feed.onRefresh(() => story.refresh());
   let resolveLoaded = (): void => {};
@@ -178,7 +180,7 @@ export function createApp(
   const shell: PageShell = {
     ...platform.focus,
     ...platform.page,
-    announce: announcements.announce,
+    announce,
     copyLink: () => links.copyLinkOrOpenShare(),
   };
   const { target, version } = platform;
@@ -197,7 +199,7 @@ export function createApp(
     frames,
     reducedMotion,
     onAnnouncement: announcements.subscribe,
-    announce: announcements.announce,
+    announce,
     commands: createCommands({ player, store, shell, story }),
     api,
     start: async () => {

@@ -103,8 +103,11 @@ describe('a long way', () => {
   it('to the end of a step shows nothing of what lies ahead while it looks', () => {
     const missing: string[] = [];
     const { player, frames } = slowPlayer({
-      grains: { isBeat: () => false, isCommit: (h: { count: number }) => h.count === 2_000 },
-      nothingAhead: (grain: string) => missing.push(grain),
+      eventClassifier: {
+        isKeyEvent: () => false,
+        isCommit: (h: { count: number }) => h.count === 2_000,
+      },
+      onNothingAhead: (grain: string) => missing.push(grain),
     });
     player.step('commit', 1);
     const seen = new Set<number>();
@@ -131,7 +134,10 @@ describe('a long way', () => {
   it('under reduced motion leads from picture to picture all the same', () => {
     const { player, frames } = slowPlayer({
       reducedMotion: () => true,
-      grains: { isBeat: (h: { count: number }) => h.count % 1_000 === 0, isCommit: () => false },
+      eventClassifier: {
+        isKeyEvent: (h: { count: number }) => h.count % 1_000 === 0,
+        isCommit: () => false,
+      },
     });
     player.play();
     frames.advance(STILL_FRAME_MS + 1_000);

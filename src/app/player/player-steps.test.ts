@@ -129,12 +129,12 @@ describe('stepping back', () => {
 
 describe('stepping back by beats', () => {
   it('after steps forward by beats returns at once: nothing has to be computed again', () => {
-    let leaps = 0;
+    let keyframeRestores = 0;
     const { player } = createToyPlayer({
       open: (run) => {
         return new Proxy(openToyTimeline(run), {
           get(timeline, name) {
-            if (name === 'leap') leaps++;
+            if (name === 'restoreKeyframe') keyframeRestores++;
             const value: unknown = Reflect.get(timeline, name);
             return typeof value === 'function' ? value.bind(timeline) : value;
           },
@@ -152,12 +152,12 @@ describe('stepping back by beats', () => {
     const after = here();
     for (let i = 0; i < 3; i++) player.step('beat', -1);
     expect(here()).toEqual(before);
-    expect(leaps).toBe(0);
+    expect(keyframeRestores).toBe(0);
     for (let i = 0; i < 3; i++) forward();
     expect(here()).toEqual(after);
     // Elsewhere it has to be looked for.
     player.seek(positionAt(4_100));
     player.step('beat', -1);
-    expect(leaps).toBe(2);
+    expect(keyframeRestores).toBe(2);
   });
 });

@@ -43,13 +43,13 @@ interface BranchContext {
 }
 
 /** The act by which `run` first departs from `other`, in words. */
-function describeDivergence(run: Run, other: Run, describe: BranchContext['describe']): string {
+function describeDivergence(run: Run, other: Run, label: BranchContext['describe']): string {
   const firstDifferent = run.interventions.find(
-    (firstDifferent, i) => firstDifferent !== other.interventions[i],
+    (intervention, i) => intervention !== other.interventions[i],
   );
-  if (firstDifferent) return describe(firstDifferent);
+  if (firstDifferent) return label(firstDifferent);
   const omitted = other.interventions[run.interventions.length];
-  return omitted ? `Without “${describe(omitted)}”` : 'Same actions';
+  return omitted ? `Without “${label(omitted)}”` : 'Same actions';
 }
 
 function withBranch(

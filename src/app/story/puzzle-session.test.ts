@@ -17,12 +17,12 @@ it('opens a puzzle where it begins, judges what was done there, and keeps what w
   expect(player.run()).toEqual(puzzle.opening.run);
   expect(store.getState().puzzle).toEqual({ id: puzzle.id, hintsShown: 0 });
   startPuzzleCheck(parts, puzzle, tell);
-  expect(tell).toHaveBeenLastCalledWith({ solved: null, broken: null });
+  expect(tell).toHaveBeenLastCalledWith({ solvedAt: null, violation: null });
   for (const target of ['C2', 'C1']) player.intervene({ op: 'restore', target });
   player.seek(LATER);
   await player.settled();
   startPuzzleCheck(parts, puzzle, tell);
-  expect(tell).toHaveBeenLastCalledWith({ solved: expect.anything(), broken: null });
+  expect(tell).toHaveBeenLastCalledWith({ solvedAt: expect.anything(), violation: null });
   expect(store.getState().settings.story.done).toEqual(['s15.without-the-writer']);
 });
 
@@ -39,7 +39,7 @@ it('judges between frames, where that takes long, and not at all once it is ende
   expect(tell).not.toHaveBeenCalled();
   end();
   frames.advance(30_000);
-  expect(tell).toHaveBeenCalledExactlyOnceWith({ solved: null, broken: null });
+  expect(tell).toHaveBeenCalledExactlyOnceWith({ solvedAt: null, violation: null });
   expect(tellEnded).not.toHaveBeenCalled();
 });
 
@@ -69,7 +69,7 @@ it('says that a run cannot be judged which the simulation cannot carry out', asy
   );
   frames.advance(1_000);
   expect(tell).toHaveBeenCalledExactlyOnceWith({
-    solved: null,
-    broken: expect.objectContaining({ says: expect.stringContaining('cannot be checked') }),
+    solvedAt: null,
+    violation: expect.objectContaining({ message: expect.stringContaining('cannot be checked') }),
   });
 });

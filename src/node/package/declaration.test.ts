@@ -8,7 +8,7 @@ const oneOf = (names: readonly string[]): string => names.map((name) => `'${name
 it('the types that programs see are those that were promised', async () => {
   const declaration = generateDeclarationFile('src/node/package/redoscope.ts', {
     MutationName: oneOf(PROTOCOL_MUTATIONS.map(({ id }) => id)),
-    WholeKind: oneOf(Object.keys(INTEGER_MAX_VALUES)),
+    IntegerKind: oneOf(Object.keys(INTEGER_MAX_VALUES)),
   });
   await expect(declaration).toMatchFileSnapshot('redoscope.d.ts');
 });

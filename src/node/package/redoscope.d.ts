@@ -106,7 +106,7 @@ interface ClusterConfig {
   /** Every time the network, disks and processors take, in thousandths of the usual. */
   readonly latencyPermille: number;
   readonly quorumModel: QuorumModelName;
-  readonly detection: DetectionConfig;
+  readonly detection: FailureDetectionConfig;
   /** The volume grows up to so many groups. */
   readonly maxGroups: number;
   /** What a segment weighs when it is copied, whatever its toy pages do: 10 GB (SIGMOD'17 §2.2). */
@@ -144,7 +144,7 @@ type PgclRule = 'scl' | 'perRecord';
 type QuorumModelName = '4/6' | '3/4' | '2/3' | '6/6' | 'full-tail';
 
 /** Who notices failures by itself, and after how long. Off: only what a person asks for is done. */
-interface DetectionConfig {
+interface FailureDetectionConfig {
   readonly on: boolean;
   /** How often an instance tells the control plane that it lives. */
   readonly heartbeatUs: Micros;
@@ -229,7 +229,7 @@ interface ColumnDefinition {
  * times as ISO text of a fixed length, so that every kind is in order as numbers and texts are.
  */
 type ColumnType =
-  | { readonly kind: WholeKind; readonly unsigned?: true }
+  | { readonly kind: IntegerKind; readonly unsigned?: true }
   /** TINYINT(1), which MySQL means by BOOLEAN. */
   | { readonly kind: 'boolean' }
   | { readonly kind: 'decimal'; readonly digits: number; readonly scale: number }
@@ -240,7 +240,7 @@ type ColumnType =
   /** `fraction`: digits after the second, none when it is left out. */
   | { readonly kind: 'datetime' | 'timestamp'; readonly fraction?: number };
 
-type WholeKind = 'tinyint' | 'smallint' | 'mediumint' | 'int' | 'bigint';
+type IntegerKind = 'tinyint' | 'smallint' | 'mediumint' | 'int' | 'bigint';
 
 /** What DEFAULT says: a value, or the time of the INSERT. */
 type DefaultValue = Value | { readonly is: 'now' };
@@ -334,8 +334,8 @@ type SessionId = number;
 type Statement =
   | Select
   | Explain
-  | Definition
-  | Show
+  | DdlStatement
+  | ShowStatement
   | SystemStatement
   | { readonly kind: 'use'; readonly database: string }
   | {
@@ -343,13 +343,13 @@ type Statement =
       readonly table: TableName;
       /** null: the table's own order; missing trailing values take their default. */
       readonly columns: readonly string[] | null;
-      readonly rows: readonly (readonly Given[])[];
+      readonly rows: readonly (readonly ValueExpr[])[];
       /** ON DUPLICATE KEY UPDATE; empty: a duplicate is an error. Or INSERT IGNORE, or REPLACE. */
       readonly onDuplicate: readonly Assignment[] | 'ignore' | 'replace';
     }
-  | (Chosen & { readonly kind: 'update'; readonly set: readonly Assignment[] })
-  | (Chosen & { readonly kind: 'delete' })
-  | Values
+  | (RowSelection & { readonly kind: 'update'; readonly set: readonly Assignment[] })
+  | (RowSelection & { readonly kind: 'delete' })
+  | SelectValues
   | {
       readonly kind: 'begin';
       readonly readOnly?: true;
@@ -372,18 +372,18 @@ type Statement =
 interface Select {
   readonly kind: 'select';
   readonly table: TableName;
-  readonly columns: 'all' | 'count' | readonly Output[];
-  readonly where: readonly Condition[];
+  readonly columns: 'all' | 'count' | readonly SelectItem[];
+  readonly where: readonly WhereCondition[];
   readonly limit: number | null;
   readonly offset?: number;
-  readonly order?: readonly Order[];
+  readonly order?: readonly OrderByItem[];
   readonly distinct?: true;
   /** FOR UPDATE, or LOCK IN SHARE MODE: it reads the newest versions, and keeps others from changing them. */
   readonly lock?: 'update' | 'share';
 }
 
 /** What a SELECT answers in one place: a column, all of them, something made of them, or a value. */
-type Output =
+type SelectItem =
   | string
   | { readonly column: string; readonly as: string }
   | { readonly all: true }
@@ -402,22 +402,22 @@ interface Aggregate {
 type AggregateName = 'count' | 'min' | 'max' | 'sum' | 'avg';
 
 /** One condition of a WHERE; all of them must hold. Those on the primary key narrow the scan. */
-type Condition =
-  | { readonly column: string; readonly is: Comparison; readonly value: number | string }
+type WhereCondition =
+  | { readonly column: string; readonly is: ComparisonOperator; readonly value: number | string }
   | { readonly column: string; readonly is: 'null' | 'not-null' }
   /** `%` stands for any text, `_` for one character, and what follows a backslash for itself. */
   | { readonly column: string; readonly is: 'like' | 'not-like'; readonly value: string }
-  | AnyOf;
+  | OrCondition;
 
-type Comparison = '=' | '!=' | '<' | '<=' | '>' | '>=';
+type ComparisonOperator = '=' | '!=' | '<' | '<=' | '>' | '>=';
 
 /** All conditions of at least one alternative hold. Without alternatives nothing does. */
-interface AnyOf {
+interface OrCondition {
   readonly is: 'any';
-  readonly of: readonly (readonly Condition[])[];
+  readonly of: readonly (readonly WhereCondition[])[];
 }
 
-interface Order {
+interface OrderByItem {
   readonly by: string;
   readonly descending: boolean;
 }
@@ -429,7 +429,7 @@ interface Explain {
 }
 
 /** What changes the catalogue. */
-type Definition = CreateDatabase | CreateTable | AlterTable | Removal;
+type DdlStatement = CreateDatabase | CreateTable | AlterTable | DropOrTruncate;
 
 interface CreateDatabase {
   readonly kind: 'create-database';
@@ -450,7 +450,7 @@ interface AddedColumn extends ColumnDefinition {
 }
 
 /** What takes tables away, or their rows. */
-type Removal = DropDatabase | DropTables | TruncateTable;
+type DropOrTruncate = DropDatabase | DropTables | TruncateTable;
 
 interface DropDatabase {
   readonly kind: 'drop-database';
@@ -471,7 +471,7 @@ interface TruncateTable {
 }
 
 /** What only reads the catalogue. */
-type Show =
+type ShowStatement =
   | { readonly kind: 'show-databases'; readonly like?: string }
   | { readonly kind: 'show-tables'; readonly database?: string; readonly like?: string }
   /** DESCRIBE, and SHOW COLUMNS. */
@@ -486,7 +486,7 @@ type SystemStatement = { readonly kind: 'system' } & (
         readonly value:
           | Value
           | { readonly is: 'default' | 'now' | 'today' | 'last-id' | 'database' }
-          | Variable;
+          | SystemVariable;
         readonly as: string;
       }[];
     }
@@ -497,7 +497,7 @@ type SystemStatement = { readonly kind: 'system' } & (
   | { readonly does: 'crash'; readonly what: 'instance' | 'dispatcher' | 'node' }
   | {
       readonly does: 'simulate';
-      readonly fault: Simulated;
+      readonly fault: FaultInjection;
       /** How much fails, in parts per million. */
       readonly ppm: number;
       readonly seconds: number;
@@ -505,62 +505,66 @@ type SystemStatement = { readonly kind: 'system' } & (
 );
 
 /** `@@name`, or `@@GLOBAL.name`: what new sessions begin with. */
-interface Variable {
+interface SystemVariable {
   readonly is: 'variable';
   readonly name: string;
   readonly global?: true;
 }
 
 /** What `ALTER SYSTEM SIMULATE` can ask for (AWS documentation: Fault injection). */
-type Simulated =
+type FaultInjection =
   /** Of all replicas, or of one. */
   | { readonly is: 'replica-failure'; readonly replica: string | null }
-  | { readonly is: 'disk-failure'; readonly in: Disks }
+  | { readonly is: 'disk-failure'; readonly in: DiskFaultTarget }
   | {
       readonly is: 'disk-congestion';
-      readonly in: Disks;
+      readonly in: DiskFaultTarget;
       readonly fromMs: number;
       readonly toMs: number;
     };
 
 /** A protection group or a storage node by its number from 0; null for the whole volume. */
-type Disks = { readonly of: 'disk' | 'node'; readonly index: number } | null;
+type DiskFaultTarget = { readonly of: 'disk' | 'node'; readonly index: number } | null;
 
 /** What a statement gives for a column: a value, or one that is known only when it runs. */
-type Given = Value | { readonly is: 'default' | 'now' | 'today' | 'last-id' };
+type ValueExpr = Value | { readonly is: 'default' | 'now' | 'today' | 'last-id' };
 
 /**
  * `column = value`, or `column = of + plus`, where what is added may be a decimal, as text. VALUES(…) in
  * ON DUPLICATE KEY UPDATE is what would have been inserted.
  */
 type Assignment =
-  | { readonly column: string; readonly value: Given }
+  | { readonly column: string; readonly value: ValueExpr }
   | { readonly column: string; readonly of: string; readonly plus: number | string }
   | { readonly column: string; readonly inserted: string }
-  | { readonly column: string; readonly term: Term };
+  | { readonly column: string; readonly term: ArithmeticExpr };
 
 /** Arithmetic with values, the row's columns, and those that VALUES(…) names. */
-type Term =
+type ArithmeticExpr =
   | Value
   | { readonly of: string }
   | { readonly inserted: string }
-  | { readonly op: Operator; readonly left: Term; readonly right: Term };
+  | {
+      readonly op: ArithmeticOperator;
+      readonly left: ArithmeticExpr;
+      readonly right: ArithmeticExpr;
+    };
 
-type Operator = '+' | '-' | '*' | '/';
+type ArithmeticOperator = '+' | '-' | '*' | '/';
 
 /** Which rows an UPDATE or DELETE changes. */
-interface Chosen {
+interface RowSelection {
   readonly table: TableName;
-  readonly where: readonly Condition[];
-  readonly order?: readonly Order[];
+  readonly where: readonly WhereCondition[];
+  readonly order?: readonly OrderByItem[];
   readonly limit?: number;
 }
 
 /** SELECT without a table. */
-interface Values {
+interface SelectValues {
   readonly kind: 'values';
   readonly columns: readonly {
-    readonly value: Given | { readonly is: 'database' };
+    readonly value: ValueExpr | { readonly is: 'database' };
     readonly as: string;
   }[];
 }
@@ -592,17 +596,17 @@ export interface ClusterView {
   readonly groups: readonly GroupView[];
   readonly flights: readonly FlightView[];
   readonly transactions: readonly TransactionView[];
-  readonly rebuilds: readonly RebuildView[];
+  readonly rebuilds: readonly PageRebuildView[];
   readonly clients: readonly ClientView[];
   readonly endpoint: EndpointView;
-  readonly control: ControlView;
+  readonly control: ControlPlaneView;
   /** Null while nothing is backed up. */
-  readonly store: StoreView | null;
+  readonly store: ObjectStoreView | null;
   /** Null while no volume has been restored. */
-  readonly restored: RestoredView | null;
+  readonly restored: RestoredVolumeView | null;
   readonly counters: Counters;
   /** Only while there are any; whoever one of them meets says so, too. */
-  readonly simulated?: readonly SimulatedView[];
+  readonly simulated?: readonly SimulatedFaultView[];
 }
 
 interface VolumeView {
@@ -615,7 +619,7 @@ interface VolumeView {
   readonly geometryEpoch: number;
   readonly model: QuorumModelName;
   /** What recoveries have annulled, oldest first. */
-  readonly ranges: readonly RangeView[];
+  readonly ranges: readonly TruncationRangeView[];
   /** The lowest read point any instance may still use. */
   readonly pgmrpl: Lsn;
 }
@@ -624,7 +628,7 @@ interface VolumeView {
 type Lsn = number;
 
 /** LSNs above `above` up to `upTo` were annulled when epoch `epoch` began; they never come back. */
-interface RangeView {
+interface TruncationRangeView {
   readonly epoch: number;
   readonly above: Lsn;
   readonly upTo: Lsn;
@@ -655,7 +659,7 @@ interface InstanceView {
   readonly isolated: boolean;
   /** Hosts and instances that hear nothing of it although it is not isolated. */
   readonly cutFrom: readonly ActorId[];
-  readonly simulated?: SimulatedView['is'];
+  readonly simulated?: SimulatedFaultView['is'];
   /** The newer epoch that it was refused for; null when nobody refused it. */
   readonly refusedBy: number | null;
   readonly recovery: RecoveryView | null;
@@ -706,7 +710,7 @@ interface InstanceView {
 }
 
 /** A fault that `ALTER SYSTEM SIMULATE` has asked for. */
-interface SimulatedView {
+interface SimulatedFaultView {
   readonly is: 'replica-failure' | 'disk-failure' | 'disk-congestion';
   readonly untilUs: Micros;
 }
@@ -730,7 +734,7 @@ interface RecoveryView {
   /** Known once the log has been read. */
   readonly vcl: Lsn | null;
   readonly vdl: Lsn | null;
-  readonly range: RangeView | null;
+  readonly range: TruncationRangeView | null;
 }
 
 /** The steps in which a volume is opened for writing, in their order (SIGMOD'18 §2.4). */
@@ -815,7 +819,7 @@ interface HostView {
   readonly isolated: boolean;
   /** Hosts and instances that hear nothing of it although it is not isolated. */
   readonly cutFrom: readonly ActorId[];
-  readonly simulated?: SimulatedView['is'];
+  readonly simulated?: SimulatedFaultView['is'];
   readonly dropNext: boolean;
   /** Taken down for new software, and on its way back. */
   readonly patching: boolean;
@@ -843,7 +847,7 @@ interface GroupView {
   /** Raised by every step of a membership change. */
   readonly membershipEpoch: number;
   /** The six places in slot order. */
-  readonly places: readonly PlaceView[];
+  readonly places: readonly QuorumSlotView[];
   /** Members of the six places in slot order, then replacements that are on their way. */
   readonly segments: readonly SegmentView[];
   /** Places that count: six, or four while a zone is given up. */
@@ -854,7 +858,7 @@ interface GroupView {
   readonly firstPage: PageNo;
   readonly lastPage: PageNo;
   /** The newest record of the group and who holds and has acknowledged it: the quorum meter. */
-  readonly meter: MeterView | null;
+  readonly meter: QuorumMeterView | null;
 }
 
 /** A quorum set: a Boolean expression over members (SIGMOD'18 §4.1). `M` names a member. */
@@ -864,7 +868,7 @@ type Quorum<M = string> =
   | { readonly or: readonly Quorum<M>[] };
 
 /** One of a group's six places: who holds it, and who is to take it over. */
-interface PlaceView {
+interface QuorumSlotView {
   readonly slot: Slot;
   /** The letter of its member: a…f at the start, g and on for those that came later. */
   readonly member: string;
@@ -892,7 +896,7 @@ interface ReplacementView {
 }
 
 interface SegmentView {
-  readonly simulated?: SimulatedView['is'];
+  readonly simulated?: SimulatedFaultView['is'];
   readonly id: SegmentId;
   readonly group: GroupId;
   /** The place in the quorum that it holds or is to take. */
@@ -909,12 +913,12 @@ interface SegmentView {
   readonly percent: number | null;
   readonly epochs: Epochs;
   /** What it was told is annulled, oldest first. */
-  readonly ranges: readonly RangeView[];
+  readonly ranges: readonly TruncationRangeView[];
   /** Lowest read point that may still be asked for, as it knows. */
   readonly pgmrpl: Lsn;
   /** Its log and pages up to here are in the object store. */
   readonly backedUpTo: Lsn;
-  readonly damage: readonly DamageView[];
+  readonly damage: readonly CorruptPageView[];
   readonly scl: Lsn;
   /** Records up to here are only in base pages; log below is gone. */
   readonly floor: Lsn;
@@ -959,7 +963,7 @@ interface Epochs {
 }
 
 /** A stored page that does not match its checksum, and what is done about it. */
-interface DamageView {
+interface CorruptPageView {
   readonly page: PageNo;
   readonly state: 'unnoticed' | 'found' | 'repairing';
 }
@@ -970,7 +974,7 @@ interface LsnRange {
   readonly last: Lsn;
 }
 
-interface MeterView {
+interface QuorumMeterView {
   readonly lsn: Lsn;
   /** One for each member, in the order of the group's segments. */
   readonly slots: readonly {
@@ -1044,7 +1048,7 @@ interface TransactionView {
 }
 
 /** A page being built from redo on a storage node, record by record (SIGMOD'17 §4.2.3, '18 §3.4). */
-interface RebuildView {
+interface PageRebuildView {
   readonly segment: SegmentId;
   readonly host: HostId;
   readonly instance: ActorId;
@@ -1111,7 +1115,7 @@ interface EndpointView {
 }
 
 /** The control plane: who is watched, what is being changed. */
-interface ControlView {
+interface ControlPlaneView {
   readonly state: 'available' | 'unavailable';
   readonly chart: string;
   readonly failover: FailoverView | null;
@@ -1145,7 +1149,7 @@ interface FailoverView {
 type FailoverPhase = 'detecting' | 'electing' | 'recovering' | 'reconnecting';
 
 /** The object store: the continuous backup (SIGMOD'17 §3.3, §5). */
-interface StoreView {
+interface ObjectStoreView {
   /** Up to here the whole volume could be restored. */
   readonly backedUpTo: Lsn;
   /** Latest moment to which the volume could be restored. */
@@ -1155,7 +1159,7 @@ interface StoreView {
 }
 
 /** A volume made from the backup. */
-interface RestoredView {
+interface RestoredVolumeView {
   readonly state: 'copying' | 'replaying' | 'open';
   readonly asOfUs: Micros;
   /** Where it ends: a consistency point; null while that is being found. */

@@ -315,7 +315,7 @@ export function injectRareInstanceMessages(): readonly string[] {
       to,
       atUs: 0,
       sentUs: 0,
-      luck: 0,
+      random: 0,
     };
     const { accepted, snapshot } = drive(machine, before, before.context, event);
     const target = row.split('→')[1]?.replace('#instance.', '');

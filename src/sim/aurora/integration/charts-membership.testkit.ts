@@ -190,7 +190,15 @@ export function injectRareMembershipMessages(): readonly string[] {
     const { machine, input } = actorSpecFor(cluster, id);
     const context = { ...(born(machine, input).context as object), ...contextOverrides };
     const snapshot = machine.resolveState({ value, context });
-    const event = { type: message.type, message, from: '0/a', to: id, atUs: 0, sentUs: 0, luck: 0 };
+    const event = {
+      type: message.type,
+      message,
+      from: '0/a',
+      to: id,
+      atUs: 0,
+      sentUs: 0,
+      random: 0,
+    };
     const { accepted, snapshot: after } = createCompiledDriver()(machine, snapshot, context, event);
     expect([id, value, message.type, accepted]).toEqual([id, value, message.type, true]);
     expect(topLevelState(after.value)).toBe(targetState ?? value);

@@ -102,7 +102,7 @@ describe('the drivers', () => {
       HOP: { actions: [ruleAction(hear)] },
     });
     const { snapshot, context } = startMachine(machine, undefined);
-    const event = { type: 'PLAIN', luck: 7 };
+    const event = { type: 'PLAIN', random: 7 };
     createInterpretedDriver()(machine, snapshot, context, event);
     createCompiledDriver()(machine, snapshot, context, event);
     expect(heard[0]).toBe(event);

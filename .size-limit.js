@@ -11,12 +11,12 @@ const sizeOf = ({ file }) => statSync(`dist/${file}`).size;
  * called the same, and is smaller.
  * @param {string} name
  */
-function pieceOf(name) {
-  const called = () =>
+function findChunk(name) {
+  const findByName = () =>
     Object.values(manifest)
       .filter((each) => each.name === name && /\.js$/.test(each.file))
       .sort((a, b) => sizeOf(b) - sizeOf(a))[0];
-  return manifest[name] ?? called();
+  return manifest[name] ?? findByName();
 }
 
 /**
@@ -27,19 +27,19 @@ function filesOf(...names) {
   const files = new Set();
   /** @param {string} name */
   const add = (name) => {
-    const { file, imports = [] } = pieceOf(name);
+    const { file, imports = [] } = findChunk(name);
     if (files.has(file)) return;
     files.add(file);
-    for (const needed of imports) add(needed);
+    for (const dependency of imports) add(dependency);
   };
   names.forEach(add);
   return [...files].map((file) => `dist/${file}`);
 }
 
-/** All that index.html names: `loadedByItself` in vite.config.ts. */
-const page = 'first';
+/** All that index.html names: `STARTUP_CHUNKS` in vite.config.ts. */
+const firstChunk = 'first';
 /** What every visit then loads by itself, in the order of its coming. */
-const surroundings = [
+const backgroundChunks = [
   ...['workbench', 'mount', 'links', 'narration', 'panels'],
   ...['src/app/selectors/run-checker.ts', 'idle'],
 ];
@@ -54,18 +54,23 @@ const questions = [
  * What a question has beyond what every visit loads.
  * @param {string} name
  */
-function broughtBy(name) {
-  const there = new Set(filesOf(page, ...surroundings));
-  return filesOf(`src/lessons/questions/${name}/${name}.ts`).filter((file) => !there.has(file));
+function questionFiles(name) {
+  const baseFiles = new Set(filesOf(firstChunk, ...backgroundChunks));
+  return filesOf(`src/lessons/questions/${name}/${name}.ts`).filter((file) => !baseFiles.has(file));
 }
 
 // What counts, and why there are two figures: docs/decisions.md, "The first screen loads without React".
 export default [
-  { name: 'Up to the first live picture', path: filesOf(page), limit: '140 kB', gzip: true },
-  { name: 'The whole page', path: filesOf(page, ...surroundings), limit: '445 kB', gzip: true },
+  { name: 'Up to the first live picture', path: filesOf(firstChunk), limit: '140 kB', gzip: true },
+  {
+    name: 'The whole page',
+    path: filesOf(firstChunk, ...backgroundChunks),
+    limit: '445 kB',
+    gzip: true,
+  },
   ...questions.map((name) => {
     const limit = name === 'mysql' ? '20 kB' : '15 kB';
-    return { name: `The question "${name}"`, path: broughtBy(name), limit, gzip: true };
+    return { name: `The question "${name}"`, path: questionFiles(name), limit, gzip: true };
   }),
   { name: 'The element for other pages', path: 'dist/redo-scope.js', limit: '2 kB', gzip: true },
 ];

@@ -17,7 +17,7 @@ import { trimXstate } from './scripts/build/trim-xstate.ts';
  * The dev server injects inline scripts for hot reloading, which the policy rightly forbids, and has styles come by
  * script: too late to hide what is for pages without a server.
  */
-const asDeveloped: Plugin = {
+const devHtmlPlugin: Plugin = {
   name: 'as-developed',
   apply: 'serve',
   transformIndexHtml: (html) =>
@@ -31,7 +31,7 @@ const asDeveloped: Plugin = {
  * them goes all that they need and no earlier file has: many small files would each have to be asked for. What is
  * loaded on demand is divided by the bundler.
  */
-const loadedByItself: Readonly<Record<string, RegExp>> = {
+const STARTUP_CHUNKS: Readonly<Record<string, RegExp>> = {
   first: /src\/main\.ts$/,
   // An embedded run needs these two beside the first; the workbench opens without links.
   acts: /src\/(scenario\/(acts\/acts|presets)|app\/console\/console-api)\.ts$/,
@@ -51,7 +51,7 @@ const loadedByItself: Readonly<Record<string, RegExp>> = {
  * The service worker's address is its name for ever: it stands beside the page, which is all it may reach. So is that
  * of the element, which other people's pages name.
  */
-const pagesAndScripts = {
+const bundleOptions = {
   // How long the transcript takes is known.
   checks: { pluginTimings: false },
   input: {
@@ -68,7 +68,7 @@ const pagesAndScripts = {
         ? '[name].js'
         : 'assets/[name]-[hash].js',
     codeSplitting: {
-      groups: Object.entries(loadedByItself).map(([name, test]) => ({ name, test })),
+      groups: Object.entries(STARTUP_CHUNKS).map(([name, test]) => ({ name, test })),
     },
     // Its licence asks that whoever gets it packed is told where the source is.
     postBanner: ({ moduleIds }: { readonly moduleIds: readonly string[] }) =>
@@ -88,7 +88,7 @@ export default defineConfig(({ isSsrBuild }) => ({
     stubD3TransitionPlugin,
     trimXstate,
     swcCompress,
-    asDeveloped,
+    devHtmlPlugin,
     staticPagesPlugin,
     linkPreviewPlugin,
     standalonePagePlugin,
@@ -104,7 +104,7 @@ export default defineConfig(({ isSsrBuild }) => ({
     // Tells size-limit which file needs which.
     manifest: true,
     assetsInlineLimit: 0,
-    ...(isSsrBuild ? {} : { rolldownOptions: pagesAndScripts }),
+    ...(isSsrBuild ? {} : { rolldownOptions: bundleOptions }),
     // What may be loaded is held by size-limit, compressed and all files of the first load together.
     chunkSizeWarningLimit: 1_000,
     target: BROWSER_TARGETS,

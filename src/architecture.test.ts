@@ -172,7 +172,7 @@ const clock = [
   'queueMicrotask',
   'requestIdleCallback',
 ];
-const chance = ['Math.random', 'crypto'];
+const randomness = ['Math.random', 'crypto'];
 /** What may differ in the last bit from one browser to the next. */
 const inexact = [
   'log',
@@ -207,7 +207,7 @@ const deterministic = [
   'sql',
   'lessons',
 ];
-const pure = [...dom, ...clock, ...chance];
+const pure = [...dom, ...clock, ...randomness];
 
 function bannedIn(layer: string): readonly string[] {
   if (deterministic.includes(layer)) return [...pure, ...inexact, '**'];
@@ -236,14 +236,14 @@ const covers = (target: string) => (allowed: string) =>
 
 function mayImport(layer: Layer, target: string, { typeOnly, lazy }: ModuleImport): boolean {
   const types = typeOnly ? [...(layer.types ?? []), 'xstate'] : [];
-  const late = lazy ? (layer.lazy ?? []) : [];
-  return [...layer.imports, ...types, ...late].some(covers(target));
+  const lazyImports = lazy ? (layer.lazy ?? []) : [];
+  return [...layer.imports, ...types, ...lazyImports].some(covers(target));
 }
 
 /** The exports of `pureD3` that depend on the time zone, the calendar or randomness. */
 const impureD3 = /^(scaleTime|scaleUtc|shuffle)/;
 
-function impureOf(node: SyntaxNode): readonly string[] {
+function impureD3Violations(node: SyntaxNode): readonly string[] {
   const specifiers = Array.isArray(node['specifiers']) ? (node['specifiers'] as SyntaxNode[]) : [];
   return specifiers
     .map(({ imported }) => identifierName(imported) || '*')
@@ -253,7 +253,7 @@ function impureOf(node: SyntaxNode): readonly string[] {
 
 const isTest = (path: string): boolean => /\.(test|testkit)\.tsx?$/.test(path);
 
-function importOffences(
+function importViolations(
   path: string,
   name: string,
   layer: Layer,
@@ -265,15 +265,15 @@ function importOffences(
   if (isTest(from)) return [`imports test code, '${from}'`];
   const target = targetOf(path, from);
   const allowed = target === name || target === 'text' || mayImport(layer, target, found);
-  const how = found.typeOnly ? 'types of ' : '';
+  const importKind = found.typeOnly ? 'types of ' : '';
   return [
-    ...(allowed ? [] : [`${name} may not import ${how}'${from}'`]),
-    ...(pureD3.some(covers(target)) ? impureOf(node) : []),
+    ...(allowed ? [] : [`${name} may not import ${importKind}'${from}'`]),
+    ...(pureD3.some(covers(target)) ? impureD3Violations(node) : []),
   ];
 }
 
 /** Every offence of one file against the layering, in words. Paths are relative to `src`. */
-function offences(path: string, source: string): readonly string[] {
+function violations(path: string, source: string): readonly string[] {
   if (isTest(path) || path.endsWith('.d.ts')) return [];
   const name = layerOf(path);
   const layer = name === 'verify' && /oracle|client-history/.test(path) ? oracle : layers[name];
@@ -283,25 +283,25 @@ function offences(path: string, source: string): readonly string[] {
   const found = [...errors];
   for (const node of nodes) {
     const used = globalsUsedBy(node).filter((use) => banned.includes(use));
-    found.push(...importOffences(path, name, layer, node));
+    found.push(...importViolations(path, name, layer, node));
     found.push(...used.map((use) => `${name} may not use ${use}`));
   }
-  return [...new Set(found)].map((offence) => `src/${path}: ${offence}`);
+  return [...new Set(found)].map((violation) => `src/${path}: ${violation}`);
 }
 
 /** More than this is not taken in at a glance. */
-const MAX_IN_A_FOLDER = 25;
+const MAX_FILES_PER_FOLDER = 25;
 
 /** Folders that hold more files than they should, subfolders not counted. */
-function crowded(paths: readonly string[]): readonly string[] {
+function oversizedFolders(paths: readonly string[]): readonly string[] {
   const folders = paths.map((path) => posix.dirname(path));
   return [...new Set(folders)].filter(
-    (folder) => folders.filter((each) => each === folder).length > MAX_IN_A_FOLDER,
+    (folder) => folders.filter((each) => each === folder).length > MAX_FILES_PER_FOLDER,
   );
 }
 
 /** An import as one between neighbours: the file or folder on either side where the two ways part. */
-function neighbors(path: string, from: string): readonly [importer: string, imported: string] {
+function siblingEdge(path: string, from: string): readonly [importer: string, imported: string] {
   const importer = path.split('/');
   const imported = posix.join(posix.dirname(path), from).split('/');
   const depth = importer.findIndex((name, i) => name !== imported[i]) + 1;
@@ -309,21 +309,21 @@ function neighbors(path: string, from: string): readonly [importer: string, impo
 }
 
 /** Imports by which files, or folders side by side, need each other. Types count, too. */
-function circles(sources: Readonly<Record<string, string>>): readonly string[] {
-  let left = Object.entries(sources).flatMap(([path, source]) =>
+function cyclicImports(sources: Readonly<Record<string, string>>): readonly string[] {
+  let edges = Object.entries(sources).flatMap(([path, source]) =>
     importsOf(path, source)
       // What is loaded later may lead back to what asked for it.
       .filter(({ from, lazy }) => from.startsWith('.') && !lazy)
-      .map(({ from }) => ({ ends: neighbors(path, from), says: `${path} imports ${from}` })),
+      .map(({ from }) => ({ ends: siblingEdge(path, from), says: `${path} imports ${from}` })),
   );
-  for (let before = 0; before !== left.length; ) {
-    before = left.length;
-    const importers = new Set(left.map(({ ends }) => ends[0]));
-    const imported = new Set(left.map(({ ends }) => ends[1]));
+  for (let before = 0; before !== edges.length; ) {
+    before = edges.length;
+    const importers = new Set(edges.map(({ ends }) => ends[0]));
+    const imported = new Set(edges.map(({ ends }) => ends[1]));
     // Where nobody imports, or nobody is imported, no circle passes.
-    left = left.filter(({ ends }) => imported.has(ends[0]) && importers.has(ends[1]));
+    edges = edges.filter(({ ends }) => imported.has(ends[0]) && importers.has(ends[1]));
   }
-  return left.map(({ says }) => says);
+  return edges.map(({ says }) => says);
 }
 
 const paths = ['src', 'e2e', 'scripts']
@@ -334,7 +334,7 @@ const code = paths.filter((path) => /\.tsx?$/.test(path));
 
 describe('the code', () => {
   it.each(code.filter((path) => path.startsWith('src/')))('%s keeps to its layer', (path) => {
-    expect(offences(path.slice('src/'.length), readFileSync(path, 'utf8'))).toEqual([]);
+    expect(violations(path.slice('src/'.length), readFileSync(path, 'utf8'))).toEqual([]);
   });
   it('has no folder in src that is not a layer', () => {
     const nested = paths.flatMap((path) => /^src\/(.+\/.+)/.exec(path)?.[1] ?? []);
@@ -344,13 +344,13 @@ describe('the code', () => {
     const folders = readdirSync('src', { withFileTypes: true }).filter((e) => e.isDirectory());
     expect(folders.length).toBeLessThanOrEqual(12);
   });
-  it(`has no folder of more than ${MAX_IN_A_FOLDER} files`, () => {
-    expect(crowded(paths)).toEqual([]);
+  it(`has no folder of more than ${MAX_FILES_PER_FOLDER} files`, () => {
+    expect(oversizedFolders(paths)).toEqual([]);
   });
   it('imports one way among files and folders that stand side by side', () => {
     const sources = code.filter((path) => !isTest(path));
     expect(
-      circles(Object.fromEntries(sources.map((path) => [path, readFileSync(path, 'utf8')]))),
+      cyclicImports(Object.fromEntries(sources.map((path) => [path, readFileSync(path, 'utf8')]))),
     ).toEqual([]);
   });
 });
@@ -414,7 +414,7 @@ describe('this test', () => {
     ['sql/a.ts', "import { Parser } from 'node-sql-parser';"],
     ['graphics/scene/a.ts', 'const a = (('],
   ])('sees an offence in %s: %s', (path, source) => {
-    expect(offences(path, source)).toHaveLength(1);
+    expect(violations(path, source)).toHaveLength(1);
   });
 
   it.each([
@@ -446,13 +446,13 @@ describe('this test', () => {
       "import { readFileSync } from 'node:fs'; import { b } from '../../lessons/b.ts';",
     ],
   ])('lets %s be: %s', (path, source) => {
-    expect(offences(path, source)).toEqual([]);
+    expect(violations(path, source)).toEqual([]);
   });
 
   it('sees a crowded folder', () => {
-    const full = Array.from({ length: MAX_IN_A_FOLDER }, (_, i) => `src/a/${i}.ts`);
-    expect(crowded([...full, 'src/a/b/c.css'])).toEqual([]);
-    expect(crowded([...full, 'src/a/c.css'])).toEqual(['src/a']);
+    const full = Array.from({ length: MAX_FILES_PER_FOLDER }, (_, i) => `src/a/${i}.ts`);
+    expect(oversizedFolders([...full, 'src/a/b/c.css'])).toEqual([]);
+    expect(oversizedFolders([...full, 'src/a/c.css'])).toEqual(['src/a']);
   });
 
   it.each([
@@ -461,11 +461,11 @@ describe('this test', () => {
     ['a folder and a file', { 'a/b/c.ts': "import '../d.ts';", 'a/d.ts': "import './b/e.ts';" }],
   ])('sees a circle of %s, and only that', (_, sources) => {
     const others = { 'a/main.ts': "import './b.ts'; import './b/c.ts';", 'a/b/c/d.ts': '' };
-    expect(circles({ ...sources, ...others })).toHaveLength(2);
+    expect(cyclicImports({ ...sources, ...others })).toHaveLength(2);
   });
 
   it('lets what is loaded later lead back', () => {
-    const later = { 'a/b.ts': "import './c.ts';", 'a/c.ts': "await import('./b.ts');" };
-    expect(circles(later)).toEqual([]);
+    const dynamicCycle = { 'a/b.ts': "import './c.ts';", 'a/c.ts': "await import('./b.ts');" };
+    expect(cyclicImports(dynamicCycle)).toEqual([]);
   });
 });

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 
 /** What popular articles say of Aurora and is not so: nothing on screen says it, but to correct it. */
-const CLAIMS: readonly RegExp[] = [
+const FALSE_CLAIMS: readonly RegExp[] = [
   /no replication lag/i,
   /zero replication lag/i,
   /broadcasts? (?:it |them |the log |redo )?to all (?:storage )?nodes/i,
@@ -26,7 +26,7 @@ it('no sentence on the page claims what articles do and the papers do not', () =
   expect(files.length).toBeGreaterThan(400);
   const found = files.flatMap((path) => {
     const text = readFileSync(path, 'utf8');
-    return CLAIMS.filter((claim) => claim.test(text)).map((claim) => `${path}: ${claim}`);
+    return FALSE_CLAIMS.filter((claim) => claim.test(text)).map((claim) => `${path}: ${claim}`);
   });
   expect(found).toEqual([]);
 });

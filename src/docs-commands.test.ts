@@ -51,7 +51,7 @@ const commandsOf = (page: string): readonly string[] =>
 
 const withoutVariables = (command: string): string => command.replace(/^([A-Z_]+=\S+ )+/, '');
 
-const coverOf = (command: string): string | undefined =>
+const coveringFileOf = (command: string): string | undefined =>
   COVERED_ELSEWHERE.find(([pattern]) => pattern.test(withoutVariables(command)))?.[1];
 
 function runnable(command: string): string {
@@ -90,7 +90,7 @@ describe.each(DOC_PAGES.filter((page) => commandsOf(page).length > 0))('%s', (pa
       const [, script] = /\bnpm (?:run (?:--silent )?|(?=start|test))(\S+)/.exec(command) ?? [];
       if (script) expect(Object.keys(scripts)).toContain(script);
 
-      const coveredBy = coverOf(command);
+      const coveredBy = coveringFileOf(command);
       if (coveredBy) {
         expect(existsSync(coveredBy), coveredBy).toBe(true);
         return;

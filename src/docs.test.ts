@@ -14,7 +14,7 @@ const anchorsOf = (path: string): readonly string[] =>
       .replaceAll(' ', '-'),
   );
 
-function leadsSomewhere(page: string, link: string): boolean {
+function linkResolves(page: string, link: string): boolean {
   const [path = '', anchor] = link.split('#');
   const target = path === '' ? page : join(dirname(page), path);
   return existsSync(target) && (anchor === undefined || anchorsOf(target).includes(anchor));
@@ -22,26 +22,26 @@ function leadsSomewhere(page: string, link: string): boolean {
 
 const COMMAND = /(?:npm run --silent sim --|npx redoscope) ([^`#>\n]+?)\s*[`#>\n]/g;
 
-const isUnderstood = (line: string): boolean =>
+const isValidCommand = (line: string): boolean =>
   parseCommandLine(line.replace(/["']/g, '').replaceAll('{}', '3').split(' ')).ok;
 
 /** Everything of a kind in the docs, each with its page. */
-const found = (kind: RegExp): readonly (readonly [page: string, text: string])[] =>
+const matchesInDocs = (pattern: RegExp): readonly (readonly [page: string, text: string])[] =>
   DOC_PAGES.flatMap((page) =>
-    [...readFileSync(page, 'utf8').matchAll(kind)].map(([, text = '']) => [page, text] as const),
+    [...readFileSync(page, 'utf8').matchAll(pattern)].map(([, text = '']) => [page, text] as const),
   );
 
 describe('the docs', () => {
   it('have only links that lead somewhere', () => {
-    const links = found(/\]\((?!https?:)([^)]+)\)/g);
+    const links = matchesInDocs(/\]\((?!https?:)([^)]+)\)/g);
     expect(links.length).toBeGreaterThan(30);
-    expect(links.filter(([page, link]) => !leadsSomewhere(page, link))).toEqual([]);
+    expect(links.filter(([page, link]) => !linkResolves(page, link))).toEqual([]);
   });
 
   it('have only commands that are understood', () => {
-    const commands = found(COMMAND);
+    const commands = matchesInDocs(COMMAND);
     expect(commands.length).toBeGreaterThan(20);
-    expect(commands.filter(([, line]) => !isUnderstood(line))).toEqual([]);
+    expect(commands.filter(([, line]) => !isValidCommand(line))).toEqual([]);
   });
 });
 

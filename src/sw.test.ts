@@ -10,7 +10,7 @@ const stores = new Map<string, Map<string, unknown>>();
 const listeners = new Map<string, Listener>();
 const network = vi.fn<(request: { readonly url: string }, init?: RequestInit) => unknown>();
 
-const addressOf = (request: string | { readonly url: string }): string =>
+const urlOf = (request: string | { readonly url: string }): string =>
   typeof request === 'string' ? request : request.url;
 
 const caches = {
@@ -19,10 +19,10 @@ const caches = {
     stores.set(name, store);
     return {
       addAll: async (requests: readonly { readonly url: string }[]) => {
-        for (const { url } of requests) store.set(url, kept(url));
+        for (const { url } of requests) store.set(url, precachedResponseFor(url));
       },
-      match: async (request: string | { readonly url: string }) => store.get(addressOf(request)),
-      put: async ({ url }: { readonly url: string }, answer: unknown) => store.set(url, answer),
+      match: async (request: string | { readonly url: string }) => store.get(urlOf(request)),
+      put: async ({ url }: { readonly url: string }, response: unknown) => store.set(url, response),
     };
   },
   match: async (request: { readonly url: string }) =>
@@ -32,28 +32,28 @@ const caches = {
 };
 
 /** Tabs that show the page. */
-let open = [{}];
+let openTabs = [{}];
 
 /** What comes to be kept of an address. */
-let kept = (url: string): unknown => `kept ${url}`;
+let precachedResponseFor = (url: string): unknown => `kept ${url}`;
 
 /** What the worker does to be done with an event. */
-async function lasting(type: 'install' | 'activate'): Promise<void> {
+async function dispatchLifecycleEvent(type: 'install' | 'activate'): Promise<void> {
   const done: Promise<unknown>[] = [];
   listeners.get(type)?.({ waitUntil: (promise: Promise<unknown>) => done.push(promise) });
   await Promise.all(done);
 }
 
 /** What the worker answers; undefined where it leaves that to the browser. */
-function asked(url: string, mode = 'navigate'): Promise<unknown> | undefined {
-  let answer: Promise<unknown> | undefined;
+function dispatchFetch(url: string, mode = 'navigate'): Promise<unknown> | undefined {
+  let response: Promise<unknown> | undefined;
   listeners.get('fetch')?.({
     request: { method: 'GET', url, mode },
     respondWith: (promise: Promise<unknown>) => {
-      answer = promise;
+      response = promise;
     },
   });
-  return answer;
+  return response;
 }
 
 beforeEach(async () => {
@@ -72,11 +72,11 @@ beforeEach(async () => {
   vi.stubGlobal('fetch', network);
   vi.stubGlobal('self', {
     registration: { scope: SCOPE },
-    clients: { claim: async () => {}, matchAll: async () => open },
+    clients: { claim: async () => {}, matchAll: async () => openTabs },
     addEventListener: (type: string, listener: Listener) => listeners.set(type, listener),
   });
   await import(WORKER);
-  await lasting('install');
+  await dispatchLifecycleEvent('install');
 });
 
 afterEach(() => {
@@ -87,13 +87,13 @@ afterEach(() => {
 it('the page is asked for anew, whatever the browser kept of it', async () => {
   const fresh = { ok: true };
   network.mockResolvedValue(fresh);
-  expect(await asked(`${SCOPE}?x=1`)).toBe(fresh);
+  expect(await dispatchFetch(`${SCOPE}?x=1`)).toBe(fresh);
   expect(network.mock.lastCall?.[1]).toMatchObject({ cache: 'no-cache' });
 });
 
 it('a network that has begun to answer is given the time it takes', async () => {
   network.mockResolvedValue({ ok: true });
-  await asked(SCOPE);
+  await dispatchFetch(SCOPE);
   const signal = network.mock.lastCall?.[1]?.signal;
   expect(signal?.aborted).toBe(false);
   await vi.advanceTimersByTimeAsync(60_000);
@@ -108,58 +108,59 @@ it('a network that does not answer, or with an error, is as good as none', async
         init?.signal?.addEventListener('abort', () => reject(new Error('late')));
       }),
   );
-  const late = asked(`${SCOPE}index.html`);
+  const timedOut = dispatchFetch(`${SCOPE}index.html`);
   await vi.advanceTimersByTimeAsync(4_000);
-  expect(await late).toBe(kept);
+  expect(await timedOut).toBe(kept);
   network.mockResolvedValue({ ok: false });
-  expect(await asked(SCOPE)).toBe(kept);
+  expect(await dispatchFetch(SCOPE)).toBe(kept);
 });
 
 it('another page is kept under its own address, whatever place in it is asked for', async () => {
   network.mockRejectedValue(new Error('no network'));
-  expect(await asked(`${SCOPE}transcript.html#s05`)).toBe(`kept ${SCOPE}transcript.html`);
-  expect(asked(`${SCOPE}other.html`)).toBeUndefined();
+  expect(await dispatchFetch(`${SCOPE}transcript.html#s05`)).toBe(`kept ${SCOPE}transcript.html`);
+  expect(dispatchFetch(`${SCOPE}other.html`)).toBeUndefined();
 });
 
 it('where a host keeps .html out of addresses, they lead on, and to what is kept', async () => {
   const [long, short] = [`${SCOPE}transcript.html`, `${SCOPE}transcript`];
   network.mockResolvedValue({ ok: true, redirected: true, url: short });
-  const answer = (await asked(`${long}#s05`)) as Response;
-  expect([answer.status, answer.headers.get('location')]).toEqual([302, short]);
+  const response = (await dispatchFetch(`${long}#s05`)) as Response;
+  expect([response.status, response.headers.get('location')]).toEqual([302, short]);
   network.mockRejectedValue(new Error('no network'));
-  expect(await asked(short)).toBe(`kept ${long}`);
-  expect(await asked(`${SCOPE}index`)).toBe(`kept ${SCOPE}`);
+  expect(await dispatchFetch(short)).toBe(`kept ${long}`);
+  expect(await dispatchFetch(`${SCOPE}index`)).toBe(`kept ${SCOPE}`);
 });
 
 it('a page that came to be kept by a redirect answers all the same', async () => {
-  const usual = kept;
-  kept = () => Object.defineProperty(new Response('the story'), 'redirected', { value: true });
-  await lasting('install');
-  kept = usual;
+  const original = precachedResponseFor;
+  precachedResponseFor = () =>
+    Object.defineProperty(new Response('the story'), 'redirected', { value: true });
+  await dispatchLifecycleEvent('install');
+  precachedResponseFor = original;
   network.mockRejectedValue(new Error('no network'));
-  const answer = (await asked(`${SCOPE}transcript.html`)) as Response;
-  expect([answer.redirected, await answer.text()]).toEqual([false, 'the story']);
+  const response = (await dispatchFetch(`${SCOPE}transcript.html`)) as Response;
+  expect([response.redirected, await response.text()]).toEqual([false, 'the story']);
 });
 
 it('pieces come from what is kept, also of another version, and then from the network', async () => {
-  const [piece, newer, unknown] = ['1a', '2b', '3c'].map((id) => `${SCOPE}assets/index-${id}.js`);
-  expect(await asked(piece!, 'cors')).toBe(`kept ${piece}`);
+  const [asset, newer, unknown] = ['1a', '2b', '3c'].map((id) => `${SCOPE}assets/index-${id}.js`);
+  expect(await dispatchFetch(asset!, 'cors')).toBe(`kept ${asset}`);
   await (await caches.open(`redoscope ${SCOPE} v3`)).addAll([{ url: newer! }]);
-  expect(await asked(newer!, 'cors')).toBe(`kept ${newer}`);
-  expect(asked(`${SCOPE}other.txt`, 'cors')).toBeUndefined();
-  expect(asked('https://example.test/other/')).toBeUndefined();
+  expect(await dispatchFetch(newer!, 'cors')).toBe(`kept ${newer}`);
+  expect(dispatchFetch(`${SCOPE}other.txt`, 'cors')).toBeUndefined();
+  expect(dispatchFetch('https://example.test/other/')).toBeUndefined();
   expect(network).not.toHaveBeenCalled();
   network.mockResolvedValue('fresh');
-  expect(await asked(unknown!, 'cors')).toBe('fresh');
+  expect(await dispatchFetch(unknown!, 'cors')).toBe('fresh');
 });
 
 it('taking over, older versions go once no other tab may show them; other paths keep theirs', async () => {
   const others = ['redoscope https://example.test/app/two/ v1', 'x'];
   for (const name of [`redoscope ${SCOPE} v1`, ...others]) await caches.open(name);
-  open = [{}, {}];
-  await lasting('activate');
+  openTabs = [{}, {}];
+  await dispatchLifecycleEvent('activate');
   expect([...stores.keys()]).toContain(`redoscope ${SCOPE} v1`);
-  open = [{}];
-  await lasting('activate');
+  openTabs = [{}];
+  await dispatchLifecycleEvent('activate');
   expect([...stores.keys()]).toEqual([`redoscope ${SCOPE} v2`, ...others]);
 });

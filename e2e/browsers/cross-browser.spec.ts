@@ -11,11 +11,11 @@ import { type BrowserUser, expectPoll } from './browser-user.ts';
 import { test } from './fixtures.ts';
 import { ENTER_KEY } from './tab.ts';
 
-const ALL_LIVE = 'Aurora sends each redo record to six storage nodes.';
-const FIVE_LEFT = 'Five nodes left: writes continue.';
+const HEALTHY_CAPTION = 'Aurora sends each redo record to six storage nodes.';
+const FIVE_NODES_CAPTION = 'Five nodes left: writes continue.';
 
 /** The workbench at a view; its laboratory is asked little. */
-const linkTo = (view: ViewTab): string =>
+const workbenchLink = (view: ViewTab): string =>
   encodeLink({
     run: DEFAULT_RUN,
     at: { timeUs: 9_000, n: 0 },
@@ -25,13 +25,13 @@ const linkTo = (view: ViewTab): string =>
   });
 
 /** How many colours the largest canvas has: one where nothing is drawn. */
-const colors = (visitor: BrowserUser): Promise<number> =>
+const countCanvasColors = (visitor: BrowserUser): Promise<number> =>
   visitor.evaluate(() => {
-    const pen = new OffscreenCanvas(320, 200).getContext('2d')!;
+    const context = new OffscreenCanvas(320, 200).getContext('2d')!;
     for (const layer of document.querySelectorAll('main canvas'))
       if (layer instanceof HTMLCanvasElement && layer.width * layer.height > 100_000)
-        pen.drawImage(layer, 0, 0, 320, 200);
-    return new Set(new Uint32Array(pen.getImageData(0, 0, 320, 200).data.buffer)).size;
+        context.drawImage(layer, 0, 0, 320, 200);
+    return new Set(new Uint32Array(context.getImageData(0, 0, 320, 200).data.buffer)).size;
   });
 
 test('the first minute: five write on, three wait, and one that comes back is enough', async ({
@@ -39,16 +39,16 @@ test('the first minute: five write on, three wait, and one that comes back is en
   site,
 }) => {
   await visitor.open(site.url);
-  await visitor.expectText('#says', ALL_LIVE);
-  expect(await colors(visitor)).toBeGreaterThan(50);
-  for (const [action, says] of [
-    ['Kill A1', FIVE_LEFT],
+  await visitor.expectText('#says', HEALTHY_CAPTION);
+  expect(await countCanvasColors(visitor)).toBeGreaterThan(50);
+  for (const [action, caption] of [
+    ['Kill A1', FIVE_NODES_CAPTION],
     ['Kill B1', 'Four nodes left: just enough for a write quorum.'],
     ['Kill C1', 'Three nodes left: writes stop.'],
     ['Restart B1', 'B1 is back: writes continue.'],
   ] as const) {
     await visitor.click(action);
-    await visitor.expectText('#says', says);
+    await visitor.expectText('#says', caption);
   }
   await visitor.click('All tools');
   await visitor.expectText('[aria-label=Views] [aria-selected=true]', 'Cluster');
@@ -58,7 +58,7 @@ test('on a narrow screen a tap kills', async ({ visitor, site }) => {
   await visitor.tab.resize(500, 844);
   await visitor.open(site.url);
   await visitor.tap('Kill A1');
-  await expectPoll(() => visitor.textOf('#says, [role=menu]')).toBe(FIVE_LEFT);
+  await expectPoll(() => visitor.textOf('#says, [role=menu]')).toBe(FIVE_NODES_CAPTION);
 });
 
 test('a question is answered, and leads to the next', async ({ visitor, site }) => {
@@ -81,37 +81,37 @@ test('a question is answered, and leads to the next', async ({ visitor, site }) 
 test('a link that is shared opens the same moment, here and in Node', async ({ visitor, site }) => {
   await visitor.open(site.url);
   await visitor.click('Kill B1');
-  await visitor.expectText('#says', FIVE_LEFT);
+  await visitor.expectText('#says', FIVE_NODES_CAPTION);
   await visitor.click('Share');
   await visitor.expectText('[role=dialog] h2', /./);
   expect(await visitor.textOf('[role=dialog] h2')).toBe('Link copied');
-  const code = await visitor.evaluate(() => {
+  const qrCodeSize = await visitor.evaluate(() => {
     const { width, height } = document.querySelector('[role=dialog] svg')!.getBoundingClientRect();
     return Math.min(width, height);
   });
-  expect(code).toBeGreaterThan(300);
+  expect(qrCodeSize).toBeGreaterThan(300);
   const link = await visitor.evaluate(
     () => document.querySelector<HTMLInputElement>('input[aria-label=Link]')!.value,
   );
-  const moment = () =>
+  const readFingerprint = () =>
     visitor.evaluate(() => [window.redoscope!.hash(), window.redoscope!.position()]);
-  const shared = await moment();
+  const shared = await readFingerprint();
   await visitor.click('Share');
   await expectPoll(() => visitor.count('[role=dialog][hidden] input')).toBe(1);
   await visitor.open(link);
-  await visitor.expectText('#says', FIVE_LEFT);
-  expect(await moment()).toEqual(shared);
+  await visitor.expectText('#says', FIVE_NODES_CAPTION);
+  expect(await readFingerprint()).toEqual(shared);
   const inNode = open(link);
   expect([inNode.hash(), inNode.position()]).toEqual(shared);
 });
 
 test('the workbench draws every view, and answers SQL', async ({ visitor, site }) => {
-  await visitor.open(site.url + linkTo('lab'));
+  await visitor.open(site.url + workbenchLink('lab'));
   for (const { title } of VIEW_TABS.toReversed()) {
     await visitor.click(title);
     await visitor.expectText('[aria-label=Views] [aria-selected=true]', title);
     await expectPoll(() => visitor.count('main [aria-busy=true]')).toBe(0);
-    await expectPoll(() => colors(visitor)).toBeGreaterThan(50);
+    await expectPoll(() => countCanvasColors(visitor)).toBeGreaterThan(50);
   }
   await visitor.click('Play');
   await visitor.click('SQL');
@@ -122,7 +122,7 @@ test('the workbench draws every view, and answers SQL', async ({ visitor, site }
 });
 
 test('Share saves a picture, and a video that has all its frames', async ({ visitor, site }) => {
-  await visitor.open(site.url + linkTo('cluster'));
+  await visitor.open(site.url + workbenchLink('cluster'));
   await visitor.click('Share');
   await visitor.click('Picture');
   const picture = await visitor.download('PNG', /\.png$/);
@@ -146,7 +146,7 @@ test('without its server the page opens again, its workers count runs, and the s
     true,
   );
   await site.close();
-  await visitor.open(site.url + linkTo('lab'));
+  await visitor.open(site.url + workbenchLink('lab'));
   await visitor.expectText('main', 'Simulated: 20 runs of 100 ms');
   await visitor.goto(`${site.url}transcript.html`);
   const underline = () => {
@@ -169,15 +169,15 @@ test('in an article of another origin a run obeys the article and the reader', a
   try {
     await visitor.goto(`http://localhost:${(host.address() as AddressInfo).port}/`);
     await expectPoll(() => visitor.count('redo-scope:defined')).toBe(1);
-    const says = await visitor.evaluate(() => {
+    const caption = await visitor.evaluate(() => {
       type Scope = Element & { intervene(act: object): Promise<string> };
       return document.querySelector<Scope>('redo-scope')!.intervene({ op: 'crash', target: 'B1' });
     });
-    expect(says).toMatch(/^B1 killed at/);
+    expect(caption).toMatch(/^B1 killed at/);
     await visitor.tab.switchToFrame(
       () => document.querySelector('redo-scope')!.shadowRoot!.querySelector('iframe')!,
     );
-    await visitor.expectText('#says', FIVE_LEFT);
+    await visitor.expectText('#says', FIVE_NODES_CAPTION);
     await visitor.click('Kill A1');
     await visitor.expectText('#says', 'Four nodes left: just enough for a write quorum.');
   } finally {

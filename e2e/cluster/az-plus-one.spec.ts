@@ -17,27 +17,27 @@ test('a zone gone leaves writes going, one node more makes them wait, and they g
   await openWarmedUpRun(page);
   await selectAndPressKey(page, /^Availability Zone C, up/, 'x');
   await expect(clusterButton(page, /^Availability Zone C, down/)).toBeVisible();
-  const zoneGone = await readCommitCount(page);
+  const commitsAtZoneFailure = await readCommitCount(page);
   await advanceMs(page, 300);
-  expect(await readCommitCount(page)).toBeGreaterThan(zoneGone);
+  expect(await readCommitCount(page)).toBeGreaterThan(commitsAtZoneFailure);
 
   await selectAndPressKey(page, /^Storage node B1, healthy/, 'x');
-  const waits = captionRegion(page).getByText(
+  const blockedCaption = captionRegion(page).getByText(
     /^Writes are blocked: the write quorum needs one more segment/,
   );
-  await expect(waits).toBeVisible();
+  await expect(blockedCaption).toBeVisible();
   await advanceMs(page, 500);
   const waiting = await readState(page);
   await advanceMs(page, 500);
-  const still = await readState(page);
-  expect(still.counters.commits).toBe(waiting.counters.commits);
-  expect(still.volume.vdl).toBe(waiting.volume.vdl);
+  const whileBlocked = await readState(page);
+  expect(whileBlocked.counters.commits).toBe(waiting.counters.commits);
+  expect(whileBlocked.volume.vdl).toBe(waiting.volume.vdl);
 
   await captionRegion(page).getByRole('button', { name: 'Restart B1' }).click();
   await advanceMs(page, 300);
-  await expect(waits).toBeHidden();
+  await expect(blockedCaption).toBeHidden();
   await advanceMs(page, 500);
-  expect(await readCommitCount(page)).toBeGreaterThan(still.counters.commits);
+  expect(await readCommitCount(page)).toBeGreaterThan(whileBlocked.counters.commits);
   await expectInvariantsHold(page);
 });
 
@@ -47,26 +47,28 @@ test('with the zone still gone, a repair from the three copies left brings a fou
   await openWarmedUpRun(page);
   await selectAndPressKey(page, /^Availability Zone C, up/, 'x');
   await chooseMenuItem(page, /^Storage node B1, healthy/, /^Destroy B1/);
-  const waits = captionRegion(page).getByText(/^Writes are blocked/);
-  await expect(waits).toBeVisible();
+  const blockedCaption = captionRegion(page).getByText(/^Writes are blocked/);
+  await expect(blockedCaption).toBeVisible();
   await expect(clusterButton(page, /^PG \d, writes blocked$/).first()).toBeVisible();
   await advanceMs(page, 2_000);
   await expect(captionRegion(page)).toContainText(/Repair is rebuilding a segment: \d+% copied\./);
   const waiting = await readState(page);
   expect(waiting.groups.some(({ writesOk }) => !writesOk)).toBe(true);
   // A new copy is being filled: it does not count as one that is there.
-  const filling = waiting.groups.find(({ places }) => places.some((p) => p.replacement !== null));
-  expect(filling!.healthy).toBe(3);
-  const still = await readCommitCount(page);
+  const repairingGroup = waiting.groups.find(({ places }) =>
+    places.some((p) => p.replacement !== null),
+  );
+  expect(repairingGroup!.healthy).toBe(3);
+  const whileBlocked = await readCommitCount(page);
 
   await advanceMs(page, 12_000);
-  await expect(waits).toBeHidden();
+  await expect(blockedCaption).toBeHidden();
   await expect(clusterButton(page, /writes blocked/)).toHaveCount(0);
   await expect(clusterButton(page, /^Availability Zone C, down/)).toBeVisible();
   const repaired = await readState(page);
   expect(repaired.groups.every(({ healthy, writesOk }) => writesOk && healthy === 4)).toBe(true);
   await advanceMs(page, 500);
   expect(await readCommitCount(page)).toBeGreaterThan(repaired.counters.commits);
-  expect(repaired.counters.commits).toBeGreaterThan(still);
+  expect(repaired.counters.commits).toBeGreaterThan(whileBlocked);
   await expectInvariantsHold(page);
 });

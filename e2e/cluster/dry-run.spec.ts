@@ -2,23 +2,23 @@ import { expect, expectAccessible, test } from '../fixtures.ts';
 import { evaluateWhenSettled } from '../page-api.ts';
 import { advanceMs, captionRegion, clusterButton, openWarmedUpRun } from '../workbench-page.ts';
 
-const tell = /would have 5 of 6 segments: writes would continue\./;
+const PREVIEW_TEXT = /would have 5 of 6 segments: writes would continue\./;
 
 test('a power button says what it would do, before, and nothing is done by that', async ({
   page,
 }) => {
   await openWarmedUpRun(page);
-  const moment = () =>
+  const readHashAndUrl = () =>
     evaluateWhenSettled(page, () => [window.redoscope!.hash(), window.redoscope!.url()]);
-  const before = await moment();
+  const before = await readHashAndUrl();
   const power = page.getByRole('button', { name: 'Kill B2', exact: true }).first();
   await power.hover();
-  await expect(page.getByText(tell)).toBeVisible();
-  await expect(power).toHaveAccessibleDescription(tell);
+  await expect(page.getByText(PREVIEW_TEXT)).toBeVisible();
+  await expect(power).toHaveAccessibleDescription(PREVIEW_TEXT);
   await expectAccessible(page);
   await page.mouse.move(0, 0);
-  await expect(page.getByText(tell)).toBeHidden();
-  expect(await moment()).toEqual(before);
+  await expect(page.getByText(PREVIEW_TEXT)).toBeHidden();
+  expect(await readHashAndUrl()).toEqual(before);
 });
 
 test('in kill mode the sentence says it of whatever is pointed at', async ({ page }) => {
@@ -67,7 +67,7 @@ test('the menu says it at its foot', async ({ page }) => {
   await clusterButton(page, /^Storage node B2/).focus();
   await page.keyboard.press('m');
   const menu = page.getByRole('menu');
-  await expect(menu).toContainText(tell);
+  await expect(menu).toContainText(PREVIEW_TEXT);
   await menu.getByRole('menuitem', { name: /^Slow down B2/ }).hover();
   await expect(menu).toContainText(/Writes would continue: \d+ commits? in the next 980 ms/);
   await expectAccessible(page);

@@ -30,11 +30,11 @@ test('a writer that stays away is noticed and replaced: a replica opens the volu
     /promotes R1 to replace/,
     /raises the volume epoch to 2 for R1/,
   ]);
-  const over = await readState(page);
-  expect(over.endpoint).toMatchObject({ writer: 'R1', moving: false });
-  expect(over.volume.epoch).toBe(2);
+  const afterFailover = await readState(page);
+  expect(afterFailover.endpoint).toMatchObject({ writer: 'R1', moving: false });
+  expect(afterFailover.volume.epoch).toBe(2);
   await advanceMs(page, 1_000);
-  expect(await readCommitCount(page)).toBeGreaterThan(over.counters.commits);
+  expect(await readCommitCount(page)).toBeGreaterThan(afterFailover.counters.commits);
   // From now on it is R1 that sentences call the writer.
   await expectEventsListed(page, 'commit', [/Writer R1 acknowledges the commit/]);
   await expectInvariantsHold(page);

@@ -12,11 +12,13 @@ test('a fault injection query holds writes up for as long as it says', async ({ 
   const query = await sqlInput(page).inputValue();
   await runSql(page, query);
   await expect(sqlResult(page, query)).toContainText('3 of 6 segments');
-  const waits = page.getByText('Writes are blocked. A query injected a disk failure.').first();
-  await expect(waits).toBeVisible();
+  const blockedCaption = page
+    .getByText('Writes are blocked. A query injected a disk failure.')
+    .first();
+  await expect(blockedCaption).toBeVisible();
   await expectAccessible(page);
   await advanceUs(page, 2_500_000);
-  await expect(waits).toBeHidden();
+  await expect(blockedCaption).toBeHidden();
   const lag = 'SELECT * FROM information_schema.replica_host_status';
   await runSql(page, lag);
   await expect(sqlResult(page, lag).getByRole('row')).toHaveText([
@@ -51,7 +53,10 @@ test.describe('on a phone', () => {
     const show = "SHOW VARIABLES LIKE 'innodb%'";
     await runSql(page, show);
     const table = sqlResult(page, show).getByRole('table');
-    const [whole, room] = [await table.boundingBox(), await sqlResult(page, show).boundingBox()];
-    expect(whole!.width).toBeLessThanOrEqual(room!.width);
+    const [tableBox, resultBox] = [
+      await table.boundingBox(),
+      await sqlResult(page, show).boundingBox(),
+    ];
+    expect(tableBox!.width).toBeLessThanOrEqual(resultBox!.width);
   });
 });

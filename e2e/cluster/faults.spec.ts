@@ -26,7 +26,7 @@ async function pressUntil(page: Page, key: string, name: RegExp): Promise<void> 
 }
 
 /** Walks onto the stage, and on it to B2, with keys alone. */
-async function walkToB2(page: Page): Promise<void> {
+async function focusB2ByKeyboard(page: Page): Promise<void> {
   await pressUntil(page, 'Tab', /^(Clients|Availability Zone A)/);
   await page.keyboard.press('Control+End');
   await pressUntil(page, 'ArrowUp', /^Storage node C2/);
@@ -41,7 +41,7 @@ test.describe('killing a node', () => {
 
   test('with keys: arrows to it, Enter, X; X again restores it', async ({ page }) => {
     await openPage(page);
-    await walkToB2(page);
+    await focusB2ByKeyboard(page);
     await page.keyboard.press('Enter');
     await page.keyboard.press('x');
     await expect(downNode(page, 'B2')).toBeFocused();
@@ -52,7 +52,7 @@ test.describe('killing a node', () => {
   test('with keys in kill mode: arrows to it, Enter', async ({ page }) => {
     await openPage(page);
     await page.keyboard.press('x');
-    await walkToB2(page);
+    await focusB2ByKeyboard(page);
     await page.keyboard.press('Enter');
     await expect(downNode(page, 'B2')).toBeFocused();
   });
@@ -78,8 +78,8 @@ test.describe('killing a node', () => {
     await expect(page.getByRole('button', { name: /^Storage node B2, healthy/ })).toBeVisible();
   });
 
-  for (const way of ['the button', 'Ctrl+Z']) {
-    test(`is undone by ${way}: the same moment, the same address`, async ({ page }) => {
+  for (const method of ['the button', 'Ctrl+Z']) {
+    test(`is undone by ${method}: the same moment, the same address`, async ({ page }) => {
       await openPage(page);
       await page.evaluate(() => window.redoscope!.seek(6_000));
       const before = await readFingerprint(page);
@@ -87,7 +87,7 @@ test.describe('killing a node', () => {
       await page.getByRole('button', { name: 'Kill B2', exact: true }).click();
       await expect(captionRegion(page).getByText('B2 killed at 6.000 ms')).toBeVisible();
       expect((await readFingerprint(page)).hash).not.toBe(before.hash);
-      if (way === 'Ctrl+Z') await page.keyboard.press('Control+z');
+      if (method === 'Ctrl+Z') await page.keyboard.press('Control+z');
       else await captionRegion(page).getByRole('button', { name: 'Undo' }).click();
       await expect(page.getByRole('button', { name: /^Storage node B2, healthy/ })).toBeVisible();
       expect(await readFingerprint(page)).toEqual(before);
@@ -121,10 +121,10 @@ test('an Availability Zone down: writes continue; one node more: they wait; rest
   expect((await readState(page)).counters.commits).toBeGreaterThan(withoutZone.counters.commits);
 
   await page.getByRole('button', { name: 'Kill B2', exact: true }).click();
-  const waits = captionRegion(page).getByText(
+  const blockedCaption = captionRegion(page).getByText(
     'Writes are blocked: the write quorum needs one more segment.',
   );
-  await expect(waits).toBeVisible();
+  await expect(blockedCaption).toBeVisible();
   // What was acknowledged already may still return.
   await advanceUs(page, 10_000);
   const blocked = await readState(page);
@@ -132,15 +132,15 @@ test('an Availability Zone down: writes continue; one node more: they wait; rest
   await advanceUs(page, 20_000);
   const waiting = await readState(page);
   expect(waiting.counters.commits).toBe(blocked.counters.commits);
-  const held = waiting.transactions.map(({ txn }) => txn);
-  expect(held.length).toBeGreaterThan(0);
+  const blockedTxns = waiting.transactions.map(({ txn }) => txn);
+  expect(blockedTxns.length).toBeGreaterThan(0);
 
   await captionRegion(page).getByRole('button', { name: 'Restart B2' }).click();
   // A node takes 50 ms to come back.
   await advanceUs(page, 80_000);
-  await expect(waits).toHaveCount(0);
+  await expect(blockedCaption).toHaveCount(0);
   const restored = await readState(page);
   expect(restored.counters.commits).toBeGreaterThan(waiting.counters.commits);
-  const still = restored.transactions.map(({ txn }) => txn);
-  expect(held.filter((txn) => still.includes(txn))).toEqual([]);
+  const openTxns = restored.transactions.map(({ txn }) => txn);
+  expect(blockedTxns.filter((txn) => openTxns.includes(txn))).toEqual([]);
 });

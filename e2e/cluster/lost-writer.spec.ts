@@ -7,7 +7,7 @@ import { runSql, sqlResult } from '../sql.ts';
 import { advanceMs, captionRegion, openWarmedUpRun } from '../workbench-page.ts';
 
 const intervene = (page: Page, act: object) =>
-  page.evaluate((given) => window.redoscope!.intervene(given), act);
+  page.evaluate((input) => window.redoscope!.intervene(input), act);
 
 const violations = (page: Page) => page.evaluate(() => window.redoscope!.violations());
 

@@ -38,13 +38,13 @@ test('the menu of a node explains what its name does not say', async ({ page }) 
 });
 
 test('a replica is promoted, a zone given up: each by its own menu', async ({ page }) => {
-  const wanted = [
+  const cases = [
     [/^Replica R1/, /^Promote R1 to writer/],
     [/^Writer/, /^Fail over/],
     [/^Availability Zone C/, /^Exclude AZ C from the quorum/],
   ] as const;
   const grid = page.getByRole('grid', { name: 'Cluster' });
-  for (const [target, item] of wanted) {
+  for (const [target, item] of cases) {
     const button = grid.getByRole('button', { name: target });
     await button.focus();
     await page.keyboard.press('Enter');
@@ -59,8 +59,8 @@ test('a replica is promoted, a zone given up: each by its own menu', async ({ pa
 test('rules hold quietly; one that is broken on purpose is named, shown and expected', async ({
   page,
 }) => {
-  const more = await expandVolumeDetails(page);
-  await expect(more.getByText(/^All \d+ invariants hold$/)).toBeVisible();
+  const details = await expandVolumeDetails(page);
+  await expect(details.getByText(/^All \d+ invariants hold$/)).toBeVisible();
   await page.evaluate(async () => {
     await window.redoscope?.open({ id: 'busy', config: { mutations: ['three-writes'] } });
     await window.redoscope?.seek(20_000);
@@ -88,7 +88,7 @@ test('a run in which nothing was broken on purpose says whose fault it would be'
   page,
 }) => {
   await page.evaluate(() => window.redoscope?.open('busy'));
-  const more = await expandVolumeDetails(page);
-  await expect(more.getByText(/^All \d+ invariants hold$/)).toBeVisible();
+  const details = await expandVolumeDetails(page);
+  await expect(details.getByText(/^All \d+ invariants hold$/)).toBeVisible();
   await expect(page.getByRole('alert', { name: 'Invariant violations' })).toHaveCount(0);
 });

@@ -2,11 +2,11 @@ import { expect, test } from '../fixtures.ts';
 import { openPage, openRun } from '../page-api.ts';
 import { runButton, runSql, sqlInput, sqlResult } from '../sql.ts';
 
-const PEOPLE = `CREATE TABLE people (id INT AUTO_INCREMENT PRIMARY KEY, name TEXT, born DATE, height DECIMAL(4,2),
+const CREATE_PEOPLE = `CREATE TABLE people (id INT AUTO_INCREMENT PRIMARY KEY, name TEXT, born DATE, height DECIMAL(4,2),
   seen TIMESTAMP, nice BOOLEAN, code CHAR(2)) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4`;
 
 /** In the order in which they are typed, each with what its answer holds. */
-const ANSWERED: readonly (readonly [sql: string, answer: RegExp])[] = [
+const SUPPORTED: readonly (readonly [sql: string, answer: RegExp])[] = [
   ['SELECT id FROM orders ORDER BY id DESC LIMIT 2', /2190\s*2180/],
   ['SELECT id FROM orders WHERE id IN (1000, 1010) OR NOT id < 2190', /1000\s*1010\s*2190/],
   ["SELECT o.id AS number FROM orders o WHERE item LIKE 'boo_' LIMIT 1", /number\s*1000/],
@@ -14,7 +14,7 @@ const ANSWERED: readonly (readonly [sql: string, answer: RegExp])[] = [
   ['SELECT 1', /1 row/],
   ["SELECT item FROM orders WHERE id = '1000'", /book/],
   ['SELECT "id" FROM orders WHERE "id" = 1000', /1000/],
-  [PEOPLE, /Table people created/],
+  [CREATE_PEOPLE, /Table people created/],
   [
     "INSERT INTO people (name, born, height, nice) VALUES ('Ada', '1815-12-10', 1.65, TRUE)",
     /1 row inserted/,
@@ -37,7 +37,7 @@ const ANSWERED: readonly (readonly [sql: string, answer: RegExp])[] = [
   ['EXPLAIN SELECT * FROM orders WHERE id = 1230', /Page \d+.*PG \d.*Cached on/s],
 ];
 
-const REFUSED: readonly (readonly [sql: string, name: string])[] = [
+const UNSUPPORTED: readonly (readonly [sql: string, name: string])[] = [
   ['SELECT * FROM orders JOIN notes ON orders.id = notes.id', 'JOIN'],
   ['SELECT item, COUNT(*) FROM orders GROUP BY item', 'GROUP BY'],
   ['SELECT * FROM orders WHERE id = (SELECT MAX(id) FROM orders)', 'A subquery'],
@@ -54,11 +54,11 @@ test('ordinary SQL is answered, and what is missing is called by its name', asyn
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPage(page);
   await openRun(page, 'quiet');
-  for (const [sql, expected] of ANSWERED) {
+  for (const [sql, expected] of SUPPORTED) {
     await runSql(page, sql);
     await expect(sqlResult(page, sql)).toHaveText(expected);
   }
-  for (const [sql, name] of REFUSED) {
+  for (const [sql, name] of UNSUPPORTED) {
     await sqlInput(page).fill(sql);
     await runButton(page).click();
     const last = page.getByRole('log', { name: 'Results' }).getByRole('article').last();

@@ -18,7 +18,7 @@ test('with one copy ten times slower half of the commits take as long as before,
   await openPage(page);
   await page.keyboard.press('Escape');
   const source = { id: 'one-group', config: { workload: { perSecond: 100 } } };
-  const waits = async (slow: boolean): Promise<number> => {
+  const measureMedianLatency = async (slow: boolean): Promise<number> => {
     await openRun(page, source);
     if (slow)
       await page.evaluate(() =>
@@ -32,8 +32,8 @@ test('with one copy ten times slower half of the commits take as long as before,
     await expect(page.getByRole('main').getByRole('table')).toBeVisible();
     return median((await readTableColumn(page, 'Latency')).map(Number));
   };
-  const before = await waits(false);
-  const after = await waits(true);
+  const before = await measureMedianLatency(false);
+  const after = await measureMedianLatency(true);
   expect(Math.abs(after - before) / before).toBeLessThan(0.15);
   const sixth = (await readTableColumn(page, 'Ack 6')).filter((cell) => cell !== '–');
   expect(sixth.length).toBeGreaterThan(20);

@@ -29,12 +29,12 @@ test('a crashed writer recovers the volume by itself, loses nothing durable, and
     /raises the volume epoch to 2 for Writer/,
     /Writer opens the volume in epoch 2 after/,
   ]);
-  const open = await readState(page);
-  expect(open.volume.epoch).toBe(2);
+  const recovered = await readState(page);
+  expect(recovered.volume.epoch).toBe(2);
   // What was durable before the crash is durable after it.
-  expect(open.volume.vdl).toBeGreaterThanOrEqual(down.volume.vdl);
+  expect(recovered.volume.vdl).toBeGreaterThanOrEqual(down.volume.vdl);
   await advanceMs(page, 500);
-  expect(await readCommitCount(page)).toBeGreaterThan(open.counters.commits);
+  expect(await readCommitCount(page)).toBeGreaterThan(recovered.counters.commits);
   await expectInvariantsHold(page);
 });
 
@@ -43,9 +43,9 @@ test('a recovery that is interrupted begins anew, in an epoch of its own', async
   await selectAndPressKey(page, /^Writer, healthy/, 'x');
   await page.keyboard.press('x');
   // Forward by beats, until it asks the segments what they have.
-  const asked = clusterButton(page, /^Writer, recovering/);
-  for (let i = 0; i < 40 && (await asked.count()) === 0; i++) await advanceMs(page, 5);
-  await expect(asked).toBeVisible();
+  const recoveringWriter = clusterButton(page, /^Writer, recovering/);
+  for (let i = 0; i < 40 && (await recoveringWriter.count()) === 0; i++) await advanceMs(page, 5);
+  await expect(recoveringWriter).toBeVisible();
   await page.keyboard.press('x');
   await expect(clusterButton(page, /^Writer, down/)).toBeVisible();
   await page.keyboard.press('x');

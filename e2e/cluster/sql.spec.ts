@@ -99,8 +99,9 @@ test('what is typed while paused runs when time goes on, and is taken back by un
   await runButton(page).click();
   await expect(sqlResult(page, INSERT)).toContainText('waiting for a response');
   // It enters the run once what reads SQL is there.
-  const sent = () => page.evaluate(() => window.redoscope!.run().interventions.length);
-  await expect.poll(sent).toBe(1);
+  const countInterventions = () =>
+    page.evaluate(() => window.redoscope!.run().interventions.length);
+  await expect.poll(countInterventions).toBe(1);
   await page.keyboard.press('Control+z');
   await expect(sqlResult(page, INSERT)).toContainText('This statement was undone');
   const after = await readFingerprint(page);
@@ -109,7 +110,7 @@ test('what is typed while paused runs when time goes on, and is taken back by un
   expect(await readFingerprint(page)).toEqual(after);
 });
 
-const REFUSED: readonly (readonly [what: string, sql: string, sentence: RegExp])[] = [
+const INVALID_SQL: readonly (readonly [label: string, sql: string, message: RegExp])[] = [
   ['broken SQL', 'INSERT INTO orders VALUES (1,, 2', /Syntax error near .* at line 1, column \d+/],
   ['a cut statement', 'SELECT * FROM', /ends unexpectedly|Syntax error/],
   ['words that are no SQL', 'please add a book', /is not a known statement: use /],
@@ -125,12 +126,12 @@ test('SQL that cannot be read gets a sentence, and stays in the box to be mended
   await openPage(page);
   await openRun(page, 'quiet');
   await openPanel(page, 'SQL');
-  for (const [what, sql, sentence] of REFUSED) {
-    await test.step(what, async () => {
+  for (const [label, sql, message] of INVALID_SQL) {
+    await test.step(label, async () => {
       await sqlInput(page).fill(sql);
       await runButton(page).click();
       const last = page.getByRole('log', { name: 'Results' }).getByRole('article').last();
-      await expect(last).toContainText(sentence);
+      await expect(last).toContainText(message);
       await expect(sqlInput(page)).toHaveValue(sql);
     });
   }
@@ -179,10 +180,11 @@ test('one write to one group is six redo batches: one to each of its copies, non
   const { flights, groups, hosts } = await readState(page);
   const batches = flights.filter(({ kind }) => kind === 'redo');
   const [group] = new Set(batches.map((batch) => batch.group));
-  const copies = groups.find(({ id }) => id === group)!.segments.map(({ host }) => host);
-  expect(batches.map(({ toHost }) => toHost).toSorted()).toEqual(copies.toSorted());
+  const segmentHosts = groups.find(({ id }) => id === group)!.segments.map(({ host }) => host);
+  expect(batches.map(({ toHost }) => toHost).toSorted()).toEqual(segmentHosts.toSorted());
   expect(hosts.length).toBeGreaterThan(6);
-  for (const host of copies) await expect(redo.filter({ hasText: `→ ${host}` })).toHaveCount(1);
+  for (const host of segmentHosts)
+    await expect(redo.filter({ hasText: `→ ${host}` })).toHaveCount(1);
 
   // Until the commit has returned nobody else hears of it.
   await page.keyboard.press('}');
@@ -200,34 +202,37 @@ test('one press leads from a row to its page, its copies, and the transaction th
   await openRun(page, 'quiet');
   await runSql(page, INSERT);
   await runSql(page, SELECT);
-  const where = sqlResult(page, SELECT).getByRole('button', {
+  const locationButton = sqlResult(page, SELECT).getByRole('button', {
     name: /^The row is on page \d+, in protection group \d/,
   });
-  const way = sqlResult(page, SELECT).getByRole('list', { name: 'Row location' });
-  const acts = () => page.evaluate(() => window.redoscope!.run().interventions.length);
-  expect(await acts()).toBe(2);
-  await where.click();
-  const leaf = way.getByRole('button', { name: /^Page \d+$/ }).last();
-  const no = Number((await leaf.textContent())!.replace('Page ', ''));
+  const rowLocation = sqlResult(page, SELECT).getByRole('list', { name: 'Row location' });
+  const countInterventions = () =>
+    page.evaluate(() => window.redoscope!.run().interventions.length);
+  expect(await countInterventions()).toBe(2);
+  await locationButton.click();
+  const leaf = rowLocation.getByRole('button', { name: /^Page \d+$/ }).last();
+  const pageNo = Number((await leaf.textContent())!.replace('Page ', ''));
   const { groups } = await readState(page);
-  const group = groups.find(({ firstPage, lastPage }) => firstPage <= no && no <= lastPage)!;
+  const group = groups.find(
+    ({ firstPage, lastPage }) => firstPage <= pageNo && pageNo <= lastPage,
+  )!;
   for (const { host } of group.segments)
-    await expect(way.getByRole('button', { name: host, exact: true })).toBeVisible();
+    await expect(rowLocation.getByRole('button', { name: host, exact: true })).toBeVisible();
   // To look is not to ask the cluster.
-  expect(await acts()).toBe(2);
+  expect(await countInterventions()).toBe(2);
 
   await leaf.press('Enter');
   const inspector = page.getByRole('complementary', { name: 'Inspector' });
-  await expect(inspector.getByRole('heading', { name: `Page ${no}` })).toBeVisible();
+  await expect(inspector.getByRole('heading', { name: `Page ${pageNo}` })).toBeVisible();
   // The answer can be left, and found again as it was.
   await openPanel(page, 'SQL');
-  await way.getByRole('button', { name: /^transaction \d+$/ }).click();
-  const told = inspector.getByRole('list', { name: /^Timeline of transaction/ });
-  await expect(told).toContainText(INSERT);
-  await expect(told.getByRole('listitem').filter({ hasText: /^[ABC]\d/ })).toHaveCount(6);
-  await expect(told.getByRole('img', { name: 'completes the write quorum' })).toHaveCount(1);
+  await rowLocation.getByRole('button', { name: /^transaction \d+$/ }).click();
+  const timeline = inspector.getByRole('list', { name: /^Timeline of transaction/ });
+  await expect(timeline).toContainText(INSERT);
+  await expect(timeline.getByRole('listitem').filter({ hasText: /^[ABC]\d/ })).toHaveCount(6);
+  await expect(timeline.getByRole('img', { name: 'completes the write quorum' })).toHaveCount(1);
   await expectAccessible(page);
 
-  await told.getByRole('button', { name: `page ${no}` }).click();
-  await expect(inspector.getByRole('heading', { name: `Page ${no}` })).toBeVisible();
+  await timeline.getByRole('button', { name: `page ${pageNo}` }).click();
+  await expect(inspector.getByRole('heading', { name: `Page ${pageNo}` })).toBeVisible();
 });

@@ -25,15 +25,15 @@ const test = base.extend({
 });
 test.use(FIRST_VISIT);
 
-const open = (page: Page, host: string, body: string) =>
+const openArticle = (page: Page, host: string, body: string) =>
   page.goto(`${host}/?${encodeURIComponent(`<!doctype html><title>Article</title>${body}`)}`);
 
-const scriptOf = (baseURL: string | undefined): string =>
+const scriptTag = (baseURL: string | undefined): string =>
   `<script src="${baseURL}/redo-scope.js"></script>`;
-const told = (frame: FrameLocator) => frame.getByRole('heading');
-const ALL_LIVE = 'Aurora sends each redo record to six storage nodes.';
+const captionOf = (frame: FrameLocator) => frame.getByRole('heading');
+const HEALTHY_CAPTION = 'Aurora sends each redo record to six storage nodes.';
 
-interface Scope extends HTMLElement {
+interface RedoScopeElement extends HTMLElement {
   seek(at: unknown): Promise<unknown>;
   play(): Promise<unknown>;
   pause(): Promise<unknown>;
@@ -45,34 +45,34 @@ test('an article under a strict policy has two runs in it and talks to both', as
   baseURL,
   host,
 }) => {
-  await open(
+  await openArticle(
     page,
     host,
-    `${scriptOf(baseURL)}
+    `${scriptTag(baseURL)}
     <redo-scope src="#v1.j.eyJzYyI6InNpeC1jb3BpZXMiLCJzZWVkIjo3LCJldiI6M30" t="3ms"></redo-scope>
     <iframe src="${baseURL}/#embed=1&show=sentence" width="600" height="400"></iframe>`,
   );
   const element = page.frameLocator('redo-scope iframe');
   const frame = page.frameLocator('body > iframe');
-  await expect(told(element)).toHaveText(ALL_LIVE);
-  await expect(told(frame)).toHaveText(ALL_LIVE);
+  await expect(captionOf(element)).toHaveText(HEALTHY_CAPTION);
+  await expect(captionOf(frame)).toHaveText(HEALTHY_CAPTION);
 
   // By the element: methods and events.
-  const heard = await page.evaluate(async () => {
-    const scope = document.querySelector<Scope>('redo-scope')!;
-    const told: unknown[] = [];
+  const received = await page.evaluate(async () => {
+    const scope = document.querySelector<RedoScopeElement>('redo-scope')!;
+    const events: unknown[] = [];
     for (const type of ['at', 'step', 'act', 'select'])
-      scope.addEventListener(type, (event) => told.push([type, (event as CustomEvent).detail]));
+      scope.addEventListener(type, (event) => events.push([type, (event as CustomEvent).detail]));
     await scope.seek(12_000);
     const says = await scope.intervene({ op: 'crash', target: 'B1' });
     const refused = await scope.intervene({ op: 'explode' }).catch(({ message }) => message);
     const nowhere = await scope.seek('soon').catch(({ message }) => message);
-    return { told, says, refused, nowhere };
+    return { told: events, says, refused, nowhere };
   });
-  expect(heard.says).toBe('B1 killed at 12.000 ms');
-  expect(heard.refused).toMatch(/explode/);
-  expect(heard.nowhere).toMatch(/^"soon" is not a valid time/);
-  expect(heard.told).toContainEqual([
+  expect(received.says).toBe('B1 killed at 12.000 ms');
+  expect(received.refused).toMatch(/explode/);
+  expect(received.nowhere).toMatch(/^"soon" is not a valid time/);
+  expect(received.told).toContainEqual([
     'act',
     {
       at: { timeUs: 12_000, n: expect.any(Number) },
@@ -81,14 +81,14 @@ test('an article under a strict policy has two runs in it and talks to both', as
       undone: false,
     },
   ]);
-  expect(heard.told).toContainEqual([
+  expect(received.told).toContainEqual([
     'step',
     { says: 'Five nodes left: writes continue.', write: expect.anything(), page: null },
   ]);
-  await expect(told(element)).toHaveText('Five nodes left: writes continue.');
+  await expect(captionOf(element)).toHaveText('Five nodes left: writes continue.');
 
   // By messages alone.
-  const answered = await page.evaluate((origin) => {
+  const reply = await page.evaluate((origin) => {
     const { contentWindow } = document.querySelector<HTMLIFrameElement>('body > iframe')!;
     return new Promise((resolve) => {
       addEventListener('message', ({ data, source, origin: from }) => {
@@ -99,11 +99,11 @@ test('an article under a strict policy has two runs in it and talks to both', as
     });
   }, baseURL!);
   const says = 'Availability Zone C killed at 2.450 ms';
-  expect(answered).toEqual({
+  expect(reply).toEqual({
     data: { redoscope: 1, type: 'answer', id: 'mine', says },
     from: baseURL,
   });
-  await expect(told(frame)).toHaveText('Availability Zone C is down: writes continue.');
+  await expect(captionOf(frame)).toHaveText('Availability Zone C is down: writes continue.');
 });
 
 test('an embedded run obeys only the page around it, and is only ever a run of this page', async ({
@@ -114,15 +114,15 @@ test('an embedded run obeys only the page around it, and is only ever a run of t
   const runs = `<iframe src="${baseURL}/#embed=1"></iframe>`.repeat(2);
   const others = ['https://example.org/#v1.j.e30', 'javascript:alert(1)', '../elsewhere/#v1.j.e30'];
   const elements = others.map((src) => `<redo-scope src="${src}"></redo-scope>`).join('');
-  await open(page, host, scriptOf(baseURL) + runs + elements);
+  await openArticle(page, host, scriptTag(baseURL) + runs + elements);
   const refused = `redo-scope: src must be a link to ${baseURL}/`;
   await expect(page.locator('redo-scope').first()).toHaveText(refused);
   await expect(page.locator('redo-scope').nth(1)).toHaveText(refused);
   await expect(page.locator('redo-scope').nth(2)).toHaveText(refused);
 
   const [first, second] = [0, 1].map((nth) => page.frameLocator('body > iframe').nth(nth));
-  await expect(told(first!)).toHaveText(ALL_LIVE);
-  await told(second!).evaluate(() => {
+  await expect(captionOf(first!)).toHaveText(HEALTHY_CAPTION);
+  await captionOf(second!).evaluate(() => {
     const act = { op: 'crash', target: 'A1' };
     parent.frames[0]!.postMessage({ redoscope: 1, type: 'intervene', act }, '*');
   });
@@ -138,7 +138,7 @@ test('an embedded run obeys only the page around it, and is only ever a run of t
   );
   const problem = 'Unknown request type "stop". Use seek, play, pause, intervene, or ready.';
   expect(answer).toEqual({ redoscope: 1, type: 'answer', id: 1, problem });
-  await expect(told(first!)).toHaveText(ALL_LIVE);
+  await expect(captionOf(first!)).toHaveText(HEALTHY_CAPTION);
 });
 
 test('what an address asks for and cannot have is said in its place', async ({
@@ -147,18 +147,18 @@ test('what an address asks for and cannot have is said in its place', async ({
   host,
 }) => {
   const elements = '<redo-scope show="all"></redo-scope><redo-scope src="#v1.j.e"></redo-scope>';
-  await open(page, host, scriptOf(baseURL) + elements);
-  const [run, none] = [0, 1].map((nth) => page.frameLocator('redo-scope iframe').nth(nth));
+  await openArticle(page, host, scriptTag(baseURL) + elements);
+  const [run, brokenFrame] = [0, 1].map((nth) => page.frameLocator('redo-scope iframe').nth(nth));
   await expect(run!.getByRole('alert')).toHaveText(
     'show: "all" is not a valid value. Use controls, steps, sentence, or picture.',
   );
-  await expect(told(run!)).toHaveText(ALL_LIVE);
-  await expect(none!.getByRole('alert')).toHaveText(/^This link /);
-  const why = await page
+  await expect(captionOf(run!)).toHaveText(HEALTHY_CAPTION);
+  await expect(brokenFrame!.getByRole('alert')).toHaveText(/^This link /);
+  const errorMessage = await page
     .locator('redo-scope')
     .nth(1)
-    .evaluate((scope: Scope) => scope.play().catch(({ message }) => message));
-  expect(why).toMatch(/^This link /);
+    .evaluate((scope: RedoScopeElement) => scope.play().catch(({ message }) => message));
+  expect(errorMessage).toMatch(/^This link /);
 });
 
 test('a run is there once it is near, stands still out of sight, and leaves nothing behind', async ({
@@ -167,15 +167,17 @@ test('a run is there once it is near, stands still out of sight, and leaves noth
   host,
   context,
 }) => {
-  const far = '<p>…</p>'.repeat(100);
+  const filler = '<p>…</p>'.repeat(100);
   const run = '<redo-scope autoplay></redo-scope>';
-  await open(page, host, `${scriptOf(baseURL)}${run}${far}${run}`);
+  await openArticle(page, host, `${scriptTag(baseURL)}${run}${filler}${run}`);
   const [near, below] = [page.locator('redo-scope').first(), page.locator('redo-scope').last()];
   const clock = page.frameLocator('redo-scope iframe').first().getByRole('status').last();
   await expect(clock).not.toHaveText('2.450 ms');
   await expect(below.locator('iframe')).toHaveCount(0);
   await below.scrollIntoViewIfNeeded();
-  await expect(told(page.frameLocator('redo-scope iframe').last())).toHaveText(ALL_LIVE);
+  await expect(captionOf(page.frameLocator('redo-scope iframe').last())).toHaveText(
+    HEALTHY_CAPTION,
+  );
   const before = await clock.textContent();
   await page.evaluate(async () => {
     for (let frame = 0; frame < 30; frame++) await new Promise(requestAnimationFrame);
@@ -183,7 +185,7 @@ test('a run is there once it is near, stands still out of sight, and leaves noth
   await expect(clock).toHaveText(before!);
 
   // Other colours, or another run, are no step in the history of the article.
-  const steps = await page.evaluate(() => history.length);
+  const historyLength = await page.evaluate(() => history.length);
   await near.evaluate((scope) => scope.setAttribute('theme', 'dark'));
   await expect(page.frameLocator('redo-scope iframe').first().locator('html')).toHaveAttribute(
     'data-theme',
@@ -193,10 +195,10 @@ test('a run is there once it is near, stands still out of sight, and leaves noth
   await expect(
     page.frameLocator('redo-scope iframe').first().locator('[data-show=picture]'),
   ).toBeAttached();
-  expect(await page.evaluate(() => history.length)).toBe(steps);
+  expect(await page.evaluate(() => history.length)).toBe(historyLength);
 
   await page.goto('/');
-  await expect(page.getByRole('heading', { name: ALL_LIVE })).toBeVisible();
+  await expect(page.getByRole('heading', { name: HEALTHY_CAPTION })).toBeVisible();
   expect((await context.storageState()).origins).toEqual([]);
 });
 
@@ -208,23 +210,23 @@ test('an article that is opened as a file, or names an address that has moved, t
   const run =
     '<redo-scope src="#v1.j.eyJzYyI6ImZpcnN0LXdyaXRlIiwic2VlZCI6NDEsImV2IjozfQ" t="2s"></redo-scope>';
   const file = testInfo.outputPath('article.html');
-  writeFileSync(file, `<!doctype html>${scriptOf(baseURL)}${run}`);
-  const played = () =>
-    page.locator('redo-scope').evaluate(async (scope: Scope) => {
-      const heard = new Promise<number>((resolve) =>
+  writeFileSync(file, `<!doctype html>${scriptTag(baseURL)}${run}`);
+  const playAndReadTime = () =>
+    page.locator('redo-scope').evaluate(async (scope: RedoScopeElement) => {
+      const received = new Promise<number>((resolve) =>
         scope.addEventListener('at', (event) => {
           const { timeUs, playing } = (event as CustomEvent).detail;
           if (playing) resolve(timeUs);
         }),
       );
       await scope.play();
-      return heard;
+      return received;
     });
   await page.goto(pathToFileURL(file).href);
   // However early it is told to play: from its moment on.
-  expect(await played()).toBeGreaterThanOrEqual(2_000_000);
-  await open(page, host, scriptOf(`${host}/moved`) + run);
-  expect(await played()).toBeGreaterThanOrEqual(2_000_000);
+  expect(await playAndReadTime()).toBeGreaterThanOrEqual(2_000_000);
+  await openArticle(page, host, scriptTag(`${host}/moved`) + run);
+  expect(await playAndReadTime()).toBeGreaterThanOrEqual(2_000_000);
 });
 
 test('a command that cannot be sent ends with the reason, and nothing new begins no other run', async ({
@@ -232,22 +234,22 @@ test('a command that cannot be sent ends with the reason, and nothing new begins
   baseURL,
   host,
 }) => {
-  await open(page, host, `${scriptOf(baseURL)}<redo-scope></redo-scope>`);
+  await openArticle(page, host, `${scriptTag(baseURL)}<redo-scope></redo-scope>`);
   const scope = page.locator('redo-scope');
-  const why = await scope.evaluate(async (run: Scope) => {
+  const errorMessage = await scope.evaluate(async (run: RedoScopeElement) => {
     const unsent = run.seek(() => {}).catch(({ message }) => message);
     await run.intervene({ op: 'crash', target: 'B1' });
     return unsent;
   });
-  expect(why).toMatch(/could not be cloned/);
+  expect(errorMessage).toMatch(/could not be cloned/);
 
   // The same value again asks for no other run.
   await scope.evaluate((run) => run.setAttribute('show', 'steps'));
   const frame = page.frameLocator('redo-scope iframe');
-  await expect(told(frame)).toHaveText(ALL_LIVE);
-  await scope.evaluate((run: Scope) => run.intervene({ op: 'crash', target: 'B1' }));
+  await expect(captionOf(frame)).toHaveText(HEALTHY_CAPTION);
+  await scope.evaluate((run: RedoScopeElement) => run.intervene({ op: 'crash', target: 'B1' }));
   await scope.evaluate((run) => run.setAttribute('show', 'steps'));
-  await expect(told(frame)).toHaveText('Five nodes left: writes continue.');
+  await expect(captionOf(frame)).toHaveText('Five nodes left: writes continue.');
 });
 
 test('keys that turn slides reach the deck after a click into the run', async ({
@@ -255,14 +257,14 @@ test('keys that turn slides reach the deck after a click into the run', async ({
   baseURL,
   host,
 }) => {
-  await open(page, host, `${scriptOf(baseURL)}<redo-scope></redo-scope>`);
+  await openArticle(page, host, `${scriptTag(baseURL)}<redo-scope></redo-scope>`);
   await page.evaluate(() =>
     document.addEventListener('keydown', ({ key, keyCode }) => {
       document.title += ` ${key} ${keyCode}`;
     }),
   );
   const frame = page.frameLocator('redo-scope iframe');
-  await told(frame).click();
+  await captionOf(frame).click();
   for (const key of ['x', 'PageDown']) await page.keyboard.press(key);
   await frame.getByRole('slider').focus();
   for (const key of ['ArrowRight', 'Escape']) await page.keyboard.press(key);
@@ -275,26 +277,26 @@ test('a deck that listens late talks to a run on a slide that is not shown yet',
   host,
 }) => {
   const run = `<iframe src="${baseURL}/#t=12.850ms&embed=1" width="900" height="480"></iframe>`;
-  await open(page, host, `<section hidden>${run}</section>`);
+  await openArticle(page, host, `<section hidden>${run}</section>`);
   const frame = page.frameLocator('iframe');
-  await expect(frame.locator('#says')).toHaveText(ALL_LIVE);
-  const heard = await page.evaluateHandle((origin) => {
+  await expect(frame.locator('#says')).toHaveText(HEALTHY_CAPTION);
+  const received = await page.evaluateHandle((origin) => {
     const all: unknown[] = [];
     addEventListener('message', ({ data }) => all.push(data));
     const act = { op: 'crash', target: 'B1' };
-    for (const asked of [
+    for (const request of [
       { type: 'ready' },
       { type: 'intervene', act },
       { type: 'seek', at: 14_000 },
     ])
-      frames[0]!.postMessage({ redoscope: 1, id: asked.type, ...asked }, origin);
+      frames[0]!.postMessage({ redoscope: 1, id: request.type, ...request }, origin);
     return all;
   }, baseURL!);
-  const expectHeard = (message: Record<string, unknown>) =>
-    expect.poll(() => heard.jsonValue()).toContainEqual(expect.objectContaining(message));
-  await expectHeard({ type: 'ready', problems: [] });
-  await expectHeard({ id: 'intervene', says: 'B1 killed at 12.850 ms' });
-  await expectHeard({ id: 'seek', says: 'Five nodes left: writes continue.' });
+  const expectReceived = (message: Record<string, unknown>) =>
+    expect.poll(() => received.jsonValue()).toContainEqual(expect.objectContaining(message));
+  await expectReceived({ type: 'ready', problems: [] });
+  await expectReceived({ id: 'intervene', says: 'B1 killed at 12.850 ms' });
+  await expectReceived({ id: 'seek', says: 'Five nodes left: writes continue.' });
 
   // A press that changes the sentence, and not the run.
   await page.locator('section').evaluate((slide: HTMLElement) => slide.removeAttribute('hidden'));
@@ -302,6 +304,6 @@ test('a deck that listens late talks to a run on a slide that is not shown yet',
   await frame
     .getByRole('button', { name: 'Show where A1 got its latest redo record' })
     .press('Enter');
-  await expect(told(frame)).toHaveText(/A1/);
-  await expectHeard({ type: 'step', says: await told(frame).textContent() });
+  await expect(captionOf(frame)).toHaveText(/A1/);
+  await expectReceived({ type: 'step', says: await captionOf(frame).textContent() });
 });

@@ -12,8 +12,8 @@ test('code for an article is chosen by keys, seen at once, and copied', async ({
   await page.getByRole('dialog').getByRole('button', { name: 'Embed' }).click();
   await page.getByText('Preview').click();
   const preview = page.frameLocator('iframe[title=Preview]');
-  const says = preview.getByRole('heading');
-  await expect(says).toHaveText('Five nodes left: writes continue.');
+  const caption = preview.getByRole('heading');
+  await expect(caption).toHaveText('Five nodes left: writes continue.');
   await expectAccessible(page);
 
   await page.getByLabel('Below the picture').focus();
@@ -30,14 +30,14 @@ test('code for an article is chosen by keys, seen at once, and copied', async ({
 
   await page.getByRole('button', { name: 'Copy as iframe' }).click();
   const frame = await page.getByLabel('Embed code', { exact: true }).inputValue();
-  const address = /src="([^"]+)"/.exec(frame)?.[1]?.replaceAll('&amp;', '&') ?? '';
+  const url = /src="([^"]+)"/.exec(frame)?.[1]?.replaceAll('&amp;', '&') ?? '';
   await page.goto('about:blank');
-  await page.goto(address);
+  await page.goto(url);
   await expect(page.getByRole('heading')).toHaveText('Five nodes left: writes continue.');
   await expectAccessible(page);
-  const out = page.getByRole('link', { name: 'Open in Redoscope' });
-  const [whole] = await Promise.all([context.waitForEvent('page'), out.click()]);
-  await expect(whole.locator('#says')).toHaveText('Five nodes left: writes continue.');
-  await expect(whole.getByRole('button', { name: 'All tools' })).toBeVisible();
-  await whole.close();
+  const openLink = page.getByRole('link', { name: 'Open in Redoscope' });
+  const [appPage] = await Promise.all([context.waitForEvent('page'), openLink.click()]);
+  await expect(appPage.locator('#says')).toHaveText('Five nodes left: writes continue.');
+  await expect(appPage.getByRole('button', { name: 'All tools' })).toBeVisible();
+  await appPage.close();
 });

@@ -6,9 +6,9 @@ import { advanceMs, openWarmedUpRun } from '../workbench-page.ts';
 test('a sheet that is dropped on the workbench becomes a table', async ({ page }) => {
   await openWarmedUpRun(page);
   const dataTransfer = await page.evaluateHandle(() => {
-    const carried = new DataTransfer();
-    carried.items.add(new File(['\ufeffid;name\r\n1;Åsa\r\n2;<b>Jo</b>\r\n'], 'guests.csv'));
-    return carried;
+    const transfer = new DataTransfer();
+    transfer.items.add(new File(['\ufeffid;name\r\n1;Åsa\r\n2;<b>Jo</b>\r\n'], 'guests.csv'));
+    return transfer;
   });
   await page.dispatchEvent('#stage', 'drop', { dataTransfer });
   await expect(page.getByText('guests.csv: imported 1 table with 2 rows.').first()).toBeVisible();
@@ -23,7 +23,7 @@ test('a sheet that is dropped on the workbench becomes a table', async ({ page }
 });
 
 /** Drags a file over the stage and lets go of it. True when the browser is kept from opening it in place of the page. */
-const dropped = (page: Page, name: string, text: string): Promise<boolean> =>
+const dropFile = (page: Page, name: string, text: string): Promise<boolean> =>
   page.locator('#stage').evaluate(
     (stage, file) => {
       const dataTransfer = new DataTransfer();
@@ -38,10 +38,10 @@ test.describe('on a first visit', () => {
   test.use(FIRST_VISIT);
 
   test('a sheet becomes a table, even before the rest of the page is there', async ({ page }) => {
-    const letThrough = await holdRequests(page, '**/workbench-*.js');
+    const release = await holdRequests(page, '**/workbench-*.js');
     await page.goto('/');
-    expect(await dropped(page, 'guests.csv', 'id,name\n1,Jo\n')).toBe(true);
-    letThrough();
+    expect(await dropFile(page, 'guests.csv', 'id,name\n1,Jo\n')).toBe(true);
+    release();
     await expect(page.getByText('guests.csv: imported 1 table with 1 row.').first()).toBeVisible();
     await expect(page.getByRole('textbox', { name: 'SQL' })).toBeVisible();
   });
@@ -50,7 +50,7 @@ test.describe('on a first visit', () => {
     await openPage(page, '#q=3');
     await expect(page.getByText('Where do pages come from?').first()).toBeVisible();
     const file = { format: 'redoscope-scenario', version: 1, preset: 'quiet', seed: 7 };
-    expect(await dropped(page, 'mine.json', JSON.stringify(file))).toBe(true);
+    expect(await dropFile(page, 'mine.json', JSON.stringify(file))).toBe(true);
     await expect(page.getByText('Opened mine.json').first()).toBeVisible();
     expect(await page.evaluate(() => window.redoscope!.run().seed)).toBe(7);
     await expect(page.getByText('Where do pages come from?')).toBeHidden();

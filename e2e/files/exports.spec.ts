@@ -19,33 +19,33 @@ import { clusterButton, openWarmedUpRun, waitForViewReady } from '../workbench-p
 
 const viewTab = (page: Page, name: string) =>
   page.getByRole('tablist', { name: 'Views' }).getByRole('tab', { name, exact: true });
-const dialogOf = (page: Page) => page.getByRole('dialog', { name: 'Share' });
+const shareDialog = (page: Page) => page.getByRole('dialog', { name: 'Share' });
 
 async function openTab(page: Page, name: 'Link' | 'Picture' | 'Data' | 'Web page'): Promise<void> {
   await waitUntilSettled(page);
-  if (!(await dialogOf(page).isVisible()))
+  if (!(await shareDialog(page).isVisible()))
     await page.getByRole('button', { name: 'Share', exact: true }).click();
-  await dialogOf(page).getByRole('tab', { name, exact: true }).click();
+  await shareDialog(page).getByRole('tab', { name, exact: true }).click();
 }
 
 /** Opens what takes more room than a row, and stays open. */
-const unfold = (page: Page, row: RegExp) =>
-  dialogOf(page).locator('summary').filter({ hasText: row, visible: true }).click();
+const expandRow = (page: Page, row: RegExp) =>
+  shareDialog(page).locator('summary').filter({ hasText: row, visible: true }).click();
 
 const choose = (page: Page, label: string, option: string | RegExp | number) =>
-  dialogOf(page)
+  shareDialog(page)
     .getByLabel(label)
     .selectOption(typeof option === 'number' ? { index: option } : { label: String(option) });
 
-async function saved(page: Page, button: string | RegExp): Promise<Buffer> {
+async function downloadFile(page: Page, button: string | RegExp): Promise<Buffer> {
   const [download]: [Download, unknown] = await Promise.all([
     page.waitForEvent('download'),
-    dialogOf(page).getByRole('button', { name: button, exact: true }).click(),
+    shareDialog(page).getByRole('button', { name: button, exact: true }).click(),
   ]);
   return readFile(await download.path());
 }
 
-const linkHere = (page: Page): Promise<string> =>
+const readCurrentLink = (page: Page): Promise<string> =>
   evaluateWhenSettled(page, () => window.redoscope!.url());
 
 /** Pixels, texts about itself and whether anything is drawn, as any other program would read them. */
@@ -73,33 +73,33 @@ function readPng(bytes: Buffer) {
   };
 }
 
-interface ReadSvg {
+interface ParsedSvg {
   readonly root: string;
   readonly title: string;
   readonly source: string;
   readonly width: number;
-  readonly words: string;
+  readonly text: string;
   readonly marks: number;
   readonly fonts: readonly string[];
-  readonly ground: string | null;
+  readonly background: string | null;
 }
 
 /** An SVG file read as XML, as any other program would. */
-const readSvg = (page: Page, text: string): Promise<ReadSvg> =>
+const readSvg = (page: Page, text: string): Promise<ParsedSvg> =>
   page.evaluate((source) => {
-    const read = new DOMParser().parseFromString(source, 'image/svg+xml');
-    const { documentElement: svg } = read;
-    const texts = [...read.querySelectorAll('text')];
+    const parsed = new DOMParser().parseFromString(source, 'image/svg+xml');
+    const { documentElement: svg } = parsed;
+    const texts = [...parsed.querySelectorAll('text')];
     const first = svg.querySelector(':scope > rect');
     return {
       root: svg.nodeName,
-      title: read.querySelector('title')?.textContent ?? '',
-      source: read.querySelector('metadata')?.textContent ?? '',
+      title: parsed.querySelector('title')?.textContent ?? '',
+      source: parsed.querySelector('metadata')?.textContent ?? '',
       width: Number(svg.getAttribute('width')),
-      words: texts.map(({ textContent }) => textContent).join(' '),
-      marks: read.querySelectorAll('path, rect, circle, polygon, polyline').length,
+      text: texts.map(({ textContent }) => textContent).join(' '),
+      marks: parsed.querySelectorAll('path, rect, circle, polygon, polyline').length,
       fonts: [...new Set(texts.map((each) => each.style.fontFamily))],
-      ground: first?.getAttribute('fill') ?? null,
+      background: first?.getAttribute('fill') ?? null,
     };
   }, text);
 
@@ -111,22 +111,22 @@ test('every view is saved as PNG and as SVG, with time, link and legend', async 
       await viewTab(page, title).click();
       await waitForViewReady(page);
       await openTab(page, 'Picture');
-      const link = await linkHere(page);
-      await unfold(page, /^Preview/);
-      await expect(dialogOf(page).getByRole('img')).toHaveAttribute('alt', new RegExp(title));
+      const link = await readCurrentLink(page);
+      await expandRow(page, /^Preview/);
+      await expect(shareDialog(page).getByRole('img')).toHaveAttribute('alt', new RegExp(title));
       await choose(page, 'Size', 0);
-      const svg = await readSvg(page, (await saved(page, 'SVG')).toString('utf8'));
+      const svg = await readSvg(page, (await downloadFile(page, 'SVG')).toString('utf8'));
       expect(svg.root).toBe('svg');
       expect(svg.title).toContain(title);
       expect(svg.source).toBe(link);
       const caption = id === 'lab' ? 'Would another quorum do better?' : description;
-      expect(svg.words).toContain(`${caption.split(' ').slice(0, 2).join(' ')}`);
-      expect(svg.words).toMatch(/simulated/i);
-      expect(svg.words).toContain('scenario “');
+      expect(svg.text).toContain(`${caption.split(' ').slice(0, 2).join(' ')}`);
+      expect(svg.text).toMatch(/simulated/i);
+      expect(svg.text).toContain('scenario “');
       expect(svg.marks).toBeGreaterThan(20);
       expect(svg.fonts.join()).toContain('Inter Variable');
-      if (id === 'cluster') expect(svg.words).toContain('Acknowledgment');
-      const png = readPng(await saved(page, 'PNG'));
+      if (id === 'cluster') expect(svg.text).toContain('Acknowledgment');
+      const png = readPng(await downloadFile(page, 'PNG'));
       expect(Math.abs(png.width - svg.width)).toBeLessThanOrEqual(1);
       expect(png.shades).toBeGreaterThan(20);
       expect(png.texts).toMatchObject({ Source: link, Software: 'Redoscope' });
@@ -145,29 +145,29 @@ test('a picture comes twice and three times as large, light, and without a backg
   await openRun(page, { id: 'busy', title });
   await seek(page, 5_000);
   await openTab(page, 'Picture');
-  const svg = await readSvg(page, (await saved(page, 'SVG')).toString('utf8'));
-  expect([svg.root, svg.words]).toEqual(['svg', expect.stringContaining(']]><b>&amp;')]);
+  const svg = await readSvg(page, (await downloadFile(page, 'SVG')).toString('utf8'));
+  expect([svg.root, svg.text]).toEqual(['svg', expect.stringContaining(']]><b>&amp;')]);
   await choose(page, 'Size', 0);
-  const once = readPng(await saved(page, 'PNG'));
+  const unscaled = readPng(await downloadFile(page, 'PNG'));
   for (const scale of [2, 3]) {
     await choose(page, 'Size', scale - 1);
-    const larger = readPng(await saved(page, 'PNG'));
-    await expect(dialogOf(page).getByLabel('Size')).toContainText(
+    const larger = readPng(await downloadFile(page, 'PNG'));
+    await expect(shareDialog(page).getByLabel('Size')).toContainText(
       `${larger.width} × ${larger.height}`,
     );
     // The picture itself may end between two pixels.
-    expect(Math.abs(larger.width - once.width * scale)).toBeLessThan(scale);
-    expect(Math.abs(larger.height - once.height * scale)).toBeLessThan(scale);
+    expect(Math.abs(larger.width - unscaled.width * scale)).toBeLessThan(scale);
+    expect(Math.abs(larger.height - unscaled.height * scale)).toBeLessThan(scale);
   }
-  const groundNow = async () =>
-    (await readSvg(page, (await saved(page, 'SVG')).toString('utf8'))).ground;
-  const dark = await groundNow();
-  await unfold(page, /^Background/);
-  await dialogOf(page).getByLabel('light theme').check();
-  const light = await groundNow();
+  const readBackground = async () =>
+    (await readSvg(page, (await downloadFile(page, 'SVG')).toString('utf8'))).background;
+  const dark = await readBackground();
+  await expandRow(page, /^Background/);
+  await shareDialog(page).getByLabel('light theme').check();
+  const light = await readBackground();
   expect([dark?.toLowerCase(), light?.toLowerCase()]).toEqual(['#0e1320', '#f6f7fa']);
-  await dialogOf(page).getByLabel('transparent background').check();
-  expect(await groundNow()).toBeNull();
+  await shareDialog(page).getByLabel('transparent background').check();
+  expect(await readBackground()).toBeNull();
 });
 
 test('all views are saved in one file, and what was on screen is on screen again', async ({
@@ -177,29 +177,29 @@ test('all views are saved in one file, and what was on screen is on screen again
   await openWarmedUpRun(page);
   await viewTab(page, 'Fleet').click();
   await waitUntilSettled(page);
-  const address = page.url();
+  const url = page.url();
   const entries = await page.evaluate(() => history.length);
   await openTab(page, 'Picture');
   await choose(page, 'Export', `all ${VIEW_TABS.length} views`);
   await expectAccessible(page);
-  const files = unzipSync(await saved(page, 'SVG'));
+  const files = unzipSync(await downloadFile(page, 'SVG'));
   expect(Object.keys(files)).toEqual(VIEW_TABS.map(({ id }, i) => `${i + 1}-${id}.svg`));
   for (const [i, { title }] of VIEW_TABS.entries()) {
     const svg = await readSvg(page, strFromU8(Object.values(files)[i]!));
     expect(svg.title).toContain(title);
     expect(svg.source).toContain('#v1.');
-    expect(svg.words).toMatch(/simulated/i);
+    expect(svg.text).toMatch(/simulated/i);
     expect(svg.marks).toBeGreaterThan(20);
   }
   await expect(
     page.getByText(`${VIEW_TABS.length} pictures saved in one ZIP file.`).first(),
   ).toBeVisible();
-  await expect(dialogOf(page).getByRole('button', { name: 'SVG' })).toBeFocused();
-  const [first] = Object.values(unzipSync(await saved(page, 'PNG')));
+  await expect(shareDialog(page).getByRole('button', { name: 'SVG' })).toBeFocused();
+  const [first] = Object.values(unzipSync(await downloadFile(page, 'PNG')));
   expect(readPng(Buffer.from(first!)).width).toBeGreaterThan(600);
   await page.keyboard.press('Escape');
   await expect(viewTab(page, 'Fleet')).toHaveAttribute('aria-selected', 'true');
-  await expect(page).toHaveURL(address);
+  await expect(page).toHaveURL(url);
   expect(await page.evaluate(() => history.length)).toBe(entries);
 });
 
@@ -209,7 +209,7 @@ test('a view with nothing to show is left out of all of them, which is said', as
   await openRun(page, 'quiet');
   await openTab(page, 'Picture');
   await choose(page, 'Export', `all ${VIEW_TABS.length} views`);
-  const names = Object.keys(unzipSync(await saved(page, 'SVG')));
+  const names = Object.keys(unzipSync(await downloadFile(page, 'SVG')));
   expect(names).not.toContain('5-metrics.svg');
   await expect(page.getByText(/Empty views were skipped: .*Metrics/).first()).toBeVisible();
 });
@@ -219,8 +219,8 @@ test('a view shown as a table has no picture, and says where its data are', asyn
   await page.keyboard.press('Escape');
   await page.keyboard.press('Shift+T');
   await openTab(page, 'Picture');
-  await expect(dialogOf(page)).toContainText('There is no picture to export');
-  await expect(dialogOf(page).getByRole('button', { name: 'SVG' })).toHaveCount(0);
+  await expect(shareDialog(page)).toContainText('There is no picture to export');
+  await expect(shareDialog(page).getByRole('button', { name: 'SVG' })).toHaveCount(0);
 });
 
 test('events and metrics are saved as CSV and JSON, with units, range and link', async ({
@@ -228,8 +228,8 @@ test('events and metrics are saved as CSV and JSON, with units, range and link',
 }) => {
   await openWarmedUpRun(page);
   await openTab(page, 'Data');
-  const link = await linkHere(page);
-  for (const [what, rowsOf, heads] of [
+  const link = await readCurrentLink(page);
+  for (const [what, rowsKey, headers] of [
     ['Events', 'events', ['Time (µs, simulated)', 'What happened']],
     [
       'Metrics',
@@ -237,20 +237,20 @@ test('events and metrics are saved as CSV and JSON, with units, range and link',
       ['Waited (µs, simulated)', '"Redo sent so far, each copy counted (bytes)"'],
     ],
   ] as const) {
-    const [columns = '', ...rows] = (await saved(page, `${what} as CSV`))
+    const [columns = '', ...rows] = (await downloadFile(page, `${what} as CSV`))
       .toString('utf8')
       .trimEnd()
       .split('\n');
-    for (const head of heads) expect(columns).toContain(head);
+    for (const header of headers) expect(columns).toContain(header);
     expect(rows[0]?.endsWith(`,${link}`)).toBe(true);
     expect(rows.length).toBeGreaterThan(5);
-    const data = JSON.parse((await saved(page, `${what} as JSON`)).toString('utf8'));
+    const data = JSON.parse((await downloadFile(page, `${what} as JSON`)).toString('utf8'));
     expect(Object.keys(data)[0]).toBe('link');
     expect(data.link).toBe(link);
     expect(data.simulated).toBe(true);
     expect(data.range).toMatch(/(Events 1 to [\d,]+, up to this moment|from the beginning to)/);
-    expect(data[rowsOf]).toHaveLength(rows.length);
-    expect(Object.keys(data.columns)).toEqual(Object.keys(data[rowsOf][0]));
+    expect(data[rowsKey]).toHaveLength(rows.length);
+    expect(Object.keys(data.columns)).toEqual(Object.keys(data[rowsKey][0]));
   }
   const opened = decodeLink(link);
   expect(opened.ok && opened.value.link.at).toEqual((await readFingerprint(page)).position);
@@ -263,11 +263,11 @@ test('a sequence diagram is saved and copied, of what was selected, with its lin
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await openWarmedUpRun(page);
   await openTab(page, 'Data');
-  const link = await linkHere(page);
-  const diagram = (await saved(page, 'Sequence diagram for Mermaid')).toString('utf8');
+  const link = await readCurrentLink(page);
+  const diagram = (await downloadFile(page, 'Sequence diagram for Mermaid')).toString('utf8');
   expect(diagram).toContain(`%% ${link}\n`);
   expect(diagram).toMatch(/^sequenceDiagram\nautonumber\n/m);
-  await dialogOf(page).getByRole('button', { name: 'Copy sequence diagram' }).click();
+  await shareDialog(page).getByRole('button', { name: 'Copy sequence diagram' }).click();
   await expect(page.getByText(/^Sequence diagram copied/).first()).toBeVisible();
   expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(diagram);
 });
@@ -275,15 +275,15 @@ test('a sequence diagram is saved and copied, of what was selected, with its lin
 test('a run is saved for Perfetto and for ShiViz', async ({ page }) => {
   await openWarmedUpRun(page);
   await openTab(page, 'Data');
-  const trace = await saved(page, 'Trace for Perfetto');
+  const trace = await downloadFile(page, 'Trace for Perfetto');
   expect(decodePerfettoTrace(trace).tracks.map(({ name }) => name)).toContain(
     'Availability Zone B',
   );
   await expect(page.getByText(/^Saved for Perfetto: all events from 0\.000 ms to /)).toBeVisible();
-  const [pattern = '', , , link = '', first = ''] = (await saved(page, 'Log for ShiViz'))
+  const [pattern = '', , , link = '', first = ''] = (await downloadFile(page, 'Log for ShiViz'))
     .toString('utf8')
     .split('\n');
-  expect(link).toBe(`# ${await linkHere(page)}`);
+  expect(link).toBe(`# ${await readCurrentLink(page)}`);
   expect(new RegExp(`^${pattern}$`).exec(first)?.groups).toMatchObject({ clock: '{"W":1}' });
 });
 
@@ -291,12 +291,12 @@ test('a scenario file saved from the dialog opens the same run', async ({ page }
   await openWarmedUpRun(page);
   await page.evaluate(() => window.redoscope!.intervene({ op: 'crash', target: 'B2' }));
   await openTab(page, 'Data');
-  const buffer = await saved(page, 'Save this run as a file');
+  const buffer = await downloadFile(page, 'Save this run as a file');
   const run = await page.evaluate(() => window.redoscope!.run());
   await page.evaluate(() => window.redoscope!.open('busy'));
   await openTab(page, 'Web page');
   const chooser = page.waitForEvent('filechooser');
-  await dialogOf(page).getByRole('button', { name: 'Open a file' }).click();
+  await shareDialog(page).getByRole('button', { name: 'Open a file' }).click();
   await (await chooser).setFiles({ name: 'run.json', mimeType: 'application/json', buffer });
   await expect.poll(() => page.evaluate(() => window.redoscope!.run())).toEqual(run);
 });
@@ -312,12 +312,14 @@ test('the link of this moment opens elsewhere at the same time, view and state, 
   await page.keyboard.press('Enter');
   await viewTab(page, 'Log').click();
   await openTab(page, 'Link');
-  const copy = dialogOf(page).getByRole('button', { name: 'Copy link' });
+  const copy = shareDialog(page).getByRole('button', { name: 'Copy link' });
   await withTimersHeld(page, async () => {
     await copy.click();
-    await expect(dialogOf(page).getByRole('button', { name: 'Copied', exact: true })).toBeVisible();
+    await expect(
+      shareDialog(page).getByRole('button', { name: 'Copied', exact: true }),
+    ).toBeVisible();
   });
-  const link = await dialogOf(page).getByRole('textbox', { name: 'Link' }).inputValue();
+  const link = await shareDialog(page).getByRole('textbox', { name: 'Link' }).inputValue();
   const other = await elsewhere(link);
   expect(await readFingerprint(other)).toEqual(await readFingerprint(page));
   await expect(viewTab(other, 'Log')).toHaveAttribute('aria-selected', 'true');
@@ -330,11 +332,11 @@ test('the link of this moment opens elsewhere at the same time, view and state, 
 test('a link becomes a code by the key that opens the card, and back', async ({ page }) => {
   await openWarmedUpRun(page);
   await page.keyboard.press('s');
-  const code = dialogOf(page).getByRole('img', { name: 'QR code of the link' });
-  await expect(dialogOf(page).getByRole('button', { name: 'Copy link' })).toBeFocused();
+  const code = shareDialog(page).getByRole('img', { name: 'QR code of the link' });
+  await expect(shareDialog(page).getByRole('button', { name: 'Copy link' })).toBeFocused();
   await page.keyboard.press('s');
   await expect(code.locator('svg')).toBeVisible();
-  const close = await dialogOf(page).getByRole('button', { name: 'Close' }).boundingBox();
+  const close = await shareDialog(page).getByRole('button', { name: 'Close' }).boundingBox();
   expect(close?.height).toBeGreaterThanOrEqual(44);
   await expectAccessible(page);
   await page.keyboard.press('s');
@@ -345,7 +347,7 @@ test('a picture is copied as it is saved', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await openWarmedUpRun(page);
   await openTab(page, 'Picture');
-  await dialogOf(page).getByRole('button', { name: 'Copy picture' }).click();
+  await shareDialog(page).getByRole('button', { name: 'Copy picture' }).click();
   await expect(page.getByText('Picture copied').first()).toBeVisible();
   const types = await page.evaluate(async () =>
     (await navigator.clipboard.read()).flatMap((item) => item.types),
@@ -358,7 +360,7 @@ test('a link holds what it is told to hold, and says what that is', async ({ pag
   await page.keyboard.press('Escape');
   await viewTab(page, 'Log').click();
   await page.getByRole('button', { name: 'Share', exact: true }).click();
-  const dialog = dialogOf(page);
+  const dialog = shareDialog(page);
   await expect(dialog.getByRole('button', { name: 'Copy link' })).toBeFocused();
   const ui = async () => {
     await waitUntilSettled(page);
@@ -366,7 +368,7 @@ test('a link holds what it is told to hold, and says what that is', async ({ pag
     return opened.ok ? opened.value.link : null;
   };
   expect((await ui())?.ui).toMatchObject({ view: 'log', rate: 1_000 });
-  await unfold(page, /^Include/);
+  await expandRow(page, /^Include/);
   await dialog.getByLabel('view and selection').uncheck();
   await dialog.getByLabel('speed').uncheck();
   await dialog.getByLabel('theme', { exact: true }).check();
@@ -386,9 +388,9 @@ test('playing writes no address more than once a second, and Back moves between 
     const written: number[] = [];
     Object.assign(window, { written });
     const replace = history.replaceState.bind(history);
-    history.replaceState = (...how) => {
+    history.replaceState = (...args) => {
       written.push(performance.now());
-      replace(...how);
+      replace(...args);
     };
   });
   await openPage(page);
@@ -429,14 +431,14 @@ test('the dialog is accessible in every tab and theme, and fits the smallest pho
   for (const name of ['Link', 'Picture', 'Data', 'Web page'] as const) {
     await openTab(page, name);
     if (name === 'Picture') {
-      await unfold(page, /^Preview/);
-      await expect(dialogOf(page).getByRole('img')).toBeVisible();
+      await expandRow(page, /^Preview/);
+      await expect(shareDialog(page).getByRole('img')).toBeVisible();
     }
-    const wide = await evaluateWhenSettled(
+    const overflowPx = await evaluateWhenSettled(
       page,
       () => document.documentElement.scrollWidth - innerWidth,
     );
-    expect(wide).toBeLessThanOrEqual(0);
+    expect(overflowPx).toBeLessThanOrEqual(0);
     await expectAccessibleInBothThemes(page);
   }
 });
@@ -444,9 +446,9 @@ test('the dialog is accessible in every tab and theme, and fits the smallest pho
 test('a preview is replaced without a fault while it still comes', async ({ page }) => {
   await openWarmedUpRun(page, { id: 'first-write' });
   await openTab(page, 'Picture');
-  await unfold(page, /^Background/);
-  await unfold(page, /^Preview/);
-  await dialogOf(page).evaluate(
+  await expandRow(page, /^Background/);
+  await expandRow(page, /^Preview/);
+  await shareDialog(page).evaluate(
     (dialog) =>
       new Promise<void>((resolve) => {
         let replaced = 0;
@@ -463,5 +465,5 @@ test('a preview is replaced without a fault while it still comes', async ({ page
         replace();
       }),
   );
-  await expect(dialogOf(page).getByRole('img')).toBeVisible();
+  await expect(shareDialog(page).getByRole('img')).toBeVisible();
 });

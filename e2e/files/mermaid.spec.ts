@@ -15,7 +15,7 @@ import { expect, test } from '../fixtures.ts';
 const MERMAID = createRequire(import.meta.url).resolve('mermaid/dist/mermaid.min.js');
 
 /** What Mermaid makes of a diagram: of its database, the part that is compared. */
-interface Database {
+interface DiagramDb {
   getActorKeys(): readonly string[];
   getMessages(): readonly { from?: string; to?: string; type: number; message: string }[];
   readonly LINETYPE: Readonly<Record<string, number>>;
@@ -28,7 +28,7 @@ declare global {
 }
 
 /** Mermaid's own marks for entities, which it takes back when the diagram is drawn. */
-const decoded = (message: string): string =>
+const decodeEntities = (message: string): string =>
   message.replace(/ﬂ°°(\d+)¶ß/g, (_, code: string) => String.fromCharCode(Number(code)));
 
 const textOf = (item: DiagramItem): string =>
@@ -43,7 +43,7 @@ const HOSTILE = buildDiagramOrThrow(runWithInjectionStrings(), {
 });
 
 /** A diagram of every run, by turns of a transaction and of a stretch of time, and a hostile one. */
-function diagrams(): readonly string[] {
+function buildDiagrams(): readonly string[] {
   const ordinary = RUN_IDS.map((id, i) => {
     const { runner, fromUs, toUs } = runPastOpeningPosition(id);
     const last = runner.notesOfType('commit-returned').findLast(({ session }) => session !== null);
@@ -61,18 +61,18 @@ test('Mermaid itself reads the diagram of every run as it is meant, and draws it
   page,
 }) => {
   test.slow();
-  const texts = diagrams();
+  const texts = buildDiagrams();
   expect(texts.length).toBeGreaterThan(20);
   await page.goto('about:blank');
   await page.addScriptTag({ path: MERMAID });
-  const read = await page.evaluate(async (all) => {
+  const parsed = await page.evaluate(async (all) => {
     const mermaid = window.mermaid!;
     const result = [];
     for (const text of all) {
       // Throws at what it cannot read.
       await mermaid.parse(text);
       const diagram = await mermaid.mermaidAPI.getDiagramFromText(text);
-      const db = diagram.db as unknown as Database;
+      const db = diagram.db as unknown as DiagramDb;
       const { SOLID, DOTTED, SOLID_CROSS, SOLID_POINT, NOTE } = db.LINETYPE;
       const heads = new Map([
         [SOLID, '->>'],
@@ -91,8 +91,8 @@ test('Mermaid itself reads the diagram of every run as it is meant, and draws it
   }, texts);
   for (const [i, text] of texts.entries()) {
     const { participants, items } = parseSequenceDiagram(text);
-    expect(read[i]?.participants).toEqual(participants);
-    expect(read[i]?.items.map(decoded)).toEqual(items.map(textOf));
+    expect(parsed[i]?.participants).toEqual(participants);
+    expect(parsed[i]?.items.map(decodeEntities)).toEqual(items.map(textOf));
   }
   const longest = texts.toSorted((a, b) => b.length - a.length)[0]!;
   for (const text of [longest, HOSTILE]) {
@@ -100,20 +100,20 @@ test('Mermaid itself reads the diagram of every run as it is meant, and draws it
     const shown = await page.evaluate(async (one) => {
       const { svg } = await window.mermaid!.render('drawn', one);
       const drawing = new DOMParser().parseFromString(svg, 'text/html');
-      const textsOf = (what: string) =>
-        [...drawing.querySelectorAll(what)].map(({ textContent }) => textContent);
+      const textsOf = (selector: string) =>
+        [...drawing.querySelectorAll(selector)].map(({ textContent }) => textContent);
       return {
         lines: drawing.querySelectorAll('.messageLine0, .messageLine1').length,
         arrow: textsOf('text.messageText'),
         note: textsOf('text.noteText'),
       };
     }, text);
-    const saying = (kind: DiagramItem['kind']) =>
+    const textsOfKind = (kind: DiagramItem['kind']) =>
       items.filter((item) => item.kind === kind).map((item) => item.text);
     expect(shown).toEqual({
-      lines: saying('arrow').length,
-      arrow: saying('arrow'),
-      note: saying('note'),
+      lines: textsOfKind('arrow').length,
+      arrow: textsOfKind('arrow'),
+      note: textsOfKind('note'),
     });
   }
 });

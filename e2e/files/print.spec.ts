@@ -8,11 +8,11 @@ import {
 } from '../workbench-page.ts';
 
 /** Pages of a PDF: its page tree says how many there are. */
-const pagesOf = (pdf: Buffer): number =>
+const countPdfPages = (pdf: Buffer): number =>
   (pdf.toString('latin1').match(/\/Type\s*\/Page\b(?!s)/g) ?? []).length;
 
 /** What stands on the sheet, as the browser lays it out for paper. */
-async function sheetOf(page: Page) {
+async function showPrintedSheet(page: Page) {
   await page.emulateMedia({ media: 'print', colorScheme: 'dark', reducedMotion: 'reduce' });
   await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
   const sheet = page.getByRole('article', { name: 'Printed sheet' });
@@ -40,13 +40,13 @@ for (const [name, groups] of [
       }),
     );
     for (const format of ['A4', 'Letter'] as const) {
-      const pages = pagesOf(await page.pdf({ format, preferCSSPageSize: false }));
+      const pages = countPdfPages(await page.pdf({ format, preferCSSPageSize: false }));
       expect(pages).toBeGreaterThanOrEqual(1);
       expect(pages).toBeLessThanOrEqual(3);
     }
     const onPaper = await page.evaluate(() => (window as unknown as { onPaper: string }).onPaper);
     expect(onPaper).toContain('Write quorums');
-    const sheet = await sheetOf(page);
+    const sheet = await showPrintedSheet(page);
     await expect(sheet.getByRole('heading', { level: 1 })).toContainText(name);
     await expect(sheet).toContainText('simulated');
     await expect(sheet).toContainText(await page.evaluate(() => window.redoscope!.url()));
@@ -69,21 +69,21 @@ test('paper is white with dark letters of nine points or more, and without contr
 }) => {
   await openWarmedUpRun(page);
   await waitForIdleModules(page);
-  const sheet = await sheetOf(page);
+  const sheet = await showPrintedSheet(page);
   await expect(page.getByRole('button')).toHaveCount(0);
   await expectAccessible(page, 'color-contrast');
-  const looks = await page.evaluate(() => {
+  const styles = await page.evaluate(() => {
     const article = document.querySelector('article[aria-label="Printed sheet"]') as HTMLElement;
-    const words = [...article.querySelectorAll('h1, h2, p, td, th, li, time, figcaption')];
+    const textElements = [...article.querySelectorAll('h1, h2, p, td, th, li, time, figcaption')];
     return {
       paper: getComputedStyle(document.body).backgroundColor,
       smallest: Math.min(
-        ...words.map((each) => Number.parseFloat(getComputedStyle(each).fontSize)),
+        ...textElements.map((each) => Number.parseFloat(getComputedStyle(each).fontSize)),
       ),
     };
   });
   // Nine points are twelve pixels.
-  expect(looks).toEqual({ paper: 'rgb(255, 255, 255)', smallest: 12 });
+  expect(styles).toEqual({ paper: 'rgb(255, 255, 255)', smallest: 12 });
   await expect(sheet.getByText('Redo record', { exact: true })).toBeVisible();
   await page.evaluate(() => dispatchEvent(new Event('afterprint')));
   await page.emulateMedia({ media: 'screen' });

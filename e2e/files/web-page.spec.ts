@@ -12,39 +12,39 @@ const AT_US = 12_850;
 /** No text may leave its place. */
 const TITLE = '</script><b>“Six” & more';
 
-interface Opened {
+interface OpenedFile {
   readonly page: Page;
   /** Whatever the file should not have done. */
-  readonly complaints: readonly string[];
+  readonly pageErrors: readonly string[];
 }
 
 /** Opens a file as somebody does who has no network, in a browser that has never been here. */
-async function openAlone(
+async function openOffline(
   browser: Browser,
   path: string,
   options: BrowserContextOptions = {},
-): Promise<Opened> {
+): Promise<OpenedFile> {
   const context = await browser.newContext({ offline: true, ...options });
   const page = await context.newPage();
-  const complaints: string[] = [];
-  page.on('console', (message) => complaints.push(message.text()));
-  page.on('pageerror', (error) => complaints.push(error.message));
+  const pageErrors: string[] = [];
+  page.on('console', (message) => pageErrors.push(message.text()));
+  page.on('pageerror', (error) => pageErrors.push(error.message));
   page.on('request', (request) => {
-    if (!/^(file|data):/.test(request.url())) complaints.push(request.url());
+    if (!/^(file|data):/.test(request.url())) pageErrors.push(request.url());
   });
   await page.goto(pathToFileURL(path).href);
-  return { page, complaints };
+  return { page, pageErrors };
 }
 
 /** The same from the command line. */
-const written = (...words: readonly string[]): string =>
-  execFileSync('npx', ['tsx', 'src/node/cli/sim.ts', 'html', ...words], { encoding: 'utf8' });
+const runHtmlCommand = (...args: readonly string[]): string =>
+  execFileSync('npx', ['tsx', 'src/node/cli/sim.ts', 'html', ...args], { encoding: 'utf8' });
 
-const machine = (page: Page, name: string) =>
+const nodeButton = (page: Page, name: string) =>
   page.getByRole('button', { name: new RegExp(`^(Kill|Restart) ${name}$`) });
 
 /** The web page that Share saves of a moment in which B1 is dead. */
-async function savedPage(page: Page): Promise<string> {
+async function saveWebPage(page: Page): Promise<string> {
   await openPage(page);
   await openRun(page, { id: 'six-copies', title: TITLE });
   await page.evaluate(() => window.redoscope!.intervene({ op: 'crash', target: 'B1' }));
@@ -66,29 +66,29 @@ test('a run saved as a web page plays from the disk, and opens here again', asyn
   page,
   browser,
 }) => {
-  const path = await savedPage(page);
+  const path = await saveWebPage(page);
   expect(readFileSync(path).length).toBeLessThan(660_000);
   const link = await page.evaluate(() => window.redoscope!.url());
-  expect(written(link)).toBe(readFileSync(path, 'utf8'));
-  const alone = await openAlone(browser, path);
-  await expect(alone.page.locator('#says')).toHaveText('Five nodes left: writes continue.');
-  await expect(alone.page).toHaveTitle(`${TITLE}: Redoscope`);
-  expect(await readFingerprint(alone.page)).toEqual(await readFingerprint(page));
+  expect(runHtmlCommand(link)).toBe(readFileSync(path, 'utf8'));
+  const standalone = await openOffline(browser, path);
+  await expect(standalone.page.locator('#says')).toHaveText('Five nodes left: writes continue.');
+  await expect(standalone.page).toHaveTitle(`${TITLE}: Redoscope`);
+  expect(await readFingerprint(standalone.page)).toEqual(await readFingerprint(page));
   // There is nobody to ask for more.
-  await expect(alone.page.getByRole('link')).toHaveCount(0);
-  await expect(alone.page.getByRole('button', { name: /Share|tools/ })).toHaveCount(0);
+  await expect(standalone.page.getByRole('link')).toHaveCount(0);
+  await expect(standalone.page.getByRole('button', { name: /Share|tools/ })).toHaveCount(0);
 
-  await machine(alone.page, 'C1').focus();
-  await alone.page.keyboard.press('Enter');
-  await expect(alone.page.locator('#says')).toHaveText(
+  await nodeButton(standalone.page, 'C1').focus();
+  await standalone.page.keyboard.press('Enter');
+  await expect(standalone.page.locator('#says')).toHaveText(
     'Four nodes left: just enough for a write quorum.',
   );
   await page.evaluate(() => window.redoscope!.intervene({ op: 'crash', target: 'C1' }));
-  for (const each of [page, alone.page]) await seek(each, 60_000);
-  expect(await readFingerprint(alone.page)).toEqual(await readFingerprint(page));
-  await expectAccessibleInBothThemes(alone.page);
-  expect(alone.complaints).toEqual([]);
-  await alone.page.context().close();
+  for (const each of [page, standalone.page]) await seek(each, 60_000);
+  expect(await readFingerprint(standalone.page)).toEqual(await readFingerprint(page));
+  await expectAccessibleInBothThemes(standalone.page);
+  expect(standalone.pageErrors).toEqual([]);
+  await standalone.page.context().close();
 
   await openRun(page, 'quiet');
   const choosing = page.waitForEvent('filechooser');
@@ -116,13 +116,17 @@ test('a saved page offers to replay an older engine’s fault with the current e
   ];
   const run = { scenario, seed: 1, interventions };
   const path = test.info().outputPath('run.html');
-  written(encodeLink({ ...DEFAULT_LINK, run, at: { timeUs: 10_000_000, n: 0 } }), '--out', path);
-  const { page, complaints } = await openAlone(browser, path);
+  runHtmlCommand(
+    encodeLink({ ...DEFAULT_LINK, run, at: { timeUs: 10_000_000, n: 0 } }),
+    '--out',
+    path,
+  );
+  const { page, pageErrors } = await openOffline(browser, path);
   const notice = page.getByRole('alert').filter({ hasText: 'made with an older version' });
   await expect(notice).toContainText('an instance starts in an Availability Zone that is down');
   await notice.getByRole('button', { name: /^Replay with/ }).click();
   await expect(notice).toHaveCount(0);
-  expect(complaints).toEqual([]);
+  expect(pageErrors).toEqual([]);
   await page.context().close();
 });
 
@@ -134,23 +138,26 @@ test('in a sandboxed frame it plays by touch, and another address leads to the p
   await openRun(page, 'six-copies');
   await seek(page, AT_US);
   const link = await page.evaluate(() => window.redoscope!.url());
-  const elsewhere = link.replace(/^[^#]*/, 'https://redoscope.example/path/');
+  const hostedLink = link.replace(/^[^#]*/, 'https://redoscope.example/path/');
   const path = test.info().outputPath('run.html');
-  written(elsewhere, '--out', path);
-  const alone = await openAlone(browser, path);
-  const out = alone.page.getByRole('link', { name: 'Open in Redoscope' });
-  await expect(out).toHaveAttribute('href', /^https:\/\/redoscope\.example\/path\/#v1\./);
-  expect(alone.complaints).toEqual([]);
-  await alone.page.context().close();
+  runHtmlCommand(hostedLink, '--out', path);
+  const standalone = await openOffline(browser, path);
+  const openLink = standalone.page.getByRole('link', { name: 'Open in Redoscope' });
+  await expect(openLink).toHaveAttribute('href', /^https:\/\/redoscope\.example\/path\/#v1\./);
+  expect(standalone.pageErrors).toEqual([]);
+  await standalone.page.context().close();
 
-  const around = test.info().outputPath('around.html');
-  writeFileSync(around, '<iframe sandbox="allow-scripts" src="run.html" width="380" height="700">');
-  const framed = await openAlone(browser, around, { hasTouch: true, isMobile: true });
+  const hostPath = test.info().outputPath('around.html');
+  writeFileSync(
+    hostPath,
+    '<iframe sandbox="allow-scripts" src="run.html" width="380" height="700">',
+  );
+  const framed = await openOffline(browser, hostPath, { hasTouch: true, isMobile: true });
   const frame = framed.page.frameLocator('iframe');
   await frame.getByRole('button', { name: 'Kill A1' }).tap();
   await expect(frame.locator('#says')).toHaveText('Five nodes left: writes continue.');
   // It may open no other page.
   await expect(frame.getByRole('link')).toHaveCount(0);
-  expect(framed.complaints).toEqual([]);
+  expect(framed.pageErrors).toEqual([]);
   await framed.page.context().close();
 });

@@ -3,8 +3,8 @@ import { expect, expectAccessibleInBothThemes, FIRST_VISIT, test } from '../fixt
 
 test.use(FIRST_VISIT);
 
-const ofQuestion = (page: Page, asks: string) => page.getByRole('button', { name: asks });
-const list = (page: Page) => page.getByRole('dialog', { name: 'Questions' });
+const questionButton = (page: Page, title: string) => page.getByRole('button', { name: title });
+const questionList = (page: Page) => page.getByRole('dialog', { name: 'Questions' });
 
 test('the list opens from the question, keeps what was seen, and gives the focus back', async ({
   page,
@@ -15,27 +15,29 @@ test('the list opens from the question, keeps what was seen, and gives the focus
   await expect(page.locator('#says')).toHaveText(
     'Failover: R1 is promoted, and no commit is lost.',
   );
-  const question = ofQuestion(page, 'What if the writer crashes?');
+  const question = questionButton(page, 'What if the writer crashes?');
   await question.press('Enter');
-  const here = list(page).getByRole('button', { name: 'What if the writer crashes?' });
-  await expect(here).toBeFocused();
-  await expect(here).toHaveAttribute('aria-current', 'step');
+  const currentItem = questionList(page).getByRole('button', {
+    name: 'What if the writer crashes?',
+  });
+  await expect(currentItem).toBeFocused();
+  await expect(currentItem).toHaveAttribute('aria-current', 'step');
   await expectAccessibleInBothThemes(page);
   await page.keyboard.press('ArrowUp');
-  await expect(here).not.toBeFocused();
+  await expect(currentItem).not.toBeFocused();
   await page.keyboard.press('Escape');
-  await expect(list(page)).toBeHidden();
+  await expect(questionList(page)).toBeHidden();
   await expect(question).toBeFocused();
 
   await page.goto('/#q=odds');
   await page.reload();
-  await ofQuestion(page, 'How likely is data loss?').click();
-  const seen = list(page).getByRole('button', { name: 'What if the writer crashes?' });
+  await questionButton(page, 'How likely is data loss?').click();
+  const seen = questionList(page).getByRole('button', { name: 'What if the writer crashes?' });
   await expect(seen.getByRole('img', { name: 'answered' })).toBeVisible();
   await seen.click();
-  await expect(ofQuestion(page, 'What if the writer crashes?')).toBeVisible();
-  await ofQuestion(page, 'What if the writer crashes?').click();
-  await list(page).getByRole('button', { name: 'Puzzles' }).click();
+  await expect(questionButton(page, 'What if the writer crashes?')).toBeVisible();
+  await questionButton(page, 'What if the writer crashes?').click();
+  await questionList(page).getByRole('button', { name: 'Puzzles' }).click();
   await expect(page.getByRole('heading', { name: 'Puzzles' })).toBeVisible();
 });
 
@@ -50,8 +52,8 @@ test('all answers print on one page, by the button as well', async ({ page }) =>
   await expectAccessibleInBothThemes(page);
   await print.click();
   await expect.poll(() => page.evaluate(() => 'printed' in window)).toBe(true);
-  for (const how of [{ format: 'A4' }, { format: 'Letter' }, { preferCSSPageSize: true }]) {
-    const pdf = (await page.pdf(how)).toString('latin1');
+  for (const options of [{ format: 'A4' }, { format: 'Letter' }, { preferCSSPageSize: true }]) {
+    const pdf = (await page.pdf(options)).toString('latin1');
     expect(pdf.match(/\/Type\s*\/Page\b(?!s)/g)).toHaveLength(1);
   }
   await page.emulateMedia({ media: 'print' });
@@ -80,7 +82,7 @@ test('the answers link to their questions, and the card and the list link to the
   const row = page.getByRole('listitem').filter({ hasText: 'Where is my row?' });
   await expect(row.getByRole('link')).toHaveAttribute('href', '#q=row');
   await row.click({ position: { x: 150, y: 20 } });
-  await ofQuestion(page, 'Where is my row?').click();
+  await questionButton(page, 'Where is my row?').click();
   await expectReferenceLinks();
 });
 
@@ -88,8 +90,8 @@ test('Try your own shows no reply to a statement from another question', async (
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('/#q=write');
   await page.getByRole('button', { name: 'Update a row' }).click();
-  await ofQuestion(page, 'What does a write send?').click();
-  await list(page).getByRole('button', { name: 'Try your own' }).click();
+  await questionButton(page, 'What does a write send?').click();
+  await questionList(page).getByRole('button', { name: 'Try your own' }).click();
   const reply = page.locator('#stage form output');
   await expect(page.getByRole('textbox', { name: 'SQL' })).toBeVisible();
   await expect(reply).toBeEmpty();
@@ -99,26 +101,26 @@ test('Try your own shows no reply to a statement from another question', async (
 
 test('sliders are moved by keys, and the assumptions are one press away', async ({ page }) => {
   await page.goto('/#q=odds');
-  const says = page.locator('#says');
-  await expect(says).toHaveText('With three copies, data is lost once in 81 years.');
-  const machine = page.getByRole('slider', { name: 'Each node fails' });
-  await machine.press('ArrowLeft');
-  await machine.press('ArrowLeft');
-  await expect(machine).toBeFocused();
-  await expect(machine).toHaveAttribute('aria-valuetext', 'once in 90 days');
-  await expect(says).toHaveText('With three copies, data is lost once in 4.9 years.');
+  const caption = page.locator('#says');
+  await expect(caption).toHaveText('With three copies, data is lost once in 81 years.');
+  const failureRateSlider = page.getByRole('slider', { name: 'Each node fails' });
+  await failureRateSlider.press('ArrowLeft');
+  await failureRateSlider.press('ArrowLeft');
+  await expect(failureRateSlider).toBeFocused();
+  await expect(failureRateSlider).toHaveAttribute('aria-valuetext', 'once in 90 days');
+  await expect(caption).toHaveText('With three copies, data is lost once in 4.9 years.');
   await page.getByText('Assumptions').click();
   await expect(page.getByText('computed, not measured')).toBeVisible();
   await expectAccessibleInBothThemes(page);
   await page.getByRole('button', { name: 'Add three copies' }).click();
-  await expect(says).toHaveText('Six copies are over 2 billion times safer than three.');
+  await expect(caption).toHaveText('Six copies are over 2 billion times safer than three.');
   await page.getByRole('button', { name: 'Undo' }).click();
-  await expect(says).toHaveText('With three copies, data is lost once in 4.9 years.');
+  await expect(caption).toHaveText('With three copies, data is lost once in 4.9 years.');
   await expect
     .poll(() => page.evaluate(() => location.href === window.redoscope!.url()))
     .toBe(true);
   await page.reload();
-  await expect(says).toHaveText('With three copies, data is lost once in 4.9 years.');
+  await expect(caption).toHaveText('With three copies, data is lost once in 4.9 years.');
 });
 
 test('on a phone held sideways, words stand beside the picture', async ({ page }) => {
@@ -126,11 +128,11 @@ test('on a phone held sideways, words stand beside the picture', async ({ page }
   for (const name of ['write', 'odds', 'three']) {
     await page.goto(`/#q=${name}`);
     const picture = await page.locator('#stage').getByRole('img').first().boundingBox();
-    const words = await page.locator('#says').boundingBox();
+    const caption = await page.locator('#says').boundingBox();
     const action = await page.locator('#stage').getByRole('button').last().boundingBox();
-    if (!picture || !words || !action) throw new Error('something is missing');
+    if (!picture || !caption || !action) throw new Error('something is missing');
     expect(picture.height).toBeGreaterThan(300);
-    expect(words.x).toBeGreaterThanOrEqual(picture.x + picture.width);
+    expect(caption.x).toBeGreaterThanOrEqual(picture.x + picture.width);
     expect(action.y + action.height).toBeLessThan(390);
   }
 });

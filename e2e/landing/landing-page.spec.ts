@@ -12,13 +12,13 @@ import { readStateWhilePlaying, waitUntilSettled } from '../page-api.ts';
 
 test.use(FIRST_VISIT);
 
-const says = (page: Page) => page.locator('#says');
-const machine = (page: Page, name: string) =>
+const caption = (page: Page) => page.locator('#says');
+const nodeButton = (page: Page, name: string) =>
   page.getByRole('button', { name: new RegExp(`^(Kill|Restart|Reconnect) ${name}$`) });
 
 test('the first screen names what it draws, within 14 controls and 70 words', async ({ page }) => {
   await page.goto('/');
-  await expect(says(page)).toHaveText('Aurora sends each redo record to six storage nodes.');
+  await expect(caption(page)).toHaveText('Aurora sends each redo record to six storage nodes.');
   await expect(page.getByText('How Amazon Aurora stores your data', { exact: true })).toBeVisible();
   await expect(page.locator('[data-term]')).toHaveCount(4);
   await page.evaluate(() => window.redoscope!.ready);
@@ -48,9 +48,9 @@ test('the first screen names what it draws, within 14 controls and 70 words', as
 
 test('a click on the first picture counts, however early it comes', async ({ page }) => {
   // What comes after the first picture is held back: nothing but the stage is there.
-  let letCome = (): void => {};
+  let release = (): void => {};
   const held = new Promise<void>((resolve) => {
-    letCome = resolve;
+    release = resolve;
   });
   const document = await (await page.request.get('/')).text();
   await page.route('**/*.js', async (route) => {
@@ -59,11 +59,11 @@ test('a click on the first picture counts, however early it comes', async ({ pag
     await route.continue();
   });
   await page.goto('/', { waitUntil: 'commit' });
-  await machine(page, 'A1').click();
-  await expect(says(page)).toHaveText('Five nodes left: writes continue.');
-  letCome();
+  await nodeButton(page, 'A1').click();
+  await expect(caption(page)).toHaveText('Five nodes left: writes continue.');
+  release();
   await page.evaluate(() => window.redoscope!.ready);
-  await expect(machine(page, 'A1')).toHaveAccessibleName('Restart A1');
+  await expect(nodeButton(page, 'A1')).toHaveAccessibleName('Restart A1');
   const { hosts } = await readStateWhilePlaying(page);
   expect(hosts.find(({ id }) => id === 'A1')?.state).toBe('down');
 });
@@ -72,62 +72,62 @@ test('killed by mouse: five write on, three wait, and one that comes back is eno
   page,
 }) => {
   await page.goto('/');
-  await machine(page, 'A1').click();
-  await expect(says(page)).toHaveText('Five nodes left: writes continue.');
-  await machine(page, 'B1').click();
-  await expect(says(page)).toHaveText('Four nodes left: just enough for a write quorum.');
-  await machine(page, 'C1').click();
-  await expect(says(page)).toHaveText('Three nodes left: writes stop.');
-  await machine(page, 'B1').click();
-  await expect(says(page)).toHaveText('B1 is back: writes continue.');
-  await machine(page, 'A1').click();
-  await machine(page, 'C1').click();
-  await expect(says(page)).toHaveText('All six nodes are up again.');
+  await nodeButton(page, 'A1').click();
+  await expect(caption(page)).toHaveText('Five nodes left: writes continue.');
+  await nodeButton(page, 'B1').click();
+  await expect(caption(page)).toHaveText('Four nodes left: just enough for a write quorum.');
+  await nodeButton(page, 'C1').click();
+  await expect(caption(page)).toHaveText('Three nodes left: writes stop.');
+  await nodeButton(page, 'B1').click();
+  await expect(caption(page)).toHaveText('B1 is back: writes continue.');
+  await nodeButton(page, 'A1').click();
+  await nodeButton(page, 'C1').click();
+  await expect(caption(page)).toHaveText('All six nodes are up again.');
   await page.getByRole('button', { name: 'Step through a write' }).click();
-  await expect(says(page)).toHaveText('A client sends an UPDATE to the writer.');
+  await expect(caption(page)).toHaveText('A client sends an UPDATE to the writer.');
 });
 
 test('what is killed while time stands still is dead at once', async ({ page }) => {
   await page.goto('/');
   await page.getByRole('button', { name: 'Pause' }).click();
-  await machine(page, 'A1').click();
-  await expect(says(page)).toHaveText('Five nodes left: writes continue.');
+  await nodeButton(page, 'A1').click();
+  await expect(caption(page)).toHaveText('Five nodes left: writes continue.');
   await page.getByRole('button', { name: 'Undo' }).click();
-  await expect(says(page)).toHaveText('Aurora sends each redo record to six storage nodes.');
+  await expect(caption(page)).toHaveText('Aurora sends each redo record to six storage nodes.');
 });
 
 test('killed by keys alone, and taken back', async ({ page }) => {
   await page.goto('/');
   await page.evaluate(() => window.redoscope!.ready);
   for (const name of ['A2', 'B2', 'C2']) {
-    await machine(page, name).focus();
+    await nodeButton(page, name).focus();
     await page.keyboard.press('Enter');
-    await expect(machine(page, name)).toHaveAccessibleName(`Restart ${name}`);
-    await expect(machine(page, name)).toBeFocused();
+    await expect(nodeButton(page, name)).toHaveAccessibleName(`Restart ${name}`);
+    await expect(nodeButton(page, name)).toBeFocused();
   }
-  await expect(says(page)).toHaveText(/^Three nodes left: writes stop/);
+  await expect(caption(page)).toHaveText(/^Three nodes left: writes stop/);
   await page.keyboard.press('Control+z');
-  await expect(machine(page, 'C2')).toHaveAccessibleName('Kill C2');
+  await expect(nodeButton(page, 'C2')).toHaveAccessibleName('Kill C2');
 });
 
 test('a zone and the writer can be killed by their names', async ({ page }) => {
   await page.goto('/');
-  await machine(page, 'A1').hover();
+  await nodeButton(page, 'A1').hover();
   await page.getByRole('button', { name: 'Kill Availability Zone C' }).click();
-  await expect(says(page)).toHaveText('Availability Zone C is down: writes continue.');
+  await expect(caption(page)).toHaveText('Availability Zone C is down: writes continue.');
   await page.getByRole('button', { name: 'Kill the writer' }).click();
-  await expect(says(page)).toHaveText('The writer is down. Storage still has the data.');
-  await expectEventually(says(page)).toHaveText(/R1 is now the writer|Zone C is down/);
+  await expect(caption(page)).toHaveText('The writer is down. Storage still has the data.');
+  await expectEventually(caption(page)).toHaveText(/R1 is now the writer|Zone C is down/);
 });
 
-const STATIONS = [
+const WRITE_STAGES = [
   'A client sends an UPDATE to the writer.',
   'Only the redo records cross the network.',
   /writes the records to disk, then acknowledges\.$/,
   'Four acks: the write is durable.',
   /^The writer confirms the commit/,
 ];
-const PAGE = [
+const PAGE_READ_STAGES = [
   /^Read replica R1 needs page/,
   /finds an older version/,
   /reconstructs the page from its redo log/,
@@ -139,28 +139,28 @@ test('one write in five steps, there and back, then a page from the log', async 
     name: /^(Step through a write|Next step|Read it back)$/,
   });
   const { x } = (await step.boundingBox())!;
-  for (const expected of STATIONS) {
+  for (const expected of WRITE_STAGES) {
     await step.click();
-    await expect(says(page)).toHaveText(expected);
+    await expect(caption(page)).toHaveText(expected);
   }
   // Whoever presses again without looking still goes forward.
   expect((await step.boundingBox())!.x).toBe(x);
   await page.getByRole('button', { name: 'Continue with the questions' }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
   const back = page.getByRole('button', { name: 'Previous step' });
-  for (const expected of STATIONS.slice(0, -1).reverse()) {
+  for (const expected of WRITE_STAGES.slice(0, -1).reverse()) {
     await back.click();
-    await expect(says(page)).toHaveText(expected);
+    await expect(caption(page)).toHaveText(expected);
   }
-  for (const expected of [...STATIONS.slice(1), ...PAGE]) {
+  for (const expected of [...WRITE_STAGES.slice(1), ...PAGE_READ_STAGES]) {
     await step.click();
-    await expect(says(page)).toHaveText(expected);
+    await expect(caption(page)).toHaveText(expected);
   }
   await page
     .getByRole('button', { name: /^Show which redo record wrote row/ })
     .first()
     .click();
-  await expect(says(page)).toHaveText(/^Redo record \d+ wrote this row\.$/);
+  await expect(caption(page)).toHaveText(/^Redo record \d+ wrote this row\.$/);
   await expect(page.getByText(/^UPDATE shop\.orders/)).toBeVisible();
 });
 
@@ -168,28 +168,28 @@ test('a key lets time run after a step, and keys go on from the sentence', async
   await page.goto('/');
   await page.evaluate(() => window.redoscope!.ready);
   await page.getByRole('button', { name: 'Step' }).click();
-  await expect(says(page)).toHaveText('A client sends an UPDATE to the writer.');
+  await expect(caption(page)).toHaveText('A client sends an UPDATE to the writer.');
   await page.keyboard.press('k');
-  await expect(says(page)).toHaveText('Aurora sends each redo record to six storage nodes.');
-  await machine(page, 'A1').click();
+  await expect(caption(page)).toHaveText('Aurora sends each redo record to six storage nodes.');
+  await nodeButton(page, 'A1').click();
   await page.getByRole('button', { name: 'Undo' }).focus();
   await page.keyboard.press('Enter');
-  await expect(machine(page, 'A1')).toHaveAccessibleName('Kill A1');
-  await expect(says(page)).toBeFocused();
+  await expect(nodeButton(page, 'A1')).toHaveAccessibleName('Kill A1');
+  await expect(caption(page)).toBeFocused();
 });
 
 test('the number in the middle turns: the same moment under another rule', async ({ page }) => {
   await page.goto('/');
-  await machine(page, 'A1').click();
-  await machine(page, 'B1').click();
-  await expect(says(page)).toHaveText('Four nodes left: just enough for a write quorum.');
-  const dial = page.getByLabel('Write quorum', { exact: true });
-  await dial.selectOption('6 of 6');
-  await expect(says(page)).toHaveText(/^Four nodes left: writes stop/);
-  await dial.selectOption('3 of 6');
-  await expect(says(page)).toHaveText('Four nodes left: writes continue.');
-  await dial.selectOption('4 of 6 (Aurora)');
-  await expect(says(page)).toHaveText('Four nodes left: just enough for a write quorum.');
+  await nodeButton(page, 'A1').click();
+  await nodeButton(page, 'B1').click();
+  await expect(caption(page)).toHaveText('Four nodes left: just enough for a write quorum.');
+  const quorumSelect = page.getByLabel('Write quorum', { exact: true });
+  await quorumSelect.selectOption('6 of 6');
+  await expect(caption(page)).toHaveText(/^Four nodes left: writes stop/);
+  await quorumSelect.selectOption('3 of 6');
+  await expect(caption(page)).toHaveText('Four nodes left: writes continue.');
+  await quorumSelect.selectOption('4 of 6 (Aurora)');
+  await expect(caption(page)).toHaveText('Four nodes left: just enough for a write quorum.');
 });
 
 test('share copies the link at once, and it opens the same stage', async ({
@@ -199,8 +199,8 @@ test('share copies the link at once, and it opens the same stage', async ({
 }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.goto('/');
-  await machine(page, 'B2').click();
-  await expect(says(page)).toHaveText('Five nodes left: writes continue.');
+  await nodeButton(page, 'B2').click();
+  await expect(caption(page)).toHaveText('Five nodes left: writes continue.');
   await page.getByRole('button', { name: 'Share' }).click();
   const card = page.getByRole('dialog', { name: 'Share' });
   await expect(card).toContainText('Link copied');
@@ -218,12 +218,12 @@ test('share copies the link at once, and it opens the same stage', async ({
   await card.getByRole('button', { name: 'Close' }).click();
   await expect(card).toBeHidden();
   const other = await elsewhere(link);
-  await expect(machine(other, 'B2')).toHaveAccessibleName('Restart B2');
+  await expect(nodeButton(other, 'B2')).toHaveAccessibleName('Restart B2');
 });
 
 test('all tools and back, at the same moment, remembered', async ({ page }) => {
   await page.goto('/');
-  await machine(page, 'C1').click();
+  await nodeButton(page, 'C1').click();
   await page.getByRole('button', { name: 'Pause' }).click();
   await waitUntilSettled(page);
   const clock = await page.locator('footer output').textContent();
@@ -234,10 +234,10 @@ test('all tools and back, at the same moment, remembered', async ({ page }) => {
   await page.reload();
   const simple = page.getByRole('button', { name: 'Simple view', exact: true });
   await simple.click();
-  await expect(says(page)).toBeVisible();
+  await expect(caption(page)).toBeVisible();
   await expect(page.getByRole('button', { name: 'All tools' })).toBeFocused();
   await page.reload();
-  await expect(says(page)).toBeVisible();
+  await expect(caption(page)).toBeVisible();
 });
 
 test('the story is read where the sentence stands', async ({ page }) => {
@@ -249,16 +249,16 @@ test('the story is read where the sentence stands', async ({ page }) => {
   await page.keyboard.press('Enter');
   const story = page.locator('#stage-story');
   await expect(story).toBeVisible();
-  await expect(says(page)).toBeHidden();
+  await expect(caption(page)).toBeHidden();
   await expectAccessible(page);
   await story.getByRole('button', { name: 'Leave the story' }).click();
-  await expect(says(page)).toBeVisible();
+  await expect(caption(page)).toBeVisible();
 });
 
 test('stepping and the questions are still offered once writes stop', async ({ page }) => {
   await page.goto('/');
-  for (const name of ['A1', 'B1', 'C1']) await machine(page, name).click();
-  await expect(says(page)).toHaveText('Three nodes left: writes stop.');
+  for (const name of ['A1', 'B1', 'C1']) await nodeButton(page, name).click();
+  await expect(caption(page)).toHaveText('Three nodes left: writes stop.');
   await expect(page.getByText('A read quorum (3 of 6)')).toBeVisible();
   await expect
     .poll(() => page.evaluate(() => JSON.stringify(window.redoscope!.displayList())))
@@ -266,17 +266,17 @@ test('stepping and the questions are still offered once writes stop', async ({ p
   await page.getByRole('button', { name: 'Step through a write' }).click();
   await expect(page.getByRole('list', { name: 'Steps' })).toBeVisible();
   await expect(page.getByRole('button', { name: 'Next step' })).toBeDisabled();
-  await machine(page, 'B1').click();
+  await nodeButton(page, 'B1').click();
   await expect(page.getByRole('button', { name: 'Next step' })).toBeEnabled();
   await page.getByRole('button', { name: '12 questions' }).click();
   await page.getByRole('button', { name: 'What does a write send?' }).click();
   await expect(page.locator('#stage')).toContainText('What does a write send?');
-  await expect(says(page)).not.toHaveText(/nodes left/);
+  await expect(caption(page)).not.toHaveText(/nodes left/);
 });
 
 test('a picture of the stage is taken with its sentence', async ({ page }) => {
   await page.goto('/');
-  await machine(page, 'A1').click();
+  await nodeButton(page, 'A1').click();
   await page.getByRole('button', { name: 'Share' }).click();
   await page.getByRole('button', { name: 'Picture' }).click();
   const saved = page.waitForEvent('download');
@@ -288,14 +288,14 @@ test('a picture of the stage is taken with its sentence', async ({ page }) => {
 
 test('presenting is this stage in larger type', async ({ page }) => {
   await page.goto('/');
-  const heightPx = async () => (await says(page).boundingBox())?.height ?? 0;
+  const heightPx = async () => (await caption(page).boundingBox())?.height ?? 0;
   const before = await heightPx();
   await page.keyboard.press('Control+k');
   await page.getByRole('combobox').fill('present');
   await page.keyboard.press('Enter');
   await expect.poll(heightPx).toBeGreaterThan(before * 1.2);
-  await machine(page, 'A1').click();
-  await expect(says(page)).toHaveText('Five nodes left: writes continue.');
+  await nodeButton(page, 'A1').click();
+  await expect(caption(page)).toHaveText('Five nodes left: writes continue.');
   await page.getByRole('button', { name: 'All tools' }).click();
   await page.getByRole('button', { name: 'Simple view', exact: true }).click();
   await expect.poll(heightPx).toBe(before);
@@ -303,7 +303,7 @@ test('presenting is this stage in larger type', async ({ page }) => {
 
 test('the other button opens what can be done to a machine', async ({ page }) => {
   await page.goto('/');
-  await machine(page, 'A1').click({ button: 'right' });
+  await nodeButton(page, 'A1').click({ button: 'right' });
   const menu = page.getByRole('menu');
   await expect(menu).toBeVisible();
   await expect(menu.getByRole('menuitem').first()).toBeVisible();
@@ -314,15 +314,15 @@ test('a zone is cut off from its menu: it lives, cannot be reached, and can be r
 }) => {
   await page.goto('/');
   await page.evaluate(() => window.redoscope!.ready);
-  await machine(page, 'A1').hover();
+  await nodeButton(page, 'A1').hover();
   const choose = async (name: RegExp) => {
-    await machine(page, 'Availability Zone C').click({ button: 'right' });
+    await nodeButton(page, 'Availability Zone C').click({ button: 'right' });
     await page.getByRole('menuitem', { name }).click();
   };
   await choose(/^Partition Availability Zone C/);
-  await expect(says(page)).toHaveText('Availability Zone C is partitioned: writes continue.');
+  await expect(caption(page)).toHaveText('Availability Zone C is partitioned: writes continue.');
   await choose(/^Reconnect Availability Zone C/);
-  await expect(says(page)).toHaveText('All six nodes are up again.');
+  await expect(caption(page)).toHaveText('All six nodes are up again.');
 });
 
 test('nothing is inaccessible, at rest and while stepping', async ({ page }) => {
@@ -330,14 +330,14 @@ test('nothing is inaccessible, at rest and while stepping', async ({ page }) => 
   await page.evaluate(() => window.redoscope!.ready);
   await expectAccessibleInBothThemes(page);
   await page.getByRole('button', { name: 'Step' }).click();
-  await expect(says(page)).toHaveText('A client sends an UPDATE to the writer.');
+  await expect(caption(page)).toHaveText('A client sends an UPDATE to the writer.');
   await expectAccessibleInBothThemes(page);
 });
 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-  for (const [name, part, says] of [
+  for (const [name, part, expectedCaption] of [
     ['the writer', 'writer-name', 'The writer is down. Storage still has the data.'],
     ['Availability Zone C', 'zone:C.name', 'Availability Zone C is down: writes continue.'],
   ] as const) {
@@ -353,20 +353,20 @@ test.describe('on a phone', () => {
         return items.find((item) => item.id === id)!;
       }, part);
       await page.touchscreen.tap(x + 4, y - 4);
-      await expect(page.locator('#says')).toHaveText(says);
+      await expect(page.locator('#says')).toHaveText(expectedCaption);
     });
   }
 
   test('killed and stepped with a thumb; everything is larger than a finger', async ({ page }) => {
     await page.goto('/');
     await page.getByRole('button', { name: 'Step' }).tap();
-    await expect(says(page)).toHaveText('A client sends an UPDATE to the writer.');
+    await expect(caption(page)).toHaveText('A client sends an UPDATE to the writer.');
     await page.getByRole('button', { name: 'Play', exact: true }).tap();
-    for (const name of ['A1', 'B1', 'C1']) await machine(page, name).tap();
-    await expect(says(page)).toHaveText('Three nodes left: writes stop.');
+    for (const name of ['A1', 'B1', 'C1']) await nodeButton(page, name).tap();
+    await expect(caption(page)).toHaveText('Three nodes left: writes stop.');
     await expect(page.getByText('Tap a failed node to restart it.')).toBeVisible();
-    await machine(page, 'C1').tap();
-    await expect(says(page)).toHaveText('C1 is back: writes continue.');
+    await nodeButton(page, 'C1').tap();
+    await expect(caption(page)).toHaveText('C1 is back: writes continue.');
     for (const control of await page.locator('button:visible, select:visible').all()) {
       const box = await control.boundingBox();
       expect(Math.min(box?.width ?? 0, box?.height ?? 0)).toBeGreaterThanOrEqual(24);
@@ -384,7 +384,7 @@ test.describe('on a phone', () => {
       });
     });
     await page.goto('/');
-    await machine(page, 'A1').tap();
+    await nodeButton(page, 'A1').tap();
     await page.getByRole('button', { name: 'Share' }).tap();
     await page.getByRole('button', { name: 'Send to…' }).tap();
     await expect(page).toHaveTitle(/#v1\..*simple=1$/);
@@ -397,9 +397,9 @@ test('after the last step, the first question and a kill both return to the runn
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('/');
   const stepToCommit = async () => {
-    for (const expected of STATIONS) {
+    for (const expected of WRITE_STAGES) {
       await page.getByRole('button', { name: /^(Step through a write|Next step)$/ }).click();
-      await expect(says(page)).toHaveText(expected);
+      await expect(caption(page)).toHaveText(expected);
     }
   };
   await stepToCommit();
@@ -407,8 +407,8 @@ test('after the last step, the first question and a kill both return to the runn
   await page.getByRole('button', { name: /How many nodes can fail/ }).click();
   await expect(page.getByText('Click a node to kill it.')).toBeVisible();
   await stepToCommit();
-  await machine(page, 'A1').click();
-  await expect(says(page)).toHaveText('Five nodes left: writes continue.');
+  await nodeButton(page, 'A1').click();
+  await expect(caption(page)).toHaveText('Five nodes left: writes continue.');
 });
 
 // The first formatter loads locale data, which delays the picture by about a tenth.

@@ -51,7 +51,7 @@ test('the main path teaches all 16 terms and the nine exam answers within its bu
 }) => {
   test.slow();
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  const met = new Set<string>();
+  const seenTerms = new Set<string>();
   const captions: string[] = [];
   let clicks = 0;
 
@@ -63,9 +63,9 @@ test('the main path teaches all 16 terms and the nine exam answers within its bu
     const marked = await caption
       .locator('[data-term]:visible')
       .evaluateAll((all) => all.map((term) => term.getAttribute('data-term')));
-    const fresh = KEY_TERMS.filter((term) => marked.includes(term) && !met.has(term));
-    for (const term of fresh) met.add(term);
-    return fresh;
+    const newTerms = KEY_TERMS.filter((term) => marked.includes(term) && !seenTerms.has(term));
+    for (const term of newTerms) seenTerms.add(term);
+    return newTerms;
   };
   // By key, because a pointer over the picture adds an invisible button for each node.
   const click = async (control: Locator): Promise<void> => {
@@ -82,25 +82,25 @@ test('the main path teaches all 16 terms and the nine exam answers within its bu
       .toBeLessThanOrEqual(QUESTION_BUDGET.controls);
     expect.soft(await countWords(page), captions.at(-1)).toBeLessThanOrEqual(QUESTION_BUDGET.words);
   };
-  const named = (name: string): Locator => page.getByRole('button', { name, exact: true });
+  const buttonNamed = (name: string): Locator => page.getByRole('button', { name, exact: true });
 
   await page.goto('/');
   await read();
   for (const name of ['Step through a write', ...Array<string>(4).fill('Next step')]) {
-    await click(named(name));
+    await click(buttonNamed(name));
     await expect(page.locator('#playback [aria-current=step]')).toBeVisible();
     await readStep();
   }
   const steppingClicks = clicks;
 
   for (const node of ['A1', 'B1', 'C1']) {
-    await click(named(`Kill ${node}`));
+    await click(buttonNamed(`Kill ${node}`));
     await readStep();
   }
-  await click(named('12 questions'));
+  await click(buttonNamed('12 questions'));
   const title = page.locator('#stage button[aria-haspopup=dialog] b');
   for (let number = 2; number <= 12; number++) {
-    await click(number === 2 ? named('What does a write send?') : nextButton(page));
+    await click(number === 2 ? buttonNamed('What does a write send?') : nextButton(page));
     await expect(title).toHaveText(String(number));
     await readQuestion();
     while ((await nextButton(page).getAttribute('data-answered')) !== 'true') {
@@ -109,7 +109,7 @@ test('the main path teaches all 16 terms and the nine exam answers within its bu
     }
   }
 
-  expect([...met].toSorted()).toEqual(KEY_TERMS.toSorted());
+  expect([...seenTerms].toSorted()).toEqual(KEY_TERMS.toSorted());
   for (const [question, answer] of Object.entries(EXAM_ANSWERS))
     expect.soft(captions.join('\n'), question).toMatch(answer);
   expect(clicks - steppingClicks).toBeLessThanOrEqual(MAX_QUESTION_CLICKS);

@@ -2,8 +2,8 @@ import { expect, test } from '@playwright/test';
 import { build } from 'vite';
 
 /** The page in one piece, without the product around it. */
-async function hostPage(): Promise<string> {
-  const made = await build({
+async function buildTestPage(): Promise<string> {
+  const result = await build({
     configFile: false,
     publicDir: false,
     logLevel: 'error',
@@ -12,7 +12,7 @@ async function hostPage(): Promise<string> {
       lib: { entry: 'e2e/landing/picture-host-page.ts', formats: ['iife'], name: 'host' },
     },
   });
-  const outputs = [made].flat().flatMap((each) => ('output' in each ? each.output : []));
+  const outputs = [result].flat().flatMap((each) => ('output' in each ? each.output : []));
   const script = outputs.flatMap((part) => (part.type === 'chunk' ? part.code : []));
   const style = outputs.flatMap((part) => (part.type === 'asset' ? String(part.source) : []));
   return `<!doctype html><style>${style}</style><body><script>${script}</script>`;
@@ -21,7 +21,7 @@ async function hostPage(): Promise<string> {
 test('a picture is seen, pressed and asked through the camera that its host is handed', async ({
   page,
 }) => {
-  await page.setContent(await hostPage());
+  await page.setContent(await buildTestPage());
   const left = page.getByRole('button', { name: 'Left' });
   const right = page.getByRole('button', { name: 'Right' });
   await expect(page.getByRole('img', { name: 'Two boxes on 400 by 300' })).toBeVisible();

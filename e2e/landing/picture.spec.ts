@@ -3,7 +3,7 @@ import { expect, FIRST_VISIT, test } from '../fixtures.ts';
 
 test.use(FIRST_VISIT);
 
-const says = (page: Page) => page.locator('#says');
+const caption = (page: Page) => page.locator('#says');
 const cluster = (page: Page) => page.getByRole('group', { name: 'Cluster' });
 const button = (page: Page, name: string) =>
   cluster(page).getByRole('button', { name, exact: true });
@@ -28,7 +28,7 @@ test('arrow keys go from machine to machine, and leave those of the browser alon
   }
   await page.keyboard.press('Space');
   await expect(button(page, 'Restart C2')).toBeFocused();
-  await expect(says(page)).toHaveText('Five nodes left: writes continue.');
+  await expect(caption(page)).toHaveText('Five nodes left: writes continue.');
 });
 
 test('the picture is described by how the copies stand', async ({ page }) => {
@@ -41,15 +41,15 @@ test('what cannot be pressed now says why', async ({ page }) => {
   await page.goto('/');
   await page.getByRole('button', { name: 'Pause' }).click();
   await button(page, 'Kill A1').click();
-  const back = button(page, 'Restart A1');
-  await back.click();
-  await expect(back).toHaveAttribute('aria-disabled', 'true');
-  await back.click({ force: true });
-  const why = cluster(page).getByRole('status');
-  await expect(why).toHaveText('A1 is already restarting.');
-  await expect(why).toBeInViewport();
+  const restartButton = button(page, 'Restart A1');
+  await restartButton.click();
+  await expect(restartButton).toHaveAttribute('aria-disabled', 'true');
+  await restartButton.click({ force: true });
+  const reason = cluster(page).getByRole('status');
+  await expect(reason).toHaveText('A1 is already restarting.');
+  await expect(reason).toBeInViewport();
   await page.getByRole('button', { name: 'Play' }).click();
-  await expect(why).toBeEmpty();
+  await expect(reason).toBeEmpty();
   await expect(button(page, 'Kill A1')).toHaveAttribute('aria-disabled', 'false');
 });
 
@@ -76,7 +76,7 @@ test('a picture that cannot be drawn is told once, and the run goes on', async (
   await name('No ink');
   await expect(note).toBeVisible();
   await button(page, 'Kill A1').click();
-  await expect(says(page)).toHaveText('Five nodes left: writes continue.');
+  await expect(caption(page)).toHaveText('Five nodes left: writes continue.');
   await expect.poll(() => complaints.splice(0)).toEqual(['uncaught: no ink']);
   // The next moment is a new chance.
   await name('Redoscope');

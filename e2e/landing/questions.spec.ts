@@ -26,30 +26,33 @@ const QUESTIONS = {
   odds: 'How likely is data loss?',
   three: 'Why not a write quorum of three?',
 } as const;
-const ASKED = Object.entries(QUESTIONS);
+const QUESTION_ENTRIES = Object.entries(QUESTIONS);
 /** No question takes more deeds to be answered. */
 const MAX_ACTIONS = 8;
 
-const list = (page: Page) => page.locator('#stage button[aria-haspopup=dialog]');
+const questionTitle = (page: Page) => page.locator('#stage button[aria-haspopup=dialog]');
 
 /** Does what is proposed, by whatever means, until the question is answered. */
-async function answer(page: Page, press: () => Promise<void>): Promise<readonly string[]> {
-  const told: string[] = [];
+async function completeQuestion(
+  page: Page,
+  press: () => Promise<void>,
+): Promise<readonly string[]> {
+  const captions: string[] = [];
   for (let i = 0; i < MAX_ACTIONS; i++) {
     await waitUntilSettled(page);
-    told.push((await questionCaption(page).textContent()) ?? '');
-    if ((await nextButton(page).getAttribute('data-answered')) === 'true') return told;
+    captions.push((await questionCaption(page).textContent()) ?? '');
+    if ((await nextButton(page).getAttribute('data-answered')) === 'true') return captions;
     await press();
   }
-  throw new Error(`not answered after ${MAX_ACTIONS} deeds: ${told.join(' ')}`);
+  throw new Error(`not answered after ${MAX_ACTIONS} deeds: ${captions.join(' ')}`);
 }
 
-for (const [name, asks] of ASKED) {
-  test(`${asks} It takes 14 controls and 70 words at most, and everybody can read it`, async ({
+for (const [name, title] of QUESTION_ENTRIES) {
+  test(`${title} It takes 14 controls and 70 words at most, and everybody can read it`, async ({
     page,
   }) => {
     await openPage(page, `#q=${name}`);
-    await expect(list(page)).toContainText(asks);
+    await expect(questionTitle(page)).toContainText(title);
     await waitUntilSettled(page);
     expect(await countControls(page)).toBeLessThanOrEqual(QUESTION_BUDGET.controls);
     expect(await countWords(page)).toBeLessThanOrEqual(QUESTION_BUDGET.words);
@@ -87,7 +90,7 @@ test('a lecturer’s keys lead from the first question into the second, and Esca
   await page.keyboard.press('PageDown');
   await expect(page.locator('[data-hall]')).toBeVisible();
   await page.keyboard.press('Escape');
-  await expect(list(page)).toContainText(QUESTIONS.write);
+  await expect(questionTitle(page)).toContainText(QUESTIONS.write);
 });
 
 test('by mouse through all twelve questions, and back', async ({ page }) => {
@@ -97,16 +100,16 @@ test('by mouse through all twelve questions, and back', async ({ page }) => {
     await page.getByRole('button', { name: `Kill ${name}` }).click();
   }
   await page.getByRole('button', { name: '12 questions' }).click();
-  for (const [name, asks] of ASKED) {
-    const next = name === 'write' ? page.getByRole('button', { name: asks }) : nextButton(page);
-    await expect(next).toHaveText(asks);
+  for (const [name, title] of QUESTION_ENTRIES) {
+    const next = name === 'write' ? page.getByRole('button', { name: title }) : nextButton(page);
+    await expect(next).toHaveText(title);
     await next.click();
-    await expect(list(page)).toContainText(asks);
-    await answer(page, () => actionButton(page).click());
+    await expect(questionTitle(page)).toContainText(title);
+    await completeQuestion(page, () => actionButton(page).click());
   }
   await expect(nextButton(page)).toHaveText('All 12 answers');
-  for (const [, asks] of ASKED.toReversed()) {
-    await expect(list(page)).toContainText(asks);
+  for (const [, title] of QUESTION_ENTRIES.toReversed()) {
+    await expect(questionTitle(page)).toContainText(title);
     // What was done there is still done.
     await expect(nextButton(page)).toHaveAttribute('data-answered', 'true');
     await page.getByRole('button', { name: /^Back: / }).click();
@@ -117,9 +120,9 @@ test('by mouse through all twelve questions, and back', async ({ page }) => {
 test('by keyboard alone through all twelve questions, without motion', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPage(page, '#q=write');
-  for (const [, asks] of ASKED) {
-    await expect(list(page)).toContainText(asks);
-    await answer(page, async () => {
+  for (const [, title] of QUESTION_ENTRIES) {
+    await expect(questionTitle(page)).toContainText(title);
+    await completeQuestion(page, async () => {
       await actionButton(page).focus();
       await page.keyboard.press('Enter');
     });
@@ -133,9 +136,9 @@ test.describe('on a phone', () => {
   test('by touch through all twelve questions, without motion', async ({ page }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await openPage(page, '#q=write');
-    for (const [, asks] of ASKED) {
-      await expect(list(page)).toContainText(asks);
-      await answer(page, () => actionButton(page).tap());
+    for (const [, title] of QUESTION_ENTRIES) {
+      await expect(questionTitle(page)).toContainText(title);
+      await completeQuestion(page, () => actionButton(page).tap());
       await nextButton(page).tap();
     }
   });

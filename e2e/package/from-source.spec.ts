@@ -4,12 +4,12 @@ import { pathToFileURL } from 'node:url';
 import { expect, test } from '@playwright/test';
 import { runProgram } from './run-program.ts';
 
-const read = (path: string) => JSON.parse(readFileSync(path, 'utf8'));
-const { name, version, bin, files, scripts, allowScripts } = read('package.json');
-const QUIETLY = ['--offline', '--no-audit', '--no-fund'];
+const readJson = (path: string) => JSON.parse(readFileSync(path, 'utf8'));
+const { name, version, bin, files, scripts, allowScripts } = readJson('package.json');
+const OFFLINE_FLAGS = ['--offline', '--no-audit', '--no-fund'];
 
 /** Installed like Redoscope, by its scripts, and built in no time: by a tool that only its developers have. */
-const MINIATURE = {
+const MINIMAL_PACKAGE = {
   'package.json': JSON.stringify({
     ...{ name, version, bin, files },
     scripts: { prepare: scripts.prepare, prepack: 'tool' },
@@ -20,40 +20,44 @@ const MINIATURE = {
   'src/command.js': "#!/usr/bin/env node\nconsole.log('built');",
 };
 
-async function miniature(cwd: string): Promise<string> {
-  for (const [path, text] of Object.entries(MINIATURE)) {
+async function createMinimalPackage(cwd: string): Promise<string> {
+  for (const [path, text] of Object.entries(MINIMAL_PACKAGE)) {
     mkdirSync(dirname(join(cwd, path)), { recursive: true });
     writeFileSync(join(cwd, path), text);
   }
   for (const path of ['scripts/setup/install.mjs', 'scripts/setup/prepare.mjs'])
     cpSync(path, join(cwd, path));
-  await runProgram('npm', ['install', '--package-lock-only', '--ignore-scripts', ...QUIETLY], {
-    cwd,
-  });
+  await runProgram(
+    'npm',
+    ['install', '--package-lock-only', '--ignore-scripts', ...OFFLINE_FLAGS],
+    {
+      cwd,
+    },
+  );
   const author = ['-c', 'user.name=Test', '-c', 'user.email=test@example.org'];
-  for (const words of [['init'], ['add', '.'], [...author, 'commit', '--no-gpg-sign', '-m', name]])
-    await runProgram('git', words, { cwd });
+  for (const args of [['init'], ['add', '.'], [...author, 'commit', '--no-gpg-sign', '-m', name]])
+    await runProgram('git', args, { cwd });
   return cwd;
 }
 
 /** Installs for the whole machine, into a folder of the test's, and gives what the command then prints. */
-async function installGlobally(address: string, allowed: string): Promise<string> {
+async function installGlobally(source: string, allowFlag: string): Promise<string> {
   const prefix = test.info().outputPath('global');
-  const where = ['--global', '--prefix', prefix, allowed];
-  await runProgram('npm', ['install', ...where, ...QUIETLY, address]);
+  const globalFlags = ['--global', '--prefix', prefix, allowFlag];
+  await runProgram('npm', ['install', ...globalFlags, ...OFFLINE_FLAGS, source]);
   return runProgram(join(prefix, process.platform === 'win32' ? '' : 'bin', name), []);
 }
 
 test('installed globally from a repository it builds itself, also over an earlier one', async () => {
-  const address = `git+${pathToFileURL(await miniature(test.info().outputPath('repository')))}`;
+  const source = `git+${pathToFileURL(await createMinimalPackage(test.info().outputPath('repository')))}`;
   // Over an earlier one npm 10 fails by itself, before any script runs.
   const times = (await runProgram('npm', ['--version'])).startsWith('10.') ? 1 : 2;
   for (let i = 0; i < times; i++)
-    expect(await installGlobally(address, '--allow-git=all')).toBe('built\n');
+    expect(await installGlobally(source, '--allow-git=all')).toBe('built\n');
 });
 
 test('installed globally from a folder it builds itself, and stays that folder', async () => {
-  const folder = await miniature(test.info().outputPath('folder'));
+  const folder = await createMinimalPackage(test.info().outputPath('folder'));
   expect(await installGlobally(folder, `--allow-scripts=${folder}`)).toBe('built\n');
   const modules = await runProgram('npm', [
     'root',
@@ -65,7 +69,7 @@ test('installed globally from a folder it builds itself, and stays that folder',
 });
 
 test('npm is told of every install script whether to run it, and has none to warn of', () => {
-  const { packages } = read('package-lock.json');
+  const { packages } = readJson('package-lock.json');
   const withScripts = Object.keys(packages)
     .filter((path) => packages[path].hasInstallScript)
     .map((path) => path.split('node_modules/').at(-1));

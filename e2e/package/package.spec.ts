@@ -24,13 +24,13 @@ test.beforeAll(async () => {
   // The page has been built for the other tests.
   const packed = await runProgram('npm', ['pack', '--ignore-scripts', '--pack-destination', cwd]);
   writeFileSync(join(cwd, 'package.json'), '{ "type": "module" }');
-  const quietly = ['--offline', '--no-audit', '--no-fund'];
-  await runProgram('npm', ['install', ...quietly, `./${packed.trim()}`], { cwd });
+  const offlineFlags = ['--offline', '--no-audit', '--no-fund'];
+  await runProgram('npm', ['install', ...offlineFlags, `./${packed.trim()}`], { cwd });
 });
 test.afterAll(() => rmSync(cwd, { recursive: true }));
 
-const redoscope = (...words: readonly string[]) =>
-  runProgram('npx', ['redoscope', ...words], { cwd });
+const redoscope = (...args: readonly string[]) =>
+  runProgram('npx', ['redoscope', ...args], { cwd });
 
 test('the command carries runs out, with processes of its own where there is much to do', async () => {
   const report = JSON.parse(await redoscope('run', 'first-write', '--until', '20ms'));
@@ -44,8 +44,8 @@ test('the command serves the page, which has the version of the package', async 
   const command = join(cwd, 'node_modules/redoscope/lib/command.js');
   const server = spawn(process.execPath, [command, 'open', '--port', '0'], { env: childEnv });
   try {
-    const [address] = await once(server.stdout, 'data');
-    await page.goto(String(address).trim());
+    const [url] = await once(server.stdout, 'data');
+    await page.goto(String(url).trim());
     const served = page.evaluate(async () => {
       await window.redoscope!.ready;
       return window.redoscope!.version;
@@ -57,8 +57,8 @@ test('the command serves the page, which has the version of the package', async 
 });
 
 test('the script that npm runs for the package is in it, and leaves what is built alone', async () => {
-  const words = ['run', '--silent', 'prepare', '--prefix', 'node_modules/redoscope'];
-  expect(await runProgram('npm', words, { cwd })).toBe('');
+  const args = ['run', '--silent', 'prepare', '--prefix', 'node_modules/redoscope'];
+  expect(await runProgram('npm', args, { cwd })).toBe('');
 });
 
 const examples = [...readFileSync('docs/package.md', 'utf8').matchAll(/```js\n(.*?)```/gs)].map(
@@ -69,9 +69,9 @@ for (const [i, code] of examples.entries())
   test(`example ${i + 1} of the documentation prints what it says`, async () => {
     writeFileSync(join(cwd, `example-${i}.js`), code);
     const printed = await runProgram(process.execPath, [`example-${i}.js`], { cwd });
-    const said = [...code.matchAll(/\/\/ (.*)/g)].map(([, line]) => line);
-    expect(said.length).toBeGreaterThan(0);
-    expect(printed.trimEnd().split('\n')).toEqual(said);
+    const expectedLines = [...code.matchAll(/\/\/ (.*)/g)].map(([, line]) => line);
+    expect(expectedLines.length).toBeGreaterThan(0);
+    expect(printed.trimEnd().split('\n')).toEqual(expectedLines);
   });
 
 test('a strict compiler accepts the examples, and the declaration itself', async () => {

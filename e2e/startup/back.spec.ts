@@ -5,10 +5,10 @@ import { expect, test } from '../fixtures.ts';
 import { openPage, openRun } from '../page-api.ts';
 import { waitForIdleModules } from '../workbench-page.ts';
 
-const linkOf = (seed: number): string =>
+const linkWithSeed = (seed: number): string =>
   encodeLink({ run: { ...DEFAULT_RUN, seed }, at: null, play: false, title: '', ui: {} });
 
-const runOn = (page: Page) =>
+const describeRun = (page: Page) =>
   page.evaluate(() => {
     const { scenario, seed, interventions } = window.redoscope!.run();
     return `${scenario.id} ${seed} ${interventions.length}`;
@@ -17,24 +17,24 @@ const runOn = (page: Page) =>
 test('Back returns to the run that was left, with its acts, and Forward to the next', async ({
   page,
 }) => {
-  await openPage(page, linkOf(11));
+  await openPage(page, linkWithSeed(11));
   await page.evaluate(() => window.redoscope!.intervene({ op: 'crash', target: 'B1' }));
   await page.evaluate((link) => {
     location.hash = link;
-  }, linkOf(22));
-  await expect.poll(() => runOn(page)).toBe('first-write 22 0');
+  }, linkWithSeed(22));
+  await expect.poll(() => describeRun(page)).toBe('first-write 22 0');
   await openRun(page, 'quiet');
   await expect(page).toHaveURL(await page.evaluate(() => window.redoscope!.url()));
   await page.goBack();
-  await expect.poll(() => runOn(page)).toBe('first-write 22 0');
+  await expect.poll(() => describeRun(page)).toBe('first-write 22 0');
   await page.goBack();
-  await expect.poll(() => runOn(page)).toBe('first-write 11 1');
+  await expect.poll(() => describeRun(page)).toBe('first-write 11 1');
   await page.goForward();
-  await expect.poll(() => runOn(page)).toBe('first-write 22 0');
+  await expect.poll(() => describeRun(page)).toBe('first-write 22 0');
 });
 
 test('a link is opened though the page is about to write its own address', async ({ page }) => {
-  await openPage(page, linkOf(11));
+  await openPage(page, linkWithSeed(11));
   // The first action loads code. If the next one had to wait for that, it could land in the link's run.
   await page.evaluate(() => window.redoscope!.intervene({ op: 'slow', target: 'A1', on: true }));
   await expect(page).toHaveURL(await page.evaluate(() => window.redoscope!.url()));
@@ -42,15 +42,15 @@ test('a link is opened though the page is about to write its own address', async
     // As if the browser had not told of it yet.
     history.pushState(null, '', link);
     return window.redoscope!.intervene({ op: 'crash', target: 'B1' });
-  }, linkOf(22));
-  await expect.poll(() => runOn(page)).toBe('first-write 22 0');
+  }, linkWithSeed(22));
+  await expect.poll(() => describeRun(page)).toBe('first-write 22 0');
 });
 
 test('a view whose code went with a new build says so, and a reload keeps the run', async ({
   page,
   complaints,
 }) => {
-  await openPage(page, linkOf(11));
+  await openPage(page, linkWithSeed(11));
   await waitForIdleModules(page);
   await page.route(/assets\/log-view-/, (route) => route.fulfill({ status: 404 }));
   await page.route(
@@ -64,7 +64,7 @@ test('a view whose code went with a new build says so, and a reload keeps the ru
   await page.unrouteAll();
   await reload.click();
   await expect(page.getByRole('group', { name: /^Log: / })).toBeVisible();
-  expect(await runOn(page)).toBe('first-write 11 0');
+  expect(await describeRun(page)).toBe('first-write 11 0');
   expect(complaints.every((each) => /Failed to|Unable to|log-view|404/.test(each))).toBe(true);
   complaints.length = 0;
 });

@@ -16,7 +16,7 @@ import {
 import { selectBySearch } from '../workbench-page.ts';
 
 /** The page is there and does what it is asked to. */
-async function expectAlive(page: Page): Promise<void> {
+async function expectResponsive(page: Page): Promise<void> {
   await expect(page.getByRole('main', { name: 'Main view' })).toBeVisible();
   const before = await readFingerprint(page);
   await page.keyboard.press('.');
@@ -34,13 +34,13 @@ const BUSY: Run = {
 const link = encodeLink({ run: BUSY, at: null, play: false, title: '', ui: {} });
 
 /** A link with a payload of anybody's making. */
-const forged = (payload: string): string =>
+const linkWithPayload = (payload: string): string =>
   `#v1.j.${Buffer.from(payload).toString('base64url')}&t=1ms`;
 const payload = (fields: object): string =>
   JSON.stringify({ sc: 'quiet', seed: 1, ev: ENGINE_VERSION, ...fields });
 const bomb = deflateRawSync(Buffer.alloc(8 * 1024 * 1024)).toString('base64url');
 
-const BAD_LINKS: readonly (readonly [what: string, fragment: string, sentence: RegExp])[] = [
+const BAD_LINKS: readonly (readonly [label: string, fragment: string, message: RegExp])[] = [
   ['damaged', `${link.slice(0, 12)}AAAA${link.slice(16)}`, /damaged|cut off/],
   ['truncated', link.slice(0, Math.floor(link.length / 2)), /cut off/],
   ['oversized', `#v1.j.${'A'.repeat(70_000)}`, /too large/],
@@ -53,12 +53,20 @@ const BAD_LINKS: readonly (readonly [what: string, fragment: string, sentence: R
   ['without what it opens', '#&t=5ms', /damaged/],
   [
     'with an act that does not exist',
-    forged(payload({ iv: [[0, 0, 'format-disk']] })),
+    linkWithPayload(payload({ iv: [[0, 0, 'format-disk']] })),
     /format-disk/,
   ],
-  ['of an unknown scenario', forged(payload({ sc: 'no-such' })), /Unknown scenario "no-such"/],
-  ['with a field too many', forged(payload({ script: 'alert(1)' })), /"script"/],
-  ['with a target that is markup', forged(payload({ iv: [[0, 0, 'crash', '<b>B2</b>']] })), /./],
+  [
+    'of an unknown scenario',
+    linkWithPayload(payload({ sc: 'no-such' })),
+    /Unknown scenario "no-such"/,
+  ],
+  ['with a field too many', linkWithPayload(payload({ script: 'alert(1)' })), /"script"/],
+  [
+    'with a target that is markup',
+    linkWithPayload(payload({ iv: [[0, 0, 'crash', '<b>B2</b>']] })),
+    /./,
+  ],
 ];
 
 test('a link that is damaged, cut, too large, too new or hostile gets a sentence and a way on', async ({
@@ -67,13 +75,13 @@ test('a link that is damaged, cut, too large, too new or hostile gets a sentence
   test.slow();
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPage(page);
-  for (const [what, fragment, sentence] of BAD_LINKS) {
-    await test.step(what, async () => {
+  for (const [label, fragment, message] of BAD_LINKS) {
+    await test.step(label, async () => {
       await page.evaluate((text) => {
         location.hash = text;
       }, fragment);
       const problem = page.getByRole('main', { name: 'Link problem' });
-      await expect(problem.getByRole('alert')).toHaveText(sentence);
+      await expect(problem.getByRole('alert')).toHaveText(message);
       await expect(problem.getByRole('alert')).toHaveText(/\.$/);
       // What was given stays where it can be looked at.
       expect(await page.evaluate(() => location.hash)).toBe(fragment);
@@ -83,7 +91,7 @@ test('a link that is damaged, cut, too large, too new or hostile gets a sentence
       await page.keyboard.press('Escape');
       await expect(problem.getByRole('button', { name: 'Copy details' })).toBeVisible();
       await problem.getByRole('button', { name: 'Open the default scenario' }).click();
-      await expectAlive(page);
+      await expectResponsive(page);
     });
   }
 });
@@ -111,7 +119,7 @@ test('a bad link that opens the page gets its sentence, too', async ({ page }) =
   await openPage(page, `#v1.z.${bomb}`);
   await expect(page.getByRole('alert').filter({ hasText: 'too large' })).toBeVisible();
   await page.getByRole('button', { name: 'Open the default scenario' }).click();
-  await expectAlive(page);
+  await expectResponsive(page);
 });
 
 test('the way on from a bad link is the default scenario, whatever ran before', async ({
@@ -141,7 +149,7 @@ test('markup in a link is text, and its keys reach no prototype', async ({ page 
   const polluting = text.replace('{', '{"__proto__":{"hacked":1},"constructor":{"prototype":{}},');
   for (const each of [text, polluting]) {
     await page.goto('about:blank');
-    await openPage(page, forged(each));
+    await openPage(page, linkWithPayload(each));
     expect(await page.evaluate(() => 'hacked' in window || 'hacked' in {})).toBe(false);
     expect(await page.locator('img, script:not([src])').count()).toBe(0);
     if (each !== text) continue;
@@ -154,7 +162,7 @@ test('markup in a link is text, and its keys reach no prototype', async ({ page 
   }
 });
 
-const BAD_FILES: readonly (readonly [name: string, text: string, sentence: RegExp])[] = [
+const BAD_FILES: readonly (readonly [name: string, text: string, message: RegExp])[] = [
   ['cut.json', '{"format": "redoscope-scen', /This is not a scenario file/],
   ['picture.json', '\u0000PNG', /This is not a scenario file/],
   ['other.json', '{"format": "excalidraw", "version": 2}', /This is not a scenario file/],
@@ -174,41 +182,41 @@ test('a scenario file that cannot be opened gets a sentence, and the run goes on
   await openRun(page, 'busy');
   await seek(page, 5_000);
   const before = await readFingerprint(page);
-  for (const [name, text, sentence] of BAD_FILES) {
+  for (const [name, text, message] of BAD_FILES) {
     const chooser = page.waitForEvent('filechooser');
     await selectBySearch(page, 'Open a scenario file');
     const buffer = Buffer.from(text);
     await (await chooser).setFiles({ name, mimeType: 'application/json', buffer });
-    const notice = page.getByRole('alert').filter({ hasText: sentence });
+    const notice = page.getByRole('alert').filter({ hasText: message });
     await expect(notice).toBeVisible();
     // Pressed, or gone by itself before that: the next file gets a notice of its own.
     await notice.getByRole('button', { name: 'Dismiss' }).dispatchEvent('click');
     await expect(notice).toHaveCount(0);
     expect(await readFingerprint(page)).toEqual(before);
   }
-  await expectAlive(page);
+  await expectResponsive(page);
 });
 
-for (const way of ['cannot be had', 'cannot be written'] as const) {
-  test(`the page works, and says so, where storage ${way}`, async ({ page }) => {
+for (const failure of ['cannot be had', 'cannot be written'] as const) {
+  test(`the page works, and says so, where storage ${failure}`, async ({ page }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' });
-    await page.addInitScript((refused) => {
+    await page.addInitScript((mode) => {
       const refuse = (): never => {
         throw new DOMException('The operation is insecure.', 'SecurityError');
       };
-      if (refused === 'cannot be had') {
+      if (mode === 'cannot be had') {
         Object.defineProperty(window, 'localStorage', { get: refuse });
       } else Storage.prototype.setItem = refuse;
-    }, way);
+    }, failure);
     await openPage(page);
     // Nothing tells such a browser from one that has never been here.
-    if (way === 'cannot be had') await page.getByRole('button', { name: 'All tools' }).click();
+    if (failure === 'cannot be had') await page.getByRole('button', { name: 'All tools' }).click();
     await selectBySearch(page, 'Settings');
     await page.getByLabel('Dark').check();
     await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
     await expect(page.getByText('Browser storage is unavailable')).toBeVisible();
     await page.keyboard.press('Escape');
-    await expectAlive(page);
+    await expectResponsive(page);
   });
 }
 
@@ -260,5 +268,5 @@ test('a drawing that the browser took away is made again when it comes back', as
   });
   await expect(page.getByText('The browser temporarily cleared the diagram')).toHaveCount(0);
   await expect.poll(pictures).toEqual(before);
-  await expectAlive(page);
+  await expectResponsive(page);
 });

@@ -15,7 +15,7 @@ const PHONES = [
   [844, 390],
 ] as const;
 
-function staysInPlace([width, height]: readonly [number, number]): void {
+function testNoLayoutShift([width, height]: readonly [number, number]): void {
   test(`at ${width} × ${height} the cluster runs before the page is there, and stays where it is`, async ({
     page,
   }) => {
@@ -25,8 +25,8 @@ function staysInPlace([width, height]: readonly [number, number]): void {
     const drawing = page.locator('canvas[data-surface]');
     await expect(drawing).toBeVisible();
     await expect(page.getByRole('button')).toHaveCount(0);
-    const begun = await page.evaluate(() => window.redoscope?.time() ?? Number.NaN);
-    await expect.poll(() => page.evaluate(() => window.redoscope?.time())).toBeGreaterThan(begun);
+    const startUs = await page.evaluate(() => window.redoscope?.time() ?? Number.NaN);
+    await expect.poll(() => page.evaluate(() => window.redoscope?.time())).toBeGreaterThan(startUs);
     const before = await drawing.boundingBox();
     release();
     await page.evaluate(() => window.redoscope?.ready);
@@ -36,11 +36,11 @@ function staysInPlace([width, height]: readonly [number, number]): void {
   });
 }
 
-for (const size of SIZES) staysInPlace(size);
+for (const size of SIZES) testNoLayoutShift(size);
 
 test.describe('under a finger', () => {
   test.use({ hasTouch: true, isMobile: true });
-  for (const size of PHONES) staysInPlace(size);
+  for (const size of PHONES) testNoLayoutShift(size);
 });
 
 test('a page whose rest cannot be loaded says so', async ({ page, complaints }) => {

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { expect, FIRST_VISIT, test } from '../fixtures.ts';
 
-const loaded = (page: Page) =>
+const loadedResources = (page: Page) =>
   page.evaluate(() =>
     performance.getEntriesByType('resource').map(({ name, startTime }) => {
       const [file = ''] = name.split('/').slice(-1);
@@ -9,10 +9,10 @@ const loaded = (page: Page) =>
     }),
   );
 
-const fontsOf = async (page: Page) =>
-  (await loaded(page)).map(({ file }) => file).filter((file) => file.endsWith('.woff2'));
+const loadedFonts = async (page: Page) =>
+  (await loadedResources(page)).map(({ file }) => file).filter((file) => file.endsWith('.woff2'));
 
-const CUT = ['inter.woff2', 'jetbrains-mono.woff2'];
+const SUBSET_FONTS = ['inter.woff2', 'jetbrains-mono.woff2'];
 
 test('the whole page needs no more letters than it is written in, until somebody types others', async ({
   page,
@@ -22,9 +22,9 @@ test('the whole page needs no more letters than it is written in, until somebody
   await page.keyboard.press('Control+K');
   const field = page.getByRole('combobox');
   await field.fill('select');
-  expect((await fontsOf(page)).sort()).toEqual(CUT);
+  expect((await loadedFonts(page)).sort()).toEqual(SUBSET_FONTS);
   await field.fill('été');
-  await expect.poll(() => fontsOf(page)).toContain('inter-latin-wght-normal.woff2');
+  await expect.poll(() => loadedFonts(page)).toContain('inter-latin-wght-normal.woff2');
 });
 
 test.describe('on a first visit', () => {
@@ -34,8 +34,8 @@ test.describe('on a first visit', () => {
   }) => {
     await page.goto('./');
     await page.evaluate(() => window.redoscope?.ready);
-    expect((await fontsOf(page)).sort()).toEqual(CUT);
-    const files = await loaded(page);
+    expect((await loadedFonts(page)).sort()).toEqual(SUBSET_FONTS);
+    const files = await loadedResources(page);
     const pictureMs = await page.evaluate(
       () => performance.getEntriesByName('redoscope:first-picture')[0]?.startTime ?? 0,
     );

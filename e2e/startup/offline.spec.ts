@@ -11,7 +11,7 @@ import { openPage, readState, seek } from '../page-api.ts';
 test.use({ serviceWorkers: 'allow', reuseContext: false });
 
 /** Everything is in the browser, and whatever is loaded next comes from there. */
-const kept = (page: Page): Promise<void> =>
+const waitForServiceWorker = (page: Page): Promise<void> =>
   page.evaluate(async () => {
     await navigator.serviceWorker.ready;
     if (navigator.serviceWorker.controller) return;
@@ -30,7 +30,7 @@ test('the second load works without a network, every view and dialog of it', asy
 }) => {
   test.slow();
   await openPage(page);
-  await kept(page);
+  await waitForServiceWorker(page);
   await context.setOffline(true);
   await openPage(page);
   // Some versions of Chromium tell a page only of changes that are feigned after it was opened.
@@ -65,7 +65,7 @@ test('a link opens without a network as well, and so does the transcript', async
   context,
 }) => {
   await openPage(page);
-  await kept(page);
+  await waitForServiceWorker(page);
   await seek(page, 5_000);
   const link = await page.evaluate(() => window.redoscope!.url());
   await context.setOffline(true);
@@ -89,17 +89,17 @@ const TYPES: Readonly<Record<string, string>> = {
 };
 
 /** Where a host leads instead: to the folder itself, and, if it keeps `.html` out of addresses, past that. */
-function ledTo(path: string, folder: string, dropsHtml: boolean): string {
+function redirectTarget(path: string, folder: string, dropsHtml: boolean): string {
   if (`${path}/` === folder) return folder;
   return dropsHtml ? path.replace(/(index)?\.html$/, '') : path;
 }
 /** The file that it finds there. */
-const filled = (path: string): string => (extname(path) === '' ? `${path}.html` : path);
+const resolveFile = (path: string): string => (extname(path) === '' ? `${path}.html` : path);
 
 interface Host {
   readonly server: Server;
   readonly base: string;
-  renew(): void;
+  deployNewVersion(): void;
 }
 
 /** The build under a path of another server, which can be given a newer version; it may keep `.html` out of addresses. */
@@ -110,17 +110,17 @@ async function serve(folder: string, { dropsHtml = false } = {}): Promise<Host> 
   let version = built;
   const server = createServer(async ({ url = '/' }, response) => {
     const pathname = decodeURI(new URL(url, 'http://localhost').pathname);
-    const location = ledTo(pathname, folder, dropsHtml);
+    const location = redirectTarget(pathname, folder, dropsHtml);
     if (location !== pathname) {
       response.writeHead(308, { location: encodeURI(location) }).end();
       return;
     }
-    const name = filled(pathname.slice(folder.length) || 'index');
+    const name = resolveFile(pathname.slice(folder.length) || 'index');
     try {
       const body = await readFile(join('dist', name));
       response.setHeader('content-type', TYPES[extname(name)] ?? 'application/octet-stream');
-      const bearsIt = name === 'sw.js' || name === 'index.html';
-      response.end(bearsIt ? body.toString().replaceAll(built, version) : body);
+      const containsVersion = name === 'sw.js' || name === 'index.html';
+      response.end(containsVersion ? body.toString().replaceAll(built, version) : body);
     } catch {
       response.writeHead(404).end();
     }
@@ -130,7 +130,7 @@ async function serve(folder: string, { dropsHtml = false } = {}): Promise<Host> 
   return {
     server,
     base: encodeURI(`http://127.0.0.1:${port}${folder}`),
-    renew: () => {
+    deployNewVersion: () => {
       version = 'newer';
     },
   };
@@ -139,7 +139,7 @@ async function serve(folder: string, { dropsHtml = false } = {}): Promise<Host> 
 test('below any path of any server it is kept, and a newer version is offered', async ({
   browser,
 }) => {
-  const { server, base, renew } = await serve('/some where/else/');
+  const { server, base, deployNewVersion } = await serve('/some where/else/');
   const context = await browser.newContext({ serviceWorkers: 'allow', reducedMotion: 'reduce' });
   const page = await context.newPage();
   const foreign: string[] = [];
@@ -151,12 +151,12 @@ test('below any path of any server it is kept, and a newer version is offered', 
     // As people type it; hosts lead on to the folder.
     await page.goto(base.slice(0, -1));
     await page.evaluate(() => window.redoscope!.ready);
-    await kept(page);
+    await waitForServiceWorker(page);
     const notice = page
       .getByRole('status')
       .filter({ hasText: 'A new version of Redoscope is available' });
     await expect(notice).toHaveCount(0);
-    renew();
+    deployNewVersion();
     await page.evaluate(async () => (await navigator.serviceWorker.getRegistration())?.update());
     await expect(notice).toBeVisible();
     const loaded = page.waitForEvent('load');
@@ -183,7 +183,7 @@ test('behind a host that keeps .html out of addresses every page opens, with a n
   try {
     await page.goto(base);
     await page.evaluate(() => window.redoscope!.ready);
-    await kept(page);
+    await waitForServiceWorker(page);
     for (const offline of [false, true]) {
       await context.setOffline(offline);
       await page.goto(`${base}transcript.html#s05`);
@@ -202,14 +202,14 @@ test('behind a host that keeps .html out of addresses every page opens, with a n
 test('a version that is on screen is not offered, although an older one is still kept', async ({
   browser,
 }) => {
-  const { server, base, renew } = await serve('/');
+  const { server, base, deployNewVersion } = await serve('/');
   const context = await browser.newContext({ serviceWorkers: 'allow', reducedMotion: 'reduce' });
   const page = await context.newPage();
   try {
     await page.goto(base);
     await page.evaluate(() => window.redoscope!.ready);
-    await kept(page);
-    renew();
+    await waitForServiceWorker(page);
+    deployNewVersion();
     await page.reload();
     await page.evaluate(() => window.redoscope!.ready);
     await expect
@@ -220,7 +220,7 @@ test('a version that is on screen is not offered, although an older one is still
       )
       .toBe(true);
     // Asked after the page itself has asked: by then it knows.
-    const waits = await page.evaluate(async () => {
+    const waitingVersion = await page.evaluate(async () => {
       const { port1, port2 } = new MessageChannel();
       const answer = new Promise((resolve) => {
         port1.onmessage = ({ data }) => resolve(data);
@@ -229,7 +229,7 @@ test('a version that is on screen is not offered, although an older one is still
       registration?.waiting?.postMessage('which version', [port2]);
       return answer;
     });
-    expect(waits).toBe('newer');
+    expect(waitingVersion).toBe('newer');
     await expect(page.getByText('A new version of Redoscope is available')).toHaveCount(0);
   } finally {
     await context.close();

@@ -17,10 +17,10 @@ test('the policy forbids foreign and inline scripts', async ({ page }) => {
 test('the build can be served from any folder', () => {
   const html = readFileSync('dist/index.html', 'utf8');
   // What is loaded; a link that somebody may follow leads where it likes.
-  const loaded = /<(?:script|link|img)\b[^>]*?(?:src|href)="([^"]+)"/g;
-  const addresses = [...html.matchAll(loaded)].map(([, address]) => address);
-  expect(addresses.length).toBeGreaterThan(2);
-  expect(addresses.filter((address) => !address?.startsWith('./'))).toEqual([]);
+  const resourcePattern = /<(?:script|link|img)\b[^>]*?(?:src|href)="([^"]+)"/g;
+  const urls = [...html.matchAll(resourcePattern)].map(([, url]) => url);
+  expect(urls.length).toBeGreaterThan(2);
+  expect(urls.filter((url) => !url?.startsWith('./'))).toEqual([]);
 });
 
 test('the page works from a sub-path', async ({ page, baseURL }) => {
@@ -47,22 +47,22 @@ test('a chosen palette is there before the first paint, on the page and in the p
 }) => {
   await page.emulateMedia({ colorScheme: 'dark' });
   await page.addInitScript(() => {
-    const kept = localStorage.getItem('redoscope:settings');
-    if (kept === '{}') localStorage.setItem('redoscope:settings', '{"palette":"monochrome"}');
+    const stored = localStorage.getItem('redoscope:settings');
+    if (stored === '{}') localStorage.setItem('redoscope:settings', '{"palette":"monochrome"}');
   });
   await page.goto('/?test=1');
   await page.evaluate(() => window.redoscope?.ready);
   await expect(page.locator('html')).toHaveAttribute('data-palette', 'monochrome');
   await expect(page.locator(':root')).toHaveCSS('--ack', /#737373/);
-  const inks = () =>
+  const readDisplayList = () =>
     page.evaluate(() => JSON.stringify(window.redoscope?.displayList()).toLowerCase());
-  expect(await inks()).not.toContain('#7cf2c3');
+  expect(await readDisplayList()).not.toContain('#7cf2c3');
   await expect(page.getByRole('button', { name: 'Search' })).toBeVisible();
   await page.keyboard.press('Control+k');
   await page.getByRole('dialog').getByRole('combobox').fill('colours okabe');
   await page.keyboard.press('Enter');
   await expect(page.locator('html')).toHaveAttribute('data-palette', 'okabe-ito');
-  await expect.poll(inks).toContain('#009e73');
+  await expect.poll(readDisplayList).toContain('#009e73');
 });
 
 test('a chosen theme wins over the system and is there before the first paint', async ({

@@ -12,7 +12,7 @@ const article = (page: Page, chapter: Chapter, step: StoryStep) =>
   panel(page).getByRole('article', { name: `${chapter.title}: ${step.title}`, exact: true });
 
 /** A text as it stands on the page, whatever the run puts in for its figures. */
-const filled = (text: string): RegExp =>
+const prosePattern = (text: string): RegExp =>
   new RegExp(
     `^${parseProse(text)
       .map((piece) => (piece.kind === 'figure' ? '[^…{}]+' : escapeRegExp(piece.text)))
@@ -34,25 +34,25 @@ test.beforeEach(async ({ page }) => {
 });
 
 /** One that asks for predictions, and one that is read beside another view: what all chapters say comes below. */
-const READ = CHAPTERS.filter(({ id }) => id === 's05' || id === 's14');
+const SAMPLE_CHAPTERS = CHAPTERS.filter(({ id }) => id === 's05' || id === 's14');
 
-for (const chapter of READ) {
+for (const chapter of SAMPLE_CHAPTERS) {
   test(`${chapter.id} is read by keyboard alone: ${chapter.title}`, async ({ page }) => {
     await openPage(page, `#ch=${chapter.id}.${chapter.steps[0].id}`);
     for (const step of chapter.steps) {
-      const here = article(page, chapter, step);
-      await expect(here).toBeVisible();
+      const stepArticle = article(page, chapter, step);
+      await expect(stepArticle).toBeVisible();
       if (step.prediction) {
-        const right = step.prediction.choices.find((choice) => choice.correct)!;
-        await tabTo(page, here.getByRole('button', { name: right.text }));
+        const correctChoice = step.prediction.choices.find((choice) => choice.correct)!;
+        await tabTo(page, stepArticle.getByRole('button', { name: correctChoice.text }));
         await page.keyboard.press('Enter');
-        await expect(here.getByText(filled(right.feedback))).toBeVisible();
+        await expect(stepArticle.getByText(prosePattern(correctChoice.feedback))).toBeVisible();
       }
-      await tabTo(page, here.getByRole('button', { name: 'Show me' }));
+      await tabTo(page, stepArticle.getByRole('button', { name: 'Show me' }));
       await page.keyboard.press('Enter');
-      await expect(here.getByText(filled(step.outcome))).toBeVisible();
+      await expect(stepArticle.getByText(prosePattern(step.outcome))).toBeVisible();
       if (step === chapter.steps.at(-1)) break;
-      await tabTo(page, here.getByRole('button', { name: 'Next' }));
+      await tabTo(page, stepArticle.getByRole('button', { name: 'Next' }));
       await page.keyboard.press('Enter');
     }
     await expectAccessible(page);
@@ -69,11 +69,11 @@ test('the story plays by itself from its first step to its last, at the pace of 
   await page.getByRole('button', { name: /^Autoplay/ }).click();
   for (const chapter of CHAPTERS) {
     for (const step of chapter.steps) {
-      const here = article(page, chapter, step);
-      await expect(here).toBeVisible();
-      await expect(here.getByRole('button', { name: 'Show me' })).toBeVisible();
+      const stepArticle = article(page, chapter, step);
+      await expect(stepArticle).toBeVisible();
+      await expect(stepArticle.getByRole('button', { name: 'Show me' })).toBeVisible();
       await page.clock.fastForward(readingTimeMs(step.intro));
-      await expect(here.getByText(filled(step.outcome))).toBeVisible();
+      await expect(stepArticle.getByText(prosePattern(step.outcome))).toBeVisible();
       await page.clock.fastForward(readingTimeMs(step.outcome));
     }
   }

@@ -15,17 +15,17 @@ import {
 const inspector = (page: Page) => page.getByRole('complementary', { name: 'Inspector' });
 
 /** Selects something by what one types for it in the palette. */
-async function select(page: Page, typed: string, heading: RegExp): Promise<void> {
+async function select(page: Page, query: string, heading: RegExp): Promise<void> {
   await page.keyboard.press('Control+k');
-  await page.getByRole('combobox', { name: 'Commands and places' }).fill(typed);
+  await page.getByRole('combobox', { name: 'Commands and places' }).fill(query);
   await page.keyboard.press('Enter');
   await expect(inspector(page).getByRole('heading', { name: heading })).toBeVisible();
   // All that is known of it; who has opened that once has it open for the next thing, too.
-  const state = inspector(page).getByRole('tab', { name: 'Details' });
-  if ((await state.getAttribute('aria-selected')) !== 'true') await state.click();
+  const detailsTab = inspector(page).getByRole('tab', { name: 'Details' });
+  if ((await detailsTab.getAttribute('aria-selected')) !== 'true') await detailsTab.click();
 }
 
-async function lookAt(page: Page, view: string): Promise<void> {
+async function openView(page: Page, view: string): Promise<void> {
   await page.getByRole('tab', { name: view, exact: true }).click();
   await waitForViewReady(page);
 }
@@ -38,10 +38,10 @@ const fact = (page: Page, label: string) =>
  * What the popular articles have wrong, by its id in `src/lessons/articles/misconceptions.ts`, and where the page shows how it is.
  * 11 and 21 are about words alone: cards of the story tell them.
  */
-const COUNTERPARTS: readonly (readonly [
-  numbers: string,
-  shown: string,
-  see: (page: Page) => Promise<void>,
+const MISCONCEPTION_CHECKS: readonly (readonly [
+  ids: string,
+  description: string,
+  check: (page: Page) => Promise<void>,
 ])[] = [
   [
     '1, 2, 14',
@@ -49,11 +49,11 @@ const COUNTERPARTS: readonly (readonly [
     async (page) => {
       for (const name of ['a on A1', 'b on A2', 'c on B1', 'd on B2', 'e on C1', 'f on C2'])
         await expect(clusterButton(page, new RegExp(`^Segment PG 0 slot ${name}`))).toHaveCount(1);
-      await lookAt(page, 'Log');
+      await openView(page, 'Log');
       await page.keyboard.press('Shift+T');
       await expect(page.getByRole('main').getByRole('table')).toHaveAccessibleName(/VDL is \d+/);
       await page.keyboard.press('Shift+T');
-      await lookAt(page, 'Cluster');
+      await openView(page, 'Cluster');
     },
   ],
   [
@@ -70,13 +70,13 @@ const COUNTERPARTS: readonly (readonly [
     '4',
     'several groups on a shared fleet',
     async (page) => {
-      await lookAt(page, 'Fleet');
+      await openView(page, 'Fleet');
       await page.keyboard.press('Escape');
       await expandSection(page, 'What if');
       await expect(
         page.getByRole('button', { name: /^Losing A1 takes away 2 segments/ }),
       ).toBeVisible();
-      await lookAt(page, 'Cluster');
+      await openView(page, 'Cluster');
     },
   ],
   [
@@ -95,11 +95,11 @@ const COUNTERPARTS: readonly (readonly [
     '7',
     'a cache for each instance',
     async (page) => {
-      for (const [typed, heading] of [
+      for (const [query, heading] of [
         ['W, writer', /^Writer/],
         ['R1, replica', /^R1/],
       ] as const) {
-        await select(page, typed, heading);
+        await select(page, query, heading);
         await expect(fact(page, 'Buffer cache')).toBeVisible();
       }
     },
@@ -124,12 +124,12 @@ const COUNTERPARTS: readonly (readonly [
     '12',
     'copies that differ at one moment',
     async (page) => {
-      const ragged = async () => {
+      const sclsDiffer = async () => {
         const { groups } = await readState(page);
         return groups.some(({ segments }) => new Set(segments.map(({ scl }) => scl)).size > 1);
       };
-      for (let i = 0; i < 60 && !(await ragged()); i++) await page.keyboard.press(']');
-      expect(await ragged()).toBe(true);
+      for (let i = 0; i < 60 && !(await sclsDiffer()); i++) await page.keyboard.press(']');
+      expect(await sclsDiffer()).toBe(true);
     },
   ],
   [
@@ -162,13 +162,13 @@ const COUNTERPARTS: readonly (readonly [
       await advanceMs(page, 500);
       await openPanel(page, 'Events');
       const filter = page.getByRole('searchbox', { name: 'Filter events' });
-      const told = page.getByRole('group', { name: 'Event list' });
+      const listed = page.getByRole('group', { name: 'Event list' });
       await filter.fill('acknowledges the commit');
-      await expect(told.getByRole('listitem').first()).toContainText(
+      await expect(listed.getByRole('listitem').first()).toContainText(
         /Writer acknowledges the commit/,
       );
       await filter.fill('R1');
-      await expect(told).toContainText(/R1 .*(?:reads? up to|read view)/);
+      await expect(listed).toContainText(/R1 .*(?:reads? up to|read view)/);
       await filter.fill('');
     },
   ],
@@ -176,25 +176,25 @@ const COUNTERPARTS: readonly (readonly [
     '17',
     'limits of the volume with their sources',
     async (page) => {
-      await lookAt(page, 'Fleet');
+      await openView(page, 'Fleet');
       await openPanel(page, 'Inspect');
       await page.keyboard.press('Escape');
       await expandSection(page, 'More');
       await expect(page.getByText(/published size limit is 256 TiB/)).toBeVisible();
-      await lookAt(page, 'Cluster');
+      await openView(page, 'Cluster');
     },
   ],
   [
     '20',
     'bytes of redo for each commit',
     async (page) => {
-      await lookAt(page, 'Metrics');
+      await openView(page, 'Metrics');
       await page.keyboard.press('Shift+T');
       const bytes = await readTableColumn(page, 'Redo per commit');
       expect(bytes.length).toBeGreaterThan(2);
       for (const each of bytes) expect(each).toMatch(/\d.*B$/);
       await page.keyboard.press('Shift+T');
-      await lookAt(page, 'Cluster');
+      await openView(page, 'Cluster');
     },
   ],
   [
@@ -209,13 +209,13 @@ const COUNTERPARTS: readonly (readonly [
       const owners = inspector(page).getByRole('table', { name: /^Pages by owner/ });
       await expect(owners.getByRole('row', { name: /^shop table orders \d+/ })).toBeVisible();
       await expect(owners.getByRole('row', { name: /^crm table people \d+/ })).toBeVisible();
-      await lookAt(page, 'Fleet');
+      await openView(page, 'Fleet');
       await page.keyboard.press('Shift+T');
       const pages = await readTableColumn(page, 'Pages by database');
-      for (const told of pages.slice(0, 4))
-        expect(told).toMatch(/^\d+ shop, \d+ crm, \d+ system, \d+ free$/);
+      for (const listed of pages.slice(0, 4))
+        expect(listed).toMatch(/^\d+ shop, \d+ crm, \d+ system, \d+ free$/);
       await page.keyboard.press('Shift+T');
-      await lookAt(page, 'Cluster');
+      await openView(page, 'Cluster');
     },
   ],
   [
@@ -224,10 +224,10 @@ const COUNTERPARTS: readonly (readonly [
     async (page) => {
       await openRun(page, { id: 'tiny-cache', config: { workload: { perSecond: 100 } } });
       await advanceMs(page, 300);
-      const of = (type: string) =>
+      const countEvents = (type: string) =>
         page.evaluate((kind) => window.redoscope!.events({ type: kind }).length, type);
-      expect(await of('READ_PAGE')).toBeGreaterThan(0);
-      expect(await of('PAGE')).toBeGreaterThan(0);
+      expect(await countEvents('READ_PAGE')).toBeGreaterThan(0);
+      expect(await countEvents('PAGE')).toBeGreaterThan(0);
     },
   ],
 ];
@@ -235,6 +235,6 @@ const COUNTERPARTS: readonly (readonly [
 test('everything that articles have wrong can be seen as it is', async ({ page }) => {
   test.slow();
   await openWarmedUpRun(page);
-  for (const [numbers, shown, see] of COUNTERPARTS)
-    await test.step(`${numbers}: ${shown}`, () => see(page));
+  for (const [ids, description, check] of MISCONCEPTION_CHECKS)
+    await test.step(`${ids}: ${description}`, () => check(page));
 });

@@ -4,7 +4,8 @@ import { evaluateWhenSettled, seek } from '../page-api.ts';
 import { openPanel, openWarmedUpRun } from '../workbench-page.ts';
 
 const panel = (page: Page) => page.getByRole('complementary', { name: 'Story' });
-const list = (page: Page, name: string) => panel(page).getByRole('region', { name, exact: true });
+const panelRegion = (page: Page, name: string) =>
+  panel(page).getByRole('region', { name, exact: true });
 
 async function openList(page: Page, button: RegExp): Promise<void> {
   await openPanel(page, 'Story');
@@ -13,7 +14,7 @@ async function openList(page: Page, button: RegExp): Promise<void> {
 
 async function openPuzzle(page: Page, title: RegExp): Promise<void> {
   await openList(page, /^Puzzles/);
-  await list(page, 'Puzzles').getByRole('button', { name: title }).press('Enter');
+  await panelRegion(page, 'Puzzles').getByRole('button', { name: title }).press('Enter');
 }
 
 test('a puzzle is solved by acts of one’s own, kept, and can be shared', async ({
@@ -22,7 +23,7 @@ test('a puzzle is solved by acts of one’s own, kept, and can be shared', async
 }) => {
   await openWarmedUpRun(page);
   await openPuzzle(page, /Catch up without a writer/);
-  const puzzle = list(page, 'Catch up without a writer');
+  const puzzle = panelRegion(page, 'Catch up without a writer');
   await expect(puzzle.getByRole('heading', { level: 2 })).toBeFocused();
   await expect(puzzle.getByText('The writer must stay down.')).toBeVisible();
   await expect(puzzle.getByRole('status')).toContainText('Not solved yet');
@@ -36,16 +37,16 @@ test('a puzzle is solved by acts of one’s own, kept, and can be shared', async
   await expect(puzzle.getByRole('status')).toContainText('Solved at');
   await expect(puzzle.getByRole('button', { name: 'Copy link to my solution' })).toBeVisible();
 
-  const there = await elsewhere(await evaluateWhenSettled(page, () => window.redoscope!.url()));
-  await openPuzzle(there, /Catch up without a writer/);
-  const shared = list(there, 'Catch up without a writer');
+  const otherPage = await elsewhere(await evaluateWhenSettled(page, () => window.redoscope!.url()));
+  await openPuzzle(otherPage, /Catch up without a writer/);
+  const shared = panelRegion(otherPage, 'Catch up without a writer');
   await expect(shared.getByRole('status')).toContainText('Solved at');
 
   await puzzle.getByRole('button', { name: 'All puzzles' }).press('Enter');
   await expect(
-    list(page, 'Puzzles').getByRole('button', { name: /Catch up .*solved$/ }),
+    panelRegion(page, 'Puzzles').getByRole('button', { name: /Catch up .*solved$/ }),
   ).toBeVisible();
-  await list(page, 'Puzzles').getByRole('button', { name: 'Questions' }).press('Enter');
+  await panelRegion(page, 'Puzzles').getByRole('button', { name: 'Questions' }).press('Enter');
   await panel(page).getByRole('button', { name: 'Chapters' }).press('Enter');
   await expect(panel(page).getByRole('button', { name: /Puzzles.*1 of 6 solved/ })).toBeVisible();
 });
@@ -55,7 +56,7 @@ test('a puzzle names the rule that is broken, without being asked, and gives one
 }) => {
   await openWarmedUpRun(page);
   await openPuzzle(page, /Stop all commits/);
-  const puzzle = list(page, 'Stop all commits');
+  const puzzle = panelRegion(page, 'Stop all commits');
   for (const left of [3, 2, 1]) {
     await puzzle.getByRole('button', { name: `Show a hint (${left} left)` }).press('Enter');
   }
@@ -91,9 +92,11 @@ test('everything that one may have read stands on one page, with the run that sh
 }) => {
   await openWarmedUpRun(page);
   await openList(page, /^Misconceptions/);
-  const read = list(page, 'Common misconceptions');
-  await expect(read.getByRole('article')).toHaveCount(22);
+  const misconceptions = panelRegion(page, 'Common misconceptions');
+  await expect(misconceptions.getByRole('article')).toHaveCount(22);
   await expectAccessibleInBothThemes(page);
-  await read.getByRole('button', { name: /^Show me, in chapter 1: .*three nodes/ }).press('Enter');
+  await misconceptions
+    .getByRole('button', { name: /^Show me, in chapter 1: .*three nodes/ })
+    .press('Enter');
   await expect(panel(page).getByText(/^Chapter 1 of 19 · step 3/)).toBeVisible();
 });

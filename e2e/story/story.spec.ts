@@ -62,10 +62,10 @@ test('a link made at a step opens that step on the same run', async ({ page, els
   await openChapter(page, /^5\b.*Four of six/);
   await panel(page).getByRole('button', { name: 'Show me' }).click();
   await expect(panel(page).getByText(/^The fourth ack/)).toBeVisible();
-  const there = await elsewhere(await evaluateWhenSettled(page, () => window.redoscope!.url()));
-  await expect(panel(there).getByText(/^The fourth ack/)).toBeVisible();
+  const otherPage = await elsewhere(await evaluateWhenSettled(page, () => window.redoscope!.url()));
+  await expect(panel(otherPage).getByText(/^The fourth ack/)).toBeVisible();
   const hashes = await Promise.all(
-    [page, there].map((each) => evaluateWhenSettled(each, () => window.redoscope!.hash())),
+    [page, otherPage].map((each) => evaluateWhenSettled(each, () => window.redoscope!.hash())),
   );
   expect(hashes[0]).toBe(hashes[1]);
 });

@@ -2,13 +2,13 @@ import type { Page } from '@playwright/test';
 import { CHAPTERS } from '../../src/lessons/chapters/chapters.ts';
 import { expect, expectAccessibleInBothThemes, test } from '../fixtures.ts';
 
-const open = async (page: Page, place = ''): Promise<void> => {
-  await page.goto(`./transcript.html${place}`);
+const openTranscript = async (page: Page, fragment = ''): Promise<void> => {
+  await page.goto(`./transcript.html${fragment}`);
   await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
 };
 
 /** How much wider than the screen the page is. */
-const overhang = (page: Page): Promise<number> =>
+const horizontalOverflow = (page: Page): Promise<number> =>
   page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
 
 test.describe('without scripts', () => {
@@ -22,24 +22,24 @@ test.describe('without scripts', () => {
     await chapters.getByRole('link', { name: 'Four of six', exact: true }).click();
     const step = page.getByRole('article', { name: 'Count the acks' });
     await expect(step).toBeInViewport();
-    const right = step.getByText('Any four of the six segments overlap with any three.');
-    await expect(right).toBeHidden();
+    const correctAnswer = step.getByText('Any four of the six segments overlap with any three.');
+    await expect(correctAnswer).toBeHidden();
     await step.getByText('Show the answer').click();
-    await expect(right).toBeVisible();
+    await expect(correctAnswer).toBeVisible();
     await expect(step.getByText(/commit returned after \d+ µs\./)).toBeVisible();
     await expect(step.getByRole('img', { name: /^Cluster at .* ms, simulated\./ })).toBeVisible();
     await step.getByRole('link', { name: 'protection group (PG)' }).click();
     await expect(
       page.getByText('is the set of six segments that hold the same 10 GB'),
     ).toBeInViewport();
-    expect(await overhang(page)).toBeLessThanOrEqual(0);
+    expect(await horizontalOverflow(page)).toBeLessThanOrEqual(0);
   });
 });
 
 test('the transcript lists all chapters, and a link of it opens its first step', async ({
   page,
 }) => {
-  await open(page);
+  await openTranscript(page);
   const contents = page.getByRole('navigation', { name: 'Contents' });
   for (const { title } of CHAPTERS)
     await expect(contents.getByRole('link', { name: title, exact: true }).first()).toBeVisible();
@@ -54,19 +54,19 @@ test('the transcript lists all chapters, and a link of it opens its first step',
 test('axe finds nothing in the transcript on a phone, in either theme', async ({ page }) => {
   test.slow();
   await page.setViewportSize({ width: 390, height: 844 });
-  await open(page);
+  await openTranscript(page);
   await expectAccessibleInBothThemes(page);
-  expect(await overhang(page)).toBeLessThanOrEqual(0);
+  expect(await horizontalOverflow(page)).toBeLessThanOrEqual(0);
 });
 
 test('printed, the transcript is black on white, its answers are open and no picture is cut', async ({
   page,
 }) => {
   await page.emulateMedia({ media: 'print', colorScheme: 'dark' });
-  await open(page);
+  await openTranscript(page);
   const answers = page.getByText('Any four of the six segments overlap with any three.');
   await expect(answers).toBeVisible();
-  const looks = await page.evaluate(() => {
+  const styles = await page.evaluate(() => {
     const styleOf = (selector: string): CSSStyleDeclaration =>
       getComputedStyle(document.querySelector(selector) as Element);
     return {
@@ -81,7 +81,7 @@ test('printed, the transcript is black on white, its answers are open and no pic
       ),
     };
   });
-  expect(looks).toEqual({
+  expect(styles).toEqual({
     paper: 'rgb(255, 255, 255)',
     ink: 'rgb(20, 26, 42)',
     picture: 'avoid',

@@ -70,20 +70,22 @@ const RUNS: readonly {
   },
 ];
 
-const run = promisify(execFile);
+const execFileAsync = promisify(execFile);
 
 /** The command line as one file, which a dozen runs need not put together each for themselves. */
-const PROGRAM = 'node_modules/.cache/redoscope/hashes';
+const CLI_BUNDLE_DIR = 'node_modules/.cache/redoscope/hashes';
 
 /** What the command line says of a link. */
-async function reportOf(link: string, untilMs: number): Promise<unknown> {
-  const asked = ['run', link, '--until', `${untilMs}ms`, '--engine-only'];
-  return JSON.parse((await run(process.execPath, [`${PROGRAM}/sim.js`, ...asked])).stdout);
+async function runCli(link: string, untilMs: number): Promise<unknown> {
+  const args = ['run', link, '--until', `${untilMs}ms`, '--engine-only'];
+  return JSON.parse(
+    (await execFileAsync(process.execPath, [`${CLI_BUNDLE_DIR}/sim.js`, ...args])).stdout,
+  );
 }
 
 test.beforeAll(async () => {
   await build({
-    build: { ssr: 'src/node/cli/sim.ts', outDir: PROGRAM, emptyOutDir: true },
+    build: { ssr: 'src/node/cli/sim.ts', outDir: CLI_BUNDLE_DIR, emptyOutDir: true },
     logLevel: 'warn',
   });
 });
@@ -108,7 +110,7 @@ test('a dozen runs come to the same hash on the command line and in the browser'
     }, untilMs * 1_000);
     const { events, commits } = counters;
     await test.step(`${rest.scenario}, seed ${rest.seed}: ${hash}`, async () => {
-      expect.soft(await reportOf(link, untilMs)).toMatchObject({
+      expect.soft(await runCli(link, untilMs)).toMatchObject({
         scenario: rest.scenario,
         seed: rest.seed,
         hash,

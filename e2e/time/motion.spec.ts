@@ -5,25 +5,25 @@ import { openPage, openRun, pressKeys, readFingerprint, readState, seek } from '
 declare global {
   interface Window {
     /** Animation frames asked for since the page opened, by anybody. */
-    asked?: number;
+    frameRequests?: number;
     /** Hides or shows the page as the browser does with a tab. */
     setHidden?: (hidden: boolean) => void;
   }
 }
 
-const asked = (page: Page) => page.evaluate(() => window.asked!);
+const readFrameRequests = (page: Page) => page.evaluate(() => window.frameRequests!);
 /** Frames asked for when no more are: what had begun may still be painting. */
-async function askedAtRest(page: Page): Promise<number> {
+async function readSettledFrameRequests(page: Page): Promise<number> {
   let last = -1;
   const isStill = async () => {
     const before = last;
-    last = await asked(page);
+    last = await readFrameRequests(page);
     return last === before;
   };
   await expect.poll(isStill, { intervals: [300] }).toBe(true);
   return last;
 }
-const moving = (page: Page) => page.getByRole('button', { name: 'Pause', exact: true });
+const pauseButton = (page: Page) => page.getByRole('button', { name: 'Pause', exact: true });
 
 /** Not the line of time: that is painted ten times a second at most, and so may come after the moment. */
 const stageCanvas = (page: Page) => page.locator('canvas[data-surface]');
@@ -33,9 +33,9 @@ const pixels = (page: Page) =>
 test.beforeEach(async ({ page }) => {
   await page.addInitScript(() => {
     const request = window.requestAnimationFrame.bind(window);
-    window.asked = 0;
+    window.frameRequests = 0;
     window.requestAnimationFrame = (callback) => {
-      window.asked!++;
+      window.frameRequests!++;
       return request(callback);
     };
     let hidden = false;
@@ -52,14 +52,14 @@ test.beforeEach(async ({ page }) => {
 
 test('a paused page asks for no animation frame', async ({ page }) => {
   await openPage(page);
-  await expect(moving(page)).toBeVisible();
-  await expect.poll(() => asked(page)).toBeGreaterThan(5);
+  await expect(pauseButton(page)).toBeVisible();
+  await expect.poll(() => readFrameRequests(page)).toBeGreaterThan(5);
   await page.keyboard.press('k');
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
-  const before = await askedAtRest(page);
+  const before = await readSettledFrameRequests(page);
   // The span is what is measured here.
   await page.waitForTimeout(2_000);
-  expect(await asked(page)).toBe(before);
+  expect(await readFrameRequests(page)).toBe(before);
   expect(await page.evaluate(() => window.redoscope!.frameStats())).toMatchObject({
     requestedWhilePaused: 0,
   });
@@ -68,22 +68,22 @@ test('a paused page asks for no animation frame', async ({ page }) => {
 test('a hidden page stands still, and goes on where it was', async ({ page }) => {
   await openPage(page);
   await page.evaluate(() => window.redoscope!.play(1_000));
-  await expect.poll(() => asked(page)).toBeGreaterThan(5);
+  await expect.poll(() => readFrameRequests(page)).toBeGreaterThan(5);
   await page.evaluate(() => window.setHidden!(true));
-  const before = await askedAtRest(page);
+  const before = await readSettledFrameRequests(page);
   const timeUs = await page.evaluate(() => window.redoscope!.time());
   // The span is what is measured here.
   await page.waitForTimeout(2_000);
-  expect(await asked(page)).toBe(before);
+  expect(await readFrameRequests(page)).toBe(before);
   expect(await page.evaluate(() => window.redoscope!.time())).toBe(timeUs);
-  const backUs = await page.evaluate(async () => {
+  const resumedUs = await page.evaluate(async () => {
     window.setHidden!(false);
     await new Promise((resolve) => requestAnimationFrame(resolve));
     return window.redoscope!.time();
   });
   // Two seconds away would have been two milliseconds: they are not caught up on.
-  expect(backUs - timeUs).toBeLessThan(500);
-  await expect.poll(() => page.evaluate(() => window.redoscope!.time())).toBeGreaterThan(backUs);
+  expect(resumedUs - timeUs).toBeLessThan(500);
+  await expect.poll(() => page.evaluate(() => window.redoscope!.time())).toBeGreaterThan(resumedUs);
 });
 
 test('with motion reduced nothing travels: a beat is a still picture, and a step changes it', async ({
@@ -136,7 +136,7 @@ test('with motion reduced, playing goes from still to still', async ({ page }) =
 });
 
 /** How many pictures are going away on the stage. */
-const fading = (page: Page) =>
+const countFades = (page: Page) =>
   page.evaluate(
     () =>
       [...document.querySelectorAll('canvas')].flatMap((canvas) => canvas.getAnimations()).length,
@@ -160,7 +160,7 @@ test('a step back fades over, asks for no frame of ours, and leaves nothing behi
   expect(await stepBack(page)).toBe(1);
   // Another one on its heels takes the place of the first.
   expect(await stepBack(page)).toBe(1);
-  await expect.poll(() => fading(page)).toBe(0);
+  await expect.poll(() => countFades(page)).toBe(0);
   await expect(page.locator('canvas')).toHaveCount(canvases);
   expect(await page.evaluate(() => window.redoscope!.frameStats())).toMatchObject({
     requestedWhilePaused: 0,

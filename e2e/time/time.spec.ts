@@ -13,7 +13,7 @@ import {
 } from '../page-api.ts';
 
 /** A run in which a lot happens, much of it in the same microsecond. */
-const EVENTFUL = {
+const BUSY_RUN = {
   scenario: 'busy',
   seed: 7,
   interventions: [
@@ -25,7 +25,7 @@ const EVENTFUL = {
 };
 
 /** Little to draw at each of many steps. */
-const SMALL = { width: 390, height: 844 };
+const SMALL_VIEWPORT = { width: 390, height: 844 };
 
 const slider = (page: Page) => page.getByRole('slider', { name: 'Time' });
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
@@ -38,31 +38,31 @@ for (const grain of ['event', 'beat', 'commit'] as const) {
   test(`thirty steps of one ${grain} forward and thirty back pass the same moments`, async ({
     page,
   }) => {
-    await page.setViewportSize(SMALL);
+    await page.setViewportSize(SMALL_VIEWPORT);
     await openPage(page);
-    await openRun(page, EVENTFUL);
+    await openRun(page, BUSY_RUN);
     await seek(page, 5_000);
-    const { there, back } = await page.evaluate(async (by) => {
+    const { there: forward, back } = await page.evaluate(async (by) => {
       const { step, seek, hash, position } = window.redoscope!;
-      const here = () => `${position().timeUs}.${position().n} ${hash()}`;
+      const describePosition = () => `${position().timeUs}.${position().n} ${hash()}`;
       // Stands on an event of the grain, so that going back can end exactly here.
       await step(by, 1);
-      const there = [here()];
+      const forward = [describePosition()];
       for (let i = 0; i < 30; i++) {
         await step(by, 1);
-        there.push(here());
+        forward.push(describePosition());
       }
       // A jump forgets the way that was come, so that every step back has to be found.
       await seek(position());
-      const back = [here()];
+      const back = [describePosition()];
       for (let i = 0; i < 30; i++) {
         await step(by, -1);
-        back.push(here());
+        back.push(describePosition());
       }
-      return { there, back };
+      return { there: forward, back };
     }, grain);
-    expect(new Set(there).size).toBe(31);
-    expect(back).toEqual(there.toReversed());
+    expect(new Set(forward).size).toBe(31);
+    expect(back).toEqual(forward.toReversed());
   });
 }
 
@@ -73,7 +73,7 @@ interface Step {
 }
 
 /** Takes steps of one event, and a link after each. */
-const stepsOf = (page: Page, steps: number): Promise<readonly Step[]> =>
+const recordSteps = (page: Page, steps: number): Promise<readonly Step[]> =>
   page.evaluate(async (times) => {
     const { step, hash, position, url } = window.redoscope!;
     const taken: { link: string; hash: string; position: Position }[] = [];
@@ -85,16 +85,16 @@ const stepsOf = (page: Page, steps: number): Promise<readonly Step[]> =>
   }, steps);
 
 /** Steps followed by another in the same microsecond. */
-const tiesOf = (steps: readonly Step[]): readonly Step[] =>
+const findTies = (steps: readonly Step[]): readonly Step[] =>
   steps.filter(({ position }, i) => steps[i + 1]?.position.timeUs === position.timeUs);
 
 test('a link copied after each of two hundred events opens at that event', async ({ page }) => {
   test.slow();
-  await page.setViewportSize(SMALL);
+  await page.setViewportSize(SMALL_VIEWPORT);
   await openPage(page);
-  await openRun(page, EVENTFUL);
+  await openRun(page, BUSY_RUN);
   await seek(page, 3_000);
-  const steps = await stepsOf(page, 200);
+  const steps = await recordSteps(page, 200);
   const reopened = await page.evaluate(async (links) => {
     const { open, hash, position } = window.redoscope!;
     const moments: { link: string; hash: string; position: Position }[] = [];
@@ -105,7 +105,7 @@ test('a link copied after each of two hundred events opens at that event', async
     return moments;
   }, steps.map(({ link }) => link).toReversed());
   expect(new Set(steps.map(({ hash }) => hash)).size).toBe(200);
-  expect(tiesOf(steps).length).toBeGreaterThan(20);
+  expect(findTies(steps).length).toBeGreaterThan(20);
   expect(reopened.toReversed()).toEqual(steps);
 });
 
@@ -113,16 +113,16 @@ test('links of single events open at them in a browser that knows nothing', asyn
   page,
   elsewhere,
 }) => {
-  await page.setViewportSize(SMALL);
+  await page.setViewportSize(SMALL_VIEWPORT);
   await openPage(page);
-  await openRun(page, EVENTFUL);
+  await openRun(page, BUSY_RUN);
   await seek(page, 3_900);
-  const steps = await stepsOf(page, 60);
-  const ties = tiesOf(steps);
+  const steps = await recordSteps(page, 60);
+  const ties = findTies(steps);
   expect(ties.length).toBeGreaterThan(3);
   const sample = [steps[0]!, ...ties.slice(0, 3), ties.at(-1)!, steps[59]!];
   for (const { link, hash, position } of sample) {
-    const other = await elsewhere(link, { viewport: SMALL });
+    const other = await elsewhere(link, { viewport: SMALL_VIEWPORT });
     await expect(button(other, 'Play')).toBeVisible();
     expect(await readFingerprint(other)).toEqual({ hash, position });
     await other.close();
@@ -132,7 +132,7 @@ test('links of single events open at them in a browser that knows nothing', asyn
 test('dragging the timeline pauses and lands exactly where it says', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await openPage(page);
-  await openRun(page, EVENTFUL);
+  await openRun(page, BUSY_RUN);
   await seek(page, 40_000);
   await page.evaluate(() => window.redoscope!.play(1_000));
   await expect(button(page, 'Pause')).toBeVisible();
@@ -148,18 +148,18 @@ test('dragging the timeline pauses and lands exactly where it says', async ({ pa
   const { state, edge, position } = await readState(page);
   expect(state).toBe('paused');
   const usPerPx = timelineEndUs(edge.timeUs) / box.width;
-  const aimedUs = timelineEndUs(edge.timeUs) * 0.3;
-  expect(Math.abs(position.timeUs - aimedUs)).toBeLessThanOrEqual(2 * usPerPx);
+  const targetUs = timelineEndUs(edge.timeUs) * 0.3;
+  expect(Math.abs(position.timeUs - targetUs)).toBeLessThanOrEqual(2 * usPerPx);
   await expect(slider(page)).toHaveAttribute('aria-valuenow', `${position.timeUs}`);
   const landed = await readFingerprint(page);
-  await openRun(page, EVENTFUL);
+  await openRun(page, BUSY_RUN);
   await seek(page, position);
   expect(await readFingerprint(page)).toEqual(landed);
 });
 
 test('the keys of the timeline pause it and go where the steps go', async ({ page }) => {
   await openPage(page);
-  await openRun(page, EVENTFUL);
+  await openRun(page, BUSY_RUN);
   await seek(page, 10_000);
   const visited = await page.evaluate(async () => {
     const { step, hash, seek } = window.redoscope!;
@@ -174,7 +174,7 @@ test('the keys of the timeline pause it and go where the steps go', async ({ pag
     visited.push(hash());
     return visited;
   });
-  await openRun(page, EVENTFUL);
+  await openRun(page, BUSY_RUN);
   await seek(page, 10_000);
   await slider(page).focus();
   const pressed: string[] = [];
@@ -209,7 +209,7 @@ test('the link of a moment shows others the same time, selection and state, paus
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await openPage(page);
-  await openRun(page, EVENTFUL);
+  await openRun(page, BUSY_RUN);
   await page.keyboard.press('Escape');
   await page.evaluate(() => window.redoscope!.play(50_000));
   await expect.poll(() => page.evaluate(() => window.redoscope!.time())).toBeGreaterThan(7_000);
@@ -235,7 +235,7 @@ test('the address follows the run when it rests, and Back is not filled with it'
   page,
 }) => {
   await openPage(page);
-  await openRun(page, EVENTFUL);
+  await openRun(page, BUSY_RUN);
   const link = () => page.evaluate(() => window.redoscope!.url());
   // The run that was left keeps its place.
   await expect(page).toHaveURL(await link());

@@ -21,15 +21,15 @@ const WRITING = { scenario: 'first-write', seed: 7, interventions: [] };
 const slider = (page: Page) => page.getByRole('slider', { name: 'Time', exact: true });
 const button = (page: Page, name: string | RegExp) =>
   page.getByRole('button', { name, exact: true });
-const words = async (page: Page): Promise<string> => {
+const readSliderText = async (page: Page): Promise<string> => {
   await waitUntilSettled(page);
   return (await slider(page).getAttribute('aria-valuetext')) ?? '';
 };
 
 /** What the track says where it is pointed at, at a share of its width. */
-async function pointAt(page: Page, share: number): Promise<void> {
+async function hoverTimelineAt(page: Page, fraction: number): Promise<void> {
   const box = (await slider(page).boundingBox())!;
-  await slider(page).hover({ position: { x: box.width * share, y: box.height / 2 } });
+  await slider(page).hover({ position: { x: box.width * fraction, y: box.height / 2 } });
 }
 
 /** What can be done with time opens from the clock; what concerns pace, from the speed. */
@@ -52,11 +52,11 @@ test('beats lead from a fresh write through its acknowledgements to the commit',
 }) => {
   await openRun(page, QUIET);
   await seek(page, 5_000);
-  const began = (await readState(page)).counters.commits;
+  const initialCommits = (await readState(page)).counters.commits;
   await page.keyboard.press('w');
   for (let beats = 0; beats < 30; beats++) {
     await page.keyboard.press(']');
-    if ((await readState(page)).counters.commits > began) break;
+    if ((await readState(page)).counters.commits > initialCommits) break;
   }
   await openPanel(page, 'Events');
   const rows = page.getByRole('group', { name: 'Event list' }).getByRole('listitem');
@@ -81,7 +81,7 @@ test('the next commit is exactly when one is returned, with four acknowledgement
   await page.keyboard.press('w');
   await page.keyboard.press('}');
   expect((await readState(page)).counters.commits).toBe(counters.commits + 1);
-  expect(await words(page)).toMatch(/acknowledges the commit/);
+  expect(await readSliderText(page)).toMatch(/acknowledges the commit/);
   await expect(captionRegion(page)).toContainText('acknowledges the commit');
   await page.keyboard.press(',');
   expect((await readState(page)).counters.commits).toBe(counters.commits);
@@ -93,13 +93,13 @@ test('a step back says what it undid, and leads to the same state, time and narr
   await openRun(page, WRITING);
   await seek(page, 5_000);
   await page.keyboard.press(']');
-  const before = { ...(await readFingerprint(page)), said: await words(page) };
+  const before = { ...(await readFingerprint(page)), said: await readSliderText(page) };
   await pressKeys(page, '.');
   await withTimersHeld(page, async () => {
     await page.keyboard.press(',');
     await expect(page.getByText(/^Stepped back over: /)).toBeVisible();
   });
-  expect({ ...(await readFingerprint(page)), said: await words(page) }).toEqual(before);
+  expect({ ...(await readFingerprint(page)), said: await readSliderText(page) }).toEqual(before);
   await expect(page.getByText(/^Stepped back over: /)).toBeHidden();
 });
 
@@ -181,7 +181,7 @@ test('a changed past is kept as a ghost branch, and can be switched back to', as
     'This starts a new branch. The previous one is kept in the run history.',
   );
   await expect(notice).toBeVisible();
-  await pointAt(page, 0.6);
+  await hoverTimelineAt(page, 0.6);
   await expect(slider(page)).toContainText(/Other branch: Without “B2 killed/);
 
   await button(page, 'Switch back').click();
@@ -214,19 +214,19 @@ test('the track says what could be written, what was down and what is no longer 
     ],
   });
   await seek(page, 18_000);
-  expect(await words(page)).toMatch(/writes blocked: PG \d has 3 of 6 segments$/);
-  await pointAt(page, 0.3);
+  expect(await readSliderText(page)).toMatch(/writes blocked: PG \d has 3 of 6 segments$/);
+  await hoverTimelineAt(page, 0.3);
   await expect(slider(page)).toContainText(/writes continue: PG \d has 4 of 6 segments/);
   await expect(slider(page)).toContainText('Availability Zone C down');
-  await pointAt(page, 0.6);
+  await hoverTimelineAt(page, 0.6);
   await expect(slider(page)).toContainText(/writes blocked: PG \d has 3 of 6 segments/);
   await expect(slider(page)).toContainText('B2 down');
   await expectAccessible(page);
 
-  const inBeats = toggle(page, /^Scale the timeline/);
+  const scaleToggle = toggle(page, /^Scale the timeline/);
   await timeTools(page).click();
-  await inBeats.click();
-  await expect(inBeats).toBeChecked();
+  await scaleToggle.click();
+  await expect(scaleToggle).toBeChecked();
   await page.keyboard.press('Escape');
   const box = (await slider(page).boundingBox())!;
   await slider(page).click({ position: { x: box.width * 0.2, y: box.height / 2 } });
@@ -236,7 +236,7 @@ test('the track says what could be written, what was down and what is no longer 
   await page.reload();
   await page.evaluate(() => window.redoscope!.ready);
   await timeTools(page).click();
-  await expect(inBeats).toBeChecked();
+  await expect(scaleToggle).toBeChecked();
 });
 
 test('a stretch is repeated between two handles that keys move', async ({ page }) => {

@@ -6,18 +6,18 @@ test.beforeEach(async ({ page }) => {
   await openPage(page);
 });
 
-for (const [room, size] of [
+for (const [device, size] of [
   ['a desk', { width: 1440, height: 900 }],
   ['a phone', { width: 390, height: 844 }],
 ] as const) {
-  test(`playing pauses on the fourth acknowledgement when asked to, on ${room}`, async ({
+  test(`playing pauses on the fourth acknowledgement when asked to, on ${device}`, async ({
     page,
   }) => {
     await page.setViewportSize(size);
     await page.getByRole('button', { name: 'Time tools' }).click();
     await page.getByRole('menuitem', { name: /^Pause on/ }).click();
-    const moments = page.getByRole('menuitemcheckbox');
-    await expect(moments).toHaveText([
+    const pauseConditions = page.getByRole('menuitemcheckbox');
+    await expect(pauseConditions).toHaveText([
       'The ack that completes a write quorum',
       'A commit',
       'A lost write quorum',
@@ -25,9 +25,9 @@ for (const [room, size] of [
       'Any failure',
       'An event that matches the filter',
     ]);
-    await moments.filter({ hasText: 'The ack that completes a write quorum' }).click();
+    await pauseConditions.filter({ hasText: 'The ack that completes a write quorum' }).click();
     await expect(
-      moments.filter({ hasText: 'The ack that completes a write quorum' }),
+      pauseConditions.filter({ hasText: 'The ack that completes a write quorum' }),
     ).toBeChecked();
     await expectAccessible(page);
     await page.keyboard.press('Escape');

@@ -18,7 +18,7 @@ const SIZES = [
 ] as const;
 
 /** Looks at a view by its key, with nothing focused that would want the key for itself. */
-async function lookAt(page: Page, id: ViewTab): Promise<void> {
+async function openView(page: Page, id: ViewTab): Promise<void> {
   await page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
   await page.keyboard.press(String(1 + VIEW_TABS.findIndex((view) => view.id === id)));
   await expect(page.locator(`#views-${id}-panel`)).toBeVisible();
@@ -34,7 +34,7 @@ for (const [width, height] of SIZES) {
     await openRun(page, 'zone-and-one');
     for (const { id, title } of VIEW_TABS) {
       await test.step(title, async () => {
-        await lookAt(page, id);
+        await openView(page, id);
         // Colours depend on the theme and not on the size.
         if (width === SIZES[0][0]) await expectAccessibleInBothThemes(page);
         else await expectAccessible(page);
@@ -51,21 +51,21 @@ test('every view has few controls and few words, those in its picture counted', 
   await openRun(page, 'one-group');
   await seek(page, 300_000);
   for (const { id } of VIEW_TABS.filter((view) => view.id !== 'cluster')) {
-    await lookAt(page, id);
+    await openView(page, id);
     if (id === 'lab') await expectEventually(page.getByText(/^Simulated: 20 runs/)).toBeVisible();
     await waitUntilSettled(page);
-    const [pressed, written, drawn] = [
+    const [controlCount, domWords, canvasWords] = [
       await countVisibleControls(page),
       await countVisibleWords(page),
       await countCanvasWords(page),
     ];
     test.info().annotations.push({
       type: id,
-      description: `${pressed} controls, ${written} + ${drawn} words`,
+      description: `${controlCount} controls, ${domWords} + ${canvasWords} words`,
     });
-    expect.soft(drawn, id).toBeGreaterThan(0);
-    expect.soft(pressed, id).toBeLessThanOrEqual(45);
-    expect.soft(written + drawn, id).toBeLessThanOrEqual(110);
+    expect.soft(canvasWords, id).toBeGreaterThan(0);
+    expect.soft(controlCount, id).toBeLessThanOrEqual(45);
+    expect.soft(domWords + canvasWords, id).toBeLessThanOrEqual(110);
   }
 });
 
@@ -79,8 +79,8 @@ test('every view can be a table with a caption, headed columns and rows, and a p
   // Below tables that the view itself has.
   const table = tables.last();
   for (const { id } of VIEW_TABS) {
-    await lookAt(page, id);
-    const beside = await tables.count();
+    await openView(page, id);
+    const initialTableCount = await tables.count();
     await page.keyboard.press('Shift+T');
     await expect(table).toHaveAccessibleName(/simulated/);
     await waitUntilSettled(page);
@@ -88,6 +88,6 @@ test('every view can be a table with a caption, headed columns and rows, and a p
     expect(await table.getByRole('row').count()).toBeGreaterThan(1);
     await expectAccessible(page);
     await page.keyboard.press('Shift+T');
-    await expect(tables).toHaveCount(beside);
+    await expect(tables).toHaveCount(initialTableCount);
   }
 });

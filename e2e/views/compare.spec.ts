@@ -3,21 +3,22 @@ import { expect, expectAccessible, test } from '../fixtures.ts';
 import { openRun, readState, waitUntilSettled } from '../page-api.ts';
 import { advanceMs, expandSection, openWarmedUpRun, waitForViewReady } from '../workbench-page.ts';
 
-async function open(page: Page): Promise<void> {
+async function openCompareView(page: Page): Promise<void> {
   await page.keyboard.press('6');
   await expect(picture(page)).toBeVisible();
   await waitForViewReady(page);
 }
 const picture = (page: Page) => page.getByRole('group', { name: /^Compare/ });
-const board = (page: Page) => page.getByRole('table', { name: 'Both systems over the run so far' });
-const says = (page: Page, text: string) => page.getByRole('paragraph').getByText(text);
-const CHAIN = 'One parallel round trip versus 12 sequential hops.';
-const reading = (page: Page) => page.locator('#view-reading');
+const summaryTable = (page: Page) =>
+  page.getByRole('table', { name: 'Both systems over the run so far' });
+const paragraphWith = (page: Page, text: string) => page.getByRole('paragraph').getByText(text);
+const HOPS_CAPTION = 'One parallel round trip versus 12 sequential hops.';
+const readout = (page: Page) => page.locator('#view-reading');
 
 /** A figure of the board: Aurora's and MySQL's. */
-async function figures(page: Page, name: RegExp): Promise<readonly string[]> {
+async function readSummaryRow(page: Page, name: RegExp): Promise<readonly string[]> {
   await waitUntilSettled(page);
-  const row = board(page)
+  const row = summaryTable(page)
     .getByRole('row')
     .filter({ has: page.getByRole('rowheader', { name }) });
   return row.getByRole('cell').allInnerTexts();
@@ -27,20 +28,20 @@ test('the same transaction on both sides, more hops in a row on MySQL, every num
   page,
 }) => {
   await openWarmedUpRun(page);
-  await open(page);
-  await expect(says(page, CHAIN)).toBeVisible();
-  const [aurora, mysql] = (await figures(page, /^Sequential hops/)).map(Number);
+  await openCompareView(page);
+  await expect(paragraphWith(page, HOPS_CAPTION)).toBeVisible();
+  const [aurora, mysql] = (await readSummaryRow(page, /^Sequential hops/)).map(Number);
   expect(mysql).toBeGreaterThan(aurora!);
   // Step by step: one transaction on either side.
   await picture(page).focus();
   await page.keyboard.press('ArrowDown');
-  await expect(reading(page)).toHaveText(/^MySQL, .* \(simulated\)\.$/);
+  await expect(readout(page)).toHaveText(/^MySQL, .* \(simulated\)\.$/);
   await page.keyboard.press('End');
-  await expect(reading(page)).toHaveText(
+  await expect(readout(page)).toHaveText(
     /^MySQL, binlog acknowledged by the standby: .* \(simulated\)\.$/,
   );
   await page.keyboard.press('ArrowUp');
-  await expect(reading(page)).toHaveText(
+  await expect(readout(page)).toHaveText(
     /^Aurora, redo records sent to A\d and written to disk: .* \(simulated\)\.$/,
   );
   await expandSection(page, 'Published results');
@@ -57,8 +58,8 @@ test('the same transaction on both sides, more hops in a row on MySQL, every num
 
 test('a fault is done to both, and taken back from both', async ({ page }) => {
   await openWarmedUpRun(page);
-  await open(page);
-  const before = await figures(page, /^p99 latency/);
+  await openCompareView(page);
+  const before = await readSummaryRow(page, /^p99 latency/);
   await expandSection(page, 'Faults');
   const slow = page.getByRole('button', { name: 'Slow down one disk 10×' });
   await slow.click();
@@ -67,8 +68,8 @@ test('a fault is done to both, and taken back from both', async ({ page }) => {
   await expect(
     page.getByText(/^B1 slowed down 10× at .* Median commit latency before and after/),
   ).toBeVisible();
-  await expect.poll(() => figures(page, /^p99 latency/)).not.toEqual(before);
-  const [aurora, mysql] = (await figures(page, /^p99 latency/)).map(Number.parseFloat);
+  await expect.poll(() => readSummaryRow(page, /^p99 latency/)).not.toEqual(before);
+  const [aurora, mysql] = (await readSummaryRow(page, /^p99 latency/)).map(Number.parseFloat);
   expect(aurora).toBeLessThan(4);
   expect(mysql).toBeGreaterThan(30);
   await slow.click();
@@ -79,7 +80,7 @@ test('a fault is done to both, and taken back from both', async ({ page }) => {
 
 test('what has no counterpart is said', async ({ page }) => {
   await openWarmedUpRun(page);
-  await open(page);
+  await openCompareView(page);
   await expandSection(page, 'Faults');
   await page.getByRole('button', { name: 'Kill AZ C' }).click();
   await expect(page.getByText(/Aurora only: Availability Zone C killed/)).toHaveText(
@@ -95,43 +96,49 @@ test('with its standby’s zone gone, MySQL has stopped, and goes on when it is 
   page,
 }) => {
   await openWarmedUpRun(page);
-  await open(page);
+  await openCompareView(page);
   await expandSection(page, 'Faults');
   await page.getByRole('button', { name: 'Kill AZ B' }).click();
   await advanceMs(page, 40);
-  await expect(says(page, 'Writes have stopped on MySQL, but continue on Aurora.')).toBeVisible();
+  await expect(
+    paragraphWith(page, 'Writes have stopped on MySQL, but continue on Aurora.'),
+  ).toBeVisible();
   await page.getByRole('button', { name: /^Restart (AZ|Availability Zone) B/ }).click();
   await advanceMs(page, 40);
-  await expect(says(page, 'have stopped')).toHaveCount(0);
+  await expect(paragraphWith(page, 'have stopped')).toHaveCount(0);
 });
 
 test('a transaction is chosen here as anywhere, and going back shows it as it was', async ({
   page,
 }) => {
   await openWarmedUpRun(page);
-  await open(page);
+  await openCompareView(page);
   await picture(page).focus();
-  const txnNow = async () => {
+  const readCurrentTxn = async () => {
     await waitUntilSettled(page);
-    return Number(/^Transaction (\d+)/.exec((await reading(page).textContent()) ?? '')?.[1]);
+    return Number(/^Transaction (\d+)/.exec((await readout(page).textContent()) ?? '')?.[1]);
   };
-  const latest = await txnNow();
+  const latest = await readCurrentTxn();
   await page.keyboard.press('PageUp');
-  await expect.poll(txnNow).not.toBe(latest);
-  const chosen = await txnNow();
+  await expect.poll(readCurrentTxn).not.toBe(latest);
+  const selectedTxn = await readCurrentTxn();
   const inspector = page.getByRole('complementary', { name: 'Inspector' });
-  await expect(inspector.getByRole('heading', { name: /^Transaction/ })).toContainText(`${chosen}`);
+  await expect(inspector.getByRole('heading', { name: /^Transaction/ })).toContainText(
+    `${selectedTxn}`,
+  );
   await page.evaluate(() => window.redoscope!.seek(1_000));
-  await expect(says(page, 'No transaction has committed on both systems yet.')).toBeVisible();
+  await expect(
+    paragraphWith(page, 'No transaction has committed on both systems yet.'),
+  ).toBeVisible();
   await advanceMs(page, 499);
-  await expect.poll(txnNow).toBe(chosen);
+  await expect.poll(readCurrentTxn).toBe(selectedTxn);
 });
 
 test('the table has the same numbers', async ({ page }) => {
   await openWarmedUpRun(page);
-  await open(page);
-  await expect(says(page, CHAIN)).toBeVisible();
-  const hops = await figures(page, /^Sequential hops/);
+  await openCompareView(page);
+  await expect(paragraphWith(page, HOPS_CAPTION)).toBeVisible();
+  const hops = await readSummaryRow(page, /^Sequential hops/);
   await page.keyboard.press('Shift+T');
   const table = page.getByRole('table', {
     name: /^Latest \d+ transactions committed on both systems/,
@@ -140,7 +147,7 @@ test('the table has the same numbers', async ({ page }) => {
   await expect(
     table.getByRole('columnheader', { name: 'MySQL latency (simulated)' }),
   ).toBeVisible();
-  expect(await figures(page, /^Sequential hops/)).toEqual(hops);
+  expect(await readSummaryRow(page, /^Sequential hops/)).toEqual(hops);
   const last = table.getByRole('row').nth(1).getByRole('cell');
   expect((await last.allInnerTexts()).slice(-3, -1)).toEqual(hops);
   await expectAccessible(page);
@@ -152,26 +159,28 @@ test('is accessible in both themes, and says what to wait for in a run without w
   page,
 }) => {
   await openWarmedUpRun(page);
-  await open(page);
-  await expect(says(page, CHAIN)).toBeVisible();
+  await openCompareView(page);
+  await expect(paragraphWith(page, HOPS_CAPTION)).toBeVisible();
   for (const colorScheme of ['dark', 'light'] as const) {
     await page.emulateMedia({ reducedMotion: 'reduce', colorScheme });
     await expectAccessible(page);
   }
   await openRun(page, 'quiet');
-  await expect(says(page, 'No transaction has committed on both systems yet.')).toBeVisible();
+  await expect(
+    paragraphWith(page, 'No transaction has committed on both systems yet.'),
+  ).toBeVisible();
 });
 
 test('on a phone the picture fits, and the figures are one press away', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await openWarmedUpRun(page);
-  await open(page);
+  await openCompareView(page);
   await expect(picture(page)).toBeVisible();
   await waitUntilSettled(page);
   const { width, height } = (await picture(page).boundingBox())!;
   expect(width).toBeLessThanOrEqual(390);
   expect(height).toBeGreaterThan(380);
   await page.getByRole('tab', { name: 'Inspect' }).click();
-  await expect(board(page)).toBeInViewport();
+  await expect(summaryTable(page)).toBeInViewport();
   await expectAccessible(page);
 });

@@ -3,30 +3,30 @@ import { expect, expectAccessible, test } from '../fixtures.ts';
 import { evaluateWhenSettled } from '../page-api.ts';
 import { advanceMs, expandSection, openWarmedUpRun } from '../workbench-page.ts';
 
-const comb = (page: Page) =>
+const hexGrid = (page: Page) =>
   page.getByRole('group', { name: 'Fleet: one hexagon per protection group' });
-const reading = (page: Page) => page.locator('#view-reading');
-const figure = (page: Page, name: string) =>
+const readout = (page: Page) => page.locator('#view-reading');
+const statistic = (page: Page, name: string) =>
   page.getByRole('term').filter({ hasText: name }).locator('+ dd');
-const sizes = (page: Page) => page.getByLabel('Volume size');
+const sizeSelect = (page: Page) => page.getByLabel('Volume size');
 
 /** Does things to the cluster and lets the moment pass. */
-async function act(page: Page, ...acts: readonly object[]): Promise<void> {
+async function intervene(page: Page, ...acts: readonly object[]): Promise<void> {
   for (const each of acts)
-    await page.evaluate((what) => window.redoscope!.intervene(what as never), each);
+    await page.evaluate((act) => window.redoscope!.intervene(act as never), each);
   await advanceMs(page, 20);
 }
 
 test.beforeEach(async ({ page }) => {
   await openWarmedUpRun(page);
   await page.keyboard.press('4');
-  await expect(comb(page)).toBeVisible();
+  await expect(hexGrid(page)).toBeVisible();
 });
 
 test('arrows read group by group and copy by copy, Enter selects', async ({ page }) => {
-  await comb(page).focus();
+  await hexGrid(page).focus();
   await page.keyboard.press('ArrowRight');
-  await expect(reading(page)).toHaveText(
+  await expect(readout(page)).toHaveText(
     /^PG 0: 6 of 6 segments are available, so writes continue\. Pages: \d+ shop, 5 system \(storage treats them all alike\)\. PGCL \d+/,
   );
   await page.keyboard.press('ArrowRight');
@@ -34,7 +34,7 @@ test('arrows read group by group and copy by copy, Enter selects', async ({ page
   const inspector = page.getByRole('complementary', { name: 'Inspector' });
   await expect(inspector.getByRole('heading', { name: 'PG 1' })).toBeVisible();
   await page.keyboard.press('Shift+ArrowRight');
-  await expect(reading(page)).toHaveText(/^PG 1, segment a on A3: up to date\./);
+  await expect(readout(page)).toHaveText(/^PG 1, segment a on A3: up to date\./);
   await page.keyboard.press('Enter');
   await expect(inspector.getByText('Segment', { exact: true })).toBeVisible();
   await expectAccessible(page);
@@ -44,11 +44,11 @@ test('a node tells what its loss would leave, and a lost one what it left', asyn
   await expandSection(page, 'What if');
   const node = page.getByRole('button', { name: /^Losing A1 takes away 2 segments/ });
   await node.hover();
-  await expect(reading(page)).toHaveText(
+  await expect(readout(page)).toHaveText(
     'Losing A1 takes away 2 segments. Then every protection group has at least 5 of 6 segments (2 have exactly 5).',
   );
-  await act(page, { op: 'crash', target: 'A1' });
-  await expect(figure(page, 'PGs with 5 segments up')).toHaveText('2');
+  await intervene(page, { op: 'crash', target: 'A1' });
+  await expect(statistic(page, 'PGs with 5 segments up')).toHaveText('2');
   await expect(page.getByRole('button', { name: /^A1 \(2 segments\): down/ })).toBeVisible();
 });
 
@@ -60,7 +60,7 @@ test('the volume grows by 10 GB at the press of a button', async ({ page }) => {
 });
 
 test('a copy on its way is in the repair lane, with its source', async ({ page }) => {
-  await act(page, { op: 'lose', target: 'B2' });
+  await intervene(page, { op: 'lose', target: 'B2' });
   await advanceMs(page, 4_000);
   const lane = page.getByRole('region', { name: 'Repairs in progress' });
   await expect(lane.getByRole('progressbar').first()).toHaveAccessibleName(
@@ -72,20 +72,20 @@ test('a copy on its way is in the repair lane, with its source', async ({ page }
 test('the rules of the run at 128 TiB: a zone and a node lost, and a group found', async ({
   page,
 }) => {
-  await act(page, { op: 'crash-zone', az: 'C' }, { op: 'crash', target: 'A1' });
-  await sizes(page).selectOption('13108');
+  await intervene(page, { op: 'crash-zone', az: 'C' }, { op: 'crash', target: 'A1' });
+  await sizeSelect(page).selectOption('13108');
   await expect(page.getByText('Extrapolated from this run, not simulated in full.')).toBeVisible();
-  await expect(figure(page, 'PGs with 4 segments up')).toHaveText('13,076');
-  await expect(figure(page, 'PGs without write quorum')).toHaveText('32');
+  await expect(statistic(page, 'PGs with 4 segments up')).toHaveText('13,076');
+  await expect(statistic(page, 'PGs without write quorum')).toHaveText('32');
   const find = page.getByRole('searchbox', { name: 'PG or storage node' });
   await find.fill('PG 812');
   await find.press('Enter');
-  await expect(reading(page)).toHaveText(
+  await expect(readout(page)).toHaveText(
     /^PG 812: 4 of 6 segments are available, so writes continue/,
   );
   await find.fill('A400');
   await find.press('Enter');
-  await expect(reading(page)).toHaveText(
+  await expect(readout(page)).toHaveText(
     /^Losing A400 takes away 3[12] segments\. Then every protection group has at least 3/,
   );
   await expectAccessible(page);
@@ -97,7 +97,7 @@ test('nodes against groups, and the fleet as a table', async ({ page }) => {
   await matrix.focus();
   await page.keyboard.press('ArrowRight');
   await page.keyboard.press('Shift+ArrowRight');
-  await expect(reading(page)).toHaveText(/^PG 0, segment a on A1: up to date\./);
+  await expect(readout(page)).toHaveText(/^PG 0, segment a on A1: up to date\./);
   await expectAccessible(page);
   await page.keyboard.press('Shift+T');
   const table = page.getByRole('region', { name: 'Data table' });
@@ -111,24 +111,24 @@ for (const [width, height] of [
   [390, 844],
 ] as const)
   test(`fits ${width} × ${height} without a fault`, async ({ page }) => {
-    await sizes(page).selectOption('1024');
+    await sizeSelect(page).selectOption('1024');
     await page.setViewportSize({ width, height });
-    await expect(comb(page)).toBeVisible();
+    await expect(hexGrid(page)).toBeVisible();
     await expect(
       page.getByRole('paragraph').getByText('All 1,024 protection groups are healthy.'),
     ).toBeVisible();
-    const spare = await evaluateWhenSettled(page, () => {
+    const spareWidth = await evaluateWhenSettled(page, () => {
       const { scrollWidth, clientWidth } = document.documentElement;
       return clientWidth - scrollWidth;
     });
-    expect(spare).toBeGreaterThanOrEqual(0);
+    expect(spareWidth).toBeGreaterThanOrEqual(0);
     await expectAccessible(page);
   });
 
 test('the size and form of the fleet are in the link, and Back leads past them and forth again', async ({
   page,
 }) => {
-  await sizes(page).selectOption('64');
+  await sizeSelect(page).selectOption('64');
   await page.getByRole('button', { name: 'Placement matrix' }).click();
   await expect(page).toHaveURL(/#v1/);
   const link = await evaluateWhenSettled(page, () => window.redoscope!.url());
@@ -136,13 +136,13 @@ test('the size and form of the fleet are in the link, and Back leads past them a
   await page.goBack();
   const matrix = page.getByRole('group', { name: 'Fleet: placement of segments on storage nodes' });
   await expect(matrix).toBeVisible();
-  await expect(sizes(page)).toHaveValue('64');
+  await expect(sizeSelect(page)).toHaveValue('64');
   const other = await page.context().newPage();
   await other.goto(link);
   await expect(
     other.getByRole('group', { name: 'Fleet: placement of segments on storage nodes' }),
   ).toBeVisible();
-  await expect(sizes(other)).toHaveValue('64');
+  await expect(sizeSelect(other)).toHaveValue('64');
 });
 
 test.describe('on a phone', () => {
@@ -159,13 +159,13 @@ test.describe('on a phone', () => {
   test('beside the open story there are hexagons, and a finger reads them', async ({ page }) => {
     await page.getByRole('tab', { name: 'Story' }).tap();
     await expect
-      .poll(async () => (await comb(page).boundingBox())?.height ?? 0)
+      .poll(async () => (await hexGrid(page).boundingBox())?.height ?? 0)
       .toBeGreaterThan(80);
-    const { width, height } = (await comb(page).boundingBox())!;
-    await comb(page).tap({ position: { x: width / 2 - 20, y: height / 2 } });
-    await expect(reading(page)).toHaveText(/^PG \d\b.* 6 of 6 segments are available/);
+    const { width, height } = (await hexGrid(page).boundingBox())!;
+    await hexGrid(page).tap({ position: { x: width / 2 - 20, y: height / 2 } });
+    await expect(readout(page)).toHaveText(/^PG \d\b.* 6 of 6 segments are available/);
     await page.getByRole('button', { name: 'Kill AZ C' }).tap();
     await advanceMs(page, 20);
-    await expect(reading(page)).toHaveText(/^PG \d: 4 of 6 segments are available/);
+    await expect(readout(page)).toHaveText(/^PG \d: 4 of 6 segments are available/);
   });
 });

@@ -20,7 +20,7 @@ const linkTo = (rule: MutationName): string =>
   });
 
 /** What the page should find, computed here in one thread. */
-function storyInNode(rule: MutationName): Counterexample {
+function findCounterexample(rule: MutationName): Counterexample {
   let search = FIND_VIOLATIONS_EXPERIMENT.initialResult({ rule });
   for (let seed = 1; !FIND_VIOLATIONS_EXPERIMENT.canStopEarly?.(search); seed++)
     search = FIND_VIOLATIONS_EXPERIMENT.merge(
@@ -28,16 +28,16 @@ function storyInNode(rule: MutationName): Counterexample {
       FIND_VIOLATIONS_EXPERIMENT.runBatch({ rule }, seed, seed),
     );
   const setup = { rule, seeds: search.failed };
-  const story = SHRINK_FAILURES_EXPERIMENT.merge(
+  const counterexample = SHRINK_FAILURES_EXPERIMENT.merge(
     null,
     SHRINK_FAILURES_EXPERIMENT.runBatch(setup, 1, setup.seeds.length),
   );
-  if (story === null) throw new Error(`nothing was found for ${rule}`);
-  return story;
+  if (counterexample === null) throw new Error(`nothing was found for ${rule}`);
+  return counterexample;
 }
 
-const story = (page: Page) => page.getByRole('list', { name: 'What happens' });
-const breakIt = (page: Page) => page.getByRole('button', { name: 'Break the rule' });
+const stepList = (page: Page) => page.getByRole('list', { name: 'What happens' });
+const breakRuleButton = (page: Page) => page.getByRole('button', { name: 'Break the rule' });
 
 test.beforeEach(async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -54,8 +54,8 @@ for (const [rule, answer] of [
     await expectEventually(page.getByRole('button', { name: 'Play the failure' })).toBeVisible();
     await expect(page.getByRole('paragraph').getByText(answer)).toBeVisible();
     await page.keyboard.press('Shift+T');
-    const told = storyInNode(rule).lines.map(({ says }) => says);
-    expect(await readTableColumn(page, 'What happens')).toEqual(told);
+    const expectedSteps = findCounterexample(rule).lines.map(({ says }) => says);
+    expect(await readTableColumn(page, 'What happens')).toEqual(expectedSteps);
   });
 
 test('by keys alone: a rule from the list, its story, a moment of it, and back', async ({
@@ -68,10 +68,10 @@ test('by keys alone: a rule from the list, its story, a moment of it, and back',
   await expectEventually(page.getByRole('button', { name: 'Play the failure' })).toBeVisible();
   await page.getByText('Step by step').press('Enter');
   await expectAccessible(page);
-  const refused = story(page).getByRole('button', {
+  const rejectedStep = stepList(page).getByRole('button', {
     name: /Rule in place: .* rejects a request from .*[Ww]riter/,
   });
-  await refused.focus();
+  await rejectedStep.focus();
   await page.keyboard.press('Enter');
   await expect(page.getByRole('tab', { name: 'Cluster' })).toHaveAttribute('aria-selected', 'true');
   await expect.poll(async () => (await readState(page)).position.timeUs).toBeGreaterThan(20_000);
@@ -100,14 +100,14 @@ test('a search begins by itself, can be stopped, and begins anew for another rul
   // It never ends.
   await page.route(/assets\/worker-[^/]*\.js$/, () => undefined);
   await openPage(page, linkTo('three-writes'));
-  const looking = page.getByText('Searching for a run that fails without this rule.');
-  await expect(looking).toBeVisible();
+  const searchingMessage = page.getByText('Searching for a run that fails without this rule.');
+  await expect(searchingMessage).toBeVisible();
   await page.getByRole('button', { name: 'Stop' }).click();
-  await expect(breakIt(page)).toBeVisible();
-  await expect(looking).toBeHidden();
+  await expect(breakRuleButton(page)).toBeVisible();
+  await expect(searchingMessage).toBeHidden();
   await page.evaluate((link) => {
     location.hash = link;
   }, linkTo('no-checksum'));
   await expect(page.getByRole('combobox', { name: 'Rule' })).toHaveValue('no-checksum');
-  await expect(looking).toBeVisible();
+  await expect(searchingMessage).toBeVisible();
 });

@@ -9,11 +9,11 @@ import { expect, expectAccessible, expectEventually, test } from '../fixtures.ts
 import { openPage } from '../page-api.ts';
 import { readTableColumn } from '../workbench-page.ts';
 
-const open = (page: Page, ui: Record<string, string>) =>
+const openWithUi = (page: Page, ui: Record<string, string>) =>
   openPage(page, encodeLink({ run: DEFAULT_RUN, at: null, play: false, title: '', ui }));
 
 test('Search leads to recovery, whose points and check are read by keys', async ({ page }) => {
-  await open(page, { view: 'cluster' });
+  await openWithUi(page, { view: 'cluster' });
   await page.keyboard.press('Control+k');
   await page.getByRole('dialog').getByRole('combobox').fill('recovery time');
   await page.getByRole('option', { name: /How long does recovery take/ }).click();
@@ -34,7 +34,7 @@ test('Search leads to recovery, whose points and check are read by keys', async 
 });
 
 test('a link to throughput gives what Node gives, in table and file', async ({ page }) => {
-  await open(page, { view: 'lab', lab: 'throughput?load=reads' });
+  await openWithUi(page, { view: 'lab', lab: 'throughput?load=reads' });
   const { answer, curves } = runSweep(THROUGHPUT_EXPERIMENT, 'load=reads');
   await expectEventually(page.getByText(answer)).toBeVisible();
   await page.keyboard.press('Shift+T');

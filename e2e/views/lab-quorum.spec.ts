@@ -18,7 +18,7 @@ const linkTo = (lab: string): string =>
   encodeLink({ run: DEFAULT_RUN, at: null, play: false, title: '', ui: { view: 'lab', lab } });
 
 const picture = (page: Page) => page.getByRole('group', { name: /^Lose a quorum/ });
-const reading = (page: Page) => page.locator('#view-reading');
+const readout = (page: Page) => page.locator('#view-reading');
 const answer = (page: Page) =>
   page.getByRole('paragraph').getByText(/^With 2 of 3, losing an AZ and one more node breaks/);
 const slider = (page: Page, name: string) => page.getByRole('slider', { name });
@@ -39,23 +39,23 @@ test('a slider changes the answer at once and the address with it, by keys alone
   await page.keyboard.press('Home');
   await expect(zone).toHaveAttribute('aria-valuetext', 'once in 30 days');
   await expect(answer(page)).toHaveText(/\d+ times a year\./);
-  const said = await answer(page).textContent();
+  const answerText = await answer(page).textContent();
   await expect.poll(() => page.url()).not.toBe(before);
   await page.reload();
-  await expect(answer(page)).toHaveText(said!);
+  await expect(answer(page)).toHaveText(answerText!);
 });
 
 test('rules are read by keys, with what the simulation found', async ({ page }) => {
   await openPage(page, linkTo('quorum'));
   await picture(page).focus();
   await page.keyboard.press('Home');
-  await expect(reading(page)).toHaveText(/^2 of 3: the read quorum is lost once in/);
+  await expect(readout(page)).toHaveText(/^2 of 3: the read quorum is lost once in/);
   await page.getByLabel('Loss of').selectOption('writes');
   await expect(page.getByText(/^With 2 of 3, writes stop once in/).first()).toBeVisible();
-  await expect(reading(page)).toHaveText(
+  await expect(readout(page)).toHaveText(
     /^2 of 3: writes stop once in .* for about \d+ min each time \(calculated\)\./,
   );
-  await expectEventually(reading(page)).toHaveText(/Simulated: .* times a year\.$/);
+  await expectEventually(readout(page)).toHaveText(/Simulated: .* times a year\.$/);
   for (const colorScheme of ['dark', 'light'] as const) {
     await page.emulateMedia({ reducedMotion: 'reduce', colorScheme });
     await expectAccessible(page);
@@ -68,10 +68,10 @@ test('the table has the figures that Node gives, and the file has every bit of t
   const lab = 'quorum?node=90d&zone=1y&groups=640';
   await openPage(page, linkTo(lab));
   await page.keyboard.press('Shift+T');
-  const asked = parseQuorumParams(
+  const params = parseQuorumParams(
     new Map(Object.entries({ node: '90d', zone: '1y', groups: '640' })),
   );
-  const failures = failureTimesFromParams(asked);
+  const failures = failureTimesFromParams(params);
   const { initialResult, merge, runBatch, jobCount } = QUORUM_EXPERIMENT;
   const samples = merge(initialResult(failures), runBatch(failures, 1, jobCount(failures)));
   const risks = buildQuorumReport(failures, 640, samples).flatMap((row) =>
@@ -96,7 +96,7 @@ test('the table has the figures that Node gives, and the file has every bit of t
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Lab results as CSV' }).click();
   const saved = csvParse(readFileSync(await (await download).path(), 'utf8'));
-  const column = (head: string) => saved.map((row) => row[head]);
+  const column = (header: string) => saved.map((row) => row[header]);
   expect(column('How often (a year, computed)')).toEqual(risks.map((risk) => `${risk.perYear}`));
   expect(column('How often (a year, simulated)')).toEqual(
     risks.map((risk) => `${risk.simulated?.value ?? ''}`),
@@ -114,10 +114,10 @@ test('on a phone nothing is wider than the page, and sliders are there to be dra
   const groups = slider(page, 'Protection groups');
   await groups.scrollIntoViewIfNeeded();
   await expect(groups).toHaveAttribute('aria-valuetext', '1');
-  const said = await answer(page).textContent();
+  const answerText = await answer(page).textContent();
   await groups.fill('5');
   await expect(groups).toHaveAttribute('aria-valuetext', '6,400');
-  await expect(answer(page)).not.toHaveText(said!);
+  await expect(answer(page)).not.toHaveText(answerText!);
   await expectAccessible(page);
 });
 

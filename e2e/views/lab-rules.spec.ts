@@ -20,7 +20,7 @@ import { expandSection, readTableColumn } from '../workbench-page.ts';
 
 /** Short runs with much trouble. */
 const SETTINGS = 'of=4/6,2/3&runs=60&ms=300&node=600&load=100';
-const asking = (settings: string, run: Run = DEFAULT_RUN): string =>
+const linkWithSettings = (settings: string, run: Run = DEFAULT_RUN): string =>
   encodeLink({
     run,
     at: null,
@@ -28,10 +28,10 @@ const asking = (settings: string, run: Run = DEFAULT_RUN): string =>
     title: '',
     ui: { view: 'lab', lab: `rules?${settings}` },
   });
-const LINK = asking(SETTINGS);
+const LINK = linkWithSettings(SETTINGS);
 
 const picture = (page: Page) => page.getByRole('group', { name: /^Compare rules/ });
-const reading = (page: Page) => page.locator('#view-reading');
+const readout = (page: Page) => page.locator('#view-reading');
 
 test.beforeEach(async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -55,14 +55,14 @@ test('a link asks the same, a few runs answer at once, and all give the figures 
   const { initialResult, merge, runBatch } = QUORUM_RULES_EXPERIMENT;
   const result = merge(initialResult(setup), runBatch(setup, 1, 60));
   const { untilUs } = runConditionsFor(setup);
-  const figures = (['4/6', '2/3'] as const).map(
+  const statistics = (['4/6', '2/3'] as const).map(
     (rule) => computeRuleStatistics(result[rule]!, untilUs)!,
   );
   expect(await readTableColumn(page, 'Write availability')).toEqual(
-    figures.map(({ writable }) => formatPercentWithInterval(writable)),
+    statistics.map(({ writable }) => formatPercentWithInterval(writable)),
   );
   expect(await readTableColumn(page, 'p99 latency')).toEqual(
-    figures.map(({ p99Us }) => formatLatencyWithInterval(p99Us)),
+    statistics.map(({ p99Us }) => formatLatencyWithInterval(p99Us)),
   );
   await expectAccessible(page);
   await page.getByRole('button', { name: 'Share' }).click();
@@ -71,19 +71,19 @@ test('a link asks the same, a few runs answer at once, and all give the figures 
   await page.getByRole('button', { name: 'Lab results as CSV' }).click();
   const rows = csvParse(readFileSync(await (await download).path(), 'utf8'));
   expect(rows.map((row) => row['Writes possible (part of the time, simulated)'])).toEqual(
-    figures.map(({ writable }) => String(writable.value)),
+    statistics.map(({ writable }) => String(writable.value)),
   );
 });
 
 test('by keys alone: from an icicle to its run, and back', async ({ page }) => {
   await openPage(page, LINK);
-  await expectEventually(reading(page)).toHaveText(
+  await expectEventually(readout(page)).toHaveText(
     /^Each spike shows how long writes were unavailable/,
   );
   await picture(page).focus();
   await page.keyboard.press('End');
-  await expect(reading(page)).toHaveText(/^2 of 3, seed \d+: .* \(simulated\)\.$/);
-  const seed = Number(/seed (\d+)/.exec((await reading(page).textContent()) ?? '')?.[1]);
+  await expect(readout(page)).toHaveText(/^2 of 3, seed \d+: .* \(simulated\)\.$/);
+  const seed = Number(/seed (\d+)/.exec((await readout(page).textContent()) ?? '')?.[1]);
   await page.keyboard.press('Enter');
   await expect(page.getByRole('tab', { name: 'Cluster' })).toHaveAttribute('aria-selected', 'true');
   await expect(page.getByText(`Opened seed ${seed} with 2 of 3.`).first()).toBeVisible();
@@ -109,44 +109,44 @@ test('what is chosen is answered anew, and stands in the address', async ({ page
   await rule('4 of 6').click();
   await expect(rule('6 of 6')).toHaveAttribute('aria-disabled', 'true');
   await expectEventually(page.getByText(/^With 6 of 6, writes were available/)).toBeVisible();
-  const told = () => {
+  const readLabParams = () => {
     const opened = decodeLink(page.url());
     return opened.ok && opened.value.link.ui['lab'];
   };
-  await expect.poll(told).toBe(`rules?${SETTINGS.replace('4/6,2/3', '6/6')}`);
+  await expect.poll(readLabParams).toBe(`rules?${SETTINGS.replace('4/6,2/3', '6/6')}`);
   await expandSection(page, 'More');
   await page.getByRole('combobox', { name: 'Chart' }).selectOption('waits');
-  await expect.poll(told).toMatch(/&show=waits$/);
+  await expect.poll(readLabParams).toMatch(/&show=waits$/);
   await page.reload();
   await expectEventually(page.getByText(/^With 6 of 6, writes were available/)).toBeVisible();
-  await expect(reading(page)).toHaveText(/^Each spike is one percentile/);
+  await expect(readout(page)).toHaveText(/^Each spike is one percentile/);
 });
 
 test('unasked it opens with more failures than a link that asks nothing', async ({ page }) => {
-  const often = page.getByRole('combobox', { name: 'Each node fails' });
+  const failureRateSelect = page.getByRole('combobox', { name: 'Each node fails' });
   await page.route(/assets\/worker-[^/]*\.js$/, () => undefined);
   await openPage(page);
   await page.getByRole('tab', { name: 'Lab' }).click();
-  await expect(often).toHaveValue('3000');
+  await expect(failureRateSelect).toHaveValue('3000');
   const link = { run: DEFAULT_RUN, at: null, play: false, title: '', ui: { view: 'lab' } };
   await page.goto('about:blank');
   await openPage(page, encodeLink(link));
-  await expect(often).toHaveValue('10000');
+  await expect(failureRateSelect).toHaveValue('10000');
 });
 
 test('threads that fail are told once, and not begun again and again', async ({ page }) => {
-  let begun = 0;
+  let workerRequests = 0;
   await page.route(/assets\/worker-[^/]*\.js$/, (route) => {
-    begun++;
+    workerRequests++;
     return route.abort();
   });
   await openPage(page, LINK);
   await expectEventually(
     page.getByRole('alert').getByText(/^This could not be computed/),
   ).toBeVisible();
-  const before = begun;
+  const before = workerRequests;
   await page.waitForTimeout(1_000);
-  expect(begun).toBe(before);
+  expect(workerRequests).toBe(before);
   await expect(page.getByRole('button', { name: 'Simulate 60 runs' })).toBeVisible();
 });
 
@@ -157,8 +157,11 @@ test('a run without load has an answer too', async ({ page }) => {
     at: { timeUs: 20_000, n: 0 },
     act: { op: 'crash', target } as const,
   }));
-  const quiet = { ...scenario, config: { ...scenario.config, workload } };
-  await openPage(page, asking('fails=by-hand', { scenario: quiet, seed: 1, interventions }));
+  const idleScenario = { ...scenario, config: { ...scenario.config, workload } };
+  await openPage(
+    page,
+    linkWithSettings('fails=by-hand', { scenario: idleScenario, seed: 1, interventions }),
+  );
   await expectEventually(page.getByText(/^With \d of \d, writes were available/)).toBeVisible();
 });
 

@@ -3,17 +3,17 @@ import { expect, expectAccessible, expectEventually, test } from '../fixtures.ts
 import { openRun, readState, seek, waitUntilSettled } from '../page-api.ts';
 import { openWarmedUpRun, waitForViewReady } from '../workbench-page.ts';
 
-async function open(page: Page): Promise<void> {
+async function openMetricsView(page: Page): Promise<void> {
   await page.keyboard.press('5');
   await waitForViewReady(page);
 }
 const chart = (page: Page) => page.getByRole('group', { name: /^Metrics: / });
-const reading = (page: Page) => page.locator('#view-reading');
-const says = (page: Page, text: RegExp) => page.getByRole('paragraph').getByText(text);
-const figure = (page: Page, name: string) =>
+const readout = (page: Page) => page.locator('#view-reading');
+const paragraphWith = (page: Page, text: RegExp) => page.getByRole('paragraph').getByText(text);
+const metricButton = (page: Page, name: string) =>
   page.getByRole('button', { name: new RegExp(`^${name}`) });
 
-const FINDINGS = [
+const CHART_SUMMARIES = [
   ['Max latency', /^Commit latency: median [\d.]+ ms, p99 [\d.]+ ms\.$/],
   [
     'Quorum latency',
@@ -28,10 +28,10 @@ const FINDINGS = [
 
 test('each figure opens its chart, which says what it finds, in both themes', async ({ page }) => {
   await openWarmedUpRun(page);
-  await open(page);
-  for (const [name, finding] of FINDINGS) {
-    await figure(page, name).click();
-    await expect(says(page, finding)).toBeVisible();
+  await openMetricsView(page);
+  for (const [name, summary] of CHART_SUMMARIES) {
+    await metricButton(page, name).click();
+    await expect(paragraphWith(page, summary)).toBeVisible();
   }
   await page.getByRole('button', { name: 'All charts' }).click();
   await expect(chart(page)).toHaveAccessibleName('Metrics: all charts');
@@ -43,20 +43,20 @@ test('each figure opens its chart, which says what it finds, in both themes', as
 
 test('arrows read commits one by one, and Enter goes to one', async ({ page }) => {
   await openWarmedUpRun(page);
-  await open(page);
-  await figure(page, 'Quorum latency').click();
-  const fan = chart(page);
-  await fan.focus();
+  await openMetricsView(page);
+  await metricButton(page, 'Quorum latency').click();
+  const quorumChart = chart(page);
+  await quorumChart.focus();
   await page.keyboard.press('End');
-  await expect(reading(page)).toContainText(/Transaction \d+, PG \d: write quorum after/);
+  await expect(readout(page)).toContainText(/Transaction \d+, PG \d: write quorum after/);
   await waitUntilSettled(page);
-  const last = await reading(page).textContent();
+  const last = await readout(page).textContent();
   await page.keyboard.press('ArrowLeft');
-  await expect(reading(page)).not.toHaveText(last ?? '');
+  await expect(readout(page)).not.toHaveText(last ?? '');
   const before = (await readState(page)).counters.commits;
   await page.keyboard.press('Enter');
   expect((await readState(page)).counters.commits).toBeLessThan(before);
-  await expect(fan).toBeFocused();
+  await expect(quorumChart).toBeFocused();
   const inspector = page.getByRole('complementary', { name: 'Inspector' });
   await expect(inspector.getByRole('heading', { name: /^Transaction/ })).toBeVisible();
 });
@@ -65,28 +65,28 @@ test('pointing reads a chart, pressing goes to that moment and what was known ah
   page,
 }) => {
   await openWarmedUpRun(page);
-  await open(page);
+  await openMetricsView(page);
   await page.getByLabel('Time range').selectOption('all');
-  await figure(page, 'Max records in flight').click();
-  const frontier = chart(page);
-  const { width, height } = (await frontier.boundingBox())!;
+  await metricButton(page, 'Max records in flight').click();
+  const inFlightChart = chart(page);
+  const { width, height } = (await inFlightChart.boundingBox())!;
   const position = { x: width / 2, y: height / 3 };
-  await frontier.hover({ position });
-  await expect(reading(page)).toContainText(/VDL \d+/);
+  await inFlightChart.hover({ position });
+  await expect(readout(page)).toContainText(/VDL \d+/);
   const { timeUs } = (await readState(page)).position;
-  await frontier.click({ position });
-  const { position: chosen, edge } = await readState(page);
-  expect(chosen.timeUs).toBeLessThan(timeUs);
+  await inFlightChart.click({ position });
+  const { position: clickedPosition, edge } = await readState(page);
+  expect(clickedPosition.timeUs).toBeLessThan(timeUs);
   expect(edge.timeUs).toBe(timeUs);
-  await frontier.focus();
+  await inFlightChart.focus();
   await page.keyboard.press('End');
   await page.keyboard.press('Enter');
-  expect((await readState(page)).position.timeUs).toBeGreaterThan(chosen.timeUs);
+  expect((await readState(page)).position.timeUs).toBeGreaterThan(clickedPosition.timeUs);
 });
 
 test('the table has the same numbers, and nothing written says how to begin', async ({ page }) => {
   await openWarmedUpRun(page);
-  await open(page);
+  await openMetricsView(page);
   await page.keyboard.press('Shift+T');
   const table = page.getByRole('table', { name: /^Latest \d+ commits.*Commit latency: median/ });
   const { commits } = (await readState(page)).counters;
@@ -95,14 +95,14 @@ test('the table has the same numbers, and nothing written says how to begin', as
   await expectAccessible(page);
   await page.keyboard.press('Shift+T');
   await openRun(page, 'quiet');
-  await expect(says(page, /^No commits yet\.$/)).toBeVisible();
+  await expect(paragraphWith(page, /^No commits yet\.$/)).toBeVisible();
   await expect(page.getByRole('button', { name: 'Write one row' })).toBeVisible();
 });
 
 test('on a phone a small chart opens when it is pressed', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await openWarmedUpRun(page);
-  await open(page);
+  await openMetricsView(page);
   const { width, height } = (await chart(page).boundingBox())!;
   expect(width).toBeLessThanOrEqual(390);
   await chart(page).click({ position: { x: 60, y: height - 20 } });
@@ -121,7 +121,7 @@ test('a thousand seeds are laid upon the charts, and are announced when they are
   await openWarmedUpRun(page);
   await openRun(page, 'first-write');
   await seek(page, 6_000);
-  await open(page);
+  await openMetricsView(page);
   await runSeeds(page).focus();
   await page.keyboard.press('Enter');
   await expect(stopSeeds(page)).toBeFocused();
@@ -133,7 +133,7 @@ test('a thousand seeds are laid upon the charts, and are announced when they are
   const seeds = page.getByRole('region', { name: 'Other seeds' });
   await expect(seeds).toContainText('Seeds 1 to 1,000 of this scenario, 0.000 ms to 6.000 ms.');
   await expect(page.getByText(/1,000 seeds: median [\d.]+ ms/)).toBeVisible();
-  await figure(page, 'Quorum latency').click();
+  await metricButton(page, 'Quorum latency').click();
   await expect(page.getByText(/1,000 seeds, median ack times: [\d.]+ · /)).toBeVisible();
   await expectAccessible(page);
   await page.keyboard.press('Shift+T');
@@ -146,11 +146,11 @@ test('the seeds of a run are stopped by looking elsewhere, and gone once the run
   page,
 }) => {
   await openWarmedUpRun(page);
-  await open(page);
+  await openMetricsView(page);
   await runSeeds(page).click();
   await expect(page.getByText(/\d+ seeds:/)).toBeVisible();
   await page.getByRole('tab', { name: 'Log' }).click();
-  await open(page);
+  await openMetricsView(page);
   await expect(removeSeeds(page)).toBeVisible();
   await expect(page.getByText(/^Seeds? 1 to \d+ of this scenario/)).toBeVisible();
   await removeSeeds(page).click();
@@ -170,7 +170,7 @@ test('without a thread for them the seeds say so in a sentence', async ({ page }
     } as unknown as typeof Worker;
   });
   await openWarmedUpRun(page);
-  await open(page);
+  await openMetricsView(page);
   await runSeeds(page).click();
   await expect(page.getByText(/^This could not be computed/).last()).toBeVisible();
   await expect(runSeeds(page)).toBeVisible();
@@ -181,8 +181,8 @@ test('the bill is found by “price”, and a price that was typed stays', async
   await page.keyboard.press('Control+k');
   await page.getByRole('combobox', { name: 'Commands and places' }).fill('price');
   await page.keyboard.press('Enter');
-  const finding = page.getByText(/ is cheaper for this load: \$[\d,]+ versus \$[\d,]+ per month/);
-  await expect(finding).toHaveText(/^Aurora Standard/);
+  const summary = page.getByText(/ is cheaper for this load: \$[\d,]+ versus \$[\d,]+ per month/);
+  await expect(summary).toHaveText(/^Aurora Standard/);
   const writes = page.getByRole('row', { name: /^Write I\/Os/ });
   await page.getByText(/^Prices: published by AWS/).click();
   const price = page.getByLabel('I/Os, Standard');
@@ -190,13 +190,13 @@ test('the bill is found by “price”, and a price that was typed stays', async
   await expect(writes).toContainText(/million\$0\.00\$0\.00$/);
   await price.fill('');
   await price.pressSequentially('20.5');
-  await expect(finding).toHaveText(/^I\/O-Optimized/);
+  await expect(summary).toHaveText(/^I\/O-Optimized/);
   await expectAccessible(page);
   await price.fill('a lot');
   await expect(price).toHaveAccessibleDescription(/^Enter a number from 0 to 1,000,000\./);
   await page.reload();
-  await open(page);
-  await figure(page, 'Cost per month').click();
+  await openMetricsView(page);
+  await metricButton(page, 'Cost per month').click();
   await page.getByText(/^Prices: some edited/).click();
   await expect(page.getByLabel('I/Os, Standard')).toHaveValue('20.5');
 });

@@ -14,12 +14,12 @@ test('arrows read mark by mark, Enter selects, and the reading tells it in words
   page,
 }) => {
   const picture = page.getByRole('group', diagram);
-  const reading = page.locator('#view-reading');
+  const readout = page.locator('#view-reading');
   await picture.focus();
   await picture.press('ArrowLeft');
-  await expect(reading).toContainText(/\d+\.\d{3} ms, the writer|the writer.* \d+\.\d{3} ms/);
+  await expect(readout).toContainText(/\d+\.\d{3} ms, the writer|the writer.* \d+\.\d{3} ms/);
   await picture.press('ArrowDown');
-  await expect(reading).toContainText(/\bA\d/);
+  await expect(readout).toContainText(/\bA\d/);
   await picture.press('ArrowLeft');
   await picture.press('Enter');
   const inspector = page.getByRole('complementary', { name: 'Inspector' });
@@ -27,7 +27,7 @@ test('arrows read mark by mark, Enter selects, and the reading tells it in words
   await expect(inspector.getByRole('button', { name: 'Clear the selection' })).toBeVisible();
   // The view's own tools stay, below what is selected.
   await inspector.getByRole('button', { name: 'Quorum write', exact: true }).click();
-  await expect(reading).toHaveText(/^Quorum write: /);
+  await expect(readout).toHaveText(/^Quorum write: /);
 });
 
 test('the focus does not fall on nothing when what has it goes, also before the page was idle', async ({
@@ -42,16 +42,16 @@ test('the focus does not fall on nothing when what has it goes, also before the 
 });
 
 test('patterns are jumped to, and the reading says where there is none', async ({ page }) => {
-  const reading = page.locator('#view-reading');
+  const readout = page.locator('#view-reading');
   const timeUs = () => evaluateWhenSettled(page, () => window.redoscope!.time());
   await page.getByRole('button', { name: 'Quorum write', exact: true }).click();
-  await expect(reading).toHaveText(/^Quorum write: the writer .*commit.* \d+/);
+  await expect(readout).toHaveText(/^Quorum write: the writer .*commit.* \d+/);
   const first = await timeUs();
   await expandSection(page, 'More');
   await page.getByRole('button', { name: 'Previous: Quorum write' }).click();
   await expect.poll(timeUs).toBeLessThan(first);
   await page.getByRole('button', { name: 'Failover', exact: true }).click();
-  await expect(reading).toHaveText(/^Failover: none in the recorded history/);
+  await expect(readout).toHaveText(/^Failover: none in the recorded history/);
 });
 
 test('the picture scrolls back with wheel and keys, and follows the present again', async ({

@@ -10,19 +10,20 @@ test.beforeEach(async ({ page }) => {
 });
 
 test('SQL is run, answered in a table, and remembered', async ({ page }) => {
-  const letRead = await holdRequests(page, '**/assets/parse-sql-*.js');
+  const releaseParser = await holdRequests(page, '**/assets/parse-sql-*.js');
   const box = page.getByRole('textbox', { name: 'SQL' });
   await box.fill('SELECT * FROM orders WHERE id = 1010');
   await box.press('Enter');
-  const answers = page.getByRole('log', { name: 'Results' });
-  await expect(answers.getByText('waiting for a response')).toBeVisible();
+  const results = page.getByRole('log', { name: 'Results' });
+  await expect(results.getByText('waiting for a response')).toBeVisible();
   // It waits from the key on; the statement is sent once what reads SQL is there.
-  letRead();
-  const sent = () => page.evaluate(() => window.redoscope?.run().interventions.length);
-  await expect.poll(sent).toBe(1);
+  releaseParser();
+  const countInterventions = () =>
+    page.evaluate(() => window.redoscope?.run().interventions.length);
+  await expect.poll(countInterventions).toBe(1);
   await seek(page, 20_000);
-  await expect(answers.getByRole('columnheader', { name: 'item' })).toBeVisible();
-  await expect(answers.getByText(/^1 row in .*, from the writer’s buffer cache\./)).toBeVisible();
+  await expect(results.getByRole('columnheader', { name: 'item' })).toBeVisible();
+  await expect(results.getByText(/^1 row in .*, from the writer’s buffer cache\./)).toBeVisible();
   await box.press('ArrowUp');
   await expect(box).toHaveValue('SELECT * FROM orders WHERE id = 1010');
 });

@@ -27,12 +27,12 @@ const crash = (page: Page, ...targets: readonly string[]): Promise<void> =>
   }, targets);
 
 /** A cluster in which nothing goes on by itself. */
-const STILL = { id: 'first-write', config: { workload: { on: false } } };
+const IDLE_SCENARIO = { id: 'first-write', config: { workload: { on: false } } };
 
 test('before anything has happened there are two ways to begin', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPage(page);
-  await openRun(page, STILL);
+  await openRun(page, IDLE_SCENARIO);
   await openPanel(page, 'Events');
   const events = page.getByRole('complementary', { name: 'Events' });
   await expect(events).toContainText('No events yet.');
@@ -61,16 +61,16 @@ test('writes that wait say what they wait for, with a way out', async ({ page })
   await openWarmedUpRun(page);
   await crash(page, 'A1', 'B1', 'C1');
   await advanceMs(page, 5);
-  const waits = captionRegion(page).getByText(
+  const blockedCaption = captionRegion(page).getByText(
     /^Writes are blocked: the write quorum needs one more segment in PG \d\.$/,
   );
-  await expect(waits).toBeVisible();
+  await expect(blockedCaption).toBeVisible();
   await expectAccessible(page);
   await captionRegion(page)
     .getByRole('button', { name: /^Restart [ABC]1/ })
     .click();
   await advanceMs(page, 2_000);
-  await expect(waits).toHaveCount(0);
+  await expect(blockedCaption).toHaveCount(0);
 });
 
 test('fewer than three copies: how many records could be lost', async ({ page }) => {
@@ -155,9 +155,9 @@ test('a view that fails shows its card, while playback and everything else go on
   await page.evaluate(() => {
     const { fillText } = CanvasRenderingContext2D.prototype;
     Object.assign(window, { fillText });
-    CanvasRenderingContext2D.prototype.fillText = function (...how) {
+    CanvasRenderingContext2D.prototype.fillText = function (...args) {
       if (this.canvas.closest('#stage')) throw new Error('no letters left');
-      fillText.apply(this, how);
+      fillText.apply(this, args);
     };
   });
   await page.evaluate(() => window.redoscope!.play(50_000));
@@ -201,7 +201,7 @@ test('a dialog that cannot be loaded says so, and the page goes on', async ({
 test('a group without records says what will come there', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPage(page);
-  await openRun(page, STILL);
+  await openRun(page, IDLE_SCENARIO);
   await tab(page, 'Log').click();
   await page.getByRole('combobox', { name: 'Protection group' }).selectOption('0');
   await page.getByRole('button', { name: 'Share', exact: true }).click();
@@ -283,7 +283,9 @@ test.describe('without JavaScript', () => {
     const story = (await page.getByRole('article').textContent()) ?? '';
     const words = story.trim().split(/\s+/).length;
     expect(words).toBeGreaterThan(170);
-    const wide = await page.locator('html').evaluate((html) => html.scrollWidth - html.clientWidth);
-    expect(wide).toBeLessThanOrEqual(0);
+    const overflowPx = await page
+      .locator('html')
+      .evaluate((html) => html.scrollWidth - html.clientWidth);
+    expect(overflowPx).toBeLessThanOrEqual(0);
   });
 });

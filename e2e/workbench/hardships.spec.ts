@@ -32,7 +32,7 @@ test('without colours of its own the page still tells states apart', async ({ pa
   await page.emulateMedia({ forcedColors: 'active' });
   await openPage(page);
   await seek(page, 1_120);
-  const looks = (await expandVolumeDetails(page))
+  const slotStyles = (await expandVolumeDetails(page))
     .getByRole('group', { name: 'Write quorum of PG 0' })
     .getByRole('listitem')
     .evaluateAll((slots) =>
@@ -42,19 +42,21 @@ test('without colours of its own the page still tells states apart', async ({ pa
       }),
     );
   // Two acknowledged, two stored, two sent.
-  const [a1, a2, b1, b2, c1, c2] = await looks;
+  const [a1, a2, b1, b2, c1, c2] = await slotStyles;
   expect([a1, b1, c1]).toEqual([a2, b2, c2]);
   expect(new Set([a1, b1, c1]).size).toBe(3);
 });
 
-for (const what of ['refuses', 'is not there'] as const) {
-  test(`where the clipboard ${what}, the link is there to be copied by hand`, async ({ page }) => {
+for (const failure of ['refuses', 'is not there'] as const) {
+  test(`where the clipboard ${failure}, the link is there to be copied by hand`, async ({
+    page,
+  }) => {
     await openPage(page);
     await page.evaluate((missing) => {
       const writeText = () => Promise.reject(new Error('not allowed'));
       const value = missing ? undefined : { writeText };
       Object.defineProperty(navigator, 'clipboard', { configurable: true, value });
-    }, what === 'is not there');
+    }, failure === 'is not there');
     await page.keyboard.press('Escape');
     await page.keyboard.press('c');
     const dialog = page.getByRole('dialog', { name: 'Share' });

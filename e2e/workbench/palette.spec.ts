@@ -5,10 +5,10 @@ import { openPanel, openWarmedUpRun } from '../workbench-page.ts';
 
 test.beforeEach(({ page }) => openWarmedUpRun(page));
 
-const palette = 'Search';
+const PALETTE_TITLE = 'Search';
 
 /** Opens the palette by a key and types into it. */
-async function type(page: Page, key: string, text: string): Promise<void> {
+async function typeInPalette(page: Page, key: string, text: string): Promise<void> {
   await page.keyboard.press(key);
   await page.getByRole('combobox', { name: 'Commands and places' }).fill(text);
 }
@@ -19,11 +19,11 @@ test('SQL that is offered stands in the box, with the focus, and takes nobody’
   const box = page.getByRole('textbox', { name: 'SQL' });
   await openPanel(page, 'SQL');
   await box.fill('SELECT 1');
-  for (const [words, sql] of [
+  for (const [query, sql] of [
     ['isolation level', /^SET SESSION/],
     ['deadlock', /BEGIN; UPDATE/],
   ] as const) {
-    await type(page, 'Control+k', words);
+    await typeInPalette(page, 'Control+k', query);
     await page.keyboard.press('Enter');
     await expect(box).toHaveValue(sql);
     await expect(box).toBeFocused();
@@ -34,7 +34,7 @@ test('SQL that is offered stands in the box, with the focus, and takes nobody’
 
 test('what is typed finds a command, which is done', async ({ page }) => {
   await page.keyboard.press('Control+k');
-  const dialog = page.getByRole('dialog', { name: palette });
+  const dialog = page.getByRole('dialog', { name: PALETTE_TITLE });
   await expect(dialog.getByRole('option').first()).toBeVisible();
   await expectAccessible(page);
   await page.keyboard.type('keyboard shortcuts');
@@ -44,19 +44,19 @@ test('what is typed finds a command, which is done', async ({ page }) => {
 
 test('a node, a record and a moment are places to go', async ({ page }) => {
   const inspector = page.getByRole('complementary', { name: 'Inspector' });
-  await type(page, 'g', 'B2');
+  await typeInPalette(page, 'g', 'B2');
   await page.keyboard.press('Enter');
   await expect(inspector.getByRole('heading', { name: 'B2' })).toBeVisible();
-  await type(page, 'g', '1002');
+  await typeInPalette(page, 'g', '1002');
   await page.keyboard.press('Enter');
   await expect(inspector.getByRole('heading', { name: /1,?002/ })).toBeVisible();
-  await type(page, 'g', '100.5 ms');
+  await typeInPalette(page, 'g', '100.5 ms');
   await page.keyboard.press('Enter');
   expect((await readState(page)).timeUs).toBe(100_500);
 });
 
 test('nothing found says what could be typed', async ({ page }) => {
-  await type(page, 'Control+k', 'xyzzyx');
+  await typeInPalette(page, 'Control+k', 'xyzzyx');
   await expect(page.getByText(/^No results/)).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(page.getByRole('dialog')).toHaveCount(0);
@@ -66,7 +66,7 @@ test('words that people type lead to a page from the log, a view, a chapter and 
   page,
 }) => {
   const choose = async (text: string, first: RegExp): Promise<void> => {
-    await type(page, 'Control+k', text);
+    await typeInPalette(page, 'Control+k', text);
     await expect(page.getByRole('option').first()).toHaveText(first);
     await page.keyboard.press('Enter');
   };
@@ -110,22 +110,22 @@ test('a fault that is highlighted says what it would do, and nothing is done by 
 }) => {
   const hash = () => evaluateWhenSettled(page, () => window.redoscope!.hash());
   const before = await hash();
-  await type(page, 'Control+k', 'kill b2');
-  const dialog = page.getByRole('dialog', { name: palette });
+  await typeInPalette(page, 'Control+k', 'kill b2');
+  const dialog = page.getByRole('dialog', { name: PALETTE_TITLE });
   await expect(dialog.getByRole('option', { name: 'Kill B2' })).toHaveAttribute(
     'aria-selected',
     'true',
   );
-  const told = dialog.getByRole('status', { name: 'Predicted effect' });
-  await expect(told).toHaveText(/would have 5 of 6 segments: writes would continue/);
+  const preview = dialog.getByRole('status', { name: 'Predicted effect' });
+  await expect(preview).toHaveText(/would have 5 of 6 segments: writes would continue/);
   await expect(dialog).toContainText('This is a preview');
   await expectAccessible(page);
   await dialog.getByRole('combobox').fill('replace b2');
   await expect(dialog.getByRole('option', { name: 'Replace B2 (repair)' })).toBeVisible();
-  await expect(told).not.toHaveText(/5 of 6 segments: writes would continue/);
-  await expect(told).not.toBeEmpty();
+  await expect(preview).not.toHaveText(/5 of 6 segments: writes would continue/);
+  await expect(preview).not.toBeEmpty();
   await dialog.getByRole('combobox').fill('keyboard shortcuts');
-  await expect(told).toBeEmpty();
+  await expect(preview).toBeEmpty();
   expect(await hash()).toBe(before);
   await dialog.getByRole('combobox').fill('kill b2');
   await page.keyboard.press('Enter');
@@ -138,16 +138,16 @@ test('the command for the selection foretells, too', async ({ page }) => {
     .getByRole('button', { name: /^Storage node B2/ })
     .focus();
   await page.keyboard.press('Enter');
-  await type(page, 'Control+k', 'slow b2');
-  const told = page.getByRole('status', { name: 'Predicted effect' });
-  await expect(told).toHaveText(/Writes would continue/);
+  await typeInPalette(page, 'Control+k', 'slow b2');
+  const preview = page.getByRole('status', { name: 'Predicted effect' });
+  await expect(preview).toHaveText(/Writes would continue/);
 });
 
 test('Search explains a match, keeps its top result in view, and opens a figure of the papers', async ({
   page,
 }) => {
   const first = page.getByRole('option').first();
-  await type(page, 'Control+k', 're');
+  await typeInPalette(page, 'Control+k', 're');
   await page.getByRole('option').last().scrollIntoViewIfNeeded();
   await page.keyboard.type('plica');
   await expect(first).toBeInViewport({ ratio: 1 });

@@ -19,7 +19,7 @@ import {
 } from '../workbench-page.ts';
 
 /** What can be pressed and is smaller than it should be. */
-const smallerThan = (page: Page, minPx: number) =>
+const findSmallControls = (page: Page, minPx: number) =>
   page.evaluate((min) => {
     const all = document.querySelectorAll<HTMLElement>(
       'button, a[href], input, select, textarea, summary, [role=slider], [role=separator]',
@@ -30,12 +30,12 @@ const smallerThan = (page: Page, minPx: number) =>
       !each.matches('.visually-hidden, .visually-hidden *');
     // Words in a sentence, which show their meaning, are as high as their line (WCAG 2.5.8). Skip links are
     // for keyboards. The track of time takes fingers in a margin around it, which has no box to measure.
-    const isExcepted = (each: HTMLElement): boolean =>
+    const isExempt = (each: HTMLElement): boolean =>
       getComputedStyle(each).cursor === 'help' || each.matches('a[href^="#"], [role=slider]');
     // A label is pressed for what it holds.
     const boxOf = (each: HTMLElement) => (each.closest('label') ?? each).getBoundingClientRect();
     return [...all]
-      .filter((each) => isShown(each) && !isExcepted(each))
+      .filter((each) => isShown(each) && !isExempt(each))
       .filter((each) => {
         const { width, height } = boxOf(each);
         return width > 0 && (width < min - 0.5 || height < min - 0.5);
@@ -47,7 +47,7 @@ const smallerThan = (page: Page, minPx: number) =>
       });
   }, minPx);
 
-async function throughViews(page: Page, check: (view: string) => Promise<void>): Promise<void> {
+async function forEachView(page: Page, check: (view: string) => Promise<void>): Promise<void> {
   await openPage(page);
   for (const [i, { id, title }] of VIEW_TABS.entries()) {
     await page.keyboard.press(String(i + 1));
@@ -64,7 +64,9 @@ for (const [width, height] of [
   test(`at ${width} × ${height} a mouse finds nothing smaller than 24 px`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     await page.emulateMedia({ reducedMotion: 'reduce' });
-    await throughViews(page, async (view) => expect(await smallerThan(page, 24), view).toEqual([]));
+    await forEachView(page, async (view) =>
+      expect(await findSmallControls(page, 24), view).toEqual([]),
+    );
   });
 }
 
@@ -73,7 +75,9 @@ test.describe('under a finger', () => {
 
   test('a finger finds nothing smaller than 44 px', async ({ page }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' });
-    await throughViews(page, async (view) => expect(await smallerThan(page, 44), view).toEqual([]));
+    await forEachView(page, async (view) =>
+      expect(await findSmallControls(page, 44), view).toEqual([]),
+    );
   });
 
   test('a phone gives its stage the room, and every node a finger’s width', async ({ page }) => {
@@ -92,7 +96,7 @@ test.describe('under a finger', () => {
 });
 
 /** How large the buttons over the drawing are shown. */
-const scaleOf = (page: Page) =>
+const readZoom = (page: Page) =>
   page
     .getByRole('grid', { name: 'Cluster' })
     .evaluate((grid) => new DOMMatrix(getComputedStyle(grid).transform).a);
@@ -101,7 +105,7 @@ test('a bare wheel is the page’s, with Control it brings the stage close', asy
   await openWarmedUpRun(page);
   const stage = (await page.getByRole('grid', { name: 'Cluster' }).boundingBox())!;
   await page.mouse.move(stage.x + stage.width / 2, stage.y + stage.height / 2);
-  const taken = (ctrlKey: boolean) =>
+  const isWheelPrevented = (ctrlKey: boolean) =>
     page.getByRole('grid', { name: 'Cluster' }).evaluate(
       (grid, ctrl) =>
         !grid.dispatchEvent(
@@ -114,15 +118,15 @@ test('a bare wheel is the page’s, with Control it brings the stage close', asy
         ),
       ctrlKey,
     );
-  expect(await taken(false)).toBe(false);
+  expect(await isWheelPrevented(false)).toBe(false);
   await waitUntilSettled(page);
-  expect(await scaleOf(page)).toBe(1);
+  expect(await readZoom(page)).toBe(1);
   await page.keyboard.down('Control');
   await page.mouse.wheel(0, -200);
   await page.keyboard.up('Control');
-  await expect.poll(() => scaleOf(page)).toBeGreaterThan(1);
+  await expect.poll(() => readZoom(page)).toBeGreaterThan(1);
   await page.keyboard.press('0');
-  await expect.poll(() => scaleOf(page)).toBe(1);
+  await expect.poll(() => readZoom(page)).toBe(1);
   // At fit one finger scrolls the page.
   const touch = await page
     .getByRole('grid', { name: 'Cluster' })
@@ -136,19 +140,19 @@ test('keys bring what is selected close, and show all again', async ({ page }) =
   await clusterButton(page, /^Storage node B2/).focus();
   await page.keyboard.press('Enter');
   await page.keyboard.press('f');
-  await expect.poll(() => scaleOf(page)).toBeGreaterThan(2);
+  await expect.poll(() => readZoom(page)).toBeGreaterThan(2);
   await waitUntilSettled(page);
-  const close = (await clusterButton(page, /^Storage node B2/).boundingBox())!;
-  expect(close.width).toBeGreaterThan(2 * before.width);
+  const zoomed = (await clusterButton(page, /^Storage node B2/).boundingBox())!;
+  expect(zoomed.width).toBeGreaterThan(2 * before.width);
   const stage = (await page.getByRole('main', { name: 'Main view' }).boundingBox())!;
-  expect(close.x).toBeGreaterThanOrEqual(stage.x);
-  expect(close.x + close.width).toBeLessThanOrEqual(stage.x + stage.width);
+  expect(zoomed.x).toBeGreaterThanOrEqual(stage.x);
+  expect(zoomed.x + zoomed.width).toBeLessThanOrEqual(stage.x + stage.width);
   await page.keyboard.press('f');
-  await expect.poll(() => scaleOf(page)).toBe(1);
+  await expect.poll(() => readZoom(page)).toBe(1);
   await page.keyboard.press('+');
-  await expect.poll(() => scaleOf(page)).toBe(1.5);
+  await expect.poll(() => readZoom(page)).toBe(1.5);
   await page.keyboard.press('-');
-  await expect.poll(() => scaleOf(page)).toBe(1);
+  await expect.poll(() => readZoom(page)).toBe(1);
   // Closer to what is selected, or else to the writer's quorum: the middle has nothing but wires.
   await pressKeys(page, '+', '+');
   await expect(clusterButton(page, /^Storage node B2/)).toBeInViewport({ ratio: 1 });
@@ -158,19 +162,19 @@ test('keys bring what is selected close, and show all again', async ({ page }) =
 
 test('kill mode shows itself, kills by a click, and Esc leaves it', async ({ page }) => {
   await openWarmedUpRun(page);
-  const invitation = captionRegion(page).getByText('Click a node, instance, or AZ to kill it.');
+  const killPrompt = captionRegion(page).getByText('Click a node, instance, or AZ to kill it.');
   await page.keyboard.press('x');
-  await expect(invitation).toBeVisible();
+  await expect(killPrompt).toBeVisible();
   // It is about the picture in sight, and brings that one back.
   await page.getByRole('tab', { name: 'Log' }).click();
-  await expect(invitation).toBeHidden();
+  await expect(killPrompt).toBeHidden();
   await page.keyboard.press('x');
   await expect(page.getByRole('tab', { name: 'Cluster' })).toHaveAttribute('aria-selected', 'true');
-  await expect(invitation).toBeVisible();
+  await expect(killPrompt).toBeVisible();
   await clusterButton(page, /^Storage node B2, healthy/).click({ position: { x: 20, y: 8 } });
   await expect(clusterButton(page, /^Storage node B2, down/)).toBeVisible();
   await page.keyboard.press('Escape');
-  await expect(invitation).toBeHidden();
+  await expect(killPrompt).toBeHidden();
   await clusterButton(page, /^Storage node A1, healthy/).click({ position: { x: 20, y: 8 } });
   await expect(clusterButton(page, /^Storage node A1, healthy/)).toBeVisible();
   expect((await readState(page)).hosts.filter(({ state }) => state === 'down')).toHaveLength(1);
@@ -184,10 +188,11 @@ test('what is typed into a field is text, and a key switched off does nothing', 
   await page.keyboard.press('Enter');
   await openPanel(page, 'Events');
   await page.getByRole('searchbox', { name: 'Filter events' }).focus();
-  const acts = () => evaluateWhenSettled(page, () => window.redoscope!.run().interventions);
+  const readInterventions = () =>
+    evaluateWhenSettled(page, () => window.redoscope!.run().interventions);
   const before = await evaluateWhenSettled(page, () => window.redoscope!.hash());
   await page.keyboard.type('xzdiwrbu');
-  expect(await acts()).toHaveLength(0);
+  expect(await readInterventions()).toHaveLength(0);
   expect(await evaluateWhenSettled(page, () => window.redoscope!.hash())).toBe(before);
 
   await selectBySearch(page, 'Settings');
@@ -196,7 +201,7 @@ test('what is typed into a field is text, and a key switched off does nothing', 
   await clusterButton(page, /^Storage node B2/).focus();
   for (const key of ['x', 'z', 'd', 'i', 'w', 'r', 'b', 'k', 'l', '.', ']', '2', '?', 's', 'g'])
     await page.keyboard.press(key);
-  expect(await acts()).toHaveLength(0);
+  expect(await readInterventions()).toHaveLength(0);
   await expect(page.getByRole('dialog')).toHaveCount(0);
   await expect(page.getByRole('tab', { name: 'Cluster' })).toHaveAttribute('aria-selected', 'true');
 });

@@ -5,7 +5,7 @@ import { captionRegion, selectBySearch } from '../workbench-page.ts';
 
 const dialog = (page: Page) => page.getByRole('dialog', { name: 'Scenario settings' });
 const applyButton = (page: Page) => dialog(page).getByRole('button', { name: 'Apply and restart' });
-const runOf = (page: Page) => evaluateWhenSettled(page, () => window.redoscope!.run());
+const readRun = (page: Page) => evaluateWhenSettled(page, () => window.redoscope!.run());
 
 async function openDialog(page: Page): Promise<void> {
   await selectBySearch(page, 'Scenario settings');
@@ -30,20 +30,20 @@ test('what is changed begins the run anew, travels by link, and can be taken bac
   elsewhere,
 }) => {
   await seek(page, 20_000);
-  const before = await runOf(page);
+  const before = await readRun(page);
   await openDialog(page);
   await openGroup(page, 'Instances and storage nodes');
   await dialog(page).getByLabel('Read replicas').fill('4');
   await expect(dialog(page).getByText('Default: 2.')).toBeVisible();
   await dialog(page).getByLabel('6 of 6').check();
   await openGroup(page, 'Network and disks');
-  const lost = dialog(page).getByLabel('Message loss');
-  await lost.fill('');
-  await lost.pressSequentially('0.5');
+  const messageLossField = dialog(page).getByLabel('Message loss');
+  await messageLossField.fill('');
+  await messageLossField.pressSequentially('0.5');
   await openGroup(page, 'Deliberately break a protocol rule');
-  const broken = dialog(page).getByRole('checkbox', { name: 'No gossip' });
-  await broken.check();
-  await expect(broken).toHaveAccessibleDescription(
+  const mutationCheckbox = dialog(page).getByRole('checkbox', { name: 'No gossip' });
+  await mutationCheckbox.check();
+  await expect(mutationCheckbox).toHaveAccessibleDescription(
     /never ask their peers.*Detected by invariant L2/,
   );
   await applyButton(page).click();
@@ -67,17 +67,17 @@ test('what is changed begins the run anew, travels by link, and can be taken bac
   });
   const { instances } = await readState(page);
   expect(instances.filter(({ role }) => role === 'replica')).toHaveLength(4);
-  const there = await elsewhere(url);
-  expect(await runOf(there)).toEqual(run);
+  const otherPage = await elsewhere(url);
+  expect(await readRun(otherPage)).toEqual(run);
 
   await undo.click();
-  expect(await runOf(page)).toEqual(before);
+  expect(await readRun(page)).toEqual(before);
 });
 
 test('a number that is not possible is said where it stands, and nothing is applied', async ({
   page,
 }) => {
-  const before = await runOf(page);
+  const before = await readRun(page);
   await openDialog(page);
   await openGroup(page, 'Instances and storage nodes');
   const replicas = dialog(page).getByLabel('Read replicas');
@@ -93,7 +93,7 @@ test('a number that is not possible is said where it stands, and nothing is appl
   await expect(replicas).toHaveValue('2');
   await page.keyboard.press('Escape');
   await expect(dialog(page)).toBeHidden();
-  expect(await runOf(page)).toEqual(before);
+  expect(await readRun(page)).toEqual(before);
 });
 
 test('settings that what was done does not fit are refused with a sentence', async ({ page }) => {
@@ -131,6 +131,6 @@ for (const [width, height] of [
     await expectAccessible(page);
     await dialog(page).getByLabel('Read replicas').press('Enter');
     await expect(dialog(page)).toBeHidden();
-    expect((await runOf(page)).scenario.config.quorumModel).toBe('3/4');
+    expect((await readRun(page)).scenario.config.quorumModel).toBe('3/4');
   });
 }

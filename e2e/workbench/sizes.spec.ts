@@ -48,9 +48,9 @@ test('a phone gives its stage the room', async ({ page }) => {
   await expect(captionRegion(page)).toBeInViewport({ ratio: 1 });
   await page.evaluate(() => window.redoscope!.intervene({ op: 'crash', target: 'B1' }));
   await advanceMs(page, 100);
-  const helps = captionRegion(page).getByRole('button', { name: 'Restart B1' });
-  await expect(helps).toBeInViewport({ ratio: 1 });
-  await helps.click({ trial: true });
+  const restartButton = captionRegion(page).getByRole('button', { name: 'Restart B1' });
+  await expect(restartButton).toBeInViewport({ ratio: 1 });
+  await restartButton.click({ trial: true });
 });
 
 for (const [width, height] of [
@@ -61,24 +61,24 @@ for (const [width, height] of [
     await page.setViewportSize({ width, height });
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await openPage(page);
-    const machines = page
+    const nodes = page
       .getByRole('grid', { name: 'Cluster' })
       .getByRole('button', { name: /^(Writer|Replica|Storage node)/ });
-    await expect(machines).toHaveCount(9);
+    await expect(nodes).toHaveCount(9);
     await waitUntilSettled(page);
-    const boxes = await machines.evaluateAll((all) =>
+    const boxes = await nodes.evaluateAll((all) =>
       all.map((each) => {
         const { left, top, right, bottom } = each.getBoundingClientRect();
         return { name: each.getAttribute('aria-label'), left, top, right, bottom };
       }),
     );
-    const over = boxes.flatMap((a, index) =>
+    const overlaps = boxes.flatMap((a, index) =>
       boxes
         .slice(index + 1)
         .filter((b) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom)
         .map((b) => `${a.name} and ${b.name}`),
     );
-    expect(over).toEqual([]);
+    expect(overlaps).toEqual([]);
   });
 }
 
@@ -100,13 +100,13 @@ for (const [width, height] of [
     const restore = captionRegion(page).getByRole('button', { name: 'Restart A1' });
     await expect(restore).toBeVisible();
     await waitUntilSettled(page);
-    const own = await restore.boundingBox();
-    const words = captionRegion(page).getByText(/^Writes are blocked: .* needs one more segment/);
-    const line = await words.boundingBox();
-    const room = await captionRegion(page).boundingBox();
-    expect(line!.y).toBeGreaterThanOrEqual(room!.y);
-    expect(line!.y + line!.height).toBeLessThanOrEqual(room!.y + room!.height);
-    expect(line!.x + line!.width).toBeLessThanOrEqual(own!.x);
+    const buttonBox = await restore.boundingBox();
+    const text = captionRegion(page).getByText(/^Writes are blocked: .* needs one more segment/);
+    const line = await text.boundingBox();
+    const bounds = await captionRegion(page).boundingBox();
+    expect(line!.y).toBeGreaterThanOrEqual(bounds!.y);
+    expect(line!.y + line!.height).toBeLessThanOrEqual(bounds!.y + bounds!.height);
+    expect(line!.x + line!.width).toBeLessThanOrEqual(buttonBox!.x);
     // Whatever lies over it would take the click.
     await restore.click({ trial: true });
   });
@@ -140,7 +140,7 @@ for (const [width, height] of [
   });
 }
 
-const KINDS: readonly (readonly [typed: string, heading: RegExp])[] = [
+const SELECTIONS: readonly (readonly [query: string, heading: RegExp])[] = [
   // First: once something is selected there is a command with these words.
   ['Availability Zone B', /^AZ B/],
   ['W, writer', /^Writer/],
@@ -157,9 +157,9 @@ test('on a small screen the first two actions of whatever is selected are in sig
   await openWarmedUpRun(page);
   const inspector = page.getByRole('complementary', { name: 'Inspector' });
   const actions = inspector.getByRole('group', { name: 'Actions' }).getByRole('button');
-  for (const [typed, heading] of KINDS) {
+  for (const [query, heading] of SELECTIONS) {
     await page.keyboard.press('Control+k');
-    await page.getByRole('combobox', { name: 'Commands and places' }).fill(typed);
+    await page.getByRole('combobox', { name: 'Commands and places' }).fill(query);
     await page.keyboard.press('Enter');
     await expect(inspector.getByRole('heading', { name: heading })).toBeVisible();
     for (const action of [actions.first(), actions.nth(1)])
@@ -217,11 +217,11 @@ test('zoomed to 200 %, F6 still leads to every region, and nothing is lost', asy
   await waitUntilSettled(page);
   for (const name of ['Inspect', 'SQL', 'Events', 'Story'])
     await expect(page.getByRole('tab', { name, exact: true })).toBeVisible();
-  const wide = await evaluateWhenSettled(
+  const overflowPx = await evaluateWhenSettled(
     page,
     () => document.documentElement.scrollWidth - innerWidth,
   );
-  expect(wide).toBeLessThanOrEqual(0);
+  expect(overflowPx).toBeLessThanOrEqual(0);
 });
 
 test('a ring of focus leaves the letters of a tab whole, and figures stand apart', async ({
@@ -230,19 +230,19 @@ test('a ring of focus leaves the letters of a tab whole, and figures stand apart
   await page.setViewportSize({ width: 1024, height: 768 });
   await openWarmedUpRun(page);
   /** What lies between the words of each element and its left edge. */
-  const room = (elements: readonly Element[]) =>
+  const bounds = (elements: readonly Element[]) =>
     elements.map((element) => {
       const range = document.createRange();
       range.selectNodeContents(element);
-      const [words, box] = [range.getBoundingClientRect(), element.getBoundingClientRect()];
-      return { name: element.textContent, before: words.left - box.left };
+      const [text, box] = [range.getBoundingClientRect(), element.getBoundingClientRect()];
+      return { name: element.textContent, before: text.left - box.left };
     });
   await page.getByRole('tab', { name: 'Compare' }).click();
   const cells = page.getByRole('table', { name: /^Both systems/ }).locator('tbody td');
   await expect(cells.nth(3)).toContainText('ms');
-  expect((await cells.evaluateAll(room)).filter(({ before }) => before < 11)).toEqual([]);
+  expect((await cells.evaluateAll(bounds)).filter(({ before }) => before < 11)).toEqual([]);
   await page.getByRole('tab', { name: 'Lab' }).click();
   await expect(page.getByRole('tablist', { name: 'Experiments' })).toBeVisible();
-  const tabs = await page.getByRole('tab').evaluateAll(room);
+  const tabs = await page.getByRole('tab').evaluateAll(bounds);
   expect(tabs.filter(({ before }) => before < 5)).toEqual([]);
 });

@@ -4,13 +4,13 @@ import { openPage, openRun } from '../page-api.ts';
 import { advanceMs, clusterButton, openWarmedUpRun, selectAndPressKey } from '../workbench-page.ts';
 
 /** Everything the status region says from now on, as it is said. */
-async function listen(page: Page): Promise<() => Promise<readonly string[]>> {
+async function recordAnnouncements(page: Page): Promise<() => Promise<readonly string[]>> {
   await page.evaluate(() => {
     const region = document.querySelector('[role=status][aria-label=Simulation]')!;
-    const said: string[] = [];
-    Object.assign(window, { said });
+    const announcements: string[] = [];
+    Object.assign(window, { said: announcements });
     new MutationObserver(() => {
-      if (region.textContent) said.push(region.textContent);
+      if (region.textContent) announcements.push(region.textContent);
     }).observe(region, { childList: true, characterData: true, subtree: true });
   });
   return () => page.evaluate(() => (window as unknown as { said: readonly string[] }).said);
@@ -51,24 +51,24 @@ test('while it plays, steady traffic is summed up now and then', async ({ page }
   test.slow();
   await openPage(page);
   await openRun(page, { id: 'first-write', config: { workload: { perSecond: 20 } } });
-  const said = await listen(page);
+  const readAnnouncements = await recordAnnouncements(page);
   await page.evaluate(() => window.redoscope!.play(1_000_000));
   // The span is what is measured here.
   await page.waitForTimeout(20_000);
-  const heard = await said();
-  expect(heard.length).toBeGreaterThan(0);
-  expect(heard.length).toBeLessThanOrEqual(5);
-  for (const sentence of heard) expect(sentence).toMatch(/^Simulation: .*commit/);
+  const announcements = await readAnnouncements();
+  expect(announcements.length).toBeGreaterThan(0);
+  expect(announcements.length).toBeLessThanOrEqual(5);
+  for (const sentence of announcements) expect(sentence).toMatch(/^Simulation: .*commit/);
 });
 
 test('while it is stepped, every step is told once', async ({ page }) => {
   await openWarmedUpRun(page);
-  const said = await listen(page);
+  const readAnnouncements = await recordAnnouncements(page);
   for (let step = 1; step <= 4; step++) {
     await page.keyboard.press(']');
-    await expect.poll(async () => (await said()).length).toBe(step);
+    await expect.poll(async () => (await readAnnouncements()).length).toBe(step);
   }
-  for (const sentence of await said()) expect(sentence).toMatch(/^Simulation: /);
+  for (const sentence of await readAnnouncements()) expect(sentence).toMatch(/^Simulation: /);
 });
 
 test('the status names every node that is down, and whether writes continue', async ({ page }) => {
@@ -76,11 +76,11 @@ test('the status names every node that is down, and whether writes continue', as
   await selectAndPressKey(page, /^Storage node B1/, 'x');
   await selectAndPressKey(page, /^Storage node C2/, 'x');
   await advanceMs(page, 20);
-  const said = await listen(page);
+  const readAnnouncements = await recordAnnouncements(page);
   await page.keyboard.press('n');
-  await expect.poll(async () => (await said()).at(-1)).toMatch(/B1.*C2/);
+  await expect.poll(async () => (await readAnnouncements()).at(-1)).toMatch(/B1.*C2/);
   // What time's passing says may still come before it.
-  const status = (await said()).at(-1);
+  const status = (await readAnnouncements()).at(-1);
   expect(status).toMatch(/4 of 6.*writes continue/);
   expect(status).not.toMatch(/\bA1\b|\bA2\b/);
 });

@@ -27,14 +27,15 @@ test('Enter selects what has focus, Esc clears it', async ({ page }) => {
   await expect(inspector.getByRole('heading', { name: 'Cluster volume' })).toBeVisible();
 });
 
-for (const way of ['right click', 'M', 'Shift+F10']) {
-  test(`${way} opens the menu of a node, and Esc returns to it`, async ({ page }) => {
+for (const trigger of ['right click', 'M', 'Shift+F10']) {
+  test(`${trigger} opens the menu of a node, and Esc returns to it`, async ({ page }) => {
     const node = page.getByRole('button', { name: /^Storage node B2/ });
-    if (way === 'right click') await node.click({ button: 'right', position: { x: 20, y: 10 } });
+    if (trigger === 'right click')
+      await node.click({ button: 'right', position: { x: 20, y: 10 } });
     else {
       await node.focus();
       await page.keyboard.press('Enter');
-      await page.keyboard.press(way);
+      await page.keyboard.press(trigger);
     }
     await expect(page.getByRole('menuitem', { name: /^Kill B2/ })).toBeVisible();
     await expectAccessible(page);

@@ -47,13 +47,13 @@ test('the chart is gone through by key, and the whole of it is shown large', asy
   await expect(chart.getByRole('treeitem', { name: /^absent/ })).toBeFocused();
   await page.getByRole('button', { name: 'Full statechart' }).click();
   const dialog = page.getByRole('dialog', { name: 'Statechart of Writer: instance' });
-  const whole = dialog.getByRole('tree', { name: 'Full statechart of Writer' });
-  await expect(whole.getByRole('treeitem')).toHaveCount(13);
-  await whole.getByRole('treeitem', { name: /^recovering:/ }).focus();
+  const fullChart = dialog.getByRole('tree', { name: 'Full statechart of Writer' });
+  await expect(fullChart.getByRole('treeitem')).toHaveCount(13);
+  await fullChart.getByRole('treeitem', { name: /^recovering:/ }).focus();
   await page.keyboard.press('ArrowRight');
-  await expect(whole.getByRole('treeitem', { name: /^claiming/ })).toBeFocused();
+  await expect(fullChart.getByRole('treeitem', { name: /^claiming/ })).toBeFocused();
   await page.keyboard.press('ArrowLeft');
-  await expect(whole.getByRole('treeitem', { name: /^recovering:/ })).toBeFocused();
+  await expect(fullChart.getByRole('treeitem', { name: /^recovering:/ })).toBeFocused();
   await dialog.getByRole('button', { name: 'Zoom in' }).click();
   await expect(dialog.getByText('125%')).toBeVisible();
   await dialog.getByRole('button', { name: 'Zoom to fit' }).click();
@@ -69,14 +69,14 @@ test('whatever has a machine of its own has its chart, which stays open from one
   await openWarmedUpRun(page);
   await selectBySearch(page, 'R1');
   await chartTab(page).click();
-  for (const [name, lit] of [
+  for (const [name, currentState] of [
     ['R1', /^following \(current state\)/],
     ['Copy on B1', /^complete \(current state\)/],
     ['Control plane', /^available \(current state\)/],
     ['S3', /^available \(current state\)/],
   ] as const) {
     await selectBySearch(page, name);
-    await expect(page.getByRole('treeitem', { name: lit })).toBeVisible();
+    await expect(page.getByRole('treeitem', { name: currentState })).toBeVisible();
   }
 });
 

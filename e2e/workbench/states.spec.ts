@@ -6,7 +6,7 @@ import { VIEWPORT_SIZES } from '../viewport-sizes.ts';
 import { openPanel, selectBySearch } from '../workbench-page.ts';
 
 /** Colours depend on the theme and not on the size: the second theme is looked at where the layouts differ most. */
-const IN_BOTH_THEMES: readonly number[] = [1440, 390];
+const BOTH_THEME_WIDTHS: readonly number[] = [1440, 390];
 
 const STATEMENT = "INSERT INTO orders VALUES (123, 'book')";
 
@@ -65,7 +65,7 @@ const DIALOGS: typeof STATES = [
 ];
 
 /** What is set in letters of less than 13 px. */
-const tiny = (page: Page): Promise<readonly string[]> =>
+const findTinyText = (page: Page): Promise<readonly string[]> =>
   evaluateWhenSettled(page, () => {
     const found: string[] = [];
     const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
@@ -78,14 +78,14 @@ const tiny = (page: Page): Promise<readonly string[]> =>
   });
 
 /** Nothing wider than the page, and nothing that somebody cannot read or reach. */
-async function expectInNobodysWay(page: Page, width: number): Promise<void> {
-  const wide = await evaluateWhenSettled(
+async function expectUsable(page: Page, width: number): Promise<void> {
+  const overflowPx = await evaluateWhenSettled(
     page,
     () => document.documentElement.scrollWidth - innerWidth,
   );
-  expect(wide).toBeLessThanOrEqual(0);
-  expect(await tiny(page)).toEqual([]);
-  if (IN_BOTH_THEMES.includes(width)) await expectAccessibleInBothThemes(page);
+  expect(overflowPx).toBeLessThanOrEqual(0);
+  expect(await findTinyText(page)).toEqual([]);
+  if (BOTH_THEME_WIDTHS.includes(width)) await expectAccessibleInBothThemes(page);
   else await expectAccessible(page);
 }
 
@@ -102,13 +102,13 @@ for (const [width, height] of VIEWPORT_SIZES) {
           const button = page.getByRole('button', { name: control, exact: true });
           await expect(button).toBeInViewport({ ratio: 1 });
         }
-        await expectInNobodysWay(page, width);
+        await expectUsable(page, width);
       });
     }
     for (const [name, reach] of DIALOGS) {
       await test.step(name, async () => {
         await reach(page);
-        await expectInNobodysWay(page, width);
+        await expectUsable(page, width);
         await page.keyboard.press('Escape');
         await expect(page.getByRole('dialog')).toHaveCount(0);
       });
@@ -118,7 +118,7 @@ for (const [width, height] of VIEWPORT_SIZES) {
         location.hash = '#v1.z.broken';
       });
       await expect(page.getByRole('main', { name: 'Link problem' })).toBeVisible();
-      await expectInNobodysWay(page, width);
+      await expectUsable(page, width);
     });
   });
 }

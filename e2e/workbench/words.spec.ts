@@ -8,32 +8,32 @@ test.beforeEach(async ({ page }) => {
 });
 
 test('a word shows its meaning while it is pointed at', async ({ page }) => {
-  const word = (await expandVolumeDetails(page)).getByRole('button', {
+  const term = (await expandVolumeDetails(page)).getByRole('button', {
     name: /^Volume complete LSN/,
   });
-  const meaning = page.getByRole('tooltip');
-  await word.hover();
-  await expect(meaning).toContainText('every redo record has reached its write quorum');
-  await meaning.hover();
+  const tooltip = page.getByRole('tooltip');
+  await term.hover();
+  await expect(tooltip).toContainText('every redo record has reached its write quorum');
+  await tooltip.hover();
   await page.waitForTimeout(600);
-  await expect(meaning).toBeVisible();
+  await expect(tooltip).toBeVisible();
   await expectAccessible(page);
   await page.keyboard.press('Escape');
-  await expect(meaning).toHaveCount(0);
+  await expect(tooltip).toHaveCount(0);
 });
 
 test('a word reached by keyboard shows its meaning, and Esc closes only that', async ({ page }) => {
   await page.getByRole('button', { name: /^Storage node B2/ }).click({ position: { x: 20, y: 8 } });
   const inspector = page.getByRole('complementary', { name: 'Inspector' });
-  const word = inspector.getByRole('button', { name: 'Storage node' });
-  await word.focus();
+  const term = inspector.getByRole('button', { name: 'Storage node' });
+  await term.focus();
   await page.keyboard.press('Tab');
   await page.keyboard.press('Shift+Tab');
-  const meaning = page.getByRole('tooltip');
-  await expect(meaning).toContainText('stores redo records');
-  await expect(word).toHaveAccessibleDescription(/stores redo records/);
+  const tooltip = page.getByRole('tooltip');
+  await expect(tooltip).toContainText('stores redo records');
+  await expect(term).toHaveAccessibleDescription(/stores redo records/);
   await page.keyboard.press('Escape');
-  await expect(meaning).toHaveCount(0);
+  await expect(tooltip).toHaveCount(0);
   await expect(inspector.getByRole('heading', { name: 'B2' })).toBeVisible();
 });
 

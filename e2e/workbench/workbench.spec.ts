@@ -26,10 +26,13 @@ test.describe('on a first visit', () => {
 });
 
 type Role = Parameters<Page['getByRole']>[0];
-type Thing = readonly [role: Role, name: string | RegExp];
+type Control = readonly [role: Role, name: string | RegExp];
 
 /** What stood on the page at once when it opened with everything, and the presses that lead there. */
-const WHERE: readonly (readonly [presses: readonly Thing[], things: readonly Thing[]])[] = [
+const CONTROL_PATHS: readonly (readonly [
+  clicks: readonly Control[],
+  controls: readonly Control[],
+])[] = [
   [
     [],
     [
@@ -151,21 +154,21 @@ const WHERE: readonly (readonly [presses: readonly Thing[], things: readonly Thi
   ],
 ];
 
-const found = (page: Page, [role, name]: Thing): Locator =>
+const locateControl = (page: Page, [role, name]: Control): Locator =>
   page.getByRole(role, { name, exact: typeof name === 'string' }).first();
 
-for (const [presses, things] of WHERE) {
-  const way = presses.map(([, name]) => String(name)).join(', then ') || 'nothing';
-  test(`what everything once showed is two presses away: after ${way}`, async ({ page }) => {
-    expect(presses.length).toBeLessThanOrEqual(2);
+for (const [clicks, controls] of CONTROL_PATHS) {
+  const path = clicks.map(([, name]) => String(name)).join(', then ') || 'nothing';
+  test(`what everything once showed is two presses away: after ${path}`, async ({ page }) => {
+    expect(clicks.length).toBeLessThanOrEqual(2);
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await openPage(page);
     await page.evaluate(() => window.redoscope!.seek(5_000));
-    for (const press of presses) {
-      if (press[1] === 'More') await page.getByText('More', { exact: true }).click();
-      else await found(page, press).click();
+    for (const click of clicks) {
+      if (click[1] === 'More') await page.getByText('More', { exact: true }).click();
+      else await locateControl(page, click).click();
     }
-    for (const thing of things) await expect(found(page, thing)).toBeVisible();
+    for (const control of controls) await expect(locateControl(page, control)).toBeVisible();
   });
 }
 

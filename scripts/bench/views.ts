@@ -110,7 +110,7 @@ async function benchmarkInteractions(site: ServedSite): Promise<readonly ResultR
   const track = await page.getByRole('slider', { name: 'Time' }).boundingBox();
   const node = page.getByLabel(/^(Kill|Restart) B2$/);
   const cases: readonly (readonly [
-    what: string,
+    label: string,
     budgetMs: number,
     work: (i: number) => Promise<void>,
   ])[] = [
@@ -137,11 +137,11 @@ async function benchmarkInteractions(site: ServedSite): Promise<readonly ResultR
     ],
   ];
   const rows: ResultRow[] = [];
-  for (const [what, budgetMs, work] of cases) {
+  for (const [label, budgetMs, work] of cases) {
     const paints = await measureInteractionLatency(page, work);
     const p95 = quantileOf(paints, 0.95);
     rows.push({
-      label: `Interaction to next paint: ${what}`,
+      label: `Interaction to next paint: ${label}`,
       budget: `p95 ≤ ${budgetMs} ms`,
       measured: `p50 ${formatNumber(quantileOf(paints, 0.5))} ms, p95 ${formatNumber(p95)} ms`,
       passes: p95 <= budgetMs,

@@ -36,26 +36,26 @@ describe('a cold open', () => {
 });
 
 it('a run that somebody acts on before links can be opened goes on as their own', async () => {
-  const acted: Run[] = [];
+  const modifiedRuns: Run[] = [];
   const beforeStart = ({ player }: AppServices): void => {
     player.intervene({ op: 'crash', target: 'B2' });
-    acted.push(player.run());
+    modifiedRuns.push(player.run());
   };
   const { app, address } = await createTestApp({ beforeStart });
   expect(address.fragment()).toContain('#v1.');
-  expect(acted).toContain(app.player.run());
+  expect(modifiedRuns).toContain(app.player.run());
 });
 
 describe('the summary', () => {
   it('is renewed at most ten times a second while playing, and at once when paused', async () => {
     const { app, frames } = await createTestApp();
-    let renewed = 0;
+    let refreshCount = 0;
     app.store.subscribe((state, before) => {
-      if (state.summary !== before.summary) renewed++;
+      if (state.summary !== before.summary) refreshCount++;
     });
     frames.advance(2_000);
-    expect(renewed).toBeGreaterThan(15);
-    expect(renewed).toBeLessThanOrEqual(20);
+    expect(refreshCount).toBeGreaterThan(15);
+    expect(refreshCount).toBeLessThanOrEqual(20);
     app.player.pause();
     const { position, state } = app.store.getState().summary;
     expect([state, position]).toEqual(['paused', app.player.position()]);
@@ -85,31 +85,33 @@ describe('who the writer is', () => {
     const { app, api } = await createPausedTestApp();
     await api.open('failover');
     await api.seek(2_000_000);
-    const told = () => app.store.getState().summary.eventRows.map(({ sentence }) => sentence);
+    const sentences = () => app.store.getState().summary.eventRows.map(({ sentence }) => sentence);
     expect(app.player.view().endpoint.writer).toBe('R1');
-    expect(told().some((sentence) => sentence.startsWith('Writer R1 '))).toBe(true);
+    expect(sentences().some((sentence) => sentence.startsWith('Writer R1 '))).toBe(true);
     // Of what happened long before there is only what changed the cluster, by the names of that time.
-    const [since] = told().flatMap((sentence, i) => (sentence.startsWith('Writer R1 ') ? i : []));
-    const later = told().slice(since);
+    const [firstR1Index] = sentences().flatMap((sentence, i) =>
+      sentence.startsWith('Writer R1 ') ? i : [],
+    );
+    const later = sentences().slice(firstR1Index);
     expect(later.filter((sentence) => /\bWriter (?!R1)/.test(sentence))).toEqual([]);
-    expect(told()[0]).toMatch(/^Writer crashed/);
+    expect(sentences()[0]).toMatch(/^Writer crashed/);
     expect(await api.intervene({ op: 'crash', target: 'R1' })).toMatch(/^Writer R1 killed/);
     expect(await api.intervene({ op: 'restore', target: 'W' })).toMatch(/^W restarted/);
     await api.seek(201_000);
-    expect(told().some((sentence) => sentence.startsWith('Writer crashed'))).toBe(true);
+    expect(sentences().some((sentence) => sentence.startsWith('Writer crashed'))).toBe(true);
     expect(app.player.writerAt({ timeUs: 199_000, n: 0 })).toBe('W');
   });
 });
 
 describe('pause on', () => {
-  it.each(['fourth ack', 'commit'] as const)('%s stops there', async (moment) => {
+  it.each(['fourth ack', 'commit'] as const)('%s stops there', async (reason) => {
     const { app, frames } = await createPausedTestApp();
-    app.store.getState().togglePauseOn(moment);
+    app.store.getState().togglePauseOn(reason);
     app.player.play();
     frames.advance(20_000);
     expect(app.player.state()).toBe('paused');
     const notes = app.player.eventAt(app.player.count())?.notes.map(({ type }) => type);
-    expect(notes).toContain(moment === 'commit' ? 'commit-returned' : 'acked');
+    expect(notes).toContain(reason === 'commit' ? 'commit-returned' : 'acked');
   });
 
   it('stops where nothing moves, too', async () => {
@@ -142,15 +144,15 @@ describe('SQL typed by a person', () => {
     const { activeSession, setDraft } = app.store.getState();
     setDraft(activeSession, 'SELECT COUNT(*) FROM orders');
     await app.sqlRunner.run(activeSession);
-    const elsewhere = await createPausedTestApp();
-    const asked = () =>
-      elsewhere.app.store
+    const reopened = await createPausedTestApp();
+    const historyEntries = () =>
+      reopened.app.store
         .getState()
         .sessions.flatMap(({ history }) => history.map((each) => [each.text, each.outcome.kind]));
-    elsewhere.app.player.open(app.player.run());
-    expect(asked()).toEqual([]);
-    elsewhere.app.player.seek({ timeUs: 50_000, n: 0 });
-    expect(asked()).toEqual([['SELECT COUNT(*) FROM orders', 'result']]);
+    reopened.app.player.open(app.player.run());
+    expect(historyEntries()).toEqual([]);
+    reopened.app.player.seek({ timeUs: 50_000, n: 0 });
+    expect(historyEntries()).toEqual([['SELECT COUNT(*) FROM orders', 'result']]);
   });
 
   it('is answered in the history of its session', async () => {

@@ -130,12 +130,12 @@ export function createApp(
     return motion === 'system' ? platform.reducedMotion() : motion === 'reduced';
   };
   const timelineFeed: TimelineDataFeed = new TimelineDataFeed(player);
-  const checking: BackgroundChecker = new BackgroundChecker({
+  const checker: BackgroundChecker = new BackgroundChecker({
     player,
     frames,
     onChange: () => feed.refresh(),
   });
-  const verdict = (): CheckerVerdict => checking.verdict;
+  const verdict = (): CheckerVerdict => checker.verdict;
   const feed: SummaryFeed = new SummaryFeed({ player, store, frames, verdict });
   const story: StoryLoader = new StoryLoader({
     player,
@@ -185,7 +185,7 @@ export function createApp(
   };
   const { target, version } = platform;
   const api = installConsoleApi(target, { player, links, stats, version, loaded, verdict });
-  void startCheckerWhenReady(api, checking);
+  void startCheckerWhenReady(api, checker);
   return {
     playing,
     player,
@@ -243,11 +243,11 @@ async function loadDeferredModules(
 /** The checker carries the run out a second time: nobody has to wait for it to begin. */
 async function startCheckerWhenReady(
   { api }: ConsoleApiHandle,
-  checking: BackgroundChecker,
+  checker: BackgroundChecker,
 ): Promise<void> {
   await api.ready;
   const { RunInvariantChecker } = await import('./selectors/run-checker.ts');
-  checking.setCheckerClass(RunInvariantChecker);
+  checker.setCheckerClass(RunInvariantChecker);
 }
 
 function buildPausePredicate(
@@ -283,7 +283,7 @@ interface AnnouncerDeps {
 
 /** Says what the announcer finds worth saying, at each refresh of the summary. */
 function createAnnouncer({ player, store, frames, feed, say }: AnnouncerDeps): () => void {
-  const currentMoment = (): AnnouncerInput => {
+  const currentInput = (): AnnouncerInput => {
     const caption = feed.narrator.currentRow(player);
     return {
       nowMs: frames.now(),
@@ -294,11 +294,11 @@ function createAnnouncer({ player, store, frames, feed, say }: AnnouncerDeps): (
       isKeyEvent: caption !== null && caption.beat !== null,
     };
   };
-  let memory = initialAnnouncerState(currentMoment());
+  let announcerState = initialAnnouncerState(currentInput());
   return () => {
     const { verbosity } = store.getState().settings;
-    const result = nextAnnouncement(memory, currentMoment(), verbosity);
-    memory = result.nextState;
+    const result = nextAnnouncement(announcerState, currentInput(), verbosity);
+    announcerState = result.nextState;
     if (result.message !== null) say(result.message);
   };
 }

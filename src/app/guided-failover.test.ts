@@ -4,25 +4,28 @@ import { createPausedTestApp } from './app.testkit.ts';
 
 /** Half a minute from the crash of the writer until clients are back at the next one. */
 const { detection } = IDLE_CONFIG;
-const SLOW = { ...IDLE_CONFIG, detection: { ...detection, instanceUs: 23_000_000 } };
+const SLOW_DETECTION_CONFIG = {
+  ...IDLE_CONFIG,
+  detection: { ...detection, instanceUs: 23_000_000 },
+};
 
 it('guided pace shows a failover of half a minute in less than fifteen seconds', async () => {
   const { app, frames } = await createPausedTestApp();
   const { player, store } = app;
-  const scenario = { ...player.run().scenario, config: SLOW };
+  const scenario = { ...player.run().scenario, config: SLOW_DETECTION_CONFIG };
   player.open({ scenario, seed: 1, interventions: [] }, { timeUs: 5_000, n: 0 });
   player.intervene({ op: 'crash', target: 'W' });
   store.getState().updateSettings({ pace: 'guided' });
   player.play();
-  const beganMs = frames.nowMs;
-  const isOver = (): boolean =>
+  const startMs = frames.nowMs;
+  const isFailoverComplete = (): boolean =>
     player.view().endpoint.writer === 'R1' && player.view().control.failover === null;
   const skipped = new Set<number>();
-  while (!isOver() && frames.nowMs - beganMs < 60_000) {
+  while (!isFailoverComplete() && frames.nowMs - startMs < 60_000) {
     frames.advance(16);
     skipped.add(player.skipped()?.fromUs ?? 0);
   }
-  expect(frames.nowMs - beganMs).toBeLessThan(15_000);
+  expect(frames.nowMs - startMs).toBeLessThan(15_000);
   expect(skipped.size).toBeGreaterThan(5);
   // The clock tells the true time, and the run is the same as if all of it had been shown.
   expect(player.shownUs()).toBeGreaterThan(29_000_000);

@@ -43,27 +43,27 @@ function simEvents(): readonly AuroraEvent[] {
 
 describe('the story of a run with every kind of fault', () => {
   const events = simEvents();
-  const stories = events.map((event) => narrateEvent(event, lookups));
-  const told: readonly NarrationLine[] = stories.flat();
+  const narrations = events.map((event) => narrateEvent(event, lookups));
+  const lines: readonly NarrationLine[] = narrations.flat();
 
   it('has a line for every event, each short enough and each complete', () => {
-    expect(stories.filter((story) => story.length === 0)).toEqual([]);
-    const unfit = told.filter(
+    expect(narrations.filter((narration) => narration.length === 0)).toEqual([]);
+    const malformed = lines.filter(
       ({ sentence }) => sentence.length > 90 || /undefined|NaN/.test(sentence),
     );
-    expect(unfit).toEqual([]);
-    expect(told.filter(({ why }) => !why.endsWith('.') || /undefined|NaN/.test(why))).toEqual([]);
+    expect(malformed).toEqual([]);
+    expect(lines.filter(({ why }) => !why.endsWith('.') || /undefined|NaN/.test(why))).toEqual([]);
   });
 
   it('has its beats where stepping by beats stops', () => {
-    const beats = stories.map((story) => story.some(({ beat }) => beat !== null));
+    const beats = narrations.map((narration) => narration.some(({ beat }) => beat !== null));
     expect(events.map((event) => keyEventKindOf(event) !== null)).toEqual(beats);
   });
 
   it('tells exactly one deciding acknowledgement for each move of a group’s durable point', () => {
-    const deciding = told.filter(({ beat, minor }) => beat === 'ack' && !minor);
-    const moves = told.filter(({ beat }) => beat === 'group-durable');
-    expect(deciding.length).toBe(moves.length);
+    const deciding = lines.filter(({ beat, minor }) => beat === 'ack' && !minor);
+    const advances = lines.filter(({ beat }) => beat === 'group-durable');
+    expect(deciding.length).toBe(advances.length);
     expect(deciding.every(({ sentence }) => sentence.endsWith('write quorum reached'))).toBe(true);
   });
 });

@@ -10,7 +10,7 @@ const NESTED = [
   `${'['.repeat(DEPTH)}${']'.repeat(DEPTH)}`,
   `${'{"a":'.repeat(DEPTH)}1${'}'.repeat(DEPTH)}`,
 ];
-const SENTENCE = { ok: false, problem: expect.stringMatching(/nested too deeply.*\.$/) };
+const NESTING_ERROR = { ok: false, problem: expect.stringMatching(/nested too deeply.*\.$/) };
 
 describe('lists within lists without end are refused in a sentence', () => {
   it.each([
@@ -26,7 +26,7 @@ describe('lists within lists without end are refused in a sentence', () => {
       const json = `{"sc":"first-write","seed":1,"ev":2,${part.replace('?', nested)}}`;
       const link = `#v1.z.${toBase64Url(deflateSync(strToU8(json), { level: 9 }))}`;
       expect(link.length).toBeLessThan(1_000);
-      expect(decodeLink(link)).toMatchObject(SENTENCE);
+      expect(decodeLink(link)).toMatchObject(NESTING_ERROR);
     }
   });
 
@@ -38,7 +38,7 @@ describe('lists within lists without end are refused in a sentence', () => {
   ])('in a file: %s', (part) => {
     for (const nested of NESTED) {
       const file = `{"format":"redoscope-scenario","version":1,"preset":"busy",${part.replace('?', nested)}}`;
-      expect(parseScenarioFile(file)).toMatchObject(SENTENCE);
+      expect(parseScenarioFile(file)).toMatchObject(NESTING_ERROR);
     }
   });
 });

@@ -101,7 +101,7 @@ function parseLikePattern(quoted: string | undefined): { readonly like?: string 
 }
 
 /** What MySQL has and this page has not, by how it begins, and what to do instead. */
-const UNSUPPORTED_STATEMENTS: readonly (readonly [begins: string, instead: string])[] = [
+const UNSUPPORTED_STATEMENTS: readonly (readonly [pattern: string, instead: string])[] = [
   ['alter (?!table\\b)\\w+', 'the only supported ALTER is ALTER TABLE … ADD COLUMN'],
   ['rename table', 'create a new table and insert the rows into it'],
   ['create (?:unique )?index', 'only the primary key is indexed'],
@@ -122,8 +122,8 @@ const UNSUPPORTED_STATEMENTS: readonly (readonly [begins: string, instead: strin
   ['prepare|execute|deallocate', 'run the statement directly'],
 ];
 
-const UNSUPPORTED_MATCHERS = UNSUPPORTED_STATEMENTS.map(([begins, suggestion]) => ({
-  prefix: new RegExp(`^(?:${begins})\\b`, 'i'),
+const UNSUPPORTED_MATCHERS = UNSUPPORTED_STATEMENTS.map(([pattern, suggestion]) => ({
+  prefix: new RegExp(`^(?:${pattern})\\b`, 'i'),
   suggestion,
 }));
 

@@ -9,13 +9,13 @@ import { parseSql } from './parse-sql.ts';
 
 const orders = { database: null, table: 'orders' };
 
-async function statements(text: string): Promise<readonly Statement[]> {
+async function parseStatements(text: string): Promise<readonly Statement[]> {
   const parsed = await parseSql(text);
   if (!parsed.ok) throw new Error(parsed.problem);
   return parsed.value;
 }
 
-async function problem(text: string): Promise<string> {
+async function parseError(text: string): Promise<string> {
   const parsed = await parseSql(text);
   return parsed.ok ? `taken as ${JSON.stringify(parsed.value)}` : parsed.problem;
 }
@@ -145,7 +145,7 @@ describe('SQL that is understood', () => {
       [{ kind: 'begin' }, { kind: 'begin' }, { kind: 'commit' }, { kind: 'rollback' }],
     ],
   ])('%s', async (text, expected) => {
-    expect(await statements(text)).toEqual(expected);
+    expect(await parseStatements(text)).toEqual(expected);
   });
 });
 
@@ -203,14 +203,16 @@ describe('SQL that is not', () => {
     ],
     ['COMMIT; DROP VIEW v', 'Statement 2: DROP VIEW is not supported in Redoscope'],
   ])('%s', async (text, part) => {
-    expect(await problem(text)).toContain(part);
+    expect(await parseError(text)).toContain(part);
   });
 
   it('is refused when it is too long, or too many', async () => {
-    expect(await problem(' '.repeat(4_001))).toContain('the limit is 4,000');
-    expect(await problem('COMMIT;'.repeat(21))).toContain('at most 20 at a time');
+    expect(await parseError(' '.repeat(4_001))).toContain('the limit is 4,000');
+    expect(await parseError('COMMIT;'.repeat(21))).toContain('at most 20 at a time');
     const rows = Array.from({ length: 201 }, (_, i) => `(${i})`).join();
-    expect(await problem(`INSERT INTO t VALUES ${rows}`)).toContain('the limit is 200 per INSERT');
+    expect(await parseError(`INSERT INTO t VALUES ${rows}`)).toContain(
+      'the limit is 200 per INSERT',
+    );
   });
 
   it('never makes the reader throw, whatever it is', { timeout: 60_000 }, async () => {
@@ -245,8 +247,8 @@ describe('SQL that is not', () => {
         '__proto__',
       ],
     );
-    const soup = fc.array(word, { maxLength: 25 }).map((words) => words.join(' '));
-    const text = fc.oneof(soup, fc.string({ maxLength: 200 }));
+    const randomTokens = fc.array(word, { maxLength: 25 }).map((words) => words.join(' '));
+    const text = fc.oneof(randomTokens, fc.string({ maxLength: 200 }));
     await fc.assert(
       fc.asyncProperty(text, async (each) => {
         const parsed = await parseSql(each);
@@ -254,7 +256,7 @@ describe('SQL that is not', () => {
       }),
       { numRuns: 300 },
     );
-    expect(await problem(`SELECT * FROM t WHERE ${'('.repeat(1_900)}id`)).toMatch(/\.$/);
+    expect(await parseError(`SELECT * FROM t WHERE ${'('.repeat(1_900)}id`)).toMatch(/\.$/);
   });
 });
 
@@ -262,18 +264,18 @@ const name = fc.oneof(
   fc.stringMatching(/^[a-z][a-z0-9_]{0,9}x$/),
   fc.constantFrom('order', 'select', 'key', 'my table', 'Größe'),
 );
-const whole = fc.maxSafeInteger().map((n) => n + 0);
+const safeInteger = fc.maxSafeInteger().map((n) => n + 0);
 const letter = fc.constantFrom(
   ...['a', 'Z', '0', ' ', "'", '"', '\\', 'n', '`', ';', '%', '_', '-', 'é', '😀', '\n'],
 );
 const text = fc.string({ maxLength: 12, unit: letter });
-const value = fc.oneof(whole, text, fc.constant(null));
+const value = fc.oneof(safeInteger, text, fc.constant(null));
 const table = fc.record({ database: fc.option(name), table: name });
-const single: fc.Arbitrary<WhereCondition> = fc.oneof(
+const simpleCondition: fc.Arbitrary<WhereCondition> = fc.oneof(
   fc.record({
     column: name,
     is: fc.constantFrom('=' as const, '!=' as const, '<' as const, '<=' as const, '>=' as const),
-    value: fc.oneof(whole, text),
+    value: fc.oneof(safeInteger, text),
   }),
   fc.record({ column: name, is: fc.constantFrom('null' as const, 'not-null' as const) }),
   fc.record({
@@ -288,13 +290,13 @@ const anyOf = (inner: fc.Arbitrary<WhereCondition>): fc.Arbitrary<WhereCondition
     is: fc.constant('any' as const),
     of: fc.array(
       fc
-        .tuple(single, fc.array(inner, { maxLength: 2 }))
+        .tuple(simpleCondition, fc.array(inner, { maxLength: 2 }))
         .map(([first, others]): readonly WhereCondition[] => [first, ...others]),
       { minLength: 2, maxLength: 3 },
     ),
   });
 const where: fc.Arbitrary<readonly WhereCondition[]> = fc.array(
-  fc.oneof(single, anyOf(fc.oneof(single, anyOf(single)))),
+  fc.oneof(simpleCondition, anyOf(fc.oneof(simpleCondition, anyOf(simpleCondition)))),
   { maxLength: 3 },
 );
 const amount = fc.integer({ min: -1_000, max: 1_000 }).map((n) => n + 0);
@@ -314,7 +316,7 @@ const column: fc.Arbitrary<ColumnDefinition> = fc
   .filter((each) => !each.notNull || each.default !== null);
 /** Something selected that is no plain column, with an alias that is nobody else's name. */
 const as = fc.stringMatching(/^[a-z]{1,8} y$/);
-const output: fc.Arbitrary<SelectItem> = fc.oneof(
+const selectItem: fc.Arbitrary<SelectItem> = fc.oneof(
   fc.record({ column: name, as }),
   fc.record({ value, as }, { requiredKeys: ['value'] }),
   fc.record(
@@ -389,7 +391,7 @@ const statement: fc.Arbitrary<Statement> = fc.oneof(
         fc.constantFrom('all' as const, 'count' as const),
         fc.array(name, { minLength: 1, maxLength: 3 }),
         fc
-          .tuple(output, fc.array(fc.oneof(name, output), { maxLength: 3 }))
+          .tuple(selectItem, fc.array(fc.oneof(name, selectItem), { maxLength: 3 }))
           .map(([a, b]) => [a, ...b]),
       ),
       where,
@@ -405,7 +407,7 @@ describe('a printed statement', () => {
   it('reads back as the same statement', { timeout: 60_000 }, async () => {
     await fc.assert(
       fc.asyncProperty(statement, async (each) => {
-        expect(await statements(printStatement(each))).toEqual([each]);
+        expect(await parseStatements(printStatement(each))).toEqual([each]);
       }),
       { numRuns: 300 },
     );

@@ -39,15 +39,15 @@ const lengthMs = (changes: ConfigOverrides): number =>
 
 /** A cluster, what goes wrong in it and what is asked of it, at random moments. */
 const faultyRun = cluster.chain((changes) => {
-  const changed = testConfig(changes);
+  const config = testConfig(changes);
   const moment = fc.nat(lengthMs(changes) * 20).map((n) => n / 20);
   const timed = (act: fc.Arbitrary<Act>) =>
     fc.tuple(moment, act).map(([ms, each]): Intervention => actAt(ms, each));
   return fc.record({
     changes: fc.constant(changes),
     seed: fc.nat(0xffff_ffff),
-    faults: fc.array(timed(arbitraryFault(changed)), { maxLength: 14 }),
-    requests: fc.array(timed(arbitraryUserRequest(changed)), { maxLength: 25 }),
+    faults: fc.array(timed(arbitraryFault(config)), { maxLength: 14 }),
+    requests: fc.array(timed(arbitraryUserRequest(config)), { maxLength: 25 }),
   });
 });
 
@@ -58,13 +58,15 @@ describe('whatever fails and comes back', () => {
     let events = 0;
     fc.assert(
       fc.property(faultyRun, ({ changes, seed, faults, requests }) => {
-        const trial = new TestCluster(testConfig(changes), [...faults, ...requests], { seed });
-        const checker = new InvariantChecker(trial.kernel);
-        trial.watch((event) => checker.observe(event, trial.kernel));
-        trial.runTo(lengthMs(changes));
+        const testCluster = new TestCluster(testConfig(changes), [...faults, ...requests], {
+          seed,
+        });
+        const checker = new InvariantChecker(testCluster.kernel);
+        testCluster.watch((event) => checker.observe(event, testCluster.kernel));
+        testCluster.runTo(lengthMs(changes));
         checker.runPeriodicChecks();
         expect(checker.violations).toEqual([]);
-        events += trial.kernel.count;
+        events += testCluster.kernel.count;
       }),
       { numRuns: RUNS, endOnFailure: true },
     );

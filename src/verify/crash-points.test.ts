@@ -15,7 +15,7 @@ import {
 vi.setConfig({ testTimeout: 120_000 });
 
 /** Small and lossy, so that what a recovery finds is ragged; whatever fails is noticed in milliseconds. */
-const small = (changes: ConfigOverrides = {}) =>
+const smallConfig = (overrides: ConfigOverrides = {}) =>
   testConfig({
     groups: 1,
     pagesPerGroup: 31,
@@ -28,30 +28,30 @@ const small = (changes: ConfigOverrides = {}) =>
     segmentBytes: 1_000_000,
     backupEveryUs: 0,
     scrubEveryUs: 0,
-    ...changes,
-    workload: { perSecond: 500, ...changes.workload },
+    ...overrides,
+    workload: { perSecond: 500, ...overrides.workload },
   });
 
-const noticing = {
+const fastDetection = {
   on: true,
   heartbeatUs: 5_000,
   instanceUs: 16_000,
   segmentUs: 60_000,
   endpointUs: 40_000,
 };
-const QUIET_MS = 15;
-const stopped = actAt(QUIET_MS, {
+const WORKLOAD_STOP_MS = 15;
+const stopWorkload = actAt(WORKLOAD_STOP_MS, {
   op: 'workload',
   workload: { ...testConfig().workload, on: false },
 });
 
 /** The writer crashes and recovers where it is. */
-const inPlace = (seed: number, replicas = 0): CrashTestScenario => ({
-  config: small({ replicas, detection: { ...noticing, on: false } }),
+const recoveryScenario = (seed: number, replicas = 0): CrashTestScenario => ({
+  config: smallConfig({ replicas, detection: { ...fastDetection, on: false } }),
   acts: [
-    stopped,
-    actAt(QUIET_MS, { op: 'crash', target: 'W' }),
-    actAt(QUIET_MS, { op: 'restore', target: 'W' }),
+    stopWorkload,
+    actAt(WORKLOAD_STOP_MS, { op: 'crash', target: 'W' }),
+    actAt(WORKLOAD_STOP_MS, { op: 'restore', target: 'W' }),
   ],
   seed,
   isStart: (note) => note.type === 'recovery' && note.phase === 'claiming',
@@ -59,11 +59,11 @@ const inPlace = (seed: number, replicas = 0): CrashTestScenario => ({
 });
 
 /** A replica is promoted while the old writer lives on and is written to. */
-const promoted = (seed: number): CrashTestScenario => ({
-  config: small({ replicas: 2, detection: noticing }),
+const failoverScenario = (seed: number): CrashTestScenario => ({
+  config: smallConfig({ replicas: 2, detection: fastDetection }),
   acts: [
-    actAt(QUIET_MS, { op: 'promote', target: 'R1' }),
-    { ...stopped, at: { timeUs: millis(QUIET_MS + 2), n: 0 } },
+    actAt(WORKLOAD_STOP_MS, { op: 'promote', target: 'R1' }),
+    { ...stopWorkload, at: { timeUs: millis(WORKLOAD_STOP_MS + 2), n: 0 } },
   ],
   seed,
   isStart: (note) => note.type === 'recovery' && note.phase === 'claiming',
@@ -71,9 +71,9 @@ const promoted = (seed: number): CrashTestScenario => ({
 });
 
 /** A member gives its place to another: begun, filled, recorded, and the old one erased. */
-const replaced = (seed: number): CrashTestScenario => ({
-  config: small({ replicas: 0, detection: noticing, workload: { perSecond: 200 } }),
-  acts: [actAt(5, { op: 'replace', target: '0/f', reason: 'hot' }), stopped],
+const replacementScenario = (seed: number): CrashTestScenario => ({
+  config: smallConfig({ replicas: 0, detection: fastDetection, workload: { perSecond: 200 } }),
+  acts: [actAt(5, { op: 'replace', target: '0/f', reason: 'hot' }), stopWorkload],
   seed,
   isStart: (note) => note.type === 'host-chosen',
   isEnd: (note) => note.type === 'segment-state' && note.state === 'absent',
@@ -91,22 +91,24 @@ const HOSTS = ['A1', 'B2', 'C1', 'A2', 'B1', 'C2'];
 const hostAt = (k: number): string => HOSTS[k % HOSTS.length] ?? 'A1';
 
 /** What is found wrong when a course is interrupted after each of its events in turn. */
-const wrongIn = (
-  course: CrashTestScenario,
-  blowAt: (k: number) => FaultSchedule,
+const findViolations = (
+  scenario: CrashTestScenario,
+  faultsAt: (k: number) => FaultSchedule,
 ): readonly string[] =>
-  findCrashPoints(course).flatMap((point, k) =>
-    runWithFaultsAt(course, point, blowAt(k)).map((what) => `${JSON.stringify(point)} ${what}`),
+  findCrashPoints(scenario).flatMap((point, k) =>
+    runWithFaultsAt(scenario, point, faultsAt(k)).map(
+      (violation) => `${JSON.stringify(point)} ${violation}`,
+    ),
   );
 
 describe('after every single event', () => {
   it('of a recovery whoever recovers may crash', () => {
-    expect(wrongIn(inPlace(1), () => down('W', 3_000))).toEqual([]);
+    expect(findViolations(recoveryScenario(1), () => down('W', 3_000))).toEqual([]);
   });
 
   it('of a recovery another may be told to take over', () => {
     const promoted: FaultSchedule = [[0, { op: 'promote', target: 'R1' }]];
-    expect(wrongIn(inPlace(2, 1), () => promoted)).toEqual([]);
+    expect(findViolations(recoveryScenario(2, 1), () => promoted)).toEqual([]);
   });
 
   it('of a recovery two storage hosts may crash', () => {
@@ -114,21 +116,25 @@ describe('after every single event', () => {
       ...down(hostAt(k), 20_000),
       ...down(hostAt(k + 1), 30_000),
     ];
-    expect(wrongIn(inPlace(1), two)).toEqual([]);
+    expect(findViolations(recoveryScenario(1), two)).toEqual([]);
   });
 
   it('of a recovery the metadata service may go down, and whoever recovers with it', () => {
-    expect(wrongIn(inPlace(2), () => [...controlDown, ...down('W', 10_000)])).toEqual([]);
+    expect(
+      findViolations(recoveryScenario(2), () => [...controlDown, ...down('W', 10_000)]),
+    ).toEqual([]);
   });
 
   it('of a failover whoever takes over may crash, while the old writer lives on', () => {
-    expect(wrongIn(promoted(2), () => [[0, { op: 'crash', target: 'R1' }]])).toEqual([]);
+    expect(findViolations(failoverScenario(2), () => [[0, { op: 'crash', target: 'R1' }]])).toEqual(
+      [],
+    );
   });
 
   it('of a change of members the control plane, any host or the writer may go down', () => {
     const targets = [...HOSTS, 'C3', 'W'];
-    const blowAt = (k: number): FaultSchedule =>
+    const faultsAt = (k: number): FaultSchedule =>
       k % 2 === 0 ? controlDown : down(targets[(k >> 1) % targets.length] ?? 'W', 25_000);
-    expect(wrongIn(replaced(1), blowAt)).toEqual([]);
+    expect(findViolations(replacementScenario(1), faultsAt)).toEqual([]);
   });
 });

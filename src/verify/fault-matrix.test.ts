@@ -13,48 +13,50 @@ const ROWS: readonly FaultCase[] = [...STORAGE_FAULT_CASES, ...INSTANCE_FAULT_CA
 
 const LATER = 10_000;
 
-function expectWrites({ writes, isPermanent }: FaultCase, played: FaultCaseRun): void {
-  const { fromMs, untilMs } = played;
+function expectWrites({ writes, isPermanent }: FaultCase, run: FaultCaseRun): void {
+  const { fromMs, untilMs } = run;
   if (writes === 'go on') {
     for (let ms = fromMs; ms + 100 <= untilMs; ms += 100)
-      expect(played.commitsBetween(ms, ms + 100).length, `from ${ms} ms on`).toBeGreaterThan(4);
+      expect(run.commitsBetween(ms, ms + 100).length, `from ${ms} ms on`).toBeGreaterThan(4);
     return;
   }
-  expect(played.commitsBetween()).toEqual([]);
-  const after = played.commitsBetween(untilMs, LATER).length;
+  expect(run.commitsBetween()).toEqual([]);
+  const after = run.commitsBetween(untilMs, LATER).length;
   if (isPermanent) expect(after).toBe(0);
   else expect(after).toBeGreaterThan(20);
 }
 
-function expectReads({ reads }: FaultCase, played: FaultCaseRun): void {
-  const { sent, succeeded } = played.readCounts;
+function expectReads({ reads }: FaultCase, run: FaultCaseRun): void {
+  const { sent, succeeded } = run.readCounts;
   if (reads === 'go on') expect(succeeded).toBe(sent);
   if (reads === 'from caches') expect(succeeded).toBeGreaterThan(0);
-  expect(played.pagesFromStorage.length > 0).toBe(reads === 'go on');
+  expect(run.pagesFromStorage.length > 0).toBe(reads === 'go on');
 }
 
 describe.each(ROWS)('$id: $fault', (row) => {
   const { writes, reads, allowedViolations = [], assertions = {} } = row;
   const allowed = allowedViolations === 'all' ? INVARIANTS.map(({ id }) => id) : allowedViolations;
   const played = new Map<number, FaultCaseRun>();
-  const all = (claim: (played: FaultCaseRun, seed: number) => void): void => {
+  const forEachSeed = (assertion: (played: FaultCaseRun, seed: number) => void): void => {
     for (const seed of SEEDS) {
       const run = played.get(seed) ?? new FaultCaseRun(row, seed);
       played.set(seed, run);
-      claim(run, seed);
+      assertion(run, seed);
     }
   };
 
   const broken = allowedViolations === 'all' ? 'whatever' : allowedViolations.join(' or ');
   it(`breaks ${broken === '' ? 'nothing' : `nothing but ${broken}`}`, () =>
-    all(({ checker }) =>
+    forEachSeed(({ checker }) =>
       expect(checker.violations.filter(({ invariant }) => !allowed.includes(invariant))).toEqual(
         [],
       ),
     ));
-  if (writes !== undefined) it(`writes ${writes}`, () => all((each) => expectWrites(row, each)));
-  if (reads !== undefined) it(`reads ${reads}`, () => all((each) => expectReads(row, each)));
-  it.each(Object.entries(assertions))('%s', (_, claim) => all(claim));
+  if (writes !== undefined)
+    it(`writes ${writes}`, () => forEachSeed((each) => expectWrites(row, each)));
+  if (reads !== undefined)
+    it(`reads ${reads}`, () => forEachSeed((each) => expectReads(row, each)));
+  it.each(Object.entries(assertions))('%s', (_, assertion) => forEachSeed(assertion));
 });
 
 describe('the fault matrix', () => {

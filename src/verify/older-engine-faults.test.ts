@@ -16,14 +16,14 @@ function faultIn(
   engine: EngineVersion,
   untilMs: number,
   acts: readonly Intervention[],
-  changes: ConfigOverrides = {},
+  overrides: ConfigOverrides = {},
 ) {
-  const trial = new TestCluster(
-    idleConfig({ engine, detection: DEFAULT_CLUSTER_TUNING.detection, ...changes }),
+  const cluster = new TestCluster(
+    idleConfig({ engine, detection: DEFAULT_CLUSTER_TUNING.detection, ...overrides }),
     acts,
   );
   const faults = new OlderEngineFaultDetector();
-  trial.watch((event) => faults.observe(event, trial.kernel)).runTo(untilMs);
+  cluster.watch((event) => faults.observe(event, cluster.kernel)).runTo(untilMs);
   return faults.fault;
 }
 
@@ -50,13 +50,13 @@ describe.each([
     [actAt(1, sqlAct(101, [begin, selectOrders(1_000)])), actAt(10, { op: 'write', count: 200 })],
     ONE_GROUP,
   ],
-] as const)('the fault %s', (fault, untilMs, acts, changes) => {
+] as const)('the fault %s', (fault, untilMs, acts, overrides) => {
   it('is found in engine 6', () => {
-    expect(faultIn(6, untilMs, acts, changes)).toBe(fault);
+    expect(faultIn(6, untilMs, acts, overrides)).toBe(fault);
   });
 
   it('is not reported for the current engine', () => {
-    expect(faultIn(7, untilMs, acts, changes)).toBeNull();
+    expect(faultIn(7, untilMs, acts, overrides)).toBeNull();
   });
 });
 
@@ -72,6 +72,6 @@ it.each([
     [zoneA, actAt(2, { op: 'crash', target: 'B1' })],
     { ...ONE_GROUP, hostsPerZone: 2 },
   ],
-] as const)('%s in engine 6 shows no fault', (_, acts, changes) => {
-  expect(faultIn(6, 12_000, acts, changes)).toBeNull();
+] as const)('%s in engine 6 shows no fault', (_, acts, overrides) => {
+  expect(faultIn(6, 12_000, acts, overrides)).toBeNull();
 });

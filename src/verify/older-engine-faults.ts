@@ -3,7 +3,7 @@ import { currentMembership, findRepairWork } from '../sim/aurora/control/repair-
 import { type EngineVersion, engineHasRule } from '../sim/aurora/settings/engine-version.ts';
 import { waitsForUndoSpace } from '../sim/aurora/view/undo-wait.ts';
 import {
-  clientIn,
+  getClient,
   getControlPlane,
   getInstance,
   getStorageNode,
@@ -63,7 +63,7 @@ export class OlderEngineFaultDetector {
     return (
       role === 'replica' &&
       this.#begunAtWriter.has(session) &&
-      clientIn(world, envelope.from).context.inTransaction &&
+      getClient(world, envelope.from).context.inTransaction &&
       sent.some(({ type, message }) => type === 'REPLY' && message.problem === null)
     );
   }

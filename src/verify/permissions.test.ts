@@ -25,24 +25,24 @@ describe('what replicas may do to the writer (I24)', () => {
 describe('what a replica may fail to show (I25)', () => {
   it('is a write that was just acknowledged: nobody complains', () => {
     const lagging = { op: 'partition', from: ['W'], to: ['R1'], on: true } as const;
-    const trial = new TestCluster(idleConfig({ replicas: 1 }), [
+    const testCluster = new TestCluster(idleConfig({ replicas: 1 }), [
       actAt(1, lagging),
       actAt(2, sqlAct(101, [put(7, 'anvil')])),
       actAt(20, sqlAct(105, [selectOrders(7)], 'R1')),
       actAt(21, sqlAct(106, [selectOrders(7)])),
     ]);
-    const checker = new InvariantChecker(trial.kernel);
-    const answers: (readonly [from: string, rows: number])[] = [];
-    trial.watch((event) => {
-      checker.observe(event, trial.kernel);
+    const checker = new InvariantChecker(testCluster.kernel);
+    const replies: (readonly [from: string, rows: number])[] = [];
+    testCluster.watch((event) => {
+      checker.observe(event, testCluster.kernel);
       for (const { type, from, message } of event.sent) {
         const result = type === 'REPLY' ? message.result : null;
-        if (result?.kind === 'rows') answers.push([from, result.rows.length]);
+        if (result?.kind === 'rows') replies.push([from, result.rows.length]);
       }
     });
-    trial.runTo(40);
-    expect(trial.notesOf('commit-returned')).toHaveLength(1);
-    expect(answers).toEqual([
+    testCluster.runTo(40);
+    expect(testCluster.notesOf('commit-returned')).toHaveLength(1);
+    expect(replies).toEqual([
       ['R1', 0],
       ['W', 1],
     ]);

@@ -18,29 +18,29 @@ import { describeClusterStatus } from '../status/cluster/cluster-status.ts';
 import { attachChecker } from './attach-checker.testkit.ts';
 
 const PATCH: Act = { op: 'patch', target: 'W' };
-const CALM = idleConfig({ detection: FAST_DETECTION });
+const IDLE_CONFIG = idleConfig({ detection: FAST_DETECTION });
 
-function played(cluster: ClusterConfig, ...acts: readonly Intervention[]) {
-  const trial = new TestCluster(cluster, acts);
+function createCheckedCluster(config: ClusterConfig, ...acts: readonly Intervention[]) {
+  const cluster = new TestCluster(config, acts);
   const replies: QueryReply[] = [];
-  attachChecker(trial);
-  trial.watch(({ envelope }) => envelope.type === 'REPLY' && replies.push(envelope.message));
-  const view = () => buildClusterView(trial.kernel);
+  attachChecker(cluster);
+  cluster.watch(({ envelope }) => envelope.type === 'REPLY' && replies.push(envelope.message));
+  const view = () => buildClusterView(cluster.kernel);
   return {
-    trial,
+    cluster,
     replies,
     view,
     problems: () => replies.flatMap(({ problem }) => problem ?? []),
-    states: () => trial.notesOf('writer-patch').map(({ state }) => state),
-    saysAt: (ms: number) =>
-      trial.runTo(ms) && describeClusterStatus(view(), FAST_DETECTION)?.headline,
+    states: () => cluster.notesOf('writer-patch').map(({ state }) => state),
+    headlineAt: (ms: number) =>
+      cluster.runTo(ms) && describeClusterStatus(view(), FAST_DETECTION)?.headline,
   };
 }
 
 describe("a writer's patch", () => {
   it('waits for the open transaction, keeps the session, and then runs what was asked meanwhile', () => {
-    const { trial, replies, problems, states, saysAt } = played(
-      CALM,
+    const { cluster, replies, problems, states, headlineAt } = createCheckedCluster(
+      IDLE_CONFIG,
       actAt(
         1,
         sqlAct(101, [
@@ -53,71 +53,77 @@ describe("a writer's patch", () => {
       actAt(90, sqlAct(101, [commit])),
       actAt(120, sqlAct(101, [selectOrders(7)])),
     );
-    expect(saysAt(80)).toBe('The patch is waiting until no transaction is open.');
-    expect(saysAt(150)).toBe('The writer is restarting for its patch.');
+    expect(headlineAt(80)).toBe('The patch is waiting until no transaction is open.');
+    expect(headlineAt(150)).toBe('The writer is restarting for its patch.');
     expect(replies).toHaveLength(4);
-    expect(saysAt(600)).toBe('The writer is patched.');
+    expect(headlineAt(600)).toBe('The writer is patched.');
     expect(states()).toEqual(['waiting', 'restarting', 'done']);
     expect(replies[4]?.result).toMatchObject({ rows: [[7, 'bell']] });
-    expect(get(trial.writer.db.sessions, 101)?.isolation).toBe('read-committed');
-    expect([trial.writer.epoch, problems(), trial.notesOf('failover')]).toEqual([2, [], []]);
+    expect(get(cluster.writer.db.sessions, 101)?.isolation).toBe('read-committed');
+    expect([cluster.writer.epoch, problems(), cluster.notesOf('failover')]).toEqual([2, [], []]);
   });
 
   it('answers as much of a load as a run without it, and fails nothing', () => {
-    const cluster = testConfig({
+    const config = testConfig({
       detection: FAST_DETECTION,
       workload: { perSecond: 200, readPermille: 0 },
     });
-    const stop = actAt(300, { op: 'workload', workload: { ...cluster.workload, on: false } });
-    const [patched, plain] = [played(cluster, actAt(50, PATCH), stop), played(cluster, stop)];
-    expect(patched.saysAt(400)).toBe(plain.saysAt(400));
-    expect(patched.trial.notesOf('writer-patch').at(-1)).toMatchObject({ state: 'done', held: 4 });
+    const stop = actAt(300, { op: 'workload', workload: { ...config.workload, on: false } });
+    const [patched, plain] = [
+      createCheckedCluster(config, actAt(50, PATCH), stop),
+      createCheckedCluster(config, stop),
+    ];
+    expect(patched.headlineAt(400)).toBe(plain.headlineAt(400));
+    expect(patched.cluster.notesOf('writer-patch').at(-1)).toMatchObject({
+      state: 'done',
+      held: 4,
+    });
     expect(patched.problems()).toEqual([]);
     expect(patched.replies).toHaveLength(plain.replies.length);
   });
 
   it('says when it finds no moment, harms nobody, and can be tried again', () => {
-    const { problems, states, saysAt } = played(
-      CALM,
+    const { problems, states, headlineAt } = createCheckedCluster(
+      IDLE_CONFIG,
       actAt(1, sqlAct(101, [begin, selectOrders(7)])),
       actAt(20, PATCH),
       actAt(5_100, sqlAct(101, [commit])),
       actAt(6_200, PATCH),
     );
-    expect(saysAt(5_050)).toBe('The patch timed out waiting for open transactions.');
-    expect(saysAt(6_100)).toBeUndefined();
-    expect(saysAt(6_400)).toBe('The writer is patched.');
+    expect(headlineAt(5_050)).toBe('The patch timed out waiting for open transactions.');
+    expect(headlineAt(6_100)).toBeUndefined();
+    expect(headlineAt(6_400)).toBe('The writer is patched.');
     expect([states(), problems()]).toEqual([['waiting', 'given up', 'restarting', 'done'], []]);
   });
 
-  const troubles: readonly Act[] = [
+  const faults: readonly Act[] = [
     { op: 'crash', target: 'W' },
     { op: 'promote', target: 'R1' },
     { op: 'isolate', target: 'W', on: true },
   ];
-  it.each(troubles.flatMap((act) => [50, 111, 113].map((ms) => [act.op, ms, act] as const)))(
+  it.each(faults.flatMap((act) => [50, 111, 113].map((ms) => [act.op, ms, act] as const)))(
     'with %s at %i ms runs what waited at most once, and leaves no client waiting',
     (op, ms, act) => {
-      const { trial, view, states } = played(
-        CALM,
+      const { cluster, view, states } = createCheckedCluster(
+        IDLE_CONFIG,
         actAt(10, PATCH),
         actAt(20, sqlAct(101, [insert([7, 'bell'])], 'cluster')),
         actAt(ms, act),
         actAt(1_500, { op: 'restore', target: 'W' }),
       );
-      trial.runTo(2_500);
+      cluster.runTo(2_500);
       expect(states()).toEqual(['restarting', 'abandoned']);
       // A client that hears nothing cannot know that it may ask again.
-      expect(trial.notesOf('commit-returned')).toHaveLength(op === 'isolate' ? 0 : 1);
+      expect(cluster.notesOf('commit-returned')).toHaveLength(op === 'isolate' ? 0 : 1);
       expect(view().clients.map(({ waitingSinceUs }) => waitingSinceUs)).toEqual([null]);
     },
   );
 
   it('is refused for a replica, and while one is under way', () => {
-    const { trial, view } = played(CALM, actAt(10, PATCH));
+    const { cluster, view } = createCheckedCluster(IDLE_CONFIG, actAt(10, PATCH));
     expect(whyActIsNoOp(view, PATCH)).toBeNull();
     expect(whyActIsNoOp(view, { op: 'patch', target: 'R1' })).toBe('R1 is not a running writer.');
-    trial.runTo(20);
+    cluster.runTo(20);
     expect(whyActIsNoOp(view, PATCH)).toBe('A patch is already in progress.');
   });
 });

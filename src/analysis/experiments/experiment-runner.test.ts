@@ -2,151 +2,159 @@ import { describe, expect, it } from 'vitest';
 import type { BatchRequest, Experiment, WorkerThread } from './experiment.ts';
 import { ExperimentRunner } from './experiment-runner.ts';
 
-const SIZE = 1_000;
+const JOB_COUNT = 1_000;
 
 /** Writes down which parts came, in which order. */
-const list: Experiment<string, number[], number[]> = {
+const listExperiment: Experiment<string, number[], number[]> = {
   id: 'list',
-  jobCount: () => SIZE,
+  jobCount: () => JOB_COUNT,
   runBatch: (_, from, to) => Array.from({ length: to - from + 1 }, (_, i) => from + i),
   initialResult: () => [],
-  merge: (known, batch) => [...known, ...batch],
+  merge: (merged, batch) => [...merged, ...batch],
 };
 
-const first = (wanted: number) => ({
-  ...list,
-  canStopEarly: (known: number[]) => known.includes(wanted),
+const stoppingAt = (job: number) => ({
+  ...listExperiment,
+  canStopEarly: (merged: number[]) => merged.includes(job),
 });
 
-const ALL = Array.from({ length: SIZE }, (_, i) => i + 1);
+const ALL_JOBS = Array.from({ length: JOB_COUNT }, (_, i) => i + 1);
 
 interface FakeThread extends WorkerThread {
-  readonly orders: BatchRequest[];
-  ended: boolean;
+  readonly requests: BatchRequest[];
+  isTerminated: boolean;
 }
 
 /** Threads that answer when they are told to. */
-function threads(maxThreads = 1) {
+function createFakeThreads(maxThreads = 1) {
   let nowMs = 0;
-  const made: FakeThread[] = [];
+  const spawned: FakeThread[] = [];
   const spawn = (): FakeThread => {
     const fake: FakeThread = {
       onmessage: null,
       onerror: null,
-      orders: [],
-      ended: false,
-      postMessage: (order) => fake.orders.push(order),
+      requests: [],
+      isTerminated: false,
+      postMessage: (request) => fake.requests.push(request),
       terminate: () => {
-        fake.ended = true;
+        fake.isTerminated = true;
       },
     };
-    made.push(fake);
+    spawned.push(fake);
     return fake;
   };
-  const answer = (fake: FakeThread, ms = 100): void => {
+  const respond = (fake: FakeThread, ms = 100): void => {
     nowMs += ms;
-    const { from, to } = fake.orders.at(-1)!;
-    fake.onmessage?.({ data: list.runBatch('', from, to) });
+    const { from, to } = fake.requests.at(-1)!;
+    fake.onmessage?.({ data: listExperiment.runBatch('', from, to) });
   };
-  return { parts: { spawn, maxThreads, now: () => nowMs }, made, answer };
+  return { parts: { spawn, maxThreads, now: () => nowMs }, made: spawned, answer: respond };
 }
 
 describe('a study', () => {
   it.each([1, 2, 5])('puts every part together in its order, on %i threads', (count) => {
-    const { parts, made, answer } = threads(count);
-    const study = new ExperimentRunner(list, parts);
-    const told: number[] = [];
-    study.subscribe(() => told.push(study.state().framesDone));
-    study.start('all');
+    const { parts: provider, made: spawned, answer: respond } = createFakeThreads(count);
+    const runner = new ExperimentRunner(listExperiment, provider);
+    const progress: number[] = [];
+    runner.subscribe(() => progress.push(runner.state().completedCount));
+    runner.start('all');
     // The last thread is the quickest.
-    for (let i = 0; study.state().isRunning; i++)
-      answer(made[i % 3 === 0 ? (i / 3) % count : count - 1]!);
-    expect(study.state()).toMatchObject({
-      result: ALL,
-      framesDone: SIZE,
+    for (let i = 0; runner.state().isRunning; i++)
+      respond(spawned[i % 3 === 0 ? (i / 3) % count : count - 1]!);
+    expect(runner.state()).toMatchObject({
+      result: ALL_JOBS,
+      completedCount: JOB_COUNT,
       setup: 'all',
       remainingMs: null,
     });
-    expect(told).toEqual(told.toSorted((a, b) => a - b));
-    expect(made.every(({ ended }) => ended)).toBe(true);
+    expect(progress).toEqual(progress.toSorted((a, b) => a - b));
+    expect(spawned.every(({ isTerminated }) => isTerminated)).toBe(true);
   });
 
   it('ends where enough is known, whoever was quicker', () => {
-    const { parts, made, answer } = threads(2);
-    const study = new ExperimentRunner(first(3), parts);
-    study.start('first');
-    answer(made[1]!);
-    expect(study.state()).toMatchObject({
+    const { parts: provider, made: spawned, answer: respond } = createFakeThreads(2);
+    const runner = new ExperimentRunner(stoppingAt(3), provider);
+    runner.start('first');
+    respond(spawned[1]!);
+    expect(runner.state()).toMatchObject({
       isRunning: true,
-      framesDone: 0,
+      completedCount: 0,
       result: null,
       remainingMs: null,
     });
-    answer(made[0]!);
-    expect(study.state()).toMatchObject({ isRunning: false, framesDone: 4, result: [1, 2, 3, 4] });
+    respond(spawned[0]!);
+    expect(runner.state()).toMatchObject({
+      isRunning: false,
+      completedCount: 4,
+      result: [1, 2, 3, 4],
+    });
   });
 
   it('goes on from what is known where that counts as well', () => {
-    const { parts, made, answer } = threads();
-    const study = new ExperimentRunner(
-      { ...list, canResume: (before, setup) => before === setup },
-      parts,
+    const { parts: provider, made: spawned, answer: respond } = createFakeThreads();
+    const runner = new ExperimentRunner(
+      { ...listExperiment, canResume: (before, setup) => before === setup },
+      provider,
     );
-    study.start('all');
-    answer(made[0]!);
-    study.stop();
-    study.start('all');
-    expect(study.state()).toMatchObject({ isRunning: true, framesDone: 4, result: [1, 2, 3, 4] });
-    while (study.state().isRunning) answer(made[1]!);
-    expect(study.state().result).toEqual(ALL);
-    study.start('all');
-    expect(study.state()).toMatchObject({ isRunning: false, result: ALL });
-    study.start('others');
-    expect(study.state()).toMatchObject({
+    runner.start('all');
+    respond(spawned[0]!);
+    runner.stop();
+    runner.start('all');
+    expect(runner.state()).toMatchObject({
       isRunning: true,
-      framesDone: 0,
+      completedCount: 4,
+      result: [1, 2, 3, 4],
+    });
+    while (runner.state().isRunning) respond(spawned[1]!);
+    expect(runner.state().result).toEqual(ALL_JOBS);
+    runner.start('all');
+    expect(runner.state()).toMatchObject({ isRunning: false, result: ALL_JOBS });
+    runner.start('others');
+    expect(runner.state()).toMatchObject({
+      isRunning: true,
+      completedCount: 0,
       result: null,
       remainingMs: null,
     });
   });
 
   it('begins no thread that has nothing to do', () => {
-    const { parts, made } = threads(8);
-    new ExperimentRunner({ ...list, jobCount: () => 3 }, parts).start('few');
-    expect(made.map(({ orders }) => orders.length)).toEqual([1, 1, 1]);
+    const { parts: provider, made: spawned } = createFakeThreads(8);
+    new ExperimentRunner({ ...listExperiment, jobCount: () => 3 }, provider).start('few');
+    expect(spawned.map(({ requests }) => requests.length)).toEqual([1, 1, 1]);
   });
 
   it('says how long it will take', () => {
-    const { parts, made, answer } = threads();
-    const study = new ExperimentRunner(list, parts);
-    study.start('all');
-    answer(made[0]!, 40);
-    const { framesDone, remainingMs, elapsedMs } = study.state();
+    const { parts: provider, made: spawned, answer: respond } = createFakeThreads();
+    const runner = new ExperimentRunner(listExperiment, provider);
+    runner.start('all');
+    respond(spawned[0]!, 40);
+    const { completedCount, remainingMs, elapsedMs } = runner.state();
     expect(elapsedMs).toBe(40);
-    expect(remainingMs).toBe(((SIZE - framesDone) * 40) / framesDone);
+    expect(remainingMs).toBe(((JOB_COUNT - completedCount) * 40) / completedCount);
   });
 
   it('keeps what has come when it is stopped, and forgets it when it is told to', () => {
-    const { parts, made, answer } = threads();
-    const study = new ExperimentRunner(list, parts);
-    study.start('all');
-    answer(made[0]!);
-    const { result } = study.state();
-    study.stop();
-    expect(study.state()).toMatchObject({ isRunning: false, result });
-    expect(made[0]!.ended).toBe(true);
-    answer(made[0]!);
-    expect(study.state().result).toBe(result);
-    study.reset();
-    expect(study.state()).toMatchObject({ result: null, setup: null });
+    const { parts: provider, made: spawned, answer: respond } = createFakeThreads();
+    const runner = new ExperimentRunner(listExperiment, provider);
+    runner.start('all');
+    respond(spawned[0]!);
+    const { result } = runner.state();
+    runner.stop();
+    expect(runner.state()).toMatchObject({ isRunning: false, result });
+    expect(spawned[0]!.isTerminated).toBe(true);
+    respond(spawned[0]!);
+    expect(runner.state().result).toBe(result);
+    runner.reset();
+    expect(runner.state()).toMatchObject({ result: null, setup: null });
   });
 
   it('says a sentence when a thread fails, or when there is none', () => {
-    const { parts, made } = threads();
-    const study = new ExperimentRunner(list, parts);
-    study.start('all');
-    made[0]!.onerror?.(new Error('gone'));
-    expect(study.state()).toMatchObject({
+    const { parts: provider, made: spawned } = createFakeThreads();
+    const runner = new ExperimentRunner(listExperiment, provider);
+    runner.start('all');
+    spawned[0]!.onerror?.(new Error('gone'));
+    expect(runner.state()).toMatchObject({
       isRunning: false,
       error: expect.stringMatching(/\.$/),
       setup: 'all',
@@ -154,8 +162,8 @@ describe('a study', () => {
     const spawn = (): never => {
       throw new Error('no');
     };
-    const without = new ExperimentRunner(list, { ...parts, spawn });
-    without.start('all');
-    expect(without.state().error).toMatch(/^This could not be computed/);
+    const runnerWithoutThreads = new ExperimentRunner(listExperiment, { ...provider, spawn });
+    runnerWithoutThreads.start('all');
+    expect(runnerWithoutThreads.state().error).toMatch(/^This could not be computed/);
   });
 });

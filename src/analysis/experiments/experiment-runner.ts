@@ -21,8 +21,8 @@ export interface ExperimentState<Setup, Result> {
   /** Null before the first parts have come. */
   readonly result: Result | null;
   /** Parts that the result is made of: from the first on, without a gap. */
-  readonly framesDone: number;
-  readonly frameCount: number;
+  readonly completedCount: number;
+  readonly totalCount: number;
   /** Wall time so far, and what is left of it as far as can be told. */
   readonly elapsedMs: number;
   readonly remainingMs: number | null;
@@ -36,8 +36,8 @@ const INITIAL_STATE: ExperimentState<never, never> = {
   isRunning: false,
   setup: null,
   result: null,
-  framesDone: 0,
-  frameCount: 0,
+  completedCount: 0,
+  totalCount: 0,
   elapsedMs: 0,
   remainingMs: null,
   error: null,
@@ -86,51 +86,51 @@ export class ExperimentRunner<Setup, Batch, Result> {
     this.#terminateWorkers();
     const { now, maxThreads } = this.#threads;
     const experiment = this.#experiment;
-    const frameCount = experiment.jobCount(setup);
+    const totalCount = experiment.jobCount(setup);
     const startMs = now();
     /** Batches that came before those with smaller numbers, by their first part. */
     const outOfOrder = new Map<number, { readonly batch: Batch; readonly to: number }>();
     const resumed = this.#resumePoint(setup);
     let result = resumed.result ?? experiment.initialResult(setup);
-    let { framesDone } = resumed;
-    let next = framesDone + 1;
+    let { completedCount } = resumed;
+    let next = completedCount + 1;
     const onBatch = (from: number, to: number, batch: Batch): void => {
       outOfOrder.set(from, { batch, to });
       let isFinished = false;
       for (
-        let ready = outOfOrder.get(framesDone + 1);
+        let ready = outOfOrder.get(completedCount + 1);
         ready && !isFinished;
-        ready = outOfOrder.get(framesDone + 1)
+        ready = outOfOrder.get(completedCount + 1)
       ) {
-        outOfOrder.delete(framesDone + 1);
+        outOfOrder.delete(completedCount + 1);
         result = experiment.merge(result, ready.batch);
-        framesDone = ready.to;
-        isFinished = framesDone === frameCount || (experiment.canStopEarly?.(result) ?? false);
+        completedCount = ready.to;
+        isFinished = completedCount === totalCount || (experiment.canStopEarly?.(result) ?? false);
       }
       publishProgress(!isFinished);
     };
     const publishProgress = (isRunning: boolean): void => {
       if (!isRunning) this.#terminateWorkers();
       const elapsedMs = now() - startMs;
-      const doneSinceStart = framesDone - resumed.framesDone;
+      const doneSinceStart = completedCount - resumed.completedCount;
       this.#setState({
         isRunning,
         setup,
-        result: framesDone === 0 ? null : result,
-        framesDone,
-        frameCount,
+        result: completedCount === 0 ? null : result,
+        completedCount,
+        totalCount,
         elapsedMs,
         remainingMs:
           isRunning && doneSinceStart > 0
-            ? ((frameCount - framesDone) * elapsedMs) / doneSinceStart
+            ? ((totalCount - completedCount) * elapsedMs) / doneSinceStart
             : null,
         error: null,
       });
     };
     const dispatchBatch = (thread: WorkerThread, batchSize: number): void => {
-      if (next > frameCount) return;
+      if (next > totalCount) return;
       const from = next;
-      const to = Math.min(frameCount, from + batchSize - 1);
+      const to = Math.min(totalCount, from + batchSize - 1);
       next = to + 1;
       const dispatchedMs = now();
       thread.onmessage = ({ data }) => {
@@ -144,18 +144,18 @@ export class ExperimentRunner<Setup, Batch, Result> {
       };
       thread.postMessage({ experiment: experiment.id, setup, from, to } satisfies BatchRequest);
     };
-    if (framesDone >= frameCount) {
+    if (completedCount >= totalCount) {
       publishProgress(false);
       return;
     }
-    this.#setState({ ...INITIAL_STATE, isRunning: true, setup, frameCount, ...resumed });
+    this.#setState({ ...INITIAL_STATE, isRunning: true, setup, totalCount, ...resumed });
     try {
       // Where there are few parts, each thread gets some.
       const firstBatchSize = Math.min(
         INITIAL_BATCH_SIZE,
-        Math.ceil(frameCount / (INITIAL_BATCH_SIZE * maxThreads)),
+        Math.ceil(totalCount / (INITIAL_BATCH_SIZE * maxThreads)),
       );
-      for (let i = 0; i < maxThreads && next <= frameCount; i++)
+      for (let i = 0; i < maxThreads && next <= totalCount; i++)
         dispatchBatch(this.#spawnWorker(), firstBatchSize);
     } catch {
       this.#fail();
@@ -163,10 +163,10 @@ export class ExperimentRunner<Setup, Batch, Result> {
   }
 
   /** What is known of it from before. */
-  #resumePoint(setup: Setup): { readonly result: Result | null; readonly framesDone: number } {
-    const { setup: previous, result, framesDone } = this.#state;
+  #resumePoint(setup: Setup): { readonly result: Result | null; readonly completedCount: number } {
+    const { setup: previous, result, completedCount } = this.#state;
     const canResume = previous !== null && (this.#experiment.canResume?.(previous, setup) ?? false);
-    return canResume ? { result, framesDone } : { result: null, framesDone: 0 };
+    return canResume ? { result, completedCount } : { result: null, completedCount: 0 };
   }
 
   /** Ends it where it is: what has come stays. */

@@ -8,7 +8,7 @@ import { millis } from '../../sim/engine/time.ts';
 import { LogHistory } from './log-history.ts';
 
 /** A run up to a moment, with what its log has to say. */
-function played(untilMs: number, interventions: readonly Intervention[] = []) {
+function simulateUntil(untilMs: number, interventions: readonly Intervention[] = []) {
   const { config } = DEFAULT_RUN.scenario;
   const world = new Kernel(createAuroraModel(config), 1, interventions);
   const history = new LogHistory();
@@ -20,14 +20,14 @@ function played(untilMs: number, interventions: readonly Intervention[] = []) {
   return { history, view: buildClusterView(world) };
 }
 
-const act = (timeMs: number, what: Intervention['act']): Intervention => ({
+const act = (timeMs: number, action: Intervention['act']): Intervention => ({
   at: { timeUs: millis(timeMs), n: 0 },
-  act: what,
+  act: action,
 });
 
 describe('the history of the log', () => {
   it('agrees with every segment about what it holds and with the writer about what it heard', () => {
-    const { history, view } = played(60);
+    const { history, view } = simulateUntil(60);
     const { entries } = history;
     expect(entries.length).toBeGreaterThan(20);
     for (const { group, lsn, stored, acked } of entries)
@@ -38,7 +38,7 @@ describe('the history of the log', () => {
   });
 
   it('has every record issued, in order, durable in its group before in the volume', () => {
-    const { history, view } = played(60);
+    const { history, view } = simulateUntil(60);
     const lsns = history.entries.map(({ lsn }) => lsn);
     expect(lsns).toEqual(lsns.toSorted((a, b) => a - b));
     expect(lsns.at(-1)).toBe(view.volume.allocated);
@@ -52,16 +52,16 @@ describe('the history of the log', () => {
   });
 
   it('tells what came by gossip from what came from the writer', () => {
-    const { history } = played(700, [act(5, { op: 'drop-next', target: '0/e' })]);
-    const ways = history.entries.flatMap(({ stored }) =>
+    const { history } = simulateUntil(700, [act(5, { op: 'drop-next', target: '0/e' })]);
+    const deliveryPaths = history.entries.flatMap(({ stored }) =>
       [...stored.values()].map(({ via }) => via),
     );
-    expect(ways).toContain('gossip');
-    expect(ways).toContain('write');
+    expect(deliveryPaths).toContain('gossip');
+    expect(deliveryPaths).toContain('write');
   });
 
   it('marks what a recovery annulled', () => {
-    const { history, view } = played(1_500, [
+    const { history, view } = simulateUntil(1_500, [
       act(20, { op: 'crash', target: 'W' }),
       act(400, { op: 'restore', target: 'W' }),
     ]);

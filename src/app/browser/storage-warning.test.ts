@@ -3,7 +3,7 @@ import { createAppStore } from '../store/app-store.ts';
 import { createSettingsStorage } from '../store/storage.ts';
 import { warnWhenSettingsNotSaved } from './storage-warning.ts';
 
-function toldAfterTwoThemes(setItem: () => void): readonly string[] {
+function toastsAfterTwoThemeChanges(setItem: () => void): readonly string[] {
   const store = createAppStore(createSettingsStorage(() => ({ getItem: () => null, setItem })));
   warnWhenSettingsNotSaved(store);
   store.getState().updateSettings({ theme: 'dark' });
@@ -16,17 +16,22 @@ it.each([
   [{ singleKeys: false }, 1],
   [{ prices: { io: 1 } }, 1],
   [{ simple: false }, 0],
-] as const)('says so of all that somebody chooses, and of nothing else: %j', (change, told) => {
-  const store = createAppStore(createSettingsStorage(() => null));
-  warnWhenSettingsNotSaved(store);
-  store.getState().updateSettings(change);
-  expect(store.getState().toasts).toHaveLength(told);
-});
+] as const)(
+  'says so of all that somebody chooses, and of nothing else: %j',
+  (change, toastCount) => {
+    const store = createAppStore(createSettingsStorage(() => null));
+    warnWhenSettingsNotSaved(store);
+    store.getState().updateSettings(change);
+    expect(store.getState().toasts).toHaveLength(toastCount);
+  },
+);
 
 it('says once that a theme cannot be kept, and nothing where it can', () => {
-  const full = (): void => {
+  const throwQuotaError = (): void => {
     throw new DOMException('quota');
   };
-  expect(toldAfterTwoThemes(full)).toEqual([expect.stringContaining('storage is full')]);
-  expect(toldAfterTwoThemes(() => {})).toEqual([]);
+  expect(toastsAfterTwoThemeChanges(throwQuotaError)).toEqual([
+    expect.stringContaining('storage is full'),
+  ]);
+  expect(toastsAfterTwoThemeChanges(() => {})).toEqual([]);
 });

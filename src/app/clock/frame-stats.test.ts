@@ -14,10 +14,10 @@ it('counts frames asked for while paused', () => {
   const stats = new FrameStats();
   const frames = new FakeFrames();
   let paused = false;
-  const watched = withFrameStats(frames, stats, () => paused);
-  watched.request(() => {});
+  const instrumented = withFrameStats(frames, stats, () => paused);
+  instrumented.request(() => {});
   paused = true;
-  watched.request(() => {});
+  instrumented.request(() => {});
   frames.advance(16);
   expect(stats.report()).toMatchObject({ frames: 2, requestedWhilePaused: 1 });
 });

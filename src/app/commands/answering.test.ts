@@ -8,29 +8,40 @@ import { submitSqlDraft } from '../replies/play-until-reply.ts';
 import { closeSqlSession, performActWithToast } from './acts.ts';
 
 /** A volume at rest, a moment after its beginning. */
-async function desk({ reduced: reducedMotion = false, quiet = true } = {}) {
+async function setUp({ reduced: reducedMotion = false, quiet = true } = {}) {
   const { app, frames, api } = await createPausedTestApp({ reducedMotion });
   const { player, store } = app;
   if (quiet) player.open(findPresetRun('quiet')!.run);
   await api.seek(1_000);
-  const act = (what: Act): void => performActWithToast(player, store, what);
+  const act = (action: Act): void => performActWithToast(player, store, action);
   const commits = (): number => player.view().counters.commits;
   const toasts = (): readonly string[] => store.getState().toasts.map(({ text }) => text);
   const run = async (sql: string, session = store.getState().activeSession): Promise<void> => {
     store.getState().setDraft(session, sql);
     await submitSqlDraft(app, session);
   };
-  const answers = (): readonly string[] =>
+  const outcomes = (): readonly string[] =>
     store.getState().sessions.flatMap(({ history }) => history.map(({ outcome }) => outcome.kind));
   /** As long as anybody would wait. */
-  const pass = (): void => {
+  const playUntilPaused = (): void => {
     for (let ms = 0; ms < 30_000 && player.isPlaying(); ms += 100) frames.advance(100);
   };
-  return { app, player, store, frames, act, commits, toasts, run, answers, pass };
+  return {
+    app,
+    player,
+    store,
+    frames,
+    act,
+    commits,
+    toasts,
+    run,
+    answers: outcomes,
+    pass: playUntilPaused,
+  };
 }
 
 it('in a run that stands, a write is played until it is answered, and not longer', async () => {
-  const { player, frames, act, commits } = await desk();
+  const { player, frames, act, commits } = await setUp();
   act({ op: 'write', count: 1 });
   expect([player.state(), player.position().timeUs, commits()]).toEqual(['playing', 1_000, 0]);
   frames.advance(10_000);
@@ -45,7 +56,7 @@ it('in a run that stands, a write is played until it is answered, and not longer
 });
 
 it('many writes are waited for, also where the application is busy with others', async () => {
-  const { player, frames, act, commits } = await desk({ quiet: false });
+  const { player, frames, act, commits } = await setUp({ quiet: false });
   const before = commits();
   act({ op: 'write', count: 20 });
   act({ op: 'write', count: 1 });
@@ -56,15 +67,15 @@ it('many writes are waited for, also where the application is busy with others',
 });
 
 it('SQL that is typed is answered, too', async () => {
-  const { player, frames, run, answers } = await desk();
+  const { player, frames, run, answers: outcomes } = await setUp();
   await run('SELECT * FROM orders WHERE id = 1010');
-  expect([player.state(), answers()]).toEqual(['playing', ['waiting']]);
+  expect([player.state(), outcomes()]).toEqual(['playing', ['waiting']]);
   frames.advance(5_000);
-  expect([player.state(), answers()]).toEqual(['paused', ['result']]);
+  expect([player.state(), outcomes()]).toEqual(['paused', ['result']]);
 });
 
 it('what cannot be answered is said, and the run stands again', async () => {
-  const { player, frames, act, toasts } = await desk();
+  const { player, frames, act, toasts } = await setUp();
   act({ op: 'crash-zone', az: 'A' });
   act({ op: 'crash', target: 'B1' });
   player.seek({ timeUs: 3_000, n: 0 });
@@ -75,31 +86,33 @@ it('what cannot be answered is said, and the run stands again', async () => {
 });
 
 it('a read needs one copy: with none it is told so, and not what a write would need', async () => {
-  const { player, run, answers, toasts, pass } = await desk();
-  const [kept, ...others] = player.view().hosts.map(({ id }) => id);
+  const { player, run, answers: outcomes, toasts, pass: playUntilPaused } = await setUp();
+  const [survivor, ...others] = player.view().hosts.map(({ id }) => id);
   const { groups } = player.view();
-  const keeps = groups.find(({ segments }) => segments.some(({ host }) => host === kept));
+  const survivorGroup = groups.find(({ segments }) =>
+    segments.some(({ host }) => host === survivor),
+  );
   for (const target of others) player.intervene({ op: 'crash', target });
   await run('SELECT * FROM orders');
-  pass();
-  expect(answers()).toEqual(['waiting']);
+  playUntilPaused();
+  expect(outcomes()).toEqual(['waiting']);
   expect(toasts().at(-1)).toMatch(/^No reply yet\. No reachable segment of PG \d/);
-  expect(toasts().at(-1)).not.toContain(`PG ${keeps?.id} `);
+  expect(toasts().at(-1)).not.toContain(`PG ${survivorGroup?.id} `);
 });
 
 it('a row that another session has locked is not waited for long', async () => {
-  const { player, store, frames, run, answers, toasts } = await desk();
+  const { player, store, frames, run, answers: outcomes, toasts } = await setUp();
   await run("BEGIN; UPDATE orders SET item = 'ink' WHERE id = 1010");
   frames.advance(10_000);
   const other = store.getState().openSession('cluster');
   await run("UPDATE orders SET item = 'tea' WHERE id = 1010", other);
   frames.advance(10_000);
-  expect([player.state(), answers()]).toEqual(['paused', ['result', 'waiting']]);
+  expect([player.state(), outcomes()]).toEqual(['paused', ['result', 'waiting']]);
   expect(toasts().at(-1)).toMatch(/Session 1 holds a row lock/);
 });
 
 it('with reduced motion the answer comes at once after a moment in which one can step instead', async () => {
-  const { player, frames, act, commits } = await desk({ reduced: true });
+  const { player, frames, act, commits } = await setUp({ reduced: true });
   act({ op: 'write', count: 1 });
   frames.advance(1_000);
   expect([player.position().timeUs, commits()]).toEqual([1_000, 0]);
@@ -109,7 +122,7 @@ it('with reduced motion the answer comes at once after a moment in which one can
 });
 
 it('whoever plays, steps, goes elsewhere or takes it back is not paused by an answer', async () => {
-  const { player, frames, act } = await desk();
+  const { player, frames, act } = await setUp();
   act({ op: 'write', count: 1 });
   player.undo();
   expect([player.state(), player.isWaiting()]).toEqual(['paused', false]);
@@ -126,7 +139,7 @@ it('whoever plays, steps, goes elsewhere or takes it back is not paused by an an
 });
 
 it('a run that plays goes on playing', async () => {
-  const { player, frames, act } = await desk();
+  const { player, frames, act } = await setUp();
   player.play();
   act({ op: 'write', count: 1 });
   frames.advance(10_000);
@@ -134,13 +147,13 @@ it('a run that plays goes on playing', async () => {
 });
 
 it('who asks during a step, or on a long way, is answered as well', async () => {
-  const { player, frames, act, commits, pass } = await desk({ quiet: false });
+  const { player, frames, act, commits, pass: playUntilPaused } = await setUp({ quiet: false });
   player.step('beat', 1);
   frames.advance(32);
   expect(player.state()).toBe('stepping');
   const before = commits();
   act({ op: 'write', count: 1 });
-  pass();
+  playUntilPaused();
   expect([player.state(), commits() > before]).toEqual(['paused', true]);
   frames.costMs = 5;
   player.seek({ timeUs: 900_000, n: 0 });
@@ -150,89 +163,89 @@ it('who asks during a step, or on a long way, is answered as well', async () => 
 });
 
 it('a COMMIT lets everybody go on who waited for it, and they are heard as well', async () => {
-  const { player, store, run, answers, toasts, pass } = await desk();
+  const { player, store, run, answers: outcomes, toasts, pass: playUntilPaused } = await setUp();
   await run("BEGIN; UPDATE orders SET item = 'ink' WHERE id = 1010");
-  pass();
+  playUntilPaused();
   const other = store.getState().openSession('cluster');
   await run("UPDATE orders SET item = 'tea' WHERE id = 1010", other);
-  pass();
+  playUntilPaused();
   const { timeUs } = player.position();
   await run('SELECT * FROM orders WHERE id = 1010', other);
-  pass();
+  playUntilPaused();
   expect(player.position().timeUs - timeUs).toBeLessThan(5_000);
   expect(toasts().at(-1)).toMatch(
     /Session 1 holds a row lock .* COMMIT or ROLLBACK in that session/,
   );
   await run('COMMIT', 101);
-  pass();
-  expect(answers()).toEqual(['result', 'result', 'result', 'result']);
+  playUntilPaused();
+  expect(outcomes()).toEqual(['result', 'result', 'result', 'result']);
 });
 
 it('closing a session gives back what its open transaction has locked', async () => {
-  const { app, player, store, run, answers, pass } = await desk();
+  const { app, player, store, run, answers: outcomes, pass: playUntilPaused } = await setUp();
   const other = store.getState().openSession('cluster');
   await run("BEGIN; UPDATE orders SET item = 'ink' WHERE id = 1010", other);
-  pass();
+  playUntilPaused();
   closeSqlSession(player, store, other);
-  pass();
+  playUntilPaused();
   expect(app.player.view().transactions).toEqual([]);
   await run("UPDATE orders SET item = 'tea' WHERE id = 1010", 101);
-  pass();
-  expect(answers()).toEqual(['result']);
+  playUntilPaused();
+  expect(outcomes()).toEqual(['result']);
 });
 
 it('nobody is told to restore a writer that starts by itself', async () => {
-  const { run, toasts, pass } = await desk();
+  const { run, toasts, pass: playUntilPaused } = await setUp();
   for (const sql of ['ALTER SYSTEM CRASH', 'SELECT * FROM orders WHERE id = 1010']) {
     await run(sql);
-    pass();
+    playUntilPaused();
   }
   expect(toasts().at(-1)).toMatch(/Resume playback to keep waiting/);
 });
 
 it('a statement that finds no writer waits for one, and has the answer of that', async () => {
-  const { player, act, run, answers, toasts, pass } = await desk();
+  const { player, act, run, answers: outcomes, toasts, pass: playUntilPaused } = await setUp();
   act({ op: 'crash', target: 'W' });
   await run('SELECT * FROM orders WHERE id = 1010');
-  pass();
-  expect([player.state(), answers()]).toEqual(['paused', ['waiting']]);
+  playUntilPaused();
+  expect([player.state(), outcomes()]).toEqual(['paused', ['waiting']]);
   // After one immediate retry, and long before the next.
   expect(player.position().timeUs).toBeLessThan(10_000);
   expect(toasts().at(-1)).toMatch(/The writer is not responding/);
   act({ op: 'restore', target: 'W' });
   player.seek({ timeUs: 900_000, n: 0 });
-  expect(answers()).toEqual(['result']);
+  expect(outcomes()).toEqual(['result']);
 });
 
 it('where messages take long one waits longer', async () => {
-  const { player, commits, act, pass } = await desk();
+  const { player, commits, act, pass: playUntilPaused } = await setUp();
   const { scenario, seed } = player.run();
   const config = { ...scenario.config, latencyPermille: 20_000 };
   player.open({ scenario: { ...scenario, config }, seed, interventions: [] });
   act({ op: 'write', count: 1 });
   player.setRate(10_000);
-  pass();
+  playUntilPaused();
   expect([player.state(), commits()]).toEqual(['paused', 1]);
 });
 
 it('a question that was taken back and is asked again is answered, and not waited for twice', async () => {
-  const { app, player, frames, act, commits, pass } = await desk();
+  const { app, player, frames, act, commits, pass: playUntilPaused } = await setUp();
   const redo = app.commands.find(({ id }) => id === 'redo')!;
   act({ op: 'write', count: 1 });
   frames.advance(200);
   player.undo();
   void redo.run();
-  pass();
+  playUntilPaused();
   expect([player.state(), commits()]).toEqual(['paused', 1]);
   const { timeUs } = player.position();
   player.undo();
   void redo.run();
-  pass();
+  playUntilPaused();
   expect([player.state(), player.position().timeUs]).toEqual(['paused', timeUs]);
 });
 
 it('the end of a script and the past are places to ask as well', async () => {
-  const { player, frames, act, commits, pass } = await desk();
+  const { player, frames, act, commits, pass: playUntilPaused } = await setUp();
   const { run } = findPresetRun('quiet')!;
   const scenario = { ...run.scenario, lengthUs: 2_000 };
   player.open({
@@ -245,21 +258,21 @@ it('the end of a script and the past are places to ask as well', async () => {
   expect(player.isAtScriptEnd()).toBe(true);
   const before = commits();
   act({ op: 'write', count: 1 });
-  pass();
+  playUntilPaused();
   expect([player.state(), commits()]).toEqual(['paused', before + 1]);
   player.seek({ timeUs: 500, n: 0 });
   act({ op: 'write', count: 1 });
-  pass();
+  playUntilPaused();
   expect([player.state(), commits()]).toEqual(['paused', 2]);
 });
 
 it('a run that holds no more acts says so, and the text stays in the box', async () => {
-  const { player, store, run, answers } = await desk();
+  const { player, store, run, answers: outcomes } = await setUp();
   const { scenario, seed } = player.run();
-  const nothing = { at: START_POSITION, act: { op: 'loss', ppm: 0 } } as const;
-  player.open({ scenario, seed, interventions: Array(MAX_INTERVENTIONS).fill(nothing) });
+  const noOp = { at: START_POSITION, act: { op: 'loss', ppm: 0 } } as const;
+  player.open({ scenario, seed, interventions: Array(MAX_INTERVENTIONS).fill(noOp) });
   player.seek({ timeUs: 10, n: 0 });
   await run('SELECT 1');
-  expect([player.state(), answers()]).toEqual(['paused', ['problem']]);
+  expect([player.state(), outcomes()]).toEqual(['paused', ['problem']]);
   expect(store.getState().sessions[0]?.draft).toBe('SELECT 1');
 });

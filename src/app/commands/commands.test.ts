@@ -4,7 +4,7 @@ import { createPausedTestApp } from '../app.testkit.ts';
 import type { EntityRef } from '../store/app-store.ts';
 import { activePanel } from '../store/settings.ts';
 
-async function desk() {
+async function setUp() {
   const test = await createPausedTestApp();
   const { app } = test;
   app.player.seek({ timeUs: 1_000, n: 0 });
@@ -20,7 +20,7 @@ async function desk() {
 
 describe('crash and restore', () => {
   it('takes the selection down and brings it back, and says so with a way back', async () => {
-    const { command, select, acts, toasts } = await desk();
+    const { command, select, acts, toasts } = await setUp();
     select('node', 'B2');
     expect(command('crash').title()).toBe('Kill B2');
     void command('crash').run();
@@ -29,19 +29,19 @@ describe('crash and restore', () => {
   });
 
   it('is shown once, with all that comes of it at once', async () => {
-    const { app, command, select } = await desk();
+    const { app, command, select } = await setUp();
     select('node', 'B2');
-    let shown = 0;
-    app.player.subscribe(() => shown++);
+    let notificationCount = 0;
+    app.player.subscribe(() => notificationCount++);
     void command('crash').run();
-    expect(shown).toBe(1);
+    expect(notificationCount).toBe(1);
     expect(app.store.getState().summary.view?.hosts.find(({ id }) => id === 'B2')?.state).toBe(
       'down',
     );
   });
 
   it('means the node of a segment, and the whole of a zone', async () => {
-    const { app, command, select } = await desk();
+    const { app, command, select } = await setUp();
     const [segment] = app.player.view().groups[0]!.segments;
     select('segment', segment!.id);
     expect(command('crash').title()).toBe(`Kill ${segment!.host}`);
@@ -50,7 +50,7 @@ describe('crash and restore', () => {
   });
 
   it('toggles kill mode when nothing is selected', async () => {
-    const { app, command } = await desk();
+    const { app, command } = await setUp();
     void command('crash').run();
     expect(app.store.getState().killMode).toBe(true);
     expect(command('crash').isPressed?.()).toBe(true);
@@ -59,7 +59,7 @@ describe('crash and restore', () => {
   });
 
   it('comes back to the cluster for it from a view without machines', async () => {
-    const { app, command, select } = await desk();
+    const { app, command, select } = await setUp();
     const { setAsTable, setKillMode, setTab } = app.store.getState();
     setKillMode(true);
     for (const leave of [() => setTab('log'), () => setAsTable(true)]) {
@@ -80,7 +80,7 @@ describe('crash and restore', () => {
   });
 
   it('restores a writer that was killed; until it is open nothing can be written', async () => {
-    const { api, command, select, acts } = await desk();
+    const { api, command, select, acts } = await setUp();
     select('instance', 'W');
     void command('crash').run();
     await api.seek(5_000);
@@ -91,7 +91,7 @@ describe('crash and restore', () => {
   });
 
   it('restores a node that is down, which takes a moment', async () => {
-    const { api, command, select, acts } = await desk();
+    const { api, command, select, acts } = await setUp();
     select('node', 'B2');
     void command('crash').run();
     await api.seek(2_000);
@@ -110,7 +110,7 @@ describe('other faults', () => {
     ['crash-zone', { op: 'crash-zone', az: 'C' }],
     ['isolate-zone', { op: 'isolate-zone', az: 'C', on: true }],
   ] as const)('%s acts on the selected node', async (id, act) => {
-    const { command, select, acts } = await desk();
+    const { command, select, acts } = await setUp();
     select('node', 'C1');
     expect(command(id).enabled()).toBe(true);
     void command(id).run();
@@ -118,7 +118,7 @@ describe('other faults', () => {
   });
 
   it('slow and isolate are switches', async () => {
-    const { api, command, select, acts } = await desk();
+    const { api, command, select, acts } = await setUp();
     select('node', 'C1');
     void command('slow').run();
     await api.seek(2_000);
@@ -131,7 +131,7 @@ describe('other faults', () => {
   });
 
   it('ask for a selection first', async () => {
-    const { command, acts } = await desk();
+    const { command, acts } = await setUp();
     for (const id of ['slow', 'isolate', 'drop', 'crash-zone', 'isolate-zone', 'menu']) {
       expect(command(id).enabled()).toMatch(/^(Select|Only).+\.$/);
       void command(id).run();
@@ -142,7 +142,7 @@ describe('other faults', () => {
 
 describe('work', () => {
   it('writes, reads at a replica or where one looks, and bursts', async () => {
-    const { command, select, acts } = await desk();
+    const { command, select, acts } = await setUp();
     for (const id of ['write', 'read', 'burst']) void command(id).run();
     select('instance', 'R2');
     void command('read').run();
@@ -158,7 +158,7 @@ describe('work', () => {
   });
 
   it('switches the steady workload off and on', async () => {
-    const { command, acts } = await desk();
+    const { command, acts } = await setUp();
     expect(command('workload').isPressed?.()).toBe(true);
     void command('workload').run();
     expect(command('workload').isPressed?.()).toBe(false);
@@ -169,7 +169,7 @@ describe('work', () => {
 
 describe('the past', () => {
   it('is changed with a toast that offers to switch back', async () => {
-    const { api, app, command, select, toasts } = await desk();
+    const { api, app, command, select, toasts } = await setUp();
     select('node', 'B2');
     await api.seek(3_000);
     await api.seek(2_000);
@@ -183,7 +183,7 @@ describe('the past', () => {
   });
 
   it('undo takes the toast away with the act', async () => {
-    const { command, select, acts, toasts } = await desk();
+    const { command, select, acts, toasts } = await setUp();
     select('node', 'B2');
     expect(command('undo').enabled()).toBe('There is nothing to undo.');
     void command('crash').run();
@@ -197,19 +197,19 @@ describe('the past', () => {
 describe('the page', () => {
   describe('looking closer', () => {
     it('asks the picture in sight, and says when there is none', async () => {
-      const { app, command, select } = await desk();
+      const { app, command, select } = await setUp();
       expect(command('zoom-in').enabled()).toBe('This view cannot be zoomed.');
-      const asked: string[] = [];
+      const zoomCalls: string[] = [];
       app.store.getState().setZoomable({
-        zoomIn: () => asked.push('in'),
-        zoomOut: () => asked.push('out'),
-        fit: () => asked.push('all'),
-        zoomTo: ({ id }) => id === 'B2' && asked.push(id) > 0,
+        zoomIn: () => zoomCalls.push('in'),
+        zoomOut: () => zoomCalls.push('out'),
+        fit: () => zoomCalls.push('all'),
+        zoomTo: ({ id }) => id === 'B2' && zoomCalls.push(id) > 0,
       });
       for (const id of ['zoom-in', 'zoom-out', 'zoom-fit']) void command(id).run();
       select('node', 'B2');
       void command('zoom-selection').run();
-      expect(asked).toEqual(['in', 'out', 'all', 'B2']);
+      expect(zoomCalls).toEqual(['in', 'out', 'all', 'B2']);
       select('node', 'C1');
       void command('zoom-selection').run();
       expect(app.store.getState().toasts.at(-1)?.text).toMatch(/not in this view/);
@@ -217,7 +217,7 @@ describe('the page', () => {
   });
 
   it('follows the write that is selected, else the newest, and then none', async () => {
-    const { api, app, command, select } = await desk();
+    const { api, app, command, select } = await setUp();
     await api.seek(8_000);
     void command('follow').run();
     const newest = app.store.getState().followedTxn;
@@ -230,7 +230,7 @@ describe('the page', () => {
   });
 
   it('Escape leaves one layer at a time', async () => {
-    const { app, command, select } = await desk();
+    const { app, command, select } = await setUp();
     const { followTxn, openDialog, openMenu, setKillMode } = app.store.getState();
     select('node', 'B2');
     followTxn(17);
@@ -250,14 +250,14 @@ describe('the page', () => {
   });
 
   it('offers only the protection groups there are', async () => {
-    const { app, command } = await desk();
+    const { app, command } = await setUp();
     const groups = app.player.view().groups.length;
     expect(command(`focus-group-${groups - 1}`).enabled()).toBe(true);
     expect(command(`focus-group-${groups}`).enabled()).toMatch(/no protection group/);
   });
 
   it('says the status: time, workload, durability, health and what is down', async () => {
-    const { api, command, announcements } = await desk();
+    const { api, command, announcements } = await setUp();
     await api.intervene({ op: 'crash', target: 'B2' });
     await api.intervene({ op: 'crash-zone', az: 'C' });
     await api.seek(3_000);
@@ -273,7 +273,7 @@ describe('the page', () => {
   });
 
   it('moves focus, filters, cycles the theme and hides the console', async () => {
-    const { app, command, focused } = await desk();
+    const { app, command, focused } = await setUp();
     for (const id of ['next-region', 'previous-region', 'filter']) void command(id).run();
     expect(focused).toEqual(['region 1', 'region -1', 'filter']);
     const themes = [1, 2, 3].map(() => {
@@ -299,7 +299,7 @@ describe('the page', () => {
   });
 
   it('changes speed in steps and says when there is no further one', async () => {
-    const { app, command } = await desk();
+    const { app, command } = await setUp();
     for (let i = 0; i < 10; i++) void command('faster').run();
     expect([app.player.rateUs(), command('faster').enabled()]).toEqual([
       60_000_000,
@@ -310,7 +310,7 @@ describe('the page', () => {
   });
 
   it('has a title for every command, a group and no doubled id', async () => {
-    const { app } = await desk();
+    const { app } = await setUp();
     const ids = app.commands.map(({ id }) => id);
     expect(new Set(ids).size).toBe(ids.length);
     for (const command of app.commands) expect(command.title()).toMatch(/^[A-Z].*[^.]$/);

@@ -8,9 +8,9 @@ import {
 } from './keyboard.ts';
 
 const { app } = await createPausedTestApp();
-const RULES: ShortcutOptions = { singleKeys: true, isApple: false };
+const DEFAULT_OPTIONS: ShortcutOptions = { singleKeys: true, isApple: false };
 
-const press = (key: string, more: Partial<KeyPress> = {}): KeyPress => ({
+const press = (key: string, overrides: Partial<KeyPress> = {}): KeyPress => ({
   key,
   code: /^[a-z]$/i.test(key) ? `Key${key.toUpperCase()}` : '',
   ctrlKey: false,
@@ -20,11 +20,14 @@ const press = (key: string, more: Partial<KeyPress> = {}): KeyPress => ({
   repeat: false,
   isComposing: false,
   altGraph: false,
-  ...more,
+  ...overrides,
 });
 
-const meant = (key: KeyPress, focus: FocusContext = 'stage', rules = RULES): string | null =>
-  findCommandForKey(key, focus, app.commands, rules)?.id ?? null;
+const commandIdFor = (
+  key: KeyPress,
+  focus: FocusContext = 'stage',
+  options = DEFAULT_OPTIONS,
+): string | null => findCommandForKey(key, focus, app.commands, options)?.id ?? null;
 
 const shift = { shiftKey: true };
 const ctrl = { ctrlKey: true };
@@ -69,8 +72,8 @@ describe('the keyboard', () => {
     ['c', {}, 'copy-link'],
     ['?', shift, 'help'],
     ['t', {}, 'panel'],
-  ] as const)('%s %o is %s', (key, more, id) => {
-    expect(meant(press(key, more))).toBe(id);
+  ] as const)('%s %o is %s', (key, overrides, id) => {
+    expect(commandIdFor(press(key, overrides))).toBe(id);
   });
 
   it.each([
@@ -80,9 +83,9 @@ describe('the keyboard', () => {
     ['ArrowLeft', shift, 'previous-beat'],
     ['Home', {}, 'start'],
     ['End', {}, 'live'],
-  ] as const)('%s %o counts on the timeline only', (key, more, id) => {
-    expect(meant(press(key, more), 'timeline')).toBe(id);
-    expect(meant(press(key, more))).toBeNull();
+  ] as const)('%s %o counts on the timeline only', (key, overrides, id) => {
+    expect(commandIdFor(press(key, overrides), 'timeline')).toBe(id);
+    expect(commandIdFor(press(key, overrides))).toBeNull();
   });
 
   it.each([
@@ -90,10 +93,10 @@ describe('the keyboard', () => {
     ['PageDown', 'previous-commit', 'story-next'],
   ] as const)(
     '%s goes from commit to commit on the timeline, through the story elsewhere',
-    (key, there, here) => {
-      expect(meant(press(key), 'timeline')).toBe(there);
-      expect(meant(press(key), 'stage')).toBe(here);
-      expect(meant(press(key), 'widget')).toBeNull();
+    (key, timelineCommand, stageCommand) => {
+      expect(commandIdFor(press(key), 'timeline')).toBe(timelineCommand);
+      expect(commandIdFor(press(key), 'stage')).toBe(stageCommand);
+      expect(commandIdFor(press(key), 'widget')).toBeNull();
     },
   );
 
@@ -103,60 +106,61 @@ describe('the keyboard', () => {
   });
 
   it('leaves Space to a focused widget, and keeps K', async () => {
-    expect(meant(press(' '), 'widget')).toBeNull();
-    expect(meant(press('k'), 'widget')).toBe('play');
+    expect(commandIdFor(press(' '), 'widget')).toBeNull();
+    expect(commandIdFor(press('k'), 'widget')).toBe('play');
   });
 
   it('is inert where one types, in menus and in dialogs', async () => {
     for (const { keys } of app.commands) {
       for (const key of keys.filter((each) => !each.includes('+') && each !== 'F6')) {
-        expect(meant(press(key.toLowerCase()), 'text')).toBeNull();
-        expect(meant(press(key.toLowerCase()), 'menu or dialog')).toBeNull();
+        expect(commandIdFor(press(key.toLowerCase()), 'text')).toBeNull();
+        expect(commandIdFor(press(key.toLowerCase()), 'menu or dialog')).toBeNull();
       }
     }
-    expect(meant(press('z', ctrl), 'text')).toBeNull();
-    expect(meant(press('F6'), 'text')).toBe('next-region');
-    expect(meant(press('k', ctrl), 'text')).toBe('palette');
+    expect(commandIdFor(press('z', ctrl), 'text')).toBeNull();
+    expect(commandIdFor(press('F6'), 'text')).toBe('next-region');
+    expect(commandIdFor(press('k', ctrl), 'text')).toBe('palette');
   });
 
   it('keeps only chords, F6 and Escape when single keys are off', async () => {
-    const off = { ...RULES, singleKeys: false };
-    expect(meant(press('x'), 'stage', off)).toBeNull();
-    expect(meant(press(' '), 'stage', off)).toBeNull();
-    expect(meant(press('X', shift), 'stage', off)).toBeNull();
-    expect(meant(press('?', shift), 'stage', off)).toBeNull();
-    expect(meant(press('z', ctrl), 'stage', off)).toBe('undo');
-    expect(meant(press('Escape'), 'stage', off)).toBe('escape');
-    expect(meant(press('F6'), 'stage', off)).toBe('next-region');
+    const off = { ...DEFAULT_OPTIONS, singleKeys: false };
+    expect(commandIdFor(press('x'), 'stage', off)).toBeNull();
+    expect(commandIdFor(press(' '), 'stage', off)).toBeNull();
+    expect(commandIdFor(press('X', shift), 'stage', off)).toBeNull();
+    expect(commandIdFor(press('?', shift), 'stage', off)).toBeNull();
+    expect(commandIdFor(press('z', ctrl), 'stage', off)).toBe('undo');
+    expect(commandIdFor(press('Escape'), 'stage', off)).toBe('escape');
+    expect(commandIdFor(press('F6'), 'stage', off)).toBe('next-region');
   });
 
   it('goes by place for letters where the layout types no Latin ones, by sign for symbols', async () => {
-    expect(meant(press('ч', { code: 'KeyX' }))).toBe('crash');
+    expect(commandIdFor(press('ч', { code: 'KeyX' }))).toBe('crash');
     // AZERTY: the key in Q's place types A, which means nothing here.
-    expect(meant(press('a', { code: 'KeyQ' }))).toBeNull();
+    expect(commandIdFor(press('a', { code: 'KeyQ' }))).toBeNull();
     // German: brackets and braces need AltGr, which reports itself as Control and Alt.
     const altGraph = { altGraph: true, ctrlKey: true, altKey: true };
-    expect(meant(press(']', { code: 'Digit9', ...altGraph }))).toBe('next-beat');
-    expect(meant(press('}', { code: 'Digit0', ...altGraph }))).toBe('next-commit');
-    expect(meant(press('@', { code: 'KeyQ', ...altGraph }))).toBeNull();
+    expect(commandIdFor(press(']', { code: 'Digit9', ...altGraph }))).toBe('next-beat');
+    expect(commandIdFor(press('}', { code: 'Digit0', ...altGraph }))).toBe('next-commit');
+    expect(commandIdFor(press('@', { code: 'KeyQ', ...altGraph }))).toBeNull();
   });
 
   it('takes Command for Control on Apple systems', async () => {
-    const apple = { ...RULES, isApple: true };
-    expect(meant(press('z', { metaKey: true }), 'stage', apple)).toBe('undo');
-    expect(meant(press('z', ctrl), 'stage', apple)).toBeNull();
+    const apple = { ...DEFAULT_OPTIONS, isApple: true };
+    expect(commandIdFor(press('z', { metaKey: true }), 'stage', apple)).toBe('undo');
+    expect(commandIdFor(press('z', ctrl), 'stage', apple)).toBeNull();
   });
 
   it('leaves the browser its own chords, function keys and composed text', async () => {
-    for (const key of ['w', 't', 'n', 'l', 'r']) expect(meant(press(key, ctrl))).toBeNull();
-    for (const key of ['F1', 'F5', 'Tab']) expect(meant(press(key, { code: key }))).toBeNull();
-    expect(meant(press('ArrowLeft', { altKey: true }), 'timeline')).toBeNull();
-    expect(meant(press('k', { isComposing: true }))).toBeNull();
+    for (const key of ['w', 't', 'n', 'l', 'r']) expect(commandIdFor(press(key, ctrl))).toBeNull();
+    for (const key of ['F1', 'F5', 'Tab'])
+      expect(commandIdFor(press(key, { code: key }))).toBeNull();
+    expect(commandIdFor(press('ArrowLeft', { altKey: true }), 'timeline')).toBeNull();
+    expect(commandIdFor(press('k', { isComposing: true }))).toBeNull();
   });
 
   it('repeats steps while held, and nothing that changes the run', async () => {
-    expect(meant(press('.', { repeat: true }))).toBe('step');
-    expect(meant(press('x', { repeat: true }))).toBeNull();
-    expect(meant(press('w', { repeat: true }))).toBeNull();
+    expect(commandIdFor(press('.', { repeat: true }))).toBe('step');
+    expect(commandIdFor(press('x', { repeat: true }))).toBeNull();
+    expect(commandIdFor(press('w', { repeat: true }))).toBeNull();
   });
 });

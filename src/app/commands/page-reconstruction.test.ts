@@ -4,12 +4,12 @@ import { createPausedTestApp } from '../app.testkit.ts';
 import type { FakeFrames } from '../player/player.testkit.ts';
 
 /** Lets time pass on screen, and whoever waits for the end of something go on. */
-async function pass(frames: FakeFrames, ms: number): Promise<void> {
+async function advanceAndFlush(frames: FakeFrames, ms: number): Promise<void> {
   frames.advance(ms);
   await new Promise((resolve) => setTimeout(resolve));
 }
 
-async function desk() {
+async function setUp() {
   const test = await createPausedTestApp();
   const command = test.app.commands.find(({ id }) => id === 'page-from-log')!;
   return { ...test, command };
@@ -17,15 +17,15 @@ async function desk() {
 
 describe('a page from the log', () => {
   it('is asked for by a replica that lacks it, and seen on its way until it has come', async () => {
-    const { app, api, frames, command } = await desk();
+    const { app, api, frames, command } = await setUp();
     const { player, store } = app;
-    const newest = () => player.eventAt(player.count())?.notes ?? [];
+    const latestNotes = () => player.eventAt(player.count())?.notes ?? [];
     await api.seek(20_000);
     store.getState().setTab('metrics');
     expect(command.enabled()).toBe(true);
-    const shown = command.run();
-    await pass(frames, 0);
-    expect(newest()).toContainEqual(
+    const finished = command.run();
+    await advanceAndFlush(frames, 0);
+    expect(latestNotes()).toContainEqual(
       expect.objectContaining({ type: 'page-requested', instance: 'R1', hedged: false }),
     );
     expect(player.run().interventions).toMatchObject([{ act: { op: 'sql', endpoint: 'R1' } }]);
@@ -33,13 +33,13 @@ describe('a page from the log', () => {
     const rates = new Set<number>();
     for (let second = 0; second < 20 && player.state() === 'playing'; second++) {
       rates.add(player.rateUs());
-      await pass(frames, 1_000);
+      await advanceAndFlush(frames, 1_000);
     }
-    await shown;
+    await finished;
     // The page is built in microseconds, and travels for hundreds of them.
     expect([...rates]).toEqual([100, 5]);
     expect([player.state(), player.rateUs()]).toEqual(['paused', 1_000]);
-    expect(newest()).toContainEqual(
+    expect(latestNotes()).toContainEqual(
       expect.objectContaining({ type: 'page-admitted', instance: 'R1' }),
     );
     const notes = player.events().flatMap((event) => event.notes);
@@ -49,18 +49,18 @@ describe('a page from the log', () => {
   });
 
   it('leaves time to whoever takes it', async () => {
-    const { app, api, frames, command } = await desk();
+    const { app, api, frames, command } = await setUp();
     await api.seek(20_000);
-    const shown = command.run();
-    await pass(frames, 500);
+    const finished = command.run();
+    await advanceAndFlush(frames, 500);
     app.player.setRate(500);
     app.player.pause();
-    await shown;
+    await finished;
     expect([app.player.state(), app.player.rateUs()]).toEqual(['paused', 500]);
   });
 
   it('says why there is none', async () => {
-    const { app, api, command } = await desk();
+    const { app, api, command } = await setUp();
     expect(command.enabled()).toMatch(/no modified page to fetch/);
     await command.run();
     expect(app.store.getState().toasts.at(-1)?.text).toMatch(/no modified page to fetch/);

@@ -6,7 +6,7 @@ import { currentWriter } from '../../status/components/nodes.ts';
 import { createPausedTestApp } from '../app.testkit.ts';
 import { performActWithToast } from './acts.ts';
 
-async function workbench() {
+async function setUp() {
   const { app } = await createPausedTestApp();
   const { player, store, commands } = app;
   const skip = commands.find(({ id }) => id === 'skip');
@@ -20,11 +20,11 @@ async function workbench() {
       await player.settled();
     }
   };
-  const situation = () => store.getState().summary.status;
-  return { player, store, skip, act, press, situation };
+  const status = () => store.getState().summary.status;
+  return { player, store, skip, act, press, situation: status };
 }
 
-const QUIET: Act = {
+const STOP_WORKLOAD: Act = {
   op: 'workload',
   workload: {
     on: false,
@@ -37,7 +37,7 @@ const QUIET: Act = {
 
 describe('skipping to what happens next', () => {
   it('goes to the next commit while all is well', async () => {
-    const { player, act, press } = await workbench();
+    const { player, act, press } = await setUp();
     act({ op: 'write', count: 1 });
     const { commits } = player.view().counters;
     await press();
@@ -46,38 +46,38 @@ describe('skipping to what happens next', () => {
   });
 
   it('gets over a failover in a few presses, and says how it stands at each', async () => {
-    const { player, act, press, situation } = await workbench();
+    const { player, act, press, situation: status } = await setUp();
     act({ op: 'crash', target: 'W' });
-    expect(situation()).toMatchObject({ awaits: true, awaited: null });
+    expect(status()).toMatchObject({ awaits: true, awaited: null });
     await press(6);
     expect(currentWriter(player.view())).toMatchObject({ id: 'R1', state: 'open' });
     expect(player.position().timeUs).toBeGreaterThan(5_000_000);
   });
 
   it('gets over it as quickly while a typed statement waits for its answer', async () => {
-    const { player, act, press } = await workbench();
+    const { player, act, press } = await setUp();
     act({ op: 'crash', target: 'W' });
     const [session, endpoint] = [FIRST_CONSOLE_SESSION, CLUSTER_ENDPOINT];
     const statements = [{ kind: 'begin' }, { kind: 'commit' }] as const;
     act({ op: 'sql', session, endpoint, statements, text: 'BEGIN; COMMIT' });
     await press(8);
-    const asker = player.view().clients.find(({ kind }) => kind === 'console');
-    expect(asker).toMatchObject({ waitingSinceUs: null, queued: 0 });
+    const consoleClient = player.view().clients.find(({ kind }) => kind === 'console');
+    expect(consoleClient).toMatchObject({ waitingSinceUs: null, queued: 0 });
     expect(player.position().timeUs).toBeLessThan(9_000_000);
   });
 
   it('goes no further than to where somebody has to do something', async () => {
-    const { player, act, press, situation } = await workbench();
+    const { player, act, press, situation: status } = await setUp();
     // Without spare nodes, repair cannot help.
     const { scenario, seed } = player.run();
     const config = { ...scenario.config, hostsPerZone: 2 };
     player.open({ scenario: { ...scenario, config }, seed, interventions: [] });
     act({ op: 'crash', target: 'B1' }, { op: 'crash-zone', az: 'C' }, { op: 'crash', target: 'W' });
-    for (let presses = 0; situation().awaits; presses++) {
+    for (let presses = 0; status().awaits; presses++) {
       expect(presses).toBeLessThan(8);
       await press();
     }
-    expect(situation()).toMatchObject({
+    expect(status()).toMatchObject({
       headline: 'R1 cannot recover yet: it needs a fourth segment.',
       awaited: 'B1',
     });
@@ -88,23 +88,23 @@ describe('skipping to what happens next', () => {
     ['a healthy, idle cluster', []],
     ['a dead writer', [{ op: 'crash', target: 'W' }]],
   ] as const)('follows a manual failover from %s, with detection off', async (_, faults) => {
-    const { player, skip, act, press } = await workbench();
+    const { player, skip, act, press } = await setUp();
     const { scenario, seed } = player.run();
     const detection = { ...scenario.config.detection, on: false };
     const config = { ...scenario.config, detection };
     player.open({ scenario: { ...scenario, config }, seed, interventions: [] });
-    act(QUIET, ...faults, { op: 'promote', target: null });
+    act(STOP_WORKLOAD, ...faults, { op: 'promote', target: null });
     expect(skip.enabled()).toBe(true);
     await press(2);
     expect(currentWriter(player.view())).toMatchObject({ id: 'R1', state: 'open' });
   });
 
   it('says why nothing will come', async () => {
-    const { player, skip, act, press, situation, store } = await workbench();
-    act(QUIET);
+    const { player, skip, act, press, situation: status, store } = await setUp();
+    act(STOP_WORKLOAD);
     expect(skip.enabled()).toBe('No events are pending. Send a write or a read first.');
     act({ op: 'crash', target: 'B1' }, { op: 'crash-zone', az: 'C' });
-    expect(situation()).toMatchObject({ awaits: false, awaited: 'B1' });
+    expect(status()).toMatchObject({ awaits: false, awaited: 'B1' });
     const before = player.position();
     await press();
     expect(player.position()).toEqual(before);

@@ -132,9 +132,9 @@ describe('window.redoscope', () => {
       { scenario: 'quiet', interventions: [{ at: 'soon', act: { op: 'write', count: 1 } }] },
       /soon/,
     ],
-  ])('refuses the run %j with a sentence', async (given, sentence) => {
+  ])('refuses the run %j with a sentence', async (input, expectedError) => {
     const { api } = await createPausedTestApp();
-    await expect(api.open(given as never)).rejects.toThrow(sentence);
+    await expect(api.open(input as never)).rejects.toThrow(expectedError);
   });
 
   it('lists events as plain data, filtered by time, type and actor', async () => {
@@ -190,8 +190,8 @@ describe('window.redoscope', () => {
 });
 
 const { api } = await createPausedTestApp();
-const itself: Record<string, unknown> = {};
-itself['itself'] = itself;
+const circular: Record<string, unknown> = {};
+circular['itself'] = circular;
 
 describe('bad arguments are refused with a sentence', () => {
   it.each<readonly [string, () => Promise<unknown>]>([
@@ -207,9 +207,9 @@ describe('bad arguments are refused with a sentence', () => {
     ['open("#v9.d.abc")', () => api.open('#v9.d.abc')],
     ['open(7)', () => api.open(7)],
     ['open(7n)', () => api.open(7n)],
-    ['open({itself})', () => api.open(itself)],
-    ['seek({itself})', () => api.seek(itself as never)],
-    ['intervene({itself})', () => api.intervene(itself)],
+    ['open({itself})', () => api.open(circular)],
+    ['seek({itself})', () => api.seek(circular as never)],
+    ['intervene({itself})', () => api.intervene(circular)],
     ['open({id})', () => api.open({ id: 'nowhere' })],
     ['open({config})', () => api.open({ id: 'mine', config: { replicas: 'many' } })],
     ['intervene(null)', () => api.intervene(null)],

@@ -44,7 +44,7 @@ function describeSegmentImpact(comparison: DryRunComparison): string | null {
       !degradesInBaseline(comparison, low),
   );
   if (degraded.length > 0) {
-    const worst = leastHealthyGroup(degraded);
+    const worst = minHealthyGroup(degraded);
     return `${segmentCountText(comparison, degraded, worst)}${degradedDurationText(comparison, worst)}: ${writeImpactText(comparison, worst)}.`;
   }
   const end = comparison.withAct.last.groups;
@@ -57,7 +57,7 @@ function describeSegmentImpact(comparison: DryRunComparison): string | null {
     );
   });
   if (!comparison.isFinal || improved.length === 0) return null;
-  const worst = leastHealthyGroup(improved);
+  const worst = minHealthyGroup(improved);
   const healed = comparison.withAct.samples.find((sample) => isAtLeastAsHealthy(sample, worst));
   const after = healed && healed.afterUs > 0 ? ` after ${formatShortDuration(healed.afterUs)}` : '';
   return `${segmentCountText(comparison, improved, worst)} again${after}: ${writeImpactText(comparison, worst)}.`;
@@ -75,7 +75,7 @@ function degradedDurationText(comparison: DryRunComparison, { id }: GroupHealthS
   return recovered ? ` for ${formatShortDuration(recovered.afterUs)}` : '';
 }
 
-const leastHealthyGroup = (groups: readonly GroupHealthSample[]): GroupHealthSample =>
+const minHealthyGroup = (groups: readonly GroupHealthSample[]): GroupHealthSample =>
   groups.reduce((a, b) => (groupHealthScore(b) < groupHealthScore(a) ? b : a));
 
 /** A group as it stands when it stands worst. */

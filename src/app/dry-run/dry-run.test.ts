@@ -9,24 +9,24 @@ import type { RunPlayer } from '../run/run-player.ts';
 import { type ActPreview, dryRunAct } from './dry-run.ts';
 
 /** A calm run, some way on: seconds of it are soon played. */
-async function calm(preset = 'first-write', perSecond = 20): Promise<RunPlayer> {
+async function createLightLoadPlayer(preset = 'first-write', perSecond = 20): Promise<RunPlayer> {
   const { app } = await createPausedTestApp();
   const [first] = PRESETS;
-  const { config, ...about } = PRESETS.find(({ id }) => id === preset) ?? first;
+  const { config, ...metadata } = PRESETS.find(({ id }) => id === preset) ?? first;
   const workload = { ...config.workload, perSecond };
-  const scenario = { ...about, config: { ...config, workload } };
+  const scenario = { ...metadata, config: { ...config, workload } };
   app.player.open({ scenario, seed: 3, interventions: [] });
-  await go(app.player, 200_000);
+  await advance(app.player, 200_000);
   return app.player;
 }
 
-async function go(player: RunPlayer, us: number): Promise<void> {
+async function advance(player: RunPlayer, us: number): Promise<void> {
   player.seek(endOf(player.position().timeUs + us));
   await player.settled();
 }
 
 /** Everything told on the way, the end last. */
-function told(player: RunPlayer, act: Act): readonly ActPreview[] {
+function collectPreviews(player: RunPlayer, act: Act): readonly ActPreview[] {
   const all: ActPreview[] = [];
   const task = dryRunAct(player, act, {
     shouldYield: () => true,
@@ -36,10 +36,11 @@ function told(player: RunPlayer, act: Act): readonly ActPreview[] {
   return all;
 }
 
-const sentence = (player: RunPlayer, act: Act): string =>
-  told(player, act).at(-1)?.sentences.join(' ') ?? '';
+const previewText = (player: RunPlayer, act: Act): string =>
+  collectPreviews(player, act).at(-1)?.sentences.join(' ') ?? '';
 
-const worst = ({ groups }: ClusterView) => groups.reduce((a, b) => (b.healthy < a.healthy ? b : a));
+const leastHealthyGroup = ({ groups }: ClusterView) =>
+  groups.reduce((a, b) => (b.healthy < a.healthy ? b : a));
 
 const commits = (player: RunPlayer): number => player.view().counters.commits;
 
@@ -47,44 +48,46 @@ const crash = (target: string): Act => ({ op: 'crash', target });
 
 describe('a dry run says what doing it does', () => {
   it('for each copy that is lost: how many are left, and whether writes go on', async () => {
-    const player = await calm('one-group');
+    const player = await createLightLoadPlayer('one-group');
     for (const target of ['A1', 'B1', 'C1', 'A2', 'B2']) {
-      const said = sentence(player, crash(target));
+      const prediction = previewText(player, crash(target));
       player.intervene(crash(target));
-      await go(player, 50_000);
-      const { healthy, copies, writesOk, readsOk } = worst(player.view());
+      await advance(player, 50_000);
+      const { healthy, copies, writesOk, readsOk } = leastHealthyGroup(player.view());
       const before = commits(player);
-      await go(player, 300_000);
-      const goesOn = commits(player) > before;
-      expect(goesOn).toBe(writesOk);
-      const consequence = goesOn
+      await advance(player, 300_000);
+      const writesContinue = commits(player) > before;
+      expect(writesContinue).toBe(writesOk);
+      const consequence = writesContinue
         ? 'writes would continue'
         : `writes would be blocked${readsOk ? '' : ', with data at risk'}`;
-      expect(said).toContain(`PG 0 would have ${healthy} of ${copies} segments: ${consequence}.`);
+      expect(prediction).toContain(
+        `PG 0 would have ${healthy} of ${copies} segments: ${consequence}.`,
+      );
     }
   });
 
   it('for a zone without the writer, and then one node more', async () => {
-    const player = await calm();
-    expect(sentence(player, { op: 'crash-zone', az: 'B' })).toContain(
+    const player = await createLightLoadPlayer();
+    expect(previewText(player, { op: 'crash-zone', az: 'B' })).toContain(
       'Every protection group would have 4 of 6 segments: writes would continue.',
     );
     player.intervene({ op: 'crash-zone', az: 'B' });
-    await go(player, 50_000);
-    expect(worst(player.view())).toMatchObject({ healthy: 4, writesOk: true });
-    const said = sentence(player, crash('C1'));
+    await advance(player, 50_000);
+    expect(leastHealthyGroup(player.view())).toMatchObject({ healthy: 4, writesOk: true });
+    const prediction = previewText(player, crash('C1'));
     player.intervene(crash('C1'));
-    await go(player, 50_000);
-    expect(worst(player.view())).toMatchObject({ healthy: 3, writesOk: false });
-    expect(said).toMatch(/would have 3 of 6 segments: writes would be blocked/);
+    await advance(player, 50_000);
+    expect(leastHealthyGroup(player.view())).toMatchObject({ healthy: 3, writesOk: false });
+    expect(prediction).toMatch(/would have 3 of 6 segments: writes would be blocked/);
   });
 
   it('for the writer: who takes over, and when', async () => {
-    const player = await calm();
-    const said = sentence(player, crash('W'));
+    const player = await createLightLoadPlayer();
+    const prediction = previewText(player, crash('W'));
     const [, next, seconds] =
       /^(\w+) would become the writer after ([\d.]+) s; writes would be blocked until then\.$/.exec(
-        said,
+        prediction,
       ) ?? [];
     const fromUs = player.position().timeUs;
     player.intervene(crash('W'));
@@ -93,83 +96,83 @@ describe('a dry run says what doing it does', () => {
     player.seek(endOf(fromUs + Number(seconds) * 1_000_000 - 10_000));
     await player.settled();
     expect(open()).toBeUndefined();
-    await go(player, 20_000);
+    await advance(player, 20_000);
     expect(open()).toBe(next);
   });
 
   it('for the writer where no replica is left', async () => {
-    const player = await calm('no-replicas', 2);
-    expect(sentence(player, crash('W'))).toMatch(
+    const player = await createLightLoadPlayer('no-replicas', 2);
+    expect(previewText(player, crash('W'))).toMatch(
       /^W2 would become the writer after 12\d(\.\d+)? s; writes would be blocked until then\.$/,
     );
   });
 
   it('for a promotion', async () => {
-    const player = await calm();
-    expect(sentence(player, { op: 'promote', target: 'R2' })).toMatch(
+    const player = await createLightLoadPlayer();
+    expect(previewText(player, { op: 'promote', target: 'R2' })).toMatch(
       /^R2 would become the writer after \d+(\.\d)? ms; /,
     );
     player.intervene({ op: 'promote', target: 'R2' });
-    await go(player, 50_000);
+    await advance(player, 50_000);
     expect(player.view().endpoint.writer).toBe('R2');
   });
 
   it('for a repair that is asked for and not needed, and one that comes by itself', async () => {
-    const player = await calm();
-    expect(sentence(player, { op: 'replace', target: 'B2', reason: 'suspected' })).toMatch(
+    const player = await createLightLoadPlayer();
+    expect(previewText(player, { op: 'replace', target: 'B2', reason: 'suspected' })).toMatch(
       /Repair of two segments would start immediately and be canceled after \d+(\.\d)? ms\./,
     );
-    const said = sentence(player, crash('B2'));
-    const [, begun, filled] =
+    const prediction = previewText(player, crash('B2'));
+    const [, startSeconds, endSeconds] =
       /Repair of two segments would start after ([\d.]+) s and should finish after ([\d.]+) s\.$/.exec(
-        said,
+        prediction,
       ) ?? [];
     player.intervene(crash('B2'));
-    const coming = (): number =>
+    const replacementCount = (): number =>
       player.view().groups.flatMap(({ places }) => places.flatMap((p) => p.replacement ?? []))
         .length;
     const fromUs = player.position().timeUs;
-    player.seek(endOf(fromUs + Number(begun) * 1_000_000 - 10_000));
+    player.seek(endOf(fromUs + Number(startSeconds) * 1_000_000 - 10_000));
     await player.settled();
-    expect(coming()).toBe(0);
-    await go(player, 30_000);
-    expect(coming()).toBe(2);
-    player.seek(endOf(fromUs + Number(filled) * 1_000_000 + 1_500_000));
+    expect(replacementCount()).toBe(0);
+    await advance(player, 30_000);
+    expect(replacementCount()).toBe(2);
+    player.seek(endOf(fromUs + Number(endSeconds) * 1_000_000 + 1_500_000));
     await player.settled();
-    expect(worst(player.view()).healthy).toBe(6);
+    expect(leastHealthyGroup(player.view()).healthy).toBe(6);
   });
 
   it('for a restored node: when its copies count again', async () => {
-    const player = await calm();
+    const player = await createLightLoadPlayer();
     player.intervene(crash('B2'));
-    await go(player, 50_000);
-    expect(sentence(player, { op: 'restore', target: 'B2' })).toMatch(
+    await advance(player, 50_000);
+    expect(previewText(player, { op: 'restore', target: 'B2' })).toMatch(
       /would have 6 of 6 segments again after 5\d(\.\d)? ms: writes would continue\.$/,
     );
   });
 
   it('for a partition: the writer that nobody hears of is replaced, and writes on until then', async () => {
-    const player = await calm();
+    const player = await createLightLoadPlayer();
     const act: Act = { op: 'partition', from: ['W'], to: ['control'], on: true };
-    expect(sentence(player, act)).toMatch(
+    expect(previewText(player, act)).toMatch(
       /^R1 would become the writer after [\d.]+ s; writes would be blocked for the last [\d.]+ ms\.$/,
     );
   });
 
   it('for what nobody would notice', async () => {
-    const player = await calm('first-write', 400);
-    expect(sentence(player, { op: 'slow', target: 'B2', on: true })).toMatch(
+    const player = await createLightLoadPlayer('first-write', 400);
+    expect(previewText(player, { op: 'slow', target: 'B2', on: true })).toMatch(
       /^Writes would continue: \d+ commits in the next \d?80 ms, compared with \d+ otherwise\.$/,
     );
-    const quiet = await calm('quiet');
-    expect(sentence(quiet, { op: 'slow', target: 'B2', on: true })).toBe(
+    const quiet = await createLightLoadPlayer('quiet');
+    expect(previewText(quiet, { op: 'slow', target: 'B2', on: true })).toBe(
       'There are no writes in the next 980 ms, so no commit would be affected.',
     );
   });
 
   it('and says at once what is so at once', async () => {
-    const player = await calm('one-group');
-    const [first, ...later] = told(player, crash('A1'));
+    const player = await createLightLoadPlayer('one-group');
+    const [first, ...later] = collectPreviews(player, crash('A1'));
     expect(first).toMatchObject({
       sentences: ['PG 0 would have 5 of 6 segments: writes would continue.'],
       simulatedUs: 0,
@@ -180,8 +183,8 @@ describe('a dry run says what doing it does', () => {
 });
 
 it('a dry run changes nothing, however far it went: neither the run nor what comes of it', async () => {
-  const one = await calm();
-  const other = await calm();
+  const one = await createLightLoadPlayer();
+  const other = await createLightLoadPlayer();
   await fc.assert(
     fc.asyncProperty(
       fc.constantFrom<Act>(
@@ -191,18 +194,18 @@ it('a dry run changes nothing, however far it went: neither the run nor what com
         { op: 'grow' },
       ),
       fc.integer({ min: 0, max: 400 }),
-      async (act, pieces) => {
+      async (act, sliceCount) => {
         const [run, hash, position, edge] = [one.run(), one.hash(), one.position(), one.edge()];
         const task = dryRunAct(one, act, { shouldYield: () => true, onPreview: () => {} });
-        for (let i = 0; i < pieces && !task.next().done; i++);
+        for (let i = 0; i < sliceCount && !task.next().done; i++);
         expect([one.run(), one.hash(), one.position(), one.edge()]).toEqual([
           run,
           hash,
           position,
           edge,
         ]);
-        await go(one, 5_000);
-        await go(other, 5_000);
+        await advance(one, 5_000);
+        await advance(other, 5_000);
         expect(one.hash()).toBe(other.hash());
         expect(one.view()).toEqual(other.view());
       },

@@ -3,122 +3,153 @@ import type { Act } from '../../sim/aurora/intervention.ts';
 import { createPausedTestApp } from '../app.testkit.ts';
 
 const CRASH: Act = { op: 'crash', target: 'B2' };
-const question = { requesterId: 'a', act: CRASH, shouldAnnounce: false };
+const REQUEST = { requesterId: 'a', act: CRASH, shouldAnnounce: false };
 
-async function asked() {
+async function setUp() {
   const { app, frames, announcements, address } = await createPausedTestApp();
   frames.costMs = 1;
   await import('../dry-run/dry-run.ts');
   const { actionPreview, store, player } = app;
-  const now = () => store.getState().preview;
+  const preview = () => store.getState().preview;
   /** Lets so many pieces be done. */
-  const go = async (pieces: number): Promise<void> => {
-    for (let i = 0; i < pieces; i++) {
+  const advance = async (rounds: number): Promise<void> => {
+    for (let i = 0; i < rounds; i++) {
       frames.advance(160);
       await new Promise((resolve) => setImmediate(resolve));
     }
   };
-  const answered = async (): Promise<void> => {
-    for (let i = 0; i < 5_000 && now()?.result?.done !== true; i++) await go(1);
+  const waitForResult = async (): Promise<void> => {
+    for (let i = 0; i < 5_000 && preview()?.result?.done !== true; i++) await advance(1);
   };
-  return { foresight: actionPreview, now, go, answered, player, said: announcements, address };
+  return {
+    foresight: actionPreview,
+    now: preview,
+    go: advance,
+    answered: waitForResult,
+    player,
+    said: announcements,
+    address,
+  };
 }
 
 it('the answer to a question comes after a pause, and stays until the question goes', async () => {
-  const { foresight, now, answered } = await asked();
-  foresight.request(question);
-  expect(now()).toEqual({ controlId: 'a', act: CRASH, result: null });
-  await answered();
-  expect(now()?.result?.sentences[0]).toMatch(
+  const { foresight: previewer, now: preview, answered: waitForResult } = await setUp();
+  previewer.request(REQUEST);
+  expect(preview()).toEqual({ controlId: 'a', act: CRASH, result: null });
+  await waitForResult();
+  expect(preview()?.result?.sentences[0]).toMatch(
     /would have 5 of 6 segments: writes would continue\.$/,
   );
-  foresight.cancel('b');
-  expect(now()?.controlId).toBe('a');
-  foresight.cancel('a');
-  expect(now()).toBeNull();
+  previewer.cancel('b');
+  expect(preview()?.controlId).toBe('a');
+  previewer.cancel('a');
+  expect(preview()).toBeNull();
 });
 
 it('whoever leaves before hears nothing, and nothing goes on being computed', async () => {
-  const { foresight, now, go, said } = await asked();
-  foresight.request({ ...question, shouldAnnounce: true });
-  await go(2);
-  foresight.cancel('a');
-  const before = said.length;
-  await go(50);
-  expect(now()).toBeNull();
-  expect(said.length).toBe(before);
+  const { foresight: previewer, now: preview, go: advance, said: announcements } = await setUp();
+  previewer.request({ ...REQUEST, shouldAnnounce: true });
+  await advance(2);
+  previewer.cancel('a');
+  const before = announcements.length;
+  await advance(50);
+  expect(preview()).toBeNull();
+  expect(announcements.length).toBe(before);
 });
 
 it('it is said as well where it was asked for by key', async () => {
-  const { foresight, now, answered, said } = await asked();
-  foresight.request({ ...question, shouldAnnounce: true });
-  await answered();
-  expect(said).toContain(now()?.result?.sentences.join(' '));
+  const {
+    foresight: previewer,
+    now: preview,
+    answered: waitForResult,
+    said: announcements,
+  } = await setUp();
+  previewer.request({ ...REQUEST, shouldAnnounce: true });
+  await waitForResult();
+  expect(announcements).toContain(preview()?.result?.sentences.join(' '));
 });
 
 it('when the run becomes another one, the same question has another answer', async () => {
-  const { foresight, now, answered, go, player } = await asked();
-  foresight.request(question);
-  await answered();
-  const first = now()?.result;
+  const {
+    foresight: previewer,
+    now: preview,
+    answered: waitForResult,
+    go: advance,
+    player,
+  } = await setUp();
+  previewer.request(REQUEST);
+  await waitForResult();
+  const first = preview()?.result;
   player.intervene({ op: 'crash', target: 'A1' });
   player.seek({ timeUs: player.position().timeUs + 100, n: 0 });
-  await go(2);
-  for (let i = 0; i < 5_000 && now()?.result === first; i++) await go(1);
-  expect(now()?.result?.sentences[0]).toMatch(
+  await advance(2);
+  for (let i = 0; i < 5_000 && preview()?.result === first; i++) await advance(1);
+  expect(preview()?.result?.sentences[0]).toMatch(
     /would have 4 of 6 segments: writes would continue\.$/,
   );
 });
 
 it('while time runs on, what was asked of another state of the cluster does not put an answer off', async () => {
-  const { foresight, now, answered, player } = await asked();
-  foresight.request(question);
-  await answered();
-  foresight.cancel('a');
+  const { foresight: previewer, now: preview, answered: waitForResult, player } = await setUp();
+  previewer.request(REQUEST);
+  await waitForResult();
+  previewer.cancel('a');
   player.intervene({ op: 'crash', target: 'A1' });
   player.play();
-  foresight.request(question);
-  await answered();
+  previewer.request(REQUEST);
+  await waitForResult();
   expect(player.state()).toBe('playing');
-  expect(now()?.result?.sentences[0]).toMatch(
+  expect(preview()?.result?.sentences[0]).toMatch(
     /would have 4 of 6 segments: writes would continue\.$/,
   );
 });
 
 it('while time runs on, whether something broke is seen without writing the cluster down', async () => {
-  const { foresight, answered, go, player } = await asked();
+  const { foresight: previewer, answered: waitForResult, go: advance, player } = await setUp();
   player.play();
-  foresight.request(question);
-  await answered();
-  const written = vi.spyOn(JSON, 'stringify');
+  previewer.request(REQUEST);
+  await waitForResult();
+  const stringifySpy = vi.spyOn(JSON, 'stringify');
   const before = player.position();
-  await go(10);
+  await advance(10);
   expect(player.position().timeUs).toBeGreaterThan(before.timeUs);
-  expect(written.mock.calls.length).toBe(0);
-  written.mockRestore();
+  expect(stringifySpy.mock.calls.length).toBe(0);
+  stringifySpy.mockRestore();
 });
 
 it('while time runs on it is asked again when something breaks', async () => {
-  const { foresight, now, answered, go, player } = await asked();
+  const {
+    foresight: previewer,
+    now: preview,
+    answered: waitForResult,
+    go: advance,
+    player,
+  } = await setUp();
   player.play();
-  foresight.request(question);
-  await answered();
-  const first = now()?.result;
+  previewer.request(REQUEST);
+  await waitForResult();
+  const first = preview()?.result;
   player.intervene({ op: 'crash', target: 'A1' });
-  for (let i = 0; i < 5_000 && now()?.result === first; i++) await go(1);
+  for (let i = 0; i < 5_000 && preview()?.result === first; i++) await advance(1);
   expect(player.state()).toBe('playing');
-  expect(now()?.result?.sentences[0]).toMatch(
+  expect(preview()?.result?.sentences[0]).toMatch(
     /would have 4 of 6 segments: writes would continue\.$/,
   );
 });
 
 it('asking changes neither the run, nor its history, nor the address', async () => {
-  const { foresight, answered, go, player, address } = await asked();
+  const {
+    foresight: previewer,
+    answered: waitForResult,
+    go: advance,
+    player,
+    address,
+  } = await setUp();
   // The address bar follows a moment later.
-  await go(80);
+  await advance(80);
   const before = [player.run(), player.hash(), player.canUndo(), player.edge(), address.hash];
-  foresight.request(question);
-  await answered();
+  previewer.request(REQUEST);
+  await waitForResult();
   expect([player.run(), player.hash(), player.canUndo(), player.edge(), address.hash]).toEqual(
     before,
   );

@@ -20,35 +20,35 @@ const view = (commits: number, healthy = 6): ClusterView => ({
   counters: { events: 0, messages: 0, commits, batches: 0, lost: 0 },
 });
 
-const moment = (nowMs: number, more: Partial<AnnouncerInput> = {}): AnnouncerInput => ({
+const inputAt = (nowMs: number, overrides: Partial<AnnouncerInput> = {}): AnnouncerInput => ({
   nowMs,
   state: 'playing',
   count: nowMs,
   view: view(0),
   sentence: 'B2 stores 1042',
   isKeyEvent: true,
-  ...more,
+  ...overrides,
 });
 
 /** What is said at each of a series of moments. */
-function sayings(
-  moments: readonly AnnouncerInput[],
+function announcementsFor(
+  inputs: readonly AnnouncerInput[],
   verbosity: AnnouncementVerbosity = 'milestones',
 ) {
-  let memory = initialAnnouncerState(moment(0, { state: 'paused', count: 0 }));
-  return moments.map((each) => {
-    const said = nextAnnouncement(memory, each, verbosity);
-    memory = said.nextState;
-    return said.message;
+  let announcerState = initialAnnouncerState(inputAt(0, { state: 'paused', count: 0 }));
+  return inputs.map((each) => {
+    const result = nextAnnouncement(announcerState, each, verbosity);
+    announcerState = result.nextState;
+    return result.message;
   });
 }
 
 describe('while playing', () => {
   it('gathers what happened into one sentence every four seconds', () => {
-    const moments = [0, 1, 2, 3, 4, 5, 6, 7, 8].map((s) =>
-      moment(s * 1_000, { view: view(s + 1) }),
+    const inputs = [0, 1, 2, 3, 4, 5, 6, 7, 8].map((s) =>
+      inputAt(s * 1_000, { view: view(s + 1) }),
     );
-    expect(sayings(moments).filter((said) => said !== null)).toEqual([
+    expect(announcementsFor(inputs).filter((said) => said !== null)).toEqual([
       'Simulation: 1 commit. PG 0 has 6 of 6 segments available.',
       'Simulation: 4 commits. PG 0 has 6 of 6 segments available.',
       'Simulation: 4 commits. PG 0 has 6 of 6 segments available.',
@@ -56,33 +56,43 @@ describe('while playing', () => {
   });
 
   it('says nothing when nothing changed', () => {
-    expect(sayings([moment(5_000), moment(10_000), moment(15_000)])).toEqual([null, null, null]);
+    expect(announcementsFor([inputAt(5_000), inputAt(10_000), inputAt(15_000)])).toEqual([
+      null,
+      null,
+      null,
+    ]);
   });
 
   it('says that writes wait as soon as it may speak', () => {
     expect(
-      sayings([moment(5_000, { view: view(0, 3) }), moment(10_000, { view: view(0, 3) })]),
+      announcementsFor([
+        inputAt(5_000, { view: view(0, 3) }),
+        inputAt(10_000, { view: view(0, 3) }),
+      ]),
     ).toEqual(['Simulation: PG 0 has 3 of 6 segments available: writes blocked.', null]);
   });
 
   it('counts commits from where one went back to', () => {
-    const moments = [
-      moment(5_000, { view: view(10) }),
-      moment(10_000, { view: view(2) }),
-      moment(15_000, { view: view(5) }),
+    const inputs = [
+      inputAt(5_000, { view: view(10) }),
+      inputAt(10_000, { view: view(2) }),
+      inputAt(15_000, { view: view(5) }),
     ];
-    expect(sayings(moments).at(-1)).toBe(
+    expect(announcementsFor(inputs).at(-1)).toBe(
       'Simulation: 3 commits. PG 0 has 6 of 6 segments available.',
     );
   });
 });
 
 describe('while stepping', () => {
-  const step = (nowMs: number, count: number, more: Partial<AnnouncerInput> = {}): AnnouncerInput =>
-    moment(nowMs, { state: 'paused', count, ...more });
+  const step = (
+    nowMs: number,
+    count: number,
+    overrides: Partial<AnnouncerInput> = {},
+  ): AnnouncerInput => inputAt(nowMs, { state: 'paused', count, ...overrides });
 
   it('says each beat at once', () => {
-    expect(sayings([step(100, 1), step(200, 2), step(300, 2)])).toEqual([
+    expect(announcementsFor([step(100, 1), step(200, 2), step(300, 2)])).toEqual([
       'Simulation: B2 stores 1042.',
       'Simulation: B2 stores 1042.',
       null,
@@ -90,30 +100,30 @@ describe('while stepping', () => {
   });
 
   it('says events that are no beats only to those who want every step', () => {
-    const small = [step(100, 1, { isKeyEvent: false })];
-    expect(sayings(small)).toEqual([null]);
-    expect(sayings(small, 'every step')).toEqual(['Simulation: B2 stores 1042.']);
+    const minorSteps = [step(100, 1, { isKeyEvent: false })];
+    expect(announcementsFor(minorSteps)).toEqual([null]);
+    expect(announcementsFor(minorSteps, 'every step')).toEqual(['Simulation: B2 stores 1042.']);
   });
 
   it('waits for a step to arrive', () => {
-    expect(sayings([step(100, 1, { state: 'stepping' }), step(200, 2)])).toEqual([
+    expect(announcementsFor([step(100, 1, { state: 'stepping' }), step(200, 2)])).toEqual([
       null,
       'Simulation: B2 stores 1042.',
     ]);
   });
 
   it('does not interrupt what was said while playing a moment ago', () => {
-    const moments = [moment(5_000, { view: view(3) }), step(5_500, 9, { view: view(3) })];
-    expect(sayings(moments)[1]).toBeNull();
+    const inputs = [inputAt(5_000, { view: view(3) }), step(5_500, 9, { view: view(3) })];
+    expect(announcementsFor(inputs)[1]).toBeNull();
   });
 });
 
 it('says nothing when switched off', () => {
-  expect(sayings([moment(5_000, { view: view(3) })], 'off')).toEqual([null]);
+  expect(announcementsFor([inputAt(5_000, { view: view(3) })], 'off')).toEqual([null]);
 });
 
 it('says nothing of what a long way passes, and where it ends', () => {
   const states = ['seeking', 'seeking', 'paused'] as const;
-  const moments = states.map((state, i) => moment(250 * (i + 1), { state }));
-  expect(sayings(moments)).toEqual([null, null, 'Simulation: B2 stores 1042.']);
+  const inputs = states.map((state, i) => inputAt(250 * (i + 1), { state }));
+  expect(announcementsFor(inputs)).toEqual([null, null, 'Simulation: B2 stores 1042.']);
 });

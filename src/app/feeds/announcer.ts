@@ -1,7 +1,7 @@
 import { formatSpokenClockTime } from '../../sim/aurora/narration/clock-text.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { WorkloadConfig } from '../../sim/database/workload.ts';
-import { groupStatusText, leastHealthyGroup } from '../../status/components/groups.ts';
+import { groupStatusText, minHealthyGroup } from '../../status/components/groups.ts';
 import { isActiveWriter } from '../../status/components/nodes.ts';
 import { formatCount, formatList } from '../../text/format.ts';
 import type { PlayerState } from '../run/player-interface.ts';
@@ -45,7 +45,7 @@ export interface AnnouncerResult {
 
 /** The state of the cluster as far as a change of it is worth saying. */
 function healthSummary(view: ClusterView): string {
-  const group = leastHealthyGroup(view);
+  const group = minHealthyGroup(view);
   const down = downComponentNames(view);
   return [
     ...(group ? [segmentAvailabilityText(group), groupStatusText(view, group)] : []),
@@ -81,7 +81,7 @@ function playbackAnnouncement(previous: AnnouncerState, { view }: AnnouncerInput
 
 /** What a group's copies mean is said when it has changed; what all is well means need not be. */
 function healthSentences(view: ClusterView, changed: boolean): readonly string[] {
-  const group = leastHealthyGroup(view);
+  const group = minHealthyGroup(view);
   if (!group) return [];
   const includeStatus = changed && !(group.writesOk && view.instances.some(isActiveWriter));
   return [
@@ -146,7 +146,7 @@ export function statusAnnouncement(
   view: ClusterView,
   { shownUs, state, workload }: PlaybackStatus,
 ): string {
-  const group = leastHealthyGroup(view);
+  const group = minHealthyGroup(view);
   const replica = slowestReplica(view);
   const down = downComponentNames(view);
   const waiting = view.instances.reduce((sum, i) => sum + i.waitingCommits.length, 0);

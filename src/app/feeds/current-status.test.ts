@@ -1,21 +1,21 @@
 import { expect, it } from 'vitest';
 import { createPausedTestApp } from '../app.testkit.ts';
 
-async function telling() {
+async function setUp() {
   const { app, frames } = await createPausedTestApp();
   const { player, store } = app;
   player.intervene({ op: 'write', count: 1 });
-  const situation = () => store.getState().summary.status;
-  return { player, store, frames, situation };
+  const status = () => store.getState().summary.status;
+  return { player, store, frames, situation: status };
 }
 
 it('tells how the newest write fares, and names the copy that is looked at', async () => {
-  const { player, store, situation } = await telling();
-  while (!situation().headline.startsWith('Three')) {
+  const { player, store, situation: status } = await setUp();
+  while (!status().headline.startsWith('Three')) {
     player.step('event', 1);
     player.finishStep();
   }
-  expect(situation()).toEqual({
+  expect(status()).toEqual({
     headline: 'Three acks received. The write quorum needs one more.',
     detail: '',
     action: null,
@@ -25,21 +25,21 @@ it('tells how the newest write fares, and names the copy that is looked at', asy
   const last = player.eventAt(player.count())?.notes.find(({ type }) => type === 'acked');
   if (last?.type !== 'acked') throw new Error('a copy answers');
   store.getState().select({ kind: 'node', id: last.host });
-  expect(situation().headline).toBe(
+  expect(status().headline).toBe(
     `${last.host} sent the third ack. The write quorum needs one more.`,
   );
 });
 
 it('stands still where writes follow each other too closely', async () => {
-  const { player, frames, situation } = await telling();
+  const { player, frames, situation: status } = await setUp();
   const { workload } = player.run().scenario.config;
   player.intervene({ op: 'workload', workload: { ...workload, on: true, perSecond: 900 } });
   player.setRate(50_000);
   player.play();
-  const told = new Set<string>();
+  const headlines = new Set<string>();
   for (let i = 0; i < 20; i++) {
     frames.advance(100);
-    told.add(situation().headline);
+    headlines.add(status().headline);
   }
-  expect([...told]).toEqual(['Writes continue. All six segments are available.']);
+  expect([...headlines]).toEqual(['Writes continue. All six segments are available.']);
 });

@@ -3,7 +3,7 @@ import type { NarrationLine } from '../../sim/aurora/narration/narration-line.ts
 import type { EventFilter } from '../store/app-store.ts';
 import { createFilterPredicate, refersToEntity } from './filter-match.ts';
 
-const told: NarrationLine = {
+const LINE: NarrationLine = {
   beat: 'persisted',
   level: 'beat',
   minor: false,
@@ -22,8 +22,8 @@ const told: NarrationLine = {
     instances: ['R1'],
   },
 };
-const OPEN: EventFilter = { level: 'beat', text: '', chips: [] };
-const NOBODY = { selection: null, followedTxn: null };
+const EMPTY_FILTER: EventFilter = { level: 'beat', text: '', chips: [] };
+const EMPTY_CONTEXT = { selection: null, followedTxn: null };
 
 describe('an account is about', () => {
   it.each([
@@ -37,16 +37,19 @@ describe('an account is about', () => {
     ['zone', 'B', 'A'],
   ] as const)('the %s %s and not %s', (kind, yes, no) => {
     expect([
-      refersToEntity(told, { kind, id: yes }),
-      refersToEntity(told, { kind, id: no }),
+      refersToEntity(LINE, { kind, id: yes }),
+      refersToEntity(LINE, { kind, id: no }),
     ]).toEqual([true, false]);
   });
 });
 
 describe('a filter', () => {
   it('lets through what is as heavy as asked for', () => {
-    const pass = (level: NarrationLine['level'], of: EventFilter['level']) =>
-      createFilterPredicate({ ...OPEN, level: of }, NOBODY)({ ...told, level });
+    const pass = (level: NarrationLine['level'], filterLevel: EventFilter['level']) =>
+      createFilterPredicate(
+        { ...EMPTY_FILTER, level: filterLevel },
+        EMPTY_CONTEXT,
+      )({ ...LINE, level });
     expect([pass('event', 'beat'), pass('event', 'event'), pass('beat', 'trace')]).toEqual([
       false,
       true,
@@ -55,21 +58,31 @@ describe('a filter', () => {
   });
 
   it('looks for text whatever its case', () => {
-    expect(createFilterPredicate({ ...OPEN, text: ' b2 STORES ' }, NOBODY)(told)).toBe(true);
-    expect(createFilterPredicate({ ...OPEN, text: 'B3' }, NOBODY)(told)).toBe(false);
+    expect(
+      createFilterPredicate({ ...EMPTY_FILTER, text: ' b2 STORES ' }, EMPTY_CONTEXT)(LINE),
+    ).toBe(true);
+    expect(createFilterPredicate({ ...EMPTY_FILTER, text: 'B3' }, EMPTY_CONTEXT)(LINE)).toBe(false);
   });
 
   it('takes several chips together', () => {
-    const chips: EventFilter = { ...OPEN, chips: ['selection', 'transaction'] };
+    const chips: EventFilter = { ...EMPTY_FILTER, chips: ['selection', 'transaction'] };
     const selection = { kind: 'node', id: 'B2' } as const;
-    expect(createFilterPredicate(chips, { selection, followedTxn: 17 })(told)).toBe(true);
-    expect(createFilterPredicate(chips, { selection, followedTxn: 18 })(told)).toBe(false);
-    expect(createFilterPredicate({ ...OPEN, chips: ['failures'] }, NOBODY)(told)).toBe(false);
+    expect(createFilterPredicate(chips, { selection, followedTxn: 17 })(LINE)).toBe(true);
+    expect(createFilterPredicate(chips, { selection, followedTxn: 18 })(LINE)).toBe(false);
     expect(
-      createFilterPredicate({ ...OPEN, chips: ['failures'] }, NOBODY)({ ...told, glyph: 'fail' }),
+      createFilterPredicate({ ...EMPTY_FILTER, chips: ['failures'] }, EMPTY_CONTEXT)(LINE),
+    ).toBe(false);
+    expect(
+      createFilterPredicate(
+        { ...EMPTY_FILTER, chips: ['failures'] },
+        EMPTY_CONTEXT,
+      )({ ...LINE, glyph: 'fail' }),
     ).toBe(true);
     expect(
-      createFilterPredicate({ ...OPEN, chips: ['reads'] }, NOBODY)({ ...told, glyph: 'page' }),
+      createFilterPredicate(
+        { ...EMPTY_FILTER, chips: ['reads'] },
+        EMPTY_CONTEXT,
+      )({ ...LINE, glyph: 'page' }),
     ).toBe(true);
   });
 });

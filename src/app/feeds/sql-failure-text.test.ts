@@ -2,7 +2,9 @@ import { expect, it } from 'vitest';
 import { createPausedTestApp } from '../app.testkit.ts';
 
 /** Runs texts one after another, each in a session by its tab's number; gives the last answer of each session. */
-async function typed(texts: readonly (readonly [session: number, text: string, at?: string])[]) {
+async function runInSessions(
+  texts: readonly (readonly [session: number, text: string, at?: string])[],
+) {
   const { app } = await createPausedTestApp();
   const { player, store, sqlRunner } = app;
   store.getState().openSession('cluster');
@@ -19,23 +21,25 @@ async function typed(texts: readonly (readonly [session: number, text: string, a
   });
 }
 
-const ADD = "INSERT INTO orders VALUES (901, 'pen')";
+const INSERT_ROW = "INSERT INTO orders VALUES (901, 'pen')";
 const lock = (id: number) => `UPDATE orders SET item = 'mine' WHERE id = ${id}`;
 
 it('a script says where it failed, what was done, and that its transaction is open', async () => {
-  expect((await typed([[1, `BEGIN; ${ADD}; ${ADD}; COMMIT`]]))[0]).toBe(
+  expect((await runInSessions([[1, `BEGIN; ${INSERT_ROW}; ${INSERT_ROW}; COMMIT`]]))[0]).toBe(
     'Statement 3 of 4: Table orders already has a row with id 901: use a different key, or UPDATE that row. Earlier statements: Transaction started. 1 row inserted. The remaining statements did not run. The transaction is still open: end it with COMMIT or ROLLBACK.',
   );
 });
 
 it('no transaction is open after a definition', async () => {
-  const [said] = await typed([[1, `BEGIN; ${ADD}; CREATE DATABASE x; ${ADD}`]]);
-  expect(said).toMatch(/^Statement 4 of 4: /);
-  expect(said).not.toMatch(/still open|not run/);
+  const [message] = await runInSessions([
+    [1, `BEGIN; ${INSERT_ROW}; CREATE DATABASE x; ${INSERT_ROW}`],
+  ]);
+  expect(message).toMatch(/^Statement 4 of 4: /);
+  expect(message).not.toMatch(/still open|not run/);
 });
 
 it('a deadlock names sessions as their tabs do, and leaves no transaction open', async () => {
-  const [first, second] = await typed([
+  const [first, second] = await runInSessions([
     [1, `BEGIN; ${lock(1010)}`],
     [2, `BEGIN; ${lock(1020)}; ${lock(1010)}`],
     [1, lock(1020)],
@@ -49,11 +53,11 @@ it('a deadlock names sessions as their tabs do, and leaves no transaction open',
 });
 
 it('a session that turns to another instance is told that, and not that the writer stopped', async () => {
-  const [said] = await typed([
+  const [message] = await runInSessions([
     [1, 'BEGIN', 'R1'],
-    [1, ADD],
+    [1, INSERT_ROW],
   ]);
-  expect(said).toBe(
+  expect(message).toBe(
     'This session has an open transaction on R1. End it there with COMMIT or ROLLBACK, or use another session.',
   );
 });
@@ -68,7 +72,7 @@ it('a COMMIT that is retried after a lost connection does not claim to have comm
     await player.settled();
     return JSON.stringify(store.getState().sessions[0]?.history.at(-1)?.outcome);
   };
-  await run(`BEGIN; ${ADD}`, 20_000);
+  await run(`BEGIN; ${INSERT_ROW}`, 20_000);
   player.executeAct({ op: 'crash', target: 'W' });
   expect(await run('COMMIT', 20_000)).toContain('the open transaction was rolled back');
   player.executeAct({ op: 'restore', target: 'W' });

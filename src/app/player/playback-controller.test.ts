@@ -5,24 +5,25 @@ import type { RunPlayer } from '../run/run-player.ts';
 import { crashAct, createToyPlayer, positionAt, toyRun } from './player.testkit.ts';
 
 /** Only commits are worth telling: one every two milliseconds, two seconds at the usual speed. */
-const isBeat = ({ notes }: AuroraEvent): boolean =>
+const isCommit = ({ notes }: AuroraEvent): boolean =>
   notes.some(({ type }) => type === 'commit-returned');
-const rareBeats = { eventClassifier: { isKeyEvent: isBeat, isCommit: isBeat } };
+const sparseKeyEvents = { eventClassifier: { isKeyEvent: isCommit, isCommit } };
 
 describe('guided pace', () => {
   it('shortens a stretch without a beat to 600 ms, and says what it skipped', () => {
-    const { player, frames } = createToyPlayer({ ...rareBeats, skipsIdleTime: () => true });
+    const { player, frames } = createToyPlayer({ ...sparseKeyEvents, skipsIdleTime: () => true });
     player.play();
-    const returned: number[] = [];
-    const beganMs = frames.nowMs;
-    while (returned.length < 3) {
+    const commitTimesMs: number[] = [];
+    const startMs = frames.nowMs;
+    while (commitTimesMs.length < 3) {
       const before = player.view().timeUs;
       frames.advance(16);
       const { timeUs } = player.view();
-      const beats = player.events(positionAt(before), positionAt(timeUs)).filter(isBeat);
-      if (beats.length > 0) returned.push(frames.nowMs - beganMs);
+      const commits = player.events(positionAt(before), positionAt(timeUs)).filter(isCommit);
+      if (commits.length > 0) commitTimesMs.push(frames.nowMs - startMs);
     }
-    for (const [i, ms] of returned.entries()) expect(ms - (returned[i - 1] ?? 0)).toBeLessThan(650);
+    for (const [i, ms] of commitTimesMs.entries())
+      expect(ms - (commitTimesMs[i - 1] ?? 0)).toBeLessThan(650);
     const { fromUs, toUs } = player.skipped()!;
     // Two seconds, of which 400 ms were shown before and 150 ms after.
     expect(toUs - fromUs).toBeGreaterThan(1_300);
@@ -30,25 +31,25 @@ describe('guided pace', () => {
   });
 
   it('skips nothing in the run, only in showing it', () => {
-    const { player, frames } = createToyPlayer({ ...rareBeats, skipsIdleTime: () => true });
+    const { player, frames } = createToyPlayer({ ...sparseKeyEvents, skipsIdleTime: () => true });
     player.play();
     frames.advance(3_000);
     player.pause();
-    const there = createToyPlayer().player;
-    there.seek(player.position());
-    expect(player.hash()).toBe(there.hash());
-    expect(player.events()).toEqual(there.events());
+    const reference = createToyPlayer().player;
+    reference.seek(player.position());
+    expect(player.hash()).toBe(reference.hash());
+    expect(player.events()).toEqual(reference.events());
   });
 
   it('never skips when steady, nor where beats are near', () => {
-    const steady = createToyPlayer(rareBeats);
+    const steady = createToyPlayer(sparseKeyEvents);
     steady.player.play();
     steady.frames.advance(3_000);
     expect(steady.player.skipped()).toBeNull();
     expect(steady.player.shownUs()).toBeCloseTo(2_984, 0);
     const near = createToyPlayer({
       skipsIdleTime: () => true,
-      eventClassifier: { isKeyEvent: () => true, isCommit: isBeat },
+      eventClassifier: { isKeyEvent: () => true, isCommit },
     });
     near.player.play();
     near.frames.advance(3_000);
@@ -69,7 +70,7 @@ describe('guided pace', () => {
 
   it('stops inside what it skips when an event there is one to pause on', () => {
     const { player, frames } = createToyPlayer({
-      ...rareBeats,
+      ...sparseKeyEvents,
       skipsIdleTime: () => true,
       pausePredicate: () => (event) => event.timeUs === 1_250,
     });
@@ -114,7 +115,7 @@ describe('a loop', () => {
   });
 
   it('is of one world: a run begun in its place has none, nor what was skipped before', () => {
-    const { player, frames } = createToyPlayer({ ...rareBeats, skipsIdleTime: () => true });
+    const { player, frames } = createToyPlayer({ ...sparseKeyEvents, skipsIdleTime: () => true });
     player.play();
     frames.advance(1_000);
     player.pause();
@@ -221,14 +222,14 @@ describe('what was undone', () => {
       player.seek(positionAt(player.position().timeUs + 500));
       player.intervene(crashAct(target));
     }
-    expect(player.undoLabels().map((words) => words.slice(0, 9))).toEqual([
+    expect(player.undoLabels().map((label) => label.slice(0, 9))).toEqual([
       'C3 killed',
       'B2 killed',
       'A1 killed',
     ]);
     player.undo(2);
     expect(player.run().interventions.map(({ act }) => act)).toEqual([crashAct('A1')]);
-    expect(player.redoLabels().map((words) => words.slice(0, 9))).toEqual([
+    expect(player.redoLabels().map((label) => label.slice(0, 9))).toEqual([
       'B2 killed',
       'C3 killed',
     ]);

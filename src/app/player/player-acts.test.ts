@@ -36,14 +36,14 @@ describe('intervening', () => {
     player.seek(positionAt(600));
     const clean = player.hash();
     player.intervene(crashAct('B2'));
-    const acted = player.hash();
-    expect(acted).not.toBe(clean);
+    const hashAfterAct = player.hash();
+    expect(hashAfterAct).not.toBe(clean);
     expect([player.undo(), player.hash(), player.position()]).toEqual([
       true,
       clean,
       { timeUs: 600, n: 0 },
     ]);
-    expect([player.redo(), player.hash(), player.shownUs()]).toEqual([true, acted, 600]);
+    expect([player.redo(), player.hash(), player.shownUs()]).toEqual([true, hashAfterAct, 600]);
   });
 
   it('keeps the present time when an earlier act is taken back', () => {
@@ -124,12 +124,12 @@ describe('intervening', () => {
     player.seek(positionAt(4_000));
     player.seek(positionAt(1_000));
     player.intervene(crashAct('A1'));
-    const left = player.branches();
-    expect(left).toHaveLength(1);
+    const branches = player.branches();
+    expect(branches).toHaveLength(1);
     player.undo();
     expect(player.branches()).toEqual([]);
     player.redo();
-    expect(player.branches()).toEqual(left);
+    expect(player.branches()).toEqual(branches);
   });
 
   it('undo of another run brings back the branches of the one before', () => {
@@ -137,11 +137,11 @@ describe('intervening', () => {
     player.seek(positionAt(4_000));
     player.seek(positionAt(1_000));
     player.intervene(crashAct('A1'));
-    const left = player.branches();
+    const branches = player.branches();
     player.replaceRun({ ...player.run(), seed: 9 });
     expect(player.branches()).toEqual([]);
     player.undo();
-    expect(player.branches()).toEqual(left);
+    expect(player.branches()).toEqual(branches);
     player.redo();
     expect(player.branches()).toEqual([]);
   });
@@ -186,22 +186,22 @@ describe('another run in place of this one', () => {
 
   it('is played where this one was, and stands where this one stood', () => {
     const { player, frames } = createToyPlayer();
-    const turns = [
+    const runSwitches = [
       () => player.keepPlayingAcross(() => player.open({ ...toyRun, seed: 8 })),
       () => player.replaceRun({ ...toyRun, seed: 9 }),
       () => player.undo(),
       () => player.redo(),
     ];
     player.play();
-    for (const turn of turns) {
+    for (const switchRun of runSwitches) {
       frames.advance(1_000);
       expect(player.count()).toBeGreaterThan(2);
-      turn();
+      switchRun();
       expect([player.state(), player.position().timeUs]).toEqual(['playing', 0]);
     }
-    for (const turn of turns) {
+    for (const switchRun of runSwitches) {
       player.seek(positionAt(900));
-      turn();
+      switchRun();
       expect([player.state(), player.position().timeUs]).toEqual(['paused', 0]);
     }
   });

@@ -9,7 +9,7 @@ describe('a long way', () => {
     test.frames.costMs = 9;
     return test;
   };
-  const straight = (timeUs: number): string => {
+  const referenceHash = (timeUs: number): string => {
     const { player } = createToyPlayer();
     player.seek(positionAt(timeUs));
     return player.hash();
@@ -35,7 +35,7 @@ describe('a long way', () => {
       1_000_000,
       null,
     ]);
-    expect(player.hash()).toBe(straight(1_000_000));
+    expect(player.hash()).toBe(referenceHash(1_000_000));
     expect(await settled).toBe(true);
     expect(frames.pendingCount).toBe(0);
   });
@@ -86,7 +86,7 @@ describe('a long way', () => {
     const { player, frames } = createToyPlayer();
     player.intervene(crashAct('B2'));
     player.seek(positionAt(1_000_000));
-    const acted = player.hash();
+    const hashAfterAct = player.hash();
     player.play();
     frames.costMs = 9;
     player.undo();
@@ -97,7 +97,7 @@ describe('a long way', () => {
     player.pause();
     player.redo();
     player.seek(positionAt(1_000_000));
-    expect(player.hash()).toBe(acted);
+    expect(player.hash()).toBe(hashAfterAct);
   });
 
   it('to the end of a step shows nothing of what lies ahead while it looks', () => {
@@ -105,7 +105,7 @@ describe('a long way', () => {
     const { player, frames } = slowPlayer({
       eventClassifier: {
         isKeyEvent: () => false,
-        isCommit: (h: { count: number }) => h.count === 2_000,
+        isCommit: (event: { count: number }) => event.count === 2_000,
       },
       onNothingAhead: (grain: string) => missing.push(grain),
     });
@@ -135,7 +135,7 @@ describe('a long way', () => {
     const { player, frames } = slowPlayer({
       reducedMotion: () => true,
       eventClassifier: {
-        isKeyEvent: (h: { count: number }) => h.count % 1_000 === 0,
+        isKeyEvent: (event: { count: number }) => event.count % 1_000 === 0,
         isCommit: () => false,
       },
     });

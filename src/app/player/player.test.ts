@@ -76,7 +76,7 @@ describe('playing', () => {
 
   it('stops after the event somebody wants to see', () => {
     const { player, frames } = createToyPlayer({
-      pausePredicate: () => (h) => h.notes.some((n) => n.type === 'commit-returned'),
+      pausePredicate: () => (event) => event.notes.some((n) => n.type === 'commit-returned'),
     });
     player.play();
     frames.advance(4_000);

@@ -183,8 +183,8 @@ export function createToyPlayer(overrides: Partial<PlayerDeps> = {}): {
       open: openToyTimeline,
       frames,
       eventClassifier: {
-        isKeyEvent: (h) => noteTypes(h).some((n) => n !== 'received'),
-        isCommit: (h) => noteTypes(h).includes('commit-returned'),
+        isKeyEvent: (event) => noteTypes(event).some((n) => n !== 'received'),
+        isCommit: (event) => noteTypes(event).includes('commit-returned'),
       },
       scenarios: () => [scenario],
       pausePredicate: () => null,

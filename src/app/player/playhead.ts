@@ -85,9 +85,9 @@ export class Playhead {
   #viewCount = -1;
   #seekRange: SeekRange | null = null;
 
-  constructor(open: TimelineFactory, grains: EventClassifier, slice: TimeSlice, run: Run) {
+  constructor(open: TimelineFactory, classifier: EventClassifier, slice: TimeSlice, run: Run) {
     this.#openTimeline = open;
-    this.#grains = grains;
+    this.#grains = classifier;
     this.#slice = slice;
     this.#timeline = open(run);
   }

@@ -8,13 +8,18 @@ import { createSegmentRenderer } from '../../lessons/questions/segment/segment-p
 import { PRESETS } from '../../scenario/presets.ts';
 import { openTestQuestion } from './question-controller.testkit.ts';
 
-const ROOMS = [
+const VIEWPORTS = [
   createQuestionViewport(1_440, 900),
   createQuestionViewport(1_280, 720),
   createQuestionViewport(390, 844),
   createQuestionViewport(360, 640),
 ];
-const LOOK = { theme: 'light', shownUs: 30_000, rateUs: 1_000, reducedMotion: false } as const;
+const DISPLAY_OPTIONS = {
+  theme: 'light',
+  shownUs: 30_000,
+  rateUs: 1_000,
+  reducedMotion: false,
+} as const;
 
 it.each(PRESETS.map(({ id }) => id))('draws a copy of "%s", and each of its pages', async (id) => {
   const { questions, player } = await openTestQuestion('own');
@@ -31,15 +36,15 @@ it.each(PRESETS.map(({ id }) => id))('draws a copy of "%s", and each of its page
     (_, i) => group.firstPage + i,
   );
   for (const page of [null, ...pages])
-    for (const room of ROOMS) {
+    for (const viewport of VIEWPORTS) {
       const draw = createSegmentRenderer(estimateTextWidth, () => ({ segment: segment.id, page }));
-      const { scene, boxes, description } = draw(moment, room, LOOK);
+      const { scene, boxes, description } = draw(moment, viewport, DISPLAY_OPTIONS);
       expect(findIllegibleTexts(scene)).toEqual([]);
       const texts = scene.actors.filter((item): item is TextItem => item.kind === 'text');
       expect(Math.min(...texts.map(({ size }) => size))).toBeGreaterThanOrEqual(13);
       const frame = boxes[segment.host];
-      const sheet = boxes[`page ${page ?? group.firstPage}`];
-      if (segment.kind === 'full') expect(frame && sheet && encloses(frame, sheet)).toBe(true);
+      const pageBox = boxes[`page ${page ?? group.firstPage}`];
+      if (segment.kind === 'full') expect(frame && pageBox && encloses(frame, pageBox)).toBe(true);
       expect(description).toContain(`on ${segment.host}`);
     }
 });

@@ -4,7 +4,7 @@ import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { openTestQuestion } from './question-controller.testkit.ts';
 
 /** Which pages a group has, and which machines keep them. */
-const keptIn = ({ groups }: ClusterView) =>
+const groupLayout = ({ groups }: ClusterView) =>
   groups.map(({ firstPage, lastPage, segments }) => [
     firstPage,
     lastPage,
@@ -24,7 +24,7 @@ it('gets another group when the first is full, and one more whenever the newest 
     detail: expect.stringContaining('the 256 TiB limit: 26,215 groups'),
     isAnswered: true,
   });
-  for (let pressed = 0; pressed < 3; pressed++) {
+  for (let clicks = 0; clicks < 3; clicks++) {
     const before = groups();
     expect(await runAction()).toBeLessThan(6_000);
     expect(groups()).toBeGreaterThanOrEqual(before + 9);
@@ -62,12 +62,12 @@ it('waits for six machines in engine 6, and goes on when they are there', async 
 it.each([1, 2, 3, 4, 5])('says what is so, whatever the seed: %i', async (seed) => {
   const { caption, runAction, player } = await openTestQuestion('growth');
   player.open({ ...player.run(), seed }, player.position());
-  const before = keptIn(player.view());
+  const before = groupLayout(player.view());
   const [[first = 0, last = 0] = []] = before;
   expect(caption().detail).toContain(`${Number(last) - Number(first) + 1} pages stand for 10 GB`);
   await runAction();
   expect(caption().detail).toContain('Existing data does not move.');
-  expect(keptIn(player.view()).slice(0, 1)).toEqual(before);
+  expect(groupLayout(player.view()).slice(0, 1)).toEqual(before);
   expect(player.view().groups[1]?.segments).toHaveLength(6);
   player.undo();
   expect(caption().headline).toBe('This volume’s only protection group is full: 10 GB.');

@@ -4,16 +4,16 @@ import { openTestQuestion } from './question-controller.testkit.ts';
 
 it('looks from the volume down to a page of any run, and up again', async () => {
   const { questions, player } = await openTestQuestion('writer');
-  const said = () => questions.caption()?.headline;
+  const headline = () => questions.caption()?.headline;
   const question = questions.question;
   await questions.zoom(1, 'B1');
-  expect(said()).toBe('B1’s segment holds a redo log and the pages built from it.');
+  expect(headline()).toBe('B1’s segment holds a redo log and the pages built from it.');
   await questions.zoom(1, 'page 3');
-  expect(said()).toBe('This is page 3 on B1.');
+  expect(headline()).toBe('This is page 3 on B1.');
   await questions.zoom(1, null);
-  expect(said()).toBe('This is page 3 on B1.');
+  expect(headline()).toBe('This is page 3 on B1.');
   for (let i = 0; i < 4; i++) await questions.zoom(-1, null);
-  expect(said()).toBe('This volume has one protection group.');
+  expect(headline()).toBe('This volume has one protection group.');
   const action = questions.caption()?.action;
   expect(action?.label).toBe('Back to the question');
   if (action) await questions.runAction(action);

@@ -24,22 +24,22 @@ it('adds three copies, and takes them back', async () => {
 
 it('says what is true wherever the sliders stand, in words that have room', async () => {
   const { caption, runAction, questions } = await openTestQuestion('odds');
-  const said = new Set<string>();
+  const headlines = new Set<string>();
   for (const action of [false, true]) {
     if (action) await runAction();
-    for (let machine = 0; machine < 8; machine++) {
-      for (let zone = 0; zone < 8; zone++) {
-        questions.setSlider(0, machine);
-        questions.setSlider(1, zone);
-        said.add(caption().headline);
+    for (let nodeStep = 0; nodeStep < 8; nodeStep++) {
+      for (let zoneStep = 0; zoneStep < 8; zoneStep++) {
+        questions.setSlider(0, nodeStep);
+        questions.setSlider(1, zoneStep);
+        headlines.add(caption().headline);
       }
     }
   }
-  for (const sentence of said) {
+  for (const sentence of headlines) {
     expect(sentence.split(' ').length, sentence).toBeLessThanOrEqual(10);
     expect(sentence).toMatch(
       /^With three copies, data is lost (once in [\d.,]+ years|[\d.]+ times a year)\.$|^Six copies are over [\d,]+( [bm]illion)? times safer than three\.$/,
     );
   }
-  expect(said.size).toBeGreaterThan(20);
+  expect(headlines.size).toBeGreaterThan(20);
 });

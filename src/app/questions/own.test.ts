@@ -7,8 +7,8 @@ describe('a cluster of one’s own', () => {
   it('says what everybody waits for, and the deed ends the wait', async () => {
     const { questions, caption, runAction, playUntilPaused, player } =
       await openTestQuestion('own');
-    const act = async (does: Act): Promise<void> => {
-      await questions.act(does);
+    const act = async (action: Act): Promise<void> => {
+      await questions.act(action);
       playUntilPaused();
     };
     expect(caption()).toMatchObject({

@@ -6,7 +6,7 @@ import { openTestQuestion } from './question-controller.testkit.ts';
 const hostOf = ({ group }: QuestionMoment, segment: string): string | undefined =>
   group.segments.find(({ id }) => id === segment)?.host;
 
-const BUILT = 'B1 reconstructed this page from its redo log.';
+const RECONSTRUCTED_HEADLINE = 'B1 reconstructed this page from its redo log.';
 
 it('builds a page from the log of one copy when somebody reads a row of it', async () => {
   const { caption, runAction, openingDurationMs, questions } = await openTestQuestion('page');
@@ -16,12 +16,12 @@ it('builds a page from the log of one copy when somebody reads a row of it', asy
   const ms = await runAction();
   expect(ms).toBeLessThan(5_000);
   expect(ms).toBeGreaterThan(2_000);
-  expect(caption()).toMatchObject({ headline: BUILT, isAnswered: true });
+  expect(caption()).toMatchObject({ headline: RECONSTRUCTED_HEADLINE, isAnswered: true });
   expect(questions.moment().page).toMatchObject({ segment: '0/c', recordCount: 3 });
   // Three more of its pages have changed.
   for (let pages = 0; pages < 3; pages++) {
     expect(await runAction()).toBeLessThan(5_000);
-    expect(caption()).toMatchObject({ headline: BUILT, isAnswered: true });
+    expect(caption()).toMatchObject({ headline: RECONSTRUCTED_HEADLINE, isAnswered: true });
   }
   expect(caption().action).toBeUndefined();
 });
@@ -68,20 +68,20 @@ it.each([1, 2, 3, 4, 5, 6])('says what is true of seed %i', async (seed) => {
     });
     if (!isBuilt) continue;
     const { page } = base;
-    const [made, others] = questions.moment().inspect((world) => {
+    const [served, others] = questions.moment().inspect((world) => {
       const six = questions
         .moment()
         .group.segments.map(({ id }) => segmentContentsView(world, id).page(page));
       return [segmentContentsView(world, base.segment).page(page), six];
     });
-    expect(made.laterRecords.length).toBeGreaterThan(0);
+    expect(served.laterRecords.length).toBeGreaterThan(0);
     // It was made here: the others have the same old page and the same changes, and nobody put theirs together.
     const same = others.filter((other) => other.materialized.lsn === other.stored.lsn);
     expect(same.length).toBeGreaterThanOrEqual(4);
     for (const { stored, laterRecords } of same)
       expect({ stored, later: laterRecords }).toEqual({
-        stored: made.stored,
-        later: made.laterRecords,
+        stored: served.stored,
+        later: served.laterRecords,
       });
   }
 });

@@ -148,7 +148,7 @@ export class QuestionController {
   }
 
   /** Asks a question of the run that is there: a link has brought it. */
-  async adopt(name: QuestionScreenName, chosen: readonly number[] = []): Promise<void> {
+  async adopt(name: QuestionScreenName, sliderSteps: readonly number[] = []): Promise<void> {
     const requestId = ++this.#latestRequestId;
     this.linkRequestId = requestId;
     const question = name === 'copies' ? null : await this.#load(name);
@@ -156,7 +156,7 @@ export class QuestionController {
     const { player } = this.#deps;
     this.#baseRateUs = question?.opening()?.rateUs ?? null;
     player.lockActs(countPresetInterventions(player.run(), question));
-    this.#activate(name, question, chosen);
+    this.#activate(name, question, sliderSteps);
   }
 
   /** Brings a question that is likely to be asked next. */
@@ -164,11 +164,15 @@ export class QuestionController {
     await importQuestion(name).catch(() => {});
   }
 
-  #activate(name: QuestionScreenName, question: Question | null, chosen?: readonly number[]): void {
+  #activate(
+    name: QuestionScreenName,
+    question: Question | null,
+    sliderSteps?: readonly number[],
+  ): void {
     this.#zoomState = null;
     this.question = question;
     this.#moment = null;
-    this.#deps.store.getState().setQuestion(name, chosen);
+    this.#deps.store.getState().setQuestion(name, sliderSteps);
     this.#notify();
   }
 
@@ -289,10 +293,10 @@ export class QuestionController {
       '../../lessons/questions/zoom/zoom-question.ts'
     );
     const moment = this.moment();
-    const height =
+    const level =
       this.#zoomState?.level ?? initialZoomLevel(this.#deps.store.getState().question, moment);
     const next =
-      direction === 1 ? zoomLevelBelow(height, moment, name) : zoomLevelAbove(height, moment);
+      direction === 1 ? zoomLevelBelow(level, moment, name) : zoomLevelAbove(level, moment);
     if (!next) return;
     this.#zoomState = {
       level: next,

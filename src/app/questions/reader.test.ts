@@ -3,10 +3,10 @@ import type { NoteOf } from '../../sim/aurora/notes/notes.ts';
 import { findInstanceView } from '../../status/components/nodes.ts';
 import { openTestQuestion } from './question-controller.testkit.ts';
 
-type Asked = Awaited<ReturnType<typeof openTestQuestion>>;
+type TestQuestion = Awaited<ReturnType<typeof openTestQuestion>>;
 
 /** Every commit up to now, with its time, the oldest first. */
-const commitsOf = ({ player }: Asked) =>
+const commitsOf = ({ player }: TestQuestion) =>
   player
     .events()
     .flatMap(({ timeUs, notes }) =>
@@ -16,14 +16,14 @@ const commitsOf = ({ player }: Asked) =>
     );
 
 /** How old the oldest committed change is that R1 does not show. */
-function missesUs(question: Asked): number {
+function replicaLagUs(question: TestQuestion): number {
   const { player } = question;
   const point = findInstanceView(player.view(), 'R1')?.readPoint ?? 0;
   const oldest = commitsOf(question).find(({ lsn }) => lsn > point);
   return oldest ? player.view().timeUs - oldest.timeUs : 0;
 }
 
-const half = (all: readonly { readonly waitedUs: number }[]): number =>
+const medianWaitUs = (all: readonly { readonly waitedUs: number }[]): number =>
   all.map(({ waitedUs }) => waitedUs).toSorted((a, b) => a - b)[Math.floor(all.length / 2)] ?? 0;
 
 describe('how far behind readers are', () => {
@@ -38,7 +38,7 @@ describe('how far behind readers are', () => {
     const question = await openTestQuestion('reader');
     const { player, caption, runAction } = question;
     player.open({ ...player.run(), seed }, player.position());
-    expect(missesUs(question)).toBeLessThan(1_500);
+    expect(replicaLagUs(question)).toBeLessThan(1_500);
     const slowedUs = player.position().timeUs;
 
     expect(await runAction()).toBeLessThan(5_000);
@@ -46,10 +46,10 @@ describe('how far behind readers are', () => {
       headline: 'Replica lag grows, and the writer does not wait.',
       isAnswered: true,
     });
-    expect(missesUs(question)).toBeGreaterThan(1_500);
+    expect(replicaLagUs(question)).toBeGreaterThan(1_500);
     const commits = commitsOf(question);
-    const before = half(commits.filter(({ timeUs }) => timeUs <= slowedUs));
-    const since = half(commits.filter(({ timeUs }) => timeUs > slowedUs));
+    const before = medianWaitUs(commits.filter(({ timeUs }) => timeUs <= slowedUs));
+    const since = medianWaitUs(commits.filter(({ timeUs }) => timeUs > slowedUs));
     expect(since).toBeLessThan(1.3 * before);
     expect(caption().detail).toContain(`Commits still take ${(since / 1_000).toFixed(1)} ms.`);
 
@@ -57,7 +57,7 @@ describe('how far behind readers are', () => {
     // Something that was sent while it was slow may be long in coming.
     if (caption().headline === 'R1 is catching up.') await runAction();
     expect(caption().headline).toMatch(/^R1 has caught up: replica lag is [01]\.\d ms\.$/);
-    expect(missesUs(question)).toBeLessThan(1_500);
+    expect(replicaLagUs(question)).toBeLessThan(1_500);
   });
 
   it('a dead reader stops nobody, and comes back without a copy', async () => {
@@ -70,7 +70,7 @@ describe('how far behind readers are', () => {
     expect(commitsOf(question).length).toBeGreaterThan(written);
     expect(await runAction()).toBeLessThan(5_000);
     expect(caption().headline).toMatch(/^R1 has caught up: replica lag is [01]\.\d ms\.$/);
-    expect(missesUs(question)).toBeLessThan(1_500);
+    expect(replicaLagUs(question)).toBeLessThan(1_500);
   });
 
   it('may be hit again while time still runs', async () => {

@@ -5,7 +5,7 @@ import { findRowInLeaf } from '../../sim/database/reads/tree.ts';
 import { openTestQuestion } from './question-controller.testkit.ts';
 
 /** Asks the question, and types into its field as somebody does who reads it. */
-async function typing() {
+async function openRowQuestion() {
   const question = await openTestQuestion('row');
   const { questions, caption, playUntilPaused } = question;
   const type = async (text: string): Promise<number> => {
@@ -18,12 +18,12 @@ async function typing() {
 }
 
 it('follows a row to its page, to the group of that page, and to six machines', async () => {
-  const { openingDurationMs, caption, runAction, found } = await typing();
+  const { openingDurationMs, caption, runAction, found: locateRow } = await openRowQuestion();
   expect(openingDurationMs).toBe(0);
   expect(caption().headline).toBe('Type a word to insert it as a row.');
-  expect(found()).toBeNull();
+  expect(locateRow()).toBeNull();
   expect(await runAction()).toBeLessThan(5_000);
-  const row = found();
+  const row = locateRow();
   expect(row?.holders).toHaveLength(6);
   const { no = 0 } = row?.leaf ?? {};
   const { id, firstPage = 0, lastPage = 0 } = row?.group ?? {};
@@ -36,7 +36,7 @@ it('follows a row to its page, to the group of that page, and to six machines', 
 });
 
 it('keeps whatever was typed as it was', async () => {
-  const { type, found, caption } = await typing();
+  const { type, found: locateRow, caption } = await openRowQuestion();
   const words = [
     "it's",
     '"; DROP TABLE orders',
@@ -50,26 +50,26 @@ it('keeps whatever was typed as it was', async () => {
   ];
   for (const word of words) {
     await type(word);
-    const row = found();
+    const row = locateRow();
     expect(row && findRowInLeaf(row.leaf, row.key)?.values[1]).toBe(word);
     expect(caption().isAnswered).toBe(true);
   }
 });
 
 it('puts words of other letters on other pages, in other groups', async () => {
-  const { type, found } = await typing();
+  const { type, found: locateRow } = await openRowQuestion();
   const groups = new Set<number | undefined>();
   for (const word of ['apple pie', 'garden gate', 'moonlight', 'quilt']) {
     await type(word);
-    groups.add(found()?.group.id);
-    const words = found()?.leaf.body.rows.map(({ values }) => String(values[1])) ?? [];
+    groups.add(locateRow()?.group.id);
+    const words = locateRow()?.leaf.body.rows.map(({ values }) => String(values[1])) ?? [];
     expect(words).toEqual(words.toSorted());
   }
   expect(groups.size).toBe(4);
 });
 
 it('says how many machines have it when one is dead', async () => {
-  const { type, questions, playUntilPaused, caption } = await typing();
+  const { type, questions, playUntilPaused, caption } = await openRowQuestion();
   await questions.act({ op: 'crash', target: 'B1' });
   playUntilPaused();
   await type('tea');
@@ -80,10 +80,10 @@ it('says how many machines have it when one is dead', async () => {
 it.each([1, 2, 3])(
   'finds the row in the copies that are said to have it, seed %i',
   async (seed) => {
-    const { type, found, questions, player } = await typing();
+    const { type, found: locateRow, questions, player } = await openRowQuestion();
     player.open({ ...player.run(), seed }, player.position());
     await type('kite');
-    const row = found();
+    const row = locateRow();
     expect(row?.holders).toHaveLength(6);
     for (const { id } of row?.holders ?? []) {
       const { laterRecords } = questions
@@ -98,7 +98,7 @@ it.each([1, 2, 3])(
 );
 
 it('has nothing to say of its own while writes wait', async () => {
-  const { questions, playUntilPaused } = await typing();
+  const { questions, playUntilPaused } = await openRowQuestion();
   for (const target of ['A1', 'B1', 'C1']) {
     await questions.act({ op: 'crash', target });
     playUntilPaused();

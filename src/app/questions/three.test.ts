@@ -4,7 +4,7 @@ import type { Statement } from '../../sim/database/statements/statement.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { openTestQuestion } from './question-controller.testkit.ts';
 
-const ASKS: Statement = {
+const SELECT_NEW_ROW: Statement = {
   kind: 'select',
   table: { database: 'shop', table: 'orders' },
   columns: 'all',
@@ -14,7 +14,13 @@ const ASKS: Statement = {
 
 /** How many rows a client gets that asks whoever writes now for the new row. */
 function rowsAt(player: RunPlayer, endpoint: string): number | undefined {
-  const act = { op: 'sql', session: 102, endpoint, statements: [ASKS], text: '' } as const;
+  const act = {
+    op: 'sql',
+    session: 102,
+    endpoint,
+    statements: [SELECT_NEW_ROW],
+    text: '',
+  } as const;
   const { interventions, ...run } = player.run();
   const timeline = createTimeline({
     ...run,

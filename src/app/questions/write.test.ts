@@ -2,12 +2,12 @@ import { expect, it } from 'vitest';
 import { currentWriter } from '../../status/components/nodes.ts';
 import { openTestQuestion } from './question-controller.testkit.ts';
 
-type Asked = Awaited<ReturnType<typeof openTestQuestion>>;
+type TestQuestion = Awaited<ReturnType<typeof openTestQuestion>>;
 
 const SEEDS = [114, 1, 2, 3, 4, 5];
 
 /** The same question of another run. */
-async function askedOf(seed: number): Promise<Asked> {
+async function openWithSeed(seed: number): Promise<TestQuestion> {
   const question = await openTestQuestion('write');
   const { player } = question;
   player.open({ ...player.run(), seed }, player.position());
@@ -15,7 +15,7 @@ async function askedOf(seed: number): Promise<Asked> {
 }
 
 /** All that the writer has sent to copies since a moment, by kind. */
-const sentSince = ({ player }: Asked, timeUs: number) =>
+const sentSince = ({ player }: TestQuestion, timeUs: number) =>
   Array.from({ length: player.count() }, (_, i) => player.eventAt(i + 1)).flatMap((event) =>
     event && event.timeUs >= timeUs ? event.notes.filter(({ type }) => type === 'batch-sent') : [],
   );
@@ -23,7 +23,7 @@ const sentSince = ({ player }: Asked, timeUs: number) =>
 it.each(SEEDS)(
   'sends the change to six copies, and the page to none, with seed %i',
   async (seed) => {
-    const question = await askedOf(seed);
+    const question = await openWithSeed(seed);
     const { caption, runAction, player, questions, openingDurationMs } = question;
     expect(openingDurationMs).toBe(0);
     const { timeUs } = player.position();

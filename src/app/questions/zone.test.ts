@@ -14,11 +14,11 @@ it.each(SEEDS)(
     expect(caption()).toMatchObject({
       headline: 'Each Availability Zone (AZ) holds two of the six copies.',
     });
-    const { timeUs: burntUs } = player.position();
+    const { timeUs: zoneFailureUs } = player.position();
 
     expect(await runAction()).toBeLessThan(5_000);
     expect(caption().headline).toBe('Availability Zone C is down. Writes continue.');
-    expect(questions.moment().write?.stages.at(-1)?.timeUs).toBeGreaterThan(burntUs);
+    expect(questions.moment().write?.stages.at(-1)?.timeUs).toBeGreaterThan(zoneFailureUs);
     expect(questions.moment().group).toMatchObject({ healthy: 4, writesOk: true });
 
     expect(await runAction()).toBeLessThan(5_000);
@@ -27,7 +27,7 @@ it.each(SEEDS)(
       action: { label: 'Read all rows' },
       isAnswered: true,
     });
-    const waits = questions.moment().write;
+    const blockedWrite = questions.moment().write;
     expect(questions.moment().group.meter).toMatchObject({ acked: 3, durable: false });
 
     expect(await runAction()).toBeLessThan(5_000);
@@ -36,13 +36,13 @@ it.each(SEEDS)(
     const host = group.segments.find(({ id }) => id === page?.segment)?.host;
     expect(caption().detail).toContain(`${host} sent a page`);
     expect(player.view().flights.some((flight) => flight.kind === 'page')).toBe(true);
-    expect(write).toEqual(waits);
+    expect(write).toEqual(blockedWrite);
 
     expect(await runAction()).toBeLessThan(6_000);
     expect(caption().headline).toBe('B2 is back, and the write commits.');
     expect(questions.moment().write).toMatchObject({
-      sinceUs: waits?.sinceUs,
-      commitLsn: waits?.commitLsn,
+      sinceUs: blockedWrite?.sinceUs,
+      commitLsn: blockedWrite?.commitLsn,
     });
     expect(questions.moment().write?.stages).toHaveLength(5);
     expect(caption().action).toBeUndefined();
@@ -75,8 +75,8 @@ it('goes on where another zone burns, with the writer in it', async () => {
 
 it('shows a page on its way where nothing moves', async () => {
   const { caption, runAction, player } = await openTestQuestion('zone', true);
-  for (const words of ['Kill AZ C', 'Kill B2 too', 'Read all rows']) {
-    expect(caption().action?.label).toBe(words);
+  for (const label of ['Kill AZ C', 'Kill B2 too', 'Read all rows']) {
+    expect(caption().action?.label).toBe(label);
     await runAction();
   }
   expect(caption().headline).toBe('Reads continue. Writes wait for one more node.');

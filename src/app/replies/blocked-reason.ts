@@ -1,7 +1,7 @@
 import type { ClientView, ClusterView, InstanceView } from '../../sim/aurora/view/view.ts';
 import { CLUSTER_ENDPOINT } from '../../sim/aurora/volume/topology.ts';
 import { clientOfSession, sessionOfClient } from '../../sim/database/statements/connections.ts';
-import { leastHealthyGroup } from '../../status/components/groups.ts';
+import { minHealthyGroup } from '../../status/components/groups.ts';
 import {
   currentWriter,
   findInstanceView,
@@ -65,7 +65,7 @@ function findServingInstance(client: ClientView, view: ClusterView): InstanceVie
 
 /** Why nobody answers who has to write. */
 function writeBlockedReason(instance: InstanceView | undefined, view: ClusterView): string | null {
-  const worst = leastHealthyGroup(view);
+  const worst = minHealthyGroup(view);
   if (worst && needsManualRecovery(view))
     return `${segmentAvailabilityText(worst)}, too few for a write quorum. Restart or reconnect a storage node, then resume playback.`;
   // Who asks at an old address finds the new writer by itself.

@@ -13,7 +13,7 @@ import { toRunTimeline } from './run-timeline.ts';
 let frames: FakeFrames;
 let player: TimelinePlayer;
 let mirrored: MirroredMysqlRun;
-let moves = 0;
+let notifications = 0;
 
 beforeEach(() => {
   frames = new FakeFrames();
@@ -33,17 +33,17 @@ beforeEach(() => {
     DEFAULT_RUN,
   );
   mirrored = new MirroredMysqlRun({ player, frames });
-  moves = 0;
+  notifications = 0;
 });
 
-const watch = () => mirrored.subscribe(() => moves++);
+const subscribe = () => mirrored.subscribe(() => notifications++);
 const seek = (ms: number): void => {
   player.seek(endOfInstant(millis(ms)));
   frames.advance(2_000);
 };
 
 /** How many commits the other system has, computed afresh to where the player stands. */
-function afreshCommits(): number {
+function recomputedCommitCount(): number {
   const timeline = openMysqlTimeline(player.run());
   timeline.seek(endOfInstant(player.shownUs()));
   return buildBaselineView(timeline.kernel).counters.commits;
@@ -52,11 +52,11 @@ function afreshCommits(): number {
 it('computes nothing until somebody watches, and nothing more when nobody does', () => {
   seek(50);
   expect(mirrored.view()).toBeNull();
-  const stop = watch();
+  const unsubscribe = subscribe();
   frames.advance(500);
   expect(mirrored.isCaughtUp).toBe(true);
   expect(mirrored.timeUs).toBe(player.shownUs());
-  stop();
+  unsubscribe();
   const before = mirrored.version();
   seek(80);
   expect(mirrored.version()).toBe(before);
@@ -64,7 +64,7 @@ it('computes nothing until somebody watches, and nothing more when nobody does',
 });
 
 it('stands where the player stands, on the way there and back', () => {
-  watch();
+  subscribe();
   for (const ms of [120, 30, 200]) {
     seek(ms);
     expect(mirrored.isCaughtUp).toBe(true);
@@ -79,36 +79,36 @@ const commitsUntil = (ms: number): number =>
   mirrored.commits.all.filter(({ returnedUs }) => returnedUs <= millis(ms)).length;
 
 it('what was known ahead stays known after going back', () => {
-  watch();
+  subscribe();
   seek(200);
   const { length } = mirrored.commits.all;
   seek(20);
   expect(mirrored.commits.all.length).toBe(length);
 });
 
-const told = (): readonly string[] =>
+const commitLabels = (): readonly string[] =>
   mirrored.commits.all.map(({ txn, returnedUs }) => `${txn} ${returnedUs}`);
 const stateOfB = () => mirrored.view()?.volumes.find(({ id }) => id === 'ebsB')?.state;
 
 it('forks with the run, and comes back with undo', () => {
-  watch();
+  subscribe();
   seek(150);
-  const before = told();
+  const before = commitLabels();
   seek(60);
   player.intervene({ op: 'slow', target: 'B1', on: true });
   seek(150);
   expect(stateOfB()).toBe('slow');
-  expect(told().length).toBeGreaterThan(0);
-  expect(told().length).toBeLessThan(before.length);
-  expect(mirrored.view()?.counters.commits).toBe(afreshCommits());
+  expect(commitLabels().length).toBeGreaterThan(0);
+  expect(commitLabels().length).toBeLessThan(before.length);
+  expect(mirrored.view()?.counters.commits).toBe(recomputedCommitCount());
   player.undo();
   frames.advance(2_000);
   expect(stateOfB()).toBe('up');
-  expect(told()).toEqual(before);
+  expect(commitLabels()).toEqual(before);
 });
 
 it('begins anew with another world', () => {
-  watch();
+  subscribe();
   seek(100);
   player.open({ ...DEFAULT_RUN, seed: 5 });
   frames.advance(100);
@@ -121,13 +121,13 @@ it('begins anew with another world', () => {
 it('takes a long way in slices, and says that it lies behind', () => {
   seek(400);
   frames.costMs = 4;
-  watch();
+  subscribe();
   expect(mirrored.isCaughtUp).toBe(false);
   const from = mirrored.timeUs;
-  const seen = moves;
+  const notificationsBefore = notifications;
   frames.advance(40);
   expect(mirrored.timeUs).toBeGreaterThan(from);
-  expect(moves).toBeGreaterThan(seen);
+  expect(notifications).toBeGreaterThan(notificationsBefore);
   frames.costMs = 0;
   frames.advance(3_000);
   expect(mirrored.isCaughtUp).toBe(true);
@@ -135,7 +135,7 @@ it('takes a long way in slices, and says that it lies behind', () => {
 });
 
 it('follows while it plays, and asks for no frame of its own', () => {
-  watch();
+  subscribe();
   player.play();
   frames.advance(320);
   expect(mirrored.timeUs).toBeGreaterThan(0);

@@ -43,13 +43,13 @@ interface BranchContext {
 }
 
 /** The act by which `run` first departs from `other`, in words. */
-function describeDivergence(run: Run, other: Run, label: BranchContext['describe']): string {
+function describeDivergence(run: Run, other: Run, describe: BranchContext['describe']): string {
   const firstDifferent = run.interventions.find(
     (intervention, i) => intervention !== other.interventions[i],
   );
-  if (firstDifferent) return label(firstDifferent);
+  if (firstDifferent) return describe(firstDifferent);
   const omitted = other.interventions[run.interventions.length];
-  return omitted ? `Without “${label(omitted)}”` : 'Same actions';
+  return omitted ? `Without “${describe(omitted)}”` : 'Same actions';
 }
 
 function withBranch(

@@ -4,11 +4,11 @@ import { createPausedTestApp } from '../app.testkit.ts';
 import type { AppServices } from '../app.ts';
 import { PageOwnersReader } from './page-owners-reader.ts';
 
-const TEXT = `CREATE DATABASE crm; CREATE TABLE crm.people (id BIGINT PRIMARY KEY);
+const SQL = `CREATE DATABASE crm; CREATE TABLE crm.people (id BIGINT PRIMARY KEY);
 INSERT INTO crm.people VALUES ${Array.from({ length: 30 }, (_, i) => `(${i})`).join(', ')}`;
 
 /** How many pages each database has in the whole volume. */
-function counted(
+function pageCountsByDatabase(
   { player }: AppServices,
   reader: PageOwnersReader,
 ): Readonly<Record<string, number>> {
@@ -25,27 +25,27 @@ describe('whose pages are, in a run that somebody watches', () => {
     const { app, api } = await createPausedTestApp({ parse: parseSql });
     const reader = new PageOwnersReader();
     await api.open({ id: 'first-write', config: { workload: { perSecond: 50 } } });
-    const start = counted(app, reader);
+    const start = pageCountsByDatabase(app, reader);
     expect(Object.keys(start)).toEqual(['shop']);
     await api.seek(50_000);
-    const parsed = await parseSql(TEXT);
+    const parsed = await parseSql(SQL);
     if (!parsed.ok) throw new Error(parsed.problem);
     const statements = parsed.value;
-    await api.intervene({ op: 'sql', session: 101, endpoint: 'cluster', statements, text: TEXT });
+    await api.intervene({ op: 'sql', session: 101, endpoint: 'cluster', statements, text: SQL });
     await api.seek(300_000);
-    const later = counted(app, reader);
+    const later = pageCountsByDatabase(app, reader);
     expect(later['crm']).toBeGreaterThan(3);
     const before = reader.current(app.player);
 
     await api.seek(40_000);
-    expect(counted(app, reader)['crm']).toBeUndefined();
+    expect(pageCountsByDatabase(app, reader)['crm']).toBeUndefined();
     await api.seek(300_000);
-    expect(counted(app, reader)).toEqual(later);
-    expect(counted(app, new PageOwnersReader())).toEqual(later);
+    expect(pageCountsByDatabase(app, reader)).toEqual(later);
+    expect(pageCountsByDatabase(app, new PageOwnersReader())).toEqual(later);
     expect(reader.current(app.player).groupPages(0)).toEqual(before.groupPages(0));
 
     app.player.undo();
     expect(await app.player.settled()).toBe(true);
-    expect(counted(app, reader)['crm']).toBeUndefined();
+    expect(pageCountsByDatabase(app, reader)['crm']).toBeUndefined();
   });
 });

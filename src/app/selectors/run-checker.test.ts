@@ -34,10 +34,10 @@ describe('the checker of the page', () => {
   it('goes on when something is done at the present moment, and begins anew when the past changes', () => {
     const checker = new RunInvariantChecker(DEFAULT_RUN);
     checker.checkUpTo(DEFAULT_RUN, at(20), never);
-    const there = checker.verdict.upTo;
+    const checkedUpTo = checker.verdict.upTo;
     const killed = withActs([21, { op: 'crash', target: 'B2' }]);
     checker.checkUpTo(killed, at(20), () => true);
-    expect(checker.verdict.upTo).toEqual(there);
+    expect(checker.verdict.upTo).toEqual(checkedUpTo);
     const earlier = withActs([5, { op: 'crash', target: 'B2' }]);
     checker.checkUpTo(earlier, at(20), () => true);
     expect(checker.verdict.upTo.timeUs).toBeLessThan(millis(18));

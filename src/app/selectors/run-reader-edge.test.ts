@@ -5,53 +5,53 @@ import { crashAct, createToyPlayer, positionAt } from '../player/player.testkit.
 import { IncrementalRunReader } from './run-reader.ts';
 
 /** Notes every event that it is given. */
-class Counts {
+class EventRecorder {
   readonly counts: number[] = [];
   read({ count }: AuroraEvent): void {
     this.counts.push(count);
   }
 }
 
-function opened() {
+function createReader() {
   const { player } = createToyPlayer();
-  const made: Counts[] = [];
+  const consumers: EventRecorder[] = [];
   const reader = new IncrementalRunReader(() => {
-    const counts = new Counts();
-    made.push(counts);
+    const counts = new EventRecorder();
+    consumers.push(counts);
     return counts;
   });
-  return { player, made, read: () => reader.readToEdge(player).counts };
+  return { player, made: consumers, read: () => reader.readToEdge(player).counts };
 }
 
 describe('reading up to the edge', () => {
   it('takes in each event once, and only what is new', () => {
-    const { player, made, read } = opened();
+    const { player, made: consumers, read } = createReader();
     player.seek(positionAt(1_000));
     const first = [...read()];
     expect(first).toEqual(first.map((_, i) => i + 1));
     player.seek(positionAt(2_000));
     expect(read().length).toBeGreaterThan(first.length);
     expect(read()).toEqual(read().map((_, i) => i + 1));
-    expect(made).toHaveLength(1);
+    expect(consumers).toHaveLength(1);
   });
 
   it('keeps what lies ahead when the present goes back', () => {
-    const { player, made, read } = opened();
+    const { player, made: consumers, read } = createReader();
     player.seek(positionAt(2_000));
     const all = [...read()];
     player.seek(positionAt(500));
     expect(read()).toEqual(all);
-    expect(made).toHaveLength(1);
+    expect(consumers).toHaveLength(1);
   });
 
   it('begins anew when the past is changed', () => {
-    const { player, made, read } = opened();
+    const { player, made: consumers, read } = createReader();
     player.seek(positionAt(2_000));
     const before = read().length;
     player.seek(positionAt(500));
     player.intervene(crashAct('B2'));
     expect(read().length).toBeLessThan(before);
     expect(read().length).toBe(player.count());
-    expect(made).toHaveLength(2);
+    expect(consumers).toHaveLength(2);
   });
 });

@@ -4,27 +4,27 @@ import type { RunPlayer } from '../run/run-player.ts';
 import { IncrementalRunReader } from './run-reader.ts';
 
 /** A player at an event of a run of which only the newest are kept. */
-function playerAt(count: number, kept: number) {
+function playerAt(count: number, firstCached: number) {
   const run = {};
   const player = {
     run: () => run,
     count: () => count,
-    cachedRange: () => ({ from: kept, to: 100_000 }),
+    cachedRange: () => ({ from: firstCached, to: 100_000 }),
     eventAt: (n: number) => ({ count: n }) as AuroraEvent,
   };
   return player as unknown as RunPlayer;
 }
 
 /** The first and the last event that somebody read. */
-function readBy(
-  reader: IncrementalRunReader<Seen>,
+function rangeRead(
+  reader: IncrementalRunReader<EventRecorder>,
   player: RunPlayer,
 ): readonly (number | undefined)[] {
   const { counts } = reader.readToPlayhead(player);
   return [counts[0], counts.at(-1)];
 }
 
-class Seen {
+class EventRecorder {
   readonly counts: number[] = [];
   read({ count }: AuroraEvent): void {
     this.counts.push(count);
@@ -33,19 +33,19 @@ class Seen {
 
 describe('who reads a run', () => {
   it('begins with what is kept, and goes on from where it stopped', () => {
-    const reader = new IncrementalRunReader(() => new Seen());
-    expect(readBy(reader, playerAt(50_000, 40_000))).toEqual([40_000, 50_000]);
+    const reader = new IncrementalRunReader(() => new EventRecorder());
+    expect(rangeRead(reader, playerAt(50_000, 40_000))).toEqual([40_000, 50_000]);
   });
 
   it('begins as late as it may, and a little back before what is kept', () => {
     expect(
-      readBy(new IncrementalRunReader(() => new Seen(), 100), playerAt(50_000, 40_000)),
+      rangeRead(new IncrementalRunReader(() => new EventRecorder(), 100), playerAt(50_000, 40_000)),
     ).toEqual([49_901, 50_000]);
-    expect(readBy(new IncrementalRunReader(() => new Seen()), playerAt(9_000, 40_000))).toEqual([
-      7_501, 9_000,
-    ]);
-    expect(readBy(new IncrementalRunReader(() => new Seen()), playerAt(20, 40_000))).toEqual([
-      1, 20,
-    ]);
+    expect(
+      rangeRead(new IncrementalRunReader(() => new EventRecorder()), playerAt(9_000, 40_000)),
+    ).toEqual([7_501, 9_000]);
+    expect(
+      rangeRead(new IncrementalRunReader(() => new EventRecorder()), playerAt(20, 40_000)),
+    ).toEqual([1, 20]);
   });
 });

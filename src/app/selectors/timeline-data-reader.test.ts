@@ -5,7 +5,14 @@ import { createPausedTestApp } from '../app.testkit.ts';
 import { positionAt } from '../player/player.testkit.ts';
 import { TimelineDataReader } from './timeline-data-reader.ts';
 
-const told = ({ commits, keyEvents, incidents, availability, epochs, gaps }: TimelineData) => ({
+const summarize = ({
+  commits,
+  keyEvents,
+  incidents,
+  availability,
+  epochs,
+  gaps,
+}: TimelineData) => ({
   commits: [...commits.times],
   beats: [...keyEvents.times],
   levels: availability.map(({ fromUs, writes, reads }) => `${fromUs} ${writes} ${reads}`),
@@ -20,14 +27,14 @@ it('what a fork leaves as it was is kept, and the rest is read anew', async () =
   player.seek(positionAt(millis(5)));
   player.intervene({ op: 'crash-zone', az: 'C' });
   player.seek(positionAt(millis(40)));
-  expect(told(timelineFeed.data()!).stretches.length).toBeGreaterThan(3);
+  expect(summarize(timelineFeed.data()!).stretches.length).toBeGreaterThan(3);
   player.seek(positionAt(millis(20)));
   player.intervene({ op: 'crash', target: 'B2' });
   player.seek(positionAt(millis(60)));
-  const kept = told(timelineFeed.data()!);
-  expect(kept).toEqual(told(new TimelineDataReader().readToEdge(player)));
-  expect(kept.levels.at(-1)).toMatch(/waits yes$/);
-  expect(kept.stretches).toContainEqual({
+  const incremental = summarize(timelineFeed.data()!);
+  expect(incremental).toEqual(summarize(new TimelineDataReader().readToEdge(player)));
+  expect(incremental.levels.at(-1)).toMatch(/waits yes$/);
+  expect(incremental.stretches).toContainEqual({
     kind: 'machine',
     id: 'B2',
     toUs: null,
@@ -35,7 +42,7 @@ it('what a fork leaves as it was is kept, and the rest is read anew', async () =
   });
 
   player.undo(2);
-  expect(told(timelineFeed.data()!).stretches).toEqual([]);
+  expect(summarize(timelineFeed.data()!).stretches).toEqual([]);
 });
 
 it('a long way is read as it is gone; of what nobody read only the end is claimed', async () => {
@@ -48,11 +55,11 @@ it('a long way is read as it is gone; of what nobody read only the end is claime
   while (player.seekProgress()) frames.advance(16);
   frames.costMs = 0;
   expect(player.cachedRange().from).toBeGreaterThan(1);
-  expect(told(app.timelineFeed.data()!).unread).toEqual([]);
-  expect(told(app.timelineFeed.data()!).commits.length).toBeGreaterThan(500);
+  expect(summarize(app.timelineFeed.data()!).unread).toEqual([]);
+  expect(summarize(app.timelineFeed.data()!).commits.length).toBeGreaterThan(500);
 
-  const late = new TimelineDataReader();
-  const { gaps, incidents } = late.readToEdge(player);
+  const lateReader = new TimelineDataReader();
+  const { gaps, incidents } = lateReader.readToEdge(player);
   expect(gaps).toEqual([{ fromUs: 0, toUs: 2_000_000 }]);
   expect(incidents.map(({ id, fromUs }) => [id, fromUs])).toEqual([['B2', 2_000_000]]);
 
@@ -61,5 +68,5 @@ it('a long way is read as it is gone; of what nobody read only the end is claime
   while (player.seekProgress()) frames.advance(16);
   player.intervene({ op: 'crash-zone', az: 'C' });
   player.seek(positionAt(1_010_000));
-  expect(told(late.readToEdge(player)).levels.at(-1)).toMatch(/waits yes$/);
+  expect(summarize(lateReader.readToEdge(player)).levels.at(-1)).toMatch(/waits yes$/);
 });

@@ -15,8 +15,8 @@ import type { RunPlayer } from '../run/run-player.ts';
 export function divergenceTimeUs(one: Run, other: Run): Micros {
   if (one.scenario !== other.scenario || one.seed !== other.seed) return 0;
   const firstDifference = one.interventions.findIndex((act, i) => act !== other.interventions[i]);
-  const at = firstDifference < 0 ? one.interventions.length : firstDifference;
-  const positions = [one.interventions[at]?.at, other.interventions[at]?.at].flatMap(
+  const index = firstDifference < 0 ? one.interventions.length : firstDifference;
+  const positions = [one.interventions[index]?.at, other.interventions[index]?.at].flatMap(
     (p) => p ?? [],
   );
   return positions.toSorted(comparePositions)[0]?.timeUs ?? Number.POSITIVE_INFINITY;

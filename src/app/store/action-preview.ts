@@ -13,7 +13,7 @@ export interface ActionPreviewState {
 /** What would be done by the control that is pointed at; never part of a run. */
 export interface ActionPreviewSlice {
   readonly preview: ActionPreviewState | null;
-  setPreview(foreseen: ActionPreviewState | null): void;
+  setPreview(preview: ActionPreviewState | null): void;
 }
 
 /** Nobody asks at first. */

@@ -6,7 +6,7 @@ export interface ConnectionSlice {
   /** A newer version of the page is here: it shows after a reload. */
   readonly updateAvailable: boolean;
   setOnline(online: boolean): void;
-  setUpdateAvailable(newer: boolean): void;
+  setUpdateAvailable(updateAvailable: boolean): void;
 }
 
 /** Online and current until somebody says otherwise. */

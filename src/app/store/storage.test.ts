@@ -3,7 +3,7 @@ import { createAppStore } from './app-store.ts';
 import { activePanel } from './settings.ts';
 import { createSettingsStorage, type KeyValueStorage } from './storage.ts';
 
-function drawer(
+function memoryStorage(
   initial: Record<string, string> = {},
 ): KeyValueStorage & { readonly kept: Map<string, string> } {
   const kept = new Map(Object.entries(initial));
@@ -18,7 +18,7 @@ const KEY = 'redoscope:settings';
 
 describe('settings', () => {
   it('come back as they were left', () => {
-    const storage = drawer();
+    const storage = memoryStorage();
     const first = createAppStore(createSettingsStorage(() => storage)).getState();
     first.updateSettings({ theme: 'dark', palette: 'tol', labels: 'few', singleKeys: false });
     first.openPanel('events');
@@ -46,7 +46,7 @@ describe('settings', () => {
       panel: { open: 'cellar', size: 1e9 },
     });
     const { settings } = createAppStore(
-      createSettingsStorage(() => drawer({ [KEY]: text })),
+      createSettingsStorage(() => memoryStorage({ [KEY]: text })),
     ).getState();
     expect(settings).toMatchObject({
       theme: 'system',
@@ -60,13 +60,13 @@ describe('settings', () => {
 
   it.each(['', '{', 'null', '[]', '7'])('survive %j in storage', (text) => {
     const { settings } = createAppStore(
-      createSettingsStorage(() => drawer({ [KEY]: text })),
+      createSettingsStorage(() => memoryStorage({ [KEY]: text })),
     ).getState();
     expect(settings.theme).toBe('system');
   });
 
   it('changed in one tab are not undone by another that was open before', () => {
-    const storage = drawer();
+    const storage = memoryStorage();
     const tab = () => createAppStore(createSettingsStorage(() => storage)).getState();
     const [one, two] = [tab(), tab()];
     one.updateSettings({ theme: 'dark' });
@@ -90,7 +90,7 @@ describe('settings', () => {
   });
 
   it('reset the layout alone', () => {
-    const { getState } = createAppStore(createSettingsStorage(() => drawer()));
+    const { getState } = createAppStore(createSettingsStorage(() => memoryStorage()));
     getState().updateSettings({ theme: 'dark' });
     getState().openPanel(null);
     getState().setPanelSize(30);
@@ -124,14 +124,14 @@ describe('settings', () => {
   ])('that had a column on each side open the one that was there: %j', (panels, open, size) => {
     const text = JSON.stringify({ theme: 'dark', panels });
     const { settings } = createAppStore(
-      createSettingsStorage(() => drawer({ [KEY]: text })),
+      createSettingsStorage(() => memoryStorage({ [KEY]: text })),
     ).getState();
     expect(settings).toMatchObject({ theme: 'dark', panel: { open, size } });
   });
 });
 
 describe('blocked storage', () => {
-  const refusals: Record<string, () => KeyValueStorage | null> = {
+  const blockedStorages: Record<string, () => KeyValueStorage | null> = {
     'is denied': () => {
       throw new DOMException('denied');
     },
@@ -143,8 +143,8 @@ describe('blocked storage', () => {
       },
     }),
   };
-  it.each(Object.keys(refusals))('that %s keeps nothing, works, and is told', (how) => {
-    const { getState } = createAppStore(createSettingsStorage(refusals[how]!));
+  it.each(Object.keys(blockedStorages))('that %s keeps nothing, works, and is told', (failure) => {
+    const { getState } = createAppStore(createSettingsStorage(blockedStorages[failure]!));
     getState().updateSettings({ theme: 'dark' });
     expect(getState().settings.theme).toBe('dark');
     expect(getState().storageBlocked).toBe(true);

@@ -110,7 +110,7 @@ export interface UiSlice {
   /** The scenario whose description is shown, until the user dismisses it or the run uses another one. */
   readonly describedScenario: Scenario | null;
   setLanding(on: boolean): void;
-  setQuestion(question: QuestionScreenName, chosen?: readonly number[]): void;
+  setQuestion(question: QuestionScreenName, sliderSteps?: readonly number[]): void;
   setSliderStep(slider: number, step: number): void;
   select(selection: EntityRef | null): void;
   /** Selects something and asks for its statechart; null once it is shown. */

@@ -11,18 +11,18 @@ const LATER = endOfInstant(millis(1_500));
 it('opens a puzzle where it begins, judges what was done there, and keeps what was solved', async () => {
   const { app, frames } = await createPausedTestApp();
   const { player, store } = app;
-  const parts = { player, store, frames };
-  const tell = vi.fn();
+  const deps = { player, store, frames };
+  const onResult = vi.fn();
   openPuzzle(app, puzzle);
   expect(player.run()).toEqual(puzzle.opening.run);
   expect(store.getState().puzzle).toEqual({ id: puzzle.id, hintsShown: 0 });
-  startPuzzleCheck(parts, puzzle, tell);
-  expect(tell).toHaveBeenLastCalledWith({ solvedAt: null, violation: null });
+  startPuzzleCheck(deps, puzzle, onResult);
+  expect(onResult).toHaveBeenLastCalledWith({ solvedAt: null, violation: null });
   for (const target of ['C2', 'C1']) player.intervene({ op: 'restore', target });
   player.seek(LATER);
   await player.settled();
-  startPuzzleCheck(parts, puzzle, tell);
-  expect(tell).toHaveBeenLastCalledWith({ solvedAt: expect.anything(), violation: null });
+  startPuzzleCheck(deps, puzzle, onResult);
+  expect(onResult).toHaveBeenLastCalledWith({ solvedAt: expect.anything(), violation: null });
   expect(store.getState().settings.story.done).toEqual(['s15.without-the-writer']);
 });
 
@@ -33,14 +33,14 @@ it('judges between frames, where that takes long, and not at all once it is ende
   player.seek(LATER);
   await player.settled();
   frames.costMs = 5;
-  const [tell, tellEnded] = [vi.fn(), vi.fn()];
-  const end = startPuzzleCheck({ player, store, frames }, puzzle, tellEnded);
-  startPuzzleCheck({ player, store, frames }, puzzle, tell);
-  expect(tell).not.toHaveBeenCalled();
-  end();
+  const [onResult, onCanceledResult] = [vi.fn(), vi.fn()];
+  const cancel = startPuzzleCheck({ player, store, frames }, puzzle, onCanceledResult);
+  startPuzzleCheck({ player, store, frames }, puzzle, onResult);
+  expect(onResult).not.toHaveBeenCalled();
+  cancel();
   frames.advance(30_000);
-  expect(tell).toHaveBeenCalledExactlyOnceWith({ solvedAt: null, violation: null });
-  expect(tellEnded).not.toHaveBeenCalled();
+  expect(onResult).toHaveBeenCalledExactlyOnceWith({ solvedAt: null, violation: null });
+  expect(onCanceledResult).not.toHaveBeenCalled();
 });
 
 it('goes on with a run that is of the puzzle, until it is begun anew', async () => {
@@ -61,14 +61,14 @@ it('says that a run cannot be judged which the simulation cannot carry out', asy
   const { scenario } = puzzle.opening.run;
   const impossible = { ...scenario, config: { ...scenario.config, groups: -1 } };
   const run = { ...puzzle.opening.run, scenario: impossible };
-  const tell = vi.fn();
+  const onResult = vi.fn();
   startPuzzleCheck(
     { player: { ...player, run: () => run, position: () => LATER } as never, store, frames },
     { ...puzzle, opening: { ...puzzle.opening, run } },
-    tell,
+    onResult,
   );
   frames.advance(1_000);
-  expect(tell).toHaveBeenCalledExactlyOnceWith({
+  expect(onResult).toHaveBeenCalledExactlyOnceWith({
     solvedAt: null,
     violation: expect.objectContaining({ message: expect.stringContaining('cannot be checked') }),
   });

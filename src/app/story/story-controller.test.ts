@@ -5,10 +5,12 @@ import { parseStepRef } from '../../lessons/steps/step-ref.ts';
 import { createPausedTestApp, createTestApp } from '../app.testkit.ts';
 import { readingTimeMs } from './story-autoplay.ts';
 
-const COUNT = { chapter: 's05', step: 'count' };
+const COUNT_STEP = { chapter: 's05', step: 'count' };
 
 /** Waits for what a link has begun: the chapters come in their own time. */
-async function atStep({ app }: Awaited<ReturnType<typeof createTestApp>>): Promise<void> {
+async function waitForLinkedStep({
+  app,
+}: Awaited<ReturnType<typeof createTestApp>>): Promise<void> {
   await app.story.load();
   await app.player.settled();
   await Promise.resolve();
@@ -16,7 +18,7 @@ async function atStep({ app }: Awaited<ReturnType<typeof createTestApp>>): Promi
 
 it('goes on at the step of a link with the look, the speed and the playing that the link asks for', async () => {
   const { app } = await createPausedTestApp();
-  await app.story.open(COUNT);
+  await app.story.open(COUNT_STEP);
   await app.player.settled();
   app.store.getState().setTab('log');
   app.store.getState().select({ kind: 'node', id: 'B2' });
@@ -24,9 +26,9 @@ it('goes on at the step of a link with the look, the speed and the playing that 
   const link = app.links.currentLink({ start: 'playing' });
 
   const other = await createTestApp({ hash: link.slice(link.indexOf('#')) });
-  await atStep(other);
+  await waitForLinkedStep(other);
   const { player, store } = other.app;
-  expect(store.getState().story).toMatchObject(COUNT);
+  expect(store.getState().story).toMatchObject(COUNT_STEP);
   expect(store.getState().selection).toEqual({ kind: 'node', id: 'B2' });
   expect(store.getState().tab).toBe('log');
   expect(player.rateUs()).toBe(5_000);
@@ -52,23 +54,26 @@ it.each([
   ['s01.database', false],
   ['s08.write', false],
   ['s01.group', false],
-])('reads %s on the first stage only if that has what the step names', async (name, isSimple) => {
-  const { app } = await createPausedTestApp();
-  app.store.getState().setLanding(true);
-  await app.story.open(parseStepRef(name));
-  expect(app.store.getState()).toMatchObject({ isLanding: isSimple, linkProblem: null });
-});
+])(
+  'reads %s on the first stage only if that has what the step names',
+  async (name, staysOnLanding) => {
+    const { app } = await createPausedTestApp();
+    app.store.getState().setLanding(true);
+    await app.story.open(parseStepRef(name));
+    expect(app.store.getState()).toMatchObject({ isLanding: staysOnLanding, linkProblem: null });
+  },
+);
 
 it('does not pause a link that plays on after its step has come true', async () => {
   const { app, frames } = await createPausedTestApp();
-  await app.story.open(COUNT);
+  await app.story.open(COUNT_STEP);
   app.story.navigate('show');
   frames.advance(30_000);
   expect(app.store.getState().story?.done).toBe(true);
   const link = app.links.currentLink({ start: 'playing' });
 
   const other = await createTestApp({ hash: link.slice(link.indexOf('#')) });
-  await atStep(other);
+  await waitForLinkedStep(other);
   expect(other.app.store.getState().story?.done).toBe(true);
   expect(other.app.player.state()).toBe('playing');
 });
@@ -95,13 +100,13 @@ it('goes on from the moment a step came true, however long the run went on after
   await app.story.open({ chapter: 's10', step: 'lose' });
   app.story.navigate('show');
   frames.advance(1_000);
-  const cameTrue = app.player.position();
+  const completedAt = app.player.position();
   app.player.seek({ timeUs: 3_000_000, n: 0 });
   await app.player.settled();
   app.story.navigate('next');
   await app.player.settled();
   frames.advance(100);
-  expect(app.player.position()).toEqual(cameTrue);
+  expect(app.player.position()).toEqual(completedAt);
   expect(app.store.getState().story).toMatchObject({
     step: 'suspect',
     done: false,
@@ -124,12 +129,12 @@ it.each([
     for (let i = 0; i < 500 && app.player.state() === 'seeking'; i++) frames.advance(16);
     await app.player.settled();
     await Promise.resolve();
-    const way = stepRangeOf(
+    const range = stepRangeOf(
       CHAPTERS.find(({ id }) => id === chapter)!,
       CHAPTERS.find(({ id }) => id === chapter)!.steps.findIndex(({ id }) => id === step),
     )!;
-    const done = app.player.run().interventions.at(-1);
-    expect(done?.at.timeUs).toBe(way.start.at.timeUs);
+    const lastIntervention = app.player.run().interventions.at(-1);
+    expect(lastIntervention?.at.timeUs).toBe(range.start.at.timeUs);
     expect(app.store.getState().story).toMatchObject({ step, hasLeftRun: false });
   },
 );
@@ -190,10 +195,10 @@ it('goes on from where everything came true that a step waits for, when the chec
 });
 
 /** At a step that waits for one write, and what somebody has done there. */
-async function atCount() {
+async function openCountStep() {
   const test = await createPausedTestApp();
   const { app, frames } = test;
-  await app.story.open(COUNT);
+  await app.story.open(COUNT_STEP);
   await app.player.settled();
   const wait = (ms: number): void => frames.advance(ms);
   const goTo = async (timeUs: number): Promise<void> => {
@@ -205,7 +210,7 @@ async function atCount() {
 }
 
 it('does what a step asks for once, however often and by whomever it is asked', async () => {
-  const { app, wait, acts } = await atCount();
+  const { app, wait, acts } = await openCountStep();
   app.story.navigate('show');
   app.story.navigate('show');
   expect(acts()).toBe(1);
@@ -221,7 +226,7 @@ it('does what a step asks for once, however often and by whomever it is asked', 
 });
 
 it('stops playing by itself when somebody opens another run, and leaves that run alone', async () => {
-  const { app, wait } = await atCount();
+  const { app, wait } = await openCountStep();
   app.store.getState().setAutoplay(true);
   const busy = app.player.scenarios().find(({ id }) => id === 'busy')!;
   app.player.open({ scenario: busy, seed: 5, interventions: [] });
@@ -231,21 +236,21 @@ it('stops playing by itself when somebody opens another run, and leaves that run
 });
 
 it('remembers the moment a step came true through a way back and forth', async () => {
-  const { app, wait, goTo } = await atCount();
+  const { app, wait, goTo } = await openCountStep();
   app.story.navigate('show');
   wait(30_000);
-  const cameTrue = app.player.position();
+  const completedAt = app.player.position();
   await goTo(60_000);
   await goTo(0);
   await goTo(60_000);
   expect(app.store.getState().story).toMatchObject({ done: true, hasLeftRun: false });
   app.story.navigate('next');
   await app.player.settled();
-  expect(app.player.position()).toEqual(cameTrue);
+  expect(app.player.position()).toEqual(completedAt);
 });
 
 it('is not done any more once what was done is taken back', async () => {
-  const { app, wait } = await atCount();
+  const { app, wait } = await openCountStep();
   app.story.navigate('show');
   wait(30_000);
   app.player.undo();
@@ -260,11 +265,11 @@ it('is not done any more once what was done is taken back', async () => {
 describe('what comes of a step', () => {
   it('is said in plain words, as is what there is to say of a guess', async () => {
     const { app, frames, announcements } = await createPausedTestApp();
-    await app.story.open(COUNT);
-    const teller = await app.story.load();
+    await app.story.open(COUNT_STEP);
+    const controller = await app.story.load();
     announcements.length = 0;
-    teller?.choosePrediction(1);
-    teller?.choosePrediction(2);
+    controller?.choosePrediction(1);
+    controller?.choosePrediction(2);
     expect(announcements).toEqual([
       'Any four of the six segments overlap with any three. So whichever three are asked later, at least one has the record.',
     ]);
@@ -276,28 +281,28 @@ describe('what comes of a step', () => {
   });
 
   it('is shown at once where motion is reduced, at the same moment as everywhere', async () => {
-    const place = { chapter: 's10', step: 'suspect' };
-    const moving = await createPausedTestApp();
-    const still = await createPausedTestApp({ reducedMotion: true });
-    for (const { app, frames } of [moving, still]) {
-      await app.story.open(place);
+    const stepRef = { chapter: 's10', step: 'suspect' };
+    const animated = await createPausedTestApp();
+    const reduced = await createPausedTestApp({ reducedMotion: true });
+    for (const { app, frames } of [animated, reduced]) {
+      await app.story.open(stepRef);
       frames.advance(1_000);
       app.story.navigate('show');
     }
-    moving.frames.advance(30_000);
-    still.frames.advance(200);
-    const { story } = still.app.store.getState();
+    animated.frames.advance(30_000);
+    reduced.frames.advance(200);
+    const { story } = reduced.app.store.getState();
     expect(story).toMatchObject({ done: true, skippedAnimation: true });
-    expect(moving.app.store.getState().story).toMatchObject({
+    expect(animated.app.store.getState().story).toMatchObject({
       done: true,
       skippedAnimation: false,
     });
-    expect(still.app.player.position()).toEqual(moving.app.player.position());
-    expect(still.app.player.hash()).toBe(moving.app.player.hash());
-    expect(still.announcements.at(-1)).toMatch(
+    expect(reduced.app.player.position()).toEqual(animated.app.player.position());
+    expect(reduced.app.player.hash()).toBe(animated.app.player.hash());
+    expect(reduced.announcements.at(-1)).toMatch(
       /^Skipped the animation because reduced motion is on\. /,
     );
-    expect(moving.announcements.at(-1)).not.toContain('motion');
+    expect(animated.announcements.at(-1)).not.toContain('motion');
   });
 
   it('is shown at once as well where the checker has to find it', async () => {

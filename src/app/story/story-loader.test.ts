@@ -5,16 +5,16 @@ vi.mock('../../lessons/chapters/chapters.ts', () => {
   throw new Error('no connection');
 });
 
-const SAYS = 'The story could not be loaded. Check your connection and try again.';
+const LOAD_ERROR = 'The story could not be loaded. Check your connection and try again.';
 
 it('says that the story could not be loaded, anew each time it is tried', async () => {
   const { app } = await createPausedTestApp();
-  const place = { chapter: 's05', step: 'count' };
-  await Promise.all([app.story.open(place), app.story.resumeFromLink(place), app.story.load()]);
+  const stepRef = { chapter: 's05', step: 'count' };
+  await Promise.all([app.story.open(stepRef), app.story.resumeFromLink(stepRef), app.story.load()]);
   const [first] = app.store.getState().toasts;
   expect(await app.story.load()).toBeNull();
   const { toasts, story } = app.store.getState();
   expect(story).toBeNull();
-  expect([first, ...toasts].map((toast) => toast?.text)).toEqual([SAYS, SAYS]);
+  expect([first, ...toasts].map((toast) => toast?.text)).toEqual([LOAD_ERROR, LOAD_ERROR]);
   expect(toasts[0]?.id).not.toBe(first?.id);
 });

@@ -7,13 +7,13 @@ import { LogRecordReader } from './find-record.ts';
 import { TransactionReader } from './transaction-reader.ts';
 import type { TransactionTrace } from './transaction-trace.ts';
 
-function told(player: RunPlayer, txn: number): TransactionTrace {
-  const account = runToCompletion(new TransactionReader(player, txn).read());
-  if (account.kind !== 'told') throw new Error(`transaction ${txn} is ${account.kind}`);
-  return account.trace;
+function traceOf(player: RunPlayer, txn: number): TransactionTrace {
+  const lookup = runToCompletion(new TransactionReader(player, txn).read());
+  if (lookup.kind !== 'told') throw new Error(`transaction ${txn} is ${lookup.kind}`);
+  return lookup.trace;
 }
 
-const returned = (player: RunPlayer): readonly NoteOf<'commit-returned'>[] =>
+const acknowledgedCommits = (player: RunPlayer): readonly NoteOf<'commit-returned'>[] =>
   player
     .events()
     .flatMap(({ notes }) => notes)
@@ -23,8 +23,8 @@ describe('the account of a transaction', () => {
   it('tells each stage with its moment, in order', async () => {
     const { app, frames } = await createTestApp();
     frames.advance(12_000);
-    const [first] = returned(app.player);
-    const { stages, acks: answers } = told(app.player, first!.txn);
+    const [first] = acknowledgedCommits(app.player);
+    const { stages, acks: segmentAcks } = traceOf(app.player, first!.txn);
     expect(stages.map(({ kind, done }) => [kind, done])).toEqual([
       ['statement', true],
       ['records', true],
@@ -41,7 +41,7 @@ describe('the account of a transaction', () => {
     expect(times.slice(3, 7)).toEqual(times.slice(3, 7).toSorted((a, b) => a - b));
     const acks = stages[4]!.points.map(({ segment }) => segment?.split('/')[0]);
     expect(acks.filter((group) => group === acks.at(-1))).toHaveLength(4);
-    const last = answers.filter(({ segment }) => segment.startsWith(`${acks.at(-1)}/`));
+    const last = segmentAcks.filter(({ segment }) => segment.startsWith(`${acks.at(-1)}/`));
     expect(last.map(({ completesQuorum }) => completesQuorum)).toEqual([
       false,
       false,
@@ -58,16 +58,16 @@ describe('the account of a transaction', () => {
     const { app, api } = await createTestApp();
     await api.open('busy');
     await api.seek(30_000);
-    const [first] = returned(app.player);
-    const then = told(app.player, first!.txn);
+    const [first] = acknowledgedCommits(app.player);
+    const original = traceOf(app.player, first!.txn);
     for (let ms = 100; app.player.cachedRange().from < 20_000; ms += 100)
       await api.seek(ms * 1_000);
     const count = app.player.count();
-    const now = told(app.player, first!.txn);
-    expect(now.records).toEqual(then.records);
-    expect(now.stages.slice(0, 7)).toEqual(then.stages.slice(0, 7));
+    const recomputed = traceOf(app.player, first!.txn);
+    expect(recomputed.records).toEqual(original.records);
+    expect(recomputed.stages.slice(0, 7)).toEqual(original.stages.slice(0, 7));
     expect(app.player.count()).toBe(count);
-    const { lsn } = then.records[0]!;
+    const { lsn } = original.records[0]!;
     expect(runToCompletion(new LogRecordReader(app.player, lsn).read())).toMatchObject({
       lsn,
       txn: first!.txn,
@@ -77,7 +77,7 @@ describe('the account of a transaction', () => {
   it('says when there is none yet, and when there will be none', async () => {
     const { app, api } = await createTestApp();
     await api.seek(20_000);
-    const [first] = returned(app.player);
+    const [first] = acknowledgedCommits(app.player);
     const kindOf = (txn: number) =>
       runToCompletion(new TransactionReader(app.player, txn).read()).kind;
     expect([kindOf(1), kindOf(999_999)]).toEqual(['older', 'unknown']);

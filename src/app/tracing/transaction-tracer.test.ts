@@ -14,7 +14,7 @@ const HOSTS: Readonly<Record<Slot, string>> = {
   e: 'C1',
   f: 'C2',
 };
-const subject: TraceTarget = {
+const target: TraceTarget = {
   txn: 17,
   replicas: ['R1'],
   hostOf: (segment) => HOSTS[SLOTS.find((slot) => segment.endsWith(slot)) ?? 'a'],
@@ -22,7 +22,7 @@ const subject: TraceTarget = {
 
 const record = (lsn: number, group = 0): LogRecord => ({ lsn, group }) as LogRecord;
 const begun: AuroraNote = { type: 'transaction-begun', txn: 17, session: 3 };
-const closed = (txn: number, ...records: LogRecord[]): AuroraNote => ({
+const mtrClosed = (txn: number, ...records: LogRecord[]): AuroraNote => ({
   type: 'mtr-closed',
   mtr: 1,
   session: 3,
@@ -39,7 +39,7 @@ const sent = (first: number, last: number, group = 0): AuroraNote => ({
   first,
   last,
 });
-const kept = (slot: Slot, last = 1_042, group = 0): AuroraNote => ({
+const persisted = (slot: Slot, last = 1_042, group = 0): AuroraNote => ({
   type: 'persisted',
   host: HOSTS[slot],
   first: 1_040,
@@ -68,7 +68,7 @@ const returned: AuroraNote = {
   session: 3,
   waitedUs: 3_400,
 };
-const view = (to: number): AuroraNote => ({
+const readView = (to: number): AuroraNote => ({
   type: 'read-view',
   replica: 'R1',
   from: 1_039,
@@ -77,36 +77,42 @@ const view = (to: number): AuroraNote => ({
 });
 
 /** One event a microsecond, each with one note. */
-function follow(...notes: readonly AuroraNote[]): TransactionTrace {
-  const follower = new TransactionTracer(subject);
+function traceNotes(...notes: readonly AuroraNote[]): TransactionTrace {
+  const tracer = new TransactionTracer(target);
   notes.forEach((note, i) => {
-    follower.onEvent({ timeUs: i + 1, n: 1, notes: [note] } as unknown as AuroraEvent);
+    tracer.onEvent({ timeUs: i + 1, n: 1, notes: [note] } as unknown as AuroraEvent);
   });
-  return follower.result();
+  return tracer.result();
 }
 
-const WRITE = [begun, closed(17, record(1_040), record(1_041), record(1_042)), queued] as const;
-const stageOf = (following: TransactionTrace, kind: string) =>
-  following.stages.find((stage) => stage.kind === kind)!;
+const WRITE = [begun, mtrClosed(17, record(1_040), record(1_041), record(1_042)), queued] as const;
+const stageOf = (trace: TransactionTrace, kind: string) =>
+  trace.stages.find((stage) => stage.kind === kind)!;
 
 describe('following a write', () => {
   it('begins with the statement that began it', () => {
     const text = 'INSERT INTO orders VALUES (7)';
     const other: AuroraNote = { type: 'statement', instance: 'W', session: 4, text: 'SELECT 1' };
     const own: AuroraNote = { type: 'statement', instance: 'W', session: 3, text };
-    const following = follow(own, other, begun);
-    expect(stageOf(following, 'statement')).toMatchObject({
+    const trace = traceNotes(own, other, begun);
+    expect(stageOf(trace, 'statement')).toMatchObject({
       done: true,
       doneAt: { timeUs: 3, n: 1 },
       points: [{ text }],
     });
-    expect(following.currentStage).toBe('records');
+    expect(trace.currentStage).toBe('records');
   });
 
   it('counts acknowledgements one by one, and the fourth finishes', () => {
-    const three = follow(...WRITE, sent(1_040, 1_042), acked('a', 1), acked('b', 2), acked('e', 3));
+    const three = traceNotes(
+      ...WRITE,
+      sent(1_040, 1_042),
+      acked('a', 1),
+      acked('b', 2),
+      acked('e', 3),
+    );
     expect(stageOf(three, 'acknowledged').done).toBe(false);
-    const four = follow(
+    const four = traceNotes(
       ...WRITE,
       sent(1_040, 1_042),
       ...[acked('a', 1), acked('b', 2), acked('e', 3), acked('d', 4)],
@@ -118,8 +124,8 @@ describe('following a write', () => {
   });
 
   it('takes no acknowledgement short of its last record', () => {
-    const following = follow(...WRITE, acked('a', 1, 1_041));
-    expect(stageOf(following, 'acknowledged').points).toEqual([]);
+    const trace = traceNotes(...WRITE, acked('a', 1, 1_041));
+    expect(stageOf(trace, 'acknowledged').points).toEqual([]);
   });
 
   it('calls what comes after the quorum stragglers, gossip included', () => {
@@ -134,19 +140,19 @@ describe('following a write', () => {
       sclTo: 1_042,
       byBlocks: false,
     };
-    const following = follow(
+    const trace = traceNotes(
       ...WRITE,
-      ...(['a', 'b', 'c', 'd'] as const).map((slot) => kept(slot)),
+      ...(['a', 'b', 'c', 'd'] as const).map((slot) => persisted(slot)),
       ...[acked('a', 1), acked('b', 2), acked('c', 3), acked('d', 4)],
-      ...[kept('e'), acked('e', 5), gossip],
+      ...[persisted('e'), acked('e', 5), gossip],
     );
-    expect(stageOf(following, 'stored').points.map(({ actor }) => actor)).toEqual([
+    expect(stageOf(trace, 'stored').points.map(({ actor }) => actor)).toEqual([
       'A1',
       'A2',
       'B1',
       'B2',
     ]);
-    expect(stageOf(following, 'stragglers')).toMatchObject({
+    expect(stageOf(trace, 'stragglers')).toMatchObject({
       done: true,
       points: [
         { actor: 'C1', text: 'on disk' },
@@ -157,61 +163,65 @@ describe('following a write', () => {
   });
 
   it('is durable when VDL reaches the commit and not before', () => {
-    const following = follow(...WRITE, vdl(1_041), vdl(1_042), vdl(1_050));
-    expect(stageOf(following, 'durable')).toMatchObject({
+    const trace = traceNotes(...WRITE, vdl(1_041), vdl(1_042), vdl(1_050));
+    expect(stageOf(trace, 'durable')).toMatchObject({
       doneAt: { timeUs: 5, n: 1 },
       points: [{ text: 'durable up to LSN 1042' }],
     });
   });
 
   it('returns after the time it waited, and is seen by every replica', () => {
-    const following = follow(...WRITE, vdl(1_042), returned, view(1_041), view(1_042));
-    expect(stageOf(following, 'returned').points).toMatchObject([{ text: 'after 3.400 ms' }]);
-    expect(stageOf(following, 'replicas').doneAt).toEqual({ timeUs: 7, n: 1 });
+    const trace = traceNotes(...WRITE, vdl(1_042), returned, readView(1_041), readView(1_042));
+    expect(stageOf(trace, 'returned').points).toMatchObject([{ text: 'after 3.400 ms' }]);
+    expect(stageOf(trace, 'replicas').doneAt).toEqual({ timeUs: 7, n: 1 });
   });
 
   it('begins anew for a group that gets another record', () => {
-    const more = closed(17, record(1_045));
-    const following = follow(
+    const more = mtrClosed(17, record(1_045));
+    const trace = traceNotes(
       begun,
-      closed(17, record(1_040)),
+      mtrClosed(17, record(1_040)),
       sent(1_040, 1_040),
-      kept('a', 1_040),
+      persisted('a', 1_040),
       acked('a', 1, 1_040),
       more,
       { ...queued, lsn: 1_045 },
     );
-    expect(stageOf(following, 'acknowledged').points).toEqual([]);
-    expect(stageOf(following, 'stored').points).toEqual([]);
-    expect(stageOf(following, 'sent').done).toBe(false);
+    expect(stageOf(trace, 'acknowledged').points).toEqual([]);
+    expect(stageOf(trace, 'stored').points).toEqual([]);
+    expect(stageOf(trace, 'sent').done).toBe(false);
   });
 
   it('waits for every protection group it touches', () => {
-    const both = [begun, closed(17, record(1_041, 1), record(1_042)), queued] as const;
-    expect(stageOf(follow(...both, sent(1_042, 1_042)), 'sent').done).toBe(false);
-    const all = follow(...both, sent(1_042, 1_042), sent(1_041, 1_041, 1));
+    const both = [begun, mtrClosed(17, record(1_041, 1), record(1_042)), queued] as const;
+    expect(stageOf(traceNotes(...both, sent(1_042, 1_042)), 'sent').done).toBe(false);
+    const all = traceNotes(...both, sent(1_042, 1_042), sent(1_041, 1_041, 1));
     expect(stageOf(all, 'sent').done).toBe(true);
   });
 
   it('keeps other writes out', () => {
-    const following = follow(closed(18, record(1_040)), sent(1_040, 1_040), kept('a', 1_040));
-    expect(following.stages.flatMap(({ points }) => points)).toEqual([]);
+    const trace = traceNotes(
+      mtrClosed(18, record(1_040)),
+      sent(1_040, 1_040),
+      persisted('a', 1_040),
+    );
+    expect(trace.stages.flatMap(({ points }) => points)).toEqual([]);
   });
 
   it('says how a write ended that nobody was told of', () => {
     const rolledBack: AuroraNote = { type: 'rolled-back', txn: 17, session: 3 };
     const down: AuroraNote = { type: 'instance', instance: 'W', state: 'down' };
-    const cut = (above: number): AuroraNote => ({
+    const truncated = (above: number): AuroraNote => ({
       type: 'range-recorded',
       epoch: 2,
       above,
       upTo: 9_999,
     });
-    expect(follow(begun, closed(17, record(1_040)), rolledBack).failure).toBe('rolled back');
-    expect(follow(...WRITE, down).failure).toBe('unheard');
-    expect(follow(...WRITE, down, cut(1_041)).failure).toBe('lost');
+    expect(traceNotes(begun, mtrClosed(17, record(1_040)), rolledBack).failure).toBe('rolled back');
+    expect(traceNotes(...WRITE, down).failure).toBe('unheard');
+    expect(traceNotes(...WRITE, down, truncated(1_041)).failure).toBe('lost');
     // The volume has the commit, and nobody can say so to the client any more.
-    expect(follow(...WRITE, down, cut(1_042)).failure).toBe('unheard');
-    expect(follow(...WRITE, vdl(1_042), returned, down, cut(1_042)).failure).toBeNull();
+    expect(traceNotes(...WRITE, down, truncated(1_042)).failure).toBe('unheard');
+    expect(traceNotes(...WRITE, vdl(1_042), returned, down, truncated(1_042)).failure).toBeNull();
   });
 });

@@ -6,14 +6,14 @@ describe('the address bar', () => {
   it('is written at most once a second, and never because time passes', async () => {
     const { app, address, frames } = await createTestApp();
     frames.advance(10_000);
-    const playing = address.replacedFragments.length;
-    expect(playing).toBeLessThanOrEqual(2);
+    const writesWhilePlaying = address.replacedFragments.length;
+    expect(writesWhilePlaying).toBeLessThanOrEqual(2);
     for (let i = 0; i < 50; i++) {
       app.store.getState().select({ kind: 'node', id: `B${(i % 4) + 1}` });
       frames.advance(100);
     }
-    expect(address.replacedFragments.length - playing).toBeGreaterThan(3);
-    expect(address.replacedFragments.length - playing).toBeLessThanOrEqual(6);
+    expect(address.replacedFragments.length - writesWhilePlaying).toBeGreaterThan(3);
+    expect(address.replacedFragments.length - writesWhilePlaying).toBeLessThanOrEqual(6);
   });
 
   it('tells the present moment after a pause, and returns to its earlier text after undo', async () => {
@@ -123,8 +123,8 @@ describe('a link', () => {
     });
     expect(other.app.links.currentLink()).toBe(link);
     app.store.getState().setFleet({ scale: 'live', form: 'comb' });
-    const bare = app.links.currentLink();
-    expect(other.app.links.open(bare)).toBe(true);
+    const minimal = app.links.currentLink();
+    expect(other.app.links.open(minimal)).toBe(true);
     expect(other.app.store.getState().fleet).toEqual({ scale: 'live', form: 'comb' });
   });
 
@@ -134,12 +134,12 @@ describe('a link', () => {
     [{ fleet: null }, /unknown fleet size/],
     [{ form: 'spiral' }, /unknown fleet layout/],
     [{ form: true }, /unknown fleet layout/],
-  ])('shows the fleet of the run and says why for %j', async (ui, why) => {
+  ])('shows the fleet of the run and says why for %j', async (ui, message) => {
     const hash = encodeLink({ ...DEFAULT_LINK, ui });
     const { app } = await createTestApp({ hash });
     expect(app.store.getState().fleet).toEqual({ scale: 'live', form: 'comb' });
     expect(app.store.getState().toasts.map(({ text }) => text)).toEqual([
-      expect.stringMatching(why),
+      expect.stringMatching(message),
     ]);
   });
 
@@ -167,15 +167,15 @@ describe('a link', () => {
     app.player.setRate(5_000);
     app.store.getState().select({ kind: 'node', id: 'B2' });
     app.store.getState().updateSettings({ theme: 'dark' });
-    const opened = async (include: { look: boolean; rate: boolean; theme: boolean }) => {
+    const openLinkWith = async (include: { look: boolean; rate: boolean; theme: boolean }) => {
       const link = app.links.currentLink({ include });
       return (await createTestApp({ hash: link.slice(link.indexOf('#')) })).app;
     };
-    const bare = await opened({ look: false, rate: false, theme: false });
-    expect(bare.store.getState().selection).toBeNull();
-    expect(bare.store.getState().settings.theme).toBe('system');
-    expect(bare.player.rateUs()).not.toBe(5_000);
-    const full = await opened({ look: true, rate: true, theme: true });
+    const minimal = await openLinkWith({ look: false, rate: false, theme: false });
+    expect(minimal.store.getState().selection).toBeNull();
+    expect(minimal.store.getState().settings.theme).toBe('system');
+    expect(minimal.player.rateUs()).not.toBe(5_000);
+    const full = await openLinkWith({ look: true, rate: true, theme: true });
     expect(full.store.getState().selection).toEqual({ kind: 'node', id: 'B2' });
     expect(full.store.getState().settings.theme).toBe('dark');
     expect(full.player.rateUs()).toBe(5_000);
@@ -335,8 +335,8 @@ describe('an address that names a question', () => {
   ])('%s opens it', async (hash, question) => {
     const { app } = await createTestApp({ hash });
     // The question has to be loaded first.
-    const asks = () => expect(app.store.getState().question).toBe(question);
-    await vi.waitFor(asks, { timeout: 30_000 });
+    const expectQuestion = () => expect(app.store.getState().question).toBe(question);
+    await vi.waitFor(expectQuestion, { timeout: 30_000 });
     expect(app.store.getState()).toMatchObject({ isLanding: true, linkProblem: null });
   });
 

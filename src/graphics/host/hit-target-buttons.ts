@@ -31,10 +31,10 @@ export class HitTargetButtons<S extends HitTarget> {
     this.#reasonTooltip.role = 'status';
     root.append(this.#reasonTooltip);
     root.addEventListener('contextmenu', (event) => {
-      const stands = this.#targetOf(event.target)?.entity;
-      if (!stands) return;
+      const entity = this.#targetOf(event.target)?.entity;
+      if (!entity) return;
       event.preventDefault();
-      handlers.openMenu(stands);
+      handlers.openMenu(entity);
     });
     root.addEventListener('keydown', (event) => this.#moveFocus(event));
     root.addEventListener('focusout', () => this.#showDisabledReason());

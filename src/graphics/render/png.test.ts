@@ -36,8 +36,8 @@ describe('a PNG with texts', () => {
     expect(chunks.every(({ sound }) => sound)).toBe(true);
   });
   it('says plain letters plainly, and others as UTF-8', () => {
-    const [, plain, other] = chunksOf(png);
-    expect(plain?.body).toBe('Source\0https://example.test/#v1');
-    expect(other?.body).toBe('Title\0\0\0\0\0Zwölf Kopien');
+    const [, ascii, utf8] = chunksOf(png);
+    expect(ascii?.body).toBe('Source\0https://example.test/#v1');
+    expect(utf8?.body).toBe('Title\0\0\0\0\0Zwölf Kopien');
   });
 });

@@ -105,11 +105,11 @@ describe('the SVG painter', () => {
     expect(renderSceneSvg(scene).match(/<radialGradient/g)).toHaveLength(1);
   });
   it('shares no name with another picture in its document', () => {
-    const names = (prefix: string): readonly string[] =>
+    const generatedIds = (prefix: string): readonly string[] =>
       [...renderSceneSvg(scene, { prefix }).matchAll(/(?: id="|url\(#)([^")]+)/g)].map(
         ([, name]) => name!,
       );
-    const [one, other] = [names('one-'), names('other-')];
+    const [one, other] = [generatedIds('one-'), generatedIds('other-')];
     expect(one.length).toBeGreaterThan(3);
     expect(one.filter((name) => other.includes(name))).toEqual([]);
   });
@@ -121,13 +121,13 @@ describe('the SVG painter', () => {
     };
     const owned = scene.ground.map((item, k) => ({ ...item, ...(k === 1 ? { of: 'A1' } : {}) }));
     const definitions = new SvgDefinitions('');
-    const together = renderSceneSvg(
+    const withSharing = renderSceneSvg(
       { ...scene, ground: owned },
       { shared: { definitions, addFragment } },
     );
-    const alone = renderSceneSvg(scene);
+    const standalone = renderSceneSvg(scene);
     expect(parts.length).toBeGreaterThan(2);
-    expect(together).toBe(alone.replace(String(definitions), ''));
+    expect(withSharing).toBe(standalone.replace(String(definitions), ''));
   });
   it('lets no text become markup', () => {
     expect(renderSceneSvg(scene)).toContain('a &lt; b &amp; &quot;c&quot;');

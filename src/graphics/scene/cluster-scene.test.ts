@@ -24,16 +24,16 @@ const layoutOf = ({ view }: ReferenceFrame, [widthPx, heightPx]: readonly [numbe
     { coarsePointer: widthPx < 560, focusGroup: 0 },
   );
 
-const sceneOf = (plate: ReferenceFrame, size: readonly [number, number]): Scene =>
+const sceneOf = (frame: ReferenceFrame, size: readonly [number, number]): Scene =>
   renderClusterScene(
-    plate.view,
-    plate.shownUs,
-    layoutOf(plate, size),
-    plate.look,
+    frame.view,
+    frame.shownUs,
+    layoutOf(frame, size),
+    frame.look,
     estimateTextWidth,
   );
 
-const all = ({ ground, actors, front }: Scene): readonly DisplayItem[] => [
+const allItems = ({ ground, actors, front }: Scene): readonly DisplayItem[] => [
   ...ground,
   ...actors,
   ...front,
@@ -47,16 +47,16 @@ function boxOf({ x, y, w, size, align }: TextItem): Rect {
   return rect(left, y - size * 0.72, w, size * 0.72);
 }
 
-const every = referenceFrames().flatMap((plate) =>
-  SIZES.map((size) => ({ plate, size, name: `${plate.name} at ${size.join('×')}` })),
+const frameCases = referenceFrames().flatMap((frame) =>
+  SIZES.map((size) => ({ frame, size, name: `${frame.name} at ${size.join('×')}` })),
 );
 
-describe.each(every)('$name', ({ plate, size }) => {
-  const scene = sceneOf(plate, size);
+describe.each(frameCases)('$name', ({ frame, size }) => {
+  const scene = sceneOf(frame, size);
 
   it('clips no text', () => {
     const stage = rect(0, 0, size[0], size[1]);
-    const clipped = texts(all(scene)).filter((text) => !encloses(stage, boxOf(text)));
+    const clipped = texts(allItems(scene)).filter((text) => !encloses(stage, boxOf(text)));
     expect(clipped.map(({ text }) => text)).toEqual([]);
   });
 
@@ -80,7 +80,7 @@ describe.each(every)('$name', ({ plate, size }) => {
   });
 
   it('keeps the words of a node inside it', () => {
-    const layout = layoutOf(plate, size);
+    const layout = layoutOf(frame, size);
     for (const text of texts(scene.actors)) {
       const node = layout.hosts.get(text.of ?? '');
       const place = text.id.endsWith('.name') ? layout.instances.get(text.of ?? '') : undefined;
@@ -91,15 +91,16 @@ describe.each(every)('$name', ({ plate, size }) => {
   });
 
   it('keeps the word in the middle of the group off its copies', () => {
-    const { x, y, r } = layoutOf(plate, size).hexagon;
+    const { x, y, r } = layoutOf(frame, size).hexagon;
     for (const text of texts(scene.actors).filter(({ id }) => id.endsWith('.counted'))) {
-      const room = (hexagonShapeFor(r).r * hexagonShapeFor(r).hole - (text.y - y)) * Math.sqrt(3);
-      expect(Math.abs(text.x - x) + text.w / 2, text.text).toBeLessThan(room - 2);
+      const availablePx =
+        (hexagonShapeFor(r).r * hexagonShapeFor(r).hole - (text.y - y)) * Math.sqrt(3);
+      expect(Math.abs(text.x - x) + text.w / 2, text.text).toBeLessThan(availablePx - 2);
     }
   });
 
   it('has no text under 13 px', () => {
-    for (const { size: px } of texts(all(scene))) expect(px).toBeGreaterThanOrEqual(13);
+    for (const { size: px } of texts(allItems(scene))) expect(px).toBeGreaterThanOrEqual(13);
   });
 
   it('names every item once in its layer', () => {
@@ -110,41 +111,41 @@ describe.each(every)('$name', ({ plate, size }) => {
   });
 
   it('is made of finite numbers', () => {
-    const numbers = JSON.stringify(all(scene));
+    const numbers = JSON.stringify(allItems(scene));
     expect(numbers).not.toMatch(/null|NaN/);
   });
 });
 
 describe('the display list of', () => {
-  const kept = referenceFrames()
+  const snapshotCases = referenceFrames()
     .slice(0, 3)
-    .flatMap((plate) => SIZES.slice(1, 4).map((size) => ({ plate, size })));
-  it.each(kept)('$plate.name at $size', ({ plate, size }) => {
-    const scene = sceneOf(plate, size);
+    .flatMap((frame) => SIZES.slice(1, 4).map((size) => ({ plate: frame, size })));
+  it.each(snapshotCases)('$plate.name at $size', ({ plate: frame, size }) => {
+    const scene = sceneOf(frame, size);
     expect(serializeScene(scene)).toMatchSnapshot();
   });
 
-  const rest = sceneOf(stillFrame('rest', idleClusterView()), [1088, 692]);
+  const idle = sceneOf(stillFrame('rest', idleClusterView()), [1088, 692]);
   const states = referenceFrames().filter(({ name }) =>
     /states|recovering|promoting|zombie|membership|troubles/.test(name),
   );
-  it.each(states)('$name, as far as it is not at rest', (plate) => {
-    expect(diffScenes(rest, sceneOf(plate, [1088, 692]))).toMatchSnapshot();
+  it.each(states)('$name, as far as it is not at rest', (frame) => {
+    expect(diffScenes(idle, sceneOf(frame, [1088, 692]))).toMatchSnapshot();
   });
 
   it('every plate is the same on a light ground, but for these items', () => {
-    const others = referenceFrames().map((plate) => {
-      const light = { ...plate, look: { ...plate.look, theme: 'light' } } as const;
-      const ids = findThemeMismatches(sceneOf(plate, [1088, 692]), sceneOf(light, [1088, 692]));
-      return `${plate.name}: ${ids.join(', ')}`;
+    const others = referenceFrames().map((frame) => {
+      const light = { ...frame, look: { ...frame.look, theme: 'light' } } as const;
+      const ids = findThemeMismatches(sceneOf(frame, [1088, 692]), sceneOf(light, [1088, 692]));
+      return `${frame.name}: ${ids.join(', ')}`;
     });
     expect(others.join('\n')).toMatchSnapshot();
   });
 });
 
 describe('a builder', () => {
-  const [plate] = referenceFrames();
-  const first = plate!;
+  const [frame] = referenceFrames();
+  const first = frame!;
   const layout = layoutOf(first, [1088, 692]);
 
   it('keeps ground and actors between two events', () => {
@@ -169,14 +170,14 @@ describe('a builder', () => {
     expect(dirty.patches).toHaveLength(1);
     const owners = new Set(dirty.patches?.[0]?.items.map(({ of }) => of));
     expect([owners.has('B4'), owners.has('B3'), owners.has('A1')]).toEqual([true, true, false]);
-    const whole = renderClusterScene(
+    const uncached = renderClusterScene(
       { ...first.view, hosts },
       12_900,
       layout,
       first.look,
       estimateTextWidth,
     );
-    expect(scene.actors).toEqual(whole.actors);
+    expect(scene.actors).toEqual(uncached.actors);
   });
 
   it('paints nothing again when an event changed nothing one sees', () => {
@@ -200,12 +201,12 @@ describe('a builder', () => {
   });
 
   it('keeps what a node draws within the area it is painted in', () => {
-    const out = first.view.hosts.flatMap(({ id }) => {
+    const overflowing = first.view.hosts.flatMap(({ id }) => {
       const place = layout.hosts.get(id)!;
       const items = sceneOf(first, [1088, 692]).actors.filter(({ of }) => of === id);
       return items.filter((i) => i.kind === 'rect' && !encloses(insetRect(place.rect, -13), i));
     });
-    expect(out).toEqual([]);
+    expect(overflowing).toEqual([]);
   });
 
   it('gives what the pure function gives', () => {
@@ -227,13 +228,13 @@ describe('a builder', () => {
 
 describe('following', () => {
   const first = referenceFrames()[0]!;
-  const look = { ...first.look, followedTxn: 17 };
-  const scene = sceneOf({ ...first, look }, [1088, 692]);
-  const strength = (id: string) => scene.actors.find((item) => item.id === id)?.alpha ?? 1;
+  const options = { ...first.look, followedTxn: 17 };
+  const scene = sceneOf({ ...first, look: options }, [1088, 692]);
+  const opacityOf = (id: string) => scene.actors.find((item) => item.id === id)?.alpha ?? 1;
 
   it('a transaction dims everything that has no part in it to 45 %', () => {
-    expect(strength('A3.icon-power')).toBeCloseTo(0.45);
-    expect(strength('A1.plate')).toBe(1);
+    expect(opacityOf('A3.icon-power')).toBeCloseTo(0.45);
+    expect(opacityOf('A1.plate')).toBe(1);
   });
   it('leaves the names legible', () => {
     const name = scene.actors.find((item) => item.id === 'A3.name');

@@ -29,7 +29,7 @@ const layout = layoutCluster(
 
 describe('what an event changed', () => {
   it('is named by the things it is about', () => {
-    const names = changeKeysOf([
+    const keys = changeKeysOf([
       {
         type: 'persisted',
         segment: '0/c',
@@ -53,7 +53,7 @@ describe('what an event changed', () => {
       },
       { type: 'vdl', from: 0, to: 1 },
     ]);
-    expect([...names]).toEqual(['0/c', 'acked:0/c']);
+    expect([...keys]).toEqual(['0/c', 'acked:0/c']);
   });
   it('is lit when it happens and fades in simulated time', () => {
     expect(highlightOpacity(view, view.timeUs, 400)).toBe(1);
@@ -106,13 +106,13 @@ describe('in a crowd of messages', () => {
     count: 2,
   }));
   it('those on top of each other are drawn as one', () => {
-    const look = { ...DEFAULT_DISPLAY_OPTIONS, lod: 1 as const };
-    const bundles = bundleFlights(many, layout, view.timeUs, look);
+    const options = { ...DEFAULT_DISPLAY_OPTIONS, lod: 1 as const };
+    const bundles = bundleFlights(many, layout, view.timeUs, options);
     expect(bundles.map(({ count }) => count)).toEqual([30]);
   });
   it('but never one that is followed', () => {
-    const look = { ...DEFAULT_DISPLAY_OPTIONS, lod: 1 as const, followedTxn: 17 };
-    expect(bundleFlights(many, layout, view.timeUs, look)).toHaveLength(30);
+    const options = { ...DEFAULT_DISPLAY_OPTIONS, lod: 1 as const, followedTxn: 17 };
+    expect(bundleFlights(many, layout, view.timeUs, options)).toHaveLength(30);
   });
   it('a ribbon counts what flows along its edge', () => {
     expect(groupFlightsByEdge(many).map(({ messages, records }) => [messages, records])).toEqual([
@@ -120,17 +120,17 @@ describe('in a crowd of messages', () => {
     ]);
   });
   it.each([2, 3] as const)('level %i shows no single message', (lod) => {
-    const crowd = { ...firstWriteView(), rebuilds: [] };
+    const busyView = { ...firstWriteView(), rebuilds: [] };
     const { front } = renderClusterScene(
-      crowd,
-      crowd.timeUs,
+      busyView,
+      busyView.timeUs,
       layout,
       { ...DEFAULT_DISPLAY_OPTIONS, lod },
       estimateTextWidth,
     );
     expect(front.filter(({ role }) => role === 'tail')).toEqual([]);
     expect(front.filter(({ role }) => role === 'flight').length).toBe(
-      groupFlightsByEdge(crowd.flights).length,
+      groupFlightsByEdge(busyView.flights).length,
     );
   });
 });
@@ -139,9 +139,9 @@ describe('a rebuild', () => {
   const rebuild = pageRebuildView().rebuilds[0]!;
   it('settles its next record just before the next step, and never goes back', () => {
     const times = Array.from({ length: 40 }, (_, k) => rebuild.startedUs + k * 10);
-    const shares = times.map((at) => rebuildAnimationAt(rebuild, at).applyProgress);
-    expect(shares[0]).toBe(0);
-    expect(shares).toEqual([...shares].sort((a, b) => a - b));
+    const progress = times.map((at) => rebuildAnimationAt(rebuild, at).applyProgress);
+    expect(progress[0]).toBe(0);
+    expect(progress).toEqual([...progress].sort((a, b) => a - b));
     expect(rebuildAnimationAt(rebuild, rebuild.nextUs).applyProgress).toBe(1);
   });
   it('slides the old version out while it is read, and is solid when nothing is left', () => {

@@ -19,14 +19,14 @@ const layout = layoutCluster(
 );
 
 /** An item without its colours: where there is a fill or a stroke is form, which one is colour. */
-function form(item: DisplayItem): string {
+function shapeKey(item: DisplayItem): string {
   return JSON.stringify(item, (key, value) => {
     if (key === 'fill' || key === 'stroke') return value ? 'inked' : undefined;
     return key === 'alpha' || key === 'id' ? undefined : value;
   });
 }
 
-const forms = (items: readonly DisplayItem[]): string => items.map(form).sort().join('\n');
+const shapeKeys = (items: readonly DisplayItem[]): string => items.map(shapeKey).sort().join('\n');
 
 function expectDistinct(shown: ReadonlyMap<string, string>): void {
   const seen = new Map<string, string>();
@@ -55,7 +55,7 @@ describe('without colour one can tell', () => {
         DEFAULT_DISPLAY_OPTIONS,
         estimateTextWidth,
       );
-      return [name, forms(actors.filter(({ of }) => of === 'A1'))] as const;
+      return [name, shapeKeys(actors.filter(({ of }) => of === 'A1'))] as const;
     });
     expectDistinct(new Map(shown));
   });
@@ -85,7 +85,9 @@ describe('without colour one can tell', () => {
       );
       return [
         state,
-        forms(actors.filter(({ id }) => id.startsWith('0/c.sector') || id.startsWith('0/c.hatch'))),
+        shapeKeys(
+          actors.filter(({ id }) => id.startsWith('0/c.sector') || id.startsWith('0/c.hatch')),
+        ),
       ] as const;
     });
     expectDistinct(new Map(shown));
@@ -100,7 +102,7 @@ describe('without colour one can tell', () => {
         DEFAULT_DISPLAY_OPTIONS,
         estimateTextWidth,
       );
-      return forms([...scene.ground, ...scene.actors]);
+      return shapeKeys([...scene.ground, ...scene.actors]);
     };
     const zones = base.zones.map((zone) => ({
       ...zone,
@@ -155,17 +157,17 @@ describe('the mark', () => {
   it('has six sectors in three pairs, A at the left, B below, C at the right', () => {
     const { lit, unlit } = hexagonLogoPaths(['a', 'b', 'c', 'd']);
     expect([lit.length, unlit.length]).toEqual([4, 2]);
-    const middle = (d: string | undefined): readonly number[] => {
+    const centroid = (d: string | undefined): readonly number[] => {
       const numbers = (d?.match(/-?[\d.]+/g) ?? []).map(Number);
       const mean = (from: number) => {
-        const own = numbers.filter((_, k) => k % 2 === from);
-        return own.reduce((sum, n) => sum + n, 0) / own.length;
+        const coordinates = numbers.filter((_, k) => k % 2 === from);
+        return coordinates.reduce((sum, n) => sum + n, 0) / coordinates.length;
       };
       return [mean(0), mean(1)];
     };
-    expect(middle(lit[1])[0]).toBeLessThan(-10);
-    expect(middle(lit[2])[1]).toBeGreaterThan(10);
-    expect(middle(lit[3])[1]).toBeGreaterThan(10);
-    expect(middle(unlit[0])[0]).toBeGreaterThan(10);
+    expect(centroid(lit[1])[0]).toBeLessThan(-10);
+    expect(centroid(lit[2])[1]).toBeGreaterThan(10);
+    expect(centroid(lit[3])[1]).toBeGreaterThan(10);
+    expect(centroid(unlit[0])[0]).toBeGreaterThan(10);
   });
 });

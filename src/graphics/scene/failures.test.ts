@@ -21,25 +21,29 @@ import { messageRoute } from './messages/routes.ts';
 
 const base = idleClusterView();
 
-function draw(view: ClusterView, look: DisplayOptions = DEFAULT_DISPLAY_OPTIONS) {
+function draw(view: ClusterView, options: DisplayOptions = DEFAULT_DISPLAY_OPTIONS) {
   const layout = layoutCluster(
     clusterTopologyOf(view),
     { widthPx: 1088, heightPx: 692 },
-    { coarsePointer: false, focusGroup: look.focusGroup, selected: look.selection?.id ?? null },
+    {
+      coarsePointer: false,
+      focusGroup: options.focusGroup,
+      selected: options.selection?.id ?? null,
+    },
   );
-  return renderClusterScene(view, view.timeUs, layout, look, estimateTextWidth);
+  return renderClusterScene(view, view.timeUs, layout, options, estimateTextWidth);
 }
 
 /** Items of one owner without colours, so that only form is left. */
-function formsOf(items: readonly DisplayItem[], owner: string): string {
-  const form = (item: DisplayItem): string =>
+function shapeKeysOf(items: readonly DisplayItem[], owner: string): string {
+  const shapeKey = (item: DisplayItem): string =>
     JSON.stringify(item, (key, value) => {
       if (key === 'fill' || key === 'stroke') return value ? 'inked' : undefined;
       return key === 'alpha' || key === 'id' ? undefined : value;
     });
   return items
     .filter(({ of }) => of === owner)
-    .map(form)
+    .map(shapeKey)
     .sort()
     .join('\n');
 }
@@ -52,7 +56,7 @@ function expectDistinct(shown: readonly (readonly [string, string])[]): void {
   }
 }
 
-const wordsOf = (items: readonly DisplayItem[], owner: string): readonly string[] =>
+const textsOf = (items: readonly DisplayItem[], owner: string): readonly string[] =>
   items.flatMap((item) => (item.kind === 'text' && item.of === owner ? [item.text] : []));
 
 const find = (items: readonly DisplayItem[], id: string): DisplayItem | undefined =>
@@ -63,14 +67,14 @@ describe('without colour one can tell', () => {
     const states = ['open', 'recovering', 'attaching', 'restarting', 'down', 'fenced'] as const;
     const shown = states.map((state) => {
       const { actors } = draw(withInstance(base, 'R1', { state }));
-      return [state, formsOf(actors, 'R1')] as const;
+      return [state, shapeKeysOf(actors, 'R1')] as const;
     });
     const isolated = draw(withInstance(base, 'R1', { isolated: true })).actors;
     const cut = draw(withInstance(base, 'R1', { cutFrom: ['control'] })).actors;
     expectDistinct([
       ...shown,
-      ['isolated', formsOf(isolated, 'R1')],
-      ['cut off', formsOf(cut, 'R1')],
+      ['isolated', shapeKeysOf(isolated, 'R1')],
+      ['cut off', shapeKeysOf(cut, 'R1')],
     ]);
   });
 
@@ -90,7 +94,7 @@ describe('without colour one can tell', () => {
           segments: segments.map((one) => (one.slot === 'a' ? { ...one, ...patch } : one)),
         }));
         const { actors } = draw(view);
-        return [name, `${formsOf(actors, '0/a')} ${formsOf(actors, 'A1')}`] as const;
+        return [name, `${shapeKeysOf(actors, '0/a')} ${shapeKeysOf(actors, 'A1')}`] as const;
       }),
     );
   });
@@ -106,16 +110,16 @@ describe('without colour one can tell', () => {
     expectDistinct(
       Object.entries(patches).map(([name, patch]) => {
         const hosts = base.hosts.map((host) => (host.id === 'A1' ? { ...host, ...patch } : host));
-        return [name, formsOf(draw({ ...base, hosts }).actors, 'A1')] as const;
+        return [name, shapeKeysOf(draw({ ...base, hosts }).actors, 'A1')] as const;
       }),
     );
   });
 
   it('a full copy from a tail, once they are told apart', () => {
     const { actors } = draw(mixedFaultsView());
-    expect(wordsOf(actors, '0/a')).toContain('F');
-    expect(wordsOf(actors, '0/b')).toContain('T');
-    expect(wordsOf(draw(base).actors, '0/a')).not.toContain('F');
+    expect(textsOf(actors, '0/a')).toContain('F');
+    expect(textsOf(actors, '0/b')).toContain('T');
+    expect(textsOf(draw(base).actors, '0/a')).not.toContain('F');
   });
 });
 
@@ -133,9 +137,9 @@ describe('an instance that opens the volume', () => {
     ['truncating', 'truncating the log'],
     ['completing', 'filling gaps'],
     ['opening', 'opening the volume'],
-  ] as const)('says that it is %s, and is not closed yet', (phase, word) => {
+  ] as const)('says that it is %s, and is not closed yet', (phase, label) => {
     const { actors } = at(phase);
-    expect(wordsOf(actors, 'W')).toContain(word);
+    expect(textsOf(actors, 'W')).toContain(label);
     const capsule = find(actors, 'W.capsule');
     expect(capsule?.kind === 'rect' && capsule.dash).toHaveLength(2);
   });
@@ -155,7 +159,7 @@ describe('an instance that opens the volume', () => {
   });
 
   it('closes the group at the read quorum', () => {
-    expect(wordsOf(at('polling').actors, 'W')).toEqual(expect.arrayContaining(['2', 'of 3']));
+    expect(textsOf(at('polling').actors, 'W')).toEqual(expect.arrayContaining(['2', 'of 3']));
     const outline = (focusGroup: number) => {
       const item = find(
         draw(recoveringView(), { ...DEFAULT_DISPLAY_OPTIONS, focusGroup }).actors,
@@ -174,14 +178,14 @@ describe('a failover', () => {
     ['electing', 'choosing a new writer'],
     ['recovering', 'waiting for recovery'],
     ['reconnecting', 'updating the endpoint'],
-  ] as const)('that is %s is told by the control plane', (phase, words) => {
+  ] as const)('that is %s is told by the control plane', (phase, label) => {
     const view = promotingView();
     const failover = view.control.failover && {
       ...view.control.failover,
       phase: phase as FailoverPhase,
     };
     const { actors } = draw({ ...view, control: { ...view.control, failover } });
-    expect(wordsOf(actors, 'control')).toEqual([words]);
+    expect(textsOf(actors, 'control')).toEqual([label]);
   });
 
   it('moves the group and the client to whoever takes over, and lets that wait', () => {
@@ -204,11 +208,11 @@ describe('after a failover', () => {
       return item?.kind === 'rect' && item.width;
     };
     expect([capsule('R1'), capsule('W')]).toEqual([2, 1.25]);
-    expect(wordsOf(actors, 'R1')).toContain('2 to roll back');
+    expect(textsOf(actors, 'R1')).toContain('2 to roll back');
     expect(find(actors, 'R1.icon-undo')).toBeDefined();
   });
   it('the old writer is marked as a zombie', () => {
-    expect(wordsOf(actors, 'W').some((words) => words.startsWith('zombie'))).toBe(true);
+    expect(textsOf(actors, 'W').some((label) => label.startsWith('zombie'))).toBe(true);
     expect(find(actors, 'W.icon-ban')).toBeDefined();
   });
   it('a refusal carries its reason', () => {
@@ -220,11 +224,11 @@ describe('after a failover', () => {
 describe('an instance', () => {
   it('that cannot go on says so', () => {
     const { actors } = draw(withInstance(base, 'W', { stalled: 'No LSN is left to give.' }));
-    expect(wordsOf(actors, 'W')).toContain('stalled');
+    expect(textsOf(actors, 'W')).toContain('stalled');
   });
   it('tells of a read view that holds up what may be collected', () => {
     const { actors } = draw(withInstance(base, 'R1', { oldestReadView: 600 }));
-    expect(wordsOf(actors, 'R1')).toContainEqual(expect.stringMatching(/at 600$/));
+    expect(textsOf(actors, 'R1')).toContainEqual(expect.stringMatching(/at 600$/));
   });
 });
 
@@ -277,7 +281,7 @@ describe('cancelled numbers', () => {
 describe('a change of members', () => {
   const { actors } = draw(membershipChangeView());
   it('shows both quorum sets as hexagons joined by "and", the old member dashed, the new one dotted', () => {
-    expect(wordsOf(actors, 'W')).toContain('and');
+    expect(textsOf(actors, 'W')).toContain('and');
     const dash = (id: string) => {
       const item = find(actors, id);
       return item?.kind === 'path' ? item.dash : undefined;
@@ -287,14 +291,14 @@ describe('a change of members', () => {
     expect(find(actors, 'W.abcdeg.letter-g')).toBeDefined();
   });
   it('shows four sets when a second member fails meanwhile', () => {
-    const look = { ...DEFAULT_DISPLAY_OPTIONS, focusGroup: 1 };
-    const seals = draw(membershipChangeView(), look).actors.filter(({ id }) =>
+    const options = { ...DEFAULT_DISPLAY_OPTIONS, focusGroup: 1 };
+    const outlines = draw(membershipChangeView(), options).actors.filter(({ id }) =>
       /^W\.\w+\.outline$/.test(id),
     );
-    expect(seals).toHaveLength(4);
+    expect(outlines).toHaveLength(4);
   });
   it('says how much of the new copy there is', () => {
-    expect(wordsOf(actors, '0/g@C3')).toContain('38%');
+    expect(textsOf(actors, '0/g@C3')).toContain('38%');
   });
   it('draws what fills the new copy, from its source, for as long as it is filled', () => {
     const { front } = draw(membershipChangeView());
@@ -303,7 +307,7 @@ describe('a change of members', () => {
     expect(draw(base).front.filter(({ id }) => id.startsWith('fill:'))).toEqual([]);
   });
   it('is told by the control plane', () => {
-    expect(wordsOf(actors, 'control')).toEqual(['repairing PG 0: f → g, 38%']);
+    expect(textsOf(actors, 'control')).toEqual(['repairing PG 0: f → g, 38%']);
   });
 });
 
@@ -316,12 +320,12 @@ describe('what stands beside the cluster', () => {
   it('is crossed out when it is down', () => {
     const { actors } = draw(mixedFaultsView());
     expect(find(actors, 'control.off')).toBeDefined();
-    expect(wordsOf(actors, 'control')).toEqual(['control plane down']);
+    expect(textsOf(actors, 'control')).toEqual(['control plane down']);
   });
   it('tells how far the backup is behind when that is much, and what was restored', () => {
     const { actors } = draw(mixedFaultsView());
-    expect(wordsOf(actors, 'S3')).toEqual(['S3 backup is 7 s behind']);
-    expect(wordsOf(actors, 'restored')).toEqual([expect.stringMatching(/^restored/)]);
+    expect(textsOf(actors, 'S3')).toEqual(['S3 backup is 7 s behind']);
+    expect(textsOf(actors, 'restored')).toEqual([expect.stringMatching(/^restored/)]);
   });
 });
 
@@ -346,9 +350,9 @@ describe('background traffic', () => {
     flights: messages,
     store: { backedUpTo: 1035, restorableToUs: 0, behind: 7 },
   };
-  const drawn = (look: DisplayOptions, told = view) =>
+  const drawn = (options: DisplayOptions, statusView = view) =>
     new Set(
-      draw(told, look)
+      draw(statusView, options)
         .front.filter(({ role }) => role === 'flight')
         .map(({ of }) => of),
     );
@@ -358,22 +362,22 @@ describe('background traffic', () => {
     expect(drawn({ ...DEFAULT_DISPLAY_OPTIONS, selection })).toEqual(new Set(['1']));
   });
   it('is shown to a control plane that has something to tell', () => {
-    const told: ClusterView = { ...view, control: { ...view.control, withoutZone: 'C' } };
-    expect(drawn(DEFAULT_DISPLAY_OPTIONS, told)).toEqual(new Set(['2']));
-    expect(drawn({ ...DEFAULT_DISPLAY_OPTIONS, lod: 1 }, told)).toEqual(new Set());
+    const statusView: ClusterView = { ...view, control: { ...view.control, withoutZone: 'C' } };
+    expect(drawn(DEFAULT_DISPLAY_OPTIONS, statusView)).toEqual(new Set(['2']));
+    expect(drawn({ ...DEFAULT_DISPLAY_OPTIONS, lod: 1 }, statusView)).toEqual(new Set());
   });
   it('ends below the words that it is told to', () => {
-    const told = promotingView();
-    const { actors } = draw(told);
+    const statusView = promotingView();
+    const { actors } = draw(statusView);
     const layout = layoutCluster(
-      clusterTopologyOf(told),
+      clusterTopologyOf(statusView),
       { widthPx: 1088, heightPx: 692 },
       { coarsePointer: false, focusGroup: 0 },
     );
     const ends = { from: 'R1', to: 'control', fromHost: 'R1', toHost: 'control' };
     const [, y = 0] = messageRoute(layout, ends).samples.slice(-2);
-    const words = find(actors, 'control.state');
-    expect(words && 'y' in words && words.y + 10).toBeLessThan(y);
+    const label = find(actors, 'control.state');
+    expect(label && 'y' in label && label.y + 10).toBeLessThan(y);
   });
 });
 

@@ -12,7 +12,7 @@ import { computeTimeRange } from './metrics/time-range.ts';
 import { renderSpacetimeDiagram } from './spacetime/diagram.ts';
 import { testViewport } from './texts.testkit.ts';
 
-const TROUBLES = [
+const FAULT_SCENARIOS = [
   [],
   [interventionAt(9, { op: 'crash', target: 'A1' })],
   [interventionAt(9, { op: 'crash-zone', az: 'C' })],
@@ -26,11 +26,11 @@ const TROUBLES = [
 
 /** Every seed meets one kind of trouble, and is stopped at a moment of its own. */
 const RUNS = range(1, 61).map((seed) =>
-  recordRun(40 + seed * 0.73, TROUBLES[seed % TROUBLES.length], seed),
+  recordRun(40 + seed * 0.73, FAULT_SCENARIOS[seed % FAULT_SCENARIOS.length], seed),
 );
 
 const NUMBERS = 'no one two three four five six'.split(' ');
-const UNTOUCHED = { selected: null, cursor: null } as const;
+const NO_SELECTION = { selected: null, cursor: null } as const;
 
 describe('what a view says first is what the run did, in sixty seeds', () => {
   it('Log: so many copies have stored every record up to the line', () => {
@@ -38,77 +38,92 @@ describe('what a view says first is what the run did, in sixty seeds', () => {
       const log = new LogHistory();
       for (const event of events) log.read(event);
       for (const { id, segments } of view.groups) {
-        const look = { ...UNTOUCHED, group: id, hovered: null, columnPx: null, scrollColumns: 0 };
-        const { description } = renderLogPicture(view, log.entries, look, testViewport());
-        const safe = log.entries.filter(({ group, lsn }) => group === id && lsn <= view.volume.vdl);
-        const have = segments.filter((copy) => safe.every(({ stored }) => stored.has(copy.id)));
-        expect(have.length).toBeGreaterThanOrEqual(4);
+        const options = {
+          ...NO_SELECTION,
+          group: id,
+          hovered: null,
+          columnPx: null,
+          scrollColumns: 0,
+        };
+        const { description } = renderLogPicture(view, log.entries, options, testViewport());
+        const durable = log.entries.filter(
+          ({ group, lsn }) => group === id && lsn <= view.volume.vdl,
+        );
+        const completeSegments = segments.filter((segment) =>
+          durable.every(({ stored }) => stored.has(segment.id)),
+        );
+        expect(completeSegments.length).toBeGreaterThanOrEqual(4);
         expect(description.toLowerCase()).toContain(
-          `(vdl) is ${view.volume.vdl}. ${NUMBERS[have.length]} segments of pg ${id} are complete`,
+          `(vdl) is ${view.volume.vdl}. ${NUMBERS[completeSegments.length]} segments of pg ${id} are complete`,
         );
       }
     }
   });
 
   it('Space-time: the fourth answer came in the very microsecond, and before it a write waits', () => {
-    const said = RUNS.flatMap(({ history, view }) =>
+    const captions = RUNS.flatMap(({ history, view }) =>
       view.groups.flatMap(({ id: group }) => {
         const axis = { pxPerMs: 30, collapseIdle: true, endUs: null, nowUs: view.timeUs };
-        const look = {
-          ...UNTOUCHED,
+        const options = {
+          ...NO_SELECTION,
           ...axis,
           group,
           labels: 'usual',
           hoveredMarkId: null,
           expandedStreak: null,
         } as const;
-        const { description, layout } = renderSpacetimeDiagram(view, history, look, testViewport());
+        const { description, layout } = renderSpacetimeDiagram(
+          view,
+          history,
+          options,
+          testViewport(),
+        );
         if (!layout.write) return [];
         const { lsn, durableUs } = layout.write.commit;
-        const answers = history.messages.filter(
+        const acks = history.messages.filter(
           ({ kind, from, last, lost }) =>
             kind === 'ack' && from.startsWith(`${group}/`) && last! >= lsn && lost === null,
         );
-        const heardBy = (us: number): number =>
-          new Set(answers.filter(({ dueUs }) => dueUs <= us).map(({ from }) => from)).size;
+        const ackCountAt = (us: number): number =>
+          new Set(acks.filter(({ dueUs }) => dueUs <= us).map(({ from }) => from)).size;
         return {
           says: description,
-          now: heardBy(view.timeUs),
-          around: [-1, 0].map((by) => heardBy(durableUs! + by)),
+          now: ackCountAt(view.timeUs),
+          around: [-1, 0].map((by) => ackCountAt(durableUs! + by)),
         };
       }),
     );
-    const safe = said.filter(({ says }) =>
+    const durable = captions.filter(({ says }) =>
       says.startsWith('The fourth ack completed the write quorum.'),
     );
-    const waiting = said.filter(({ says }) => says.startsWith('This write is waiting'));
-    expect(safe.length).toBeGreaterThan(60);
-    for (const { says, around } of safe) {
+    const waiting = captions.filter(({ says }) => says.startsWith('This write is waiting'));
+    expect(durable.length).toBeGreaterThan(60);
+    for (const { says, around } of durable) {
       const more = NUMBERS.findIndex((word) =>
         new RegExp(`${word} acks? did not count`, 'i').test(says),
       );
-      const [before, then] = around.map((heard) => heard - Math.max(0, more));
+      const [before, then] = around.map((ackCount) => ackCount - Math.max(0, more));
       expect([says, before! < 4, then! >= 4]).toEqual([says, true, true]);
     }
     for (const { says, now } of waiting) expect(says).toContain(`: ${NUMBERS[now]} ack`);
-    for (const { says, now } of safe)
+    for (const { says, now } of durable)
       if (says.includes('arrived later'))
         expect(says.toLowerCase()).toContain(`${NUMBERS[now - 4]} more arrived`);
   });
 
   it('Fleet: groups that cannot write are counted, and none is called whole with a copy away', () => {
-    const said = RUNS.map(({ view }, i) => {
-      const words = describeFleet(fleetFromView(view));
-      const stuck = view.groups.filter(({ writesOk }) => !writesOk).length;
+    const captions = RUNS.map(({ view }, i) => {
+      const caption = describeFleet(fleetFromView(view));
+      const blockedCount = view.groups.filter(({ writesOk }) => !writesOk).length;
       const [, count = '0'] =
-        /(\d+) (?:of \d+ )?protection groups cannot accept writes/.exec(words) ?? [];
-      expect(Number(count)).toBe(stuck);
-      const trouble = TROUBLES[(i + 1) % TROUBLES.length]!;
-      if (trouble.some(({ act }) => act.op.startsWith('crash')))
-        expect(words).not.toContain('healthy');
-      return words;
+        /(\d+) (?:of \d+ )?protection groups cannot accept writes/.exec(caption) ?? [];
+      expect(Number(count)).toBe(blockedCount);
+      const faults = FAULT_SCENARIOS[(i + 1) % FAULT_SCENARIOS.length]!;
+      if (faults.some(({ act }) => act.op.startsWith('crash')))
+        expect(caption).not.toContain('healthy');
+      return caption;
     });
-    expect(new Set(said).size).toBeGreaterThan(3);
+    expect(new Set(captions).size).toBeGreaterThan(3);
   });
 
   it('Metrics: no commit took longer than it says', () => {

@@ -16,17 +16,17 @@ import { serializeScene } from './scene-snapshot.testkit.ts';
 import { renderSpacetimeDiagram } from './spacetime/diagram.ts';
 import { testViewport, VIEWPORT_SIZES } from './texts.testkit.ts';
 
-const ROOMS = [VIEWPORT_SIZES[0], VIEWPORT_SIZES[2]] as const;
+const SIZES = [VIEWPORT_SIZES[0], VIEWPORT_SIZES[2]] as const;
 
 /** A node down and a record lost, in the middle of a write. */
-const TROUBLE: readonly Intervention[] = [
+const FAULTS: readonly Intervention[] = [
   { at: { timeUs: millis(6), n: 0 }, act: { op: 'crash', target: 'C1' } },
   { at: { timeUs: millis(8), n: 0 }, act: { op: 'drop-next', target: '1/d' } },
 ];
 
 const log = new LogHistory();
 const messages = new MessageHistory();
-const world = new Kernel(createAuroraModel(DEFAULT_RUN.scenario.config), 1, TROUBLE);
+const world = new Kernel(createAuroraModel(DEFAULT_RUN.scenario.config), 1, FAULTS);
 while ((world.nextUs() ?? Number.POSITIVE_INFINITY) <= millis(14)) {
   const event = world.step();
   if (event === null) break;
@@ -34,7 +34,7 @@ while ((world.nextUs() ?? Number.POSITIVE_INFINITY) <= millis(14)) {
   messages.read(event);
 }
 const view = buildClusterView(world);
-const looked = {
+const baseOptions = {
   labels: 'usual',
   group: 1,
   selected: null,
@@ -42,18 +42,18 @@ const looked = {
   cursor: null,
 } as const;
 
-type Room = (typeof ROOMS)[number];
-const SCENES: Readonly<Record<string, (room: Room) => Scene>> = {
-  log: (room) =>
+type Size = (typeof SIZES)[number];
+const SCENES: Readonly<Record<string, (size: Size) => Scene>> = {
+  log: (size) =>
     renderLogPicture(
       view,
       log.entries,
-      { ...looked, columnPx: null, scrollColumns: 0 },
-      testViewport(room),
+      { ...baseOptions, columnPx: null, scrollColumns: 0 },
+      testViewport(size),
     ).scene,
-  'space-time': (room) => {
-    const look = {
-      ...looked,
+  'space-time': (size) => {
+    const options = {
+      ...baseOptions,
       pxPerMs: null,
       collapseIdle: true,
       endUs: null,
@@ -61,26 +61,26 @@ const SCENES: Readonly<Record<string, (room: Room) => Scene>> = {
       hoveredMarkId: null,
       expandedStreak: null,
     };
-    return renderSpacetimeDiagram(view, messages, look, testViewport(room)).scene;
+    return renderSpacetimeDiagram(view, messages, options, testViewport(size)).scene;
   },
-  fleet: (room) => {
+  fleet: (size) => {
     const camera = { k: 1, x: 0, y: 0 };
-    const look = { theme: 'dark', form: 'comb', camera, cursor: null, selected: null } as const;
+    const options = { theme: 'dark', form: 'comb', camera, cursor: null, selected: null } as const;
     return buildFleetPicture(
       fleetFromView(view),
-      { ...look, hosts: new Set() },
-      room,
+      { ...options, hosts: new Set() },
+      size,
       estimateTextWidth,
     ).scene;
   },
 };
 
 describe.each(Object.entries(SCENES))('the display list of the %s view', (_, sceneIn) => {
-  it.each(ROOMS)('at $widthPx × $heightPx is as it was looked at', (room) => {
-    expect(serializeScene(sceneIn(room))).toMatchSnapshot();
+  it.each(SIZES)('at $widthPx × $heightPx is as it was looked at', (size) => {
+    expect(serializeScene(sceneIn(size))).toMatchSnapshot();
   });
 
   it('is the same for the same moment, however often it is drawn', () => {
-    for (const room of ROOMS) expect(sceneIn(room)).toEqual(sceneIn(room));
+    for (const size of SIZES) expect(sceneIn(size)).toEqual(sceneIn(size));
   });
 });

@@ -13,9 +13,9 @@ describe('corrections', () => {
   it.each(MISCONCEPTIONS.map((each) => [each.id, each] as const))(
     '%s has its place',
     (id, each) => {
-      const place = parseStepRef(each.shownIn);
-      const chapter = CHAPTERS.find((one) => one.id === place?.chapter);
-      expect(chapter?.steps.map((step) => step.id)).toContain(place?.step);
+      const stepRef = parseStepRef(each.shownIn);
+      const chapter = CHAPTERS.find((one) => one.id === stepRef?.chapter);
+      expect(chapter?.steps.map((step) => step.id)).toContain(stepRef?.step);
       expect(chapter?.corrections).toContain(id);
     },
   );

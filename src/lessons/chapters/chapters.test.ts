@@ -21,13 +21,13 @@ it('gives every chapter and every step of it a name of its own', () => {
   expect(new Set(names).size).toBe(names.length);
 });
 
-const WALKED = CHAPTERS.map((chapter) => ({
+const SIMULATED_CHAPTERS = CHAPTERS.map((chapter) => ({
   chapter,
   walked: simulateChapter(chapter, createCheckerObserver),
 }));
 
 it('when each step comes true is written down', async () => {
-  const lines = WALKED.flatMap(({ chapter: { id }, walked }) =>
+  const lines = SIMULATED_CHAPTERS.flatMap(({ chapter: { id }, walked }) =>
     walked.map(({ step, end: { at } }) => {
       const name = formatStepRef({ chapter: id, step: step.id });
       return `  "${name}": { "timeUs": ${at.timeUs}, "n": ${at.n} }`;
@@ -36,12 +36,12 @@ it('when each step comes true is written down', async () => {
   await expect(`{\n${lines.join(',\n')}\n}\n`).toMatchFileSnapshot('../steps/ends.json');
 });
 
-describe.each(WALKED.map((each) => [each.chapter.id, each] as const))(
+describe.each(SIMULATED_CHAPTERS.map((each) => [each.chapter.id, each] as const))(
   'chapter %s',
   (_, { chapter, walked }) => {
     it('goes the way that the page takes it', () => {
-      const ways = walked.map(({ start, end }) => ({ start, end }));
-      expect(chapter.steps.map((_, number) => stepRangeOf(chapter, number))).toEqual(ways);
+      const ranges = walked.map(({ start, end }) => ({ start, end }));
+      expect(chapter.steps.map((_, number) => stepRangeOf(chapter, number))).toEqual(ranges);
     });
 
     it.each([
@@ -60,28 +60,30 @@ describe.each(WALKED.map((each) => [each.chapter.id, each] as const))(
       '%s claims what the run did',
       (_id, one) => {
         const { step, watch, view, violated } = one;
-        const around = { selected: step.action.selects ?? [], violated };
+        const context = { selected: step.action.selects ?? [], violated };
         expect(
-          step.claims.filter((claim) => !evaluateCondition(claim, watch, view, around)),
+          step.claims.filter((claim) => !evaluateCondition(claim, watch, view, context)),
         ).toEqual([]);
         const figures = resolvePlaceholders(step, watch);
         const text = proseToPlainText(step.outcome, figures);
         expect(text).not.toContain('…');
-        const asked = parseProse(step.outcome).filter(({ kind }) => kind === 'figure').length;
-        expect(Object.keys(step.placeholders ?? {})).toHaveLength(asked);
+        const placeholderCount = parseProse(step.outcome).filter(
+          ({ kind }) => kind === 'figure',
+        ).length;
+        expect(Object.keys(step.placeholders ?? {})).toHaveLength(placeholderCount);
       },
     );
 
-    const pictured = walked.filter(({ step }) => step.view === 'cluster');
-    it.each(pictured.map((one) => [one.step.id, one] as const))(
+    const clusterViewSteps = walked.filter(({ step }) => step.view === 'cluster');
+    it.each(clusterViewSteps.map((one) => [one.step.id, one] as const))(
       '%s points at what is in the picture',
       (_id, { step, view }) => {
-        const room = { widthPx: 1_088, heightPx: 692 };
+        const viewport = { widthPx: 1_088, heightPx: 692 };
         const options = { coarsePointer: false, focusGroup: 'all' } as const;
-        const { hitTargets } = layoutCluster(clusterTopologyOf(view), room, options);
+        const { hitTargets } = layoutCluster(clusterTopologyOf(view), viewport, options);
         // The hexagon shows the group at hand, which is no spot where it is the only one.
-        const there = [...hitTargets.flatMap(highlightKeysOf), 'group:0'];
-        expect(step.focus.filter((place) => !there.includes(place))).toEqual([]);
+        const availableKeys = [...hitTargets.flatMap(highlightKeysOf), 'group:0'];
+        expect(step.focus.filter((key) => !availableKeys.includes(key))).toEqual([]);
       },
     );
 

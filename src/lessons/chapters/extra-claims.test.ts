@@ -16,24 +16,28 @@ import { MYSQL_COMPARISON_CHAPTER } from './s14-mysql-comparison.ts';
 /** What chapters claim of things that the steps' own conditions cannot ask about. */
 
 /** A walked step by its name. */
-const stepOf = (walked: readonly SimulatedStep[], id: string): SimulatedStep =>
-  walked.find(({ step }) => step.id === id)!;
+const stepOf = (simulatedSteps: readonly SimulatedStep[], id: string): SimulatedStep =>
+  simulatedSteps.find(({ step }) => step.id === id)!;
 
 describe('whose pages are where, in the chapter on growing', () => {
-  const walked = simulateChapter(VOLUME_GROWTH_CHAPTER);
+  const simulatedSteps = simulateChapter(VOLUME_GROWTH_CHAPTER);
 
   /** The databases with pages in each group, at the end of a step. */
   function databasesAfter(id: string): readonly (readonly string[])[] {
-    const { end, view } = stepOf(walked, id);
+    const { end, view } = stepOf(simulatedSteps, id);
     const { config } = end.run.scenario;
     const timeline = createTimeline(end.run);
-    const placing: AuroraEvent[] = [];
+    const ownershipEvents: AuroraEvent[] = [];
     while (timeline.position.timeUs < end.at.timeUs) {
       const event = timeline.stepForward();
       if (event === null) break;
-      if (changesPageOwnership(event)) placing.push(event);
+      if (changesPageOwnership(event)) ownershipEvents.push(event);
     }
-    const owners = new PageOwnerIndex(bootstrapVolume(config.volume, config), config, placing);
+    const owners = new PageOwnerIndex(
+      bootstrapVolume(config.volume, config),
+      config,
+      ownershipEvents,
+    );
     return view.groups.map((group) =>
       owners.groupPages(group.id).databases.map(({ database }) => database),
     );
@@ -59,25 +63,28 @@ describe('whose pages are where, in the chapter on growing', () => {
 });
 
 describe('what MySQL does, in the chapter that compares', () => {
-  const walked = simulateChapter(MYSQL_COMPARISON_CHAPTER);
-  const told = mirroredNotes(walked.at(-1)!);
+  const simulatedSteps = simulateChapter(MYSQL_COMPARISON_CHAPTER);
+  const emitted = mysqlNotes(simulatedSteps.at(-1)!);
 
   /** What MySQL told during a step. */
-  function during<T extends BaselineNoteType>(id: string, type: T): readonly BaselineNoteOf<T>[] {
-    const { start, end } = stepOf(walked, id);
-    return told.flatMap(({ atUs, note }) =>
+  function notesDuring<T extends BaselineNoteType>(
+    id: string,
+    type: T,
+  ): readonly BaselineNoteOf<T>[] {
+    const { start, end } = stepOf(simulatedSteps, id);
+    return emitted.flatMap(({ atUs, note }) =>
       atUs > start.at.timeUs && atUs <= end.at.timeUs && isNoteOfType(note, type) ? [note] : [],
     );
   }
 
-  const waits = (id: string): readonly number[] =>
-    during(id, 'commit-returned').map(({ waitedUs }) => waitedUs);
+  const mysqlCommitLatencies = (id: string): readonly number[] =>
+    notesDuring(id, 'commit-returned').map(({ waitedUs }) => waitedUs);
 
   it('the same write takes it several times as long, every step after the one before', () => {
-    const [aurora] = auroraWaits(stepOf(walked, 'same'));
-    const [mysql] = waits('same');
+    const [aurora] = auroraCommitLatencies(stepOf(simulatedSteps, 'same'));
+    const [mysql] = mysqlCommitLatencies('same');
     expect(mysql).toBeGreaterThan(3 * (aurora ?? 0));
-    const onPath = during('same', 'write-done').filter(({ block }) =>
+    const onPath = notesDuring('same', 'write-done').filter(({ block }) =>
       ['redo', 'binlog'].includes(block),
     );
     expect(onPath.map(({ block }) => block)).toEqual(['redo', 'binlog']);
@@ -95,49 +102,56 @@ describe('what MySQL does, in the chapter that compares', () => {
   });
 
   it('it writes pages and their double-write behind, and far more bytes a commit', () => {
-    const writes = during('load', 'write-begun');
+    const writes = notesDuring('load', 'write-begun');
     const kinds = new Set(writes.map(({ block }) => block));
     for (const kind of ['redo', 'binlog', 'page', 'double-write']) expect(kinds).toContain(kind);
-    const bytes = writes.reduce((sum, write) => sum + write.bytes, 0) / waits('load').length;
-    const { start, end } = stepOf(walked, 'load');
+    const bytes =
+      writes.reduce((sum, write) => sum + write.bytes, 0) / mysqlCommitLatencies('load').length;
+    const { start, end } = stepOf(simulatedSteps, 'load');
     const redo = auroraNotes(end.run, start.at.timeUs, end.at.timeUs).reduce(
       (sum, note) => sum + (note.type === 'batch-sent' ? 6 * note.bytes : 0),
       0,
     );
-    expect(bytes).toBeGreaterThan((5 * redo) / auroraWaits(stepOf(walked, 'load')).length);
+    expect(bytes).toBeGreaterThan(
+      (5 * redo) / auroraCommitLatencies(stepOf(simulatedSteps, 'load')).length,
+    );
   });
 
   it('a slow disk slows its commits, and those of Aurora hardly', () => {
-    expect(median(waits('slow'))).toBeGreaterThan(1.5 * median(waits('load')));
-    const before = median(auroraWaits(stepOf(walked, 'load')));
-    expect(median(auroraWaits(stepOf(walked, 'slow')))).toBeLessThan(1.2 * before);
+    expect(median(mysqlCommitLatencies('slow'))).toBeGreaterThan(
+      1.5 * median(mysqlCommitLatencies('load')),
+    );
+    const before = median(auroraCommitLatencies(stepOf(simulatedSteps, 'load')));
+    expect(median(auroraCommitLatencies(stepOf(simulatedSteps, 'slow')))).toBeLessThan(
+      1.2 * before,
+    );
   });
 
   it('without the zone of its standby it answers nobody', () => {
-    const { start } = stepOf(walked, 'zone');
-    expect(told.some(({ note }) => note.type === 'zone' && note.state === 'down')).toBe(true);
+    const { start } = stepOf(simulatedSteps, 'zone');
+    expect(emitted.some(({ note }) => note.type === 'zone' && note.state === 'down')).toBe(true);
     // What the standby had confirmed before is still answered.
-    const late = told.filter(
+    const late = emitted.filter(
       ({ atUs, note }) => note.type === 'commit-returned' && atUs > start.at.timeUs + 50_000,
     );
     expect(late).toEqual([]);
   });
 });
 
-interface Told<N> {
+interface TimedNote<N> {
   readonly atUs: Micros;
   readonly note: N;
 }
 
 /** Everything MySQL tells until the end of a step. */
-function mirroredNotes({ end }: SimulatedStep): readonly Told<BaselineNote>[] {
+function mysqlNotes({ end }: SimulatedStep): readonly TimedNote<BaselineNote>[] {
   const timeline = openMysqlTimeline(end.run);
-  const told: Told<BaselineNote>[] = [];
+  const emitted: TimedNote<BaselineNote>[] = [];
   while ((timeline.nextUs() ?? Number.POSITIVE_INFINITY) <= end.at.timeUs) {
     const { notes, timeUs } = timeline.stepForward()!;
-    told.push(...notes.map((note) => ({ atUs: timeUs, note })));
+    emitted.push(...notes.map((note) => ({ atUs: timeUs, note })));
   }
-  return told;
+  return emitted;
 }
 
 function auroraNotes(
@@ -146,16 +160,16 @@ function auroraNotes(
   to: Micros,
 ): readonly AuroraNote[] {
   const timeline = createTimeline(run);
-  const told: AuroraNote[] = [];
+  const emitted: AuroraNote[] = [];
   while ((timeline.nextUs() ?? Number.POSITIVE_INFINITY) <= to) {
     const { notes, timeUs } = timeline.stepForward()!;
-    if (timeUs > from) told.push(...notes);
+    if (timeUs > from) emitted.push(...notes);
   }
-  return told;
+  return emitted;
 }
 
 /** How long each commit of Aurora waited during a step. */
-const auroraWaits = ({ start, end }: SimulatedStep): readonly number[] =>
+const auroraCommitLatencies = ({ start, end }: SimulatedStep): readonly number[] =>
   auroraNotes(end.run, start.at.timeUs, end.at.timeUs).flatMap((note) =>
     note.type === 'commit-returned' ? [note.waitedUs] : [],
   );

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { CHAPTERS } from './chapters.ts';
 
 /** Words for places on the page, and the view that has them; null where not every screen shows them beside a step. */
-const PLACES: readonly (readonly [words: RegExp, view: string | null])[] = [
+const UI_REFERENCES: readonly (readonly [pattern: RegExp, view: string | null])[] = [
   [/\blog view|above the columns/i, 'log'],
   [/space-time view|slanted line/i, 'spacetime'],
   [/fleet view|each hexagon/i, 'fleet'],
@@ -18,7 +18,9 @@ it.each(STEPS)(
   '%s names only what is before the reader',
   (_, { intro, outcome, view, prediction }) => {
     const text = [intro, outcome, prediction?.question].join(' ');
-    const elsewhere = PLACES.filter(([words, shows]) => words.test(text) && shows !== view);
-    expect(elsewhere.map(([words]) => words.exec(text)?.[0])).toEqual([]);
+    const notVisible = UI_REFERENCES.filter(
+      ([pattern, requiredView]) => pattern.test(text) && requiredView !== view,
+    );
+    expect(notVisible.map(([pattern]) => pattern.exec(text)?.[0])).toEqual([]);
   },
 );

@@ -6,15 +6,15 @@ import { insertOrder } from '../setup/lesson-acts.ts';
 import { idleClusterOpening } from '../setup/openings.ts';
 import { evaluateStateCondition } from './state-condition.ts';
 
-const atRest = idleClusterOpening();
+const opening = idleClusterOpening();
 const world = createWorld({
-  ...atRest.run,
-  interventions: [{ at: atRest.at, act: insertOrder(7, 'tea') }],
+  ...opening.run,
+  interventions: [{ at: opening.at, act: insertOrder(7, 'tea') }],
 });
 const before = buildClusterView(world);
 
 /** What is to be seen right after the first event that tells this. */
-function whenTold(type: string): ClusterView {
+function viewAfterNote(type: string): ClusterView {
   for (;;) {
     const event = world.step();
     if (event === null) throw new Error(`Nothing told ${type}.`);
@@ -29,23 +29,23 @@ describe('what can be asked of a moment', () => {
   });
 
   it('knows which commits wait, and whether a replica has heard of all that is durable', () => {
-    const waits = { check: 'waiting', atLeast: 1 } as const;
-    const knows = { check: 'caught-up', instance: 'R1' } as const;
-    expect([evaluateStateCondition(waits, before), evaluateStateCondition(knows, before)]).toEqual([
-      false,
-      true,
-    ]);
-    const queued = whenTold('commit-queued');
-    expect([evaluateStateCondition(waits, queued), evaluateStateCondition(knows, queued)]).toEqual([
-      true,
-      true,
-    ]);
-    const returned = whenTold('commit-returned');
+    const hasWaitingCommit = { check: 'waiting', atLeast: 1 } as const;
+    const isCaughtUp = { check: 'caught-up', instance: 'R1' } as const;
     expect([
-      evaluateStateCondition(waits, returned),
-      evaluateStateCondition(knows, returned),
+      evaluateStateCondition(hasWaitingCommit, before),
+      evaluateStateCondition(isCaughtUp, before),
+    ]).toEqual([false, true]);
+    const queued = viewAfterNote('commit-queued');
+    expect([
+      evaluateStateCondition(hasWaitingCommit, queued),
+      evaluateStateCondition(isCaughtUp, queued),
+    ]).toEqual([true, true]);
+    const returned = viewAfterNote('commit-returned');
+    expect([
+      evaluateStateCondition(hasWaitingCommit, returned),
+      evaluateStateCondition(isCaughtUp, returned),
     ]).toEqual([false, false]);
-    const heard = whenTold('commit-noticed');
-    expect(evaluateStateCondition(knows, heard)).toBe(true);
+    const noticed = viewAfterNote('commit-noticed');
+    expect(evaluateStateCondition(isCaughtUp, noticed)).toBe(true);
   });
 });

@@ -12,7 +12,7 @@ import {
   matchesPattern,
 } from './watch.ts';
 
-const returned = (waitedUs: number): AuroraNote => ({
+const commitReturnedNote = (waitedUs: number): AuroraNote => ({
   type: 'commit-returned',
   txn: 1,
   lsn: 1003,
@@ -22,28 +22,28 @@ const returned = (waitedUs: number): AuroraNote => ({
 
 it('meets a bound with the number itself or a greater one', () => {
   const slow = { type: 'commit-returned', waitedUs: { atLeast: 5_000 } } as const;
-  expect([4_999, 5_000, 5_001].map((waitedUs) => matchesPattern(returned(waitedUs), slow))).toEqual(
-    [false, true, true],
-  );
+  expect(
+    [4_999, 5_000, 5_001].map((waitedUs) => matchesPattern(commitReturnedNote(waitedUs), slow)),
+  ).toEqual([false, true, true]);
 });
 
 it('counts how few of many are of a kind', () => {
-  const few: StoryCondition = {
+  const fewSlowCommits: StoryCondition = {
     subset: { type: 'commit-returned', waitedUs: { atLeast: 5_000 } },
     among: { type: 'commit-returned' },
     maxPermille: 10,
   };
   const world = createWorld(idleClusterOpening().run);
-  const around = { selected: [], violated: [] };
-  const afterSlow = (slow: number): boolean => {
-    const notes = Array.from({ length: 200 }, (_, i) => returned(i < slow ? 9_000 : 900));
+  const context = { selected: [], violated: [] };
+  const holdsWithSlowCommits = (slow: number): boolean => {
+    const notes = Array.from({ length: 200 }, (_, i) => commitReturnedNote(i < slow ? 9_000 : 900));
     const event = { ...world.step(), notes };
     const watch = advancePatternWatch(
-      createPatternWatch(collectNotePatterns([few])),
+      createPatternWatch(collectNotePatterns([fewSlowCommits])),
       event as Parameters<typeof advancePatternWatch>[1],
     );
-    return evaluateCondition(few, watch, buildClusterView(world), around);
+    return evaluateCondition(fewSlowCommits, watch, buildClusterView(world), context);
   };
-  expect(afterSlow(2)).toBe(true);
-  expect(afterSlow(3)).toBe(false);
+  expect(holdsWithSlowCommits(2)).toBe(true);
+  expect(holdsWithSlowCommits(3)).toBe(false);
 });

@@ -12,13 +12,13 @@ const STEPS = CHAPTERS.flatMap(({ steps }) => steps);
 const MARKED = new Set(STEPS.flatMap(stepTexts).flatMap(markedTermsIn));
 
 /** The words by which a step marks a term. */
-const wordsFor = (term: TermKey, step: StoryStep): readonly string[] =>
+const labelsFor = (term: TermKey, step: StoryStep): readonly string[] =>
   stepTexts(step)
     .flatMap(parseProse)
     .flatMap((piece) => (piece.kind === 'term' && piece.term === term ? [piece.text] : []));
 
 /** Finds any of these words by itself, or as more than one. */
-const finder = (words: readonly string[], flags: string): RegExp =>
+const wholeWordPattern = (words: readonly string[], flags: string): RegExp =>
   new RegExp(`(?<![\\w-])(?:${words.map(escapeRegExp).join('|')})s?(?![\\w-])`, flags);
 
 /** What a text says beside the words it marks: those are of the terms they are marked as. */
@@ -27,18 +27,18 @@ const unmarked = (text: string): string =>
     .map((piece) => (piece.kind === 'text' ? piece.text : '…'))
     .join('');
 
-interface Said {
+interface Passage {
   readonly where: string;
   readonly text: string;
 }
 
 /** Everything that is read before a step. A heading may name what its own chapter will explain. */
-function readBefore(chapter: Chapter, step: StoryStep): readonly Said[] {
+function passagesBefore(chapter: Chapter, step: StoryStep): readonly Passage[] {
   const all = CHAPTERS.slice(0, CHAPTERS.indexOf(chapter) + 1).flatMap((each) => [
-    ...(each === chapter ? [] : saidBy(each.id, [each.title, each.question])),
+    ...(each === chapter ? [] : toPassages(each.id, [each.title, each.question])),
     ...each.steps.flatMap((one) => [
-      ...(each === chapter ? [] : saidBy(`${each.id}.${one.id}`, [one.title])),
-      ...saidBy(`${each.id}.${one.id}`, stepTexts(one)),
+      ...(each === chapter ? [] : toPassages(`${each.id}.${one.id}`, [one.title])),
+      ...toPassages(`${each.id}.${one.id}`, stepTexts(one)),
     ]),
   ]);
   return all.slice(
@@ -47,21 +47,21 @@ function readBefore(chapter: Chapter, step: StoryStep): readonly Said[] {
   );
 }
 
-const saidBy = (where: string, texts: readonly string[]): readonly Said[] =>
+const toPassages = (where: string, texts: readonly string[]): readonly Passage[] =>
   texts.map((text) => ({ where, text: unmarked(text) }));
 
-const EVERYTHING = { chapter: CHAPTERS.at(-1)!, step: CHAPTERS.at(-1)!.steps.at(-1)! };
+const LAST_STEP = { chapter: CHAPTERS.at(-1)!, step: CHAPTERS.at(-1)!.steps.at(-1)! };
 
 /** Where a term is said before it is introduced. */
-function saidBefore(term: TermKey): readonly Said[] {
+function usesBeforeIntroduction(term: TermKey): readonly Passage[] {
   const introduced = findTermIntroduction(term);
   const { acronym }: GlossaryEntry = GLOSSARY[term];
-  const { chapter, step } = introduced ?? EVERYTHING;
+  const { chapter, step } = introduced ?? LAST_STEP;
   const found = [
-    ...(introduced ? [finder(wordsFor(term, step), 'i')] : []),
-    ...(acronym === undefined ? [] : [finder([acronym], '')]),
+    ...(introduced ? [wholeWordPattern(labelsFor(term, step), 'i')] : []),
+    ...(acronym === undefined ? [] : [wholeWordPattern([acronym], '')]),
   ];
-  return readBefore(chapter, step).filter(({ text }) => found.some((each) => each.test(text)));
+  return passagesBefore(chapter, step).filter(({ text }) => found.some((each) => each.test(text)));
 }
 
 it('finds the step that introduces every term that the story marks, and no other', () => {
@@ -75,6 +75,6 @@ it('finds the step that introduces every term that the story marks, and no other
 
 describe('no word of the glossary is said before the step that introduces it', () => {
   it.each(TERMS)('%s', (term) => {
-    expect(saidBefore(term)).toEqual([]);
+    expect(usesBeforeIntroduction(term)).toEqual([]);
   });
 });

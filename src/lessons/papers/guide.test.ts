@@ -64,8 +64,8 @@ describe('the guide to the papers', () => {
       await vi.waitUntil(() => target.question === 'copies' || questions.question, 30_000);
       expect(store.getState()).toMatchObject({ isLanding: true, question: target.question });
     } else if ('step' in target) {
-      const place = await vi.waitUntil(() => store.getState().story, 30_000);
-      expect(formatStepRef(place)).toBe(target.step);
+      const storyPosition = await vi.waitUntil(() => store.getState().story, 30_000);
+      expect(formatStepRef(storyPosition)).toBe(target.step);
     } else if ('lab' in target) {
       expect(store.getState()).toMatchObject({
         isLanding: false,
@@ -93,7 +93,7 @@ it('shows the description of a scenario that a row opens', async () => {
 });
 
 describe('the runs that only the guide uses', () => {
-  async function playedTo({ run }: PositionedRun, untilMs: number) {
+  async function notesUntil({ run }: PositionedRun, untilMs: number) {
     const { app, api } = await createPausedTestApp();
     app.player.open(run, endOfInstant(millis(untilMs)));
     await app.player.settled();
@@ -101,19 +101,19 @@ describe('the runs that only the guide uses', () => {
   }
 
   it('add a column, and upgrade only the page that is written', async () => {
-    const notes = await playedTo(ONLINE_DDL_RUN, 30);
-    const changes = notes.flatMap((note) =>
+    const notes = await notesUntil(ONLINE_DDL_RUN, 30);
+    const deltaKinds = notes.flatMap((note) =>
       note.type === 'mtr-closed'
         ? (note['records'] as readonly LogRecord[]).map(({ delta }) => delta.kind)
         : [],
     );
-    expect(changes.filter((kind) => kind === 'add-columns')).toHaveLength(1);
-    expect(changes.filter((kind) => kind === 'upgrade-leaf')).toHaveLength(1);
+    expect(deltaKinds.filter((kind) => kind === 'add-columns')).toHaveLength(1);
+    expect(deltaKinds.filter((kind) => kind === 'upgrade-leaf')).toHaveLength(1);
     expect(notes).toContainEqual(expect.objectContaining({ type: 'replied', rows: 120 }));
   });
 
   it('patch the writer and keep its sessions', async () => {
-    const notes = await playedTo(ZERO_DOWNTIME_PATCH_RUN, 250);
+    const notes = await notesUntil(ZERO_DOWNTIME_PATCH_RUN, 250);
     const done = { type: 'writer-patch', state: 'done', sessions: 4 };
     expect(notes).toContainEqual(expect.objectContaining(done));
   });

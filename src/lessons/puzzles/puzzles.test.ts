@@ -12,14 +12,17 @@ import { PUZZLES } from './puzzles.ts';
 const END = endOfInstant(millis(1_500));
 
 function judge(puzzle: Puzzle, run: Run, upTo = END): PuzzleVerdict {
-  const judged = judgePuzzleRun(puzzle, run, upTo);
-  for (let next = judged.next(); ; next = judged.next()) if (next.done) return next.value;
+  const judging = judgePuzzleRun(puzzle, run, upTo);
+  for (let next = judging.next(); ; next = judging.next()) if (next.done) return next.value;
 }
 
 /** The run of a puzzle in which somebody did these. */
-function played({ opening: { run } }: Puzzle, acts: TimedActs): Run {
-  const own = acts.map(([ms, act]) => ({ at: endOfInstant(Math.round(millis(ms))), act }));
-  return { ...run, interventions: [...run.interventions, ...own] };
+function runWithActs({ opening: { run } }: Puzzle, acts: TimedActs): Run {
+  const userInterventions = acts.map(([ms, act]) => ({
+    at: endOfInstant(Math.round(millis(ms))),
+    act,
+  }));
+  return { ...run, interventions: [...run.interventions, ...userInterventions] };
 }
 
 it('gives every puzzle a name of its own', () => {
@@ -28,25 +31,25 @@ it('gives every puzzle a name of its own', () => {
 
 describe.each(PUZZLES.map((puzzle) => [puzzle.id, puzzle] as const))('puzzle %s', (_, puzzle) => {
   it('can be solved, and its solution be shared', () => {
-    const run = played(puzzle, puzzle.solution);
+    const run = runWithActs(puzzle, puzzle.solution);
     const { solvedAt, violation } = judge(puzzle, run);
     expect(violation).toBeNull();
     expect(solvedAt).not.toBeNull();
-    const opened = decodeLink(encodeLink({ ...DEFAULT_LINK, run, at: END }));
-    if (!opened.ok) throw new Error(opened.problem);
-    expect(opened.value.adjusted).toEqual([]);
-    expect(judge(puzzle, opened.value.link.run)).toEqual({ solvedAt, violation: null });
+    const decoded = decodeLink(encodeLink({ ...DEFAULT_LINK, run, at: END }));
+    if (!decoded.ok) throw new Error(decoded.problem);
+    expect(decoded.value.adjusted).toEqual([]);
+    expect(judge(puzzle, decoded.value.link.run)).toEqual({ solvedAt, violation: null });
   });
 
   it.each(puzzle.nearMisses)('is not solved by what breaks $breaks', ({ acts, violates }) => {
-    const { solvedAt, violation } = judge(puzzle, played(puzzle, acts));
+    const { solvedAt, violation } = judge(puzzle, runWithActs(puzzle, acts));
     expect(solvedAt).toBeNull();
     expect(violation?.rule ?? null).toBe(violates);
   });
 
   it('is not solved by nothing, nor before its solution has shown', () => {
     expect(judge(puzzle, puzzle.opening.run).solvedAt).toBeNull();
-    const early = judge(puzzle, played(puzzle, puzzle.solution), puzzle.opening.at);
+    const early = judge(puzzle, runWithActs(puzzle, puzzle.solution), puzzle.opening.at);
     expect(early).toEqual({ solvedAt: null, violation: null });
   });
 
@@ -72,8 +75,8 @@ describe('a run that is not of the puzzle', () => {
         scenario: { ...run.scenario, config: { ...run.scenario.config, allocationLimit: 20 } },
       },
     ],
-    ['an act before it opens', played({ ...puzzle! }, [[1, { op: 'crash', target: 'A1' }]])],
-  ])('is not judged: %s', (_, other) => {
-    expect(judge(puzzle!, other).violation).toMatchObject({ rule: null });
+    ['an act before it opens', runWithActs({ ...puzzle! }, [[1, { op: 'crash', target: 'A1' }]])],
+  ])('is not judged: %s', (_, otherRun) => {
+    expect(judge(puzzle!, otherRun).violation).toMatchObject({ rule: null });
   });
 });

@@ -5,9 +5,9 @@ import FOUND from './found.json' with { type: 'json' };
 
 /** Runs that broke a rule once, each as its link, so that they stay the same however schedules are drawn. */
 it.each(FOUND)('$profile stays mended: $says', ({ link, profile, healedUs }) => {
-  const opened = decodeLink(link);
-  if (!opened.ok) throw new Error(opened.problem);
-  const { run, at } = opened.value.link;
+  const decoded = decodeLink(link);
+  if (!decoded.ok) throw new Error(decoded.problem);
+  const { run, at } = decoded.value.link;
   const { config } = run.scenario;
   const { seed, interventions } = run;
   const endUs = at?.timeUs ?? 0;

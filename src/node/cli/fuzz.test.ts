@@ -18,22 +18,22 @@ import {
 } from './fuzz-report.ts';
 import { executeRunCommand } from './run.ts';
 
-const broken = { faults: 'network', mutations: ['three-writes'] } as const;
+const mutatedTask = { faults: 'network', mutations: ['three-writes'] } as const;
 
 it('a failing run comes with a link that shows it, at the moment it fails', () => {
-  const [failed] = runFuzzBatch({ ...broken, from: 1, to: 1 }).failed;
+  const [failed] = runFuzzBatch({ ...mutatedTask, from: 1, to: 1 }).failed;
   if (failed === undefined) throw new Error('nobody noticed');
-  const failure = shrinkFailedSeed(broken, failed);
+  const failure = shrinkFailedSeed(mutatedTask, failed);
   const url = encodeFailureLink(failure);
-  const opened = decodeLink(url);
-  expect(opened).toMatchObject({ ok: true, value: { adjusted: [] } });
-  if (!opened.ok) return;
-  expect(opened.value.link.at).toEqual(failure.violation.at);
+  const decoded = decodeLink(url);
+  expect(decoded).toMatchObject({ ok: true, value: { adjusted: [] } });
+  if (!decoded.ok) return;
+  expect(decoded.value.link.at).toEqual(failure.violation.at);
   const command = parseCommandLine(['run', url]);
   if (!command.ok || command.value.name !== 'run') throw new Error('not understood');
-  const finished = executeRunCommand(command.value);
-  if (!finished.ok) throw new Error(finished.problem);
-  const { violations } = finished.value.report;
+  const result = executeRunCommand(command.value);
+  if (!result.ok) throw new Error(result.problem);
+  const { violations } = result.value.report;
   expect(violations.map(({ invariant }) => invariant)).toContain(failure.violation.invariant);
 });
 
@@ -44,19 +44,19 @@ it('a log goes on with the same command, and with no other', () => {
     new FuzzProgressLog(path, { from: 1, to, faults, mutations: [] }, 40);
   expect(log(50).read()).toEqual({ ok: true, value: { totals: EMPTY_FUZZ_TOTALS, done: [] } });
   const progress = { totals: { ...EMPTY_FUZZ_TOTALS, runs: 40 }, done: [1] };
-  const known = { ok: true, value: progress };
-  const refused = { problem: expect.stringMatching(/was written with different options/) };
+  const resumed = { ok: true, value: progress };
+  const rejected = { problem: expect.stringMatching(/was written with different options/) };
   expect(log(40).write(progress)).toBeNull();
-  expect(log(40).read()).toEqual(known);
-  expect(log(50).read()).toEqual(known);
-  expect(log(39).read()).toMatchObject(refused);
-  expect(log(40, 'network').read()).toMatchObject(refused);
+  expect(log(40).read()).toEqual(resumed);
+  expect(log(50).read()).toEqual(resumed);
+  expect(log(39).read()).toMatchObject(rejected);
+  expect(log(40, 'network').read()).toMatchObject(rejected);
   // Of the second stretch only a part is done.
   expect(log(50).write(progress)).toBeNull();
-  expect(log(80).read()).toMatchObject(refused);
+  expect(log(80).read()).toMatchObject(rejected);
   // As it was written before logs said what they are of.
   writeFileSync(path, JSON.stringify(progress));
-  expect(log(80).read()).toEqual(known);
+  expect(log(80).read()).toEqual(resumed);
   writeFileSync(path, '{}');
   expect(log(80).read()).toMatchObject({ problem: expect.stringMatching(/is not a fuzz log/) });
   rmSync(folder, { recursive: true });
@@ -66,7 +66,7 @@ it('totals add up batch by batch', () => {
   const batch = runFuzzBatch({ faults: 'network', mutations: [], from: 1, to: 4 });
   const totals = addBatchToTotals(
     addBatchToTotals(EMPTY_FUZZ_TOTALS, batch),
-    runFuzzBatch({ ...broken, from: 5, to: 6 }),
+    runFuzzBatch({ ...mutatedTask, from: 5, to: 6 }),
   );
   expect(totals).toMatchObject({ runs: 6, violations: 2, first: { seed: 5 } });
   expect(medianEventsInThousands(totals)).toBeGreaterThan(0);
@@ -80,10 +80,10 @@ it.each([
   ['fuzz --endless --faults swarm --table', { to: 4_294_967_295, faults: 'swarm', table: true }],
   ['fuzz --endless --seeds 1..9 --log a.json', { to: 9, log: 'a.json' }],
   ['fuzz --mutation three-writes', { mutations: ['three-writes'] }],
-])('understands "%s"', (line, meant) => {
+])('understands "%s"', (line, expected) => {
   expect(parseCommandLine(line.split(' '))).toMatchObject({
     ok: true,
-    value: { name: 'fuzz', ...meant },
+    value: { name: 'fuzz', ...expected },
   });
 });
 
@@ -93,11 +93,11 @@ describe('--engine', () => {
   it('reaches the workers, the shard header and the link of a failure', () => {
     const command = parse('fuzz --seeds 1 --faults network --mutation three-writes --engine 6');
     if (!command.ok || command.value.name !== 'fuzz') throw new Error('not understood');
-    const question = createFuzzJob(command.value);
-    expect(question.argv.slice(-2)).toEqual(['--engine', '6']);
-    const task = question.requestFor({ from: 1, to: 1 }).setup as FuzzTask;
+    const job = createFuzzJob(command.value);
+    expect(job.argv.slice(-2)).toEqual(['--engine', '6']);
+    const task = job.requestFor({ from: 1, to: 1 }).setup as FuzzTask;
     expect(task.engine).toBe(6);
-    const { first } = question.buildReport([runFuzzBatch(task)]) as { first: { url: string } };
+    const { first } = job.buildReport([runFuzzBatch(task)]) as { first: { url: string } };
     expect(decodeLink(first.url)).toMatchObject({
       value: { link: { run: { scenario: { config: { engine: 6 } } } } },
     });
@@ -115,9 +115,9 @@ describe('--engine', () => {
 
   it('does not continue the log of another engine', () => {
     const folder = mkdtempSync(join(tmpdir(), 'redoscope-'));
-    const asked = { from: 1, to: 40, faults: 'all', mutations: [] };
-    const log = (more = {}) =>
-      new FuzzProgressLog(join(folder, 'log.json'), { ...asked, ...more }, 40);
+    const params = { from: 1, to: 40, faults: 'all', mutations: [] };
+    const log = (overrides = {}) =>
+      new FuzzProgressLog(join(folder, 'log.json'), { ...params, ...overrides }, 40);
     expect(log({ engine: 6 }).write({ totals: EMPTY_FUZZ_TOTALS, done: [1] })).toBeNull();
     expect(log({ engine: 6 }).read()).toMatchObject({ ok: true, value: { done: [1] } });
     expect(log().read().ok).toBe(false);

@@ -102,7 +102,7 @@ export async function executeFuzzCommand(command: FuzzCommand): Promise<Result<F
 export function createFuzzJob(command: FuzzCommand, engine = ENGINE_VERSION): ShardedJob {
   const setup: FuzzTask = { engine, ...toFuzzTask(command) };
   const { from, to, faults, mutations, shows } = setup;
-  const words = [
+  const argv = [
     'fuzz',
     ...['--seeds', `${from}..${to}`],
     ...mutations.flatMap((id) => ['--mutation', id]),
@@ -112,7 +112,7 @@ export function createFuzzJob(command: FuzzCommand, engine = ENGINE_VERSION): Sh
   ];
   const report = (totals: FuzzTotals): FuzzSummary => summarizeTotals(setup, totals);
   const remarks = (batch: FuzzBatchResult): readonly string[] => describeFailures(setup, batch);
-  return createShardedJob(words, { experiment: FUZZ_EXPERIMENT, setup, report, remarks });
+  return createShardedJob(argv, { experiment: FUZZ_EXPERIMENT, setup, report, remarks });
 }
 
 const toFuzzTask = ({ from, to, faults, mutations, shows, engine }: FuzzCommand): FuzzTask => ({

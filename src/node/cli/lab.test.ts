@@ -11,23 +11,23 @@ import { executeJoinCommand } from './shards/join.ts';
 import { createResultsHeader, formatResultsLine } from './shards/results-file.ts';
 import { SINGLE_SHARD, shardPieces } from './shards/shard.ts';
 
-const ask = (input: string, asked: string) =>
-  executeLabCommand({ name: 'lab', input, ask: asked, workers: null, share: null });
+const runLab = (input: string, query: string) =>
+  executeLabCommand({ name: 'lab', input, ask: query, workers: null, share: null });
 
 it.each(['which', 'constructor', 'toString'])('has no question "%s"', async (question) => {
-  expect(await ask('first-write', question)).toEqual({
+  expect(await runLab('first-write', question)).toEqual({
     ok: false,
     problem: `The Lab has no experiment named "${question}". Choose one of rules, broken, quorum, recovery, throughput.`,
   });
 });
 
 it('says what of a link it could not take as it was', async () => {
-  const said = vi.spyOn(console, 'error').mockImplementation(() => undefined);
+  const consoleError = vi.spyOn(console, 'error').mockImplementation(() => undefined);
   const at = { timeUs: 0, n: 0 };
   const link = encodeLink({ run: DEFAULT_RUN, at, play: false, title: '', ui: {} });
-  await ask(`${link}&part=1`, 'which');
-  expect(said).toHaveBeenCalledWith(expect.stringMatching(/too large/));
-  said.mockRestore();
+  await runLab(`${link}&part=1`, 'which');
+  expect(consoleError).toHaveBeenCalledWith(expect.stringMatching(/too large/));
+  consoleError.mockRestore();
 });
 
 it('joins the results of an older engine as its answer, and says when some are missing', async () => {
@@ -41,21 +41,21 @@ it('joins the results of an older engine as its answer, and says when some are m
     cpuMs: 1,
     batch: runExperimentBatch(requestFor(piece)),
   }));
-  const joined = (from: number) => {
+  const joinFrom = (from: number) => {
     const path = join(folder, 'results.jsonl');
     const header = { ...createResultsHeader(argv, SINGLE_SHARD), engine: 4 };
     writeFileSync(path, [header, ...lines.slice(from)].map(formatResultsLine).join(''));
     return executeJoinCommand([path], jobFromArgv);
   };
   const check = { says: expect.stringContaining('older engine') };
-  expect(await joined(0)).toMatchObject({ value: { isComplete: true, report: { check } } });
-  expect(await joined(1)).toMatchObject({ value: { isComplete: false } });
+  expect(await joinFrom(0)).toMatchObject({ value: { isComplete: true, report: { check } } });
+  expect(await joinFrom(1)).toMatchObject({ value: { isComplete: false } });
 });
 
 it('refuses a setting that it cannot take, but joins results that passed over it', async () => {
-  const words = ['lab', 'first-write', '--ask', 'quorum?node=45d'];
-  const refused = { ok: false, problem: expect.stringContaining('"node" must be one of 30d, ') };
-  expect(await ask('first-write', 'quorum?node=45d')).toEqual(refused);
-  expect(jobFromArgv(words)).toEqual(refused);
-  expect(jobFromArgv(words, 4).ok).toBe(true);
+  const labArgv = ['lab', 'first-write', '--ask', 'quorum?node=45d'];
+  const rejected = { ok: false, problem: expect.stringContaining('"node" must be one of 30d, ') };
+  expect(await runLab('first-write', 'quorum?node=45d')).toEqual(rejected);
+  expect(jobFromArgv(labArgv)).toEqual(rejected);
+  expect(jobFromArgv(labArgv, 4).ok).toBe(true);
 });

@@ -54,8 +54,8 @@ import { childProcessThreads } from './shards/workers.ts';
 
 type LabCommand = Extract<CliCommand, { readonly name: 'lab' }>;
 
-const printProgress = ({ framesDone, frameCount }: ExperimentState<unknown, unknown>): void =>
-  console.error(`${framesDone} of ${frameCount} done`);
+const printProgress = ({ completedCount, totalCount }: ExperimentState<unknown, unknown>): void =>
+  console.error(`${completedCount} of ${totalCount} done`);
 
 /** What is asked about a run, and how many processes may answer. */
 interface LabRequest {
@@ -172,7 +172,7 @@ export function createLabJob(command: LabCommand, olderEngine?: EngineVersion): 
     ? command.input
     : encodeLink({ run, at: null, play: false, title: '', ui: {} });
   if (isPartialLink(input)) return err('This run is too large to record in a results file.');
-  const words = [
+  const argv = [
     'lab',
     input,
     '--ask',
@@ -183,10 +183,10 @@ export function createLabJob(command: LabCommand, olderEngine?: EngineVersion): 
       ? withEngineVersion(run, olderEngine)
       : run;
   if (experimentId === 'rules')
-    return ok(createShardedJob(words, rulesSpec({ ...request, run: effectiveRun })));
-  if (experimentId === 'quorum') return ok(createShardedJob(words, quorumSpec(request)));
+    return ok(createShardedJob(argv, rulesSpec({ ...request, run: effectiveRun })));
+  if (experimentId === 'quorum') return ok(createShardedJob(argv, quorumSpec(request)));
   const sweep = SWEEPS.find(({ id }) => id === experimentId);
-  if (sweep) return ok(createShardedJob(words, sweepSpec(sweep, request)));
+  if (sweep) return ok(createShardedJob(argv, sweepSpec(sweep, request)));
   return err(
     `"${experimentId}" stops as soon as it finds enough failures, so it cannot be used with --results or --shard.`,
   );

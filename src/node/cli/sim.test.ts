@@ -21,21 +21,21 @@ import { createProgram, printHelp } from './program.ts';
 import { executeRunCommand, type RunReport } from './run.ts';
 import { executeSequenceCommand } from './sequence.ts';
 
-const asked = (line: string) => {
+const parseLine = (line: string) => {
   const command = parseCommandLine(line === '' ? [] : line.split(' '));
   return command.ok ? command.value : command.problem;
 };
 
 /** What a command line comes to: a report, or the sentence that refuses it. */
-function reported(...words: readonly string[]): RunReport | string {
-  const command = parseCommandLine(['run', ...words]);
+function runReport(...args: readonly string[]): RunReport | string {
+  const command = parseCommandLine(['run', ...args]);
   if (!command.ok || command.value.name !== 'run') return command.ok ? '' : command.problem;
-  const finished = executeRunCommand(command.value);
-  return finished.ok ? finished.value.report : finished.problem;
+  const result = executeRunCommand(command.value);
+  return result.ok ? result.value.report : result.problem;
 }
 
 /** A report without what depends on the machine. */
-function settled(report: RunReport | string): object {
+function withoutTimings(report: RunReport | string): object {
   if (typeof report === 'string') throw new Error(report);
   const { wallMs: _, eventsPerSecond: __, ...rest } = report;
   return rest;
@@ -105,13 +105,13 @@ describe('the command line', () => {
     ['run quiet --engine-only=yes', /^--engine-only does not take a value/],
     ['run -- quiet --seed', /but got "quiet" and "--seed"/],
     ['run quiet --engine 07', /^--engine takes a version/],
-  ])('answers "%s" with a sentence', (line, sentence) => {
-    expect(asked(line)).toMatch(sentence);
-    expect(asked(line)).toMatch(/\.$/);
+  ])('answers "%s" with a sentence', (line, message) => {
+    expect(parseLine(line)).toMatch(message);
+    expect(parseLine(line)).toMatch(/\.$/);
   });
 
   it('understands every option', () => {
-    expect(asked('run quiet --until 50ms --seed 9 --trace out.jsonl --engine-only')).toEqual({
+    expect(parseLine('run quiet --until 50ms --seed 9 --trace out.jsonl --engine-only')).toEqual({
       name: 'run',
       input: 'quiet',
       untilUs: millis(50),
@@ -119,32 +119,32 @@ describe('the command line', () => {
       trace: 'out.jsonl',
       engineOnly: true,
     });
-    expect(asked('compare busy --until 1s --seed 3')).toEqual({
+    expect(parseLine('compare busy --until 1s --seed 3')).toEqual({
       name: 'compare',
       input: 'busy',
       untilUs: seconds(1),
       seed: 3,
     });
-    expect(asked('sequence busy --from 1ms --to 2ms --seed 3')).toEqual({
+    expect(parseLine('sequence busy --from 1ms --to 2ms --seed 3')).toEqual({
       name: 'sequence',
       input: 'busy',
       seed: 3,
       subject: { kind: 'range', fromUs: millis(1), toUs: millis(2) },
     });
-    expect(asked('html busy --at 2ms.3 --out run.html --seed 3')).toEqual({
+    expect(parseLine('html busy --at 2ms.3 --out run.html --seed 3')).toEqual({
       name: 'html',
       input: 'busy',
       seed: 3,
       at: { timeUs: 2_000, n: 3 },
       out: 'run.html',
     });
-    expect(asked('compare busy --engine-only')).toMatch(
+    expect(parseLine('compare busy --engine-only')).toMatch(
       /not accept --engine-only\. It accepts --until and --seed/,
     );
-    expect(asked('list')).toEqual({ name: 'list' });
-    expect(asked('open')).toEqual({ name: 'open', port: null });
-    expect(asked('open --port 8080')).toEqual({ name: 'open', port: 8080 });
-    expect(asked('--help')).toEqual({ name: 'help' });
+    expect(parseLine('list')).toEqual({ name: 'list' });
+    expect(parseLine('open')).toEqual({ name: 'open', port: null });
+    expect(parseLine('open --port 8080')).toEqual({ name: 'open', port: 8080 });
+    expect(parseLine('--help')).toEqual({ name: 'help' });
   });
 
   it.each([
@@ -162,12 +162,12 @@ describe('the command line', () => {
     ['run --seed wrong --table -h', { name: 'help', topic: 'run' }],
     ['help dance', { name: 'help' }],
   ])('parses "%s"', (line, expected) => {
-    expect(asked(line)).toMatchObject(expected);
+    expect(parseLine(line)).toMatchObject(expected);
   });
 
   it('keeps no option from the previous command line', () => {
-    expect(asked('run quiet --seed 3')).toMatchObject({ seed: 3 });
-    expect(asked('run quiet')).toMatchObject({ seed: null });
+    expect(parseLine('run quiet --seed 3')).toMatchObject({ seed: 3 });
+    expect(parseLine('run quiet')).toMatchObject({ seed: null });
   });
 
   it.each([undefined, ...createProgram().commands.map((command) => command.name())])(
@@ -179,7 +179,7 @@ describe('the command line', () => {
       write.mockRestore();
       expect(help).toContain(`Usage: redoscope ${topic ?? '<command>'}`);
       const [, example = ''] = /^Example:\n {2}redoscope (.+)$/m.exec(help) ?? [];
-      expect(asked(example)).toMatchObject({ name: topic ?? 'run' });
+      expect(parseLine(example)).toMatchObject({ name: topic ?? 'run' });
     },
   );
 
@@ -194,7 +194,7 @@ describe('the command line', () => {
 
 describe('a run from the command line', () => {
   it('reports what happened, the same every time', () => {
-    const report = settled(reported('first-write', '--until', '30ms'));
+    const report = withoutTimings(runReport('first-write', '--until', '30ms'));
     expect(report).toMatchObject({
       scenario: 'first-write',
       seed: 41,
@@ -205,23 +205,25 @@ describe('a run from the command line', () => {
       // 40 GB at 0.225 dollars, and three instances at 0.26 dollars and 30 % for 730 hours.
       billed: { monthInDollars: { optimized: 749.22 } },
     });
-    expect(settled(reported('first-write', '--until', '30ms'))).toEqual(report);
-    expect(settled(reported('first-write', '--until', '30ms', '--seed', '2'))).not.toEqual(report);
+    expect(withoutTimings(runReport('first-write', '--until', '30ms'))).toEqual(report);
+    expect(withoutTimings(runReport('first-write', '--until', '30ms', '--seed', '2'))).not.toEqual(
+      report,
+    );
   });
 
   it('is the same from a preset, a link and a file', () => {
     const link = encodeLink({ run: DEFAULT_RUN, at: null, play: false, title: '', ui: {} });
     const path = join(folder, 'default.json');
     writeFileSync(path, serializeScenarioFile(DEFAULT_RUN));
-    const expected = settled(reported('first-write', '--until', '20ms'));
+    const expected = withoutTimings(runReport('first-write', '--until', '20ms'));
     for (const input of [link, `https://example.org/${link}`, path]) {
-      expect(settled(reported(input, '--until', '20ms'))).toEqual(expected);
+      expect(withoutTimings(runReport(input, '--until', '20ms'))).toEqual(expected);
     }
   });
 
   it('writes a trace with a line for each event', () => {
     const path = join(folder, 'trace.jsonl');
-    const report = reported('busy', '--until', '20ms', '--trace', path);
+    const report = runReport('busy', '--until', '20ms', '--trace', path);
     const lines = readFileSync(path, 'utf8').trimEnd().split('\n');
     expect(report).toMatchObject({ events: lines.length - 1 });
     expect(JSON.parse(lines[0] ?? '')).toMatchObject({ format: 'redoscope-trace', version: 1 });
@@ -230,14 +232,14 @@ describe('a run from the command line', () => {
   it('refuses what it cannot read, in a sentence', () => {
     const path = join(folder, 'bad.json');
     writeFileSync(path, '{}');
-    expect(reported(path)).toMatch(/bad\.json: This is not a scenario file/);
-    expect(reported('no-such')).toMatch(
+    expect(runReport(path)).toMatch(/bad\.json: This is not a scenario file/);
+    expect(runReport('no-such')).toMatch(
       /No file or preset is named "no-such".*Presets: first-write/,
     );
-    expect(reported('https://example.org/')).toMatch(/the part after "#" is missing/);
-    expect(reported('#v9.d.x')).toMatch(/newer version/);
+    expect(runReport('https://example.org/')).toMatch(/the part after "#" is missing/);
+    expect(runReport('#v9.d.x')).toMatch(/newer version/);
     const trace = join(folder, 'missing', 'x.jsonl');
-    expect(reported('quiet', '--trace', trace)).toMatch(/cannot be written/);
+    expect(runReport('quiet', '--trace', trace)).toMatch(/cannot be written/);
   });
 });
 
@@ -300,8 +302,8 @@ describe('a sequence diagram from the command line', () => {
     expect(diagram).toMatch(/^%% Redoscope: First write, seed 41/);
     expect(diagram).toMatch(/Note over W: 1\.335ms durable \(4 of 6\), VDL 1003/);
     const [, link = ''] = /^%% (#v1\..*)$/m.exec(diagram) ?? [];
-    const opened = decodeLink(link);
-    expect(opened).toMatchObject({ ok: true, value: { link: { at: { timeUs: 1_335 } } } });
+    const decoded = decodeLink(link);
+    expect(decoded).toMatchObject({ ok: true, value: { link: { at: { timeUs: 1_335 } } } });
   });
 
   it('is of a stretch of time', () => {
@@ -321,16 +323,16 @@ describe('a sequence diagram from the command line', () => {
 });
 
 describe('a run for another tool', () => {
-  const exported = (line: string) => {
+  const runExport = (line: string) => {
     const command = parseCommandLine(`export ${line}`.split(' '));
     if (!command.ok || command.value.name !== 'export') throw new Error('no export');
-    const made = executeExportCommand(command.value);
-    return made.ok ? made.value : made.problem;
+    const result = executeExportCommand(command.value);
+    return result.ok ? result.value : result.problem;
   };
 
   it('is written to a file, of the stretch asked for', () => {
     const path = join(folder, 'busy.log');
-    exported(`busy --as shiviz --from 3ms --to 5ms --seed 7 --out ${path}`);
+    runExport(`busy --as shiviz --from 3ms --to 5ms --seed 7 --out ${path}`);
     const lines = readFileSync(path, 'utf8').trimEnd().split('\n');
     expect(lines[2]).toMatch(/, seed 7, all times simulated$/);
     const times = lines.slice(4).map((line) => Number(/\} ([\d.]+)ms\./.exec(line)?.[1]));
@@ -339,7 +341,7 @@ describe('a run for another tool', () => {
   });
 
   it('is cut where the tool takes no more, and says how to have the rest', () => {
-    const { remarks } = exported('busy --as shiviz') as { readonly remarks: readonly string[] };
+    const { remarks } = runExport('busy --as shiviz') as { readonly remarks: readonly string[] };
     expect(remarks).toEqual([
       expect.stringMatching(
         /^Truncated: a ShiViz export holds at most 2,000 events\..* --from [\d.]+ms\.$/,
@@ -348,15 +350,15 @@ describe('a run for another tool', () => {
   });
 
   it('is refused when there is nothing to write, or nowhere', () => {
-    expect(exported('no-such --as perfetto')).toContain('no-such');
-    expect(exported('quiet --as perfetto --from 3ms --to 2ms')).toMatch(/ends before it begins/);
-    expect(exported(`quiet --as perfetto --to 1ms --out ${folder}`)).toMatch(/cannot be written/);
+    expect(runExport('no-such --as perfetto')).toContain('no-such');
+    expect(runExport('quiet --as perfetto --from 3ms --to 2ms')).toMatch(/ends before it begins/);
+    expect(runExport(`quiet --as perfetto --to 1ms --out ${folder}`)).toMatch(/cannot be written/);
   });
 });
 
 describe('the program', () => {
-  const sim = (...words: readonly string[]) =>
-    spawnSync(process.execPath, ['--import', 'tsx', 'src/node/cli/sim.ts', ...words], {
+  const sim = (...args: readonly string[]) =>
+    spawnSync(process.execPath, ['--import', 'tsx', 'src/node/cli/sim.ts', ...args], {
       encoding: 'utf8',
     });
 

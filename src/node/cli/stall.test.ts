@@ -30,8 +30,8 @@ function stallingRun(): Run {
 const stallingLink = (): string =>
   encodeLink({ run: stallingRun(), at: null, play: false, title: '', ui: {} });
 
-function sim(...words: readonly string[]) {
-  const args = [bundledCliPath(), ...words];
+function sim(...cliArgs: readonly string[]) {
+  const args = [bundledCliPath(), ...cliArgs];
   return spawnSync(process.execPath, args, { encoding: 'utf8' });
 }
 
@@ -92,16 +92,16 @@ describe('a stalled run is reported with its seed and link', () => {
       const worker: WorkerThread = {
         onmessage: null,
         onerror: null,
-        postMessage: (order) =>
+        postMessage: (request) =>
           queueMicrotask(() =>
-            worker.onmessage?.({ data: runExperimentBatch({ ...order, from: 207, to: 207 }) }),
+            worker.onmessage?.({ data: runExperimentBatch({ ...request, from: 207, to: 207 }) }),
           ),
         terminate: () => undefined,
       };
       return worker;
     };
     const threads = { spawn, maxThreads: 1, now: () => 0 };
-    const asked = parseRulesParams(
+    const params = parseRulesParams(
       new Map([
         ['of', '4/6'],
         ['fails', 'by-hand'],
@@ -109,7 +109,7 @@ describe('a stalled run is reported with its seed and link', () => {
     );
     const state = await runExperiment(
       QUORUM_RULES_EXPERIMENT,
-      { run: stallingRun(), asked },
+      { run: stallingRun(), asked: params },
       threads,
     );
     expect(state).toMatchObject({ isRunning: false, error: MESSAGE });

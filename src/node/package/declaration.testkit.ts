@@ -68,27 +68,27 @@ const sourceTextOf = (source: string, { start, end }: Pick<AstNode, 'start' | 'e
 const TRAILING_DOC_COMMENT = /\/\*\*(?:(?!\*\/).)*\*\/\s*$/s;
 
 function declarationsIn(source: string, body: readonly AstNode[]): ParsedModule['declarations'] {
-  const own = new Map<string, Declaration>();
+  const declarations = new Map<string, Declaration>();
   for (const [i, node] of body.entries()) {
     const exported = node['declaration'];
     const declaration = isNode(exported) ? exported : node;
     const before = source.slice(body[i - 1]?.end ?? 0, node.start);
     const [comment = ''] = TRAILING_DOC_COMMENT.exec(before) ?? [];
     const { text, uses } = toDeclaration(source, declaration);
-    own.set(nameOf(declaration['id']), { comment, text, uses });
+    declarations.set(nameOf(declaration['id']), { comment, text, uses });
   }
-  return own;
+  return declarations;
 }
 
 function importsIn(path: string, body: readonly AstNode[]): ParsedModule['imports'] {
-  const others = new Map<string, ImportedName>();
+  const imports = new Map<string, ImportedName>();
   for (const { source, specifiers } of body) {
     if (!isNode(source)) continue;
     const from = posix.join(posix.dirname(path), String(source['value']));
     for (const { local, imported, exported } of nodesIn(specifiers))
-      others.set(nameOf(exported ?? local), { path: from, name: nameOf(imported ?? local) });
+      imports.set(nameOf(exported ?? local), { path: from, name: nameOf(imported ?? local) });
   }
-  return others;
+  return imports;
 }
 
 const exportsOf = ({ declaration, specifiers }: AstNode): readonly string[] => [

@@ -48,9 +48,9 @@ describe('open', () => {
     ['{}', /not a scenario file/],
     [{ id: 'quiet', config: { replicas: 'many' } }, /replicas/],
     [new Uint8Array([7]), /not a link or a preset/],
-  ])('refuses %j with a sentence', (source, sentence) => {
+  ])('refuses %j with a sentence', (source, message) => {
     expect(() => open(source)).toThrow(TypeError);
-    expect(() => open(source)).toThrow(sentence);
+    expect(() => open(source)).toThrow(message);
   });
 });
 
@@ -109,13 +109,13 @@ describe('an open run', () => {
     expect([...run.events({ type: 'WRITE', limit: 3 })]).toEqual(
       all.filter(({ type }) => type === 'WRITE').slice(0, 3),
     );
-    const told = all.flatMap((event) => run.narrate(event));
-    expect(told.length).toBeGreaterThan(all.length);
-    expect(told.filter(({ why }) => !why.endsWith('.'))).toEqual([]);
+    const narration = all.flatMap((event) => run.narrate(event));
+    expect(narration.length).toBeGreaterThan(all.length);
+    expect(narration.filter(({ why }) => !why.endsWith('.'))).toEqual([]);
     expect(() => run.events({ typo: 1 } as never)).toThrow(/Unknown filter field "typo"/);
     expect(() => run.narrate({ count: all.length + 1 })).toThrow(/no event/);
-    for (const given of [undefined, { count: 'x'.repeat(100_000) }, { count: 1.5 }])
-      expect(() => run.narrate(given as never)).toThrow(/^.{1,70} is not an event\./);
+    for (const invalidEvent of [undefined, { count: 'x'.repeat(100_000) }, { count: 1.5 }])
+      expect(() => run.narrate(invalidEvent as never)).toThrow(/^.{1,70} is not an event\./);
   });
 
   it('finds the rules that do not hold', () => {

@@ -36,15 +36,15 @@ it('what breaks something is told from what mends it', () => {
 it('docs/scenario.md lists every act with what it takes', () => {
   const text = readFileSync('docs/scenario.md', 'utf8');
   const [, table = ''] = text.split('## Interventions');
-  const named = (cell = ''): readonly string[] =>
+  const codeSpansIn = (cell = ''): readonly string[] =>
     [...cell.matchAll(/`([^`]+)`/g)].map(([, name = '']) => name);
   const listed = table
     .split('\n## ')[0]!
     .split('\n')
     .flatMap((line) => {
       const [, ops, fields] = line.split('|');
-      return named(ops).map((op) => [op, named(fields)]);
+      return codeSpansIn(ops).map((op) => [op, codeSpansIn(fields)]);
     });
-  const told = ACT_OPS.map((op) => [op, Object.keys(actFieldSpecs(op as Act['op']))]);
-  expect(Object.fromEntries(listed.slice(1))).toEqual(Object.fromEntries(told));
+  const defined = ACT_OPS.map((op) => [op, Object.keys(actFieldSpecs(op as Act['op']))]);
+  expect(Object.fromEntries(listed.slice(1))).toEqual(Object.fromEntries(defined));
 });

@@ -13,7 +13,7 @@ import { countIosFromMessages } from './recount.testkit.ts';
 vi.setConfig({ testTimeout: 60_000 });
 
 /** Both sides of a preset with changes, for so long. */
-function compared(
+function comparePreset(
   preset: string,
   changes: Partial<ClusterConfig>,
   untilUs: number,
@@ -38,7 +38,7 @@ const WRITES = {
 
 it('a few slow disks: four of six hardly notice, the chain of mirrors waits for each of them', () => {
   const changes = { tailPpm: 10_000, tailUs: millis(20), workload: { ...WRITES, perSecond: 100 } };
-  const { aurora, mysql } = compared('first-write', changes, seconds(12));
+  const { aurora, mysql } = comparePreset('first-write', changes, seconds(12));
   expect(aurora.commitUs.p99 / aurora.commitUs.p50).toBeLessThan(1.7);
   expect(mysql.commitUs.p99 / mysql.commitUs.p50).toBeGreaterThan(3);
   expect(mysql.commitUs.p50 / aurora.commitUs.p50).toBeGreaterThan(5);
@@ -46,15 +46,15 @@ it('a few slow disks: four of six hardly notice, the chain of mirrors waits for 
 
 it('one slow disk: Aurora goes on as before, mirrored MySQL is as slow as it', () => {
   const slow: Act = { op: 'slow', target: 'B1', on: true };
-  const before = compared('first-write', { workload: WRITES }, seconds(1));
-  const after = compared('first-write', { workload: WRITES }, seconds(1), [[0, slow]]);
+  const before = comparePreset('first-write', { workload: WRITES }, seconds(1));
+  const after = comparePreset('first-write', { workload: WRITES }, seconds(1), [[0, slow]]);
   expect(after.aurora.commitUs.p50 / before.aurora.commitUs.p50).toBeLessThan(1.15);
   expect(after.mysql.commitUs.p50 / before.mysql.commitUs.p50).toBeGreaterThan(1.5);
 });
 
 it('losing a zone: Aurora commits on, a step slower; MySQL stops until it gives its standby up', () => {
   const acts: readonly (readonly [number, Act])[] = [[seconds(1), { op: 'crash-zone', az: 'B' }]];
-  const { aurora, mysql } = compared('no-replicas', { workload: WRITES }, seconds(4), acts);
+  const { aurora, mysql } = comparePreset('no-replicas', { workload: WRITES }, seconds(4), acts);
   expect(aurora.transactions).toBeGreaterThan(1_300);
   expect(aurora.commitUs.p99).toBeLessThan(millis(5));
   expect(mysql.transactions).toBeLessThan(450);
@@ -62,18 +62,18 @@ it('losing a zone: Aurora commits on, a step slower; MySQL stops until it gives 
 
 it('I/Os for a transaction fall below one on Aurora as the load rises, at no cost when it is low', () => {
   const perTransaction = (perSecond: number): SystemComparison['aurora'] =>
-    compared(
+    comparePreset(
       'latency-check',
       { workload: { ...WRITES, perSecond } },
       perSecond > 1_000 ? millis(40) : seconds(20),
     ).aurora;
-  const quiet = perTransaction(20);
-  const busy = perTransaction(20_000);
-  const flooded = perTransaction(250_000);
-  expect(quiet.iosPerTransaction).toBeCloseTo(6, 1);
-  expect(busy.iosPerTransaction).toBeLessThan(quiet.iosPerTransaction);
-  expect(flooded.iosPerTransaction).toBeLessThan(1);
-  expect(quiet.commitUs.p50).toBeLessThan(1_100);
+  const lowLoad = perTransaction(20);
+  const highLoad = perTransaction(20_000);
+  const overload = perTransaction(250_000);
+  expect(lowLoad.iosPerTransaction).toBeCloseTo(6, 1);
+  expect(highLoad.iosPerTransaction).toBeLessThan(lowLoad.iosPerTransaction);
+  expect(overload.iosPerTransaction).toBeLessThan(1);
+  expect(lowLoad.commitUs.p50).toBeLessThan(1_100);
 });
 
 it('at the published load the sender is never idle, and the two come out about even at this size', () => {
@@ -87,7 +87,7 @@ it('at the published load the sender is never idle, and the two come out about e
 
 it('the redo log is to the pages of a group as 256 MB are to 10 GB', () => {
   const { config } = findPreset('busy')!;
-  const { aurora } = compared('busy', { workload: WRITES }, millis(300));
+  const { aurora } = comparePreset('busy', { workload: WRITES }, millis(300));
   // Six copies of three records.
   const recordBytes = aurora.bytesPerTransaction / 6 / 3;
   const logBytes = toMysqlConfig(config).logCapacity * recordBytes;
@@ -95,7 +95,7 @@ it('the redo log is to the pages of a group as 256 MB are to 10 GB', () => {
 });
 
 it('for the same transactions mirrored MySQL writes many times the bytes, and answers fewer', () => {
-  const { aurora, mysql } = compared('busy', {}, seconds(1));
+  const { aurora, mysql } = comparePreset('busy', {}, seconds(1));
   expect(aurora.transactions).toBeGreaterThan(1.5 * mysql.transactions);
   expect(mysql.bytesPerTransaction).toBeGreaterThan(10 * aurora.bytesPerTransaction);
   expect(mysql.iosPerTransaction).toBeGreaterThan(aurora.iosPerTransactionAtOneCopy);
@@ -114,7 +114,7 @@ it('where each transaction changes several pages Aurora needs fewer I/Os, as pub
     expect(mysql.transactions).toBe(24);
     expect(aurora.iosPerTransaction).toBeLessThan(0.8 * mysql.iosPerTransaction);
   }
-  const small = compared('first-write', { workload: WRITES }, millis(300));
+  const small = comparePreset('first-write', { workload: WRITES }, millis(300));
   expect(small.aurora.iosPerTransaction).toBeGreaterThan(2 * small.mysql.iosPerTransaction);
 });
 
@@ -137,7 +137,7 @@ it('at the same rate but one transaction at a time, Aurora needs more I/Os than 
 
 it('recovery takes Aurora the same however long it had been running: there is no checkpoint', () => {
   const recovery = (crashUs: number): SystemComparison =>
-    compared('no-replicas', { workload: WRITES }, crashUs + seconds(3), [
+    comparePreset('no-replicas', { workload: WRITES }, crashUs + seconds(3), [
       [crashUs, { op: 'crash', target: 'W' }],
       [crashUs + millis(500), { op: 'restore', target: 'W' }],
     ]);

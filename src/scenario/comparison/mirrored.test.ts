@@ -6,17 +6,20 @@ import { findPreset, PRESETS } from '../presets.ts';
 import type { Run } from '../run.ts';
 import { auroraOnlyInterventions, mysqlInterventions, openMysqlTimeline } from './mirrored.ts';
 
-const done = (ms: number, act: Act): Intervention => ({ at: { timeUs: millis(ms), n: 2 }, act });
+const interventionAt = (ms: number, act: Act): Intervention => ({
+  at: { timeUs: millis(ms), n: 2 },
+  act,
+});
 const runOf = (interventions: readonly Intervention[]): Run => ({
   scenario: findPreset('first-write')!,
   seed: 7,
   interventions,
 });
 
-const SLOW = done(10, { op: 'slow', target: 'B1', on: true });
-const ISOLATE = done(12, { op: 'isolate', target: 'B2', on: true });
-const ZONE = done(14, { op: 'crash-zone', az: 'C' });
-const CRASH = done(16, { op: 'crash', target: 'W' });
+const SLOW = interventionAt(10, { op: 'slow', target: 'B1', on: true });
+const ISOLATE = interventionAt(12, { op: 'isolate', target: 'B2', on: true });
+const ZONE = interventionAt(14, { op: 'crash-zone', az: 'C' });
+const CRASH = interventionAt(16, { op: 'crash', target: 'W' });
 
 it('every act is either done there at the same place of the run, or told to have no counterpart', () => {
   const run = runOf([SLOW, ISOLATE, ZONE, CRASH]);
@@ -51,9 +54,9 @@ it('what two runs have in common stays computed: the same acts are the same ther
   // Up to the crash nothing has to be forgotten.
   expect(timeline.position.timeUs).toBeLessThanOrEqual(CRASH.at.timeUs);
   timeline.seek({ timeUs: millis(60), n: 0 });
-  const anew = openMysqlTimeline(forked);
-  anew.seek({ timeUs: millis(60), n: 0 });
-  expect(timeline.hash()).toBe(anew.hash());
+  const freshTimeline = openMysqlTimeline(forked);
+  freshTimeline.seek({ timeUs: millis(60), n: 0 });
+  expect(timeline.hash()).toBe(freshTimeline.hash());
 });
 
 it('every preset has its twin', () => {

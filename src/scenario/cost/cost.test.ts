@@ -14,20 +14,23 @@ import { billedWriteIos, UsageMeter } from './usage.ts';
 const record = (lsn: number, bytes: number): LogRecord =>
   ({ lsn, delta: { kind: 'add-database', name: 'x'.repeat(bytes - 50) } }) as unknown as LogRecord;
 
-interface Sent {
+interface BatchOptions {
   readonly group?: number;
   readonly copies?: number;
   readonly notes?: readonly Partial<AuroraNote>[];
 }
 
 /** An event in which a batch leaves for the copies of its group. */
-function event(records: readonly LogRecord[], { group = 0, copies = 6, notes = [] }: Sent = {}) {
+function event(
+  records: readonly LogRecord[],
+  { group = 0, copies = 6, notes = [] }: BatchOptions = {},
+) {
   const write = { type: 'WRITE', group, records } as unknown as WriteBatchMessage;
   const sent = Array.from({ length: copies }, () => ({ type: 'WRITE', message: write }));
   return { count: 1, timeUs: 0, notes, sent } as unknown as AuroraEvent;
 }
 
-function used(...events: readonly AuroraEvent[]): UsageMeter {
+function meterEvents(...events: readonly AuroraEvent[]): UsageMeter {
   const usage = new UsageMeter();
   for (const each of events) usage.read(each);
   return usage;
@@ -41,26 +44,26 @@ describe('write I/Os', () => {
   });
 
   it('are shared by records that leave together, and not by those that leave apart', () => {
-    expect(used(event([record(1, 60), record(2, 3_000)])).writeIos).toBe(1);
-    expect(used(event([record(1, 60)]), event([record(2, 3_000)])).writeIos).toBe(2);
-    expect(used(event([record(1, 3_000), record(2, 3_000)])).writeIos).toBe(2);
+    expect(meterEvents(event([record(1, 60), record(2, 3_000)])).writeIos).toBe(1);
+    expect(meterEvents(event([record(1, 60)]), event([record(2, 3_000)])).writeIos).toBe(2);
+    expect(meterEvents(event([record(1, 3_000), record(2, 3_000)])).writeIos).toBe(2);
   });
 
   it('are billed once for all six copies, and not again for what is sent again', () => {
     const first = event([record(1, 100), record(2, 100)]);
-    expect(used(first).writeIos).toBe(1);
-    expect(used(first).logBytes).toBe(200);
-    expect(used(first, first).writeIos).toBe(1);
-    expect(used(first, event([record(2, 100), record(3, 4_000)])).logBytes).toBe(4_200);
-    expect(used(first, event([])).writeIos).toBe(1);
-    expect(used(first, event([record(1, 100)], { group: 1 })).writeIos).toBe(2);
+    expect(meterEvents(first).writeIos).toBe(1);
+    expect(meterEvents(first).logBytes).toBe(200);
+    expect(meterEvents(first, first).writeIos).toBe(1);
+    expect(meterEvents(first, event([record(2, 100), record(3, 4_000)])).logBytes).toBe(4_200);
+    expect(meterEvents(first, event([])).writeIos).toBe(1);
+    expect(meterEvents(first, event([record(1, 100)], { group: 1 })).writeIos).toBe(2);
   });
 });
 
 it('read I/Os are pages that came from storage, to whichever instance', () => {
-  const come = (instance: string): AuroraEvent =>
+  const pageRead = (instance: string): AuroraEvent =>
     event([], { notes: [{ type: 'page-admitted', instance }, { type: 'page-requested' }] });
-  expect(used(come('W'), come('R1'), come('R2')).readIos).toBe(3);
+  expect(meterEvents(pageRead('W'), pageRead('R1'), pageRead('R2')).readIos).toBe(3);
 });
 
 it('what a run used is what its events say, each instance and copy included', () => {
@@ -85,13 +88,13 @@ it('what a run used is what its events say, each instance and copy included', ()
 });
 
 describe('a month like the run', () => {
-  const nothing = { fromUs: 0, writeIos: 0, readIos: 0, logBytes: 0 };
-  const cluster = { usage: nothing, untilUs: seconds(1), volumeBytes: 100e9, instances: 2 };
+  const noUsage = { fromUs: 0, writeIos: 0, readIos: 0, logBytes: 0 };
+  const cluster = { usage: noUsage, untilUs: seconds(1), volumeBytes: 100e9, instances: 2 };
   const prices = pricesWithOverrides({});
 
   it('has 730 hours of its rate, at 0.20 dollars a million, or none', () => {
     // 100 and 50 in 2 s: 50 and 25 a second, for 2,628,000 s.
-    const usage = { ...nothing, writeIos: 100, readIos: 50 };
+    const usage = { ...noUsage, writeIos: 100, readIos: 50 };
     const { writes, reads } = estimateMonthlyBill(
       { ...cluster, usage, untilUs: seconds(2) },
       prices,
@@ -103,7 +106,7 @@ describe('a month like the run', () => {
   });
 
   it('counts from where its accounts begin', () => {
-    const usage = { ...nothing, fromUs: seconds(4), writeIos: 100 };
+    const usage = { ...noUsage, fromUs: seconds(4), writeIos: 100 };
     const { writes } = estimateMonthlyBill(
       { ...cluster, usage, untilUs: seconds(5) },
       prices,
@@ -125,17 +128,17 @@ describe('a month like the run', () => {
 
   it('has backup free for one day, and up to the size of the volume', () => {
     // 0.5 MB a second are 43.2 GB a day.
-    const usage = { ...nothing, logBytes: 500_000 };
-    const kept = (backupDays: number, changed = usage) =>
+    const usage = { ...noUsage, logBytes: 500_000 };
+    const backupLine = (backupDays: number, changed = usage) =>
       estimateMonthlyBill({ ...cluster, usage: changed }, { ...prices, backupDays }).lines.backup;
-    expect(kept(1).amount).toBe(0);
-    expect(kept(2).amount).toBe(0);
+    expect(backupLine(1).amount).toBe(0);
+    expect(backupLine(2).amount).toBe(0);
     // 7 × 43.2 − 100.
-    expect(kept(7).amount).toBeCloseTo(202.4);
-    expect(kept(7).standard).toBeCloseTo(4.2504);
-    expect(kept(7).optimized).toBe(kept(7).standard);
+    expect(backupLine(7).amount).toBeCloseTo(202.4);
+    expect(backupLine(7).standard).toBeCloseTo(4.2504);
+    expect(backupLine(7).optimized).toBe(backupLine(7).standard);
     // Never more than the volume on each day: 7 × 100 − 100.
-    expect(kept(7, { ...nothing, logBytes: 5_000_000 }).amount).toBeCloseTo(600);
+    expect(backupLine(7, { ...noUsage, logBytes: 5_000_000 }).amount).toBeCloseTo(600);
   });
 
   it('is free of nonsense before anything has happened', () => {

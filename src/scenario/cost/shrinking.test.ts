@@ -21,7 +21,7 @@ it.each(['DROP TABLE orders', 'TRUNCATE orders'])(
     const freed = cluster.notesOf('pages-freed').flatMap(({ pages }) => pages).length;
     expect(freed).toBeGreaterThan(15);
     expect([before, after, pagesAt(3_000)]).toEqual(
-      [0, freed, freed - 1].map((less) => groups * pagesPerGroup - less),
+      [0, freed, freed - 1].map((freedPages) => groups * pagesPerGroup - freedPages),
     );
   },
 );

@@ -2,11 +2,11 @@ import { describe, expect, it } from 'vitest';
 import { DemonstrationRunner } from './demonstration.testkit.ts';
 
 describe('a replica that falls behind', () => {
-  const shown = new DemonstrationRunner('fallen-behind').runToMs(7_500);
+  const demo = new DemonstrationRunner('fallen-behind').runToMs(7_500);
 
   it('keeps its cache after a moment, and loses it after two seconds', () => {
-    const [resumed] = shown.notesOfType('stream-resumed').filter(({ replica }) => replica === 'R1');
-    const [behind] = shown.notesOfType('fallen-behind');
+    const [resumed] = demo.notesOfType('stream-resumed').filter(({ replica }) => replica === 'R1');
+    const [behind] = demo.notesOfType('fallen-behind');
     expect(resumed?.atUs).toBeLessThan(2_500_000);
     expect(behind).toMatchObject({ replica: 'R1', limitUs: 1_000_000 });
     expect(behind?.atUs).toBeGreaterThan(4_600_000);
@@ -14,12 +14,12 @@ describe('a replica that falls behind', () => {
   });
 
   it('comes back without a byte of data copied, and commits never waited', () => {
-    const after = shown.view.instances.find(({ id }) => id === 'R1');
+    const after = demo.view.instances.find(({ id }) => id === 'R1');
     expect(after?.state).toBe('open');
-    expect(shown.view.volume.vdl - (after?.readPoint ?? 0)).toBeLessThan(20);
-    const attached = shown.events.find(({ envelope }) => envelope.type === 'ATTACHED');
+    expect(demo.view.volume.vdl - (after?.readPoint ?? 0)).toBeLessThan(20);
+    const attached = demo.events.find(({ envelope }) => envelope.type === 'ATTACHED');
     expect(Object.keys(attached?.envelope.message ?? {})).not.toContain('pages');
-    const waits = shown.notesOfType('commit-returned').map(({ waitedUs }) => waitedUs);
+    const waits = demo.notesOfType('commit-returned').map(({ waitedUs }) => waitedUs);
     expect(waits.length).toBeGreaterThan(1_000);
     expect(Math.max(...waits)).toBeLessThan(5_000);
   });

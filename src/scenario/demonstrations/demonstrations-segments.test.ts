@@ -2,134 +2,138 @@ import { describe, expect, it } from 'vitest';
 import { DemonstrationRunner, quantile } from './demonstration.testkit.ts';
 
 /** Commits answered between two moments, in milliseconds. */
-const commitsIn = (shown: DemonstrationRunner, fromMs: number, toMs: number) =>
-  shown
+const commitsIn = (demo: DemonstrationRunner, fromMs: number, toMs: number) =>
+  demo
     .notesOfType('commit-returned')
     .filter(({ atUs }) => atUs > fromMs * 1_000 && atUs <= toMs * 1_000);
 
 describe('a zone is lost', () => {
   it('and commits go on, at the pace of the slowest of four', () => {
-    const shown = new DemonstrationRunner('zone-lost').runToMs(1_500);
+    const demo = new DemonstrationRunner('zone-lost').runToMs(1_500);
     const waits = (fromMs: number, toMs: number) =>
-      commitsIn(shown, fromMs, toMs).map(({ waitedUs }) => waitedUs);
+      commitsIn(demo, fromMs, toMs).map(({ waitedUs }) => waitedUs);
     expect(waits(510, 1_500).length).toBeGreaterThan(100);
     expect(quantile(waits(510, 1_500), 0.5)).toBeGreaterThan(1.1 * quantile(waits(0, 500), 0.5));
   });
 });
 
 describe('a zone and one more', () => {
-  const shown = new DemonstrationRunner('zone-and-one').runToMs(5_000);
+  const demo = new DemonstrationRunner('zone-and-one').runToMs(5_000);
 
   it('stops writes, not reads, until a repair brings them back', () => {
-    const [regained] = shown.notesOfType('write-quorum-regained');
-    const filled = shown.notesOfType('hydrated').map(({ segment }) => segment);
+    const [regained] = demo.notesOfType('write-quorum-regained');
+    const filled = demo.notesOfType('hydrated').map(({ segment }) => segment);
     expect(filled).toContain('0/h@B3');
-    const backMs = (regained?.atUs ?? 0) / 1_000;
+    const regainedMs = (regained?.atUs ?? 0) / 1_000;
     // The writer says so at its next turn of resending.
-    expect(commitsIn(shown, 420, backMs - 200)).toEqual([]);
-    expect(commitsIn(shown, backMs, 5_000).length).toBeGreaterThan(200);
-    expect(shown.notesOfType('page-answered').some(({ atUs }) => atUs > 450_000)).toBe(true);
+    expect(commitsIn(demo, 420, regainedMs - 200)).toEqual([]);
+    expect(commitsIn(demo, regainedMs, 5_000).length).toBeGreaterThan(200);
+    expect(demo.notesOfType('page-answered').some(({ atUs }) => atUs > 450_000)).toBe(true);
   });
 });
 
 /** Steps of the membership changes of group 0, with their epochs. */
-const steps = (shown: DemonstrationRunner) =>
-  shown.notesOfType('membership').map(({ epoch, step, write }) => [epoch, step, write]);
+const membershipSteps = (demo: DemonstrationRunner) =>
+  demo.notesOfType('membership').map(({ epoch, step, write }) => [epoch, step, write]);
 
 describe('a suspect', () => {
   it('that comes back keeps its place', () => {
-    const shown = new DemonstrationRunner('suspect-returns').runToMs(3_000);
-    expect(steps(shown).map(([epoch, , write]) => [epoch, write])).toEqual([
+    const demo = new DemonstrationRunner('suspect-returns').runToMs(3_000);
+    expect(membershipSteps(demo).map(([epoch, , write]) => [epoch, write])).toEqual([
       [2, '4/6 of abcdef AND 4/6 of abcdeg'],
       [3, '4/6 of abcdef'],
     ]);
   });
 
   it('that is lost gives it to the new copy once that is filled', () => {
-    const shown = new DemonstrationRunner('suspect-replaced').runToMs(3_000);
-    expect(steps(shown).map(([epoch, , write]) => [epoch, write])).toEqual([
+    const demo = new DemonstrationRunner('suspect-replaced').runToMs(3_000);
+    expect(membershipSteps(demo).map(([epoch, , write]) => [epoch, write])).toEqual([
       [2, '4/6 of abcdef AND 4/6 of abcdeg'],
       [3, '4/6 of abcdeg'],
     ]);
-    const [hydrated] = shown.notesOfType('hydrated');
-    const last = shown.notesOfType('membership').at(-1);
+    const [hydrated] = demo.notesOfType('hydrated');
+    const last = demo.notesOfType('membership').at(-1);
     expect(hydrated?.atUs).toBeLessThanOrEqual(last?.atUs ?? 0);
-    expect(commitsIn(shown, 200, 3_000).length).toBeGreaterThan(350);
+    expect(commitsIn(demo, 200, 3_000).length).toBeGreaterThan(350);
   });
 
   it('has a successor that counts as a copy only once it is filled', () => {
-    const shown = new DemonstrationRunner('suspect-replaced').runToMs(600);
-    const places = () => shown.view.groups[0]?.places ?? [];
+    const demo = new DemonstrationRunner('suspect-replaced').runToMs(600);
+    const places = () => demo.view.groups[0]?.places ?? [];
     const labels = new Set<string>();
     const acked = new Set<number>();
     for (let ms = 601; ms < 700; ms++) {
-      const { flights, groups } = shown.runToMs(ms).view;
+      const { flights, groups } = demo.runToMs(ms).view;
       for (const { kind, label } of flights) if (kind === 'ack') labels.add(label);
       acked.add(groups[0]?.meter?.acked ?? 0);
     }
     expect(places().some(({ replacement }) => replacement?.hydrated === false)).toBe(true);
     expect([...labels].filter((label) => !/^([1-5] of 6)?$/.test(label))).toEqual([]);
     expect(Math.max(...acked)).toBe(5);
-    expect(shown.view.groups[0]?.healthy).toBe(5);
-    expect(shown.runToMs(3_000).view.groups[0]?.healthy).toBe(6);
+    expect(demo.view.groups[0]?.healthy).toBe(5);
+    expect(demo.runToMs(3_000).view.groups[0]?.healthy).toBe(6);
   });
 
   it('may be followed by a second: four quorums at once, and writes go on', () => {
-    const shown = new DemonstrationRunner('second-failure').runToMs(4_000);
-    const dual = shown
+    const demo = new DemonstrationRunner('second-failure').runToMs(4_000);
+    const dual = demo
       .notesOfType('membership')
       .filter(({ write }) => write.split('AND').length === 4);
     expect(dual.length).toBeGreaterThan(0);
-    expect(shown.notesOfType('hydrated')).toHaveLength(2);
-    expect(commitsIn(shown, 200, 4_000).length).toBeGreaterThan(500);
-    const [group] = shown.view.groups;
+    expect(demo.notesOfType('hydrated')).toHaveLength(2);
+    expect(commitsIn(demo, 200, 4_000).length).toBeGreaterThan(500);
+    const [group] = demo.view.groups;
     expect(group?.segments.filter(({ state }) => state === 'complete')).toHaveLength(6);
   });
 });
 
 describe('a hot disk', () => {
   it('loses its copy to a colder node by the same steps', () => {
-    const shown = new DemonstrationRunner('hot-disk').runToMs(3_000);
-    expect(steps(shown)).toHaveLength(2);
-    expect(shown.view.groups[0]?.segments.map(({ host }) => host)).toContain('B3');
+    const demo = new DemonstrationRunner('hot-disk').runToMs(3_000);
+    expect(membershipSteps(demo)).toHaveLength(2);
+    expect(demo.view.groups[0]?.segments.map(({ host }) => host)).toContain('B3');
   });
 });
 
 describe('a zone is patched', () => {
   it('one node after another, and no commit waits for it', () => {
-    const shown = new DemonstrationRunner('patched-zone').runToMs(3_000);
-    const order = shown.notesOfType('patch').map(({ host, state }) => `${host} ${state}`);
+    const demo = new DemonstrationRunner('patched-zone').runToMs(3_000);
+    const order = demo.notesOfType('patch').map(({ host, state }) => `${host} ${state}`);
     expect(order).toEqual(['B1 begun', 'B1 done', 'B2 begun', 'B2 done', 'B3 begun', 'B3 done']);
     expect(
-      Math.max(...shown.notesOfType('commit-returned').map(({ waitedUs }) => waitedUs)),
+      Math.max(...demo.notesOfType('commit-returned').map(({ waitedUs }) => waitedUs)),
     ).toBeLessThan(10_000);
   });
 });
 
 describe('full and tail copies', () => {
   it('write on without a zone, and only full ones are asked for pages', () => {
-    const shown = new DemonstrationRunner('full-and-tail').runToMs(1_000);
-    expect(commitsIn(shown, 310, 1_000).length).toBeGreaterThan(80);
-    const asked = new Set(shown.notesOfType('page-answered').map(({ segment }) => segment));
-    expect([...asked].every((segment) => ['0/a', '0/c', '0/e'].includes(segment))).toBe(true);
+    const demo = new DemonstrationRunner('full-and-tail').runToMs(1_000);
+    expect(commitsIn(demo, 310, 1_000).length).toBeGreaterThan(80);
+    const servingSegments = new Set(
+      demo.notesOfType('page-answered').map(({ segment }) => segment),
+    );
+    expect([...servingSegments].every((segment) => ['0/a', '0/c', '0/e'].includes(segment))).toBe(
+      true,
+    );
   });
 
   it('cannot be read without the three full ones', () => {
-    const shown = new DemonstrationRunner('full-copies-lost').runToMs(1_000);
-    expect(shown.notesOfType('read-quorum-lost').map(({ group }) => group)).toEqual([0]);
-    expect(shown.notesOfType('write-quorum-lost').map(({ group }) => group)).toEqual([0]);
-    expect(shown.notesOfType('commit-returned')).toEqual([]);
+    const demo = new DemonstrationRunner('full-copies-lost').runToMs(1_000);
+    expect(demo.notesOfType('read-quorum-lost').map(({ group }) => group)).toEqual([0]);
+    expect(demo.notesOfType('write-quorum-lost').map(({ group }) => group)).toEqual([0]);
+    expect(demo.notesOfType('commit-returned')).toEqual([]);
   });
 });
 
 describe('a zone is given up for long', () => {
-  const shown = new DemonstrationRunner('zone-given-up').runToMs(3_000);
+  const demo = new DemonstrationRunner('zone-given-up').runToMs(3_000);
 
   it('once the other four are complete; then three of four are enough', () => {
-    expect(shown.notesOfType('membership').map(({ write }) => write)).toEqual([
+    expect(demo.notesOfType('membership').map(({ write }) => write)).toEqual([
       '4/6 of abcdef AND 3/4 of abcd',
       '3/4 of abcd',
     ]);
-    expect(commitsIn(shown, 1_510, 2_000).length).toBeGreaterThan(60);
+    expect(commitsIn(demo, 1_510, 2_000).length).toBeGreaterThan(60);
   });
 });

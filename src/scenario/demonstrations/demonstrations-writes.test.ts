@@ -2,19 +2,19 @@ import { describe, expect, it } from 'vitest';
 import { DemonstrationRunner, quantile } from './demonstration.testkit.ts';
 
 describe('one transaction, two groups', () => {
-  const shown = new DemonstrationRunner('two-groups').runToMs(100);
+  const demo = new DemonstrationRunner('two-groups').runToMs(100);
 
   it('is answered once both groups have four copies of everything', () => {
     const groups = new Set(
-      shown.notesOfType('mtr-closed').flatMap(({ records }) => records.map((r) => r.group)),
+      demo.notesOfType('mtr-closed').flatMap(({ records }) => records.map((r) => r.group)),
     );
     expect(groups.size).toBeGreaterThan(1);
-    const [commit] = shown.notesOfType('commit-returned');
-    expect(shown.notesOfType('commit-returned')).toHaveLength(1);
+    const [commit] = demo.notesOfType('commit-returned');
+    expect(demo.notesOfType('commit-returned')).toHaveLength(1);
     for (const group of groups) {
-      const durable = shown.notesOfType('pgcl').filter((point) => point.group === group);
+      const durable = demo.notesOfType('pgcl').filter((point) => point.group === group);
       const last = Math.max(
-        ...shown
+        ...demo
           .notesOfType('mtr-closed')
           .flatMap(({ records }) =>
             records
@@ -29,38 +29,38 @@ describe('one transaction, two groups', () => {
 });
 
 describe('a lost packet', () => {
-  const shown = new DemonstrationRunner('lost-packet').runToMs(900);
+  const demo = new DemonstrationRunner('lost-packet').runToMs(900);
 
   it('costs the commit nothing, and gossip mends the copy', () => {
-    expect(shown.events.filter(({ envelope }) => envelope.lost !== null)).toHaveLength(1);
-    expect(shown.notesOfType('commit-returned')).toHaveLength(2);
-    expect(shown.notesOfType('gap-found').map(({ segment }) => segment)).toContain('1/c');
-    expect(shown.notesOfType('gossip-filled').map(({ segment }) => segment)).toContain('1/c');
-    const group = shown.view.groups[1];
+    expect(demo.events.filter(({ envelope }) => envelope.lost !== null)).toHaveLength(1);
+    expect(demo.notesOfType('commit-returned')).toHaveLength(2);
+    expect(demo.notesOfType('gap-found').map(({ segment }) => segment)).toContain('1/c');
+    expect(demo.notesOfType('gossip-filled').map(({ segment }) => segment)).toContain('1/c');
+    const group = demo.view.groups[1];
     expect(new Set(group?.segments.map(({ scl }) => scl)).size).toBe(1);
   });
 });
 
 /** LSNs of the figure: its 100 is the first record of the run. */
-function figure(id: string): {
+function figurePoints(id: string): {
   readonly pgcl: number[];
   readonly vcl: number;
   readonly scl: number[][];
 } {
-  const shown = new DemonstrationRunner(id).runToMs(30);
-  const first = shown.notesOfType('mtr-closed')[0]?.records[0]?.lsn ?? 0;
-  const printed = (lsn: number): number => (lsn < first ? 0 : lsn - first + 100);
-  const { groups, volume } = shown.view;
+  const demo = new DemonstrationRunner(id).runToMs(30);
+  const first = demo.notesOfType('mtr-closed')[0]?.records[0]?.lsn ?? 0;
+  const toFigureLsn = (lsn: number): number => (lsn < first ? 0 : lsn - first + 100);
+  const { groups, volume } = demo.view;
   return {
-    pgcl: groups.slice(1).map(({ pgcl }) => printed(pgcl)),
-    vcl: printed(volume.vcl),
-    scl: groups.slice(1).map(({ segments }) => segments.map(({ scl }) => printed(scl))),
+    pgcl: groups.slice(1).map(({ pgcl }) => toFigureLsn(pgcl)),
+    vcl: toFigureLsn(volume.vcl),
+    scl: groups.slice(1).map(({ segments }) => segments.map(({ scl }) => toFigureLsn(scl))),
   };
 }
 
 describe('Figure 3 of the 2018 paper', () => {
   it('has by SCL the points that its text defines', () => {
-    expect(figure('figure-3')).toEqual({
+    expect(figurePoints('figure-3')).toEqual({
       pgcl: [103, 102],
       vcl: 103,
       scl: [
@@ -71,7 +71,7 @@ describe('Figure 3 of the 2018 paper', () => {
   });
 
   it('has record by record the points that it prints', () => {
-    expect(figure('figure-3-counted')).toMatchObject({ pgcl: [103, 104], vcl: 104 });
+    expect(figurePoints('figure-3-counted')).toMatchObject({ pgcl: [103, 104], vcl: 104 });
   });
 });
 
@@ -95,19 +95,19 @@ describe('a slow node', () => {
 });
 
 describe('the allocation limit', () => {
-  const shown = new DemonstrationRunner('allocation-limit');
+  const demo = new DemonstrationRunner('allocation-limit');
 
   it('stops the writer twenty records above the durable point', () => {
-    const { volume } = shown.runToMs(399).view;
-    expect(shown.notesOfType('allocation-stalled').length).toBeGreaterThan(0);
+    const { volume } = demo.runToMs(399).view;
+    expect(demo.notesOfType('allocation-stalled').length).toBeGreaterThan(0);
     expect(volume.allocated - volume.vdl).toBeGreaterThan(15);
     expect(volume.allocated - volume.vdl).toBeLessThanOrEqual(20);
-    expect(shown.notesOfType('commit-returned').filter(({ atUs }) => atUs > 20_000)).toEqual([]);
+    expect(demo.notesOfType('commit-returned').filter(({ atUs }) => atUs > 20_000)).toEqual([]);
   });
 
   it('lets it go on when the copies are back', () => {
-    shown.runToMs(1_000);
-    expect(shown.notesOfType('commit-returned').length).toBeGreaterThan(50);
-    expect(shown.notesOfType('allocation-resumed').length).toBeGreaterThan(0);
+    demo.runToMs(1_000);
+    expect(demo.notesOfType('commit-returned').length).toBeGreaterThan(50);
+    expect(demo.notesOfType('allocation-resumed').length).toBeGreaterThan(0);
   });
 });

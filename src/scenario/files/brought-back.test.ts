@@ -34,9 +34,9 @@ describe('a file that somebody has edited', () => {
     ['"seed": 7,', '"seed": seven,'],
     ['"seed": 7,', "'seed': 7,"],
     ['"seed": 7,', '"seed" 7,'],
-  ])('has its line named where %s became %s', (was, is) => {
-    const line = text.split('\n').findIndex((each) => each.includes(was)) + 1;
-    expect(parseScenarioFile(text.replace(was, is))).toEqual({
+  ])('has its line named where %s became %s', (original, replacement) => {
+    const line = text.split('\n').findIndex((each) => each.includes(original)) + 1;
+    expect(parseScenarioFile(text.replace(original, replacement))).toEqual({
       ok: false,
       problem: expect.stringContaining(`at line ${line}.`),
     });

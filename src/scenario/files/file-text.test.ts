@@ -5,36 +5,36 @@ import { parseScenarioFile, serializeScenarioFile } from './file.ts';
 import { decodeFileText } from './file-text.ts';
 
 const utf8 = (text: string): Buffer => Buffer.from(text, 'utf8');
-const little = (text: string): Buffer => Buffer.from(text, 'utf16le');
-const big = (text: string): Buffer => little(text).swap16();
-const wide = (text: string, littleEnd: boolean): Buffer => {
+const utf16le = (text: string): Buffer => Buffer.from(text, 'utf16le');
+const utf16be = (text: string): Buffer => utf16le(text).swap16();
+const utf32 = (text: string, isLittleEndian: boolean): Buffer => {
   const bytes = Buffer.alloc([...text].length * 4);
   [...text].forEach((char, i) => {
     const code = char.codePointAt(0) ?? 0;
-    if (littleEnd) bytes.writeUInt32LE(code, i * 4);
+    if (isLittleEndian) bytes.writeUInt32LE(code, i * 4);
     else bytes.writeUInt32BE(code, i * 4);
   });
   return bytes;
 };
-const MARK = '\ufeff';
+const BYTE_ORDER_MARK = '\ufeff';
 
 const ENCODINGS: Readonly<Record<string, (text: string) => Buffer>> = {
   'UTF-8': utf8,
-  'UTF-8 with a byte-order mark': (text) => utf8(MARK + text),
-  'UTF-16, little end first': little,
-  'UTF-16, little end first, with its mark': (text) => little(MARK + text),
-  'UTF-16, big end first': big,
-  'UTF-16, big end first, with its mark': (text) => big(MARK + text),
+  'UTF-8 with a byte-order mark': (text) => utf8(BYTE_ORDER_MARK + text),
+  'UTF-16, little end first': utf16le,
+  'UTF-16, little end first, with its mark': (text) => utf16le(BYTE_ORDER_MARK + text),
+  'UTF-16, big end first': utf16be,
+  'UTF-16, big end first, with its mark': (text) => utf16be(BYTE_ORDER_MARK + text),
 };
 
 describe('a scenario file opens whatever an editor has saved it in', () => {
   it.each(Object.keys(ENCODINGS))('%s', (name) => {
     fc.assert(
-      fc.property(arbitraryRun, fc.constantFrom('\n', '\r\n', '\r'), (given, lineEnd) => {
-        const bytes = ENCODINGS[name]!(serializeScenarioFile(given).replaceAll('\n', lineEnd));
+      fc.property(arbitraryRun, fc.constantFrom('\n', '\r\n', '\r'), (run, lineEnd) => {
+        const bytes = ENCODINGS[name]!(serializeScenarioFile(run).replaceAll('\n', lineEnd));
         expect(parseScenarioFile(decodeFileText(bytes).text)).toMatchObject({
           ok: true,
-          value: { run: given },
+          value: { run },
         });
       }),
       { numRuns: 25 },
@@ -49,7 +49,9 @@ describe('a scenario file opens whatever an editor has saved it in', () => {
     });
   });
 
-  it.each([true, false])('four bytes a character, little end first: %s', (littleEnd) => {
-    expect(decodeFileText(wide(`${MARK}{"t":"é"}`, littleEnd)).text).toBe('{"t":"é"}');
+  it.each([true, false])('four bytes a character, little end first: %s', (isLittleEndian) => {
+    expect(decodeFileText(utf32(`${BYTE_ORDER_MARK}{"t":"é"}`, isLittleEndian)).text).toBe(
+      '{"t":"é"}',
+    );
   });
 });

@@ -14,19 +14,19 @@ const parsed = (file: unknown) => {
   return result.ok ? result.value : result.problem;
 };
 
-const unsaid = { at: null, rateUs: null, page: null };
-const min = { format: 'redoscope-scenario', version: 1, preset: 'first-write' };
+const noViewState = { at: null, rateUs: null, page: null };
+const minimalFile = { format: 'redoscope-scenario', version: 1, preset: 'first-write' };
 
 describe('a scenario file', () => {
   it('gives back the run it was made of, and what the laboratory is asked about it', () => {
     fc.assert(
-      fc.property(arbitraryRun, fc.string({ maxLength: 80 }), (given, lab) => {
-        expect(parsed(serializeScenarioFile(given, lab))).toEqual({
-          run: given,
+      fc.property(arbitraryRun, fc.string({ maxLength: 80 }), (run, lab) => {
+        expect(parsed(serializeScenarioFile(run, lab))).toEqual({
+          run,
           adjusted: [],
-          madeWith: given.scenario.config.engine,
+          madeWith: run.scenario.config.engine,
           lab,
-          ...unsaid,
+          ...noViewState,
         });
       }),
     );
@@ -82,55 +82,55 @@ describe('a scenario file', () => {
   });
 
   it('keeps the engine that it was made with, and takes none for a setting', () => {
-    const old = parsed({ ...min, engine: 2 });
+    const old = parsed({ ...minimalFile, engine: 2 });
     if (typeof old === 'string') throw new Error(old);
     expect(old.run.scenario.config.engine).toBe(2);
     expect(JSON.parse(serializeScenarioFile(old.run))).toMatchObject({ engine: 2 });
-    expect(parsed({ ...min, config: { engine: 2 } })).toMatch(/"engine"/);
+    expect(parsed({ ...minimalFile, config: { engine: 2 } })).toMatch(/"engine"/);
   });
 
   it('needs no more than a preset', () => {
-    expect(parsed(min)).toEqual({
+    expect(parsed(minimalFile)).toEqual({
       run: { ...DEFAULT_RUN, seed: 1 },
       adjusted: [],
       madeWith: ENGINE_VERSION,
       lab: '',
-      ...unsaid,
+      ...noViewState,
     });
   });
 
   it('means the same in whatever order its fields are written', () => {
     const interventions = [{ target: 'B2', op: 'crash', at: '1ms' }];
-    expect(parsed({ interventions, ...min })).toMatchObject({
+    expect(parsed({ interventions, ...minimalFile })).toMatchObject({
       run: { interventions: [{ act: { op: 'crash', target: 'B2' } }] },
       adjusted: [],
     });
   });
 
   it('brings numbers into range and lists them', () => {
-    expect(parsed({ ...min, config: { replicas: 99 } })).toMatchObject({
+    expect(parsed({ ...minimalFile, config: { replicas: 99 } })).toMatchObject({
       adjusted: ['The configuration: replicas was adjusted from 99 to 15.'],
     });
   });
 
-  const act = (fields: object) => ({ ...min, interventions: [{ at: '1ms', ...fields }] });
+  const act = (fields: object) => ({ ...minimalFile, interventions: [{ at: '1ms', ...fields }] });
   it.each<[string, unknown, RegExp]>([
     ['no JSON', 'scenario: yes', /not a scenario file/],
-    ['another format', { ...min, format: 'x' }, /not a scenario file/],
+    ['another format', { ...minimalFile, format: 'x' }, /not a scenario file/],
     [
       'a newer version',
-      { ...min, version: 2 },
+      { ...minimalFile, version: 2 },
       /newer version of Redoscope \(format v2; this version reads v1\)/,
     ],
-    ['no version', { ...min, version: 'one' }, /no valid version number/],
-    ['an unknown preset', { ...min, preset: 'nope' }, /Unknown scenario "nope"/],
-    ['an unknown field', { ...min, colour: 'red' }, /"colour"/],
+    ['no version', { ...minimalFile, version: 'one' }, /no valid version number/],
+    ['an unknown preset', { ...minimalFile, preset: 'nope' }, /Unknown scenario "nope"/],
+    ['an unknown field', { ...minimalFile, colour: 'red' }, /"colour"/],
     ['an unknown act', act({ op: 'explode' }), /"explode".*crash/],
     ['an act without target', act({ op: 'crash' }), /"target"/],
     ['an act with too much', act({ op: 'crash', target: 'B2', hard: true }), /"hard"/],
     ['an unreadable moment', act({ at: 'noon', op: 'crash', target: 'B2' }), /"noon" is not/],
-    ['no moment to open at', { ...min, at: 'noon' }, /"noon" is not/],
-    ['a script for an address', { ...min, page: 'javascript:alert(1)' }, /"page"/],
+    ['no moment to open at', { ...minimalFile, at: 'noon' }, /"noon" is not/],
+    ['a script for an address', { ...minimalFile, page: 'javascript:alert(1)' }, /"page"/],
     ['too much text', ' '.repeat(2_000_000), /too large/],
   ])('with %s is refused in a sentence', (_, file, problem) => {
     expect(parsed(file)).toMatch(problem);

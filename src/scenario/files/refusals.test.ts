@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { parseScenarioFile } from './file.ts';
 
-const refusalOf = (act: object): string => {
+const errorFor = (act: object): string => {
   const file = { format: 'redoscope-scenario', version: 1, preset: 'quiet' };
   const read = parseScenarioFile(
     JSON.stringify({ ...file, interventions: [{ at: '1ms', ...act }] }),
@@ -20,5 +20,5 @@ it.each([
   [{ op: 'restore-volume', toUs: -1 }, 'must be at least 0, but is -1.'],
   [{ op: 'restore-volume', toUs: 0.5 }, 'must be a whole number, but is 0.5.'],
 ])('%j is refused in words', (act, part) => {
-  expect(refusalOf(act)).toContain(part);
+  expect(errorFor(act)).toContain(part);
 });

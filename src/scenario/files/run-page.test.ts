@@ -6,10 +6,10 @@ import { arbitraryRun } from '../run.testkit.ts';
 import { buildStandalonePage, parseScenarioFile, serializeScenarioFile } from './file.ts';
 import { embedScenarioInHtml, extractScenarioFromHtml, findPublicBaseUrl } from './run-page.ts';
 
-const EMPTY = readFileSync('src/web/standalone/standalone.html', 'utf8');
-const sight = { at: { timeUs: 12_850, n: 3 }, rateUs: 500.5, page: 'https://host/path/' };
+const TEMPLATE = readFileSync('src/web/standalone/standalone.html', 'utf8');
+const viewState = { at: { timeUs: 12_850, n: 3 }, rateUs: 500.5, page: 'https://host/path/' };
 
-const titled = (title: string) => ({
+const runWithTitle = (title: string) => ({
   ...DEFAULT_RUN,
   scenario: { ...DEFAULT_RUN.scenario, title },
 });
@@ -17,14 +17,14 @@ const titled = (title: string) => ({
 describe('a run in a web page', () => {
   it('is read as it was written, with its moment, by whatever line ends the page came', () => {
     fc.assert(
-      fc.property(arbitraryRun, fc.constantFrom('\n', '\r\n', '\r'), (given, lineEnd) => {
-        const page = embedScenarioInHtml(EMPTY, serializeScenarioFile(given, '', sight)).replaceAll(
-          '\n',
-          lineEnd,
-        );
+      fc.property(arbitraryRun, fc.constantFrom('\n', '\r\n', '\r'), (run, lineEnd) => {
+        const page = embedScenarioInHtml(
+          TEMPLATE,
+          serializeScenarioFile(run, '', viewState),
+        ).replaceAll('\n', lineEnd);
         expect(parseScenarioFile(page)).toMatchObject({
           ok: true,
-          value: { run: given, ...sight },
+          value: { run, ...viewState },
         });
       }),
     );
@@ -38,32 +38,32 @@ describe('a run in a web page', () => {
     '\u2028\u2029 “é” 漢字 😀 \ud800',
     '__ICON__ /* script */',
   ])('keeps a text in its place: %s', (title) => {
-    const page = embedScenarioInHtml(EMPTY, serializeScenarioFile(titled(title)));
-    expect(parseScenarioFile(page)).toMatchObject({ value: { run: titled(title) } });
+    const page = embedScenarioInHtml(TEMPLATE, serializeScenarioFile(runWithTitle(title)));
+    expect(parseScenarioFile(page)).toMatchObject({ value: { run: runWithTitle(title) } });
     const [before, after] = page.split(extractScenarioFromHtml(page));
-    expect(`${before}\n${after}`.replace(/\s/g, '')).toBe(EMPTY.replace(/\s/g, ''));
+    expect(`${before}\n${after}`.replace(/\s/g, '')).toBe(TEMPLATE.replace(/\s/g, ''));
     expect(extractScenarioFromHtml(page)).toMatch(/^[\n -;=-~]+$/);
   });
 
   it('is not written where it could not be opened', () => {
     const text = '漢'.repeat(200_000);
     const act = { op: 'sql', session: 101, endpoint: 'cluster', statements: [], text } as const;
-    const large = { ...DEFAULT_RUN, interventions: [{ at: sight.at, act }] };
-    expect(buildStandalonePage(EMPTY, large, sight)).toMatchObject({
+    const large = { ...DEFAULT_RUN, interventions: [{ at: viewState.at, act }] };
+    expect(buildStandalonePage(TEMPLATE, large, viewState)).toMatchObject({
       problem: expect.stringMatching(/too large/),
     });
   });
 
   it('takes the place of another', () => {
-    const first = embedScenarioInHtml(EMPTY, serializeScenarioFile(titled('One')));
-    expect(embedScenarioInHtml(first, serializeScenarioFile(titled('Two')))).toBe(
-      embedScenarioInHtml(EMPTY, serializeScenarioFile(titled('Two'))),
+    const first = embedScenarioInHtml(TEMPLATE, serializeScenarioFile(runWithTitle('One')));
+    expect(embedScenarioInHtml(first, serializeScenarioFile(runWithTitle('Two')))).toBe(
+      embedScenarioInHtml(TEMPLATE, serializeScenarioFile(runWithTitle('Two'))),
     );
   });
 
   it.each([
     ['another web page', '<!doctype html><title>Shop</title>'],
-    ['the page without a run', EMPTY],
+    ['the page without a run', TEMPLATE],
   ])('is missed in %s', (_, page) => {
     expect(parseScenarioFile(page)).toMatchObject({
       ok: false,

@@ -17,7 +17,7 @@ function runOf(preset: string, interventions: readonly Intervention[] = []): Run
 }
 
 /** A demonstration with everything that is done in it. */
-function demonstrated(id: string): Run {
+function demonstrationRun(id: string): Run {
   const opening = findPresetRun(id);
   if (opening === undefined) throw new Error(`no demonstration ${id}`);
   return opening.run;
@@ -35,13 +35,13 @@ const eventsOf = (lines: readonly string[]): readonly TraceEvent[] =>
   lines.slice(1).map((line) => JSON.parse(line));
 
 /** What the trace itself says the writer decided. */
-class Claimed {
+class ReportedPoints {
   readonly pgcl: Record<number, number> = {};
   vcl = 0;
   vdl = 0;
   returned = 0;
 
-  take({ notes }: TraceEvent): void {
+  applyEvent({ notes }: TraceEvent): void {
     for (const { type, group, to } of notes) {
       if (type === 'pgcl') this.pgcl[group] = to;
       if (type === 'vcl') this.vcl = to;
@@ -53,32 +53,34 @@ class Claimed {
   /** What it says otherwise than somebody who recomputed everything. */
   differences({ pgcl, vcl, vdl }: ConsistencyPoints): readonly string[] {
     const groups = Object.keys(this.pgcl).map(Number);
-    const wrong = groups
+    const mismatches = groups
       .filter((group) => this.pgcl[group] !== pgcl[group])
       .map((g) => `PGCL ${g}`);
-    if (this.vcl !== 0 && this.vcl !== vcl) wrong.push('VCL');
-    if (this.vdl !== 0 && this.vdl !== vdl) wrong.push('VDL');
-    return wrong;
+    if (this.vcl !== 0 && this.vcl !== vcl) mismatches.push('VCL');
+    if (this.vdl !== 0 && this.vdl !== vdl) mismatches.push('VDL');
+    return mismatches;
   }
 }
 
-const DECIDES = ['pgcl', 'vcl', 'vdl', 'commit-returned', 'acked'];
+const DECISION_NOTE_TYPES = ['pgcl', 'vcl', 'vdl', 'commit-returned', 'acked'];
 
 /** Every disagreement between what a trace claims and what follows from it. */
 function disagreements(lines: readonly string[]): readonly string[] {
-  const wrong: string[] = [];
-  const own = new TraceRecomputer();
-  const claimed = new Claimed();
+  const mismatches: string[] = [];
+  const recomputer = new TraceRecomputer();
+  const reported = new ReportedPoints();
   for (const event of eventsOf(lines)) {
-    wrong.push(...own.applyEvent(event));
-    claimed.take(event);
-    if (!event.notes.some(({ type }) => DECIDES.includes(type))) continue;
-    const points = own.points();
-    wrong.push(...claimed.differences(points).map((what) => `event ${event.i}: ${what}`));
-    wrong.push(...own.dueCommits(points.vdl).map((txn) => `event ${event.i}: ${txn} still waits`));
+    mismatches.push(...recomputer.applyEvent(event));
+    reported.applyEvent(event);
+    if (!event.notes.some(({ type }) => DECISION_NOTE_TYPES.includes(type))) continue;
+    const points = recomputer.points();
+    mismatches.push(...reported.differences(points).map((what) => `event ${event.i}: ${what}`));
+    mismatches.push(
+      ...recomputer.dueCommits(points.vdl).map((txn) => `event ${event.i}: ${txn} still waits`),
+    );
   }
-  if (claimed.returned === 0) wrong.push('no commit was returned');
-  return wrong;
+  if (reported.returned === 0) mismatches.push('no commit was returned');
+  return mismatches;
 }
 
 describe('a trace', () => {
@@ -97,8 +99,8 @@ describe('a trace', () => {
     ['the loss of a zone', runOf('first-write', zone), 200],
     ['crashes and dropped messages', runOf('first-write', node), 200],
     ['single records', runOf('latency-check'), 1_000],
-    ['a member that is replaced', demonstrated('suspect-replaced'), 3_000],
-    ['a second failure in the middle of it', demonstrated('second-failure'), 4_000],
+    ['a member that is replaced', demonstrationRun('suspect-replaced'), 3_000],
+    ['a second failure in the middle of it', demonstrationRun('second-failure'), 4_000],
   ])(
     'is enough to recompute every point and commit of %s',
     (_, run, untilMs) => {
@@ -109,8 +111,10 @@ describe('a trace', () => {
 
   it('that claims too much is caught', () => {
     const lines = linesOf(runOf('first-write'), 50);
-    const early = lines.map((line) => line.replace(/("type":"vdl","from":\d+,"to":)(\d+)/, '$11'));
-    expect(disagreements(early)).not.toEqual([]);
+    const tampered = lines.map((line) =>
+      line.replace(/("type":"vdl","from":\d+,"to":)(\d+)/, '$11'),
+    );
+    expect(disagreements(tampered)).not.toEqual([]);
   });
 
   it('begins with everything that decides what follows', () => {
@@ -125,13 +129,13 @@ describe('a trace', () => {
 
   it('looks as docs/trace.md shows it', () => {
     const text = readFileSync('docs/trace.md', 'utf8');
-    const [, shown = ''] = /```json\n([\s\S]*?)```/.exec(text) ?? [];
-    const [header = '', ...event] = shown.split('\n');
+    const [, example = ''] = /```json\n([\s\S]*?)```/.exec(text) ?? [];
+    const [header = '', ...event] = example.split('\n');
     const lines = linesOf(DEFAULT_RUN, 2);
-    const whole = JSON.parse(lines[0] ?? '');
-    expect(JSON.parse(header.replace('{…}', 'null'))).toEqual({ ...whole, scenario: null });
-    const inFull = JSON.parse(event.join(''));
-    expect(JSON.parse(lines[inFull.i] ?? '')).toEqual(inFull);
+    const actualHeader = JSON.parse(lines[0] ?? '');
+    expect(JSON.parse(header.replace('{…}', 'null'))).toEqual({ ...actualHeader, scenario: null });
+    const exampleEvent = JSON.parse(event.join(''));
+    expect(JSON.parse(lines[exampleEvent.i] ?? '')).toEqual(exampleEvent);
   });
 
   it('has every event in order, and every message both where it is sent and where it arrives', () => {
@@ -160,7 +164,9 @@ describe('a trace', () => {
     const replaced = [at(10, { op: 'replace', target: '0/f', reason: 'hot' })];
     const events = eventsOf(linesOf(runOf('first-write', replaced), 600)) as readonly Line[];
     const sent = events.flatMap((event) => event.sent);
-    const told = sent.filter(({ type }) => type === 'MEMBERSHIP').map(({ carries }) => carries);
+    const memberships = sent
+      .filter(({ type }) => type === 'MEMBERSHIP')
+      .map(({ carries }) => carries);
     const replacement = expect.objectContaining({
       segment: expect.stringMatching('0/g@'),
       reason: 'hot',
@@ -168,10 +174,10 @@ describe('a trace', () => {
     const place = expect.objectContaining({ slot: 'f', member: '0/f', replacement });
     const places = expect.arrayContaining([place]);
     const both = expect.objectContaining({ group: 0, epoch: 2, places });
-    expect(told).toContainEqual(expect.objectContaining({ membership: both }));
-    const asks = sent.filter(({ type }) => type === 'COPY');
-    expect(asks.length).toBeGreaterThan(0);
-    for (const { carries } of asks)
+    expect(memberships).toContainEqual(expect.objectContaining({ membership: both }));
+    const copyRequests = sent.filter(({ type }) => type === 'COPY');
+    expect(copyRequests.length).toBeGreaterThan(0);
+    for (const { carries } of copyRequests)
       expect(carries).toMatchObject({ epochs: { volume: 1, membership: expect.any(Number) } });
   });
 });

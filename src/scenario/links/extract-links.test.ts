@@ -6,116 +6,123 @@ import { decodeLink, encodeLink, findLinkInText } from './link.ts';
 import type { LinkContent } from './payload.ts';
 
 /** What a program does to a text with a link in it; `at`, from 0 to 1, says where. */
-type Program = (text: string, at: number) => string;
+type Transform = (text: string, at: number) => string;
 
-const PAGE = 'https://example.org/redoscope/';
+const PAGE_URL = 'https://example.org/redoscope/';
 
-const put = (text: string, at: number, what: string): string => {
-  const place = Math.floor(at * text.length);
-  return text.slice(0, place) + what + text.slice(place);
+const insertAt = (text: string, at: number, inserted: string): string => {
+  const index = Math.floor(at * text.length);
+  return text.slice(0, index) + inserted + text.slice(index);
 };
 /** Broken into lines, with something at the end and at the beginning of each. */
-const wrapped = (text: string, at: number, end = '', start = ''): string => {
+const wrapLines = (text: string, at: number, end = '', start = ''): string => {
   const width = 40 + Math.floor(at * 60);
   // An escape of mail is never broken.
   const piece = new RegExp(`(?:=3D|.){1,${width}}`, 'g');
   const lines = text.split('\n').flatMap((line) => line.match(piece) ?? ['']);
   return lines.join(`${end}\n${start}`);
 };
-const around = (before: string, after: string): Program => {
+const surround = (before: string, after: string): Transform => {
   return (text) => before + text + after;
 };
 
-const PROGRAMS: Readonly<Record<string, Program>> = {
+const TRANSFORMS: Readonly<Record<string, Transform>> = {
   // Mail
-  'broken into lines': (text, at) => wrapped(text, at),
-  'broken into flowed lines': (text, at) => wrapped(text, at, ' '),
-  'quoted in an answer': (text, at) => `> ${wrapped(text, at, '', '> ')}`,
-  'quoted twice': (text, at) => `>> ${wrapped(text, at, '', '>> ')}`,
-  'quoted-printable': (text, at) => wrapped(text.replaceAll('=', '=3D'), at, '='),
-  'in angle brackets': around('<', '>'),
+  'broken into lines': (text, at) => wrapLines(text, at),
+  'broken into flowed lines': (text, at) => wrapLines(text, at, ' '),
+  'quoted in an answer': (text, at) => `> ${wrapLines(text, at, '', '> ')}`,
+  'quoted twice': (text, at) => `>> ${wrapLines(text, at, '', '>> ')}`,
+  'quoted-printable': (text, at) => wrapLines(text.replaceAll('=', '=3D'), at, '='),
+  'in angle brackets': surround('<', '>'),
   'behind a guard': (text) =>
     `https://guard.example/?url=${encodeURIComponent(text)}&data=05%7C02&reserved=0`,
   // Chat
-  'at the end of a sentence': around('Look at this: ', '.'),
-  'in parentheses': around('(see ', ')'),
-  'in quotes': around('"', '"'),
-  'in single quotes': around("'", "'"),
-  'before a comma': around('', ', and tell me'),
-  'before a space': around('', ' it stops here'),
-  'before another paragraph': around('', '\n\nThanks, and see you'),
-  'in bold': around('**', '**'),
-  'in italics': around('_', '_'),
-  'as Markdown': around('[the moment](', ')'),
+  'at the end of a sentence': surround('Look at this: ', '.'),
+  'in parentheses': surround('(see ', ')'),
+  'in quotes': surround('"', '"'),
+  'in single quotes': surround("'", "'"),
+  'before a comma': surround('', ', and tell me'),
+  'before a space': surround('', ' it stops here'),
+  'before another paragraph': surround('', '\n\nThanks, and see you'),
+  'in bold': surround('**', '**'),
+  'in italics': surround('_', '_'),
+  'as Markdown': surround('[the moment](', ')'),
   'as Markdown with its address': (text) => `[${text}](${text})`,
   'escaped for Markdown': (text) => text.replace(/[_*~[\]()#-]/g, '\\$&'),
   'in HTML': (text) => `<a href="${text.replaceAll('&', '&amp;')}">`,
   'in HTML, by numbers': (text) => text.replace(/[&#=_]/g, (char) => `&#${char.charCodeAt(0)};`),
-  'with a zero-width space': (text, at) => put(text, at, '\u200b'),
-  'with a soft hyphen': (text, at) => put(text, at, '\u00ad'),
-  'with marks of direction': around('\u2068', '\u2069'),
-  'followed by a byte-order mark': around('\ufeff', '\ufeff'),
+  'with a zero-width space': (text, at) => insertAt(text, at, '\u200b'),
+  'with a soft hyphen': (text, at) => insertAt(text, at, '\u00ad'),
+  'with marks of direction': surround('\u2068', '\u2069'),
+  'followed by a byte-order mark': surround('\ufeff', '\ufeff'),
   // Trackers and address bars
   'with a tracker before its fragment': (text) => text.replace(/#(?=v1)/, '?fbclid=IwAR0_x-1#'),
-  'with a tracker behind it': around('', '?fbclid=IwAR0_x-1'),
-  'with a campaign behind it': around('', '&utm_source=news&utm_medium=mail'),
-  'with a text to find': around('', ':~:text=six%20copies'),
+  'with a tracker behind it': surround('', '?fbclid=IwAR0_x-1'),
+  'with a campaign behind it': surround('', '&utm_source=news&utm_medium=mail'),
+  'with a text to find': surround('', ':~:text=six%20copies'),
   'with & escaped': (text) => text.replaceAll('&', '%26'),
   'with = escaped': (text) => text.replaceAll('=', '%3D'),
   'with _ escaped': (text) => text.replaceAll('_', '%5F'),
   'with # escaped': (text) => text.replaceAll('#', '%23'),
   'escaped as a whole': (text) => encodeURIComponent(text),
-  'joined by an address bar': (text, at) => `${wrapped(text, at, '', '> ')}`.replaceAll('\n', ''),
+  'joined by an address bar': (text, at) => `${wrapLines(text, at, '', '> ')}`.replaceAll('\n', ''),
   'escaped for a shell': (text) => text.replace(/[&#=?()<>;]/g, '\\$&'),
 };
 
 /** What becomes of an address of one line where a shell or a program reads it next. */
-const LAST: typeof PROGRAMS = {
-  'broken for a shell': (text, at) => (text.includes('\n') ? text : wrapped(text, at, '\\')),
+const FINAL_TRANSFORMS: typeof TRANSFORMS = {
+  'broken for a shell': (text, at) => (text.includes('\n') ? text : wrapLines(text, at, '\\')),
   'in JSON': (text) =>
     text.includes('\n')
       ? text
       : JSON.stringify(text).replaceAll('&', '\\u0026').replaceAll('=', '\\u003d'),
 };
 
-const names = Object.keys(PROGRAMS);
-const lastNames = Object.keys(LAST);
+const transformNames = Object.keys(TRANSFORMS);
+const finalTransformNames = Object.keys(FINAL_TRANSFORMS);
 type Step = readonly [program: string, at: number];
 
-const through = (text: string, way: readonly Step[]): string =>
-  way.reduce((each, [name, at]) => (PROGRAMS[name] ?? LAST[name])!(each, at), text);
+const applyTransforms = (text: string, steps: readonly Step[]): string =>
+  steps.reduce((each, [name, at]) => (TRANSFORMS[name] ?? FINAL_TRANSFORMS[name])!(each, at), text);
 
-const place = fc.double({ min: 0, max: 1, maxExcluded: true, noNaN: true });
-const step = (among: readonly string[]) => fc.tuple(fc.constantFrom(...among), place);
-const way: fc.Arbitrary<readonly Step[]> = fc
+const arbitraryPosition = fc.double({ min: 0, max: 1, maxExcluded: true, noNaN: true });
+const arbitraryStep = (choices: readonly string[]) =>
+  fc.tuple(fc.constantFrom(...choices), arbitraryPosition);
+const arbitrarySteps: fc.Arbitrary<readonly Step[]> = fc
   .tuple(
-    fc.uniqueArray(step(names), { selector: ([name]) => name, minLength: 1, maxLength: 3 }),
-    fc.option(step(lastNames)),
+    fc.uniqueArray(arbitraryStep(transformNames), {
+      selector: ([name]) => name,
+      minLength: 1,
+      maxLength: 3,
+    }),
+    fc.option(arbitraryStep(finalTransformNames)),
   )
   .map(([sent, read]) => (read === null ? sent : [...sent, read]));
 
-function opensTheSame(given: LinkContent, steps: readonly Step[]): void {
-  const opened = decodeLink(through(PAGE + encodeLink(given), steps));
-  expect(opened).toMatchObject({ ok: true, value: { link: given, adjusted: [] } });
+function expectRoundTrip(link: LinkContent, steps: readonly Step[]): void {
+  const opened = decodeLink(applyTransforms(PAGE_URL + encodeLink(link), steps));
+  expect(opened).toMatchObject({ ok: true, value: { link, adjusted: [] } });
 }
 
 describe('a forwarded link opens the same moment', () => {
-  it.each([...names, ...lastNames])('%s', (name) => {
+  it.each([...transformNames, ...finalTransformNames])('%s', (name) => {
     fc.assert(
-      fc.property(arbitraryLink, place, (given, at) => opensTheSame(given, [[name, at]])),
+      fc.property(arbitraryLink, arbitraryPosition, (link, at) =>
+        expectRoundTrip(link, [[name, at]]),
+      ),
       { numRuns: 25 },
     );
   });
 
   it('after several programs, one after another', () => {
-    fc.assert(fc.property(arbitraryLink, way, opensTheSame), { numRuns: 300 });
+    fc.assert(fc.property(arbitraryLink, arbitrarySteps, expectRoundTrip), { numRuns: 300 });
   });
 
   it('as it was written', () => {
     fc.assert(
-      fc.property(arbitraryLink, (given) => {
-        const written = encodeLink(given);
-        expect(findLinkInText(`${PAGE}?embed=1${written}`)).toBe(written);
+      fc.property(arbitraryLink, (link) => {
+        const fragment = encodeLink(link);
+        expect(findLinkInText(`${PAGE_URL}?embed=1${fragment}`)).toBe(fragment);
       }),
     );
   });
@@ -132,8 +139,8 @@ it.each([
   ['#ch=s07', '#ch=s07'],
   ['Read https://a.example/#ch=s07.', '#ch=s07'],
   ['#ch%3Ds07&utm_source=mail', '#ch=s07'],
-])('%j is a step of the story, or a chapter', (text, written) =>
-  expect(findLinkInText(text)).toBe(written),
+])('%j is a step of the story, or a chapter', (text, fragment) =>
+  expect(findLinkInText(text)).toBe(fragment),
 );
 
 it.each([
@@ -201,6 +208,6 @@ it('a text of any length is read in no time that somebody would notice', () => {
 it.each([
   'https://urldefense.proofpoint.com/v2/url?u=https-3A__example.org_redoscope_-23v1.d.a-2Db-5Fc-26t-3D12.850ms&d=DwMFaQ&c=x-y_z&e=',
   'https://urldefense.com/v3/__https://example.org/redoscope/*v1.d.a-b_c&t=12.850ms__;Iw!!AbC!dE_f-g$',
-])('takes a link out of Proofpoint’s: %s', (guarded) => {
-  expect(findLinkInText(guarded)).toBe('#v1.d.a-b_c&t=12.850ms');
+])('takes a link out of Proofpoint’s: %s', (wrappedUrl) => {
+  expect(findLinkInText(wrappedUrl)).toBe('#v1.d.a-b_c&t=12.850ms');
 });

@@ -17,32 +17,32 @@ const golden: readonly Golden[] = JSON.parse(
 );
 
 /** JSON with its keys in order, so that it depends on the value alone. */
-const canonical = (value: unknown): string =>
+const canonicalJson = (value: unknown): string =>
   JSON.stringify(value, (_, field: unknown) =>
     isRecord(field) ? Object.fromEntries(Object.entries(field).sort()) : field,
   );
 
 /** A link's value with its volume, which is long, told by a hash. */
-function pinned({ run, ...rest }: LinkContent): object {
+function withHashedVolume({ run, ...rest }: LinkContent): object {
   const { scenario, seed, interventions } = run;
   const { volume, ...config } = scenario.config;
-  const hash = createHash('sha256').update(canonical(volume)).digest('hex').slice(0, 16);
+  const hash = createHash('sha256').update(canonicalJson(volume)).digest('hex').slice(0, 16);
   return { ...rest, run: { scenario: { ...scenario, config, volume: hash }, seed, interventions } };
 }
 
 /** What a golden link decodes to. */
-function decoded(link: string): object {
+function decodeGoldenLink(link: string): object {
   const opened = decodeLink(link);
   if (!opened.ok) throw new Error(opened.problem);
   expect(opened.value.adjusted).toEqual([]);
-  return pinned(opened.value.link);
+  return withHashedVolume(opened.value.link);
 }
 
 // Settings that were added since may be there too: a preset says what they are.
 it.each(golden)(
   'the link "$says" means for ever what it meant when it was made',
   ({ link, value }) => {
-    expect(decoded(link)).toMatchObject(value);
+    expect(decodeGoldenLink(link)).toMatchObject(value);
   },
 );
 

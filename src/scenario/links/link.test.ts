@@ -19,25 +19,25 @@ import {
 import type { LinkContent } from './payload.ts';
 
 /** What a link decodes to, or the sentence that refuses it. */
-const decoded = (address: string) => {
-  const result = decodeLink(address);
+const decodeOrError = (url: string) => {
+  const result = decodeLink(url);
   return result.ok ? result.value : result.problem;
 };
 
 /** A link written by hand: plain JSON, codec j. */
-const byHand = (payload: unknown): string =>
+const jsonLink = (payload: unknown): string =>
   `#v1.j.${toBase64Url(strToU8(typeof payload === 'string' ? payload : JSON.stringify(payload)))}`;
 
-const valid = { sc: 'first-write', seed: 7, ev: 1 };
+const validPayload = { sc: 'first-write', seed: 7, ev: 1 };
 
 describe('a link', () => {
   it('gives back the run it was made of', () => {
     fc.assert(
-      fc.property(arbitraryLink, (given) => {
-        expect(decoded(encodeLink(given))).toEqual({
-          link: given,
+      fc.property(arbitraryLink, (link) => {
+        expect(decodeOrError(encodeLink(link))).toEqual({
+          link,
           adjusted: [],
-          madeWith: given.run.scenario.config.engine,
+          madeWith: link.run.scenario.config.engine,
         });
       }),
       { numRuns: 300 },
@@ -46,7 +46,7 @@ describe('a link', () => {
 
   it('is played by the engine that it was made with, or by the nearest that there is', () => {
     const engines = [1, 2, 3, 4, 5, 6, 7].map((ev) => {
-      const opened = decodeLink(byHand({ ...valid, ev }));
+      const opened = decodeLink(jsonLink({ ...validPayload, ev }));
       return opened.ok && opened.value.link.run.scenario.config.engine;
     });
     expect(engines).toEqual([2, 2, 3, 4, 5, 6, 7]);
@@ -55,7 +55,9 @@ describe('a link', () => {
   it('may name an instance that only a failover makes', () => {
     const iv = [[1, 1, 'crash', 'W2']];
     const interventions = [{ at: { timeUs: 1, n: 1 }, act: { op: 'crash', target: 'W2' } }];
-    expect(decoded(byHand({ ...valid, iv }))).toMatchObject({ link: { run: { interventions } } });
+    expect(decodeOrError(jsonLink({ ...validPayload, iv }))).toMatchObject({
+      link: { run: { interventions } },
+    });
   });
 
   it('never throws, whatever it is', () => {
@@ -73,15 +75,15 @@ describe('a link', () => {
   it('never throws on plain data of any shape', () => {
     fc.assert(
       fc.property(fc.jsonValue(), (payload) => {
-        expect(decodeLink(byHand(payload)).ok).toBe(false);
-        decodeLink(byHand({ ...valid, cfg: payload, iv: [payload], ui: payload }));
+        expect(decodeLink(jsonLink(payload)).ok).toBe(false);
+        decodeLink(jsonLink({ ...validPayload, cfg: payload, iv: [payload], ui: payload }));
       }),
     );
   });
 
   it('opens the default run when it is empty', () => {
     for (const empty of ['', '#', 'https://example.org/redoscope/#']) {
-      expect(decoded(empty)).toEqual({
+      expect(decodeOrError(empty)).toEqual({
         link: DEFAULT_LINK,
         adjusted: [],
         madeWith: ENGINE_VERSION,
@@ -91,27 +93,27 @@ describe('a link', () => {
   });
 
   it('opens the very volume of its preset, whose first pages are known', () => {
-    const read = decodeLink(byHand({ ...valid, cfg: { replicas: 1 } }));
+    const read = decodeLink(jsonLink({ ...validPayload, cfg: { replicas: 1 } }));
     const { volume } = DEFAULT_RUN.scenario.config;
     expect(read.ok && read.value.link.run.scenario.config.volume).toBe(volume);
   });
 
   it('may come as a whole address, and leaves foreign parameters alone', () => {
-    const address = `https://example.org/x/?embed=1${byHand(valid)}&t=12.850ms.3&play=1&utm=a`;
-    expect(decoded(address)).toMatchObject({
+    const url = `https://example.org/x/?embed=1${jsonLink(validPayload)}&t=12.850ms.3&play=1&utm=a`;
+    expect(decodeOrError(url)).toMatchObject({
       link: { run: { seed: 7 }, at: { timeUs: 12_850, n: 3 }, play: true },
     });
   });
 
   it('opens at the beginning when its moment cannot be read, and says so', () => {
-    expect(decoded(`${byHand(valid)}&t=soon`)).toMatchObject({
+    expect(decodeOrError(`${jsonLink(validPayload)}&t=soon`)).toMatchObject({
       link: { at: null },
       adjusted: [expect.stringMatching(/"soon" is not a valid time.*beginning instead\.$/)],
     });
   });
 
   it('for 30 interventions of mixed kinds stays within 600 characters', () => {
-    const { length } = encodeLink(mixed(30));
+    const { length } = encodeLink(mixedInterventionsLink(30));
     expect(length).toBeLessThanOrEqual(600);
   });
 
@@ -121,10 +123,10 @@ describe('a link', () => {
       at: { timeUs: 1_000 * i, n: 0 },
       act: { op: 'sql' as const, session: 101, endpoint: 'cluster', statements: [], text: text(i) },
     }));
-    const given = { ...DEFAULT_LINK, run: { ...DEFAULT_RUN, interventions } };
-    const written = encodeLink(given);
-    expect(isPartialLink(written)).toBe(true);
-    expect(decoded(written)).toMatchObject({
+    const link = { ...DEFAULT_LINK, run: { ...DEFAULT_RUN, interventions } };
+    const encoded = encodeLink(link);
+    expect(isPartialLink(encoded)).toBe(true);
+    expect(decodeOrError(encoded)).toMatchObject({
       link: { run: { interventions: interventions.slice(0, 10) } },
       adjusted: [expect.stringMatching(/too large.*file/)],
     });
@@ -136,9 +138,12 @@ describe('a link', () => {
     const [table] = database!.tables;
     const rows = Array.from({ length: 200 }, (_, i) => [i, noise(i).slice(0, 1_900)]);
     const volume = { databases: [{ ...database!, tables: [{ ...table!, rows }] }] };
-    const own = { ...scenario, config: { ...scenario.config, volume } };
-    const written = encodeLink({ ...DEFAULT_LINK, run: { ...DEFAULT_RUN, scenario: own } });
-    expect(decoded(written)).toMatchObject({ link: DEFAULT_LINK, adjusted: [/too large/] });
+    const largeScenario = { ...scenario, config: { ...scenario.config, volume } };
+    const encoded = encodeLink({
+      ...DEFAULT_LINK,
+      run: { ...DEFAULT_RUN, scenario: largeScenario },
+    });
+    expect(decodeOrError(encoded)).toMatchObject({ link: DEFAULT_LINK, adjusted: [/too large/] });
   });
 
   it('for the default run stays within 40 characters', () => {
@@ -150,7 +155,7 @@ describe('a link', () => {
       [12_850, 3, 'crash', 'B2'],
       [1_000, -1, 'slow', 'C1', true],
     ];
-    expect(decoded(byHand({ ...valid, cfg: { replicas: 1 }, iv }))).toMatchObject({
+    expect(decodeOrError(jsonLink({ ...validPayload, cfg: { replicas: 1 }, iv }))).toMatchObject({
       link: {
         run: {
           scenario: { id: 'first-write', config: { replicas: 1, groups: 4 } },
@@ -165,7 +170,7 @@ describe('a link', () => {
 
   it('brings numbers into range and lists them', () => {
     const cfg = { replicas: 40, workload: { perSecond: 0.2 } };
-    expect(decoded(byHand({ ...valid, seed: -1, cfg }))).toMatchObject({
+    expect(decodeOrError(jsonLink({ ...validPayload, seed: -1, cfg }))).toMatchObject({
       link: {
         run: { seed: 0, scenario: { config: { replicas: 15, workload: { perSecond: 1 } } } },
       },
@@ -179,12 +184,12 @@ describe('a link', () => {
 
   it('keeps a title as text', () => {
     const title = '<img src=x onerror=alert(1)>';
-    expect(decoded(byHand({ ...valid, title }))).toMatchObject({ link: { title } });
+    expect(decodeOrError(jsonLink({ ...validPayload, title }))).toMatchObject({ link: { title } });
   });
 });
 
 describe('a bad link says what is wrong', () => {
-  const good = encodeLink(mixed(10));
+  const validLink = encodeLink(mixedInterventionsLink(10));
   it.each<[string, string, RegExp]>([
     [
       'of the future',
@@ -192,56 +197,84 @@ describe('a bad link says what is wrong', () => {
       /newer version of Redoscope \(format v3; this version reads v1\)\. Reload/,
     ],
     ['of the future, cut', '#v3.', /newer version/],
-    ['with a changed character', `${good.slice(0, 30)}!${good.slice(31)}`, /damaged/],
+    ['with a changed character', `${validLink.slice(0, 30)}!${validLink.slice(31)}`, /damaged/],
     ['with an unknown codec', '#v1.q.abc', /damaged/],
     ['that is no link', '#introduction', /not a link to a run/],
     ['that is a step of the story', '#ch=s05.count', /Story.*browser/],
     ['that is a question', '#q=writer', /questions.*browser/],
-    ['cut in its middle', good.slice(0, good.length - 20), /cut off/],
+    ['cut in its middle', validLink.slice(0, validLink.length - 20), /cut off/],
     ['cut at its start', '#v1.d', /cut off/],
-    ['cut, unpacked', byHand(JSON.stringify(valid).slice(0, -4)), /cut off/],
+    ['cut, unpacked', jsonLink(JSON.stringify(validPayload).slice(0, -4)), /cut off/],
     ['of 100 kB', `#v1.j.${'A'.repeat(100_000)}`, /too large/],
     [
       'with an unknown scenario',
-      byHand({ ...valid, sc: 'nope' }),
+      jsonLink({ ...validPayload, sc: 'nope' }),
       /Unknown scenario "nope".*first-write/,
     ],
     [
       'with an instance that no failover makes',
-      byHand({ ...valid, iv: [[1, 1, 'crash', 'W1']] }),
+      jsonLink({ ...validPayload, iv: [[1, 1, 'crash', 'W1']] }),
       /"W1" is not in this cluster/,
     ],
-    ['with an unknown act', byHand({ ...valid, iv: [[1, 1, 'explode', 'B2']] }), /"explode"/],
-    ['with an act too long', byHand({ ...valid, iv: [[1, 1, 'crash', 'B2', 3]] }), /takes 1 value/],
-    ['for a host that is not there', byHand({ ...valid, iv: [[1, 1, 'crash', 'B9']] }), /"B9"/],
+    [
+      'with an unknown act',
+      jsonLink({ ...validPayload, iv: [[1, 1, 'explode', 'B2']] }),
+      /"explode"/,
+    ],
+    [
+      'with an act too long',
+      jsonLink({ ...validPayload, iv: [[1, 1, 'crash', 'B2', 3]] }),
+      /takes 1 value/,
+    ],
+    [
+      'for a host that is not there',
+      jsonLink({ ...validPayload, iv: [[1, 1, 'crash', 'B9']] }),
+      /"B9"/,
+    ],
     [
       'with an unknown setting',
-      byHand({ ...valid, cfg: { warp: 1 } }),
+      jsonLink({ ...validPayload, cfg: { warp: 1 } }),
       /"warp".*not a known field/,
     ],
-    ['with an unknown part', byHand({ ...valid, extra: 1 }), /"extra"/],
-    ['with text for a number', byHand({ ...valid, cfg: { groups: 'x' } }), /"groups".*number/],
-    ['with a fraction of time', byHand({ ...valid, iv: [[0.5, 1, 'write', 1]] }), /must be/],
-    ['after more than a day', byHand({ ...valid, iv: [[1e12, 1, 'write', 1]] }), /one-day limit/],
+    ['with an unknown part', jsonLink({ ...validPayload, extra: 1 }), /"extra"/],
+    [
+      'with text for a number',
+      jsonLink({ ...validPayload, cfg: { groups: 'x' } }),
+      /"groups".*number/,
+    ],
+    [
+      'with a fraction of time',
+      jsonLink({ ...validPayload, iv: [[0.5, 1, 'write', 1]] }),
+      /must be/,
+    ],
+    [
+      'after more than a day',
+      jsonLink({ ...validPayload, iv: [[1e12, 1, 'write', 1]] }),
+      /one-day limit/,
+    ],
     [
       'with too many acts',
-      byHand({ ...valid, iv: Array(2_001).fill([1, 1, 'write', 1]) }),
+      jsonLink({ ...validPayload, iv: Array(2_001).fill([1, 1, 'write', 1]) }),
       /2,001/,
     ],
-    ['whose data do not fit', byHand({ ...valid, cfg: { groups: 1 } }), /volume cannot be built/],
-  ])('%s', (_, address, problem) => {
-    expect(decoded(address)).toMatch(problem);
+    [
+      'whose data do not fit',
+      jsonLink({ ...validPayload, cfg: { groups: 1 } }),
+      /volume cannot be built/,
+    ],
+  ])('%s', (_, url, problem) => {
+    expect(decodeOrError(url)).toMatch(problem);
   });
 
   it('never shows more of it than a line', () => {
     const long = 'x'.repeat(5_000);
     for (const payload of [
-      { ...valid, sc: long },
-      { ...valid, iv: [[1, 1, long]] },
+      { ...validPayload, sc: long },
+      { ...validPayload, iv: [[1, 1, long]] },
       { [long]: 1 },
     ]) {
-      const sentence = decoded(byHand(payload));
-      expect(typeof sentence === 'string' && sentence.length).toBeLessThan(400);
+      const message = decodeOrError(jsonLink(payload));
+      expect(typeof message === 'string' && message.length).toBeLessThan(400);
     }
   });
 });
@@ -249,15 +282,15 @@ describe('a bad link says what is wrong', () => {
 describe('a hostile link', () => {
   it('is not inflated beyond the cap', () => {
     const bomb = deflateSync(new Uint8Array(40_000_000), { level: 9 });
-    const address = `#v1.z.${toBase64Url(bomb)}`;
-    expect(address.length).toBeLessThan(64 * 1024);
-    expect(decoded(address)).toMatch(/too large/);
+    const url = `#v1.z.${toBase64Url(bomb)}`;
+    expect(url.length).toBeLessThan(64 * 1024);
+    expect(decodeOrError(url)).toMatch(/too large/);
   });
 
   it('reaches no prototype', () => {
     const payload =
       '{"sc":"first-write","seed":1,"ev":1,"cfg":{"__proto__":{"polluted":1}},"ui":{"__proto__":{"polluted":1}},"own":{"constructor":{"prototype":{"polluted":1}}}}';
-    const opened = decoded(byHand(payload));
+    const opened = decodeOrError(jsonLink(payload));
     expect(typeof opened).toBe('object');
     expect(({} as Record<string, unknown>)['polluted']).toBeUndefined();
     expect(JSON.stringify(opened)).not.toContain('polluted');
@@ -265,7 +298,9 @@ describe('a hostile link', () => {
 
   it('cannot nest without end', () => {
     const deep = `${'['.repeat(9_000)}${']'.repeat(9_000)}`;
-    expect(decodeLink(byHand(`{"sc":"first-write","seed":1,"ev":1,"iv":${deep}}`)).ok).toBe(false);
+    expect(decodeLink(jsonLink(`{"sc":"first-write","seed":1,"ev":1,"iv":${deep}}`)).ok).toBe(
+      false,
+    );
   });
 });
 
@@ -311,7 +346,7 @@ function noise(seed: number): string {
 }
 
 /** Interventions of every kind, one after another, at times nobody chose. */
-function mixed(count: number): LinkContent {
+function mixedInterventionsLink(count: number): LinkContent {
   const acts: readonly Act[] = [
     { op: 'crash', target: 'B2' },
     { op: 'restore', target: 'B2' },

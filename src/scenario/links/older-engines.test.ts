@@ -51,9 +51,9 @@ it.each([
   [2, ANSWERED_BY_2],
   [5, ANSWERED_BY_5],
   [6, ANSWERED_BY_6],
-])('engine %d answers statements as it always did', (_, answered) => {
-  const timeline = createTimeline(runOf(answered.link));
-  const untilUs = millis(answered.untilMs);
+])('engine %d answers statements as it always did', (_, recorded) => {
+  const timeline = createTimeline(runOf(recorded.link));
+  const untilUs = millis(recorded.untilMs);
   const answers: string[] = [];
   while ((timeline.nextUs() ?? Number.POSITIVE_INFINITY) <= untilUs) {
     for (const { type, message } of timeline.stepForward()?.sent ?? []) {
@@ -64,9 +64,9 @@ it.each([
       );
     }
   }
-  expect(answers).toEqual(answered.answers);
+  expect(answers).toEqual(recorded.answers);
   timeline.seek(endOfInstant(untilUs));
-  expect(timeline.hash()).toBe(answered.hash);
+  expect(timeline.hash()).toBe(recorded.hash);
 });
 
 it('a run keeps its engine under other settings, until somebody wants the one of today', () => {

@@ -1,19 +1,22 @@
 import { expect, it } from 'vitest';
 import { defineFormat, FILE_FORMAT, LINK_FORMAT, upgradeToCurrentVersion } from './versions.ts';
 
-const THREE = defineFormat({
+const FORMAT_V3 = defineFormat({
   label: 'link',
   version: 3,
   upgrades: [(value) => `${value} to 2`, (value) => `${value} to 3`],
 });
 
 it('an old version is brought up to date one step at a time', () => {
-  expect(upgradeToCurrentVersion(THREE, 1, 'from 1')).toEqual({
+  expect(upgradeToCurrentVersion(FORMAT_V3, 1, 'from 1')).toEqual({
     ok: true,
     value: 'from 1 to 2 to 3',
   });
-  expect(upgradeToCurrentVersion(THREE, 2, 'from 2')).toEqual({ ok: true, value: 'from 2 to 3' });
-  expect(upgradeToCurrentVersion(THREE, 3, 'is 3')).toEqual({ ok: true, value: 'is 3' });
+  expect(upgradeToCurrentVersion(FORMAT_V3, 2, 'from 2')).toEqual({
+    ok: true,
+    value: 'from 2 to 3',
+  });
+  expect(upgradeToCurrentVersion(FORMAT_V3, 3, 'is 3')).toEqual({ ok: true, value: 'is 3' });
 });
 
 it('a version without an upgrader is found when the program loads', () => {

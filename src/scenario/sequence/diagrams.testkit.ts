@@ -56,9 +56,9 @@ export function runWithInjectionStrings(): DemonstrationRunner {
 /** The diagram of a part of a run, which must have one. */
 export function buildDiagramOrThrow(
   runner: DemonstrationRunner,
-  subject: SequenceDiagramScope,
+  scope: SequenceDiagramScope,
 ): string {
-  const diagram = buildSequenceDiagram(runner.events, runner.run, SAMPLE_LINK, subject);
+  const diagram = buildSequenceDiagram(runner.events, runner.run, SAMPLE_LINK, scope);
   if (!diagram.ok) throw new Error(diagram.problem);
   return diagram.value;
 }

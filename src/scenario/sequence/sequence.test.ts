@@ -19,11 +19,11 @@ import {
   type SequenceDiagramScope,
 } from './sequence.ts';
 
-function drawn(
-  shown: DemonstrationRunner,
-  subject: SequenceDiagramScope,
+function buildAndParse(
+  runner: DemonstrationRunner,
+  scope: SequenceDiagramScope,
 ): ParsedDiagram & { readonly text: string } {
-  const text = buildDiagramOrThrow(shown, subject);
+  const text = buildDiagramOrThrow(runner, scope);
   expect(text.length).toBeLessThan(MAX_DIAGRAM_CHARACTERS);
   return { ...parseSequenceDiagram(text), text };
 }
@@ -35,11 +35,11 @@ interface Record {
   readonly lsn: number;
 }
 
-const recordsOf = (shown: DemonstrationRunner): readonly Record[] =>
-  shown.notesOfType('mtr-closed').flatMap(({ records }) => records);
+const recordsOf = (runner: DemonstrationRunner): readonly Record[] =>
+  runner.notesOfType('mtr-closed').flatMap(({ records }) => records);
 
 /** The newest of some records in each group. */
-const tailsOf = (records: readonly Record[]): ReadonlyMap<number, number> =>
+const lastLsnByGroup = (records: readonly Record[]): ReadonlyMap<number, number> =>
   new Map(
     records
       .toSorted((a, b) => a.lsn - b.lsn)
@@ -55,7 +55,11 @@ interface Ack {
 }
 
 /** An acknowledgement as a reader of the diagram sees it. */
-function ackIn({ head, from, text }: Extract<DiagramItem, { readonly kind: 'arrow' }>): Ack | null {
+function parseAck({
+  head,
+  from,
+  text,
+}: Extract<DiagramItem, { readonly kind: 'arrow' }>): Ack | null {
   const [, group, scl, first, last] =
     /^ack: PG (\d+), SCL (\d+), stored (?:(\d+)(?:–(\d+))?|nothing)/.exec(text) ?? [];
   if (head !== '-->>' || group === undefined) return null;
@@ -63,7 +67,7 @@ function ackIn({ head, from, text }: Extract<DiagramItem, { readonly kind: 'arro
   return { from, group: Number(group), scl: Number(scl), stored };
 }
 
-const holds = ({ stored }: Ack, lsn: number): boolean =>
+const ackIncludes = ({ stored }: Ack, lsn: number): boolean =>
   stored !== null && stored[0] <= lsn && lsn <= stored[1];
 
 /**
@@ -72,30 +76,32 @@ const holds = ({ stored }: Ack, lsn: number): boolean =>
  */
 function expectEnoughAcks(
   items: readonly DiagramItem[],
-  shown: DemonstrationRunner,
-  own?: readonly Record[],
+  runner: DemonstrationRunner,
+  transactionRecords?: readonly Record[],
 ): number {
-  const { pgclRule } = shown.run.scenario.config;
+  const { pgclRule } = runner.run.scenario.config;
   const acks: Ack[] = [];
   let notes = 0;
   for (const item of items) {
     if (item.kind === 'arrow') {
-      acks.push(...[ackIn(item)].flatMap((ack) => ack ?? []));
+      acks.push(...[parseAck(item)].flatMap((ack) => ack ?? []));
       continue;
     }
     const [, copies, vdl] = /durable \((\d+) of \d+\), VDL (\d+)$/.exec(item.text) ?? [];
     if (copies === undefined) continue;
     notes += 1;
-    const heardLast = acks.at(-1)?.group;
-    const asked = own ?? recordsOf(shown).filter(({ group }) => group === heardLast);
-    const tails = tailsOf(asked.filter(({ lsn }) => lsn <= Number(vdl)));
+    const lastAckGroup = acks.at(-1)?.group;
+    const relevantRecords =
+      transactionRecords ?? recordsOf(runner).filter(({ group }) => group === lastAckGroup);
+    const tails = lastLsnByGroup(relevantRecords.filter(({ lsn }) => lsn <= Number(vdl)));
     expect(tails.size).toBeGreaterThan(0);
     const counted = [...tails].map(([group, lsn]) => {
-      const having = acks.filter(
+      const coveringAcks = acks.filter(
         (ack) =>
-          ack.group === group && (ack.scl >= lsn || (pgclRule === 'perRecord' && holds(ack, lsn))),
+          ack.group === group &&
+          (ack.scl >= lsn || (pgclRule === 'perRecord' && ackIncludes(ack, lsn))),
       );
-      return new Set(having.map(({ from }) => from)).size;
+      return new Set(coveringAcks.map(({ from }) => from)).size;
     });
     expect(`${item.text}: ${Math.min(...counted)}`).toBe(`${item.text}: ${copies}`);
     expect(Number(copies)).toBeGreaterThanOrEqual(3);
@@ -104,7 +110,11 @@ function expectEnoughAcks(
 }
 
 /** Why messages were lost in a stretch of time: redo where it was sent, the rest where it ended. */
-function losses(events: readonly AuroraEvent[], fromUs: number, toUs: number): readonly string[] {
+function lossReasons(
+  events: readonly AuroraEvent[],
+  fromUs: number,
+  toUs: number,
+): readonly string[] {
   return events
     .filter(({ timeUs }) => fromUs <= timeUs && timeUs <= toUs)
     .flatMap(({ envelope, sent }) => [
@@ -115,28 +125,28 @@ function losses(events: readonly AuroraEvent[], fromUs: number, toUs: number): r
 }
 
 /** What there was to check, so that no check passes for want of it. */
-interface Seen {
+interface Coverage {
   readonly lost: number;
   readonly whole: number;
   readonly durable: number;
   readonly transactions: number;
 }
 
-const NOTHING: Seen = { lost: 0, whole: 0, durable: 0, transactions: 0 };
+const NO_COVERAGE: Coverage = { lost: 0, whole: 0, durable: 0, transactions: 0 };
 
 /** Looks at each run once, whichever test asks first. */
-function once(look: (id: string) => Seen): (id: string) => Seen {
-  const known = new Map<string, Seen>();
+function memoizeByRun(check: (id: string) => Coverage): (id: string) => Coverage {
+  const cache = new Map<string, Coverage>();
   return (id) => {
-    const seen = known.get(id) ?? look(id);
-    known.set(id, seen);
-    return seen;
+    const coverage = cache.get(id) ?? check(id);
+    cache.set(id, coverage);
+    return coverage;
   };
 }
 
-const lookAtStretch = once((id) => {
+const checkRangeDiagram = memoizeByRun((id) => {
   const { runner, fromUs, toUs } = runPastOpeningPosition(id);
-  const { items, participants, boxes, comments, text } = drawn(runner, {
+  const { items, participants, boxes, comments, text } = buildAndParse(runner, {
     kind: 'range',
     fromUs,
     toUs,
@@ -153,18 +163,19 @@ const lookAtStretch = once((id) => {
   expect(comments).toContain(`%% ${SAMPLE_LINK}`);
   expect(comments[0]).toContain(`seed ${runner.run.seed},`);
   expectEnoughAcks(items, runner);
-  if (text.includes('%% Truncated at') || text.includes('%% Too many participants')) return NOTHING;
+  if (text.includes('%% Truncated at') || text.includes('%% Too many participants'))
+    return NO_COVERAGE;
   const shownLost = arrowsOf(items).filter(
     ({ head, text }) => head === '-x' && !text.endsWith('(not accepted by the receiver)'),
   );
-  const lost = losses(runner.events, fromUs, toUs);
+  const lost = lossReasons(runner.events, fromUs, toUs);
   expect(
     shownLost.map((arrow) => arrow.text.slice(arrow.text.lastIndexOf('(') + 1, -1)).toSorted(),
   ).toEqual(lost.toSorted());
-  return { ...NOTHING, lost: lost.length, whole: 1 };
+  return { ...NO_COVERAGE, lost: lost.length, whole: 1 };
 });
 
-const lookAtTransactions = once((id) => {
+const checkTransactionDiagrams = memoizeByRun((id) => {
   const { runner } = runPastOpeningPosition(id);
   const returned = runner.notesOfType('commit-returned').filter(({ session }) => session !== null);
   let [durable, transactions] = [0, 0];
@@ -173,7 +184,7 @@ const lookAtTransactions = once((id) => {
       .notesOfType('mtr-closed')
       .filter((note) => note.txn === txn)
       .flatMap((note) => note.records);
-    const { items } = drawn(runner, { kind: 'transaction', txn });
+    const { items } = buildAndParse(runner, { kind: 'transaction', txn });
     const groups = new Set(records.map(({ group }) => group));
     for (const group of groups) {
       expect(arrowsOf(items).some(({ text }) => text.includes(`for PG ${group}`))).toBe(true);
@@ -185,23 +196,23 @@ const lookAtTransactions = once((id) => {
     durable += expectEnoughAcks(items, runner, records);
     transactions += 1;
   }
-  return { ...NOTHING, durable, transactions };
+  return { ...NO_COVERAGE, durable, transactions };
 });
 
 describe('a sequence diagram', () => {
   it('is tried on at least twenty runs', () => expect(RUN_IDS.length).toBeGreaterThanOrEqual(20));
 
   it.each(RUN_IDS)('of a stretch of %s is Mermaid, and true', (id) => {
-    lookAtStretch(id);
+    checkRangeDiagram(id);
   });
 
   it.each(RUN_IDS)('of transactions of %s shows each whole', (id) => {
-    lookAtTransactions(id);
+    checkTransactionDiagrams(id);
   });
 
   it('is tried on losses, and on durable notes with their numbers', { timeout: 60_000 }, () => {
-    const all = RUN_IDS.flatMap((id) => [lookAtStretch(id), lookAtTransactions(id)]);
-    const sum = (key: keyof Seen): number => all.reduce((total, each) => total + each[key], 0);
+    const all = RUN_IDS.flatMap((id) => [checkRangeDiagram(id), checkTransactionDiagrams(id)]);
+    const sum = (key: keyof Coverage): number => all.reduce((total, each) => total + each[key], 0);
     expect(sum('lost')).toBeGreaterThan(50);
     expect(sum('whole')).toBeGreaterThan(20);
     expect(sum('transactions')).toBeGreaterThan(30);
@@ -210,7 +221,7 @@ describe('a sequence diagram', () => {
 
   it('counts the copies of every group that a write touches', () => {
     const { runner } = runPastOpeningPosition('first-write');
-    const { items } = drawn(runner, { kind: 'transaction', txn: 9 });
+    const { items } = buildAndParse(runner, { kind: 'transaction', txn: 9 });
     expect(expectEnoughAcks(items, runner)).toBe(1);
     const fan = arrowsOf(items).filter(({ branch }) => branch !== null);
     expect(fan.map(({ branch }) => branch)).toEqual([0, 1, 2, 3, 4, 5]);
@@ -226,41 +237,45 @@ describe('a sequence diagram', () => {
   });
 
   it('shows how a copy that missed a record comes by it', () => {
-    const { items } = drawn(new DemonstrationRunner('lost-packet').runToMs(200), {
+    const { items } = buildAndParse(new DemonstrationRunner('lost-packet').runToMs(200), {
       kind: 'transaction',
       txn: 9,
     });
-    const told = arrowsOf(items).map(({ from, head, to, text }) => `${from}${head}${to} ${text}`);
-    const ways = [
+    const labels = arrowsOf(items).map(({ from, head, to, text }) => `${from}${head}${to} ${text}`);
+    const patterns = [
       /^W-xB3 redo .*dropped by the user/,
       /^B3-\)C3 gossip/,
       /^C3-\)B3 gossip: sends redo/,
       /^B3-->>W/,
     ];
-    const places = ways.map((way) => told.findIndex((each) => way.test(each)));
-    expect(places[0]).toBeGreaterThanOrEqual(0);
-    expect(places).toEqual(places.toSorted((a, b) => a - b));
+    const indexes = patterns.map((pattern) => labels.findIndex((each) => pattern.test(each)));
+    expect(indexes[0]).toBeGreaterThanOrEqual(0);
+    expect(indexes).toEqual(indexes.toSorted((a, b) => a - b));
   });
 
   it('stays below what Mermaid reads, and says what it left out', () => {
-    const shown = new DemonstrationRunner('busy').runToMs(400);
-    const { comments, items } = drawn(shown, { kind: 'range', fromUs: 0, toUs: millis(400) });
+    const runner = new DemonstrationRunner('busy').runToMs(400);
+    const { comments, items } = buildAndParse(runner, {
+      kind: 'range',
+      fromUs: 0,
+      toUs: millis(400),
+    });
     expect(comments.at(-1)).toMatch(/^%% Truncated at \d+\.\d{3}ms: [\d,]+ more messages omitted$/);
     expect(items.at(-1)).toMatchObject({ kind: 'note', text: comments.at(-1)?.slice(3) });
   });
 
   it('has a head that never grows beyond it, whatever the run is called and whoever takes part', () => {
     const { runner, toUs } = runPastOpeningPosition('first-write');
-    const asked = runner.events.find(({ envelope }) => envelope.type === 'QUERY')!;
+    const queryEvent = runner.events.find(({ envelope }) => envelope.type === 'QUERY')!;
     const events = Array.from({ length: 2_000 }, (_, i) => ({
-      ...asked,
-      envelope: { ...asked.envelope, order: i, from: `somebody${i}` },
+      ...queryEvent,
+      envelope: { ...queryEvent.envelope, order: i, from: `somebody${i}` },
     }));
     const scenario = { ...runner.run.scenario, title: 'long '.repeat(12_000) };
     const link = `#${'x'.repeat(60_000)}`;
-    const subject = { kind: 'range', fromUs: 0, toUs } as const;
-    const made = buildSequenceDiagram(events, { ...runner.run, scenario }, link, subject);
-    const text = made.ok ? made.value : '';
+    const scope = { kind: 'range', fromUs: 0, toUs } as const;
+    const result = buildSequenceDiagram(events, { ...runner.run, scenario }, link, scope);
+    const text = result.ok ? result.value : '';
     expect(text.length).toBeLessThan(MAX_DIAGRAM_CHARACTERS);
     const { comments, items } = parseSequenceDiagram(text);
     expect(comments).toContainEqual(
@@ -270,29 +285,29 @@ describe('a sequence diagram', () => {
   });
 
   it('says what was typed to the letter, and takes none of it for Mermaid', () => {
-    const { items } = drawn(runWithInjectionStrings(), {
+    const { items } = buildAndParse(runWithInjectionStrings(), {
       kind: 'range',
       fromUs: 0,
       toUs: millis(20),
     });
-    const told = arrowsOf(items).map(({ text }) => text);
-    expect(told).toEqual(expect.arrayContaining([...MERMAID_INJECTION_STRINGS]));
+    const labels = arrowsOf(items).map(({ text }) => text);
+    expect(labels).toEqual(expect.arrayContaining([...MERMAID_INJECTION_STRINGS]));
   });
 
   it('of a stretch without messages is still a diagram', () => {
     const { runner } = runPastOpeningPosition('quiet');
-    const { items } = drawn(runner, { kind: 'range', fromUs: 1, toUs: 1 });
+    const { items } = buildAndParse(runner, { kind: 'range', fromUs: 1, toUs: 1 });
     expect(items).toEqual([{ kind: 'note', over: 'W', text: 'nothing was sent' }]);
   });
 
   it('refuses in a sentence', () => {
     const { runner } = runPastOpeningPosition('quiet');
-    const refused = (subject: SequenceDiagramScope) =>
-      buildSequenceDiagram(runner.events, runner.run, SAMPLE_LINK, subject);
-    expect(refused({ kind: 'transaction', txn: 999_999 })).toMatchObject({
+    const build = (scope: SequenceDiagramScope) =>
+      buildSequenceDiagram(runner.events, runner.run, SAMPLE_LINK, scope);
+    expect(build({ kind: 'transaction', txn: 999_999 })).toMatchObject({
       problem: 'Transaction 999999 has no writes in the recorded events.',
     });
-    expect(refused({ kind: 'range', fromUs: 2, toUs: 1 })).toMatchObject({ ok: false });
+    expect(build({ kind: 'range', fromUs: 2, toUs: 1 })).toMatchObject({ ok: false });
   });
 });
 
@@ -304,7 +319,7 @@ describe('a text in a diagram', () => {
     ['a %% b <br/>', 'a #37;#37; b #60;br/#62;'],
     ['wrap: a $$ &lt;', '#119;rap: a #36;#36; #38;lt#59;'],
     ['style: #1;', '#115;tyle: #35;1#59;'],
-  ])('%j is written %j', (text, written) => expect(escapeMermaidText(text)).toBe(written));
+  ])('%j is written %j', (text, escaped) => expect(escapeMermaidText(text)).toBe(escaped));
 });
 
 describe('a comment in a diagram', () => {
@@ -317,9 +332,9 @@ describe('the lifelines', () => {
   it('share one for all clients where there are too many, and drop replicas next', () => {
     const hosts = ['A1', 'A2', 'B1', 'B2', 'C1', 'C2'];
     const replicas = Array.from({ length: 10 }, (_, i) => `R${i + 1}`);
-    const cast = assignLifelines(['app1', 'app2', 'W', ...replicas, ...hosts]);
-    expect(cast.names).toEqual(['W', ...hosts, 'clients', ...replicas.slice(0, 6)]);
-    expect(cast.omitted).toEqual(['R7', 'R8', 'R9', 'R10']);
-    expect([cast.nameOf('app2'), cast.nameOf('R9')]).toEqual(['clients', null]);
+    const lifelines = assignLifelines(['app1', 'app2', 'W', ...replicas, ...hosts]);
+    expect(lifelines.names).toEqual(['W', ...hosts, 'clients', ...replicas.slice(0, 6)]);
+    expect(lifelines.omitted).toEqual(['R7', 'R8', 'R9', 'R10']);
+    expect([lifelines.nameOf('app2'), lifelines.nameOf('R9')]).toEqual(['clients', null]);
   });
 });

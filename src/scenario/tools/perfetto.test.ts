@@ -12,8 +12,8 @@ import {
   decodeProtobufFields,
 } from './trace.testkit.ts';
 
-const traceOf = (shown: DemonstrationRunner): DecodedPerfettoTrace =>
-  decodePerfettoTrace(buildPerfettoTrace(nodeEventsOf(shown), shown.run, SAMPLE_LINK));
+const traceOf = (runner: DemonstrationRunner): DecodedPerfettoTrace =>
+  decodePerfettoTrace(buildPerfettoTrace(nodeEventsOf(runner), runner.run, SAMPLE_LINK));
 
 /** What begins and ends, with how long it took. Fails where two overlap on one track. */
 function slicesOf({
@@ -36,11 +36,11 @@ describe('a trace for Perfetto', () => {
   it('has a track for each machine, grouped by Availability Zone', () => {
     const { tracks } = traceOf(new DemonstrationRunner('first-write').runToMs(2));
     const groups = tracks.filter(({ parent }) => parent === 0);
-    const inside = groups.map(({ uuid, name }) => [
+    const tracksByGroup = groups.map(({ uuid, name }) => [
       name,
       [...new Set(tracks.filter(({ parent }) => parent === uuid).map((track) => track.name))],
     ]);
-    expect(Object.fromEntries(inside)).toEqual({
+    expect(Object.fromEntries(tracksByGroup)).toEqual({
       'Availability Zone A': ['W', 'W: records not yet durable', 'A1', 'A2'],
       'Availability Zone B': ['R1', 'R1: replica lag', 'B1', 'B2'],
       'Availability Zone C': ['R2', 'R2: replica lag', 'C1', 'C2'],
@@ -53,23 +53,25 @@ describe('a trace for Perfetto', () => {
   });
 
   it('shows what took time as long as it took, in nanoseconds', () => {
-    const shown = new DemonstrationRunner('busy').runToMs(12);
-    const took = slicesOf(traceOf(shown)).map(({ atNs, tookNs }) => `${atNs} ${tookNs}`);
-    const stored = shown
+    const runner = new DemonstrationRunner('busy').runToMs(12);
+    const intervals = slicesOf(traceOf(runner)).map(({ atNs, tookNs }) => `${atNs} ${tookNs}`);
+    const stored = runner
       .notesOfType('persisted')
       .map(({ atUs, diskUs }) => [atUs - diskUs, diskUs]);
-    const waited = shown
+    const waited = runner
       .notesOfType('commit-returned')
       .map((note) => [note.atUs - note.waitedUs, note.waitedUs]);
     expect(waited.length).toBeGreaterThan(3);
-    expect(took).toEqual(
-      expect.arrayContaining([...stored, ...waited].map(([us, long]) => `${us}000 ${long}000`)),
+    expect(intervals).toEqual(
+      expect.arrayContaining(
+        [...stored, ...waited].map(([us, durationUs]) => `${us}000 ${durationUs}000`),
+      ),
     );
   });
 
   it('has an arrow for every message that arrived, from where it was sent', () => {
-    const property = fc.property(faultyRunArbitrary, (shown) => {
-      const trace = traceOf(shown);
+    const property = fc.property(faultyRunArbitrary, (runner) => {
+      const trace = traceOf(runner);
       slicesOf(trace);
       const nameOf = new Map(trace.tracks.map(({ uuid, name }) => [uuid, name]));
       const sent = new Map(
@@ -83,10 +85,10 @@ describe('a trace for Perfetto', () => {
           return `${flow} at ${Math.floor(atNs / 1_000)} on ${nameOf.get(track)}`;
         }),
       );
-      const messages = shown.events.flatMap(({ envelope, accepted, timeUs }) => {
-        const machine = destinationHost(shown, envelope);
-        const on = accepted ? machine : 'dropped';
-        return machine === null ? [] : [`${envelope.order} at ${timeUs} on ${on}`];
+      const messages = runner.events.flatMap(({ envelope, accepted, timeUs }) => {
+        const host = destinationHost(runner, envelope);
+        const on = accepted ? host : 'dropped';
+        return host === null ? [] : [`${envelope.order} at ${timeUs} on ${on}`];
       });
       expect(arrows.toSorted()).toEqual(messages.toSorted());
     });
@@ -94,26 +96,26 @@ describe('a trace for Perfetto', () => {
   });
 
   it('counts records that are not yet durable, down to none', () => {
-    const shown = new DemonstrationRunner('first-write').runToMs(2);
-    const { tracks, events } = traceOf(shown);
+    const runner = new DemonstrationRunner('first-write').runToMs(2);
+    const { tracks, events } = traceOf(runner);
     const track = tracks.find(({ name }) => name === 'W: records not yet durable')?.uuid;
-    const counted = events.filter((event) => event.track === track);
-    expect(counted.map(({ atNs, value }) => [atNs, value])).toEqual([[1_335_000, 0]]);
+    const samples = events.filter((event) => event.track === track);
+    expect(samples.map(({ atNs, value }) => [atNs, value])).toEqual([[1_335_000, 0]]);
   });
 
   it('has nothing at the same place as something else, where it could not be seen', () => {
-    const shown = new DemonstrationRunner('crash-recovery').runToMs(260);
-    const instants = traceOf(shown).events.filter(({ type }) => type === 'instant');
-    const places = instants.map(({ track, atNs }) => `${track} ${atNs}`);
-    expect(new Set(places).size).toBe(places.length);
+    const runner = new DemonstrationRunner('crash-recovery').runToMs(260);
+    const instants = traceOf(runner).events.filter(({ type }) => type === 'instant');
+    const positions = instants.map(({ track, atNs }) => `${track} ${atNs}`);
+    expect(new Set(positions).size).toBe(positions.length);
   });
 });
 
 describe('protocol buffers', () => {
   it('hold whole numbers of any size, texts, and messages within messages', () => {
-    const whole = fc.maxSafeNat();
-    const letters = fc.string({ unit: fc.constantFrom('a', 'µ', '–', '🙂') });
-    const property = fc.property(whole, whole, letters, (a, b, text) => {
+    const integers = fc.maxSafeNat();
+    const strings = fc.string({ unit: fc.constantFrom('a', 'µ', '–', '🙂') });
+    const property = fc.property(integers, integers, strings, (a, b, text) => {
       const out = new ProtobufWriter();
       out.uint(1, a);
       out.message(60, () => {

@@ -7,7 +7,7 @@ import { runWithInjectionStrings, SAMPLE_LINK } from '../sequence/diagrams.testk
 import { destinationHost, faultyRunArbitrary, nodeEventsOf } from './faulty-run.testkit.ts';
 import { buildShivizLog } from './shiviz.ts';
 
-interface Logged {
+interface LogEntry {
   readonly host: string;
   readonly clock: Readonly<Record<string, number>>;
   readonly event: string;
@@ -15,7 +15,7 @@ interface Logged {
 }
 
 /** The events of a log, found with the pattern in its first line as ShiViz finds them. */
-function read(log: string, { events }: DemonstrationRunner): readonly Logged[] {
+function parseLog(log: string, { events }: DemonstrationRunner): readonly LogEntry[] {
   const [pattern = '', delimiter, ...lines] = log.trimEnd().split('\n');
   expect(delimiter).toBe('');
   const at = new Map(events.map((each) => [`${each.timeUs}.${each.n}`, each]));
@@ -30,11 +30,11 @@ function read(log: string, { events }: DemonstrationRunner): readonly Logged[] {
 }
 
 /** Before each event: the earlier ones of its machine, the one that sent what arrived, and all before those. */
-function pastsOf(logged: readonly Logged[]): readonly (readonly number[])[] {
+function causalPasts(entries: readonly LogEntry[]): readonly (readonly number[])[] {
   const pasts: (readonly number[])[] = [];
   const newest = new Map<string, number>();
   const sentIn = new Map<number, number>();
-  for (const [index, { host, simEvent }] of logged.entries()) {
+  for (const [index, { host, simEvent }] of entries.entries()) {
     const causes = [newest.get(host), sentIn.get(simEvent.envelope.order)];
     const past = causes.flatMap((cause) =>
       cause === undefined ? [] : [...(pasts[cause] ?? []), cause],
@@ -47,30 +47,34 @@ function pastsOf(logged: readonly Logged[]): readonly (readonly number[])[] {
 }
 
 /** Events whose clock says that they happened before another: it has heard of as many of their machine. */
-const heardBy = (logged: readonly Logged[], { clock }: Logged, own: number): readonly number[] =>
-  logged.flatMap((a, i) =>
-    i !== own && (a.clock[a.host] ?? 0) <= (clock[a.host] ?? 0) ? [i] : [],
+const predecessorsByClock = (
+  entries: readonly LogEntry[],
+  { clock }: LogEntry,
+  ownIndex: number,
+): readonly number[] =>
+  entries.flatMap((a, i) =>
+    i !== ownIndex && (a.clock[a.host] ?? 0) <= (clock[a.host] ?? 0) ? [i] : [],
   );
 
 describe('a log for ShiViz', () => {
   it('has a clock above another exactly where the run says that one came of the other', () => {
-    const property = fc.property(faultyRunArbitrary, fc.nat(6), (shown, fromMs) => {
-      const logged = read(
-        buildShivizLog(nodeEventsOf(shown, millis(fromMs)), shown.run, SAMPLE_LINK),
-        shown,
+    const property = fc.property(faultyRunArbitrary, fc.nat(6), (runner, fromMs) => {
+      const entries = parseLog(
+        buildShivizLog(nodeEventsOf(runner, millis(fromMs)), runner.run, SAMPLE_LINK),
+        runner,
       );
-      const pasts = pastsOf(logged);
-      for (const [index, each] of logged.entries())
-        expect(heardBy(logged, each, index)).toEqual(pasts[index]);
+      const pasts = causalPasts(entries);
+      for (const [index, each] of entries.entries())
+        expect(predecessorsByClock(entries, each, index)).toEqual(pasts[index]);
     });
     fc.assert(property, { numRuns: 12 });
   });
 
   it('counts the events of each machine from 1, also of one that restarts', () => {
-    const property = fc.property(faultyRunArbitrary, fc.nat(6), (shown, fromMs) => {
+    const property = fc.property(faultyRunArbitrary, fc.nat(6), (runner, fromMs) => {
       const counts = new Map<string, number>();
-      const log = buildShivizLog(nodeEventsOf(shown, millis(fromMs)), shown.run, SAMPLE_LINK);
-      for (const { host, clock } of read(log, shown)) {
+      const log = buildShivizLog(nodeEventsOf(runner, millis(fromMs)), runner.run, SAMPLE_LINK);
+      for (const { host, clock } of parseLog(log, runner)) {
         counts.set(host, (counts.get(host) ?? 0) + 1);
         expect(clock[host]).toBe(counts.get(host));
       }
@@ -79,20 +83,23 @@ describe('a log for ShiViz', () => {
   });
 
   it('has every message between machines where it arrived, and what nobody took elsewhere', () => {
-    const property = fc.property(faultyRunArbitrary, (shown) => {
-      const logged = read(buildShivizLog(nodeEventsOf(shown), shown.run, SAMPLE_LINK), shown);
-      const hosts = new Map(logged.map(({ host, simEvent }) => [simEvent.count, host]));
-      for (const { count, envelope, accepted } of shown.events) {
-        const machine = destinationHost(shown, envelope);
-        if (machine !== null) expect(hosts.get(count)).toBe(accepted ? machine : 'dropped');
+    const property = fc.property(faultyRunArbitrary, (runner) => {
+      const entries = parseLog(
+        buildShivizLog(nodeEventsOf(runner), runner.run, SAMPLE_LINK),
+        runner,
+      );
+      const hosts = new Map(entries.map(({ host, simEvent }) => [simEvent.count, host]));
+      for (const { count, envelope, accepted } of runner.events) {
+        const destination = destinationHost(runner, envelope);
+        if (destination !== null) expect(hosts.get(count)).toBe(accepted ? destination : 'dropped');
       }
     });
     fc.assert(property, { numRuns: 12 });
   });
 
   it('tells events as the event list does, with where to open the run', () => {
-    const shown = new DemonstrationRunner('first-write').runToMs(2);
-    const log = buildShivizLog(nodeEventsOf(shown), shown.run, SAMPLE_LINK);
+    const runner = new DemonstrationRunner('first-write').runToMs(2);
+    const log = buildShivizLog(nodeEventsOf(runner), runner.run, SAMPLE_LINK);
     expect(log.split('\n').slice(2, 4)).toEqual([
       '# Redoscope: First write, seed 41, all times simulated',
       `# ${SAMPLE_LINK}`,
@@ -103,8 +110,10 @@ describe('a log for ShiViz', () => {
   });
 
   it('has one line for each event, whatever people typed', () => {
-    const shown = runWithInjectionStrings();
-    const events = nodeEventsOf(shown);
-    expect(read(buildShivizLog(events, shown.run, SAMPLE_LINK), shown)).toHaveLength(events.length);
+    const runner = runWithInjectionStrings();
+    const events = nodeEventsOf(runner);
+    expect(parseLog(buildShivizLog(events, runner.run, SAMPLE_LINK), runner)).toHaveLength(
+      events.length,
+    );
   });
 });

@@ -7,93 +7,95 @@ import { DEFAULT_VOLUME, type VolumeSpec } from './volume.ts';
 import { onVolumeGrown } from './writes/volume-growth.ts';
 
 /** Inserts rows in ascending keys from `from` until a statement cannot go on; says how many went in. */
-function fillUp(world: DatabaseHarness, from: number): number {
+function fillUp(harness: DatabaseHarness, from: number): number {
   for (let n = 0; n < 5_000; n++) {
-    if (n % 20 === 0) world.purgeAll();
-    const progress = world.run(1, insert([from + n]));
+    if (n % 20 === 0) harness.purgeAll();
+    const progress = harness.run(1, insert([from + n]));
     if (progress.kind !== 'done') return n;
-    world.makeDurable();
+    harness.makeDurable();
   }
   throw new Error('never full');
 }
 
 describe('a full volume that may grow', () => {
   it('makes the statement wait for a group, and lets it go on when there is one', () => {
-    const world = new DatabaseHarness({ groups: 3, maxGroups: 4 }).open(1);
-    const rows = fillUp(world, 10_000);
-    expect(world.sessionOf(1).waiting?.wait).toEqual({ reason: 'volume-growth', groups: 3 });
-    expect(world.runnableSessions()).toEqual([]);
-    expect(advanceStatement(world.db, 1, { vdl: world.vdl })).toMatchObject({ kind: 'wait' });
-    world.grow();
-    expect(world.runnableSessions()).toEqual([1]);
-    expect(world.run(1)).toMatchObject({ kind: 'done' });
-    expect(world.runOk(1, select(10_000, 10_000 + rows))).toMatchObject({
+    const harness = new DatabaseHarness({ groups: 3, maxGroups: 4 }).open(1);
+    const rows = fillUp(harness, 10_000);
+    expect(harness.sessionOf(1).waiting?.wait).toEqual({ reason: 'volume-growth', groups: 3 });
+    expect(harness.runnableSessions()).toEqual([]);
+    expect(advanceStatement(harness.db, 1, { vdl: harness.vdl })).toMatchObject({ kind: 'wait' });
+    harness.grow();
+    expect(harness.runnableSessions()).toEqual([1]);
+    expect(harness.run(1)).toMatchObject({ kind: 'done' });
+    expect(harness.runOk(1, select(10_000, 10_000 + rows))).toMatchObject({
       rows: { length: rows + 1 },
     });
-    expect(world.log.some(({ page }) => groupOf(world.db.layout, page) === 3)).toBe(true);
+    expect(harness.log.some(({ page }) => groupOf(harness.db.layout, page) === 3)).toBe(true);
   });
 
   it('refuses only at its limit, and says which', () => {
-    const world = new DatabaseHarness({ groups: 3, maxGroups: 4 }).open(1);
-    fillUp(world, 10_000);
-    world.grow();
-    world.run(1);
-    fillUp(world, 50_000);
-    expect(world.sessionOf(1).waiting).toBeNull();
-    expect(world.runFailing(1, insert([9_999_999], [0]))).toContain('limit of 4 protection groups');
+    const harness = new DatabaseHarness({ groups: 3, maxGroups: 4 }).open(1);
+    fillUp(harness, 10_000);
+    harness.grow();
+    harness.run(1);
+    fillUp(harness, 50_000);
+    expect(harness.sessionOf(1).waiting).toBeNull();
+    expect(harness.runFailing(1, insert([9_999_999], [0]))).toContain(
+      'limit of 4 protection groups',
+    );
   });
 
   it('keeps every page where it was', () => {
-    const world = new DatabaseHarness({ groups: 3, maxGroups: 9 }).open(1);
-    const before = [0, 15, 16, 31].map((page) => groupOf(world.db.layout, page));
-    world.set(onVolumeGrown(world.db, 9));
-    expect([0, 15, 16, 31].map((page) => groupOf(world.db.layout, page))).toEqual(before);
-    expect(groupOf(world.db.layout, 143)).toBe(8);
-    expect(onVolumeGrown(world.db, 5)).toBe(world.db);
+    const harness = new DatabaseHarness({ groups: 3, maxGroups: 9 }).open(1);
+    const before = [0, 15, 16, 31].map((page) => groupOf(harness.db.layout, page));
+    harness.set(onVolumeGrown(harness.db, 9));
+    expect([0, 15, 16, 31].map((page) => groupOf(harness.db.layout, page))).toEqual(before);
+    expect(groupOf(harness.db.layout, 143)).toBe(8);
+    expect(onVolumeGrown(harness.db, 5)).toBe(harness.db);
   });
 
   it('finds the undo of a group that it got by growing after a crash', () => {
-    const world = new DatabaseHarness({ groups: 3, maxGroups: 5, cache: 60 }).open(1);
-    const rows = fillUp(world, 10_000);
-    world.grow();
-    world.run(1);
-    world.makeDurable();
-    fillUp(world, 20_000);
-    world.grow();
-    world.run(1);
-    world.makeDurable();
-    const before = world.runOk(1, select(0, 99_999));
-    world.runOk(1, begin);
-    world.runOk(1, insert([30_000], [10_000 + rows + 1]));
-    const lost = world.crash();
-    expect(lost).toHaveLength(1);
-    for (const id of lost) world.run(id);
-    world.makeDurable();
-    world.open(1);
-    expect(world.runOk(1, select(0, 99_999))).toEqual(before);
-    world.runOk(1, insert([30_000]));
+    const harness = new DatabaseHarness({ groups: 3, maxGroups: 5, cache: 60 }).open(1);
+    const rows = fillUp(harness, 10_000);
+    harness.grow();
+    harness.run(1);
+    harness.makeDurable();
+    fillUp(harness, 20_000);
+    harness.grow();
+    harness.run(1);
+    harness.makeDurable();
+    const before = harness.runOk(1, select(0, 99_999));
+    harness.runOk(1, begin);
+    harness.runOk(1, insert([30_000], [10_000 + rows + 1]));
+    const rollbackSessions = harness.crash();
+    expect(rollbackSessions).toHaveLength(1);
+    for (const id of rollbackSessions) harness.run(id);
+    harness.makeDurable();
+    harness.open(1);
+    expect(harness.runOk(1, select(0, 99_999))).toEqual(before);
+    harness.runOk(1, insert([30_000]));
   });
 
   it('gives a table that waits for its root page a page of the new group', () => {
-    const world = new DatabaseHarness({ groups: 3, maxGroups: 4 }).open(1);
-    fillUp(world, 10_000);
-    world.close(1);
-    while (world.isBusy(1)) world.step(1);
-    world.makeDurable();
-    world.open(2);
-    expect(world.run(2, createTable)).toMatchObject({ kind: 'wait', reason: 'volume-growth' });
-    world.grow();
-    expect(world.run(2)).toMatchObject({ kind: 'done' });
+    const harness = new DatabaseHarness({ groups: 3, maxGroups: 4 }).open(1);
+    fillUp(harness, 10_000);
+    harness.close(1);
+    while (harness.isBusy(1)) harness.step(1);
+    harness.makeDurable();
+    harness.open(2);
+    expect(harness.run(2, createTable)).toMatchObject({ kind: 'wait', reason: 'volume-growth' });
+    harness.grow();
+    expect(harness.run(2)).toMatchObject({ kind: 'done' });
   });
 
   it('rolls back a transaction whose last statement could not get a page', () => {
-    const world = new DatabaseHarness({ groups: 3 }).open(1);
-    fillUp(world, 10_000);
-    world.runOk(1, begin);
-    const before = world.runOk(1, select(0, 99_999));
-    for (let key = 0; key < 100; key++) if (world.run(1, insert([key])).kind === 'failed') break;
-    world.runOk(1, rollback);
-    expect(world.runOk(1, select(0, 99_999))).toEqual(before);
+    const harness = new DatabaseHarness({ groups: 3 }).open(1);
+    fillUp(harness, 10_000);
+    harness.runOk(1, begin);
+    const before = harness.runOk(1, select(0, 99_999));
+    for (let key = 0; key < 100; key++) if (harness.run(1, insert([key])).kind === 'failed') break;
+    harness.runOk(1, rollback);
+    expect(harness.runOk(1, select(0, 99_999))).toEqual(before);
   });
 });
 
@@ -105,17 +107,17 @@ const createTable: Statement = {
   ifMissing: false,
 };
 
-const NAMES = ['shop', 'blog', 'bank'];
+const DATABASE_NAMES = ['shop', 'blog', 'bank'];
 
 /** Three databases, each with the default table. */
-const THREE: VolumeSpec = {
-  databases: NAMES.map((name) => ({
+const THREE_DATABASES: VolumeSpec = {
+  databases: DATABASE_NAMES.map((name) => ({
     name,
     tables: (DEFAULT_VOLUME.databases[0]?.tables ?? []).map(({ create }) => ({ create, rows: [] })),
   })),
 };
 
-const into = (database: string, id: number): Statement => ({
+const insertInto = (database: string, id: number): Statement => ({
   kind: 'insert',
   table: { database, table: 'orders' },
   columns: null,
@@ -124,28 +126,31 @@ const into = (database: string, id: number): Statement => ({
 });
 
 /** Runs a statement, in a volume that grows when it has to. */
-function putWithRoom(world: DatabaseHarness, statement: Statement): void {
-  if (world.run(1, statement).kind === 'wait') {
-    world.grow();
-    world.run(1);
+function runAndGrowIfNeeded(harness: DatabaseHarness, statement: Statement): void {
+  if (harness.run(1, statement).kind === 'wait') {
+    harness.grow();
+    harness.run(1);
   }
-  world.makeDurable();
+  harness.makeDurable();
 }
 
 describe('several databases', () => {
   it('share one volume page by page, also in a group that it got by growing', () => {
-    const world = new DatabaseHarness({ groups: 1, maxGroups: 3, volume: THREE, cache: 60 }).open(
-      1,
-    );
+    const harness = new DatabaseHarness({
+      groups: 1,
+      maxGroups: 3,
+      volume: THREE_DATABASES,
+      cache: 60,
+    }).open(1);
     for (let n = 0; n < 60; n++) {
-      for (const database of NAMES) putWithRoom(world, into(database, n));
-      world.purgeAll();
+      for (const database of DATABASE_NAMES) runAndGrowIfNeeded(harness, insertInto(database, n));
+      harness.purgeAll();
     }
-    expect(world.db.layout.groups).toBeGreaterThan(1);
-    const owners = NAMES.map((name) => world.leavesOf(name));
+    expect(harness.db.layout.groups).toBeGreaterThan(1);
+    const owners = DATABASE_NAMES.map((name) => harness.leavesOf(name));
     for (const group of [0, 1]) {
       const present = owners.filter((leaves) =>
-        leaves.some(({ no }) => groupOf(world.db.layout, no) === group),
+        leaves.some(({ no }) => groupOf(harness.db.layout, no) === group),
       );
       expect(present).toHaveLength(3);
     }

@@ -16,41 +16,41 @@ import { CATALOG_PAGE, pageIndexesInBitmap } from './pages/layout.ts';
 import { catalogBodyOf, emptyPage, type Page } from './pages/page.ts';
 import type { Statement } from './statements/statement.ts';
 
-const named = (table: string) => ({ database: 'shop', table });
+const tableName = (table: string) => ({ database: 'shop', table });
 const drop = (...names: readonly string[]): Statement => ({
   kind: 'drop-table',
-  names: names.map(named),
+  names: names.map(tableName),
   ifThere: false,
 });
-const truncate = (name: string): Statement => ({ kind: 'truncate-table', name: named(name) });
+const truncate = (name: string): Statement => ({ kind: 'truncate-table', name: tableName(name) });
 const create = (name: string): Statement => ({
   kind: 'create-table',
-  name: named(name),
+  name: tableName(name),
   columns: [{ name: 'id', type: { kind: 'int' }, notNull: true }],
   primaryKey: 'id',
   ifMissing: true,
 });
 const fill = (name: string, from: number, count: number): Statement => ({
   kind: 'insert',
-  table: named(name),
+  table: tableName(name),
   columns: null,
   rows: Array.from({ length: count }, (_, i) => [from + i]),
   onDuplicate: 'ignore',
 });
 const countOf = (name: string): Statement => ({
   kind: 'select',
-  table: named(name),
+  table: tableName(name),
   columns: 'count',
   where: [],
   limit: null,
 });
 
 const allOf = (name: string) =>
-  ({ kind: 'select', table: named(name), columns: 'all', where: [], limit: null }) as const;
+  ({ kind: 'select', table: tableName(name), columns: 'all', where: [], limit: null }) as const;
 
 /** Pages that space maps call taken, but for those that every group has. */
-function taken(world: DatabaseHarness): readonly PageNo[] {
-  const pages = [...world.rebuildAllPages().values()];
+function allocatedPages(harness: DatabaseHarness): readonly PageNo[] {
+  const pages = [...harness.rebuildAllPages().values()];
   return pages
     .flatMap(({ no, body }) =>
       body.kind === 'space' ? pageIndexesInBitmap(body.used).map((index) => no + index) : [],
@@ -60,111 +60,111 @@ function taken(world: DatabaseHarness): readonly PageNo[] {
 }
 
 /** Pages of every tree that the catalogue leads to, dropped ones included, as often as it does. */
-function inTrees(world: DatabaseHarness): readonly PageNo[] {
-  const pages = world.rebuildAllPages();
+function pagesInTrees(harness: DatabaseHarness): readonly PageNo[] {
+  const pages = harness.rebuildAllPages();
   const catalog = catalogBodyOf(pages.get(CATALOG_PAGE) ?? emptyPage(CATALOG_PAGE));
   const tables = catalog.databases.flatMap((database) => database.tables);
   return [...tables, ...(catalog.dropped ?? [])]
-    .flatMap(({ root }) => under(pages, root))
+    .flatMap(({ root }) => subtreePages(pages, root))
     .sort((a, b) => a - b);
 }
 
-function under(pages: ReadonlyMap<PageNo, Page>, no: PageNo): readonly PageNo[] {
+function subtreePages(pages: ReadonlyMap<PageNo, Page>, no: PageNo): readonly PageNo[] {
   const body = pages.get(no)?.body;
   const children = body?.kind === 'branch' ? body.children : [];
-  return [no, ...children.flatMap(({ page }) => under(pages, page))];
+  return [no, ...children.flatMap(({ page }) => subtreePages(pages, page))];
 }
 
 describe('a table that is dropped', () => {
   it('gives its pages back, and they are taken again', () => {
-    const world = new DatabaseHarness().open(1);
-    const before = taken(world);
+    const harness = new DatabaseHarness().open(1);
+    const before = allocatedPages(harness);
     for (let i = 0; i < 6; i++) {
-      world.runOk(1, create('t'));
-      world.runOk(1, fill('t', 0, 60));
-      world.runOk(1, drop('t'));
-      world.purgeAll();
-      expect(taken(world)).toEqual(before);
+      harness.runOk(1, create('t'));
+      harness.runOk(1, fill('t', 0, 60));
+      harness.runOk(1, drop('t'));
+      harness.purgeAll();
+      expect(allocatedPages(harness)).toEqual(before);
     }
-    expect(catalogBodyOf(world.rebuildPage(CATALOG_PAGE)).dropped).toEqual([]);
+    expect(catalogBodyOf(harness.rebuildPage(CATALOG_PAGE)).dropped).toEqual([]);
   });
 
   it('waits for who has changed its rows, and leaves those alone who come too late', () => {
-    const world = new DatabaseHarness().open(1, 2, 3);
-    world.runOk(1, begin);
-    world.runOk(1, update(1000, 'x'));
-    expect(world.run(2, drop('orders')).kind).toBe('wait');
-    expect(world.run(3, update(1000, 'y')).kind).toBe('wait');
-    world.runOk(1, commit);
-    expect(world.runnableSessions()).toEqual([2]);
-    expect(describeProgress(world.run(2))).toContain('Table orders dropped.');
-    expect(world.runnableSessions()).toEqual([3]);
-    expect(describeProgress(world.run(3))).toContain(
+    const harness = new DatabaseHarness().open(1, 2, 3);
+    harness.runOk(1, begin);
+    harness.runOk(1, update(1000, 'x'));
+    expect(harness.run(2, drop('orders')).kind).toBe('wait');
+    expect(harness.run(3, update(1000, 'y')).kind).toBe('wait');
+    harness.runOk(1, commit);
+    expect(harness.runnableSessions()).toEqual([2]);
+    expect(describeProgress(harness.run(2))).toContain('Table orders dropped.');
+    expect(harness.runnableSessions()).toEqual([3]);
+    expect(describeProgress(harness.run(3))).toContain(
       'Table orders was dropped while this statement was in progress',
     );
-    expect(world.runFailing(3, select())).toContain('Table orders does not exist');
-    expect(world.db.locks).toBeNull();
+    expect(harness.runFailing(3, select())).toContain('Table orders does not exist');
+    expect(harness.db.locks).toBeNull();
   });
 
   it.each<[what: string, statement: Statement]>([
     ['a SELECT that locks', { ...allOf('orders'), lock: 'update' }],
-    ['a change of some rows', { kind: 'delete', table: named('orders'), where: [], limit: 1 }],
+    ['a change of some rows', { kind: 'delete', table: tableName('orders'), where: [], limit: 1 }],
   ])('leaves %s alone that waits behind it', (_, statement) => {
-    const world = new DatabaseHarness().open(1, 2, 3);
-    world.runOk(1, begin);
-    world.runOk(1, update(1000, 'x'));
-    expect(world.run(2, drop('orders')).kind).toBe('wait');
-    expect(world.run(3, statement).kind).toBe('wait');
-    world.runOk(1, commit);
-    expect(describeProgress(world.run(2))).toContain('Table orders dropped.');
-    expect(describeProgress(world.run(3))).toContain(
+    const harness = new DatabaseHarness().open(1, 2, 3);
+    harness.runOk(1, begin);
+    harness.runOk(1, update(1000, 'x'));
+    expect(harness.run(2, drop('orders')).kind).toBe('wait');
+    expect(harness.run(3, statement).kind).toBe('wait');
+    harness.runOk(1, commit);
+    expect(describeProgress(harness.run(2))).toContain('Table orders dropped.');
+    expect(describeProgress(harness.run(3))).toContain(
       'was dropped while this statement was in progress',
     );
-    expect(world.db.locks).toBeNull();
+    expect(harness.db.locks).toBeNull();
   });
 
   it('goes on for a SELECT under way, whatever becomes of its pages', () => {
-    const world = new DatabaseHarness({ cache: 16 }).open(1, 2);
-    world.set(submitStatement(world.db, 1, select()));
-    while (world.step(1).kind !== 'miss' || world.misses < 5);
-    world.runOk(2, drop('orders'));
-    world.runOk(2, create('other'));
-    world.runOk(2, fill('other', 0, 60));
-    world.purgeAll();
-    const progress = world.run(1);
+    const harness = new DatabaseHarness({ cache: 16 }).open(1, 2);
+    harness.set(submitStatement(harness.db, 1, select()));
+    while (harness.step(1).kind !== 'miss' || harness.misses < 5);
+    harness.runOk(2, drop('orders'));
+    harness.runOk(2, create('other'));
+    harness.runOk(2, fill('other', 0, 60));
+    harness.purgeAll();
+    const progress = harness.run(1);
     expect(progress.kind === 'done' && progress.result).toMatchObject({ rows: { length: 120 } });
-    world.purgeAll();
-    expect(catalogBodyOf(world.rebuildPage(CATALOG_PAGE)).dropped).toEqual([]);
+    harness.purgeAll();
+    expect(catalogBodyOf(harness.rebuildPage(CATALOG_PAGE)).dropped).toEqual([]);
   });
 
   it.each<[string, readonly Statement[]]>([
     ['emptied', [truncate('orders')]],
     ['made anew', [drop('orders'), create('orders')]],
   ])('or %s is not taken for empty by who reads as of before', (_, changes) => {
-    const world = new DatabaseHarness().open(1, 2);
-    world.runOk(1, begin);
-    world.runOk(1, select());
-    for (const change of changes) world.runOk(2, change);
-    expect(world.runFailing(1, countOf('orders'))).toContain('was created or truncated after');
-    world.runOk(1, commit);
-    expect(world.runOk(1, countOf('orders'))).toMatchObject({ rows: [[0]] });
+    const harness = new DatabaseHarness().open(1, 2);
+    harness.runOk(1, begin);
+    harness.runOk(1, select());
+    for (const change of changes) harness.runOk(2, change);
+    expect(harness.runFailing(1, countOf('orders'))).toContain('was created or truncated after');
+    harness.runOk(1, commit);
+    expect(harness.runOk(1, countOf('orders'))).toMatchObject({ rows: [[0]] });
   });
 
   it('ends the transaction before it, as CREATE does', () => {
-    const world = new DatabaseHarness().open(1);
-    world.runOk(1, begin);
-    world.runOk(1, insert([5, 'x']));
-    world.runOk(1, truncate('orders'));
-    world.runOk(1, rollback);
-    expect(world.sessionOf(1).txn).toBeNull();
-    expect(world.runOk(1, countOf('orders'))).toMatchObject({ rows: [[0]] });
+    const harness = new DatabaseHarness().open(1);
+    harness.runOk(1, begin);
+    harness.runOk(1, insert([5, 'x']));
+    harness.runOk(1, truncate('orders'));
+    harness.runOk(1, rollback);
+    expect(harness.sessionOf(1).txn).toBeNull();
+    expect(harness.runOk(1, countOf('orders'))).toMatchObject({ rows: [[0]] });
   });
 });
 
 const NAMES = ['a', 'b', 'c'] as const;
 const name = fc.constantFrom(...NAMES);
-type Move = Statement | 'purge' | 'crash';
-const move: fc.Arbitrary<Move> = fc.oneof(
+type Operation = Statement | 'purge' | 'crash';
+const operation: fc.Arbitrary<Operation> = fc.oneof(
   { weight: 3, arbitrary: name.map(create) },
   {
     weight: 4,
@@ -182,43 +182,43 @@ it('every page is free or of one tree, whatever is created, dropped and cut off'
   timeout: 60_000,
 }, () => {
   fc.assert(
-    fc.property(fc.array(move, { maxLength: 40, size: 'max' }), (moves) => {
-      const world = new DatabaseHarness({ groups: 3, frozen: false }).open(1);
-      const rows = played(world, moves);
-      expect(inTrees(world)).toEqual(taken(world));
+    fc.property(fc.array(operation, { maxLength: 40, size: 'max' }), (operations) => {
+      const harness = new DatabaseHarness({ groups: 3, frozen: false }).open(1);
+      const rows = runOperations(harness, operations);
+      expect(pagesInTrees(harness)).toEqual(allocatedPages(harness));
       for (const [table, keys] of rows)
-        expect(world.runOk(1, countOf(table))).toMatchObject({ rows: [[keys.size]] });
-      world.purgeAll();
-      expect(inTrees(world)).toEqual(taken(world));
-      expect(catalogBodyOf(world.rebuildPage(CATALOG_PAGE)).dropped ?? []).toEqual([]);
+        expect(harness.runOk(1, countOf(table))).toMatchObject({ rows: [[keys.size]] });
+      harness.purgeAll();
+      expect(pagesInTrees(harness)).toEqual(allocatedPages(harness));
+      expect(catalogBodyOf(harness.rebuildPage(CATALOG_PAGE)).dropped ?? []).toEqual([]);
     }),
     { numRuns: 60 },
   );
 });
 
 /** The keys that each table must have in the end. */
-function played(
-  world: DatabaseHarness,
-  moves: readonly Move[],
+function runOperations(
+  harness: DatabaseHarness,
+  operations: readonly Operation[],
 ): ReadonlyMap<string, ReadonlySet<number>> {
   const rows = new Map<string, Set<number>>();
-  for (const each of moves) {
+  for (const each of operations) {
     if (each === 'purge') {
       // What it issues may be lost.
-      world.purge();
+      harness.purge();
       continue;
     }
     if (each === 'crash') {
-      world.crash();
-      world.open(1);
-    } else if (world.run(1, each).kind === 'done') note(rows, each);
-    world.makeDurable();
+      harness.crash();
+      harness.open(1);
+    } else if (harness.run(1, each).kind === 'done') applyToModel(rows, each);
+    harness.makeDurable();
   }
   return rows;
 }
 
 /** What a statement that was done made of the tables. */
-function note(tables: Map<string, Set<number>>, statement: Statement): void {
+function applyToModel(tables: Map<string, Set<number>>, statement: Statement): void {
   if (statement.kind === 'create-table' && !tables.has(statement.name.table))
     tables.set(statement.name.table, new Set());
   if (statement.kind === 'insert')

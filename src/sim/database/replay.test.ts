@@ -76,14 +76,14 @@ const SESSIONS: readonly SessionId[] = [1, 2, 3, 4];
 /** Few keys, so that transactions meet; some far apart, so that leaves are several. */
 const key = fc.constantFrom(1000, 1010, 1500, 1505, 1506, 1990);
 /** Keys that fill one leaf until it splits. */
-const extra = fc.integer({ min: 1541, max: 1568 });
+const splitKey = fc.integer({ min: 1541, max: 1568 });
 const item = fc.constantFrom('a', 'b', 'c');
 const statement: fc.Arbitrary<Statement> = fc.oneof(
-  { weight: 3, arbitrary: fc.tuple(key, item).map(([id, what]) => update(id, what)) },
-  { weight: 2, arbitrary: fc.tuple(key, item).map(([id, what]) => insert([id, what])) },
-  { weight: 2, arbitrary: fc.tuple(extra, item).map(([id, what]) => put(id, what)) },
-  { weight: 1, arbitrary: extra.map(remove) },
-  { weight: 2, arbitrary: fc.tuple(key, item).map(([id, what]) => put(id, what)) },
+  { weight: 3, arbitrary: fc.tuple(key, item).map(([id, itemName]) => update(id, itemName)) },
+  { weight: 2, arbitrary: fc.tuple(key, item).map(([id, itemName]) => insert([id, itemName])) },
+  { weight: 2, arbitrary: fc.tuple(splitKey, item).map(([id, itemName]) => put(id, itemName)) },
+  { weight: 1, arbitrary: splitKey.map(remove) },
+  { weight: 2, arbitrary: fc.tuple(key, item).map(([id, itemName]) => put(id, itemName)) },
   { weight: 2, arbitrary: key.map(remove) },
   {
     weight: 1,
@@ -116,7 +116,7 @@ const statement: fc.Arbitrary<Statement> = fc.oneof(
   },
 );
 
-type Move =
+type Operation =
   | { readonly kind: 'submit'; readonly session: SessionId; readonly statement: Statement }
   | {
       readonly kind: 'step';
@@ -132,7 +132,7 @@ type Move =
 const is = <K extends string>(kind: K) => fc.constant(kind);
 const session = fc.constantFrom(...SESSIONS);
 const denied = fc.nat(9).map((n) => n === 0);
-const move: fc.Arbitrary<Move> = fc.oneof(
+const operationArbitrary: fc.Arbitrary<Operation> = fc.oneof(
   { weight: 60, arbitrary: fc.record({ kind: is('submit'), session, statement }) },
   {
     weight: 90,
@@ -150,52 +150,54 @@ const move: fc.Arbitrary<Move> = fc.oneof(
 );
 
 /** A world under a random course of events, held against the oracle after every one of them. */
-class Course {
-  readonly world: DatabaseHarness;
+class RandomRun {
+  readonly harness: DatabaseHarness;
   readonly oracle = new Oracle(DEFAULT_VOLUME.databases[0]!.tables[0]!.rows);
   readonly stored: Map<PageNo, Page>;
-  lost: readonly SessionId[] = [];
+  rollbackSessions: readonly SessionId[] = [];
   selects = 0;
   #seen = 0;
   /** Rebuilt images by the cached ones that were found equal to them. */
   readonly #equal = new WeakMap<Page, Page>();
 
   constructor(cache: number) {
-    this.world = new DatabaseHarness({ cache }).open(...SESSIONS);
-    this.stored = new Map(this.world.rebuildAllPages());
+    this.harness = new DatabaseHarness({ cache }).open(...SESSIONS);
+    this.stored = new Map(this.harness.rebuildAllPages());
   }
 
-  take(move: Move): void {
-    const { world } = this;
-    switch (move.kind) {
+  apply(operation: Operation): void {
+    const { harness } = this;
+    switch (operation.kind) {
       case 'submit':
-        this.submit(move.session, move.statement);
+        this.submit(operation.session, operation.statement);
         break;
       case 'step':
-        if (move.denied) this.deny(move.session);
-        else this.steps(move.session, move.times);
-        for (const id of this.lost) this.step(id);
+        if (operation.denied) this.deny(operation.session);
+        else this.steps(operation.session, operation.times);
+        for (const id of this.rollbackSessions) this.step(id);
         break;
       case 'durable':
-        world.vdl = world.cpls.filter((lsn) => lsn > world.vdl)[move.cpls] ?? world.vdl;
+        harness.vdl =
+          harness.cpls.filter((lsn) => lsn > harness.vdl)[operation.cpls] ?? harness.vdl;
         break;
       case 'purge':
-        world.purge();
+        harness.purge();
         this.check();
         break;
       case 'crash':
         this.crash();
         break;
       case 'close':
-        if (get(world.db.sessions, move.session)?.closing === false) world.close(move.session);
+        if (get(harness.db.sessions, operation.session)?.closing === false)
+          harness.close(operation.session);
         break;
     }
   }
 
   submit(id: SessionId, statement: Statement): void {
-    const { world } = this;
-    if (!get(world.db.sessions, id)) world.open(id);
-    if (!world.isBusy(id)) world.set(submitStatement(world.db, id, statement));
+    const { harness } = this;
+    if (!get(harness.db.sessions, id)) harness.open(id);
+    if (!harness.isBusy(id)) harness.set(submitStatement(harness.db, id, statement));
   }
 
   steps(id: SessionId, times: number): void {
@@ -203,40 +205,40 @@ class Course {
   }
 
   crash(): void {
-    const { world, oracle, stored } = this;
-    this.lost = world.crash();
-    world.open(...SESSIONS);
-    oracle.crash(world.vdl, world.log);
-    this.#seen = world.log.length;
+    const { harness, oracle, stored } = this;
+    this.rollbackSessions = harness.crash();
+    harness.open(...SESSIONS);
+    oracle.crash(harness.vdl, harness.log);
+    this.#seen = harness.log.length;
     stored.clear();
-    for (const [no, page] of world.rebuildAllPages()) stored.set(no, page);
+    for (const [no, page] of harness.rebuildAllPages()) stored.set(no, page);
   }
 
   mayStep(id: SessionId): boolean {
-    const { world } = this;
-    if (!hasActiveStatement(world.db, id)) return false;
-    return !world.db.waiting.includes(id) || world.runnableSessions().includes(id);
+    const { harness } = this;
+    if (!hasActiveStatement(harness.db, id)) return false;
+    return !harness.db.waiting.includes(id) || harness.runnableSessions().includes(id);
   }
 
   /** A mini-transaction that gets no LSNs: the same call must give the same one again. */
   deny(id: SessionId): void {
     if (!this.mayStep(id)) return;
-    const { db, vdl } = this.world;
+    const { db, vdl } = this.harness;
     const first = advanceStatement(db, id, { vdl });
     expect(advanceStatement(db, id, { vdl })).toEqual(first);
   }
 
   step(id: SessionId): boolean {
     if (!this.mayStep(id)) return false;
-    const { world } = this;
-    const before = world.sessionOf(id);
-    const wasVdl = world.vdl;
-    const progress = world.step(id);
+    const { harness } = this;
+    const before = harness.sessionOf(id);
+    const vdlBefore = harness.vdl;
+    const progress = harness.step(id);
     this.check();
     if (progress.kind === 'deadlock') expect(progress.victim).toBe(this.youngestOf(progress));
     if (progress.kind === 'done' && before.work?.statement.kind === 'select') {
       const { phase } = before.work;
-      const lsn = phase.kind === 'read' ? phase.lsn : (before.txn?.view ?? wasVdl);
+      const lsn = phase.kind === 'read' ? phase.lsn : (before.txn?.view ?? vdlBefore);
       const { where } = before.work.statement;
       const rows = this.oracle.at(lsn, before.txn?.id ?? null).filter((row) =>
         where.every((each) => {
@@ -254,23 +256,23 @@ class Course {
     const named = [...sentence.matchAll(/connection (\d+) is waiting/g)].map((match) =>
       Number(match[1]),
     );
-    const age = (id: SessionId) => this.world.sessionOf(id).txn?.age ?? 0;
+    const age = (id: SessionId) => this.harness.sessionOf(id).txn?.age ?? 0;
     return named.toSorted((a, b) => age(b) - age(a))[0]!;
   }
 
   /** Page images and commit outcomes agree with the records; what is not cached is durable. */
   check(): void {
-    const { world, oracle, stored } = this;
-    const fresh = world.log.slice(this.#seen);
-    this.#seen = world.log.length;
-    for (const record of fresh) {
+    const { harness, oracle, stored } = this;
+    const newRecords = harness.log.slice(this.#seen);
+    this.#seen = harness.log.length;
+    for (const record of newRecords) {
       const { page, lsn, delta } = record;
       stored.set(page, applyDelta(stored.get(page), page, lsn, delta));
       oracle.observe(record);
     }
-    const cached = cachedPages(world.db.cache);
-    expect(cached.length).toBeLessThanOrEqual(world.db.cache.capacity);
-    expect(cached.length).toBe(world.db.cache.size);
+    const cached = cachedPages(harness.db.cache);
+    expect(cached.length).toBeLessThanOrEqual(harness.db.cache.capacity);
+    expect(cached.length).toBe(harness.db.cache.size);
     for (const page of cached) {
       if (this.#equal.get(page) === stored.get(page.no)) continue;
       const rebuilt = stored.get(page.no) ?? emptyPage(page.no);
@@ -278,45 +280,51 @@ class Course {
       this.#equal.set(page, rebuilt);
     }
     const numbers = new Set(cached.map(({ no }) => no));
-    const lost = [...stored.values()].filter(({ no, lsn }) => lsn > world.vdl && !numbers.has(no));
+    const lost = [...stored.values()].filter(
+      ({ no, lsn }) => lsn > harness.vdl && !numbers.has(no),
+    );
     expect(lost).toEqual([]);
   }
 
   /** Lets everybody finish; whoever is idle inside a transaction commits. */
   finish(): void {
-    const { world } = this;
+    const { harness } = this;
     for (;;) {
-      world.makeDurable();
-      const moved = [...SESSIONS, ...this.lost].filter((id) => this.step(id)).length;
-      if (moved > 0 || world.purge()) continue;
+      harness.makeDurable();
+      const moved = [...SESSIONS, ...this.rollbackSessions].filter((id) => this.step(id)).length;
+      if (moved > 0 || harness.purge()) continue;
       const open = SESSIONS.filter(
-        (id) => !world.isBusy(id) && (get(world.db.sessions, id)?.txn ?? null) !== null,
+        (id) => !harness.isBusy(id) && (get(harness.db.sessions, id)?.txn ?? null) !== null,
       );
       if (open.length === 0) break;
-      for (const id of open) world.set(submitStatement(world.db, id, commit));
+      for (const id of open) harness.set(submitStatement(harness.db, id, commit));
     }
     this.check();
   }
 }
 
 const LONG = { timeout: 60_000 };
-const course = fc.array(move, { minLength: 300, maxLength: 400, size: 'max' });
+const operationSequence = fc.array(operationArbitrary, {
+  minLength: 300,
+  maxLength: 400,
+  size: 'max',
+});
 
 it('every page equals its redo, and every SELECT what was committed at its read view', LONG, () => {
   let selects = 0;
   fc.assert(
-    fc.property(course, fc.constantFrom(16, 20, 40), (moves, cache) => {
-      const it = new Course(cache);
-      for (const each of moves) it.take(each);
-      it.finish();
-      selects += it.selects;
-      const { world } = it;
-      for (const id of SESSIONS) expect(world.isBusy(id)).toBe(false);
-      expect(world.db.locks).toBeNull();
-      expect(world.db.waiting).toEqual([]);
-      if (!get(world.db.sessions, 1)) world.open(1);
-      expect(world.runOk(1, select())).toMatchObject({ rows: it.oracle.at(world.lsn, null) });
-      for (const leaf of world.leaves()) {
+    fc.property(operationSequence, fc.constantFrom(16, 20, 40), (operations, cache) => {
+      const run = new RandomRun(cache);
+      for (const each of operations) run.apply(each);
+      run.finish();
+      selects += run.selects;
+      const { harness } = run;
+      for (const id of SESSIONS) expect(harness.isBusy(id)).toBe(false);
+      expect(harness.db.locks).toBeNull();
+      expect(harness.db.waiting).toEqual([]);
+      if (!get(harness.db.sessions, 1)) harness.open(1);
+      expect(harness.runOk(1, select())).toMatchObject({ rows: run.oracle.at(harness.lsn, null) });
+      for (const leaf of harness.leaves()) {
         const rows = leaf.body.kind === 'leaf' ? leaf.body.rows : [];
         expect(rows.length).toBeLessThanOrEqual(MAX_LEAF_ROWS);
       }
@@ -328,16 +336,16 @@ it('every page equals its redo, and every SELECT what was committed at its read 
 
 it('a page rebuilt to any LSN is the page the writer had then', LONG, () => {
   fc.assert(
-    fc.property(course, (moves) => {
-      const had = new Map<string, Page>();
-      const course = new Course(20);
-      for (const each of moves.filter(({ kind }) => kind !== 'crash')) {
-        course.take(each);
-        for (const page of cachedPages(course.world.db.cache))
-          had.set(`${page.no}@${page.lsn}`, page);
+    fc.property(operationSequence, (operations) => {
+      const pageVersions = new Map<string, Page>();
+      const run = new RandomRun(20);
+      for (const each of operations.filter(({ kind }) => kind !== 'crash')) {
+        run.apply(each);
+        for (const page of cachedPages(run.harness.db.cache))
+          pageVersions.set(`${page.no}@${page.lsn}`, page);
       }
-      for (const page of had.values()) {
-        expect(course.world.rebuildPage(page.no, page.lsn)).toEqual(page);
+      for (const page of pageVersions.values()) {
+        expect(run.harness.rebuildPage(page.no, page.lsn)).toEqual(page);
       }
     }),
     { numRuns: 12 },

@@ -27,7 +27,7 @@ const insert = (...rows: readonly (readonly Value[])[]): Statement => ({
   onDuplicate: [],
 });
 
-const all = (where: readonly WhereCondition[] = []) => ({
+const selectAll = (where: readonly WhereCondition[] = []) => ({
   kind: 'select' as const,
   table: stock,
   columns: 'all' as const,
@@ -43,23 +43,23 @@ const update = (set: readonly Assignment[], where: readonly WhereCondition[]): S
 });
 
 const withStock = (): DatabaseHarness => {
-  const world = new DatabaseHarness({ cache: 20 }).open(1);
-  world.runOk(1, createStock);
-  return world;
+  const harness = new DatabaseHarness({ cache: 20 }).open(1);
+  harness.runOk(1, createStock);
+  return harness;
 };
 
 describe('a statement', () => {
   it('may name its columns; the others take their defaults', () => {
-    const world = withStock();
-    world.runOk(1, insert([1, 'pen', 5], [2]));
-    world.runOk(1, {
+    const harness = withStock();
+    harness.runOk(1, insert([1, 'pen', 5], [2]));
+    harness.runOk(1, {
       kind: 'insert',
       table: stock,
       columns: ['N', 'id'],
       rows: [[7, 3]],
       onDuplicate: [],
     });
-    expect(world.runOk(1, all())).toEqual({
+    expect(harness.runOk(1, selectAll())).toEqual({
       kind: 'rows',
       columns: ['id', 'name', 'n'],
       rows: [
@@ -71,8 +71,8 @@ describe('a statement', () => {
   });
 
   it('sets a column to NULL, and not to its default, when it says so', () => {
-    const world = withStock();
-    world.runOk(1, {
+    const harness = withStock();
+    harness.runOk(1, {
       ...createStock,
       name: { database: null, table: 'shelf' },
       columns: [
@@ -87,33 +87,33 @@ describe('a statement', () => {
       set: [{ column: 'n', value }],
       where: [],
     });
-    world.runOk(1, { ...insert([1, 7]), table: shelf } as Statement);
-    world.runOk(1, set(null));
-    expect(world.runOk(1, { ...all(), table: shelf })).toMatchObject({ rows: [[1, null]] });
-    world.runOk(1, set({ is: 'default' }));
-    expect(world.runOk(1, { ...all(), table: shelf })).toMatchObject({ rows: [[1, 5]] });
+    harness.runOk(1, { ...insert([1, 7]), table: shelf } as Statement);
+    harness.runOk(1, set(null));
+    expect(harness.runOk(1, { ...selectAll(), table: shelf })).toMatchObject({ rows: [[1, null]] });
+    harness.runOk(1, set({ is: 'default' }));
+    expect(harness.runOk(1, { ...selectAll(), table: shelf })).toMatchObject({ rows: [[1, 5]] });
   });
 
   it('counts, limits, and picks columns', () => {
-    const world = withStock();
-    world.runOk(1, insert([1, 'a', 5], [2, 'b', 6], [3, 'c', 7]));
-    const query = all([{ column: 'n', is: '>', value: 5 }]);
-    expect(world.runOk(1, { ...query, columns: 'count' })).toMatchObject({ rows: [[2]] });
-    expect(world.runOk(1, { ...query, columns: ['name'], limit: 1 })).toMatchObject({
+    const harness = withStock();
+    harness.runOk(1, insert([1, 'a', 5], [2, 'b', 6], [3, 'c', 7]));
+    const query = selectAll([{ column: 'n', is: '>', value: 5 }]);
+    expect(harness.runOk(1, { ...query, columns: 'count' })).toMatchObject({ rows: [[2]] });
+    expect(harness.runOk(1, { ...query, columns: ['name'], limit: 1 })).toMatchObject({
       columns: ['name'],
       rows: [['b']],
     });
   });
 
   it('orders, renames, leaves out, and makes one row of all', () => {
-    const world = withStock();
-    world.runOk(1, insert([1, 'b', 5], [2, 'a', null], [3, 'b', -7], [4, 'a', 5]));
-    const answer = (parts: Partial<Select>) => world.runOk(1, { ...all(), ...parts });
+    const harness = withStock();
+    harness.runOk(1, insert([1, 'b', 5], [2, 'a', null], [3, 'b', -7], [4, 'a', 5]));
+    const runSelect = (parts: Partial<Select>) => harness.runOk(1, { ...selectAll(), ...parts });
     const order = [
       { by: 'name', descending: false },
       { by: 'n', descending: true },
     ];
-    expect(answer({ columns: [{ column: 'id', as: 'number' }, 'n'], order })).toEqual({
+    expect(runSelect({ columns: [{ column: 'id', as: 'number' }, 'n'], order })).toEqual({
       kind: 'rows',
       columns: ['number', 'n'],
       rows: [
@@ -123,53 +123,57 @@ describe('a statement', () => {
         [3, -7],
       ],
     });
-    expect(answer({ columns: ['id'], order, offset: 1, limit: 2 })).toMatchObject({
+    expect(runSelect({ columns: ['id'], order, offset: 1, limit: 2 })).toMatchObject({
       rows: [[2], [1]],
     });
-    expect(answer({ columns: ['name'], distinct: true })).toMatchObject({ rows: [['b'], ['a']] });
+    expect(runSelect({ columns: ['name'], distinct: true })).toMatchObject({
+      rows: [['b'], ['a']],
+    });
     const totals = (['count', 'min', 'max', 'sum', 'avg'] as const).map((of) => ({
       of,
       column: 'n',
     }));
-    expect(answer({ columns: [{ of: 'count', column: null, as: 'all' }, ...totals] })).toEqual({
+    expect(runSelect({ columns: [{ of: 'count', column: null, as: 'all' }, ...totals] })).toEqual({
       kind: 'rows',
       columns: ['all', 'count(n)', 'min(n)', 'max(n)', 'sum(n)', 'avg(n)'],
       rows: [[4, 3, -7, 5, 3, '1.0000']],
     });
-    expect(world.runFailing(1, { ...all(), columns: ['id', ...totals] })).toContain(
+    expect(harness.runFailing(1, { ...selectAll(), columns: ['id', ...totals] })).toContain(
       'together with an aggregate',
     );
-    expect(world.runFailing(1, { ...all(), columns: [{ of: 'sum', column: 'name' }] })).toBe(
-      'SUM needs a numeric column, but name is VARCHAR(5).',
-    );
+    expect(
+      harness.runFailing(1, { ...selectAll(), columns: [{ of: 'sum', column: 'name' }] }),
+    ).toBe('SUM needs a numeric column, but name is VARCHAR(5).');
   });
 
   it('reads and writes several databases of one volume', () => {
-    const world = new DatabaseHarness().open(1);
-    world.runOk(1, { kind: 'create-database', name: 'bank', ifMissing: false });
-    world.runOk(1, { kind: 'use', database: 'bank' });
-    world.runOk(1, createStock);
-    world.runOk(1, insert([1]));
-    expect(world.runOk(1, { kind: 'show-tables' })).toMatchObject({ rows: [['stock']] });
-    expect(world.runOk(1, { kind: 'show-databases' })).toMatchObject({
+    const harness = new DatabaseHarness().open(1);
+    harness.runOk(1, { kind: 'create-database', name: 'bank', ifMissing: false });
+    harness.runOk(1, { kind: 'use', database: 'bank' });
+    harness.runOk(1, createStock);
+    harness.runOk(1, insert([1]));
+    expect(harness.runOk(1, { kind: 'show-tables' })).toMatchObject({ rows: [['stock']] });
+    expect(harness.runOk(1, { kind: 'show-databases' })).toMatchObject({
       rows: [['shop'], ['bank']],
     });
     const other = { kind: 'use', database: 'shop' } as const;
-    world.runOk(1, other);
-    expect(world.runFailing(1, all())).toContain('Table stock does not exist in database shop');
-    expect(world.runOk(1, { ...all(), table: { database: 'bank', table: 'stock' } })).toMatchObject(
-      {
-        rows: [[1, 'none', null]],
-      },
+    harness.runOk(1, other);
+    expect(harness.runFailing(1, selectAll())).toContain(
+      'Table stock does not exist in database shop',
     );
+    expect(
+      harness.runOk(1, { ...selectAll(), table: { database: 'bank', table: 'stock' } }),
+    ).toMatchObject({
+      rows: [[1, 'none', null]],
+    });
   });
 
   it('that creates is one transaction of one mini-transaction', () => {
-    const world = new DatabaseHarness().open(1);
-    const done = world.run(1, createStock);
-    expect(world.log.map(({ kind }) => kind)).toEqual(['data', 'data', 'commit']);
-    expect(world.cpls).toHaveLength(1);
-    expect(done).toMatchObject({ kind: 'done', commit: { lsn: world.lsn } });
+    const harness = new DatabaseHarness().open(1);
+    const done = harness.run(1, createStock);
+    expect(harness.log.map(({ kind }) => kind)).toEqual(['data', 'data', 'commit']);
+    expect(harness.cpls).toHaveLength(1);
+    expect(done).toMatchObject({ kind: 'done', commit: { lsn: harness.lsn } });
   });
 
   it.each<[string, Statement, string]>([
@@ -185,7 +189,7 @@ describe('a statement', () => {
     ],
     [
       'an unknown column',
-      all([{ column: 'm', is: '=', value: 1 }]),
+      selectAll([{ column: 'm', is: '=', value: 1 }]),
       'Table stock has no column m. Available columns: id, name, n.',
     ],
     ['text for a number', insert([1, 'a', 'b']), 'Column n is INT: give it a whole number from'],
@@ -228,7 +232,7 @@ describe('a statement', () => {
     ],
     [
       'a comparison of text with a number',
-      all([{ column: 'name', is: '=', value: 5 }]),
+      selectAll([{ column: 'name', is: '=', value: 5 }]),
       'Column name is VARCHAR(5): compare it with text in quotes.',
     ],
     ['a table that exists', createStock, 'Table stock already exists'],
@@ -243,28 +247,28 @@ describe('a statement', () => {
       'Primary key column no does not exist',
     ],
   ])('is refused for %s', (_, statement, problem) => {
-    const world = withStock();
-    world.runOk(1, insert([100, 'x', 1]));
-    const before = world.log.length;
-    expect(world.runFailing(1, statement)).toContain(problem);
-    const changes = world.log.slice(before).filter(({ kind }) => kind === 'data').length;
+    const harness = withStock();
+    harness.runOk(1, insert([100, 'x', 1]));
+    const before = harness.log.length;
+    expect(harness.runFailing(1, statement)).toContain(problem);
+    const changes = harness.log.slice(before).filter(({ kind }) => kind === 'data').length;
     expect(changes).toBe(0);
-    expect(world.runOk(1, all())).toMatchObject({ rows: [[100, 'x', 1]] });
+    expect(harness.runOk(1, selectAll())).toMatchObject({ rows: [[100, 'x', 1]] });
   });
 
   it('without a database says which statement chooses one', () => {
-    const world = new DatabaseHarness();
-    world.open(1);
-    world.runOk(1, { kind: 'create-database', name: 'empty', ifMissing: true });
-    world.runOk(1, { kind: 'use', database: 'empty' });
-    expect(world.runFailing(1, all())).toContain('Available tables: none');
+    const harness = new DatabaseHarness();
+    harness.open(1);
+    harness.runOk(1, { kind: 'create-database', name: 'empty', ifMissing: true });
+    harness.runOk(1, { kind: 'use', database: 'empty' });
+    expect(harness.runFailing(1, selectAll())).toContain('Available tables: none');
   });
 });
 
 type Rows = ReadonlyMap<number, readonly [number, string, number | null]>;
 
 /** The same statements on a Map, as a single reader of a SQL book would do them. */
-class Book {
+class ReferenceModel {
   rows: Rows = new Map();
   #saved: Rows | null = null;
 
@@ -302,7 +306,7 @@ class Book {
   }
 
   #change(where: readonly WhereCondition[], change: (row: Row) => Row | null): number {
-    const hit = [...this.rows.values()].filter((row) => where.every((each) => holds(row, each)));
+    const hit = [...this.rows.values()].filter((row) => where.every((each) => matches(row, each)));
     const next = new Map(this.rows);
     for (const row of hit) {
       const changed = change(row);
@@ -315,16 +319,16 @@ class Book {
 
   selected(where: readonly WhereCondition[]): readonly Row[] {
     const rows = [...this.rows.values()].sort((a, b) => a[0] - b[0]);
-    return rows.filter((row) => where.every((each) => holds(row, each)));
+    return rows.filter((row) => where.every((each) => matches(row, each)));
   }
 }
 
 type Row = readonly [number, string, number | null];
 const COLUMNS = ['id', 'name', 'n'];
 
-function holds(row: Row, condition: WhereCondition): boolean {
+function matches(row: Row, condition: WhereCondition): boolean {
   if (condition.is === 'any') {
-    return condition.of.some((alternative) => alternative.every((each) => holds(row, each)));
+    return condition.of.some((alternative) => alternative.every((each) => matches(row, each)));
   }
   const actual = row[COLUMNS.indexOf(condition.column)] ?? null;
   if (!('value' in condition)) return (actual === null) === (condition.is === 'null');
@@ -404,27 +408,27 @@ const statement: fc.Arbitrary<Statement> = fc.oneof(
     weight: 2,
     arbitrary: where.map((w): Statement => ({ kind: 'delete', table: stock, where: w })),
   },
-  { weight: 3, arbitrary: where.map(all) },
+  { weight: 3, arbitrary: where.map(selectAll) },
   { weight: 1, arbitrary: fc.constantFrom(begin, commit, rollback) },
 );
 
 it('statements of one session do what they would do to a map', { timeout: 60_000 }, () => {
   fc.assert(
     fc.property(fc.array(statement, { maxLength: 40, size: 'max' }), (statements) => {
-      const world = withStock();
-      const book = new Book();
+      const harness = withStock();
+      const model = new ReferenceModel();
       for (const each of statements) {
-        const expected = book.run(each);
-        const progress = world.run(1, each);
-        world.makeDurable();
+        const expected = model.run(each);
+        const progress = harness.run(1, each);
+        harness.makeDurable();
         if (expected === 'refused') expect(progress.kind).toBe('failed');
         else expect(progress).toMatchObject({ kind: 'done' });
         if (progress.kind !== 'done' || expected === 'refused') continue;
         if (each.kind === 'select') {
-          expect(progress.result).toMatchObject({ rows: book.selected(each.where) });
+          expect(progress.result).toMatchObject({ rows: model.selected(each.where) });
         } else expect(progress.result).toMatchObject({ changed: expected });
       }
-      expect(world.runOk(1, all())).toMatchObject({ rows: book.selected([]) });
+      expect(harness.runOk(1, selectAll())).toMatchObject({ rows: model.selected([]) });
     }),
     { numRuns: 40 },
   );

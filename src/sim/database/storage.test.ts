@@ -29,10 +29,10 @@ import type { Statement } from './statements/statement.ts';
 import { bootstrapVolume, DEFAULT_LAYOUT, DEFAULT_VOLUME } from './volume.ts';
 
 /** When a statement begins that does not ask. */
-const START = { atUs: 0, lastId: 0 };
+const EVAL_CONTEXT = { atUs: 0, lastId: 0 };
 
-const keysOf = (world: DatabaseHarness): readonly (readonly unknown[])[] =>
-  world.leaves().map(({ body }) => (body.kind === 'leaf' ? body.rows.map(({ key }) => key) : []));
+const keysOf = (harness: DatabaseHarness): readonly (readonly unknown[])[] =>
+  harness.leaves().map(({ body }) => (body.kind === 'leaf' ? body.rows.map(({ key }) => key) : []));
 
 describe('the default volume', () => {
   const { pages, nextLsn, nextTxn } = bootstrapVolume(DEFAULT_VOLUME);
@@ -58,8 +58,8 @@ describe('the default volume', () => {
     'is in $groups group(s) what its statements make',
     (layout) => {
       // Nothing is kept of another specification, though it says the same.
-      const made = bootstrapVolume(structuredClone(DEFAULT_VOLUME), layout);
-      expect(bootstrapVolume(DEFAULT_VOLUME, layout)).toStrictEqual(made);
+      const built = bootstrapVolume(structuredClone(DEFAULT_VOLUME), layout);
+      expect(bootstrapVolume(DEFAULT_VOLUME, layout)).toStrictEqual(built);
     },
   );
 });
@@ -77,12 +77,12 @@ it('a volume of its own may begin with values that have to be converted', () => 
 
 describe('a leaf', () => {
   it('splits when a ninth row comes, as one mini-transaction', () => {
-    const world = new DatabaseHarness().open(1);
-    world.runOk(1, insert([1001], [1002]));
-    const records = world.log.length;
-    const cpls = world.cpls.length;
-    world.runOk(1, insert([1003]));
-    expect(world.log.slice(records).map(({ delta }) => delta.kind)).toEqual([
+    const harness = new DatabaseHarness().open(1);
+    harness.runOk(1, insert([1001], [1002]));
+    const records = harness.log.length;
+    const cpls = harness.cpls.length;
+    harness.runOk(1, insert([1003]));
+    expect(harness.log.slice(records).map(({ delta }) => delta.kind)).toEqual([
       'use-page',
       'format-leaf',
       'cut-from',
@@ -91,30 +91,30 @@ describe('a leaf', () => {
       'put-row',
       'end',
     ]);
-    expect(world.cpls).toHaveLength(cpls + 3);
-    expect(keysOf(world).slice(0, 2)).toEqual([
+    expect(harness.cpls).toHaveLength(cpls + 3);
+    expect(keysOf(harness).slice(0, 2)).toEqual([
       [1000, 1001, 1002, 1003, 1010],
       [1020, 1030, 1040, 1050],
     ]);
   });
 
   it('never holds more than eight rows, and keys stay in order', () => {
-    const world = new DatabaseHarness({ groups: 8 }).open(1);
-    for (let i = 0; i < 150; i++) world.runOk(1, insert([((i * 7919) % 997) + 1]));
-    const keys = keysOf(world);
+    const harness = new DatabaseHarness({ groups: 8 }).open(1);
+    for (let i = 0; i < 150; i++) harness.runOk(1, insert([((i * 7919) % 997) + 1]));
+    const keys = keysOf(harness);
     expect(Math.max(...keys.map(({ length }) => length))).toBeLessThanOrEqual(MAX_LEAF_ROWS);
     expect(keys.flat()).toEqual(keys.flat().toSorted((a, b) => Number(a) - Number(b)));
     expect(keys.flat()).toHaveLength(270);
   });
 
   it('of the root splits without the root changing its page', () => {
-    const world = new DatabaseHarness().open(1);
-    world.runOk(1, createTable('t'));
-    const rootOf = () => world.db && tableOf(world, 't')?.root;
+    const harness = new DatabaseHarness().open(1);
+    harness.runOk(1, createTable('t'));
+    const rootOf = () => harness.db && tableOf(harness, 't')?.root;
     const root = rootOf();
-    for (let i = 0; i < 40; i++) world.runOk(1, into('t', i));
+    for (let i = 0; i < 40; i++) harness.runOk(1, insertInto('t', i));
     expect(rootOf()).toBe(root);
-    expect(world.leaves('t').length).toBeGreaterThan(4);
+    expect(harness.leaves('t').length).toBeGreaterThan(4);
   });
 });
 
@@ -126,7 +126,7 @@ const createTable = (table: string): Statement => ({
   ifMissing: false,
 });
 
-const into = (table: string, id: number): Statement => ({
+const insertInto = (table: string, id: number): Statement => ({
   kind: 'insert',
   table: { database: null, table },
   columns: null,
@@ -134,20 +134,20 @@ const into = (table: string, id: number): Statement => ({
   onDuplicate: [],
 });
 
-function tableOf(world: DatabaseHarness, table: string) {
-  const { body } = world.rebuildPage(CATALOG_PAGE);
+function tableOf(harness: DatabaseHarness, table: string) {
+  const { body } = harness.rebuildPage(CATALOG_PAGE);
   const databases = body.kind === 'catalogue' ? body.databases : [];
   return databases.flatMap(({ tables }) => tables).find(({ name }) => name === table);
 }
 
 /** Inserts keys from both ends of a range, twenty to a transaction, until one is refused. */
-function fill(world: DatabaseHarness): string {
+function fill(harness: DatabaseHarness): string {
   for (let n = 0; n < 1_000; n++) {
     if (n % 20 === 0) {
-      world.runOk(1, begin);
-      world.purgeAll();
+      harness.runOk(1, begin);
+      harness.purgeAll();
     }
-    const progress = world.run(1, insert([n % 2 ? n : 100_000 - n]));
+    const progress = harness.run(1, insert([n % 2 ? n : 100_000 - n]));
     if (progress.kind === 'failed') return progress.problem;
   }
   return 'never full';
@@ -155,15 +155,15 @@ function fill(world: DatabaseHarness): string {
 
 describe('a full volume', () => {
   it('refuses in a sentence, and the transaction can roll back', () => {
-    const world = new DatabaseHarness({ groups: 3 }).open(1);
-    const before = world.runOk(1, select(1000, 2190));
-    expect(fill(world)).toMatchInlineSnapshot(
+    const harness = new DatabaseHarness({ groups: 3 }).open(1);
+    const before = harness.runOk(1, select(1000, 2190));
+    expect(fill(harness)).toMatchInlineSnapshot(
       `"The volume is full: it has reached its limit of 3 protection groups and has no free pages. Start a run with a higher limit."`,
     );
-    world.runOk(1, rollback);
-    expect(world.runOk(1, select(1000, 2190))).toEqual(before);
-    const rows = keysOf(world).flat().length;
-    expect(world.runOk(1, count)).toMatchObject({ rows: [[rows]] });
+    harness.runOk(1, rollback);
+    expect(harness.runOk(1, select(1000, 2190))).toEqual(before);
+    const rows = keysOf(harness).flat().length;
+    expect(harness.runOk(1, count)).toMatchObject({ rows: [[rows]] });
   });
 });
 
@@ -176,53 +176,53 @@ const count: Statement = {
 };
 
 describe('undo space', () => {
-  const bump = (world: DatabaseHarness, id: number, times: number): void => {
-    for (let i = 0; i < times; i++) world.runOk(id, update(1000, `v${i}`));
+  const updateRepeatedly = (harness: DatabaseHarness, id: number, times: number): void => {
+    for (let i = 0; i < times; i++) harness.runOk(id, update(1000, `v${i}`));
   };
 
   it('that nobody needs is emptied by purge, and a deleted row goes with it', () => {
-    const world = new DatabaseHarness().open(1);
-    world.runOk(1, remove(1010));
-    const present = () => keysOf(world).flat().includes(1010);
+    const harness = new DatabaseHarness().open(1);
+    harness.runOk(1, remove(1010));
+    const present = () => keysOf(harness).flat().includes(1010);
     expect(present()).toBe(true);
-    bump(world, 1, 31);
-    world.purgeAll();
+    updateRepeatedly(harness, 1, 31);
+    harness.purgeAll();
     expect(present()).toBe(false);
-    expect(world.log.some(({ delta }) => delta.kind === 'reset-undo')).toBe(true);
+    expect(harness.log.some(({ delta }) => delta.kind === 'reset-undo')).toBe(true);
   });
 
   it('is kept while an open read view needs it', () => {
-    const world = new DatabaseHarness().open(1, 2);
-    world.runOk(2, begin);
-    const before = world.runOk(2, select(1000, 1000));
-    bump(world, 1, 60);
-    world.purgeAll();
-    expect(world.log.some(({ delta }) => delta.kind === 'reset-undo')).toBe(false);
-    expect(world.runOk(2, select(1000, 1000))).toEqual(before);
+    const harness = new DatabaseHarness().open(1, 2);
+    harness.runOk(2, begin);
+    const before = harness.runOk(2, select(1000, 1000));
+    updateRepeatedly(harness, 1, 60);
+    harness.purgeAll();
+    expect(harness.log.some(({ delta }) => delta.kind === 'reset-undo')).toBe(false);
+    expect(harness.runOk(2, select(1000, 1000))).toEqual(before);
   });
 
   it('that is used up makes a statement wait until purge has been', () => {
-    const world = new DatabaseHarness().open(1, 2);
-    world.runOk(2, begin);
-    world.runOk(2, select(1000, 1000));
-    bump(world, 1, 96);
-    expect(world.run(1, update(1000, 'more'))).toMatchObject({ reason: 'undo-full' });
-    world.runOk(2, commit);
-    expect(world.runnableSessions()).toEqual([]);
-    world.purgeAll();
-    expect(world.runnableSessions()).toEqual([1]);
-    expect(world.run(1).kind).toBe('done');
+    const harness = new DatabaseHarness().open(1, 2);
+    harness.runOk(2, begin);
+    harness.runOk(2, select(1000, 1000));
+    updateRepeatedly(harness, 1, 96);
+    expect(harness.run(1, update(1000, 'more'))).toMatchObject({ reason: 'undo-full' });
+    harness.runOk(2, commit);
+    expect(harness.runnableSessions()).toEqual([]);
+    harness.purgeAll();
+    expect(harness.runnableSessions()).toEqual([1]);
+    expect(harness.run(1).kind).toBe('done');
   });
 
   it('that one transaction has used up ends its statement, not the world', () => {
-    const world = new DatabaseHarness().open(1);
-    world.runOk(1, begin);
-    for (let i = 0; i < 96; i++) world.runOk(1, update(1000, `v${i}`));
-    expect(world.runFailing(1, update(1000, 'more'))).toMatchInlineSnapshot(
+    const harness = new DatabaseHarness().open(1);
+    harness.runOk(1, begin);
+    for (let i = 0; i < 96; i++) harness.runOk(1, update(1000, `v${i}`));
+    expect(harness.runFailing(1, update(1000, 'more'))).toMatchInlineSnapshot(
       `"This transaction changed too many rows and ran out of undo space: commit more often."`,
     );
-    world.runOk(1, rollback);
-    expect(world.runOk(1, select(1000, 1000))).toMatchObject({ rows: [[1000, 'book']] });
+    harness.runOk(1, rollback);
+    expect(harness.runOk(1, select(1000, 1000))).toMatchObject({ rows: [[1000, 'book']] });
   });
 });
 
@@ -243,32 +243,32 @@ describe('the buffer cache', () => {
   });
 
   it('makes a statement wait for the VDL when no page may go', () => {
-    const world = new DatabaseHarness({ cache: 16 }).open(1);
-    world.runOk(1, begin);
-    world.set(submitStatement(world.db, 1, { ...deleteAll }));
-    let progress = world.step(1);
-    while (progress.kind === 'mtr' || progress.kind === 'miss') progress = world.step(1);
+    const harness = new DatabaseHarness({ cache: 16 }).open(1);
+    harness.runOk(1, begin);
+    harness.set(submitStatement(harness.db, 1, { ...deleteAll }));
+    let progress = harness.step(1);
+    while (progress.kind === 'mtr' || progress.kind === 'miss') progress = harness.step(1);
     expect(progress).toMatchObject({ kind: 'wait', reason: 'cache-full' });
-    const clean = cachedPages(world.db.cache).filter(({ lsn }) => lsn <= world.vdl);
+    const clean = cachedPages(harness.db.cache).filter(({ lsn }) => lsn <= harness.vdl);
     expect(clean.map(({ body }) => body.kind)).not.toContain('leaf');
-    expect(world.runnableSessions()).toEqual([]);
-    world.makeDurable();
-    expect(world.runnableSessions()).toEqual([1]);
-    expect(world.run(1).kind).toBe('done');
+    expect(harness.runnableSessions()).toEqual([]);
+    harness.makeDurable();
+    expect(harness.runnableSessions()).toEqual([1]);
+    expect(harness.run(1).kind).toBe('done');
   });
 
   it('smaller than the table is enough for a SELECT of all of it', () => {
-    const world = new DatabaseHarness({ cache: 16 }).open(1);
-    const result = world.runOk(1, select());
+    const harness = new DatabaseHarness({ cache: 16 }).open(1);
+    const result = harness.runOk(1, select());
     expect(result.kind === 'rows' && result.rows.length).toBe(120);
-    expect(world.misses).toBeGreaterThan(20);
+    expect(harness.misses).toBeGreaterThan(20);
   });
 
   it('keeps its own image of a page when a second copy arrives', () => {
-    const world = new DatabaseHarness().open(1);
-    world.runOk(1, update(1000, 'new'));
-    const [own] = cachedPages(world.db.cache).filter(({ lsn }) => lsn > 1000);
-    const late = admitToCache(world.db, world.rebuildPage(own!.no, 1000), world.vdl);
+    const harness = new DatabaseHarness().open(1);
+    harness.runOk(1, update(1000, 'new'));
+    const [own] = cachedPages(harness.db.cache).filter(({ lsn }) => lsn > 1000);
+    const late = admitToCache(harness.db, harness.rebuildPage(own!.no, 1000), harness.vdl);
     expect(peekPage(late.cache, own!.no)).toBe(own);
   });
 });
@@ -281,34 +281,34 @@ const deleteAll: Statement = {
 
 describe('a mini-transaction that gets no LSNs', () => {
   it('leaves no trace and is asked for again', () => {
-    const world = new DatabaseHarness().open(1);
-    world.set(submitStatement(world.db, 1, insert([5, 'x'])));
-    let progress = advanceStatement(world.db, 1, { vdl: world.vdl });
+    const harness = new DatabaseHarness().open(1);
+    harness.set(submitStatement(harness.db, 1, insert([5, 'x'])));
+    let progress = advanceStatement(harness.db, 1, { vdl: harness.vdl });
     while (progress.kind === 'miss') {
-      world.set(progress.db);
-      world.fetch(progress.page);
-      progress = advanceStatement(world.db, 1, { vdl: world.vdl });
+      harness.set(progress.db);
+      harness.fetch(progress.page);
+      progress = advanceStatement(harness.db, 1, { vdl: harness.vdl });
     }
-    const before = world.db;
+    const before = harness.db;
     expect(progress.kind).toBe('mtr');
-    expect(advanceStatement(world.db, 1, { vdl: world.vdl })).toEqual(progress);
-    expect(world.db).toBe(before);
+    expect(advanceStatement(harness.db, 1, { vdl: harness.vdl })).toEqual(progress);
+    expect(harness.db).toBe(before);
     expect(
-      peekPage(world.db.cache, progress.kind === 'mtr' ? progress.drafts[1]!.page : 0)?.lsn,
+      peekPage(harness.db.cache, progress.kind === 'mtr' ? progress.drafts[1]!.page : 0)?.lsn,
     ).toBe(1000);
   });
 });
 
 describe('a replica', () => {
   it('reads as of its VDL with nothing but pages and a commit history', () => {
-    const world = new DatabaseHarness().open(1);
-    world.runOk(1, update(1000, 'first'));
-    const vdl = world.vdl;
-    world.runOk(1, update(1000, 'second'));
-    const started = startReplicaRead(select(1000, 1010), 'shop', START);
+    const harness = new DatabaseHarness().open(1);
+    harness.runOk(1, update(1000, 'first'));
+    const vdl = harness.vdl;
+    harness.runOk(1, update(1000, 'second'));
+    const started = startReplicaRead(select(1000, 1010), 'shop', EVAL_CONTEXT);
     if (!started.ok) throw new Error(started.problem);
     const history = { outcomes: null, ends: null };
-    const read = advanceRead(started.value, (no) => world.rebuildPage(no, vdl), {
+    const read = advanceRead(started.value, (no) => harness.rebuildPage(no, vdl), {
       lsn: vdl,
       ownTxn: null,
       history,
@@ -324,38 +324,38 @@ describe('a replica', () => {
   });
 
   it('that joins late does not see what was taken back above its VDL', () => {
-    const world = new DatabaseHarness().open(1);
-    world.runOk(1, begin);
-    world.runOk(1, update(1000, 'never'));
-    const { vdl } = world;
-    world.runOk(1, rollback);
-    const started = startReplicaRead(select(1000, 1000), 'shop', START);
+    const harness = new DatabaseHarness().open(1);
+    harness.runOk(1, begin);
+    harness.runOk(1, update(1000, 'never'));
+    const { vdl } = harness;
+    harness.runOk(1, rollback);
+    const started = startReplicaRead(select(1000, 1000), 'shop', EVAL_CONTEXT);
     if (!started.ok) throw new Error(started.problem);
-    const view = { lsn: vdl, ownTxn: null, history: world.db.history };
-    const read = advanceRead(started.value, (no) => world.rebuildPage(no, vdl), view);
+    const view = { lsn: vdl, ownTxn: null, history: harness.db.history };
+    const read = advanceRead(started.value, (no) => harness.rebuildPage(no, vdl), view);
     expect(read).toMatchObject({ result: { rows: [[1000, 'book']] } });
   });
 
   it('asks for every page it lacks', () => {
-    const world = new DatabaseHarness();
-    const started = startReplicaRead(select(1000, 1000), 'shop', START);
+    const harness = new DatabaseHarness();
+    const started = startReplicaRead(select(1000, 1000), 'shop', EVAL_CONTEXT);
     if (!started.ok) throw new Error(started.problem);
-    const have = new Map<number, ReturnType<DatabaseHarness['rebuildPage']>>();
+    const fetched = new Map<number, ReturnType<DatabaseHarness['rebuildPage']>>();
     const view = { lsn: 1000, ownTxn: null, history: EMPTY_COMMIT_HISTORY };
-    let read = advanceRead(started.value, (no) => have.get(no), view);
-    const asked: number[] = [];
+    let read = advanceRead(started.value, (no) => fetched.get(no), view);
+    const requested: number[] = [];
     while (read.kind === 'miss') {
-      asked.push(read.page);
-      have.set(read.page, world.rebuildPage(read.page));
-      read = advanceRead(read.work, (no) => have.get(no), view);
+      requested.push(read.page);
+      fetched.set(read.page, harness.rebuildPage(read.page));
+      read = advanceRead(read.work, (no) => fetched.get(no), view);
     }
-    expect(asked[0]).toBe(CATALOG_PAGE);
-    expect(asked).toHaveLength(4);
+    expect(requested[0]).toBe(CATALOG_PAGE);
+    expect(requested).toHaveLength(4);
     expect(read.kind).toBe('done');
   });
 
   it('sends writes to the writer', () => {
-    expect(startReplicaRead(insert([1]), 'shop', START)).toEqual({
+    expect(startReplicaRead(insert([1]), 'shop', EVAL_CONTEXT)).toEqual({
       ok: false,
       problem: 'This is a read replica: send writes to the writer endpoint.',
     });

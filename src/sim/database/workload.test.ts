@@ -20,14 +20,14 @@ function keysOf(statements: readonly Statement[]): readonly number[] {
 const CONNECTIONS: readonly SessionId[] = [1, 2, 3];
 
 /** So many transactions, of one to four statements, over three connections. */
-class Load {
+class WorkloadDriver {
   readonly failed: string[] = [];
   readonly #queues = new Map<SessionId, Statement[]>(CONNECTIONS.map((id) => [id, []]));
-  readonly #world: DatabaseHarness;
+  readonly #harness: DatabaseHarness;
   #left: number;
 
-  constructor(world: DatabaseHarness, count: number) {
-    this.#world = world;
+  constructor(harness: DatabaseHarness, count: number) {
+    this.#harness = harness;
     this.#left = count;
   }
 
@@ -37,11 +37,11 @@ class Load {
   }
 
   #stepOne(id: SessionId): boolean {
-    const world = this.#world;
-    const next = hasActiveStatement(world.db, id) ? undefined : this.#next(id);
-    if (next) world.set(submitStatement(world.db, id, next));
-    if (!hasActiveStatement(world.db, id)) return false;
-    const progress = world.step(id);
+    const harness = this.#harness;
+    const next = hasActiveStatement(harness.db, id) ? undefined : this.#next(id);
+    if (next) harness.set(submitStatement(harness.db, id, next));
+    if (!hasActiveStatement(harness.db, id)) return false;
+    const progress = harness.step(id);
     if (progress.kind === 'failed') this.failed.push(progress.problem);
     return true;
   }
@@ -70,17 +70,19 @@ describe('the workload', () => {
   });
 
   it('reads and writes in the share that is asked for', () => {
-    const drawn = Array.from({ length: 5_000 }, (_, i) =>
+    const transactions = Array.from({ length: 5_000 }, (_, i) =>
       generateTransaction(options, randomOf(i)),
     );
-    const reads = drawn.filter((each) => each.every(({ kind }) => kind === 'select')).length;
+    const reads = transactions.filter((each) => each.every(({ kind }) => kind === 'select')).length;
     expect(reads / 5_000).toBeCloseTo(0.2, 1);
   });
 
   it('sends everything to a few keys at the highest skew', () => {
     const skewed = { ...options, readPermille: 0, skewPermille: 1000 };
-    const drawn = Array.from({ length: 500 }, (_, i) => generateTransaction(skewed, randomOf(i)));
-    expect(new Set(drawn.flatMap(keysOf)).size).toBeLessThanOrEqual(8);
+    const transactions = Array.from({ length: 500 }, (_, i) =>
+      generateTransaction(skewed, randomOf(i)),
+    );
+    expect(new Set(transactions.flatMap(keysOf)).size).toBeLessThanOrEqual(8);
   });
 
   it('touches rows in ascending order within a transaction', () => {
@@ -99,15 +101,15 @@ describe('the workload', () => {
   });
 
   it('runs for ever in a volume that does not grow', { timeout: 60_000 }, () => {
-    const world = new DatabaseHarness({ cache: 40, frozen: false }).open(...CONNECTIONS);
-    const load = new Load(world, 20_000);
+    const harness = new DatabaseHarness({ cache: 40, frozen: false }).open(...CONNECTIONS);
+    const load = new WorkloadDriver(harness, 20_000);
     while (load.step()) {
-      world.makeDurable();
-      world.purge();
+      harness.makeDurable();
+      harness.purge();
     }
     expect(load.failed).toEqual([]);
-    expect(world.log.filter(({ delta }) => delta.kind === 'use-page')).toEqual([]);
-    const result = world.runOk(1, select());
+    expect(harness.log.filter(({ delta }) => delta.kind === 'use-page')).toEqual([]);
+    const result = harness.runOk(1, select());
     const count = result.kind === 'rows' ? result.rows.length : 0;
     expect(count).toBeGreaterThanOrEqual(DEFAULT_KEYS.count);
     expect(count).toBeLessThanOrEqual(DEFAULT_KEYS.count + 20);

@@ -16,14 +16,20 @@ import {
 
 const SEED = 3;
 /** So little that a short run needs everything that a long one does. */
-const SMALL: RetentionPolicy = { spacing: 16, denseWindow: 96, density: 6, pageSize: 32, pages: 3 };
+const SMALL_RETENTION: RetentionPolicy = {
+  spacing: 16,
+  denseWindow: 96,
+  density: 6,
+  pageSize: 32,
+  pages: 3,
+};
 
 const act = (timeUs: number, n: number, does: ToyAct['does'], to = 'S1'): ToyAct => ({
   at: { timeUs, n },
   does,
   to,
 });
-const busy: readonly ToyAct[] = [
+const FAULTS: readonly ToyAct[] = [
   act(90, 0, 'CHOKE', 'S2'),
   act(200, 1, 'KILL', 'S1'),
   act(200, 1, 'slow', 'S3'),
@@ -32,11 +38,11 @@ const busy: readonly ToyAct[] = [
   act(700, 3, 'REVIVE', 'S1'),
 ];
 
-const open = (acts: readonly ToyAct[], memory?: RetentionPolicy) =>
-  new Timeline(toyModel(), SEED, acts, freezingDriver(), memory);
+const createTimeline = (acts: readonly ToyAct[], retention?: RetentionPolicy) =>
+  new Timeline(toyModel(), SEED, acts, freezingDriver(), retention);
 
 /** A run played straight from its start, which knows nothing of time travel. */
-class Straight {
+class ReferenceRun {
   readonly #acts: readonly ToyAct[];
   readonly #kernel: Kernel<ToySystem>;
   readonly events: SimEvent<ToySystem>[] = [];
@@ -72,39 +78,39 @@ class Straight {
 }
 
 /** As `toEqual`, which is slow, but only where it has something to say. */
-const same = (actual: unknown, expected: unknown): void => {
+const expectDeepEqual = (actual: unknown, expected: unknown): void => {
   if (!isDeepStrictEqual(actual, expected)) expect(actual).toEqual(expected);
 };
 
-type Line = ReturnType<typeof open>;
+type ToyTimeline = ReturnType<typeof createTimeline>;
 
 /** Another list of acts, and back to the present. */
-function rerun(line: Line, acts: readonly ToyAct[], present = line.position): void {
-  line.setInterventions(acts);
-  line.seek(present);
+function rerun(timeline: ToyTimeline, acts: readonly ToyAct[], present = timeline.position): void {
+  timeline.setInterventions(acts);
+  timeline.seek(present);
 }
 
 /** Walks about in a timeline and compares every place it comes to with a straight run. */
-class Walker {
+class TimelineChecker {
   #acts: readonly ToyAct[] = [];
-  #line: Line = open(this.#acts, SMALL);
-  #straight = new Straight(this.#acts);
+  #timeline: ToyTimeline = createTimeline(this.#acts, SMALL_RETENTION);
+  #reference = new ReferenceRun(this.#acts);
   #undone: ToyAct[] = [];
 
   rerun(acts: readonly ToyAct[], present?: Position): void {
-    rerun(this.#line, acts, present);
+    rerun(this.#timeline, acts, present);
     this.#remember(acts);
     if (present !== undefined) this.#expectAt(present);
   }
 
   #remember(acts: readonly ToyAct[]): void {
     this.#acts = acts;
-    this.#straight = new Straight(acts);
+    this.#reference = new ReferenceRun(acts);
   }
 
   /** An act at the present, or at a place that may lie in the past or among events of one time. */
   act(does: ToyAct['does'], at: Position | null): void {
-    const place = at ?? this.#line.position;
+    const place = at ?? this.#timeline.position;
     const acts = [...this.#acts, { at: place, does, to: does === 'KILL' ? 'W' : 'S2' }];
     this.#undone = [];
     this.rerun(acts.toSorted((a, b) => comparePositions(a.at, b.at)));
@@ -123,52 +129,52 @@ class Walker {
   }
 
   reload(): void {
-    const { position } = this.#line;
-    this.#line = open(this.#acts, SMALL);
+    const { position } = this.#timeline;
+    this.#timeline = createTimeline(this.#acts, SMALL_RETENTION);
     this.seek(position);
   }
 
   seek(to: Position): void {
-    this.#line.seek(to);
+    this.#timeline.seek(to);
     this.#expectAt(to);
   }
 
   advance(spanUs: number, events: number): void {
-    const toUs = this.#line.position.timeUs + spanUs;
-    const before = this.#line.count;
-    if (this.#line.advanceTo(endOf(toUs), events)) this.#expectAt(endOf(toUs));
-    else expect(this.#line.count).toBe(before + events);
+    const toUs = this.#timeline.position.timeUs + spanUs;
+    const before = this.#timeline.count;
+    if (this.#timeline.advanceTo(endOf(toUs), events)) this.#expectAt(endOf(toUs));
+    else expect(this.#timeline.count).toBe(before + events);
   }
 
   forward(): void {
-    const { position } = this.#line;
-    const [next] = this.#straight.between(position, { timeUs: position.timeUs + 5_000, n: 0 });
-    expect(this.#line.stepForward()).toEqual(next ?? null);
-    expect(this.#line.eventAt(this.#line.count)).toEqual(next);
+    const { position } = this.#timeline;
+    const [next] = this.#reference.between(position, { timeUs: position.timeUs + 5_000, n: 0 });
+    expect(this.#timeline.stepForward()).toEqual(next ?? null);
+    expect(this.#timeline.eventAt(this.#timeline.count)).toEqual(next);
   }
 
   back(): void {
-    const { count } = this.#line;
-    this.#straight.countAt(this.#line.position);
-    expect(this.#line.stepBack()).toEqual(this.#straight.events[count - 1] ?? null);
-    expect(this.#line.count).toBe(Math.max(0, count - 1));
+    const { count } = this.#timeline;
+    this.#reference.countAt(this.#timeline.position);
+    expect(this.#timeline.stepBack()).toEqual(this.#reference.events[count - 1] ?? null);
+    expect(this.#timeline.count).toBe(Math.max(0, count - 1));
   }
 
   /** That the timeline is where it was sent: after every event of the place, and no other. */
   #expectAt(to: Position): void {
-    expect(this.#line.count).toBe(this.#straight.countAt(to));
-    expect(this.#line.position.timeUs).toBe(to.timeUs);
+    expect(this.#timeline.count).toBe(this.#reference.countAt(to));
+    expect(this.#timeline.position.timeUs).toBe(to.timeUs);
   }
 
   check(from: Position, to: Position): void {
-    const { position, edge, edgeCount } = this.#line;
-    expect(kernelDigest(this.#line.kernel)).toBe(this.#straight.digestAt(position));
+    const { position, edge, edgeCount } = this.#timeline;
+    expect(kernelDigest(this.#timeline.kernel)).toBe(this.#reference.digestAt(position));
     expect(comparePositions(position, edge)).toBeLessThanOrEqual(0);
-    expect(edgeCount).toBe(this.#straight.countAt(edge));
+    expect(edgeCount).toBe(this.#reference.countAt(edge));
     const end = comparePositions(to, edge) < 0 ? to : edge;
     const start = comparePositions(from, end) < 0 ? from : end;
-    same(this.#line.eventsBetween(start, to), this.#straight.between(start, end));
-    expect(this.#line.position).toEqual(position);
+    expectDeepEqual(this.#timeline.eventsBetween(start, to), this.#reference.between(start, end));
+    expect(this.#timeline.position).toEqual(position);
   }
 
   finish(): void {
@@ -186,152 +192,160 @@ describe('a timeline', () => {
     n: fc.oneof(fc.nat(6), fc.constant(Number.MAX_SAFE_INTEGER)),
   });
   const does = fc.constantFrom<ToyAct['does'][]>('KILL', 'CHOKE', 'slow', 'REVIVE', 'storm');
-  type Move = (walker: Walker) => void;
+  type Move = (checker: TimelineChecker) => void;
   const move: fc.Arbitrary<readonly [string, Move]> = fc.oneof(
-    place.map((to) => [`seek ${to.timeUs}.${to.n}`, (w: Walker) => w.seek(to)] as const),
-    fc.constant(['forward', (w: Walker) => w.forward()] as const),
-    fc.constant(['back', (w: Walker) => w.back()] as const),
+    place.map((to) => [`seek ${to.timeUs}.${to.n}`, (w: TimelineChecker) => w.seek(to)] as const),
+    fc.constant(['forward', (w: TimelineChecker) => w.forward()] as const),
+    fc.constant(['back', (w: TimelineChecker) => w.back()] as const),
     fc
       .tuple(fc.nat(200), fc.integer({ min: 1, max: 400 }))
-      .map(([us, n]) => [`advance ${us} ${n}`, (w: Walker) => w.advance(us, n)] as const),
+      .map(([us, n]) => [`advance ${us} ${n}`, (w: TimelineChecker) => w.advance(us, n)] as const),
     fc
       .tuple(does, fc.option(place))
       .map(
-        ([what, at]) => [`${what} ${JSON.stringify(at)}`, (w: Walker) => w.act(what, at)] as const,
+        ([what, at]) =>
+          [`${what} ${JSON.stringify(at)}`, (w: TimelineChecker) => w.act(what, at)] as const,
       ),
-    fc.constant(['undo', (w: Walker) => w.undo()] as const),
-    place.map((to) => [`redo ${to.timeUs}.${to.n}`, (w: Walker) => w.redo(to)] as const),
-    fc.constant(['reload', (w: Walker) => w.reload()] as const),
+    fc.constant(['undo', (w: TimelineChecker) => w.undo()] as const),
+    place.map((to) => [`redo ${to.timeUs}.${to.n}`, (w: TimelineChecker) => w.redo(to)] as const),
+    fc.constant(['reload', (w: TimelineChecker) => w.reload()] as const),
   );
   const walk = fc.array(fc.tuple(move, place, place), { maxLength: 30, size: 'max' });
 
   it('stands after any walk through time where a straight run would', () => {
     fc.assert(
       fc.property(walk, (moves) => {
-        const walker = new Walker();
-        for (const [[, go], from, to] of moves) {
-          go(walker);
-          walker.check(from, to);
+        const checker = new TimelineChecker();
+        for (const [[, applyMove], from, to] of moves) {
+          applyMove(checker);
+          checker.check(from, to);
         }
-        walker.finish();
+        checker.finish();
       }),
       { numRuns: 25 },
     );
   }, 120_000);
 
   it('goes to any position inside a tie, either way', () => {
-    const straight = new Straight(busy);
-    straight.countAt(endOf(900));
-    const line = open(busy, SMALL);
-    line.seek({ timeUs: 900, n: 0 });
-    for (const event of straight.events.toReversed()) {
-      line.seek(positionOf(event));
-      expect(line.count).toBe(event.count);
-      expect(line.eventAt(line.count)).toEqual(event);
+    const reference = new ReferenceRun(FAULTS);
+    reference.countAt(endOf(900));
+    const timeline = createTimeline(FAULTS, SMALL_RETENTION);
+    timeline.seek({ timeUs: 900, n: 0 });
+    for (const event of reference.events.toReversed()) {
+      timeline.seek(positionOf(event));
+      expect(timeline.count).toBe(event.count);
+      expect(timeline.eventAt(timeline.count)).toEqual(event);
     }
-    for (const event of straight.events) {
-      line.seek({ timeUs: event.timeUs, n: event.n - 1 });
-      expect(line.count).toBe(event.count - 1);
+    for (const event of reference.events) {
+      timeline.seek({ timeUs: event.timeUs, n: event.n - 1 });
+      expect(timeline.count).toBe(event.count - 1);
     }
   });
 
   it('steps back through the whole run and forward again over the same moments', () => {
-    const line = open(busy, SMALL);
-    line.seek(endOf(600));
+    const timeline = createTimeline(FAULTS, SMALL_RETENTION);
+    timeline.seek(endOf(600));
     const moments: string[] = [];
-    while (line.count > 0) {
-      moments.push(line.hash());
-      expect(line.stepBack()).not.toBeNull();
+    while (timeline.count > 0) {
+      moments.push(timeline.hash());
+      expect(timeline.stepBack()).not.toBeNull();
     }
-    expect(line.stepBack()).toBeNull();
+    expect(timeline.stepBack()).toBeNull();
     while (moments.length > 0) {
-      line.stepForward();
-      expect(line.hash()).toBe(moments.pop());
+      timeline.stepForward();
+      expect(timeline.hash()).toBe(moments.pop());
     }
   });
 
   it('comes back exactly to any moment of a run long enough to thin its keyframes', () => {
-    const straight = new Kernel(toyModel(), SEED, busy);
-    const line = open(busy, SMALL);
+    const reference = new Kernel(toyModel(), SEED, FAULTS);
+    const timeline = createTimeline(FAULTS, SMALL_RETENTION);
     const moments: (readonly [Position, string])[] = [];
     for (let i = 1; i <= 6_000; i++) {
-      straight.step();
-      line.stepForward();
-      if (i % 61 === 0) moments.push([straight.position, kernelDigest(straight)]);
+      reference.step();
+      timeline.stepForward();
+      if (i % 61 === 0) moments.push([reference.position, kernelDigest(reference)]);
     }
-    for (const [position, was] of [...moments, ...moments.toReversed()]) {
-      line.seek(position);
-      expect(kernelDigest(line.kernel)).toBe(was);
+    for (const [position, digest] of [...moments, ...moments.toReversed()]) {
+      timeline.seek(position);
+      expect(kernelDigest(timeline.kernel)).toBe(digest);
     }
-    expect(line.edgeCount).toBe(6_000);
+    expect(timeline.edgeCount).toBe(6_000);
   });
 
   it('recomputes accounts it let go of, and stays where it is', () => {
-    const straight = new Straight(busy);
-    const line = open(busy, SMALL);
-    line.seek(endOf(1_500));
-    const { position } = line;
-    expect(line.oldestCachedCount).toBeGreaterThan(32);
-    expect(line.eventAt(7)).toEqual(straight.between({ timeUs: 0, n: 0 }, endOf(500))[6]);
+    const reference = new ReferenceRun(FAULTS);
+    const timeline = createTimeline(FAULTS, SMALL_RETENTION);
+    timeline.seek(endOf(1_500));
+    const { position } = timeline;
+    expect(timeline.oldestCachedCount).toBeGreaterThan(32);
+    expect(timeline.eventAt(7)).toEqual(reference.between({ timeUs: 0, n: 0 }, endOf(500))[6]);
     const early = [{ timeUs: 40, n: 1 }, endOf(120)] as const;
-    expect(line.eventsBetween(...early)).toEqual(straight.between(...early));
-    expect(line.position).toEqual(position);
-    expect(line.eventAt(line.edgeCount + 1)).toBeNull();
-    expect(line.eventAt(0)).toBeNull();
+    expect(timeline.eventsBetween(...early)).toEqual(reference.between(...early));
+    expect(timeline.position).toEqual(position);
+    expect(timeline.eventAt(timeline.edgeCount + 1)).toBeNull();
+    expect(timeline.eventAt(0)).toBeNull();
   });
 
   it('knows the furthest moment it computed, and keeps it when going back', () => {
-    const line = open(busy, SMALL);
-    expect(line.advanceTo(endOf(400), 10)).toBe(false);
-    expect([line.count, line.edgeCount]).toEqual([10, 10]);
-    expect(line.advanceTo(endOf(403), 10_000)).toBe(true);
-    const { edge, edgeCount } = line;
+    const timeline = createTimeline(FAULTS, SMALL_RETENTION);
+    expect(timeline.advanceTo(endOf(400), 10)).toBe(false);
+    expect([timeline.count, timeline.edgeCount]).toEqual([10, 10]);
+    expect(timeline.advanceTo(endOf(403), 10_000)).toBe(true);
+    const { edge, edgeCount } = timeline;
     expect(edge.timeUs).toBe(403);
-    line.stepBack();
-    line.stepForward();
-    line.seek({ timeUs: 100, n: 0 });
-    expect([line.edge, line.edgeCount]).toEqual([edge, edgeCount]);
-    rerun(line, [...busy, act(403, edge.n, 'KILL', 'S5')]);
-    expect([line.edge, line.edgeCount]).toEqual([edge, edgeCount]);
-    rerun(line, [act(50, 0, 'KILL', 'S5'), ...busy]);
-    expect(comparePositions(line.edge, edge)).toBeLessThan(0);
+    timeline.stepBack();
+    timeline.stepForward();
+    timeline.seek({ timeUs: 100, n: 0 });
+    expect([timeline.edge, timeline.edgeCount]).toEqual([edge, edgeCount]);
+    rerun(timeline, [...FAULTS, act(403, edge.n, 'KILL', 'S5')]);
+    expect([timeline.edge, timeline.edgeCount]).toEqual([edge, edgeCount]);
+    rerun(timeline, [act(50, 0, 'KILL', 'S5'), ...FAULTS]);
+    expect(comparePositions(timeline.edge, edge)).toBeLessThan(0);
   });
 
   it('forked while it is in the past leaves no hole in what it tells', () => {
-    const line = open(busy, SMALL);
-    line.seek(endOf(1_200));
-    line.seek({ timeUs: 60, n: 0 });
-    const acts = [...busy, act(900, 0, 'KILL', 'S5')];
-    rerun(line, acts);
-    line.seek(endOf(1_200));
-    const straight = new Straight(acts);
+    const timeline = createTimeline(FAULTS, SMALL_RETENTION);
+    timeline.seek(endOf(1_200));
+    timeline.seek({ timeUs: 60, n: 0 });
+    const acts = [...FAULTS, act(900, 0, 'KILL', 'S5')];
+    rerun(timeline, acts);
+    timeline.seek(endOf(1_200));
+    const reference = new ReferenceRun(acts);
     const all = [{ timeUs: 0, n: 0 }, endOf(1_200)] as const;
-    expect(line.eventsBetween(...all)).toEqual(straight.between(...all));
+    expect(timeline.eventsBetween(...all)).toEqual(reference.between(...all));
   });
 
   it('keeps the account of a landmark as long as the run, and no longer', () => {
     const isLandmark = ({ count }: SimEvent<ToySystem>): boolean => count % 50 === 7;
-    const line = new Timeline(toyModel(), SEED, busy, freezingDriver(), SMALL, isLandmark);
-    const counts = () => line.landmarks.map(({ count }) => count);
-    line.seek(endOf(3_000));
-    const all = Array.from({ length: line.edgeCount }, (_, i) => i + 1);
+    const timeline = new Timeline(
+      toyModel(),
+      SEED,
+      FAULTS,
+      freezingDriver(),
+      SMALL_RETENTION,
+      isLandmark,
+    );
+    const counts = () => timeline.landmarks.map(({ count }) => count);
+    timeline.seek(endOf(3_000));
+    const all = Array.from({ length: timeline.edgeCount }, (_, i) => i + 1);
     expect(counts()).toEqual(all.filter((count) => count % 50 === 7));
     const before = counts();
-    expect(before[0]).toBeLessThan(line.oldestCachedCount);
-    line.seek(endOf(10));
-    line.seek(endOf(3_000));
+    expect(before[0]).toBeLessThan(timeline.oldestCachedCount);
+    timeline.seek(endOf(10));
+    timeline.seek(endOf(3_000));
     expect(counts()).toEqual(before);
-    line.seek(endOf(400));
-    rerun(line, [...busy.slice(0, 4), act(400, 0, 'KILL', 'S2')]);
-    expect(counts()).toEqual(before.filter((count) => count <= line.edgeCount));
+    timeline.seek(endOf(400));
+    rerun(timeline, [...FAULTS.slice(0, 4), act(400, 0, 'KILL', 'S2')]);
+    expect(counts()).toEqual(before.filter((count) => count <= timeline.edgeCount));
   });
 
   it('is the same with the memory it really has', () => {
-    const line = open(busy);
-    const straight = new Straight(busy);
-    line.seek(endOf(3_000));
-    line.seek({ timeUs: 1_000, n: 2 });
-    expect(kernelDigest(line.kernel)).toBe(straight.digestAt({ timeUs: 1_000, n: 2 }));
-    expect(line.oldestCachedCount).toBe(1);
+    const timeline = createTimeline(FAULTS);
+    const reference = new ReferenceRun(FAULTS);
+    timeline.seek(endOf(3_000));
+    timeline.seek({ timeUs: 1_000, n: 2 });
+    expect(kernelDigest(timeline.kernel)).toBe(reference.digestAt({ timeUs: 1_000, n: 2 }));
+    expect(timeline.oldestCachedCount).toBe(1);
   });
 });

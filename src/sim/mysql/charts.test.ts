@@ -43,16 +43,16 @@ const CLIENT = {
 };
 const LOAD = { ready: 'SET_WORKLOAD TICK BURST READ_ONCE' };
 
-const rowsOf = (name: string, table: Readonly<Record<string, string>>): readonly string[] =>
+const expectedRows = (name: string, table: Readonly<Record<string, string>>): readonly string[] =>
   Object.entries(table).flatMap(([state, events]) =>
     events.split(/\s+/).map((event) => `${name}: ${state} ${event}`),
   );
 
 const EXPECTED = [
-  ...rowsOf('instance', INSTANCE),
-  ...rowsOf('volume', VOLUME),
-  ...rowsOf('client', CLIENT),
-  ...rowsOf('load', LOAD),
+  ...expectedRows('instance', INSTANCE),
+  ...expectedRows('volume', VOLUME),
+  ...expectedRows('client', CLIENT),
+  ...expectedRows('load', LOAD),
 ];
 
 const NAMES = new Map<AnyStateMachine, string>([
@@ -71,12 +71,16 @@ const targetOf = (transition: unknown): string =>
   ((transition as { target?: string }).target ?? '').replace(' ', '_');
 
 /** The same rows, from a machine's own configuration. */
-function rowsIn(name: string, { states = {}, on = {} }: Node, path = ''): readonly string[] {
+function configuredRows(
+  name: string,
+  { states = {}, on = {} }: Node,
+  path = '',
+): readonly string[] {
   const own = Object.entries(on).flatMap(([event, transitions]) =>
     [transitions].flat().map((transition) => row(name, path, event, targetOf(transition))),
   );
   const inner = Object.entries(states).flatMap(([state, node]) =>
-    rowsIn(name, node, path === '' ? state : `${path}.${state}`),
+    configuredRows(name, node, path === '' ? state : `${path}.${state}`),
   );
   return [...own, ...inner];
 }
@@ -109,7 +113,7 @@ function rowTaken(machine: AnyStateMachine, type: string, before: StateValue, af
 }
 
 /** The transitions that a run takes. */
-function takenIn(timeline: BaselineTimeline, untilUs: number): ReadonlySet<string> {
+function transitionsTaken(timeline: BaselineTimeline, untilUs: number): ReadonlySet<string> {
   const values = new Map<string, StateValue>();
   const taken = new Set<string>();
   for (let at = timeline.nextUs(); at !== null && at <= untilUs; at = timeline.nextUs()) {
@@ -142,7 +146,7 @@ const insert: Statement = {
   rows: [[7, 'x']],
   onDuplicate: [],
 };
-const ask = (session: number, times = 1): BaselineAct => ({
+const countQuery = (session: number, times = 1): BaselineAct => ({
   op: 'sql',
   session,
   statements: Array.from({ length: times }, () => count),
@@ -150,7 +154,7 @@ const ask = (session: number, times = 1): BaselineAct => ({
 });
 const crash = (target: string): BaselineAct => ({ op: 'crash', target });
 const restore = (target: string): BaselineAct => ({ op: 'restore', target });
-const QUICK = { failoverTimeoutUs: 400_000, standbyTimeoutUs: 150_000 };
+const SHORT_TIMEOUTS = { failoverTimeoutUs: 400_000, standbyTimeoutUs: 150_000 };
 
 /** Runs that between them go everywhere. */
 const RUNS: readonly (readonly [
@@ -159,7 +163,7 @@ const RUNS: readonly (readonly [
   number,
 ])[] = [
   [
-    { ...QUICK, iops: 2_000, cachePages: 20 },
+    { ...SHORT_TIMEOUTS, iops: 2_000, cachePages: 20 },
     [
       [50_000, { op: 'slow', target: 'ebsA', on: true }],
       [100_000, { op: 'slow', target: 'ebsA', on: false }],
@@ -178,11 +182,11 @@ const RUNS: readonly (readonly [
   ],
   // The standby away and back, in every state of the other.
   [
-    QUICK,
+    SHORT_TIMEOUTS,
     [
       [200_000, { op: 'crash-zone', az: 'B' }],
       [600_000, { op: 'restore-zone', az: 'B' }],
-      [604_000, ask(104)],
+      [604_000, countQuery(104)],
       [606_000, crash('ebsB')],
       [608_000, restore('ebsB')],
       [612_000, crash('mysqlB')],
@@ -200,15 +204,15 @@ const RUNS: readonly (readonly [
   ],
   // Take-overs, with clients that have to find the other instance.
   [
-    QUICK,
+    SHORT_TIMEOUTS,
     [
-      [190_000, ask(101, 3)],
+      [190_000, countQuery(101, 3)],
       [200_000, { op: 'crash-zone', az: 'A' }],
-      [210_000, ask(102, 3)],
-      [220_000, ask(102)],
-      [230_000, ask(103)],
+      [210_000, countQuery(102, 3)],
+      [220_000, countQuery(102)],
+      [230_000, countQuery(103)],
       [1_500_000, { op: 'restore-zone', az: 'A' }],
-      [1_500_200, ask(105)],
+      [1_500_200, countQuery(105)],
       [2_200_000, { op: 'crash-zone', az: 'B' }],
       [2_200_300, { op: 'crash-zone', az: 'A' }],
       [2_300_000, { op: 'restore-zone', az: 'B' }],
@@ -218,14 +222,14 @@ const RUNS: readonly (readonly [
   ],
   // Both down; one that was alone starts without asking.
   [
-    QUICK,
+    SHORT_TIMEOUTS,
     [
       [200_000, { op: 'crash-zone', az: 'B' }],
       [600_000, crash('mysqlA')],
       [700_000, restore('mysqlA')],
       [700_500, crash('mysqlA')],
       [700_600, restore('mysqlA')],
-      [701_000, ask(106)],
+      [701_000, countQuery(106)],
       [702_000, crash('ebsA')],
       [703_000, { op: 'restore-zone', az: 'B' }],
       [760_000, restore('ebsA')],
@@ -239,7 +243,7 @@ const RUNS: readonly (readonly [
   [{ source: 'records', cachePages: 16 }, [], seconds(1)],
   // A statement whose volume never answers.
   [
-    { ...QUICK, standbyTimeoutUs: seconds(60) },
+    { ...SHORT_TIMEOUTS, standbyTimeoutUs: seconds(60) },
     [
       [100_000, crash('ebsB')],
       [200_000, { op: 'write', count: 30 }],
@@ -250,23 +254,26 @@ const RUNS: readonly (readonly [
 ];
 
 it('the charts are those written out here', () => {
-  const configured = [...NAMES].flatMap(([machine, name]) => rowsIn(name, machine.config as Node));
+  const configured = [...NAMES].flatMap(([machine, name]) =>
+    configuredRows(name, machine.config as Node),
+  );
   expect([...new Set(configured)].toSorted()).toEqual([...new Set(EXPECTED)].toSorted());
 });
 
 it('every transition of every chart is taken', () => {
   const taken = new Set<string>();
-  for (const [changes, acts, untilUs] of RUNS)
-    for (const each of takenIn(createBaselineTimeline(changes, acts), untilUs)) taken.add(each);
+  for (const [overrides, acts, untilUs] of RUNS)
+    for (const each of transitionsTaken(createBaselineTimeline(overrides, acts), untilUs))
+      taken.add(each);
   expect(EXPECTED.filter((each) => !taken.has(each))).toEqual([]);
 }, 120_000);
 
 it('the fast driver and XState’s own agree, and a run can be sought', () => {
-  for (const [changes, acts] of RUNS.slice(0, 4)) {
+  for (const [overrides, acts] of RUNS.slice(0, 4)) {
     const run = acts.map(([timeUs, act]) => ({ at: { timeUs, n: 0 }, act }));
-    const fast = createBaselineTimeline(changes, acts);
+    const fast = createBaselineTimeline(overrides, acts);
     const slow = new Timeline(
-      createBaselineModel({ ...BASELINE_TEST_CONFIG, ...changes }),
+      createBaselineModel({ ...BASELINE_TEST_CONFIG, ...overrides }),
       7,
       run,
       createInterpretedDriver(),

@@ -18,13 +18,13 @@ const ONE_AT_A_TIME = {
   statementsPerTransaction: 1,
 };
 
-const chainsUs = (
-  changes: Parameters<typeof createBaselineTimeline>[0],
+const redoWriteLatenciesUs = (
+  overrides: Parameters<typeof createBaselineTimeline>[0],
   acts: readonly (readonly [number, BaselineAct])[] = [],
   untilUs = seconds(500),
 ): readonly number[] =>
   notesOfType(
-    createBaselineTimeline({ source: 'records', workload: ONE_AT_A_TIME, ...changes }, acts),
+    createBaselineTimeline({ source: 'records', workload: ONE_AT_A_TIME, ...overrides }, acts),
     untilUs,
     'write-done',
   )
@@ -40,11 +40,13 @@ describe('a write through both mirrors and the standby', () => {
     ['5 % of block I/Os 20 ms longer', { tailPpm: 50_000 }, [4_080, 23_800, 43_400, 45_900]],
   ] as const)(
     '%s, takes what its hops add up to',
-    (_, changes, reference) => {
-      const took = chainsUs({ tailUs: 20_000, ...changes });
-      expect(took.length).toBeGreaterThan(9_900);
-      const here = [500, 900, 990, 999].map((permille) => valueAtPermille(took, permille));
-      here.forEach((us, i) => {
+    (_, overrides, reference) => {
+      const latenciesUs = redoWriteLatenciesUs({ tailUs: 20_000, ...overrides });
+      expect(latenciesUs.length).toBeGreaterThan(9_900);
+      const quantilesUs = [500, 900, 990, 999].map((permille) =>
+        valueAtPermille(latenciesUs, permille),
+      );
+      quantilesUs.forEach((us, i) => {
         // The last of them stands for ten writes in ten thousand.
         expect(Math.abs(us / reference[i]! - 1)).toBeLessThan(i === 3 ? 0.1 : 0.035);
       });
@@ -74,7 +76,7 @@ describe('a write through both mirrors and the standby', () => {
   it.each(['ebsA', 'mirrorA', 'ebsB', 'mirrorB'] as const)(
     'is as slow as its slowest party: %s ten times slower slows every write',
     (target) => {
-      const slow = chainsUs({}, [[0, { op: 'slow', target, on: true }]], seconds(30));
+      const slow = redoWriteLatenciesUs({}, [[0, { op: 'slow', target, on: true }]], seconds(30));
       expect(valueAtPermille(slow, 500)).toBeGreaterThan(2 * 3_790);
     },
     60_000,

@@ -19,14 +19,14 @@ const insert = (id: number): Statement => ({
   rows: [[id, 'x']],
   onDuplicate: [],
 });
-const everything: Statement = {
+const selectAll: Statement = {
   kind: 'select',
   table: TABLE,
   columns: ['id'],
   where: [{ column: 'id', is: '<', value: 1_000 }],
   limit: null,
 };
-const QUIET = { ...BASELINE_TEST_CONFIG.workload, on: false };
+const NO_WORKLOAD = { ...BASELINE_TEST_CONFIG.workload, on: false };
 const sql = (session: number, statements: readonly Statement[]): BaselineAct => ({
   op: 'sql',
   session,
@@ -35,7 +35,7 @@ const sql = (session: number, statements: readonly Statement[]): BaselineAct => 
 });
 
 /** Every answer that reached a client until a time, with the client's name. */
-function answersOf(
+function repliesUntil(
   timeline: BaselineTimeline,
   untilUs: number,
 ): readonly (readonly [string, QueryReply])[] {
@@ -50,9 +50,9 @@ function answersOf(
 }
 
 /** One insert every 5 ms on one of four connections; the last connection reads them all at the end. */
-function insertsAnd(
+function runInsertsWithFaults(
   faults: readonly (readonly [number, BaselineAct])[],
-  changes: Partial<BaselineConfig>,
+  overrides: Partial<BaselineConfig>,
   readAtUs: number,
 ): { readonly acknowledged: readonly number[]; readonly visible: readonly number[] } {
   const count = 150;
@@ -61,18 +61,18 @@ function insertsAnd(
     (_, i) => [i * 5_000, sql(101 + (i % 4), [insert(i)])] as const,
   );
   // A first try may find out that somebody else is active now.
-  const reads = [0, 1].map((n) => [readAtUs + seconds(n), sql(110, [everything])] as const);
+  const reads = [0, 1].map((n) => [readAtUs + seconds(n), sql(110, [selectAll])] as const);
   const acts = [...inserts, ...faults, ...reads].toSorted(([a], [b]) => a - b);
-  const timeline = createBaselineTimeline({ workload: QUIET, ...changes }, acts);
-  const asked = new Map<string, number[]>();
+  const timeline = createBaselineTimeline({ workload: NO_WORKLOAD, ...overrides }, acts);
+  const insertsByClient = new Map<string, number[]>();
   for (let i = 0; i < count; i++) {
     const client = `you${(i % 4) + 1}`;
-    asked.set(client, [...(asked.get(client) ?? []), i]);
+    insertsByClient.set(client, [...(insertsByClient.get(client) ?? []), i]);
   }
   const acknowledged: number[] = [];
   let visible: readonly number[] = [];
-  for (const [client, { result }] of answersOf(timeline, readAtUs + seconds(60))) {
-    const id = asked.get(client)?.shift();
+  for (const [client, { result }] of repliesUntil(timeline, readAtUs + seconds(60))) {
+    const id = insertsByClient.get(client)?.shift();
     if (client === 'you10' && result?.kind === 'rows')
       visible = result.rows.map(([n]) => Number(n));
     else if (id !== undefined && result?.kind === 'done') acknowledged.push(id);
@@ -130,10 +130,10 @@ describe('what a client was told is not lost', () => {
     ],
   ] as const)(
     'by %s',
-    (_, faults, changes) => {
-      const { acknowledged, visible } = insertsAnd(
+    (_, faults, overrides) => {
+      const { acknowledged, visible } = runInsertsWithFaults(
         faults as readonly (readonly [number, BaselineAct])[],
-        changes,
+        overrides,
         seconds(8),
       );
       expect(acknowledged.length).toBeGreaterThan(20);
@@ -144,15 +144,15 @@ describe('what a client was told is not lost', () => {
 });
 
 it('a transaction that the crash cut off is rolled back', () => {
-  const timeline = createBaselineTimeline({ workload: QUIET }, [
+  const timeline = createBaselineTimeline({ workload: NO_WORKLOAD }, [
     [0, sql(101, [{ kind: 'begin' }, insert(1), insert(2)])],
     [100_000, sql(102, [insert(3)])],
     [300_000, { op: 'crash', target: 'mysqlA' }],
     [400_000, { op: 'restore', target: 'mysqlA' }],
-    [seconds(3), sql(103, [everything])],
+    [seconds(3), sql(103, [selectAll])],
   ]);
-  const answers = answersOf(timeline, seconds(5));
-  const rows = answers.map(([, { result }]) => result).find((result) => result?.kind === 'rows');
+  const replies = repliesUntil(timeline, seconds(5));
+  const rows = replies.map(([, { result }]) => result).find((result) => result?.kind === 'rows');
   expect(rows).toMatchObject({ rows: [[3]] });
 });
 
@@ -171,8 +171,8 @@ it('recovery takes as long as there is log since the last checkpoint', () => {
   const long = recoveryAfter(seconds(12));
   expect(long.records).toBeGreaterThan(5 * short.records);
   // Pages to read and write back are the same few; the rest grows with the log.
-  const more = long.tookUs - short.tookUs;
-  expect(more).toBeGreaterThan((long.records - short.records) * 4);
+  const extraUs = long.tookUs - short.tookUs;
+  expect(extraUs).toBeGreaterThan((long.records - short.records) * 4);
   expect(long.tookUs).toBeGreaterThan(1.8 * short.tookUs);
 }, 60_000);
 

@@ -10,7 +10,7 @@ const ADD = 'ALTER TABLE orders ADD n INT NOT NULL DEFAULT 7';
 const FIRST = 'SELECT * FROM orders WHERE id = 1000';
 
 /** Two sessions; each gives the answer to the last of its statements. */
-function sessions() {
+function openTwoSessions() {
   const world = new DatabaseHarness().open(1, 2);
   const of =
     (session: number) =>
@@ -71,13 +71,13 @@ describe('ALTER TABLE', () => {
     ['', 'ends unexpectedly'],
     [`ADD (${Array.from({ length: 31 }, (_, i) => `c${i} INT`)})`, 'the limit is 32 per table'],
   ])('refuses %s, and changes nothing', async (clauses, cause) => {
-    const { world, one } = sessions();
+    const { world, one } = openTwoSessions();
     expect(await one(`ALTER TABLE orders ${clauses}`)).toContain(cause);
     expect(world.log).toEqual([]);
   });
 
   it('reads the catalogue alone, and writes one record', async () => {
-    const { world, one } = sessions();
+    const { world, one } = openTwoSessions();
     await one(ADD);
     expect(world.misses).toBe(1);
     expect(world.log).toMatchObject([{ page: CATALOG_PAGE, kind: 'commit' }]);
@@ -98,7 +98,7 @@ describe('ALTER TABLE', () => {
   });
 
   it('warns of a column that every INSERT has to name', async () => {
-    const { one } = sessions();
+    const { one } = openTwoSessions();
     expect(await one('ALTER TABLE orders ADD n INT NOT NULL')).toContain(
       'INSERT must now give a value for n',
     );
@@ -120,7 +120,7 @@ describe('ALTER TABLE', () => {
 
 describe('a page of an altered table', () => {
   it('keeps its version when it is read, and goes to the newest with its first write', async () => {
-    const { world, one } = sessions();
+    const { world, one } = openTwoSessions();
     await one(ADD, 'SELECT * FROM orders', 'UPDATE orders SET n = 1 WHERE id < 1020');
     await one('ALTER TABLE orders ADD m INT', 'DELETE FROM orders WHERE id = 2190');
     expect(versionsIn(world)).toMatch(/^21{18}3$/);
@@ -138,7 +138,7 @@ describe('a page of an altered table', () => {
   });
 
   it('hands its version to both halves of a split, and is new after TRUNCATE', async () => {
-    const { world, one } = sessions();
+    const { world, one } = openTwoSessions();
     await one(ADD, 'INSERT INTO orders VALUES (1), (2)', 'ALTER TABLE orders ADD m INT');
     await one('INSERT INTO orders VALUES (3)');
     expect(versionsIn(world)).toMatch(/^321{19}$/);
@@ -149,7 +149,7 @@ describe('a page of an altered table', () => {
 
 describe('what began before an ALTER', () => {
   it('reads its own columns to its end, and is told why', async () => {
-    const { one, two } = sessions();
+    const { one, two } = openTwoSessions();
     await two('BEGIN', FIRST);
     await one(ADD, "UPDATE orders SET item = 'cup', n = 1 WHERE id = 1000");
     expect(await two(FIRST)).toEqual([[1000, 'book']]);
@@ -160,7 +160,7 @@ describe('what began before an ALTER', () => {
   it.each(['ROLLBACK', 'a crash'])(
     'is taken back by %s on a page that has gone forward',
     async (end) => {
-      const { world, one, two } = sessions();
+      const { world, one, two } = openTwoSessions();
       await two('BEGIN', "UPDATE orders SET item = 'cup' WHERE id = 1000");
       await one(ADD, 'UPDATE orders SET n = 1 WHERE id = 1010');
       expect(await one(FIRST)).toEqual([[1000, 'book', 7]]);
@@ -171,7 +171,7 @@ describe('what began before an ALTER', () => {
   );
 
   it('writes on with the columns that it knows, and takes no page back', async () => {
-    const { world, one } = sessions();
+    const { world, one } = openTwoSessions();
     await one(ADD);
     world.set(submitStatement(world.db, 2, put(1001, 'cup')));
     expect(world.step(2).kind).toBe('miss');

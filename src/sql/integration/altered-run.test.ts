@@ -33,7 +33,7 @@ it.each([
     // From engine 7 on, the ALTER would end a transaction that has already read the table.
     const opening: Statement[] =
       engine === 6 ? [{ kind: 'begin' }, FIRST] : [FIRST, { kind: 'begin', snapshot: true }];
-    const trial = new TestCluster(
+    const cluster = new TestCluster(
       testConfig({ engine, segmentBytes: 1_000_000, backupEveryUs: 50_000 }),
       [
         actAt(30, sqlAct(102, opening, 'R1')),
@@ -46,32 +46,32 @@ it.each([
         actAt(300, sqlAct(104, [FIRST], 'cluster')),
       ],
     );
-    attachChecker(trial);
-    const answers: unknown[] = [];
-    trial.watch(({ envelope: { message, to } }) => {
+    attachChecker(cluster);
+    const results: unknown[] = [];
+    cluster.watch(({ envelope: { message, to } }) => {
       if (message.type === 'REPLY' && to.startsWith('you') && message.result?.kind === 'rows')
-        answers.push(message.result);
+        results.push(message.result);
     });
     // Only reads of the workload that are running when the ALTER arrives may fail.
-    const failed = trial.runTo(239).notesOf('statement-failed');
+    const failed = cluster.runTo(239).notesOf('statement-failed');
     expect(failed.map(({ atUs }) => atUs)).toEqual(
-      trial.notesOf('ddl-disconnect').map(({ atUs }) => atUs),
+      cluster.notesOf('ddl-disconnect').map(({ atUs }) => atUs),
     );
-    trial.runUntil(() => answers.length === 5, 5);
-    expect(answers).toMatchObject([BEFORE, BEFORE, AFTER, restored, AFTER]);
+    cluster.runUntil(() => results.length === 5, 5);
+    expect(results).toMatchObject([BEFORE, BEFORE, AFTER, restored, AFTER]);
   },
 );
 
 it('the ALTER is told, and each page that the workload brings forward', () => {
   const lookups = { hostOf: () => 'A1', groupOf: () => 0, writer: 'W' } as const;
-  const told: string[] = [];
+  const sentences: string[] = [];
   new TestCluster(testConfig(), [actAt(5, sqlAct(101, [ALTER]))])
     .watch((event) => {
       for (const { source, sentence } of narrateEvent(event, lookups))
-        if (source.endsWith('§7.3')) told.push(sentence);
+        if (source.endsWith('§7.3')) sentences.push(sentence);
     })
     .runTo(600);
-  expect(told).toEqual([
+  expect(sentences).toEqual([
     expect.stringContaining('to add 1 column to table orders'),
     ...Array(20).fill(expect.stringMatching(/upgrades page \d+ to schema version 2/)),
   ]);
@@ -83,10 +83,10 @@ it('mirrored MySQL adds it too, and writes the table’s metadata', () => {
   ]);
   timeline.seek(endOfInstant(millis(120)));
   const events = timeline.eventsBetween(START_POSITION, timeline.position);
-  const answers = events.flatMap(({ envelope: { message } }) =>
+  const results = events.flatMap(({ envelope: { message } }) =>
     message.type === 'REPLY' && message.session === 101 ? [message.result] : [],
   );
-  expect(answers).toMatchObject([{ kind: 'done' }, AFTER]);
+  expect(results).toMatchObject([{ kind: 'done' }, AFTER]);
   expect(events.flatMap(({ notes }) => notes)).toContainEqual(
     expect.objectContaining({ block: 'metadata' }),
   );

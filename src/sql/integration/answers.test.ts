@@ -26,7 +26,7 @@ const list = (values: fc.Arbitrary<string | number>) =>
 const operator = fc.constantFrom('=', '<>', '!=', '<', '<=', '>', '>=', '<=>');
 const not = fc.constantFrom('', 'NOT ');
 
-function words(
+function joinTokens(
   ...parts: readonly (string | fc.Arbitrary<string | number>)[]
 ): fc.Arbitrary<string> {
   const each = parts.map((part) => (typeof part === 'string' ? fc.constant(part) : part));
@@ -37,69 +37,74 @@ const numeric = fc.constantFrom('id', 'n', 'stock.n');
 const pattern = fc
   .constantFrom('a%', '%b', '_', 'A_', '%', '', '%a%b%', 'a|%b', '__b', '5')
   .map(quoted);
-const single = fc.oneof(
-  words(numeric, operator, number),
-  words(number, operator, numeric),
-  words('name', operator, name.map(quoted)),
-  words(numeric, not, 'BETWEEN', number, 'AND', fc.integer({ min: 0, max: 40 })),
-  words(numeric, not, 'IN', list(number)),
-  words('name', not, 'IN', list(name.map(quoted))),
-  words('name', not, 'LIKE', pattern, "ESCAPE '|'"),
-  words(fc.constantFrom('name', 'n'), 'IS', not, 'NULL'),
-  words('n IS', not, fc.constantFrom('TRUE', 'FALSE')),
+const predicate = fc.oneof(
+  joinTokens(numeric, operator, number),
+  joinTokens(number, operator, numeric),
+  joinTokens('name', operator, name.map(quoted)),
+  joinTokens(numeric, not, 'BETWEEN', number, 'AND', fc.integer({ min: 0, max: 40 })),
+  joinTokens(numeric, not, 'IN', list(number)),
+  joinTokens('name', not, 'IN', list(name.map(quoted))),
+  joinTokens('name', not, 'LIKE', pattern, "ESCAPE '|'"),
+  joinTokens(fc.constantFrom('name', 'n'), 'IS', not, 'NULL'),
+  joinTokens('n IS', not, fc.constantFrom('TRUE', 'FALSE')),
   fc.constantFrom('n', 'NOT n', '1 = 1', 'FALSE', 'n <=> NULL'),
 );
 /** Brackets only here and there: which word binds first is a part of the question. */
 const { condition } = fc.letrec<{ condition: string }>((tie) => ({
   condition: fc.oneof(
     { maxDepth: 4, depthSize: 'medium' },
-    single,
-    words(tie('condition'), fc.constantFrom('AND', 'OR'), tie('condition')),
-    words(not, '(', tie('condition'), ')'),
+    predicate,
+    joinTokens(tie('condition'), fc.constantFrom('AND', 'OR'), tie('condition')),
+    joinTokens(not, '(', tie('condition'), ')'),
   ),
 }));
 
 const direction = fc.constantFrom('', 'ASC', 'DESC');
 const limit = fc.oneof(
   fc.constant(''),
-  words('LIMIT', fc.nat(9)),
-  words('LIMIT', fc.nat(9), 'OFFSET', fc.nat(9)),
-  words('LIMIT', fc.nat(9), ',', fc.nat(9)),
+  joinTokens('LIMIT', fc.nat(9)),
+  joinTokens('LIMIT', fc.nat(9), 'OFFSET', fc.nat(9)),
+  joinTokens('LIMIT', fc.nat(9), ',', fc.nat(9)),
 );
 const order = fc.oneof(
-  words('ORDER BY id', direction),
-  words('ORDER BY', fc.constantFrom('name', 'n'), direction, ', id', direction),
-  words('ORDER BY name', direction, ', n', direction, ', id'),
+  joinTokens('ORDER BY id', direction),
+  joinTokens('ORDER BY', fc.constantFrom('name', 'n'), direction, ', id', direction),
+  joinTokens('ORDER BY name', direction, ', n', direction, ', id'),
 );
-const TOTALS =
+const AGGREGATES =
   'COUNT(*), COUNT(n), COUNT(DISTINCT name), MIN(name), MAX(name), MIN(n), MAX(id) AS m, SUM(n), AVG(n)';
-const question = fc.oneof(
-  words('SELECT * FROM stock WHERE', condition, order, limit),
-  words('SELECT n, id AS number, name FROM stock WHERE', condition, 'ORDER BY 1, number', limit),
-  words('SELECT DISTINCT name FROM stock WHERE', condition, 'ORDER BY name', direction, limit),
-  words('SELECT', TOTALS, 'FROM stock WHERE', condition),
+const query = fc.oneof(
+  joinTokens('SELECT * FROM stock WHERE', condition, order, limit),
+  joinTokens(
+    'SELECT n, id AS number, name FROM stock WHERE',
+    condition,
+    'ORDER BY 1, number',
+    limit,
+  ),
+  joinTokens('SELECT DISTINCT name FROM stock WHERE', condition, 'ORDER BY name', direction, limit),
+  joinTokens('SELECT', AGGREGATES, 'FROM stock WHERE', condition),
 );
-const first = fc.oneof(
-  words('LIMIT', fc.nat(9)),
-  words('ORDER BY', fc.constantFrom('name', 'n', 'id'), direction, ', id LIMIT', fc.nat(9)),
+const dmlLimit = fc.oneof(
+  joinTokens('LIMIT', fc.nat(9)),
+  joinTokens('ORDER BY', fc.constantFrom('name', 'n', 'id'), direction, ', id LIMIT', fc.nat(9)),
 );
 const change = fc.tuple(
   fc.constantFrom('UPDATE stock SET n = n + 1', 'DELETE FROM stock'),
   condition,
-  fc.oneof(fc.constant(''), first),
+  fc.oneof(fc.constant(''), dmlLimit),
 );
 
 /** SQLite has no LIMIT here: it chooses the same rows, where ours go by the key, by a subquery. */
-const inOtherWords = (verb: string, where: string, some: string): string => {
-  const inOrder = some.startsWith('LIMIT') ? `ORDER BY id ${some}` : some;
+const toSqliteDml = (verb: string, where: string, limitClause: string): string => {
+  const inOrder = limitClause.startsWith('LIMIT') ? `ORDER BY id ${limitClause}` : limitClause;
   return `${verb} WHERE id IN (SELECT id FROM stock WHERE ${where} ${inOrder})`;
 };
 
 /** What differs between the two in words alone. */
-const inSqlite = (sql: string): string => sql.replaceAll('<=>', 'IS');
+const toSqliteQuery = (sql: string): string => sql.replaceAll('<=>', 'IS');
 
 /** Where several names are equal, either may stand for them; SQLite's average has more digits. */
-const told = (rows: Rows): Rows =>
+const normalizeRows = (rows: Rows): Rows =>
   rows.map((values) =>
     values.map((value) => {
       if (typeof value === 'number') return Number(value.toFixed(4));
@@ -109,25 +114,25 @@ const told = (rows: Rows): Rows =>
     }),
   );
 
-function askSqlite(sqlite: Database, sql: string): Rows {
-  const answer = sqlite.all(inSqlite(sql)) as readonly Readonly<Record<string, Value>>[];
-  return told(answer.map((each) => Object.values(each)));
+function querySqlite(sqlite: Database, sql: string): Rows {
+  const result = sqlite.all(toSqliteQuery(sql)) as readonly Readonly<Record<string, Value>>[];
+  return normalizeRows(result.map((each) => Object.values(each)));
 }
 
-async function ask(world: DatabaseHarness, sql: string, session = 1): Promise<Rows> {
+async function queryRedoscope(world: DatabaseHarness, sql: string, session = 1): Promise<Rows> {
   const parsed = await parseSql(sql);
   if (!parsed.ok) throw new Error(`${sql}: ${parsed.problem}`);
-  const [answer] = parsed.value.map((statement) => world.runOk(session, statement));
-  return answer?.kind === 'rows' ? told(answer.rows) : [];
+  const [result] = parsed.value.map((statement) => world.runOk(session, statement));
+  return result?.kind === 'rows' ? normalizeRows(result.rows) : [];
 }
 
 it('answers as SQLite does, whatever is asked of whatever rows', { timeout: 60_000 }, async () => {
   const create = 'CREATE TABLE stock (id INT PRIMARY KEY, name VARCHAR(9)';
   const property = fc.asyncProperty(
     table,
-    fc.array(question, { minLength: 10, maxLength: 10 }),
+    fc.array(query, { minLength: 10, maxLength: 10 }),
     change,
-    async (rows, questions, [verb, where, some]) => {
+    async (rows, queries, [verb, where, limitClause]) => {
       const values = rows.map((each) =>
         each.map((value) => (typeof value === 'string' ? quoted(value) : String(value))).join(),
       );
@@ -135,15 +140,18 @@ it('answers as SQLite does, whatever is asked of whatever rows', { timeout: 60_0
       const world = new DatabaseHarness({ frozen: false }).open(1);
       const sqlite = new Database();
       try {
-        await ask(world, `${create}, n INT)`);
+        await queryRedoscope(world, `${create}, n INT)`);
         sqlite.exec(`${create} COLLATE NOCASE, n INT)`);
         const compare = async (sql: string, other = sql): Promise<void> => {
-          const answer = await ask(world, sql);
-          const wanted = askSqlite(sqlite, other);
-          expect(`${sql}\n${JSON.stringify(answer)}`).toBe(`${sql}\n${JSON.stringify(wanted)}`);
+          const result = await queryRedoscope(world, sql);
+          const expected = querySqlite(sqlite, other);
+          expect(`${sql}\n${JSON.stringify(result)}`).toBe(`${sql}\n${JSON.stringify(expected)}`);
         };
-        for (const sql of [insert, ...questions]) await compare(sql);
-        await compare(`${verb} WHERE ${where} ${some}`, inOtherWords(verb, where, some));
+        for (const sql of [insert, ...queries]) await compare(sql);
+        await compare(
+          `${verb} WHERE ${where} ${limitClause}`,
+          toSqliteDml(verb, where, limitClause),
+        );
         await compare('SELECT * FROM stock ORDER BY id');
       } finally {
         sqlite.close();
@@ -153,18 +161,18 @@ it('answers as SQLite does, whatever is asked of whatever rows', { timeout: 60_0
   await fc.assert(property, { numRuns: 60 });
 });
 
-const added = fc.constantFrom('INT', 'INT DEFAULT -2', 'BIGINT NOT NULL DEFAULT 7');
+const addedColumnType = fc.constantFrom('INT', 'INT DEFAULT -2', 'BIGINT NOT NULL DEFAULT 7');
 const key = fc.integer({ min: 1, max: 60 });
 /** NEW stands for the column that was added last. */
 const write = fc.oneof(
-  words('UPDATE stock SET NEW = NEW + 1 WHERE id <', key),
-  words('UPDATE stock SET n =', number, 'WHERE NEW = 7 AND id >', key),
-  words('DELETE FROM stock WHERE NEW < 0 AND id >', key),
-  words('REPLACE INTO stock (id) VALUES (', key, '), (', key, '), (', key, ')'),
-  words('REPLACE INTO stock (id, NEW) VALUES (', key, ',', number, ')'),
+  joinTokens('UPDATE stock SET NEW = NEW + 1 WHERE id <', key),
+  joinTokens('UPDATE stock SET n =', number, 'WHERE NEW = 7 AND id >', key),
+  joinTokens('DELETE FROM stock WHERE NEW < 0 AND id >', key),
+  joinTokens('REPLACE INTO stock (id) VALUES (', key, '), (', key, '), (', key, ')'),
+  joinTokens('REPLACE INTO stock (id, NEW) VALUES (', key, ',', number, ')'),
 );
 const round = fc.tuple(
-  added,
+  addedColumnType,
   fc.array(write, { maxLength: 2 }),
   fc.constantFrom('COMMIT', 'ROLLBACK'),
 );
@@ -188,7 +196,7 @@ it('answers as SQLite does while columns are added between changes', async () =>
     const sqlite = new Database();
     try {
       for (const sql of script) {
-        expect(await ask(world, sql), sql).toEqual(askSqlite(sqlite, sql));
+        expect(await queryRedoscope(world, sql), sql).toEqual(querySqlite(sqlite, sql));
         world.purgeAll();
       }
     } finally {
@@ -198,26 +206,26 @@ it('answers as SQLite does while columns are added between changes', async () =>
   await fc.assert(property, { numRuns: 30 });
 });
 
-const PERSON = 101;
-const few = fc.integer({ min: 1, max: 12 });
-const pairs = fc
-  .array(words('(', few, ',', number, ',', number, ')'), { minLength: 1, maxLength: 3 })
+const CONSOLE_SESSION = 101;
+const smallKey = fc.integer({ min: 1, max: 12 });
+const rowValues = fc
+  .array(joinTokens('(', smallKey, ',', number, ',', number, ')'), { minLength: 1, maxLength: 3 })
   .map((all) => all.join());
 /** No assignment reads what one to its left has set: there the two differ. */
 const assignment = fc.constantFrom('a = a + b', 'b = (a - b) * 2', 'a = 3, b = b - 1', 'a = -a');
 const step = fc.oneof(
-  words(fc.constantFrom('INSERT', 'INSERT IGNORE', 'REPLACE'), 'INTO t VALUES', pairs),
-  words('INSERT INTO t VALUES', pairs, 'ON DUPLICATE KEY UPDATE', assignment),
-  words('INSERT INTO t VALUES', pairs, 'ON DUPLICATE KEY UPDATE b = b + VALUES(a)'),
-  words('UPDATE t SET', assignment, 'WHERE id <', few),
-  words('DELETE FROM t WHERE a >', number),
-  words(
+  joinTokens(fc.constantFrom('INSERT', 'INSERT IGNORE', 'REPLACE'), 'INTO t VALUES', rowValues),
+  joinTokens('INSERT INTO t VALUES', rowValues, 'ON DUPLICATE KEY UPDATE', assignment),
+  joinTokens('INSERT INTO t VALUES', rowValues, 'ON DUPLICATE KEY UPDATE b = b + VALUES(a)'),
+  joinTokens('UPDATE t SET', assignment, 'WHERE id <', smallKey),
+  joinTokens('DELETE FROM t WHERE a >', number),
+  joinTokens(
     fc.constantFrom('SAVEPOINT', 'ROLLBACK TO', 'RELEASE SAVEPOINT'),
     fc.constantFrom('p', 'q'),
   ),
 );
 
-const inItsWords = (sql: string): string =>
+const toSqliteUpsert = (sql: string): string =>
   sql
     .replace('INSERT IGNORE', 'INSERT OR IGNORE')
     .replace('ON DUPLICATE KEY UPDATE', 'ON CONFLICT DO UPDATE SET')
@@ -227,9 +235,9 @@ const inItsWords = (sql: string): string =>
 const setsEachOnce = (steps: readonly string[]): boolean =>
   ['p', 'q'].every((name) => steps.filter((each) => each === `SAVEPOINT ${name}`).length <= 1);
 
-function isRefusedBy(sqlite: Database, sql: string): boolean {
+function isRejectedBy(sqlite: Database, sql: string): boolean {
   try {
-    sqlite.exec(inItsWords(sql));
+    sqlite.exec(toSqliteUpsert(sql));
     return false;
   } catch (error) {
     if (/UNIQUE constraint|no such savepoint/.test(String(error))) return true;
@@ -244,16 +252,20 @@ it('writes and refuses as SQLite does, in transactions with savepoints', async (
   );
   const property = fc.asyncProperty(fc.array(transaction, { maxLength: 3 }), async (all) => {
     const script = all.flatMap(([steps, end]) => ['BEGIN', ...steps, end]);
-    const world = new DatabaseHarness({ frozen: false, byManual: true }).open(PERSON);
+    const world = new DatabaseHarness({ frozen: false, byManual: true }).open(CONSOLE_SESSION);
     const sqlite = new Database();
     try {
       for (const sql of ['CREATE TABLE t (id INT PRIMARY KEY, a BIGINT, b BIGINT)', ...script]) {
         const parsed = await parseSql(sql);
-        const kinds = parsed.ok ? parsed.value.map((each) => world.run(PERSON, each).kind) : parsed;
+        const kinds = parsed.ok
+          ? parsed.value.map((each) => world.run(CONSOLE_SESSION, each).kind)
+          : parsed;
         world.makeDurable();
-        expect(kinds, sql).toEqual([isRefusedBy(sqlite, sql) ? 'failed' : 'done']);
+        expect(kinds, sql).toEqual([isRejectedBy(sqlite, sql) ? 'failed' : 'done']);
         const rows = 'SELECT * FROM t ORDER BY id';
-        expect(await ask(world, rows, PERSON), sql).toEqual(askSqlite(sqlite, rows));
+        expect(await queryRedoscope(world, rows, CONSOLE_SESSION), sql).toEqual(
+          querySqlite(sqlite, rows),
+        );
       }
     } finally {
       sqlite.close();

@@ -10,8 +10,8 @@ const CHANGE = "UPDATE orders SET item = 'rum' WHERE id = 7";
 const READ = 'SELECT item FROM orders WHERE id = 7';
 const CRASH = 'ALTER SYSTEM CRASH INSTANCE';
 
-const pagesFetched = (trial: TestCluster, id: string, sinceMs: number): number =>
-  trial
+const pagesFetched = (cluster: TestCluster, id: string, sinceMs: number): number =>
+  cluster
     .notesOf('page-admitted')
     .filter(({ instance, atUs }) => instance === id && atUs >= sinceMs * 1_000).length;
 

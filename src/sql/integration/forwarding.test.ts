@@ -17,13 +17,13 @@ import { printStatement } from '../../sim/database/statements/print-statement.ts
 import { attachChecker } from '../../verify/attach-checker.testkit.ts';
 import { parseSql } from '../parse-sql.ts';
 
-type Step = readonly [ms: number, what: string | Act, endpoint?: string, session?: number];
+type Step = readonly [ms: number, sqlOrAct: string | Act, endpoint?: string, session?: number];
 
 const set = (level: string): string => `SET aurora_replica_read_consistency = '${level}'`;
 const ADD = "INSERT INTO orders VALUES (7, 'tea')";
 const READ = 'SELECT item FROM orders WHERE id = 7';
 const ADDED = '1 row inserted.';
-const cut = (from: string, to: string, on = true): Act => ({
+const partition = (from: string, to: string, on = true): Act => ({
   op: 'partition',
   from: [from],
   to: [to],
@@ -31,30 +31,30 @@ const cut = (from: string, to: string, on = true): Act => ({
 });
 const DROP: Act = { op: 'drop-next', target: 'R1' };
 
-/** Session 101 at R1, which has read once, plays the steps; `said` is what clients hear from then on. */
-async function played(
+/** Session 101 at R1, which has read once, plays the steps; `replies` is what clients hear from then on. */
+async function runSteps(
   level: string,
   steps: readonly Step[],
   untilMs = 1_000,
-  changes: ConfigOverrides = {},
+  overrides: ConfigOverrides = {},
 ) {
   const all: readonly Step[] = [[0, `${READ}; ${set(level)}`], ...steps];
-  const acts = all.map(async ([ms, what, endpoint = 'R1', session = 101]) => {
-    if (typeof what !== 'string') return actAt(ms, what);
-    const parsed = await parseSql(what);
+  const acts = all.map(async ([ms, sqlOrAct, endpoint = 'R1', session = 101]) => {
+    if (typeof sqlOrAct !== 'string') return actAt(ms, sqlOrAct);
+    const parsed = await parseSql(sqlOrAct);
     if (!parsed.ok) throw new Error(parsed.problem);
     return actAt(ms, sqlAct(session, parsed.value, endpoint));
   });
-  const trial = new TestCluster(idleConfig(changes), await Promise.all(acts));
-  const checker = attachChecker(trial);
-  const said: unknown[] = [];
-  trial.watch(({ envelope: { type, message } }) => {
+  const cluster = new TestCluster(idleConfig(overrides), await Promise.all(acts));
+  const checker = attachChecker(cluster);
+  const replies: unknown[] = [];
+  cluster.watch(({ envelope: { type, message } }) => {
     if (type !== 'REPLY') return;
     const { result, problem } = message;
-    said.push(result?.kind === 'rows' ? result.rows.flat() : (result?.says ?? problem));
+    replies.push(result?.kind === 'rows' ? result.rows.flat() : (result?.says ?? problem));
   });
-  trial.runTo(untilMs);
-  return { trial, checker, said: said.slice(2), last: said.at(-1) };
+  cluster.runTo(untilMs);
+  return { cluster, checker, replies: replies.slice(2), last: replies.at(-1) };
 }
 
 describe('SET aurora_replica_read_consistency', () => {
@@ -75,7 +75,7 @@ describe('SET aurora_replica_read_consistency', () => {
   });
 
   it('is not for runs of older engines', async () => {
-    const { said } = await played(
+    const { replies } = await runSteps(
       '',
       [
         [20, set('session')],
@@ -84,7 +84,7 @@ describe('SET aurora_replica_read_consistency', () => {
       50,
       { engine: 4 },
     );
-    expect(said).toEqual([
+    expect(replies).toEqual([
       expect.stringContaining('has no write forwarding'),
       expect.stringMatching(/writer endpoint\.$/),
     ]);
@@ -108,31 +108,31 @@ describe('a read after a write', () => {
   ];
 
   it.each(OWN)('in its transaction finds at %s %j, and others nothing', async (level, rows) => {
-    const { said } = await played(level, [
+    const { replies } = await runSteps(level, [
       [20, `BEGIN; ${ADD}; ${READ}`],
       [40, READ],
       [50, READ, 'R1', 102],
     ]);
-    expect(said.slice(1)).toEqual([ADDED, rows, ['tea'], []]);
+    expect(replies.slice(1)).toEqual([ADDED, rows, ['tea'], []]);
   });
 
   it.each(OWN)('whose stream is late finds at %s %j', async (level, rows) => {
-    expect((await played(level, ownCommit)).said).toEqual([ADDED, rows]);
+    expect((await runSteps(level, ownCommit)).replies).toEqual([ADDED, rows]);
   });
 
   it.each([
     ['session', []],
     ['global', ['tea']],
   ])('of somebody else finds at %s %j', async (level, rows) => {
-    expect((await played(level, othersCommit)).said).toEqual([ADDED, rows]);
+    expect((await runSteps(level, othersCommit)).replies).toEqual([ADDED, rows]);
   });
 
   it('waits from its arrival until the replica shows the commit', async () => {
-    const { trial } = await played('session', ownCommit);
+    const { cluster } = await runSteps('session', ownCommit);
     const waitedUs =
-      trial.notesOf('commit-noticed').find(({ replica }) => replica === 'R1')!.atUs -
-      trial.notesOf('statement').at(-1)!.atUs;
-    expect(trial.notesOf('read-admitted')).toMatchObject([{ waitedUs }]);
+      cluster.notesOf('commit-noticed').find(({ replica }) => replica === 'R1')!.atUs -
+      cluster.notesOf('statement').at(-1)!.atUs;
+    expect(cluster.notesOf('read-admitted')).toMatchObject([{ waitedUs }]);
   });
 
   it.each([
@@ -151,7 +151,7 @@ describe('a read after a write', () => {
       },
     });
     await expect(
-      played(level, steps).finally(() => lazyReplicaForwarding.load(rules)),
+      runSteps(level, steps).finally(() => lazyReplicaForwarding.load(rules)),
     ).rejects.toThrow('I37');
   });
 });
@@ -166,13 +166,13 @@ describe('a session that forwards', () => {
     [`BEGIN; ${set('global')}`, 'inside a transaction'],
     [`${set('')}; ${ADD}`, 'SET aurora_replica_read_consistency'],
   ])('is refused %s', async (text, cause) => {
-    const { last, trial } = await played('session', [[20, text]]);
+    const { last, cluster } = await runSteps('session', [[20, text]]);
     expect(last).toContain(cause);
-    expect(trial.notesOf('forwarded')).toEqual([]);
+    expect(cluster.notesOf('forwarded')).toEqual([]);
   });
 
   it('writes into its own database, and knows the number it was given', async () => {
-    const { last } = await played('session', [
+    const { last } = await runSteps('session', [
       [
         20,
         'CREATE DATABASE b; CREATE TABLE b.t (id INT AUTO_INCREMENT PRIMARY KEY, n INT)',
@@ -185,11 +185,11 @@ describe('a session that forwards', () => {
   });
 
   it('has both ways through the replica in the diagram of its transaction', async () => {
-    const { trial } = await played('session', [[20, ADD]], 19);
+    const { cluster } = await runSteps('session', [[20, ADD]], 19);
     const events: AuroraEvent[] = [];
-    trial.watch((each) => events.push(each)).runTo(30);
+    cluster.watch((each) => events.push(each)).runTo(30);
     const owned = transactionMessageIds(
-      findTransactionFootprint(trial.notesOf('commit-returned')[0]!.txn, events)!,
+      findTransactionFootprint(cluster.notesOf('commit-returned')[0]!.txn, events)!,
       events,
     );
     const types = events.flatMap(({ envelope }) =>
@@ -200,12 +200,12 @@ describe('a session that forwards', () => {
 
   it('commits with a second BEGIN', async () => {
     expect(
-      (await played('session', [[20, `BEGIN; ${ADD}; BEGIN; ROLLBACK; ${READ}`]])).last,
+      (await runSteps('session', [[20, `BEGIN; ${ADD}; BEGIN; ROLLBACK; ${READ}`]])).last,
     ).toEqual(['tea']);
   });
 
   it('waits for a row for as long as another has locked it', async () => {
-    const { said } = await played(
+    const { replies } = await runSteps(
       'session',
       [
         [20, `BEGIN; ${ADD}`, 'W', 102],
@@ -214,20 +214,20 @@ describe('a session that forwards', () => {
       ],
       9_000,
     );
-    expect(said).toContainEqual(['tea']);
+    expect(replies).toContainEqual(['tea']);
   });
 
   it.each([
     ['R1', 'W'],
     ['W', 'R1'],
   ])('writes once when %s is not heard by %s for a while', async (from, to) => {
-    const { said, trial } = await played('session', [
-      [20, cut(from, to)],
+    const { replies, cluster } = await runSteps('session', [
+      [20, partition(from, to)],
       [20, ADD],
-      [500, cut(from, to, false)],
+      [500, partition(from, to, false)],
     ]);
-    expect(said).toEqual([ADDED]);
-    expect(trial.notesOf('commit-returned')).toHaveLength(1);
+    expect(replies).toEqual([ADDED]);
+    expect(cluster.notesOf('commit-returned')).toHaveLength(1);
   });
 
   it('does not wait for ever for undo space that its own read view holds in engine 6', async () => {
@@ -236,23 +236,23 @@ describe('a session that forwards', () => {
       { length: 50 },
       (_, i): Step => [30, change.replace('tea', `${i}`), 'W', 102],
     );
-    const { said, trial } = await played(
+    const { replies, cluster } = await runSteps(
       'session',
       [[20, `BEGIN; ${READ}`], ...others, [500, change]],
       52_000,
       { undoEntries: 8, engine: 6 },
     );
-    expect(said).toContainEqual(expect.stringContaining('50 s'));
-    expect(trial.notesOf('commit-returned')).toHaveLength(others.length);
+    expect(replies).toContainEqual(expect.stringContaining('50 s'));
+    expect(cluster.notesOf('commit-returned')).toHaveLength(others.length);
   });
 
   it('is told when the outcome is unknown', async () => {
     expect(
       (
-        await played(
+        await runSteps(
           'session',
           [
-            [20, cut('W', 'R1')],
+            [20, partition('W', 'R1')],
             [20, ADD],
           ],
           6_000,
@@ -266,14 +266,14 @@ describe('a session that forwards', () => {
       [1, 2, 3, 4].map((n): Step => [15, { op: 'crash', target: `${az}${n}` }]),
     );
     expect(
-      (await played('session', [...zones, [20, `BEGIN; ${ADD}; ${READ}`]], 6_000)).last,
+      (await runSteps('session', [...zones, [20, `BEGIN; ${ADD}; ${READ}`]], 6_000)).last,
     ).toContain('waiting for the replica to catch up');
   });
 
   it('cannot reach into its transaction at another instance', async () => {
     expect(
       (
-        await played('session', [
+        await runSteps('session', [
           [20, `BEGIN; ${ADD}`],
           [30, 'COMMIT', 'W'],
         ])
@@ -293,16 +293,16 @@ describe('a session that forwards', () => {
     ['it is idle', [], 61_000],
     [
       'the replica restarts unheard',
-      [[35, cut('R1', 'W')], ...restart('R1'), [60, cut('R1', 'W', false)]],
+      [[35, partition('R1', 'W')], ...restart('R1'), [60, partition('R1', 'W', false)]],
       61_000,
     ],
   ])('loses its transaction and its locks when %s', async (_, faults, ms) => {
-    const { said, checker } = await played(
+    const { replies, checker } = await runSteps(
       'session',
       [[20, `BEGIN; ${ADD}`], ...faults, [ms, ADD, 'cluster', 102], [ms + 1_000, 'COMMIT']],
       ms + 2_000,
     );
-    expect(said.slice(-2)).toEqual([ADDED, expect.stringContaining('Start it again')]);
+    expect(replies.slice(-2)).toEqual([ADDED, expect.stringContaining('Start it again')]);
     expect(checker.unmetLiveness()).toEqual([]);
   });
 });

@@ -19,8 +19,8 @@ import { formatAffectedRows, runOnRealMysql } from './mysql.testkit.ts';
 const RECORDED = readFileSync(new URL('mysql.txt', import.meta.url), 'utf8');
 const STATEMENTS = RECORDED.match(/(?<=^> ).*/gm) ?? [];
 
-const transcript = (answers: readonly string[]): string =>
-  STATEMENTS.map((statement, i) => `> ${statement}\n${answers[i]}\n`).join('');
+const transcript = (results: readonly string[]): string =>
+  STATEMENTS.map((statement, i) => `> ${statement}\n${results[i]}\n`).join('');
 
 const cell = (value: Value): string =>
   String(value ?? 'NULL')
@@ -37,27 +37,29 @@ function textOf(statement: string, reply: QueryReply | undefined): string {
 }
 
 /** What a cluster answers, with every rule looking on. */
-async function answersHere(): Promise<readonly string[]> {
-  const read = await Promise.all(STATEMENTS.map(parseSql));
-  for (const [i, parsed] of read.entries()) {
+async function simulatedResults(): Promise<readonly string[]> {
+  const parseResults = await Promise.all(STATEMENTS.map(parseSql));
+  for (const [i, parsed] of parseResults.entries()) {
     for (const statement of parsed.ok ? parsed.value : []) {
       expect(await parseSql(printStatement(statement)), STATEMENTS[i]).toEqual(parsed);
       expect(v.parse(statementSchema, statement)).toEqual(statement);
     }
   }
-  const acts = read.flatMap((parsed, i) =>
+  const acts = parseResults.flatMap((parsed, i) =>
     parsed.ok ? [actAt(50 * i, sqlAct(101, parsed.value))] : [],
   );
-  const trial = new TestCluster(idleConfig({ groups: 8 }), acts);
-  attachChecker(trial);
+  const cluster = new TestCluster(idleConfig({ groups: 8 }), acts);
+  attachChecker(cluster);
   const replies: QueryReply[] = [];
-  trial.watch(({ envelope: { message } }) => message.type === 'REPLY' && replies.push(message));
-  trial.runTo(50 * read.length);
-  return STATEMENTS.map((text, i) => (read[i]?.ok ? textOf(text, replies.shift()) : 'refused'));
+  cluster.watch(({ envelope: { message } }) => message.type === 'REPLY' && replies.push(message));
+  cluster.runTo(50 * parseResults.length);
+  return STATEMENTS.map((text, i) =>
+    parseResults[i]?.ok ? textOf(text, replies.shift()) : 'refused',
+  );
 }
 
 it('answers as a MySQL server did', async () => {
-  expect(transcript(await answersHere())).toBe(RECORDED);
+  expect(transcript(await simulatedResults())).toBe(RECORDED);
   // MYSQL="mysql -u root" asks a server again.
   const client = process.env['MYSQL'];
   if (client) expect(transcript(runOnRealMysql(client, STATEMENTS))).toBe(RECORDED);

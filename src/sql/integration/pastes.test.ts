@@ -10,7 +10,7 @@ const PASTES = readFileSync(new URL('pastes.txt', import.meta.url), 'utf8')
 const ACCOUNTS = `CREATE TABLE acc (id INT PRIMARY KEY, name VARCHAR(20), balance DECIMAL(9,2));
   INSERT INTO acc VALUES (1, 'ann', 100), (2, 'bob', 50)`;
 /** What says where reading stopped, and not why. */
-const NO_CAUSE =
+const GENERIC_ERROR =
   /Syntax error near|ends unexpectedly|could not be parsed|too complex to parse|not a known statement|This kind of/;
 
 async function outcomeOf(text: string): Promise<string> {
@@ -25,8 +25,8 @@ async function outcomeOf(text: string): Promise<string> {
 }
 
 it('whatever is pasted is answered, or refused with its cause', async () => {
-  const told: string[] = [];
-  for (const text of PASTES) told.push(`${text}\n=> ${await outcomeOf(text)}\n`);
-  expect(told.filter((each) => NO_CAUSE.test(each))).toEqual([]);
-  await expect(told.join('\n')).toMatchFileSnapshot('pastes.snap.txt');
+  const outcomes: string[] = [];
+  for (const text of PASTES) outcomes.push(`${text}\n=> ${await outcomeOf(text)}\n`);
+  expect(outcomes.filter((each) => GENERIC_ERROR.test(each))).toEqual([]);
+  await expect(outcomes.join('\n')).toMatchFileSnapshot('pastes.snap.txt');
 });

@@ -23,7 +23,7 @@ async function afterSetup(setup: string, engine: 6 | 7 = 7) {
     { engine },
   );
   cluster.runTo(200);
-  return { said: replies, secondRead: String(replies.at(-2)), level: String(replies.at(-1)) };
+  return { replies, secondRead: String(replies.at(-2)), level: String(replies.at(-1)) };
 }
 
 describe('the isolation level on a replica', () => {
@@ -38,20 +38,22 @@ describe('the isolation level on a replica', () => {
   });
 
   it('names the variable when it ignores READ COMMITTED', async () => {
-    expect((await afterSetup(READ_COMMITTED)).said[1]).toContain(`SET ${VARIABLE} = ON`);
+    expect((await afterSetup(READ_COMMITTED)).replies[1]).toContain(`SET ${VARIABLE} = ON`);
   });
 
   it('needs no variable in engine 6, which does not have it', async () => {
     expect(await afterSetup(READ_COMMITTED, 6)).toMatchObject({ secondRead: 'rum' });
-    expect((await afterSetup(ON, 6)).said[1]).toContain('older version of the simulator');
-    expect((await afterSetup(`SELECT @@${VARIABLE}`, 6)).said[1]).toContain('is not simulated');
+    expect((await afterSetup(ON, 6)).replies[1]).toContain('older version of the simulator');
+    expect((await afterSetup(`SELECT @@${VARIABLE}`, 6)).replies[1]).toContain('is not simulated');
   });
 
   it('cannot be READ COMMITTED with write forwarding', async () => {
     const forward = "SET aurora_replica_read_consistency = 'session'";
-    const { said } = await afterSetup(`${ON}; ${READ_COMMITTED}; ${forward}`);
-    expect(said[3]).toContain('requires REPEATABLE READ');
-    expect((await afterSetup(`${forward}; ${ON}`)).said[2]).toContain('READ COMMITTED is allowed');
+    const { replies } = await afterSetup(`${ON}; ${READ_COMMITTED}; ${forward}`);
+    expect(replies[3]).toContain('requires REPEATABLE READ');
+    expect((await afterSetup(`${forward}; ${ON}`)).replies[2]).toContain(
+      'READ COMMITTED is allowed',
+    );
   });
 });
 

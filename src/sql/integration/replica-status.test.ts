@@ -7,7 +7,7 @@ const STATUS = `SELECT replica_lag_in_milliseconds, last_update_timestamp
   FROM information_schema.replica_host_status WHERE server_id = 'R1'`;
 const ISOLATE = { op: 'isolate', target: 'R1', on: true } as const;
 const CRASH: Act = { op: 'crash', target: 'R1' };
-const cut = (from: string, to: string, on = true): Act => ({
+const partition = (from: string, to: string, on = true): Act => ({
   op: 'partition',
   from: [from],
   to: [to],
@@ -54,7 +54,7 @@ describe.each(['W', 'R1'])('replica_host_status on %s', (endpoint) => {
       [
         [1, 'BEGIN; SELECT * FROM orders WHERE id = 7', 102, 'R1'],
         [10, ADD],
-        [5_200, cut('W', 'R1')],
+        [5_200, partition('W', 'R1')],
         [5_300, 'DELETE FROM orders WHERE id = 7'],
       ],
     ],
@@ -66,16 +66,19 @@ describe.each(['W', 'R1'])('replica_host_status on %s', (endpoint) => {
     ]);
   });
 
-  it.each([cut('W', 'R1'), cut('R1', 'W')])('advances it again after %j heals', async (fault) => {
-    const steps: ScriptStep[] = [
-      [500, fault],
-      [7_000, { ...fault, on: false } as Act],
-    ];
-    expect(await statusAt(endpoint, steps, [2, 10])).toEqual([
-      [2, 0],
-      [0, 10],
-    ]);
-  });
+  it.each([partition('W', 'R1'), partition('R1', 'W')])(
+    'advances it again after %j heals',
+    async (fault) => {
+      const steps: ScriptStep[] = [
+        [500, fault],
+        [7_000, { ...fault, on: false } as Act],
+      ];
+      expect(await statusAt(endpoint, steps, [2, 10])).toEqual([
+        [2, 0],
+        [0, 10],
+      ]);
+    },
+  );
 
   it('shows no lag once a replica has caught up', async () => {
     const steps: ScriptStep[] = [

@@ -5,7 +5,7 @@ import { parseSql } from '../parse-sql.ts';
  * Statements as people type them, from tutorials, course exercises and what programs send. Each is taken,
  * or refused by the name of what is missing.
  */
-const TAKEN: readonly string[] = [
+const ACCEPTED: readonly string[] = [
   'SELECT * FROM orders WHERE id = 1000 FOR UPDATE',
   'SELECT * FROM orders WHERE id = 1000 LOCK IN SHARE MODE',
   'select item from orders where id = 1000 for  share',
@@ -107,7 +107,7 @@ const TAKEN: readonly string[] = [
   'DELETE FROM orders WHERE NOT id BETWEEN 1000 AND 2000',
 ];
 
-const REFUSED: readonly (readonly [sql: string, part: string])[] = [
+const REJECTED: readonly (readonly [sql: string, part: string])[] = [
   ['SELECT *', 'A column needs a table: add a FROM'],
   ['SELECT * FROM orders, customers', 'JOIN is not supported in Redoscope'],
   ['SELECT * FROM orders JOIN customers ON orders.id = customers.id', 'JOIN is not supported'],
@@ -188,11 +188,11 @@ const REFUSED: readonly (readonly [sql: string, part: string])[] = [
   ['UPDATE orders, items SET orders.id = 1', 'JOIN is not supported in Redoscope'],
 ];
 
-it.each(TAKEN)('%s', async (sql) => {
+it.each(ACCEPTED)('%s', async (sql) => {
   expect(await parseSql(sql)).toMatchObject({ ok: true });
 });
 
-it.each(REFUSED)('%s', async (sql, part) => {
+it.each(REJECTED)('%s', async (sql, part) => {
   const parsed = await parseSql(sql);
   expect(parsed.ok ? parsed.value : parsed.problem).toContain(part);
 });

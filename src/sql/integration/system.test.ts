@@ -20,11 +20,11 @@ import { createScriptedCluster } from './cluster.testkit.ts';
 const ADD = "INSERT INTO orders VALUES (7, 'tea')";
 const READ = 'SELECT item FROM orders WHERE id = 7';
 const LAG = `SELECT replica_lag_in_milliseconds FROM information_schema.replica_host_status WHERE server_id = 'R1'`;
-const simulate = (what: string, seconds = 1): string =>
-  `ALTER SYSTEM SIMULATE ${what} FOR INTERVAL ${seconds} SECOND`;
-const viewAt = (trial: TestCluster, ms: number) => {
-  trial.runTo(ms).kernel.advanceClock(endOfInstant(millis(ms)).timeUs);
-  return buildClusterView(trial.kernel);
+const simulate = (fault: string, seconds = 1): string =>
+  `ALTER SYSTEM SIMULATE ${fault} FOR INTERVAL ${seconds} SECOND`;
+const viewAt = (cluster: TestCluster, ms: number) => {
+  cluster.runTo(ms).kernel.advanceClock(endOfInstant(millis(ms)).timeUs);
+  return buildClusterView(cluster.kernel);
 };
 
 it.each([
@@ -59,11 +59,11 @@ it.each([
 });
 
 it('each instance and session tells of itself', async () => {
-  const ask =
+  const query =
     'SELECT @@aurora_server_id, @@innodb_read_only, @@aurora_replica_read_consistency, @@tx_isolation';
   const { cluster, replies } = await createScriptedCluster([
-    [1, `BEGIN; ${ask}; ${ADD}; ROLLBACK; ${READ}`],
-    [50, `SET aurora_replica_read_consistency = session; ${ask}`, 102, 'R1'],
+    [1, `BEGIN; ${query}; ${ADD}; ROLLBACK; ${READ}`],
+    [50, `SET aurora_replica_read_consistency = session; ${query}`, 102, 'R1'],
     [60, "SHOW VARIABLES LIKE 'max_conn%'"],
   ]);
   cluster.runTo(100);
@@ -76,12 +76,12 @@ it('each instance and session tells of itself', async () => {
 });
 
 it('replica_host_status has the lag that each replica measured', async () => {
-  const ask =
+  const query =
     'SELECT server_id, replica_lag_in_milliseconds FROM information_schema.replica_host_status';
   const { cluster, replies } = await createScriptedCluster([
     [1, ADD],
-    [500, ask],
-    [510, `${ask} WHERE session_id != 'MASTER_SESSION_ID'`, 102, 'R2'],
+    [500, query],
+    [510, `${query} WHERE session_id != 'MASTER_SESSION_ID'`, 102, 'R2'],
   ]);
   cluster.runTo(600);
   const [first, second] = ['R1', 'R2'].map((id) => {
@@ -204,18 +204,18 @@ describe('ALTER SYSTEM SIMULATE', () => {
     const { cluster, replyTimesMs } = await createScriptedCluster([
       [1, `${simulate(all, 2)}; ${simulate(all)}; ${ADD}`],
     ]);
-    let standing = initialVolumeStatus(testConfig());
+    let status = initialVolumeStatus(testConfig());
     cluster.watch((event) => {
-      standing = volumeStatusAfterEvent(standing, event, testConfig());
+      status = volumeStatusAfterEvent(status, event, testConfig());
     });
     expect(describeClusterStatus(viewAt(cluster, 1_500), testConfig().detection)?.headline).toMatch(
       /^Writes are blocked/,
     );
     expect(needsManualRecovery(viewAt(cluster, 1_500))).toBe(false);
-    expect(computeAvailability(standing, testConfig()).worst?.healthy).toBe(0);
+    expect(computeAvailability(status, testConfig()).worst?.healthy).toBe(0);
     cluster.runTo(5_000);
     expect(replyTimesMs[2]).toBeGreaterThan(2_000);
-    expect(computeAvailability(standing, testConfig())).toMatchObject({
+    expect(computeAvailability(status, testConfig())).toMatchObject({
       writes: 'yes',
       worst: null,
     });
@@ -290,8 +290,8 @@ describe('ALTER SYSTEM SIMULATE', () => {
     ['50 PERCENT DISK FAILURE IN NODE 99', 'There is no node 99: the highest index is'],
     ['50 PERCENT READ REPLICA FAILURE TO "reader"', 'Available replicas: R1, R2'],
     ['0 PERCENT DISK FAILURE', 'No fault was injected'],
-  ])('%s begins nothing, and says why', async (what, part) => {
-    const { cluster, replies } = await createScriptedCluster([[1, simulate(what)]]);
+  ])('%s begins nothing, and says why', async (fault, part) => {
+    const { cluster, replies } = await createScriptedCluster([[1, simulate(fault)]]);
     expect(cluster.runTo(100).notesOf('simulated-fault')).toEqual([]);
     expect(replies).toEqual([expect.stringContaining(part)]);
   });

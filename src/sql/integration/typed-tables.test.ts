@@ -4,7 +4,7 @@ import type { Value } from '../../sim/database/ids.ts';
 import { runAndGetLastOutcome, runSqlTexts, type StatementOutcome } from './run-sql.testkit.ts';
 
 describe('a column', () => {
-  it.each<[type: string, given: string, kept: Value]>([
+  it.each<[type: string, input: string, stored: Value]>([
     ['DECIMAL(10,2)', '19.99', '19.99'],
     ['DECIMAL(10,2)', "'-0.5'", '-0.50'],
     ['DECIMAL(10,2)', '1.005', '1.01'],
@@ -24,11 +24,11 @@ describe('a column', () => {
     ['DATETIME', "'2024-02-29 12:30'", '2024-02-29 12:30:00'],
     ['DATETIME(3)', "'2024-02-29T12:30:05.1239'", '2024-02-29 12:30:05.123'],
     ['TIMESTAMP', 'NOW()', '2000-01-01 00:00:00'],
-  ])('of %s keeps %s as %s', async (type, given, kept) => {
+  ])('of %s keeps %s as %s', async (type, input, stored) => {
     const create = `CREATE TABLE t (id INT PRIMARY KEY, a ${type})`;
     expect(
-      await runAndGetLastOutcome(create, `INSERT INTO t VALUES (1, ${given})`, 'SELECT a FROM t'),
-    ).toEqual([[kept]]);
+      await runAndGetLastOutcome(create, `INSERT INTO t VALUES (1, ${input})`, 'SELECT a FROM t'),
+    ).toEqual([[stored]]);
   });
 
   it.each([
@@ -42,9 +42,9 @@ describe('a column', () => {
     ['DATE', "'2023-02-29'", "give it a valid value in the format '2024-12-31'"],
     ['DATETIME', "'2024-02-29 24:00'", "in the format '2024-12-31 23:59:59'"],
     ['CHAR(2)', "'abc'", 'holds at most 2 characters'],
-  ])('of %s refuses %s', async (type, given, problem) => {
+  ])('of %s refuses %s', async (type, input, problem) => {
     const create = `CREATE TABLE t (id INT PRIMARY KEY, a ${type})`;
-    expect(await runAndGetLastOutcome(create, `INSERT INTO t VALUES (1, ${given})`)).toContain(
+    expect(await runAndGetLastOutcome(create, `INSERT INTO t VALUES (1, ${input})`)).toContain(
       problem,
     );
   });
@@ -119,7 +119,7 @@ describe('AUTO_INCREMENT', () => {
   const insert = "INSERT INTO customers (name) VALUES ('a')";
 
   it('goes on above what it gave and above keys that were given', async () => {
-    const told = await runSqlTexts(new DatabaseHarness().open(1), [
+    const outcomes = await runSqlTexts(new DatabaseHarness().open(1), [
       CREATE,
       "INSERT INTO customers (name) VALUES ('a'), ('b')",
       "INSERT INTO customers (id, name) VALUES (0, 'c'), (10, 'd'), (NULL, 'e')",
@@ -127,7 +127,7 @@ describe('AUTO_INCREMENT', () => {
       "INSERT INTO customers (id, name) VALUES (LAST_INSERT_ID(), 'f')",
       'SELECT id FROM customers',
     ]);
-    expect(told.slice(1)).toEqual([
+    expect(outcomes.slice(1)).toEqual([
       '2 rows inserted. AUTO_INCREMENT assigned values starting at 1.',
       '3 rows inserted. AUTO_INCREMENT assigned values starting at 3.',
       expect.stringContaining('is not supported in Redoscope'),
@@ -155,7 +155,7 @@ describe('AUTO_INCREMENT', () => {
 });
 
 describe('a row whose key is there', () => {
-  it.each<[text: string, said: string, rows: StatementOutcome]>([
+  it.each<[text: string, message: string, rows: StatementOutcome]>([
     [
       "INSERT IGNORE INTO t VALUES (1, 'new', 5), (2, 'b', 5)",
       '1 row inserted. 1 row skipped: duplicate key.',
@@ -178,16 +178,16 @@ describe('a row whose key is there', () => {
         [2, 'b', null],
       ],
     ],
-  ])('%s', async (text, said, rows) => {
+  ])('%s', async (text, message, rows) => {
     const create = 'CREATE TABLE t (id INT PRIMARY KEY, a VARCHAR(9), n INT)';
     const first = "INSERT INTO t VALUES (1, 'old', 1)";
-    const told = await runSqlTexts(new DatabaseHarness().open(1), [
+    const outcomes = await runSqlTexts(new DatabaseHarness().open(1), [
       create,
       first,
       text,
       'SELECT * FROM t',
     ]);
-    expect(told.slice(2)).toEqual([said, rows]);
+    expect(outcomes.slice(2)).toEqual([message, rows]);
   });
 });
 
@@ -217,14 +217,14 @@ it('decimals are added exactly, and columns copied', async () => {
 
 describe('a transaction', () => {
   it('goes back to a savepoint, and keeps what was before', async () => {
-    const told = await runSqlTexts(new DatabaseHarness().open(1), [
+    const outcomes = await runSqlTexts(new DatabaseHarness().open(1), [
       'START TRANSACTION',
       "INSERT INTO orders VALUES (1, 'a')",
       'SAVEPOINT one; INSERT INTO orders VALUES (2); SAVEPOINT two; DELETE FROM orders',
       'ROLLBACK TO SAVEPOINT one; RELEASE SAVEPOINT one; ROLLBACK TO two',
       'COMMIT WORK; SELECT id FROM orders WHERE id < 1010',
     ]);
-    expect(told.slice(-5)).toEqual([
+    expect(outcomes.slice(-5)).toEqual([
       'Rolled back to savepoint one.',
       'Savepoint one released.',
       'Savepoint two does not exist.',
@@ -237,8 +237,11 @@ describe('a transaction', () => {
     const world = new DatabaseHarness().open(1, 2);
     await runSqlTexts(world, ['START TRANSACTION WITH CONSISTENT SNAPSHOT, READ ONLY']);
     world.runOk(2, { kind: 'delete', table: { database: null, table: 'orders' }, where: [] });
-    const told = await runSqlTexts(world, ['SELECT COUNT(*) FROM orders', 'DELETE FROM orders']);
-    expect(told).toEqual([
+    const outcomes = await runSqlTexts(world, [
+      'SELECT COUNT(*) FROM orders',
+      'DELETE FROM orders',
+    ]);
+    expect(outcomes).toEqual([
       [[120]],
       'Cannot write in a READ ONLY transaction: COMMIT or ROLLBACK first.',
     ]);
@@ -257,8 +260,8 @@ it.each<[string, StatementOutcome]>([
   ['TRUNCATE orders', 'Table orders truncated.'],
   ['/* all */ ROLLBACK -- of it\n WORK', 'Transaction rolled back.'],
   ['CREATE TABLE t (id SERIAL, done BOOL)', 'Table t created.'],
-])('%s', async (text, answered) => {
-  expect(await runAndGetLastOutcome(text)).toEqual(answered);
+])('%s', async (text, expected) => {
+  expect(await runAndGetLastOutcome(text)).toEqual(expected);
 });
 
 it.each([

@@ -7,19 +7,21 @@ import { describeLatestWrite } from './describe-latest-write.ts';
 
 it('tells a write from nothing to all six copies, each time what is so', () => {
   const { config } = SIX_COPIES_PRESET;
-  const walk = new StatusTestCluster(
+  const cluster = new StatusTestCluster(
     { ...config, workload: { ...config.workload, on: false } },
     114,
   );
-  expect(describeLatestWrite(buildClusterView(walk.world))).toBe('Nothing has been written yet.');
-  walk.act([{ op: 'write', count: 1 }]);
-  const told: string[] = [];
-  while (walk.world.position.timeUs < millis(5)) {
-    walk.advance(1);
-    const says = describeLatestWrite(buildClusterView(walk.world));
-    if (says !== told.at(-1)) told.push(says);
+  expect(describeLatestWrite(buildClusterView(cluster.world))).toBe(
+    'Nothing has been written yet.',
+  );
+  cluster.act([{ op: 'write', count: 1 }]);
+  const captions: string[] = [];
+  while (cluster.world.position.timeUs < millis(5)) {
+    cluster.advance(1);
+    const caption = describeLatestWrite(buildClusterView(cluster.world));
+    if (caption !== captions.at(-1)) captions.push(caption);
   }
-  expect(told).toEqual([
+  expect(captions).toEqual([
     'Nothing has been written yet.',
     'The latest redo record is on its way to six storage nodes.',
     'One ack received. The write quorum needs three more.',

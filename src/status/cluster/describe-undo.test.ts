@@ -3,7 +3,7 @@ import { idleConfig, TestCluster } from '../../sim/aurora/integration/test-clust
 import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
 import { describeClusterStatus } from './cluster-status.ts';
 
-function situationWith(entries: number, isAtLimit: boolean) {
+function statusWithUndo(entries: number, isAtLimit: boolean) {
   const { kernel, config } = new TestCluster(idleConfig()).runTo(10);
   const view = buildClusterView(kernel);
   const undoOverflow = { entries, limit: 1_000, isAtLimit };
@@ -14,8 +14,8 @@ function situationWith(entries: number, isAtLimit: boolean) {
 }
 
 it('reports undo that has grown only once it is at its limit', () => {
-  expect(situationWith(500, false)).toBeNull();
-  expect(situationWith(992, true)).toMatchObject({
+  expect(statusWithUndo(500, false)).toBeNull();
+  expect(statusWithUndo(992, true)).toMatchObject({
     headline: 'Writes fail: undo has reached its size limit.',
     blocksWrites: true,
   });

@@ -81,10 +81,10 @@ function describeRecovery(context: StatusContext, instance: InstanceView): Clust
     const reconnectAction = view.hosts.some(({ cutFrom }) => cutFrom.length > 0)
       ? suggestReconnectLinks(view)
       : null;
-    const why = 'It asks a read quorum of segments where the redo log ends.';
+    const detail = 'It asks a read quorum of segments where the redo log ends.';
     return blockedStatus(
       `${subject} is recovering the volume.`,
-      why,
+      detail,
       reconnectAction === null,
       reconnectAction,
     );
@@ -100,9 +100,9 @@ function describeRecovery(context: StatusContext, instance: InstanceView): Clust
   const { action, isWaiting } = findRemedyOrBackup(context);
   const willProgress = isWaiting || canRecoveryProgress(context, instance);
   if (!canReachReadQuorum(view, group, instance)) {
-    const says = `${subject} cannot recover yet: it needs ${formatMoreSegments(quorumShortfall)}${groupSuffix}.`;
+    const headline = `${subject} cannot recover yet: it needs ${formatMoreSegments(quorumShortfall)}${groupSuffix}.`;
     return blockedStatus(
-      says,
+      headline,
       'Without a read quorum, it cannot find where the redo log ends.',
       willProgress,
       action,
@@ -115,12 +115,12 @@ function describeRecovery(context: StatusContext, instance: InstanceView): Clust
     quorumShortfall === 1 && 'k' in group.write
       ? `it needs a ${spellOrdinal(group.write.k)} segment`
       : cause;
-  const says = `${subject} cannot recover yet: ${reason}${groupSuffix}.`;
-  const why =
+  const headline = `${subject} cannot recover yet: ${reason}${groupSuffix}.`;
+  const detail =
     percent === null
       ? 'A read quorum shows where the log ends, but truncating the log needs a write quorum.'
       : describeRepairProgress(percent);
-  return blockedStatus(says, why, willProgress, action);
+  return blockedStatus(headline, detail, willProgress, action);
 }
 
 /** What makes an instance serve that is to write, or whoever else is dead; null where another has to be asked. */
@@ -164,12 +164,12 @@ function describeMissingWriter(context: StatusContext): ClusterStatus {
   const candidate = findInstanceView(view, control.failover?.target ?? endpoint.writer);
   const storageAction = quorumShortfall > 0 ? findRemedyOrBackup(context).action : null;
   if (candidate && isNodeRestarting(candidate)) {
-    const why = candidate.isNew
+    const detail = candidate.isNew
       ? 'Creating an instance takes much longer than promoting a replica.'
       : 'Next it asks a read quorum of segments where the redo log ends.';
     return blockedStatus(
       `${capitalizedName(candidate.id)} is ${nodeStatus(candidate).label}.`,
-      why,
+      detail,
       true,
       storageAction,
     );
@@ -186,10 +186,10 @@ function describeMissingWriter(context: StatusContext): ClusterStatus {
       // It could not open with too few copies.
       storageAction,
     );
-  const why = 'Storage still has every committed write.';
+  const detail = 'Storage still has every committed write.';
   return blockedStatus(
     'No writer is available.',
-    why,
+    detail,
     detection.on,
     suggestInstanceRestore(view, candidate) ?? FAILOVER_ACTION,
   );
@@ -205,23 +205,26 @@ const canReopenVolume = (
 export function describeWriterStatus(context: StatusContext): ClusterStatus | null {
   const { view } = context;
   const { control, endpoint } = view;
-  const { state, instance: asker } = classifyWriter(view);
+  const { state, instance } = classifyWriter(view);
   const hasWriter = state === 'writing';
   const isEndpointCurrent =
-    asker?.id === endpoint.writer && control.failover?.phase !== 'reconnecting';
+    instance?.id === endpoint.writer && control.failover?.phase !== 'reconnecting';
   if (hasWriter && (isEndpointCurrent || isControlPlaneUp(view))) return null;
   if (!isControlPlaneUp(view)) {
     const subject = hasWriter
-      ? `Clients cannot find ${instanceDisplayName(asker.id)}`
+      ? `Clients cannot find ${instanceDisplayName(instance.id)}`
       : 'No failover';
-    const why = 'The control plane chooses the writer and points the cluster endpoint at it.';
+    const detail = 'The control plane chooses the writer and points the cluster endpoint at it.';
     return blockedStatus(
       `${subject}: the control plane is down.`,
-      why,
+      detail,
       false,
       RESTART_CONTROL_PLANE_ACTION,
     );
   }
-  if (asker?.patching && canReopenVolume(context, asker)) return describePatchStatus(asker);
-  return state === 'recovering' ? describeRecovery(context, asker) : describeMissingWriter(context);
+  if (instance?.patching && canReopenVolume(context, instance))
+    return describePatchStatus(instance);
+  return state === 'recovering'
+    ? describeRecovery(context, instance)
+    : describeMissingWriter(context);
 }

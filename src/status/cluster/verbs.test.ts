@@ -55,14 +55,14 @@ function offeredIn(view: ClusterView): readonly { act: Act; labels: readonly str
   const actions = ACTION_PROVIDERS.flatMap((offer) =>
     ['A1', 'W', 'A'].map((id) => offer.action(view, id)),
   );
-  const help = describeClusterStatus(view, CONFIG.detection)?.action;
+  const suggestion = describeClusterStatus(view, CONFIG.detection)?.action;
   return [
     ...actions.flatMap((action) =>
       action?.act
         ? [{ act: action.act, labels: [action.title, action.shortTitle ?? action.title] }]
         : [],
     ),
-    ...(help ? [{ act: help.act, labels: [help.label] }] : []),
+    ...(suggestion ? [{ act: suggestion.act, labels: [suggestion.label] }] : []),
   ];
 }
 

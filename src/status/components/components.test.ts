@@ -12,20 +12,20 @@ import { groupStatusText } from './groups.ts';
 import { isDownOrDestroyed, isNodeReachable, nodeStatus } from './nodes.ts';
 
 const HOST = { id: 'A1', az: 'A', state: 'up', isolated: false, cutFrom: [], segments: [] };
-const host = (more: object) => ({ ...HOST, ...more }) as unknown as HostView;
-const instance = (more: object) =>
+const host = (overrides: object) => ({ ...HOST, ...overrides }) as unknown as HostView;
+const instance = (overrides: object) =>
   ({
     id: 'W',
     role: 'writer',
     state: 'open',
     isolated: false,
     cutFrom: [],
-    ...more,
+    ...overrides,
   }) as unknown as InstanceView;
 
 it('of all that is true of a machine, the gravest is how it stands', () => {
   const worst = { slow: true, isolated: true, dropNext: true, cutFrom: ['W'], patching: true };
-  const told = [
+  const statuses = [
     host({ ...worst, state: 'lost' }),
     host({ ...worst, state: 'restarting' }),
     host({ ...worst, patching: false, state: 'down' }),
@@ -35,8 +35,8 @@ it('of all that is true of a machine, the gravest is how it stands', () => {
     instance({ role: 'zombie', isolated: true }),
     instance({ state: 'recovering' }),
     instance({}),
-  ].map((machine) => nodeStatus(machine).name);
-  expect(told).toEqual([
+  ].map((node) => nodeStatus(node).name);
+  expect(statuses).toEqual([
     'lost',
     'patching',
     'down',

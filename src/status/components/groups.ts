@@ -18,7 +18,7 @@ export const groupHealthScore = ({ readsOk, writesOk, healthy }: GroupHealth): n
   (readsOk ? 200 : 0) + (writesOk ? 100 : 0) + healthy;
 
 /** The protection group that is worst off: the volume is as healthy as that one. The first of equals. */
-export function leastHealthyGroup(view: ClusterView): GroupView | null {
+export function minHealthyGroup(view: ClusterView): GroupView | null {
   let worst: GroupView | null = null;
   for (const group of view.groups) {
     if (worst === null || groupHealthScore(group) < groupHealthScore(worst)) worst = group;

@@ -18,17 +18,17 @@ import { SeededRng } from '../fuzz/seeded-rng.ts';
 async function violationsOf(
   steps: readonly ScriptStep[],
   untilMs: number,
-  changes: ConfigOverrides = {},
+  overrides: ConfigOverrides = {},
 ) {
-  const acts = steps.map(async ([ms, what, session = 101, endpoint = 'cluster']) => {
-    if (typeof what !== 'string') return actAt(ms, what);
-    const parsed = await parseSql(what);
-    if (!parsed.ok) throw new Error(`${what}: ${parsed.problem}`);
+  const acts = steps.map(async ([ms, sqlOrAct, session = 101, endpoint = 'cluster']) => {
+    if (typeof sqlOrAct !== 'string') return actAt(ms, sqlOrAct);
+    const parsed = await parseSql(sqlOrAct);
+    if (!parsed.ok) throw new Error(`${sqlOrAct}: ${parsed.problem}`);
     return actAt(ms, sqlAct(session, parsed.value, endpoint));
   });
-  const trial = new TestCluster(idleConfig(changes), await Promise.all(acts));
-  const checker = new InvariantChecker(trial.kernel);
-  trial.watch((event) => checker.observe(event, trial.kernel)).runTo(untilMs);
+  const cluster = new TestCluster(idleConfig(overrides), await Promise.all(acts));
+  const checker = new InvariantChecker(cluster.kernel);
+  cluster.watch((event) => checker.observe(event, cluster.kernel)).runTo(untilMs);
   return checker.violations;
 }
 
@@ -39,8 +39,8 @@ describe('a COMMIT after a failover', () => {
     [5_000, 'COMMIT'],
     [6_000, 'SELECT * FROM orders WHERE id = 7'],
   ];
-  const rules = async (untilMs: number, changes?: ConfigOverrides) =>
-    (await violationsOf(steps, untilMs, changes)).map(({ invariant }) => invariant);
+  const rules = async (untilMs: number, overrides?: ConfigOverrides) =>
+    (await violationsOf(steps, untilMs, overrides)).map(({ invariant }) => invariant);
 
   it('is a violation in engine 6 at once, and again when the row is missing', async () => {
     expect(await rules(5_900, { engine: 6 })).toEqual(['H1']);
@@ -75,9 +75,9 @@ describe('the late reply to a statement that the client gave up', () => {
   });
 
   it('is dropped, and the session can use the instance again afterward', async () => {
-    const look: ScriptStep = [220, 'SELECT * FROM orders WHERE id = 2', 101, 'W'];
+    const select: ScriptStep = [220, 'SELECT * FROM orders WHERE id = 2', 101, 'W'];
     const { cluster, replies } = await createScriptedCluster(
-      [...steps, look, [230, look[1], 101, 'W']],
+      [...steps, select, [230, select[1], 101, 'W']],
       {
         detection,
       },

@@ -40,27 +40,29 @@ function configOf(id: string): ClusterConfig {
 const keyOf = (config: ClusterConfig): string =>
   JSON.stringify({ ...config, workload: { ...config.workload, on: true } });
 const keys = [...configs.values()].map(keyOf);
-const distinct = [...configs.keys()].filter((id, i) => keys.indexOf(keyOf(configOf(id))) === i);
+const distinctConfigIds = [...configs.keys()].filter(
+  (id, i) => keys.indexOf(keyOf(configOf(id))) === i,
+);
 
-const promised = (config: ClusterConfig): readonly SingleFault[] =>
+const toleratedFaults = (config: ClusterConfig): readonly SingleFault[] =>
   listSingleFaults(config).filter((fault) => isProgressGuaranteed(config, fault));
 
-/** One fault of each kind; `turn` picks its target. */
-function sample(faults: readonly SingleFault[], turn: number): readonly SingleFault[] {
+/** One fault of each kind; `rotation` picks its target. */
+function sampleFaults(faults: readonly SingleFault[], rotation: number): readonly SingleFault[] {
   return [...new Set(faults.map(({ kind }) => kind))].flatMap((kind) => {
     const targets = faults.filter((fault) => fault.kind === kind);
-    return targets[turn % targets.length] ?? [];
+    return targets[rotation % targets.length] ?? [];
   });
 }
 
 /** The faults after which commits stall for longer than the bound. */
-const exceeding = (config: ClusterConfig, faults: readonly SingleFault[], lengthUs: Micros) =>
+const stallViolations = (config: ClusterConfig, faults: readonly SingleFault[], lengthUs: Micros) =>
   faults.flatMap((fault) => {
     const stall = measureLongestStall(config, fault, { seed: 1, lengthUs });
     return commitStallViolations(config, stall, 0).map(({ says }) => `${fault.name}: ${says}`);
   });
 
-const named = (config: ClusterConfig, name: string): readonly SingleFault[] =>
+const faultsNamed = (config: ClusterConfig, name: string): readonly SingleFault[] =>
   listSingleFaults(config).filter((fault) => fault.name === name);
 
 /** About as long as the workload needs to fill the busiest group's three undo pages, plus the bound. */
@@ -71,23 +73,27 @@ function undoFillUs(config: ClusterConfig): Micros {
 }
 
 describe('commits do not stall after a single fault', () => {
-  const cases = distinct
+  const cases = distinctConfigIds
     .filter((id) => configOf(id).mutations.length === 0)
-    .map((id, turn) => [id, turn] as const);
+    .map((id, rotation) => [id, rotation] as const);
 
-  it.each(cases)('%s', { timeout: 0 }, (id, turn) => {
+  it.each(cases)('%s', { timeout: 0 }, (id, rotation) => {
     const config = configOf(id);
-    const faults = promised(config);
+    const faults = toleratedFaults(config);
     expect(faults.length).toBeGreaterThan(20);
     if (EXHAUSTIVE_US > 0) {
-      expect(exceeding(config, faults, EXHAUSTIVE_US)).toEqual([]);
+      expect(stallViolations(config, faults, EXHAUSTIVE_US)).toEqual([]);
       return;
     }
-    expect(exceeding(config, sample(faults, turn), millis(35) + maxCommitStallUs(config))).toEqual(
-      [],
-    );
+    expect(
+      stallViolations(
+        config,
+        sampleFaults(faults, rotation),
+        millis(35) + maxCommitStallUs(config),
+      ),
+    ).toEqual([]);
     const longRead = faults.filter(({ kind }) => kind.startsWith('long read')).slice(-1);
-    expect(exceeding(config, longRead, undoFillUs(config))).toEqual([]);
+    expect(stallViolations(config, longRead, undoFillUs(config))).toEqual([]);
   });
 });
 
@@ -103,35 +109,35 @@ describe.each([
     ['does not stall in engine 7', 7, 0],
   ] as const)('%s', (_, engine, stalls) => {
     const config = { ...configOf(id), engine };
-    expect(exceeding(config, named(config, name), millis(ms))).toHaveLength(stalls);
+    expect(stallViolations(config, faultsNamed(config, name), millis(ms))).toHaveLength(stalls);
   });
 });
 
 it.each(['crash A1', 'crash zone C'])('the volume grows within the bound after %s', (name) => {
   const config = configOf('question growth');
-  expect(exceeding(config, named(config, name), millis(600))).toEqual([]);
-  const old = { ...config, engine: 6 } as const;
-  expect(exceeding(old, named(old, name), millis(600))).toHaveLength(1);
+  expect(stallViolations(config, faultsNamed(config, name), millis(600))).toEqual([]);
+  const oldConfig = { ...config, engine: 6 } as const;
+  expect(stallViolations(oldConfig, faultsNamed(oldConfig, name), millis(600))).toHaveLength(1);
 });
 
 describe('progress is promised', () => {
-  const unpromised = (changes: Partial<ClusterConfig>): readonly string[] => {
-    const config = { ...BASE_CONFIG, ...changes };
+  const unguaranteedKinds = (overrides: Partial<ClusterConfig>): readonly string[] => {
+    const config = { ...BASE_CONFIG, ...overrides };
     const faults = listSingleFaults(config).filter((fault) => !isProgressGuaranteed(config, fault));
     return [...new Set(faults.map(({ kind }) => kind))];
   };
   const zones = ['crash zone', 'lose zone', 'isolate zone'];
 
   it('exactly where every group keeps a write quorum', () => {
-    expect(unpromised({})).toEqual([]);
-    expect(unpromised({ quorumModel: '2/3' })).toEqual([]);
-    expect(unpromised({ quorumModel: '3/4' })).toEqual(zones);
+    expect(unguaranteedKinds({})).toEqual([]);
+    expect(unguaranteedKinds({ quorumModel: '2/3' })).toEqual([]);
+    expect(unguaranteedKinds({ quorumModel: '3/4' })).toEqual(zones);
     const nodes = ['crash node', 'lose node', 'isolate node'];
-    expect(unpromised({ quorumModel: '6/6' })).toEqual([...nodes, ...zones]);
+    expect(unguaranteedKinds({ quorumModel: '6/6' })).toEqual([...nodes, ...zones]);
   });
 
   it('never with a rule that is broken on purpose', () => {
-    expect(unpromised({ mutations: ['three-writes'] })).toContain('no fault');
+    expect(unguaranteedKinds({ mutations: ['three-writes'] })).toContain('no fault');
   });
 });
 

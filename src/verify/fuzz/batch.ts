@@ -65,14 +65,14 @@ export function scheduleForSeed(
 
 /** Tries every seed of a task; with `stopAtFirst` only as far as the first that fails. */
 export function runFuzzBatch(task: FuzzTask, stopAtFirst = false): FuzzBatchResult {
-  const tally = new ChartCoverage();
+  const coverage = new ChartCoverage();
   const events: number[] = [];
   const commits: number[] = [];
   const failed: FailedSeed[] = [];
   let full = 0;
   for (let seed = task.from; seed <= task.to; seed++) {
     const schedule = scheduleForSeed(task, seed);
-    const outcome = runSchedule(schedule, tally);
+    const outcome = runSchedule(schedule, coverage);
     events.push(outcome.events);
     commits.push(outcome.commits);
     if (outcome.commits >= MIN_COMMITS && outcome.faults > 0) full++;
@@ -81,7 +81,7 @@ export function runFuzzBatch(task: FuzzTask, stopAtFirst = false): FuzzBatchResu
     failed.push({ seed, profile: schedule.profile, violation });
     if (stopAtFirst) break;
   }
-  return { runs: events.length, full, events, commits, failed, counts: tally.counts };
+  return { runs: events.length, full, events, commits, failed, counts: coverage.counts };
 }
 
 /** A failed seed as the smallest schedule that fails alike. */

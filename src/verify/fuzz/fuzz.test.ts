@@ -50,14 +50,14 @@ describe('the profiles', () => {
 
 describe('a failure', () => {
   it('is made smaller and still fails alike', () => {
-    const broken = { faults: 'network', mutations: ['three-writes'] } as const;
-    const [failed] = runFuzzBatch({ ...broken, from: 1, to: 1 }).failed;
+    const mutatedTask = { faults: 'network', mutations: ['three-writes'] } as const;
+    const [failed] = runFuzzBatch({ ...mutatedTask, from: 1, to: 1 }).failed;
     if (failed === undefined) throw new Error('nobody noticed');
-    const { schedule, violation } = shrinkFailedSeed(broken, failed);
+    const { schedule, violation } = shrinkFailedSeed(mutatedTask, failed);
     expect(violation.invariant).toBe(failed.violation.invariant);
     const { violations } = runSchedule(schedule);
     expect(violations.map(({ invariant }) => invariant)).toContain(violation.invariant);
-    const { interventions, endUs } = scheduleForSeed(broken, failed.seed);
+    const { interventions, endUs } = scheduleForSeed(mutatedTask, failed.seed);
     expect(schedule.interventions.length).toBeLessThan(interventions.length);
     expect(schedule.endUs).toBeLessThan(endUs);
   });

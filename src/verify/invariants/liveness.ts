@@ -2,7 +2,7 @@ import type { Client } from '../../sim/aurora/client/client-connection.ts';
 import { currentMemberships } from '../../sim/aurora/control/repair-state.ts';
 import {
   clientIds,
-  clientIn,
+  getClient,
   getControlPlane,
   getStorageNode,
   instanceIds,
@@ -158,7 +158,7 @@ function checkProgress(ledger: Ledger): Breach | null {
     if (problem !== null) return createBreach(problem, { instances: [id] });
   }
   const waiting = clientIds(world).find((id) =>
-    isWaitingForWriter(clientIn(world, id).context, writer),
+    isWaitingForWriter(getClient(world, id).context, writer),
   );
   return waiting ? createBreach(`${waiting} has no reply from the writer.`, { instances }) : null;
 }
@@ -210,7 +210,7 @@ function describeStuckForwarding(
   if (open)
     return `The transaction that ${replica} forwarded for session ${open.id} is still open.`;
   const waiting = [...viaReplica, ...(ledger.replicaState(replica)?.forwardingSessions ?? [])].find(
-    ({ id }) => clientIn(ledger.world, clientOfSession(id)).context.current !== null,
+    ({ id }) => getClient(ledger.world, clientOfSession(id)).context.current !== null,
   );
   return waiting ? `Session ${waiting.id} got no reply from ${replica}.` : null;
 }

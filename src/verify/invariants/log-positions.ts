@@ -30,8 +30,8 @@ export const LOG_POSITION_INVARIANTS: readonly Invariant[] = [
     says: 'The PGCL advances only when a write quorum of the protection group is complete up to it. The writer never overestimates a segment’s SCL.',
     checks: {
       arrived: {
-        ACK: (flight, ledger) =>
-          checkAckedScl(flight, ledger) ?? checkPgclHasWriteQuorum(flight, ledger),
+        ACK: (envelope, ledger) =>
+          checkAckedScl(envelope, ledger) ?? checkPgclHasWriteQuorum(envelope, ledger),
       },
     },
   },

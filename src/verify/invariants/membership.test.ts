@@ -14,54 +14,54 @@ import type { Breach } from './invariant.ts';
 import { MEMBERSHIP_INVARIANTS } from './membership.ts';
 
 /** A cluster in which a copy takes a tenth of a second. */
-const quick = (changes: ConfigOverrides = {}) =>
-  testConfig({ copyMbps: 800_000, workload: { perSecond: 300, readPermille: 0 }, ...changes });
+const fastCopyConfig = (overrides: ConfigOverrides = {}) =>
+  testConfig({ copyMbps: 800_000, workload: { perSecond: 300, readPermille: 0 }, ...overrides });
 
-const replaced = [actAt(50, { op: 'replace', target: '0/f', reason: 'hot' })];
+const REPLACE_SEGMENT = [actAt(50, { op: 'replace', target: '0/f', reason: 'hot' })];
 
 /** A run with the checker looking on. */
-function checked(trial: TestCluster): InvariantChecker {
-  const checker = new InvariantChecker(trial.kernel);
-  trial.watch((event) => checker.observe(event, trial.kernel));
+function withChecker(cluster: TestCluster): InvariantChecker {
+  const checker = new InvariantChecker(cluster.kernel);
+  cluster.watch((event) => checker.observe(event, cluster.kernel));
   return checker;
 }
 
 /** The invariants broken while a member is replaced under a rule that is broken on purpose. */
-function brokenBy(mutation: MutationName): readonly string[] {
-  const trial = new TestCluster(quick({ mutations: [mutation] }), replaced);
-  const checker = checked(trial);
-  trial.runTo(2_000);
-  expect(trial.notesOf('membership').length).toBeGreaterThan(1);
+function invariantsViolatedBy(mutation: MutationName): readonly string[] {
+  const cluster = new TestCluster(fastCopyConfig({ mutations: [mutation] }), REPLACE_SEGMENT);
+  const checker = withChecker(cluster);
+  cluster.runTo(2_000);
+  expect(cluster.notesOf('membership').length).toBeGreaterThan(1);
   return checker.violations.map(({ invariant }) => invariant);
 }
 
 describe('members that come and go', () => {
   it.each(MEMBERSHIP_SCRIPTS)('keep to every invariant for %s ms of a script', (ms, script) => {
-    const trial = script();
-    const checker = checked(trial);
-    trial.runTo(ms);
+    const cluster = script();
+    const checker = withChecker(cluster);
+    cluster.runTo(ms);
     checker.runPeriodicChecks();
     expect(checker.violations).toEqual([]);
   });
 
   it('are filled before they count for reads (I29)', () => {
-    expect(brokenBy('count-empty-member')).toContain('I29');
+    expect(invariantsViolatedBy('count-empty-member')).toContain('I29');
   });
 
   it('are complete before they take a place (I29)', () => {
-    expect(brokenBy('retire-before-hydrated')).toContain('I29');
+    expect(invariantsViolatedBy('retire-before-hydrated')).toContain('I29');
   });
 
   it('are not erased before others have recorded that they are gone (I30)', () => {
-    expect(brokenBy('erase-before-recorded')).toContain('I30');
+    expect(invariantsViolatedBy('erase-before-recorded')).toContain('I30');
   });
 
   it('have all of it once a change that nothing disturbs is over', () => {
-    const trial = new TestCluster(quick(), replaced);
-    const checker = checked(trial);
-    trial.runTo(2_000);
-    expect(trial.notesOf('membership').map(({ step }) => step)).toEqual(['added', 'forward']);
-    expect(trial.notesOf('segment-state')).toContainEqual(
+    const cluster = new TestCluster(fastCopyConfig(), REPLACE_SEGMENT);
+    const checker = withChecker(cluster);
+    cluster.runTo(2_000);
+    expect(cluster.notesOf('membership').map(({ step }) => step)).toEqual(['added', 'forward']);
+    expect(cluster.notesOf('segment-state')).toContainEqual(
       expect.objectContaining({ segment: '0/f', state: 'absent' }),
     );
     expect(checker.violations).toEqual([]);
@@ -71,90 +71,91 @@ describe('members that come and go', () => {
 describe('the map of the volume (I32)', () => {
   const [geometry] = MEMBERSHIP_INVARIANTS.filter(({ id }) => id === 'I32');
   const { checks } = geometry!;
-  const books = (): Ledger => new Ledger(new TestCluster(testConfig()).kernel);
-  const judged = (note: AuroraNote & { type: 'group-founded' | 'geometry' }): Breach | null =>
+  const createLedger = (): Ledger => new Ledger(new TestCluster(testConfig()).kernel);
+  const checkNote = (note: AuroraNote & { type: 'group-founded' | 'geometry' }): Breach | null =>
     note.type === 'geometry'
-      ? checks.notes!.geometry!(note, books())
-      : checks.notes!['group-founded']!(note, books());
+      ? checks.notes!.geometry!(note, createLedger())
+      : checks.notes!['group-founded']!(note, createLedger());
 
   it('gets its next group at its end, under the next epoch', () => {
     const founded = { type: 'group-founded', segments: 6 } as const;
-    expect(judged({ ...founded, group: 4, epoch: 2 })).toBeNull();
-    expect(judged({ ...founded, group: 1, epoch: 2 })?.says).toBe(
+    expect(checkNote({ ...founded, group: 4, epoch: 2 })).toBeNull();
+    expect(checkNote({ ...founded, group: 1, epoch: 2 })?.says).toBe(
       'Protection group 1 was added out of order: the next should be PG 4.',
     );
-    expect(judged({ ...founded, group: 4, epoch: 3 })?.says).toContain('from 1 to 3');
+    expect(checkNote({ ...founded, group: 4, epoch: 3 })?.says).toContain('from 1 to 3');
   });
 
   it('counts a change of the quorum model once', () => {
     const changed = { type: 'geometry', az: 'C', state: 'given up' } as const;
-    expect(judged({ ...changed, epoch: 2 })).toBeNull();
-    expect(judged({ ...changed, epoch: 1 })?.says).toContain('from 1 to 1');
+    expect(checkNote({ ...changed, epoch: 2 })).toBeNull();
+    expect(checkNote({ ...changed, epoch: 1 })?.says).toContain('from 1 to 1');
   });
 
   it('is followed by segments, writers and every page', () => {
-    const trial = new TestCluster(testConfig()).runTo(30);
-    const known = new Ledger(trial.kernel);
-    const segment = trial.segment('1/a');
+    const cluster = new TestCluster(testConfig()).runTo(30);
+    const ledger = new Ledger(cluster.kernel);
+    const segment = cluster.segment('1/a');
     const { epochs } = segment;
     const ahead = { ...segment, epochs: { ...epochs, geometry: 2 } };
-    expect(checks.segment!(segment, known.disk('1/a'), known)).toBeNull();
-    expect(checks.segment!(ahead, known.disk('1/a'), known)?.says).toContain(
+    expect(checks.segment!(segment, ledger.disk('1/a'), ledger)).toBeNull();
+    expect(checks.segment!(ahead, ledger.disk('1/a'), ledger)?.says).toContain(
       'epoch 2, but the volume is only at 1',
     );
-    known.membershipHistory.geometryEpoch = 2;
-    expect(checks.segment!(ahead, known.disk('1/a'), known)).toBeNull();
+    ledger.membershipHistory.geometryEpoch = 2;
+    expect(checks.segment!(ahead, ledger.disk('1/a'), ledger)).toBeNull();
 
-    const { latestIncarnation } = known;
-    expect(checks.writer!(trial.writer, latestIncarnation, known)).toBeNull();
-    known.membershipHistory.groupCount = 1;
-    expect(checks.writer!(trial.writer, latestIncarnation, known)?.says).toContain(
+    const { latestIncarnation } = ledger;
+    expect(checks.writer!(cluster.writer, latestIncarnation, ledger)).toBeNull();
+    ledger.membershipHistory.groupCount = 1;
+    expect(checks.writer!(cluster.writer, latestIncarnation, ledger)?.says).toContain(
       '4 protection groups, but the volume has only 1',
     );
 
-    const record = trial.notesOf('mtr-closed')[0]!.records[0]!;
+    const record = cluster.notesOf('mtr-closed')[0]!.records[0]!;
     const issue = { mtr: 1, isLastInMtr: true, writer: latestIncarnation };
-    expect(checks.issued!({ ...issue, record }, known)).toBeNull();
+    expect(checks.issued!({ ...issue, record }, ledger)).toBeNull();
     const moved = { ...record, group: record.group + 1 };
-    expect(checks.issued!({ ...issue, record: moved }, known)?.says).toContain(
+    expect(checks.issued!({ ...issue, record: moved }, ledger)?.says).toContain(
       'went to the wrong protection group',
     );
   });
 
   it('grows in a run as it says', () => {
-    const trial = new TestCluster(testConfig(), [actAt(10, { op: 'grow' })]);
-    const checker = checked(trial);
-    trial.runTo(200);
-    expect(trial.notesOf('group-founded')).toHaveLength(1);
+    const cluster = new TestCluster(testConfig(), [actAt(10, { op: 'grow' })]);
+    const checker = withChecker(cluster);
+    cluster.runTo(200);
+    expect(cluster.notesOf('group-founded')).toHaveLength(1);
     expect(checker.violations).toEqual([]);
   });
 });
 
 describe('a change of members (L4)', () => {
   it('is open until it has gone forwards or back', () => {
-    const trial = new TestCluster(quick(), [
-      ...replaced,
+    const cluster = new TestCluster(fastCopyConfig(), [
+      ...REPLACE_SEGMENT,
       actAt(120, { op: 'control', on: false }),
       actAt(2_000, { op: 'control', on: true }),
     ]);
-    const checker = checked(trial);
-    const open = (): readonly string[] => checker.unmetLiveness().map(({ invariant }) => invariant);
-    expect(open()).not.toContain('L4');
-    trial.runTo(1_900);
-    expect(open()).toContain('L4');
-    expect(trial.runUntil(() => !open().includes('L4'), 2)).toBe(true);
-    expect(trial.notesOf('membership').at(-1)?.step).toBe('forward');
+    const checker = withChecker(cluster);
+    const unmetIds = (): readonly string[] =>
+      checker.unmetLiveness().map(({ invariant }) => invariant);
+    expect(unmetIds()).not.toContain('L4');
+    cluster.runTo(1_900);
+    expect(unmetIds()).toContain('L4');
+    expect(cluster.runUntil(() => !unmetIds().includes('L4'), 2)).toBe(true);
+    expect(cluster.notesOf('membership').at(-1)?.step).toBe('forward');
   });
 
   it('ends in a group that is added while a zone is given up, too', () => {
-    const trial = new TestCluster(quick({ groups: 3 }), [
+    const cluster = new TestCluster(fastCopyConfig({ groups: 3 }), [
       actAt(10, { op: 'grow' }),
       actAt(10, { op: 'extended-loss', az: 'C', on: true }),
     ]);
-    const checker = checked(trial);
-    trial.runTo(1_500);
-    expect(trial.notesOf('group-founded')).toHaveLength(1);
-    const steps = trial.notesOf('membership').filter(({ step }) => step === 'without the zone');
+    const checker = withChecker(cluster);
+    cluster.runTo(1_500);
+    expect(cluster.notesOf('group-founded')).toHaveLength(1);
+    const steps = cluster.notesOf('membership').filter(({ step }) => step === 'without the zone');
     expect(steps.map(({ group }) => group).toSorted()).toEqual([0, 1, 2, 3]);
     expect(checker.unmetLiveness()).not.toContainEqual(
       expect.objectContaining({ invariant: 'L4' }),

@@ -67,10 +67,10 @@ export const READ_INVARIANTS: readonly Invariant[] = [
     checks: {
       notes: {
         evicted({ instance, page, lsn }, ledger) {
-          const writing = ledger.activeIncarnation(instance);
-          if (writing === undefined || lsn <= writing.vdl) return null;
+          const incarnation = ledger.activeIncarnation(instance);
+          if (incarnation === undefined || lsn <= incarnation.vdl) return null;
           return createBreach(
-            `${instance} evicted page ${page} at LSN ${lsn} while the VDL was only ${writing.vdl}.`,
+            `${instance} evicted page ${page} at LSN ${lsn} while the VDL was only ${incarnation.vdl}.`,
             {
               instances: [instance],
               pages: [page],

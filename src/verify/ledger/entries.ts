@@ -24,6 +24,6 @@ export interface LogTruncation {
   readonly epoch: number;
   readonly above: Lsn;
   readonly upTo: Lsn;
-  readonly beforeChecks: VolumeTimeline;
-  readonly afterChecks: VolumeTimeline;
+  readonly before: VolumeTimeline;
+  readonly after: VolumeTimeline;
 }

@@ -65,10 +65,10 @@ export class LedgerUpdater {
       recordSnapshotAfterCpuWait(this.#ledger, envelope.to, envelope.message.session);
   }
 
-  #onQuery(flight: Envelope<QueryMessage>): void {
+  #onQuery(envelope: Envelope<QueryMessage>): void {
     const ledger = this.#ledger;
-    if (ledger.replicaState(flight.to)) ledger.sessions.onQuery(flight, ledger.maxAckedLsn);
-    recordSelectSnapshot(ledger, flight.to, flight.message);
+    if (ledger.replicaState(envelope.to)) ledger.sessions.onQuery(envelope, ledger.maxAckedLsn);
+    recordSelectSnapshot(ledger, envelope.to, envelope.message);
   }
 
   /** After a note was judged. */
@@ -153,13 +153,13 @@ export class LedgerUpdater {
     const ledger = this.#ledger;
     if (ledger.timelineForEpoch(range.epoch) !== undefined) return;
     const { epoch, above, upTo } = range;
-    const beforeChecks = ledger.timeline;
+    const before = ledger.timeline;
     this.#hooks.onTruncation({
       epoch,
       above,
       upTo,
-      beforeChecks,
-      afterChecks: ledger.forkTimeline(range),
+      before,
+      after: ledger.forkTimeline(range),
     });
   }
 
@@ -265,10 +265,10 @@ export class LedgerUpdater {
     if (group !== undefined) incarnation.pgcl.set(group.id, group.points.pgcl);
   }
 
-  #onReply(flight: Envelope<QueryReply>): void {
+  #onReply(envelope: Envelope<QueryReply>): void {
     const ledger = this.#ledger;
-    const { from, message } = flight;
-    ledger.sessions.onReply(flight);
+    const { from, message } = envelope;
+    ledger.sessions.onReply(envelope);
     const { commit, result, session } = message;
     if (commit !== null) ledger.maxAckedLsn = Math.max(ledger.maxAckedLsn, commit.lsn);
     if (session === null) return;

@@ -11,7 +11,7 @@ import type { Lsn } from '../../sim/database/ids.ts';
 /** What a new member has to hold, and whether a writer counts it already. */
 interface JoiningMember {
   readonly lsn: Lsn;
-  readonly onAdopted: boolean;
+  readonly isAdopted: boolean;
 }
 
 /** Who kept each group when, as the control plane decided it, and who has recorded that. */
@@ -33,7 +33,7 @@ export class MembershipHistory {
     this.#decided.set(membership.group, [...history, membership]);
     for (const segment of addedSegments(membership))
       if (!this.#joining.has(segment))
-        this.#joining.set(segment, { lsn: durableLsn, onAdopted: false });
+        this.#joining.set(segment, { lsn: durableLsn, isAdopted: false });
   }
 
   /**
@@ -43,8 +43,8 @@ export class MembershipHistory {
   onAdopted(membership: Membership, durableLsn: Lsn): void {
     for (const segment of addedSegments(membership)) {
       const joining = this.#joining.get(segment);
-      if (joining === undefined || joining.onAdopted) continue;
-      this.#joining.set(segment, { lsn: Math.max(joining.lsn, durableLsn), onAdopted: true });
+      if (joining === undefined || joining.isAdopted) continue;
+      this.#joining.set(segment, { lsn: Math.max(joining.lsn, durableLsn), isAdopted: true });
     }
   }
 

@@ -8,39 +8,44 @@ import { createEmbedCommands, handleEmbedRequest } from '../embed/commands.ts';
 import { EMBED_PROTOCOL_VERSION } from '../embed/messages.ts';
 
 /** A way to do something to a run, and the run as it is then. */
-interface Way {
-  doing(act: Act): Promise<string | undefined>;
+interface ActInterface {
+  perform(act: Act): Promise<string | undefined>;
   run(): Run;
 }
 
-const WAYS: Readonly<Record<string, () => Promise<Way>>> = {
+const INTERFACES: Readonly<Record<string, () => Promise<ActInterface>>> = {
   'the console API': async () => {
     const { api } = await createPausedTestApp();
-    return { doing: (act) => api.intervene(act), run: api.run };
+    return { perform: (act) => api.intervene(act), run: api.run };
   },
   'a message to an embedded run': async () => {
     const { app } = await createPausedTestApp();
-    const unheard = { ready: Promise.resolve(), announceReady() {}, flush() {}, caption: () => '' };
-    const commands = createEmbedCommands(app.player, unheard);
-    const asked = { redoscope: EMBED_PROTOCOL_VERSION, type: 'intervene' };
-    const doing = (act: Act) => handleEmbedRequest({ ...asked, act }, commands);
-    return { doing, run: () => app.player.run() };
+    const stubNotifier = {
+      ready: Promise.resolve(),
+      announceReady() {},
+      flush() {},
+      caption: () => '',
+    };
+    const commands = createEmbedCommands(app.player, stubNotifier);
+    const request = { redoscope: EMBED_PROTOCOL_VERSION, type: 'intervene' };
+    const perform = (act: Act) => handleEmbedRequest({ ...request, act }, commands);
+    return { perform, run: () => app.player.run() };
   },
   'menus, keys and the palette': async () => {
     const { app } = await createPausedTestApp();
-    const doing = async (act: Act) => {
+    const perform = async (act: Act) => {
       performActWithToast(app.player, app.store, act);
       return app.store.getState().toasts.at(-1)?.text;
     };
-    return { doing, run: () => app.player.run() };
+    return { perform, run: () => app.player.run() };
   },
   'the package': async () => {
     const run = open('first-write');
-    return { doing: async (act) => run.intervene(act), run: () => run.run() };
+    return { perform: async (act) => run.intervene(act), run: () => run.run() };
   },
 };
 
-const TWICE: readonly (readonly [Act, string])[] = [
+const REPEATED_ACTS: readonly (readonly [Act, string])[] = [
   [{ op: 'crash', target: 'A1' }, 'A1 is already down.'],
   [{ op: 'crash', target: 'W' }, 'Writer is already down.'],
   [{ op: 'crash-zone', az: 'B' }, 'Availability Zone B is already down.'],
@@ -49,13 +54,16 @@ const TWICE: readonly (readonly [Act, string])[] = [
   [{ op: 'grow' }, 'A protection group is already being added.'],
 ];
 
-describe.each(Object.entries(WAYS))('by %s', (_, begin) => {
-  it.each(TWICE)('%j done twice says so and adds nothing to the run', async (act, says) => {
-    const { doing, run } = await begin();
-    await doing(act);
-    const { interventions } = run();
-    expect(interventions).toHaveLength(1);
-    expect(await doing(act)).toBe(says);
-    expect(run().interventions).toEqual(interventions);
-  });
+describe.each(Object.entries(INTERFACES))('by %s', (_, setUp) => {
+  it.each(REPEATED_ACTS)(
+    '%j done twice says so and adds nothing to the run',
+    async (act, message) => {
+      const { perform, run } = await setUp();
+      await perform(act);
+      const { interventions } = run();
+      expect(interventions).toHaveLength(1);
+      expect(await perform(act)).toBe(message);
+      expect(run().interventions).toEqual(interventions);
+    },
+  );
 });

@@ -16,69 +16,76 @@ import {
 } from './status-displays.testkit.ts';
 import { statusNamesInText } from './status-patterns.testkit.ts';
 
-const copiesIn = ({ groups }: ClusterView) => groups.flatMap(({ segments }) => segments);
+const allSegments = ({ groups }: ClusterView) => groups.flatMap(({ segments }) => segments);
 
 /** How a thing stands; of a group, what follows from it for writes. */
-function truthOf({
+function expectedStatus({
   kind,
   id,
   view,
 }: EntityInView): Pick<ComponentStatus, 'name'> & Partial<ComponentStatus> {
-  const machine = findNodeOrInstance(view, id);
-  if (machine) return nodeStatusWithSegments(view, machine);
+  const node = findNodeOrInstance(view, id);
+  if (node) return nodeStatusWithSegments(view, node);
   const zone = findZoneView(view, id);
   if (zone) return zoneStatus(view, zone);
-  const copy = copiesIn(view).find((each) => each.id === id);
-  if (copy) return segmentStatus(view, copy);
+  const segment = allSegments(view).find((each) => each.id === id);
+  if (segment) return segmentStatus(view, segment);
   const group = kind === 'group' ? view.groups[Number(id)] : undefined;
-  const truth = group
+  const status = group
     ? { name: group.health, label: groupStatusText(view, group) }
     : serviceStatus(view, id);
-  if (truth) return truth;
+  if (status) return status;
   throw new Error(`Nobody knows how ${id} stands.`);
 }
 
 /** What does not keep a copy, a zone or a service from its work. */
-const TRIFLES = new Set(['catching up', 'damaged', 'suspected', 'partly down', 'well']);
+const MINOR_STATUSES = new Set(['catching up', 'damaged', 'suspected', 'partly down', 'well']);
 
 /** Whether a thing does its work: a face need not tell of what does not keep it from that. */
-function works({ id, view }: EntityInView, name: string): boolean {
-  const machine = findNodeOrInstance(view, id);
-  return machine ? isNodeReachable(machine) : TRIFLES.has(name);
+function isWorking({ id, view }: EntityInView, name: string): boolean {
+  const node = findNodeOrInstance(view, id);
+  return node ? isNodeReachable(node) : MINOR_STATUSES.has(name);
 }
 
-function isTrue(says: string, { omits, usesLabel }: StatusDisplay, subject: EntityInView): boolean {
-  const { name, icon, label } = truthOf(subject);
-  const meant = statusNamesInText(says);
-  if (omits === 'the living') return meant.length > 0 === ['down', 'lost'].includes(name);
-  if (meant.length === 0) return omits !== 'trifles' || works(subject, name);
-  const isInVoice = !usesLabel || name === 'well' || says.includes(label ?? name);
+function matchesStatus(
+  text: string,
+  { omits, usesLabel }: StatusDisplay,
+  subject: EntityInView,
+): boolean {
+  const { name, icon, label } = expectedStatus(subject);
+  const statusNames = statusNamesInText(text);
+  if (omits === 'the living') return statusNames.length > 0 === ['down', 'lost'].includes(name);
+  if (statusNames.length === 0) return omits !== 'trifles' || isWorking(subject, name);
+  const hasExpectedLabel = !usesLabel || name === 'well' || text.includes(label ?? name);
   // A narrow badge shows only the sign, or only the phase of a recovery.
-  const isAbridged = says === `(${icon})` || says === 'raising the epoch';
-  return meant.includes(name) && (isInVoice || isAbridged);
+  const isAbridged = text === `(${icon})` || text === 'raising the epoch';
+  return statusNames.includes(name) && (hasExpectedLabel || isAbridged);
 }
 
 /** Faces that say something else of a thing than the source. */
-const liars = (subject: EntityInView): readonly string[] =>
-  STATUS_DISPLAYS.filter(({ kinds }) => kinds.includes(subject.kind)).flatMap((face) => {
-    const says = face.textFor(subject);
-    return says === null || isTrue(says, face, subject)
+const displayMismatches = (subject: EntityInView): readonly string[] =>
+  STATUS_DISPLAYS.filter(({ kinds }) => kinds.includes(subject.kind)).flatMap((display) => {
+    const text = display.textFor(subject);
+    return text === null || matchesStatus(text, display, subject)
       ? []
-      : [`${face.name} says “${says}”, and it is ${truthOf(subject).name}`];
+      : [`${display.name} says “${text}”, and it is ${expectedStatus(subject).name}`];
   });
 
 /** Switches by which a press does something else than the source says. */
-function strays(subject: EntityInView): readonly string[] {
+function controlMismatches(subject: EntityInView): readonly string[] {
   const { kind, id, view } = subject;
   if (!['node', 'instance', 'zone', 'segment'].includes(kind)) return [];
-  const wanted = clickActionFor(view, copiesIn(view).find((copy) => copy.id === id)?.host ?? id);
-  const isWanted = ({ act, reason }: ClickOutcome): boolean =>
-    JSON.stringify([act, reason]) === JSON.stringify([wanted.act, wanted.reason]);
+  const expected = clickActionFor(
+    view,
+    allSegments(view).find((segment) => segment.id === id)?.host ?? id,
+  );
+  const isExpected = ({ act, reason }: ClickOutcome): boolean =>
+    JSON.stringify([act, reason]) === JSON.stringify([expected.act, expected.reason]);
   return POWER_CONTROLS.flatMap(({ name, outcomesFor }) => {
     const all = outcomesFor(subject);
-    return all.length === 0 || all.some(isWanted)
+    return all.length === 0 || all.some(isExpected)
       ? []
-      : [`${name} does ${JSON.stringify(all[0])}, and not: ${JSON.stringify(wanted)}`];
+      : [`${name} does ${JSON.stringify(all[0])}, and not: ${JSON.stringify(expected)}`];
   });
 }
 
@@ -86,6 +93,6 @@ it.each(STATUS_CASES)(
   'of $kind $id, $is, all faces say and do the same',
   ({ kind, id, buildView }) => {
     const subject = { kind, id, view: buildView() };
-    expect([...liars(subject), ...strays(subject)]).toEqual([]);
+    expect([...displayMismatches(subject), ...controlMismatches(subject)]).toEqual([]);
   },
 );

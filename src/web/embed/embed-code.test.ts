@@ -9,34 +9,32 @@ import { parseEmbedParams } from './embed-params.ts';
 
 const RUN = 'v1.j.eyJzYyI6InF1aWV0In0';
 const LINK = `https://host/a"b/index.html?x=1&y=2#${RUN}&t=2.500ms&simple=1`;
-const USUAL: EmbedCodeOptions = { show: 'controls', theme: 'system', autoplay: false };
+const DEFAULT_OPTIONS: EmbedCodeOptions = { show: 'controls', theme: 'system', autoplay: false };
 
 describe('the code of an embedded run', () => {
   it('says no more than what was chosen', () => {
     const link = `https://host/path/#${RUN}&t=2.500ms`;
-    expect(customElementEmbedCode(link, USUAL)).toBe(
+    expect(customElementEmbedCode(link, DEFAULT_OPTIONS)).toBe(
       `<script async src="https://host/path/redo-scope.js"></script> <redo-scope src="https://host/path/#${RUN}&amp;t=2.500ms"></redo-scope>`,
     );
     expect(
       customElementEmbedCode(link, { show: 'steps', theme: 'dark', autoplay: true }),
     ).toContain('&amp;t=2.500ms" show="steps" theme="dark" autoplay="1"></redo-scope>');
-    expect(iframeEmbedCode(link, USUAL)).toContain(
+    expect(iframeEmbedCode(link, DEFAULT_OPTIONS)).toContain(
       `src="${link.replace('&', '&amp;')}&amp;embed=1"`,
     );
   });
 
   it('keeps an address in its attribute, and finds the script beside the page', () => {
-    const code = customElementEmbedCode(LINK, USUAL);
+    const code = customElementEmbedCode(LINK, DEFAULT_OPTIONS);
     expect(code).toContain('src="https://host/a%22b/redo-scope.js"');
     expect(code).toContain('src="https://host/a&quot;b/index.html?x=1&amp;y=2#');
     expect(code).not.toContain('simple=1');
   });
 
   it('makes an address that is read as it was meant', () => {
-    const address = iframeUrl(LINK, { show: 'picture', theme: 'light', autoplay: true });
-    const { run, show, theme, plays, problems } = parseEmbedParams(
-      address.slice(address.indexOf('#')),
-    );
+    const url = iframeUrl(LINK, { show: 'picture', theme: 'light', autoplay: true });
+    const { run, show, theme, plays, problems } = parseEmbedParams(url.slice(url.indexOf('#')));
     expect({ run, show, theme, plays, problems }).toEqual({
       run: `#${RUN}`,
       show: 'picture',

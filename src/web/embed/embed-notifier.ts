@@ -74,8 +74,12 @@ export class EmbedNotifier {
     const playing = player.isPlaying();
     const nowMs = performance.now();
     // Out of sight no frame follows that would tell of a change later.
-    const isSame = playing === this.#lastSentPlaying && this.#lastSent.at !== '';
-    if (isSame && player.state() !== 'paused' && nowMs - this.#lastSentMs < POSITION_THROTTLE_MS)
+    const isPlayStateUnchanged = playing === this.#lastSentPlaying && this.#lastSent.at !== '';
+    if (
+      isPlayStateUnchanged &&
+      player.state() !== 'paused' &&
+      nowMs - this.#lastSentMs < POSITION_THROTTLE_MS
+    )
       return;
     this.#lastSentMs = nowMs;
     this.#lastSentPlaying = playing;

@@ -3,7 +3,7 @@ import { endOfInstant as allOf } from '../../sim/engine/time.ts';
 import { parseEmbedParams } from './embed-params.ts';
 
 const RUN = 'v1.j.eyJzYyI6InF1aWV0In0';
-const USUAL = {
+const DEFAULT_PARAMS = {
   run: `#${RUN}`,
   show: 'controls',
   theme: null,
@@ -15,30 +15,35 @@ const USUAL = {
 
 describe('the address of an embedded run', () => {
   it('needs no more than the run', () => {
-    expect(parseEmbedParams(`#${RUN}&embed=1`)).toEqual(USUAL);
-    expect(parseEmbedParams('#embed=1')).toEqual({ ...USUAL, run: '' });
+    expect(parseEmbedParams(`#${RUN}&embed=1`)).toEqual(DEFAULT_PARAMS);
+    expect(parseEmbedParams('#embed=1')).toEqual({ ...DEFAULT_PARAMS, run: '' });
   });
 
   it('says what is shown, in which colours, of which stretch, and whether it plays', () => {
     const fragment = `#${RUN}&t=2.5ms&play=1&embed=1&simple=1&show=picture&theme=dark&until=4ms`;
-    const asked = {
-      ...USUAL,
+    const expected = {
+      ...DEFAULT_PARAMS,
       show: 'picture',
       theme: 'dark',
       plays: true,
       from: allOf(2_500),
       until: allOf(4_000),
     };
-    expect(parseEmbedParams(fragment)).toEqual(asked);
-    expect(parseEmbedParams(fragment.replaceAll('&', '&amp;amp;'))).toEqual(asked);
-    expect(parseEmbedParams(fragment.replaceAll('&', '%26').replaceAll('=', '%3D'))).toEqual(asked);
-    expect(parseEmbedParams(fragment.replaceAll('&', '&#038;'))).toEqual(asked);
+    expect(parseEmbedParams(fragment)).toEqual(expected);
+    expect(parseEmbedParams(fragment.replaceAll('&', '&amp;amp;'))).toEqual(expected);
+    expect(parseEmbedParams(fragment.replaceAll('&', '%26').replaceAll('=', '%3D'))).toEqual(
+      expected,
+    );
+    expect(parseEmbedParams(fragment.replaceAll('&', '&#038;'))).toEqual(expected);
   });
 
   it('lets the later of two count, so that what is said beside a link comes before what it says', () => {
-    const read = parseEmbedParams(`#${RUN}&t=1ms&play=1&embed=1&t=2ms&autoplay=0`);
-    expect(read).toEqual({ ...USUAL, from: allOf(2_000) });
-    expect(parseEmbedParams(`#${RUN}&embed=1&autoplay=true`)).toEqual({ ...USUAL, plays: true });
+    const parsed = parseEmbedParams(`#${RUN}&t=1ms&play=1&embed=1&t=2ms&autoplay=0`);
+    expect(parsed).toEqual({ ...DEFAULT_PARAMS, from: allOf(2_000) });
+    expect(parseEmbedParams(`#${RUN}&embed=1&autoplay=true`)).toEqual({
+      ...DEFAULT_PARAMS,
+      plays: true,
+    });
   });
 
   it('takes no stretch that ends before the first run begins', () => {

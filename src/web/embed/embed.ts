@@ -62,13 +62,13 @@ function startPlayback(
   params: EmbedParams,
   reducedMotion: () => boolean,
 ): PlayerHandle {
-  const playing: PlayerHandle = createPlayer(pauseWhenOffscreen(browserFrameScheduler), run, {
+  const playerHandle: PlayerHandle = createPlayer(pauseWhenOffscreen(browserFrameScheduler), run, {
     ...DEFAULT_PLAYER_HOOKS,
     reducedMotion,
-    skipsIdleTime: () => !needsManualRecovery(playing.player.view()),
+    skipsIdleTime: () => !needsManualRecovery(playerHandle.player.view()),
     describeAct: describeActWithTime,
   });
-  const { player } = playing;
+  const { player } = playerHandle;
   const rate = ui['rate'];
   player.setRate(
     typeof rate === 'number' && rate >= 1 && rate <= 1e9 ? rate : LANDING_SIM_US_PER_SECOND,
@@ -79,19 +79,19 @@ function startPlayback(
       // The way to a late moment takes longer than a frame.
       if (await player.settled()) player.play();
     });
-  return playing;
+  return playerHandle;
 }
 
 /** The simple stage with less around it. */
 function mountStage(
   { link, problems }: ParsedEmbedLink,
   params: EmbedParams,
-  playing: PlayerHandle,
+  playerHandle: PlayerHandle,
 ): void {
-  const { player } = playing;
+  const { player } = playerHandle;
   const currentLink = (): string => {
-    const here = { ...link, run: player.run(), at: player.position() };
-    return `${browserUrl.base()}${encodeLink(here)}&simple=1`;
+    const current = { ...link, run: player.run(), at: player.position() };
+    return `${browserUrl.base()}${encodeLink(current)}&simple=1`;
   };
   let selected = '';
   const select = ({ kind, id }: EntityRef): void => {
@@ -100,7 +100,7 @@ function mountStage(
     emitEmbedEvent('select', { kind, id });
   };
   const header = createEmbedHeader(problems, currentLink);
-  const stage = new LandingPage(document.body, playing, {
+  const stage = new LandingPage(document.body, playerHandle, {
     header,
     // What the page around it is mainly about is that page's business.
     stage:
@@ -133,7 +133,7 @@ function mountStage(
   listenForEmbedRequests(createEmbedCommands(player, notifier));
   if (link.run.scenario.config.engine !== ENGINE_VERSION)
     void import('./older-engine.ts').then(({ mountOlderEngineNotice }) =>
-      mountOlderEngineNotice(playing, header),
+      mountOlderEngineNotice(playerHandle, header),
     );
 }
 

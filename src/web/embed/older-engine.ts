@@ -27,10 +27,10 @@ export function mountOlderEngineNotice(
   const notice: HTMLElement = createElement('div', styles['problems'], text, replay, ' ', dismiss);
   notice.role = 'alert';
   const onChange = (): void => {
-    text.textContent = checking.verdict.olderEngineNotice;
+    text.textContent = checker.verdict.olderEngineNotice;
     if (text.textContent) header.append(notice);
     else notice.remove();
   };
-  const checking: BackgroundChecker = new BackgroundChecker({ player, frames, onChange });
-  checking.setCheckerClass(EngineFaultChecker);
+  const checker: BackgroundChecker = new BackgroundChecker({ player, frames, onChange });
+  checker.setCheckerClass(EngineFaultChecker);
 }

@@ -13,15 +13,15 @@ type Message = { readonly [field: string]: unknown };
 const CRASH = { type: 'intervene', act: { op: 'crash', target: 'B1' } };
 
 /** A run in a frame, and the page around it. No wall time passes for what is told. */
-async function host() {
-  const heard: Message[] = [];
-  const parent = { postMessage: (message: Message) => heard.push(message) };
-  let hear = (_: object): unknown => null;
+async function setUpEmbed() {
+  const received: Message[] = [];
+  const parent = { postMessage: (message: Message) => received.push(message) };
+  let onMessage = (_: object): unknown => null;
   vi.stubGlobal('parent', parent);
   vi.stubGlobal('window', {});
   vi.stubGlobal('location', {});
-  vi.stubGlobal('addEventListener', (_: string, listener: typeof hear) => {
-    hear = listener;
+  vi.stubGlobal('addEventListener', (_: string, listener: typeof onMessage) => {
+    onMessage = listener;
   });
   vi.spyOn(performance, 'now').mockReturnValue(1_000);
   const frames = new FakeFrames();
@@ -30,18 +30,18 @@ async function host() {
     describeAct: describeActWithTime,
   });
   player.seek(LANDING_START_POSITION);
-  const says = (): string =>
+  const caption = (): string =>
     `${player.view().hosts.filter(({ state }) => state === 'down').length} down`;
-  const teller = new EmbedNotifier(player, says, []);
-  listenForEmbedRequests(createEmbedCommands(player, teller));
-  await teller.ready;
-  const first = heard.splice(0);
-  const ask = (...requests: readonly Message[]) =>
+  const notifier = new EmbedNotifier(player, caption, []);
+  listenForEmbedRequests(createEmbedCommands(player, notifier));
+  await notifier.ready;
+  const first = received.splice(0);
+  const send = (...requests: readonly Message[]) =>
     Promise.all(
-      requests.map((asked) => hear({ source: parent, data: { redoscope: 1, ...asked } })),
+      requests.map((request) => onMessage({ source: parent, data: { redoscope: 1, ...request } })),
     );
-  const told = (type: string) => heard.filter((message) => message['type'] === type);
-  return { frames, player, first, heard, ask, told };
+  const receivedOfType = (type: string) => received.filter((message) => message['type'] === type);
+  return { frames, player, first, heard: received, ask: send, told: receivedOfType };
 }
 
 afterEach(() => {
@@ -51,34 +51,34 @@ afterEach(() => {
 
 describe('the page around a run', () => {
   it('hears that it is ready, where it stands and what it says; again, if it came too late', async () => {
-    const { first, heard, ask } = await host();
+    const { first, heard: received, ask: send } = await setUpEmbed();
     expect(first.map(({ type }) => type)).toEqual(['ready', 'at', 'step']);
-    await ask({ type: 'ready', id: 1 });
-    expect(heard).toEqual([...first, { redoscope: 1, type: 'answer', id: 1, says: '0 down' }]);
+    await send({ type: 'ready', id: 1 });
+    expect(received).toEqual([...first, { redoscope: 1, type: 'answer', id: 1, says: '0 down' }]);
   });
 
   it.each([{ type: 'seek', at: 5_000 }, { type: 'play' }, { type: 'pause' }])(
     'is answered with a sentence: %j',
-    async (asked) => {
-      const { heard, ask } = await host();
-      await ask({ ...asked, id: 7 });
-      expect(heard.at(-1)).toEqual({ redoscope: 1, type: 'answer', id: 7, says: '0 down' });
+    async (request) => {
+      const { heard: received, ask: send } = await setUpEmbed();
+      await send({ ...request, id: 7 });
+      expect(received.at(-1)).toEqual({ redoscope: 1, type: 'answer', id: 7, says: '0 down' });
     },
   );
 
   it('has its requests done in their order', async () => {
-    const { ask, told } = await host();
+    const { ask: send, told: receivedOfType } = await setUpEmbed();
     // Each message comes in a task of its own.
-    const crash = ask(CRASH);
+    const crash = send(CRASH);
     await Promise.resolve();
-    await Promise.all([crash, ask({ type: 'seek', at: 14_000 })]);
-    expect(told('act')).toMatchObject([{ says: 'B1 killed at 2.450 ms' }]);
+    await Promise.all([crash, send({ type: 'seek', at: 14_000 })]);
+    expect(receivedOfType('act')).toMatchObject([{ says: 'B1 killed at 2.450 ms' }]);
   });
 
   it('hears of an act, of what came of it and of nothing in between, and then the answer', async () => {
-    const { heard, ask } = await host();
-    await ask(CRASH);
-    expect(heard).toMatchObject([
+    const { heard: received, ask: send } = await setUpEmbed();
+    await send(CRASH);
+    expect(received).toMatchObject([
       { type: 'act' },
       { type: 'at' },
       { type: 'step', says: '1 down' },
@@ -87,28 +87,28 @@ describe('the page around a run', () => {
   });
 
   it('hears at once that it plays, and then every station of a write', async () => {
-    const { frames, ask, told } = await host();
-    await ask({ type: 'play', rateUs: 1_000 });
-    expect(told('at')).toMatchObject([{ playing: true }]);
+    const { frames, ask: send, told: receivedOfType } = await setUpEmbed();
+    await send({ type: 'play', rateUs: 1_000 });
+    expect(receivedOfType('at')).toMatchObject([{ playing: true }]);
     for (let frame = 0; frame < 250; frame++) {
       frames.advance(16);
       await nextTask();
     }
-    expect(told('at')).toHaveLength(1);
-    const stations = told('step').map(({ write }) => write);
-    expect(stations.join()).toContain('asked,sent,stored,durable,answered');
+    expect(receivedOfType('at')).toHaveLength(1);
+    const stages = receivedOfType('step').map(({ write }) => write);
+    expect(stages.join()).toContain('asked,sent,stored,durable,answered');
   });
 
   it('hears no sentence of what a long way passes, and can end it', async () => {
-    const { frames, player, ask, told } = await host();
+    const { frames, player, ask: send, told: receivedOfType } = await setUpEmbed();
     frames.costMs = 9;
-    const far = ask({ type: 'seek', at: 600_000_000 });
+    const longSeek = send({ type: 'seek', at: 600_000_000 });
     for (let frame = 0; frame < 20; frame++) {
       frames.advance(16);
       await nextTask();
     }
-    expect([player.state(), told('step')]).toEqual(['seeking', []]);
-    await Promise.all([far, ask({ type: 'pause' })]);
-    expect(told('at').at(-1)).toMatchObject({ ...player.position(), playing: false });
+    expect([player.state(), receivedOfType('step')]).toEqual(['seeking', []]);
+    await Promise.all([longSeek, send({ type: 'pause' })]);
+    expect(receivedOfType('at').at(-1)).toMatchObject({ ...player.position(), playing: false });
   });
 });

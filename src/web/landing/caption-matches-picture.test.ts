@@ -18,12 +18,17 @@ import { createStepper, type Stepper } from './stepping/stepping.ts';
 const HOSTS = ['A1', 'A2', 'B1', 'B2', 'C1', 'C2'];
 const SEEDS = Array.from({ length: 12 }, (_, k) => 114 + k);
 const LAYOUT = layoutLanding(1_440, 900);
-const INK = sceneColors('light');
+const COLORS = sceneColors('light');
 
 /** What a viewer sees, read back from the display list alone. */
 function pictureOf({ moment, view }: LandingState, steps?: Stepper) {
-  const look = { theme: 'light', shownUs: view.timeUs, rateUs: 500, reducedMotion: true } as const;
-  const { scene } = createLandingPicture(estimateTextWidth)(moment, LAYOUT, look, steps);
+  const displayOptions = {
+    theme: 'light',
+    shownUs: view.timeUs,
+    rateUs: 500,
+    reducedMotion: true,
+  } as const;
+  const { scene } = createLandingPicture(estimateTextWidth)(moment, LAYOUT, displayOptions, steps);
   const items = [...scene.actors, ...scene.front];
   const texts = items.filter((item) => item.kind === 'text');
   const text = (id: string): string => texts.find((item) => item.id === id)?.text ?? '';
@@ -37,7 +42,7 @@ function pictureOf({ moment, view }: LandingState, steps?: Stepper) {
     acks: Number(text('count')),
     unit: text('needed'),
     writer: `${text('writer-name')} ${text('writer-detail')}`.trim(),
-    greenSectors: sectors.filter((item) => 'fill' in item && item.fill === INK.ack).length,
+    greenSectors: sectors.filter((item) => 'fill' in item && item.fill === COLORS.ack).length,
     highlightedRows: items.filter((item) => item.id.endsWith('-lit')).length,
     writeMarks: view.flights.filter(
       ({ id, kind }) => ['redo', 'ack'].includes(kind) && items.some(({ of }) => of === `${id}`),
@@ -117,7 +122,7 @@ const CHECKS: Record<CaptionState, Check> = {
   'commit-lost': ({ writer }) => expect(writer).toBe('Writer R1'),
 };
 
-function open(seed: number, config: Partial<ClusterConfig> = {}) {
+function openRun(seed: number, config: Partial<ClusterConfig> = {}) {
   const { scenario } = createLandingRun();
   const run = {
     scenario: { ...scenario, config: { ...scenario.config, ...config } },
@@ -133,7 +138,7 @@ function open(seed: number, config: Partial<ClusterConfig> = {}) {
 }
 
 /** An action, or how many milliseconds to wait and how often to look meanwhile. */
-type Script = readonly (Act | readonly [ms: number, looks: number])[];
+type Script = readonly (Act | readonly [ms: number, samples: number])[];
 
 const kill = (target: string): Act => ({ op: 'crash', target });
 const restart = (target: string): Act => ({ op: 'restore', target });
@@ -171,24 +176,24 @@ function scriptsFor(seed: number): readonly (readonly [Script, Partial<ClusterCo
   ];
 }
 
-function* momentsOf(seed: number, script: Script, config?: Partial<ClusterConfig>) {
-  const { player, reader } = open(seed, config);
+function* sampleStates(seed: number, script: Script, config?: Partial<ClusterConfig>) {
+  const { player, reader: tracker } = openRun(seed, config);
   for (const step of script) {
     if ('op' in step) {
       player.executeAct(step);
       continue;
     }
-    const [ms, looks] = step;
-    for (let k = 0; k < looks; k++) {
-      player.seek(endOfInstant(player.position().timeUs + millis(ms / looks)));
-      const read = deriveLandingState(player.view(), reader.current(), null, {
+    const [ms, samples] = step;
+    for (let k = 0; k < samples; k++) {
+      player.seek(endOfInstant(player.position().timeUs + millis(ms / samples)));
+      const landingState = deriveLandingState(player.view(), tracker.current(), null, {
         page: null,
         selectedLsn: null,
       });
       yield {
-        ...read,
+        ...landingState,
         interventions: player.run().interventions,
-        lostCommitLsn: reader.lostCommitLsn(),
+        lostCommitLsn: tracker.lostCommitLsn(),
       };
     }
   }
@@ -198,9 +203,9 @@ it('draws what the caption says, in every state of the first screen', () => {
   const reached = new Set<CaptionState>();
   for (const seed of SEEDS)
     for (const [script, config] of scriptsFor(seed))
-      for (const read of momentsOf(seed, script, config)) {
-        const { state, headline, detail } = landingCaption(read);
-        const picture = pictureOf(read);
+      for (const landingState of sampleStates(seed, script, config)) {
+        const { state, headline, detail } = landingCaption(landingState);
+        const picture = pictureOf(landingState);
         reached.add(state);
         expect(picture.acks, headline).toBeLessThanOrEqual(picture.up);
         CHECKS[state](picture, `${headline} ${detail}`);
@@ -257,11 +262,11 @@ const STEP_CHECKS: Record<string, Check> = {
 it('draws what the caption says, at every step of a write and of the read that follows', async () => {
   const reached = new Set<string>();
   for (const seed of SEEDS) {
-    const { player, reader } = open(seed);
+    const { player, reader: tracker } = openRun(seed);
     for (const host of ['A2', 'C1'].slice(0, seed % 3)) player.executeAct(kill(host));
-    const steps = createStepper(player, reader, () => {});
+    const steps = createStepper(player, tracker, () => {});
     const now = (): LandingState => {
-      const [lifecycles, { mode }] = [reader.current(), steps.controller];
+      const [lifecycles, { mode }] = [tracker.current(), steps.controller];
       const details = {
         page: mode === 'page' ? lifecycles.page : null,
         stepping: mode === 'write',
@@ -272,12 +277,15 @@ it('draws what the caption says, at every step of a write and of the read that f
       steps.forward(now());
       // A step may take two moves: to the replica hearing of the commit, then to its read.
       for (let move = 0; move < 3; move++) await player.settled();
-      const read = now();
-      const { labels, reachedCount: count } = steps.stepProgress(read, true);
+      const landingState = now();
+      const { labels, reachedCount: count } = steps.stepProgress(landingState, true);
       const name = labels[count - 1] ?? '';
-      const caption = steps.stepCaption(read);
+      const caption = steps.stepCaption(landingState);
       reached.add(name);
-      STEP_CHECKS[name]?.(pictureOf(read, steps), `${caption?.headline} ${caption?.detail}`);
+      STEP_CHECKS[name]?.(
+        pictureOf(landingState, steps),
+        `${caption?.headline} ${caption?.detail}`,
+      );
     }
   }
   expect([...reached].sort()).toEqual(Object.keys(STEP_CHECKS).sort());

@@ -19,14 +19,14 @@ const COMBINATIONS = Array.from({ length: 64 }, (_, bits) =>
   HOSTS.filter((_host, k) => bits & (1 << k)),
 );
 
-type Rule = Partial<ClusterConfig>;
-type Done = readonly [
+type QuorumSettings = Partial<ClusterConfig>;
+type TimedAct = readonly [
   atMs: number,
   op: 'crash' | 'restore' | 'isolate' | `${'crash' | 'restore' | 'isolate' | 'connect'}-zone`,
   target: string,
 ];
 
-function actOf(op: Done[1], target: string): Act {
+function actOf(op: TimedAct[1], target: string): Act {
   if (op === 'isolate') return { op, target, on: true };
   const az = target as Az;
   if (op === 'isolate-zone' || op === 'connect-zone')
@@ -35,83 +35,85 @@ function actOf(op: Done[1], target: string): Act {
 }
 
 /** The first run with some acts, `[ms, what, whom]`, under a rule for its quorum. */
-function opened(acts: readonly Done[], rule: Rule = {}) {
+function startRun(acts: readonly TimedAct[], settings: QuorumSettings = {}) {
   const { scenario, seed } = createLandingRun();
   const interventions = acts.map(([atMs, op, target], k) => ({
     at: { timeUs: atMs * 1_000 + k, n: 0 },
     act: actOf(op, target),
   }));
-  const config = { ...scenario.config, ...rule };
+  const config = { ...scenario.config, ...settings };
   const world = createWorld({ scenario: { ...scenario, config }, seed, interventions });
   const events: AuroraEvent[] = [];
   let write: WriteLifecycle | null = null;
   return {
     /** Runs on for so long; how many writes are answered meanwhile. */
     runTo(atMs: number): number {
-      let answered = 0;
+      let commitCount = 0;
       while (world.position.timeUs < atMs * 1_000) {
         const event = world.step();
         if (event === null) break;
         events.push(event);
         write = advanceWriteLifecycle(write, event);
-        answered += event.notes.filter(({ type }) => type === 'commit-returned').length;
+        commitCount += event.notes.filter(({ type }) => type === 'commit-returned').length;
       }
-      return answered;
+      return commitCount;
     },
     says(): string {
       const view = buildClusterView(world);
       const [group] = view.groups;
       if (!group) throw new Error('there is no group');
       const quorumStatus = groupQuorumStatus(view, group, write);
-      const done = interventions.filter(({ at }) => at.timeUs <= world.position.timeUs);
+      const applied = interventions.filter(({ at }) => at.timeUs <= world.position.timeUs);
       const lostCommitLsn = findLostCommitLsn(events.toReversed());
-      return landingCaption({ view, group, quorumStatus, interventions: done, lostCommitLsn })
+      return landingCaption({ view, group, quorumStatus, interventions: applied, lostCommitLsn })
         .headline;
     },
   };
 }
 
-const GOES_ON = /writes continue|just enough|Aurora sends/;
-const STANDS = /writes stop|below the read quorum|nodes are down/;
+const WRITES_CONTINUE = /writes continue|just enough|Aurora sends/;
+const WRITES_STOP = /writes stop|below the read quorum|nodes are down/;
 
 describe('the sentence', () => {
-  it.each(COMBINATIONS.map((dead) => [dead]))(
+  it.each(COMBINATIONS.map((downHosts) => [downHosts]))(
     'says of %j dead what the engine then does',
-    (dead) => {
-      const run = opened(dead.map((host) => [3, 'crash', host]));
+    (downHosts) => {
+      const run = startRun(downHosts.map((host) => [3, 'crash', host]));
       run.runTo(7);
-      const said = run.says();
-      expect(said).toMatch(dead.length <= 2 ? GOES_ON : STANDS);
-      expect(run.runTo(25) > 0).toBe(GOES_ON.test(said));
+      const caption = run.says();
+      expect(caption).toMatch(downHosts.length <= 2 ? WRITES_CONTINUE : WRITES_STOP);
+      expect(run.runTo(25) > 0).toBe(WRITES_CONTINUE.test(caption));
     },
   );
 
   it.each([1, 2, 3, 6])('tells %d copies that are cut off from dead ones', (count) => {
-    const run = opened(HOSTS.slice(0, count).map((host) => [3, 'isolate', host]));
+    const run = startRun(HOSTS.slice(0, count).map((host) => [3, 'isolate', host]));
     run.runTo(7);
     expect(run.says()).toMatch(/^(A1 is|Availability Zone A is|\w+ nodes are) partitioned: /);
-    expect(run.runTo(25) > 0).toBe(GOES_ON.test(run.says()));
+    expect(run.runTo(25) > 0).toBe(WRITES_CONTINUE.test(run.says()));
   });
 
-  it.each<[name: string, rule: Rule, dead: readonly string[], expected: RegExp]>([
-    ['6 of 6', { quorumModel: '6/6' }, ['B1'], STANDS],
-    ['3 of 6', { mutations: ['three-writes'] }, ['A1', 'A2', 'B1'], GOES_ON],
-    ['3 of 6', { mutations: ['three-writes'] }, ['A1', 'A2', 'B1', 'B2'], STANDS],
-    ['2 of 3', { quorumModel: '2/3' }, ['A1'], GOES_ON],
-    ['2 of 3', { quorumModel: '2/3' }, ['A1', 'B1'], STANDS],
-  ])('is as true under %s', (_name, rule, dead, expected) => {
-    const run = opened(
-      dead.map((host) => [3, 'crash', host]),
-      rule,
+  it.each<[name: string, settings: QuorumSettings, downHosts: readonly string[], expected: RegExp]>(
+    [
+      ['6 of 6', { quorumModel: '6/6' }, ['B1'], WRITES_STOP],
+      ['3 of 6', { mutations: ['three-writes'] }, ['A1', 'A2', 'B1'], WRITES_CONTINUE],
+      ['3 of 6', { mutations: ['three-writes'] }, ['A1', 'A2', 'B1', 'B2'], WRITES_STOP],
+      ['2 of 3', { quorumModel: '2/3' }, ['A1'], WRITES_CONTINUE],
+      ['2 of 3', { quorumModel: '2/3' }, ['A1', 'B1'], WRITES_STOP],
+    ],
+  )('is as true under %s', (_name, settings, downHosts, expected) => {
+    const run = startRun(
+      downHosts.map((host) => [3, 'crash', host]),
+      settings,
     );
     run.runTo(9);
-    const said = run.says();
-    expect(said).toMatch(expected);
-    expect(run.runTo(30) > 0).toBe(GOES_ON.test(said));
+    const caption = run.says();
+    expect(caption).toMatch(expected);
+    expect(run.runTo(30) > 0).toBe(WRITES_CONTINUE.test(caption));
   });
 
   it('tells of a zone, of who comes back, and of all being there again', () => {
-    const run = opened([
+    const run = startRun([
       [3, 'crash-zone', 'C'],
       [7, 'restore-zone', 'C'],
     ]);
@@ -124,7 +126,7 @@ describe('the sentence', () => {
   });
 
   it('knows a zone that is cut off, and its return', () => {
-    const run = opened([
+    const run = startRun([
       [3, 'isolate-zone', 'C'],
       [7, 'connect-zone', 'C'],
     ]);
@@ -135,37 +137,37 @@ describe('the sentence', () => {
   });
 
   it('says that a writer lives which is cut off', () => {
-    const run = opened([[3, 'isolate', 'W']]);
+    const run = startRun([[3, 'isolate', 'W']]);
     run.runTo(10);
     expect(run.says()).toBe('The writer is running, but partitioned.');
   });
 
   it('follows a fail-over, which loses nothing', () => {
-    const run = opened([[3, 'crash', 'W']]);
+    const run = startRun([[3, 'crash', 'W']]);
     run.runTo(10);
     expect(run.says()).toBe('The writer is down. Storage still has the data.');
     // A recovery takes two milliseconds.
-    const said = [...Array(200).keys()].map((k) => {
+    const caption = [...Array(200).keys()].map((k) => {
       run.runTo(7_000 + k);
       return run.says();
     });
-    expect(said).toContain('Failover: R1 is being promoted.');
+    expect(caption).toContain('Failover: R1 is being promoted.');
     expect(run.runTo(9_000)).toBeGreaterThan(0);
     expect(run.says()).toBe('R1 is now the writer. No commit was lost.');
   });
 
-  it.each<[Rule, string]>([
+  it.each<[QuorumSettings, string]>([
     [{}, 'Aurora sends each redo record to six storage nodes.'],
     [{ quorumModel: '2/3' }, 'What if the write quorum were 2 of 3?'],
     [{ quorumModel: '6/6' }, 'What if the write quorum were 6 of 6?'],
-  ])('knows the rule before the first write: %j', (rule, expected) => {
-    const run = opened([], rule);
+  ])('knows the rule before the first write: %j', (settings, expected) => {
+    const run = startRun([], settings);
     run.runTo(0.1);
     expect(run.says()).toBe(expected);
   });
 
   it('says that a writer starts which was brought back, and makes no more of it', () => {
-    const run = opened([
+    const run = startRun([
       [3, 'crash', 'W'],
       [5, 'restore', 'W'],
     ]);
@@ -177,11 +179,11 @@ describe('the sentence', () => {
 
   it('says what three answers of six can cost', () => {
     const [first, others] = [HOSTS.slice(3), HOSTS.slice(0, 3)];
-    const run = opened(
+    const run = startRun(
       [
-        ...first.map((host): Done => [3, 'crash', host]),
-        ...others.map((host): Done => [12, 'crash', host]),
-        ...first.map((host): Done => [13, 'restore', host]),
+        ...first.map((host): TimedAct => [3, 'crash', host]),
+        ...others.map((host): TimedAct => [12, 'crash', host]),
+        ...first.map((host): TimedAct => [13, 'restore', host]),
         [100, 'crash', 'W'],
       ],
       { mutations: ['three-writes'] },

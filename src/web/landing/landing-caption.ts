@@ -72,12 +72,12 @@ export interface CaptionContext {
 
 const makeCaption = (
   state: CaptionState,
-  says: string,
+  headline: string,
   detail: string,
   prompt = '',
 ): LandingCaption => ({
   state,
-  headline: capitalize(says),
+  headline: capitalize(headline),
   detail: capitalize(detail),
   prompt,
 });
@@ -119,19 +119,19 @@ function writerUnavailableCaption(
   writer: InstanceView,
   failoverTarget: InstanceView | undefined,
 ): LandingCaption {
-  const says = isUp(writer)
+  const headline = isUp(writer)
     ? 'The writer is running, but partitioned.'
     : 'The writer is down. Storage still has the data.';
   if (failoverTarget) {
     const detail = isNodeRestarting(failoverTarget)
       ? `${failoverTarget.id} is starting and will become the writer.`
       : 'Failover to a read replica begins once the writer has missed enough heartbeats.';
-    return makeCaption('writer-away', says, detail);
+    return makeCaption('writer-away', headline, detail);
   }
   const outage = findOutageZone(context.view, writer.id);
   const target = outage ? `AZ ${outage}` : 'the writer';
   const prompt = `${clickVerb(context)} ${target} to ${isUp(writer) ? 'reconnect' : 'restart'} it.`;
-  return makeCaption('writer-away', says, 'No read replica is available for failover.', prompt);
+  return makeCaption('writer-away', headline, 'No read replica is available for failover.', prompt);
 }
 
 /** The database itself is gone, or on its way back; null while somebody writes. */
@@ -243,10 +243,10 @@ function degradedCaption(context: CaptionContext): LandingCaption {
   const rule = writeQuorumText(quorumStatus);
   const restartedName = lastRestartedName(context);
   if (restartedName !== null) {
-    const says = `${restartedName} is back: writes continue.`;
+    const headline = `${restartedName} is back: writes continue.`;
     return makeCaption(
       'node-back',
-      says,
+      headline,
       `${nodesUpText(reachable)} ${rule}`,
       restartPrompt(context),
     );
@@ -258,8 +258,13 @@ function degradedCaption(context: CaptionContext): LandingCaption {
   }
   const zone = findOnlyDownZone(view);
   if (zone !== null) {
-    const says = `Availability Zone ${zone} is down: writes continue.`;
-    return makeCaption('zone-down', says, `${nodesUpText(reachable)} ${rule}`, 'Kill one more.');
+    const headline = `Availability Zone ${zone} is down: writes continue.`;
+    return makeCaption(
+      'zone-down',
+      headline,
+      `${nodesUpText(reachable)} ${rule}`,
+      'Kill one more.',
+    );
   }
   if (reachable > writeQuorum) return makeCaption('nodes-down', continues, rule, 'Kill another.');
   return makeCaption(

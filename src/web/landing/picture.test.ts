@@ -41,25 +41,25 @@ function pictureOf(
   showsPage = false,
 ) {
   const lifecycles = new LifecycleTracker(player).current();
-  const read = deriveLandingState(player.view(), lifecycles, null, {
+  const state = deriveLandingState(player.view(), lifecycles, null, {
     page: showsPage ? lifecycles.page : null,
     selectedLsn: null,
   });
-  const look = { theme: 'light', shownUs: 0, rateUs: 500, reducedMotion: true } as const;
+  const displayOptions = { theme: 'light', shownUs: 0, rateUs: 500, reducedMotion: true } as const;
   const { scene, hitTargets } = createLandingPicture(estimateTextWidth)(
-    read.moment,
+    state.moment,
     layoutLanding(widthPx, heightPx),
-    look,
+    displayOptions,
   );
   const items = [...scene.ground, ...scene.actors];
-  return { read, items, spots: hitTargets, text: (id: string) => textOf(items, id) };
+  return { read: state, items, spots: hitTargets, text: (id: string) => textOf(items, id) };
 }
 
 const textOf = (items: readonly DisplayItem[], id: string): string | undefined =>
   items.flatMap((item) => (item.kind === 'text' && item.id === id ? item.text : []))[0];
 
 /** Where letters and signs begin and end. */
-function extent(items: readonly DisplayItem[], ids: readonly string[]): Rect {
+function boundingBox(items: readonly DisplayItem[], ids: readonly string[]): Rect {
   const boxes = items.flatMap((item): readonly Rect[] => {
     if (!ids.includes(item.id)) return [];
     if (item.kind === 'path') return [{ x: item.x, y: item.y, w: 13, h: 13 }];
@@ -72,29 +72,29 @@ function extent(items: readonly DisplayItem[], ids: readonly string[]): Rect {
   return { x, y, w: Math.max(...boxes.map(right)) - x, h: Math.max(...boxes.map(bottom)) - y };
 }
 
-const inside = (small: Rect, large: Rect | undefined): boolean =>
+const isInside = (small: Rect, large: Rect | undefined): boolean =>
   large !== undefined &&
   small.x >= large.x &&
   small.y >= large.y &&
   right(small) <= right(large) &&
   bottom(small) <= bottom(large);
 
-const WRITERS: readonly (readonly [says: string, id: string, player: () => RunPlayer])[] = [
+const WRITERS: readonly (readonly [label: string, id: string, player: () => RunPlayer])[] = [
   ['Writer', 'W', () => runAt(millis(3.5))],
   ['Writer down', 'W', () => runAt(millis(5), [{ op: 'crash', target: 'W' }])],
   ['Writer partitioned', 'W', () => runAt(millis(5), [{ op: 'isolate', target: 'W', on: true }])],
   ['Writer R1', 'R1', () => runAt(seconds(9), [{ op: 'crash', target: 'W' }])],
 ];
 
-describe.each(WRITERS)('“%s”', (says, id, player) => {
+describe.each(WRITERS)('“%s”', (label, id, player) => {
   it.each(SIZES.map((size) => [size]))('stands in its own button at %j', (size) => {
-    const { items, spots, text } = pictureOf(player(), size);
-    expect(`${text('writer-name')} ${text('writer-detail') ?? ''}`.trim()).toBe(says);
-    const name = extent(items, ['writer-name', 'icon-power']);
+    const { items, spots: hitTargets, text } = pictureOf(player(), size);
+    expect(`${text('writer-name')} ${text('writer-detail') ?? ''}`.trim()).toBe(label);
+    const name = boundingBox(items, ['writer-name', 'icon-power']);
     expect(
-      inside(
+      isInside(
         name,
-        spots.find((spot) => spot.id === id),
+        hitTargets.find((target) => target.id === id),
       ),
     ).toBe(true);
   });
@@ -103,16 +103,16 @@ describe.each(WRITERS)('“%s”', (says, id, player) => {
 it.each(SIZES.map((size) => [size]))(
   'a zone’s name has its power sign in its button at %j',
   (size) => {
-    const { items, spots } = pictureOf(runAt(millis(3.5)), size);
+    const { items, spots: hitTargets } = pictureOf(runAt(millis(3.5)), size);
     for (const az of ['A', 'B', 'C']) {
-      const name = extent(
+      const name = boundingBox(
         items,
         ['word', 'name', 'icon-power'].map((part) => `zone:${az}.${part}`),
       );
       expect(
-        inside(
+        isInside(
           name,
-          spots.find(({ id }) => id === az),
+          hitTargets.find(({ id }) => id === az),
         ),
       ).toBe(true);
     }
@@ -121,19 +121,19 @@ it.each(SIZES.map((size) => [size]))(
 
 it('whoever asks for a page is in the picture, by the name in the sentence', () => {
   const player = runAt(millis(12));
-  const question = findRowUncachedOnReplica(player)?.readAct;
-  if (!question) throw new Error('a replica has every page');
-  player.intervene(question);
+  const readAct = findRowUncachedOnReplica(player)?.readAct;
+  if (!readAct) throw new Error('a replica has every page');
+  player.intervene(readAct);
   player.seek({ timeUs: millis(13), n: 0 });
-  const { read, text } = pictureOf(player, [1_280, 720], true);
+  const { read: state, text } = pictureOf(player, [1_280, 720], true);
   expect([text('writer-name'), text('writer-detail')]).toEqual(['R1', 'read replica']);
-  expect(stepCaption(read)?.headline).toContain('R1');
+  expect(stepCaption(state)?.headline).toContain('R1');
 });
 
 describe('the number in the middle', () => {
   const HOSTS = ['A1', 'A2', 'B1', 'B2', 'C1', 'C2'];
-  const count = (dead: number) => {
-    const acts = HOSTS.slice(0, dead).map((target): Act => ({ op: 'crash', target }));
+  const count = (downCount: number) => {
+    const acts = HOSTS.slice(0, downCount).map((target): Act => ({ op: 'crash', target }));
     // All six had the newest change by then.
     const { text } = pictureOf(runAt(millis(6.5), acts, 6), [1_280, 720]);
     return `${text('count')} ${text('needed')}`;
@@ -145,5 +145,7 @@ describe('the number in the middle', () => {
     [2, '4 durable'],
     [3, '3 nodes up'],
     [6, '0 nodes up'],
-  ])('does not count the dead: %d of them', (dead, says) => expect(count(dead)).toBe(says));
+  ])('does not count the dead: %d of them', (downCount, label) =>
+    expect(count(downCount)).toBe(label),
+  );
 });

@@ -3,13 +3,13 @@ import { MISCONCEPTIONS, type Misconception } from '../../lessons/articles/misco
 import { VERDICT_LABELS } from '../../lessons/articles/verdict.ts';
 
 /** The list of common misconceptions. `hrefOf` gives the address of the step that shows each one. */
-export function misconceptionListHtml(hrefOf: (correction: Misconception) => string): string {
-  const items = MISCONCEPTIONS.map((correction) => {
-    const { id, claim, verdict, correction: says, source } = correction;
+export function misconceptionListHtml(hrefOf: (misconception: Misconception) => string): string {
+  const items = MISCONCEPTIONS.map((misconception) => {
+    const { id, claim, verdict, correction: correctionText, source } = misconception;
     return `<li id="read-${id}" data-verdict="${verdict}">
 <p class="said">“${escapeXml(claim)}”</p>
-<p><strong>${VERDICT_LABELS[verdict]}.</strong> ${escapeXml(says)}</p>
-<p class="source"><a class="run" href="${hrefOf(correction)}" aria-label="Show me: misconception ${id}">Show me</a> <span>Source: ${escapeXml(source)}</span></p>
+<p><strong>${VERDICT_LABELS[verdict]}.</strong> ${escapeXml(correctionText)}</p>
+<p class="source"><a class="run" href="${hrefOf(misconception)}" aria-label="Show me: misconception ${id}">Show me</a> <span>Source: ${escapeXml(source)}</span></p>
 </li>`;
   });
   return `<ol class="read">\n${items.join('\n')}\n</ol>`;

@@ -24,10 +24,10 @@ const appendixItemHtml = ([id, title]: readonly [id: string, title: string]): st
   `<li><a href="#${id}">${escapeXml(title)}</a></li>`;
 
 function chapterItemHtml(chapter: Chapter | typeof PUZZLES_CHAPTER): string {
-  const { id, title, question: asks } = chapter;
+  const { id, title, question: questionText } = chapter;
   const number = `<span class="number">${chapterNumberOf(chapter)}</span>`;
   const link = `<a href="#${id}">${escapeXml(title)}</a>`;
-  const question = `<span class="asks">${escapeXml(asks)}</span>`;
+  const question = `<span class="asks">${escapeXml(questionText)}</span>`;
   return `<li>${number} ${link} ${question}${'steps' in chapter ? stepLinksHtml(chapter) : ''}</li>`;
 }
 

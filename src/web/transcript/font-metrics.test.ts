@@ -7,7 +7,7 @@ describe('widths of letters without a browser', () => {
     ['Writer', '650 13px Inter', 39.2],
     ['1003', '500 12px JetBrains Mono', 28.8],
   ])('%s is as wide as it is drawn', (text, font, widthPx) => {
-    const wide = estimateTextWidth(text, font);
-    expect(Math.abs(wide - widthPx)).toBeLessThan(0.02 * widthPx);
+    const estimatedPx = estimateTextWidth(text, font);
+    expect(Math.abs(estimatedPx - widthPx)).toBeLessThan(0.02 * widthPx);
   });
 });

@@ -22,14 +22,14 @@ describe('a picture for both themes', () => {
   });
 
   it('has each pair of colours once, and what one theme lacks is not seen in it', () => {
-    const inks = new ThemeVariables();
-    const { background, actors } = inks.mergeThemes(
+    const variables = new ThemeVariables();
+    const { background, actors } = variables.mergeThemes(
       scene([dot('a', '#111'), dot('b', '#111'), dot('light', '#222')]),
       scene([dot('a', '#eee'), dot('dark', '#333'), dot('b', '#eee')]),
     );
     expect(background).toBe('var(--0)');
     expect(actors.map(({ id }) => id)).toEqual(['a', 'dark', 'b', 'light']);
-    expect(inks.css).toBe(
+    expect(variables.css).toBe(
       '--0:#fff;--1:light-dark(#111,#eee);--2:light-dark(transparent,#333);--3:light-dark(#222,transparent)',
     );
   });
@@ -45,13 +45,18 @@ describe('a picture for both themes', () => {
       fill,
       alpha,
     });
-    const inks = new ThemeVariables();
-    const { actors } = inks.mergeThemes(scene([glow('#111', 0.4)]), scene([glow('#eee', 0.75)]));
+    const variables = new ThemeVariables();
+    const { actors } = variables.mergeThemes(
+      scene([glow('#111', 0.4)]),
+      scene([glow('#eee', 0.75)]),
+    );
     expect(actors).toMatchObject([
       { id: 'a', alpha: 0.4, fill: 'var(--1)' },
       { id: 'a dark', alpha: 0.75, fill: 'var(--2)' },
     ]);
-    expect(inks.css).toContain('--1:light-dark(#111,transparent);--2:light-dark(transparent,#eee)');
+    expect(variables.css).toContain(
+      '--1:light-dark(#111,transparent);--2:light-dark(transparent,#eee)',
+    );
   });
 
   it('hides a weave that one theme lacks', () => {
@@ -68,9 +73,9 @@ describe('a picture for both themes', () => {
       tileH: 3,
       parts: [{ d: 'M0 0h1v1z', fill: '#111' }],
     };
-    const inks = new ThemeVariables();
-    inks.mergeThemes(scene([weave]), scene([]));
-    expect(inks.css).toContain('light-dark(#111,transparent)');
+    const variables = new ThemeVariables();
+    variables.mergeThemes(scene([weave]), scene([]));
+    expect(variables.css).toContain('light-dark(#111,transparent)');
   });
 
   it('cannot be made where the themes have the same things in another order', () => {

@@ -13,35 +13,42 @@ import { SvgFragmentPool } from './svg-fragment-pool.ts';
 import { ThemeVariables } from './theme-variables.ts';
 import { transcript } from './transcript.ts';
 
-const themed = vi.spyOn(ThemeVariables.prototype, 'mergeThemes');
+const mergeThemesSpy = vi.spyOn(ThemeVariables.prototype, 'mergeThemes');
 const { css, body } = transcript();
-const pictures = themed.mock.calls.map(([light, dark], k) => {
-  const merged: Scene = themed.mock.results[k]?.value;
+const pictures = mergeThemesSpy.mock.calls.map(([light, dark], k) => {
+  const merged: Scene = mergeThemesSpy.mock.results[k]?.value;
   return { light, dark, merged };
 });
-themed.mockRestore();
+mergeThemesSpy.mockRestore();
 
-const declared = new Map(
+const cssVariables = new Map(
   [...css.matchAll(/(--\w+):([^;}]*)/g)].map(([, name = '', value = '']) => [name, value]),
 );
 
 /** What is seen of a picture in one theme. */
-function seenAs(theme: 'light' | 'dark', { ground, actors, front, ...about }: Scene): object {
-  const value = (text: string): string => {
-    const named = text.replace(/var\((--\w+)\)/, (_, name) => declared.get(name) ?? '');
-    const [, light, dark] = /^light-dark\((.*?\)?),(.*)\)$/.exec(named) ?? [];
-    return (theme === 'light' ? light : dark) ?? named;
+function visibleContent(
+  theme: 'light' | 'dark',
+  { ground, actors, front, ...sceneProps }: Scene,
+): object {
+  const resolve = (text: string): string => {
+    const resolved = text.replace(/var\((--\w+)\)/, (_, name) => cssVariables.get(name) ?? '');
+    const [, light, dark] = /^light-dark\((.*?\)?),(.*)\)$/.exec(resolved) ?? [];
+    return (theme === 'light' ? light : dark) ?? resolved;
   };
-  const plain = ({ id, ...item }: DisplayItem): string =>
-    JSON.stringify(item, (_, part) => (typeof part === 'string' ? value(part) : part));
-  const isSeen = (item: string): boolean => /"(?:fill|stroke)":"(?!transparent")/.test(item);
-  const background = value(about.background);
-  return { ...about, background, items: [ground, actors, front].flat().map(plain).filter(isSeen) };
+  const serialize = ({ id, ...item }: DisplayItem): string =>
+    JSON.stringify(item, (_, part) => (typeof part === 'string' ? resolve(part) : part));
+  const isVisible = (item: string): boolean => /"(?:fill|stroke)":"(?!transparent")/.test(item);
+  const background = resolve(sceneProps.background);
+  return {
+    ...sceneProps,
+    background,
+    items: [ground, actors, front].flat().map(serialize).filter(isVisible),
+  };
 }
-const all = (pattern: RegExp): readonly string[] =>
+const captureAll = (pattern: RegExp): readonly string[] =>
   [...body.matchAll(pattern)].map(([, found = '']) => found);
-const ids = all(/ id="([^"]*)"/g);
-const links = all(/ href="([^"]*)"/g);
+const ids = captureAll(/ id="([^"]*)"/g);
+const links = captureAll(/ href="([^"]*)"/g);
 
 /** What a browser shows of markup. */
 const textOf = (markup: string): string =>
@@ -51,9 +58,9 @@ const textOf = (markup: string): string =>
     .replaceAll('&lt;', '<')
     .replaceAll('&gt;', '>')
     .replaceAll('&amp;', '&');
-const shown = textOf(body);
+const visibleText = textOf(body);
 
-const UNTOLD: ReadonlyMap<string, string> = new Map();
+const NO_PLACEHOLDER_VALUES: ReadonlyMap<string, string> = new Map();
 
 /** What a browser shows of a step, with `…` for what the run told. */
 function articleText(id: string): string {
@@ -62,12 +69,12 @@ function articleText(id: string): string {
 }
 
 /** Elements that have no end. */
-const SINGLE = /^(?:meta|link|br|hr|img)$/;
+const VOID_ELEMENT = /^(?:meta|link|br|hr|img)$/;
 
-function unclosed(markup: string): readonly string[] {
+function unclosedTags(markup: string): readonly string[] {
   const open: string[] = [];
-  for (const [, end, name = '', single] of markup.matchAll(/<(\/?)([a-zA-Z]+)[^>]*?(\/?)>/g)) {
-    if (single || SINGLE.test(name)) continue;
+  for (const [, end, name = '', selfClosing] of markup.matchAll(/<(\/?)([a-zA-Z]+)[^>]*?(\/?)>/g)) {
+    if (selfClosing || VOID_ELEMENT.test(name)) continue;
     if (!end) open.push(name);
     else if (open.pop() !== name) return [...open, name];
   }
@@ -79,20 +86,20 @@ describe('the transcript', () => {
     for (const { id, title, steps } of CHAPTERS) {
       expect(links).toContain(`#${id}`);
       expect(links).toContain(`./#ch=${id}.${steps[0].id}`);
-      expect(shown).toContain(title);
+      expect(visibleText).toContain(title);
     }
   });
 
   it.each(CHAPTERS.map((chapter) => [chapter.id, chapter] as const))(
     'tells every step of %s in full',
     (id, { question, steps }) => {
-      expect(shown).toContain(question);
+      expect(visibleText).toContain(question);
       for (const step of steps) {
         const article = articleText(`${id}-${step.id}`);
         // What to press is of no use on paper.
         const texts = stepTexts(step).filter((text) => text !== step.hint);
         for (const text of [step.title, ...texts]) {
-          expect(article).toContain(proseToPlainText(text, UNTOLD));
+          expect(article).toContain(proseToPlainText(text, NO_PLACEHOLDER_VALUES));
         }
       }
     },
@@ -106,50 +113,50 @@ describe('the transcript', () => {
     ['words', Object.values(GLOSSARY).flatMap(({ term, definition }) => [term, definition])],
     ['puzzles', PUZZLES.flatMap(({ title, goal }) => [title, goal])],
   ])('has all %s', (_, texts) => {
-    expect(texts.filter((text) => !shown.includes(text))).toEqual([]);
+    expect(texts.filter((text) => !visibleText.includes(text))).toEqual([]);
   });
 
   it('keeps the anchors of the glossary, the misconceptions and the former recap', () => {
     const recap = ['recap', 'recap-writes', 'recap-storage', 'recap-passages'];
-    const words = Object.keys(GLOSSARY).filter(isTermKey).map(glossaryAnchor);
-    expect(ids).toEqual(expect.arrayContaining([...recap, 'read', 'glossary', ...words]));
+    const termAnchors = Object.keys(GLOSSARY).filter(isTermKey).map(glossaryAnchor);
+    expect(ids).toEqual(expect.arrayContaining([...recap, 'read', 'glossary', ...termAnchors]));
     expect(links).toContain('./papers.html');
   });
 
   it('refers to each correction where the run shows it', () => {
-    const referring = all(/class="corrects"[^>]*>[^<]*<a href="#read-(\d+)"/g);
-    const inOrder = referring.toSorted((a, b) => Number(a) - Number(b));
+    const linkedIds = captureAll(/class="corrects"[^>]*>[^<]*<a href="#read-(\d+)"/g);
+    const inOrder = linkedIds.toSorted((a, b) => Number(a) - Number(b));
     expect(inOrder).toEqual(MISCONCEPTIONS.map(({ id }) => id));
   });
 
   it('leaves no figure open, and no mark of how the story is written', () => {
-    expect(shown).not.toMatch(/\{\w+\}|\[\[|\]\]|undefined|NaN/);
+    expect(visibleText).not.toMatch(/\{\w+\}|\[\[|\]\]|undefined|NaN/);
   });
 
   it('names every place once, and every link leads somewhere', () => {
     expect(ids.toSorted()).toEqual([...new Set(ids)].toSorted());
-    const inside = links.filter((link) => link.startsWith('#')).map((link) => link.slice(1));
-    expect(inside.filter((id) => !ids.includes(id))).toEqual([]);
+    const anchorLinks = links.filter((link) => link.startsWith('#')).map((link) => link.slice(1));
+    expect(anchorLinks.filter((id) => !ids.includes(id))).toEqual([]);
     const names = CHAPTERS.flatMap(({ id, steps }) => steps.map((step) => `${id}.${step.id}`));
-    const outside = links.filter((link) => link.startsWith('./#ch='));
+    const stepLinks = links.filter((link) => link.startsWith('./#ch='));
     const others = links.filter((link) => !/^(#|https:|\.\/($|#ch=|#q=|papers\.html$))/.test(link));
     expect(others).toEqual([]);
-    for (const link of outside) {
-      const place = parseStepFromUrl(link);
-      expect(names).toContain(`${place?.chapter}.${place?.step}`);
+    for (const link of stepLinks) {
+      const stepRef = parseStepFromUrl(link);
+      expect(names).toContain(`${stepRef?.chapter}.${stepRef?.step}`);
     }
-    const referred = all(/url\(#(\w+)\)/g).filter((id) => !ids.includes(id));
-    expect(referred).toEqual([]);
+    const missingIds = captureAll(/url\(#(\w+)\)/g).filter((id) => !ids.includes(id));
+    expect(missingIds).toEqual([]);
   });
 
   it('has a picture with its words and time for every step', () => {
     const steps = CHAPTERS.flatMap((chapter) => chapter.steps);
-    expect(all(/role="img" aria-label="([^"]+)"/g)).toHaveLength(steps.length);
-    expect(all(/<time>(\d[^<]*)<\/time>/g)).toHaveLength(steps.length);
+    expect(captureAll(/role="img" aria-label="([^"]+)"/g)).toHaveLength(steps.length);
+    expect(captureAll(/<time>(\d[^<]*)<\/time>/g)).toHaveLength(steps.length);
   });
 
   it('is drawn in colours and fonts that it declares, and runs nothing', () => {
-    const used = new Set(all(/var\((--\w+)\)/g));
+    const used = new Set(captureAll(/var\((--\w+)\)/g));
     expect([...used].filter((name) => !css.includes(`${name}:`))).toEqual([]);
     expect(body).not.toMatch(/<script|javascript:| on\w+="/);
   });
@@ -157,15 +164,15 @@ describe('the transcript', () => {
   it.each(['light', 'dark'] as const)('has every picture as it is painted %s', (theme) => {
     expect(pictures.length).toBeGreaterThan(0);
     const differing = pictures.filter((picture) => {
-      const own = JSON.stringify(seenAs(theme, picture[theme]));
-      return own !== JSON.stringify(seenAs(theme, picture.merged));
+      const expected = JSON.stringify(visibleContent(theme, picture[theme]));
+      return expected !== JSON.stringify(visibleContent(theme, picture.merged));
     });
     expect(differing).toHaveLength(0);
   });
 
   it('is closed wherever it is opened', () => {
-    expect(unclosed(body)).toEqual([]);
-    expect(unclosed('<p><b></p>')).not.toEqual([]);
+    expect(unclosedTags(body)).toEqual([]);
+    expect(unclosedTags('<p><b></p>')).not.toEqual([]);
   });
 
   it('is light enough to be fetched as a whole', () => {
@@ -174,8 +181,8 @@ describe('the transcript', () => {
   });
 
   it('is the same however often it is written', () => {
-    const write = (): string =>
+    const render = (): string =>
       chapterHtml(CHAPTERS[0]!, { variables: new ThemeVariables(), shared: new SvgFragmentPool() });
-    expect(write()).toBe(write());
+    expect(render()).toBe(render());
   });
 });

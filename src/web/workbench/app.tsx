@@ -33,7 +33,7 @@ const PreviewPopover = lazyComponent(
 export function App() {
   const { api, store } = usePage();
   const hasLinkProblem = useAppState((state) => state.linkProblem !== null);
-  const simple = useAppState((state) => state.isLanding);
+  const isLanding = useAppState((state) => state.isLanding);
   const description = useAppState((state) => state.describedScenario) && <Description />;
   const isStoryOpen = useAppState((state) => state.story !== null);
   // A link that cannot be read has no stage to wait for.
@@ -52,7 +52,7 @@ export function App() {
     <>
       {hasLinkProblem ? (
         <LinkProblem />
-      ) : simple ? (
+      ) : isLanding ? (
         <>
           {description}
           <ActionMenu />

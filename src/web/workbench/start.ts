@@ -72,19 +72,19 @@ export function startWorkbench(root: HTMLElement, landing?: LandingApp): Workben
     platform,
     landing?.playerHandle ?? createPlayer(browserFrameScheduler, INITIAL_RUN, DEFAULT_PLAYER_HOOKS),
   );
-  const simple = landing !== undefined || opensLandingPage(browserUrl.fragment());
-  app.store.getState().setLanding(simple);
+  const isLanding = landing !== undefined || opensLandingPage(browserUrl.fragment());
+  app.store.getState().setLanding(isLanding);
   syncTheme(app);
   installTermPopover(app.player, { appUrl: browserUrl.base(), opensNewTab: false });
   listenForShortcuts(app);
   listenForLongPresses();
   // Begun first: the room of the first picture depends on which panel is open.
   const started = app.start();
-  const picture = simple ? NO_PICTURE : showFirstPicture(root, app);
-  const showing = new ViewExportRegistry();
-  const tools = syncLandingPage(app, showing, landing, started);
+  const picture = isLanding ? NO_PICTURE : showFirstPicture(root, app);
+  const viewExports = new ViewExportRegistry();
+  const headerActions = syncLandingPage(app, viewExports, landing, started);
   page.then(
-    ({ mountWorkbench }) => mountWorkbench(root, app, picture, showing),
+    ({ mountWorkbench }) => mountWorkbench(root, app, picture, viewExports),
     () => showLoadFailure(root),
   );
   // Each region says itself that it could not be shown.
@@ -94,7 +94,7 @@ export function startWorkbench(root: HTMLElement, landing?: LandingApp): Workben
     const [{ openUserFile }] = await Promise.all([import('./header/scenario-files.ts'), started]);
     await openUserFile(app, file);
   };
-  return { ...tools, openFile };
+  return { ...headerActions, openFile };
 }
 
 /** The sheet listens to the browser's own printing: all it takes is to be there. */

@@ -124,10 +124,10 @@ function keyEventSteps(
   const inBroken = new Set(broken.keyEvents.map(({ sentence }) => sentence));
   const inControl = new Set(control.keyEvents.map(({ sentence }) => sentence));
   const pick = (
-    beats: readonly NarratedKeyEvent[],
+    keyEvents: readonly NarratedKeyEvent[],
     side: RunVariant,
   ): readonly CounterexampleStep[] =>
-    selectMostRelevant(beats, evidence).map(({ at, sentence: says }) => ({
+    selectMostRelevant(keyEvents, evidence).map(({ at, sentence: says }) => ({
       side,
       kind: 'event',
       at,
@@ -153,10 +153,10 @@ function keyEventSteps(
 
 /** One of each kind, the last; those about the same records, pages or machines first. */
 function selectMostRelevant(
-  beats: readonly NarratedKeyEvent[],
+  keyEvents: readonly NarratedKeyEvent[],
   evidence: Evidence,
 ): readonly NarratedKeyEvent[] {
-  const scored = beats.map((beat) => ({ beat, score: relevanceScore(beat, evidence) }));
+  const scored = keyEvents.map((beat) => ({ beat, score: relevanceScore(beat, evidence) }));
   const last = scored.filter(
     ({ beat, score }, i) =>
       score > 1 && !scored.some((o, j) => j > i && o.beat.beat === beat.beat && o.score >= score),

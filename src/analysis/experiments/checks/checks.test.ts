@@ -13,21 +13,21 @@ it('calculations import nothing but each other', () => {
 });
 
 it('a hop has its median, its 99th percentile and its mean', () => {
-  const over = delayCdf(HOP_DELAYS.blockVolume);
-  expect(over(600)).toBeCloseTo(0.5, 3);
-  expect(over(2_500)).toBeCloseTo(0.99, 3);
-  expect(expectedMaxDelayUs(1, over) / HOP_DELAYS.blockVolume.meanUs).toBeCloseTo(1, 2);
+  const cdf = delayCdf(HOP_DELAYS.blockVolume);
+  expect(cdf(600)).toBeCloseTo(0.5, 3);
+  expect(cdf(2_500)).toBeCloseTo(0.99, 3);
+  expect(expectedMaxDelayUs(1, cdf) / HOP_DELAYS.blockVolume.meanUs).toBeCloseTo(1, 2);
 });
 
 it('four volumes that are each up nine tenths of the time are all up as often as the product says', () => {
-  const fails = { nodeMtbfMs: 4_500, zoneMtbfMs: 0, losesDisk: false };
+  const failureRates = { nodeMtbfMs: 4_500, zoneMtbfMs: 0, losesDisk: false };
   const fleet = {
     rule: 'mysql',
     groups: 1,
     hostsPerZone: 2,
     durationMs: 1e6,
     writesPerSecond: 1,
-    ...fails,
+    ...failureRates,
   } as const;
   expect(estimateWriteAvailability(fleet, 20).mean).toBeCloseTo(0.9 ** 4, 2);
 });

@@ -12,8 +12,8 @@ export interface CurvePoint {
   readonly x: number;
   /** The mean of all seeds, the least and the most. */
   readonly simulated: number;
-  readonly min: number;
-  readonly max: number;
+  readonly least: number;
+  readonly most: number;
   readonly calculated: number;
   readonly published: PublishedValue | null;
   /** What makes it so much. */
@@ -54,8 +54,8 @@ export const mean = (values: readonly number[]): number =>
 
 export const summarizeSeeds = (values: readonly number[]) => ({
   simulated: mean(values),
-  min: Math.min(...values),
-  max: Math.max(...values),
+  least: Math.min(...values),
+  most: Math.max(...values),
 });
 
 export function curveEndpoints({ name, points }: Curve): readonly [CurvePoint, CurvePoint] {

@@ -33,15 +33,17 @@ const sweep = defineSweep({
     };
   },
 });
-const usual = sweep.parseSettings(new Map());
+const defaults = sweep.parseSettings(new Map());
 
 it('has an answer once every point has a seed, and the same in any pieces', () => {
-  expect(sweep.report(usual, sweep.runBatch(usual, 1, 1))).toBeNull();
-  expect(sweep.report(usual, sweep.runBatch(usual, 1, 2))).toEqual(runSweep(sweep, 'seeds=1'));
-  const runs = sweep.merge(sweep.runBatch(usual, 1, 3), sweep.runBatch(usual, 4, 6));
-  expect(sweep.report(usual, runs)?.curves[0]?.points).toMatchObject([
-    { simulated: 10, min: 9, max: 11 },
-    { simulated: 82, min: 81, max: 83 },
+  expect(sweep.report(defaults, sweep.runBatch(defaults, 1, 1))).toBeNull();
+  expect(sweep.report(defaults, sweep.runBatch(defaults, 1, 2))).toEqual(
+    runSweep(sweep, 'seeds=1'),
+  );
+  const runs = sweep.merge(sweep.runBatch(defaults, 1, 3), sweep.runBatch(defaults, 4, 6));
+  expect(sweep.report(defaults, runs)?.curves[0]?.points).toMatchObject([
+    { simulated: 10, least: 9, most: 11 },
+    { simulated: 82, least: 81, most: 83 },
   ]);
 });
 
@@ -55,5 +57,5 @@ it('is judged by its worst point', () => {
 
 it('passes over settings that it does not have', () => {
   const { settings } = parseExperimentQuery('sums?seeds=7&constructor=1');
-  expect(sweep.parseSettings(settings)).toEqual(usual);
+  expect(sweep.parseSettings(settings)).toEqual(defaults);
 });

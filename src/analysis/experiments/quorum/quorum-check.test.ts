@@ -5,11 +5,11 @@ import { buildQuorumReport } from './quorum-report.ts';
 import { failureTimesFromParams, parseQuorumParams } from './quorum-settings.ts';
 
 it('agrees with the simulation of the same failures, and not with that of others', () => {
-  const usual = failureTimesFromParams(parseQuorumParams(new Map()));
+  const defaults = failureTimesFromParams(parseQuorumParams(new Map()));
   const { initialResult, merge, runBatch } = QUORUM_EXPERIMENT;
-  const samples = merge(initialResult(usual), runBatch(usual, 1, 40));
-  const slower = { ...usual, repairUs: 2 * usual.repairUs };
-  expect(crossCheckLossRates(buildQuorumReport(usual, 6_400, samples)).verdict).toBe('agrees');
+  const samples = merge(initialResult(defaults), runBatch(defaults, 1, 40));
+  const slower = { ...defaults, repairUs: 2 * defaults.repairUs };
+  expect(crossCheckLossRates(buildQuorumReport(defaults, 6_400, samples)).verdict).toBe('agrees');
   expect(crossCheckLossRates(buildQuorumReport(slower, 6_400, samples)).verdict).toBe('differs');
-  expect(crossCheckLossRates(buildQuorumReport(usual, 6_400, [])).verdict).toBe('none');
+  expect(crossCheckLossRates(buildQuorumReport(defaults, 6_400, [])).verdict).toBe('none');
 });

@@ -25,7 +25,7 @@ const failures = (
 });
 
 /** As the page begins. */
-const USUAL = failures(1, 10, HOUR_US, seconds(10));
+const DEFAULT_FAILURES = failures(1, 10, HOUR_US, seconds(10));
 
 describe('a quorum', () => {
   it.each([
@@ -45,7 +45,8 @@ describe('a quorum', () => {
   );
 
   it('of 2 of 3 is gone after a zone and a node, where 4 of 6 goes on (SIGMOD’17 §2.1)', () => {
-    const reads = (rule: QuorumRuleId) => calculateLossRisks(rule, USUAL, 6_400).reads.perYear;
+    const reads = (rule: QuorumRuleId) =>
+      calculateLossRisks(rule, DEFAULT_FAILURES, 6_400).reads.perYear;
     // A zone is down for an hour three times in ten years, and each of 12,800 nodes is enough then.
     const nodes = (12_800 * HOUR_US) / YEAR_US;
     expect(reads('2/3')).toBeCloseTo((0.3 * nodes) / (1 + nodes), 1);
@@ -60,7 +61,7 @@ it('gives nothing a chance above 1', () => {
       expect(chance).toBeLessThanOrEqual(1);
 });
 
-const SMALL = [
+const SMALL_FLEETS = [
   ['2/3', [0, 1, 2], 2, 1],
   ['2/3', [0, 1, 2], 2, 2],
   ['3/4', [0, 0, 1, 1], 3, 1],
@@ -69,73 +70,84 @@ const SMALL = [
 ] as const;
 
 describe('the Markov chain', () => {
-  it.each(SMALL)('of %s agrees with every state of its fleet', (rule, zoneOf, write, groups) => {
-    const slow = failures(0.5, 0.5, 5 * DAY_US, 3 * DAY_US);
-    const outlook = calculateLossRisks(rule, slow, groups);
-    for (const loss of LOSS_KINDS) {
-      const truth = solveByEnumeration({ zoneOf, write, groups }, loss, toAnnualRates(slow));
-      const off = outlook[loss].timesPerYear / truth.timesPerYear - 1;
-      expect(Math.abs(off)).toBeLessThan(groups === 1 ? 1e-9 : 0.001);
-      // These forget how long a zone has been down: that only matters where days are long.
-      for (const figure of ['perYear', 'chance'] as const) {
-        const near = outlook[loss][figure] / truth[figure] - 1;
-        expect(near).toBeGreaterThan(-1e-9);
-        expect(near).toBeLessThan(0.08);
+  it.each(SMALL_FLEETS)(
+    'of %s agrees with every state of its fleet',
+    (rule, zoneOf, write, groups) => {
+      const slow = failures(0.5, 0.5, 5 * DAY_US, 3 * DAY_US);
+      const risks = calculateLossRisks(rule, slow, groups);
+      for (const loss of LOSS_KINDS) {
+        const exact = solveByEnumeration({ zoneOf, write, groups }, loss, toAnnualRates(slow));
+        const frequencyError = risks[loss].timesPerYear / exact.timesPerYear - 1;
+        expect(Math.abs(frequencyError)).toBeLessThan(groups === 1 ? 1e-9 : 0.001);
+        // These forget how long a zone has been down: that only matters where days are long.
+        for (const metric of ['perYear', 'chance'] as const) {
+          const relativeError = risks[loss][metric] / exact[metric] - 1;
+          expect(relativeError).toBeGreaterThan(-1e-9);
+          expect(relativeError).toBeLessThan(0.08);
+        }
       }
-    }
-  });
+    },
+  );
 
   it.each([
     ['4/6', 'writes', failures(0.5, 1, DAY_US, HOUR_US), 20, 1_000],
     ['2/3', 'reads', failures(1, 1, HOUR_US, seconds(600)), 500, 200],
     ['2/3', 'data', failures(1 / 12, 1 / 12, DAY_US, HOUR_US), 3, 1_000],
-  ] as const)('of %s agrees on %s with fleets played out', (rule, loss, each, groups, years) => {
-    const { timesPerYear, chance } = calculateLossRisks(rule, each, groups)[loss];
-    const times = simulateFleetYears(rule, loss, toAnnualRates(each), { groups, years });
-    const mean = times.reduce((a, b) => a + b, 0) / years;
-    const variance = times.reduce((a, b) => a + (b - mean) ** 2, 0) / (years - 1);
-    expect(Math.abs(mean - timesPerYear)).toBeLessThan(3 * Math.sqrt(variance / years));
-    const lossy = times.filter((count) => count > 0).length / years;
-    expect(Math.abs(lossy - chance)).toBeLessThan(3 * Math.sqrt((chance * (1 - chance)) / years));
-  });
+  ] as const)(
+    'of %s agrees on %s with fleets played out',
+    (rule, loss, failureTimes, groups, years) => {
+      const { timesPerYear, chance } = calculateLossRisks(rule, failureTimes, groups)[loss];
+      const times = simulateFleetYears(rule, loss, toAnnualRates(failureTimes), { groups, years });
+      const mean = times.reduce((a, b) => a + b, 0) / years;
+      const variance = times.reduce((a, b) => a + (b - mean) ** 2, 0) / (years - 1);
+      expect(Math.abs(mean - timesPerYear)).toBeLessThan(3 * Math.sqrt(variance / years));
+      const lossYearFraction = times.filter((count) => count > 0).length / years;
+      expect(Math.abs(lossYearFraction - chance)).toBeLessThan(
+        3 * Math.sqrt((chance * (1 - chance)) / years),
+      );
+    },
+  );
 });
 
-const simulated = (each: MeanFailureTimes, parts: readonly (readonly [number, number])[]) => {
+const simulateBatches = (
+  failureTimes: MeanFailureTimes,
+  batches: readonly (readonly [number, number])[],
+) => {
   const { initialResult, merge, runBatch } = QUORUM_EXPERIMENT;
-  return parts.reduce(
-    (known, [from, to]) => merge(known, runBatch(each, from, to)),
-    initialResult(each),
+  return batches.reduce(
+    (merged, [from, to]) => merge(merged, runBatch(failureTimes, from, to)),
+    initialResult(failureTimes),
   );
 };
 
 describe('the simulation', () => {
   it.each([
-    ['as the page begins', USUAL],
+    ['as the page begins', DEFAULT_FAILURES],
     ['where everything fails often', failures(1 / 12, 1 / 12, DAY_US, HOUR_US)],
     ['where nodes fail often', failures(1 / 12, 1_000, HOUR_US, seconds(10))],
     ['where hardly anything fails', failures(30, 1_000, seconds(60), seconds(1))],
-  ])('agrees with the chain, %s', (_, each) => {
-    const samples = simulated(each, [[1, 60]]);
-    const found = QUORUM_RULES.flatMap(({ id }) => {
-      const truth = calculateLossRisks(id, each, 6_400);
-      const intervals = lossRateConfidenceIntervals(id, samples, each, 6_400);
+  ])('agrees with the chain, %s', (_, failureTimes) => {
+    const samples = simulateBatches(failureTimes, [[1, 60]]);
+    const estimates = QUORUM_RULES.flatMap(({ id }) => {
+      const exact = calculateLossRisks(id, failureTimes, 6_400);
+      const intervals = lossRateConfidenceIntervals(id, samples, failureTimes, 6_400);
       return LOSS_KINDS.flatMap((loss) => {
         const interval = intervals[loss];
-        return interval ? [{ ...interval, truth: truth[loss].perYear }] : [];
+        return interval ? [{ ...interval, truth: exact[loss].perYear }] : [];
       });
     });
-    expect(found.length).toBeGreaterThan(12);
+    expect(estimates.length).toBeGreaterThan(12);
     // One in twenty may lie outside, and none far.
-    const outside = found.filter(({ low, high, truth }) => truth < low || truth > high);
+    const outside = estimates.filter(({ low, high, truth: exact }) => exact < low || exact > high);
     expect(outside.length).toBeLessThan(4);
-    for (const { value, high, truth } of found)
-      expect(Math.abs(truth - value)).toBeLessThan(2 * (high - value));
+    for (const { value, high, truth: exact } of estimates)
+      expect(Math.abs(exact - value)).toBeLessThan(2 * (high - value));
   });
 
   it('finds the same bits however its parts are shared out', () => {
-    const atOnce = simulated(USUAL, [[1, 30]]);
+    const atOnce = simulateBatches(DEFAULT_FAILURES, [[1, 30]]);
     expect(
-      simulated(USUAL, [
+      simulateBatches(DEFAULT_FAILURES, [
         [1, 1],
         [2, 17],
         [18, 30],

@@ -3,7 +3,7 @@ import { curveEndpoints } from '../curves/curves-report.ts';
 import { runSweep } from '../curves/sweep.testkit.ts';
 import { RECOVERY_EXPERIMENT } from './recovery-experiment.ts';
 
-function grown(over: string) {
+function measureGrowth(over: string) {
   const { curves, check } = runSweep(RECOVERY_EXPERIMENT, `over=${over}&seeds=1`);
   const [aurora, mysql] = curves
     .map(curveEndpoints)
@@ -12,14 +12,14 @@ function grown(over: string) {
 }
 
 it('grows with the log for MySQL alone, as calculated', () => {
-  const { aurora, mysql, check } = grown('log');
+  const { aurora, mysql, check } = measureGrowth('log');
   expect(Math.abs(aurora.times - 1)).toBeLessThan(0.2);
   expect(mysql.times).toBeGreaterThan(4);
   expect(check).toMatchObject({ verdict: 'agrees' });
 }, 60_000);
 
 it('about doubles with a hundred times the groups, all of which are read', () => {
-  const { aurora, check } = grown('volume');
+  const { aurora, check } = measureGrowth('volume');
   expect(aurora.times).toBeCloseTo(2, 0);
   expect(aurora.why).toContain('1,201 pages read');
   expect(check).toMatchObject({ verdict: 'agrees' });

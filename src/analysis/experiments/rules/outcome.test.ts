@@ -5,10 +5,10 @@ import { millis } from '../../../sim/engine/time.ts';
 import { measureAuroraOutcome } from './aurora-outcome.ts';
 
 describe('commits that wait', () => {
-  const waiting = (...more: readonly (readonly [ms: number, act: Act])[]) => {
+  const countDelayedCommits = (...extraActs: readonly (readonly [ms: number, act: Act])[]) => {
     const acts = [
       ...['A1', 'A2', 'B1'].map((target) => [20, { op: 'crash', target }] as const),
-      ...more,
+      ...extraActs,
       [60, { op: 'restore', target: 'A1' }] as const,
     ];
     const interventions = acts.map(([ms, act]) => ({ at: { timeUs: millis(ms), n: 0 }, act }));
@@ -18,11 +18,11 @@ describe('commits that wait', () => {
   };
 
   it('are counted whichever replica goes down meanwhile', () => {
-    expect(waiting()).toBeGreaterThan(3);
-    expect(waiting([40, { op: 'crash', target: 'R1' }])).toBe(waiting());
+    expect(countDelayedCommits()).toBeGreaterThan(3);
+    expect(countDelayedCommits([40, { op: 'crash', target: 'R1' }])).toBe(countDelayedCommits());
   });
 
   it('are let go of when their writer goes down', () => {
-    expect(waiting([40, { op: 'crash', target: 'W' }])).toBe(0);
+    expect(countDelayedCommits([40, { op: 'crash', target: 'W' }])).toBe(0);
   });
 });

@@ -7,7 +7,7 @@ import { QUORUM_RULES_EXPERIMENT } from './rules-experiment.ts';
 import { buildRulesReport } from './rules-report.ts';
 import { parseRulesParams } from './rules-settings.ts';
 
-function answered(engine: EngineVersion, settings: string) {
+function runAndCrossCheck(engine: EngineVersion, settings: string) {
   const { scenario } = DEFAULT_RUN;
   const run = { ...DEFAULT_RUN, scenario: { ...scenario, config: { ...scenario.config, engine } } };
   const setup = {
@@ -22,14 +22,14 @@ function answered(engine: EngineVersion, settings: string) {
 }
 
 // Under 6 of 6 every moment that a repair waits is one without writes.
-const OFTEN = 'of=6/6&node=3000&ms=1000';
+const FREQUENT_FAILURES = 'of=6/6&node=3000&ms=1000';
 
 it('no timer keeps writes from being possible as long as counting copies says', () => {
-  expect(answered(5, OFTEN).check).toMatchObject({ verdict: 'agrees' });
+  expect(runAndCrossCheck(5, FREQUENT_FAILURES).check).toMatchObject({ verdict: 'agrees' });
 }, 60_000);
 
 it('engine 4 keeps its answer, and is told to wait for rounds', () => {
-  const { check, rules } = answered(4, OFTEN);
+  const { check, rules } = runAndCrossCheck(4, FREQUENT_FAILURES);
   expect(rules[0]?.writable.value).toMatchInlineSnapshot(`0.25375105`);
   expect(check).toEqual({ verdict: 'differs', says: expect.stringContaining('every 200 ms') });
 }, 60_000);

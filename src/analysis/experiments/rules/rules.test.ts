@@ -23,7 +23,7 @@ import { parseRulesParams, runConditionsFor } from './rules-settings.ts';
 const settings = (text: string) =>
   parseRulesParams(new Map(text.split('&').map((pair) => pair.split('=') as [string, string])));
 
-const acted = (...acts: readonly (readonly [ms: number, act: Act])[]): Run => ({
+const runWithActs = (...acts: readonly (readonly [ms: number, act: Act])[]): Run => ({
   ...DEFAULT_RUN,
   interventions: acts.map(([ms, act]) => ({ at: { timeUs: millis(ms), n: 0 }, act })),
 });
@@ -32,15 +32,15 @@ const crashes = (...hosts: readonly string[]) =>
   hosts.map((target) => [20, { op: 'crash', target }] as const);
 
 /** Parts of 100 ms in which writes and reads were possible. */
-function possible(run: Run, rule: QuorumRuleId) {
+function availability(run: Run, rule: QuorumRuleId) {
   const setup = { run, asked: settings('fails=by-hand') };
   const outcome = rule === 'mysql' ? measureMysqlOutcome : measureAuroraOutcome;
   const { writableUs, readableUs } = outcome(
     createRunForRule(runConditionsFor(setup), rule, 1),
     millis(100),
   );
-  return [writableUs / millis(100), readableUs / millis(100)].map((part) =>
-    Number(part.toFixed(1)),
+  return [writableUs / millis(100), readableUs / millis(100)].map((fraction) =>
+    Number(fraction.toFixed(1)),
   );
 }
 
@@ -60,12 +60,12 @@ describe('a rule', () => {
     ['mysql', ['A2'], [0.2, 1]],
     ['mysql', ['A1'], [0.2, 0.2]],
   ] as const)('%s without %j stops writes and reads where it should', (rule, hosts, parts) => {
-    expect(possible(acted(...crashes(...hosts)), rule)).toEqual(parts);
+    expect(availability(runWithActs(...crashes(...hosts)), rule)).toEqual(parts);
   });
 
   it('loses an answered write with all copies that had it', () => {
     const lose = (...hosts: string[]) =>
-      acted(...hosts.map((target) => [50, { op: 'lose', target }] as const));
+      runWithActs(...hosts.map((target) => [50, { op: 'lose', target }] as const));
     const lost = (run: Run, rule: QuorumRuleId): number => {
       const conditions = runConditionsFor({ run, asked: settings('fails=by-hand') });
       return measureAuroraOutcome(createRunForRule(conditions, rule, 1), millis(60)).lost;
@@ -84,14 +84,14 @@ describe('failures at random', () => {
     downtimeUs: millis(50),
     losesDisk: false,
   };
-  const crashed = (each: typeof rates) =>
+  const countCrashes = (each: typeof rates) =>
     Array.from({ length: 200 }, (_, seed) =>
       generateRandomFailures(each, 4, seed, millis(1_000)).filter(({ act }) => act.op === 'crash'),
     ).flat().length;
 
   it('come as often as they should, and each is mended', () => {
     // Twelve nodes that are up for 500 ms and down for 50, for 200 seconds.
-    expect(crashed(rates) / (12 * 200 * (1_000 / 550))).toBeCloseTo(1, 1);
+    expect(countCrashes(rates) / (12 * 200 * (1_000 / 550))).toBeCloseTo(1, 1);
     const acts = generateRandomFailures(rates, 4, 7, millis(1_000)).map(({ act }) => act.op);
     expect(acts.filter((op) => op === 'restore')).toHaveLength(
       acts.filter((op) => op === 'crash').length,
@@ -101,7 +101,7 @@ describe('failures at random', () => {
 
 describe('an estimate', () => {
   /** Commits of one run are alike; half of all wait less than 1,000. */
-  function experiment(seed: number): QuorumRuleResult {
+  function syntheticResult(seed: number): QuorumRuleResult {
     const rng = new SeededRng(seed);
     const samples = Array.from({ length: 20 }, () => {
       const waits = new Map<number, number>();
@@ -117,30 +117,30 @@ describe('an estimate', () => {
   }
 
   it('lies where it says 95 times in 100', () => {
-    const figures = Array.from(
+    const statistics = Array.from(
       { length: 400 },
-      (_, seed) => computeRuleStatistics(experiment(seed), 1_000)!,
+      (_, seed) => computeRuleStatistics(syntheticResult(seed), 1_000)!,
     );
-    const within = (name: 'p50Us' | 'writable', truth: number): number =>
-      figures.filter(({ [name]: { low, high } }) => low! <= truth && truth <= high!).length / 4;
-    expect(within('writable', 0.5)).toBeGreaterThan(92);
-    expect(within('writable', 0.5)).toBeLessThan(98);
+    const coveragePercent = (name: 'p50Us' | 'writable', truth: number): number =>
+      statistics.filter(({ [name]: { low, high } }) => low! <= truth && truth <= high!).length / 4;
+    expect(coveragePercent('writable', 0.5)).toBeGreaterThan(92);
+    expect(coveragePercent('writable', 0.5)).toBeLessThan(98);
     // Values are known to one part in sixty, which widens it a little.
-    expect(within('p50Us', 1_000)).toBeGreaterThan(92);
+    expect(coveragePercent('p50Us', 1_000)).toBeGreaterThan(92);
   });
 
   it('leaves room for what has not happened yet', () => {
-    const { readable } = computeRuleStatistics(experiment(1), 1_000)!;
+    const { readable } = computeRuleStatistics(syntheticResult(1), 1_000)!;
     expect(readable).toEqual({ value: 1, low: 1 - 3 / 200, high: 1 });
   });
 });
 
 it('says for how long writes were possible where nobody wrote', () => {
-  const { scenario } = acted();
+  const { scenario } = runWithActs();
   const { config } = scenario;
   const workload = { ...config.workload, on: false };
   const run = {
-    ...acted(...crashes('A1', 'A2', 'B1')),
+    ...runWithActs(...crashes('A1', 'A2', 'B1')),
     scenario: { ...scenario, config: { ...config, workload } },
   };
   const setup = { run, asked: settings('fails=by-hand&of=4/6') };
@@ -155,15 +155,15 @@ it('says for how long writes were possible where nobody wrote', () => {
 describe('the comparison', () => {
   const setup = { run: DEFAULT_RUN, asked: settings('of=4/6,6/6&runs=24&ms=300&node=600') };
   const { initialResult, merge, runBatch } = QUORUM_RULES_EXPERIMENT;
-  const whole = merge(initialResult(setup), runBatch(setup, 1, 24));
+  const fullResult = merge(initialResult(setup), runBatch(setup, 1, 24));
 
   it('is the same in one piece or in several', () => {
     const parts = [runBatch(setup, 1, 5), runBatch(setup, 6, 23), runBatch(setup, 24, 24)];
-    expect(parts.reduce(merge, initialResult(setup))).toEqual(whole);
+    expect(parts.reduce(merge, initialResult(setup))).toEqual(fullResult);
   });
 
   it('shows a hundred commits, the shortest first, each of which is in its run', () => {
-    const dots = latencyPercentileDots(whole['6/6']!);
+    const dots = latencyPercentileDots(fullResult['6/6']!);
     expect(dots).toHaveLength(100);
     const waits = dots.map(({ waitedUs }) => waitedUs ?? Number.POSITIVE_INFINITY);
     expect(waits).toEqual(waits.toSorted((a, b) => a - b));
@@ -178,7 +178,7 @@ describe('the comparison', () => {
   });
 
   it('reports the worst commit with a link that opens its moment', () => {
-    const [report] = buildRulesReport(setup, whole);
+    const [report] = buildRulesReport(setup, fullResult);
     const { seed, queuedUs, link } = report!.worst!;
     const opened = decodeLink(link);
     expect(opened).toMatchObject({

@@ -27,7 +27,7 @@ const runOf = (
   interventions: acts.map(([ms, act]) => ({ at: { timeUs: millis(ms), n: 0 }, act })),
 });
 
-function* until<S extends SystemTypes>(
+function* eventsUntil<S extends SystemTypes>(
   timeline: Timeline<S>,
   untilUs: number,
 ): Generator<SimEvent<S>> {
@@ -38,16 +38,16 @@ function* until<S extends SystemTypes>(
   }
 }
 
-function both(run: Run, untilUs: number) {
+function readBothHistories(run: Run, untilUs: number) {
   const aurora = new AuroraCommitHistory();
   const mysql = new MysqlCommitHistory();
-  for (const event of until(createTimeline(run), untilUs)) aurora.read(event);
-  for (const event of until(openMysqlTimeline(run), untilUs)) mysql.read(event);
+  for (const event of eventsUntil(createTimeline(run), untilUs)) aurora.read(event);
+  for (const event of eventsUntil(openMysqlTimeline(run), untilUs)) mysql.read(event);
   return { aurora, mysql };
 }
 
 /** What clients were given, and when. */
-const givenIn = (events: Iterable<AuroraEvent | BaselineEvent>): readonly string[] =>
+const submissionsIn = (events: Iterable<AuroraEvent | BaselineEvent>): readonly string[] =>
   [...events].flatMap(({ envelope, timeUs }) =>
     envelope.type === 'SUBMIT'
       ? [`${timeUs} ${envelope.to} ${JSON.stringify(envelope.message.statements)}`]
@@ -78,17 +78,17 @@ describe('the same work on both systems', () => {
           script.toSorted(([a], [b]) => a - b),
           seed,
         );
-        const given = givenIn(until(openMysqlTimeline(run), millis(70)));
-        expect(given.length).toBeGreaterThan(10);
-        expect(givenIn(until(createTimeline(run), millis(70)))).toEqual(given);
-        expect(givenIn(until(openMysqlTimeline(run), millis(70)))).toEqual(given);
+        const submissions = submissionsIn(eventsUntil(openMysqlTimeline(run), millis(70)));
+        expect(submissions.length).toBeGreaterThan(10);
+        expect(submissionsIn(eventsUntil(createTimeline(run), millis(70)))).toEqual(submissions);
+        expect(submissionsIn(eventsUntil(openMysqlTimeline(run), millis(70)))).toEqual(submissions);
       }),
       { numRuns: 12 },
     );
   });
 
   it('what the mirrored database has committed is found on the cluster, each commit once', () => {
-    const { aurora, mysql } = both(runOf('first-write'), millis(600));
+    const { aurora, mysql } = readBothHistories(runOf('first-write'), millis(600));
     const keys = new Map(aurora.all.map(({ txn }) => [aurora.keyOf(txn), txn]));
     expect(mysql.all.length).toBeGreaterThan(100);
     expect(new Set(mysql.all.map(({ key }) => key)).size).toBe(mysql.all.length);
@@ -118,7 +118,7 @@ describe('the same work on both systems', () => {
       text: '',
       statements: [begin, update(1_010), update(1_020), commit, update(1_030)],
     };
-    const { aurora, mysql } = both(runOf('quiet', [[5, sql]]), millis(300));
+    const { aurora, mysql } = readBothHistories(runOf('quiet', [[5, sql]]), millis(300));
     const keys = aurora.all.map(({ txn }) => aurora.keyOf(txn));
     expect(keys).toEqual(mysql.all.map(({ key }) => key));
     expect(keys.map((key) => key?.split(' ').at(-1))).toEqual(['3', '4']);
@@ -130,7 +130,7 @@ describe('the same work on both systems', () => {
       [200, { op: 'crash', target: 'W' }],
       [260, { op: 'restore', target: 'W' }],
     ];
-    const { aurora, mysql } = both(runOf('no-replicas', acts), seconds(3));
+    const { aurora, mysql } = readBothHistories(runOf('no-replicas', acts), seconds(3));
     expect(aurora.recoveries).toHaveLength(1);
     expect(mysql.recoveries).toHaveLength(1);
     const late = mysql.all.filter(({ queuedUs }) => queuedUs > millis(400));
@@ -141,34 +141,39 @@ describe('the same work on both systems', () => {
 
 describe('what was not read', () => {
   /** Commits of the first 300 ms, and those of the same without its first events. */
-  function readBy<S extends SystemTypes, R extends { read(event: SimEvent<S>): void }>(
+  function readFullAndPartial<S extends SystemTypes, R extends { read(event: SimEvent<S>): void }>(
     timeline: Timeline<S>,
-    make: () => R,
-  ): readonly [whole: R, part: R] {
-    const [whole, part] = [make(), make()];
-    for (const event of until(timeline, millis(300))) {
-      whole.read(event);
-      if (event.count > 100) part.read(event);
+    createHistory: () => R,
+  ): readonly [full: R, partial: R] {
+    const [full, partial] = [createHistory(), createHistory()];
+    for (const event of eventsUntil(timeline, millis(300))) {
+      full.read(event);
+      if (event.count > 100) partial.read(event);
     }
-    return [whole, part];
+    return [full, partial];
   }
 
   it.each([
-    ['Aurora', () => readBy(createTimeline(runOf('first-write')), () => new AuroraCommitHistory())],
+    [
+      'Aurora',
+      () =>
+        readFullAndPartial(createTimeline(runOf('first-write')), () => new AuroraCommitHistory()),
+    ],
     [
       'mirrored MySQL',
-      () => readBy(openMysqlTimeline(runOf('first-write')), () => new MysqlCommitHistory()),
+      () =>
+        readFullAndPartial(openMysqlTimeline(runOf('first-write')), () => new MysqlCommitHistory()),
     ],
   ] as const)('from the beginning is not the whole of %s', (_, read) => {
-    const [whole, part] = read();
-    expect(part.all.length).toBeGreaterThan(0);
-    expect([whole.isComplete, part.isComplete]).toEqual([true, false]);
+    const [full, partial] = read();
+    expect(partial.all.length).toBeGreaterThan(0);
+    expect([full.isComplete, partial.isComplete]).toEqual([true, false]);
   });
 });
 
 describe('what a mirrored commit waits for', () => {
   it('its steps follow each other without a pause, from its group to its answer', () => {
-    const { mysql } = both(runOf('first-write'), millis(400));
+    const { mysql } = readBothHistories(runOf('first-write'), millis(400));
     for (const { groupStartUs, queuedUs, returnedUs, waitedUs, path } of mysql.all) {
       expect(path.map(({ block }) => block)).toEqual(['redo', 'binlog']);
       const hops = path.flatMap((write) => write.hops);

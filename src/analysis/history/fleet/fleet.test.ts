@@ -29,17 +29,22 @@ function runWith(acts: readonly Act[] = [], untilUs: number = millis(50)) {
 }
 
 /** The same count made the slow way, by asking every place of every group. */
-function counted(fleet: StorageFleet, gone: (host: FleetHost) => boolean): readonly number[] {
+function bruteForceHistogram(
+  fleet: StorageFleet,
+  isLost: (host: FleetHost) => boolean,
+): readonly number[] {
   const tally = [0, 0, 0, 0, 0, 0, 0];
   for (let group = 0; group < fleet.groupCount; group++) {
     const copies = Array.from({ length: SLOTS_PER_GROUP }, (_, k) => fleet.segmentAt(group, k));
-    const left = copies.filter((copy) => copy?.status.name === 'well' && !gone(copy.host)).length;
+    const left = copies.filter(
+      (segment) => segment?.status.name === 'well' && !isLost(segment.host),
+    ).length;
     tally[left]!++;
   }
   return tally;
 }
 
-const tallyOf = (fleet: StorageFleet) => computeHostLossImpact(fleet, () => false).histogram;
+const histogramOf = (fleet: StorageFleet) => computeHostLossImpact(fleet, () => false).histogram;
 
 describe('the fleet of a run', () => {
   it('has the six hosts of each group and nothing missing', () => {
@@ -48,49 +53,51 @@ describe('the fleet of a run', () => {
     expect(fleet.groupCount).toBe(view.groups.length);
     for (const group of view.groups)
       for (let k = 0; k < SLOTS_PER_GROUP; k++) {
-        const copy = fleet.segmentAt(group.id, k);
-        expect(copy?.host.id).toBe(group.segments[k]?.host);
-        expect(copy?.status.name).toBe('well');
+        const segment = fleet.segmentAt(group.id, k);
+        expect(segment?.host.id).toBe(group.segments[k]?.host);
+        expect(segment?.status.name).toBe('well');
       }
-    expect(tallyOf(fleet)).toEqual([0, 0, 0, 0, 0, 0, view.groups.length]);
+    expect(histogramOf(fleet)).toEqual([0, 0, 0, 0, 0, 0, view.groups.length]);
   });
 
   it('tells what the loss of a host leaves before and after it is lost alike', () => {
     const expected = computeHostLossImpact(fleetFromView(runWith()), ({ id }) => id === 'A1');
     const fleet = fleetFromView(runWith([{ op: 'crash', target: 'A1' }]));
-    expect(tallyOf(fleet)).toEqual(expected.histogram);
+    expect(histogramOf(fleet)).toEqual(expected.histogram);
     expect(expected.minCopies).toBe(5);
     expect(fleet.hosts.find(({ id }) => id === 'A1')?.downReason).toBe('down');
   });
 
   it('shows an isolated host as out of reach and a copy on its way as being filled', () => {
-    const cut = fleetFromView(runWith([{ op: 'isolate', target: 'B2', on: true }]));
-    const states = [...Array(cut.groupCount).keys()].flatMap((g) =>
-      [0, 1, 2, 3, 4, 5].map((k) => cut.segmentAt(g, k)).filter((copy) => copy?.host.id === 'B2'),
+    const partitioned = fleetFromView(runWith([{ op: 'isolate', target: 'B2', on: true }]));
+    const states = [...Array(partitioned.groupCount).keys()].flatMap((g) =>
+      [0, 1, 2, 3, 4, 5]
+        .map((k) => partitioned.segmentAt(g, k))
+        .filter((segment) => segment?.host.id === 'B2'),
     );
     expect(states.length).toBeGreaterThan(0);
-    for (const copy of states) expect(copy?.status.name).toBe('isolated');
+    for (const segment of states) expect(segment?.status.name).toBe('isolated');
     const repaired = runWith([{ op: 'lose', target: 'B2' }], seconds(4));
     const filling = fleetFromView(repaired);
-    const coming = [...Array(filling.groupCount).keys()].flatMap((g) =>
+    const replacements = [...Array(filling.groupCount).keys()].flatMap((g) =>
       [0, 1, 2, 3, 4, 5]
         .map((k) => filling.segmentAt(g, k))
-        .filter((copy) => copy?.status.name === 'filling'),
+        .filter((segment) => segment?.status.name === 'filling'),
     );
-    expect(coming.length).toBeGreaterThan(0);
-    for (const copy of coming) expect(copy?.host.id).not.toBe('B2');
+    expect(replacements.length).toBeGreaterThan(0);
+    for (const segment of replacements) expect(segment?.host.id).not.toBe('B2');
     for (const { id, segments } of filling.hosts)
       expect(computeHostLossImpact(filling, (host) => host.id === id).segments).toBe(segments);
   });
 });
 
 describe('the fleet at scale', () => {
-  const calm = runWith();
+  const healthyView = runWith();
 
   it.each(VOLUME_SIZE_PRESETS.map(({ groups }) => groups))(
     'keeps six copies of each of %i groups on six hosts, two in each zone',
     (groups) => {
-      const fleet = extrapolateFleet(calm, groups);
+      const fleet = extrapolateFleet(healthyView, groups);
       expect(fleet.groupCount).toBe(groups);
       const wrong: number[] = [];
       for (let group = 0; group < groups; group++) {
@@ -106,7 +113,7 @@ describe('the fleet at scale', () => {
   it.each(VOLUME_SIZE_PRESETS.map(({ groups }) => groups))(
     'counts what losses leave of %i groups as brute force does',
     (groups) => {
-      const fleet = extrapolateFleet(calm, groups);
+      const fleet = extrapolateFleet(healthyView, groups);
       const losses: readonly ((host: FleetHost) => boolean)[] = [
         () => false,
         ({ id }) => id === 'A1',
@@ -114,8 +121,10 @@ describe('the fleet at scale', () => {
         ({ id, az }) => az === 'C' || id === 'A1',
         ({ id, az }) => az === 'C' || ['A1', 'B1'].includes(id),
       ];
-      for (const gone of losses)
-        expect(computeHostLossImpact(fleet, gone).histogram).toEqual(counted(fleet, gone));
+      for (const isLost of losses)
+        expect(computeHostLossImpact(fleet, isLost).histogram).toEqual(
+          bruteForceHistogram(fleet, isLost),
+        );
     },
   );
 
@@ -125,11 +134,11 @@ describe('the fleet at scale', () => {
       { op: 'crash', target: 'A1' },
     ]);
     const expected = computeHostLossImpact(
-      extrapolateFleet(calm, 1_024),
+      extrapolateFleet(healthyView, 1_024),
       ({ id, az }) => az === 'C' || id === 'A1',
     );
     const fleet = extrapolateFleet(view, 1_024);
-    expect(tallyOf(fleet)).toEqual(expected.histogram);
+    expect(histogramOf(fleet)).toEqual(expected.histogram);
     expect(expected.histogram).toEqual([0, 0, 0, 32, 992, 0, 0]);
     expect(fleet.writesOk.filter((ok) => ok === 0)).toHaveLength(32);
     expect(fleet.readsOk.every((ok) => ok === 1)).toBe(true);
@@ -139,7 +148,7 @@ describe('the fleet at scale', () => {
     const view = runWith([{ op: 'extended-loss', az: 'C', on: true }], seconds(2));
     expect(view.groups[0]?.copies).toBe(4);
     const fleet = extrapolateFleet(view, 64);
-    expect(tallyOf(fleet)).toEqual([0, 0, 0, 0, 64, 0, 0]);
+    expect(histogramOf(fleet)).toEqual([0, 0, 0, 0, 64, 0, 0]);
     expect(fleet.segmentAt(0, 4)?.status.name).toBe('not counted');
   });
 });
@@ -147,42 +156,45 @@ describe('the fleet at scale', () => {
 describe('healing at scale', () => {
   /** Every fleet that a loaded cluster goes through: its own, and one of 1,024 groups. */
   function* fleetsOf(acts: readonly (readonly [ms: number, Act])[], untilMs: number) {
-    const done = acts.map(([ms, act]): Intervention => ({ at: { timeUs: millis(ms), n: 0 }, act }));
+    const interventions = acts.map(
+      ([ms, act]): Intervention => ({ at: { timeUs: millis(ms), n: 0 }, act }),
+    );
     const config = { ...DEFAULT_RUN.scenario.config, segmentBytes: 1e8 };
-    const world = new Kernel(createAuroraModel(config), 1, done);
+    const world = new Kernel(createAuroraModel(config), 1, interventions);
     for (let ms = acts.at(-1)![0] + 1; ms <= untilMs; ms += Math.ceil(ms / 50)) {
       while (world.nextUs()! <= millis(ms)) world.step();
       const view = buildClusterView(world);
       yield {
         live: fleetFromView(view),
-        large: extrapolateFleet(view, 1_024, computeRepairProgress(view, done)),
+        large: extrapolateFleet(view, 1_024, computeRepairProgress(view, interventions)),
       };
     }
   }
 
-  const copiesOf = (fleet: StorageFleet, condition: string) =>
+  const segmentsWithStatus = (fleet: StorageFleet, status: string) =>
     Array.from({ length: fleet.groupCount * SLOTS_PER_GROUP }, (_, at) =>
       fleet.segmentAt(Math.floor(at / SLOTS_PER_GROUP), at % SLOTS_PER_GROUP),
-    ).filter((copy) => copy?.status.name === condition);
+    ).filter((segment) => segment?.status.name === status);
 
   it('goes through a zone that is back as it does in the run, the first groups first', () => {
     const acts = [
       [5, { op: 'crash-zone', az: 'C' }],
       [105, { op: 'restore-zone', az: 'C' }],
     ] as const;
-    const shares = new Set<number>();
+    const fractions = new Set<number>();
     for (const { live, large } of fleetsOf(acts, 400)) {
-      const share = (fleet: StorageFleet) =>
-        copiesOf(fleet, 'catching up').filter((copy) => copy?.host.az === 'C').length /
+      const catchingUpFraction = (fleet: StorageFleet) =>
+        segmentsWithStatus(fleet, 'catching up').filter((segment) => segment?.host.az === 'C')
+          .length /
         (2 * fleet.groupCount);
       if (large.hosts.some(({ downReason }) => downReason)) continue;
-      expect(share(large)).toBe(share(live));
-      shares.add(share(large));
-      const heals = [...large.repairingMasks.map((mask) => mask >> 4)];
-      expect(heals).toEqual(heals.toSorted());
+      expect(catchingUpFraction(large)).toBe(catchingUpFraction(live));
+      fractions.add(catchingUpFraction(large));
+      const repairMasks = [...large.repairingMasks.map((mask) => mask >> 4)];
+      expect(repairMasks).toEqual(repairMasks.toSorted());
     }
-    expect(shares.size).toBeGreaterThan(2);
-    expect([...shares].at(-1)).toBe(0);
+    expect(fractions.size).toBeGreaterThan(2);
+    expect([...fractions].at(-1)).toBe(0);
   });
 
   it('has none that the run has not, where that has grown', () => {
@@ -194,18 +206,18 @@ describe('healing at scale', () => {
     ] as const;
     const [first] = fleetsOf(acts, 310);
     expect(first?.live.groupCount).toBe(7);
-    expect(copiesOf(first!.large, 'down')).toHaveLength(32);
+    expect(segmentsWithStatus(first!.large, 'down')).toHaveLength(32);
   });
 
   it('moves the copies of a dead node to others once the run has, and touches no other', () => {
     const fleets = [...fleetsOf([[5, { op: 'lose', target: 'B1' }]], 2_000)];
-    const down = fleets.map(({ large }) => copiesOf(large, 'down').length);
+    const down = fleets.map(({ large }) => segmentsWithStatus(large, 'down').length);
     expect([down[0], down.at(-1)]).toEqual([32, 0]);
     for (const [i, { live }] of fleets.entries())
-      expect(down[i] === 0).toBe(copiesOf(live, 'down').length === 0);
+      expect(down[i] === 0).toBe(segmentsWithStatus(live, 'down').length === 0);
     const { large } = fleets.at(-1)!;
     for (let group = 0; group < large.groupCount; group++)
       expect(large.segmentAt(group, 2)?.host).not.toBe(large.segmentAt(group, 3)?.host);
-    expect(tallyOf(large)).toEqual([0, 0, 0, 0, 0, 0, 1_024]);
+    expect(histogramOf(large)).toEqual([0, 0, 0, 0, 0, 0, 1_024]);
   });
 });

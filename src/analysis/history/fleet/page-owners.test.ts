@@ -51,7 +51,7 @@ const secondDatabase = (): Promise<readonly Intervention[]> =>
     sql(910, `INSERT INTO crm.notes VALUES ${rows(1, 10)}`),
   ]);
 
-function played(untilMs: number, interventions: readonly Intervention[]) {
+function simulateUntil(untilMs: number, interventions: readonly Intervention[]) {
   const world = new Kernel(createAuroraModel(IDLE_CONFIG), 1, interventions);
   const events: AuroraEvent[] = [];
   while ((world.nextUs() ?? Number.POSITIVE_INFINITY) <= millis(untilMs)) {
@@ -79,7 +79,7 @@ function pagesAfter(events: readonly AuroraEvent[]): ReadonlyMap<PageNo, Page> {
 }
 
 /** Whose each page of a tree is, by walking all trees; and which pages the maps call taken. */
-function walked(events: readonly AuroraEvent[]) {
+function walkTrees(events: readonly AuroraEvent[]) {
   const pages = pagesAfter(events);
   const owners = new Map<PageNo, string>();
   const walk = (no: PageNo, owner: string): void => {
@@ -89,29 +89,31 @@ function walked(events: readonly AuroraEvent[]) {
   };
   for (const { name, tables } of catalogBodyOf(pages.get(CATALOG_PAGE)!).databases)
     for (const { name: table, root } of tables) walk(root, `${name}.${table}`);
-  const taken = Array.from({ length: GROUPS }, (_, group) => {
+  const usedBitmaps = Array.from({ length: GROUPS }, (_, group) => {
     const body = pages.get(spaceMapPageOf(IDLE_CONFIG, group))?.body;
     return body?.kind === 'space' ? body.used : initialSpaceBitmap(group);
   });
-  return { owners, taken };
+  return { owners, taken: usedBitmaps };
 }
 
 const ALL_PAGES = Array.from({ length: GROUPS * IDLE_CONFIG.pagesPerGroup }, (_, no) => no);
 
 function expectAgreement(events: readonly AuroraEvent[]): PageOwnerIndex {
-  const found = new PageOwnerIndex(START, IDLE_CONFIG, events.filter(changesPageOwnership));
-  const { owners, taken } = walked(events);
+  const index = new PageOwnerIndex(START, IDLE_CONFIG, events.filter(changesPageOwnership));
+  const { owners, taken: usedBitmaps } = walkTrees(events);
   const tables = ALL_PAGES.flatMap((no) => {
-    const owner = found.ownerOf(no);
+    const owner = index.ownerOf(no);
     return owner?.kind === 'table' ? [[no, `${owner.database}.${owner.table}`] as const] : [];
   });
   expect(new Map(tables)).toEqual(owners);
   for (const no of ALL_PAGES) {
     const bit =
-      (taken[Math.floor(no / IDLE_CONFIG.pagesPerGroup)]! >> (no % IDLE_CONFIG.pagesPerGroup)) & 1;
-    expect([no, found.ownerOf(no) !== null]).toEqual([no, bit === 1]);
+      (usedBitmaps[Math.floor(no / IDLE_CONFIG.pagesPerGroup)]! >>
+        (no % IDLE_CONFIG.pagesPerGroup)) &
+      1;
+    expect([no, index.ownerOf(no) !== null]).toEqual([no, bit === 1]);
   }
-  return found;
+  return index;
 }
 
 describe('whose pages are', () => {
@@ -136,7 +138,7 @@ describe('whose pages are', () => {
   });
 
   it('agrees with a walk of all trees after tables were created and their pages were split', async () => {
-    const { events } = played(2_000, await secondDatabase());
+    const { events } = simulateUntil(2_000, await secondDatabase());
     const owners = expectAgreement(events);
     const groups = Array.from({ length: GROUPS }, (_, group) => owners.groupPages(group));
     const pagesOf = (name: string): number =>
@@ -154,48 +156,48 @@ describe('whose pages are', () => {
   });
 
   it('agrees at every moment in between', async () => {
-    const { events } = played(2_000, await secondDatabase());
-    const placing = events.filter(changesPageOwnership);
-    expect(placing.length).toBeGreaterThan(15);
-    for (const { count } of placing) expectAgreement(events.slice(0, count));
+    const { events } = simulateUntil(2_000, await secondDatabase());
+    const ownershipEvents = events.filter(changesPageOwnership);
+    expect(ownershipEvents.length).toBeGreaterThan(15);
+    for (const { count } of ownershipEvents) expectAgreement(events.slice(0, count));
   });
 
   it('agrees long after the accounts of most events are gone', async () => {
     const acts = await secondDatabase();
     const memory = { spacing: 384, denseWindow: 1_000, density: 8, pageSize: 64, pages: 2 };
     const model = createAuroraModel(IDLE_CONFIG);
-    const line = new Timeline(model, 1, acts, undefined, memory, changesPageOwnership);
-    line.seek({ timeUs: millis(2_000), n: 0 });
-    expect(line.oldestCachedCount).toBeGreaterThan(1_000);
-    const { events } = played(2_000, acts);
-    const kept = new PageOwnerIndex(START, IDLE_CONFIG, line.landmarks);
+    const timeline = new Timeline(model, 1, acts, undefined, memory, changesPageOwnership);
+    timeline.seek({ timeUs: millis(2_000), n: 0 });
+    expect(timeline.oldestCachedCount).toBeGreaterThan(1_000);
+    const { events } = simulateUntil(2_000, acts);
+    const fromLandmarks = new PageOwnerIndex(START, IDLE_CONFIG, timeline.landmarks);
     const all = expectAgreement(events);
     for (let group = 0; group < GROUPS; group++)
-      expect(kept.groupPages(group)).toEqual(all.groupPages(group));
+      expect(fromLandmarks.groupPages(group)).toEqual(all.groupPages(group));
   });
 
   it('takes back what a lost writer had given and recovery cancelled', async () => {
     const acts = await secondDatabase();
-    const split = played(200, acts).events.filter(changesPageOwnership).at(3)!;
+    const split = simulateUntil(200, acts).events.filter(changesPageOwnership).at(3)!;
     const crash: Intervention = {
       at: { timeUs: split.timeUs, n: split.n },
       act: { op: 'crash', target: 'W' },
     };
     const before = acts.filter(({ at }) => at.timeUs <= split.timeUs);
-    const { events, view } = played(20_000, [...before, crash]);
-    const given = notesOf([split]).flatMap((note) =>
+    const { events, view } = simulateUntil(20_000, [...before, crash]);
+    const allocations = notesOf([split]).flatMap((note) =>
       note.type === 'mtr-closed'
         ? note.records.filter(({ delta }) => delta.kind === 'add-child')
         : [],
     );
-    const lsns = given.map(({ lsn }) => lsn);
+    const lsns = allocations.map(({ lsn }) => lsn);
     const [range] = view.volume.ranges;
     expect(lsns.length).toBeGreaterThan(0);
     for (const lsn of lsns) expect(range!.above < lsn && lsn <= range!.upTo).toBe(true);
     const issued = events.slice(0, split.count).filter(changesPageOwnership);
     const asIssued = new PageOwnerIndex(START, IDLE_CONFIG, issued);
     const owners = expectAgreement(events);
-    for (const { delta } of given)
+    for (const { delta } of allocations)
       if (delta.kind === 'add-child') {
         expect(asIssued.ownerOf(delta.child.page)).not.toBeNull();
         expect(owners.ownerOf(delta.child.page)).toBeNull();

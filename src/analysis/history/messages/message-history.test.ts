@@ -7,11 +7,11 @@ import { interventionAt, recordRun } from './recorded-run.testkit.ts';
 describe('the history of messages', () => {
   it('has under way what the cluster has under way, and no more', () => {
     const { history, view } = recordRun(61);
-    const underWay = history.messages.filter(
+    const inFlight = history.messages.filter(
       ({ arrivedN, lost, dueUs }) => arrivedN === null && (lost === null || dueUs > view.timeUs),
     );
-    expect(underWay.length).toBeGreaterThan(0);
-    expect(underWay.map(({ order }) => order)).toEqual(view.flights.map(({ id }) => id));
+    expect(inFlight.length).toBeGreaterThan(0);
+    expect(inFlight.map(({ order }) => order)).toEqual(view.flights.map(({ id }) => id));
   });
 
   it('has every message after what it answers, and in order of sending', () => {
@@ -34,15 +34,15 @@ describe('the history of messages', () => {
   it('has six copies of each batch on their way to six members, and their acknowledgements', () => {
     const { history } = recordRun(60);
     const [batch] = history.messages.filter(({ kind }) => kind === 'redo');
-    const same = history.messages.filter(
+    const batchCopies = history.messages.filter(
       ({ kind, first, sentUs }) =>
         kind === 'redo' && first === batch!.first && sentUs === batch!.sentUs,
     );
-    expect(same).toHaveLength(6);
+    expect(batchCopies).toHaveLength(6);
     const acks = history.messages.filter(
       ({ kind, last, group }) => kind === 'ack' && group === batch!.group && last === batch!.last,
     );
-    expect(new Set(acks.map(({ from }) => from))).toEqual(new Set(same.map(({ to }) => to)));
+    expect(new Set(acks.map(({ from }) => from))).toEqual(new Set(batchCopies.map(({ to }) => to)));
     expect(acks.every(({ txns }) => txns.length > 0)).toBe(true);
   });
 
@@ -51,8 +51,8 @@ describe('the history of messages', () => {
       interventionAt(60, { op: 'slow', target: 'B2', on: true }),
     ]);
     const slow = history.messages.filter((message) => history.isSlow(message));
-    const ofSlow = slow.filter(({ from, to }) => /\/[cd]$/.test(from) || /\/[cd]$/.test(to));
-    expect(ofSlow.length).toBeGreaterThan(slow.length / 2);
+    const onSlowHost = slow.filter(({ from, to }) => /\/[cd]$/.test(from) || /\/[cd]$/.test(to));
+    expect(onSlowHost.length).toBeGreaterThan(slow.length / 2);
   });
 
   it('has the fourth acknowledgement of every commit seal it, and the late ones follow', () => {
@@ -104,12 +104,12 @@ describe('the causal cone', () => {
       'query',
       ...Array(4).fill('redo'),
     ]);
-    const sealers = commit!.acks
+    const quorumSegments = commit!.acks
       .filter(({ atUs }) => atUs <= commit!.quorumUs!)
       .map(({ segment }) => segment);
-    for (const segment of sealers) expect(lastEvent.has(segment)).toBe(true);
+    for (const segment of quorumSegments) expect(lastEvent.has(segment)).toBe(true);
     expect([...lastEvent.keys()].filter((id) => id.includes('/')).toSorted()).toEqual(
-      sealers.toSorted(),
+      quorumSegments.toSorted(),
     );
   });
 

@@ -9,11 +9,11 @@ import { MetricsHistory } from './metrics-history.ts';
 
 const { config } = DEFAULT_RUN.scenario;
 
-/** A run up to a moment and what was measured of it; `look` is asked every so often. */
-function played(
+/** A run up to a moment and what was measured of it; `onInstant` is asked every so often. */
+function simulateUntil(
   untilMs: number,
   interventions: readonly Intervention[] = [],
-  look?: (history: MetricsHistory, world: Parameters<typeof buildClusterView>[0]) => void,
+  onInstant?: (history: MetricsHistory, world: Parameters<typeof buildClusterView>[0]) => void,
 ) {
   const world = new Kernel(createAuroraModel(config), 1, interventions);
   const history = new MetricsHistory(config);
@@ -21,19 +21,19 @@ function played(
     const event = world.step();
     if (event === null) break;
     history.read(event);
-    if (world.nextUs() !== event.timeUs) look?.(history, world);
+    if (world.nextUs() !== event.timeUs) onInstant?.(history, world);
   }
   return { history, view: buildClusterView(world) };
 }
 
-const act = (timeMs: number, what: Intervention['act']): Intervention => ({
+const act = (timeMs: number, action: Intervention['act']): Intervention => ({
   at: { timeUs: millis(timeMs), n: 0 },
-  act: what,
+  act: action,
 });
 
 describe('what is measured of commits', () => {
   it('has every commit that returned, each with its acknowledgements in order', () => {
-    const { history, view } = played(300);
+    const { history, view } = simulateUntil(300);
     expect(history.commits.length).toBe(view.counters.commits);
     expect(history.commits.length).toBeGreaterThan(50);
     for (const { acks, quorumUs, waitedUs, queuedUs, returned } of history.commits) {
@@ -49,7 +49,7 @@ describe('what is measured of commits', () => {
   });
 
   it('counts what was sent: each boxcar to six copies, answered by each', () => {
-    const { history } = played(300);
+    const { history } = simulateUntil(300);
     const { writes, acks, streams, bytes } = history.sent;
     expect(writes % 6).toBe(0);
     expect(acks).toBeGreaterThan(writes * 0.9);
@@ -60,7 +60,7 @@ describe('what is measured of commits', () => {
   });
 
   it('keeps what a copy that is down owes as not acknowledged', () => {
-    const { history } = played(200, [act(20, { op: 'crash', target: 'B2' })]);
+    const { history } = simulateUntil(200, [act(20, { op: 'crash', target: 'B2' })]);
     const later = history.commits.filter(({ queuedUs }) => queuedUs > millis(30));
     const onB2 = later.flatMap(({ acks }) => acks).filter(({ host }) => host === 'B2');
     expect(onB2).toEqual([]);
@@ -70,7 +70,7 @@ describe('what is measured of commits', () => {
 
 describe('how far things have come', () => {
   it('agrees with the writer and its replicas', () => {
-    const { history, view } = played(300);
+    const { history, view } = simulateUntil(300);
     const last = history.lsnProgress.at(-1)!;
     expect(last).toMatchObject({
       allocated: view.volume.allocated,
@@ -85,7 +85,7 @@ describe('how far things have come', () => {
   });
 
   it('never has VDL above VCL, nor either above what was given out', () => {
-    const { history } = played(300);
+    const { history } = simulateUntil(300);
     for (const { allocated, vcl, vdl } of history.lsnProgress.filter(({ vdl }) => vdl > 0)) {
       expect(vdl).toBeLessThanOrEqual(vcl);
       expect(vcl).toBeLessThanOrEqual(allocated);
@@ -93,7 +93,7 @@ describe('how far things have come', () => {
   });
 
   it('follows the volume through a recovery', () => {
-    const { history, view } = played(1_500, [
+    const { history, view } = simulateUntil(1_500, [
       act(20, { op: 'crash', target: 'W' }),
       act(400, { op: 'restore', target: 'W' }),
     ]);
@@ -112,9 +112,9 @@ describe('healthy copies of the worst group', () => {
     ['a lonely host', [act(20, { op: 'isolate', target: 'A1', on: true })]],
   ];
   it.each(faults)('are as many as the cluster shows when %s is lost', (_, interventions) => {
-    let looked = 0;
-    played(600, interventions, (history, world) => {
-      if (looked++ % 20 > 0 || history.segmentHealth.length === 0) return;
+    let instantCount = 0;
+    simulateUntil(600, interventions, (history, world) => {
+      if (instantCount++ % 20 > 0 || history.segmentHealth.length === 0) return;
       const worst = Math.min(...buildClusterView(world).groups.map(({ healthy }) => healthy));
       expect(history.segmentHealth.at(-1)?.healthy).toBe(worst);
     });
@@ -136,7 +136,7 @@ describe('healthy copies of the worst group', () => {
   });
 
   it('come back when a copy is made anew elsewhere', () => {
-    const { history, view } = played(14_000, [act(20, { op: 'lose', target: 'B2' })]);
+    const { history, view } = simulateUntil(14_000, [act(20, { op: 'lose', target: 'B2' })]);
     expect(Math.min(...view.groups.map(({ healthy }) => healthy))).toBe(6);
     const counts = history.segmentHealth.map(({ healthy }) => healthy);
     expect(counts).toEqual([6, 5, 6]);

@@ -23,7 +23,7 @@ const script = (...acts: readonly (readonly [ms: number, act: Act])[]): readonly
   acts.map(([ms, act]) => ({ at: { timeUs: millis(ms), n: 0 }, act }));
 
 /** Every event of a run, with a look at the cluster after it. */
-function* run(
+function* simulate(
   interventions: readonly Intervention[],
   untilMs: number,
 ): Generator<[AuroraEvent, () => ClusterView]> {
@@ -35,21 +35,21 @@ function* run(
   }
 }
 
-function track(interventions: readonly Intervention[], untilMs: number): TimelineHistory {
+function buildHistory(interventions: readonly Intervention[], untilMs: number): TimelineHistory {
   const history = new TimelineHistory(CONFIG);
-  for (const [event] of run(interventions, untilMs)) history.read(event);
+  for (const [event] of simulate(interventions, untilMs)) history.read(event);
   return history;
 }
 
 /** How far writes can go, and the copies of the worst group, as the view has them. */
-function seenIn({ groups }: ClusterView): readonly [string, number] {
+function availabilityInView({ groups }: ClusterView): readonly [string, number] {
   const readable = groups.every(({ readsOk }) => readsOk);
   const writable = groups.every(({ writesOk }) => writesOk);
   const waiting = readable ? 'waits' : 'lost';
   return [writable ? 'yes' : waiting, Math.min(...groups.map(({ healthy }) => healthy))];
 }
 
-const ZONE_AND_ONE = script(
+const ZONE_AND_NODE_FAILURES = script(
   [5, { op: 'crash-zone', az: 'C' }],
   [8, { op: 'crash', target: 'B2' }],
   [11, { op: 'crash', target: 'A1' }],
@@ -60,27 +60,29 @@ const ZONE_AND_ONE = script(
 
 describe('availability', () => {
   it('is what the view says of the quorums after each event', () => {
-    let standing = initialVolumeStatus(CONFIG);
-    let looks = 0;
-    for (const [event, view] of run(ZONE_AND_ONE, 3_000)) {
-      const before = standing;
-      standing = volumeStatusAfterEvent(standing, event, CONFIG);
-      if (standing === before) continue;
-      looks++;
-      const { worst, writes } = computeAvailability({ ...standing, stuck: new Set() }, CONFIG);
-      expect([writes, worst?.healthy ?? 6]).toEqual(seenIn(view()));
+    let status = initialVolumeStatus(CONFIG);
+    let checkCount = 0;
+    for (const [event, view] of simulate(ZONE_AND_NODE_FAILURES, 3_000)) {
+      const before = status;
+      status = volumeStatusAfterEvent(status, event, CONFIG);
+      if (status === before) continue;
+      checkCount++;
+      const { worst, writes } = computeAvailability({ ...status, stuck: new Set() }, CONFIG);
+      expect([writes, worst?.healthy ?? 6]).toEqual(availabilityInView(view()));
     }
-    expect(looks).toBeGreaterThan(10);
+    expect(checkCount).toBeGreaterThan(10);
   });
 
   it('goes from yes to waiting to lost and back when a zone and two nodes go and come', () => {
-    const levels = track(ZONE_AND_ONE, 3_000).availability.map(({ writes }) => writes);
+    const levels = buildHistory(ZONE_AND_NODE_FAILURES, 3_000).availability.map(
+      ({ writes }) => writes,
+    );
     const changes = levels.filter((level, i) => level !== levels[i - 1]);
     expect(changes).toEqual(['yes', 'waits', 'lost', 'waits', 'yes']);
   });
 
   it('waits while nobody has the volume open, and knows who opened it', () => {
-    const history = track(script([20, { op: 'crash', target: 'W' }]), 3_000);
+    const history = buildHistory(script([20, { op: 'crash', target: 'W' }]), 3_000);
     const writes = history.availability.map(({ writes, stallReason }) => [writes, stallReason]);
     expect(writes).toContainEqual(['waits', 'no writer']);
     expect(writes.at(-1)).toEqual(['yes', null]);
@@ -95,24 +97,24 @@ describe('availability', () => {
 
   it('can be taken up from a look at the cluster, also after a repair', () => {
     const lost = script([20, { op: 'lose', target: 'B2' }]);
-    let standing = initialVolumeStatus(CONFIG);
+    let status = initialVolumeStatus(CONFIG);
     let end: ClusterView | null = null;
-    for (const [event, view] of run(lost, 4_000)) {
-      standing = volumeStatusAfterEvent(standing, event, CONFIG);
+    for (const [event, view] of simulate(lost, 4_000)) {
+      status = volumeStatusAfterEvent(status, event, CONFIG);
       if (event.timeUs > millis(3_990)) end ??= view();
     }
-    const seen = computeAvailability(volumeStatusFromView(end!, CONFIG), CONFIG);
-    expect(seen.writes).toBe('yes');
-    expect(computeAvailability(standing, CONFIG)).toEqual(seen);
-    const moved = [...standing.memberships.values()].filter(({ epoch }) => epoch > 1);
-    expect(moved.length).toBeGreaterThan(0);
+    const fromView = computeAvailability(volumeStatusFromView(end!, CONFIG), CONFIG);
+    expect(fromView.writes).toBe('yes');
+    expect(computeAvailability(status, CONFIG)).toEqual(fromView);
+    const reconfigured = [...status.memberships.values()].filter(({ epoch }) => epoch > 1);
+    expect(reconfigured.length).toBeGreaterThan(0);
   });
 });
 
 describe('what is forgotten', () => {
   it('from a fork on is as if it had never been read', () => {
-    const history = track(ZONE_AND_ONE, 3_000);
-    const shorter = track(ZONE_AND_ONE, 9.999);
+    const history = buildHistory(ZONE_AND_NODE_FAILURES, 3_000);
+    const shorter = buildHistory(ZONE_AND_NODE_FAILURES, 9.999);
     history.truncateFrom(millis(10));
     expect(history.incidents).toEqual(shorter.incidents);
     expect(history.availability).toEqual(shorter.availability);
@@ -124,7 +126,7 @@ describe('what is forgotten', () => {
   it('is said, and what it led to is looked at', () => {
     const history = new TimelineHistory(CONFIG);
     const gap = { fromUs: millis(2), toUs: millis(12) };
-    const events = [...run(ZONE_AND_ONE, 12)];
+    const events = [...simulate(ZONE_AND_NODE_FAILURES, 12)];
     for (const [event] of events) if (event.timeUs < gap.fromUs) history.read(event);
     history.skipGap(gap, events.at(-1)![1]());
     expect(history.gaps).toEqual([gap]);

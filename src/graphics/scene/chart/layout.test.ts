@@ -35,19 +35,20 @@ const MACHINES = [
 ];
 
 /** A chart as it stands in each of its states; where regions lie in one, they are at their beginnings. */
-function everywhere(machine: (typeof MACHINES)[number]): readonly ChartView[] {
+function viewsOfAllStates(machine: (typeof MACHINES)[number]): readonly ChartView[] {
   const { chart } = chartView({ machine, value: {} });
-  const begun = (state: ChartState): readonly string[] => [
+  const initialPaths = (state: ChartState): readonly string[] => [
     state.path,
     ...state.states
       .filter(({ name }) => state.kind === 'parallel' || name === state.initial)
-      .flatMap(begun),
+      .flatMap(initialPaths),
   ];
   return flattenChartStates(chart).map((state) => {
     const parts = state.path.split('.');
     const outer = parts.map((_, i) => parts.slice(0, i + 1).join('.'));
     const top = chart.root.states.find(({ path }) => path === outer[0]);
-    const inside = top?.kind === 'parallel' ? top.states.flatMap(begun) : begun(state);
+    const inside =
+      top?.kind === 'parallel' ? top.states.flatMap(initialPaths) : initialPaths(state);
     return { chart, active: [...new Set([...outer, ...inside])] };
   });
 }
@@ -61,7 +62,7 @@ interface Rect {
 }
 
 /** Where words stand: heads, the events that leave a state, and those that do not. */
-const wordsOf = ({ boxes, labels }: ChartLayout): readonly Rect[] => [
+const textBoundsOf = ({ boxes, labels }: ChartLayout): readonly Rect[] => [
   ...boxes.map(({ name, x, y, w }) => ({
     name,
     x: x + 1,
@@ -92,7 +93,7 @@ const isCrossed = (rect: Rect, [x1, y1]: Point, [x2, y2]: Point): boolean =>
 function crossings(layout: ChartLayout): readonly string[] {
   return layout.arrows.flatMap(({ points, lines }) =>
     points.slice(1).flatMap((point, i) => {
-      return wordsOf(layout)
+      return textBoundsOf(layout)
         .filter((rect) => isCrossed(rect, points[i]!, point))
         .map((rect) => `${lines.join(' ')} crosses ${rect.name}`);
     }),
@@ -102,22 +103,22 @@ function crossings(layout: ChartLayout): readonly string[] {
 describe('the layout of a chart', () => {
   for (const machine of MACHINES) {
     it(`has every transition of ${machine.id} as an arrow`, () => {
-      const [view] = everywhere(machine);
+      const [view] = viewsOfAllStates(machine);
       const { arrows, boxes } = layoutChart(view!, 'whole');
       const drawn = arrows.flatMap(({ from, to, events }) =>
         events.map((e) => `${from} ${e} ${to}`),
       );
-      const wanted = flattenChartStates(view!.chart).flatMap(({ path, transitions }) =>
+      const expected = flattenChartStates(view!.chart).flatMap(({ path, transitions }) =>
         transitions.flatMap(({ event, to }) => (to === null ? [] : [`${path} ${event} ${to}`])),
       );
-      expect([...drawn].toSorted()).toEqual([...new Set(wanted)].toSorted());
+      expect([...drawn].toSorted()).toEqual([...new Set(expected)].toSorted());
       expect(boxes.map(({ path }) => path)).toEqual(
         flattenChartStates(view!.chart).map(({ path }) => path),
       );
     });
 
     it(`lets no arrow of ${machine.id} cross words, and fits the inspector`, () => {
-      for (const view of everywhere(machine)) {
+      for (const view of viewsOfAllStates(machine)) {
         expect(crossings(layoutChart(view, 'whole'))).toEqual([]);
         const here = layoutChart(view, 'here', 268);
         expect(crossings(here)).toEqual([]);
@@ -126,14 +127,14 @@ describe('the layout of a chart', () => {
     });
 
     it(`keeps what is inside a state of ${machine.id} inside, and everything on the page`, () => {
-      for (const view of everywhere(machine)) {
+      for (const view of viewsOfAllStates(machine)) {
         const { boxes, arrows, widthPx, heightPx } = layoutChart(view, 'whole');
         for (const { path, x, y, w, h } of boxes) {
           const outer = boxes.find((box) => path.startsWith(`${box.path}.`));
-          const room = outer ?? { x: 0, y: 0, w: widthPx, h: heightPx };
-          expect(x).toBeGreaterThanOrEqual(room.x);
-          expect(x + w).toBeLessThanOrEqual(room.x + room.w + 0.01);
-          expect(y + h).toBeLessThanOrEqual(room.y + room.h + 0.01);
+          const bounds = outer ?? { x: 0, y: 0, w: widthPx, h: heightPx };
+          expect(x).toBeGreaterThanOrEqual(bounds.x);
+          expect(x + w).toBeLessThanOrEqual(bounds.x + bounds.w + 0.01);
+          expect(y + h).toBeLessThanOrEqual(bounds.y + bounds.h + 0.01);
         }
         const xs = arrows.flatMap(({ points }) => points.map(([x]) => x));
         expect(Math.min(0, ...xs)).toBe(0);
@@ -145,7 +146,9 @@ describe('the layout of a chart', () => {
   it.each(['whole', 'here'] as const)(
     'puts a storage node, %s, where it was looked at',
     (detail) => {
-      const view = everywhere(storageNodeMachine).find(({ active }) => active.includes('up'))!;
+      const view = viewsOfAllStates(storageNodeMachine).find(({ active }) =>
+        active.includes('up'),
+      )!;
       const { widthPx, heightPx, boxes, labels, arrows } = layoutChart(view, detail);
       const lines = [
         `${widthPx} × ${heightPx}`,
@@ -163,7 +166,7 @@ describe('the layout of a chart', () => {
   );
 
   it('puts regions side by side', () => {
-    const [view] = everywhere(storageNodeMachine);
+    const [view] = viewsOfAllStates(storageNodeMachine);
     const { boxes } = layoutChart(view!, 'whole');
     const [speed, link] = ['up.speed', 'up.link'].map(
       (path) => boxes.find((b) => b.path === path)!,
@@ -173,7 +176,9 @@ describe('the layout of a chart', () => {
   });
 
   it('folds what is not lit, and leads its arrows to what hides their ends', () => {
-    const view = everywhere(writerMachine).find(({ active }) => active.includes('restarting'))!;
+    const view = viewsOfAllStates(writerMachine).find(({ active }) =>
+      active.includes('restarting'),
+    )!;
     const { boxes, arrows } = layoutChart(view, 'here');
     expect(boxes.find(({ path }) => path === 'recovering')?.hiddenCount).toBe(5);
     expect(arrows.map(({ to }) => to).toSorted()).toEqual(['attaching', 'down', 'recovering']);
@@ -181,7 +186,7 @@ describe('the layout of a chart', () => {
   });
 
   it('is the same each time, and its arrows are paths', () => {
-    const [view] = everywhere(writerMachine);
+    const [view] = viewsOfAllStates(writerMachine);
     expect(layoutChart(view!, 'whole')).toEqual(layoutChart(view!, 'whole'));
     for (const arrow of layoutChart(view!, 'whole').arrows)
       expect(roundedArrowPath(arrow)).toMatch(/^M[\d.]+,[\d.]+H[\d.]+Q.*H[\d.]+$/);

@@ -81,8 +81,8 @@ export function buildStateTree(
   return buildNode(root, false);
 }
 
-const internalEventsOf = (moves: readonly ChartTransition[]): readonly string[] =>
-  moves.filter(({ to }) => to === null).map(({ event }) => event);
+const internalEventsOf = (transitions: readonly ChartTransition[]): readonly string[] =>
+  transitions.filter(({ to }) => to === null).map(({ event }) => event);
 
 const flattenStates = (state: ChartState): readonly ChartState[] => [
   state,

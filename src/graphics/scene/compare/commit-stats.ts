@@ -54,12 +54,12 @@ const latencyQuantile = (samples: readonly CommitSample[], p: number): Micros | 
 /** For each of the commits; where older ones are gone, what was written for those is left out. */
 function averagePerCommit(
   samples: readonly CommitSample[],
-  isWhole: boolean,
+  isComplete: boolean,
   getTotal: (commit: CommitSample) => number,
 ): number | null {
   const [first, last] = [samples[0], samples.at(-1)];
   if (!first || !last) return null;
-  if (isWhole) return getTotal(last) / samples.length;
+  if (isComplete) return getTotal(last) / samples.length;
   return samples.length === 1 ? null : (getTotal(last) - getTotal(first)) / (samples.length - 1);
 }
 

@@ -42,17 +42,17 @@ function readTo<S extends SystemTypes>(
 }
 
 // Both systems at a moment are the same however often they are asked for.
-const known = new Map<string, ReturnType<typeof computed>>();
+const momentCache = new Map<string, ReturnType<typeof simulateBoth>>();
 
 function momentAt(ms: number, acts: readonly (readonly [ms: number, act: Act])[] = []) {
   const key = JSON.stringify([ms, acts]);
-  const found = known.get(key) ?? computed(ms, acts);
-  known.set(key, found);
+  const found = momentCache.get(key) ?? simulateBoth(ms, acts);
+  momentCache.set(key, found);
   return found;
 }
 
 /** Both systems at a moment, with the waterfalls of the latest transaction that both have answered. */
-function computed(ms: number, acts: readonly (readonly [ms: number, act: Act])[]) {
+function simulateBoth(ms: number, acts: readonly (readonly [ms: number, act: Act])[]) {
   const run = runOf(acts);
   const [aurora, mysql] = [new AuroraCommitHistory(), new MysqlCommitHistory()];
   const [cluster, pair] = [createTimeline(run), openMysqlTimeline(run)];
@@ -84,7 +84,7 @@ function computed(ms: number, acts: readonly (readonly [ms: number, act: Act])[]
   return { both, moment, nowUs, view };
 }
 
-const drawn = (moment: ComparisonMoment, size?: PictureSize) =>
+const pictureOf = (moment: ComparisonMoment, size?: PictureSize) =>
   buildComparisonPicture(moment, null, testViewport(size));
 
 describe('the same transaction on both systems', () => {
@@ -105,8 +105,8 @@ describe('the same transaction on both systems', () => {
     expect(new Set(critical.map(({ lane }) => lane)).size).toBe(1);
     expect(critical.at(-1)!.toUs).toBe(aurora.quorum!.atUs);
     expect(critical[0]!.toUs).toBe(critical[1]!.fromUs);
-    const answers = aurora.bars.filter(({ kind }) => kind === 'back');
-    expect(answers.filter(({ toUs }) => toUs <= aurora.quorum!.atUs)).toHaveLength(4);
+    const acks = aurora.bars.filter(({ kind }) => kind === 'back');
+    expect(acks.filter(({ toUs }) => toUs <= aurora.quorum!.atUs)).toHaveLength(4);
   });
 
   it('counts both ways also when the record is no longer kept', () => {
@@ -120,8 +120,8 @@ describe('the same transaction on both systems', () => {
     const record = both.aurora.recordOf(commit.lsn);
     const { segments } = view.groups[commit.group!]!;
     const at = (nowUs: number) => auroraWaterfall(commit, record, segments, nowUs).bars;
-    const answered = at(commit.returned.timeUs).filter(({ kind }) => kind === 'back');
-    expect(answered.length).toBeLessThan(6);
+    const ackBars = at(commit.returned.timeUs).filter(({ kind }) => kind === 'back');
+    expect(ackBars.length).toBeLessThan(6);
     expect(at(millis(300)).filter(({ kind }) => kind === 'back')).toHaveLength(6);
   });
 
@@ -138,7 +138,7 @@ describe('the same transaction on both systems', () => {
 });
 
 /** The same with older commits gone. */
-const trimmed = (mysql: MysqlCommitHistory): CommitHistories['mysql'] => ({
+const withoutOldestCommits = (mysql: MysqlCommitHistory): CommitHistories['mysql'] => ({
   all: mysql.all.slice(20),
   isComplete: false,
   recoveries: mysql.recoveries,
@@ -160,7 +160,7 @@ describe('what both cost', () => {
     expect(aurora.recoveryUs).toBeNull();
     // What has been written, over all that was answered: also where many commits share a write.
     expect(mysql.ios).toBe(both.mysql.all.at(-1)!.written.ios / both.mysql.all.length);
-    const later = { aurora: both.aurora, mysql: trimmed(both.mysql) };
+    const later = { aurora: both.aurora, mysql: withoutOldestCommits(both.mysql) };
     expect(commitStatsAt(later, nowUs).mysql.ios! / mysql.ios!).toBeCloseTo(1, 0);
     expect([mysql.isPartial, commitStatsAt(later, nowUs).mysql.isPartial]).toEqual([false, true]);
     // Both are counted over the stretch that is kept of the one that has less.
@@ -183,9 +183,9 @@ describe('what both cost', () => {
 
 describe('the picture', () => {
   it('has six trips above the clock and twelve hops below, each of which can be pointed at', () => {
-    const { hitTargets, description } = drawn(momentAt(300).moment);
+    const { hitTargets, description } = pictureOf(momentAt(300).moment);
     const hops = hitTargets.filter(({ name }) => name.startsWith('MySQL'));
-    const trips = hitTargets.filter((spot) => !hops.includes(spot));
+    const trips = hitTargets.filter((target) => !hops.includes(target));
     expect([trips.length, hops.length]).toEqual([6, 12]);
     for (const { y, h } of trips) expect(y + h).toBeLessThanOrEqual(hops[0]!.y + 0.01);
     expect(description).toBe('One parallel round trip versus 12 sequential hops.');
@@ -193,7 +193,7 @@ describe('the picture', () => {
 
   it('has both on one clock', () => {
     const { moment } = momentAt(300);
-    const { hitTargets } = drawn(moment);
+    const { hitTargets } = pictureOf(moment);
     const bars = [...moment.transaction!.mysql!.bars, ...moment.transaction!.aurora.bars];
     const [first, ...others] = hitTargets.map(({ id, x }) => ({
       x,
@@ -208,15 +208,15 @@ describe('the picture', () => {
 
   it.each(VIEWPORT_SIZES)('can be read in $widthPx × $heightPx', (size) => {
     for (const ms of [37, 100.5, 300])
-      expect(findIllegibleTexts(drawn(momentAt(ms).moment, size).scene)).toEqual([]);
+      expect(findIllegibleTexts(pictureOf(momentAt(ms).moment, size).scene)).toEqual([]);
   });
 
   it('is as it was looked at', () => {
-    expect(serializeScene(drawn(momentAt(100.5).moment).scene)).toMatchSnapshot();
+    expect(serializeScene(pictureOf(momentAt(100.5).moment).scene)).toMatchSnapshot();
   });
 
   it('no two items have one name', () => {
-    const ids = sceneItems(drawn(momentAt(300).moment).scene).map(({ id }) => id);
+    const ids = sceneItems(pictureOf(momentAt(300).moment).scene).map(({ id }) => id);
     expect(ids.filter((id, i) => ids.indexOf(id) !== i)).toEqual([]);
   });
 
@@ -233,19 +233,19 @@ describe('the picture', () => {
       aurora: both.aurora.all.at(-1)!.returned.timeUs < millis(140),
       mysql: both.mysql.all.at(-1)!.returnedUs < millis(140),
     });
-    const { description, scene } = drawn(moment);
+    const { description, scene } = pictureOf(moment);
     expect(description.includes('stopped')).toBe(sceneTexts(scene).includes('stopped'));
   });
 
   it('says nothing of a MySQL that has not been computed so far', () => {
     const { moment, view } = momentAt(140, [[100, { op: 'crash', target: 'W' }]]);
-    expect(drawn({ ...moment, stopped: findStoppedSystems(view, null) }).description).toBe(
+    expect(pictureOf({ ...moment, stopped: findStoppedSystems(view, null) }).description).toBe(
       'Writes have stopped on Aurora.',
     );
   });
 
   it('steps back while it is being computed', () => {
-    const { scene } = drawn({ ...momentAt(100.5).moment, isBehind: true });
+    const { scene } = pictureOf({ ...momentAt(100.5).moment, isBehind: true });
     expect(Math.max(...scene.actors.map(({ alpha = 1 }) => alpha))).toBe(0.5);
   });
 });

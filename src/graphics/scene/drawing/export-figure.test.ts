@@ -16,7 +16,7 @@ const PICTURE: Scene = {
   front: [],
   ground: [{ kind: 'circle', id: 'a', role: 'mark', x: -5, y: 5, r: 3, fill: '#fff' }],
 };
-const TELLING: FigureText = {
+const FIGURE_TEXT: FigureText = {
   title: 'First write: Cluster',
   caption: 'Three zones.',
   facts: ['12.850 ms, simulated', 'seed 41'],
@@ -31,23 +31,23 @@ const TELLING: FigureText = {
   ],
 };
 
-const plate = (transparent = false): ExportFigure =>
-  buildExportFigure(PICTURE, TELLING, { theme: 'dark', transparent }, estimateTextWidth);
+const buildFigure = (transparent = false): ExportFigure =>
+  buildExportFigure(PICTURE, FIGURE_TEXT, { theme: 'dark', transparent }, estimateTextWidth);
 
 const textsOf = ({ parts }: ExportFigure): readonly TextItem[] =>
   parts.flatMap(({ items }) => items.filter((item) => item.kind === 'text'));
 
 describe('a plate', () => {
   it('tells title, caption, facts, legend and link around the picture', () => {
-    const words = textsOf(plate()).map(({ text }) => text);
+    const texts = textsOf(buildFigure()).map(({ text }) => text);
     for (const part of ['First write: Cluster', 'Three zones.', 'Redo', 'a solid line'])
-      expect(words).toContain(part);
-    expect(words).toContain('12.850 ms, simulated  ·  seed 41');
-    expect(words.some((text) => text.startsWith('https://example.test/#v1.d.'))).toBe(true);
+      expect(texts).toContain(part);
+    expect(texts).toContain('12.850 ms, simulated  ·  seed 41');
+    expect(texts.some((text) => text.startsWith('https://example.test/#v1.d.'))).toBe(true);
   });
 
   it('keeps its parts one below another, inside of itself', () => {
-    const { parts, width, height } = plate();
+    const { parts, width, height } = buildFigure();
     for (const [i, part] of parts.entries()) {
       const next = parts[i + 1];
       if (next) expect(part.y + part.h).toBeLessThanOrEqual(next.y);
@@ -57,7 +57,7 @@ describe('a plate', () => {
   });
 
   it('lets no text run out of its part', () => {
-    for (const { w, items } of plate().parts) {
+    for (const { w, items } of buildFigure().parts) {
       for (const item of items) {
         if (item.kind === 'text') expect(item.x + item.w).toBeLessThanOrEqual(w);
       }
@@ -65,15 +65,15 @@ describe('a plate', () => {
   });
 
   it('cuts a link that no picture has room for, and says so', () => {
-    const last = textsOf(plate()).at(-1);
+    const last = textsOf(buildFigure()).at(-1);
     expect(last?.text).toMatch(/…$/);
   });
 
   it('has no ground of its own where it is to be transparent', () => {
-    expect(plate().background).not.toBeNull();
-    const bare = plate(true);
-    expect(bare.background).toBeNull();
-    expect(bare.parts[1]?.items).toEqual(PICTURE.ground);
+    expect(buildFigure().background).not.toBeNull();
+    const transparentFigure = buildFigure(true);
+    expect(transparentFigure.background).toBeNull();
+    expect(transparentFigure.parts[1]?.items).toEqual(PICTURE.ground);
   });
 });
 

@@ -8,7 +8,7 @@ import { truncateToWidth } from './pen.ts';
 const area = rect(2, 2, 788, 636);
 const obstacle = rect(300, 200, 120, 90);
 
-const wish = fc.record({
+const labelRequest = fc.record({
   id: fc.uuid(),
   text: fc.stringMatching(/^[0-9]{1,4}(–[0-9]{1,4} ×[0-9]{1,2})?$/),
   fill: fc.constant('#fff'),
@@ -22,8 +22,8 @@ const wish = fc.record({
 
 it('labels never overlap, are never clipped and never cover what stands', () => {
   fc.assert(
-    fc.property(fc.array(wish, { maxLength: 60 }), (wishes) => {
-      const placed = placeLabels(wishes, area, [obstacle], estimateTextWidth);
+    fc.property(fc.array(labelRequest, { maxLength: 60 }), (requests) => {
+      const placed = placeLabels(requests, area, [obstacle], estimateTextWidth);
       expect(placed.length).toBeLessThanOrEqual(MAX_LABELS);
       placed.forEach(({ box }, k) => {
         expect(encloses(area, box)).toBe(true);
@@ -36,24 +36,24 @@ it('labels never overlap, are never clipped and never cover what stands', () => 
 
 it('the label that matters most gets its place', () => {
   const at = { anchors: [{ x: 100, y: 100 }], fill: '#fff', clearance: 10 };
-  const wishes = [
+  const requests = [
     { ...at, id: 'a', text: '1041', priority: 1 },
     { ...at, id: 'b', text: '1042', priority: 9 },
   ];
-  const [first] = placeLabels(wishes, area, [], estimateTextWidth);
+  const [first] = placeLabels(requests, area, [], estimateTextWidth);
   expect(first?.request.id).toBe('b');
   expect(first?.x).toBe(110);
 });
 
 it('leaves out what matters less than it has to, whatever room there is', () => {
   const at = { anchors: [{ x: 100, y: 100 }], fill: '#fff', clearance: 10 };
-  const wishes = [42, 142].map((priority) => ({ ...at, id: `${priority}`, text: 'x', priority }));
-  const placed = placeLabels(wishes, area, [], estimateTextWidth, { minPriority: 60 });
+  const requests = [42, 142].map((priority) => ({ ...at, id: `${priority}`, text: 'x', priority }));
+  const placed = placeLabels(requests, area, [], estimateTextWidth, { minPriority: 60 });
   expect(placed.map(({ request: { id } }) => id)).toEqual(['142']);
 });
 
 it('says a thing once', () => {
-  const wishes = [1, 2].map((k) => ({
+  const requests = [1, 2].map((k) => ({
     id: String(k),
     text: '1042',
     fill: '#fff',
@@ -61,15 +61,19 @@ it('says a thing once', () => {
     clearance: 10,
     priority: k,
   }));
-  expect(placeLabels(wishes, area, [], estimateTextWidth)).toHaveLength(1);
+  expect(placeLabels(requests, area, [], estimateTextWidth)).toHaveLength(1);
 });
 
 it('a cut text fits and says that it is cut', () => {
   fc.assert(
-    fc.property(fc.string({ maxLength: 40 }), fc.integer({ min: 0, max: 300 }), (text, room) => {
-      const shown = truncateToWidth(text, '500 12px Mono', room, estimateTextWidth);
-      if (shown) expect(estimateTextWidth(shown, '500 12px Mono')).toBeLessThanOrEqual(room);
-      if (shown && shown !== text) expect(shown.endsWith('…')).toBe(true);
-    }),
+    fc.property(
+      fc.string({ maxLength: 40 }),
+      fc.integer({ min: 0, max: 300 }),
+      (text, maxWidth) => {
+        const shown = truncateToWidth(text, '500 12px Mono', maxWidth, estimateTextWidth);
+        if (shown) expect(estimateTextWidth(shown, '500 12px Mono')).toBeLessThanOrEqual(maxWidth);
+        if (shown && shown !== text) expect(shown.endsWith('…')).toBe(true);
+      },
+    ),
   );
 });

@@ -6,7 +6,7 @@ import type {
 import { findIllegibleTexts, sceneTexts, testViewport } from '../texts.testkit.ts';
 import { buildCounterexamplePicture } from './counterexample-picture.ts';
 
-const line = (
+const createStep = (
   kind: CounterexampleStep['kind'],
   side: CounterexampleStep['side'],
   timeUs: number,
@@ -19,21 +19,21 @@ const line = (
   isFault: kind === 'act',
 });
 
-const drawn = (acts: number, partedUs: number, widthPx: number) => {
+const pictureOf = (acts: number, partedUs: number, widthPx: number) => {
   const lines = [
-    ...Array.from({ length: acts }, (_, i) => line('act', 'both', 10 * (i + 1))),
-    line('event', 'broken', 500),
-    line('event', 'both', 600),
-    line('loss', 'broken', 1_000),
-    line('kept', 'whole', 1_000),
+    ...Array.from({ length: acts }, (_, i) => createStep('act', 'both', 10 * (i + 1))),
+    createStep('event', 'broken', 500),
+    createStep('event', 'both', 600),
+    createStep('loss', 'broken', 1_000),
+    createStep('kept', 'whole', 1_000),
   ];
-  const story = { lines, partedUs } as Partial<Counterexample> as Counterexample;
-  return buildCounterexamplePicture(story, null, testViewport({ widthPx, heightPx: 380 }));
+  const counterexample = { lines, partedUs } as Partial<Counterexample> as Counterexample;
+  return buildCounterexamplePicture(counterexample, null, testViewport({ widthPx, heightPx: 380 }));
 };
 
 describe('the picture of a broken rule', () => {
   it('has an act once before the runs part, and on both tracks after it', () => {
-    const { hitTargets } = drawn(4, 25, 760);
+    const { hitTargets } = pictureOf(4, 25, 760);
     expect(hitTargets.filter(({ step: { kind } }) => kind === 'act')).toHaveLength(2 + 2 * 2);
     expect(hitTargets.filter(({ run }) => run === 'whole')).toHaveLength(2 + 1);
     expect(new Set(hitTargets.map(({ id }) => id)).size).toBe(hitTargets.length);
@@ -45,13 +45,13 @@ describe('the picture of a broken rule', () => {
     [9, 2_000, 390],
     [9, 45, 320],
   ])('keeps to its room with %i acts, parted at %i µs, in %i px', (acts, partedUs, widthPx) => {
-    const { scene } = drawn(acts, partedUs, widthPx);
+    const { scene } = pictureOf(acts, partedUs, widthPx);
     expect(findIllegibleTexts(scene)).toEqual([]);
   });
 
   it('tells where the difference begins, and not what both runs do', () => {
-    const words = sceneTexts(drawn(4, 25, 760).scene);
-    expect(words).toContain('event at 500');
-    expect(words).not.toContain('event at 600');
+    const texts = sceneTexts(pictureOf(4, 25, 760).scene);
+    expect(texts).toContain('event at 500');
+    expect(texts).not.toContain('event at 600');
   });
 });

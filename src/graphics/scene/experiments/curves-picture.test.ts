@@ -26,8 +26,8 @@ const reportOf = (
       return {
         x,
         simulated: value,
-        min: value,
-        max: value,
+        least: value,
+        most: value,
         calculated: value,
         published,
         why: 'So',
@@ -37,7 +37,7 @@ const reportOf = (
 });
 
 const DOUBLING = reportOf('log', [2, 4, 8, 16, 32], [18_750]);
-const PARTING = reportOf('linear', [100, 1_000, 2_000, 4_000], [0.002, 0.02]);
+const DIVERGING = reportOf('linear', [100, 1_000, 2_000, 4_000], [0.002, 0.02]);
 
 describe.each([
   [320, 280],
@@ -45,23 +45,26 @@ describe.each([
   [900, 280],
   [900, 540],
 ])('a chart of %i × %i', (widthPx, heightPx) => {
-  it.each([DOUBLING, PARTING])('keeps its words apart, and reads each point: $scale', (report) => {
-    const { scene, hitTargets } = buildCurvesPicture(
-      report,
-      null,
-      testViewport({ widthPx, heightPx }),
-    );
-    expect(findIllegibleTexts(scene)).toEqual([]);
-    expect(hitTargets).toHaveLength(report.curves.flatMap(({ points }) => points).length);
-    for (const { id, name } of hitTargets) expect(describeCurvePointById(report, id)).toBe(name);
-  });
+  it.each([DOUBLING, DIVERGING])(
+    'keeps its words apart, and reads each point: $scale',
+    (report) => {
+      const { scene, hitTargets } = buildCurvesPicture(
+        report,
+        null,
+        testViewport({ widthPx, heightPx }),
+      );
+      expect(findIllegibleTexts(scene)).toEqual([]);
+      expect(hitTargets).toHaveLength(report.curves.flatMap(({ points }) => points).length);
+      for (const { id, name } of hitTargets) expect(describeCurvePointById(report, id)).toBe(name);
+    },
+  );
 });
 
 it('labels calibrated points, and only those', () => {
   expect(describeCurvePointById(DOUBLING, 'Aurora, 16 vCPUs')).toContain(
     'reads a second, calibrated',
   );
-  expect(describeCurvePointById(PARTING, 'Aurora, 100 vCPUs')).not.toContain('calibrated');
+  expect(describeCurvePointById(DIVERGING, 'Aurora, 100 vCPUs')).not.toContain('calibrated');
 });
 
 it('calls published only what is', () => {

@@ -60,10 +60,10 @@ export function buildCurvesPicture(
 }
 
 function yAxisOf(report: CurvesReport) {
-  const values = allPoints(report).flatMap(({ min, max, published }) => [
-    min,
-    max,
-    published?.value ?? max,
+  const values = allPoints(report).flatMap(({ least, most, published }) => [
+    least,
+    most,
+    published?.value ?? most,
   ]);
   if (report.scale === 'linear') return axisFromZero(values, 1, 5);
   const domain = [Math.min(...values) / 1.4, Math.max(...values) * 1.2];
@@ -128,10 +128,10 @@ function drawCurve(
   const line = points.flatMap((point) => [x(point.x), y(point.simulated)]);
   pen.poly(name, 'mark', line, { stroke, width: 3 });
   return points.map((point) => {
-    const { simulated, min, max, published } = point;
+    const { simulated, least, most, published } = point;
     const id = curvePointId(report, name, point);
     const [px, py] = [x(point.x), y(simulated)];
-    pen.lines(`${id} seeds`, 'ruler', [px, y(min), px, y(max)], { stroke, width: 1.5 });
+    pen.lines(`${id} seeds`, 'ruler', [px, y(least), px, y(most)], { stroke, width: 1.5 });
     if (published)
       drawPublishedMarker(pen, `${id} paper`, published.isDerived, px, y(published.value));
     drawMarker(pen, id, index, px, py);
@@ -191,6 +191,8 @@ function drawMarker(pen: Pen, id: string, index: number, x: number, y: number): 
 }
 
 function drawPublishedMarker(pen: Pen, id: string, isDerived: boolean, x: number, y: number): void {
-  const ink = isDerived ? { stroke: pen.colors.muted, dash: [2, 3] } : { stroke: pen.colors.text };
-  pen.circle(id, 'mark', x, y, 10, { ...ink, width: 1.5 });
+  const style = isDerived
+    ? { stroke: pen.colors.muted, dash: [2, 3] }
+    : { stroke: pen.colors.text };
+  pen.circle(id, 'mark', x, y, 10, { ...style, width: 1.5 });
 }

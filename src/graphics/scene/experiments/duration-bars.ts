@@ -60,7 +60,7 @@ export function buildDurationBars(
   const byPosition = groups(outages, ({ seed }) =>
     Math.min(positionCount - 1, Math.floor(((seed - 1) / stats.runs) * positionCount)),
   );
-  const icicles = byPosition.flatMap(([at, all]): readonly DurationBar[] => {
+  const outageBars = byPosition.flatMap(([at, all]): readonly DurationBar[] => {
     const run = greatest(
       all,
       (a: WriteOutage, b: WriteOutage) =>
@@ -79,5 +79,5 @@ export function buildDurationBars(
       },
     ];
   });
-  return { positionCount, bars: icicles.sort((a, b) => a.position - b.position) };
+  return { positionCount, bars: outageBars.sort((a, b) => a.position - b.position) };
 }

@@ -44,22 +44,22 @@ describe.each(['writes', 'reads', 'data'] as const)(
       (size) => {
         const picture = buildQuorumRiskPicture(ROWS, { loss, cursor: null }, testViewport(size));
         expect(findIllegibleTexts(picture.scene)).toEqual([]);
-        for (const spot of picture.hitTargets)
-          expect(hitTargetAt(picture, 1, spot.y + spot.h / 2)?.id).toBe(spot.id);
-        const often = picture.hitTargets.map(
+        for (const target of picture.hitTargets)
+          expect(hitTargetAt(picture, 1, target.y + target.h / 2)?.id).toBe(target.id);
+        const rates = picture.hitTargets.map(
           ({ id }) => ROWS.find((each) => each.id === id)!.risks[loss].perYear,
         );
-        expect(often).toEqual(ROWS.map(({ risks }) => risks[loss].perYear).sort((a, b) => b - a));
+        expect(rates).toEqual(ROWS.map(({ risks }) => risks[loss].perYear).sort((a, b) => b - a));
       },
     );
 
     it('has the figures of the answer', () => {
-      const words = sceneTexts(
+      const texts = sceneTexts(
         buildQuorumRiskPicture(ROWS, { loss, cursor: null }, testViewport()).scene,
       ).join('|');
       const figures = summarizeRisks(ROWS, loss).match(/[\d.,]+( billion)? years/g)!;
       expect(figures).toHaveLength(2);
-      for (const figure of figures) expect(words).toContain(figure);
+      for (const figure of figures) expect(texts).toContain(figure);
     });
   },
 );
@@ -74,8 +74,8 @@ describe('words', () => {
     [7.7e-6, 'once in 130,000 years'],
     [5.3e-8, 'once in 19 million years'],
     [1e-12, 'less than once in 10 billion years'],
-  ])('say how often %d a year is: %s', (perYear, says) => {
-    expect(formatFrequency(perYear)).toBe(says);
+  ])('say how often %d a year is: %s', (perYear, expected) => {
+    expect(formatFrequency(perYear)).toBe(expected);
   });
 
   it('say how long something lasts', () => {

@@ -8,19 +8,19 @@ import { buildDurationBars, chooseDurationMetric, type RuleResultRow } from './d
 import { buildRuleComparisonPicture } from './rules-picture.ts';
 import { summarizeRuleComparison } from './rules-text.ts';
 
-const about = (value: number, off: number): IntervalEstimate => ({
+const estimate = (value: number, margin: number): IntervalEstimate => ({
   value,
-  low: value - off,
-  high: value + off,
+  low: value - margin,
+  high: value + margin,
 });
 
-const figures = (changes: Partial<RuleStatistics> = {}): RuleStatistics => ({
+const createStats = (changes: Partial<RuleStatistics> = {}): RuleStatistics => ({
   runs: 300,
   commits: 20_000,
-  p50Us: about(1_020, 10),
-  p99Us: about(1_580, 40),
+  p50Us: estimate(1_020, 10),
+  p99Us: estimate(1_580, 40),
   p999Us: { value: null, low: 2_400, high: null },
-  writable: about(0.994, 0.003),
+  writable: estimate(0.994, 0.003),
   writableIn: [],
   readable: { value: 1, low: 0.99, high: 1 },
   lost: 0,
@@ -35,7 +35,7 @@ const rows = (changes: Partial<RuleResultRow> = {}): readonly RuleResultRow[] =>
     id: String(i),
     name,
     slots: i === 3 ? [] : ['a', 'c', 'e'],
-    stats: figures({ lossyRuns: i }),
+    stats: createStats({ lossyRuns: i }),
     dots: Array.from({ length: 100 }, (_, percentile) => ({
       percentile,
       seed: percentile,
@@ -79,12 +79,12 @@ describe('icicles', () => {
     const lengths = hitTargets.filter(({ example }) => example.seed === 150).map(({ h }) => h);
     expect(lengths.map((h) => Math.round((h / lengths[0]!) * 100))).toEqual([100, 200, 300, 400]);
     expect(summarizeRuleComparison(rows(), () => true)).toContain('99.4%');
-    expect(sceneTexts(scene).filter((words) => words.includes('99.4%'))).toHaveLength(4);
+    expect(sceneTexts(scene).filter((text) => text.includes('99.4%'))).toHaveLength(4);
   });
 
   it('are the worst of the runs that share a place: one that lost a write, else the longest', () => {
-    const seeds = (row: RuleResultRow, places: number) =>
-      buildDurationBars(row, 'standstills', places).bars.map(({ example }) => example.seed);
+    const seeds = (row: RuleResultRow, maxPositions: number) =>
+      buildDurationBars(row, 'standstills', maxPositions).bars.map(({ example }) => example.seed);
     const [safe, lossy] = rows();
     expect([seeds(safe!, 300), seeds(safe!, 10), seeds(lossy!, 10)]).toEqual([
       [7, 8, 150],
@@ -102,38 +102,38 @@ describe('icicles', () => {
 });
 
 describe('the verdict', () => {
-  const judged = (...all: readonly Partial<RuleStatistics>[]) =>
-    all.map((changes, i) => ({ name: NAMES[i]!, stats: figures(changes) }));
-  const always = { writable: { value: 1, low: 0.99, high: 1 } };
+  const resultsOf = (...all: readonly Partial<RuleStatistics>[]) =>
+    all.map((changes, i) => ({ name: NAMES[i]!, stats: createStats(changes) }));
+  const alwaysWritable = { writable: { value: 1, low: 0.99, high: 1 } };
 
   it.each([
     [
-      judged({ lossyRuns: 0 }, { lossyRuns: 12 }),
+      resultsOf({ lossyRuns: 0 }, { lossyRuns: 12 }),
       true,
       'With 2 of 3, acknowledged commits were lost in 12 of 300 runs; with 4 of 6, none were lost.',
     ],
     [
-      judged({ lossyRuns: 0 }, { lossyRuns: 1, writable: about(0.98, 0.01) }),
+      resultsOf({ lossyRuns: 0 }, { lossyRuns: 1, writable: estimate(0.98, 0.01) }),
       true,
       'With 4 of 6, writes were available 99.4% of the time; with 2 of 3, 98%. With 2 of 3, 1 run lost acknowledged commits.',
     ],
     [
-      judged({}, { writable: about(0.98, 0.03) }),
+      resultsOf({}, { writable: estimate(0.98, 0.03) }),
       false,
       'With 4 of 6, writes were available 99.4% of the time; with 2 of 3, 98%. This could be noise.',
     ],
     [
-      judged(always, { ...always, p50Us: about(950, 1) }),
+      resultsOf(alwaysWritable, { ...alwaysWritable, p50Us: estimate(950, 1) }),
       false,
       'Writes were always available. Median latency: 1.02 ms with 4 of 6 and 0.95 ms with 2 of 3.',
     ],
     [
-      judged({ ...always, commits: 0 }),
+      resultsOf({ ...alwaysWritable, commits: 0 }),
       false,
       'Writes were always available, but no client wrote.',
     ],
-    [judged({}), false, 'With 4 of 6, writes were available 99.4% of the time.'],
-  ] as const)('%#: says what sets rules apart most', (rules, isApart, says) => {
-    expect(summarizeRuleComparison(rules, () => isApart)).toBe(says);
+    [resultsOf({}), false, 'With 4 of 6, writes were available 99.4% of the time.'],
+  ] as const)('%#: says what sets rules apart most', (rules, isSignificant, expected) => {
+    expect(summarizeRuleComparison(rules, () => isSignificant)).toBe(expected);
   });
 });

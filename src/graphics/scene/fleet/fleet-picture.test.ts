@@ -26,41 +26,41 @@ import { formatPageCounts } from './page-owner-text.ts';
 import { DETAILED_HEXAGON, sectorIndexAt } from './shapes.ts';
 
 /** A quiet cluster in which these things were done, some time later. */
-function seenAfter(acts: readonly Act[] = [], untilUs: number = millis(50), groups = 4) {
+function viewAfter(acts: readonly Act[] = [], untilUs: number = millis(50), groups = 4) {
   const interventions = acts.map(
     (act, i): Intervention => ({ at: { timeUs: millis(5 + i), n: 0 }, act }),
   );
-  const world = new Kernel(
+  const kernel = new Kernel(
     createAuroraModel({ ...IDLE_CONFIG, groups, pagesPerGroup: groups < 3 ? 31 : 16 }),
     1,
     interventions,
   );
-  while ((world.nextUs() ?? Number.POSITIVE_INFINITY) <= untilUs) if (!world.step()) break;
-  return buildClusterView(world);
+  while ((kernel.nextUs() ?? Number.POSITIVE_INFINITY) <= untilUs) if (!kernel.step()) break;
+  return buildClusterView(kernel);
 }
 
-const room = { widthPx: 700, heightPx: 420 };
+const DEFAULT_SIZE = { widthPx: 700, heightPx: 420 };
 
-const lookAt = (more: Partial<FleetDisplayOptions> = {}): FleetDisplayOptions => ({
+const displayOptions = (overrides: Partial<FleetDisplayOptions> = {}): FleetDisplayOptions => ({
   theme: 'dark',
   form: 'comb',
   camera: { k: 1, x: 0, y: 0 },
   cursor: null,
   hosts: new Set(),
   selected: null,
-  ...more,
+  ...overrides,
 });
 
-const drawn = (
+const drawItems = (
   fleet: StorageFleet,
-  more: Partial<FleetDisplayOptions> = {},
-  size = room,
+  overrides: Partial<FleetDisplayOptions> = {},
+  size = DEFAULT_SIZE,
 ): readonly DisplayItem[] => {
-  const { scene } = buildFleetPicture(fleet, lookAt(more), size, estimateTextWidth);
+  const { scene } = buildFleetPicture(fleet, displayOptions(overrides), size, estimateTextWidth);
   return [...scene.actors, ...scene.front];
 };
 
-const named = (items: readonly DisplayItem[], pattern: RegExp): readonly string[] =>
+const matchingIds = (items: readonly DisplayItem[], pattern: RegExp): readonly string[] =>
   items.map(({ id }) => id).filter((id) => pattern.test(id));
 
 function boxOf({ x, y, w, size, align }: TextItem): Rect {
@@ -80,22 +80,22 @@ function collisions(items: readonly DisplayItem[]): readonly string[] {
 }
 
 /** A camera that brings a group to the middle, so many times closer. */
-function closeTo(fleet: StorageFleet, group: number, k: number) {
-  const { x, y } = cellOfGroup(fleetHexGrid(fleet.groupCount, room), group);
-  return { k, x: room.widthPx / 2 - k * x, y: room.heightPx / 2 - k * y };
+function cameraOn(fleet: StorageFleet, group: number, k: number) {
+  const { x, y } = cellOfGroup(fleetHexGrid(fleet.groupCount, DEFAULT_SIZE), group);
+  return { k, x: DEFAULT_SIZE.widthPx / 2 - k * x, y: DEFAULT_SIZE.heightPx / 2 - k * y };
 }
 
 describe('the honeycomb', () => {
   it.each([1, 4, 16, 64, 13_108])(
     'keeps %i cells inside its room and finds each again',
     (count) => {
-      const comb = fleetHexGrid(count, room);
-      expect(visibleCells(comb, room.widthPx, room.heightPx)).toHaveLength(count);
+      const grid = fleetHexGrid(count, DEFAULT_SIZE);
+      expect(visibleCells(grid, DEFAULT_SIZE.widthPx, DEFAULT_SIZE.heightPx)).toHaveLength(count);
       for (const at of [0, 1, Math.floor(count / 2), count - 1].filter((each) => each < count)) {
-        const { x, y } = cellOfGroup(comb, at);
-        expect(x - comb.r * 0.9).toBeGreaterThan(0);
-        expect(y + comb.r).toBeLessThan(room.heightPx);
-        expect(cellAtPoint(comb, x + comb.r * 0.3, y - comb.r * 0.3)?.group).toBe(at);
+        const { x, y } = cellOfGroup(grid, at);
+        expect(x - grid.r * 0.9).toBeGreaterThan(0);
+        expect(y + grid.r).toBeLessThan(DEFAULT_SIZE.heightPx);
+        expect(cellAtPoint(grid, x + grid.r * 0.3, y - grid.r * 0.3)?.group).toBe(at);
       }
     },
   );
@@ -115,35 +115,35 @@ describe('the honeycomb', () => {
       { op: 'lose', target: 'A1' },
     ];
     for (const groups of [1, 2, 4, 9, 16]) {
-      const fleet = fleetFromView(seenAfter(acts, seconds(3), groups));
-      expect(collisions(drawn(fleet, {}, { widthPx, heightPx }))).toEqual([]);
+      const fleet = fleetFromView(viewAfter(acts, seconds(3), groups));
+      expect(collisions(drawItems(fleet, {}, { widthPx, heightPx }))).toEqual([]);
     }
   });
 
   it.each(VOLUME_SIZE_PRESETS.map(({ groups }) => groups))(
     'writes no label on another at %i groups',
     (groups) => {
-      const fleet = extrapolateFleet(seenAfter([{ op: 'crash', target: 'A1' }]), groups);
-      const max = maxFleetZoom(groups, room);
-      for (const share of [0, 0.2, 0.4, 0.6, 0.8, 1]) {
-        const camera = closeTo(fleet, groups - 2, 1 + (max - 1) * share);
-        expect(collisions(drawn(fleet, { camera }))).toEqual([]);
+      const fleet = extrapolateFleet(viewAfter([{ op: 'crash', target: 'A1' }]), groups);
+      const max = maxFleetZoom(groups, DEFAULT_SIZE);
+      for (const fraction of [0, 0.2, 0.4, 0.6, 0.8, 1]) {
+        const camera = cameraOn(fleet, groups - 2, 1 + (max - 1) * fraction);
+        expect(collisions(drawItems(fleet, { camera }))).toEqual([]);
       }
     },
   );
 });
 
 describe('what a hexagon tells', () => {
-  const lost = fleetFromView(
-    seenAfter([
+  const degraded = fleetFromView(
+    viewAfter([
       { op: 'crash-zone', az: 'C' },
       { op: 'crash', target: 'A1' },
     ]),
   );
 
   it('hatches every copy that is down, and only those', () => {
-    const hatched = named(drawn(lost), /hatch/);
-    const down = lost.statusCodes.filter(
+    const hatched = matchingIds(drawItems(degraded), /hatch/);
+    const down = degraded.statusCodes.filter(
       (state) => state === slotStatusCode(SLOT_STATUSES.down),
     ).length;
     expect(hatched).toHaveLength(down);
@@ -152,36 +152,36 @@ describe('what a hexagon tells', () => {
   });
 
   it('closes the outline where writes go on and breaks it where they wait', () => {
-    const items = drawn(lost);
-    const waiting = [...lost.writesOk.keys()].filter((group) => lost.writesOk[group] === 0);
-    expect(waiting.length).toBeGreaterThan(0);
-    expect(named(items, /\.open$/)).toEqual(waiting.map((group) => `PG ${group}.open`));
-    expect(named(items, /\.seal$/)).toHaveLength(lost.groupCount - waiting.length);
+    const items = drawItems(degraded);
+    const blocked = [...degraded.writesOk.keys()].filter((group) => degraded.writesOk[group] === 0);
+    expect(blocked.length).toBeGreaterThan(0);
+    expect(matchingIds(items, /\.open$/)).toEqual(blocked.map((group) => `PG ${group}.open`));
+    expect(matchingIds(items, /\.seal$/)).toHaveLength(degraded.groupCount - blocked.length);
   });
 
   it('outlines exactly the sectors that a node carries', () => {
     const { scene } = buildFleetPicture(
-      lost,
-      lookAt({ hosts: new Set(['B1']) }),
-      room,
+      degraded,
+      displayOptions({ hosts: new Set(['B1']) }),
+      DEFAULT_SIZE,
       estimateTextWidth,
     );
-    const groups = [...Array(lost.groupCount).keys()].filter((group) =>
-      [0, 1, 2, 3, 4, 5].some((k) => lost.segmentAt(group, k)?.host.id === 'B1'),
+    const groups = [...Array(degraded.groupCount).keys()].filter((group) =>
+      [0, 1, 2, 3, 4, 5].some((k) => degraded.segmentAt(group, k)?.host.id === 'B1'),
     );
-    expect(named(scene.front, /^carried/)).toEqual(groups.map((group) => `carried ${group}`));
+    expect(matchingIds(scene.front, /^carried/)).toEqual(groups.map((group) => `carried ${group}`));
   });
 
   it('tells of a copy, its host and its state, and what it stands for', () => {
-    const sketch = buildFleetPicture(lost, lookAt(), room, estimateTextWidth);
-    const { x, y } = cellOfGroup(sketch.layout.grid, 0);
-    const at = sectorCenter('a', { ...DETAILED_HEXAGON, r: sketch.layout.grid.r });
-    const spot = sketch.hitTest?.(x + at.x, y + at.y);
-    expect(spot?.name).toMatch(
+    const picture = buildFleetPicture(degraded, displayOptions(), DEFAULT_SIZE, estimateTextWidth);
+    const { x, y } = cellOfGroup(picture.layout.grid, 0);
+    const at = sectorCenter('a', { ...DETAILED_HEXAGON, r: picture.layout.grid.r });
+    const target = picture.hitTest?.(x + at.x, y + at.y);
+    expect(target?.name).toMatch(
       /^PG 0, segment a on A1: down\. 3 of 6 segments are available, so writes are blocked\./,
     );
-    expect(spot?.entity).toEqual({ kind: 'segment', id: '0/a' });
-    expect(sketch.hitTest?.(x, y)?.entity).toEqual({ kind: 'group', id: '0' });
+    expect(target?.entity).toEqual({ kind: 'segment', id: '0/a' });
+    expect(picture.hitTest?.(x, y)?.entity).toEqual({ kind: 'group', id: '0' });
   });
 });
 
@@ -197,11 +197,11 @@ describe('the stripes of a hexagon', () => {
     count: 2,
     tables: table(group),
   });
-  const shared = fleetFromView(seenAfter(), (group) => {
-    const own = owners.groupPages(group);
+  const shared = fleetFromView(viewAfter(), (group) => {
+    const groupPages = owners.groupPages(group);
     const taken = crm(group).tables.flatMap((each) => each.pages);
-    const free = own.free.filter((page) => !taken.includes(page));
-    return { ...own, databases: [...own.databases, crm(group)], free };
+    const free = groupPages.free.filter((page) => !taken.includes(page));
+    return { ...groupPages, databases: [...groupPages.databases, crm(group)], free };
   });
   const size = { widthPx: 700, heightPx: 460 };
 
@@ -216,18 +216,20 @@ describe('the stripes of a hexagon', () => {
   }
 
   it('has one for every page that is taken, each database with its own shape', () => {
-    const items = drawn(shared, {}, size);
+    const items = drawItems(shared, {}, size);
     for (let group = 0; group < shared.groupCount; group++) {
-      const own = shared.pages(group)!;
+      const groupPages = shared.pages(group)!;
       const shop = stripesOf(items, `PG ${group}.pages of shop`);
       const others = stripesOf(items, `PG ${group}.pages of crm`);
       const system = stripesOf(items, `PG ${group}.pages of the system`);
-      expect(shop).toHaveLength(own.databases[0]!.count);
+      expect(shop).toHaveLength(groupPages.databases[0]!.count);
       expect(others).toHaveLength(2);
-      expect(system).toHaveLength(own.undo.length + own.map.length + own.catalogue.length);
+      expect(system).toHaveLength(
+        groupPages.undo.length + groupPages.map.length + groupPages.catalogue.length,
+      );
       expect(new Set([shop[0]!.h, others[0]!.h, system[0]!.h]).size).toBe(3);
       const lefts = [...shop, ...others, ...system].map(({ x }) => x);
-      expect(new Set(lefts).size).toBe(own.size - own.free.length);
+      expect(new Set(lefts).size).toBe(groupPages.size - groupPages.free.length);
     }
   });
 
@@ -235,13 +237,18 @@ describe('the stripes of a hexagon', () => {
     const groups = pagesPerGroup === 31 ? 2 : 4;
     const config = { ...IDLE_CONFIG, groups, pagesPerGroup };
     const all = new PageOwnerIndex(bootstrapVolume(IDLE_CONFIG.volume, config), config, []);
-    const fleet = fleetFromView(seenAfter([], millis(50), groups), (group) =>
+    const fleet = fleetFromView(viewAfter([], millis(50), groups), (group) =>
       all.groupPages(group),
     );
     for (const heightPx of [398, 425, 460, 540]) {
-      const room = { widthPx: 700, heightPx };
-      const { grid } = buildFleetPicture(fleet, lookAt(), room, estimateTextWidth).layout;
-      const items = drawn(fleet, {}, room);
+      const pictureSize = { widthPx: 700, heightPx };
+      const { grid } = buildFleetPicture(
+        fleet,
+        displayOptions(),
+        pictureSize,
+        estimateTextWidth,
+      ).layout;
+      const items = drawItems(fleet, {}, pictureSize);
       expect(collisions(items)).toEqual([]);
       const texts = items.filter((item): item is TextItem => item.kind === 'text').map(boxOf);
       for (let group = 0; group < fleet.groupCount; group++) {
@@ -264,10 +271,15 @@ describe('the stripes of a hexagon', () => {
     [524, 240],
     [460, 300],
   ])('lie on no label and on no sector in a room of %i × %i either', (widthPx, heightPx) => {
-    const room = { widthPx, heightPx };
-    const { grid } = buildFleetPicture(shared, lookAt(), room, estimateTextWidth).layout;
+    const pictureSize = { widthPx, heightPx };
+    const { grid } = buildFleetPicture(
+      shared,
+      displayOptions(),
+      pictureSize,
+      estimateTextWidth,
+    ).layout;
     expect(grid.r).toBeLessThan(104);
-    const items = drawn(shared, {}, room);
+    const items = drawItems(shared, {}, pictureSize);
     expect(collisions(items)).toEqual([]);
     const texts = items.filter((item): item is TextItem => item.kind === 'text').map(boxOf);
     for (let group = 0; group < shared.groupCount; group++) {
@@ -286,16 +298,16 @@ describe('the stripes of a hexagon', () => {
 
   it('are left out where they would find no room, and where nobody knows', () => {
     const small = { widthPx: 366, heightPx: 200 };
-    expect(named(drawn(shared, {}, small), /pages of/)).toEqual([]);
-    expect(named(drawn(fleetFromView(seenAfter()), {}, size), /pages of/)).toEqual([]);
+    expect(matchingIds(drawItems(shared, {}, small), /pages of/)).toEqual([]);
+    expect(matchingIds(drawItems(fleetFromView(viewAfter()), {}, size), /pages of/)).toEqual([]);
   });
 
   it('are told in words', () => {
-    const sketch = buildFleetPicture(shared, lookAt(), size, estimateTextWidth);
-    const { x, y } = cellOfGroup(sketch.layout.grid, 0);
+    const picture = buildFleetPicture(shared, displayOptions(), size, estimateTextWidth);
+    const { x, y } = cellOfGroup(picture.layout.grid, 0);
     const { databases, free } = shared.pages(0)!;
     const shop = databases[0]!.count;
-    expect(sketch.hitTest?.(x, y)?.name).toContain(
+    expect(picture.hitTest?.(x, y)?.name).toContain(
       `Pages: ${shop} shop, 2 crm, 5 system (storage treats them all alike). PGCL`,
     );
     const fifth = { ...crm(0), database: 'hr', index: 4 };
@@ -317,26 +329,31 @@ describe('the number of items', () => {
         { op: 'crash-zone', az: 'C' },
         { op: 'crash', target: 'A1' },
       ];
-      const fleet = extrapolateFleet(seenAfter(acts), groups);
-      const max = maxFleetZoom(groups, room);
-      for (const share of [0, 0.05, 0.1, 0.2, 0.4, 0.7, 1]) {
-        const camera = closeTo(fleet, Math.floor(groups / 2), 1 + (max - 1) * share);
-        expect(drawn(fleet, { camera, hosts: new Set(['A1']) }).length).toBeLessThan(2_400);
+      const fleet = extrapolateFleet(viewAfter(acts), groups);
+      const max = maxFleetZoom(groups, DEFAULT_SIZE);
+      for (const fraction of [0, 0.05, 0.1, 0.2, 0.4, 0.7, 1]) {
+        const camera = cameraOn(fleet, Math.floor(groups / 2), 1 + (max - 1) * fraction);
+        expect(drawItems(fleet, { camera, hosts: new Set(['A1']) }).length).toBeLessThan(2_400);
       }
-      expect(drawn(fleet).length).toBeLessThan(groups > 1_000 ? 300 : 400);
+      expect(drawItems(fleet).length).toBeLessThan(groups > 1_000 ? 300 : 400);
     },
   );
 });
 
 describe('the matrix', () => {
   it('has six places for each group, each on the row of its host', () => {
-    const fleet = extrapolateFleet(seenAfter(), 64);
-    const items = drawn(fleet, { form: 'matrix' });
-    expect(named(items, /^copy/)).toHaveLength(64 * 6);
-    const sketch = buildFleetPicture(fleet, lookAt({ form: 'matrix' }), room, estimateTextWidth);
+    const fleet = extrapolateFleet(viewAfter(), 64);
+    const items = drawItems(fleet, { form: 'matrix' });
+    expect(matchingIds(items, /^copy/)).toHaveLength(64 * 6);
+    const picture = buildFleetPicture(
+      fleet,
+      displayOptions({ form: 'matrix' }),
+      DEFAULT_SIZE,
+      estimateTextWidth,
+    );
     const box = items.find(({ id }) => id === 'copy 3 c');
     if (box?.kind !== 'rect') throw new Error('no such place');
-    expect(sketch.cursorAt(box.x + box.w / 2, box.y + box.h / 2)).toEqual({
+    expect(picture.cursorAt(box.x + box.w / 2, box.y + box.h / 2)).toEqual({
       group: 3,
       slotIndex: 2,
     });

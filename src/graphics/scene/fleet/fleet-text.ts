@@ -140,8 +140,8 @@ function describeAffectedGroups(fleet: StorageFleet): string {
       ? `All ${formatNumber(groupCount)} protection groups`
       : `${formatNumber(part)} of ${formatNumber(groupCount)} protection groups`;
   };
-  const waiting = count((group) => writesOk[group] === 0);
-  if (waiting > 0) return `${subject(waiting)} cannot accept writes.`;
+  const blocked = count((group) => writesOk[group] === 0);
+  if (blocked > 0) return `${subject(blocked)} cannot accept writes.`;
   const repairing = count((group) => fleet.repairingMasks[group] !== 0);
   if (repairing > 0)
     return `${subject(repairing)} ${plural(repairing, 'is', 'are')} being repaired.`;

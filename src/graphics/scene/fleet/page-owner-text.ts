@@ -7,10 +7,10 @@ const formatDatabasePageCounts = ({ databases }: GroupPages): string =>
     .join(', ') || '0 user';
 
 /** Which stripes are a database's, where another one has the same. */
-const sharedStripeNote = (number: number): string =>
-  number < STRIPE_PATTERN_COUNT
+const sharedStripeNote = (databaseIndex: number): string =>
+  databaseIndex < STRIPE_PATTERN_COUNT
     ? ''
-    : ` (database ${number + 1}, same stripes as database ${(number % STRIPE_PATTERN_COUNT) + 1})`;
+    : ` (database ${databaseIndex + 1}, same stripes as database ${(databaseIndex % STRIPE_PATTERN_COUNT) + 1})`;
 
 const countSystemPages = ({ undo, catalogue: catalog, map }: GroupPages): number =>
   undo.length + catalog.length + map.length;

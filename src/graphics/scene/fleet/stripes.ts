@@ -79,11 +79,11 @@ interface StripeStyle {
 }
 
 /** Shape first, tone second. */
-const databaseStripeStyle = (number: number, colors: SceneColors): StripeStyle => ({
-  pieces: STRIPE_PATTERNS[number % STRIPE_PATTERNS.length] ?? [],
+const databaseStripeStyle = (databaseIndex: number, colors: SceneColors): StripeStyle => ({
+  pieces: STRIPE_PATTERNS[databaseIndex % STRIPE_PATTERNS.length] ?? [],
   fill:
     [colors.pageText, colors.text, mixColors(colors.pageText, colors.text, 0.5), colors.muted][
-      number % 4
+      databaseIndex % 4
     ] ?? '',
 });
 
@@ -105,11 +105,16 @@ function drawStripeSet(
 }
 
 /** A few stripes of one database, by its number. */
-export function drawStripeSample(pen: Pen, number: number | 'system', x: number, y: number): void {
+export function drawStripeSample(
+  pen: Pen,
+  databaseIndex: number | 'system',
+  x: number,
+  y: number,
+): void {
   const shape =
-    number === 'system'
+    databaseIndex === 'system'
       ? { pieces: SYSTEM_PATTERN, fill: pen.colors.faint }
-      : databaseStripeStyle(number, pen.colors);
+      : databaseStripeStyle(databaseIndex, pen.colors);
   drawStripeSet(
     pen,
     'stripes',

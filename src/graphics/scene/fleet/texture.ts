@@ -22,7 +22,7 @@ import { sectorsPath, TINY_HEXAGON, UNIT_RADIUS } from './shapes.ts';
 export function drawFleetTexture(pen: Pen, layout: FleetLayout): void {
   const { grid, size } = layout;
   const span = visibleCellRange(grid, size.widthPx, size.heightPx);
-  const common = mostCommonAppearance(layout);
+  const common = maxCommonAppearance(layout);
   drawRowBars(pen, layout, span, common);
   drawCellBorders(pen, layout, common);
   const rows = new Map<string, HexCell[]>();
@@ -46,9 +46,9 @@ function drawBlockedRings(
   { fleet, grid: { r } }: FleetLayout,
   cells: readonly HexCell[],
 ): void {
-  const waiting = cells.filter(({ group }) => fleet.writesOk[group] === 0);
-  if (waiting.length > MAX_RINGS) return;
-  for (const { group, x, y } of waiting)
+  const blocked = cells.filter(({ group }) => fleet.writesOk[group] === 0);
+  if (blocked.length > MAX_RINGS) return;
+  for (const { group, x, y } of blocked)
     pen.circle(`waits ${group}`, 'mark', x, y, Math.max(5, r * 1.25), {
       stroke: pen.colors.failText,
       width: 1.5,
@@ -74,7 +74,7 @@ const hasSameSectors = (appearance: number, common: number): boolean =>
 const appearanceColor = ({ healthColors, colors }: FleetLayout, appearance: number): string =>
   healthColors.fill[appearance % 8] ?? colors.page;
 
-function mostCommonAppearance(layout: FleetLayout): number {
+function maxCommonAppearance(layout: FleetLayout): number {
   const counts = new Uint32Array(64 * 8);
   for (let group = 0; group < layout.fleet.groupCount; group++) {
     const appearance = appearanceKey(layout, group);

@@ -23,7 +23,7 @@ const formatMs = (us: number): string => `${(us / 1_000).toFixed(2)} ms`;
 function drawWriteStatus(
   pen: Pen,
   write: WriteLifecycle,
-  waits: boolean,
+  isWaiting: boolean,
   x: number,
   y: number,
   brief: boolean,
@@ -34,7 +34,7 @@ function drawWriteStatus(
   if (isCommitted) {
     const label = brief ? 'committed' : `committed in ${formatMs(commitLatencyUs(write))}`;
     pen.text('news', label, x, y, { face, fill: colors.ackText });
-  } else if (waits) pen.text('news', 'waiting', x, y, { face, fill: colors.redoText });
+  } else if (isWaiting) pen.text('news', 'waiting', x, y, { face, fill: colors.redoText });
   else
     pen.text('news', abbreviateStatement(write.text), x, y, { face: 'figure', fill: colors.muted });
 }
@@ -45,22 +45,22 @@ export function drawClient(pen: Pen, moment: LandingMoment, layout: LandingLayou
   const { client, writer, narrow, short } = layout;
   const { x, y } = client;
   const write = moment.page ? null : moment.write;
-  const waits = write !== null && moment.isStalled;
+  const isWaiting = write !== null && moment.isStalled;
   pen.lines('way', 'edge', [x, y + DOT_RADIUS_PX, x, writer.y], {
     stroke: colors.wire,
     width: 1.25,
   });
   const isCommitted = write?.stages.length === 5;
   pen.circle('client', 'port', x, y, DOT_RADIUS_PX, {
-    fill: isCommitted ? colors.ack : waits ? colors.stage : colors.lineStrong,
-    ...(waits ? { stroke: colors.redoStroke, width: 2.5 } : {}),
+    fill: isCommitted ? colors.ack : isWaiting ? colors.stage : colors.lineStrong,
+    ...(isWaiting ? { stroke: colors.redoStroke, width: 2.5 } : {}),
   });
   if (isCommitted)
     pen.path('heard', 'mark', CHECK_PATH, [x, y, 1], { stroke: colors.onAck, width: 1.8 });
   const face = narrow ? 'dense' : 'client';
   const labelStyle = { face, fill: colors.muted, align: 'right' } as const;
   pen.text('client-name', 'client', x - 17, y + 5, labelStyle);
-  if (write) drawWriteStatus(pen, write, waits, x + 17, y + 5, narrow || short);
+  if (write) drawWriteStatus(pen, write, isWaiting, x + 17, y + 5, narrow || short);
   const card = layoutInstanceCard(moment, layout, pen.measure);
   if (card) drawInstanceCard(pen, card, layout);
 }

@@ -20,9 +20,9 @@ const TRAIL_SECONDS = 0.26;
 const TRAIL_POINTS = 9;
 /** A wave lasts so much of a second of the screen. */
 const RIPPLE_SECONDS = 1.1;
-const waveScale = interpolateNumber(1, 4.4);
-const waveAlpha = interpolateNumber(0.7, 0);
-const waveWidth = interpolateNumber(3.5, 0.5);
+const rippleScale = interpolateNumber(1, 4.4);
+const rippleAlpha = interpolateNumber(0.7, 0);
+const rippleWidth = interpolateNumber(3.5, 0.5);
 
 /** The ways there are, made once for a layout. */
 export interface LandingRoutes {
@@ -158,10 +158,10 @@ export function drawQuorumRipple(
   if (sinceUs === null || reducedMotion) return;
   const progress = (shownUs - sinceUs) / (rateUs * RIPPLE_SECONDS);
   if (progress < 0 || progress >= 1) return;
-  pen.withOwner('wave', waveAlpha(progress), () =>
-    pen.path('outline', 'light', hexagonPath(r), [center.x, center.y, waveScale(progress)], {
+  pen.withOwner('wave', rippleAlpha(progress), () =>
+    pen.path('outline', 'light', hexagonPath(r), [center.x, center.y, rippleScale(progress)], {
       stroke: pen.colors.ackStroke,
-      width: waveWidth(progress),
+      width: rippleWidth(progress),
     }),
   );
 }

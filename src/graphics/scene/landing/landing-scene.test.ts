@@ -47,11 +47,11 @@ function sceneOf(
   [widthPx, heightPx]: readonly [number, number],
   theme: Theme = 'dark',
 ): Scene {
-  const look = { theme, shownUs: moment.view.timeUs, rateUs: 500, reducedMotion: false };
+  const displayOptions = { theme, shownUs: moment.view.timeUs, rateUs: 500, reducedMotion: false };
   return createLandingScene(estimateTextWidth).frame(
     moment,
     layoutLanding(widthPx, heightPx),
-    look,
+    displayOptions,
     drawPage,
   ).scene;
 }
@@ -59,7 +59,7 @@ function sceneOf(
 const writing = momentAt(3.5);
 
 /** Every way in which a copy can be away. */
-const AWAY: readonly Act[] = [
+const NODE_FAULTS: readonly Act[] = [
   { op: 'lose', target: 'A1' },
   { op: 'patch', target: 'A2' },
   { op: 'crash', target: 'B1' },
@@ -69,7 +69,7 @@ const AWAY: readonly Act[] = [
 
 const MOMENTS = {
   'a page that is asked for': momentAt(9, [], createLandingRun(), true),
-  'copies that are away': momentAt(3.5, AWAY),
+  'copies that are away': momentAt(3.5, NODE_FAULTS),
   'a writer that is down': momentAt(3.5, [{ op: 'crash', target: 'W' }]),
   'three copies': momentAt(3.5, [], {
     ...createLandingRun(),
@@ -114,8 +114,8 @@ describe('the simple stage', () => {
   );
 
   it('says less of copies that are away on a phone', () => {
-    const away = MOMENTS['copies that are away'];
-    expect(diffScenes(sceneOf(writing, PHONE), sceneOf(away, PHONE))).toMatchSnapshot();
+    const faulted = MOMENTS['copies that are away'];
+    expect(diffScenes(sceneOf(writing, PHONE), sceneOf(faulted, PHONE))).toMatchSnapshot();
   });
 
   it.each(Object.entries(MOMENTS))('with %s is the same on a light ground', (_, moment) => {

@@ -65,8 +65,8 @@ function drawStatus(pen: Pen, { downStatus }: NodeCard, box: Rect, pad: number):
     const sizePx = small ? 14 : 18;
     drawIcon(pen, icon, x, y, sizePx, downStatus ? colors.failText : colors.faint);
   } else {
-    const how = { face: 'name', fill: colors.failText, align: 'right' } as const;
-    const w = pen.text('state', downStatus.label, right(box) - pad, y + 4, how);
+    const textStyle = { face: 'name', fill: colors.failText, align: 'right' } as const;
+    const w = pen.text('state', downStatus.label, right(box) - pad, y + 4, textStyle);
     drawIcon(pen, icon, right(box) - pad - w - 10, y, 12, colors.failText);
   }
 }

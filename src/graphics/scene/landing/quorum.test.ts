@@ -6,18 +6,18 @@ import { CARD_SLOTS, layoutLanding } from './layout.ts';
 import { drawQuorumHexagon } from './quorum.ts';
 
 it('fills as many sectors as it counts answers, also for copies that answered and died', () => {
-  const ink = sceneColors('light');
-  const pen = new Pen(ink, estimateTextWidth);
-  const seats = CARD_SLOTS.map((slot, k) => ({
+  const colors = sceneColors('light');
+  const pen = new Pen(colors, estimateTextWidth);
+  const slots = CARD_SLOTS.map((slot, k) => ({
     slot,
     name: `N${k}`,
     state: k < 2 ? ('down' as const) : k < 5 ? ('acked' as const) : ('sent' as const),
     acked: k > 0 && k < 5,
   }));
   const count = { acked: 4, needed: 4, durable: true };
-  drawQuorumHexagon(pen, layoutLanding(1200, 800), seats, count);
+  drawQuorumHexagon(pen, layoutLanding(1200, 800), slots, count);
   const filled = pen.items.filter(
-    (item) => item.kind === 'path' && item.role === 'sector' && item.fill === ink.ack,
+    (item) => item.kind === 'path' && item.role === 'sector' && item.fill === colors.ack,
   );
   expect(filled).toHaveLength(count.acked);
 });

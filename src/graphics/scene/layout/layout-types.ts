@@ -149,7 +149,7 @@ export function clusterTopologyOf(view: ClusterView): ClusterTopology {
     ...(view.store === null ? [] : ['S3']),
     ...(view.restored === null ? [] : ['restored']),
   ];
-  const later = view.groups.flatMap(({ segments }) =>
+  const replacements = view.groups.flatMap(({ segments }) =>
     segments.flatMap(({ id, member, slot }) => (member === slot ? [] : [[id, slot] as const])),
   );
   return {
@@ -159,6 +159,6 @@ export function clusterTopologyOf(view: ClusterView): ClusterTopology {
     instances: view.instances.map(({ id, az }) => ({ id, az })),
     hosts: view.hosts.map(({ id, az, segments }) => ({ id, az, segments })),
     groups: view.groups.length,
-    replacementSlots: Object.fromEntries(later),
+    replacementSlots: Object.fromEntries(replacements),
   };
 }

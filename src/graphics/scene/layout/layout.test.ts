@@ -31,7 +31,7 @@ const anyLayout = fc
   );
 
 /** What stands on the stage side by side, by name. */
-function standing(layout: ClusterLayout): readonly (readonly [string, Rect])[] {
+function namedBoxes(layout: ClusterLayout): readonly (readonly [string, Rect])[] {
   const { x, y, r } = layout.hexagon;
   return [
     ['the group at hand', rect(x - r * 0.866, y - r, 2 * r * 0.866, 2 * r)],
@@ -46,15 +46,15 @@ const pairs = <T>(list: readonly T[]): readonly (readonly [T, T])[] =>
   list.flatMap((a, k) => list.slice(k + 1).map((b) => [a, b] as const));
 
 /** Holds a property of many layouts; what it returns are the offences, in words. */
-const hold = (offences: (layout: ClusterLayout) => readonly string[]): void =>
+const expectNoViolations = (findViolations: (layout: ClusterLayout) => readonly string[]): void =>
   fc.assert(
     fc.property(anyLayout, (layout) => {
-      expect(offences(layout)).toEqual([]);
+      expect(findViolations(layout)).toEqual([]);
     }),
   );
 
 describe('what stands beside the cluster', () => {
-  const marks = (hasStatus: boolean, selected: string | null, widthPx = 1088) => {
+  const serviceTargetIds = (hasStatus: boolean, selected: string | null, widthPx = 1088) => {
     const services = ['control', 'S3', 'restored'].map((id) => ({ id, hasStatus }));
     const topology = { ...clusterTopologyOf(idleClusterView()), services };
     const options = { coarsePointer: widthPx < 560, focusGroup: 0, selected };
@@ -65,36 +65,36 @@ describe('what stands beside the cluster', () => {
   it.each([390, 724, 1088])(
     'can be pressed at a width of %i while it has something to tell',
     (w) => {
-      expect(marks(true, null, w)).toEqual(['control', 'S3', 'restored']);
+      expect(serviceTargetIds(true, null, w)).toEqual(['control', 'S3', 'restored']);
     },
   );
   it('is out of sight while it has not, unless it is selected', () => {
-    expect(marks(false, null)).toEqual([]);
-    expect(marks(false, 'S3')).toEqual(['S3']);
+    expect(serviceTargetIds(false, null)).toEqual([]);
+    expect(serviceTargetIds(false, 'S3')).toEqual(['S3']);
   });
 });
 
 describe('a layout', () => {
   it('keeps everything inside the viewport', () => {
-    hold((layout) => {
-      const stage = rect(0, 0, layout.viewport.widthPx, layout.viewport.heightPx);
-      return standing(layout).flatMap(([name, box]) => (encloses(stage, box) ? [] : [name]));
+    expectNoViolations((layout) => {
+      const bounds = rect(0, 0, layout.viewport.widthPx, layout.viewport.heightPx);
+      return namedBoxes(layout).flatMap(([name, box]) => (encloses(bounds, box) ? [] : [name]));
     });
   });
 
   it('lets nothing overlap', () => {
-    hold((layout) =>
-      pairs(standing(layout)).flatMap(([[a, box], [b, near]]) =>
+    expectNoViolations((layout) =>
+      pairs(namedBoxes(layout)).flatMap(([[a, box], [b, near]]) =>
         overlaps(box, near) ? [`${a} and ${b}`] : [],
       ),
     );
   });
 
   it('keeps the logs of a node inside it, and apart from one another', () => {
-    hold((layout) =>
+    expectNoViolations((layout) =>
       [...layout.hosts.values()].flatMap(({ rect: box, visibleSegments }) => [
         ...visibleSegments
-          .filter((copy) => !encloses(box, copy.rect))
+          .filter((segment) => !encloses(box, segment.rect))
           .map(({ id }) => `${id} is outside`),
         ...pairs(visibleSegments)
           .filter(([one, other]) => overlaps(one.rect, other.rect))
@@ -105,10 +105,10 @@ describe('a layout', () => {
 
   it('makes every spot large enough for what presses it', () => {
     const min = ({ w, h }: Rect): number => Math.min(w, h);
-    hold(({ hitTargets, narrow }) =>
+    expectNoViolations(({ hitTargets, narrow }) =>
       hitTargets.filter((box) => min(box) < (narrow ? 44 : 24)).map(({ id }) => id),
     );
-    hold(({ hitTargets }) =>
+    expectNoViolations(({ hitTargets }) =>
       hitTargets
         .filter(
           ({ powerButton, ...box }) =>
@@ -119,7 +119,7 @@ describe('a layout', () => {
   });
 
   it('leaves room for what flies between the group and the nodes', () => {
-    hold(({ hexagon: { y, r }, nodesY }) =>
+    expectNoViolations(({ hexagon: { y, r }, nodesY }) =>
       nodesY - y - r < 12 ? [`${nodesY - y - r} px are left`] : [],
     );
   });

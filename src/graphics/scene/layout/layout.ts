@@ -113,7 +113,7 @@ export function layoutCluster(
     rect(client.x, client.y, 0, 0),
     minTargetSizePx(metrics, options),
   );
-  const copies = [...hosts.values()].flatMap((host) => host.visibleSegments);
+  const visibleSegments = [...hosts.values()].flatMap((host) => host.visibleSegments);
   const zone = zones.find(({ az }) => az === writer?.az);
   const layout = {
     viewport,
@@ -126,7 +126,7 @@ export function layoutCluster(
     hexagon,
     groups: layoutGroups(topology.groups, hexagon, zone, zones, metrics, options),
     hosts,
-    segments: new Map(copies.map((segment) => [segment.id, segment])),
+    segments: new Map(visibleSegments.map((segment) => [segment.id, segment])),
     replacementSlots: topology.replacementSlots,
     nodesY: metrics.nodesY,
     rebuildAreas: layoutRebuildAreas(zones, hexagon, metrics),

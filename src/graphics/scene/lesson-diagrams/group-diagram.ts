@@ -202,10 +202,10 @@ function flightRouteOf(
   { wires, instances: [owner] }: GroupDiagramLayout,
   hosts: readonly string[],
 ): DirectedRoute | null {
-  const isDown = TO_STORAGE_KINDS.includes(kind) && from === owner?.instance.id;
-  const isUp = FROM_STORAGE_KINDS.includes(kind) && to === owner?.instance.id;
-  const route = wires[hosts.indexOf(isDown ? toHost : fromHost)];
-  return route && (isDown || isUp) ? { route, isReversed: isUp } : null;
+  const isToStorage = TO_STORAGE_KINDS.includes(kind) && from === owner?.instance.id;
+  const isFromStorage = FROM_STORAGE_KINDS.includes(kind) && to === owner?.instance.id;
+  const route = wires[hosts.indexOf(isToStorage ? toHost : fromHost)];
+  return route && (isToStorage || isFromStorage) ? { route, isReversed: isFromStorage } : null;
 }
 
 /** What travels between whoever writes and the copies. */

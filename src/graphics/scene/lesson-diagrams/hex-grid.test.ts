@@ -3,7 +3,7 @@ import { layoutGroupHexagons } from './group-positions.ts';
 import { layoutHexGrid } from './hex-grid.ts';
 import { createQuestionViewport } from './question-viewport.ts';
 
-const ROOMS = [
+const VIEWPORTS = [
   createQuestionViewport(1_440, 900),
   createQuestionViewport(1_280, 720),
   createQuestionViewport(390, 844),
@@ -18,31 +18,31 @@ function polygonArea(points: readonly number[]): number {
 }
 
 describe('a honeycomb around a large hexagon', () => {
-  it.each(ROOMS)('has exactly as many small ones as it is asked for', (room) => {
+  it.each(VIEWPORTS)('has exactly as many small ones as it is asked for', (viewport) => {
     for (const count of [26_214, 13_107, 6_399, 500]) {
-      const { area, unusedAreas, gap, r } = layoutHexGrid(room, count);
-      const whole = unusedAreas.reduce((sum, { w, h }) => sum - w * h, area.w * area.h);
+      const { area, unusedAreas, gap, r } = layoutHexGrid(viewport, count);
+      const usedArea = unusedAreas.reduce((sum, { w, h }) => sum - w * h, area.w * area.h);
       const rows = Math.round(area.h / (1.5 * r));
       // Every other row is half a hexagon further, and is cut there.
       const cut = rows / 2;
       const cell = 1.5 * Math.sqrt(3) * r * r;
-      expect(Math.abs((whole - polygonArea(gap)) / cell - count)).toBeLessThan(cut + 1);
+      expect(Math.abs((usedArea - polygonArea(gap)) / cell - count)).toBeLessThan(cut + 1);
     }
   });
 
-  it.each(ROOMS)('stays between the head of the page and its words', (room) => {
-    const { y, h } = layoutHexGrid(room, 26_214).area;
-    expect(y).toBeGreaterThanOrEqual(room.top);
-    expect(y + h).toBeLessThanOrEqual(room.captionY);
+  it.each(VIEWPORTS)('stays between the head of the page and its words', (viewport) => {
+    const { y, h } = layoutHexGrid(viewport, 26_214).area;
+    expect(y).toBeGreaterThanOrEqual(viewport.top);
+    expect(y + h).toBeLessThanOrEqual(viewport.captionY);
   });
 
-  it.each(ROOMS)('gives every group a place of its own, however many there are', (room) => {
-    const comb = layoutHexGrid(room, 26_214);
+  it.each(VIEWPORTS)('gives every group a place of its own, however many there are', (viewport) => {
+    const grid = layoutHexGrid(viewport, 26_214);
     for (const count of [1, 15, 400, 26_214]) {
-      const seats = layoutGroupHexagons(comb, room, count);
-      expect(seats).toHaveLength(count);
-      const places = new Set(seats.map(({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`));
-      expect(places.size).toBe(count);
+      const hexagons = layoutGroupHexagons(grid, viewport, count);
+      expect(hexagons).toHaveLength(count);
+      const positions = new Set(hexagons.map(({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`));
+      expect(positions.size).toBe(count);
     }
   });
 });

@@ -14,7 +14,7 @@ export interface RibbonEndpoint extends Point {
 const CONTROL_DISTANCE_RATIO = 0.42;
 
 const ribbonWidth = interpolateNumber(0.3, 1);
-const sheetScale = interpolateNumber(0.75, 1.25);
+const pageScale = interpolateNumber(0.75, 1.25);
 
 /** From one side to another: it leaves and comes at right angles. */
 export function ribbonRoute(from: RibbonEndpoint, to: RibbonEndpoint, minPx: number): Route {
@@ -43,10 +43,10 @@ export function bandOutline(
   for (let i = 0; i <= last; i += 2) {
     const [x = 0, y = 0] = points.slice(i, i + 2);
     const [ax = x, ay = y] = points.slice(Math.max(0, i - 2));
-    const [bx = x, distance = y] = points.slice(Math.min(last, i + 2));
-    const length = Math.hypot(bx - ax, distance - ay) || 1;
+    const [bx = x, by = y] = points.slice(Math.min(last, i + 2));
+    const length = Math.hypot(bx - ax, by - ay) || 1;
     const half = halfWidthAt(i / last);
-    const [dx, dy] = [(-(distance - ay) / length) * half, ((bx - ax) / length) * half];
+    const [dx, dy] = [(-(by - ay) / length) * half, ((bx - ax) / length) * half];
     forwardEdge.push(x + dx, y + dy);
     returnEdge.unshift(x - dx, y - dy);
   }
@@ -77,7 +77,7 @@ export function drawPagesAlongRoute(
     // It comes out of one thing, and goes into another.
     const opacity = Math.min(1, 8 * fraction, 8 * (1 - fraction));
     pen.withOwner(`${pen.owner}.${i}`, opacity, () =>
-      drawGlyph(pen, 'page', x, y, { scale: scale * sheetScale(fraction) }),
+      drawGlyph(pen, 'page', x, y, { scale: scale * pageScale(fraction) }),
     );
   }
 }

@@ -74,40 +74,40 @@ export interface HexagonCenterLabel {
 const MIN_LABELED_RADIUS_PX = 84;
 
 /** How a copy is filled and outlined. */
-export function segmentStyle(appearance: SegmentAppearance, ink: SceneColors): PaintStyle {
+export function segmentStyle(appearance: SegmentAppearance, colors: SceneColors): PaintStyle {
   if (typeof appearance === 'number')
-    return { fill: ink.surface, stroke: ink.pageStroke, width: 2 };
+    return { fill: colors.surface, stroke: colors.pageStroke, width: 2 };
   const styles: Readonly<Record<Exclude<SegmentAppearance, number>, PaintStyle>> = {
-    safe: { fill: ink.ack },
-    stored: { stroke: ink.ackStroke, width: 2 },
-    sent: { stroke: ink.redoStroke, width: 1.75 },
-    waits: { stroke: ink.lineStrong, width: 1.5 },
-    rest: { fill: ink.raised, stroke: ink.lineStrong, width: 1.25 },
-    full: { fill: ink.text },
-    change: { fill: ink.redo, stroke: ink.redoStroke, width: 1.25 },
-    page: { fill: ink.page },
-    empty: { stroke: ink.lineStrong, width: 1.75, dash: [1, 5] },
-    dead: { stroke: ink.failStroke, width: 1.75, dash: [5, 4] },
+    safe: { fill: colors.ack },
+    stored: { stroke: colors.ackStroke, width: 2 },
+    sent: { stroke: colors.redoStroke, width: 1.75 },
+    waits: { stroke: colors.lineStrong, width: 1.5 },
+    rest: { fill: colors.raised, stroke: colors.lineStrong, width: 1.25 },
+    full: { fill: colors.text },
+    change: { fill: colors.redo, stroke: colors.redoStroke, width: 1.25 },
+    page: { fill: colors.page },
+    empty: { stroke: colors.lineStrong, width: 1.75, dash: [1, 5] },
+    dead: { stroke: colors.failStroke, width: 1.75, dash: [5, 4] },
   };
   return styles[appearance];
 }
 
-function labelColor(appearance: SegmentAppearance, ink: SceneColors): string {
+function labelColor(appearance: SegmentAppearance, colors: SceneColors): string {
   // What has arrived lies beneath the name from then on.
-  if (typeof appearance === 'number') return appearance > 0.75 ? ink.onPage : ink.text;
+  if (typeof appearance === 'number') return appearance > 0.75 ? colors.onPage : colors.text;
   switch (appearance) {
     case 'safe':
-      return ink.onAck;
+      return colors.onAck;
     case 'page':
-      return ink.onPage;
+      return colors.onPage;
     case 'full':
-      return ink.stage;
+      return colors.stage;
     case 'change':
-      return ink.onRedo;
+      return colors.onRedo;
     case 'dead':
-      return ink.failText;
+      return colors.failText;
     default:
-      return ink.muted;
+      return colors.muted;
   }
 }
 

@@ -22,11 +22,11 @@ const MAX_SPREAD_RATIO = 1.3;
 export function layoutSixNodes(viewport: QuestionViewport): LandingLayout {
   const { narrow, scale, toScreen, widthPx, heightPx, captionY } = viewport;
   const scaleX = narrow ? scale : Math.min(widthPx / 1_440, MAX_SPREAD_RATIO * scale);
-  const plates = (narrow ? PHONE_CARD_OFFSETS : WIDE_CARD_OFFSETS).map(
+  const cardOffsets = (narrow ? PHONE_CARD_OFFSETS : WIDE_CARD_OFFSETS).map(
     ([x, y]) => [x * scaleX, y * scale] as const,
   );
   const shape = {
-    cards: appendMirrored(plates),
+    cards: appendMirrored(cardOffsets),
     cardSize: narrow
       ? ([96 * scale, 66 * scale] as const)
       : ([164 * scaleX, Math.max(62, 86 * scale)] as const),

@@ -65,7 +65,7 @@ export function layoutStorageNode(
   const size = Math.round(Math.max(MIN_SIZE_PX.name, name.size * scale));
   const r = Math.max(MIN_SIZE_PX.group, group.r * scale);
   const insetX = Math.max(group.x * scale, r + radius);
-  const reader = narrow
+  const requesterBox = narrow
     ? centeredRect({ x: widthPx - edge - 48, y: y + 4 }, 88, 28)
     : centeredRect(toScreen(1_040, top), Math.max(104, 140 * scale), Math.max(32, 46 * scale));
   return {
@@ -78,7 +78,7 @@ export function layoutStorageNode(
         : { x: widthPx - edge - insetX, y: y + Math.max(group.y * scale, r + 8), r },
     pageBox: boxAboveLog(sheet, MIN_SIZE_PX.sheet),
     pages: boxAboveLog(pages, 0),
-    requester: hasRequester ? reader : null,
+    requester: hasRequester ? requesterBox : null,
     logY,
   };
 }

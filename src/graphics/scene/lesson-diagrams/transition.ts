@@ -77,7 +77,7 @@ function layersOf(
   return layers;
 }
 
-const smoothstep = (progress: number): number => easeSinInOut(clamp(progress, 0, 1));
+const ease = (progress: number): number => easeSinInOut(clamp(progress, 0, 1));
 
 /** What lies between two pictures, bottom first: the old one goes as the new one comes, around what both show. */
 export const transitionLayers = (
@@ -85,8 +85,8 @@ export const transitionLayers = (
   to: DiagramFrame,
   progress: number,
 ): readonly TransitionLayer[] => [
-  ...layersOf(from, from, to, progress, 1 - smoothstep((progress - 0.35) / 0.5)),
-  ...layersOf(to, from, to, progress, smoothstep((progress - 0.15) / 0.5)),
+  ...layersOf(from, from, to, progress, 1 - ease((progress - 0.35) / 0.5)),
+  ...layersOf(to, from, to, progress, ease((progress - 0.15) / 0.5)),
 ];
 
 /** Less is no way to go. */

@@ -17,7 +17,7 @@ import type { LogDisplayOptions } from './log-layout.ts';
 import { renderLogPicture } from './log-picture.ts';
 import { describeLogCursor } from './log-text.ts';
 
-const LOOK: LogDisplayOptions = {
+const DEFAULT_OPTIONS: LogDisplayOptions = {
   group: 'all',
   selected: null,
   hovered: null,
@@ -28,17 +28,22 @@ const LOOK: LogDisplayOptions = {
 
 function logAt(
   untilMs: number,
-  look: Partial<LogDisplayOptions> = {},
+  overrides: Partial<LogDisplayOptions> = {},
   interventions: readonly Intervention[] = [],
   size?: PictureSize,
 ) {
   const { events, view } = recordRun(untilMs, interventions);
   const history = new LogHistory();
   for (const event of events) history.read(event);
-  return renderLogPicture(view, history.entries, { ...LOOK, ...look }, testViewport(size));
+  return renderLogPicture(
+    view,
+    history.entries,
+    { ...DEFAULT_OPTIONS, ...overrides },
+    testViewport(size),
+  );
 }
 
-const named = ({ scene }: ReturnType<typeof logAt>, name: RegExp) =>
+const itemsMatching = ({ scene }: ReturnType<typeof logAt>, name: RegExp) =>
   sceneItems(scene).filter(({ id }) => name.test(id));
 
 const RECOVERED = [
@@ -49,9 +54,11 @@ const RECOVERED = [
 describe('the log as rulers', () => {
   it('has one column a record of the group and folds those of others', () => {
     const { columns } = logAt(40, { group: 0 }).layout;
-    const own = columns.flatMap((column) => (column.kind === 'record' ? column.entry.group : []));
-    expect(own.length).toBeGreaterThan(3);
-    expect(new Set(own)).toEqual(new Set([0]));
+    const recordGroups = columns.flatMap((column) =>
+      column.kind === 'record' ? column.entry.group : [],
+    );
+    expect(recordGroups.length).toBeGreaterThan(3);
+    expect(new Set(recordGroups)).toEqual(new Set([0]));
     for (const [i, column] of columns.entries())
       if (column.kind === 'others') expect(columns[i + 1]?.kind).not.toBe('others');
   });
@@ -73,10 +80,10 @@ describe('the log as rulers', () => {
   it('draws the line behind the last safe record and before the next', () => {
     for (const untilMs of [1.2, 8, 20.4, 61]) {
       const picture = logAt(untilMs);
-      const [line] = named(picture, /^safe$/);
+      const [line] = itemsMatching(picture, /^safe$/);
       const x = line?.kind === 'lines' ? line.points[0]! : Number.NaN;
-      for (const spot of picture.hitTargets.filter(({ entity }) => entity?.kind === 'record'))
-        expect(spot.x < x).toBe(Number(spot.entity?.id) <= picture.layout.view.volume.vdl);
+      for (const target of picture.hitTargets.filter(({ entity }) => entity?.kind === 'record'))
+        expect(target.x < x).toBe(Number(target.entity?.id) <= picture.layout.view.volume.vdl);
     }
   });
 
@@ -90,10 +97,10 @@ describe('the log as rulers', () => {
 
   it('marks a record that a copy misses, and later that gossip brought it', () => {
     const dropped = [interventionAt(5, { op: 'drop-next', target: '0/e' })];
-    expect(named(logAt(40, { group: 0 }, dropped), /^0\/e\.missing/)).toHaveLength(1);
-    const mended = logAt(300, { group: 0, columnPx: 6 }, dropped);
-    expect(named(mended, /^0\/e\.missing/)).toEqual([]);
-    expect(named(mended, /^0\/e\.gossip/).length).toBeGreaterThan(0);
+    expect(itemsMatching(logAt(40, { group: 0 }, dropped), /^0\/e\.missing/)).toHaveLength(1);
+    const repaired = logAt(300, { group: 0, columnPx: 6 }, dropped);
+    expect(itemsMatching(repaired, /^0\/e\.missing/)).toEqual([]);
+    expect(itemsMatching(repaired, /^0\/e\.gossip/).length).toBeGreaterThan(0);
   });
 
   it('hatches what a recovery annulled, with its bounds', () => {

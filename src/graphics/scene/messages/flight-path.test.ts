@@ -14,21 +14,21 @@ const layout = layoutCluster(
 );
 const flights = allStatesView().flights;
 const anyFlight = fc.constantFrom(...flights);
-const share = fc.double({ min: 0, max: 1, noNaN: true });
+const anyFraction = fc.double({ min: 0, max: 1, noNaN: true });
 
 describe('a message in flight', () => {
   it('is where its share of the time says, and nowhere else', () => {
     fc.assert(
-      fc.property(fc.integer({ min: 1, max: 9_999 }), share, (hop, part) => {
+      fc.property(fc.integer({ min: 1, max: 9_999 }), anyFraction, (durationUs, fraction) => {
         const one = makeFlightView({
           id: 1,
           kind: 'redo',
           from: 'W',
           to: '0/a',
           sentUs: 100,
-          dueUs: 100 + hop,
+          dueUs: 100 + durationUs,
         });
-        expect(flightTimeFraction(one, 100 + hop * part)).toBeCloseTo(part, 9);
+        expect(flightTimeFraction(one, 100 + durationUs * fraction)).toBeCloseTo(fraction, 9);
       }),
     );
   });
@@ -36,8 +36,8 @@ describe('a message in flight', () => {
   it('covers equal lengths in equal times, whatever its curve', () => {
     fc.assert(
       fc.property(anyFlight, fc.integer({ min: 0, max: 9 }), (one, k) => {
-        const at = (part: number) =>
-          flightPositionAt(one, layout, one.sentUs + (one.dueUs - one.sentUs) * part);
+        const at = (fraction: number) =>
+          flightPositionAt(one, layout, one.sentUs + (one.dueUs - one.sentUs) * fraction);
         const { route } = at(0);
         const a = at(k / 10).at;
         const b = at((k + 1) / 10).at;
@@ -50,9 +50,9 @@ describe('a message in flight', () => {
 
   it('never goes back', () => {
     fc.assert(
-      fc.property(anyFlight, share, share, (one, a, b) => {
-        const at = (part: number) =>
-          flightPathFraction(one, one.sentUs + (one.dueUs - one.sentUs) * part);
+      fc.property(anyFlight, anyFraction, anyFraction, (one, a, b) => {
+        const at = (fraction: number) =>
+          flightPathFraction(one, one.sentUs + (one.dueUs - one.sentUs) * fraction);
         expect(at(Math.max(a, b))).toBeGreaterThanOrEqual(at(Math.min(a, b)));
       }),
     );
@@ -90,14 +90,15 @@ describe('a message in flight', () => {
 });
 
 /** Whether two ways cross anywhere. */
-function cross(a: readonly number[], b: readonly number[]): boolean {
-  const side = (k: number, x: number, y: number, way: readonly number[]): number =>
-    (way[k + 2]! - way[k]!) * (y - way[k + 1]!) - (way[k + 3]! - way[k + 1]!) * (x - way[k]!);
+function polylinesCross(a: readonly number[], b: readonly number[]): boolean {
+  const side = (k: number, x: number, y: number, polyline: readonly number[]): number =>
+    (polyline[k + 2]! - polyline[k]!) * (y - polyline[k + 1]!) -
+    (polyline[k + 3]! - polyline[k + 1]!) * (x - polyline[k]!);
   for (let i = 0; i < a.length - 2; i += 2)
     for (let j = 0; j < b.length - 2; j += 2) {
-      const parted = side(i, b[j]!, b[j + 1]!, a) * side(i, b[j + 2]!, b[j + 3]!, a);
-      const other = side(j, a[i]!, a[i + 1]!, b) * side(j, a[i + 2]!, a[i + 3]!, b);
-      if (parted < 0 && other < 0) return true;
+      const sidesOfB = side(i, b[j]!, b[j + 1]!, a) * side(i, b[j + 2]!, b[j + 3]!, a);
+      const sidesOfA = side(j, a[i]!, a[i + 1]!, b) * side(j, a[i + 2]!, a[i + 3]!, b);
+      if (sidesOfB < 0 && sidesOfA < 0) return true;
     }
   return false;
 }
@@ -112,7 +113,9 @@ describe('the ways', () => {
     [320, 300],
   ] as const;
   const cases = sizes.flatMap((size) =>
-    ['W', 'R1', 'R2'].flatMap((lead) => [2, 4].map((nodes) => [lead, nodes, size] as const)),
+    ['W', 'R1', 'R2'].flatMap((writerId) =>
+      [2, 4].map((nodes) => [writerId, nodes, size] as const),
+    ),
   );
   it.each(cases)(
     'from the group below %s to %i nodes a zone never cross at %j',
@@ -130,13 +133,15 @@ describe('the ways', () => {
           { widthPx, heightPx },
           options,
         );
-        const ways = segments.map(
+        const routes = segments.map(
           (one) => segmentWireRoute(placed, writerId, one.id, one.host).samples,
         );
-        const crossing = ways.flatMap((way, k) =>
-          ways
+        const crossing = routes.flatMap((polyline, k) =>
+          routes
             .slice(k + 1)
-            .flatMap((other, j) => (cross(way, other) ? [`${k} and ${k + 1 + j}`] : [])),
+            .flatMap((other, j) =>
+              polylinesCross(polyline, other) ? [`${k} and ${k + 1 + j}`] : [],
+            ),
         );
         expect(crossing).toEqual([]);
       }

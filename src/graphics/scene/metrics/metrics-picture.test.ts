@@ -21,7 +21,7 @@ import { computeTimeRange } from './time-range.ts';
 const UNTIL_US = millis(60);
 const BILL = { finding: 'Aurora Standard is cheaper', origin: 'Prices: published' };
 
-const looking = (expanded: MetricsDisplayOptions['expanded']): MetricsDisplayOptions => ({
+const displayOptions = (expanded: MetricsDisplayOptions['expanded']): MetricsDisplayOptions => ({
   expanded,
   readout: null,
   selected: null,
@@ -29,29 +29,29 @@ const looking = (expanded: MetricsDisplayOptions['expanded']): MetricsDisplayOpt
 
 describe('the charts as a display list', () => {
   let plots: readonly Plot[];
-  let charted: MetricsChartData;
+  let chartData: MetricsChartData;
   let draw: (widthPx: number, heightPx: number) => Scene;
   beforeAll(() => {
     const { config } = DEFAULT_RUN.scenario;
-    const world = new Kernel(createAuroraModel(config), 1, []);
+    const kernel = new Kernel(createAuroraModel(config), 1, []);
     const history = new MetricsHistory(config);
-    while ((world.nextUs() ?? Number.POSITIVE_INFINITY) <= UNTIL_US) {
-      const event = world.step();
+    while ((kernel.nextUs() ?? Number.POSITIVE_INFINITY) <= UNTIL_US) {
+      const event = kernel.step();
       if (event) history.read(event);
     }
     const range = computeTimeRange(history, { nowUs: UNTIL_US, edgeUs: UNTIL_US }, 'all');
-    const present = { nowUs: UNTIL_US, quorums: { write: 4, read: 3 }, pendingCommits: [] };
-    plots = buildMetricsPlots(history, range, present);
-    charted = { plots, range, nowUs: UNTIL_US };
+    const context = { nowUs: UNTIL_US, quorums: { write: 4, read: 3 }, pendingCommits: [] };
+    plots = buildMetricsPlots(history, range, context);
+    chartData = { plots, range, nowUs: UNTIL_US };
     draw = (widthPx, heightPx) =>
-      renderChartGrid({ ...charted, bill: BILL }, testViewport({ widthPx, heightPx })).scene;
+      renderChartGrid({ ...chartData, bill: BILL }, testViewport({ widthPx, heightPx })).scene;
   });
 
   it('has every chart with its finding, and every mark of each', () => {
     const { actors } = draw(900, 700);
-    const words = actors.flatMap((item) => (item.kind === 'text' ? [item.text] : []));
-    for (const { name } of plots) expect(words.some((text) => text.startsWith(name))).toBe(true);
-    expect(words).toEqual(expect.arrayContaining(Object.values(BILL)));
+    const texts = actors.flatMap((item) => (item.kind === 'text' ? [item.text] : []));
+    for (const { name } of plots) expect(texts.some((text) => text.startsWith(name))).toBe(true);
+    expect(texts).toEqual(expect.arrayContaining(Object.values(BILL)));
     const drawn = actors.filter(({ kind }) => kind === 'path').length;
     const marks = plots
       .flatMap(({ panels }) => panels.flatMap((panel) => panel.marks))
@@ -78,17 +78,23 @@ describe('the charts as a display list', () => {
 
   it('is as it was looked at', () => {
     expect(
-      serializeScene(renderMetricsPicture(charted, looking('answers'), testViewport()).scene),
+      serializeScene(
+        renderMetricsPicture(chartData, displayOptions('answers'), testViewport()).scene,
+      ),
     ).toMatchSnapshot();
   });
 
   it.each(VIEWPORT_SIZES)(
     'shows each chart whole, and all at once, in $widthPx × $heightPx',
     (size) => {
-      for (const open of [...plots.map(({ id }) => id), 'all'] as const) {
-        const { scene } = renderMetricsPicture(charted, looking(open), testViewport(size));
+      for (const expanded of [...plots.map(({ id }) => id), 'all'] as const) {
+        const { scene } = renderMetricsPicture(
+          chartData,
+          displayOptions(expanded),
+          testViewport(size),
+        );
         expect(scene.height).toBeCloseTo(size.heightPx);
-        expect([open, findIllegibleTexts(scene)]).toEqual([open, []]);
+        expect([expanded, findIllegibleTexts(scene)]).toEqual([expanded, []]);
       }
     },
   );
@@ -101,8 +107,8 @@ describe('the charts as a display list', () => {
         finding: describeCostComparison({ standard: 1_742, optimized: 1_774 }),
       };
       const { actors } = renderMetricsPicture(
-        { ...charted, bill },
-        looking('all'),
+        { ...chartData, bill },
+        displayOptions('all'),
         testViewport(size),
       ).scene;
       const lines = actors.flatMap((item) =>
@@ -114,7 +120,7 @@ describe('the charts as a display list', () => {
   );
 
   it('reads a point of the large chart, and opens a small one', () => {
-    const { hitTest } = renderMetricsPicture(charted, looking('answers'), testViewport());
+    const { hitTest } = renderMetricsPicture(chartData, displayOptions('answers'), testViewport());
     expect(hitTest?.(500, 200)?.name).toMatch(/^At .*: Transaction \d+ committed in/);
     expect(hitTest?.(200, VIEWPORT_SIZES[0].heightPx - 20)).toMatchObject({
       plotId: 'copies',

@@ -13,45 +13,45 @@ import { computeTimeRange, downsampleByMax, samplesInRange } from './time-range.
 const { config } = DEFAULT_RUN.scenario;
 const UNTIL_US = millis(400);
 
-function measured(interventions: readonly Intervention[] = []): MetricsHistory {
-  const world = new Kernel(createAuroraModel(config), 1, interventions);
+function recordMetrics(interventions: readonly Intervention[] = []): MetricsHistory {
+  const kernel = new Kernel(createAuroraModel(config), 1, interventions);
   const history = new MetricsHistory(config);
-  while ((world.nextUs() ?? Number.POSITIVE_INFINITY) <= UNTIL_US) {
-    const event = world.step();
+  while ((kernel.nextUs() ?? Number.POSITIVE_INFINITY) <= UNTIL_US) {
+    const event = kernel.step();
     if (event) history.read(event);
   }
   return history;
 }
 
-const present: PlotContext = {
+const plotContext: PlotContext = {
   nowUs: UNTIL_US,
   quorums: { write: 4, read: 3 },
   pendingCommits: [],
 };
 const times = { nowUs: UNTIL_US, edgeUs: UNTIL_US };
 
-const pointsOf = (plot: Plot, kind: PlotMark['kind'], ink: PlotMark['series']) =>
+const pointsOf = (plot: Plot, kind: PlotMark['kind'], series: PlotMark['series']) =>
   plot.panels
     .flatMap(({ marks }) => marks)
-    .filter((mark) => mark.kind === kind && mark.series === ink)
+    .filter((mark) => mark.kind === kind && mark.series === series)
     .flatMap(({ points }): readonly (readonly number[])[] => points);
 
 describe('the charts of a calm run', () => {
   let history: MetricsHistory;
   let plots: Readonly<Record<Plot['id'], Plot>>;
   beforeAll(() => {
-    history = measured();
-    const all = buildMetricsPlots(history, computeTimeRange(history, times, 'all'), present);
+    history = recordMetrics();
+    const all = buildMetricsPlots(history, computeTimeRange(history, times, 'all'), plotContext);
     plots = Object.fromEntries(all.map((plot) => [plot.id, plot])) as typeof plots;
   });
 
   it('say what they find, in words and figures that agree with what they draw', () => {
     const waits = history.commits.map(({ waitedUs }) => waitedUs).toSorted((a, b) => a - b);
-    const half = waits[Math.floor(waits.length / 2)]!;
-    const [, told] = /^Commit latency: median ([\d.]+) ms, p99 [\d.]+ ms$/.exec(
+    const medianUs = waits[Math.floor(waits.length / 2)]!;
+    const [, reportedMedianMs] = /^Commit latency: median ([\d.]+) ms, p99 [\d.]+ ms$/.exec(
       plots.latency.summary,
     )!;
-    expect(Math.abs(Number(told) - half / 1_000)).toBeLessThan(0.05);
+    expect(Math.abs(Number(reportedMedianMs) - medianUs / 1_000)).toBeLessThan(0.05);
     expect(plots.fan.summary).toMatch(
       /^A write quorum \(4 acks\) takes a median of [\d.]+ ms; all 6 take [\d.]+ ms$/,
     );
@@ -66,16 +66,16 @@ describe('the charts of a calm run', () => {
   it('have a dot and a bar for every commit, and the bar is cut at each acknowledgement', () => {
     const { commits } = history;
     expect(pointsOf(plots.latency, 'dots', 'commit')).toHaveLength(commits.length);
-    const sealed = pointsOf(plots.fan, 'caps', 'seal');
+    const quorumCaps = pointsOf(plots.fan, 'caps', 'seal');
     const counted = pointsOf(plots.fan, 'bars', 'counted');
     const late = pointsOf(plots.fan, 'bars', 'late');
-    expect(sealed).toHaveLength(commits.length);
+    expect(quorumCaps).toHaveLength(commits.length);
     expect(counted).toHaveLength(4 * commits.length);
     const acks = commits.reduce((sum, commit) => sum + commit.acks.length, 0);
     expect(counted.length + late.length).toBe(acks);
-    const [queuedUs, ms] = sealed[0]!;
-    const own = counted.filter(([timeUs]) => timeUs === queuedUs);
-    expect(own.at(-1)?.[2]).toBe(ms);
+    const [queuedUs, ms] = quorumCaps[0]!;
+    const firstCommitSections = counted.filter(([timeUs]) => timeUs === queuedUs);
+    expect(firstCommitSections.at(-1)?.[2]).toBe(ms);
     expect(late.find(([timeUs]) => timeUs === queuedUs)?.[1]).toBe(ms);
   });
 
@@ -119,11 +119,11 @@ describe('the charts of a run in trouble', () => {
   });
 
   it('tell that writes wait, and for how long', () => {
-    const history = measured(['A1', 'B1', 'C1'].map((host) => crash(300, host)));
+    const history = recordMetrics(['A1', 'B1', 'C1'].map((host) => crash(300, host)));
     const range = computeTimeRange(history, times, 'auto');
     const pendingCommits = [{ txn: 7, sinceUs: millis(310) }];
     const [, latency, , , , copies] = buildMetricsPlots(history, range, {
-      ...present,
+      ...plotContext,
       pendingCommits,
     });
     expect(latency!.summary).toBe('1 commit is waiting, the oldest for 90.0 ms');
@@ -134,11 +134,11 @@ describe('the charts of a run in trouble', () => {
   });
 
   it('show five parts of a bar while one copy is away', () => {
-    const history = measured([crash(100, 'A1')]);
+    const history = recordMetrics([crash(100, 'A1')]);
     const [, , fan] = buildMetricsPlots(
       history,
       computeTimeRange(history, times, millis(200)),
-      present,
+      plotContext,
     );
     const late = pointsOf(fan!, 'bars', 'late');
     expect(late.length).toBeLessThan(2 * fan!.points.length);
@@ -147,7 +147,7 @@ describe('the charts of a run in trouble', () => {
 
 describe('the stretch of time that is shown', () => {
   it('holds some thirty commits unless somebody asks for another', () => {
-    const history = measured();
+    const history = recordMetrics();
     const { fromUs, toUs } = computeTimeRange(history, times, 'auto');
     const inside = history.commits.filter(({ queuedUs }) => queuedUs >= fromUs);
     expect(inside.length).toBeGreaterThanOrEqual(30);
@@ -157,7 +157,7 @@ describe('the stretch of time that is shown', () => {
   });
 
   it('stays at the edge while the present is in it, and goes back with it', () => {
-    const history = measured();
+    const history = recordMetrics();
     const at = (nowUs: number) => computeTimeRange(history, { nowUs, edgeUs: UNTIL_US }, 100_000);
     expect(at(millis(350))).toEqual(at(UNTIL_US));
     const early = at(millis(150));

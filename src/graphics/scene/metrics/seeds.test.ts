@@ -16,13 +16,13 @@ const band = (fromUs: number, p50Us: number): PercentileBand => ({
   p99Us: p50Us * 3,
 });
 
-const measure = (...bands: readonly PercentileBand[]) => ({ bands, all: bands[0] ?? null });
+const bandedMetric = (...bands: readonly PercentileBand[]) => ({ bands, all: bands[0] ?? null });
 
 const summary: LatencySummary = {
   // Nothing was answered between 20 and 40.
-  waits: measure(band(0, 1_000), band(10, 1_100), band(40, 9_000)),
-  quorums: measure(band(0, 900)),
-  lags: measure(),
+  waits: bandedMetric(band(0, 1_000), band(10, 1_100), band(40, 9_000)),
+  quorums: bandedMetric(band(0, 900)),
+  lags: bandedMetric(),
   acks: [500, 600, 700, 900, 1_200, 2_000].map((us) => band(0, us)),
 };
 
@@ -37,13 +37,14 @@ const plot = (id: Plot['id']): Plot => ({
   panels: [{ unit: 'ms', domain: [0, 2], ticks: [0, 1, 2], guides: [], marks: [] }],
 });
 
-const laid = (id: Plot['id']): Plot => overlaySeedBands([plot(id)], { summary, count: 1_000 })[0]!;
+const plotWithSeeds = (id: Plot['id']): Plot =>
+  overlaySeedBands([plot(id)], { summary, count: 1_000 })[0]!;
 
 describe('other seeds', () => {
   it('are a shade and a line for each stretch of slices that have something to show', () => {
-    const [panel] = laid('latency').panels;
-    const shades = panel!.marks.filter(({ series }) => series === 'seeds');
-    expect(shades.map(({ points }) => points)).toEqual([
+    const [panel] = plotWithSeeds('latency').panels;
+    const areas = panel!.marks.filter(({ series }) => series === 'seeds');
+    expect(areas.map(({ points }) => points)).toEqual([
       [
         [0, 0.5, 2],
         [10, 0.5, 2],
@@ -59,25 +60,25 @@ describe('other seeds', () => {
   });
 
   it('never make what this run did smaller than a third', () => {
-    expect(laid('latency').panels[0]!.domain).toEqual([0, 6]);
-    expect(laid('fan').panels[0]!.domain).toEqual([0, 2]);
+    expect(plotWithSeeds('latency').panels[0]!.domain).toEqual([0, 6]);
+    expect(plotWithSeeds('fan').panels[0]!.domain).toEqual([0, 2]);
   });
 
   it('say how many they are and what they found', () => {
-    expect(laid('latency').seedSummary).toBe(
+    expect(plotWithSeeds('latency').seedSummary).toBe(
       'Over 1,000 seeds: median 1.00 ms, p95 2.00 ms, p99 3.00 ms',
     );
-    expect(laid('fan').seedSummary).toBe(
+    expect(plotWithSeeds('fan').seedSummary).toBe(
       'Over 1,000 seeds, median ack times: 0.50 · 0.60 · 0.70 · 0.90 · 1.20 · 2.00 ms',
     );
-    expect(laid('fan').legend).toBe(
+    expect(plotWithSeeds('fan').legend).toBe(
       'Key. The band spans p5 to p95 over 1,000 seeds, and its line is the median.',
     );
   });
 
   it('leave alone what they say nothing about', () => {
     for (const id of ['lag', 'copies', 'frontier', 'traffic'] as const)
-      expect(laid(id)).toEqual(plot(id));
+      expect(plotWithSeeds(id)).toEqual(plot(id));
   });
 
   it('are rows of a table as well', () => {

@@ -22,9 +22,9 @@ import { describePayload } from './message-text.ts';
 import type { SpacetimeDisplayOptions } from './spacetime-types.ts';
 import { commitLatencyBreakdown } from './write-text.ts';
 
-const [ROOM] = VIEWPORT_SIZES;
+const [DEFAULT_SIZE] = VIEWPORT_SIZES;
 
-const LOOK: SpacetimeDisplayOptions = {
+const DEFAULT_OPTIONS: SpacetimeDisplayOptions = {
   labels: 'usual',
   group: 0,
   selected: null,
@@ -39,41 +39,41 @@ const LOOK: SpacetimeDisplayOptions = {
 
 function diagramAt(
   untilMs: number,
-  look: Partial<SpacetimeDisplayOptions> = {},
+  overrides: Partial<SpacetimeDisplayOptions> = {},
   interventions: readonly Intervention[] = [],
-  size: PictureSize = ROOM,
+  size: PictureSize = DEFAULT_SIZE,
 ) {
   const { history, view } = recordRun(untilMs, interventions);
-  const full = { ...LOOK, nowUs: view.timeUs, ...look };
+  const options = { ...DEFAULT_OPTIONS, nowUs: view.timeUs, ...overrides };
   return {
     history,
     view,
-    diagram: renderSpacetimeDiagram(view, history, full, testViewport(size)),
+    diagram: renderSpacetimeDiagram(view, history, options, testViewport(size)),
   };
 }
 
-const all = ({ scene }: SpacetimeDiagram) => sceneItems(scene);
+const diagramItems = ({ scene }: SpacetimeDiagram) => sceneItems(scene);
 
 describe('the space-time diagram', () => {
   it('has the writer between the zones, and a lane for each copy in its zone', () => {
     const { all: lanes, bands, writerId } = diagramAt(20).diagram.layout.lanes;
-    const copies = lanes.filter(({ kind }) => kind === 'member');
-    expect(copies.map(({ name }) => name).sort()).toEqual('A1 A2 B1 B2 C1 C2'.split(' '));
-    for (const { name, y } of copies)
+    const segmentLanes = lanes.filter(({ kind }) => kind === 'member');
+    expect(segmentLanes.map(({ name }) => name).sort()).toEqual('A1 A2 B1 B2 C1 C2'.split(' '));
+    for (const { name, y } of segmentLanes)
       expect(bands.find((band) => y > band.y && y < band.y + band.h)?.zone).toBe(name[0]);
     const middle = lanes.find(({ id }) => id === writerId)!.y;
-    expect(new Set(copies.map(({ y }) => y < middle)).size).toBe(2);
+    expect(new Set(segmentLanes.map(({ y }) => y < middle)).size).toBe(2);
   });
 
   it.each(VIEWPORT_SIZES)('can be read in $widthPx × $heightPx', (size) => {
-    const trouble = [
+    const faults = [
       interventionAt(0.5, { op: 'drop-next', target: '0/e' }),
       interventionAt(7, { op: 'crash', target: 'B1' }),
     ];
     for (const group of [0, 'all'] as const)
       for (const untilMs of [1.2, 8, 20, 61])
         expect(
-          findIllegibleTexts(diagramAt(untilMs, { group }, trouble, size).diagram.scene),
+          findIllegibleTexts(diagramAt(untilMs, { group }, faults, size).diagram.scene),
         ).toEqual([]);
   });
 
@@ -83,7 +83,7 @@ describe('the space-time diagram', () => {
 
   it('has every line run to the right, and end at the present when it is under way', () => {
     const { layout } = diagramAt(1.2).diagram;
-    const lines = layout.messages.map((seen) => messageLineOf(layout, seen));
+    const lines = layout.messages.map((visible) => messageLineOf(layout, visible));
     for (const { x0, x1 } of lines) expect(x1).toBeGreaterThanOrEqual(x0);
     const ends = lines.filter(({ state }) => state === 'under way').map(({ x1 }) => x1);
     expect(new Set(ends)).toEqual(new Set([layout.xOf(layout.options.nowUs)]));
@@ -92,10 +92,10 @@ describe('the space-time diagram', () => {
   it('keeps one scale, to the microsecond', () => {
     const { layout } = diagramAt(2, { group: 'all', collapseIdle: false, pxPerMs: 400 }).diagram;
     expect(layout.messages.length).toBeGreaterThan(10);
-    for (const seen of layout.messages) {
-      const { x0, x1, state } = messageLineOf(layout, seen);
+    for (const visible of layout.messages) {
+      const { x0, x1, state } = messageLineOf(layout, visible);
       if (state === 'arrived')
-        expect((x1 - x0) / 0.4).toBeCloseTo(seen.message.dueUs - seen.message.sentUs, 3);
+        expect((x1 - x0) / 0.4).toBeCloseTo(visible.message.dueUs - visible.message.sentUs, 3);
     }
   });
 
@@ -104,7 +104,7 @@ describe('the space-time diagram', () => {
       interventionAt(0.5, { op: 'drop-next', target: '2/e' }),
     ]);
     const lost = history.messages.find((message) => message.lost !== null);
-    const ids = all(diagram).map(({ id }) => id);
+    const ids = diagramItems(diagram).map(({ id }) => id);
     expect(ids).toContain(`m${lost!.order}.cross`);
     expect(ids).not.toContain(`m${lost!.order}.glyph`);
     expect(sceneTexts(diagram.scene)).toContain('dropped by the user');
@@ -113,7 +113,7 @@ describe('the space-time diagram', () => {
   it('has a sail for each of the four answers that counted, and their parts make the whole wait', () => {
     const { diagram } = diagramAt(2, { group: 'all' });
     const { write } = diagram.layout;
-    expect(all(diagram).filter(({ id }) => id.startsWith('sail '))).toHaveLength(4);
+    expect(diagramItems(diagram).filter(({ id }) => id.startsWith('sail '))).toHaveLength(4);
     expect(write?.roundTrips.filter(({ role }) => role === 'decides')).toHaveLength(1);
     const { durableUs, closedUs } = write!.commit;
     expect(commitLatencyBreakdown(write!).reduce((sum, [, us]) => sum + us, 0)).toBe(
@@ -130,18 +130,18 @@ describe('the space-time diagram', () => {
     const { diagram } = diagramAt(400, wide, recovered);
     const [pill] = diagram.pills;
     const { x, y, w, h } = pill!.box;
-    const spot = hitTargetAt(diagram, x + w / 2, y + h / 2)!;
-    expect(spot.name).toMatch(/in a row.*Click to expand\.$/);
-    const { diagram: told } = diagramAt(
+    const target = hitTargetAt(diagram, x + w / 2, y + h / 2)!;
+    expect(target.name).toMatch(/in a row.*Click to expand\.$/);
+    const { diagram: expanded } = diagramAt(
       400,
-      { ...wide, expandedStreak: streakIdOfTarget(spot) },
+      { ...wide, expandedStreak: streakIdOfTarget(target) },
       recovered,
     );
-    const rows = all(told).filter(({ id }) => id.startsWith('opened.row'));
+    const rows = diagramItems(expanded).filter(({ id }) => id.startsWith('opened.row'));
     expect(rows.length).toBe(Math.min(9, pill!.streak.events.length));
-    const card = all(told).find(({ id }) => id === 'opened.card')!;
-    expect(card.kind === 'rect' && card.x + card.w).toBeLessThanOrEqual(ROOM.widthPx);
-    expect(card.kind === 'rect' && card.y + card.h).toBeLessThanOrEqual(ROOM.heightPx);
+    const card = diagramItems(expanded).find(({ id }) => id === 'opened.card')!;
+    expect(card.kind === 'rect' && card.x + card.w).toBeLessThanOrEqual(DEFAULT_SIZE.widthPx);
+    expect(card.kind === 'rect' && card.y + card.h).toBeLessThanOrEqual(DEFAULT_SIZE.heightPx);
   });
 
   it('has in ink what could have mattered to the write, and not the answers that came after', () => {
@@ -161,11 +161,11 @@ describe('the space-time diagram', () => {
   it('finds with the pointer what is drawn there, and tells it', () => {
     const { diagram } = diagramAt(61);
     const { layout } = diagram;
-    const seen = layout.messages.find(({ message }) => message.kind === 'redo');
-    const { x0, y0, x1, y1 } = messageLineOf(layout, seen!);
-    const spot = hitTargetAt(diagram, x1 - (x1 - x0) * 0.02, y1 - (y1 - y0) * 0.02);
-    expect(spot?.name).toMatch(/^Redo batch \(LSN \d+/);
-    expect(spot?.entity?.kind).toBe('record');
+    const visible = layout.messages.find(({ message }) => message.kind === 'redo');
+    const { x0, y0, x1, y1 } = messageLineOf(layout, visible!);
+    const target = hitTargetAt(diagram, x1 - (x1 - x0) * 0.02, y1 - (y1 - y0) * 0.02);
+    expect(target?.name).toMatch(/^Redo batch \(LSN \d+/);
+    expect(target?.entity?.kind).toBe('record');
     expect(hitTargetAt(diagram, 20, layout.lanes.forActor('W')!.y)?.entity).toEqual({
       kind: 'instance',
       id: 'W',
@@ -201,11 +201,13 @@ describe('runs of the same deed', () => {
 
   it('fold, unless a message comes or goes in between', () => {
     const events = [1, 3, 5, 9].map(event);
-    expect(groupEventStreaks({ events, messages: [] }).map((run) => run.events.length)).toEqual([
-      4,
-    ]);
+    expect(
+      groupEventStreaks({ events, messages: [] }).map((streak) => streak.events.length),
+    ).toEqual([4]);
     const message = { sentN: 4, arrivedN: 8 } as SentMessage;
     const messages = [{ message, from: lane, to: other }];
-    expect(groupEventStreaks({ events, messages }).map((run) => run.events.length)).toEqual([2, 2]);
+    expect(groupEventStreaks({ events, messages }).map((streak) => streak.events.length)).toEqual([
+      2, 2,
+    ]);
   });
 });

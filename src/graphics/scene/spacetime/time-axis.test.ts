@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { axisIntervalsBetween, buildTimeAxis, timeAxisTicks } from './time-axis.ts';
 
 /** Stretches in which something happens, in order and apart. */
-const stirs = fc
+const anyActivePeriods = fc
   .array(fc.tuple(fc.integer({ min: 1, max: 20_000 }), fc.integer({ min: 0, max: 4_000 })), {
     maxLength: 20,
   })
@@ -16,40 +16,46 @@ const stirs = fc
     });
   });
 
-const scale = fc.double({ min: 0.0005, max: 1.5, noNaN: true });
+const anyScale = fc.double({ min: 0.0005, max: 1.5, noNaN: true });
 
 describe('the axis of time', () => {
   it('never turns back, and tells the moment of every place', () => {
     fc.assert(
-      fc.property(stirs, scale, fc.boolean(), fc.nat(10_000), (busy, pxPerUs, folds, restUs) => {
-        const toUs = (busy.at(-1)?.toUs ?? 0) + restUs + 1;
-        const axis = buildTimeAxis(busy, { fromUs: 0, toUs }, pxPerUs, folds);
-        let before = Number.NEGATIVE_INFINITY;
-        for (let us = 0; us <= toUs; us += Math.max(1, Math.floor(toUs / 200))) {
-          const px = axis.pxOf(us);
-          expect(px).toBeGreaterThan(before);
-          expect(axis.usAt(px)).toBeCloseTo(us, 1);
-          before = px;
-        }
-      }),
+      fc.property(
+        anyActivePeriods,
+        anyScale,
+        fc.boolean(),
+        fc.nat(10_000),
+        (periods, pxPerUs, collapseIdle, restUs) => {
+          const toUs = (periods.at(-1)?.toUs ?? 0) + restUs + 1;
+          const axis = buildTimeAxis(periods, { fromUs: 0, toUs }, pxPerUs, collapseIdle);
+          let before = Number.NEGATIVE_INFINITY;
+          for (let us = 0; us <= toUs; us += Math.max(1, Math.floor(toUs / 200))) {
+            const px = axis.pxOf(us);
+            expect(px).toBeGreaterThan(before);
+            expect(axis.usAt(px)).toBeCloseTo(us, 1);
+            before = px;
+          }
+        },
+      ),
       { numRuns: 60 },
     );
   });
 
   it('is the same built at once as built on, while time goes on and the last stir grows', () => {
     fc.assert(
-      fc.property(stirs, scale, (busy, pxPerUs) => {
+      fc.property(anyActivePeriods, anyScale, (periods, pxPerUs) => {
         const growing: { fromUs: number; toUs: number }[] = [];
-        for (const stir of busy) {
-          growing.push({ fromUs: stir.fromUs, toUs: stir.fromUs });
-          buildTimeAxis(growing, { fromUs: 0, toUs: stir.fromUs + 1 }, pxPerUs, true);
-          growing[growing.length - 1] = stir;
-          const span = { fromUs: 0, toUs: stir.toUs + 500 };
-          const on = buildTimeAxis(growing, span, pxPerUs, true);
-          const anew = buildTimeAxis([...growing], span, pxPerUs, true);
-          expect(on.lengthPx).toBeCloseTo(anew.lengthPx);
-          expect(axisIntervalsBetween(on, 0, on.lengthPx)).toEqual(
-            axisIntervalsBetween(anew, 0, anew.lengthPx),
+        for (const period of periods) {
+          growing.push({ fromUs: period.fromUs, toUs: period.fromUs });
+          buildTimeAxis(growing, { fromUs: 0, toUs: period.fromUs + 1 }, pxPerUs, true);
+          growing[growing.length - 1] = period;
+          const span = { fromUs: 0, toUs: period.toUs + 500 };
+          const incremental = buildTimeAxis(growing, span, pxPerUs, true);
+          const fromScratch = buildTimeAxis([...growing], span, pxPerUs, true);
+          expect(incremental.lengthPx).toBeCloseTo(fromScratch.lengthPx);
+          expect(axisIntervalsBetween(incremental, 0, incremental.lengthPx)).toEqual(
+            axisIntervalsBetween(fromScratch, 0, fromScratch.lengthPx),
           );
         }
       }),
@@ -74,14 +80,14 @@ describe('the axis of time', () => {
   });
 
   it('does not jump while idle time goes on', () => {
-    const heights = Array.from(
+    const lengths = Array.from(
       { length: 200 },
       (_, i) =>
         buildTimeAxis([{ fromUs: 0, toUs: 10 }], { fromUs: 0, toUs: 100 + i * 10 }, 0.15, true)
           .lengthPx,
     );
-    for (let i = 1; i < heights.length; i++)
-      expect(Math.abs(heights[i]! - heights[i - 1]!)).toBeLessThan(2);
+    for (let i = 1; i < lengths.length; i++)
+      expect(Math.abs(lengths[i]! - lengths[i - 1]!)).toBeLessThan(2);
   });
 
   it('cuts nothing when it is not to fold, and ticks at round moments', () => {

@@ -22,8 +22,8 @@ export const paletteTitles: Readonly<Record<PaletteName, string>> = {
   monochrome: 'Monochrome',
 };
 
-export const composeTheme = (brightness: ColorScheme, name: PaletteName): Theme =>
-  name === 'aurora' ? brightness : `${brightness} ${name}`;
+export const composeTheme = (scheme: ColorScheme, name: PaletteName): Theme =>
+  name === 'aurora' ? scheme : `${scheme} ${name}`;
 
 const lightDark = (light: string, dark: string): ThemedColor => ({ light, dark });
 const NEAR_BLACK = '#08121F';
@@ -115,8 +115,8 @@ export const isDarkTheme = (theme: Theme): boolean => parseTheme(theme)[0] === '
 
 /** The colours of one theme, for painters that cannot resolve `light-dark()`. */
 export function resolveThemeColors(theme: Theme): ThemeColors {
-  const [brightness, name] = parseTheme(theme);
+  const [scheme, name] = parseTheme(theme);
   const all = name === undefined ? colorTokens : { ...colorTokens, ...paletteOverrides[name] };
-  const entries = Object.entries(all).map(([color, value]) => [color, value[brightness]]);
+  const entries = Object.entries(all).map(([color, value]) => [color, value[scheme]]);
   return Object.fromEntries(entries) as ThemeColors;
 }

@@ -7,10 +7,10 @@ const themes: readonly Theme[] = PALETTE_NAMES.flatMap((name) => [
   composeTheme('light', name),
   composeTheme('dark', name),
 ]);
-const grounds = ['bg', 'stage', 'surface', 'raised'] as const;
-const words = ['text', 'muted', 'faint', 'warnText'] as const;
+const backgrounds = ['bg', 'stage', 'surface', 'raised'] as const;
+const textColors = ['text', 'muted', 'faint', 'warnText'] as const;
 const controls = ['lineStrong', 'selected', 'focus', 'primary', 'destructive'] as const;
-const inks: readonly (readonly [ink: ColorName, on: ColorName])[] = [
+const foregroundPairs: readonly (readonly [foreground: ColorName, background: ColorName])[] = [
   ['onPrimary', 'primary'],
   ['onDestructive', 'destructive'],
   ['onRedo', 'redo'],
@@ -37,23 +37,26 @@ describe('the arithmetic of these tests', () => {
 
 describe.each(themes)('colours of the %s theme', (theme) => {
   const color = resolveThemeColors(theme);
-  const weakest = (name: ColorName): number =>
-    Math.min(...grounds.map((ground) => contrastRatio(color[name], color[ground])));
+  const minContrast = (name: ColorName): number =>
+    Math.min(...backgrounds.map((background) => contrastRatio(color[name], color[background])));
 
-  it.each([...words, ...messageColorNames.map((flow) => `${flow}Text` as const)])(
-    '%s can be read on every ground',
-    (name) => {
-      expect(weakest(name)).toBeGreaterThanOrEqual(4.5);
+  it.each([
+    ...textColors,
+    ...messageColorNames.map((messageColor) => `${messageColor}Text` as const),
+  ])('%s can be read on every ground', (name) => {
+    expect(minContrast(name)).toBeGreaterThanOrEqual(4.5);
+  });
+  it.each(controls)('%s can be seen on every ground', (name) => {
+    expect(minContrast(name)).toBeGreaterThanOrEqual(3);
+  });
+  it.each(messageColorNames)(
+    'a %s mark can be seen on every ground by its stroke',
+    (messageColor) => {
+      expect(minContrast(`${messageColor}Stroke`)).toBeGreaterThanOrEqual(3);
     },
   );
-  it.each(controls)('%s can be seen on every ground', (name) => {
-    expect(weakest(name)).toBeGreaterThanOrEqual(3);
-  });
-  it.each(messageColorNames)('a %s mark can be seen on every ground by its stroke', (flow) => {
-    expect(weakest(`${flow}Stroke`)).toBeGreaterThanOrEqual(3);
-  });
-  it.each(inks)('%s can be read on %s', (ink, on) => {
-    expect(contrastRatio(color[ink], color[on])).toBeGreaterThanOrEqual(4.5);
+  it.each(foregroundPairs)('%s can be read on %s', (foreground, background) => {
+    expect(contrastRatio(color[foreground], color[background])).toBeGreaterThanOrEqual(4.5);
   });
   describe.each(COLOR_VISION_TYPES)('seen with %s vision', (vision) => {
     it.each(pairs)('%s and %s marks cannot be confused', (a, b) => {
@@ -84,7 +87,9 @@ it('the closest two marks are as far apart as they were chosen to be', () => {
 it('monochrome has no hue in anything that carries meaning', () => {
   const color = resolveThemeColors('dark monochrome');
   const names = [
-    ...messageColorNames.flatMap((flow) => [flow, `${flow}Stroke`, `${flow}Text`] as const),
+    ...messageColorNames.flatMap(
+      (messageColor) => [messageColor, `${messageColor}Stroke`, `${messageColor}Text`] as const,
+    ),
   ];
   for (const name of [...names, 'selected', 'focus', 'destructive', 'warnText'] as const)
     expect(color[name]).toMatch(/^#(..)\1\1$/);

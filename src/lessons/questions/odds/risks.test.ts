@@ -1,63 +1,72 @@
 import { describe, expect, it } from 'vitest';
 import { annualLossRatesFor, failureRateSliders } from './risks.ts';
 
-const HOURS_A_YEAR = 365.25 * 24;
-const REPAIRS_A_YEAR = HOURS_A_YEAR * 360;
+const HOURS_PER_YEAR = 365.25 * 24;
+const REPAIRS_PER_YEAR = HOURS_PER_YEAR * 360;
 const GROUPS = 6_400;
 
 /** What the sliders say, in years. */
-const MACHINE = [30 / 365.25, 90 / 365.25, 180 / 365.25, 1, 2, 5, 10, 30];
-const ZONE = [30 / 365.25, 90 / 365.25, 1, 3, 10, 30, 100, 1_000];
+const NODE_MTBF_YEARS = [30 / 365.25, 90 / 365.25, 180 / 365.25, 1, 2, 5, 10, 30];
+const ZONE_MTBF_YEARS = [30 / 365.25, 90 / 365.25, 1, 3, 10, 30, 100, 1_000];
 
 /** Whether each zone is down, and how many copies it lacks. */
-type State = readonly (readonly [down: boolean, lacks: number])[];
+type State = readonly (readonly [down: boolean, lost: number])[];
 
 const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);
-const isWell = (state: State): boolean => state.every(([down, lacks]) => !down && lacks === 0);
+const isHealthy = (state: State): boolean => state.every(([down, lost]) => !down && lost === 0);
 
 /**
  * How often a year data is lost somewhere, with so many copies in each of three zones: of all that can go wrong when
  * all is well, what leads to a loss before all is well again. Shares no code with the laboratory.
  */
-function lossesPerYear(inZone: number, read: number, machineYears: number, zoneYears: number) {
-  const lacking = (state: State): number => sum(state.map(([, lacks]) => lacks));
-  const isLost = (state: State): boolean => 3 * inZone - lacking(state) < read;
-  const next = (state: State): readonly (readonly [State, number])[] => {
-    const reached = sum(state.map(([down, lacks]) => (down ? 0 : inZone - lacks)));
-    return state.flatMap(([down, lacks], zone) => [
-      [state.with(zone, [!down, lacks]), down ? HOURS_A_YEAR : 1 / zoneYears] as const,
-      [state.with(zone, [down, lacks + 1]), (inZone - lacks) / machineYears] as const,
+function lossesPerYear(
+  copiesPerZone: number,
+  readQuorum: number,
+  nodeMtbfYears: number,
+  zoneMtbfYears: number,
+) {
+  const countLostSegments = (state: State): number => sum(state.map(([, lost]) => lost));
+  const isLost = (state: State): boolean =>
+    3 * copiesPerZone - countLostSegments(state) < readQuorum;
+  const transitionsFrom = (state: State): readonly (readonly [State, number])[] => {
+    const reachable = sum(state.map(([down, lost]) => (down ? 0 : copiesPerZone - lost)));
+    return state.flatMap(([down, lost], zone) => [
+      [state.with(zone, [!down, lost]), down ? HOURS_PER_YEAR : 1 / zoneMtbfYears] as const,
+      [state.with(zone, [down, lost + 1]), (copiesPerZone - lost) / nodeMtbfYears] as const,
       // A copy is made anew of a read quorum, where its zone is up.
       [
-        state.with(zone, [down, lacks - 1]),
-        down || reached < read ? 0 : lacks * REPAIRS_A_YEAR,
+        state.with(zone, [down, lost - 1]),
+        down || reachable < readQuorum ? 0 : lost * REPAIRS_PER_YEAR,
       ] as const,
     ]);
   };
-  const chances = new Map<string, number>();
-  const chanceFrom = (state: State): number =>
-    isLost(state) ? 1 : isWell(state) ? 0 : (chances.get(state.join()) ?? 0);
+  const lossProbabilities = new Map<string, number>();
+  const lossProbabilityFrom = (state: State): number =>
+    isLost(state) ? 1 : isHealthy(state) ? 0 : (lossProbabilities.get(state.join()) ?? 0);
   const zones = [false, true].flatMap((down) =>
-    Array.from({ length: inZone + 1 }, (_, lacks) => [down, lacks] as const),
+    Array.from({ length: copiesPerZone + 1 }, (_, lost) => [down, lost] as const),
   );
   const states = zones.flatMap((a) => zones.flatMap((b) => zones.map((c): State => [a, b, c])));
-  const open = states.filter((state) => !isLost(state) && !isWell(state));
-  const ways = open.map(
-    (state) => [state.join(), next(state).filter(([, rate]) => rate > 0)] as const,
+  const degradedStates = states.filter((state) => !isLost(state) && !isHealthy(state));
+  const transitionTable = degradedStates.map(
+    (state) => [state.join(), transitionsFrom(state).filter(([, rate]) => rate > 0)] as const,
   );
   // Each round follows one step more.
   for (let round = 0; round < 100; round++) {
-    for (const [name, way] of ways) {
-      const all = sum(way.map(([, rate]) => rate));
-      chances.set(name, sum(way.map(([to, rate]) => (rate / all) * chanceFrom(to))));
+    for (const [name, transitions] of transitionTable) {
+      const totalRate = sum(transitions.map(([, rate]) => rate));
+      lossProbabilities.set(
+        name,
+        sum(transitions.map(([to, rate]) => (rate / totalRate) * lossProbabilityFrom(to))),
+      );
     }
   }
-  const well: State = [
+  const healthy: State = [
     [false, 0],
     [false, 0],
     [false, 0],
   ];
-  return GROUPS * sum(next(well).map(([to, rate]) => rate * chanceFrom(to)));
+  return GROUPS * sum(transitionsFrom(healthy).map(([to, rate]) => rate * lossProbabilityFrom(to)));
 }
 
 describe('how often data is lost', () => {
@@ -67,9 +76,9 @@ describe('how often data is lost', () => {
     [3, 0],
     [7, 7],
     [1, 2],
-  ])('agrees with what leads to a loss, sliders at %i and %i', (machine, zone) => {
-    const { three, six } = annualLossRatesFor([machine, zone]);
-    const years = [MACHINE[machine] ?? 0, ZONE[zone] ?? 0] as const;
+  ])('agrees with what leads to a loss, sliders at %i and %i', (nodeStep, zone) => {
+    const { three, six } = annualLossRatesFor([nodeStep, zone]);
+    const years = [NODE_MTBF_YEARS[nodeStep] ?? 0, ZONE_MTBF_YEARS[zone] ?? 0] as const;
     expect(three / lossesPerYear(1, 2, ...years)).toBeCloseTo(1, 2);
     expect(six / lossesPerYear(2, 3, ...years)).toBeCloseTo(1, 2);
   });

@@ -279,7 +279,7 @@ const drawBackground = (
   pen.rect('band', 'band', { x: 0, y: 0, w: widthPx, h: heightPx }, 0, { fill: pen.colors.band });
 
 /** Whoever reads stands on the writer's log, and it passes beneath them. */
-export const replicaLagPicture = (measure: MeasureText): QuestionRenderer =>
+export const createReplicaLagRenderer = (measure: MeasureText): QuestionRenderer =>
   createLayeredRenderer<ReplicaLagScene>(measure, {
     layout: (moment, viewport) => ({
       layout: layoutReplicaLag(viewport),

@@ -25,7 +25,7 @@ import {
   replicaLagHistory,
   replicaLagUs,
 } from './lag-history.ts';
-import { replicaLagPicture } from './picture.ts';
+import { createReplicaLagRenderer } from './picture.ts';
 
 const RATE_US = 500;
 /** A reader that falls behind takes longer to be seen. */
@@ -204,4 +204,8 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
 }
 
 /** How far behind are read replicas? */
-export const replicaLagQuestion: Question = { opening, caption, createRenderer: replicaLagPicture };
+export const replicaLagQuestion: Question = {
+  opening,
+  caption,
+  createRenderer: createReplicaLagRenderer,
+};

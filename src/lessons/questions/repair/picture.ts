@@ -147,7 +147,7 @@ function drawCopyStream(
 }
 
 /** Two sets of six, which differ in one; a copy that they share fills it. */
-export const repairPicture = (measure: MeasureText): QuestionRenderer =>
+export const createRepairRenderer = (measure: MeasureText): QuestionRenderer =>
   createLayeredRenderer(measure, {
     layout: layoutRepair,
     drawGround: (pen, { oldSet, newSet }, { narrow, widthPx: w, heightPx: h }) => {

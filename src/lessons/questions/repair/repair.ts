@@ -29,7 +29,7 @@ import {
   lastCompletedRepair,
   newestReplacementSegment,
 } from './last-repair.ts';
-import { repairPicture } from './picture.ts';
+import { createRepairRenderer } from './picture.ts';
 
 /** Slow enough to see a machine missed for a while, fast enough for ten gigabytes. */
 const RATE_US = seconds(2.4);
@@ -211,4 +211,8 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
 }
 
 /** How is a lost segment repaired? */
-export const segmentRepairQuestion: Question = { opening, caption, createRenderer: repairPicture };
+export const segmentRepairQuestion: Question = {
+  opening,
+  caption,
+  createRenderer: createRepairRenderer,
+};

@@ -143,7 +143,7 @@ function describePicture(moment: QuestionMoment): string {
 }
 
 /** The whole way from a row down to its machines in one picture. */
-export const rowLocationPicture = (measure: MeasureText): QuestionRenderer =>
+export const createRowLocationRenderer = (measure: MeasureText): QuestionRenderer =>
   createLayeredRenderer<RowScene>(measure, {
     layout: (moment, viewport) => ({
       ...layoutRowLocation(moment.view.groups, viewport),
@@ -158,8 +158,8 @@ export const rowLocationPicture = (measure: MeasureText): QuestionRenderer =>
     drawFront: () => {},
     boxes: entityBoxes,
     hitTargets: (layout, moment) => {
-      const places = entityBoxes(layout, moment);
-      return [...groupHitTargets(places), ...powerHitTargets(moment.view, places)];
+      const boxes = entityBoxes(layout, moment);
+      return [...groupHitTargets(boxes), ...powerHitTargets(moment.view, boxes)];
     },
     describe: describePicture,
   });

@@ -18,7 +18,7 @@ import type {
   QuestionOpening,
 } from '../question.ts';
 import { insertRowsAct } from '../write-acts.ts';
-import { rowLocationPicture } from './picture.ts';
+import { createRowLocationRenderer } from './picture.ts';
 import { locateLastInsertedRow, type RowLocation } from './row-location.ts';
 import { INITIAL_ROW_WORDS, primaryKeyForWord } from './word-keys.ts';
 
@@ -129,5 +129,5 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
 export const rowLocationQuestion: Question = {
   opening,
   caption,
-  createRenderer: rowLocationPicture,
+  createRenderer: createRowLocationRenderer,
 };

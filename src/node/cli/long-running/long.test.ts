@@ -15,13 +15,13 @@ const PROGRESS = /^(\d+)% done, [\d,]+ events$/m;
 
 describe('a command that plays a run', () => {
   /** What it tells on a machine where every look at the clock finds so much time gone. */
-  function told(line: string, goneMs: number): readonly string[] {
+  function captureStderr(line: string, msPerClockRead: number): readonly string[] {
     let nowMs = 0;
     vi.spyOn(performance, 'now').mockImplementation(() => {
-      nowMs += goneMs;
+      nowMs += msPerClockRead;
       return nowMs;
     });
-    const said = vi.spyOn(console, 'error').mockImplementation(() => undefined);
+    const consoleError = vi.spyOn(console, 'error').mockImplementation(() => undefined);
     onTestFinished(() => void vi.restoreAllMocks());
     const command = parseCommandLine(line.split(' '));
     if (!command.ok) throw new Error(command.problem);
@@ -29,7 +29,7 @@ describe('a command that plays a run', () => {
     if (command.value.name === 'compare') executeCompareCommand(command.value);
     if (command.value.name === 'export') executeExportCommand(command.value);
     if (command.value.name === 'sequence') executeSequenceCommand(command.value);
-    return said.mock.calls.map(([words]) => words);
+    return consoleError.mock.calls.map(([words]) => words);
   }
 
   it.each([
@@ -37,19 +37,23 @@ describe('a command that plays a run', () => {
     'export busy --as shiviz --from 99ms --to 100ms',
     'sequence busy --from 99ms --to 100ms',
   ])('tells how far it is where it takes long: %s', (line) => {
-    const parts = told(line, 10_000).map((words) => Number(PROGRESS.exec(words)?.[1]));
-    expect(parts.length).toBeGreaterThan(1);
-    expect(parts.filter((part, i) => part > (parts[i - 1] ?? 0) && part <= 100)).toEqual(parts);
+    const percentages = captureStderr(line, 10_000).map((words) =>
+      Number(PROGRESS.exec(words)?.[1]),
+    );
+    expect(percentages.length).toBeGreaterThan(1);
+    expect(
+      percentages.filter((percent, i) => percent > (percentages[i - 1] ?? 0) && percent <= 100),
+    ).toEqual(percentages);
   });
 
   it('tells of a comparison, too', () => {
-    expect(told('compare busy --until 100ms', 10_000)).toContainEqual(
+    expect(captureStderr('compare busy --until 100ms', 10_000)).toContainEqual(
       expect.stringMatching(PROGRESS),
     );
   });
 
   it('tells nothing where it is soon done', () => {
-    expect(told('run busy --until 100ms --engine-only', 1)).toEqual([]);
+    expect(captureStderr('run busy --until 100ms --engine-only', 1)).toEqual([]);
   });
 });
 
@@ -59,8 +63,8 @@ describe.skipIf(process.platform === 'win32')('Ctrl+C', () => {
   afterAll(() => rmSync(folder, { recursive: true }));
 
   /** Presses it once the program has told how far it is. Ends when all its processes have let go of their output. */
-  async function stopped(line: string, progress: RegExp, ...more: readonly string[]) {
-    const words = [bundledCliPath(), ...line.split(' '), ...more];
+  async function runAndInterrupt(line: string, progress: RegExp, ...extraArgs: readonly string[]) {
+    const words = [bundledCliPath(), ...line.split(' '), ...extraArgs];
     // A terminal tells all processes of a group.
     const child = spawn(process.execPath, words, { detached: true });
     const { pid } = child;
@@ -80,16 +84,19 @@ describe.skipIf(process.platform === 'win32')('Ctrl+C', () => {
 
   it('ends a run without a report, and leaves a trace that can be read', async () => {
     const path = join(folder, 'trace.jsonl');
-    const ended = await stopped('run busy --until 3000s --trace', PROGRESS, path);
-    expect(ended).toMatchObject({ signal: 'SIGINT', stdout: '' });
+    const outcome = await runAndInterrupt('run busy --until 3000s --trace', PROGRESS, path);
+    expect(outcome).toMatchObject({ signal: 'SIGINT', stdout: '' });
     const events = readFileSync(path, 'utf8').split('\n').slice(1, -1);
     expect(JSON.parse(events.at(-1) ?? '')).toMatchObject({ i: events.length });
   }, 120_000);
 
   it('ends a question to the laboratory, and those who work on it', async () => {
-    const ended = await stopped('lab busy --ask rules?runs=10000 --workers 1', /^[1-9]\d* of /m);
-    expect(ended).toMatchObject({ signal: 'SIGINT', stdout: '' });
-    expect(ended.stderr).toMatch(/^(\d+ of \d+ done\n)+$/);
+    const outcome = await runAndInterrupt(
+      'lab busy --ask rules?runs=10000 --workers 1',
+      /^[1-9]\d* of /m,
+    );
+    expect(outcome).toMatchObject({ signal: 'SIGINT', stdout: '' });
+    expect(outcome.stderr).toMatch(/^(\d+ of \d+ done\n)+$/);
   }, 120_000);
 
   it('ends fuzzing while its worker does not respond', async () => {
@@ -98,15 +105,18 @@ describe.skipIf(process.platform === 'win32')('Ctrl+C', () => {
     const preload = `--import=data:text/javascript,${encodeURIComponent(hang)}`;
     vi.stubEnv('NODE_OPTIONS', preload);
     onTestFinished(() => void vi.unstubAllEnvs());
-    const ended = await stopped('fuzz --endless --workers 1', /^stuck$/m);
-    expect(ended.status).toBe(0);
-    expect(JSON.parse(ended.stdout).runs).toBe(0);
+    const outcome = await runAndInterrupt('fuzz --endless --workers 1', /^stuck$/m);
+    expect(outcome.status).toBe(0);
+    expect(JSON.parse(outcome.stdout).runs).toBe(0);
   }, 120_000);
 
   it('ends fuzzing with a report of the seeds that are done', async () => {
-    const ended = await stopped('fuzz --endless --faults network --workers 1', /^\d+ runs, /m);
-    expect(ended.status).toBe(0);
-    expect(ended.stderr).toContain('Reporting the finished seeds');
-    expect(JSON.parse(ended.stdout).runs).toBeGreaterThanOrEqual(40);
+    const outcome = await runAndInterrupt(
+      'fuzz --endless --faults network --workers 1',
+      /^\d+ runs, /m,
+    );
+    expect(outcome.status).toBe(0);
+    expect(outcome.stderr).toContain('Reporting the finished seeds');
+    expect(JSON.parse(outcome.stdout).runs).toBeGreaterThanOrEqual(40);
   }, 120_000);
 });

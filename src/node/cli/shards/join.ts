@@ -53,7 +53,7 @@ interface MergedResults {
 /** Answers a question from the results of several machines, in whatever order their files come. */
 export async function executeJoinCommand(
   paths: readonly string[],
-  createJob: (words: readonly string[], olderEngine?: EngineVersion) => Result<ShardedJob>,
+  createJob: (argv: readonly string[], olderEngine?: EngineVersion) => Result<ShardedJob>,
 ): Promise<Result<JoinOutput>> {
   const merged = await mergeResultsFiles(paths);
   if (!merged.ok) return merged;

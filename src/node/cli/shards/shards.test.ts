@@ -13,24 +13,21 @@ import type { ShardedJob } from './sharded-job.ts';
 import { runBatchInProcess } from './workers.ts';
 
 /** A question, from the words of its command. */
-function asked(line: string): ShardedJob {
-  const question = jobFromArgv(line.split(' '));
-  if (!question.ok) throw new Error(question.problem);
-  return question.value;
+function jobFromLine(line: string): ShardedJob {
+  const job = jobFromArgv(line.split(' '));
+  if (!job.ok) throw new Error(job.problem);
+  return job.value;
 }
 
 /** Writes what a machine would that is one of so many. */
-function write(name: string, question: ShardedJob, number: number, total: number): string {
+function writeShardFile(name: string, job: ShardedJob, number: number, total: number): string {
   const path = join(folder, name);
   const shard = { number, total };
-  const lines = [...shardPieces(question.size, shard)].map((piece) => {
-    const { data: batch, cpuMs } = runBatchInProcess(question.requestFor(piece));
+  const lines = [...shardPieces(job.size, shard)].map((piece) => {
+    const { data: batch, cpuMs } = runBatchInProcess(job.requestFor(piece));
     return formatResultsLine({ ...piece, batch, cpuMs });
   });
-  writeFileSync(
-    path,
-    [formatResultsLine(createResultsHeader(question.argv, shard)), ...lines].join(''),
-  );
+  writeFileSync(path, [formatResultsLine(createResultsHeader(job.argv, shard)), ...lines].join(''));
   return path;
 }
 
@@ -40,7 +37,7 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(folder, { recursive: true }));
 
-const seeds = (from: number, to: number) =>
+const range = (from: number, to: number) =>
   Array.from({ length: to - from + 1 }, (_, i) => from + i);
 
 describe('a shard', () => {
@@ -52,14 +49,14 @@ describe('a shard', () => {
     [30_003, 64],
     [5, 8],
   ])('has its own of %i parts, as one of %i', (size, total) => {
-    const parts = seeds(1, total).flatMap((number) =>
-      [...shardPieces(size, { number, total })].flatMap(({ from, to }) => seeds(from, to)),
+    const parts = range(1, total).flatMap((number) =>
+      [...shardPieces(size, { number, total })].flatMap(({ from, to }) => range(from, to)),
     );
-    expect(parts).toEqual(seeds(1, size));
+    expect(parts).toEqual(range(1, size));
   });
 
   it('is as large as the others, and cut where the whole is', () => {
-    const sizes = seeds(1, 7).map((number) => [...shardPieces(1_000, { number, total: 7 })].length);
+    const sizes = range(1, 7).map((number) => [...shardPieces(1_000, { number, total: 7 })].length);
     expect(Math.max(...sizes) - Math.min(...sizes)).toBe(1);
   });
 
@@ -73,15 +70,15 @@ describe('files of results', () => {
   const RULES = 'lab first-write --ask rules?runs=22&ms=20&load=400&node=20';
 
   it.each([FUZZ, RULES])('give the answer of one machine in any order: %s', async (line) => {
-    const question = asked(line);
-    const whole = runBatchInProcess(question.requestFor({ from: 1, to: question.size }));
-    const expected = JSON.stringify(question.buildReport([whole.data]));
-    const [a, b, c] = [1, 2, 3].map((number) => write(`${number}.jsonl`, question, number, 3));
-    const twice = write('half.jsonl', question, 2, 2);
+    const job = jobFromLine(line);
+    const singleBatch = runBatchInProcess(job.requestFor({ from: 1, to: job.size }));
+    const expected = JSON.stringify(job.buildReport([singleBatch.data]));
+    const [a, b, c] = [1, 2, 3].map((number) => writeShardFile(`${number}.jsonl`, job, number, 3));
+    const overlapping = writeShardFile('half.jsonl', job, 2, 2);
     for (const files of [
       [a, b, c],
-      [c, twice, a, b, a],
-      [twice, a, b],
+      [c, overlapping, a, b, a],
+      [overlapping, a, b],
     ]) {
       const joined = await executeJoinCommand(files as string[], jobFromArgv);
       if (!joined.ok) throw new Error(joined.problem);
@@ -91,12 +88,9 @@ describe('files of results', () => {
   });
 
   it('name what is missing by the command that makes it', async () => {
-    const question = asked('lab first-write --ask quorum?groups=1');
+    const job = jobFromLine('lab first-write --ask quorum?groups=1');
     const path = join(folder, "it's one.jsonl");
-    writeFileSync(
-      path,
-      formatResultsLine(createResultsHeader(question.argv, { number: 2, total: 2 })),
-    );
+    writeFileSync(path, formatResultsLine(createResultsHeader(job.argv, { number: 2, total: 2 })));
     const joined = await executeJoinCommand([path], jobFromArgv);
     if (!joined.ok) throw new Error(joined.problem);
     expect(joined.value.isComplete).toBe(false);
@@ -108,9 +102,9 @@ describe('files of results', () => {
   });
 
   it('may be put together, in UTF-16 as PowerShell does, and named with a star', async () => {
-    const question = asked('fuzz --seeds 1..3 --faults network');
+    const job = jobFromLine('fuzz --seeds 1..3 --faults network');
     const [one, two] = [1, 2].map((number) =>
-      readFileSync(write(`part${number}`, question, number, 3), 'utf8'),
+      readFileSync(writeShardFile(`part${number}`, job, number, 3), 'utf8'),
     );
     const all = join(folder, 'all (1).jsonl');
     writeFileSync(all, `\uFEFF${one}${two}`, 'utf16le');
@@ -120,15 +114,15 @@ describe('files of results', () => {
     expect(joined.value.remarks.at(-1)).toBe(
       `  npx redoscope fuzz --seeds 1..3 --faults network --shard 3/3 --results ${join(folder, '3.jsonl')}`,
     );
-    const again = await runShard(question, { shard: SINGLE_SHARD, results: all }, 1);
-    expect(again).toMatchObject({
+    const resumed = await runShard(job, { shard: SINGLE_SHARD, results: all }, 1);
+    expect(resumed).toMatchObject({
       problem: expect.stringMatching(/UTF-16, so results cannot be appended/),
     });
     // What it was put together of is of several shards, and no shard goes on there.
     rmSync(join(folder, 'part2'));
     writeFileSync(join(folder, 'both'), `${one}${two?.split('\n')[0]}\n`);
-    const lacking = await executeJoinCommand([join(folder, 'both')], jobFromArgv);
-    expect(lacking).toMatchObject({
+    const incomplete = await executeJoinCommand([join(folder, 'both')], jobFromArgv);
+    expect(incomplete).toMatchObject({
       value: {
         remarks: expect.arrayContaining([expect.stringMatching(/2\/3 --results \S+\/2\.jsonl$/)]),
       },
@@ -136,12 +130,12 @@ describe('files of results', () => {
   });
 
   it('may have gone through jq -S, which sorts fields and spreads lines', async () => {
-    const path = write('plain', asked('fuzz --seeds 1..2 --faults network'), 1, 1);
+    const path = writeShardFile('plain', jobFromLine('fuzz --seeds 1..2 --faults network'), 1, 1);
     const sorted = (_: string, value: unknown) =>
       value?.constructor === Object ? Object.fromEntries(Object.entries(value).sort()) : value;
     const lines = readFileSync(path, 'utf8').trim().split('\n');
-    const spread = lines.map((line) => JSON.stringify(JSON.parse(line), sorted, 2));
-    writeFileSync(join(folder, 'sorted'), spread.join('\r\n'));
+    const prettyPrinted = lines.map((line) => JSON.stringify(JSON.parse(line), sorted, 2));
+    writeFileSync(join(folder, 'sorted'), prettyPrinted.join('\r\n'));
     const joined = await executeJoinCommand([join(folder, 'sorted')], jobFromArgv);
     expect(joined).toMatchObject({ value: { isComplete: true } });
     expect(joined).toEqual(await executeJoinCommand([path], jobFromArgv));
@@ -155,7 +149,7 @@ describe('files of results', () => {
 
   it('are refused by name where they answer something else, or nothing', async () => {
     const header = (line: string) =>
-      formatResultsLine(createResultsHeader(asked(line).argv, SINGLE_SHARD));
+      formatResultsLine(createResultsHeader(jobFromLine(line).argv, SINGLE_SHARD));
     const [a, b, c] = ['a', 'b', 'c'].map((name) => join(folder, name)) as [string, string, string];
     writeFileSync(a, header('fuzz --seeds 1..9'));
     writeFileSync(b, header('fuzz --seeds 1..8'));
@@ -170,10 +164,10 @@ describe('files of results', () => {
     expect(await problem(a, c)).toBe(`${c} is not a file written by --results.`);
     expect(await problem(join(folder, 'none'))).toMatch(/none cannot be read: ENOENT/);
     const share = { shard: SINGLE_SHARD, results: a };
-    expect(await runShard(asked('fuzz --seeds 1..8'), share, 1)).toMatchObject({
+    expect(await runShard(jobFromLine('fuzz --seeds 1..8'), share, 1)).toMatchObject({
       problem: `${a} has the results of a different command: choose another file.`,
     });
-    expect(await runShard(asked('fuzz'), { ...share, results: c }, 1)).toMatchObject({
+    expect(await runShard(jobFromLine('fuzz'), { ...share, results: c }, 1)).toMatchObject({
       problem: `${c} is not a results file: choose another file.`,
     });
     expect(readFileSync(c, 'utf8')).toBe('{"runs": 9}');
@@ -184,9 +178,9 @@ describe('files of results', () => {
 });
 
 it('results of an older engine are joined by its rules, also where some are missing', async () => {
-  const question = jobFromArgv(['fuzz', '--seeds', '859989..859990'], 4);
-  if (!question.ok) throw new Error(question.problem);
-  const path = write('older.jsonl', question.value, 1, 2);
+  const job = jobFromArgv(['fuzz', '--seeds', '859989..859990'], 4);
+  if (!job.ok) throw new Error(job.problem);
+  const path = writeShardFile('older.jsonl', job.value, 1, 2);
   writeFileSync(path, readFileSync(path, 'utf8').replace(/"engine":\d+/, '"engine":4'));
   expect(await executeJoinCommand([path], jobFromArgv)).toMatchObject({
     value: {
@@ -205,16 +199,16 @@ describe('the program', () => {
   it('goes on with a file where it was cut', () => {
     const path = join(folder, 'cut.jsonl');
     const share = `fuzz --seeds 1..3 --faults network --workers 1 --results ${path}`;
-    const question = asked(share);
-    write('cut.jsonl', question, 1, 1);
+    const job = jobFromLine(share);
+    writeShardFile('cut.jsonl', job, 1, 1);
     truncateSync(path, readFileSync(path).length - 1_000);
     expect(sim(share)).toMatchObject({
       status: 0,
       stdout: '',
       stderr: '2 of 3 done\n3 of 3 done\n',
     });
-    const whole = runBatchInProcess(question.requestFor({ from: 1, to: 3 }));
-    const report = `${JSON.stringify(question.buildReport([whole.data]), null, 2)}\n`;
+    const singleBatch = runBatchInProcess(job.requestFor({ from: 1, to: 3 }));
+    const report = `${JSON.stringify(job.buildReport([singleBatch.data]), null, 2)}\n`;
     expect(sim(`join ${path}`)).toMatchObject({ status: 0, stdout: report });
   }, 120_000);
 });
@@ -228,11 +222,11 @@ describe('a recipe', () => {
       .replace('"/results/', '"results/');
 
   /** The lines under `- |`, which a shell is given. */
-  const scriptIn = (yaml: string) => /- \|\n((?: {14}.*\n)+)/.exec(yaml)?.[1] ?? '';
+  const extractScript = (yaml: string) => /- \|\n((?: {14}.*\n)+)/.exec(yaml)?.[1] ?? '';
 
   it.each([
     ['slurm', recipe('slurm.sh'), { SLURM_ARRAY_TASK_ID: '2', SLURM_CPUS_PER_TASK: '1' }],
-    ['kubernetes', scriptIn(recipe('kubernetes.yaml')), { JOB_COMPLETION_INDEX: '1' }],
+    ['kubernetes', extractScript(recipe('kubernetes.yaml')), { JOB_COMPLETION_INDEX: '1' }],
   ])(
     'does the shard it is told to: %s',
     async (name, script, environment) => {
@@ -251,7 +245,7 @@ describe('a recipe', () => {
   );
 
   it('stands beside a file as it is written', () => {
-    const header = createResultsHeader(asked('fuzz --seeds 1..1000000').argv, {
+    const header = createResultsHeader(jobFromLine('fuzz --seeds 1..1000000').argv, {
       number: 3,
       total: 100,
     });

@@ -17,13 +17,13 @@ const isolate = (ms: number, on: boolean) => actAt(ms, { op: 'isolate', target: 
 describe('a read at a replica that cannot reach storage', () => {
   it('times out for the workload, which reads at the writer until the replica is back', () => {
     const workload = { readPermille: 700, skewPermille: 0 };
-    const trial = new TestCluster(testConfig({ ...COLD, workload }), [
+    const cluster = new TestCluster(testConfig({ ...COLD, workload }), [
       isolate(10, true),
       isolate(400, false),
     ]);
-    trial.runTo(2_500);
+    cluster.runTo(2_500);
     const reads = (instance: string, fromMs: number, toMs: number): number =>
-      trial
+      cluster
         .notesOf('statement')
         .filter((each) => each.instance === instance && each.text.startsWith('SELECT'))
         .filter(({ atUs }) => atUs > millis(fromMs) && atUs < millis(toMs)).length;
@@ -35,11 +35,11 @@ describe('a read at a replica that cannot reach storage', () => {
 
   it('keeps a console session waiting, with its statements for the writer', () => {
     const acts = [isolate(10, true), actAt(20, sqlAct(101, [select()], 'R1'))];
-    const trial = new TestCluster(idleConfig(COLD), [
+    const cluster = new TestCluster(idleConfig(COLD), [
       ...acts,
       actAt(30, sqlAct(101, [select()], 'cluster')),
     ]);
-    expect(trial.runTo(500).notesOf('statement')).toMatchObject([{ instance: 'R1' }]);
-    expect(trial.notesOf('replied')).toEqual([]);
+    expect(cluster.runTo(500).notesOf('statement')).toMatchObject([{ instance: 'R1' }]);
+    expect(cluster.notesOf('replied')).toEqual([]);
   });
 });

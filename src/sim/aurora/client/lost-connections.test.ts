@@ -14,7 +14,7 @@ import { actAt, idleConfig, sqlAct, TestCluster } from '../integration/test-clus
 import type { Act, Intervention } from '../intervention.ts';
 import type { QueryReply } from '../messages/messages.ts';
 import { DEFAULT_CLUSTER_TUNING } from '../settings/config.ts';
-import { clientIn } from '../view/view-actors.ts';
+import { getClient } from '../view/view-actors.ts';
 import { CLUSTER_ENDPOINT } from '../volume/topology.ts';
 import { startLocalStatement } from '../writer/writer-sessions.ts';
 
@@ -25,7 +25,7 @@ const FAST_DETECTION = {
   endpointUs: 50_000,
 };
 
-const typed = (
+const sqlAt = (
   ms: number,
   statements: readonly Statement[],
   endpoint = CLUSTER_ENDPOINT,
@@ -34,16 +34,16 @@ const typed = (
 
 /** Plays the interventions and returns the last reply that session 101 received before each of the given times. */
 function repliesAt(times: readonly number[], interventions: readonly Intervention[]) {
-  const trial = new TestCluster(idleConfig({ detection: FAST_DETECTION }), interventions);
-  attachChecker(trial);
+  const cluster = new TestCluster(idleConfig({ detection: FAST_DETECTION }), interventions);
+  attachChecker(cluster);
   let last: (QueryReply & { from: string }) | undefined;
-  trial.watch(({ envelope }) => {
+  cluster.watch(({ envelope }) => {
     if (envelope.type === 'REPLY' && envelope.to === 'you1')
       last = { ...envelope.message, from: envelope.from };
   });
   return times.map((ms) => {
-    trial.runTo(ms);
-    expect(clientIn(trial.kernel, 'you1').context.current).toBeNull();
+    cluster.runTo(ms);
+    expect(getClient(cluster.kernel, 'you1').context.current).toBeNull();
     return last;
   });
 }
@@ -85,10 +85,10 @@ describe.each(WRITER_REPLACEMENTS)('after %s', (name, faults) => {
     const replies = repliesAt(
       [1_900, 3_000],
       [
-        typed(1, [begin, insert([7, 'tea'])], endpoint),
+        sqlAt(1, [begin, insert([7, 'tea'])], endpoint),
         ...faults,
-        typed(1_000, [commit], endpoint),
-        typed(2_000, [selectOrders(7)]),
+        sqlAt(1_000, [commit], endpoint),
+        sqlAt(2_000, [selectOrders(7)]),
       ],
     );
     expect(replies).toMatchObject([LOST, NO_ROWS]);
@@ -99,10 +99,10 @@ describe.each(WRITER_REPLACEMENTS)('after %s', (name, faults) => {
     const replies = repliesAt(
       [1_900, 3_000],
       [
-        typed(1, [forward, begin, insert([7, 'tea'])], 'R1'),
+        sqlAt(1, [forward, begin, insert([7, 'tea'])], 'R1'),
         ...faults,
-        typed(1_000, [commit], 'R1'),
-        typed(2_000, [selectOrders(7)], 'R2'),
+        sqlAt(1_000, [commit], 'R1'),
+        sqlAt(2_000, [selectOrders(7)], 'R2'),
       ],
     );
     expect(replies).toMatchObject([LOST, NO_ROWS]);
@@ -111,12 +111,12 @@ describe.each(WRITER_REPLACEMENTS)('after %s', (name, faults) => {
 
 describe('the cluster endpoint', () => {
   it.each([
-    ['an idle connection', [typed(1, [selectOrders(7)])]],
+    ['an idle connection', [sqlAt(1, [selectOrders(7)])]],
     ['a new connection', []],
   ])('leads %s to the new writer, not to the demoted one', (_, before) => {
     const [reply] = repliesAt(
       [2_000],
-      [...before, actAt(50, promote('R1')), typed(1_000, [begin, insert([7, 'tea']), commit])],
+      [...before, actAt(50, promote('R1')), sqlAt(1_000, [begin, insert([7, 'tea']), commit])],
     );
     expect(reply).toMatchObject({ from: 'R1', problem: null, commit: expect.any(Object) });
   });
@@ -127,8 +127,8 @@ it('a retried statement does not wait forever at a writer that was partitioned a
     [3_000],
     [
       actAt(1, promote('R1')),
-      typed(400, [begin, update(1_000, 'a')], 'R1', 102),
-      typed(500, [update(1_000, 'b')]),
+      sqlAt(400, [begin, update(1_000, 'a')], 'R1', 102),
+      sqlAt(500, [update(1_000, 'b')]),
       actAt(1_000, { op: 'isolate', target: 'R1', on: true }),
     ],
   );
@@ -140,10 +140,10 @@ describe('a transaction stays on the instance where it began', () => {
     const replies = repliesAt(
       [90, 190],
       [
-        typed(1, [selectOrders(7)], 'R1'),
-        typed(20, [begin, insert([7, 'tea'])]),
-        typed(50, [commit], 'R1'),
-        typed(100, [commit, selectOrders(7)]),
+        sqlAt(1, [selectOrders(7)], 'R1'),
+        sqlAt(20, [begin, insert([7, 'tea'])]),
+        sqlAt(50, [commit], 'R1'),
+        sqlAt(100, [commit, selectOrders(7)]),
       ],
     );
     expect(replies).toMatchObject([
@@ -161,7 +161,7 @@ describe('a transaction stays on the instance where it began', () => {
   ])('until %s ends it', (_, ending) => {
     const [reply] = repliesAt(
       [200],
-      [typed(1, [begin, insert([7, 'tea']), ending]), typed(100, [selectOrders(8)], 'R1')],
+      [sqlAt(1, [begin, insert([7, 'tea']), ending]), sqlAt(100, [selectOrders(8)], 'R1')],
     );
     expect(reply).toMatchObject({ from: 'R1', ...NO_ROWS });
   });
@@ -170,11 +170,11 @@ describe('a transaction stays on the instance where it began', () => {
     const replies = repliesAt(
       [90, 200],
       [
-        typed(1, [begin, update(1_000, 'a')], CLUSTER_ENDPOINT, 102),
-        typed(20, [begin, update(1_010, 'b')]),
-        typed(40, [update(1_010, 'a')], CLUSTER_ENDPOINT, 102),
-        typed(60, [update(1_000, 'b')]),
-        typed(100, [selectOrders(8)], 'R1'),
+        sqlAt(1, [begin, update(1_000, 'a')], CLUSTER_ENDPOINT, 102),
+        sqlAt(20, [begin, update(1_010, 'b')]),
+        sqlAt(40, [update(1_010, 'a')], CLUSTER_ENDPOINT, 102),
+        sqlAt(60, [update(1_000, 'b')]),
+        sqlAt(100, [selectOrders(8)], 'R1'),
       ],
     );
     expect(replies).toMatchObject([
@@ -187,11 +187,11 @@ describe('a transaction stays on the instance where it began', () => {
     const replies = repliesAt(
       [900, 1_100],
       [
-        typed(1, [begin, selectOrders(7)], 'R1'),
+        sqlAt(1, [begin, selectOrders(7)], 'R1'),
         actAt(50, crash('R1')),
         actAt(60, restore('R1')),
-        typed(800, [commit], 'R1'),
-        typed(1_000, [selectOrders(7)]),
+        sqlAt(800, [commit], 'R1'),
+        sqlAt(1_000, [selectOrders(7)]),
       ],
     );
     expect(replies).toMatchObject([LOST, NO_ROWS]);
@@ -199,8 +199,8 @@ describe('a transaction stays on the instance where it began', () => {
 });
 
 it('a new connection does not inherit the transaction of one that the client abandoned', () => {
-  const trial = new TestCluster(idleConfig({ detection: FAST_DETECTION }), [
-    typed(1, [begin, insert([7, 'tea'])]),
+  const cluster = new TestCluster(idleConfig({ detection: FAST_DETECTION }), [
+    sqlAt(1, [begin, insert([7, 'tea'])]),
   ]).runTo(50);
   const query = { type: 'QUERY', session: 101, begins: true, statement: commit, text: '' } as const;
   const delivery = {
@@ -211,6 +211,6 @@ it('a new connection does not inherit the transaction of one that the client aba
     sentUs: 0,
     random: 0,
   } as const;
-  const [writer] = startLocalStatement(trial.writer, delivery);
+  const [writer] = startLocalStatement(cluster.writer, delivery);
   expect(sessionOf(writer.db, 101).work?.phase).toMatchObject({ kind: 'undo', whole: true });
 });

@@ -16,10 +16,10 @@ const isCatchingUp = ({ state }: TimestampedNote<'segment-state'>): boolean =>
   state === 'catching up';
 
 describe('a word that a new member has begun, which comes a second time', () => {
-  const order = actAt(20, { op: 'replace', target: '0/f', reason: 'hot' });
-  const trial = new TestCluster(testConfig({ copyMbps: 800_000 }), [order]).runTo(2_000);
-  const control = getControlPlane(trial.kernel).context;
-  const again = (segment: SegmentId) =>
+  const replace = actAt(20, { op: 'replace', target: '0/f', reason: 'hot' });
+  const cluster = new TestCluster(testConfig({ copyMbps: 800_000 }), [replace]).runTo(2_000);
+  const control = getControlPlane(cluster.kernel).context;
+  const resendJoined = (segment: SegmentId) =>
     onMemberJoined(control, {
       message: { type: 'JOINED', segment, group: 0 },
       type: 'JOINED',
@@ -30,13 +30,13 @@ describe('a word that a new member has begun, which comes a second time', () => 
     });
 
   it('erases nothing when it has become a member', () => {
-    const { subject, step } = trial.notesOf('membership').at(-1)!;
+    const { subject, step } = cluster.notesOf('membership').at(-1)!;
     expect(step).toBe('forward');
-    expect(again(subject!)[1]).toEqual([]);
+    expect(resendJoined(subject!)[1]).toEqual([]);
   });
 
   it('erases one that nobody waits for', () => {
-    const [erase] = again('0/z@C4')[1];
+    const [erase] = resendJoined('0/z@C4')[1];
     expect(erase).toMatchObject({ to: '0/z@C4', message: { type: 'ERASE' } });
   });
 });
@@ -50,28 +50,29 @@ describe('a writer that was started in the place of another', () => {
       segmentUs: 1_000_000,
       endpointUs: 10_000,
     };
-    const trial = new TestCluster(idleConfig({ replicas: 0, copyMbps: 1_600_000, detection }), [
+    const cluster = new TestCluster(idleConfig({ replicas: 0, copyMbps: 1_600_000, detection }), [
       actAt(10, { op: 'crash', target: 'W' }),
       actAt(600, { op: 'replace', target: '0/f', reason: 'hot' }),
     ]).runTo(2_000);
-    expect(trial.notesOf('volume-opened').map(({ instance }) => instance)).toEqual(['W2']);
-    const adopted = trial.notesOf('membership-adopted').filter(({ actor }) => actor === 'W2');
+    expect(cluster.notesOf('volume-opened').map(({ instance }) => instance)).toEqual(['W2']);
+    const adopted = cluster.notesOf('membership-adopted').filter(({ actor }) => actor === 'W2');
     expect(adopted.map(({ epoch }) => epoch)).toEqual([2, 3]);
-    expect(trial.notesOf('membership').at(-1)?.step).toBe('forward');
+    expect(cluster.notesOf('membership').at(-1)?.step).toBe('forward');
   });
 });
 
 describe('two new members that ask each other what they missed', () => {
   it('do not take the other, who has nothing either, for somebody who knows', () => {
-    const trial = new TestCluster(idleConfig({ segmentBytes: 1_000_000 }), [
+    const cluster = new TestCluster(idleConfig({ segmentBytes: 1_000_000 }), [
       actAt(20, { op: 'replace', target: '0/f', reason: 'hot' }),
       actAt(20, { op: 'replace', target: '0/d', reason: 'hot' }),
     ]);
-    const both = (): boolean => trial.notesOf('segment-state').filter(isCatchingUp).length === 2;
-    expect(trial.runUntil(both, 2)).toBe(true);
-    const [one, other] = trial.notesOf('segment-state').filter(isCatchingUp);
-    const asking = trial.segment(one!.segment);
-    const { epochs, ranges, scl } = trial.segment(other!.segment);
+    const areBothCatchingUp = (): boolean =>
+      cluster.notesOf('segment-state').filter(isCatchingUp).length === 2;
+    expect(cluster.runUntil(areBothCatchingUp, 2)).toBe(true);
+    const [one, other] = cluster.notesOf('segment-state').filter(isCatchingUp);
+    const requester = cluster.segment(one!.segment);
+    const { epochs, ranges, scl } = cluster.segment(other!.segment);
     const segment = other!.segment;
     const common = {
       type: 'GOSSIP_FILL',
@@ -82,12 +83,12 @@ describe('two new members that ask each other what they missed', () => {
       records: [],
       blocks: null,
     };
-    const said = (upTo: number) => ({ ...common, scl: upTo }) as GossipFillMessage;
-    const types = (fill: GossipFillMessage): readonly string[] =>
-      onCatchUpGossipFill(asking, { ...hand, message: fill })[1].map((each) =>
+    const fillWithScl = (upTo: number) => ({ ...common, scl: upTo }) as GossipFillMessage;
+    const effectTypes = (fill: GossipFillMessage): readonly string[] =>
+      onCatchUpGossipFill(requester, { ...delivery, message: fill })[1].map((each) =>
         each.kind === 'send' ? each.message.type : each.kind,
       );
-    const hand = {
+    const delivery = {
       type: 'GOSSIP_FILL' as const,
       from: segment,
       to: one!.segment,
@@ -95,8 +96,8 @@ describe('two new members that ask each other what they missed', () => {
       atUs: 0,
       random: 0,
     };
-    expect([asking.scl, scl]).toEqual([0, 0]);
-    expect(types(said(0))).toEqual([]);
-    expect(types(said(1_000))).toEqual(['DISK']);
+    expect([requester.scl, scl]).toEqual([0, 0]);
+    expect(effectTypes(fillWithScl(0))).toEqual([]);
+    expect(effectTypes(fillWithScl(1_000))).toEqual(['DISK']);
   });
 });

@@ -12,53 +12,63 @@ import { DEFAULT_CLUSTER_TUNING } from '../settings/config.ts';
 import { instanceIds } from '../view/view-actors.ts';
 
 /** An idle cluster that detects failures at the default speed. */
-function idle(interventions: readonly Intervention[], changes: ConfigOverrides = {}): TestCluster {
-  const cluster = idleConfig({ detection: DEFAULT_CLUSTER_TUNING.detection, ...changes });
-  const trial = new TestCluster(cluster, interventions);
-  attachChecker(trial);
-  return trial;
+function idleCluster(
+  interventions: readonly Intervention[],
+  changes: ConfigOverrides = {},
+): TestCluster {
+  const config = idleConfig({ detection: DEFAULT_CLUSTER_TUNING.detection, ...changes });
+  const testCluster = new TestCluster(config, interventions);
+  attachChecker(testCluster);
+  return testCluster;
 }
 
 const CRASH_A: Act = { op: 'crash-zone', az: 'A' };
 const RESTORE_A: Act = { op: 'restore-zone', az: 'A' };
-const openers = (trial: TestCluster) =>
-  trial.notesOf('volume-opened').map(({ instance }) => instance);
+const volumeOpeners = (testCluster: TestCluster) =>
+  testCluster.notesOf('volume-opened').map(({ instance }) => instance);
 
 describe('AZ+1, where the AZ is that of the writer', () => {
   it.each(['lose', 'crash'] as const)('heals in about ten seconds after "%s B1"', (op) => {
-    const trial = idle([
+    const testCluster = idleCluster([
       actAt(1, CRASH_A),
       actAt(2, { op, target: 'B1' }),
       actAt(3, { op: 'write', count: 4 }),
     ]).runTo(12_000);
-    expect(openers(trial)).toEqual(['R1']);
-    expect(trial.runTo(18_000).notesOf('commit-returned')).toHaveLength(4);
+    expect(volumeOpeners(testCluster)).toEqual(['R1']);
+    expect(testCluster.runTo(18_000).notesOf('commit-returned')).toHaveLength(4);
   });
 
   it('waits without a spare node, and recovers when the node returns', () => {
     const faults = [actAt(1, CRASH_A), actAt(2, { op: 'crash', target: 'B1' })];
     const restore = actAt(30_000, { op: 'restore', target: 'B1' });
-    const trial = idle([...faults, restore], { hostsPerZone: 2, groups: 1, pagesPerGroup: 31 });
-    expect(openers(trial.runTo(29_999))).toEqual([]);
-    expect(openers(trial.runTo(31_000))).toEqual(['R1']);
+    const testCluster = idleCluster([...faults, restore], {
+      hostsPerZone: 2,
+      groups: 1,
+      pagesPerGroup: 31,
+    });
+    expect(volumeOpeners(testCluster.runTo(29_999))).toEqual([]);
+    expect(volumeOpeners(testCluster.runTo(31_000))).toEqual(['R1']);
   });
 });
 
 it('a writer that restarts in place recovers from a read quorum, after repair', () => {
   const crashes = ['A1', 'B1', 'C1', 'W'].map((target) => actAt(1, { op: 'crash', target }));
-  const trial = idle([...crashes, actAt(2, { op: 'restore', target: 'W' })]).runTo(15_000);
-  expect(openers(trial)).toEqual(['W']);
+  const testCluster = idleCluster([...crashes, actAt(2, { op: 'restore', target: 'W' })]).runTo(
+    15_000,
+  );
+  expect(volumeOpeners(testCluster)).toEqual(['W']);
 });
 
 describe('a cluster without replicas whose AZ is down', () => {
-  const alone = (...interventions: Intervention[]) => idle(interventions, { replicas: 0 });
+  const withoutReplicas = (...interventions: Intervention[]) =>
+    idleCluster(interventions, { replicas: 0 });
 
   it.each<Act>([CRASH_A, { op: 'isolate-zone', az: 'A', on: true }])(
     'starts no instance there after $op',
     (outage) => {
-      const trial = alone(actAt(1, outage)).runTo(140_000);
-      expect(instanceIds(trial.kernel)).toEqual(['W']);
-      expect(trial.notesOf('failover').map(({ step }) => step)).toEqual([
+      const testCluster = withoutReplicas(actAt(1, outage)).runTo(140_000);
+      expect(instanceIds(testCluster.kernel)).toEqual(['W']);
+      expect(testCluster.notesOf('failover').map(({ step }) => step)).toEqual([
         'detecting',
         'electing',
         'blocked',
@@ -67,44 +77,52 @@ describe('a cluster without replicas whose AZ is down', () => {
   );
 
   it('cannot restart the writer before the AZ', () => {
-    const trial = alone(actAt(1, CRASH_A), actAt(10, { op: 'restore', target: 'W' })).runTo(1_000);
-    expect(trial.stateOf('W')).toBe('down');
-    expect(trial.notesOf('instance-not-started')).toMatchObject([{ reason: 'zone-down' }]);
+    const testCluster = withoutReplicas(
+      actAt(1, CRASH_A),
+      actAt(10, { op: 'restore', target: 'W' }),
+    ).runTo(1_000);
+    expect(testCluster.stateOf('W')).toBe('down');
+    expect(testCluster.notesOf('instance-not-started')).toMatchObject([{ reason: 'zone-down' }]);
   });
 
   it.each([20_000, 20_950])('has its own writer back when the AZ returns at %d ms', (ms) => {
-    const trial = alone(actAt(1, CRASH_A), actAt(ms, RESTORE_A)).runTo(30_000);
-    expect(openers(trial)).toEqual(['W']);
-    expect(instanceIds(trial.kernel)).toEqual(['W']);
+    const testCluster = withoutReplicas(actAt(1, CRASH_A), actAt(ms, RESTORE_A)).runTo(30_000);
+    expect(volumeOpeners(testCluster)).toEqual(['W']);
+    expect(instanceIds(testCluster.kernel)).toEqual(['W']);
   });
 
   it.each([2, 20_000])('gets a writer that the user creates elsewhere at %d ms', (ms) => {
-    const trial = alone(actAt(1, CRASH_A), actAt(ms, { op: 'add-instance', az: 'C' }));
-    expect(trial.runUntil(() => openers(trial).length > 0, 150)).toBe(true);
-    expect(openers(trial)).toEqual(['R2']);
-    expect(trial.kernel.position.timeUs).toBeGreaterThan(ms * 1_000 + seconds(120));
-    expect(trial.notesOf('failover').filter(({ step }) => step === 'launching')).toHaveLength(1);
+    const testCluster = withoutReplicas(
+      actAt(1, CRASH_A),
+      actAt(ms, { op: 'add-instance', az: 'C' }),
+    );
+    expect(testCluster.runUntil(() => volumeOpeners(testCluster).length > 0, 150)).toBe(true);
+    expect(volumeOpeners(testCluster)).toEqual(['R2']);
+    expect(testCluster.kernel.position.timeUs).toBeGreaterThan(ms * 1_000 + seconds(120));
+    expect(testCluster.notesOf('failover').filter(({ step }) => step === 'launching')).toHaveLength(
+      1,
+    );
   });
 
   it('gives up an instance that was being created there', () => {
-    const trial = alone(
+    const testCluster = withoutReplicas(
       actAt(1, { op: 'crash', target: 'W' }),
       actAt(10_000, CRASH_A),
       actAt(11_000, { op: 'add-instance', az: 'B' }),
     ).runTo(135_000);
-    expect(openers(trial)).toEqual(['R1']);
+    expect(volumeOpeners(testCluster)).toEqual(['R1']);
   });
 });
 
 describe('adding an instance', () => {
   it('to a healthy cluster creates a replica, which goes down with its AZ', () => {
-    const trial = idle([
+    const testCluster = idleCluster([
       actAt(1, { op: 'add-instance', az: 'B' }),
       actAt(125_000, { op: 'crash-zone', az: 'B' }),
     ]);
-    expect(trial.runTo(124_000).stateOf('R4')).toBe('following');
-    expect(trial.runTo(126_000).stateOf('R4')).toBe('down');
-    expect(openers(trial)).toEqual([]);
+    expect(testCluster.runTo(124_000).stateOf('R4')).toBe('following');
+    expect(testCluster.runTo(126_000).stateOf('R4')).toBe('down');
+    expect(volumeOpeners(testCluster)).toEqual([]);
   });
 
   it('does not delay a failover to a replica that is ready', () => {
@@ -113,17 +131,17 @@ describe('adding an instance', () => {
       actAt(2, { op: 'crash', target: 'W' }),
     ];
     const faults = [actAt(0, { op: 'crash', target: 'R1' }), ...acts];
-    expect(openers(idle(faults, { replicas: 4 }).runTo(8_000))).toEqual(['R2']);
+    expect(volumeOpeners(idleCluster(faults, { replicas: 4 }).runTo(8_000))).toEqual(['R2']);
   });
 
   it.each([
     ['zone-down', 0, [actAt(1, { op: 'crash-zone', az: 'B' })]],
     ['limit', 15, []],
   ] as const)('is refused for the reason %s', (reason, replicas, faults) => {
-    const trial = idle([...faults, actAt(2, { op: 'add-instance', az: 'B' })], { replicas }).runTo(
-      10,
-    );
-    expect(trial.notesOf('instance-not-started')).toMatchObject([{ az: 'B', reason }]);
-    expect(instanceIds(trial.kernel)).toHaveLength(replicas + 1);
+    const testCluster = idleCluster([...faults, actAt(2, { op: 'add-instance', az: 'B' })], {
+      replicas,
+    }).runTo(10);
+    expect(testCluster.notesOf('instance-not-started')).toMatchObject([{ az: 'B', reason }]);
+    expect(instanceIds(testCluster.kernel)).toHaveLength(replicas + 1);
   });
 });

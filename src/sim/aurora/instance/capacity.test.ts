@@ -20,8 +20,10 @@ describe('the one sender of an instance', () => {
 
   it('takes 0.95 I/Os a transaction at the rate of SIGMOD’17 Table 1, and six at a low one', () => {
     const ios = (perSecond: number) => {
-      const trial = new TestCluster(rawLogConfig({ workload: { perSecond } })).runTo(200);
-      return (6 * trial.notesOf('batch-sent').length) / trial.notesOf('mtr-closed').length;
+      const testCluster = new TestCluster(rawLogConfig({ workload: { perSecond } })).runTo(200);
+      return (
+        (6 * testCluster.notesOf('batch-sent').length) / testCluster.notesOf('mtr-closed').length
+      );
     };
     expect(ios(200)).toBeCloseTo(6, 0);
     expect(ios(27_378_000 / 1_800)).toBeCloseTo(0.95, 1);
@@ -46,8 +48,8 @@ describe('the one sender of an instance', () => {
 describe.each(['W', 'R1'])('the vCPUs of %s', (target) => {
   const reads = Array.from({ length: 640 }, () => actAt(1, { op: 'read', target }));
   const tookUs = (vcpus: number, engine: 4 | 5 = 5) => {
-    const cluster = idleConfig({ engine, vcpus, connections: 64, cachePages: 64 });
-    const replies = new TestCluster(cluster, reads).runTo(100).notesOf('replied');
+    const config = idleConfig({ engine, vcpus, connections: 64, cachePages: 64 });
+    const replies = new TestCluster(config, reads).runTo(100).notesOf('replied');
     expect(replies).toHaveLength(640);
     return (replies.at(-1)?.atUs ?? 0) - (replies[0]?.atUs ?? 0);
   };

@@ -22,8 +22,8 @@ import {
 } from '../volume/recovery-points.ts';
 import { SLOTS, type Slot, segmentId } from '../volume/topology.ts';
 
-const OLD = INITIAL_EPOCHS;
-const NEW = { ...INITIAL_EPOCHS, volume: 2 };
+const OLD_EPOCHS = INITIAL_EPOCHS;
+const NEW_EPOCHS = { ...INITIAL_EPOCHS, volume: 2 };
 const LIMIT = 20;
 const WRITE_QUORUM: Quorum<number> = { k: 4, of: [0, 1, 2, 3, 4, 5] };
 
@@ -46,12 +46,12 @@ const recordOf = (lsn: number): LogRecord => ({
 const delivery = <M extends { readonly type: string }>(message: M, from: string): Delivery<M> =>
   ({ type: message.type, message, from, to: '0/a', atUs: 0, sentUs: 0, random: 0 }) as Delivery<M>;
 
-function sent<T>(effects: readonly Effect[], type: string): T | undefined {
+function findSent<T>(effects: readonly Effect[], type: string): T | undefined {
   const found = effects.find((each) => each.kind === 'send' && each.message.type === type);
   return found?.kind === 'send' ? (found.message as T) : undefined;
 }
 
-const empty = (slot: Slot): Segment =>
+const emptySegment = (slot: Slot): Segment =>
   newSegment({
     id: segmentId(0, slot),
     host: 'A1',
@@ -75,7 +75,7 @@ const WRITE: WriteBatchMessage = {
   group: 0,
   batch: 1,
   records: [recordOf(1)],
-  epochs: OLD,
+  epochs: OLD_EPOCHS,
   ranges: [],
   vdl: 0,
   vdlAtUs: 0,
@@ -89,26 +89,26 @@ const ON_DISK: DiskDoneMessage = {
 };
 
 /** When the old writer's record reaches a member: before it answers, before it is cut off, or after. */
-const MOMENTS = ['before', 'between', 'after'] as const;
-type Moment = (typeof MOMENTS)[number];
+const ARRIVALS = ['before', 'between', 'after'] as const;
+type Arrival = (typeof ARRIVALS)[number];
 
 /** One member during a recovery that asks it, or does not, and then raises its epoch. */
 class Member {
   #segment: Segment;
-  readonly #arrives: Moment;
+  readonly #arrives: Arrival;
   /** Whether only the disk comes so late: the batch itself was there before the answer. */
   readonly #waitsForDisk: boolean;
   acks = false;
 
-  constructor(slot: Slot, arrives: Moment, waitsForDisk: boolean) {
-    this.#segment = empty(slot);
+  constructor(slot: Slot, arrives: Arrival, waitsForDisk: boolean) {
+    this.#segment = emptySegment(slot);
     this.#arrives = arrives;
     this.#waitsForDisk = waitsForDisk;
     if (waitsForDisk) this.#receive();
     this.#reach('before');
   }
 
-  answer(epochs: typeof OLD): RecoveryResponse {
+  recoveryRead(epochs: typeof OLD_EPOCHS): RecoveryResponse {
     const message = {
       type: 'RECOVERY_READ',
       group: 0,
@@ -118,51 +118,51 @@ class Member {
     } as const;
     const [segment, effects] = onRecoveryReadRequest(this.#segment, delivery(message, 'R1'));
     this.#segment = segment;
-    const state = sent<RecoveryReadResponse>(effects, 'RECOVERY_STATE');
+    const state = findSent<RecoveryReadResponse>(effects, 'RECOVERY_STATE');
     if (state === undefined) throw new Error('No answer.');
     return state;
   }
 
   /** The time between the answer and the range, then the range, then whatever is still on its way. */
-  cutOff(vdl: number): void {
+  truncate(vdl: number): void {
     this.#reach('between');
-    const ranges = [nextTruncationRange(NEW.volume, vdl, [], LIMIT)];
-    const message = { type: 'TRUNCATE', group: 0, epochs: NEW, ranges } as const;
+    const ranges = [nextTruncationRange(NEW_EPOCHS.volume, vdl, [], LIMIT)];
+    const message = { type: 'TRUNCATE', group: 0, epochs: NEW_EPOCHS, ranges } as const;
     this.#segment = onTruncateRequest(this.#segment, delivery(message, 'R1'))[0];
     this.#reach('after');
   }
 
-  #reach(moment: Moment): void {
-    if (moment !== this.#arrives) return;
+  #reach(arrival: Arrival): void {
+    if (arrival !== this.#arrives) return;
     if (!this.#waitsForDisk && !this.#receive()) return;
     const [segment, effects] = onWritePersisted(this.#segment, delivery(ON_DISK, 'A1'));
     this.#segment = segment;
-    this.acks = sent(effects, 'ACK') !== undefined;
+    this.acks = findSent(effects, 'ACK') !== undefined;
   }
 
   #receive(): boolean {
     const [segment, effects] = onWriteBatch(this.#segment, delivery(WRITE, 'W'));
     this.#segment = segment;
-    return sent(effects, 'REFUSED') === undefined;
+    return findSent(effects, 'REFUSED') === undefined;
   }
 }
 
 /** Every order: three moments for each of the three who answer, two for each of those nobody asks. */
-function ordersOf(): readonly (readonly Moment[])[] {
-  let orders: readonly (readonly Moment[])[] = [[]];
+function arrivalOrders(): readonly (readonly Arrival[])[] {
+  let orders: readonly (readonly Arrival[])[] = [[]];
   for (const slot of SLOTS) {
-    const moments = SLOTS.indexOf(slot) < 3 ? MOMENTS : (['between', 'after'] as const);
-    orders = orders.flatMap((order) => moments.map((moment) => [...order, moment]));
+    const arrivals = SLOTS.indexOf(slot) < 3 ? ARRIVALS : (['between', 'after'] as const);
+    orders = orders.flatMap((order) => arrivals.map((arrival) => [...order, arrival]));
   }
   return orders;
 }
 
 /** Who acknowledged the record to the old writer, and whether it is lost although four of them did. */
-function played(order: readonly Moment[], read: typeof OLD, waitsForDisk: boolean) {
+function runRecovery(order: readonly Arrival[], read: typeof OLD_EPOCHS, waitsForDisk: boolean) {
   const members = SLOTS.map((slot, i) => new Member(slot, order[i] ?? 'after', waitsForDisk));
-  const answers = members.slice(0, 3).map((member) => member.answer(read));
-  const { vdl } = recoverPoints([answers], 'union');
-  for (const member of members) member.cutOff(vdl);
+  const responses = members.slice(0, 3).map((member) => member.recoveryRead(read));
+  const { vdl } = recoverPoints([responses], 'union');
+  for (const member of members) member.truncate(vdl);
   const acks = members.map(({ acks }) => acks);
   return { acks: acks.map(Number).join(''), lost: vdl < 1 && acks.filter(Boolean).length >= 4 };
 }
@@ -171,23 +171,23 @@ describe.each([
   ['that comes at a moment', false],
   ['that was there before and waits for the disk until that moment', true],
 ])('a record of the old writer %s', (_, waitsForDisk) => {
-  const orders = ordersOf();
+  const orders = arrivalOrders();
 
   it('is lost in 22 of 216 orders when the epoch is raised after the read', () => {
-    const all = orders.map((order) => played(order, OLD, waitsForDisk));
+    const all = orders.map((order) => runRecovery(order, OLD_EPOCHS, waitsForDisk));
     expect(all).toHaveLength(216);
     expect(all.filter(({ lost }) => lost)).toHaveLength(22);
   });
 
   it('is never lost when the read carries the epoch, and only 64 outcomes are left', () => {
-    const all = orders.map((order) => played(order, NEW, waitsForDisk));
+    const all = orders.map((order) => runRecovery(order, NEW_EPOCHS, waitsForDisk));
     expect(all.filter(({ lost }) => lost)).toEqual([]);
     expect(new Set(all.map(({ acks }) => acks)).size).toBe(64);
   });
 });
 
 /** What a member that holds some of the records, one bit each, says of itself. */
-function answerOf(
+function recoveryResponseOf(
   records: readonly LogRecord[],
   masks: readonly number[],
   at: number,
@@ -198,24 +198,28 @@ function answerOf(
   return { scl, hint: 0, tail: 0, records: held };
 }
 
-const THREES = [0, 1, 2, 3, 4, 5].flatMap((a, i) =>
+const READ_QUORUMS = [0, 1, 2, 3, 4, 5].flatMap((a, i) =>
   [0, 1, 2, 3, 4, 5]
     .slice(i + 1)
     .flatMap((b, j) => [0, 1, 2, 3, 4, 5].slice(i + j + 2).map((c) => [a, b, c])),
 );
 
 /** In how many of the 20 read quorums recovery falls short of what the writer took for durable. */
-function shortOf(masks: readonly number[], pgclRule: PgclRule, rule: RecoveryRule): number {
+function countUnsafeQuorums(
+  masks: readonly number[],
+  pgclRule: PgclRule,
+  rule: RecoveryRule,
+): number {
   const records = masks.map((_, i) => recordOf(i + 1));
-  const answers = SLOTS.map((_, at) => answerOf(records, masks, at));
+  const responses = SLOTS.map((_, at) => recoveryResponseOf(records, masks, at));
   let points: GroupPoints = newGroupPoints(0, SLOTS.length);
   for (const { lsn } of records) points = trackIssuedRecord(points, lsn, pgclRule);
-  answers.forEach(({ scl, records: held }, at) => {
+  responses.forEach(({ scl, records: held }, at) => {
     const got = held.map(({ lsn }) => lsn);
     points = applyAck(points, WRITE_QUORUM, pgclRule, at, { scl, got });
   });
-  return THREES.filter((three) => {
-    const chosen = answers.filter((_, at) => three.includes(at));
+  return READ_QUORUMS.filter((quorum) => {
+    const chosen = responses.filter((_, at) => quorum.includes(at));
     return recoverPoints([chosen], rule).vdl < points.pgcl;
   }).length;
 }
@@ -231,12 +235,14 @@ describe('how durability is counted and how recovery believes it', () => {
 
   it.each(RULES)('counted by %s and recovered by %s: safe is %s', (pgclRule, rule, safe) => {
     const cases = fc.sample(masks, { numRuns: 4_000, seed: 1 });
-    const short = cases.map((each) => shortOf(each, pgclRule, rule)).reduce((a, b) => a + b, 0);
-    expect(short === 0).toBe(safe);
+    const unsafeCount = cases
+      .map((each) => countUnsafeQuorums(each, pgclRule, rule))
+      .reduce((a, b) => a + b, 0);
+    expect(unsafeCount === 0).toBe(safe);
   });
 
   it('two records are enough for the unsafe pair: four copies each, two of them the same', () => {
-    expect(shortOf([0b001111, 0b111100], 'perRecord', 'max-scl')).toBeGreaterThan(0);
-    expect(shortOf([0b001111, 0b111100], 'perRecord', 'union')).toBe(0);
+    expect(countUnsafeQuorums([0b001111, 0b111100], 'perRecord', 'max-scl')).toBeGreaterThan(0);
+    expect(countUnsafeQuorums([0b001111, 0b111100], 'perRecord', 'union')).toBe(0);
   });
 });

@@ -37,38 +37,39 @@ const MACHINES: readonly AnyStateMachine[] = [
   loadGeneratorMachine,
 ];
 
-interface Written {
+interface StateConfig {
   readonly initial?: string;
   readonly type?: string;
-  readonly states?: Readonly<Record<string, Written>>;
+  readonly states?: Readonly<Record<string, StateConfig>>;
   readonly on?: Readonly<Record<string, unknown>>;
 }
 
-const within = (outer: string, name: string): string => (outer === '' ? name : `${outer}.${name}`);
+const joinPath = (outer: string, name: string): string =>
+  outer === '' ? name : `${outer}.${name}`;
 
 /** Where a target as it is written leads: a neighbour's name, or `#machine.path` from the outside. */
-function resolved(target: string, path: string): string {
+function resolveTarget(target: string, path: string): string {
   if (target.startsWith('#')) return target.slice(target.indexOf('.') + 1);
-  return within(path.split('.').slice(0, -1).join('.'), target);
+  return joinPath(path.split('.').slice(0, -1).join('.'), target);
 }
 
 /** Every state and transition, read from a machine as it was written down. */
-function written(node: Written, path = ''): readonly string[] {
-  const moves = Object.entries(node.on ?? {}).flatMap(([event, wanted]) =>
-    [wanted].flat().map((one) => {
-      const { target, guard } = one as { target?: string; guard?: unknown };
-      const to = target === undefined ? 'stays' : resolved(target, path);
+function rowsFromConfig(node: StateConfig, path = ''): readonly string[] {
+  const transitionRows = Object.entries(node.on ?? {}).flatMap(([event, transitions]) =>
+    [transitions].flat().map((transition) => {
+      const { target, guard } = transition as { target?: string; guard?: unknown };
+      const to = target === undefined ? 'stays' : resolveTarget(target, path);
       return `${path}: ${event} ${to}${guard === undefined ? '' : ' if'}`;
     }),
   );
   const inner = Object.entries(node.states ?? {}).flatMap(([name, state]) => [
-    `${within(path, name)} ${state.type ?? (state.states ? 'nested' : 'simple')} ${state.initial ?? '-'}`,
-    ...written(state, within(path, name)),
+    `${joinPath(path, name)} ${state.type ?? (state.states ? 'nested' : 'simple')} ${state.initial ?? '-'}`,
+    ...rowsFromConfig(state, joinPath(path, name)),
   ]);
-  return [...moves, ...inner];
+  return [...transitionRows, ...inner];
 }
 
-const told = (chart: Chart): readonly string[] =>
+const rowsFromChart = (chart: Chart): readonly string[] =>
   flattenChartStates(chart).flatMap(({ path, kind, initial, transitions }) => [
     `${path} ${kind} ${initial ?? '-'}`,
     ...transitions.map(
@@ -80,21 +81,21 @@ describe('a chart as data', () => {
   for (const machine of MACHINES)
     it(`has every state and every transition of ${machine.id}, ${machine.config.initial} first`, () => {
       const chart = chartOf(machine);
-      expect([...told(chart)].toSorted()).toEqual(
-        [...written(machine.config as Written)].toSorted(),
+      expect([...rowsFromChart(chart)].toSorted()).toEqual(
+        [...rowsFromConfig(machine.config as StateConfig)].toSorted(),
       );
       expect(chart.root.initial).toBe(machine.config.initial);
     });
 
   it('leads only to states that there are', () => {
-    const strays = (chart: Chart): readonly (string | null)[] => {
+    const unknownTargets = (chart: Chart): readonly (string | null)[] => {
       const states = flattenChartStates(chart);
       const known = [null, ...states.map(({ path }) => path)];
       return states
         .flatMap(({ transitions }) => transitions.map(({ to }) => to))
         .filter((to) => !known.includes(to));
     };
-    expect(MACHINES.map(chartOf).flatMap(strays)).toEqual([]);
+    expect(MACHINES.map(chartOf).flatMap(unknownTargets)).toEqual([]);
   });
 
   it('is made once for a machine', () => {

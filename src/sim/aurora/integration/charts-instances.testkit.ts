@@ -3,7 +3,7 @@ import { startMachine as born, createCompiledDriver } from '../../engine/charts/
 import type { Message } from '../../engine/effect.ts';
 import { actorSpecFor } from '../aurora.ts';
 import type { Client } from '../client/client-connection.ts';
-import { clientIn } from '../view/view-actors.ts';
+import { getClient } from '../view/view-actors.ts';
 import { INITIAL_EPOCHS } from '../volume/epochs.ts';
 import { begin, selectOrders, update } from './faults.testkit.ts';
 import { actAt, idleConfig, sqlAct, TestCluster, testConfig } from './test-cluster.testkit.ts';
@@ -257,7 +257,7 @@ function readTimeoutInjections(): readonly InjectedMessage[] {
       actAt(300, { op: 'crash', target: 'W' }),
     ]);
     const isReached = (): boolean =>
-      predicate(clientIn(testCluster.kernel, 'app1').context, testCluster.stateOf('app1'));
+      predicate(getClient(testCluster.kernel, 'app1').context, testCluster.stateOf('app1'));
     if (!testCluster.runUntil(isReached, 2)) throw new Error('the read never timed out');
     return testCluster;
   };

@@ -29,7 +29,7 @@ import { TestCluster, testConfig } from './test-cluster.testkit.ts';
 vi.setConfig({ testTimeout: 60_000 });
 
 /** What a segment does beside reads and writes while its host is up. */
-const UPKEEP =
+const MAINTENANCE =
   'POINTS COALESCE BACK_UP STAGED COLLECT SCRUB REPAIR_AGAIN FETCH_BLOCK BLOCK CORRUPT';
 
 /** What ends a segment, and what concerns every one that takes part. */
@@ -48,9 +48,9 @@ const CHARTS: readonly (readonly [AnyStateMachine, Readonly<Record<string, strin
       hydrating: `WRITE DISK_DONE READ_PAGE POINTS MEMBERSHIP JOIN COPY_PART PART_DONE COPY_AGAIN
         COPIED→catchingUp ${LEAVING}`,
       complete: `WRITE DISK_DONE READ_PAGE APPLY_NEXT GOSSIP RECOVERY_READ TRUNCATE GOSSIP_FILL
-        GOSSIP_TICK FOUND ${UPKEEP} ${MEMBER}`,
+        GOSSIP_TICK FOUND ${MAINTENANCE} ${MEMBER}`,
       catchingUp: `WRITE DISK_DONE READ_PAGE APPLY_NEXT GOSSIP RECOVERY_READ TRUNCATE GOSSIP_FILL
-        GOSSIP_TICK ${UPKEEP} CAUGHT_UP→complete ${MEMBER}`,
+        GOSSIP_TICK ${MAINTENANCE} CAUGHT_UP→complete ${MEMBER}`,
       retired: `WRITE READ_PAGE GOSSIP RETIRE_AGAIN ${LEAVING}`,
       down: 'CORRUPT LOST→absent HOST_UP→retired HOST_UP→hydrating HOST_UP→catchingUp',
     },
@@ -119,12 +119,12 @@ function rowsIn(id: string, { states = {}, on = {} }: Node, path = ''): readonly
 }
 
 /** The active states of a value, outermost first: `up`, `up.speed.slow`, … */
-function active(value: StateValue | undefined, path = ''): readonly string[] {
+function activePaths(value: StateValue | undefined, path = ''): readonly string[] {
   if (value === undefined) return [];
   if (typeof value === 'string') return [path === '' ? value : `${path}.${value}`];
   return Object.entries(value).flatMap(([name, inner]) => {
     const here = path === '' ? name : `${path}.${name}`;
-    return [here, ...active(inner, here)];
+    return [here, ...activePaths(inner, here)];
   });
 }
 
@@ -134,36 +134,36 @@ class Coverage {
   readonly #values = new WeakMap<TestCluster, Map<string, StateValue>>();
   readonly #steps = new Set<string>();
 
-  follow(trial: TestCluster): TestCluster {
-    return trial.watch((event) => this.#see(event, trial));
+  follow(cluster: TestCluster): TestCluster {
+    return cluster.watch((event) => this.#see(event, cluster));
   }
 
-  #see({ envelope, accepted }: AuroraEvent, trial: TestCluster): void {
+  #see({ envelope, accepted }: AuroraEvent, cluster: TestCluster): void {
     const { to, type, lost } = envelope;
-    const { kernel } = trial;
+    const { kernel } = cluster;
     const actor = kernel.actor(to);
     if (actor === undefined || lost !== null) return;
-    const values = this.#values.get(trial) ?? new Map<string, StateValue>();
-    this.#values.set(trial, values);
-    const before = values.get(to) ?? firstValue(trial, to);
+    const values = this.#values.get(cluster) ?? new Map<string, StateValue>();
+    this.#values.set(cluster, values);
+    const before = values.get(to) ?? initialStateValue(cluster, to);
     const after = actor.snapshot.value as StateValue;
     values.set(to, after);
     // Nearly every event repeats an earlier step, and the table is long.
     const step = JSON.stringify([actor.machine.id, before, type, after]);
     if (!accepted || this.#steps.has(step)) return;
     this.#steps.add(step);
-    for (const row of matching(actor.machine.id, active(before), type, active(after)))
+    for (const row of matchingRows(actor.machine.id, activePaths(before), type, activePaths(after)))
       this.taken.add(row);
   }
 }
 
-const firstValue = (trial: TestCluster, id: string): StateValue => {
-  const { machine, input } = actorSpecFor(trial.kernel.network.cluster, id);
+const initialStateValue = (cluster: TestCluster, id: string): StateValue => {
+  const { machine, input } = actorSpecFor(cluster.kernel.network.cluster, id);
   return born(machine, input).snapshot.value as StateValue;
 };
 
 /** The rows that explain how an event led from some states to others. */
-function matching(
+function matchingRows(
   id: string,
   from: readonly string[],
   type: string,
@@ -183,13 +183,13 @@ function matching(
  * The writer asks only members it knows to be complete, and holds PGMRPL below its read point: a
  * refusal can only be a late one. So it is handed to the writer here.
  */
-function refused(): readonly string[] {
-  const trial = new TestCluster(testConfig({ cachePages: 16 }));
-  expect(trial.runUntil(() => trial.writer.reads.length > 0)).toBe(true);
-  const { machine, snapshot, context } = trial.kernel.actor('W')!;
-  const { request, attempts } = trial.writer.reads[0]!;
+function injectReadRefusal(): readonly string[] {
+  const cluster = new TestCluster(testConfig({ cachePages: 16 }));
+  expect(cluster.runUntil(() => cluster.writer.reads.length > 0)).toBe(true);
+  const { machine, snapshot, context } = cluster.kernel.actor('W')!;
+  const { request, attempts } = cluster.writer.reads[0]!;
   const { segment } = attempts[0]!;
-  const { epochs } = trial.writer.groups.at(0)!;
+  const { epochs } = cluster.writer.groups.at(0)!;
   const message = { type: 'READ_REFUSED', request, segment, reason: 'behind', epochs };
   const event = { type: 'READ_REFUSED', message, from: segment, to: 'W', atUs: 0 };
   const { accepted, effects } = createCompiledDriver()(machine, snapshot, context, event);
@@ -217,13 +217,13 @@ const UP: readonly StateValue[] = [
 
 /** Every machine in every state it can be in. */
 const BY_STATE = CHARTS.flatMap(([machine, table]) => {
-  const plain = Object.keys(table)
+  const simpleStates = Object.keys(table)
     .filter((state) => !state.startsWith('up') && state !== 'recovering')
     .map((state): StateValue => {
       const [outer = '', inner] = state.split('.');
       return inner === undefined ? outer : { [outer]: inner };
     });
-  const values: readonly StateValue[] = 'up' in table ? [...plain, ...UP] : plain;
+  const values: readonly StateValue[] = 'up' in table ? [...simpleStates, ...UP] : simpleStates;
   return values.map((value) => [machine.id, value, machine] as const);
 });
 
@@ -244,7 +244,7 @@ describe('the charts', () => {
     ])
       coverage.follow(script()).runTo(ms);
     for (const row of [
-      ...refused(),
+      ...injectReadRefusal(),
       ...injectRareInstanceMessages(),
       ...injectRareMembershipMessages(),
     ])
@@ -253,12 +253,12 @@ describe('the charts', () => {
   });
 
   it.each(BY_STATE)('%s in state %j takes nothing else', (id, value, machine) => {
-    const mine = EXPECTED.filter((row) => row.startsWith(`${id}: `)).map(
+    const machineRows = EXPECTED.filter((row) => row.startsWith(`${id}: `)).map(
       (row) => row.split(': ')[1]!,
     );
     const eventOf = (row: string): string => row.split(' ')[1]!.split('→')[0]!;
     const allowed = new Set(
-      mine.filter((row) => active(value).includes(row.split(' ')[0]!)).map(eventOf),
+      machineRows.filter((row) => activePaths(value).includes(row.split(' ')[0]!)).map(eventOf),
     );
     const { input } = actorSpecFor(
       new TestCluster(testConfig()).kernel.network.cluster,
@@ -266,7 +266,7 @@ describe('the charts', () => {
     );
     const context = born(machine, input).context;
     const snapshot = machine.resolveState({ value, context });
-    for (const type of new Set(mine.map(eventOf))) {
+    for (const type of new Set(machineRows.map(eventOf))) {
       if (allowed.has(type)) continue;
       for (const driver of [createCompiledDriver(), createInterpretedDriver()]) {
         const stepped = driver(machine, snapshot, context, { type });

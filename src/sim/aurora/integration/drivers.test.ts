@@ -25,7 +25,7 @@ const acts: readonly Intervention[] = [
   actAt(140, { op: 'crash', target: 'W' }),
 ];
 
-const troubled = (lossPpm: number): ConfigOverrides => ({
+const unreliableNetwork = (lossPpm: number): ConfigOverrides => ({
   cachePages: 16,
   lossPpm,
   tailPpm: 20_000,
@@ -34,43 +34,44 @@ const troubled = (lossPpm: number): ConfigOverrides => ({
 });
 
 /** Freezes a value and all it is made of; what is frozen already has been done before. */
-function freeze(value: unknown): void {
+function deepFreeze(value: unknown): void {
   if (typeof value !== 'object' || value === null || Object.isFrozen(value)) return;
   Object.freeze(value);
-  for (const part of Object.values(value)) freeze(part);
+  for (const part of Object.values(value)) deepFreeze(part);
 }
 
 /** Counts each thing reachable only once, whatever holds it. */
-const contextsOf = (trial: TestCluster): unknown =>
+const contextsOf = (cluster: TestCluster): unknown =>
   Object.fromEntries(
-    trial.kernel.actorIds().map((id) => {
-      const actor = trial.kernel.actor(id);
+    cluster.kernel.actorIds().map((id) => {
+      const actor = cluster.kernel.actor(id);
       return [id, [actor?.snapshot.value, actor?.context]];
     }),
   );
 
 describe('a run of the whole cluster', () => {
   it.each([1, 2])('with seed %i is the same whichever driver interprets its charts', (seed) => {
-    const changes = testConfig(troubled(10_000));
-    const fast = new TestCluster(changes, acts, { seed, driver: createCompiledDriver() }).runTo(
+    const config = testConfig(unreliableNetwork(10_000));
+    const compiled = new TestCluster(config, acts, { seed, driver: createCompiledDriver() }).runTo(
       160,
     );
-    const exact = new TestCluster(changes, acts, { seed, driver: createInterpretedDriver() }).runTo(
-      160,
-    );
-    expect(fast.kernel.hash()).toBe(exact.kernel.hash());
-    expect(fast.kernel.count).toBe(exact.kernel.count);
-    expect(JSON.stringify(contextsOf(fast))).toBe(JSON.stringify(contextsOf(exact)));
+    const interpreted = new TestCluster(config, acts, {
+      seed,
+      driver: createInterpretedDriver(),
+    }).runTo(160);
+    expect(compiled.kernel.hash()).toBe(interpreted.kernel.hash());
+    expect(compiled.kernel.count).toBe(interpreted.kernel.count);
+    expect(JSON.stringify(contextsOf(compiled))).toBe(JSON.stringify(contextsOf(interpreted)));
   });
 
   it('never changes a context, a message or a note once it has been handed out', () => {
-    const plain = new TestCluster(testConfig(troubled(10_000)), acts).runTo(160);
-    const frozen = new TestCluster(testConfig(troubled(10_000)), acts);
+    const baseline = new TestCluster(testConfig(unreliableNetwork(10_000)), acts).runTo(160);
+    const frozen = new TestCluster(testConfig(unreliableNetwork(10_000)), acts);
     frozen.watch(({ envelope, notes, sent }) => {
-      freeze(frozen.kernel.actor(envelope.to)?.context);
-      for (const part of [...notes, ...sent]) freeze(part);
+      deepFreeze(frozen.kernel.actor(envelope.to)?.context);
+      for (const part of [...notes, ...sent]) deepFreeze(part);
     });
     frozen.runTo(160);
-    expect(frozen.kernel.hash()).toBe(plain.kernel.hash());
+    expect(frozen.kernel.hash()).toBe(baseline.kernel.hash());
   });
 });

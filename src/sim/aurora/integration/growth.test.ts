@@ -21,7 +21,7 @@ vi.setConfig({ testTimeout: 60_000 });
 const NAMES = ['shop', 'blog', 'bank'] as const;
 
 /** Three databases, each with the default table, empty. */
-const THREE: VolumeSpec = {
+const THREE_DATABASES: VolumeSpec = {
   databases: NAMES.map((name) => ({
     name,
     tables: (DEFAULT_VOLUME.databases[0]?.tables ?? []).map(({ create }) => ({ create, rows: [] })),
@@ -45,37 +45,41 @@ const count = (database: string): Statement => ({
 });
 
 /** Three consoles, each of which fills its own database until `statements` are through. */
-function filling(statements: number, changes: ConfigOverrides = {}, more: readonly object[] = []) {
+function clusterWithInserts(
+  statements: number,
+  overrides: ConfigOverrides = {},
+  extraActs: readonly object[] = [],
+) {
   const acts = NAMES.map((name, i) => {
     const all = Array.from({ length: statements }, (_, n) => insert(name, n * 6));
     return actAt(10, sqlAct(101 + i, all));
   });
-  const trial = new TestCluster(
-    idleConfig({ groups: 1, maxGroups: 12, volume: THREE, cachePages: 60, ...changes }),
-    [...acts, ...(more as typeof acts)],
+  const cluster = new TestCluster(
+    idleConfig({ groups: 1, maxGroups: 12, volume: THREE_DATABASES, cachePages: 60, ...overrides }),
+    [...acts, ...(extraActs as typeof acts)],
   );
   const replies: QueryReply[] = [];
-  trial.watch(({ sent }) => {
+  cluster.watch(({ sent }) => {
     for (const { type, message } of sent) if (type === 'REPLY') replies.push(message);
   });
-  return { trial, replies };
+  return { trial: cluster, replies };
 }
 
 describe('a volume that is filled by three databases', () => {
-  const { trial, replies } = filling(30);
-  trial.runTo(4_000);
+  const { trial: cluster, replies } = clusterWithInserts(30);
+  cluster.runTo(4_000);
 
   it('grows group by group, and every statement gets through', () => {
     expect(replies.filter(({ problem }) => problem !== null)).toEqual([]);
     expect(replies).toHaveLength(90);
-    expect(trial.notesOf('group-founded').map(({ group }) => group)).toEqual(
-      Array.from({ length: trial.writer.groups.length - 1 }, (_, i) => i + 1),
+    expect(cluster.notesOf('group-founded').map(({ group }) => group)).toEqual(
+      Array.from({ length: cluster.writer.groups.length - 1 }, (_, i) => i + 1),
     );
-    expect(trial.writer.groups.length).toBeGreaterThan(2);
+    expect(cluster.writer.groups.length).toBeGreaterThan(2);
   });
 
   it('has each new group on six hosts, two in each zone', () => {
-    for (const { hosts } of trial.notesOf('growth-placed')) {
+    for (const { hosts } of cluster.notesOf('growth-placed')) {
       expect(new Set(hosts).size).toBe(6);
       for (const zone of ['A', 'B', 'C'])
         expect(hosts.filter((host) => zoneOfHost(host) === zone)).toHaveLength(2);
@@ -83,22 +87,22 @@ describe('a volume that is filled by three databases', () => {
   });
 
   it('raises the geometry epoch by one for each, and the writer presents it', () => {
-    const epochs = trial.notesOf('group-founded').map(({ epoch }) => epoch);
+    const epochs = cluster.notesOf('group-founded').map(({ epoch }) => epoch);
     expect(epochs).toEqual(epochs.map((_, i) => i + 2));
-    for (const { epochs: presented } of trial.writer.groups)
+    for (const { epochs: presented } of cluster.writer.groups)
       expect(presented.geometry).toBe(epochs.at(-1));
   });
 
   it('mixes pages of all three databases in one group, and keeps what was written', () => {
     const used = new Map<number, Set<string>>();
-    for (const { records } of trial.notesOf('mtr-closed'))
+    for (const { records } of cluster.notesOf('mtr-closed'))
       for (const { group, delta } of records) {
         const owners = used.get(group) ?? new Set();
         used.set(group, owners);
         if (delta.kind === 'append-undo') owners.add(`${delta.entry.root}`);
       }
     expect(used.get(1)?.size).toBe(3);
-    const reading = filling(
+    const reading = clusterWithInserts(
       30,
       {},
       NAMES.map((name, i) => actAt(4_000, sqlAct(111 + i, [count(name)]))),
@@ -109,7 +113,7 @@ describe('a volume that is filled by three databases', () => {
   });
 
   it('is known to replicas from the stream, which read the new groups as well', () => {
-    const reading = filling(30, { replicas: 1, cachePages: 60 }, [
+    const reading = clusterWithInserts(30, { replicas: 1, cachePages: 60 }, [
       actAt(4_000, sqlAct(111, [count('blog')], 'R1')),
     ]);
     reading.trial.runTo(4_200);
@@ -122,8 +126,8 @@ describe('a volume that is filled by three databases', () => {
 
 describe('growth', () => {
   it('ends at the limit with a sentence', () => {
-    const { trial, replies } = filling(60, { maxGroups: 2 });
-    trial.runTo(6_000);
+    const { trial: cluster, replies } = clusterWithInserts(60, { maxGroups: 2 });
+    cluster.runTo(6_000);
     const problems = replies.flatMap(({ problem }) => problem ?? []);
     expect(problems.length).toBeGreaterThan(0);
     for (const problem of problems)
@@ -131,25 +135,27 @@ describe('growth', () => {
   });
 
   it('waits while the control plane is away, and with it the statement', () => {
-    const { trial, replies } = filling(30, {}, [
+    const { trial: cluster, replies } = clusterWithInserts(30, {}, [
       actAt(5, { op: 'control', on: false }),
       actAt(3_000, { op: 'control', on: true }),
     ]);
-    trial.runTo(2_900);
-    expect(trial.writer.groups.length).toBe(1);
+    cluster.runTo(2_900);
+    expect(cluster.writer.groups.length).toBe(1);
     const early = replies.length;
     expect(early).toBeLessThan(60);
-    trial.runTo(7_000);
-    expect(trial.writer.groups.length).toBeGreaterThan(1);
+    cluster.runTo(7_000);
+    expect(cluster.writer.groups.length).toBeGreaterThan(1);
     expect(replies).toHaveLength(90);
   });
 
   it('goes round hosts that do not answer', () => {
-    const { trial } = filling(30, {}, [actAt(5, { op: 'crash', target: 'B3' })]);
-    trial.runTo(6_000);
-    const members = trial.writer.groups.at(1)?.members ?? [];
+    const { trial: cluster } = clusterWithInserts(30, {}, [
+      actAt(5, { op: 'crash', target: 'B3' }),
+    ]);
+    cluster.runTo(6_000);
+    const members = cluster.writer.groups.at(1)?.members ?? [];
     expect(members.map((id) => parseSegmentId(id).host)).not.toContain('B3');
-    expect(trial.notesOf('growth-placed').length).toBeGreaterThan(0);
+    expect(cluster.notesOf('growth-placed').length).toBeGreaterThan(0);
   });
 
   it.each([2, 4])(
@@ -159,50 +165,54 @@ describe('growth', () => {
         actAt(5, { op: 'crash-zone', az: 'C' }),
         actAt(2_000, { op: 'restore-zone', az: 'C' }),
       ];
-      const { trial, replies } = filling(30, { hostsPerZone }, outage);
-      attachChecker(trial);
-      trial.runTo(1_999);
+      const { trial: cluster, replies } = clusterWithInserts(30, { hostsPerZone }, outage);
+      attachChecker(cluster);
+      cluster.runTo(1_999);
       expect(replies.filter(({ problem }) => problem === null)).toHaveLength(90);
-      expect(trial.notesOf('group-founded')[0]).toMatchObject({ segments: 4 });
-      trial.runTo(6_000);
-      for (const { members, points } of trial.writer.groups)
-        expect(members.map((id) => trial.segment(id).scl)).toEqual(members.map(() => points.tail));
+      expect(cluster.notesOf('group-founded')[0]).toMatchObject({ segments: 4 });
+      cluster.runTo(6_000);
+      for (const { members, points } of cluster.writer.groups)
+        expect(members.map((id) => cluster.segment(id).scl)).toEqual(
+          members.map(() => points.tail),
+        );
     },
   );
 
   it('grows past a dead node that has no spare, and never founds a segment on a lost disk', () => {
-    const { trial } = filling(30, { hostsPerZone: 2 }, [
+    const { trial: cluster } = clusterWithInserts(30, { hostsPerZone: 2 }, [
       actAt(5, { op: 'crash', target: 'C1' }),
       actAt(1_000, { op: 'lose', target: 'C1' }),
       actAt(1_100, { op: 'restore', target: 'C1' }),
     ]);
-    expect(trial.runTo(999).notesOf('group-founded')[0]).toMatchObject({ segments: 5 });
-    const late = trial.writer.groups.at(1)?.members.find((id) => parseSegmentId(id).host === 'C1');
-    expect(trial.runTo(4_000).stateOf(late ?? '')).toBe('absent');
+    expect(cluster.runTo(999).notesOf('group-founded')[0]).toMatchObject({ segments: 5 });
+    const late = cluster.writer.groups
+      .at(1)
+      ?.members.find((id) => parseSegmentId(id).host === 'C1');
+    expect(cluster.runTo(4_000).stateOf(late ?? '')).toBe('absent');
   });
 
   it('takes another host when one that had answered is lost before the others have', () => {
     const detection = { ...idleConfig().detection, on: true, segmentUs: 50_000 };
-    const trial = new TestCluster(idleConfig({ groups: 1, pagesPerGroup: 31, detection }), [
+    const cluster = new TestCluster(idleConfig({ groups: 1, pagesPerGroup: 31, detection }), [
       actAt(10, { op: 'isolate', target: 'C3', on: true }),
       actAt(20, { op: 'grow' }),
       actAt(30, { op: 'lose', target: 'B3' }),
     ]).runTo(3_000);
-    const asked = trial.notesOf('growth-placed').map(({ hosts }) => hosts);
-    expect(asked[0]).toEqual(expect.arrayContaining(['B3', 'C3']));
-    expect(trial.notesOf('group-founded')).toHaveLength(1);
-    const { members = [] } = trial.writer.groups.at(1) ?? {};
+    const requested = cluster.notesOf('growth-placed').map(({ hosts }) => hosts);
+    expect(requested[0]).toEqual(expect.arrayContaining(['B3', 'C3']));
+    expect(cluster.notesOf('group-founded')).toHaveLength(1);
+    const { members = [] } = cluster.writer.groups.at(1) ?? {};
     expect(members.map((id) => parseSegmentId(id).host)).not.toContain('B3');
-    expect(members.map((id) => trial.stateOf(id))).toEqual(members.map(() => 'complete'));
+    expect(members.map((id) => cluster.stateOf(id))).toEqual(members.map(() => 'complete'));
   });
 
   it('can be asked for by hand, and the new hosts carry the new segments through a crash', () => {
-    const trial = new TestCluster(idleConfig({ maxGroups: 6 }), [actAt(10, { op: 'grow' })]).runTo(
-      500,
-    );
-    expect(trial.notesOf('growth-asked')).toMatchObject([{ group: 4, by: null }]);
-    const [member] = trial.writer.groups.at(4)?.members ?? [];
-    expect(trial.stateOf(member!)).toBe('complete');
+    const cluster = new TestCluster(idleConfig({ maxGroups: 6 }), [
+      actAt(10, { op: 'grow' }),
+    ]).runTo(500);
+    expect(cluster.notesOf('growth-asked')).toMatchObject([{ group: 4, by: null }]);
+    const [member] = cluster.writer.groups.at(4)?.members ?? [];
+    expect(cluster.stateOf(member!)).toBe('complete');
     const host = parseSegmentId(member!).host!;
     const crashed = new TestCluster(idleConfig({ maxGroups: 6 }), [
       actAt(10, { op: 'grow' }),
@@ -212,16 +222,16 @@ describe('growth', () => {
   });
 
   it('is found again by the writer that recovers the volume', () => {
-    const { trial, replies } = filling(30, { replicas: 0 }, [
+    const { trial: cluster, replies } = clusterWithInserts(30, { replicas: 0 }, [
       actAt(4_000, { op: 'crash', target: 'W' }),
       actAt(4_100, { op: 'restore', target: 'W' }),
       actAt(9_000, sqlAct(111, [count('bank')])),
     ]);
-    trial.runTo(3_900);
-    const groups = trial.writer.groups.length;
+    cluster.runTo(3_900);
+    const groups = cluster.writer.groups.length;
     expect(groups).toBeGreaterThan(1);
-    trial.runTo(10_000);
-    expect(trial.writer.groups.length).toBe(groups);
+    cluster.runTo(10_000);
+    expect(cluster.writer.groups.length).toBe(groups);
     expect(replies.at(-1)?.result).toMatchObject({ rows: [[180]] });
   });
 });
@@ -230,15 +240,15 @@ describe('a group that is founded while another claims the volume', () => {
   const steps = Array.from({ length: 14 }, (_, i) => i / 20);
 
   it.each(steps)('refuses the writer of before, asked for after %d ms', (ms) => {
-    const trial = new TestCluster(idleConfig({ groups: 1, pagesPerGroup: 31, replicas: 1 }), [
+    const cluster = new TestCluster(idleConfig({ groups: 1, pagesPerGroup: 31, replicas: 1 }), [
       actAt(10, { op: 'promote', target: 'R1' }),
       actAt(10 + ms, { op: 'grow' }),
     ]);
-    const isFounded = (): boolean => trial.notesOf('group-founded').length > 0;
-    expect(trial.runUntil(isFounded, 1)).toBe(true);
-    const { volumeEpoch, repair } = getControlPlane(trial.kernel).context;
+    const isFounded = (): boolean => cluster.notesOf('group-founded').length > 0;
+    expect(cluster.runUntil(isFounded, 1)).toBe(true);
+    const { volumeEpoch, repair } = getControlPlane(cluster.kernel).context;
     const members = membersOf(currentMembership(repair, 1));
-    const behind = members.filter((id) => trial.segment(id).epochs.volume < volumeEpoch);
+    const behind = members.filter((id) => cluster.segment(id).epochs.volume < volumeEpoch);
     expect(behind).toEqual([]);
   });
 });
@@ -246,18 +256,18 @@ describe('a group that is founded while another claims the volume', () => {
 describe('a writer that is refused for an old map', () => {
   it('asks the control plane for the new one, and only then', () => {
     const { writer } = new TestCluster(idleConfig()).runTo(50);
-    const refused = (geometry: number) => ({
+    const refusal = (geometry: number) => ({
       type: 'REFUSED',
       segment: '0/a',
       group: 0,
       reason: 'stale-geometry-epoch',
       epochs: { volume: 1, membership: 1, geometry },
     });
-    const asked = (geometry: number) => {
-      const [, effects] = onWriteRefused(writer, { message: refused(geometry) } as never);
+    const requested = (geometry: number) => {
+      const [, effects] = onWriteRefused(writer, { message: refusal(geometry) } as never);
       return effects.flatMap((each) => (each.kind === 'send' ? [each.message.type] : []));
     };
-    expect(asked(1)).toEqual([]);
-    expect(asked(2)).toEqual(['ASK_MEMBERSHIP', 'ASK_GEOMETRY']);
+    expect(requested(1)).toEqual([]);
+    expect(requested(2)).toEqual(['ASK_MEMBERSHIP', 'ASK_GEOMETRY']);
   });
 });

@@ -14,22 +14,26 @@ const RUNS = 4;
 const COMMITS = 5_000;
 const PER_SECOND = 20;
 /** The interval between two transactions is drawn between half and one and a half of its mean. */
-const ENOUGH = seconds((COMMITS * 1.05) / PER_SECOND);
+const MAX_RUN_US = seconds((COMMITS * 1.05) / PER_SECOND);
 
 /**
  * Waits of commits in one run: from the moment its first record arms the network's turn, so the
  * building of the batch counts, to the acknowledgement that makes it four of six.
  */
-function waits(changes: ConfigOverrides, zoneDown: boolean, seed: number): readonly Micros[] {
-  const cluster = rawLogConfig({ ...changes, workload: { perSecond: PER_SECOND } });
+function commitLatencies(
+  overrides: ConfigOverrides,
+  zoneDown: boolean,
+  seed: number,
+): readonly Micros[] {
+  const cluster = rawLogConfig({ ...overrides, workload: { perSecond: PER_SECOND } });
   const acts = zoneDown ? [actAt(0, { op: 'crash-zone', az: 'C' })] : [];
   const kernel = new Kernel(createAuroraModel(cluster), seed, acts);
-  const found: Micros[] = [];
-  while (found.length < COMMITS && (kernel.nextUs() ?? ENOUGH) < ENOUGH) {
+  const latencies: Micros[] = [];
+  while (latencies.length < COMMITS && (kernel.nextUs() ?? MAX_RUN_US) < MAX_RUN_US) {
     for (const note of kernel.step()?.notes ?? [])
-      if (note.type === 'commit-returned') found.push(note.waitedUs);
+      if (note.type === 'commit-returned') latencies.push(note.waitedUs);
   }
-  return found;
+  return latencies;
 }
 
 describe('a commit’s latency over the whole write path, against an independent calculation', () => {
@@ -40,8 +44,10 @@ describe('a commit’s latency over the whole write path, against an independent
     ['a whole zone gone', {}, true, 1_290, 2_330],
   ] as const)(
     '%s: median and 99th percentile within 5 %',
-    (_, changes, zoneDown, medianUs, p99Us) => {
-      const all = Array.from({ length: RUNS }, (_, seed) => waits(changes, zoneDown, seed)).flat();
+    (_, overrides, zoneDown, medianUs, p99Us) => {
+      const all = Array.from({ length: RUNS }, (_, seed) =>
+        commitLatencies(overrides, zoneDown, seed),
+      ).flat();
       const sorted = all.sort((a, b) => a - b);
       expect(sorted.length).toBeGreaterThanOrEqual(20_000);
       const [median = 0, p99 = 0] = [0.5, 0.99].map((rank) => sorted[sorted.length * rank]);
@@ -53,19 +59,21 @@ describe('a commit’s latency over the whole write path, against an independent
 });
 
 it.each(['W', 'R1'])('%s soon reads no more from a node that has become slow', (reader) => {
-  const near = reader === 'W' ? 'A1' : 'B1';
+  const nearestNode = reader === 'W' ? 'A1' : 'B1';
   const cluster = testConfig({
     cachePages: 16,
     workload: { perSecond: 1_000, readPermille: 700, skewPermille: 0 },
   });
-  const trial = new TestCluster(cluster, [actAt(200, { op: 'slow', target: near, on: true })]);
-  const askedFirst = (fromMs: number, toMs: number): number =>
-    trial.notesOf('page-requested').filter(({ atUs, instance, hedged, segment }) => {
-      const isThere = trial.segment(segment).host === near;
-      const isThen = atUs >= millis(fromMs) && atUs < millis(toMs);
-      return isThen && isThere && instance === reader && !hedged;
+  const testCluster = new TestCluster(cluster, [
+    actAt(200, { op: 'slow', target: nearestNode, on: true }),
+  ]);
+  const firstAttempts = (fromMs: number, toMs: number): number =>
+    testCluster.notesOf('page-requested').filter(({ atUs, instance, hedged, segment }) => {
+      const isOnNode = testCluster.segment(segment).host === nearestNode;
+      const isInWindow = atUs >= millis(fromMs) && atUs < millis(toMs);
+      return isInWindow && isOnNode && instance === reader && !hedged;
     }).length;
-  trial.runTo(800);
-  expect(askedFirst(0, 200)).toBeGreaterThan(4);
-  expect(askedFirst(400, 800)).toBeLessThan(4);
+  testCluster.runTo(800);
+  expect(firstAttempts(0, 200)).toBeGreaterThan(4);
+  expect(firstAttempts(400, 800)).toBeLessThan(4);
 });

@@ -12,14 +12,14 @@ it('chance takes no more memory the more pages are read', () => {
     1,
     [],
   );
-  const kept = (untilMs: number): { readonly reads: number; readonly sequences: number } => {
+  const measureAt = (untilMs: number): { readonly reads: number; readonly sequences: number } => {
     let reads = 0;
     while ((run.nextUs() ?? Number.POSITIVE_INFINITY) <= millis(untilMs))
       for (const { type } of run.step()?.notes ?? []) if (type === 'page-answered') reads++;
     return { reads, sequences: run.save().ordinals.flat().length };
   };
-  const first = kept(3_000);
-  const second = kept(6_000);
+  const first = measureAt(3_000);
+  const second = measureAt(6_000);
   expect(second.reads).toBeGreaterThan(500);
   // Pairs of segments that had not met before are all that is new.
   expect(second.sequences - first.sequences).toBeLessThan(100);

@@ -10,76 +10,76 @@ import {
 
 vi.setConfig({ testTimeout: 60_000 });
 
-const all = (op: 'crash' | 'restore', ms: number, hosts: readonly string[]) =>
+const actOnHosts = (op: 'crash' | 'restore', ms: number, hosts: readonly string[]) =>
   hosts.map((target) => actAt(ms, { op, target } as Act));
 
 const ZONE_C = ['C1', 'C2', 'C3', 'C4'];
-const FOUR_HOSTS = ['B1', 'B2', 'B3', 'B4', ...ZONE_C];
+const ZONES_B_AND_C = ['B1', 'B2', 'B3', 'B4', ...ZONE_C];
 
 /** Nobody notices failures but the writer, so that no member is replaced. */
-const cluster = testConfig({
+const config = testConfig({
   replicas: 1,
   detection: { ...testConfig().detection, on: false },
   workload: { perSecond: 300 },
 });
 
-const groupsOf = (told: readonly TimestampedNote[]): readonly number[] =>
-  told.map((note) => ('group' in note ? (note.group as number) : -1));
+const groupsOf = (notes: readonly TimestampedNote[]): readonly number[] =>
+  notes.map((note) => ('group' in note ? (note.group as number) : -1));
 
 describe('a volume that loses a zone and one host more', () => {
-  const trial = new TestCluster(cluster, [
-    ...all('crash', 300, [...ZONE_C, 'B1']),
-    ...all('restore', 2_000, [...ZONE_C, 'B1']),
+  const testCluster = new TestCluster(config, [
+    ...actOnHosts('crash', 300, [...ZONE_C, 'B1']),
+    ...actOnHosts('restore', 2_000, [...ZONE_C, 'B1']),
   ]);
 
   it('waits with its writes, and says in which groups', () => {
-    trial.runTo(1_900);
-    const lost = groupsOf(trial.notesOf('write-quorum-lost')).toSorted();
+    testCluster.runTo(1_900);
+    const lost = groupsOf(testCluster.notesOf('write-quorum-lost')).toSorted();
     expect(lost).toEqual([0, 2]);
-    for (const { heard } of trial.notesOf('write-quorum-lost')) expect(heard).toHaveLength(3);
-    expect(trial.notesOf('read-quorum-lost')).toEqual([]);
-    const answered = trial.notesOf('commit-returned').at(-1)!;
-    expect(answered.atUs).toBeLessThan(500_000);
+    for (const { heard } of testCluster.notesOf('write-quorum-lost')) expect(heard).toHaveLength(3);
+    expect(testCluster.notesOf('read-quorum-lost')).toEqual([]);
+    const lastCommit = testCluster.notesOf('commit-returned').at(-1)!;
+    expect(lastCommit.atUs).toBeLessThan(500_000);
   });
 
   it('goes on when the copies are back', () => {
-    trial.runTo(4_000);
-    expect(groupsOf(trial.notesOf('write-quorum-regained')).toSorted()).toEqual([0, 2]);
-    for (const { waitedUs } of trial.notesOf('write-quorum-regained'))
+    testCluster.runTo(4_000);
+    expect(groupsOf(testCluster.notesOf('write-quorum-regained')).toSorted()).toEqual([0, 2]);
+    for (const { waitedUs } of testCluster.notesOf('write-quorum-regained'))
       expect(waitedUs).toBeGreaterThan(1_000_000);
-    const late = trial.notesOf('commit-returned').filter(({ atUs }) => atUs > 3_000_000);
+    const late = testCluster.notesOf('commit-returned').filter(({ atUs }) => atUs > 3_000_000);
     expect(late.length).toBeGreaterThan(100);
-    expect(trial.writer.stuckGroups).toEqual([]);
+    expect(testCluster.writer.stuckGroups).toEqual([]);
   });
 });
 
 describe('a volume with two copies of each group left', () => {
   it('has no read quorum either until more are back', () => {
-    const trial = new TestCluster(cluster, [
-      ...all('crash', 300, FOUR_HOSTS),
-      ...all('restore', 1_500, ['B1', 'B2', 'B3', 'B4']),
-      ...all('restore', 3_000, ZONE_C),
+    const testCluster = new TestCluster(config, [
+      ...actOnHosts('crash', 300, ZONES_B_AND_C),
+      ...actOnHosts('restore', 1_500, ['B1', 'B2', 'B3', 'B4']),
+      ...actOnHosts('restore', 3_000, ZONE_C),
     ]);
-    trial.runTo(1_450);
-    const reads = new Set(groupsOf(trial.notesOf('read-quorum-lost')));
-    expect(reads).toEqual(new Set(groupsOf(trial.notesOf('write-quorum-lost'))));
+    testCluster.runTo(1_450);
+    const reads = new Set(groupsOf(testCluster.notesOf('read-quorum-lost')));
+    expect(reads).toEqual(new Set(groupsOf(testCluster.notesOf('write-quorum-lost'))));
     expect(reads.size).toBeGreaterThan(1);
-    trial.runTo(2_900);
-    expect(new Set(groupsOf(trial.notesOf('read-quorum-regained')))).toEqual(reads);
-    trial.runTo(4_500);
-    expect(new Set(groupsOf(trial.notesOf('write-quorum-regained')))).toEqual(reads);
-    const { volume, prevVolumeLsn } = trial.writer;
+    testCluster.runTo(2_900);
+    expect(new Set(groupsOf(testCluster.notesOf('read-quorum-regained')))).toEqual(reads);
+    testCluster.runTo(4_500);
+    expect(new Set(groupsOf(testCluster.notesOf('write-quorum-regained')))).toEqual(reads);
+    const { volume, prevVolumeLsn } = testCluster.writer;
     expect(prevVolumeLsn - volume.vdl).toBeLessThan(100);
   });
 });
 
 describe('a healthy volume', () => {
   it('says nothing of quorums, not even on a network that loses messages', () => {
-    const trial = new TestCluster(
+    const testCluster = new TestCluster(
       testConfig({ lossPpm: 50_000, workload: { perSecond: 400 } }),
     ).runTo(2_000);
-    expect(trial.notesOf('write-quorum-lost')).toEqual([]);
-    const idle = new TestCluster(idleConfig(), all('crash', 10, FOUR_HOSTS)).runTo(2_000);
+    expect(testCluster.notesOf('write-quorum-lost')).toEqual([]);
+    const idle = new TestCluster(idleConfig(), actOnHosts('crash', 10, ZONES_B_AND_C)).runTo(2_000);
     expect(idle.notesOf('write-quorum-lost')).toEqual([]);
   });
 });

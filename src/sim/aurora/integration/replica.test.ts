@@ -58,7 +58,7 @@ const parts = [
   part(5, 7, 6, 6),
 ];
 
-const fresh = (): Replica =>
+const freshReplica = (): Replica =>
   newReplica({
     role: 'replica',
     id: 'R1',
@@ -86,7 +86,7 @@ const armed = (effects: readonly Effect[]) =>
 
 describe('the stream at a replica', () => {
   it('is applied in whole mini-transactions, and only up to the VDL it has been told', () => {
-    let replica = fresh();
+    let replica = freshReplica();
     const steps = parts.map((message) => {
       [replica] = onRedoStream(replica, delivery(message));
       return [replica.vdl, replica.applied, replica.skipped];
@@ -103,17 +103,20 @@ describe('the stream at a replica', () => {
   });
 
   it('gives the same in whatever order its parts arrive, some of them twice', () => {
-    const inOrder = parts.reduce((replica, m) => onRedoStream(replica, delivery(m))[0], fresh());
+    const inOrder = parts.reduce(
+      (replica, m) => onRedoStream(replica, delivery(m))[0],
+      freshReplica(),
+    );
     fc.assert(
       fc.property(fc.shuffledSubarray([...parts, ...parts], { minLength: 10 }), (shuffled) => {
-        const replica = shuffled.reduce((r, m) => onRedoStream(r, delivery(m))[0], fresh());
+        const replica = shuffled.reduce((r, m) => onRedoStream(r, delivery(m))[0], freshReplica());
         expect(replica.cache).toEqual(inOrder.cache);
         expect([replica.vdl, replica.sequence, replica.outOfOrder]).toEqual([6, 5, []]);
       }),
     );
   });
 
-  const place: ReplicaAttachResponse = {
+  const attachResponse: ReplicaAttachResponse = {
     type: 'ATTACHED',
     epoch: 1,
     ranges: [],
@@ -128,14 +131,14 @@ describe('the stream at a replica', () => {
 
   it('goes on with all of its parts that overtook the answer to attaching', () => {
     const outOfOrder = parts.slice(1, 4);
-    const [replica] = onAttachResponse({ ...fresh(), outOfOrder }, delivery(place));
+    const [replica] = onAttachResponse({ ...freshReplica(), outOfOrder }, delivery(attachResponse));
     expect([replica.sequence, replica.vdl, replica.outOfOrder]).toEqual([4, 4, []]);
   });
 
   it('that has a hole already when the replica attaches is waited for, but not for ever', () => {
     const [replica, effects] = onAttachResponse(
-      { ...fresh(), outOfOrder: parts.slice(3) },
-      delivery(place),
+      { ...freshReplica(), outOfOrder: parts.slice(3) },
+      delivery(attachResponse),
     );
     expect([replica.sequence, replica.outOfOrder.length]).toEqual([1, 2]);
     expect(armed(effects)).toContain('gap');
@@ -144,37 +147,37 @@ describe('the stream at a replica', () => {
 
 describe('a replica that was cut off', () => {
   it.each([50, 900, 4_000])('for %i ms attaches again and follows on', (ms) => {
-    const trial = new TestCluster(testConfig({ replicas: 1, workload: { perSecond: 40 } }), [
+    const cluster = new TestCluster(testConfig({ replicas: 1, workload: { perSecond: 40 } }), [
       actAt(100, { op: 'isolate', target: 'R1', on: true }),
       actAt(100 + ms, { op: 'isolate', target: 'R1', on: false }),
     ]);
-    attachChecker(trial);
-    trial.runTo(100 + ms);
-    expect(trial.writer.volume.vdl).toBeGreaterThan(trial.replica('R1').vdl);
-    trial.runTo(1_600 + ms);
-    expect(trial.stateOf('R1')).toBe('following');
-    expect(trial.writer.volume.vdl - trial.replica('R1').vdl).toBeLessThan(20);
+    attachChecker(cluster);
+    cluster.runTo(100 + ms);
+    expect(cluster.writer.volume.vdl).toBeGreaterThan(cluster.replica('R1').vdl);
+    cluster.runTo(1_600 + ms);
+    expect(cluster.stateOf('R1')).toBe('following');
+    expect(cluster.writer.volume.vdl - cluster.replica('R1').vdl).toBeLessThan(20);
   });
 
   it('finds out what it missed although the writer has nothing more to say', () => {
-    const trial = new TestCluster(testConfig({ replicas: 1, workload: { perSecond: 40 } }), [
+    const cluster = new TestCluster(testConfig({ replicas: 1, workload: { perSecond: 40 } }), [
       actAt(100, { op: 'isolate', target: 'R1', on: true }),
       actAt(200, { op: 'workload', workload: { ...testConfig().workload, on: false } }),
       actAt(5_000, { op: 'isolate', target: 'R1', on: false }),
     ]);
-    trial.runTo(8_000);
-    expect(trial.replica('R1').vdl).toBe(trial.writer.volume.vdl);
+    cluster.runTo(8_000);
+    expect(cluster.replica('R1').vdl).toBe(cluster.writer.volume.vdl);
   });
 
   it('holds back collection for two seconds and no longer', () => {
-    const trial = new TestCluster(testConfig({ replicas: 2, workload: { perSecond: 40 } }), [
+    const cluster = new TestCluster(testConfig({ replicas: 2, workload: { perSecond: 40 } }), [
       actAt(100, { op: 'isolate', target: 'R1', on: true }),
     ]);
-    attachChecker(trial);
-    trial.runTo(1_500);
-    const held = minReadPoint(trial.writer);
-    expect(held).toBeLessThanOrEqual(trial.replica('R1').vdl);
-    trial.runTo(4_000);
-    expect(minReadPoint(trial.writer)).toBeGreaterThan(held);
+    attachChecker(cluster);
+    cluster.runTo(1_500);
+    const held = minReadPoint(cluster.writer);
+    expect(held).toBeLessThanOrEqual(cluster.replica('R1').vdl);
+    cluster.runTo(4_000);
+    expect(minReadPoint(cluster.writer)).toBeGreaterThan(held);
   });
 });

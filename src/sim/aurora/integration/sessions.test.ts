@@ -23,7 +23,7 @@ import {
 
 vi.setConfig({ testTimeout: 60_000 });
 
-type Asked = readonly [
+type SqlRequest = readonly [
   ms: number,
   session: number,
   statements: readonly Statement[],
@@ -31,58 +31,61 @@ type Asked = readonly [
 ];
 
 /** What each session was told, in order: rows, what was done, or the sentence that says why not. */
-class Told {
-  readonly trial: TestCluster;
+class SessionReplies {
+  readonly cluster: TestCluster;
   readonly #answers = new Map<number, (readonly (readonly Value[])[] | string)[]>();
 
   constructor(
-    asked: readonly Asked[],
+    sqlRequests: readonly SqlRequest[],
     acts: readonly Intervention[] = [],
-    changes: ConfigOverrides = {},
+    overrides: ConfigOverrides = {},
   ) {
-    const requests = asked.map(([ms, session, statements, endpoint]) =>
+    const requests = sqlRequests.map(([ms, session, statements, endpoint]) =>
       actAt(ms, sqlAct(session, statements, endpoint)),
     );
-    this.trial = new TestCluster(idleConfig(changes), [...requests, ...acts]);
-    attachChecker(this.trial);
-    this.trial.watch(({ envelope, accepted }) => {
+    this.cluster = new TestCluster(idleConfig(overrides), [...requests, ...acts]);
+    attachChecker(this.cluster);
+    this.cluster.watch(({ envelope, accepted }) => {
       if (envelope.type !== 'REPLY' || !accepted) return;
       const { session, result, problem } = envelope.message;
       if (session === null) return;
-      const answer = result?.kind === 'rows' ? result.rows : (problem ?? result?.says ?? '');
-      this.#answers.set(session, [...this.of(session), answer]);
+      const reply = result?.kind === 'rows' ? result.rows : (problem ?? result?.says ?? '');
+      this.#answers.set(session, [...this.repliesOf(session), reply]);
     });
   }
 
-  of(session: number) {
+  repliesOf(session: number) {
     return this.#answers.get(session) ?? [];
   }
 
   /** Everything a session was told by a moment. */
-  by(ms: number, session: number) {
-    this.trial.runTo(ms);
-    return this.of(session);
+  repliesAt(ms: number, session: number) {
+    this.cluster.runTo(ms);
+    return this.repliesOf(session);
   }
 }
 
-const told = (asked: readonly Asked[], acts?: readonly Intervention[], changes?: ConfigOverrides) =>
-  new Told(asked, acts, changes);
+const runSessions = (
+  sqlRequests: readonly SqlRequest[],
+  acts?: readonly Intervention[],
+  overrides?: ConfigOverrides,
+) => new SessionReplies(sqlRequests, acts, overrides);
 
 describe('statements on console sessions', () => {
   it('insert a row whose missing value takes its default, and find it again', () => {
     const orders = insert([123]);
-    const answers = told([[1, 101, [orders, selectOrders(123)]]]).by(50, 101);
-    expect(answers).toEqual(['1 row inserted.', [[123, null]]]);
+    const replies = runSessions([[1, 101, [orders, selectOrders(123)]]]).repliesAt(50, 101);
+    expect(replies).toEqual(['1 row inserted.', [[123, null]]]);
   });
 
   it('refuse a second row with the same key, and say so', () => {
-    const run = told([
+    const run = runSessions([
       [1, 101, [insert([7, 'bell'])]],
       [20, 102, [insert([7, 'drum'])]],
       [40, 102, [selectOrders(7)]],
     ]);
-    expect(run.by(60, 101)).toEqual(['1 row inserted.']);
-    expect(run.of(102)).toEqual([expect.stringMatching(/7.*\.$/), [[7, 'bell']]]);
+    expect(run.repliesAt(60, 101)).toEqual(['1 row inserted.']);
+    expect(run.repliesOf(102)).toEqual([expect.stringMatching(/7.*\.$/), [[7, 'bell']]]);
   });
 
   it('make a database and a table of their own, and use them', () => {
@@ -113,9 +116,9 @@ describe('statements on console sessions', () => {
       { kind: 'select', table, columns: 'all', where: [], limit: null },
       { kind: 'show-databases' },
     ];
-    const answers = told([[1, 101, make]]).by(80, 101);
-    expect(answers.length).toBe(6);
-    expect(answers.slice(4)).toEqual([
+    const replies = runSessions([[1, 101, make]]).repliesAt(80, 101);
+    expect(replies.length).toBe(6);
+    expect(replies.slice(4)).toEqual([
       [
         [1, 'ape'],
         [2, 'owl'],
@@ -133,40 +136,40 @@ describe('statements on console sessions', () => {
       selectOrders(5),
       rollback,
     ];
-    const run = told([
+    const run = runSessions([
       [1, 101, body],
       [60, 102, [selectOrders(1, 1_010)]],
     ]);
-    expect(run.by(90, 101).slice(4)).toEqual([[[5, 'comb']], 'Transaction rolled back.']);
-    expect(run.of(102)).toEqual([
+    expect(run.repliesAt(90, 101).slice(4)).toEqual([[[5, 'comb']], 'Transaction rolled back.']);
+    expect(run.repliesOf(102)).toEqual([
       [
         [1_000, 'book'],
         [1_010, 'rug'],
       ],
     ]);
-    expect(run.trial.notesOf('rolled-back').length).toBe(1);
+    expect(run.cluster.notesOf('rolled-back').length).toBe(1);
   });
 });
 
 describe('row locks', () => {
   it('make a second writer wait until the first commits, and then go on', () => {
-    const run = told([
+    const run = runSessions([
       [1, 101, [begin, update(1_000, 'anvil')]],
       [20, 102, [update(1_000, 'bell')]],
       [100, 101, [commit]],
       [150, 103, [selectOrders(1_000)]],
     ]);
-    expect(run.by(99, 102)).toEqual([]);
-    const [wait] = run.trial.notesOf('lock-wait');
+    expect(run.repliesAt(99, 102)).toEqual([]);
+    const [wait] = run.cluster.notesOf('lock-wait');
     expect(wait).toMatchObject({ session: 102, what: 'row 1000 of orders' });
-    expect(run.by(200, 102)).toEqual(['1 row updated.']);
-    expect(run.of(103)).toEqual([[[1_000, 'bell']]]);
-    const [first, second] = run.trial.notesOf('commit-returned').map(({ session }) => session);
+    expect(run.repliesAt(200, 102)).toEqual(['1 row updated.']);
+    expect(run.repliesOf(103)).toEqual([[[1_000, 'bell']]]);
+    const [first, second] = run.cluster.notesOf('commit-returned').map(({ session }) => session);
     expect([first, second]).toEqual([101, 102]);
   });
 
   it('that wait for each other end with the younger transaction rolled back and told', () => {
-    const run = told([
+    const run = runSessions([
       [1, 101, [begin, update(1_000, 'anvil')]],
       [10, 102, [begin, update(1_010, 'bell')]],
       [30, 101, [update(1_010, 'comb')]],
@@ -174,16 +177,16 @@ describe('row locks', () => {
       [100, 101, [commit]],
       [150, 103, [selectOrders(1_000, 1_010)]],
     ]);
-    run.trial.runTo(200);
-    expect(run.trial.notesOf('deadlock').map(({ victim }) => victim)).toEqual([102]);
-    expect(run.of(102)[2]).toMatch(/deadlock.*\.$/i);
-    expect(run.of(101)).toEqual([
+    run.cluster.runTo(200);
+    expect(run.cluster.notesOf('deadlock').map(({ victim }) => victim)).toEqual([102]);
+    expect(run.repliesOf(102)[2]).toMatch(/deadlock.*\.$/i);
+    expect(run.repliesOf(101)).toEqual([
       'Transaction started.',
       '1 row updated.',
       '1 row updated.',
       'Transaction committed.',
     ]);
-    expect(run.of(103)).toEqual([
+    expect(run.repliesOf(103)).toEqual([
       [
         [1_000, 'anvil'],
         [1_010, 'comb'],
@@ -193,7 +196,7 @@ describe('row locks', () => {
 });
 
 describe('a writer that crashes', () => {
-  const asked: readonly Asked[] = [
+  const sqlRequests: readonly SqlRequest[] = [
     [1, 101, [begin, update(1_000, 'anvil')]],
     [20, 102, [update(1_000, 'bell')]],
     [40, 103, [put(3, 'comb')]],
@@ -204,51 +207,51 @@ describe('a writer that crashes', () => {
   const acts = [actAt(40.9, { op: 'crash', target: 'W' })];
 
   it('tells clients that wait, refuses later statements with a sentence, and does nothing more', () => {
-    const run = told(asked, acts);
-    run.trial.runTo(40.8);
-    expect([...run.trial.writer.commits].map(({ session }) => session)).toEqual([103]);
-    run.trial.runTo(55);
+    const run = runSessions(sqlRequests, acts);
+    run.cluster.runTo(40.8);
+    expect([...run.cluster.writer.commits].map(({ session }) => session)).toEqual([103]);
+    run.cluster.runTo(55);
     const lost = expect.stringMatching(
       /^The connection to the writer was lost\. .*outcome is unknown\.$/,
     );
-    expect(run.of(102)).toEqual([lost]);
-    expect(run.of(103)).toEqual([lost]);
-    const { vdl } = run.trial.writer.volume;
-    const issued = run.trial.notesOf('mtr-closed').length;
-    run.trial.runTo(500);
-    expect(run.of(101)[2]).toMatch(/^The writer is unavailable\./);
-    expect(run.of(104)).toEqual([[[1_000, 'book']]]);
-    expect(run.trial.writer.volume.vdl).toBe(vdl);
-    expect(run.trial.notesOf('mtr-closed').length).toBe(issued);
-    expect(run.trial.notesOf('commit-returned')).toEqual([]);
-    expect(run.trial.stateOf('W')).toBe('down');
+    expect(run.repliesOf(102)).toEqual([lost]);
+    expect(run.repliesOf(103)).toEqual([lost]);
+    const { vdl } = run.cluster.writer.volume;
+    const issued = run.cluster.notesOf('mtr-closed').length;
+    run.cluster.runTo(500);
+    expect(run.repliesOf(101)[2]).toMatch(/^The writer is unavailable\./);
+    expect(run.repliesOf(104)).toEqual([[[1_000, 'book']]]);
+    expect(run.cluster.writer.volume.vdl).toBe(vdl);
+    expect(run.cluster.notesOf('mtr-closed').length).toBe(issued);
+    expect(run.cluster.notesOf('commit-returned')).toEqual([]);
+    expect(run.cluster.stateOf('W')).toBe('down');
   });
 });
 
 describe('a replica', () => {
   it('refuses to write, with a sentence', () => {
-    const run = told([[1, 101, [put(3, 'bell')], 'R1']]);
-    expect(run.by(30, 101)).toEqual([
+    const run = runSessions([[1, 101, [put(3, 'bell')], 'R1']]);
+    expect(run.repliesAt(30, 101)).toEqual([
       "This is a read replica: send writes to the writer endpoint. To forward writes from this replica, run SET aurora_replica_read_consistency = 'session'.",
     ]);
   });
 
   it('shows a commit a little after the writer has answered it, never half of it', () => {
     const both = [begin, put(3, 'bell'), put(2_185, 'comb'), commit];
-    const looks = Array.from(
+    const reads = Array.from(
       { length: 40 },
-      (_, i): Asked => [2 + i / 4, 110 + i, [selectOrders(3, 3), selectOrders(2_185)], 'R1'],
+      (_, i): SqlRequest => [2 + i / 4, 110 + i, [selectOrders(3, 3), selectOrders(2_185)], 'R1'],
     );
-    const run = told([[1, 101, both], ...looks]);
-    run.trial.runTo(60);
-    const seen = looks.map(([, session]) => run.of(session).flat().length);
+    const run = runSessions([[1, 101, both], ...reads]);
+    run.cluster.runTo(60);
+    const seen = reads.map(([, session]) => run.repliesOf(session).flat().length);
     expect(new Set(seen).has(0) && new Set(seen).has(2)).toBe(true);
-    const views = run.trial.notesOf('read-view');
+    const views = run.cluster.notesOf('read-view');
     for (const { lagUs } of views) expect(lagUs).toBeGreaterThan(0);
   });
 
   it('that crashes tells its clients, and serves again after it has attached', () => {
-    const run = told(
+    const run = runSessions(
       [
         [1, 101, [put(3, 'bell')]],
         [60, 102, [selectOrders(3)], 'R1'],
@@ -256,9 +259,11 @@ describe('a replica', () => {
       ],
       [actAt(50, { op: 'crash', target: 'R1' }), actAt(100, { op: 'restore', target: 'R1' })],
     );
-    expect(run.by(90, 102)).toEqual([expect.stringMatching(/^This replica is unavailable\. /)]);
-    expect(run.by(300, 102)[1]).toEqual([[3, 'bell']]);
-    expect(run.trial.stateOf('R1')).toBe('following');
+    expect(run.repliesAt(90, 102)).toEqual([
+      expect.stringMatching(/^This replica is unavailable\. /),
+    ]);
+    expect(run.repliesAt(300, 102)[1]).toEqual([[3, 'bell']]);
+    expect(run.cluster.stateOf('R1')).toBe('following');
   });
 });
 
@@ -268,19 +273,19 @@ describe('bare records beside statements', () => {
   );
 
   it('answer no connection that asked for something else', () => {
-    const asked: Asked = [
+    const sqlRequests: SqlRequest = [
       2,
       1,
       [begin, put(123, 'bell'), put(124, 'bell'), rollback, selectOrders(123)],
     ];
-    const answers = told([asked], everyMs).by(60, 1);
-    expect(answers).toHaveLength(5);
-    expect(answers.at(-1)).toEqual([]);
+    const replies = runSessions([sqlRequests], everyMs).repliesAt(60, 1);
+    expect(replies).toHaveLength(5);
+    expect(replies.at(-1)).toEqual([]);
   });
 
   it('are called by numbers that no transaction has', () => {
     // After a recovery transactions are numbered from the next LSN on.
-    const again = [
+    const restart = [
       actAt(1, { op: 'crash', target: 'W' }),
       actAt(5, { op: 'restore', target: 'W' }),
     ];
@@ -288,8 +293,8 @@ describe('bare records beside statements', () => {
       actAt(400 + i / 2, { op: 'records', groups: [0] }),
     );
     const puts = Array.from({ length: 30 }, (_, i) => put(123 + i, 'bell'));
-    const { trial } = told([[401, 101, puts]], [...again, ...later]);
-    const txns = trial
+    const { cluster } = runSessions([[401, 101, puts]], [...restart, ...later]);
+    const txns = cluster
       .runTo(500)
       .notesOf('commit-returned')
       .map(({ txn }) => txn);
@@ -298,9 +303,9 @@ describe('bare records beside statements', () => {
   });
 
   it('leave the old versions that a rollback needs', () => {
-    const changed: Asked = [1, 101, [begin, put(123, 'bell'), put(125, 'comb')]];
-    const takenBack: Asked = [30, 101, [rollback, selectOrders(123)]];
-    const answers = told([changed, takenBack], everyMs, { groups: 1, pagesPerGroup: 31 });
-    expect(answers.by(90, 101).at(-1)).toEqual([]);
+    const changed: SqlRequest = [1, 101, [begin, put(123, 'bell'), put(125, 'comb')]];
+    const rolledBack: SqlRequest = [30, 101, [rollback, selectOrders(123)]];
+    const replies = runSessions([changed, rolledBack], everyMs, { groups: 1, pagesPerGroup: 31 });
+    expect(replies.repliesAt(90, 101).at(-1)).toEqual([]);
   });
 });

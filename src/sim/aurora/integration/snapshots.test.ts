@@ -17,17 +17,17 @@ import { actAt, idleConfig, sqlAct, TestCluster, testConfig } from './test-clust
 vi.setConfig({ testTimeout: 60_000 });
 
 const LENGTH_MS = 120;
-const changes = {
+const overrides = {
   replicas: 2,
   cachePages: 16,
   builtPages: 2,
   workload: { perSecond: 800, readPermille: 300, skewPermille: 900 },
 };
 
-const run = fc.record({
+const arbitraryScenario = fc.record({
   seed: fc.nat(0xffff_ffff),
-  faults: fc.array(timed(arbitraryFault(testConfig(changes))), { maxLength: 5 }),
-  requests: fc.array(timed(arbitraryUserRequest(testConfig(changes))), {
+  faults: fc.array(timed(arbitraryFault(testConfig(overrides))), { maxLength: 5 }),
+  requests: fc.array(timed(arbitraryUserRequest(testConfig(overrides))), {
     minLength: 10,
     maxLength: 40,
   }),
@@ -41,10 +41,10 @@ describe('a SELECT', () => {
   it('sees exactly the transactions committed at its read view, on the writer and on replicas', () => {
     let checked = 0;
     fc.assert(
-      fc.property(run, ({ seed, faults, requests }) => {
-        const trial = new TestCluster(testConfig(changes), [...faults, ...requests], { seed });
-        const snapshots = new SnapshotReadChecker(trial);
-        trial.runTo(LENGTH_MS + 50);
+      fc.property(arbitraryScenario, ({ seed, faults, requests }) => {
+        const cluster = new TestCluster(testConfig(overrides), [...faults, ...requests], { seed });
+        const snapshots = new SnapshotReadChecker(cluster);
+        cluster.runTo(LENGTH_MS + 50);
         checked += snapshots.checked;
       }),
       { numRuns: 25, endOnFailure: true },
@@ -59,7 +59,7 @@ describe('a long statement on a replica', () => {
     const hosts = ['A', 'B', 'C'].flatMap((zone) => [1, 2, 3, 4].map((n) => `${zone}${n}`));
     const slow = (ms: number, on: boolean) =>
       hosts.map((target) => actAt(ms, { op: 'slow', target, on }));
-    const trial = new TestCluster(
+    const cluster = new TestCluster(
       testConfig({ replicas: 1, cachePages: 16, workload: { perSecond: 300, skewPermille: 900 } }),
       [
         ...slow(100, true),
@@ -67,24 +67,24 @@ describe('a long statement on a replica', () => {
         ...slow(400, false),
       ],
     );
-    const snapshots = new SnapshotReadChecker(trial);
-    trial.runTo(115);
-    const { view } = trial.replica('R1').sessions.find(({ id }) => id === 101)!;
+    const snapshots = new SnapshotReadChecker(cluster);
+    cluster.runTo(115);
+    const { view } = cluster.replica('R1').sessions.find(({ id }) => id === 101)!;
     const busy = (): boolean =>
-      trial.replica('R1').sessions.some(({ id, work }) => id === 101 && work !== null);
-    const { floor } = trial.segment('0/a');
+      cluster.replica('R1').sessions.some(({ id, work }) => id === 101 && work !== null);
+    const { floor } = cluster.segment('0/a');
     expect(busy()).toBe(true);
     const highest: number[] = [];
-    trial.watch(() => {
-      if (busy()) highest.push(minReadPoint(trial.writer));
+    cluster.watch(() => {
+      if (busy()) highest.push(minReadPoint(cluster.writer));
     });
-    expect(trial.runUntil(() => !busy(), 10)).toBe(true);
+    expect(cluster.runUntil(() => !busy(), 10)).toBe(true);
     expect(Math.max(...highest)).toBeLessThanOrEqual(view);
-    expect(trial.replica('R1').vdl).toBeGreaterThan(view + 10);
+    expect(cluster.replica('R1').vdl).toBeGreaterThan(view + 10);
     expect(snapshots.checked).toBeGreaterThan(0);
-    trial.runTo(4_500);
-    expect(minReadPoint(trial.writer)).toBeGreaterThan(view);
-    expect(trial.segment('0/a').floor).toBeGreaterThan(floor);
+    cluster.runTo(4_500);
+    expect(minReadPoint(cluster.writer)).toBeGreaterThan(view);
+    expect(cluster.segment('0/a').floor).toBeGreaterThan(floor);
   });
 });
 
@@ -96,20 +96,20 @@ const readWhileWritten = (reader: ActorId): TestCluster =>
     actAt(3_000, sqlAct(101, [commit], reader)),
   ]);
 
-const logsOf = (trial: TestCluster): readonly number[] =>
-  [...trial.writer.groups].flatMap(({ id, members }) =>
-    members.map((_, i) => trial.segment(segmentId(id, 'abcdef'[i] as 'a')).log.length),
+const logLengths = (cluster: TestCluster): readonly number[] =>
+  [...cluster.writer.groups].flatMap(({ id, members }) =>
+    members.map((_, i) => cluster.segment(segmentId(id, 'abcdef'[i] as 'a')).log.length),
   );
 
 it.each(['R1', 'W'])(
   'what was written while a read view at %s was open is collected everywhere once it has ended',
   (reader) => {
-    const trial = readWhileWritten(reader).runTo(2_900);
-    const { db, groups } = trial.writer;
+    const cluster = readWhileWritten(reader).runTo(2_900);
+    const { db, groups } = cluster.writer;
     expect(db.waiting).toEqual([]);
     expect([...groups].filter(({ durableTail }) => durableTail > 1_000).length).toBeGreaterThan(1);
-    expect(Math.max(...logsOf(trial))).toBeGreaterThan(5);
-    trial.runTo(6_000);
-    expect(Math.max(...logsOf(trial))).toBe(0);
+    expect(Math.max(...logLengths(cluster))).toBeGreaterThan(5);
+    cluster.runTo(6_000);
+    expect(Math.max(...logLengths(cluster))).toBe(0);
   },
 );

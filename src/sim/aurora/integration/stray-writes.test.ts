@@ -37,9 +37,9 @@ import { nextTruncationRange, recoverPoints } from '../volume/recovery-points.ts
 import { SLOTS, segmentId } from '../volume/topology.ts';
 
 const LIMIT = 20;
-const OLD = INITIAL_EPOCHS;
-const NEW = { ...INITIAL_EPOCHS, volume: 2 };
-const ALL = [100, 101, 102, 103, 104, 105, 106, 107];
+const OLD_EPOCHS = INITIAL_EPOCHS;
+const NEW_EPOCHS = { ...INITIAL_EPOCHS, volume: 2 };
+const ALL_LSNS = [100, 101, 102, 103, 104, 105, 106, 107];
 const WRITE_SET = writeQuorumByIndex(initialMembership({ quorumModel: '4/6', mutations: [] }, 0));
 
 const groupOf = (member: string): number => Number(member[1]) - 1;
@@ -49,7 +49,7 @@ const idOf = (member: string) => segmentId(groupOf(member), SLOTS[slotOf(member)
 const delivery = <M extends { readonly type: string }>(message: M, from: string): Delivery<M> =>
   ({ type: message.type, message, from, to: '', atUs: 0, sentUs: 0, random: 0 }) as Delivery<M>;
 
-const sent = <T>(effects: readonly Effect[], type: string): T | undefined =>
+const findSent = <T>(effects: readonly Effect[], type: string): T | undefined =>
   effects.flatMap((each) =>
     each.kind === 'send' && each.message.type === type ? [each.message as T] : [],
   )[0];
@@ -60,12 +60,12 @@ class Figure {
   #groups: readonly GroupPoints[];
   #volume = {
     ...newVolumePoints(BASE_LSN),
-    pending: AppendLog.of(ALL.map((lsn) => figureRecord(lsn))),
+    pending: AppendLog.of(ALL_LSNS.map((lsn) => figureRecord(lsn))),
   };
 
   constructor() {
     this.#groups = [0, 1].map((group) =>
-      ALL.filter((lsn) => figureRecord(lsn).group === group).reduce(
+      ALL_LSNS.filter((lsn) => figureRecord(lsn).group === group).reduce(
         (points, lsn) => trackIssuedRecord(points, lsn, 'perRecord'),
         newGroupPoints(BASE_LSN, SLOTS.length),
       ),
@@ -94,12 +94,12 @@ class Figure {
         got.map((lsn) => figureRecord(lsn)),
       );
       this.#segments.set(member, segment);
-      this.#heard(member, { scl: segment.scl, got });
+      this.#onAck(member, { scl: segment.scl, got });
     }
   }
 
   /** The old writer counts an acknowledgement. */
-  #heard(member: string, ack: Pick<WriteAckMessage, 'scl' | 'got'>): void {
+  #onAck(member: string, ack: Pick<WriteAckMessage, 'scl' | 'got'>): void {
     const group = groupOf(member);
     const points = this.#groups[group] ?? newGroupPoints(BASE_LSN, SLOTS.length);
     const next = applyAck(points, WRITE_SET, 'perRecord', slotOf(member), ack);
@@ -116,32 +116,37 @@ class Figure {
     return this.#segments.get(member) as Segment;
   }
 
-  held(member: string): readonly Lsn[] {
+  heldLsns(member: string): readonly Lsn[] {
     const { log, aboveGap } = this.segment(member);
     return [...log, ...aboveGap].map(({ lsn }) => lsn);
   }
 
-  #after(member: string, [segment, effects]: RuleResult<Segment>): readonly Effect[] {
+  #applyResult(member: string, [segment, effects]: RuleResult<Segment>): readonly Effect[] {
     this.#segments.set(member, segment);
     return effects;
   }
 
   /** A recovery in epoch 2 that is answered by these, and what it annuls. */
-  recover(answering: readonly string[]): TruncationRange {
-    const answers = answering.map((member) => {
-      const asked = {
+  recover(responders: readonly string[]): TruncationRange {
+    const responses = responders.map((member) => {
+      const target = {
         type: 'RECOVERY_READ',
         group: groupOf(member),
-        epochs: NEW,
+        epochs: NEW_EPOCHS,
         ranges: [],
         above: null,
       } as const;
-      const outcome = onRecoveryReadRequest(this.segment(member), delivery(asked, 'R1'));
-      const state = sent<RecoveryReadResponse>(this.#after(member, outcome), 'RECOVERY_STATE');
+      const outcome = onRecoveryReadRequest(this.segment(member), delivery(target, 'R1'));
+      const state = findSent<RecoveryReadResponse>(
+        this.#applyResult(member, outcome),
+        'RECOVERY_STATE',
+      );
       if (state === undefined) throw new Error(`${member} does not answer.`);
       return [groupOf(member), state] as const;
     });
-    const perGroup = [0, 1].map((id) => answers.flatMap(([g, state]) => (g === id ? [state] : [])));
+    const perGroup = [0, 1].map((id) =>
+      responses.flatMap(([g, state]) => (g === id ? [state] : [])),
+    );
     return nextTruncationRange(2, recoverPoints(perGroup, 'union').vdl, [], LIMIT);
   }
 
@@ -149,95 +154,101 @@ class Figure {
     const message = {
       type: 'TRUNCATE',
       group: groupOf(member),
-      epochs: NEW,
+      epochs: NEW_EPOCHS,
       ranges: [range],
     } as const;
-    this.#after(member, onTruncateRequest(this.segment(member), delivery(message, 'R1')));
+    this.#applyResult(member, onTruncateRequest(this.segment(member), delivery(message, 'R1')));
   }
 
   /** A batch that the old writer sent long ago arrives. Why it is refused; null when it is stored. */
-  stray(member: string, lsn: Lsn): StaleEpochRefusal['reason'] | null {
+  deliverStrayWrite(member: string, lsn: Lsn): StaleEpochRefusal['reason'] | null {
     const write: WriteBatchMessage = {
       type: 'WRITE',
       group: groupOf(member),
       batch: 1,
       records: [figureRecord(lsn)],
-      epochs: OLD,
+      epochs: OLD_EPOCHS,
       ranges: [],
       vdl: BASE_LSN,
       vdlAtUs: 0,
       pgmrpl: BASE_LSN,
       allCompleteTo: 0,
     };
-    const effects = this.#after(member, onWriteBatch(this.segment(member), delivery(write, 'W')));
-    const refused = sent<StaleEpochRefusal>(effects, 'REFUSED');
+    const effects = this.#applyResult(
+      member,
+      onWriteBatch(this.segment(member), delivery(write, 'W')),
+    );
+    const refused = findSent<StaleEpochRefusal>(effects, 'REFUSED');
     if (refused !== undefined) return refused.reason;
     const job = { kind: 'write', write, from: 'W' } as const;
     const done = { type: 'DISK_DONE', job, tookUs: 0 } as const;
-    const stored = this.#after(
+    const stored = this.#applyResult(
       member,
       onWritePersisted(this.segment(member), delivery(done, 'A1')),
     );
-    const ack = sent<WriteAckMessage>(stored, 'ACK');
+    const ack = findSent<WriteAckMessage>(stored, 'ACK');
     if (ack === undefined) throw new Error(`${member} does not acknowledge ${lsn}.`);
-    this.#heard(member, ack);
+    this.#onAck(member, ack);
     return null;
   }
 
   /** A member asks another how far it is; what it says to whoever knows less teaches it. */
-  gossip(asking: string, asked: string): StaleEpochRefusal['reason'] | 'taught' | null {
-    const { id, scl, epochs, ranges } = this.segment(asking);
+  gossip(requester: string, target: string): StaleEpochRefusal['reason'] | 'taught' | null {
+    const { id, scl, epochs, ranges } = this.segment(requester);
     const message = { type: 'GOSSIP', segment: id, scl, epochs, ranges } as const;
-    const answered = this.#after(
-      asked,
-      onGossipRequest(this.segment(asked), delivery(message, id)),
+    const effects = this.#applyResult(
+      target,
+      onGossipRequest(this.segment(target), delivery(message, id)),
     );
-    const fill = sent<GossipFillMessage>(answered, 'GOSSIP_FILL');
-    if (fill === undefined) return sent<StaleEpochRefusal>(answered, 'REFUSED')?.reason ?? null;
-    this.#after(asking, onGossipFill(this.segment(asking), delivery(fill, idOf(asked))));
+    const fill = findSent<GossipFillMessage>(effects, 'GOSSIP_FILL');
+    if (fill === undefined) return findSent<StaleEpochRefusal>(effects, 'REFUSED')?.reason ?? null;
+    this.#applyResult(
+      requester,
+      onGossipFill(this.segment(requester), delivery(fill, idOf(target))),
+    );
     return 'taught';
   }
 }
 
-const FOUR = 104;
+const RECOVERED_VDL = 104;
 
 describe('a batch of the old writer that arrives after the recovery of Figure 3', () => {
   it('is refused by a member that has promised the new epoch, and nothing is stored', () => {
     const figure = new Figure();
     const range = figure.recover(['D1', 'E1', 'F1', 'C2', 'D2', 'E2']);
-    expect(range).toEqual({ epoch: 2, above: FOUR, upTo: 124 });
-    const before = figure.held('D1');
-    expect(figure.stray('D1', 105)).toBe('stale-volume-epoch');
+    expect(range).toEqual({ epoch: 2, above: RECOVERED_VDL, upTo: 124 });
+    const before = figure.heldLsns('D1');
+    expect(figure.deliverStrayWrite('D1', 105)).toBe('stale-volume-epoch');
     figure.annul('D1', range);
-    expect(figure.stray('D1', 105)).toBe('stale-volume-epoch');
+    expect(figure.deliverStrayWrite('D1', 105)).toBe('stale-volume-epoch');
     expect(before).toEqual([101, 103, 107]);
-    expect(figure.held('D1')).toEqual([101, 103]);
+    expect(figure.heldLsns('D1')).toEqual([101, 103]);
   });
 
   it('is stored by one that was not told yet, which discards it when it learns', () => {
     const figure = new Figure();
     const range = figure.recover(['A1', 'B1', 'D1', 'C2', 'D2', 'E2']);
     // With 105 at A1 and B1 the volume would be complete to 105: its consistency point is still 104.
-    expect(range).toEqual({ epoch: 2, above: FOUR, upTo: 124 });
-    expect(figure.stray('F1', 103)).toBeNull();
-    expect(figure.stray('F1', 105)).toBeNull();
-    expect([figure.segment('F1').scl, figure.held('F1')]).toEqual([107, [101, 103, 105, 107]]);
-    expect(figure.vdl).toBe(FOUR);
+    expect(range).toEqual({ epoch: 2, above: RECOVERED_VDL, upTo: 124 });
+    expect(figure.deliverStrayWrite('F1', 103)).toBeNull();
+    expect(figure.deliverStrayWrite('F1', 105)).toBeNull();
+    expect([figure.segment('F1').scl, figure.heldLsns('F1')]).toEqual([107, [101, 103, 105, 107]]);
+    expect(figure.vdl).toBe(RECOVERED_VDL);
     figure.annul('F1', range);
     const { scl, epochs, ranges } = figure.segment('F1');
-    expect([scl, figure.held('F1')]).toEqual([103, [101, 103]]);
+    expect([scl, figure.heldLsns('F1')]).toEqual([103, [101, 103]]);
     expect([epochs.volume, ranges]).toEqual([2, [range]]);
-    expect(figure.stray('F1', 105)).toBe('stale-volume-epoch');
+    expect(figure.deliverStrayWrite('F1', 105)).toBe('stale-volume-epoch');
   });
 
   it('goes as well when the member learns from a peer, before it takes or gives anything', () => {
     const figure = new Figure();
     const range = figure.recover(['D1', 'E1', 'A1', 'C2', 'D2', 'E2']);
     for (const member of ['D1', 'E1', 'A1']) figure.annul(member, range);
-    expect(figure.stray('F1', 103)).toBeNull();
-    expect(figure.stray('F1', 105)).toBeNull();
+    expect(figure.deliverStrayWrite('F1', 103)).toBeNull();
+    expect(figure.deliverStrayWrite('F1', 105)).toBeNull();
     expect(figure.gossip('F1', 'D1')).toBe('taught');
-    expect([figure.segment('F1').scl, figure.held('F1')]).toEqual([103, [101, 103]]);
+    expect([figure.segment('F1').scl, figure.heldLsns('F1')]).toEqual([103, [101, 103]]);
   });
 
   it('is not given on to a peer that knows the range', () => {
@@ -246,8 +257,8 @@ describe('a batch of the old writer that arrives after the recovery of Figure 3'
     figure.annul('D1', range);
     expect(figure.segment('C1').scl).toBe(107);
     figure.gossip('D1', 'C1');
-    expect(figure.held('D1')).toEqual([101, 103]);
-    expect([figure.segment('C1').scl, figure.held('C1')]).toEqual([103, [101, 103]]);
+    expect(figure.heldLsns('D1')).toEqual([101, 103]);
+    expect([figure.segment('C1').scl, figure.heldLsns('C1')]).toEqual([103, [101, 103]]);
   });
 });
 
@@ -257,21 +268,21 @@ describe('whatever else arrives of the old writer', () => {
   );
 
   /** Everything that was issued reaches everybody, once the recovery has its answers. */
-  function flooded(answering: readonly string[]) {
+  function deliverAllRecords(responders: readonly string[]) {
     const figure = new Figure();
-    const { above } = figure.recover(answering);
+    const { above } = figure.recover(responders);
     for (const member of [...groupMembers(1), ...groupMembers(2)])
-      for (const lsn of ALL)
-        if (figureRecord(lsn).group === groupOf(member)) figure.stray(member, lsn);
+      for (const lsn of ALL_LSNS)
+        if (figureRecord(lsn).group === groupOf(member)) figure.deliverStrayWrite(member, lsn);
     return { above, vdl: figure.vdl };
   }
 
   it('never lets it acknowledge more than the recovery keeps, whichever 20 × 20 quorums answered', () => {
-    const played = PAIRS.map(flooded);
-    expect(played).toHaveLength(400);
-    expect(played.filter(({ above, vdl }) => vdl > above)).toEqual([]);
+    const outcomes = PAIRS.map(deliverAllRecords);
+    expect(outcomes).toHaveLength(400);
+    expect(outcomes.filter(({ above, vdl }) => vdl > above)).toEqual([]);
     // Where the recovery keeps all, so may the old writer: nobody is the worse for it.
-    expect(played.some(({ vdl }) => vdl === 107)).toBe(true);
-    expect(played.some(({ vdl }) => vdl === FOUR)).toBe(true);
+    expect(outcomes.some(({ vdl }) => vdl === 107)).toBe(true);
+    expect(outcomes.some(({ vdl }) => vdl === RECOVERED_VDL)).toBe(true);
   });
 });

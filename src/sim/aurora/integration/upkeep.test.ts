@@ -24,27 +24,27 @@ import {
 vi.setConfig({ testTimeout: 60_000 });
 
 /** Every record that was issued, and every answer of a page, in order. */
-class Book {
+class Ledger {
   readonly issued: LogRecord[] = [];
-  readonly answers: ReadPageResponse[] = [];
+  readonly pageResponses: ReadPageResponse[] = [];
   readonly replies: QueryReply[] = [];
-  readonly trial: TestCluster;
+  readonly cluster: TestCluster;
 
-  constructor(trial: TestCluster) {
-    this.trial = trial.watch((event) => this.#see(event));
+  constructor(cluster: TestCluster) {
+    this.cluster = cluster.watch((event) => this.#see(event));
   }
 
   #see({ notes, sent }: AuroraEvent): void {
     for (const note of notes) if (note.type === 'mtr-closed') this.issued.push(...note.records);
     for (const { type, message } of sent) {
-      if (type === 'PAGE') this.answers.push(message);
+      if (type === 'PAGE') this.pageResponses.push(message);
       if (type === 'REPLY') this.replies.push(message);
     }
   }
 
   /** A page by the records alone. */
   pageAt(no: number, upTo: number): Page {
-    let page = this.trial.kernel.network.cluster.pages.get(no) ?? emptyPage(no);
+    let page = this.cluster.kernel.network.cluster.pages.get(no) ?? emptyPage(no);
     for (const { page: target, lsn, delta } of this.issued)
       if (target === no && lsn <= upTo) page = applyDelta(page, no, lsn, delta);
     return page;
@@ -53,7 +53,7 @@ class Book {
   /** The rows of `orders` that transactions committed at or below an LSN leave. */
   rowsAt(upTo: number): readonly (readonly Value[])[] {
     const rows = new Map<Key, readonly Value[]>();
-    for (const row of this.trial.config.volume.databases[0]?.tables[0]?.rows ?? [])
+    for (const row of this.cluster.config.volume.databases[0]?.tables[0]?.rows ?? [])
       rows.set(row[0]!, row);
     for (const { txn, kind } of this.issued.filter(({ lsn }) => lsn <= upTo))
       if (kind === 'commit') for (const row of this.#written(txn)) apply(rows, row);
@@ -73,20 +73,20 @@ function apply(rows: Map<Key, readonly Value[]>, { key, values, deleted }: Row):
   else rows.set(key, values);
 }
 
-const restoredIn = (trial: TestCluster): RestoredVolume =>
-  trial.kernel.actor('restored')?.context as RestoredVolume;
+const restoredVolumeOf = (cluster: TestCluster): RestoredVolume =>
+  cluster.kernel.actor('restored')?.context as RestoredVolume;
 
 describe('a restore', () => {
   const small = { segmentBytes: 1_000_000, backupEveryUs: 50_000 };
   const restored = (toMs: number, atMs: number) => {
-    const trial = new TestCluster(testConfig({ ...small, workload: { perSecond: 500 } }), [
+    const cluster = new TestCluster(testConfig({ ...small, workload: { perSecond: 500 } }), [
       actAt(atMs, { op: 'restore-volume', toUs: millis(toMs) }),
       actAt(atMs + 20, sqlAct(101, [selectOrders(0, 99_999)], 'restored')),
     ]);
-    const book = new Book(trial);
-    trial.runTo(atMs + 60);
-    expect(trial.stateOf('restored')).toBe('ready');
-    return { trial, book, volume: restoredIn(trial) };
+    const ledger = new Ledger(cluster);
+    cluster.runTo(atMs + 60);
+    expect(cluster.stateOf('restored')).toBe('ready');
+    return { trial: cluster, book: ledger, volume: restoredVolumeOf(cluster) };
   };
 
   it.each([
@@ -94,18 +94,18 @@ describe('a restore', () => {
     [700, 800],
     [5, 400],
   ])('to %d ms has every page as it was at one durable point before', (toMs, atMs) => {
-    const { trial, book, volume } = restored(toMs, atMs);
+    const { trial: cluster, book: ledger, volume } = restored(toMs, atMs);
     const { vdl, atUs } = volume.mark!;
     expect(atUs).toBeLessThanOrEqual(millis(toMs));
-    expect(trial.notesOf('vdl').find(({ to }) => to === vdl)?.atUs ?? 0).toBe(atUs);
+    expect(cluster.notesOf('vdl').find(({ to }) => to === vdl)?.atUs ?? 0).toBe(atUs);
     for (let no = 0; no < 64; no++)
-      expect(getRestoredPage(volume, no)).toEqual(book.pageAt(no, vdl));
+      expect(getRestoredPage(volume, no)).toEqual(ledger.pageAt(no, vdl));
   });
 
   it('answers what was committed at its point, and hides what was open there', () => {
-    const { book, volume } = restored(600, 900);
-    const reply = book.replies.find(({ session }) => session === 101);
-    expect(reply?.result).toMatchObject({ kind: 'rows', rows: book.rowsAt(volume.mark!.vdl) });
+    const { book: ledger, volume } = restored(600, 900);
+    const reply = ledger.replies.find(({ session }) => session === 101);
+    expect(reply?.result).toMatchObject({ kind: 'rows', rows: ledger.rowsAt(volume.mark!.vdl) });
   });
 
   it('is within milliseconds of the time asked for, or says that it is the latest there is', () => {
@@ -118,47 +118,47 @@ describe('a restore', () => {
   });
 
   it('reaches the last commit once the volume has been quiet for a while', () => {
-    const trial = new TestCluster(idleConfig(small), [
+    const cluster = new TestCluster(idleConfig(small), [
       actAt(10, { op: 'write', count: 3 }),
       actAt(600, { op: 'restore-volume', toUs: millis(600) }),
     ]).runTo(700);
-    expect(trial.writer.volume.vdl).toBeGreaterThan(1_000);
-    expect(restoredIn(trial).mark?.vdl).toBe(trial.writer.volume.vdl);
-    expect(objectStoreView(trial.kernel, trial.writer.volume.vdl)?.behind).toBe(0);
+    expect(cluster.writer.volume.vdl).toBeGreaterThan(1_000);
+    expect(restoredVolumeOf(cluster).mark?.vdl).toBe(cluster.writer.volume.vdl);
+    expect(objectStoreView(cluster.kernel, cluster.writer.volume.vdl)?.behind).toBe(0);
   });
 
   it('takes the time that 10 GB take', () => {
-    const trial = new TestCluster(idleConfig(), [
+    const cluster = new TestCluster(idleConfig(), [
       actAt(10, { op: 'write', count: 1 }),
       actAt(3_000, { op: 'restore-volume', toUs: millis(3_000) }),
     ]);
-    trial.runTo(10_900);
-    expect(trial.stateOf('restored')).toBe('assembling');
-    trial.runTo(11_100);
-    expect(trial.stateOf('restored')).toBe('ready');
+    cluster.runTo(10_900);
+    expect(cluster.stateOf('restored')).toBe('assembling');
+    cluster.runTo(11_100);
+    expect(cluster.stateOf('restored')).toBe('ready');
   });
 
   it('refuses to change anything', () => {
-    const trial = new TestCluster(idleConfig(small), [
+    const cluster = new TestCluster(idleConfig(small), [
       actAt(10, { op: 'restore-volume', toUs: 0 }),
       actAt(30, sqlAct(102, [update(1_000, 'anvil')], 'restored')),
     ]);
-    const book = new Book(trial);
-    trial.runTo(50);
-    expect(book.replies).toMatchObject([{ session: 102, result: null, commit: null }]);
-    expect(book.replies[0]?.problem).toContain('restored volume is read-only');
-    expect(getRestoredPage(restoredIn(trial), 4)).toEqual(book.pageAt(4, 9_999));
+    const ledger = new Ledger(cluster);
+    cluster.runTo(50);
+    expect(ledger.replies).toMatchObject([{ session: 102, result: null, commit: null }]);
+    expect(ledger.replies[0]?.problem).toContain('restored volume is read-only');
+    expect(getRestoredPage(restoredVolumeOf(cluster), 4)).toEqual(ledger.pageAt(4, 9_999));
   });
 
   it('before there is one, and while it is put together, answers nothing', () => {
-    const trial = new TestCluster(idleConfig({ ...small, segmentBytes: 100_000_000 }), [
+    const cluster = new TestCluster(idleConfig({ ...small, segmentBytes: 100_000_000 }), [
       actAt(10, sqlAct(101, [selectOrders(1_000)], 'restored')),
       actAt(20, { op: 'restore-volume', toUs: 0 }),
       actAt(40, sqlAct(101, [selectOrders(1_000)], 'restored')),
     ]);
-    const book = new Book(trial);
-    trial.runTo(50);
-    expect(book.replies.map(({ problem }) => problem)).toEqual([
+    const ledger = new Ledger(cluster);
+    cluster.runTo(50);
+    expect(ledger.replies.map(({ problem }) => problem)).toEqual([
       'Cannot connect: no volume has been restored yet.',
       'The volume is still being restored. Try again later.',
     ]);
@@ -167,8 +167,8 @@ describe('a restore', () => {
 
 describe('the object store', () => {
   it('keeps the newest log, and snapshots that lie the further apart the older they are', () => {
-    const trial = new TestCluster(rawLogConfig({ workload: { perSecond: 200 } })).runTo(60_000);
-    const { context: store } = getObjectStore(trial.kernel);
+    const cluster = new TestCluster(rawLogConfig({ workload: { perSecond: 200 } })).runTo(60_000);
+    const { context: store } = getObjectStore(cluster.kernel);
     expect(store.records).toBeLessThan(512 + 256 + 300);
     const times = store.olderSnapshots.map(({ mark }) => mark.atUs);
     expect(times[0]).toBe(0);
@@ -179,66 +179,68 @@ describe('the object store', () => {
       expect(atUs - times[i]!).toBeLessThan(6e6 + age);
     }
     const { vdl } = latestRestorePoint(store);
-    expect(trial.writer.volume.vdl - vdl).toBeLessThan(400);
+    expect(cluster.writer.volume.vdl - vdl).toBeLessThan(400);
   });
 
   it('restores older moments from the snapshots, page by page as they were', () => {
-    const trial = new TestCluster(
+    const cluster = new TestCluster(
       testConfig({ segmentBytes: 1_000_000, workload: { perSecond: 600 } }),
       [actAt(6_000, { op: 'restore-volume', toUs: millis(4_000) })],
     );
-    const book = new Book(trial);
-    trial.runTo(6_050);
-    const volume = restoredIn(trial);
+    const ledger = new Ledger(cluster);
+    cluster.runTo(6_050);
+    const volume = restoredVolumeOf(cluster);
     const { vdl, atUs } = volume.mark!;
     expect(atUs).toBeGreaterThan(0);
     expect(atUs).toBeLessThanOrEqual(millis(4_000));
-    expect(getObjectStore(trial.kernel).context.snapshot.mark.atUs).toBeGreaterThan(millis(4_000));
+    expect(getObjectStore(cluster.kernel).context.snapshot.mark.atUs).toBeGreaterThan(
+      millis(4_000),
+    );
     for (let no = 0; no < 64; no++)
-      expect(getRestoredPage(volume, no)).toEqual(book.pageAt(no, vdl));
+      expect(getRestoredPage(volume, no)).toEqual(ledger.pageAt(no, vdl));
   });
 
   it('that nobody can reach keeps log from being collected, and nothing else', () => {
     const hosts = ['A', 'B', 'C'].flatMap((zone) => [1, 2].map((n) => `${zone}${n}`));
-    const cut = (on: boolean) => ({ op: 'partition', from: hosts, to: ['S3'], on }) as const;
-    const trial = new TestCluster(
+    const partition = (on: boolean) => ({ op: 'partition', from: hosts, to: ['S3'], on }) as const;
+    const cluster = new TestCluster(
       rawLogConfig({ hostsPerZone: 2, backupEveryUs: 100_000, workload: { perSecond: 200 } }),
-      [actAt(5, cut(true)), actAt(6_000, cut(false))],
+      [actAt(5, partition(true)), actAt(6_000, partition(false))],
     );
-    trial.runTo(5_900);
-    const { floor, log, pgmrpl } = trial.segment('0/a');
+    cluster.runTo(5_900);
+    const { floor, log, pgmrpl } = cluster.segment('0/a');
     expect(floor).toBe(1_000);
     expect(log.length).toBeGreaterThan(900);
     expect(pgmrpl).toBeGreaterThan(1_900);
-    expect(trial.writer.counters.commits).toBeGreaterThan(900);
-    trial.runTo(9_000);
-    expect(trial.segment('0/a').floor).toBeGreaterThan(2_000);
+    expect(cluster.writer.counters.commits).toBeGreaterThan(900);
+    cluster.runTo(9_000);
+    expect(cluster.segment('0/a').floor).toBeGreaterThan(2_000);
   });
 
   it('has every record that a segment drops', () => {
-    const trial = new TestCluster(
+    const cluster = new TestCluster(
       testConfig({ backupEveryUs: 100_000, workload: { perSecond: 800 } }),
     );
-    let looked = 0;
-    trial.watch(({ notes }) => {
+    let checkedCount = 0;
+    cluster.watch(({ notes }) => {
       for (const note of notes) {
         if (note.type !== 'collected') continue;
         const { group } = parseSegmentId(note.segment);
-        expect(backedUpLsn(getObjectStore(trial.kernel).context, group)).toBeGreaterThanOrEqual(
+        expect(backedUpLsn(getObjectStore(cluster.kernel).context, group)).toBeGreaterThanOrEqual(
           note.floor,
         );
-        looked++;
+        checkedCount++;
       }
     });
-    trial.runTo(4_000);
-    expect(looked).toBeGreaterThan(20);
+    cluster.runTo(4_000);
+    expect(checkedCount).toBeGreaterThan(20);
   });
 });
 
 describe('a block that goes bad', () => {
   it('is never returned, is noticed by the read, and comes back from a peer', () => {
     const page = 24;
-    const trial = new TestCluster(
+    const cluster = new TestCluster(
       idleConfig({ groups: 4, cachePages: 16, builtPages: 1, replicas: 0, scrubEveryUs: 0 }),
       [
         ...['a', 'b', 'c', 'd', 'e'].map((slot) =>
@@ -247,48 +249,48 @@ describe('a block that goes bad', () => {
         actAt(20, sqlAct(101, [selectOrders(0, 9_999)])),
       ],
     );
-    const book = new Book(trial);
-    trial.runTo(2_000);
-    expect(trial.notesOf('block-damaged')).toHaveLength(5);
-    expect(trial.notesOf('block-bad').length).toBeGreaterThan(0);
-    expect(trial.notesOf('page-refused').some(({ reason }) => reason === 'corrupt')).toBe(true);
-    for (const { page: image } of book.answers)
-      expect(image).toEqual(book.pageAt(image.no, image.lsn));
-    expect(book.replies[0]?.result).toMatchObject({ rows: book.rowsAt(9_999) });
-    const repaired = trial.notesOf('block-repaired');
-    expect(repaired.length).toBe(trial.notesOf('block-bad').length);
+    const ledger = new Ledger(cluster);
+    cluster.runTo(2_000);
+    expect(cluster.notesOf('block-damaged')).toHaveLength(5);
+    expect(cluster.notesOf('block-bad').length).toBeGreaterThan(0);
+    expect(cluster.notesOf('page-refused').some(({ reason }) => reason === 'corrupt')).toBe(true);
+    for (const { page: image } of ledger.pageResponses)
+      expect(image).toEqual(ledger.pageAt(image.no, image.lsn));
+    expect(ledger.replies[0]?.result).toMatchObject({ rows: ledger.rowsAt(9_999) });
+    const repaired = cluster.notesOf('block-repaired');
+    expect(repaired.length).toBe(cluster.notesOf('block-bad').length);
     for (const { segment, lsn } of repaired) {
-      const { versions, originals } = trial.segment(segment).pages[page - 16]!;
+      const { versions, originals } = cluster.segment(segment).pages[page - 16]!;
       const index = versions.findIndex((version) => version.lsn === lsn);
-      expect(versions[index]).toEqual(book.pageAt(page, lsn));
+      expect(versions[index]).toEqual(ledger.pageAt(page, lsn));
       expect(originals[index]).toBe(versions[index]);
     }
   });
 
   it('is found by scrubbing although nobody reads it', () => {
-    const trial = new TestCluster(idleConfig({ replicas: 0, scrubEveryUs: 500_000 }), [
+    const cluster = new TestCluster(idleConfig({ replicas: 0, scrubEveryUs: 500_000 }), [
       actAt(10, { op: 'corrupt', target: '2/d', page: 35 }),
     ]).runTo(2_000);
-    expect(trial.notesOf('block-bad')).toMatchObject([
+    expect(cluster.notesOf('block-bad')).toMatchObject([
       { segment: '2/d', page: 35, found: 'scrub' },
     ]);
-    expect(trial.notesOf('block-repaired')).toMatchObject([{ segment: '2/d', page: 35 }]);
-    expect(trial.notesOf('scrubbed').at(-1)?.bad).toBe(0);
+    expect(cluster.notesOf('block-repaired')).toMatchObject([{ segment: '2/d', page: 35 }]);
+    expect(cluster.notesOf('scrubbed').at(-1)?.bad).toBe(0);
   });
 
   it('waits for a peer when all of them are away', () => {
     const others = ['A', 'B', 'C'].flatMap((zone) => [1, 2, 3, 4].map((n) => `${zone}${n}`));
     const hosts = others.filter((host) => host !== 'A1');
-    const trial = new TestCluster(idleConfig({ replicas: 0, scrubEveryUs: 100_000 }), [
+    const cluster = new TestCluster(idleConfig({ replicas: 0, scrubEveryUs: 100_000 }), [
       ...hosts.map((target) => actAt(5, { op: 'crash', target } as const)),
       actAt(10, { op: 'corrupt', target: '0/a', page: 4 }),
       ...hosts.map((target) => actAt(1_000, { op: 'restore', target } as const)),
     ]).runTo(900);
-    expect(trial.segment('0/a').host).toBe('A1');
-    expect(trial.notesOf('block-bad')).toHaveLength(1);
-    expect(trial.notesOf('block-repaired')).toEqual([]);
-    trial.runTo(1_500);
-    expect(trial.notesOf('block-repaired')).toMatchObject([{ segment: '0/a', page: 4 }]);
+    expect(cluster.segment('0/a').host).toBe('A1');
+    expect(cluster.notesOf('block-bad')).toHaveLength(1);
+    expect(cluster.notesOf('block-repaired')).toEqual([]);
+    cluster.runTo(1_500);
+    expect(cluster.notesOf('block-repaired')).toMatchObject([{ segment: '0/a', page: 4 }]);
   });
 });
 
@@ -305,32 +307,32 @@ describe('background work', () => {
 
   it('is put off by a busy disk, and slows reads and writes down when it has waited too long', () => {
     const slow = (ms: number, on: boolean) => actAt(ms, { op: 'slow', target: 'B1', on });
-    const trial = new TestCluster(testConfig(busy), [slow(50, true), slow(1_500, false)]);
-    trial.runTo(1_500);
-    expect(trial.notesOf('background-deferred').some(({ host }) => host === 'B1')).toBe(true);
-    const [first] = trial.notesOf('throttled');
+    const cluster = new TestCluster(testConfig(busy), [slow(50, true), slow(1_500, false)]);
+    cluster.runTo(1_500);
+    expect(cluster.notesOf('background-deferred').some(({ host }) => host === 'B1')).toBe(true);
+    const [first] = cluster.notesOf('throttled');
     expect(first).toMatchObject({ host: 'B1', on: true });
-    trial.runTo(3_000);
-    const throttled = trial.notesOf('throttled').filter(({ host }) => host === 'B1');
+    cluster.runTo(3_000);
+    const throttled = cluster.notesOf('throttled').filter(({ host }) => host === 'B1');
     expect(throttled.at(-1)?.on).toBe(false);
   });
 
   it('takes its turn on every host that keeps up, and every step is counted', () => {
-    const trial = new TestCluster(testConfig({ ...busy, scrubEveryUs: 200_000 })).runTo(2_500);
-    expect(trial.notesOf('throttled')).toEqual([]);
+    const cluster = new TestCluster(testConfig({ ...busy, scrubEveryUs: 200_000 })).runTo(2_500);
+    expect(cluster.notesOf('throttled')).toEqual([]);
     for (const slot of ['a', 'b', 'c', 'd', 'e', 'f'] as const)
       for (const step of [0, 1, 2, 4, 5, 6, 7])
-        expect(trial.segment(`0/${slot}`).stepCounts[step]).toBeGreaterThan(0);
+        expect(cluster.segment(`0/${slot}`).stepCounts[step]).toBeGreaterThan(0);
   });
 
   it('of one host that cannot keep up is not noticed by commits', () => {
-    const wait = (trial: TestCluster): number => {
-      const waits = trial.notesOf('commit-returned').map(({ waitedUs }) => waitedUs);
+    const medianCommitLatency = (cluster: TestCluster): number => {
+      const waits = cluster.notesOf('commit-returned').map(({ waitedUs }) => waitedUs);
       return waits.toSorted((a, b) => a - b)[Math.floor(waits.length / 2)] ?? 0;
     };
-    const healthy = wait(new TestCluster(testConfig(busy)).runTo(1_500));
+    const healthy = medianCommitLatency(new TestCluster(testConfig(busy)).runTo(1_500));
     const slow = actAt(100, { op: 'slow', target: 'B1', on: true });
-    const throttled = wait(new TestCluster(testConfig(busy), [slow]).runTo(1_500));
+    const throttled = medianCommitLatency(new TestCluster(testConfig(busy), [slow]).runTo(1_500));
     expect(throttled).toBeLessThan(healthy * 1.3);
   });
 });

@@ -19,13 +19,13 @@ const sentences = (event: AuroraEvent): readonly string[] =>
 
 describe('narration', () => {
   it('does not tell an intervention as a message from outside to outside', () => {
-    const flight = { type: 'INTERVENTION', from: 'outside', to: 'outside' } as const;
-    expect(sentences(eventWithNotes([], flight))).toEqual(['The user acts on the cluster']);
+    const envelope = { type: 'INTERVENTION', from: 'outside', to: 'outside' } as const;
+    expect(sentences(eventWithNotes([], envelope))).toEqual(['The user acts on the cluster']);
   });
 
   it('does not tell what an act posts as a message of somebody called outside', () => {
-    const flight = { type: 'HOST_LOST', from: 'outside', to: 'control' } as const;
-    expect(sentences(eventWithNotes([], flight))).toEqual([
+    const envelope = { type: 'HOST_LOST', from: 'outside', to: 'control' } as const;
+    expect(sentences(eventWithNotes([], envelope))).toEqual([
       'Control plane receives a command: storage node destroyed',
     ]);
   });
@@ -145,11 +145,11 @@ describe('narration', () => {
 
   it.each(Object.entries(EXTREME_NOTES))('keeps %s within one line', (_, note) => {
     const longest = { ...TEST_LOOKUPS, writer: 'R15' };
-    const told = [
+    const narration = [
       ...narrateEvent(eventWithNotes([note]), TEST_LOOKUPS),
       ...narrateEvent(eventWithNotes([note], { to: 'R15' }), longest),
     ];
-    for (const { sentence } of told)
+    for (const { sentence } of narration)
       expect(sentence.length).toBeLessThanOrEqual(MAX_SENTENCE_LENGTH);
   });
 
@@ -164,9 +164,9 @@ describe('narration', () => {
     });
     const [old] = narrateEvent(eventWithNotes([closed], { to: 'W' }), after);
     expect(old?.sentence).toMatch(/^W logs/);
-    const said = (instance: string) =>
+    const sentenceFor = (instance: string) =>
       narrateEvent(eventWithNotes([{ ...crashed, instance }]), after)[0]?.sentence;
-    expect([said('R1'), said('W')]).toEqual([
+    expect([sentenceFor('R1'), sentenceFor('W')]).toEqual([
       'Writer R1 crashed: its buffer cache and sessions are lost',
       'W crashed: its buffer cache and sessions are lost',
     ]);
@@ -175,17 +175,17 @@ describe('narration', () => {
   it('says of compensating records what they take back', () => {
     const closed = TYPICAL_NOTES['mtr-closed'];
     const records = closed.records.map((each) => ({ ...each, kind: 'clr' as const }));
-    const [told] = narrateEvent(eventWithNotes([{ ...closed, records }]), TEST_LOOKUPS);
-    expect(told).toMatchObject({
+    const [narration] = narrateEvent(eventWithNotes([{ ...closed, records }]), TEST_LOOKUPS);
+    expect(narration).toMatchObject({
       sentence: 'Writer undoes txn 17: LSNs 1040–1042, page 7 in PG 0',
       glyph: 'undo',
     });
-    const far = EXTREME_NOTES['mtr-closed'];
-    const back = {
-      ...far,
-      records: far.records.map((each) => ({ ...each, kind: 'clr' as const })),
+    const extreme = EXTREME_NOTES['mtr-closed'];
+    const compensating = {
+      ...extreme,
+      records: extreme.records.map((each) => ({ ...each, kind: 'clr' as const })),
     };
-    const [longest] = narrateEvent(eventWithNotes([back], { to: 'R15' }), {
+    const [longest] = narrateEvent(eventWithNotes([compensating], { to: 'R15' }), {
       ...TEST_LOOKUPS,
       writer: 'R15',
     });
@@ -200,8 +200,8 @@ describe('narration', () => {
       to: 'W2',
       lost: 'lost on the network',
     });
-    const [told] = narrateEvent(lost, { ...TEST_LOOKUPS, hostOf: () => 'B3' });
-    expect(told).toMatchObject({
+    const [narration] = narrateEvent(lost, { ...TEST_LOOKUPS, hostOf: () => 'B3' });
+    expect(narration).toMatchObject({
       sentence: 'Network drops the ack from B3 to W2',
       refs: { hosts: ['B3'], instances: ['W2'] },
     });
@@ -210,10 +210,10 @@ describe('narration', () => {
   it.each(Object.entries(TYPICAL_NOTES))(
     'says why of %s, by which rule, and who says so',
     (_, note) => {
-      for (const told of narrateEvent(eventWithNotes([note]), TEST_LOOKUPS)) {
-        expect(told.why).toMatch(/^\S.*\.$/);
-        expect(told.rule).toMatch(/^[A-Z].*\.$/);
-        expect(sourcesListed()).toContain(told.source);
+      for (const narration of narrateEvent(eventWithNotes([note]), TEST_LOOKUPS)) {
+        expect(narration.why).toMatch(/^\S.*\.$/);
+        expect(narration.rule).toMatch(/^[A-Z].*\.$/);
+        expect(sourcesListed()).toContain(narration.source);
       }
     },
   );
@@ -221,15 +221,21 @@ describe('narration', () => {
   it('cites a paper only for what the papers say', () => {
     const sourceOf = (type: string, notes: readonly AuroraNote[] = []) =>
       narrateEvent(eventWithNotes(notes, { type }), TEST_LOOKUPS)[0]?.source;
-    for (const own of ['TICK', 'SUBMIT', 'QUERY', 'REPLY', 'DISK', 'DISK_READY', 'PURGE', 'PROBE'])
-      expect([own, sourceOf(own)]).toEqual([own, UNPUBLISHED_SOURCE_LABEL]);
+    for (const type of ['TICK', 'SUBMIT', 'QUERY', 'REPLY', 'DISK', 'DISK_READY', 'PURGE', 'PROBE'])
+      expect([type, sourceOf(type)]).toEqual([type, UNPUBLISHED_SOURCE_LABEL]);
     expect(['READ_PAGE', 'GOSSIP', 'STREAM'].map((type) => sourceOf(type))).toEqual([
       "SIGMOD'18 §3.1",
       "SIGMOD'18 §2.3",
       "SIGMOD'17 §4.2.4",
     ]);
-    const asked = ['workload', 'partition', 'loss-rate', 'duplicate-rate', 'drop-armed'] as const;
-    for (const type of asked)
+    const userFaults = [
+      'workload',
+      'partition',
+      'loss-rate',
+      'duplicate-rate',
+      'drop-armed',
+    ] as const;
+    for (const type of userFaults)
       expect(sourceOf('', [TYPICAL_NOTES[type]])).toBe(UNPUBLISHED_SOURCE_LABEL);
   });
 
@@ -267,11 +273,11 @@ describe('narration', () => {
   });
 
   it('marks acknowledgements short of the quorum as minor beats', () => {
-    const [told] = narrateEvent(
+    const [narration] = narrateEvent(
       eventWithNotes([{ ...TYPICAL_NOTES.acked, copies: 2 }]),
       TEST_LOOKUPS,
     );
-    expect(told).toMatchObject({ beat: 'ack', level: 'beat', minor: true });
+    expect(narration).toMatchObject({ beat: 'ack', level: 'beat', minor: true });
   });
 
   it('says where records went, and which records a lost message carried', () => {
@@ -282,8 +288,8 @@ describe('narration', () => {
       to: '0/c',
       lost: 'lost on the network',
     });
-    const [told] = narrateEvent(lost, TEST_LOOKUPS);
-    expect(told).toMatchObject({
+    const [narration] = narrateEvent(lost, TEST_LOOKUPS);
+    expect(narration).toMatchObject({
       sentence: 'Network drops the redo batch (LSNs 1040–1042) from Writer to B2',
       beat: 'lost',
       refs: { hosts: ['B2'], segments: ['0/c'], instances: ['W'], groups: [0] },
@@ -308,8 +314,11 @@ describe('narration', () => {
   });
 
   it('names what each account is about, without repeating itself', () => {
-    const [told] = narrateEvent(eventWithNotes([TYPICAL_NOTES['gossip-filled']]), TEST_LOOKUPS);
-    expect(told?.refs).toEqual({
+    const [narration] = narrateEvent(
+      eventWithNotes([TYPICAL_NOTES['gossip-filled']]),
+      TEST_LOOKUPS,
+    );
+    expect(narration?.refs).toEqual({
       hosts: ['C1', 'B2'],
       segments: ['0/e', '0/c'],
       groups: [0],

@@ -32,7 +32,7 @@ export const sampleLogRecord = (lsn: number, page = 7): LogRecord => ({
 /** An event with the given notes. */
 export const eventWithNotes = (
   notes: readonly AuroraNote[],
-  flight: Partial<Envelope<Message>> = {},
+  envelope: Partial<Envelope<Message>> = {},
 ): AuroraEvent => ({
   count: 1,
   timeUs: 12_850,
@@ -48,7 +48,7 @@ export const eventWithNotes = (
     random: 0,
     timer: null,
     lost: null,
-    ...flight,
+    ...envelope,
   } as AuroraEnvelope,
   accepted: true,
   notes,

@@ -13,7 +13,7 @@ export const lazyReplicaForwarding = new Lazy<{
     query: Delivery<QueryMessage>,
     effects: Effect[],
   ): RuleResult<Replica>;
-  onForwardResponse(replica: Replica, answer: Delivery<ForwardResponse>): RuleResult<Replica>;
+  onForwardResponse(replica: Replica, response: Delivery<ForwardResponse>): RuleResult<Replica>;
   resumeHeldStatement(replica: Replica, due: Delivery<ForwardTimerMessage>): RuleResult<Replica>;
   retryOrTimeOutStatement(
     replica: Replica,

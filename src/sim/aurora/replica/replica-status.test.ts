@@ -3,14 +3,14 @@ import { begin, commit, selectOrders } from '../integration/faults.testkit.ts';
 import { actAt, sqlAct, TestCluster, testConfig } from '../integration/test-cluster.testkit.ts';
 import { type ReplicaStatus, replicaStatusOf } from './replica-status.ts';
 
-const statusIn = (trial: TestCluster, id = 'R1'): ReplicaStatus =>
-  replicaStatusOf(trial.replica(id), trial.kernel.position.timeUs);
+const statusOf = (cluster: TestCluster, id = 'R1'): ReplicaStatus =>
+  replicaStatusOf(cluster.replica(id), cluster.kernel.position.timeUs);
 
 it('a replica tells how far it is, how late, and how fast its stream comes', () => {
-  const trial = new TestCluster(testConfig({ workload: { perSecond: 500, readPermille: 0 } }));
-  trial.runTo(3_000);
-  const status = statusIn(trial);
-  expect(status.currentReadLsn).toBe(trial.replica('R1').vdl);
+  const cluster = new TestCluster(testConfig({ workload: { perSecond: 500, readPermille: 0 } }));
+  cluster.runTo(3_000);
+  const status = statusOf(cluster);
+  expect(status.currentReadLsn).toBe(cluster.replica('R1').vdl);
   expect(status.durableLsn).toBeGreaterThanOrEqual(status.currentReadLsn);
   expect(status.highestReceivedLsn).toBeGreaterThanOrEqual(status.durableLsn);
   expect(status.oldestReadViewLsn).toBeLessThanOrEqual(status.currentReadLsn);
@@ -24,44 +24,44 @@ it('a replica tells how far it is, how late, and how fast its stream comes', () 
 });
 
 it('a stream that has fallen silent has no speed', () => {
-  const trial = new TestCluster(testConfig({ workload: { perSecond: 500 } }), [
+  const cluster = new TestCluster(testConfig({ workload: { perSecond: 500 } }), [
     actAt(2_000, { op: 'workload', workload: { ...testConfig().workload, on: false } }),
   ]);
-  trial.runTo(1_900);
-  expect(statusIn(trial).streamKibPerSecond).toBeGreaterThan(0);
-  trial.runTo(9_000);
-  expect(statusIn(trial).streamKibPerSecond).toBe(0);
+  cluster.runTo(1_900);
+  expect(statusOf(cluster).streamKibPerSecond).toBeGreaterThan(0);
+  cluster.runTo(9_000);
+  expect(statusOf(cluster).streamKibPerSecond).toBe(0);
 });
 
 it('a transaction counts as active until it ends, and its view as the oldest', () => {
-  const trial = new TestCluster(testConfig(), [
+  const cluster = new TestCluster(testConfig(), [
     actAt(100, sqlAct(101, [begin, selectOrders(1_000)], 'R1')),
     actAt(500, sqlAct(101, [commit], 'R1')),
   ]);
-  trial.runTo(400);
-  const { activeTransactions, oldestReadViewLsn, currentReadLsn } = statusIn(trial);
+  cluster.runTo(400);
+  const { activeTransactions, oldestReadViewLsn, currentReadLsn } = statusOf(cluster);
   expect(activeTransactions).toBe(1);
   expect(oldestReadViewLsn).toBeLessThan(currentReadLsn - 50);
-  trial.runTo(600);
-  expect(statusIn(trial).activeTransactions).toBe(0);
+  cluster.runTo(600);
+  expect(statusOf(cluster).activeTransactions).toBe(0);
 });
 
 it('each commit is noticed once, and before a read view includes it', () => {
-  const trial = new TestCluster(testConfig({ replicas: 1, workload: { readPermille: 0 } }));
+  const cluster = new TestCluster(testConfig({ replicas: 1, workload: { readPermille: 0 } }));
   const noticed = new Set<number>();
-  let behind = 0;
-  trial.watch(({ notes }) => {
+  let readViewLsn = 0;
+  cluster.watch(({ notes }) => {
     for (const note of notes) {
       if (note.type === 'commit-noticed') {
         expect(noticed.has(note.lsn)).toBe(false);
-        expect(note.lsn).toBeGreaterThan(behind);
+        expect(note.lsn).toBeGreaterThan(readViewLsn);
         noticed.add(note.lsn);
       }
-      if (note.type === 'read-view') behind = note.to;
+      if (note.type === 'read-view') readViewLsn = note.to;
     }
   });
-  trial.runTo(500);
-  const returned = trial.notesOf('commit-returned').filter(({ lsn }) => lsn <= behind);
+  cluster.runTo(500);
+  const returned = cluster.notesOf('commit-returned').filter(({ lsn }) => lsn <= readViewLsn);
   expect(returned.length).toBeGreaterThan(100);
   for (const { lsn } of returned) expect(noticed.has(lsn)).toBe(true);
 });

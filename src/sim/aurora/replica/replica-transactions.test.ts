@@ -25,23 +25,23 @@ import { minReadPoint } from '../writer/min-read-point.ts';
 vi.setConfig({ testTimeout: 60_000 });
 
 const allowReadCommitted: Statement = { kind: 'set-read-committed', on: true };
-const level = (of: IsolationLevel): Statement => ({ kind: 'set-isolation', level: of });
+const setIsolation = (of: IsolationLevel): Statement => ({ kind: 'set-isolation', level: of });
 
 /** What a console session was answered, in order: an item, a number of rows, or a sentence. */
-function answersTo(trial: TestCluster, client: string): readonly unknown[] {
-  const answers: unknown[] = [];
-  trial.watch(({ envelope }) => {
+function collectReplies(cluster: TestCluster, client: string): readonly unknown[] {
+  const replies: unknown[] = [];
+  cluster.watch(({ envelope }) => {
     if (envelope.type !== 'REPLY' || envelope.to !== client) return;
     const { result, problem } = envelope.message;
-    if (problem !== null) answers.push(problem);
-    else if (result?.kind === 'rows') answers.push(result.rows[0]?.[1]);
-    else if (result !== null) answers.push(result.says);
+    if (problem !== null) replies.push(problem);
+    else if (result?.kind === 'rows') replies.push(result.rows[0]?.[1]);
+    else if (result !== null) replies.push(result.says);
   });
-  return answers;
+  return replies;
 }
 
 /** A row that the writer changes twice while session 101 reads it on a replica. */
-function reading(first: readonly Statement[]): readonly Intervention[] {
+function readDuringUpdates(first: readonly Statement[]): readonly Intervention[] {
   return [
     actAt(0, sqlAct(102, [put(5, 'one')])),
     actAt(50, sqlAct(101, [...first, selectOrders(5)], 'R1')),
@@ -54,10 +54,10 @@ function reading(first: readonly Statement[]): readonly Intervention[] {
 
 describe('a transaction on a replica', () => {
   it('sees one moment at REPEATABLE READ, the default, until it ends', () => {
-    const trial = new TestCluster(idleConfig(), reading([begin]));
-    const answers = answersTo(trial, 'you1');
-    trial.runTo(400);
-    expect(answers).toEqual([
+    const cluster = new TestCluster(idleConfig(), readDuringUpdates([begin]));
+    const replies = collectReplies(cluster, 'you1');
+    cluster.runTo(400);
+    expect(replies).toEqual([
       'Read-only transaction started.',
       'one',
       'one',
@@ -68,36 +68,36 @@ describe('a transaction on a replica', () => {
   });
 
   it('sees each statement’s own moment at READ COMMITTED', () => {
-    const trial = new TestCluster(
+    const cluster = new TestCluster(
       idleConfig(),
-      reading([allowReadCommitted, level('read-committed'), begin]),
+      readDuringUpdates([allowReadCommitted, setIsolation('read-committed'), begin]),
     );
-    const answers = answersTo(trial, 'you1');
-    trial.runTo(400);
-    expect(answers.slice(3)).toEqual(['one', 'two', 'three', 'Transaction committed.', 'three']);
+    const replies = collectReplies(cluster, 'you1');
+    cluster.runTo(400);
+    expect(replies.slice(3)).toEqual(['one', 'two', 'three', 'Transaction committed.', 'three']);
   });
 
   it('is refused writes with a sentence, and goes on', () => {
-    const trial = new TestCluster(idleConfig(), [
+    const cluster = new TestCluster(idleConfig(), [
       actAt(0, sqlAct(102, [put(5, 'one')])),
       actAt(50, sqlAct(101, [begin, selectOrders(5)], 'R1')),
       actAt(70, sqlAct(101, [update(5, 'two')], 'R1')),
       actAt(100, sqlAct(102, [update(5, 'three')])),
       actAt(150, sqlAct(101, [selectOrders(5), rollback], 'R1')),
     ]);
-    const answers = answersTo(trial, 'you1');
-    trial.runTo(300);
-    expect(answers.slice(1)).toEqual([
+    const replies = collectReplies(cluster, 'you1');
+    cluster.runTo(300);
+    expect(replies.slice(1)).toEqual([
       'one',
       "This is a read replica: send writes to the writer endpoint. To forward writes from this replica, run SET aurora_replica_read_consistency = 'session'.",
       'one',
       'Transaction rolled back.',
     ]);
-    expect(trial.notesOf('mtr-closed').every(({ session }) => session !== 101)).toBe(true);
+    expect(cluster.notesOf('mtr-closed').every(({ session }) => session !== 101)).toBe(true);
   });
 
   it('that a crash cut off says so once, and the session starts anew', () => {
-    const trial = new TestCluster(idleConfig(), [
+    const cluster = new TestCluster(idleConfig(), [
       actAt(0, sqlAct(102, [put(5, 'one')])),
       actAt(50, sqlAct(101, [begin, selectOrders(5)], 'R1')),
       actAt(100, { op: 'crash', target: 'R1' }),
@@ -105,9 +105,9 @@ describe('a transaction on a replica', () => {
       actAt(400, sqlAct(101, [selectOrders(5)], 'R1')),
       actAt(500, sqlAct(101, [selectOrders(5)], 'R1')),
     ]);
-    const answers = answersTo(trial, 'you1');
-    trial.runTo(700);
-    expect(answers.slice(2)).toEqual([
+    const replies = collectReplies(cluster, 'you1');
+    cluster.runTo(700);
+    expect(replies.slice(2)).toEqual([
       'The replica restarted and lost this transaction’s snapshot. Start the transaction again.',
       'one',
     ]);
@@ -117,26 +117,26 @@ describe('a transaction on a replica', () => {
 describe('an idle transaction on a replica', () => {
   it('holds back PGMRPL, collection and purge of the whole volume until it ends', () => {
     const busy = { perSecond: 200, readPermille: 0, skewPermille: 900 };
-    const trial = new TestCluster(testConfig({ replicas: 1, workload: busy }), [
+    const cluster = new TestCluster(testConfig({ replicas: 1, workload: busy }), [
       actAt(100, sqlAct(101, [begin, selectOrders(1_000)], 'R1')),
       actAt(2_000, sqlAct(101, [selectOrders(1_000), commit], 'R1')),
     ]);
-    attachChecker(trial);
-    trial.runTo(150);
-    const view = trial.replica('R1').sessions.find(({ id }) => id === 101)?.txn?.view ?? 0;
+    attachChecker(cluster);
+    cluster.runTo(150);
+    const view = cluster.replica('R1').sessions.find(({ id }) => id === 101)?.txn?.view ?? 0;
     expect(view).toBeGreaterThan(0);
     const floor = (): number =>
-      Math.max(...([0, 1, 2, 3] as const).map((group) => trial.segment(`${group}/a`).floor));
-    const purged = (): number => trial.notesOf('purged').length;
-    trial.runTo(600);
+      Math.max(...([0, 1, 2, 3] as const).map((group) => cluster.segment(`${group}/a`).floor));
+    const purged = (): number => cluster.notesOf('purged').length;
+    cluster.runTo(600);
     const before = purged();
-    trial.runTo(1_990);
-    expect(minReadPoint(trial.writer)).toBeLessThanOrEqual(view);
-    expect(trial.replica('R1').vdl).toBeGreaterThan(view + 100);
+    cluster.runTo(1_990);
+    expect(minReadPoint(cluster.writer)).toBeLessThanOrEqual(view);
+    expect(cluster.replica('R1').vdl).toBeGreaterThan(view + 100);
     expect(floor()).toBeLessThanOrEqual(view);
     expect(purged()).toBe(before);
-    trial.runTo(3_000);
-    expect(minReadPoint(trial.writer)).toBeGreaterThan(view);
+    cluster.runTo(3_000);
+    expect(minReadPoint(cluster.writer)).toBeGreaterThan(view);
     expect(floor()).toBeGreaterThan(view);
     expect(purged()).toBeGreaterThan(before);
   });
@@ -144,51 +144,51 @@ describe('an idle transaction on a replica', () => {
   it.each(['R1', 'W'])(
     'that filled all undo in engine 6 lets writers go on when it ends: on %s',
     (endpoint) => {
-      const trial = new TestCluster(
+      const cluster = new TestCluster(
         testConfig({ engine: 6, replicas: 1, workload: { perSecond: 400 } }),
         [
           actAt(100, sqlAct(101, [begin, selectOrders(1_000)], endpoint)),
           actAt(3_000, sqlAct(101, [commit], endpoint)),
         ],
       );
-      trial.runTo(2_990);
-      const stalledAt = trial.writer.volume.vdl;
-      expect(trial.writer.db.waiting.length).toBeGreaterThan(0);
-      trial.runTo(4_000);
-      expect(trial.writer.volume.vdl).toBeGreaterThan(stalledAt + 100);
+      cluster.runTo(2_990);
+      const stalledAt = cluster.writer.volume.vdl;
+      expect(cluster.writer.db.waiting.length).toBeGreaterThan(0);
+      cluster.runTo(4_000);
+      expect(cluster.writer.volume.vdl).toBeGreaterThan(stalledAt + 100);
     },
   );
 
   it('is given up with its replica, so that a dead one does not stop the writer for ever', () => {
-    const trial = new TestCluster(testConfig({ replicas: 1, workload: { perSecond: 400 } }), [
+    const cluster = new TestCluster(testConfig({ replicas: 1, workload: { perSecond: 400 } }), [
       actAt(100, sqlAct(101, [begin, selectOrders(1_000)], 'R1')),
       actAt(3_000, { op: 'crash', target: 'R1' }),
     ]);
-    trial.runTo(4_000);
-    const stalledAt = trial.writer.volume.vdl;
-    trial.runTo(9_000);
-    expect(trial.writer.volume.vdl).toBeGreaterThan(stalledAt + 100);
+    cluster.runTo(4_000);
+    const stalledAt = cluster.writer.volume.vdl;
+    cluster.runTo(9_000);
+    expect(cluster.writer.volume.vdl).toBeGreaterThan(stalledAt + 100);
   });
 
   it('holds nothing at READ COMMITTED', () => {
-    const trial = new TestCluster(testConfig({ replicas: 1, workload: { perSecond: 200 } }), [
+    const cluster = new TestCluster(testConfig({ replicas: 1, workload: { perSecond: 200 } }), [
       actAt(
         100,
         sqlAct(
           101,
-          [allowReadCommitted, level('read-committed'), begin, selectOrders(1_000)],
+          [allowReadCommitted, setIsolation('read-committed'), begin, selectOrders(1_000)],
           'R1',
         ),
       ),
     ]);
-    trial.runTo(1_000);
-    const { vdl } = trial.writer.volume;
-    expect(vdl - minReadPoint(trial.writer)).toBeLessThan(200);
+    cluster.runTo(1_000);
+    const { vdl } = cluster.writer.volume;
+    expect(vdl - minReadPoint(cluster.writer)).toBeLessThan(200);
   });
 });
 
 /** Sessions 105 to 108 stay at one reader each and read in transactions of either level. */
-const reads: fc.Arbitrary<Act> = fc
+const arbitraryRead: fc.Arbitrary<Act> = fc
   .tuple(
     fc.integer({ min: 105, max: 108 }),
     fc.oneof(
@@ -197,7 +197,7 @@ const reads: fc.Arbitrary<Act> = fc
         weight: 1,
         arbitrary: fc
           .constantFrom<IsolationLevel>('read-committed', 'repeatable-read')
-          .map((of) => [allowReadCommitted, level(of)]),
+          .map((of) => [allowReadCommitted, setIsolation(of)]),
       },
       {
         weight: 5,
@@ -209,7 +209,7 @@ const reads: fc.Arbitrary<Act> = fc
     sqlAct(session, statements, session === 108 ? 'W' : `R${(session % 2) + 1}`),
   );
 
-const changes = {
+const overrides = {
   replicas: 2,
   cachePages: 16,
   workload: { perSecond: 500, readPermille: 100, skewPermille: 900 },
@@ -220,15 +220,15 @@ const timed = (act: fc.Arbitrary<Act>): fc.Arbitrary<Intervention> =>
 
 describe('a SELECT in a transaction, at the writer or a replica', () => {
   it('sees exactly the transactions committed at its read view', () => {
-    let held = 0;
+    let reusedViewCount = 0;
     const run = fc.record({
       seed: fc.nat(0xffff_ffff),
-      reading: fc.array(timed(reads), { minLength: 30, maxLength: 80 }),
-      writing: fc.array(timed(arbitraryUserRequest(testConfig(changes))), { maxLength: 15 }),
+      reading: fc.array(timed(arbitraryRead), { minLength: 30, maxLength: 80 }),
+      writing: fc.array(timed(arbitraryUserRequest(testConfig(overrides))), { maxLength: 15 }),
       cut: fc.option(fc.nat(LENGTH_MS)),
     });
     fc.assert(
-      fc.property(run, ({ seed, reading: some, writing, cut }) => {
+      fc.property(run, ({ seed, reading: readActs, writing, cut }) => {
         const faults =
           cut === null
             ? []
@@ -236,15 +236,19 @@ describe('a SELECT in a transaction, at the writer or a replica', () => {
                 actAt(cut, { op: 'isolate', target: 'R1', on: true }),
                 actAt(cut + 20, { op: 'isolate', target: 'R1', on: false }),
               ];
-        const trial = new TestCluster(testConfig(changes), [...some, ...writing, ...faults], {
-          seed,
-        });
-        const snapshots = new SnapshotReadChecker(trial);
-        trial.runTo(LENGTH_MS + 50);
-        held += snapshots.checkedInReusedView;
+        const cluster = new TestCluster(
+          testConfig(overrides),
+          [...readActs, ...writing, ...faults],
+          {
+            seed,
+          },
+        );
+        const snapshots = new SnapshotReadChecker(cluster);
+        cluster.runTo(LENGTH_MS + 50);
+        reusedViewCount += snapshots.checkedInReusedView;
       }),
       { numRuns: 20, endOnFailure: true },
     );
-    expect(held).toBeGreaterThan(50);
+    expect(reusedViewCount).toBeGreaterThan(50);
   }, 60_000);
 });

@@ -32,7 +32,7 @@ const membership = (group: number) =>
   initialMembership({ quorumModel: '4/6', mutations: [] }, group);
 
 /** A segment of an empty volume. */
-const empty = (group = 0, slot: Slot = 'a'): Segment =>
+const emptySegment = (group = 0, slot: Slot = 'a'): Segment =>
   newSegment({
     id: segmentId(group, slot),
     host: 'A1',
@@ -82,7 +82,7 @@ function chainOf(lsns: readonly Lsn[], group = 0, pageOf: (lsn: Lsn) => number =
   });
 }
 
-const held = ({ log, aboveGap }: Segment): readonly Lsn[] =>
+const heldLsns = ({ log, aboveGap }: Segment): readonly Lsn[] =>
   [...log, ...aboveGap].map(({ lsn }) => lsn);
 const delivery = <M extends { readonly type: string }>(message: M, atUs = 0): Delivery<M> =>
   ({
@@ -96,7 +96,7 @@ const delivery = <M extends { readonly type: string }>(message: M, atUs = 0): De
   }) as Delivery<M>;
 
 /** The host lets a background step run. */
-const turn = (step: BackgroundStep, atUs = 0): Delivery<DiskDoneMessage> =>
+const backgroundTurn = (step: BackgroundStep, atUs = 0): Delivery<DiskDoneMessage> =>
   delivery({ type: 'DISK_DONE', job: { kind: 'background', step }, tookUs: 0 }, atUs);
 
 describe('a segment', () => {
@@ -104,25 +104,27 @@ describe('a segment', () => {
 
   it('is complete to the last record that follows without a gap', () => {
     const [a, b, c, d, e] = records as [LogRecord, LogRecord, LogRecord, LogRecord, LogRecord];
-    let segment = storeRecords(empty(), [b]);
-    expect([segment.scl, held(segment)]).toEqual([0, [5]]);
+    let segment = storeRecords(emptySegment(), [b]);
+    expect([segment.scl, heldLsns(segment)]).toEqual([0, [5]]);
     segment = storeRecords(segment, [d]);
-    expect([segment.scl, held(segment)]).toEqual([0, [5, 10]]);
+    expect([segment.scl, heldLsns(segment)]).toEqual([0, [5, 10]]);
     segment = storeRecords(segment, [a]);
-    expect([segment.scl, held(segment)]).toEqual([5, [3, 5, 10]]);
+    expect([segment.scl, heldLsns(segment)]).toEqual([5, [3, 5, 10]]);
     segment = storeRecords(segment, [c, e]);
-    expect([segment.scl, held(segment), segment.aboveGap]).toEqual([14, [3, 5, 9, 10, 14], []]);
+    expect([segment.scl, heldLsns(segment), segment.aboveGap]).toEqual([14, [3, 5, 9, 10, 14], []]);
   });
 
   it('ends up the same however often, in whatever order and company its records come', () => {
-    const some = chainOf(Array.from({ length: 30 }, (_, i) => 3 * i + (i % 2) + 1));
-    const one = storeRecords(empty(), some);
-    const batches = fc.array(fc.subarray(some), { maxLength: 12 });
-    const order = fc.array(fc.nat(), { minLength: some.length, maxLength: some.length });
+    const chain = chainOf(Array.from({ length: 30 }, (_, i) => 3 * i + (i % 2) + 1));
+    const one = storeRecords(emptySegment(), chain);
+    const batches = fc.array(fc.subarray(chain), { maxLength: 12 });
+    const order = fc.array(fc.nat(), { minLength: chain.length, maxLength: chain.length });
     fc.assert(
       fc.property(batches, order, (extra, keys) => {
-        const shuffled = some.toSorted((a, b) => (keys[a.lsn % 30] ?? 0) - (keys[b.lsn % 30] ?? 0));
-        let segment = empty();
+        const shuffled = chain.toSorted(
+          (a, b) => (keys[a.lsn % 30] ?? 0) - (keys[b.lsn % 30] ?? 0),
+        );
+        let segment = emptySegment();
         for (const batch of extra) segment = storeRecords(segment, batch);
         for (const record of shuffled) segment = storeRecords(segment, [record]);
         expect({ ...segment, stepCounts: [] }).toEqual({ ...one, stepCounts: [] });
@@ -131,7 +133,7 @@ describe('a segment', () => {
   });
 
   it('does not change when it is given what it has', () => {
-    const once = storeRecords(empty(), records);
+    const once = storeRecords(emptySegment(), records);
     const twice = storeRecords(once, records);
     expect(twice.log).toBe(once.log);
     expect({ ...twice, stepCounts: [] }).toEqual({ ...once, stepCounts: [] });
@@ -140,12 +142,12 @@ describe('a segment', () => {
   it('goes on at once with what waited above base pages that close its gap', () => {
     const [, , , , e] = records as [LogRecord, LogRecord, LogRecord, LogRecord, LogRecord];
     const peer = {
-      ...storeRecords(empty(0, 'b'), records.slice(0, 4)),
+      ...storeRecords(emptySegment(0, 'b'), records.slice(0, 4)),
       allCompleteTo: 10,
       pgmrpl: 10,
     };
-    const [folded] = collectGarbage(peer, turn('collect'));
-    expect([folded.floor, folded.log.length]).toEqual([10, 0]);
+    const [collectedPeer] = collectGarbage(peer, backgroundTurn('collect'));
+    expect([collectedPeer.floor, collectedPeer.log.length]).toEqual([10, 0]);
     const fill: GossipFillMessage = {
       type: 'GOSSIP_FILL',
       segment: '0/b',
@@ -157,11 +159,11 @@ describe('a segment', () => {
       blocks: {
         floor: 10,
         tail: 10,
-        pages: folded.pages.map(({ versions }) => versions[0] ?? emptyPage(0)),
+        pages: collectedPeer.pages.map(({ versions }) => versions[0] ?? emptyPage(0)),
       },
     };
     const done: DiskDoneMessage = { type: 'DISK_DONE', job: { kind: 'fill', fill }, tookUs: 0 };
-    const [next] = onGossipFillPersisted(storeRecords(empty(), [e]), delivery(done));
+    const [next] = onGossipFillPersisted(storeRecords(emptySegment(), [e]), delivery(done));
     expect([next.floor, next.scl, next.aboveGap]).toEqual([10, 14, []]);
   });
 });
@@ -178,8 +180,9 @@ describe('coalescing and collecting', () => {
     fc.assert(
       fc.property(page, fc.array(step, { maxLength: 30 }), (pages, steps) => {
         const all = chainOf(lsns, 0, (lsn) => pages[lsn - 1] ?? 0);
-        const plain = (upTo: Lsn): Segment => storeRecords(empty(), all.slice(0, upTo));
-        let segment = empty();
+        const uncollected = (upTo: Lsn): Segment =>
+          storeRecords(emptySegment(), all.slice(0, upTo));
+        let segment = emptySegment();
         for (const each of steps) {
           segment = after(segment, each, all);
           expect(segment.floor).toBeLessThanOrEqual(segment.scl);
@@ -187,7 +190,7 @@ describe('coalescing and collecting', () => {
         for (let point = segment.floor; point <= segment.scl; point++)
           for (let i = 0; i < PAGES; i++)
             expect(materializePage(segment, i, point)).toEqual(
-              materializePage(plain(point), i, point),
+              materializePage(uncollected(point), i, point),
             );
         segment.pages.forEach(({ versions, chainLength, headLsn }, i) => {
           const newest = versions[versions.length - 1]?.lsn ?? 0;
@@ -210,24 +213,27 @@ describe('coalescing and collecting', () => {
       case 'take':
         return storeRecords(segment, all.slice(segment.scl, segment.scl + step.count));
       case 'coalesce':
-        return coalesceNextPage({ ...segment, coalesceQueue: [step.index] }, turn('coalesce'))[0];
+        return coalesceNextPage(
+          { ...segment, coalesceQueue: [step.index] },
+          backgroundTurn('coalesce'),
+        )[0];
       case 'collect': {
         const target = Math.max(segment.pgmrpl, segment.scl - step.behind);
         const known = { ...segment, pgmrpl: target, allCompleteTo: target };
-        return collectGarbage(known, turn('collect'))[0];
+        return collectGarbage(known, backgroundTurn('collect'))[0];
       }
     }
   }
 
   it('never drop log that a member lacks before it has lacked it for a minute', () => {
     const segment = {
-      ...storeRecords(empty(), chainOf([1, 2, 3, 4])),
+      ...storeRecords(emptySegment(), chainOf([1, 2, 3, 4])),
       pgmrpl: 4,
       allCompleteTo: 1,
     };
-    const [first] = collectGarbage(segment, turn('collect', 0));
-    const [early] = collectGarbage(first, turn('collect', 59_000_000));
-    const [late] = collectGarbage(early, turn('collect', 60_000_000));
+    const [first] = collectGarbage(segment, backgroundTurn('collect', 0));
+    const [early] = collectGarbage(first, backgroundTurn('collect', 59_000_000));
+    const [late] = collectGarbage(early, backgroundTurn('collect', 60_000_000));
     expect([first.floor, early.floor, late.floor]).toEqual([1, 1, 4]);
     expect(late.log.length).toBe(0);
   });
@@ -255,7 +261,7 @@ function goldenWriter(records: readonly LogRecord[]): Writer {
   };
 }
 
-const lsnsAnswered = (effects: readonly Effect[]): readonly Lsn[] =>
+const committedLsns = (effects: readonly Effect[]): readonly Lsn[] =>
   effects.flatMap((effect) => {
     if (effect.kind !== 'note' || effect.note.type !== 'commit-returned') return [];
     return [(effect.note as NoteOf<'commit-returned'>).lsn];
@@ -269,10 +275,12 @@ describe('the golden trace through real segments and the writer', () => {
       .toSorted((a, b) => a.lsn - b.lsn)
       .map((record) => ({ ...record, cpl: cpl.has(record.lsn) }));
     const segments = new Map(
-      [1, 2].flatMap((group) => SLOTS.map((slot) => [`${group}${slot}`, empty(group, slot)])),
+      [1, 2].flatMap((group) =>
+        SLOTS.map((slot) => [`${group}${slot}`, emptySegment(group, slot)]),
+      ),
     );
     let writer = goldenWriter(log);
-    const answered: number[] = [];
+    const committed: number[] = [];
     const steps: [1 | 2, Lsn, string, string, string, number, number, number, number, number[]][] =
       [
         [1, 1, 'abcd', '111100', '000000', 1, 0, 1, 0, []],
@@ -296,7 +304,7 @@ describe('the golden trace through real segments and the writer', () => {
         delivery<WriteAckMessage>(createWriteAck(segment, record)),
       );
       writer = next;
-      answered.push(...lsnsAnswered(effects));
+      committed.push(...committedLsns(effects));
     };
     const scls = (id: number) => SLOTS.map((slot) => segments.get(`${id}${slot}`)!.scl).join('');
     for (const [group, lsn, slots, ...row] of steps) {
@@ -307,7 +315,7 @@ describe('the golden trace through real segments and the writer', () => {
         );
       const [, one, two] = [...writer.groups].map(({ points }) => points.pgcl);
       const { vcl, vdl } = writer.volume;
-      const got = [scls(1), scls(2), one, two, vcl, vdl, answered];
+      const got = [scls(1), scls(2), one, two, vcl, vdl, committed];
       expect(got, `after ${lsn} at ${slots}`).toEqual(row);
     }
   });
@@ -315,44 +323,46 @@ describe('the golden trace through real segments and the writer', () => {
 
 describe('a page that was mended with an image from above the floor', () => {
   const collected = (segment: Segment, lsn: Lsn) =>
-    collectGarbage({ ...segment, pgmrpl: lsn, allCompleteTo: lsn }, turn('collect'))[0];
-  const whole = collected(storeRecords(empty(), chainOf([1, 2, 5, 6, 9])), 2);
-  const image = materializePage(whole, 1, 9) ?? emptyPage(1);
-  const mended = storeRecords(
-    { ...whole, pages: whole.pages.with(1, newStoredPage(image)) },
+    collectGarbage({ ...segment, pgmrpl: lsn, allCompleteTo: lsn }, backgroundTurn('collect'))[0];
+  const intact = collected(storeRecords(emptySegment(), chainOf([1, 2, 5, 6, 9])), 2);
+  const image = materializePage(intact, 1, 9) ?? emptyPage(1);
+  const repaired = storeRecords(
+    { ...intact, pages: intact.pages.with(1, newStoredPage(image)) },
     chainOf([1, 2, 5, 6, 9, 13]).slice(-1),
   );
-  const handedOn = (segment: Segment) => {
-    const asked = {
+  const gossipResponse = (segment: Segment) => {
+    const request = {
       type: 'GOSSIP',
       segment: '0/b',
       scl: 0,
       epochs: INITIAL_EPOCHS,
       ranges: [],
     } as const;
-    return onGossipRequest(segment, delivery(asked))[1];
+    return onGossipRequest(segment, delivery(request))[1];
   };
 
   it('is not there as of before, while one that was never used is empty', () => {
-    expect(materializePage(mended, 1, 6)).toBeNull();
-    expect(materializePage(mended, 3, 6)).toEqual(emptyPage(3));
+    expect(materializePage(repaired, 1, 6)).toBeNull();
+    expect(materializePage(repaired, 3, 6)).toEqual(emptyPage(3));
   });
 
   it('is handed to no peer as of the floor', () => {
-    const asked = { type: 'FETCH_BLOCK', segment: '0/b', page: 1, lsn: 1 } as const;
-    expect(onFetchBlockRequest(mended, delivery(asked))[1]).toMatchObject([
+    const request = { type: 'FETCH_BLOCK', segment: '0/b', page: 1, lsn: 1 } as const;
+    expect(onFetchBlockRequest(repaired, delivery(request))[1]).toMatchObject([
       { message: { image: null } },
     ]);
-    expect(handedOn(mended)).toMatchObject([{ message: { blocks: null } }]);
+    expect(gossipResponse(repaired)).toMatchObject([{ message: { blocks: null } }]);
   });
 
   it('gets no base from collection, which goes on', () => {
-    const next = collected(mended, 6);
+    const next = collected(repaired, 6);
     expect([next.floor, next.pages[1]?.versions]).toEqual([6, [image]]);
   });
 
   it('is handed on again when the floor has reached it', () => {
     const pages = expect.arrayContaining([image]);
-    expect(handedOn(collected(mended, 9))).toMatchObject([{ message: { blocks: { pages } } }]);
+    expect(gossipResponse(collected(repaired, 9))).toMatchObject([
+      { message: { blocks: { pages } } },
+    ]);
   });
 });

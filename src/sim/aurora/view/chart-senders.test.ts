@@ -34,16 +34,16 @@ const MACHINES = [
 ];
 
 it('of every event of every chart it is known who sends it', () => {
-  const unknown = MACHINES.flatMap((machine) =>
+  const eventsWithoutSender = MACHINES.flatMap((machine) =>
     flattenChartStates(chartOf(machine))
       .flatMap(({ transitions }) => transitions)
       .filter(({ event }) => sendersOfEvent(machine.id, event).length === 0)
       .map(({ event }) => `${machine.id}: ${event}`),
   );
-  expect(unknown).toEqual([]);
+  expect(eventsWithoutSender).toEqual([]);
 });
 
-const NAMED: Readonly<Record<string, EventSender>> = {
+const SENDER_BY_ACTOR_ID: Readonly<Record<string, EventSender>> = {
   outside: 'person',
   [CONTROL_PLANE_ID]: 'control',
   [LOAD_GENERATOR_ID]: 'application',
@@ -56,25 +56,25 @@ function senderOf({ from, to, timer }: AuroraEnvelope): EventSender {
   if (from === to) return 'self';
   if (isSegment(from)) return 'segment';
   if (isInstanceId(from)) return 'instance';
-  return NAMED[from] ?? (/^[ABC]\d/.test(from) ? 'node' : 'client');
+  return SENDER_BY_ACTOR_ID[from] ?? (/^[ABC]\d/.test(from) ? 'node' : 'client');
 }
 
 it('nobody else sends it in runs in which everything happens', () => {
-  const strangers = new Set<string>();
+  const unlistedSenders = new Set<string>();
   for (const [ms, script] of [
     ...CHART_COVERAGE_SCRIPTS,
     ...INSTANCE_LIFECYCLE_SCRIPTS,
     ...MEMBERSHIP_SCRIPTS,
   ]) {
-    const trial = script();
-    trial.watch(({ envelope, accepted }: AuroraEvent) => {
-      const machine = trial.kernel.actor(envelope.to)?.machine.id;
+    const cluster = script();
+    cluster.watch(({ envelope, accepted }: AuroraEvent) => {
+      const machine = cluster.kernel.actor(envelope.to)?.machine.id;
       if (machine === undefined || !accepted) return;
       const sender = senderOf(envelope);
       if (!sendersOfEvent(machine, envelope.type).includes(sender))
-        strangers.add(`${machine}: ${envelope.type} from ${sender}`);
+        unlistedSenders.add(`${machine}: ${envelope.type} from ${sender}`);
     });
-    trial.runTo(ms);
+    cluster.runTo(ms);
   }
-  expect([...strangers]).toEqual([]);
+  expect([...unlistedSenders]).toEqual([]);
 });

@@ -145,7 +145,7 @@ export const getStorageNode = (world: World, id: ActorId): ActorState<StorageNod
   getActorState(world, id) as ActorState<StorageNode>;
 export const getSegment = (world: World, id: SegmentId): ActorState<Segment> =>
   getActorState(world, id) as ActorState<Segment>;
-export const clientIn = (world: World, id: ActorId): ActorState<Client> =>
+export const getClient = (world: World, id: ActorId): ActorState<Client> =>
   getActorState(world, id) as ActorState<Client>;
 
 /** Clients that have been heard of, the application's first. */

@@ -27,7 +27,7 @@ import type {
 } from './view.ts';
 import {
   clientIds,
-  clientIn,
+  getClient,
   getControlPlane,
   getCurrentWriter,
   getInstance,
@@ -347,7 +347,7 @@ function pageRebuildView(world: World, segment: Segment, read: PageRebuild): Pag
 /** Every connection that has been used, as its client sees it. */
 export function clientViews(world: World): readonly ClientView[] {
   return clientIds(world).map((id) => {
-    const { context, chart } = clientIn(world, id);
+    const { context, chart } = getClient(world, id);
     return {
       id,
       kind: context.isApplication ? 'application' : 'console',

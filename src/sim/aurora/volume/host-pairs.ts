@@ -11,8 +11,8 @@ export function assignHostPairs(groups: number, hostsPerZone: number): Uint16Arr
   const pairs = new Uint16Array(groups * SEGMENTS_PER_ZONE);
   const loads = new Uint32Array(hostsPerZone);
   for (let group = 0; group < groups; group++) {
-    const first = leastLoadedHost(loads, group, -1);
-    const second = leastLoadedHost(loads, group, first);
+    const first = minLoadedHost(loads, group, -1);
+    const second = minLoadedHost(loads, group, first);
     for (const [k, host] of [first, second].entries()) {
       pairs[group * SEGMENTS_PER_ZONE + k] = host;
       loads[host] = (loads[host] ?? 0) + 1;
@@ -22,7 +22,7 @@ export function assignHostPairs(groups: number, hostsPerZone: number): Uint16Arr
 }
 
 /** The host with the fewest segments but one; the first by turn of several. */
-function leastLoadedHost(loads: Uint32Array, group: GroupId, excludedHost: number): number {
+function minLoadedHost(loads: Uint32Array, group: GroupId, excludedHost: number): number {
   const { length } = loads;
   // Loads of hosts never differ by more than one: whoever has no more than the least has the fewest.
   const minLoad = Math.floor((group * SEGMENTS_PER_ZONE) / length);

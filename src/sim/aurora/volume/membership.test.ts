@@ -18,11 +18,11 @@ import {
 import { type SegmentId, SLOTS, type Slot, segmentId } from './topology.ts';
 
 const MODELS: readonly QuorumModelName[] = ['4/6', '3/4', '2/3', '6/6', 'full-tail'];
-const first = (model: QuorumModelName): Membership =>
+const initialMembershipOf = (model: QuorumModelName): Membership =>
   initialMembership({ quorumModel: model, mutations: [] }, 0);
 
 /** A membership in which another member is to take over a place. */
-function adding(
+function withReplacement(
   membership: Membership,
   slot: Slot,
   segment: SegmentId,
@@ -39,7 +39,7 @@ function adding(
 }
 
 /** The change of a place is over, one way or the other. */
-const over = (membership: Membership, slot: Slot, keep: 'old' | 'new'): Membership => ({
+const endReplacement = (membership: Membership, slot: Slot, keep: 'old' | 'new'): Membership => ({
   ...membership,
   epoch: membership.epoch + 1,
   places: membership.places.map((place) => {
@@ -49,8 +49,8 @@ const over = (membership: Membership, slot: Slot, keep: 'old' | 'new'): Membersh
   }),
 });
 
-const AWAY: readonly Slot[] = ['e', 'f'];
-const reforming = (
+const ZONE_C_SLOTS: readonly Slot[] = ['e', 'f'];
+const beginModelChange = (
   membership: Membership,
   model: EffectiveQuorumModel,
   away: readonly Slot[],
@@ -59,7 +59,7 @@ const reforming = (
   epoch: membership.epoch + 1,
   towards: { model, away },
 });
-const reformed = (membership: Membership): Membership => ({
+const completeModelChange = (membership: Membership): Membership => ({
   ...membership,
   epoch: membership.epoch + 1,
   model: membership.towards?.model ?? membership.model,
@@ -67,7 +67,7 @@ const reformed = (membership: Membership): Membership => ({
   towards: null,
 });
 
-const withAll = (membership: Membership, hydrated: boolean): Membership => ({
+const withHydration = (membership: Membership, hydrated: boolean): Membership => ({
   ...membership,
   places: membership.places.map((place) =>
     place.replacement === null
@@ -77,41 +77,45 @@ const withAll = (membership: Membership, hydrated: boolean): Membership => ({
 });
 
 /** What one change can go through: added, filled, finished forwards and backwards. */
-function lifeOf(start: Membership, slot: Slot, segment: SegmentId): readonly Transition[] {
-  const added = adding(start, slot, segment);
-  const hydrated = withAll(added, true);
+function replacementTransitions(
+  start: Membership,
+  slot: Slot,
+  segment: SegmentId,
+): readonly Transition[] {
+  const added = withReplacement(start, slot, segment);
+  const hydrated = withHydration(added, true);
   return [
     [start, added],
     [added, hydrated],
-    [hydrated, over(hydrated, slot, 'new')],
-    [added, over(added, slot, 'old')],
-    [hydrated, over(hydrated, slot, 'old')],
+    [hydrated, endReplacement(hydrated, slot, 'new')],
+    [added, endReplacement(added, slot, 'old')],
+    [hydrated, endReplacement(hydrated, slot, 'old')],
   ];
 }
 type Transition = readonly [Membership, Membership];
 
 /** A second failure in the middle of the first, and a zone given up and taken back. */
 function transitionsOf(model: QuorumModelName): readonly Transition[] {
-  const start = first(model);
+  const start = initialMembershipOf(model);
   const slots = slotsOfModel(model);
-  const single = slots.flatMap((slot) => lifeOf(start, slot, '0/g@A3'));
+  const single = slots.flatMap((slot) => replacementTransitions(start, slot, '0/g@A3'));
   const double = slots.flatMap((one) =>
     slots
       .filter((other) => other !== one)
       .flatMap((other) =>
         [false, true].flatMap((hydrated) =>
-          lifeOf(adding(start, one, '0/g@A3', hydrated), other, '0/h@A4'),
+          replacementTransitions(withReplacement(start, one, '0/g@A3', hydrated), other, '0/h@A4'),
         ),
       ),
   );
-  return [...single, ...double, ...(model === '4/6' ? zoneGivenUp(start) : [])];
+  return [...single, ...double, ...(model === '4/6' ? zoneLossTransitions(start) : [])];
 }
 
-function zoneGivenUp(start: Membership): readonly Transition[] {
-  const leaving = reforming(start, '3/4', AWAY);
-  const without = reformed(leaving);
-  const returning = reforming(without, '4/6', []);
-  const back = reformed(returning);
+function zoneLossTransitions(start: Membership): readonly Transition[] {
+  const leaving = beginModelChange(start, '3/4', ZONE_C_SLOTS);
+  const without = completeModelChange(leaving);
+  const returning = beginModelChange(without, '4/6', []);
+  const back = completeModelChange(returning);
   const steps: readonly Transition[] = [
     [start, leaving],
     [leaving, without],
@@ -120,15 +124,15 @@ function zoneGivenUp(start: Membership): readonly Transition[] {
     [leaving, { ...leaving, epoch: leaving.epoch + 1, towards: null }],
   ];
   const repairs = [leaving, without, returning].flatMap((each) =>
-    (['a', 'f'] as const).flatMap((slot) => lifeOf(each, slot, '0/g@A3')),
+    (['a', 'f'] as const).flatMap((slot) => replacementTransitions(each, slot, '0/g@A3')),
   );
   return [...steps, ...repairs];
 }
 
 describe('the write and read sets of SIGMOD’18 §4.1', () => {
-  const one = first('4/6');
-  const two = adding(one, 'f', '0/g@C3');
-  const both = adding(two, 'e', '0/h@C4');
+  const one = initialMembershipOf('4/6');
+  const two = withReplacement(one, 'f', '0/g@C3');
+  const both = withReplacement(two, 'e', '0/h@C4');
 
   it('print as the paper has them, epoch by epoch', () => {
     const print = (quorum: SegmentQuorum): string =>
@@ -144,17 +148,17 @@ describe('the write and read sets of SIGMOD’18 §4.1', () => {
     ];
     expect(rows(one)).toEqual([1, '4/6 of abcdef', '3/6 of abcdef']);
     expect(rows(two)).toEqual([2, '4/6 of abcdef AND 4/6 of abcdeg', '3/6 of abcdef']);
-    expect(rows(withAll(two, true))).toEqual([
+    expect(rows(withHydration(two, true))).toEqual([
       2,
       '4/6 of abcdef AND 4/6 of abcdeg',
       '3/6 of abcdef OR 3/6 of abcdeg',
     ]);
-    expect(rows(over(two, 'f', 'new'))).toEqual([3, '4/6 of abcdeg', '3/6 of abcdeg']);
-    expect(rows(over(two, 'f', 'old'))).toEqual([3, '4/6 of abcdef', '3/6 of abcdef']);
+    expect(rows(endReplacement(two, 'f', 'new'))).toEqual([3, '4/6 of abcdeg', '3/6 of abcdeg']);
+    expect(rows(endReplacement(two, 'f', 'old'))).toEqual([3, '4/6 of abcdef', '3/6 of abcdef']);
     expect(print(writeQuorumOf(both))).toBe(
       '4/6 of abcdef AND 4/6 of abcdeg AND 4/6 of abcdfh AND 4/6 of abcdgh',
     );
-    expect(print(readQuorumOf(withAll(both, true)))).toBe(
+    expect(print(readQuorumOf(withHydration(both, true)))).toBe(
       '3/6 of abcdef OR 3/6 of abcdeg OR 3/6 of abcdfh OR 3/6 of abcdgh',
     );
   });
@@ -183,26 +187,26 @@ describe('the write and read sets of SIGMOD’18 §4.1', () => {
 });
 
 describe('a step that a write quorum of both sets has recorded', () => {
-  const one = first('4/6');
-  const two = adding(one, 'f', '0/g@C3');
+  const one = initialMembershipOf('4/6');
+  const two = withReplacement(one, 'f', '0/g@C3');
 
   it('leaves a writer of before two members at most that still listen to it', () => {
     const before = quorumMembers(writeQuorumOf(one));
-    const deaf = minimalQuorumSets(writeQuorumOf(two)).map(
+    const staleMemberCounts = minimalQuorumSets(writeQuorumOf(two)).map(
       (recorded) => before.filter((id) => !recorded.includes(id)).length,
     );
-    expect(Math.max(...deaf)).toBe(2);
+    expect(Math.max(...staleMemberCounts)).toBe(2);
   });
 
   it('needs nothing more for records written since, whichever way it ends', () => {
     for (const keep of ['new', 'old'] as const)
-      expect(disjointQuorumPairs(writeQuorumOf(two), readQuorumOf(over(two, 'f', keep)))).toEqual(
-        [],
-      );
+      expect(
+        disjointQuorumPairs(writeQuorumOf(two), readQuorumOf(endReplacement(two, 'f', keep))),
+      ).toEqual([]);
   });
 
   it('leaves every older record on four of the new six, once the new member has it', () => {
-    const after = writeQuorumOf(over(two, 'f', 'new'));
+    const after = writeQuorumOf(endReplacement(two, 'f', 'new'));
     for (const held of minimalQuorumSets(writeQuorumOf(one)))
       expect(satisfiesQuorum(after, (id) => id === '0/g@C3' || held.includes(id))).toBe(true);
   });
@@ -210,19 +214,21 @@ describe('a step that a write quorum of both sets has recorded', () => {
 
 describe('why a new member does not count before it is hydrated', () => {
   it('10 of 450 pairs of an old write and a read with the empty member miss each other', () => {
-    const write = writeQuorumOf(first('4/6'));
-    const early = readQuorumOf(adding(first('4/6'), 'f', '0/g@C3', true));
+    const write = writeQuorumOf(initialMembershipOf('4/6'));
+    const early = readQuorumOf(withReplacement(initialMembershipOf('4/6'), 'f', '0/g@C3', true));
     expect(minimalQuorumSets(write).length * minimalQuorumSets(early).length).toBe(450);
     const missed = disjointQuorumPairs(write, early);
     expect(missed.length).toBe(10);
     expect(missed).toContain('abcf deg');
-    const late = readQuorumOf(adding(first('4/6'), 'f', '0/g@C3'));
+    const late = readQuorumOf(withReplacement(initialMembershipOf('4/6'), 'f', '0/g@C3'));
     expect(disjointQuorumPairs(write, late)).toEqual([]);
   });
 
   it('6 of 90 pairs of an old write and a 2/4 read miss each other, none with 3/4', () => {
-    const write = writeQuorumOf(first('4/6'));
-    const survivors = readQuorumOf(reformed(reforming(first('4/6'), '3/4', AWAY)));
+    const write = writeQuorumOf(initialMembershipOf('4/6'));
+    const survivors = readQuorumOf(
+      completeModelChange(beginModelChange(initialMembershipOf('4/6'), '3/4', ZONE_C_SLOTS)),
+    );
     expect(minimalQuorumSets(write).length * minimalQuorumSets(survivors).length).toBe(90);
     expect(disjointQuorumPairs(write, survivors).length).toBe(6);
     expect(disjointQuorumPairs(write, { k: 3, of: quorumMembers(survivors) })).toEqual([]);
@@ -237,23 +243,23 @@ const zonesOf = (slots: readonly Slot[]): readonly (readonly Slot[])[] =>
   ].map((zone) => slots.filter((slot) => zone.includes(slot)));
 
 /** Whether the rest can still do something when some are lost. */
-const can = (quorum: SegmentQuorum, lost: readonly Slot[]): boolean =>
+const survivesLoss = (quorum: SegmentQuorum, lost: readonly Slot[]): boolean =>
   satisfiesQuorum(quorum, (id) => !lost.some((slot) => segmentId(0, slot) === id));
 
 /** How often something survives a zone, and a zone and any one more. */
 function tolerance(
   model: QuorumModelName,
-  what: (m: Membership) => SegmentQuorum,
+  quorumOf: (m: Membership) => SegmentQuorum,
 ): readonly string[] {
-  const membership = first(model);
+  const membership = initialMembershipOf(model);
   const slots = slotsOfModel(model);
   const zones = zonesOf(slots).filter((zone) => zone.length > 0);
-  const more = zones.flatMap((zone) =>
+  const zonePlusOneLosses = zones.flatMap((zone) =>
     slots.filter((slot) => !zone.includes(slot)).map((slot) => [...zone, slot]),
   );
   const survived = (losses: readonly (readonly Slot[])[]): string =>
-    `${losses.filter((lost) => can(what(membership), lost)).length} of ${losses.length}`;
-  return [survived(zones), survived(more)];
+    `${losses.filter((lost) => survivesLoss(quorumOf(membership), lost)).length} of ${losses.length}`;
+  return [survived(zones), survived(zonePlusOneLosses)];
 }
 
 describe('what each model survives', () => {
@@ -270,8 +276,8 @@ describe('what each model survives', () => {
 });
 
 describe('full and tail segments', () => {
-  const membership = first('full-tail');
-  const threes = SLOTS.flatMap((a, i) =>
+  const membership = initialMembershipOf('full-tail');
+  const tripleFailures = SLOTS.flatMap((a, i) =>
     SLOTS.slice(i + 1).flatMap((b, j) => SLOTS.slice(i + j + 2).map((c) => [a, b, c])),
   );
 
@@ -283,10 +289,10 @@ describe('full and tail segments', () => {
   });
 
   it('let reads go on after 19 of the 20 losses of three, and writes after one', () => {
-    const readable = threes.filter((lost) => can(readQuorumOf(membership), lost));
-    const writable = threes.filter((lost) => can(writeQuorumOf(membership), lost));
-    expect([threes.length, readable.length]).toEqual([20, 19]);
-    expect(threes.filter((lost) => !readable.includes(lost))).toEqual([['a', 'c', 'e']]);
+    const readable = tripleFailures.filter((lost) => survivesLoss(readQuorumOf(membership), lost));
+    const writable = tripleFailures.filter((lost) => survivesLoss(writeQuorumOf(membership), lost));
+    expect([tripleFailures.length, readable.length]).toEqual([20, 19]);
+    expect(tripleFailures.filter((lost) => !readable.includes(lost))).toEqual([['a', 'c', 'e']]);
     expect(writable).toEqual([['b', 'd', 'f']]);
   });
 
@@ -301,7 +307,7 @@ describe('full and tail segments', () => {
 });
 
 describe('in every configuration that a change passes through', () => {
-  const alike = (one: SegmentQuorum, other: SegmentQuorum, what: string): void => {
+  const expectOverlap = (one: SegmentQuorum, other: SegmentQuorum, what: string): void => {
     expect(disjointQuorumPairs(one, other), what).toEqual([]);
   };
 
@@ -311,8 +317,8 @@ describe('in every configuration that a change passes through', () => {
       const key = JSON.stringify([writeQuorumOf(membership), readQuorumOf(membership)]);
       if (seen.has(key)) continue;
       seen.add(key);
-      alike(writeQuorumOf(membership), readQuorumOf(membership), `${key} write and read`);
-      alike(writeQuorumOf(membership), writeQuorumOf(membership), `${key} write and write`);
+      expectOverlap(writeQuorumOf(membership), readQuorumOf(membership), `${key} write and read`);
+      expectOverlap(writeQuorumOf(membership), writeQuorumOf(membership), `${key} write and write`);
     }
     expect(seen.size).toBeGreaterThan(6);
   });
@@ -323,13 +329,17 @@ describe('in every configuration that a change passes through', () => {
       const key = JSON.stringify([writeQuorumOf(before), writeQuorumOf(after)]);
       if (seen.has(key)) continue;
       seen.add(key);
-      alike(writeQuorumOf(before), writeQuorumOf(after), key);
+      expectOverlap(writeQuorumOf(before), writeQuorumOf(after), key);
     }
     expect(seen.size).toBeGreaterThan(6);
   });
 
   it('four healthy members go on writing through a change of the two others', () => {
-    const both = adding(adding(first('4/6'), 'f', '0/g@C3'), 'e', '0/h@C4');
+    const both = withReplacement(
+      withReplacement(initialMembershipOf('4/6'), 'f', '0/g@C3'),
+      'e',
+      '0/h@C4',
+    );
     const lost: readonly string[] = ['0/e', '0/f', '0/g@C3', '0/h@C4'];
     expect(satisfiesQuorum(writeQuorumOf(both), (id) => !lost.includes(id))).toBe(true);
   });
@@ -344,7 +354,7 @@ describe('the read set', () => {
   it.each(MODELS)('%s: is the dual of the write set', (model) => {
     const members = slotsOfModel(model).map((slot) => ({
       member: segmentId(0, slot),
-      kind: first(model).places.find((place) => place.slot === slot)?.kind ?? 'full',
+      kind: initialMembershipOf(model).places.find((place) => place.slot === slot)?.kind ?? 'full',
     }));
     const write = modelWriteQuorum(model, members);
     const read = modelReadQuorum(model, members);

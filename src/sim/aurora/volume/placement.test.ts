@@ -7,9 +7,12 @@ import { initialMembership, membersOf, type SlotAssignment } from './membership.
 import { azOfSlot, type HostId, hostOfSegment } from './topology.ts';
 
 /** What the control plane itself chooses, one group after another, for a volume that begins empty. */
-function grownByControl(groups: number, hostsPerZone: number): readonly (readonly HostId[])[] {
+function controlPlanePlacement(
+  groups: number,
+  hostsPerZone: number,
+): readonly (readonly HostId[])[] {
   let repair: RepairState = newRepairState({ ...IDLE_CONFIG, hostsPerZone }, 0);
-  const found: (readonly HostId[])[] = [];
+  const hostsByGroup: (readonly HostId[])[] = [];
   for (let group = 0; group < groups; group++) {
     const { places, ...rest } = initialMembership(repair.settings, group);
     const chosen: SlotAssignment[] = [];
@@ -23,9 +26,9 @@ function grownByControl(groups: number, hostsPerZone: number): readonly (readonl
     }
     const membership = { ...rest, places: chosen };
     repair = { ...withMembership(repair, membership), groups: group + 1 };
-    found.push(membersOf(membership).map((id) => hostOfSegment(hostsPerZone, id)));
+    hostsByGroup.push(membersOf(membership).map((id) => hostOfSegment(hostsPerZone, id)));
   }
-  return found;
+  return hostsByGroup;
 }
 
 describe('the hosts of a volume that grows', () => {
@@ -33,13 +36,13 @@ describe('the hosts of a volume that grows', () => {
     'are those the control plane chooses, with %i in each zone',
     (perZone) => {
       const pairs = assignHostPairs(30, perZone);
-      const said = grownByControl(30, perZone).map((_, group) =>
+      const predicted = controlPlanePlacement(30, perZone).map((_, group) =>
         [0, 1, 2, 3, 4, 5].map((k) => {
           const az = azOfSlot((['a', 'b', 'c', 'd', 'e', 'f'] as const)[k]!);
           return `${az}${pairs[group * 2 + (k % 2)]! + 1}`;
         }),
       );
-      expect(said).toEqual(grownByControl(30, perZone));
+      expect(predicted).toEqual(controlPlanePlacement(30, perZone));
     },
   );
 

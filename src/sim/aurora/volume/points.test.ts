@@ -15,7 +15,9 @@ import {
 import type { LogRecord } from './record.ts';
 import { SLOTS, type Slot } from './topology.ts';
 
-const WRITE = writeQuorumByIndex(initialMembership({ quorumModel: '4/6', mutations: [] }, 0));
+const WRITE_QUORUM = writeQuorumByIndex(
+  initialMembership({ quorumModel: '4/6', mutations: [] }, 0),
+);
 
 const record = (lsn: Lsn, group: number, cpl = false): LogRecord => ({
   lsn,
@@ -33,7 +35,7 @@ const record = (lsn: Lsn, group: number, cpl = false): LogRecord => ({
 });
 
 /** A writer's points driven by hand, one acknowledgement at a time. */
-class Points {
+class PointsTracker {
   groups = new Map<number, GroupPoints>();
   volume: VolumePoints = newVolumePoints(0);
   #held = new Map<string, Lsn[]>();
@@ -66,7 +68,7 @@ class Points {
         scl = lsn;
       }
       const points = this.groups.get(group)!;
-      this.groups.set(group, applyAck(points, WRITE, this.#rule, at, { scl, got: lsns }));
+      this.groups.set(group, applyAck(points, WRITE_QUORUM, this.#rule, at, { scl, got: lsns }));
     }
     this.volume = advanceVolumePoints(this.volume, (id) => this.groups.get(id)?.pgcl ?? 0);
   }
@@ -80,7 +82,7 @@ class Points {
 
 describe('the points of two groups, step by step', () => {
   it('follow the golden trace: holes hold back SCL, groups hold back VCL, MTR ends make VDL', () => {
-    const points = new Points([
+    const points = new PointsTracker([
       record(1, 1),
       record(2, 2, true),
       record(3, 1, true),
@@ -130,7 +132,7 @@ describe('Figure 3 of the 2018 paper', () => {
   };
   const read = (rule: PgclRule): readonly number[] => {
     const lsns = [100, 101, 102, 103, 104, 105, 106, 107];
-    const points = new Points(
+    const points = new PointsTracker(
       lsns.map((lsn) => record(lsn, lsn % 2 === 0 ? 2 : 1, true)),
       rule,
     );
@@ -149,7 +151,9 @@ describe('Figure 3 of the 2018 paper', () => {
 describe('VDL', () => {
   it('stays at 1000 when the volume is complete to 1007 and the consistency points are 900, 1000, 1100', () => {
     const lsns = [900, 950, 1000, 1003, 1007, 1050, 1100];
-    const points = new Points(lsns.map((lsn) => record(lsn, 0, [900, 1000, 1100].includes(lsn))));
+    const points = new PointsTracker(
+      lsns.map((lsn) => record(lsn, 0, [900, 1000, 1100].includes(lsn))),
+    );
     points.store(
       0,
       lsns.filter((lsn) => lsn <= 1007),
@@ -158,7 +162,7 @@ describe('VDL', () => {
     expect([points.volume.vcl, points.volume.vdl]).toEqual([1007, 1000]);
   });
   it('is not held back by a group that has nothing outstanding', () => {
-    const points = new Points([record(1, 1, true), record(2, 2, true), record(3, 2, true)]);
+    const points = new PointsTracker([record(1, 1, true), record(2, 2, true), record(3, 2, true)]);
     points.store(1, [1], 'abcd');
     points.store(2, [2, 3], 'cdef');
     expect(points.row().slice(2)).toEqual([1, 3, 3, 3]);

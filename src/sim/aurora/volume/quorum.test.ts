@@ -18,23 +18,25 @@ const median = (values: readonly number[]): number =>
   values.toSorted((a, b) => a - b)[values.length >> 1] ?? Number.NaN;
 
 /** Writes only, so that whatever waits does so for storage. */
-const writes = (changes: ConfigOverrides = {}) =>
+const writeOnlyConfig = (changes: ConfigOverrides = {}) =>
   testConfig({ ...changes, workload: { perSecond: 200, readPermille: 0, ...changes.workload } });
 
 /** One member of every group, besides those in zone C. */
-const ONE_MORE = ['A1', 'A3'];
-const down: readonly Intervention[] = [
+const EXTRA_HOSTS = ['A1', 'A3'];
+const azPlusOneFailure: readonly Intervention[] = [
   actAt(100, { op: 'crash-zone', az: 'C' }),
-  ...ONE_MORE.map((target) => actAt(100, { op: 'crash', target })),
+  ...EXTRA_HOSTS.map((target) => actAt(100, { op: 'crash', target })),
 ];
-const back = (ms: number): readonly Intervention[] =>
-  ONE_MORE.map((target) => actAt(ms, { op: 'restore', target }));
+const restoreExtraHosts = (ms: number): readonly Intervention[] =>
+  EXTRA_HOSTS.map((target) => actAt(ms, { op: 'restore', target }));
 
 describe('four of six', () => {
   it('commits go on without a whole Availability Zone', () => {
-    const trial = new TestCluster(writes(), [actAt(100, { op: 'crash-zone', az: 'C' })]).runTo(400);
-    const queued = trial.notesOf('commit-queued').filter(({ atUs }) => atUs < 390_000);
-    const returned = new Set(trial.notesOf('commit-returned').map(({ txn }) => txn));
+    const cluster = new TestCluster(writeOnlyConfig(), [
+      actAt(100, { op: 'crash-zone', az: 'C' }),
+    ]).runTo(400);
+    const queued = cluster.notesOf('commit-queued').filter(({ atUs }) => atUs < 390_000);
+    const returned = new Set(cluster.notesOf('commit-returned').map(({ txn }) => txn));
     expect(queued.length).toBeGreaterThan(50);
     expect(queued.filter(({ txn }) => !returned.has(txn))).toEqual([]);
   });
@@ -46,49 +48,49 @@ describe('four of six', () => {
         sqlAct(110 + i, [selectOrders(1_000 + 150 * i)], i % 2 === 0 ? 'W' : 'R1'),
       ),
     );
-    const trial = new TestCluster(
-      writes({
+    const cluster = new TestCluster(
+      writeOnlyConfig({
         allocationLimit: 20,
         cachePages: 16,
         connections: 12,
         workload: { skewPermille: 0 },
       }),
-      [...down, ...reads],
+      [...azPlusOneFailure, ...reads],
     ).runTo(110);
-    const { vdl } = trial.writer.volume;
-    trial.runTo(400);
-    expect(trial.writer.volume.vdl).toBe(vdl);
-    expect(trial.notesOf('commit-returned').filter(({ atUs }) => atUs > 105_000)).toEqual([]);
-    expect(trial.writer.commits.length).toBeGreaterThan(0);
-    const stalls = trial.notesOf('allocation-stalled');
+    const { vdl } = cluster.writer.volume;
+    cluster.runTo(400);
+    expect(cluster.writer.volume.vdl).toBe(vdl);
+    expect(cluster.notesOf('commit-returned').filter(({ atUs }) => atUs > 105_000)).toEqual([]);
+    expect(cluster.writer.commits.length).toBeGreaterThan(0);
+    const stalls = cluster.notesOf('allocation-stalled');
     expect(stalls.length).toBeGreaterThan(0);
     for (const { wanted, limit } of stalls) expect(wanted).toBeGreaterThan(limit);
-    const answers = trial.notesOf('replied').filter(({ session }) => session >= 110);
-    expect(answers.map(({ rows }) => rows)).toEqual(answers.map(() => 1));
-    expect(new Set(answers.map(({ instance }) => instance))).toEqual(new Set(['W', 'R1']));
+    const replies = cluster.notesOf('replied').filter(({ session }) => session >= 110);
+    expect(replies.map(({ rows }) => rows)).toEqual(replies.map(() => 1));
+    expect(new Set(replies.map(({ instance }) => instance))).toEqual(new Set(['W', 'R1']));
     expect(
-      trial.notesOf('page-admitted').filter(({ atUs }) => atUs > 160_000).length,
+      cluster.notesOf('page-admitted').filter(({ atUs }) => atUs > 160_000).length,
     ).toBeGreaterThan(0);
   });
 
   it('answers every waiting commit once the fourth member is back', () => {
-    const trial = new TestCluster(writes({ allocationLimit: 20, connections: 12 }), [
-      ...down,
-      ...back(400),
+    const cluster = new TestCluster(writeOnlyConfig({ allocationLimit: 20, connections: 12 }), [
+      ...azPlusOneFailure,
+      ...restoreExtraHosts(400),
     ]).runTo(399);
-    const waiting = [...trial.writer.commits].map(({ txn }) => txn);
+    const waiting = [...cluster.writer.commits].map(({ txn }) => txn);
     expect(waiting.length).toBeGreaterThan(0);
-    trial.runTo(900);
-    const returned = new Set(trial.notesOf('commit-returned').map(({ txn }) => txn));
+    cluster.runTo(900);
+    const returned = new Set(cluster.notesOf('commit-returned').map(({ txn }) => txn));
     expect(waiting.filter((txn) => !returned.has(txn))).toEqual([]);
-    expect(trial.notesOf('allocation-resumed').length).toBeGreaterThan(0);
-    expect(trial.notesOf('commit-returned').some(({ atUs }) => atUs > 800_000)).toBe(true);
+    expect(cluster.notesOf('allocation-resumed').length).toBeGreaterThan(0);
+    expect(cluster.notesOf('commit-returned').some(({ atUs }) => atUs > 800_000)).toBe(true);
   });
 
   it('hides a node that is ten times slower', () => {
     const waits = (acts: readonly Intervention[]): number =>
       median(
-        new TestCluster(writes({ workload: { perSecond: 400 } }), acts)
+        new TestCluster(writeOnlyConfig({ workload: { perSecond: 400 } }), acts)
           .runTo(500)
           .notesOf('commit-returned')
           .map(({ waitedUs }) => waitedUs),
@@ -100,9 +102,9 @@ describe('four of six', () => {
 
 describe('a write batch', () => {
   it('goes to the six segments of its group and to nobody else', () => {
-    const trial = new TestCluster(testConfig());
+    const cluster = new TestCluster(testConfig());
     let batches = 0;
-    trial.watch(({ envelope, sent }) => {
+    cluster.watch(({ envelope, sent }) => {
       const written = sent.filter(({ type }) => type === 'WRITE');
       if (envelope.type !== 'FLUSH') expect(written).toEqual([]);
       else {
@@ -112,46 +114,46 @@ describe('a write batch', () => {
         batches++;
       }
     });
-    trial.runTo(150);
+    cluster.runTo(150);
     expect(batches).toBeGreaterThan(40);
-    expect(trial.notesOf('batch-sent').length).toBe(batches);
+    expect(cluster.notesOf('batch-sent').length).toBe(batches);
   });
 
   it('takes along what is issued while it waits for the network, and nothing waits for company', () => {
-    const trial = new TestCluster(writes({ workload: { perSecond: 4_000 } }));
+    const cluster = new TestCluster(writeOnlyConfig({ workload: { perSecond: 4_000 } }));
     const waits: number[] = [];
-    trial.watch(({ timeUs, envelope }) => {
+    cluster.watch(({ timeUs, envelope }) => {
       if (envelope.type === 'FLUSH') waits.push(timeUs - envelope.sentUs);
     });
-    trial.runTo(100);
-    const sent = trial.notesOf('batch-sent');
+    cluster.runTo(100);
+    const sent = cluster.notesOf('batch-sent');
     expect(Math.max(...sent.map(({ count }) => count))).toBeGreaterThan(4);
     // At worst the batches of all four groups are before it at the sender.
     const longestUs = 4 * BATCH_SEND_US + 500;
     expect(Math.max(...waits)).toBeLessThan(longestUs);
-    const boarded = new Map(
-      trial
+    const issuedAtByLsn = new Map(
+      cluster
         .notesOf('mtr-closed')
         .flatMap(({ records, atUs }) => records.map(({ lsn }) => [lsn, atUs])),
     );
     for (const { first, atUs } of sent)
-      expect(atUs - (boarded.get(first) ?? 0)).toBeLessThan(longestUs);
+      expect(atUs - (issuedAtByLsn.get(first) ?? 0)).toBeLessThan(longestUs);
   });
 
   it('is sent again when no member can have it, until it is durable', () => {
-    const trial = new TestCluster(rawLogConfig({ workload: { perSecond: 50 } }), [
+    const cluster = new TestCluster(rawLogConfig({ workload: { perSecond: 50 } }), [
       actAt(100, { op: 'isolate', target: 'W', on: true }),
       actAt(1_000, { op: 'isolate', target: 'W', on: false }),
       actAt(1_000, { op: 'workload', workload: { ...testConfig().workload, on: false } }),
     ]).runTo(999);
-    expect(trial.writer.volume.vdl).toBeLessThan(trial.writer.prevVolumeLsn);
-    trial.runTo(1_500);
-    expect(trial.writer.volume.vdl).toBe(trial.writer.prevVolumeLsn);
-    const { vdl } = trial.writer.volume;
-    const batches = trial.notesOf('batch-sent').length;
-    trial.runTo(5_000);
-    expect(trial.notesOf('batch-sent').length).toBe(batches);
-    expect(SLOTS.map((slot) => trial.segment(`0/${slot}`).scl)).toEqual(SLOTS.map(() => vdl));
+    expect(cluster.writer.volume.vdl).toBeLessThan(cluster.writer.prevVolumeLsn);
+    cluster.runTo(1_500);
+    expect(cluster.writer.volume.vdl).toBe(cluster.writer.prevVolumeLsn);
+    const { vdl } = cluster.writer.volume;
+    const batches = cluster.notesOf('batch-sent').length;
+    cluster.runTo(5_000);
+    expect(cluster.notesOf('batch-sent').length).toBe(batches);
+    expect(SLOTS.map((slot) => cluster.segment(`0/${slot}`).scl)).toEqual(SLOTS.map(() => vdl));
   });
 });
 
@@ -159,23 +161,23 @@ describe('replicas and commits', () => {
   it('no commit waits for a replica: without all of them each returns in the same microsecond', () => {
     const isolation = ['R1', 'R2'].map((target) => actAt(20, { op: 'isolate', target, on: true }));
     const returned = (acts: readonly Intervention[]) =>
-      new TestCluster(writes(), acts).runTo(300).notesOf('commit-returned');
-    const alone = returned(isolation);
-    expect(alone.length).toBeGreaterThan(40);
-    expect(alone).toEqual(returned([]));
+      new TestCluster(writeOnlyConfig(), acts).runTo(300).notesOf('commit-returned');
+    const withoutReplicas = returned(isolation);
+    expect(withoutReplicas.length).toBeGreaterThan(40);
+    expect(withoutReplicas).toEqual(returned([]));
   });
 });
 
 describe('the same run with one change', () => {
   /** Delay and loss of every message, by sender, receiver, kind and how many-th it was. */
-  function fates(acts: readonly Intervention[]): ReadonlyMap<string, string> {
+  function messageOutcomes(acts: readonly Intervention[]): ReadonlyMap<string, string> {
     const ordinals = new Map<string, number>();
     const seen = new Map<string, string>();
-    const trial = new TestCluster(
+    const cluster = new TestCluster(
       testConfig({ lossPpm: 20_000, tailPpm: 10_000, tailUs: 20_000 }),
       acts,
     );
-    trial.watch(({ sent }) => {
+    cluster.watch(({ sent }) => {
       for (const { from, to, type, atUs, sentUs, lost } of sent) {
         const link = `${from} ${to} ${type}`;
         const ordinal = ordinals.get(link) ?? 0;
@@ -183,20 +185,20 @@ describe('the same run with one change', () => {
         seen.set(`${link} ${ordinal}`, `${atUs - sentUs} ${lost}`);
       }
     });
-    trial.runTo(400);
+    cluster.runTo(400);
     return seen;
   }
 
   it('gives the n-th message of a kind on a link the same delay and the same loss', () => {
-    const one = fates([]);
-    const other = fates([
+    const one = messageOutcomes([]);
+    const other = messageOutcomes([
       actAt(120, { op: 'crash', target: 'C3' }),
       actAt(150, { op: 'write', count: 3 }),
     ]);
     const common = [...one].filter(([key]) => other.has(key));
-    expect(common.filter(([key, fate]) => other.get(key) !== fate)).toEqual([]);
+    expect(common.filter(([key, outcome]) => other.get(key) !== outcome)).toEqual([]);
     expect(common.length).toBeGreaterThan(2_000);
-    expect(common.filter(([, fate]) => fate.endsWith('network')).length).toBeGreaterThan(20);
+    expect(common.filter(([, outcome]) => outcome.endsWith('network')).length).toBeGreaterThan(20);
     expect([...one.keys()].filter((key) => !other.has(key)).length).toBeGreaterThan(20);
   });
 });

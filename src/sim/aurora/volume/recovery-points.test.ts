@@ -25,7 +25,7 @@ const recover = (
   recoverPoints([one.map(recoveryResponseOf), two.map(recoveryResponseOf)], rule);
 
 /** How often each VCL is recovered, over all pairs of read quorums. */
-function tally(rule: RecoveryRule): Readonly<Record<number, number>> {
+function countRecoveredVcls(rule: RecoveryRule): Readonly<Record<number, number>> {
   const counts: Record<number, number> = {};
   for (const one of combinationsOfThree(groupMembers(1)))
     for (const two of combinationsOfThree(groupMembers(2))) {
@@ -46,36 +46,36 @@ describe('recovery from the state of Figure 3', () => {
   it.each(ROWS)(
     'answered by %s and %s, by %s: C %i and %i, VCL %i, VDL %i, annulled up to %i, next LSN %i',
     (one, two, rule, c1, c2, vcl, vdl, upTo, nextLsn) => {
-      const found = recover(one.split(' '), two.split(' '), rule);
-      expect(found.groups.map(({ completeLsn }) => completeLsn)).toEqual([c1, c2]);
-      expect([found.vcl, found.vdl]).toEqual([vcl, vdl]);
-      const range = nextTruncationRange(2, found.vdl, [], 20);
+      const recovered = recover(one.split(' '), two.split(' '), rule);
+      expect(recovered.groups.map(({ completeLsn }) => completeLsn)).toEqual([c1, c2]);
+      expect([recovered.vcl, recovered.vdl]).toEqual([vcl, vdl]);
+      const range = nextTruncationRange(2, recovered.vdl, [], 20);
       expect(range).toEqual({ epoch: 2, above: vdl, upTo });
       expect(range.upTo + 1).toBe(nextLsn);
     },
   );
 
   it('keeps what nobody acknowledged when it was complete, and no record above its VDL', () => {
-    const found = recover(['A1', 'E1', 'F1'], ['C2', 'D2', 'E2'], 'union');
-    expect(found.groups.map(({ tail }) => tail)).toEqual([103, 104]);
-    expect(found.groups.map(({ surviving }) => surviving.map(({ lsn }) => lsn))).toEqual([
+    const recovered = recover(['A1', 'E1', 'F1'], ['C2', 'D2', 'E2'], 'union');
+    expect(recovered.groups.map(({ tail }) => tail)).toEqual([103, 104]);
+    expect(recovered.groups.map(({ surviving }) => surviving.map(({ lsn }) => lsn))).toEqual([
       [101, 103],
       [100, 102, 104],
     ]);
-    expect(found.annulled.map(({ lsn }) => lsn)).toEqual([105, 107]);
+    expect(recovered.annulled.map(({ lsn }) => lsn)).toEqual([105, 107]);
   });
 
   it('depends on who answered: over all 20 × 20 read quorums, by union', () => {
-    expect(tally('union')).toEqual({ 104: 20, 105: 19, 107: 361 });
+    expect(countRecoveredVcls('union')).toEqual({ 104: 20, 105: 19, 107: 361 });
   });
 
   it('depends on who answered: over all 20 × 20 read quorums, by the greatest SCL', () => {
-    expect(tally('max-scl')).toEqual({ 103: 80, 104: 64, 106: 96, 107: 160 });
+    expect(countRecoveredVcls('max-scl')).toEqual({ 103: 80, 104: 64, 106: 96, 107: 160 });
   });
 
   it('never lies below what the matching rule of PGCL had acknowledged', () => {
-    expect(Math.min(...Object.keys(tally('union')).map(Number))).toBe(104);
-    expect(Math.min(...Object.keys(tally('max-scl')).map(Number))).toBe(103);
+    expect(Math.min(...Object.keys(countRecoveredVcls('union')).map(Number))).toBe(104);
+    expect(Math.min(...Object.keys(countRecoveredVcls('max-scl')).map(Number))).toBe(103);
   });
 });
 
@@ -105,11 +105,11 @@ describe('a truncation range', () => {
 });
 
 /** Two groups whose records were stored here and there, each complete up to a point everywhere. */
-const stored = fc
+const storedLogArbitrary = fc
   .array(fc.tuple(fc.boolean(), fc.boolean(), fc.integer({ min: 0, max: 63 })), { maxLength: 12 })
-  .map((drawn) => {
+  .map((entries) => {
     const last = [0, 0];
-    const records = drawn.map(([odd, ends], i): LogRecord => {
+    const records = entries.map(([odd, ends], i): LogRecord => {
       const group = odd ? 1 : 0;
       const prevSegmentLsn = last[group] ?? 0;
       last[group] = i + 1;
@@ -118,19 +118,19 @@ const stored = fc
         group,
         prevSegmentLsn,
         prevVolumeLsn: i,
-        cpl: ends || i === drawn.length - 1,
+        cpl: ends || i === entries.length - 1,
       };
     });
-    return { records, masks: drawn.map(([, , mask]) => mask) };
+    return { records, masks: entries.map(([, , mask]) => mask) };
   });
 
 describe('recovery from any read quorums', () => {
   it('finds at least what a write quorum of SCLs had made durable, and ends at a consistency point', () => {
     fc.assert(
-      fc.property(stored, fc.nat(19), fc.nat(19), ({ records, masks }, one, two) => {
+      fc.property(storedLogArbitrary, fc.nat(19), fc.nat(19), ({ records, masks }, one, two) => {
         const heldBy = (slot: number, group: number): readonly LogRecord[] =>
           records.filter((r, i) => r.group === group && ((masks[i] ?? 0) & (1 << slot)) !== 0);
-        const answer = (slot: number, group: number): RecoveryResponse => {
+        const responseOf = (slot: number, group: number): RecoveryResponse => {
           const held = heldBy(slot, group);
           let scl = 0;
           for (const { lsn, prevSegmentLsn } of held) if (prevSegmentLsn === scl) scl = lsn;
@@ -138,11 +138,11 @@ describe('recovery from any read quorums', () => {
         };
         const slots = combinationsOfThree([...'012345']);
         const chosen = [slots[one]!, slots[two]!].map((three, group) =>
-          three.map((slot) => answer(Number(slot), group)),
+          three.map((slot) => responseOf(Number(slot), group)),
         );
         const pgcl = [0, 1].map(
           (group) =>
-            [0, 1, 2, 3, 4, 5].map((slot) => answer(slot, group).scl).sort((a, b) => b - a)[3]!,
+            [0, 1, 2, 3, 4, 5].map((slot) => responseOf(slot, group).scl).sort((a, b) => b - a)[3]!,
         );
         const lost = records.find(({ lsn, group }) => lsn > pgcl[group]!);
         const before = records.filter(({ lsn, cpl }) => cpl && lsn < (lost?.lsn ?? 99));

@@ -18,7 +18,7 @@ export function sendPointsToIdleGroups(
 ): RuleResult<Writer> {
   const effects: Effect[] = [];
   const next = cloneWriter(writer);
-  const unread = new Set(writer.pinnedGroups);
+  const pinned = new Set(writer.pinnedGroups);
   const floor = minReadPoint(writer);
   next.groupsToNotify = writer.groupsToNotify.filter((id) => {
     const group = writer.groups.at(id);
@@ -26,11 +26,11 @@ export function sendPointsToIdleGroups(
     if (atUs - group.sentAtUs < POINTS_UPDATE_DELAY_US || writer.volume.vdl < group.points.tail)
       return true;
     effects.push(...sendConsistencyPoints(group.members, writer, group));
-    if (floor < group.durableTail) unread.add(id);
+    if (floor < group.durableTail) pinned.add(id);
     return false;
   });
   if (engineHasRule(writer.settings.engine, 'read floor told to idle groups'))
-    next.pinnedGroups = [...unread];
+    next.pinnedGroups = [...pinned];
   if (next.groupsToNotify.length > 0)
     effects.push(arm('points', POINTS_UPDATE_DELAY_US, signal('TELL_POINTS')));
   return [next, effects];

@@ -46,11 +46,11 @@ function onMinReadPointAdvanced(writer: Mutable<Writer>, effects: Effect[]): voi
   if (writer.pinnedGroups.length === 0) return;
   const floor = minReadPoint(writer);
   const isPinned = (id: GroupId): boolean => (writer.groups.at(id)?.durableTail ?? 0) > floor;
-  const unread = writer.pinnedGroups.filter(isPinned);
-  if (unread.length === writer.pinnedGroups.length) return;
+  const stillPinned = writer.pinnedGroups.filter(isPinned);
+  if (stillPinned.length === writer.pinnedGroups.length) return;
   for (const id of writer.pinnedGroups)
     if (!isPinned(id)) schedulePointsUpdate(writer, id, effects);
-  writer.pinnedGroups = unread;
+  writer.pinnedGroups = stillPinned;
 }
 
 function schedulePurge(writer: Mutable<Writer>, effects: Effect[]): void {

@@ -45,7 +45,7 @@ const deltas: readonly PageDelta[] = [
   { kind: 'add-table', database: 'shop', table },
 ];
 
-const applied = (page: Page | undefined, ...changes: readonly PageDelta[]): Page =>
+const applyDeltas = (page: Page | undefined, ...changes: readonly PageDelta[]): Page =>
   changes.reduce<Page>(
     (image, delta, i) => applyDelta(image, 9, 100 + i, delta),
     page ?? emptyPage(9),
@@ -97,7 +97,7 @@ describe('a change to a page', () => {
   });
 
   it('keeps rows in key order and one to a key', () => {
-    const page = applied(
+    const page = applyDeltas(
       undefined,
       { kind: 'put-row', row: row(3) },
       { kind: 'put-row', row: row(1) },
@@ -113,19 +113,19 @@ describe('a change to a page', () => {
       { from: 5, page: 2 },
       { from: 9, page: 3 },
     ];
-    const leaf = applied(undefined, { kind: 'format-leaf', rows: [row(1), row(5)] });
-    const branch = applied(undefined, { kind: 'format-branch', level: 1, children });
+    const leaf = applyDeltas(undefined, { kind: 'format-leaf', rows: [row(1), row(5)] });
+    const branch = applyDeltas(undefined, { kind: 'format-branch', level: 1, children });
     const cut: PageDelta = { kind: 'cut-from', key: 5 };
-    expect(applied(leaf, cut).body).toEqual({ kind: 'leaf', rows: [row(1)] });
-    expect(applied(branch, cut).body).toMatchObject({ children: [{ from: null, page: 1 }] });
-    const added = applied(branch, { kind: 'add-child', child: { from: 7, page: 4 } });
+    expect(applyDeltas(leaf, cut).body).toEqual({ kind: 'leaf', rows: [row(1)] });
+    expect(applyDeltas(branch, cut).body).toMatchObject({ children: [{ from: null, page: 1 }] });
+    const added = applyDeltas(branch, { kind: 'add-child', child: { from: 7, page: 4 } });
     expect(added.body).toMatchObject({ children: [{}, { page: 2 }, { page: 4 }, { page: 3 }] });
   });
 
   it('applies to any page without throwing, and always alike', () => {
     fc.assert(
       fc.property(fc.array(fc.constantFrom(...deltas), { maxLength: 30 }), (changes) => {
-        expect(applied(undefined, ...changes)).toEqual(applied(undefined, ...changes));
+        expect(applyDeltas(undefined, ...changes)).toEqual(applyDeltas(undefined, ...changes));
       }),
     );
   });

@@ -8,9 +8,9 @@ import type { Page } from './page.ts';
 const LAYOUTS: readonly VolumeLayout[] = [{ groups: 1, pagesPerGroup: 31 }];
 
 /** Another volume that says the same: nothing is kept of it, so its statements run. */
-const SAME = structuredClone(DEFAULT_VOLUME);
+const VOLUME_CLONE = structuredClone(DEFAULT_VOLUME);
 
-function kept({ no, body }: Page): PrebuiltPage {
+function toPrebuiltPage({ no, body }: Page): PrebuiltPage {
   if (body.kind !== 'leaf') return { no, body };
   const from = (Number(body.rows[0]?.key) - DEFAULT_KEYS.first) / DEFAULT_KEYS.step;
   return { no, rows: [from, from + body.rows.length] };
@@ -18,7 +18,9 @@ function kept({ no, body }: Page): PrebuiltPage {
 
 it('first-pages.json says what running the statements makes', async () => {
   const layouts = LAYOUTS.map((layout) => {
-    const pages = bootstrapVolume(SAME, layout).pages.map((page) => JSON.stringify(kept(page)));
+    const pages = bootstrapVolume(VOLUME_CLONE, layout).pages.map((page) =>
+      JSON.stringify(toPrebuiltPage(page)),
+    );
     return `"${layoutKey(layout)}": [\n${pages.join(',\n')}\n]`;
   });
   await expect(`{\n${layouts.join(',\n')}\n}\n`).toMatchFileSnapshot('first-pages.json');

@@ -3,7 +3,7 @@ import { collationKey } from './collation.ts';
 import { matchesLike } from './like.ts';
 
 /** The root collation of Unicode, which MySQL's default is made from; without accents and case. */
-const root = new Intl.Collator('und', { sensitivity: 'base' });
+const rootCollator = new Intl.Collator('und', { sensitivity: 'base' });
 
 const characters = (from: number, to: number): readonly string[] =>
   Array.from({ length: to - from }, (_, i) => String.fromCodePoint(from + i)).filter((character) =>
@@ -11,25 +11,27 @@ const characters = (from: number, to: number): readonly string[] =>
   );
 
 /** Letters of phonetics and of few languages, which are left as they are. */
-const RARE = 'ĿŀƾǄǅǆǱǲǳʣʦˡͺҐґ';
+const RARE_LETTERS = 'ĿŀƾǄǅǆǱǲǳʣʦˡͺҐґ';
 
-const way = (a: string, b: string): number => Number(a > b) - Number(a < b);
+const compareCodeUnits = (a: string, b: string): number => Number(a > b) - Number(a < b);
 
 it('has all of ASCII in the order of the collation', () => {
   const ascii = characters(0x20, 0x7f);
   for (const a of ascii)
     for (const b of ascii)
-      expect(`${a}${b} ${way(collationKey(a), collationKey(b))}`).toBe(
-        `${a}${b} ${Math.sign(root.compare(a, b))}`,
+      expect(`${a}${b} ${compareCodeUnits(collationKey(a), collationKey(b))}`).toBe(
+        `${a}${b} ${Math.sign(rootCollator.compare(a, b))}`,
       );
 });
 
 it('takes the same Latin, Greek and Cyrillic letters for equal, but for a few that are rare', () => {
-  const letters = characters(0x20, 0x500).filter((letter) => !RARE.includes(letter));
-  const wrong = letters.filter((a) =>
-    letters.some((b) => (collationKey(a) === collationKey(b)) !== (root.compare(a, b) === 0)),
+  const letters = characters(0x20, 0x500).filter((letter) => !RARE_LETTERS.includes(letter));
+  const mismatches = letters.filter((a) =>
+    letters.some(
+      (b) => (collationKey(a) === collationKey(b)) !== (rootCollator.compare(a, b) === 0),
+    ),
   );
-  expect(wrong.join('')).toBe('');
+  expect(mismatches.join('')).toBe('');
 });
 
 it.each([

@@ -46,8 +46,10 @@ function findWaitCycle(
 
 /** Of sessions in a ring, the one whose transaction began last. */
 function youngestSession(db: Database, cycle: readonly SessionId[]): SessionId {
-  const age = (id: SessionId): number => get(db.sessions, id)?.txn?.age ?? 0;
-  return cycle.reduce((youngest, each) => (age(each) > age(youngest) ? each : youngest));
+  const startOrder = (id: SessionId): number => get(db.sessions, id)?.txn?.age ?? 0;
+  return cycle.reduce((youngest, each) =>
+    startOrder(each) > startOrder(youngest) ? each : youngest,
+  );
 }
 
 /** Console sessions are numbered like their tabs. The workload's connections have no tab. */

@@ -13,95 +13,95 @@ import { emptyPage, type Page, type UndoEntry, undoBodyOf } from '../pages/page.
 import { nextUndoSlot, undoChainPages, undoEntryAt } from '../pages/undo-chain.ts';
 import { MAX_UNDO_ENTRIES, UNDO_LIMIT_ERROR } from './undo-space.ts';
 
-const growing = (undoLimit = MAX_UNDO_ENTRIES): DatabaseHarness =>
+const createHarness = (undoLimit = MAX_UNDO_ENTRIES): DatabaseHarness =>
   new DatabaseHarness({ undoLimit }).open(1, 2);
 
-function updateRow(world: DatabaseHarness, times: number): void {
-  for (let i = 0; i < times; i++) world.runOk(1, update(1000, `v${i}`));
+function updateRow(harness: DatabaseHarness, times: number): void {
+  for (let i = 0; i < times; i++) harness.runOk(1, update(1000, `v${i}`));
 }
 
 /** Opens a read view in session 2 and returns what it sees. */
-function openReadView(world: DatabaseHarness) {
-  world.runOk(2, begin);
-  return world.runOk(2, select());
+function openReadView(harness: DatabaseHarness) {
+  harness.runOk(2, begin);
+  return harness.runOk(2, select());
 }
 
-const keysInLeaves = (world: DatabaseHarness) =>
-  world.leaves().flatMap(({ body }) => (body.kind === 'leaf' ? body.rows.map((r) => r.key) : []));
+const keysInLeaves = (harness: DatabaseHarness) =>
+  harness.leaves().flatMap(({ body }) => (body.kind === 'leaf' ? body.rows.map((r) => r.key) : []));
 
 describe('undo that is allowed to grow', () => {
   it('keeps every version for an open read view, and is purged when the view ends', () => {
-    const world = growing();
-    const snapshot = openReadView(world);
-    updateRow(world, 150);
-    world.runOk(1, remove(1010));
-    updateRow(world, 350);
-    world.purgeAll();
-    expect(world.db.undoOverflow).toBe(13 * 32);
-    expect(world.runOk(2, select())).toEqual(snapshot);
-    expect(keysInLeaves(world)).toContain(1010);
-    world.runOk(2, commit);
-    world.purgeAll();
-    expect(world.db.undoOverflow).toBe(0);
-    expect(world.db.fullUndo).toEqual([]);
-    expect(keysInLeaves(world)).not.toContain(1010);
+    const harness = createHarness();
+    const snapshot = openReadView(harness);
+    updateRow(harness, 150);
+    harness.runOk(1, remove(1010));
+    updateRow(harness, 350);
+    harness.purgeAll();
+    expect(harness.db.undoOverflow).toBe(13 * 32);
+    expect(harness.runOk(2, select())).toEqual(snapshot);
+    expect(keysInLeaves(harness)).toContain(1010);
+    harness.runOk(2, commit);
+    harness.purgeAll();
+    expect(harness.db.undoOverflow).toBe(0);
+    expect(harness.db.fullUndo).toEqual([]);
+    expect(keysInLeaves(harness)).not.toContain(1010);
   });
 
   it('is purged only as far as the oldest read view allows', () => {
-    const world = growing().open(3);
-    openReadView(world);
-    updateRow(world, 320);
-    world.runOk(3, begin);
-    const snapshot = world.runOk(3, select());
-    updateRow(world, 320);
-    world.runOk(2, commit);
-    world.purgeAll();
-    expect(world.db.undoOverflow).toBe(320 - 32);
-    expect(world.runOk(3, select())).toEqual(snapshot);
+    const harness = createHarness().open(3);
+    openReadView(harness);
+    updateRow(harness, 320);
+    harness.runOk(3, begin);
+    const snapshot = harness.runOk(3, select());
+    updateRow(harness, 320);
+    harness.runOk(2, commit);
+    harness.purgeAll();
+    expect(harness.db.undoOverflow).toBe(320 - 32);
+    expect(harness.runOk(3, select())).toEqual(snapshot);
   });
 
   it('lets a large transaction roll back', () => {
-    const world = growing();
-    const before = world.runOk(2, select());
-    world.runOk(1, begin);
-    updateRow(world, 300);
-    world.runOk(1, rollback);
-    world.purgeAll();
-    expect(world.runOk(2, select())).toEqual(before);
-    expect(world.db.undoOverflow).toBe(0);
+    const harness = createHarness();
+    const before = harness.runOk(2, select());
+    harness.runOk(1, begin);
+    updateRow(harness, 300);
+    harness.runOk(1, rollback);
+    harness.purgeAll();
+    expect(harness.runOk(2, select())).toEqual(before);
+    expect(harness.db.undoOverflow).toBe(0);
   });
 
   it('is recovered after a crash: only the open transaction is rolled back', () => {
-    const world = growing();
-    openReadView(world);
-    updateRow(world, 200);
+    const harness = createHarness();
+    openReadView(harness);
+    updateRow(harness, 200);
     // Its first entry and its end mark are on different pages of one chain.
-    world.runOk(1, begin);
-    updateRow(world, 70);
-    world.runOk(1, commit);
-    const committed = world.runOk(1, select());
-    world.runOk(1, begin);
-    updateRow(world, 100);
-    const { undoOverflow } = world.db;
-    const sessions = world.crash();
+    harness.runOk(1, begin);
+    updateRow(harness, 70);
+    harness.runOk(1, commit);
+    const committed = harness.runOk(1, select());
+    harness.runOk(1, begin);
+    updateRow(harness, 100);
+    const { undoOverflow } = harness.db;
+    const sessions = harness.crash();
     expect(sessions).toEqual([-1]);
-    expect(world.db.undoOverflow).toBe(undoOverflow);
-    expect(world.run(-1).kind).toBe('done');
-    world.makeDurable();
-    world.purgeAll();
-    expect(world.open(1).runOk(1, select())).toEqual(committed);
-    expect(world.db.undoOverflow).toBe(0);
+    expect(harness.db.undoOverflow).toBe(undoOverflow);
+    expect(harness.run(-1).kind).toBe('done');
+    harness.makeDurable();
+    harness.purgeAll();
+    expect(harness.open(1).runOk(1, select())).toEqual(committed);
+    expect(harness.db.undoOverflow).toBe(0);
   });
 
   it('fails writes at its limit until purge has freed space, and loses no version', () => {
-    const world = growing(64);
-    const snapshot = openReadView(world);
-    updateRow(world, 3 * 32 + 64);
-    expect(world.runFailing(1, update(1000, 'more'))).toBe(UNDO_LIMIT_ERROR);
-    expect(world.runOk(2, select())).toEqual(snapshot);
-    world.runOk(2, commit);
-    world.purgeAll();
-    expect(world.runOk(1, update(1000, 'more'))).toMatchObject({ changed: 1 });
+    const harness = createHarness(64);
+    const snapshot = openReadView(harness);
+    updateRow(harness, 3 * 32 + 64);
+    expect(harness.runFailing(1, update(1000, 'more'))).toBe(UNDO_LIMIT_ERROR);
+    expect(harness.runOk(2, select())).toEqual(snapshot);
+    harness.runOk(2, commit);
+    harness.purgeAll();
+    expect(harness.runOk(1, update(1000, 'more'))).toMatchObject({ changed: 1 });
   });
 });
 

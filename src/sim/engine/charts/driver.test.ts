@@ -26,7 +26,7 @@ import {
 } from './driver.ts';
 import { ruleAction } from './rule-action.ts';
 
-const told = ({ snapshot, context, effects, accepted }: TransitionResult) => ({
+const summarize = ({ snapshot, context, effects, accepted }: TransitionResult) => ({
   value: snapshot.value,
   context,
   effects,
@@ -34,19 +34,25 @@ const told = ({ snapshot, context, effects, accepted }: TransitionResult) => ({
 });
 
 /** As `toEqual`, which is slow, but only where it has something to say. */
-const same = (actual: unknown, expected: unknown): void => {
+const expectDeepEqual = (actual: unknown, expected: unknown): void => {
   if (!isDeepStrictEqual(actual, expected)) expect(actual).toEqual(expected);
 };
 
 /** What XState itself makes of an event, in the words of a driver. */
-function byXState(machine: AnyStateMachine, snapshot: AnyMachineSnapshot, event: EventObject) {
+function transitionWithXState(
+  machine: AnyStateMachine,
+  snapshot: AnyMachineSnapshot,
+  event: EventObject,
+) {
   const [next, actions] = transition(machine, snapshot, event);
   const effects = actions.flatMap((action): readonly Effect[] => {
     const { type, params } = action as { readonly type: string; readonly params: unknown };
-    const asked = params as { id: string; sendId: string; delay: number; event: EventObject };
+    const timerParams = params as { id: string; sendId: string; delay: number; event: EventObject };
     if (type === 'effects') return params as readonly Effect[];
-    if (type === 'xstate.cancel') return [{ kind: 'disarm', timer: asked.sendId }];
-    return [{ kind: 'arm', timer: asked.id, delay: asked.delay, message: asked.event }];
+    if (type === 'xstate.cancel') return [{ kind: 'disarm', timer: timerParams.sendId }];
+    return [
+      { kind: 'arm', timer: timerParams.id, delay: timerParams.delay, message: timerParams.event },
+    ];
   });
   return { snapshot: next, context: next.context, effects, accepted: snapshot.can(event) };
 }
@@ -55,8 +61,8 @@ describe('the drivers', () => {
   it.each(TEST_CHARTS)(
     'agree with each other and with XState on %s',
     (_, machine) => {
-      const slow = createInterpretedDriver();
-      const fast = createCompiledDriver();
+      const interpreted = createInterpretedDriver();
+      const compiled = createCompiledDriver();
       fc.assert(
         fc.property(
           fc.array(fc.constantFrom(...TEST_EVENT_TYPES), { maxLength: 30, size: 'max' }),
@@ -65,11 +71,11 @@ describe('the drivers', () => {
             let b = a;
             let c = initialTransition(machine)[0] as AnyMachineSnapshot;
             for (const type of sequence) {
-              a = slow(machine, a.snapshot, a.context, { type });
-              b = fast(machine, b.snapshot, b.context, { type });
-              const expected = byXState(machine, c, { type });
-              same(told(a), told(expected));
-              same(told(b), told(expected));
+              a = interpreted(machine, a.snapshot, a.context, { type });
+              b = compiled(machine, b.snapshot, b.context, { type });
+              const expected = transitionWithXState(machine, c, { type });
+              expectDeepEqual(summarize(a), summarize(expected));
+              expectDeepEqual(summarize(b), summarize(expected));
               c = expected.snapshot;
             }
           },
@@ -92,21 +98,21 @@ describe('the drivers', () => {
   });
 
   it('give a rule the very event, whatever the driver', () => {
-    const heard: EventObject[] = [];
-    const hear = (c: TestContext, e: EventObject): RuleResult<TestContext> => {
-      heard.push(e);
+    const received: EventObject[] = [];
+    const recordEvent = (c: TestContext, e: EventObject): RuleResult<TestContext> => {
+      received.push(e);
       return [c, []];
     };
     const machine = minimalMachine({
-      PLAIN: { actions: ruleAction(hear) },
-      HOP: { actions: [ruleAction(hear)] },
+      PLAIN: { actions: ruleAction(recordEvent) },
+      HOP: { actions: [ruleAction(recordEvent)] },
     });
     const { snapshot, context } = startMachine(machine, undefined);
     const event = { type: 'PLAIN', random: 7 };
     createInterpretedDriver()(machine, snapshot, context, event);
     createCompiledDriver()(machine, snapshot, context, event);
-    expect(heard[0]).toBe(event);
-    expect(heard[1]).toBe(event);
+    expect(received[0]).toBe(event);
+    expect(received[1]).toBe(event);
   });
 
   it('take the context from the argument, not from the snapshot', () => {
@@ -118,34 +124,34 @@ describe('the drivers', () => {
   });
 
   it('leave alone what the chart decides without them', () => {
-    let asked = 0;
+    let referenceCalls = 0;
     const reference = createInterpretedDriver();
     const driver = createCompiledDriver((...args) => {
-      asked++;
+      referenceCalls++;
       return reference(...args);
     });
     const { snapshot, context } = startMachine(allFeaturesMachine, undefined);
     for (const type of ['OTHER', 'INHERITED', 'LOOK', 'NEVER'])
       driver(allFeaturesMachine, snapshot, context, { type });
-    expect(asked).toBe(0);
+    expect(referenceCalls).toBe(0);
   });
 
   it('go the way they know without asking again', () => {
-    let asked = 0;
+    let referenceCalls = 0;
     const reference = createInterpretedDriver();
     const driver = createCompiledDriver((...args) => {
-      asked++;
+      referenceCalls++;
       return reference(...args);
     });
     let { snapshot, context } = startMachine(parallelMachine, undefined);
-    const go = (...sequence: readonly string[]): void => {
+    const sendAll = (...sequence: readonly string[]): void => {
       for (const type of sequence)
         ({ snapshot, context } = driver(parallelMachine, snapshot, context, { type }));
     };
-    go('GO', 'BACK', 'DOWN', 'AGAIN');
-    expect(asked).toBe(4);
-    go('GO', 'BACK', 'PLAIN', 'DOWN', 'AGAIN', 'GO', 'BACK');
-    expect(asked).toBe(4);
+    sendAll('GO', 'BACK', 'DOWN', 'AGAIN');
+    expect(referenceCalls).toBe(4);
+    sendAll('GO', 'BACK', 'PLAIN', 'DOWN', 'AGAIN', 'GO', 'BACK');
+    expect(referenceCalls).toBe(4);
     expect(context).toMatchObject({ n: 6 });
   });
 

@@ -15,9 +15,9 @@ describe('an append log', () => {
   /** A log beside the plain array it stands for. */
   type Version = readonly [log: AppendLog<number>, plain: readonly number[]];
 
-  function changed([log, plain]: Version, op: Op, fresh: () => number): Version {
+  function changed([log, plain]: Version, op: Op, nextItem: () => number): Version {
     if ('drop' in op) return [log.drop(op.drop), plain.slice(Math.max(0, op.drop))];
-    const items = Array.from({ length: op.push }, fresh);
+    const items = Array.from({ length: op.push }, nextItem);
     return [items.reduce((grown, item) => grown.push(item), log), [...plain, ...items]];
   }
 
@@ -91,8 +91,8 @@ describe('a copy-on-write array', () => {
         let plain: number[] = [];
         const saves: [CowArraySnapshot<number>, readonly number[]][] = [];
         const check = (expected: readonly number[]) => {
-          const places = Array.from({ length: 160 }, (_, i) => i);
-          expect(places.map((i) => array.get(i))).toEqual(places.map((i) => expected[i]));
+          const indexes = Array.from({ length: 160 }, (_, i) => i);
+          expect(indexes.map((i) => array.get(i))).toEqual(indexes.map((i) => expected[i]));
         };
         ops.forEach((op, i) => {
           if (op.type === 'set') {
@@ -101,15 +101,15 @@ describe('a copy-on-write array', () => {
           } else if (op.type === 'save') {
             saves.push([array.save(), plain.slice()]);
           } else if (saves.length > 0) {
-            const [saved, then] = saves[op.which % saves.length]!;
+            const [saved, expected] = saves[op.which % saves.length]!;
             array.restore(saved);
-            plain = then.slice();
+            plain = expected.slice();
           }
         });
         check(plain);
-        for (const [saved, then] of saves) {
+        for (const [saved, expected] of saves) {
           array.restore(saved);
-          check(then);
+          check(expected);
         }
       }),
     );

@@ -12,16 +12,18 @@ import {
 } from './kernel.testkit.ts';
 
 describe('an action from outside', () => {
-  const three = respondByType({
+  const threeTimers = respondByType({
     GO: [armTimerA(5), arm('b', 5, { type: 'B' }), arm('c', 5, { type: 'C' })],
   });
   const kill = (timeUs: number, n: number) => toyAct(timeUs, n, 'KILL', 'it');
 
   it('happens between the very events that its position names', () => {
-    const at = (n: number) => runAndListReceived(createScriptedKernel(three, [kill(5, n)]));
+    const at = (n: number) => runAndListReceived(createScriptedKernel(threeTimers, [kill(5, n)]));
     expect(at(0)).toEqual(['GO 0', 'A 5', 'B 5', 'C 5', 'KILL 5']);
     const orderOf = (n: number) =>
-      runEvents(createScriptedKernel(three, [kill(5, n)]), 9).map(({ envelope }) => envelope.type);
+      runEvents(createScriptedKernel(threeTimers, [kill(5, n)]), 9).map(
+        ({ envelope }) => envelope.type,
+      );
     expect(orderOf(0)).toEqual(['GO', 'INTERVENTION', 'A', 'B', 'C', 'KILL']);
     expect(orderOf(1)).toEqual(['GO', 'A', 'INTERVENTION', 'B', 'C', 'KILL']);
     expect(orderOf(2)).toEqual(['GO', 'A', 'B', 'INTERVENTION', 'C', 'KILL']);
@@ -30,7 +32,12 @@ describe('an action from outside', () => {
   });
 
   it('can share its microsecond with others, which keep their order', () => {
-    const kernel = createScriptedKernel(three, [kill(5, 1), kill(5, 1), kill(5, 1), kill(5, 2)]);
+    const kernel = createScriptedKernel(threeTimers, [
+      kill(5, 1),
+      kill(5, 1),
+      kill(5, 1),
+      kill(5, 2),
+    ]);
     const events = runEvents(kernel, 20);
     expect(events.map(({ envelope, n }) => `${n} ${envelope.type}`)).toEqual([
       '1 GO',
@@ -50,7 +57,7 @@ describe('an action from outside', () => {
   });
 
   it('happens at its time when nothing else does, even after everything', () => {
-    const kernel = createScriptedKernel(three, [kill(3, 0), kill(50, 7)]);
+    const kernel = createScriptedKernel(threeTimers, [kill(3, 0), kill(50, 7)]);
     const times = runEvents(kernel, 20).map(({ timeUs, envelope }) => `${timeUs} ${envelope.type}`);
     expect(times).toEqual([
       '0 GO',
@@ -66,9 +73,9 @@ describe('an action from outside', () => {
   });
 
   it('that is due earlier than the one before it waits for that one', () => {
-    const kernel = createScriptedKernel(three, [kill(4, 0), kill(2, 0)]);
+    const kernel = createScriptedKernel(threeTimers, [kill(4, 0), kill(2, 0)]);
     const times = runEvents(kernel, 20).map(({ timeUs, envelope }) => `${timeUs} ${envelope.type}`);
-    const late = createScriptedKernel(three, [kill(4, 0), kill(2, 0)]);
+    const late = createScriptedKernel(threeTimers, [kill(4, 0), kill(2, 0)]);
     expect(runEvents(late, 2).map(({ timeUs }) => timeUs)).toEqual([0, 4]);
     expect(late.nextUs()).toBe(4);
     expect(times.slice(1, 5)).toEqual(['4 INTERVENTION', '4 INTERVENTION', '4 KILL', '4 KILL']);
@@ -76,12 +83,12 @@ describe('an action from outside', () => {
 
   it('is told with its own facts', () => {
     const events = runEvents(createToyKernel(FAULT_SCHEDULE), 500);
-    const told = events.filter(({ envelope }) => envelope.type === 'INTERVENTION');
-    expect(told.slice(0, 2).map(({ notes, accepted }) => [notes, accepted])).toEqual([
+    const interventions = events.filter(({ envelope }) => envelope.type === 'INTERVENTION');
+    expect(interventions.slice(0, 2).map(({ notes, accepted }) => [notes, accepted])).toEqual([
       [[{ type: 'CHOKE' }], true],
       [[{ type: 'KILL' }], true],
     ]);
-    expect(told[0]?.envelope.message).toEqual({
+    expect(interventions[0]?.envelope.message).toEqual({
       type: 'INTERVENTION',
       intervention: FAULT_SCHEDULE[0],
     });

@@ -19,16 +19,16 @@ describe('a fork', () => {
 
   it('leaves the run alone, wherever each of them goes', () => {
     const kernel = createToyKernel(FAULT_SCHEDULE);
-    const alone = createToyKernel(FAULT_SCHEDULE);
+    const control = createToyKernel(FAULT_SCHEDULE);
     runEvents(kernel, 120);
-    runEvents(alone, 120);
+    runEvents(control, 120);
     const at = kernel.position;
     const fork = kernel.fork([toyAct(at.timeUs, at.n, 'KILL', 'W')]);
     for (let turn = 0; turn < 20; turn++) {
       runEvents(fork, 13);
       runEvents(kernel, 7);
-      runEvents(alone, 7);
-      expect(kernel.hash()).toBe(alone.hash());
+      runEvents(control, 7);
+      expect(kernel.hash()).toBe(control.hash());
     }
     expect(fork.hash()).not.toBe(kernel.hash());
   });

@@ -8,7 +8,7 @@ import { Kernel } from './kernel.ts';
 
 describe('chance', () => {
   /** The delay and loss of every message, by kind and link and its number there. */
-  function fates(events: readonly SimEvent<ToySystem>[]): ReadonlyMap<string, string> {
+  function messageOutcomes(events: readonly SimEvent<ToySystem>[]): ReadonlyMap<string, string> {
     const ordinals = new Map<string, number>();
     const out = new Map<string, string>();
     for (const { sent } of events)
@@ -22,25 +22,26 @@ describe('chance', () => {
   }
 
   it('deals the n-th message of a kind on a link the same, whatever is killed elsewhere', () => {
-    const calm = fates(runEvents(createToyKernel(), 3_000));
-    const killed = fates(
+    const baseline = messageOutcomes(runEvents(createToyKernel(), 3_000));
+    const killed = messageOutcomes(
       runEvents(
         createToyKernel([toyAct(333, 0, 'KILL', 'S5'), toyAct(600, 0, 'KILL', 'W')]),
         3_000,
       ),
     );
-    const both = [...calm.keys()].filter((key) => killed.has(key));
+    const both = [...baseline.keys()].filter((key) => killed.has(key));
     expect(both.length).toBeGreaterThan(500);
-    for (const key of both) expect(`${key}: ${killed.get(key)}`).toBe(`${key}: ${calm.get(key)}`);
+    for (const key of both)
+      expect(`${key}: ${killed.get(key)}`).toBe(`${key}: ${baseline.get(key)}`);
   });
 
   it('is not changed by which actors were asked about before', () => {
-    const asked = createToyKernel();
-    for (let i = 0; i < 50; i++) asked.actor(`X${i}`);
-    const plain = createToyKernel();
-    runEvents(asked, 500);
-    runEvents(plain, 500);
-    expect(kernelDigest(asked)).toBe(kernelDigest(plain));
+    const queried = createToyKernel();
+    for (let i = 0; i < 50; i++) queried.actor(`X${i}`);
+    const control = createToyKernel();
+    runEvents(queried, 500);
+    runEvents(control, 500);
+    expect(kernelDigest(queried)).toBe(kernelDigest(control));
   });
 
   it('draws the delay, the loss and the choice of one message apart', () => {
@@ -56,19 +57,22 @@ describe('chance', () => {
     expect(drawn).toHaveLength(sent.length);
     const all = drawn.flatMap((pair, i) => [...pair, sent[i]?.random]);
     expect(new Set(all).size).toBe(all.length);
-    expect(sent[0]?.random).toBe(deriveRandom(lucksOf(1), 3));
-    expect(drawn[0]).toEqual([deriveRandom(lucksOf(1), 1), deriveRandom(lucksOf(1), 2)]);
+    expect(sent[0]?.random).toBe(deriveRandom(firstWriteRandom(1), 3));
+    expect(drawn[0]).toEqual([
+      deriveRandom(firstWriteRandom(1), 1),
+      deriveRandom(firstWriteRandom(1), 2),
+    ]);
   });
 
   /** The luck behind the first message from the writer to its first segment. */
-  function lucksOf(seed: number): number {
+  function firstWriteRandom(seed: number): number {
     const directory = new ActorDirectory(seed);
     return randomAt(directory.link(directory.entry('W'), 'S0', 'WRITE').key, 0);
   }
 
   it('loses about as many messages as the network says', () => {
     const sent = runEvents(createToyKernel(), 5_000).flatMap((event) => event.sent);
-    const lost = sent.filter((flight) => flight.lost !== null).length;
+    const lost = sent.filter((envelope) => envelope.lost !== null).length;
     expect(lost / sent.length).toBeGreaterThan(0.015);
     expect(lost / sent.length).toBeLessThan(0.05);
   });

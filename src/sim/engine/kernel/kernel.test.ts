@@ -19,8 +19,8 @@ import {
 import { Kernel } from './kernel.ts';
 
 /** Whether a flight is the second copy of the one scheduled just before it. */
-const isRepeat = (before: Envelope<Message> | undefined, flight: Envelope<Message>): boolean =>
-  before?.message === flight.message && before.to === flight.to;
+const isDuplicate = (before: Envelope<Message> | undefined, envelope: Envelope<Message>): boolean =>
+  before?.message === envelope.message && before.to === envelope.to;
 
 describe('a run', () => {
   it('is the same every time, to the last bit', () => {
@@ -28,14 +28,14 @@ describe('a run', () => {
     const other = createToyKernel(FAULT_SCHEDULE);
     expect(runEvents(one, 3_000)).toEqual(runEvents(other, 3_000));
     expect(kernelDigest(one)).toBe(kernelDigest(other));
-    const slow = new Kernel(
+    const interpreted = new Kernel(
       toyModel(),
       1,
       FAULT_SCHEDULE,
       freezingDriver(createInterpretedDriver()),
     );
-    runEvents(slow, 3_000);
-    expect(kernelDigest(slow)).toBe(kernelDigest(one));
+    runEvents(interpreted, 3_000);
+    expect(kernelDigest(interpreted)).toBe(kernelDigest(one));
   });
 
   it('differs with its seed and with what is done to it', () => {
@@ -75,9 +75,11 @@ describe('a run', () => {
       kernel.step();
       return kernel.hash();
     };
-    const told = (type: string, lsn: number): Effect =>
+    const noteEffect = (type: string, lsn: number): Effect =>
       ({ kind: 'note', note: { type, lsn } }) as Effect;
-    const hashes = [told('held', 1), told('held', 2), told('lost', 1)].map(hashOf);
+    const hashes = [noteEffect('held', 1), noteEffect('held', 2), noteEffect('lost', 1)].map(
+      hashOf,
+    );
     expect(new Set(hashes).size).toBe(3);
   });
 });
@@ -85,20 +87,21 @@ describe('a run', () => {
 describe('a delivery', () => {
   it('is marked where the chart does not accept it, and changes nothing there', () => {
     const kernel = createToyKernel(FAULT_SCHEDULE);
-    const known = new Map<string, unknown>();
+    const lastContexts = new Map<string, unknown>();
     const contextOf = ({ envelope }: SimEvent<SystemTypes>) => kernel.actor(envelope.to)?.context;
-    let refused = 0;
+    let rejected = 0;
     for (const event of iterateEvents(kernel, 2_000)) {
       const { envelope, accepted, sent, notes } = event;
       if (!accepted) {
-        refused++;
-        if (known.has(envelope.to)) expect(contextOf(event)).toBe(known.get(envelope.to));
+        rejected++;
+        if (lastContexts.has(envelope.to))
+          expect(contextOf(event)).toBe(lastContexts.get(envelope.to));
         expect([sent, notes]).toEqual([[], []]);
       }
-      known.set(envelope.to, contextOf(event));
+      lastContexts.set(envelope.to, contextOf(event));
     }
-    expect(refused).toBeGreaterThan(50);
-    expect(refused).toBeLessThan(1_000);
+    expect(rejected).toBeGreaterThan(50);
+    expect(rejected).toBeLessThan(1_000);
   });
 
   it('of a lost message is an event that its receiver never sees', () => {
@@ -112,7 +115,7 @@ describe('a delivery', () => {
   });
 
   it('that is refused leaves another hash than one that is accepted', () => {
-    const refusing: SystemModel<ScriptedSystem> = {
+    const rejectingModel: SystemModel<ScriptedSystem> = {
       network: 0,
       initialMessages: [{ to: 'it', message: { type: 'GO' } }],
       actorSpec: () => ({ machine: createMachine({}), input: undefined }),
@@ -120,7 +123,7 @@ describe('a delivery', () => {
       sampleLatency: () => 1,
       applyIntervention: (network) => ({ network, messages: [], notes: [] }),
     };
-    const kernels = [new Kernel(refusing, 1, []), createScriptedKernel(() => [])];
+    const kernels = [new Kernel(rejectingModel, 1, []), createScriptedKernel(() => [])];
     expect(kernels.map((kernel) => kernel.step()?.accepted)).toEqual([false, true]);
     expect(kernels[0]?.hash()).not.toBe(kernels[1]?.hash());
   });
@@ -136,12 +139,12 @@ describe('a delivery', () => {
       actorSpec: (id: string) => (id === 'S2' ? { machine, input: undefined } : toy.actorSpec(id)),
     };
     const kernel = new Kernel(model, 1, []);
-    const born = () => kernel.actor('S2');
-    while (born() === undefined) kernel.step();
-    expect(born()?.timers.map(({ name }) => name)).toEqual(['xstate.after.30.(machine).young']);
-    const bornUs = kernel.position.timeUs;
-    while (born()?.snapshot.value === 'young') kernel.step();
-    expect(kernel.position.timeUs).toBe(bornUs + 30);
+    const newActor = () => kernel.actor('S2');
+    while (newActor() === undefined) kernel.step();
+    expect(newActor()?.timers.map(({ name }) => name)).toEqual(['xstate.after.30.(machine).young']);
+    const createdUs = kernel.position.timeUs;
+    while (newActor()?.snapshot.value === 'young') kernel.step();
+    expect(kernel.position.timeUs).toBe(createdUs + 30);
     const { timers } = kernel.actor('S0') ?? { timers: [] };
     expect(timers.every(({ name }) => /^(persist|gossip)/.test(name))).toBe(true);
   });
@@ -149,17 +152,17 @@ describe('a delivery', () => {
   it('hands the network on as each message left it', () => {
     const kernel = createToyKernel(FAULT_SCHEDULE);
     const sent = runEvents(kernel, 1_000).flatMap((event) => event.sent);
-    const repeats = sent.filter((flight, i) => isRepeat(sent[i - 1], flight));
-    expect(kernel.network.sentCount).toBe(sent.length - repeats.length);
+    const duplicates = sent.filter((envelope, i) => isDuplicate(sent[i - 1], envelope));
+    expect(kernel.network.sentCount).toBe(sent.length - duplicates.length);
   });
 
   it('lets a message arrive twice where the network says so', () => {
-    const happened = runEvents(createToyKernel(FAULT_SCHEDULE), 1_000);
-    const sent = happened.flatMap((event) => event.sent);
-    const repeats = sent.filter((flight, i) => isRepeat(sent[i - 1], flight));
-    expect(repeats.length).toBeGreaterThan(3);
-    const arrived = new Set(happened.map(({ envelope }) => envelope.order));
-    const twice = repeats.filter(({ order }) => arrived.has(order) && arrived.has(order - 1));
+    const events = runEvents(createToyKernel(FAULT_SCHEDULE), 1_000);
+    const sent = events.flatMap((event) => event.sent);
+    const duplicates = sent.filter((envelope, i) => isDuplicate(sent[i - 1], envelope));
+    expect(duplicates.length).toBeGreaterThan(3);
+    const arrived = new Set(events.map(({ envelope }) => envelope.order));
+    const twice = duplicates.filter(({ order }) => arrived.has(order) && arrived.has(order - 1));
     expect(twice.length).toBeGreaterThan(0);
   });
 

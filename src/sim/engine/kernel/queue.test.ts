@@ -4,7 +4,7 @@ import type { Message } from '../effect.ts';
 import type { Envelope } from '../sim-event.ts';
 import { EnvelopeQueue } from './queue.ts';
 
-const flight = (atUs: number, order: number): Envelope<Message> => ({
+const createEnvelope = (atUs: number, order: number): Envelope<Message> => ({
   order,
   type: 'T',
   message: { type: 'T' },
@@ -17,10 +17,10 @@ const flight = (atUs: number, order: number): Envelope<Message> => ({
   lost: null,
 });
 
-const sorted = (flights: readonly Envelope<Message>[]): readonly Envelope<Message>[] =>
-  flights.toSorted((a, b) => a.atUs - b.atUs || a.order - b.order);
+const sorted = (envelopes: readonly Envelope<Message>[]): readonly Envelope<Message>[] =>
+  envelopes.toSorted((a, b) => a.atUs - b.atUs || a.order - b.order);
 
-const drained = (queue: EnvelopeQueue<Envelope<Message>>): readonly Envelope<Message>[] => {
+const drain = (queue: EnvelopeQueue<Envelope<Message>>): readonly Envelope<Message>[] => {
   const out: Envelope<Message>[] = [];
   for (let next = queue.pop(); next !== undefined; next = queue.pop()) out.push(next);
   return out;
@@ -29,11 +29,11 @@ const drained = (queue: EnvelopeQueue<Envelope<Message>>): readonly Envelope<Mes
 it('a queue gives the earliest first, and equal times in the order of scheduling', () => {
   fc.assert(
     fc.property(fc.array(fc.nat(20), { maxLength: 100, size: 'max' }), (times) => {
-      const flights = times.map(flight);
+      const envelopes = times.map(createEnvelope);
       const queue = new EnvelopeQueue<Envelope<Message>>();
-      for (const each of flights) queue.push(each);
-      expect(queue.size).toBe(flights.length);
-      expect(drained(queue)).toEqual(sorted(flights));
+      for (const each of envelopes) queue.push(each);
+      expect(queue.size).toBe(envelopes.length);
+      expect(drain(queue)).toEqual(sorted(envelopes));
       expect(queue.first).toBeUndefined();
     }),
   );
@@ -59,14 +59,14 @@ it('a queue is a sorted list under any mix of pushing, popping, saving and resto
           expect(queue.pop()).toBe(list[0]);
           list = list.slice(1);
         } else {
-          const next = flight(op, order);
+          const next = createEnvelope(op, order);
           queue.push(next);
           list = sorted([...list, next]);
         }
         expect(queue.first).toBe(list[0]);
         expect(queue.all).toHaveLength(list.length);
       });
-      expect(drained(queue)).toEqual(list);
+      expect(drain(queue)).toEqual(list);
     }),
   );
 });

@@ -14,15 +14,19 @@ import { QUANTILE_COUNT, quantileRankAt, sampleDurationUs } from './quantiles.ts
 const word = fc.integer({ min: 0, max: 0xffff_ffff });
 
 /** How far counts in equal boxes lie from even: about the number of boxes when draws are uniform. */
-function chiSquare(draws: readonly number[], boxes: number, boxOf: (random: number) => number) {
-  const counts = new Array<number>(boxes).fill(0);
-  for (const random of draws) counts[boxOf(random)]!++;
-  const expected = draws.length / boxes;
+function chiSquare(
+  draws: readonly number[],
+  buckets: number,
+  bucketOf: (random: number) => number,
+) {
+  const counts = new Array<number>(buckets).fill(0);
+  for (const random of draws) counts[bucketOf(random)]!++;
+  const expected = draws.length / buckets;
   return counts.reduce((sum, count) => sum + (count - expected) ** 2 / expected, 0);
 }
 
 /** Beyond it, uniform draws would come once in about ten thousand times. */
-const suspicious = (boxes: number): number => boxes - 1 + 4 * Math.sqrt(2 * (boxes - 1));
+const chiSquareLimit = (buckets: number): number => buckets - 1 + 4 * Math.sqrt(2 * (buckets - 1));
 
 describe('chance', () => {
   const streams = ['W>0/c:WRITE', 'W>0/d:WRITE', 'W:tick', 'R1>W:READ'];
@@ -31,27 +35,27 @@ describe('chance', () => {
 
   it.each(streams)('draws evenly along the stream of %s', (name) => {
     const draws = drawsOf(name);
-    expect(chiSquare(draws, 64, (random) => random >>> 26)).toBeLessThan(suspicious(64));
-    expect(chiSquare(draws, 64, (random) => random & 63)).toBeLessThan(suspicious(64));
+    expect(chiSquare(draws, 64, (random) => random >>> 26)).toBeLessThan(chiSquareLimit(64));
+    expect(chiSquare(draws, 64, (random) => random & 63)).toBeLessThan(chiSquareLimit(64));
     expect(chiSquare(draws, 100, (random) => randomIntBelow(random, 100))).toBeLessThan(
-      suspicious(100),
+      chiSquareLimit(100),
     );
   });
 
   it('draws evenly across streams whose names differ in one letter', () => {
     const draws = Array.from({ length: 64_000 }, (_, i) => randomAt(hashText(`${i}/c`), 0));
-    expect(chiSquare(draws, 64, (random) => random >>> 26)).toBeLessThan(suspicious(64));
+    expect(chiSquare(draws, 64, (random) => random >>> 26)).toBeLessThan(chiSquareLimit(64));
   });
 
   it('shows no trace of one draw in the next, nor of one purpose in another', () => {
     const draws = drawsOf('W>0/c:WRITE');
     const pair = (a: number, b: number) => (a >>> 29) * 8 + (b >>> 29);
     const consecutive = draws.map((random, i) => pair(random, draws[i + 1] ?? 0));
-    const purposes = (random: number) => pair(deriveRandom(random, 1), deriveRandom(random, 2));
-    const own = (random: number) => pair(random, deriveRandom(random, 1));
-    expect(chiSquare(consecutive, 64, (box) => box)).toBeLessThan(suspicious(64));
-    expect(chiSquare(draws, 64, purposes)).toBeLessThan(suspicious(64));
-    expect(chiSquare(draws, 64, own)).toBeLessThan(suspicious(64));
+    const derivedPair = (random: number) => pair(deriveRandom(random, 1), deriveRandom(random, 2));
+    const baseAndDerivedPair = (random: number) => pair(random, deriveRandom(random, 1));
+    expect(chiSquare(consecutive, 64, (bucket) => bucket)).toBeLessThan(chiSquareLimit(64));
+    expect(chiSquare(draws, 64, derivedPair)).toBeLessThan(chiSquareLimit(64));
+    expect(chiSquare(draws, 64, baseAndDerivedPair)).toBeLessThan(chiSquareLimit(64));
   });
 
   it('is a pure function of the key and the ordinal', () => {

@@ -12,15 +12,15 @@ import { fallbackCaption } from './fallback-caption.ts';
 
 /** `SEEDS=100` tries more runs of each question. */
 const SEEDS = Array.from({ length: Number(process.env['SEEDS'] ?? 2) }, (_, i) => i + 1);
-const STEPS = 7;
+const RANDOM_STEPS = 7;
 const SUGGESTED_STEPS = 4;
-const NAMES: readonly QuestionScreenName[] = [
+const SCREEN_NAMES: readonly QuestionScreenName[] = [
   ...QUESTION_SUMMARIES.slice(1).map(({ name }) => name),
   'own',
 ];
 
 /** The same numbers for the same seed. */
-function rng(seed: number) {
+function createRng(seed: number) {
   let state = seed * 2_654_435_761;
   return (sides: number): number => {
     state = (Math.imul(state, 1_103_515_245) + 12_345) >>> 0;
@@ -28,9 +28,9 @@ function rng(seed: number) {
   };
 }
 
-type Asked = Awaited<ReturnType<typeof openTestQuestion>>;
+type TestQuestion = Awaited<ReturnType<typeof openTestQuestion>>;
 
-const ROOMS = [
+const VIEWPORTS = [
   createQuestionViewport(1_440, 900),
   createQuestionViewport(1_280, 720),
   createQuestionViewport(390, 844),
@@ -39,13 +39,16 @@ const ROOMS = [
 const MAX_FRAMES = 4_000;
 
 /** Checks the caption against the run, and against the picture at each screen size. */
-function expectTrue({ questions, player }: Asked, done: readonly string[]): void {
+function expectCaptionHolds(
+  { questions, player }: TestQuestion,
+  appliedActions: readonly string[],
+): void {
   const moment = questions.moment();
-  const own = questions.caption();
-  const told = own ?? fallbackCaption(moment);
-  const about = `“${told.headline} ${told.detail}” after ${done.join(', ')} (${player.position().timeUs} µs)`;
-  expect.soft(isCaptionTrue(told, moment), about).toBe(true);
-  const look = {
+  const questionCaption = questions.caption();
+  const caption = questionCaption ?? fallbackCaption(moment);
+  const failureContext = `“${caption.headline} ${caption.detail}” after ${appliedActions.join(', ')} (${player.position().timeUs} µs)`;
+  expect.soft(isCaptionTrue(caption, moment), failureContext).toBe(true);
+  const display = {
     theme: 'light',
     shownUs: player.shownUs(),
     rateUs: player.rateUs(),
@@ -53,75 +56,82 @@ function expectTrue({ questions, player }: Asked, done: readonly string[]): void
   } as const;
   const draw = questions.question?.createRenderer(estimateTextWidth);
   if (!draw) throw new Error('no question is open');
-  for (const room of ROOMS) {
-    const found = findPictureMismatches(told, own !== null, draw(moment, room, look), moment);
-    expect.soft(found, `${about} at ${room.widthPx} px: ${found.join('; ')}`).toEqual([]);
+  for (const viewport of VIEWPORTS) {
+    const mismatches = findPictureMismatches(
+      caption,
+      questionCaption !== null,
+      draw(moment, viewport, display),
+      moment,
+    );
+    expect
+      .soft(mismatches, `${failureContext} at ${viewport.widthPx} px: ${mismatches.join('; ')}`)
+      .toEqual([]);
   }
 }
 
 /** Plays until playback stops. Checks each headline when it appears, and the last one again at the end. */
-function playAndCheck(question: Asked, done: readonly string[]): void {
+function playAndCheck(question: TestQuestion, appliedActions: readonly string[]): void {
   const { questions, player, frames } = question;
-  let shown = '';
+  let lastHeadline = '';
   for (let frame = 0; player.state() !== 'paused'; frame++) {
     if (frame > MAX_FRAMES) throw new Error('playback never stops');
     frames.advance(32);
     const { headline } = questions.caption() ?? fallbackCaption(questions.moment());
-    if (headline !== shown) expectTrue(question, done);
-    shown = headline;
+    if (headline !== lastHeadline) expectCaptionHolds(question, appliedActions);
+    lastHeadline = headline;
   }
-  expectTrue(question, done);
+  expectCaptionHolds(question, appliedActions);
 }
 
-async function askedWithSeed(name: QuestionScreenName, seed: number): Promise<Asked> {
+async function openWithSeed(name: QuestionScreenName, seed: number): Promise<TestQuestion> {
   const question = await openTestQuestion(name);
   const { player, playUntilPaused } = question;
   player.open({ ...player.run(), seed }, player.position());
   await player.settled();
   playUntilPaused();
-  expectTrue(question, []);
+  expectCaptionHolds(question, []);
   return question;
 }
 
-const CASES = NAMES.flatMap((name) => SEEDS.map((seed) => [name, seed] as const));
+const CASES = SCREEN_NAMES.flatMap((name) => SEEDS.map((seed) => [name, seed] as const));
 
 it.each(CASES)(
   'matches the run and the picture along the suggested actions: %s, seed %i',
   async (name, seed) => {
-    const question = await askedWithSeed(name, seed);
-    const done: string[] = [];
+    const question = await openWithSeed(name, seed);
+    const appliedActions: string[] = [];
     for (let step = 0; step < SUGGESTED_STEPS; step++) {
       const { action, isAnswered } = question.questions.caption() ?? {};
       // Repeating an action after the answer shows no new caption, and is slow.
-      if (!action || (isAnswered && done.includes(action.label))) break;
-      done.push(action.label);
+      if (!action || (isAnswered && appliedActions.includes(action.label))) break;
+      appliedActions.push(action.label);
       await question.questions.runAction(action);
-      playAndCheck(question, done);
+      playAndCheck(question, appliedActions);
     }
   },
 );
 
 /** Kills something, or brings it back. */
-function anyAct({ hosts, instances }: ClusterView, roll: (sides: number) => number): Act {
-  const machines = [...hosts, ...instances];
-  const target = machines[roll(machines.length)];
+function randomAct({ hosts, instances }: ClusterView, randomInt: (sides: number) => number): Act {
+  const nodes = [...hosts, ...instances];
+  const target = nodes[randomInt(nodes.length)];
   if (!target) throw new Error('every cluster has machines');
   const { id, az, state } = target;
   const isDead = state === 'down';
-  if (roll(6) === 0) return { op: isDead ? 'restore-zone' : 'crash-zone', az };
+  if (randomInt(6) === 0) return { op: isDead ? 'restore-zone' : 'crash-zone', az };
   return { op: isDead ? 'restore' : 'crash', target: id };
 }
 
 it.each(CASES)('says only what is so, whatever somebody does: %s, seed %i', async (name, seed) => {
-  const question = await askedWithSeed(name, seed);
+  const question = await openWithSeed(name, seed);
   const { questions, player } = question;
-  const roll = rng(seed);
-  const done: string[] = [];
-  for (let step = 0; step < STEPS; step++) {
-    const action = roll(2) === 0 ? questions.caption()?.action : undefined;
-    const act = anyAct(player.view(), roll);
-    done.push(action?.label ?? JSON.stringify(act));
+  const randomInt = createRng(seed);
+  const appliedActions: string[] = [];
+  for (let step = 0; step < RANDOM_STEPS; step++) {
+    const action = randomInt(2) === 0 ? questions.caption()?.action : undefined;
+    const act = randomAct(player.view(), randomInt);
+    appliedActions.push(action?.label ?? JSON.stringify(act));
     await (action ? questions.runAction(action) : questions.act(act));
-    playAndCheck(question, done);
+    playAndCheck(question, appliedActions);
   }
 });

@@ -14,7 +14,7 @@ import { listenForZoom } from './zoom-input.ts';
 /** From the first stage, too, one can look closer, or from farther away. */
 export function enableLandingZoom(
   landingPage: Pick<LandingPage, 'root' | 'displayList'>,
-  asking: QuestionController,
+  questions: QuestionController,
 ): void {
   const stage = landingPage.root.querySelector('main');
   if (!stage) return;
@@ -22,7 +22,7 @@ export function enableLandingZoom(
     // There the story is read.
     if (stage.querySelector(`#${STORY_PANEL_ID}:not([hidden])`)) return;
     const name = point && entityIdAt(landingDiagramFrame(landingPage.displayList()), point);
-    void asking.zoom(direction, name);
+    void questions.zoom(direction, name);
   });
 }
 

@@ -102,11 +102,11 @@ export class QuestionCaptionBox {
   }
 
   /** A line is rendered only when it changes, so a focused term keeps the focus and is not announced again. */
-  #renderCaption(says: string, why: string): void {
+  #renderCaption(headline: string, detail: string): void {
     const markedTerms = new Set<CaptionTerm>();
     for (const [line, text] of [
-      [this.#headline, says],
-      [this.#detail, why],
+      [this.#headline, headline],
+      [this.#detail, detail],
     ] as const) {
       // Each term is marked once, so the second line also depends on the terms of the first.
       const key = JSON.stringify([text, ...markedTerms]);

@@ -92,11 +92,11 @@ export class QuestionListDialog {
 
   /** What else there is, quietly. */
   #createFooterNav(current: QuestionScreenName): HTMLElement {
-    const stops = ['answers', 'own'] as const;
+    const extraScreens = ['answers', 'own'] as const;
     return createElement(
       'nav',
       undefined,
-      ...stops.map((name) => this.#createQuestionButton(name, name === current)),
+      ...extraScreens.map((name) => this.#createQuestionButton(name, name === current)),
       this.#createClosingButton('Chapters', () => this.#callbacks.openStoryList('chapters')),
       this.#createClosingButton('Puzzles', () => this.#callbacks.openStoryList('puzzles')),
       ...createReferenceLinks(),

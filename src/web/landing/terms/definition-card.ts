@@ -43,13 +43,13 @@ function createFooter(key: TermKey, { appUrl, opensNewTab }: TermLinkOptions): H
 
 /** A term's glossary entry as a popover that has not been shown yet. */
 export function createDefinitionCard(key: TermKey, links: TermLinkOptions): HTMLElement {
-  const { term, definition: says }: GlossaryEntry = GLOSSARY[key];
+  const { term, definition: definitionText }: GlossaryEntry = GLOSSARY[key];
   const definition = createElement(
     'p',
     undefined,
     createElement('strong', undefined, term),
     ' ',
-    says,
+    definitionText,
   );
   Object.assign(definition, { id: DEFINITION_ELEMENT_ID, role: 'tooltip' });
   return Object.assign(createElement('div', styles['card'], definition, createFooter(key, links)), {

@@ -17,10 +17,10 @@ interface MenuPreviewProps {
 /** The foot of a menu: what the item pointed at would do, or else the first that does something. */
 export function MenuPreview({ defaultAction, actions }: MenuPreviewProps) {
   const { actionPreview } = usePage();
-  const foreseen = useAppState((state) => state.preview);
+  const preview = useAppState((state) => state.preview);
   const act = defaultAction ? previewableAct(defaultAction) : null;
   const key = JSON.stringify(act);
-  const isIdle = foreseen === null || foreseen.controlId === DEFAULT_REQUESTER_ID;
+  const isIdle = preview === null || preview.controlId === DEFAULT_REQUESTER_ID;
   // biome-ignore lint/correctness/useExhaustiveDependencies: an act that says the same is the same.
   useEffect(() => {
     if (act && isIdle)
@@ -28,8 +28,7 @@ export function MenuPreview({ defaultAction, actions }: MenuPreviewProps) {
   }, [key, isIdle, actionPreview]);
   useEffect(() => () => actionPreview.cancel(DEFAULT_REQUESTER_ID), [actionPreview]);
   if (!act) return null;
-  const menuPreview =
-    foreseen && previewPlacementOf(foreseen.controlId) === 'menu' ? foreseen : null;
+  const menuPreview = preview && previewPlacementOf(preview.controlId) === 'menu' ? preview : null;
   const previewedKey = JSON.stringify(menuPreview?.act);
   const previewedAction =
     actions.find((action) => JSON.stringify(previewableAct(action)) === previewedKey) ??

@@ -14,12 +14,12 @@ import { ViolationIndicator } from './violation-indicator.tsx';
 
 /** One sentence below the picture, with the button that helps; what the thing pointed at would do takes its place. */
 export function CaptionBar() {
-  const foreseen = useAppState((state) => state.preview);
-  const answer =
-    foreseen && previewPlacementOf(foreseen.controlId) === 'stage' ? foreseen.result : null;
+  const preview = useAppState((state) => state.preview);
+  const previewResult =
+    preview && previewPlacementOf(preview.controlId) === 'stage' ? preview.result : null;
   return (
     <div className={styles['bar']}>
-      {answer ? <PreviewCaption preview={answer} /> : <StatusCaption />}
+      {previewResult ? <PreviewCaption preview={previewResult} /> : <StatusCaption />}
       <ViolationIndicator />
     </div>
   );
@@ -155,26 +155,26 @@ const STEP_BACK_NOTICE_MS = 2_500;
 /** Why that is so, else what happened last. Read aloud by the status region, not from here. */
 function StatusDetailLine({ headline }: { readonly headline: string }) {
   const tab = useAppState((state) => state.tab);
-  const why = useRunSummary((summary) => summary.status.detail);
+  const statusDetail = useRunSummary((summary) => summary.status.detail);
   const lastEventText = useRunSummary((summary) => summary.caption);
-  const undid = useRunSummary((summary) => summary.undoCaption);
+  const undoCaption = useRunSummary((summary) => summary.undoCaption);
   const count = useRunSummary((summary) => summary.count);
   const hasStepped = useHasStepped();
   const [expiredAtCount, setExpiredAtCount] = useState(-1);
   useEffect(() => {
-    if (undid === '') return;
+    if (undoCaption === '') return;
     const timer = setTimeout(() => setExpiredAtCount(count), STEP_BACK_NOTICE_MS);
     return () => {
       clearTimeout(timer);
       setExpiredAtCount(-1);
     };
-  }, [undid, count]);
+  }, [undoCaption, count]);
   if (tab === 'lab') return null;
-  const showsStepBack = undid !== '' && expiredAtCount !== count;
-  const current = hasStepped ? lastEventText : why || lastEventText;
+  const showsStepBack = undoCaption !== '' && expiredAtCount !== count;
+  const current = hasStepped ? lastEventText : statusDetail || lastEventText;
   return (
     <SecondLine
-      text={showsStepBack ? `Stepped back over: ${undid}` : current}
+      text={showsStepBack ? `Stepped back over: ${undoCaption}` : current}
       headline={headline}
     />
   );

@@ -41,7 +41,7 @@ export function captureCurrentPicture(
     link,
     legend: buildLegendRows(tab, theme, page.viewExports.overrides?.marks),
   };
-  const card: ExportFigure = buildExportFigure(
+  const figure: ExportFigure = buildExportFigure(
     scene,
     annotations,
     { theme, transparent },
@@ -50,11 +50,11 @@ export function captureCurrentPicture(
   const description = `${caption} ${facts.join(', ')}.`;
   return {
     title: `${viewTitle} view, ${timeLabel}`,
-    width: card.width,
-    height: card.height,
-    svg: () => renderFigureSvg(card, { title, description, source: link }),
+    width: figure.width,
+    height: figure.height,
+    svg: () => renderFigureSvg(figure, { title, description, source: link }),
     png: (scale) =>
-      renderPng(card, scale, {
+      renderPng(figure, scale, {
         Title: title,
         Description: description,
         Source: link,

@@ -7,7 +7,7 @@ const LINK = 'https://example.test/#v1';
 /** More events than are kept. */
 const LONG_US = millis(6_000);
 
-async function desk() {
+async function setUp() {
   const { app, api } = await createPausedTestApp();
   await api.seek(millis(12));
   const { player, store } = app;
@@ -16,7 +16,7 @@ async function desk() {
 
 describe('the sequence diagram at hand', () => {
   it('is of the last milliseconds, and says how to have another', async () => {
-    const { description, name, text } = (await desk()).drawn();
+    const { description, name, text } = (await setUp()).drawn();
     expect(description).toMatch(
       /^The diagram shows all messages from .*7.* to .*12.*\. To diagram a single transaction/,
     );
@@ -26,13 +26,13 @@ describe('the sequence diagram at hand', () => {
   });
 
   it('is of the loop where there is one', async () => {
-    const { player, drawn } = await desk();
+    const { player, drawn } = await setUp();
     player.setLoop({ fromUs: millis(2), toUs: millis(4) });
     expect(drawn().text).toContain('%% From 2.000ms to 4.000ms');
   });
 
   it('is of the transaction that is selected, or followed', async () => {
-    const { store, drawn } = await desk();
+    const { store, drawn } = await setUp();
     store.getState().select({ kind: 'transaction', id: '9' });
     expect(drawn()).toMatchObject({ name: 'transaction 9' });
     store.getState().followTxn(10);
@@ -41,7 +41,7 @@ describe('the sequence diagram at hand', () => {
   });
 
   it('is of a part, and says which, where all would have the run computed once more', async () => {
-    const { player, store, drawn } = await desk();
+    const { player, store, drawn } = await setUp();
     player.seek(endOfInstant(LONG_US));
     player.setLoop({ fromUs: 0, toUs: LONG_US });
     expect(drawn().description).toMatch(
@@ -54,7 +54,7 @@ describe('the sequence diagram at hand', () => {
   });
 
   it('says when nothing is kept of it', async () => {
-    const { store, drawn } = await desk();
+    const { store, drawn } = await setUp();
     store.getState().followTxn(999_999);
     expect(drawn().description).toMatch(
       /^Transaction 999999 has no writes .*\. The diagram shows all messages from /,

@@ -12,7 +12,7 @@ const columnOf = ({ columns, rows }: ExportedTable, key: string) => {
   return rows.map((row) => row[at]);
 };
 
-async function desk(timeUs: number) {
+async function playerAt(timeUs: number) {
   const { app, api } = await createPausedTestApp();
   await api.seek(timeUs);
   return app.player;
@@ -20,7 +20,7 @@ async function desk(timeUs: number) {
 
 describe('events as a table', () => {
   it('are those up to the present moment, each of them, in order', async () => {
-    const player = await desk(12_850);
+    const player = await playerAt(12_850);
     const table = buildEventsTable(player, LINK);
     const events = columnOf(table, 'event').map(Number);
     expect(events).toEqual(events.toSorted((a, b) => a - b));
@@ -32,9 +32,12 @@ describe('events as a table', () => {
   });
 
   it('say which are not kept any more', async () => {
-    const player = await desk(5_000);
-    const late = { ...player, cachedRange: () => ({ from: 11, to: player.count() }) };
-    const table = buildEventsTable({ ...late, run: player.run, eventAt: player.eventAt }, LINK);
+    const player = await playerAt(5_000);
+    const evictedPlayer = { ...player, cachedRange: () => ({ from: 11, to: player.count() }) };
+    const table = buildEventsTable(
+      { ...evictedPlayer, run: player.run, eventAt: player.eventAt },
+      LINK,
+    );
     expect(columnOf(table, 'event')[0]).toBe(11);
     expect(table.range).toMatch(
       /^Events 11 to \d+, up to this moment\. Earlier events are no longer/,
@@ -42,16 +45,16 @@ describe('events as a table', () => {
   });
 
   it('say so when there is none', async () => {
-    const player = await desk(0);
-    const none = { ...player, count: () => 0, cachedRange: () => ({ from: 1, to: 0 }) };
-    const { rows, range } = buildEventsTable({ ...none, run: player.run }, LINK);
+    const player = await playerAt(0);
+    const emptyPlayer = { ...player, count: () => 0, cachedRange: () => ({ from: 1, to: 0 }) };
+    const { rows, range } = buildEventsTable({ ...emptyPlayer, run: player.run }, LINK);
     expect([rows, range]).toEqual([[], 'No events yet.']);
   });
 });
 
 describe('metrics as a table', () => {
   it('have a row for every commit that was answered', async () => {
-    const player = await desk(60_000);
+    const player = await playerAt(60_000);
     const table = buildCommitsTable(player, LINK);
     expect(table.rows).toHaveLength(player.view().counters.commits);
     expect(table.range).toMatch(/^\d+ commits, from the beginning to 60\.000 ms\.$/);
@@ -64,7 +67,7 @@ describe('metrics as a table', () => {
   });
 
   it('are as wide in every row as their heads', async () => {
-    const player = await desk(20_000);
+    const player = await playerAt(20_000);
     for (const { columns, rows } of [
       buildEventsTable(player, LINK),
       buildCommitsTable(player, LINK),
@@ -74,7 +77,7 @@ describe('metrics as a table', () => {
 });
 
 it('the bill as a table has what was used so far, and a month at the prices that were typed', async () => {
-  const player = await desk(60_000);
+  const player = await playerAt(60_000);
   const table = buildCostTable(player, LINK, { ios: 1_000 });
   const [writes, reads, storage] = table.rows;
   const [, , used, month, standard] = writes ?? [];

@@ -5,7 +5,7 @@ import { buildTraceFile } from './trace-file.ts';
 
 const LINK = 'https://example.test/#v1';
 
-const desk = async (ms: number) => {
+const playerAt = async (ms: number) => {
   const { app, api } = await createPausedTestApp();
   await api.seek(millis(ms));
   return app.player;
@@ -13,7 +13,7 @@ const desk = async (ms: number) => {
 
 describe('a file for another tool', () => {
   it('has what happened up to this moment', async () => {
-    const file = buildTraceFile(await desk(12), LINK, 'shiviz');
+    const file = buildTraceFile(await playerAt(12), LINK, 'shiviz');
     expect(file?.description).toMatch(
       /^Saved for ShiViz: all events from 0\.000 ms to 1[01]\.\d+ ms\.$/,
     );
@@ -22,13 +22,13 @@ describe('a file for another tool', () => {
 
   it('has the newest where not everything fits', async () => {
     const { description = '', content = '' } =
-      buildTraceFile(await desk(400), LINK, 'shiviz') ?? {};
+      buildTraceFile(await playerAt(400), LINK, 'shiviz') ?? {};
     expect(description).toMatch(/from [1-9]\d+\.\d+ ms to 39\d\.\d+ ms\.$/);
     expect(String(content).trimEnd().split('\n')).toHaveLength(2_004);
   });
 
   it('has the loop where there is one', async () => {
-    const player = await desk(12);
+    const player = await playerAt(12);
     player.setLoop({ fromUs: millis(2), toUs: millis(4) });
     expect(buildTraceFile(player, LINK, 'perfetto')?.description).toMatch(
       /from 3\.\d+ ms to 3\.\d+ ms\.$/,
@@ -36,20 +36,21 @@ describe('a file for another tool', () => {
   });
 
   it('reads no more of a long loop than is at hand', async () => {
-    const player = await desk(2_000);
+    const player = await playerAt(2_000);
     player.setLoop({ fromUs: 0, toUs: millis(2_000) });
     vi.spyOn(player, 'cachedRange').mockReturnValue({
       from: player.count() - 100,
       to: player.count(),
     });
-    const [all, one] = [vi.spyOn(player, 'events'), vi.spyOn(player, 'eventAt')];
+    const [eventsSpy, eventAtSpy] = [vi.spyOn(player, 'events'), vi.spyOn(player, 'eventAt')];
     expect(buildTraceFile(player, LINK, 'shiviz')?.description).toMatch(/to (1\.99\d|2\.000) s\.$/);
-    const read = all.mock.results.flatMap(({ value }) => value).length + one.mock.calls.length;
-    expect(read).toBeLessThan(player.count() / 2);
+    const readCount =
+      eventsSpy.mock.results.flatMap(({ value }) => value).length + eventAtSpy.mock.calls.length;
+    expect(readCount).toBeLessThan(player.count() / 2);
   });
 
   it('is there however far somebody has gone back in a long run', async () => {
-    const player = await desk(12);
+    const player = await playerAt(12);
     vi.spyOn(player, 'cachedRange').mockReturnValue({ from: 1_000_000, to: 1_032_000 });
     expect(buildTraceFile(player, LINK, 'shiviz')?.description).toMatch(
       /from 0\.000 ms to 1[01]\.\d+ ms\.$/,
@@ -57,7 +58,7 @@ describe('a file for another tool', () => {
   });
 
   it('is none where nothing happens', async () => {
-    const player = await desk(12);
+    const player = await playerAt(12);
     player.setLoop({ fromUs: 10, toUs: 200 });
     expect(buildTraceFile(player, LINK, 'perfetto')).toBeNull();
   });

@@ -11,7 +11,7 @@ import styles from './scenario-description.module.css';
 export function ScenarioDescription() {
   const { store, announce } = usePage();
   const scenario = useAppState((state) => state.describedScenario);
-  const simple = useAppState((state) => state.isLanding);
+  const isLanding = useAppState((state) => state.isLanding);
   const strip = useRef<HTMLElement>(null);
   const height = useElementSize(strip)?.height ?? 0;
   // The simple view is positioned outside React's layout, so it needs the height.
@@ -33,7 +33,7 @@ export function ScenarioDescription() {
       ref={strip}
       className={styles['description']}
       aria-label="Scenario description"
-      data-simple={simple || undefined}
+      data-simple={isLanding || undefined}
     >
       <p>
         <strong>{scenario.title}:</strong> <TermText text={scenario.says} />

@@ -14,7 +14,7 @@ interface ButtonProps extends Omit<ComponentProps<'button'>, 'type'> {
 }
 
 /** An icon is the same whatever its button says: it is not built again with every step of the run. */
-const MemoizedIcon = memo(function Still({ icon: Icon }: { readonly icon: LucideIcon }) {
+const MemoizedIcon = memo(function ButtonIcon({ icon: Icon }: { readonly icon: LucideIcon }) {
   return <Icon className={styles['icon']} aria-hidden="true" />;
 });
 

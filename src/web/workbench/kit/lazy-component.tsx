@@ -42,7 +42,7 @@ export function lazyComponent<P extends object>(
       failed = false;
     };
   };
-  return function Later(props: P) {
+  return function LazyComponent(props: P) {
     const Current = useSyncExternalStore(subscribe, () => current);
     return <Current {...props} />;
   };

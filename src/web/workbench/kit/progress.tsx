@@ -8,19 +8,19 @@ interface ExperimentProgressProps {
   readonly verb?: string;
   readonly state: Pick<
     ExperimentState<unknown, unknown>,
-    'framesDone' | 'frameCount' | 'remainingMs'
+    'completedCount' | 'totalCount' | 'remainingMs'
   >;
 }
 
 /** How far a study is, and how long it will take. */
 export function ExperimentProgress({ unit, verb = 'Running', state }: ExperimentProgressProps) {
-  const { framesDone, frameCount, remainingMs } = state;
-  const total = formatCount(frameCount, unit);
+  const { completedCount, totalCount, remainingMs } = state;
+  const total = formatCount(totalCount, unit);
   return (
     <>
-      <progress aria-label={`${verb} ${total}`} value={framesDone} max={frameCount} />
+      <progress aria-label={`${verb} ${total}`} value={completedCount} max={totalCount} />
       <span>
-        {formatNumber(framesDone)} of {total}
+        {formatNumber(completedCount)} of {total}
         {remainingMs === null ? '' : `, ${formatTimeRemaining(remainingMs)}`}
       </span>
     </>

@@ -43,7 +43,7 @@ export function syncLandingPage(
     stageRoot?.append(card.root);
     await card.open(app.player.view(), copying);
   };
-  const tools: HeaderActions = {
+  const headerActions: HeaderActions = {
     share: () => {
       // The moment that is shared must not run away.
       const resume = pauseTemporarily(app.player);
@@ -60,7 +60,7 @@ export function syncLandingPage(
   };
   /** Takes the stage's picture away from those who want one elsewhere. */
   let unregister = (): void => {};
-  let wasSimple: boolean | null = null;
+  let wasLanding: boolean | null = null;
   const attachStage = (stage: LandingStageView): void => {
     stageRoot = stage.root;
     if (card) stageRoot.append(card.root);
@@ -77,17 +77,17 @@ export function syncLandingPage(
   const onStageChange = (stage: LandingStageView | null): void => {
     unregister();
     if (stage) attachStage(stage);
-    const isSimple = stage !== null;
-    seekProgress.setEnabled(isSimple);
+    const isLanding = stage !== null;
+    seekProgress.setEnabled(isLanding);
     // The button that was pressed is gone: keys go on from the one that leads back.
-    if (wasSimple !== null && wasSimple !== isSimple)
-      focusWhenMounted(isSimple ? ALL_TOOLS_BUTTON_ID : 'show-simple');
-    wasSimple = isSimple;
+    if (wasLanding !== null && wasLanding !== isLanding)
+      focusWhenMounted(isLanding ? ALL_TOOLS_BUTTON_ID : 'show-simple');
+    wasLanding = isLanding;
   };
   const stages = new LandingStageSwitcher(
     app,
     first?.stage ?? null,
-    () => createPageShell(tools),
+    () => createPageShell(headerActions),
     onStageChange,
   );
   const startSync = (): void => {
@@ -96,5 +96,5 @@ export function syncLandingPage(
   };
   if (first) startSync();
   else void loaded.then(startSync);
-  return tools;
+  return headerActions;
 }

@@ -5,9 +5,9 @@ import { reloadPage } from './reload-page.ts';
 import { activateUpdateAndReload, registerServiceWorker } from './service-worker.ts';
 
 /** A service worker that waits: it answers which version it keeps, and takes over if it can. */
-class Waiting extends EventTarget {
+class FakeWaitingWorker extends EventTarget {
   state = 'installed';
-  readonly heard: unknown[] = [];
+  readonly received: unknown[] = [];
   readonly #version: string;
 
   constructor(version: string) {
@@ -15,10 +15,10 @@ class Waiting extends EventTarget {
     this.#version = version;
   }
   postMessage(message: unknown, ports: readonly MessagePort[] = []): void {
-    this.heard.push(message);
+    this.received.push(message);
     if (message === 'which version') ports[0]?.postMessage(this.#version);
   }
-  becomes(state: string): void {
+  transitionTo(state: string): void {
     this.state = state;
     this.dispatchEvent(new Event('statechange'));
   }
@@ -29,7 +29,7 @@ let serviceWorker: EventTarget;
 let store: AppStore;
 
 /** A browser that shows version 2, while an older one still answers for it. */
-function browserWith(waiting: Waiting | null): void {
+function stubBrowser(waiting: FakeWaitingWorker | null): void {
   const registration = Object.assign(new EventTarget(), { waiting, installing: null });
   serviceWorker = Object.assign(new EventTarget(), {
     controller: {},
@@ -51,27 +51,27 @@ afterEach(() => {
 });
 
 it('a version that waits is newer if it is another one than that on screen', async () => {
-  browserWith(new Waiting('3'));
+  stubBrowser(new FakeWaitingWorker('3'));
   await registerServiceWorker(store);
   expect(store.getState().updateAvailable).toBe(true);
 });
 
 it('the version on screen is not newer than itself, although it waits to be kept', async () => {
-  const waiting = new Waiting('2');
-  browserWith(waiting);
+  const waiting = new FakeWaitingWorker('2');
+  stubBrowser(waiting);
   await registerServiceWorker(store);
-  expect(waiting.heard).toEqual(['which version']);
+  expect(waiting.received).toEqual(['which version']);
   expect(store.getState().updateAvailable).toBe(false);
 });
 
 it('reloads at once where nothing waits', async () => {
-  browserWith(null);
+  stubBrowser(null);
   await activateUpdateAndReload();
   expect(reload).toHaveBeenCalledTimes(1);
 });
 
 it('reloads where it may not even be asked what waits', async () => {
-  browserWith(new Waiting('3'));
+  stubBrowser(new FakeWaitingWorker('3'));
   Object.assign(serviceWorker, { getRegistration: () => Promise.reject(new Error('no')) });
   await reloadPage();
   expect(reload).toHaveBeenCalledTimes(1);
@@ -79,17 +79,20 @@ it('reloads where it may not even be asked what waits', async () => {
 
 it.each([
   ['answers for the page', () => serviceWorker.dispatchEvent(new Event('controllerchange'))],
-  ['is at work', (waiting: Waiting) => waiting.becomes('activated')],
-  ['was given up for a newer one', (waiting: Waiting) => waiting.becomes('redundant')],
+  ['is at work', (waiting: FakeWaitingWorker) => waiting.transitionTo('activated')],
+  [
+    'was given up for a newer one',
+    (waiting: FakeWaitingWorker) => waiting.transitionTo('redundant'),
+  ],
   ['is not heard of', () => vi.advanceTimersByTime(4_000)],
-])('reloads when what waited %s', async (_, happen) => {
+])('reloads when what waited %s', async (_, trigger) => {
   vi.useFakeTimers();
-  const waiting = new Waiting('3');
-  browserWith(waiting);
+  const waiting = new FakeWaitingWorker('3');
+  stubBrowser(waiting);
   await activateUpdateAndReload();
-  waiting.becomes('activating');
-  expect(waiting.heard).toEqual(['take over']);
+  waiting.transitionTo('activating');
+  expect(waiting.received).toEqual(['take over']);
   expect(reload).not.toHaveBeenCalled();
-  happen(waiting);
+  trigger(waiting);
   expect(reload).toHaveBeenCalledTimes(1);
 });

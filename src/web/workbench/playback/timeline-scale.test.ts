@@ -3,10 +3,10 @@ import { describe, expect, it } from 'vitest';
 import { DownsampledTimestamps } from '../../../analysis/history/timeline/downsampled-times.ts';
 import { keyEventScale, linearScale, timelineEndUs } from './timeline-scale.ts';
 
-function beatsAt(times: readonly number[], max?: number): DownsampledTimestamps {
-  const beats = new DownsampledTimestamps(max);
-  for (const timeUs of times) beats.add(timeUs);
-  return beats;
+function keyEventsAt(times: readonly number[], max?: number): DownsampledTimestamps {
+  const keyEvents = new DownsampledTimestamps(max);
+  for (const timeUs of times) keyEvents.add(timeUs);
+  return keyEvents;
 }
 
 describe('a track in time', () => {
@@ -24,21 +24,21 @@ describe('a track in time', () => {
 
 describe('a track in beats', () => {
   it('has each beat as wide as any other, however far apart they are', () => {
-    const scale = keyEventScale(beatsAt([100, 200, 1_000_000]), 2_000_000);
-    const shares = [0, 100, 200, 1_000_000, 2_000_000].map(scale.toFraction);
-    expect(shares).toEqual([0, 0.05, 0.1, 0.15, 0.2]);
+    const scale = keyEventScale(keyEventsAt([100, 200, 1_000_000]), 2_000_000);
+    const fractions = [0, 100, 200, 1_000_000, 2_000_000].map(scale.toFraction);
+    expect(fractions).toEqual([0, 0.05, 0.1, 0.15, 0.2]);
     expect(scale.toUs(0.125)).toBe(500_100);
   });
 
   it('has the room that is left for futures that were left', () => {
-    const scale = keyEventScale(beatsAt([100]), 200, 1_200);
+    const scale = keyEventScale(keyEventsAt([100]), 200, 1_200);
     expect([200, 700, 1_200].map(scale.toFraction)).toEqual([0.1, 0.55, 1]);
     expect([0.1, 0.55, 1].map(scale.toUs)).toEqual([200, 700, 1_200]);
-    expect(keyEventScale(beatsAt([100]), 200).toUs(0.55)).toBe(200);
+    expect(keyEventScale(keyEventsAt([100]), 200).toUs(0.55)).toBe(200);
   });
 
   it('gives several beats of one moment their room, too', () => {
-    const scale = keyEventScale(beatsAt([100, 100, 100]), 300);
+    const scale = keyEventScale(keyEventsAt([100, 100, 100]), 300);
     expect([scale.toFraction(99), scale.toFraction(100)]).toEqual([0.0495, 0.15]);
     expect([0.05, 0.1, 0.15].map(scale.toUs)).toEqual([100, 100, 100]);
   });
@@ -52,13 +52,13 @@ describe('a track in beats', () => {
       fc.property(times, fc.double({ min: 0, max: 1, noNaN: true }), (unsorted, part) => {
         const sorted = unsorted.toSorted((a, b) => a - b);
         const edgeUs = sorted.at(-1)! + 10;
-        const scale = keyEventScale(beatsAt(sorted, 32), edgeUs);
+        const scale = keyEventScale(keyEventsAt(sorted, 32), edgeUs);
         const us = Math.round(part * edgeUs);
-        const share = scale.toFraction(us);
-        expect(share).toBeGreaterThanOrEqual(0);
-        expect(share).toBeLessThanOrEqual(1);
-        expect(scale.toUs(share)).toBeCloseTo(us, 3);
-        expect(scale.toFraction(us + 1)).toBeGreaterThanOrEqual(share);
+        const fraction = scale.toFraction(us);
+        expect(fraction).toBeGreaterThanOrEqual(0);
+        expect(fraction).toBeLessThanOrEqual(1);
+        expect(scale.toUs(fraction)).toBeCloseTo(us, 3);
+        expect(scale.toFraction(us + 1)).toBeGreaterThanOrEqual(fraction);
       }),
     );
   });

@@ -2,21 +2,26 @@ import { expect, it } from 'vitest';
 import type { VolumeAvailability } from '../../../analysis/history/timeline/volume-status.ts';
 import { describeAvailability } from './timeline-text.ts';
 
-const well: VolumeAvailability = { writes: 'yes', reads: 'yes', worst: null, stallReason: null };
-const short = (healthy: number) => ({ group: 0, healthy, copies: 6 });
+const available: VolumeAvailability = {
+  writes: 'yes',
+  reads: 'yes',
+  worst: null,
+  stallReason: null,
+};
+const degradedGroup = (healthy: number) => ({ group: 0, healthy, copies: 6 });
 
 it('bands say what waits and what for', () => {
-  const words = [
-    well,
-    { ...well, worst: short(5) },
-    { ...well, writes: 'waits', worst: short(3) } as const,
-    { ...well, writes: 'waits', stallReason: 'no writer' } as const,
-    { ...well, writes: 'waits', stallReason: 'not heard' } as const,
-    { ...well, writes: 'lost', worst: short(2) } as const,
-    { ...well, writes: 'waits', reads: 'waits', stallReason: 'no writer' } as const,
-    { ...well, writes: 'lost', reads: 'lost', worst: short(0) } as const,
+  const descriptions = [
+    available,
+    { ...available, worst: degradedGroup(5) },
+    { ...available, writes: 'waits', worst: degradedGroup(3) } as const,
+    { ...available, writes: 'waits', stallReason: 'no writer' } as const,
+    { ...available, writes: 'waits', stallReason: 'not heard' } as const,
+    { ...available, writes: 'lost', worst: degradedGroup(2) } as const,
+    { ...available, writes: 'waits', reads: 'waits', stallReason: 'no writer' } as const,
+    { ...available, writes: 'lost', reads: 'lost', worst: degradedGroup(0) } as const,
   ].map(describeAvailability);
-  expect(words).toEqual([
+  expect(descriptions).toEqual([
     '',
     'writes continue: PG 0 has 5 of 6 segments',
     'writes blocked: PG 0 has 3 of 6 segments',

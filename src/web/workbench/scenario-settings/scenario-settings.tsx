@@ -126,11 +126,11 @@ function focusField(form: HTMLFormElement | null, id: string): void {
 }
 
 const countChanged = (
-  switches: readonly AnySetting[],
+  settings: readonly AnySetting[],
   { config, problems }: SettingsDraft,
   preset: ClusterConfig,
 ): number =>
-  switches.filter(
+  settings.filter(
     (setting) => setting.read(config) !== setting.read(preset) || problems.has(setting.id),
   ).length;
 

@@ -12,18 +12,22 @@ import { parseNumberSetting } from './setting-definitions.ts';
 import { SETTING_GROUPS } from './setting-groups.ts';
 
 const { config } = DEFAULT_RUN.scenario;
-const all = SETTING_GROUPS.flatMap(({ settings }) => settings);
-const numbers = all.flatMap((one) => (one.kind === 'number' ? [one] : []));
-const choices = all.flatMap((one) => (one.kind === 'choice' ? [one] : []));
+const allSettings = SETTING_GROUPS.flatMap(({ settings }) => settings);
+const numberSettings = allSettings.flatMap((setting) =>
+  setting.kind === 'number' ? [setting] : [],
+);
+const choiceSettings = allSettings.flatMap((setting) =>
+  setting.kind === 'choice' ? [setting] : [],
+);
 
 /** "replicas", "detection.on": every setting that is not a list of things. */
-const namesOf = ({ volume: _, mutations: __, ...rest }: ClusterSettings): readonly string[] =>
+const settingPaths = ({ volume: _, mutations: __, ...rest }: ClusterSettings): readonly string[] =>
   Object.entries(rest).flatMap(([key, value]) =>
     typeof value === 'object' ? Object.keys(value).map((inner) => `${key}.${inner}`) : [key],
   );
 
 /** Sentences about what was brought into range. */
-function adjusted(changed: ClusterConfig): readonly string[] {
+function adjustmentsFor(changed: ClusterConfig): readonly string[] {
   const result = validateWithSchema(configSchema, clusterSettingsOf(changed), 'It');
   if (!result.ok) throw new Error(result.problem);
   return result.value.adjustments;
@@ -31,23 +35,23 @@ function adjusted(changed: ClusterConfig): readonly string[] {
 
 describe('the switches of a scenario', () => {
   it('cover every setting but tables and broken rules', () => {
-    expect(all.map(({ id }) => id).toSorted()).toEqual(
-      namesOf(clusterSettingsOf(config)).toSorted(),
+    expect(allSettings.map(({ id }) => id).toSorted()).toEqual(
+      settingPaths(clusterSettingsOf(config)).toSorted(),
     );
   });
 
-  it.each(numbers.map((one) => [one.label, one] as const))(
+  it.each(numberSettings.map((setting) => [setting.label, setting] as const))(
     '%s: takes exactly what a link may hold',
     (_, { write, min, max, read }) => {
       expect(read(write(config, min))).toBe(min);
-      expect(adjusted(write(config, min))).toEqual([]);
-      expect(adjusted(write(config, max))).toEqual([]);
-      expect(adjusted(write(config, max + 1))).toHaveLength(1);
-      if (min > 0) expect(adjusted(write(config, min - 1))).toHaveLength(1);
+      expect(adjustmentsFor(write(config, min))).toEqual([]);
+      expect(adjustmentsFor(write(config, max))).toEqual([]);
+      expect(adjustmentsFor(write(config, max + 1))).toHaveLength(1);
+      if (min > 0) expect(adjustmentsFor(write(config, min - 1))).toHaveLength(1);
     },
   );
 
-  it.each(choices.map((one) => [one.label, one] as const))(
+  it.each(choiceSettings.map((setting) => [setting.label, setting] as const))(
     '%s: offers what a link may hold',
     (_, { options, write, read }) => {
       for (const { value } of options) {
@@ -58,8 +62,8 @@ describe('the switches of a scenario', () => {
   );
 
   it('are told what a text should be', () => {
-    const replicas = numbers.find(({ id }) => id === 'replicas')!;
-    const loss = numbers.find(({ id }) => id === 'lossPpm')!;
+    const replicas = numberSettings.find(({ id }) => id === 'replicas')!;
+    const loss = numberSettings.find(({ id }) => id === 'lossPpm')!;
     expect(parseNumberSetting(replicas, ' 3 ')).toEqual({ value: 3 });
     expect(parseNumberSetting(loss, '0,5')).toEqual({ value: 0.5 });
     for (const text of ['', 'many', '-1', '16', '1.5'])

@@ -4,18 +4,18 @@ import { MAX_IMPORT_ROWS } from '../../../sql/import/tables.ts';
 import { importTables, planFileImport } from './import-tables.ts';
 
 /** What the page says of a file, and what a question is answered afterwards. */
-async function dropped(name: string, text: string, question: string) {
+async function importAndQuery(name: string, text: string, query: string) {
   const { app } = await createPausedTestApp();
   const { player, store, sqlRunner } = app;
   await importTables(app, name, text);
   const { toasts, activeSession, setDraft } = store.getState();
-  setDraft(activeSession, question);
+  setDraft(activeSession, query);
   await sqlRunner.run(activeSession);
   player.seek({ timeUs: player.position().timeUs + 100_000, n: 0 });
   await player.settled();
   const outcome = store.getState().sessions.at(-1)?.history.at(-1)?.outcome;
   return {
-    said: toasts.at(-1),
+    toast: toasts.at(-1),
     rows: outcome?.kind === 'result' ? outcome.tables[0]?.rows : outcome,
   };
 }
@@ -48,13 +48,13 @@ CREATE VIEW all_animals AS SELECT * FROM animal;
 `.replaceAll('\n', '\r\n');
 
 it('takes the tables of a dump that fit, and names all else', async () => {
-  const { said, rows } = await dropped('zoo.sql', DUMP, 'SELECT * FROM animal');
+  const { toast, rows } = await importAndQuery('zoo.sql', DUMP, 'SELECT * FROM animal');
   expect(rows).toEqual([
     [1, 'Owl; (tawny), old', 2],
     [2, "Przewalski's horse", null],
     [3, 'Yak', null],
   ]);
-  expect(said).toMatchObject({
+  expect(toast).toMatchObject({
     text: 'zoo.sql: imported 2 tables with 4 rows. Some parts were changed or skipped.',
     details: [
       'Triggers and procedures were skipped.',
@@ -73,9 +73,9 @@ it('takes types and keys that are not here as the nearest that are, and says so'
     PRIMARY KEY (id, code), UNIQUE KEY u (code), FULLTEXT KEY f (note), CONSTRAINT c CHECK (price > 0)
   ) ENGINE=MyISAM ROW_FORMAT=DYNAMIC;
   INSERT INTO orders VALUES (7,2006,'a\\r\\nb\\0','a)b','x',13.5000,1e-2,_binary '');`;
-  const { said, rows } = await dropped('shop2.sql', dump, 'SELECT * FROM orders');
+  const { toast, rows } = await importAndQuery('shop2.sql', dump, 'SELECT * FROM orders');
   expect(rows).toEqual([[7, 2006, 'a\r\nb\0', 'a)b', 'x', '13.5000', 0.01, '']]);
-  expect(said?.details).toEqual(
+  expect(toast?.details).toEqual(
     expect.arrayContaining([
       'YEAR was converted to SMALLINT.',
       'UNIQUE and CHECK are not enforced.',
@@ -89,12 +89,12 @@ it('takes keys that a dump adds afterwards, and loses no column or digit without
     ALTER TABLE city ADD PRIMARY KEY (id), ADD KEY by_f (f);
     ALTER TABLE city MODIFY id int NOT NULL AUTO_INCREMENT, AUTO_INCREMENT=7;
     CREATE TABLE book (id int, note text); INSERT INTO book VALUES (1, '${'x'.repeat(4_000)}');`;
-  const { said, rows } = await dropped('t.sql', dump, 'SELECT * FROM city');
+  const { toast, rows } = await importAndQuery('t.sql', dump, 'SELECT * FROM city');
   expect(rows).toEqual([
     [1, '1.500000', 6.626e-34, null],
     [4, '2.000000', 1, null],
   ]);
-  expect(said?.details).toEqual(
+  expect(toast?.details).toEqual(
     expect.arrayContaining([
       expect.stringMatching(/^book: .* longer than 3,900 characters/),
       'city: the row with key 0 gets the next AUTO_INCREMENT value instead.',
@@ -105,9 +105,9 @@ it('takes keys that a dump adds afterwards, and loses no column or digit without
 it('goes on after a table that the database refuses', async () => {
   const dump = `CREATE TABLE a (id INT PRIMARY KEY); INSERT INTO a VALUES (1), (1);
     CREATE TABLE b (id INT PRIMARY KEY); INSERT INTO b VALUES (2);`;
-  const { said, rows } = await dropped('two.sql', dump, 'SELECT * FROM b');
+  const { toast, rows } = await importAndQuery('two.sql', dump, 'SELECT * FROM b');
   expect(rows).toEqual([[2]]);
-  expect(said).toMatchObject({
+  expect(toast).toMatchObject({
     text: 'two.sql: imported 1 table with 1 row. Some parts were changed or skipped.',
     details: [
       expect.stringMatching(/^Table a was not fully imported\. .*already has a row with id 1/),
@@ -116,11 +116,11 @@ it('goes on after a table that the database refuses', async () => {
 });
 
 it.each([',', ';', '\t'])('gives the cells of a sheet back, separated by %j', async (separator) => {
-  const sheet =
+  const csv =
     'name|zip|price|name\r\n"O\'Neil, \\ ""Jo"""|01234|1.50|\r\nÅsa|99999|20.25|x\r\n\r\n';
-  const { rows } = await dropped(
+  const { rows } = await importAndQuery(
     'my list.csv',
-    sheet.replaceAll('|', separator),
+    csv.replaceAll('|', separator),
     'SELECT * FROM `my list`',
   );
   expect(rows).toEqual([
@@ -141,8 +141,8 @@ it('takes schema and data from two files that use one database', async () => {
 
 it('takes another database where a table of the file is there already', async () => {
   const dump = `DROP TABLE IF EXISTS orders; CREATE TABLE Orders (id INT PRIMARY KEY); INSERT INTO Orders VALUES (1);`;
-  const { said, rows } = await dropped('shop.sql', dump, 'SELECT * FROM orders');
-  expect([said?.text, rows]).toEqual([
+  const { toast, rows } = await importAndQuery('shop.sql', dump, 'SELECT * FROM orders');
+  expect([toast?.text, rows]).toEqual([
     'shop.sql: imported 1 table with 1 row into database shop_2.',
     [[1]],
   ]);
@@ -157,16 +157,20 @@ it('takes a sheet again that was mended, and offers to look at it', async () => 
   expect(sessions.at(-1)?.draft).toBe('SELECT * FROM `my t` LIMIT 10');
 });
 
-const sheetOf = (rows: number): string =>
+const csvWithRows = (rows: number): string =>
   ['id,word', ...Array.from({ length: rows }, (_, i) => `${i + 1},word ${i}`)].join('\n');
 
 it('has room for as many rows as it says, and names the limit beyond', async () => {
-  const { said, rows } = await dropped('t.csv', sheetOf(MAX_IMPORT_ROWS), 'SELECT COUNT(*) FROM t');
-  expect([said?.text, rows]).toEqual([
+  const { toast, rows } = await importAndQuery(
+    't.csv',
+    csvWithRows(MAX_IMPORT_ROWS),
+    'SELECT COUNT(*) FROM t',
+  );
+  expect([toast?.text, rows]).toEqual([
     `t.csv: imported 1 table with ${MAX_IMPORT_ROWS} rows.`,
     [[MAX_IMPORT_ROWS]],
   ]);
-  expect(await planFileImport('t.csv', sheetOf(MAX_IMPORT_ROWS + 1))).toMatchObject({
+  expect(await planFileImport('t.csv', csvWithRows(MAX_IMPORT_ROWS + 1))).toMatchObject({
     tables: [],
     warnings: [expect.stringContaining(`The limit is ${MAX_IMPORT_ROWS} rows per file`)],
   });
@@ -176,7 +180,7 @@ it('keeps rows in their order, and says when a table is made twice', async () =>
   const create = 'CREATE TABLE t (id INT AUTO_INCREMENT PRIMARY KEY, a TEXT, n INT);';
   const dump = `${create} ${create} INSERT INTO t (a) VALUES ('x');
     INSERT INTO t (a, n) VALUES ('y', 1); INSERT INTO t (a) VALUES ('z');`;
-  const { said, rows } = await dropped('t.sql', dump, 'SELECT a FROM t');
+  const { toast, rows } = await importAndQuery('t.sql', dump, 'SELECT a FROM t');
   expect(rows).toEqual([['x'], ['y'], ['z']]);
-  expect(said?.details).toEqual([expect.stringContaining('only the last')]);
+  expect(toast?.details).toEqual([expect.stringContaining('only the last')]);
 });

@@ -11,7 +11,7 @@ import { TermText } from '../kit/term-text.tsx';
 import { EntityLink } from '../lineage/step-list.tsx';
 import styles from './sql-console.module.css';
 
-const LazyPagesPath = lazyComponent(
+const LazyRowLocation = lazyComponent(
   async () => (await import('../lineage/row-location.tsx')).RowLocation,
 );
 
@@ -56,7 +56,7 @@ export function ResultSummary({ endpoint, result }: ResultSummaryProps) {
           </button>
         ) : null}
       </p>
-      {isOpen ? <LazyPagesPath pages={pages} /> : null}
+      {isOpen ? <LazyRowLocation pages={pages} /> : null}
     </>
   );
 }

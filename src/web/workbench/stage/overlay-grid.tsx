@@ -94,10 +94,10 @@ interface FocusedGroupHighlightProps {
 /** Points out the group that the hexagon shows: what can be pressed there leads to another one, if to any. */
 function FocusedGroupHighlight({ view, hexagon: { x, y, r } }: FocusedGroupHighlightProps) {
   const group = useAppState(({ focusGroup }) => focusedGroup(view, focusGroup));
-  const pointed = useAppState((state) =>
+  const isHighlighted = useAppState((state) =>
     state.highlighted.some((selector) => matchesHighlight(selector, `group:${group?.id}`)),
   );
-  if (!pointed) return null;
+  if (!isHighlighted) return null;
   const box = { x: x - r, y: y - r, w: 2 * r, h: 2 * r };
   return <span aria-hidden="true" className={styles['focused-group']} style={positionStyle(box)} />;
 }
@@ -146,7 +146,7 @@ const GridCell = memo(function Cell({
     ({ selection }) =>
       selection !== null && highlightKeys.includes(`${selection.kind}:${selection.id}`),
   );
-  const pointed = useAppState((state) =>
+  const isHighlighted = useAppState((state) =>
     state.highlighted.some((selector) =>
       highlightKeys.some((name) => matchesHighlight(selector, name)),
     ),
@@ -179,7 +179,7 @@ const GridCell = memo(function Cell({
         type="button"
         data-target={hitTarget.id}
         data-kind={subject.kind}
-        data-pointed={pointed || undefined}
+        data-pointed={isHighlighted || undefined}
         tabIndex={isTabStop ? 0 : -1}
         className={styles['target']}
         style={positionStyle(hitTarget)}

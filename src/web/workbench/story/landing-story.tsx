@@ -15,10 +15,10 @@ import { type CurrentStoryStep, useCurrentStoryStep, useStoryController } from '
 /** The story on the simple stage: a step's words where the stage's own sentence is, below a large picture. */
 export function LandingStory() {
   const { controller } = useStoryController();
-  const reading = useCurrentStoryStep(controller);
+  const current = useCurrentStoryStep(controller);
   const container = document.getElementById(STORY_PANEL_ID);
-  if (!controller || !reading || !container) return null;
-  return createPortal(<LandingStep current={reading} controller={controller} />, container);
+  if (!controller || !current || !container) return null;
+  return createPortal(<LandingStep current={current} controller={controller} />, container);
 }
 
 interface StepProps {

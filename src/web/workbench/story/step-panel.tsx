@@ -101,7 +101,7 @@ function StepHeader({
   readonly lastChapter: Chapter;
 }) {
   const { story, store } = usePage();
-  const watching = useAppState((state) => state.autoplay);
+  const isAutoplaying = useAppState((state) => state.autoplay);
   const { chapter, chapterNumber, stepIndex } = current;
   const leave = (): void => {
     store.getState().setStoryPage('chapters');
@@ -115,10 +115,10 @@ function StepHeader({
         {chapter.steps.length}
       </p>
       <IconButton
-        label={watching ? 'Stop autoplay' : 'Autoplay the story'}
-        icon={watching ? Pause : Clapperboard}
-        aria-pressed={watching}
-        onClick={() => store.getState().setAutoplay(!watching)}
+        label={isAutoplaying ? 'Stop autoplay' : 'Autoplay the story'}
+        icon={isAutoplaying ? Pause : Clapperboard}
+        aria-pressed={isAutoplaying}
+        onClick={() => store.getState().setAutoplay(!isAutoplaying)}
       />
       <progress
         className={styles['progress']}

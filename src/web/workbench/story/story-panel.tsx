@@ -23,10 +23,10 @@ export function StoryPanel() {
 
 function StoryContent() {
   const { controller, failed, retry } = useStoryController();
-  const reading = useCurrentStoryStep(controller);
+  const current = useCurrentStoryStep(controller);
   const page = useAppState((state) => state.storyPage);
   const isStoryOpen = useAppState((state) => state.story !== null);
-  if (controller && reading) return <StepPanel current={reading} controller={controller} />;
+  if (controller && current) return <StepPanel current={current} controller={controller} />;
   // They need no chapters.
   if (page === 'questions' && !isStoryOpen) return <QuestionList />;
   if (controller)

@@ -21,9 +21,9 @@ const NO_VALUES: ReadonlyMap<string, string> = new Map();
 /** A text of the story: its words of the glossary explain themselves and point at the stage, its figures are the run's. */
 export function StoryText({ text, values = NO_VALUES, precedingText }: StoryTextProps) {
   const tokens = useMemo(() => parseProseWithAutoTerms(text, precedingText), [text, precedingText]);
-  return tokens.map((piece, i) => (
+  return tokens.map((token, i) => (
     // biome-ignore lint/suspicious/noArrayIndexKey: the pieces of a text keep their order.
-    <StoryTextToken key={i} token={piece} values={values} />
+    <StoryTextToken key={i} token={token} values={values} />
   ));
 }
 

@@ -16,12 +16,12 @@ export function createLandingFrameBuilder(
 ): VideoFrameBuilder {
   const { size, theme, rateUs, measure } = options;
   const layout = layoutLanding(size.width, size.height);
-  const reader = new LifecycleTracker(player);
+  const tracker = new LifecycleTracker(player);
   const { frame } = createLandingScene(measure);
   let snapshot: LandingState | null = null;
   return (shownUs) => {
     const view = player.view();
-    const lifecycles = reader.current();
+    const lifecycles = tracker.current();
     if (snapshot?.view !== view || snapshot.lifecycles !== lifecycles)
       snapshot = deriveLandingState(view, lifecycles, group, { page: null, selectedLsn: null });
     const display = { theme, shownUs, rateUs, reducedMotion: false };
@@ -30,7 +30,7 @@ export function createLandingFrameBuilder(
     const { headline } = landingCaption({
       ...snapshot,
       interventions,
-      lostCommitLsn: reader.lostCommitLsn(),
+      lostCommitLsn: tracker.lostCommitLsn(),
     });
     return {
       ...frame(snapshot.moment, layout, display),

@@ -6,48 +6,48 @@ import { createOffscreenPlayer } from './offscreen-player.ts';
 import { suggestVideoTimeRange } from './time-range.ts';
 import { formatTimeInput, parseTimeRangeInput } from './video-options.ts';
 
-function played(id: string, atMs: number) {
+function playersAt(id: string, atMs: number) {
   const scenario = PRESETS.find((preset) => preset.id === id);
   if (!scenario) throw new Error(`no preset is called ${id}`);
   const run: Run = { scenario, seed: 41, interventions: [] };
   const player = createOffscreenPlayer(run);
   player.setRate(millis(1));
   player.seek(endOfInstant(millis(atMs)));
-  return { player, second: createOffscreenPlayer(run) };
+  return { player, offscreen: createOffscreenPlayer(run) };
 }
 
 it('is the write under way, from before its statement to after its commit', async () => {
-  const { player, second } = played('first-write', 4.2);
-  const { fromUs, toUs } = await suggestVideoTimeRange(player, second);
-  const commit = (await import('../../../sim/aurora/narration/key-events.ts')).isCommitEvent;
-  second.seek(endOfInstant(toUs));
-  const within = second.events({ timeUs: fromUs, n: 0 }, endOfInstant(toUs));
-  expect(within.some(({ envelope }) => envelope.type === 'QUERY')).toBe(true);
-  expect(within.some((event) => event.timeUs > millis(4.2) && commit(event))).toBe(true);
+  const { player, offscreen } = playersAt('first-write', 4.2);
+  const { fromUs, toUs } = await suggestVideoTimeRange(player, offscreen);
+  const isCommit = (await import('../../../sim/aurora/narration/key-events.ts')).isCommitEvent;
+  offscreen.seek(endOfInstant(toUs));
+  const eventsInRange = offscreen.events({ timeUs: fromUs, n: 0 }, endOfInstant(toUs));
+  expect(eventsInRange.some(({ envelope }) => envelope.type === 'QUERY')).toBe(true);
+  expect(eventsInRange.some((event) => event.timeUs > millis(4.2) && isCommit(event))).toBe(true);
   expect(player.position().timeUs).toBe(millis(4.2));
 });
 
 it('begins with what was done shortly before', async () => {
-  const { player, second } = played('first-write', 4.2);
+  const { player, offscreen } = playersAt('first-write', 4.2);
   player.seek(endOfInstant(millis(1)));
   player.intervene({ op: 'crash', target: 'B1' });
   player.seek(endOfInstant(millis(4.2)));
-  second.open(player.run());
-  expect((await suggestVideoTimeRange(player, second)).fromUs).toBeLessThan(millis(1));
+  offscreen.open(player.run());
+  expect((await suggestVideoTimeRange(player, offscreen)).fromUs).toBeLessThan(millis(1));
 });
 
 it('is the loop where there is one', async () => {
-  const { player, second } = played('first-write', 4.2);
+  const { player, offscreen } = playersAt('first-write', 4.2);
   player.setLoop({ fromUs: 2_000, toUs: 3_000 });
-  expect(await suggestVideoTimeRange(player, second)).toEqual({ fromUs: 2_000, toUs: 3_000 });
+  expect(await suggestVideoTimeRange(player, offscreen)).toEqual({ fromUs: 2_000, toUs: 3_000 });
 });
 
 it('is offered to the microsecond, however late in the run', () => {
-  const stretch = { fromUs: 91_234_567, toUs: 91_234_999 };
-  const asked = {
-    from: formatTimeInput(stretch.fromUs),
-    to: formatTimeInput(stretch.toUs),
+  const range = { fromUs: 91_234_567, toUs: 91_234_999 };
+  const input = {
+    from: formatTimeInput(range.fromUs),
+    to: formatTimeInput(range.toUs),
     rateUs: 1_000,
   };
-  expect(parseTimeRangeInput(asked)).toEqual({ ok: true, value: stretch });
+  expect(parseTimeRangeInput(input)).toEqual({ ok: true, value: range });
 });

@@ -11,8 +11,8 @@ import { VideoRenderer, type VideoSpec, videoFrameCount } from './video-renderer
 
 /** How far a video is; null when none is being made. */
 export interface VideoExportProgress {
-  readonly framesDone: number;
-  readonly frameCount: number;
+  readonly completedCount: number;
+  readonly totalCount: number;
   readonly remainingMs: number | null;
 }
 
@@ -105,7 +105,7 @@ export class VideoExporter {
     this.#abortController = new AbortController();
     const { signal } = this.#abortController;
     this.#cancelPreview();
-    this.#setProgress({ framesDone: 0, frameCount: videoFrameCount(spec), remainingMs: null });
+    this.#setProgress({ completedCount: 0, totalCount: videoFrameCount(spec), remainingMs: null });
     return this.withPlayer(run, async (player) => {
       this.#cancelExport = () => player.pause();
       const renderer = this.#createRenderer(player, spec);
@@ -128,18 +128,18 @@ export class VideoExporter {
   async #encodeFrames(
     renderer: VideoRenderer,
     recording: VideoRecording,
-    frameCount: number,
+    totalCount: number,
   ): Promise<void> {
     const startMs = performance.now();
     let [notifiedMs, yieldedMs] = [startMs, startMs];
-    for (let framesDone = 0; framesDone < frameCount; framesDone++) {
+    for (let completedCount = 0; completedCount < totalCount; completedCount++) {
       this.#abortController.signal.throwIfAborted();
       const nowMs = performance.now();
       if (nowMs - notifiedMs > PROGRESS_INTERVAL_MS) {
         this.#setProgress({
-          framesDone,
-          frameCount,
-          remainingMs: ((nowMs - startMs) / framesDone) * (frameCount - framesDone),
+          completedCount,
+          totalCount,
+          remainingMs: ((nowMs - startMs) / completedCount) * (totalCount - completedCount),
         });
         notifiedMs = nowMs;
       }
@@ -147,7 +147,7 @@ export class VideoExporter {
         await nextTask();
         yieldedMs = performance.now();
       }
-      await renderer.renderFrame(framesDone);
+      await renderer.renderFrame(completedCount);
       await recording.addFrame();
     }
   }

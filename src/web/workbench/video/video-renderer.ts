@@ -108,8 +108,8 @@ export class VideoRenderer {
     sentence: string,
     shownUs: number,
   ): readonly DisplayItem[] {
-    const { theme, size: form } = this.#spec;
-    const { width, height } = form;
+    const { theme, size: videoSize } = this.#spec;
+    const { width, height } = videoSize;
     const pen = new Pen(sceneColors(theme), this.#surface.measure);
     const { text, muted, stage } = pen.colors;
     const captionBounds = { x: 0, y: captionY, w: width, h: height - captionY };

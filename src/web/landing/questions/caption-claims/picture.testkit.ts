@@ -139,9 +139,9 @@ const PICTURE_CLAIMS: readonly (readonly [
 /** Every node or instance that has a place is hatched if and only if it is down. A restarting one may be either. */
 function findWronglyHatched(
   { moment, items }: RenderedPicture,
-  places: QuestionPicture['boxes'],
+  boxes: QuestionPicture['boxes'],
 ): readonly string[] {
-  return Object.keys(places).filter((id) => {
+  return Object.keys(boxes).filter((id) => {
     if (!findNode(moment, id) || isNodeStarting(moment, id)) return false;
     // In the picture of one node, the hatch covers its frame and has no owner.
     const isFrame = items.some((item) => item.id === `${id}.frame`);

@@ -23,7 +23,7 @@ export function PalettePreview({ entries, actions }: PalettePreviewProps) {
   const act = useHighlightedAct(entryId, actions);
   const entry = entries.find((each) => each.id === entryId);
   const hint = entry?.disabledReason ?? entry?.description;
-  const foreseen = useAppState((state) => state.preview);
+  const preview = useAppState((state) => state.preview);
   const key = JSON.stringify(act);
   // biome-ignore lint/correctness/useExhaustiveDependencies: an act that says the same is the same.
   useEffect(() => {
@@ -32,7 +32,7 @@ export function PalettePreview({ entries, actions }: PalettePreviewProps) {
     else actionPreview.cancel(REQUESTER_ID);
   }, [key, actionPreview]);
   useEffect(() => () => actionPreview.cancel(REQUESTER_ID), [actionPreview]);
-  const result = foreseen?.controlId === REQUESTER_ID ? foreseen.result : null;
+  const result = preview?.controlId === REQUESTER_ID ? preview.result : null;
   return (
     <>
       {act ? (

@@ -15,7 +15,7 @@ afterAll(() => {
   vi.unstubAllGlobals();
 });
 
-function offer(text: string): readonly PaletteEntry[] {
+function entriesFor(text: string): readonly PaletteEntry[] {
   const view = app.player.view();
   const actions = findPaletteActions(view, text, { selection: null, commands: app.commands });
   const summary = { view, branches: [], checker: { ...EMPTY_VERDICT, invariantCount: 17 } };
@@ -23,7 +23,8 @@ function offer(text: string): readonly PaletteEntry[] {
 }
 
 /** What somebody gets who types and presses Enter. */
-const first = (typed: string): string | undefined => rankEntries(typed, offer(typed))[0]?.id;
+const topEntryId = (query: string): string | undefined =>
+  rankEntries(query, entriesFor(query))[0]?.id;
 
 it.each([
   ['where is my row', 'question row'],
@@ -177,34 +178,34 @@ it.each([
   ['control plane', 'see service control'],
   ['object store', 'see service S3'],
   ['copy on b1', 'see segment 0/c'],
-])('“%s” finds %s first', (typed, item) => {
-  expect(first(typed)).toBe(item);
+])('“%s” finds %s first', (query, item) => {
+  expect(topEntryId(query)).toBe(item);
 });
 
 it.each([
   ['Table 1', ['SIGMOD 2017 §3.2']],
   ['Figure 4', ['SIGMOD 2017 §3.3', 'SIGMOD 2018 §2.4']],
   ['fig. 4 2018', ['SIGMOD 2018 §2.4']],
-])('“%s” finds only the sections that have it', (typed, sections) => {
-  expect([...new Set(rankEntries(typed, offer(typed)).map(({ category }) => category))]).toEqual(
-    sections,
-  );
+])('“%s” finds only the sections that have it', (query, sections) => {
+  expect([
+    ...new Set(rankEntries(query, entriesFor(query)).map(({ category }) => category)),
+  ]).toEqual(sections);
 });
 
-it.each(['cockroach', 'kafka', 'mongo atlas', 'table 99'])('“%s” finds nothing', (typed) => {
-  expect(rankEntries(typed, offer(typed))).toEqual([]);
+it.each(['cockroach', 'kafka', 'mongo atlas', 'table 99'])('“%s” finds nothing', (query) => {
+  expect(rankEntries(query, entriesFor(query))).toEqual([]);
 });
 
 it.each(['clone', 'czone', 'rplc', 'kz', 'giv', 'isol', 'corru'])(
   '“%s” does nothing to the run',
-  (typed) => {
-    expect(rankEntries(typed, offer(typed))[0]?.changesRun).toBeFalsy();
+  (query) => {
+    expect(rankEntries(query, entriesFor(query))[0]?.changesRun).toBeFalsy();
   },
 );
 
 it('has other words only for what there is, and each thing once', () => {
-  const items = offer('anything').map(({ id }) => id);
+  const items = entriesFor('anything').map(({ id }) => id);
   expect(new Set(items).size).toBe(items.length);
-  const named = [...Object.keys(COMMAND_KEYWORDS), ...Object.keys(CHAPTER_KEYWORDS)];
-  expect(named.filter((id) => !items.some((item) => item.endsWith(` ${id}`)))).toEqual([]);
+  const keywordIds = [...Object.keys(COMMAND_KEYWORDS), ...Object.keys(CHAPTER_KEYWORDS)];
+  expect(keywordIds.filter((id) => !items.some((item) => item.endsWith(` ${id}`)))).toEqual([]);
 });

@@ -105,8 +105,8 @@ export function allPaletteEntries(
     ),
     ...invariantEntries(page, checker),
     ...(view && view.groups.length > 1 ? groupFocusEntries(page) : []),
-    ...(view ? entityEntries(view) : []).map(({ selection, ...thing }) => ({
-      ...thing,
+    ...(view ? entityEntries(view) : []).map(({ selection, ...entry }) => ({
+      ...entry,
       id: `see ${selection.kind} ${selection.id}`,
       needsWorkbench: true,
       onSelect: () => store.getState().select(selection),

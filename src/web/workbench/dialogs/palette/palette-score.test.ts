@@ -1,16 +1,16 @@
 import { expect, it } from 'vitest';
 import { matchQuery, type SearchableItem } from './palette-score.ts';
 
-const scoreOf = (item: SearchableItem, typed: string) => matchQuery(item, typed).score;
+const scoreOf = (item: SearchableItem, query: string) => matchQuery(item, query).score;
 
-const best = (typed: string, names: readonly string[]): string | undefined =>
-  names.toSorted((a, b) => scoreOf({ name: b }, typed) - scoreOf({ name: a }, typed))[0];
+const bestMatch = (query: string, names: readonly string[]): string | undefined =>
+  names.toSorted((a, b) => scoreOf({ name: b }, query) - scoreOf({ name: a }, query))[0];
 
 it('prefers the thing that is called so', () => {
-  expect(best('b2', ['Write 20 transactions', 'B2, storage node in zone B'])).toMatch(/^B2/);
-  expect(best('zone', ['Slow zones', 'Zone A'])).toBe('Zone A');
-  expect(best('zone down', ['Slow down', 'Take the zone down'])).toBe('Take the zone down');
-  expect(best('keyb', ['Play', 'Keyboard help'])).toBe('Keyboard help');
+  expect(bestMatch('b2', ['Write 20 transactions', 'B2, storage node in zone B'])).toMatch(/^B2/);
+  expect(bestMatch('zone', ['Slow zones', 'Zone A'])).toBe('Zone A');
+  expect(bestMatch('zone down', ['Slow down', 'Take the zone down'])).toBe('Take the zone down');
+  expect(bestMatch('keyb', ['Play', 'Keyboard help'])).toBe('Keyboard help');
 });
 
 it('takes nothing for an answer to something else', () => {
@@ -26,15 +26,15 @@ it('matches numbers whole', () => {
 });
 
 it('reads past hyphens, plurals and the words around a question', () => {
-  for (const typed of [
+  for (const query of [
     'fail-over',
     'failovers',
     'What is a failover?',
     'how does the fail-over work',
   ]) {
-    expect(best(typed, ['Fleet view', 'Failover', 'What is it?'])).toBe('Failover');
+    expect(bestMatch(query, ['Fleet view', 'Failover', 'What is it?'])).toBe('Failover');
   }
-  for (const typed of ['space-time', 'spacetime', 'space time', 'time']) {
-    expect(best(typed, ['Settings', 'Space-time view'])).toBe('Space-time view');
+  for (const query of ['space-time', 'spacetime', 'space time', 'time']) {
+    expect(bestMatch(query, ['Settings', 'Space-time view'])).toBe('Space-time view');
   }
 });

@@ -87,14 +87,14 @@ export function FirstFramePreview({ page, exporter, spec }: VideoExportProps) {
 
 /** Told to screen readers four times, and not with every frame. */
 const progressAnnouncement = ({
-  framesDone,
-  frameCount,
+  completedCount,
+  totalCount,
 }: {
-  readonly framesDone: number;
-  readonly frameCount: number;
+  readonly completedCount: number;
+  readonly totalCount: number;
 }): string =>
   ['You can close this dialog while you wait.', '25% done.', '50% done.', '75% done.'][
-    Math.min(3, Math.floor((4 * framesDone) / frameCount))
+    Math.min(3, Math.floor((4 * completedCount) / totalCount))
   ] ?? '';
 
 function sizeText(spec: VideoSpec, { extension }: VideoFormat): string {

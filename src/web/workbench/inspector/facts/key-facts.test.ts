@@ -6,7 +6,7 @@ import { entityKeyFacts } from './key-facts.ts';
 import { volumeSummaryFacts } from './volume-facts.ts';
 
 const view = allStatesView();
-const THINGS: readonly (readonly [kind: EntityRef['kind'], id: string])[] = [
+const ENTITIES: readonly (readonly [kind: EntityRef['kind'], id: string])[] = [
   ['node', 'B2'],
   ['segment', '0/f'],
   ['instance', 'W'],
@@ -19,7 +19,7 @@ const THINGS: readonly (readonly [kind: EntityRef['kind'], id: string])[] = [
   ['record', '1041'],
 ];
 
-it.each(THINGS)('of a %s (%s) a few facts come first', (kind, id) => {
+it.each(ENTITIES)('of a %s (%s) a few facts come first', (kind, id) => {
   const facts = entityKeyFacts(view, { kind, id });
   expect(facts.length).toBeGreaterThan(0);
   expect(facts.length).toBeLessThanOrEqual(4);
@@ -39,7 +39,7 @@ it('clients that wait for long are told before a replica that lags', () => {
 });
 
 it('what is safe is unknown while somebody opens the volume, until the copies have told', () => {
-  const safe = (vdl: number | null): readonly (string | undefined)[] => {
+  const lsnsDuringRecovery = (vdl: number | null): readonly (string | undefined)[] => {
     const recovery = {
       ...({ phase: 'polling', sinceUs: 0, epoch: 2, groups: [], hangs: false } as const),
       ...{ vcl: vdl, vdl, range: null },
@@ -52,7 +52,7 @@ it('what is safe is unknown while somebody opens the volume, until the copies ha
       (label) => facts.find((fact) => fact.label === label)?.value,
     );
   };
-  expect([safe(null), safe(1_041)]).toEqual([
+  expect([lsnsDuringRecovery(null), lsnsDuringRecovery(1_041)]).toEqual([
     ['–', '–'],
     ['1041', '1041'],
   ]);
@@ -62,8 +62,8 @@ it.each([
   ['node', 'A2', ['Kill A2', 'Restore speed of A2', 'Partition A2 from the network']],
   ['instance', 'R1', ['Kill R1', 'Promote R1 to writer', 'Partition R1 from the network']],
   ['segment', '0/a', ['Kill A1', 'Replace this segment of PG 0', 'Corrupt page 7 of PG 0 on A1']],
-] as const)('what is wanted most of a %s comes first', (kind, id, wanted) => {
+] as const)('what is wanted most of a %s comes first', (kind, id, expected) => {
   const labels = menuActionsFor(view, { kind, id }).map(({ label }) => label);
-  expect(labels.slice(0, 3)).toEqual(wanted);
+  expect(labels.slice(0, 3)).toEqual(expected);
   expect(new Set(labels).size).toBe(labels.length);
 });

@@ -11,26 +11,26 @@ import { segmentLogWindow } from './segment-log.ts';
 
 const view = idleClusterView();
 const durableTo = (vdl: number): ClusterView => ({ ...view, volume: { ...view.volume, vdl } });
-const annulled: ClusterView = {
+const truncatedView: ClusterView = {
   ...view,
   volume: { ...view.volume, ranges: [{ epoch: 4, above: LATEST_LSN, upTo: 2_041 }] },
 };
 
-const whole = makeSegmentView(0, 'a', DEFAULT_CLUSTER_SHAPE);
-const late = makeSegmentView(0, 'b', DEFAULT_CLUSTER_SHAPE, 3);
+const completeSegment = makeSegmentView(0, 'a', DEFAULT_CLUSTER_SHAPE);
+const laggingSegment = makeSegmentView(0, 'b', DEFAULT_CLUSTER_SHAPE, 3);
 const CASES: readonly (readonly [
   name: string,
   view: ClusterView,
-  copy: SegmentView,
-  says: string,
+  segment: SegmentView,
+  expectedText: string,
 ])[] = [
-  ['complete', view, whole, 'SCL 1042, durable to 1042'],
-  ['ahead of what is safe', durableTo(1_039), whole, 'SCL 1042, durable to 1039'],
-  ['late', view, late, 'SCL 1039, durable to 1042, later records missing'],
+  ['complete', view, completeSegment, 'SCL 1042, durable to 1042'],
+  ['ahead of what is safe', durableTo(1_039), completeSegment, 'SCL 1042, durable to 1039'],
+  ['late', view, laggingSegment, 'SCL 1039, durable to 1042, later records missing'],
   [
     'with a gap',
     view,
-    { ...late, ahead: [{ first: 1_041, last: 1_042 }] },
+    { ...laggingSegment, ahead: [{ first: 1_041, last: 1_042 }] },
     'SCL 1039, durable to 1042, 2 records after a gap, later records missing',
   ],
   [
@@ -39,39 +39,44 @@ const CASES: readonly (readonly [
     { ...makeSegmentView(0, 'c', DEFAULT_CLUSTER_SHAPE, 12), recent: [], scl: 1_030 },
     'SCL 1030, durable to 1042, later records missing',
   ],
-  ['after a recovery', annulled, whole, 'SCL 1042, durable to 1042, LSNs 1043–2041 truncated'],
+  [
+    'after a recovery',
+    truncatedView,
+    completeSegment,
+    'SCL 1042, durable to 1042, LSNs 1043–2041 truncated',
+  ],
   [
     'empty',
     view,
-    { ...whole, scl: 0, recent: [] },
+    { ...completeSegment, scl: 0, recent: [] },
     'no records yet, durable to 1042, later records missing',
   ],
 ];
 
-describe.each(CASES)('the log of a copy that is %s', (_, moment, copy, says) => {
-  const log = segmentLogWindow(moment, copy);
-  const marks = layoutLogRuler(log, 'group 0');
+describe.each(CASES)('the log of a copy that is %s', (_, clusterView, segment, expectedText) => {
+  const log = segmentLogWindow(clusterView, segment);
+  const layout = layoutLogRuler(log, 'group 0');
 
-  it('is told in words', () => expect(describeSegmentLog(log)).toBe(says));
+  it('is told in words', () => expect(describeSegmentLog(log)).toBe(expectedText));
 
   it('stands on its ruler, in order', () => {
-    expect(marks.ticks).toEqual(marks.ticks.toSorted((a, b) => a - b));
-    for (const at of [...marks.ticks, ...marks.breaks]) {
+    expect(layout.ticks).toEqual(layout.ticks.toSorted((a, b) => a - b));
+    for (const at of [...layout.ticks, ...layout.breaks]) {
       expect(at).toBeGreaterThan(0);
       expect(at).toBeLessThan(100);
     }
   });
 
   it('has its points named', () => {
-    const named = marks.labels.map(({ text }) => text);
-    for (const point of says.split(', ').filter((each) => /^SCL| to |truncated/.test(each)))
-      expect(named).toContain(point.replace(/^LSNs \d+–\d+ /, ''));
+    const labelTexts = layout.labels.map(({ text }) => text);
+    for (const point of expectedText.split(', ').filter((each) => /^SCL| to |truncated/.test(each)))
+      expect(labelTexts).toContain(point.replace(/^LSNs \d+–\d+ /, ''));
   });
 });
 
 it('a change that only its disk has is told from one that the writer knows of', () => {
-  const copy = { ...whole, ackedScl: 1_040 };
-  const { ticks } = segmentLogWindow(durableTo(1_039), copy);
+  const segment = { ...completeSegment, ackedScl: 1_040 };
+  const { ticks } = segmentLogWindow(durableTo(1_039), segment);
   expect(ticks.slice(-4).map(({ status }) => status)).toEqual([
     ...['safe', 'answered', 'stored', 'stored'],
   ]);

@@ -12,10 +12,10 @@ function sceneOf({ groundX = 0, actorsX = 0, frontX = 0 }) {
   return scene;
 }
 
-const STILL = sceneOf({});
+const BASE_SCENE = sceneOf({});
 
 it('has nothing painted of a scene that was drawn anew and is the same', () => {
-  expect(findDirtyLayers(STILL, sceneOf({}))).toEqual({
+  expect(findDirtyLayers(BASE_SCENE, sceneOf({}))).toEqual({
     ground: false,
     actors: false,
     front: false,
@@ -23,9 +23,9 @@ it('has nothing painted of a scene that was drawn anew and is the same', () => {
 });
 
 it('finds one number that differs, in any layer', () => {
-  expect(findDirtyLayers(STILL, sceneOf({ groundX: 1 })).ground).toBe(true);
-  expect(findDirtyLayers(STILL, sceneOf({ actorsX: 1 })).actors).toBe(true);
-  expect(findDirtyLayers(STILL, sceneOf({ frontX: 1 }))).toMatchObject({
+  expect(findDirtyLayers(BASE_SCENE, sceneOf({ groundX: 1 })).ground).toBe(true);
+  expect(findDirtyLayers(BASE_SCENE, sceneOf({ actorsX: 1 })).actors).toBe(true);
+  expect(findDirtyLayers(BASE_SCENE, sceneOf({ frontX: 1 }))).toMatchObject({
     actors: false,
     front: true,
   });
@@ -33,7 +33,10 @@ it('finds one number that differs, in any layer', () => {
 
 it('leaves alone what stands beside a scrolling part, until that changes', () => {
   const scrollArea = rect(50, 0, 100, 100);
-  const frontOf = (now: Parameters<typeof sceneOf>[0]) =>
-    findDirtyLayers(STILL, { ...sceneOf(now), scrollArea }).front;
-  expect([frontOf({ actorsX: 1 }), frontOf({ actorsX: 1, frontX: 1 })]).toEqual([false, true]);
+  const isFrontDirty = (offsets: Parameters<typeof sceneOf>[0]) =>
+    findDirtyLayers(BASE_SCENE, { ...sceneOf(offsets), scrollArea }).front;
+  expect([isFrontDirty({ actorsX: 1 }), isFrontDirty({ actorsX: 1, frontX: 1 })]).toEqual([
+    false,
+    true,
+  ]);
 });

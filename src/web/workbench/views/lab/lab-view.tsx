@@ -37,11 +37,11 @@ const EXPERIMENT_TABS: readonly [ExperimentTab, ...ExperimentTab[]] = [
     table: <QuorumLossTable />,
   },
   { id: 'broken', title: 'Break a rule', picture: <BrokenRuleChart />, table: <BrokenRuleTable /> },
-  ...SWEEP_TABS.map((sheet) => ({
-    id: sheet.sweep.id,
-    title: sheet.title,
-    picture: <SweepChart {...sheet} />,
-    table: <SweepTable {...sheet} />,
+  ...SWEEP_TABS.map((tab) => ({
+    id: tab.sweep.id,
+    title: tab.title,
+    picture: <SweepChart {...tab} />,
+    table: <SweepTable {...tab} />,
   })),
 ];
 

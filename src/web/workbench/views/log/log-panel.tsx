@@ -25,7 +25,7 @@ export function LogViewPanel({
   const suggestedAction = useSuggestedAction();
   const intervene = useApplyAct();
   const { view } = layout;
-  const readers = runningReplicas(view).map(({ id, readPoint }) =>
+  const replicaFacts = runningReplicas(view).map(({ id, readPoint }) =>
     lsnFact(`${id} read point`, readPoint),
   );
   const range = view.volume.ranges.at(-1);
@@ -47,13 +47,16 @@ export function LogViewPanel({
           facts={[
             latestLsnFact(view),
             durableLsnFact(view),
-            ...readers.slice(0, MAX_LISTED_REPLICAS),
+            ...replicaFacts.slice(0, MAX_LISTED_REPLICAS),
             ...annulled,
           ]}
         />
         <ProtectionGroupSelect />
         <CollapsibleSection name="More">
-          <AdditionalLsnFacts plan={layout} replicaFacts={readers.slice(MAX_LISTED_REPLICAS)} />
+          <AdditionalLsnFacts
+            plan={layout}
+            replicaFacts={replicaFacts.slice(MAX_LISTED_REPLICAS)}
+          />
           <ZoomButtons />
         </CollapsibleSection>
       </ViewPanel>

@@ -37,12 +37,12 @@ export function LogView() {
   const [cursor, setCursor] = useState<LogCursor | null>(null);
   const [readout, setReadout] = useState<string | null>(null);
 
-  const moveTo = (plan: LogLayout, requested: LogCursor): void => {
-    const { columns, tracks, from, to } = plan;
+  const moveTo = (layout: LogLayout, requested: LogCursor): void => {
+    const { columns, tracks, from, to } = layout;
     const column = clamp(requested.column, 0, columns.length - 1);
     const row = clamp(requested.row, 0, tracks.length - 1);
     setCursor({ row, column });
-    setReadout(describeLogCursor(plan, row, column));
+    setReadout(describeLogCursor(layout, row, column));
     if (column < from) setScrollBack(Math.max(0, columns.length - column - (to - from)));
     if (column >= to) setScrollBack(columns.length - column - 1);
   };
@@ -100,7 +100,7 @@ export function LogView() {
   );
 }
 
-const MOVE_BY_KEY: Readonly<Record<string, (from: LogCursor, plan: LogLayout) => LogCursor>> = {
+const MOVE_BY_KEY: Readonly<Record<string, (from: LogCursor, layout: LogLayout) => LogCursor>> = {
   ArrowLeft: ({ row, column }) => ({ row, column: column - 1 }),
   ArrowRight: ({ row, column }) => ({ row, column: column + 1 }),
   ArrowUp: ({ row, column }) => ({ row: row - 1, column }),

@@ -30,7 +30,7 @@ export function SeedRunsStatus() {
 /** What was run, and what it cannot tell. */
 function SeedRunsSummary() {
   const { player } = usePage();
-  const { setup, result, framesDone } = useSeedRuns().state;
+  const { setup, result, completedCount } = useSeedRuns().state;
   if (!setup || !result) return null;
   const { run, slices } = setup;
   const { waiting, refused, broken } = result;
@@ -38,7 +38,7 @@ function SeedRunsSummary() {
   const rejectedActs = acts.filter(({ at }) => refused.has(at.timeUs));
   return (
     <>
-      {`Seeds 1 to ${formatNumber(framesDone)} of this scenario`}
+      {`Seeds 1 to ${formatNumber(completedCount)} of this scenario`}
       {acts.length > 0 ? ` with its ${formatCount(acts.length, 'action')}` : ''}
       {`, ${formatClockTime(slices.fromUs)} to ${formatClockTime(slices.toUs)}. The band spans p5 to p95, and its line is the median. `}
       {rejectedActs.map(({ act, at }, i) => (

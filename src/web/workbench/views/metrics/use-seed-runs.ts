@@ -19,20 +19,20 @@ import { onExperimentEnd, useExperimentRunner } from '../../hooks/use-experiment
 
 /** Stops when nobody looks any more, forgets what is of another run, and says when it is ready. */
 function superviseSeedRuns(
-  study: ExperimentRunner<MultiSeedSetup, MultiSeedResult, MultiSeedResult>,
+  runner: ExperimentRunner<MultiSeedSetup, MultiSeedResult, MultiSeedResult>,
   { player, store, announce }: PageServices,
 ): void {
   store.subscribe(({ tab }) => {
-    if (tab !== 'metrics' && study.state().isRunning) study.stop();
+    if (tab !== 'metrics' && runner.state().isRunning) runner.stop();
   });
   player.subscribe(() => {
-    const { setup, isRunning } = study.state();
+    const { setup, isRunning } = runner.state();
     if (setup === null || setup.run === player.run()) return;
-    study.reset();
+    runner.reset();
     if (isRunning) announce('The run changed, so the results for other seeds were discarded.');
   });
-  onExperimentEnd(study, ({ framesDone, error }) => {
-    if (framesDone === MAX_SEEDS)
+  onExperimentEnd(runner, ({ completedCount, error }) => {
+    if (completedCount === MAX_SEEDS)
       announce(`${formatNumber(MAX_SEEDS)} seeds have finished. The charts show the results.`);
     if (error !== null) announce(error);
   });
@@ -50,15 +50,15 @@ interface SeedRunsState {
 /** What other seeds of the present run did, and how to run them. */
 export function useSeedRuns(): SeedRunsState {
   const page = usePage();
-  const [state, study] = useExperimentRunner(MULTI_SEED_EXPERIMENT, (created) =>
+  const [state, runner] = useExperimentRunner(MULTI_SEED_EXPERIMENT, (created) =>
     superviseSeedRuns(created, page),
   );
-  const { result, setup, framesDone } = state;
+  const { result, setup, completedCount } = state;
   const overlay = useMemo(
     () =>
       result &&
-      setup && { summary: summarizeLatencies(result.spread, setup.slices), count: framesDone },
-    [result, setup, framesDone],
+      setup && { summary: summarizeLatencies(result.spread, setup.slices), count: completedCount },
+    [result, setup, completedCount],
   );
   return {
     state,
@@ -68,9 +68,9 @@ export function useSeedRuns(): SeedRunsState {
         Math.max(0, Math.floor(fromUs)),
         Math.max(1, Math.floor(dataEndUs)),
       );
-      study.start({ run: page.player.run(), slices });
+      runner.start({ run: page.player.run(), slices });
     },
-    stop: () => study.stop(),
-    clear: () => study.reset(),
+    stop: () => runner.stop(),
+    clear: () => runner.reset(),
   };
 }

@@ -29,38 +29,42 @@ export function moveLaneCursor(
 }
 
 export const findCursorStop = (
-  plan: SpacetimeLayout,
+  layout: SpacetimeLayout,
   { lane, markId }: LaneCursor,
 ): CursorStop | null =>
-  cursorStopsOnLane(plan, findLane(plan, lane)?.id ?? lane).find(
+  cursorStopsOnLane(layout, findLane(layout, lane)?.id ?? lane).find(
     (each) => each.markId === markId,
   ) ?? null;
 
 /** The newest on the lane of whoever writes that can be seen. */
-function initialStop(plan: SpacetimeLayout): CursorStop | null {
-  const stops = cursorStopsOnLane(plan, plan.lanes.writerId);
-  return stops[byTime.right(stops, plan.toUs) - 1] ?? null;
+function initialStop(layout: SpacetimeLayout): CursorStop | null {
+  const stops = cursorStopsOnLane(layout, layout.lanes.writerId);
+  return stops[byTime.right(stops, layout.toUs) - 1] ?? null;
 }
 
-function moveAlongLane(plan: SpacetimeLayout, current: CursorStop, direction: 1 | -1): CursorStop {
-  const stops = cursorStopsOnLane(plan, current.lane);
+function moveAlongLane(
+  layout: SpacetimeLayout,
+  current: CursorStop,
+  direction: 1 | -1,
+): CursorStop {
+  const stops = cursorStopsOnLane(layout, current.lane);
   const index = stops.findIndex(({ markId }) => markId === current.markId);
   return stops[index + direction] ?? current;
 }
 
 /** The nearest in time on the next lane on that side which has anything. */
 function moveAcrossLanes(
-  plan: SpacetimeLayout,
+  layout: SpacetimeLayout,
   current: CursorStop,
   direction: 1 | -1,
 ): CursorStop {
-  const { all } = plan.lanes;
+  const { all } = layout.lanes;
   for (
     let i = all.findIndex(({ id }) => id === current.lane) + direction;
     i >= 0 && i < all.length;
     i += direction
   ) {
-    const stops = cursorStopsOnLane(plan, all[i]?.id ?? '');
+    const stops = cursorStopsOnLane(layout, all[i]?.id ?? '');
     const found = stops[byTime.center(stops, current.atUs)];
     if (found) return found;
   }

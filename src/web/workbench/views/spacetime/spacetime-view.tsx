@@ -48,9 +48,9 @@ export function SpacetimeView() {
   const [expandedStreak, setExpanded] = useState<string | null>(null);
   const { endUs, readout, onKey, scroll, findPattern } = useDiagramNavigation();
   const toggle = (hitTarget: HitTarget): boolean => {
-    const run = streakIdOfTarget(hitTarget);
-    if (run !== null) setExpanded(run === expandedStreak ? null : run);
-    return run !== null;
+    const streakId = streakIdOfTarget(hitTarget);
+    if (streakId !== null) setExpanded(streakId === expandedStreak ? null : streakId);
+    return streakId !== null;
   };
   return (
     <ViewCanvas<SpacetimeDiagram>

@@ -63,7 +63,7 @@ export function BrokenRuleExperimentLayout({ children }: { readonly children: Re
   const experiment = useBrokenRuleExperiment();
   const { rule, search, minimization, counterexample } = experiment;
   const isCurrentRule = search.setup?.rule === rule.id;
-  const { framesDone, frameCount } = minimization;
+  const { completedCount, totalCount } = minimization;
   const stall = isCurrentRule ? search.result?.stall : undefined;
   // It begins by itself, as every question does.
   useEffect(() => {
@@ -78,7 +78,11 @@ export function BrokenRuleExperimentLayout({ children }: { readonly children: Re
       action={primaryAction(experiment)}
       progress={
         isCurrentRule && minimization.isRunning ? (
-          <progress aria-label="Minimizing the failing run" value={framesDone} max={frameCount} />
+          <progress
+            aria-label="Minimizing the failing run"
+            value={completedCount}
+            max={totalCount}
+          />
         ) : null
       }
       problem={

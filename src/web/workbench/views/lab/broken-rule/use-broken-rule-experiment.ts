@@ -47,11 +47,11 @@ export function useBrokenRuleExperiment(): BrokenRuleExperimentState {
   const { player, announce } = usePage();
   const runOpener = useRunOpener();
   const { settings, update } = useExperimentSettings('broken');
-  const [minimization, minimizer] = useExperimentRunner(SHRINK_FAILURES_EXPERIMENT, (study) =>
-    onExperimentEnd(study, ({ result }) => result && announce(describeCounterexample(result))),
+  const [minimization, minimizer] = useExperimentRunner(SHRINK_FAILURES_EXPERIMENT, (runner) =>
+    onExperimentEnd(runner, ({ result }) => result && announce(describeCounterexample(result))),
   );
-  const [search, searcher] = useExperimentRunner(FIND_VIOLATIONS_EXPERIMENT, (study) =>
-    onExperimentEnd(study, ({ setup, result }) => {
+  const [search, searcher] = useExperimentRunner(FIND_VIOLATIONS_EXPERIMENT, (runner) =>
+    onExperimentEnd(runner, ({ setup, result }) => {
       const isFound =
         result !== null &&
         result.failed.length > 0 &&

@@ -18,23 +18,23 @@ interface SweepExperimentLayoutProps extends SweepTab {
 export function SweepExperimentLayout({ sweep, question, children }: SweepExperimentLayoutProps) {
   const { announce } = usePage();
   const { settings, update } = useExperimentSettings(sweep.id);
-  const [state, study] = useExperimentRunner(sweep, (created) =>
-    onExperimentEnd(created, ({ result, framesDone, frameCount }) => {
-      if (result && framesDone === frameCount) announce('The experiment has finished.');
+  const [state, runner] = useExperimentRunner(sweep, (created) =>
+    onExperimentEnd(created, ({ result, completedCount, totalCount }) => {
+      if (result && completedCount === totalCount) announce('The experiment has finished.');
     }),
   );
-  const { setup, result, framesDone, isRunning } = state;
+  const { setup, result, completedCount, isRunning } = state;
   const params = sweep.parseSettings(settings);
   const isCurrent = JSON.stringify(setup) === JSON.stringify(params);
   useEffect(() => {
-    if (!isCurrent) study.start(params);
+    if (!isCurrent) runner.start(params);
   });
   const report = useMemo(
     () => (isCurrent && setup && result ? sweep.report(setup, result) : null),
     [sweep, isCurrent, setup, result],
   );
   useExportableRows(() => report && curvesExportRows(report));
-  const isAwaited = report === null && (isRunning || !isCurrent);
+  const isPending = report === null && (isRunning || !isCurrent);
   const size = sweep.jobCount(params);
   // What grows is not set.
   const fields = Object.entries(sweep.choices).filter(([name]) => name !== params['over']);
@@ -43,18 +43,18 @@ export function SweepExperimentLayout({ sweep, question, children }: SweepExperi
       question={question}
       answer={
         report?.answer ??
-        (isAwaited
+        (isPending
           ? 'Running the experiment…'
           : 'The experiment was stopped before it had a result.')
       }
-      isPending={isAwaited}
+      isPending={isPending}
       {...experimentStatusProps({
         state,
-        startLabel: framesDone === size ? null : `Simulate ${formatCount(size, 'run')}`,
-        start: () => study.start(params),
-        stop: () => study.stop(),
+        startLabel: completedCount === size ? null : `Simulate ${formatCount(size, 'run')}`,
+        start: () => runner.start(params),
+        stop: () => runner.stop(),
       })}
-      sampleText={report ? `Simulated: ${formatCount(framesDone, 'run')}.` : ''}
+      sampleText={report ? `Simulated: ${formatCount(completedCount, 'run')}.` : ''}
       assumptions={report?.basis ?? ''}
       check={report?.check ?? null}
       settings={fields.map(([name, values]) => (

@@ -33,7 +33,7 @@ export interface QuorumExperimentState {
 /** What every rule risks: computed at once, and simulated soon after. Picture and table show the same. */
 export function useQuorumExperiment(): QuorumExperimentState {
   const { settings, update } = useExperimentSettings('quorum');
-  const [state, study] = useExperimentRunner(QUORUM_EXPERIMENT);
+  const [state, runner] = useExperimentRunner(QUORUM_EXPERIMENT);
   const params = parseQuorumParams(settings);
   const { node, zone, down, repair } = params;
   const groups = Number(params.groups);
@@ -44,9 +44,9 @@ export function useQuorumExperiment(): QuorumExperimentState {
   const isCurrent = state.setup !== null && areFailuresEqual(state.setup, failures);
   useEffect(() => {
     if (isCurrent) return;
-    const timer = setTimeout(() => study.start(failures), DEBOUNCE_MS);
+    const timer = setTimeout(() => runner.start(failures), DEBOUNCE_MS);
     return () => clearTimeout(timer);
-  }, [isCurrent, study, failures]);
+  }, [isCurrent, runner, failures]);
   const samples = isCurrent ? state.result : null;
   const rows = useMemo(
     () =>

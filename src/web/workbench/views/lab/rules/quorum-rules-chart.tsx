@@ -44,8 +44,8 @@ const METRIC_LABELS = { standstills: 'write downtime', waits: 'commit latency' }
 
 /** The same load and the same failures under several rules, on many seeds. */
 export function QuorumRulesChart() {
-  const used = useRulesExperiment();
-  const { rows, open, state } = used;
+  const experiment = useRulesExperiment();
+  const { rows, open, state } = experiment;
   const { settings, update } = useExperimentSettings('rules');
   const metric =
     CHART_METRICS.find((each) => each === settings.get('show')) ?? chooseDurationMetric(rows);
@@ -63,7 +63,7 @@ export function QuorumRulesChart() {
   };
   return (
     <RulesExperimentLayout
-      experiment={used}
+      experiment={experiment}
       chartSettings={
         <SelectField<DurationMetric>
           label="Chart"
@@ -118,14 +118,16 @@ export function RulesExperimentLayout({
   const isStale = state.setup !== null && state.setup.run !== run;
   // Whoever has seen as many as asked for may want to be surer.
   const runs =
-    isStale || state.framesDone < params.runs ? params.runs : Math.min(MAX_RUNS, 3 * params.runs);
+    isStale || state.completedCount < params.runs
+      ? params.runs
+      : Math.min(MAX_RUNS, 3 * params.runs);
   const runMore = (): void => {
     if (runs !== params.runs) update({ runs: String(runs) });
     start(runs);
   };
   // The first runs begin by themselves, once this is on screen.
-  const isAwaited = rows.length === 0 && (state.isRunning || state.setup === null);
-  const placeholderText = isAwaited
+  const isPending = rows.length === 0 && (state.isRunning || state.setup === null);
+  const placeholderText = isPending
     ? 'Running the experiment…'
     : 'The experiment was stopped before it had a result.';
   return (
@@ -136,7 +138,7 @@ export function RulesExperimentLayout({
           ? summarizeRuleComparison(rows, availabilityDiffersSignificantly)
           : placeholderText
       }
-      isPending={isAwaited}
+      isPending={isPending}
       {...experimentStatusProps({
         state,
         startLabel: `Simulate ${formatCount(runs, 'run')}`,
@@ -159,8 +161,8 @@ export function RulesExperimentLayout({
 
 const describeSampleSize = ({
   setup,
-  framesDone,
+  completedCount,
 }: ExperimentState<RulesExperimentSetup, ResultsByRule>): string =>
   setup
-    ? `Simulated: ${formatCount(framesDone, 'run')} of ${formatShortDuration(runConditionsFor(setup).untilUs)}.`
+    ? `Simulated: ${formatCount(completedCount, 'run')} of ${formatShortDuration(runConditionsFor(setup).untilUs)}.`
     : '';

@@ -12,11 +12,11 @@ export function useRulesCrossCheck({
   rows,
   state: { setup, result },
 }: RulesExperimentState): CrossCheck | null {
-  const [checkState, study] = useExperimentRunner(AVAILABILITY_ESTIMATE_EXPERIMENT);
+  const [checkState, runner] = useExperimentRunner(AVAILABILITY_ESTIMATE_EXPERIMENT);
   const resultSetup = rows.length > 0 ? setup : null;
   useEffect(() => {
-    if (resultSetup && checkState.setup !== resultSetup) study.start(resultSetup);
-  }, [resultSetup, checkState.setup, study]);
+    if (resultSetup && checkState.setup !== resultSetup) runner.start(resultSetup);
+  }, [resultSetup, checkState.setup, runner]);
   return useMemo(() => {
     if (!resultSetup || !result) return null;
     if (checkState.setup === resultSetup && checkState.result)

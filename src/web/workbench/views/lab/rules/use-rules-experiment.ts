@@ -53,9 +53,9 @@ export function useRulesExperiment(): RulesExperimentState {
   const { player, announce } = usePage();
   const { settings, update } = useExperimentSettings('rules');
   const { isLabRunOpen, open } = useRunOpener();
-  const [state, study] = useExperimentRunner(QUORUM_RULES_EXPERIMENT, (created) =>
-    onExperimentEnd(created, ({ framesDone }) => {
-      if (framesDone > INITIAL_RUN_COUNT) announce('The experiment has finished.');
+  const [state, runner] = useExperimentRunner(QUORUM_RULES_EXPERIMENT, (created) =>
+    onExperimentEnd(created, ({ completedCount }) => {
+      if (completedCount > INITIAL_RUN_COUNT) announce('The experiment has finished.');
     }),
   );
   const params = parseRulesParams(settings);
@@ -70,8 +70,8 @@ export function useRulesExperiment(): RulesExperimentState {
     rows,
     run,
     update,
-    start: (runs) => study.start({ run, asked: { ...params, runs } }),
-    stop: () => study.stop(),
+    start: (runs) => runner.start({ run, asked: { ...params, runs } }),
+    stop: () => runner.stop(),
     open: (rule, { seed, queuedUs }) => {
       if (setup === null) return;
       const tab = rule === 'mysql' ? 'compare' : 'cluster';

@@ -4,7 +4,7 @@ import type { Position } from '../../sim/engine/time.ts';
 import { InvariantChecker } from '../../verify/checker.ts';
 import type { Violation } from '../../verify/invariants/invariant.ts';
 
-/** Plays a run once more, up to a position, with every invariant looking on. */
+/** Replays a run up to a position with all invariant checks enabled, and returns the violations. */
 export function checkInvariantsUpTo(run: Run, to: Position): readonly Violation[] {
   const world = createWorld(run);
   const checker = new InvariantChecker(world);

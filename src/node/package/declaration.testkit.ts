@@ -1,4 +1,7 @@
-/** Writes the declaration of a module as one text, with every type that it leads to. */
+/**
+ * Generates a single declaration file for a module, including every type that its exports
+ * reference.
+ */
 import { readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { parseSync } from 'vite';
@@ -10,7 +13,7 @@ interface AstNode {
   readonly [key: string]: unknown;
 }
 
-/** A name in another file: what an import or a re-export leads to. */
+/** The target of an import or re-export: a name in another file. */
 interface ImportedName {
   readonly path: string;
   readonly name: string;
@@ -22,7 +25,7 @@ interface Declaration {
   readonly uses: readonly string[];
 }
 
-/** What a file declares at its top, and where its other names come from. */
+/** A file's top-level declarations, imports and exported names. */
 interface ParsedModule {
   readonly declarations: ReadonlyMap<string, Declaration>;
   readonly imports: ReadonlyMap<string, ImportedName>;
@@ -35,7 +38,7 @@ const nodesIn = (value: unknown): readonly AstNode[] =>
   (Array.isArray(value) ? value : [value]).filter(isNode);
 const nameOf = (node: unknown): string => (isNode(node) ? String(node['name']) : '');
 
-/** Where a type names another. */
+/** For each kind of AST node that references a type, the field that holds the type's name. */
 const TYPE_NAME_FIELDS: Readonly<Record<string, string>> = {
   TSTypeReference: 'typeName',
   TSTypeQuery: 'exprName',
@@ -48,7 +51,10 @@ function referencedTypes(node: AstNode): readonly string[] {
   return [...direct, ...Object.values(node).flatMap(nodesIn).flatMap(referencedTypes)];
 }
 
-/** A declaration as its text, without what it does, and the types that it names. */
+/**
+ * Returns a declaration's source text, without the body if it is a function, and the types that it
+ * references.
+ */
 function toDeclaration(
   source: string,
   { body, ...declaration }: AstNode,
@@ -106,7 +112,7 @@ function parseModule(path: string): ParsedModule {
   };
 }
 
-/** Every declaration that names lead to, each once. */
+/** Collects declarations and everything that they reference, without duplicates. */
 class DeclarationCollector {
   readonly collected = new Map<string, Declaration & { readonly path: string }>();
   readonly #modules = new Map<string, ParsedModule>();
@@ -122,7 +128,8 @@ class DeclarationCollector {
     const imported = module.imports.get(name);
     const declaration = module.declarations.get(name);
     if (imported) this.add(imported.path, imported.name);
-    // What is declared nowhere is the language's own, or a parameter.
+    // A name that is neither imported nor declared is a built-in type or a type parameter, and is
+    // skipped.
     else if (declaration) this.#record(path, name, declaration);
   }
 
@@ -141,7 +148,10 @@ class DeclarationCollector {
   }
 }
 
-/** All that a module exports, declared. Types that are computed from values are given, as they are to be written. */
+/**
+ * Returns the declaration file for the exports of `entry`. Types derived from values with `typeof`
+ * cannot be copied, so `computed` must give the expanded text of each.
+ */
 export function generateDeclarationFile(
   entry: string,
   computed: Readonly<Record<string, string>>,

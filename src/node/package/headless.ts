@@ -4,7 +4,10 @@ import type { RunPlayer } from '../../app/run/run-player.ts';
 import { describeActWithTime } from '../../scenario/acts/acts.ts';
 import type { Run } from '../../scenario/run.ts';
 
-/** A clock that stands still: nothing ever takes longer than a frame, so whatever is asked for is done at once. */
+/**
+ * A clock that never advances. No operation ever exceeds its frame budget, so the player completes
+ * each one synchronously.
+ */
 const FROZEN_FRAME_CLOCK: FrameScheduler = {
   now: () => 0,
   request: () => 0,
@@ -14,7 +17,7 @@ const FROZEN_FRAME_CLOCK: FrameScheduler = {
   onVisibilityChange: () => () => {},
 };
 
-/** The page's own player, without a page. */
+/** Creates the same player that the web app uses, without a UI. */
 export const createHeadlessPlayer = (run: Run): RunPlayer =>
   createPlayer(FROZEN_FRAME_CLOCK, run, {
     ...DEFAULT_PLAYER_HOOKS,

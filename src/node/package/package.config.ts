@@ -9,11 +9,12 @@ const emitDeclarationPlugin: Plugin = {
   },
 };
 
-/** What the package has for Node: the command, and what programs import. All that they need is in it. */
+/** Builds the Node side of the package: the CLI and the library, with all dependencies bundled. */
 export default defineConfig({
   publicDir: false,
   plugins: [emitDeclarationPlugin],
-  // What runs in browsers runs in Node, and the other way round it would not.
+  // Use the browser builds of dependencies. They also run in Node, whereas Node builds would not
+  // run in a browser.
   ssr: { noExternal: true, resolve: { conditions: ['module', 'browser', 'default'] } },
   build: {
     ssr: true,

@@ -1,27 +1,36 @@
-/** Which events are wanted; a time alone, in microseconds, includes all of its events. */
+/**
+ * A filter for `events()`. `from` and `to` are inclusive. A plain number is a time in microseconds,
+ * and includes every event at that time.
+ */
 export interface EventQuery {
   readonly from?: number | Position;
   readonly to?: number | Position;
-  /** A type of message, of timer, or of what was reported. */
+  /** Matches events with this message type, timer type or note type. */
   readonly type?: string;
-  /** Who sent it or received it. */
+  /** Matches events that this actor sent or received. */
   readonly actor?: string;
   readonly limit?: number;
 }
 
 /**
- * A place in a run: after the n-th event of the microsecond `timeUs`. Several events can share one
- * microsecond, so a time alone does not name a moment.
+ * A position in a run: just after the `n`-th event of the microsecond `timeUs`. Several events can
+ * occur in one microsecond, so a time alone does not identify a position.
  */
 export interface Position {
   readonly timeUs: Micros;
   readonly n: number;
 }
 
-/** A moment or duration of simulated time: whole microseconds since the run began. */
+/**
+ * A simulated time or duration, in integer microseconds. Times are measured from the start of the
+ * run.
+ */
 type Micros = number;
 
-/** One line of the story: what happened, why, by which rule, and where that is published. */
+/**
+ * One line of narration: what happened, why, the protocol rule that applied, and the published
+ * source of that rule.
+ */
 export interface Sentence {
   readonly sentence: string;
   readonly why: string;
@@ -29,152 +38,209 @@ export interface Sentence {
   readonly source: string;
 }
 
-/** A run that is open, at some position. */
+/** A handle to an open run, which has a current position. */
 export interface Redoscope {
-  /** What could not be taken as it was when the run was opened, one sentence each. */
+  /**
+   * Warnings from opening the run, such as values that had to be adjusted. Each is one sentence.
+   */
   readonly remarks: readonly string[];
-  /** Everything that decides what happens. */
+  /** Returns the scenario, seed and interventions, which fully determine the run. */
   run(): Run;
   position(): Position;
-  /** Goes to a time in microseconds, after all of its events, or to a position; either way. */
+  /**
+   * Moves forward or backward to a position, or to a time in microseconds. Seeking to a time
+   * includes all events at that time.
+   */
   seek(at: number | Position): void;
-  /** To the next (1) or previous (-1) event, beat or commit. False when there is none, and nothing has changed. */
+  /**
+   * Moves to the next (1) or previous (-1) event, key event (`'beat'`) or commit. Returns false and
+   * does not move if there is none.
+   */
   step(grain: Grain, direction: 1 | -1): boolean;
-  /** Does something to the cluster, here or at a place of its own, and says what in a sentence. */
+  /**
+   * Applies an act at the current position, or seeks to an intervention's position and applies it
+   * there. Returns a one-sentence description of the act.
+   */
   intervene(what: Act | Intervention): string;
-  /** The whole cluster at the position. */
+  /** Returns a snapshot of the whole cluster at the current position. */
   state(): ClusterView;
-  /** Events played so far, oldest first. */
+  /** Returns the events simulated so far that match `query`, oldest first. */
   events(query?: EventQuery): Iterable<EventRow>;
-  /** An event in words. */
+  /** Returns a plain-English explanation of an event returned by `events()`. */
   narrate(event: Pick<EventRow, 'count'>): readonly Sentence[];
-  /** The first violation of each invariant up to the position: plays the run once more to find them. */
+  /**
+   * Returns the first violation of each invariant up to the current position. Each call replays the
+   * run from the start.
+   */
   violations(): readonly Violation[];
-  /** 64 bits over all events up to the position; the same on every machine. */
+  /**
+   * Returns a 64-bit hash of all events up to the current position. It is identical on every
+   * machine.
+   */
   hash(): string;
-  /** The link of this moment, from its "#" on: it goes behind the address of any Redoscope page. */
+  /**
+   * Returns a URL fragment, starting with "#", that opens the run at the current position. Append
+   * it to the URL of any Redoscope page.
+   */
   url(): string;
 }
 
-/** Everything that decides what happens: same run, same events, on every machine. */
+/**
+ * Everything that determines a simulation. The same run produces the same events on every machine.
+ */
 export interface Run {
   readonly scenario: Scenario;
-  /** Unsigned 32-bit. */
+  /** The random seed, an unsigned 32-bit integer. */
   readonly seed: number;
-  /** In order of position. */
+  /** The faults and commands to apply, sorted by position. */
   readonly interventions: readonly Intervention[];
 }
 
-/** Where a run starts from: a named preset, or a file's own configuration. */
+/** The starting point of a run: a named preset, or a custom configuration from a file. */
 interface Scenario {
   readonly id: string;
   readonly title: string;
-  /** One sentence: what this scenario is for. */
+  /** A short description of what the scenario shows. */
   readonly says: string;
   readonly config: ClusterConfig;
-  /** How long it plays when nobody says otherwise. */
+  /** The default length of the run, in simulated microseconds. */
   readonly lengthUs: number;
 }
 
 interface ClusterConfig {
-  /** No setting: a run keeps the engine that it was made with. */
+  /**
+   * The version of the simulator's behavior. It is not a user setting: a run keeps the version that
+   * created it.
+   */
   readonly engine: EngineVersion;
-  /** What the workload is made of: SQL through the whole database, or single bare records. */
+  /**
+   * The kind of workload: SQL statements that run through the whole database, or single raw log
+   * records.
+   */
   readonly source: 'sql' | 'records';
   readonly groups: number;
   readonly pagesPerGroup: number;
   readonly hostsPerZone: number;
   readonly replicas: number;
   readonly connections: number;
-  /** Processors of each instance: 2 for an r3.large, up to 32 for an r3.8xlarge (SIGMOD'17 §6.1.1). */
+  /**
+   * The number of vCPUs per instance, from 2 for an r3.large to 32 for an r3.8xlarge (SIGMOD'17
+   * §6.1.1).
+   */
   readonly vcpus: number;
-  /** Changes of rows that one undo page remembers. */
+  /** The number of row changes that fit in one undo page. */
   readonly undoEntries: number;
   readonly cachePages: number;
-  /** Built pages each segment keeps. */
+  /** The number of reconstructed pages that each segment caches. */
   readonly builtPages: number;
-  /** LSN Allocation Limit: no LSN above VDL + this (SIGMOD'17 §4.2.1). */
+  /**
+   * The LSN allocation limit: the writer allocates no LSN more than this far above the VDL
+   * (SIGMOD'17 §4.2.1).
+   */
   readonly allocationLimit: number;
   readonly pgclRule: PgclRule;
-  /** Chance that any one message to or from a segment is lost, in parts per million. */
+  /** The probability that a message to or from a segment is lost, in parts per million. */
   readonly lossPpm: number;
-  /** Chance that one disk write or page read takes `tailUs` longer, in parts per million. */
+  /**
+   * The probability that a disk write or page read is delayed by `tailUs`, in parts per million.
+   */
   readonly tailPpm: number;
   readonly tailUs: Micros;
-  /** Chance that a message to or from a segment arrives twice, in parts per million. */
+  /** The probability that a message to or from a segment is duplicated, in parts per million. */
   readonly duplicatePpm: number;
-  /** Every time the network, disks and processors take, in thousandths of the usual. */
+  /**
+   * A scale factor for all network, disk and CPU latencies, in thousandths. The normal value is
+   * 1,000.
+   */
   readonly latencyPermille: number;
   readonly quorumModel: QuorumModelName;
   readonly detection: FailureDetectionConfig;
-  /** The volume grows up to so many groups. */
+  /** The maximum number of protection groups that the volume can grow to. */
   readonly maxGroups: number;
-  /** What a segment weighs when it is copied, whatever its toy pages do: 10 GB (SIGMOD'17 §2.2). */
+  /**
+   * The nominal size of a segment, used to compute copy times regardless of its simulated contents.
+   * The default is 10 GB (SIGMOD'17 §2.2).
+   */
   readonly segmentBytes: number;
-  /** Speed of copying a segment, in megabits a second: 10 Gbit/s (SIGMOD'17 §2.2). */
+  /** The bandwidth for copying a segment, in Mbit/s. The default is 10 Gbit/s (SIGMOD'17 §2.2). */
   readonly copyMbps: number;
-  /** After so long a repair asks again whoever has not answered (protocol choice: 200 ms). */
+  /** How long a repair waits before it retries unanswered requests (protocol choice: 200 ms). */
   readonly repairRoundUs: Micros;
-  /** How often a segment stages log and pages to the object store; 0 for never. */
+  /**
+   * How often a segment backs up its log and pages to the object store, or 0 to disable backups.
+   */
   readonly backupEveryUs: Micros;
-  /** How often a segment checks what it stores; 0 for never. */
+  /** How often a segment verifies the checksums of its pages, or 0 to disable scrubbing. */
   readonly scrubEveryUs: Micros;
-  /** A replica that lags more than this starts over (protocol choice: 30 s; no figure is published). */
+  /**
+   * A replica that lags by more than this is restarted (protocol choice: 30 s; no figure is
+   * published).
+   */
   readonly replicaBehindUs: Micros;
-  /** Rules that are broken on purpose. */
+  /** The protocol rules that are deliberately broken in this run. */
   readonly mutations: readonly MutationName[];
   readonly workload: WorkloadConfig;
   readonly volume: VolumeSpec;
 }
 
 /**
- * By whose rules a run is played. Links and files say it: one of an earlier engine shows for ever what it showed
- * when it was made.
+ * The version of the simulator's behavior. Links and saved files record their version, so that an
+ * older run always replays exactly as it did when it was created.
  */
 type EngineVersion = 2 | 3 | 4 | 5 | 6 | 7;
 
-/** How PGCL is decided: from SCLs (the definition) or by counting each record's acks (Figure 3 as printed). */
+/**
+ * How the PGCL is computed: from the segments' SCLs, as the paper defines it, or by counting each
+ * record's acks, as its Figure 3 shows (SIGMOD'18).
+ */
 type PgclRule = 'scl' | 'perRecord';
 
 /**
- * Which sets of copies make a write durable. `4/6` is Aurora's; `3/4` is what an extended loss of a zone
- * leaves (SIGMOD'18 §4.1), `full-tail` three full and three log-only copies (§4.2); the others are there
- * to be compared. Reads use the dual expression.
+ * Determines which sets of segments form a write quorum. `4/6` is Aurora's model. `3/4` applies
+ * during the extended loss of an AZ (SIGMOD'18 §4.1), and `full-tail` has three full and three
+ * log-only segments (§4.2). The others exist for comparison. The read quorum is the dual of the
+ * write quorum.
  */
 type QuorumModelName = '4/6' | '3/4' | '2/3' | '6/6' | 'full-tail';
 
-/** Who notices failures by itself, and after how long. Off: only what a person asks for is done. */
+/**
+ * Settings for automatic failure detection. If `on` is false, failover and repair happen only at
+ * the user's request.
+ */
 interface FailureDetectionConfig {
   readonly on: boolean;
-  /** How often an instance tells the control plane that it lives. */
+  /** How often an instance sends a heartbeat to the control plane. */
   readonly heartbeatUs: Micros;
-  /** An instance that was not heard of for this long is taken for dead. */
+  /** An instance that sends no heartbeat for this long is considered down. */
   readonly instanceUs: Micros;
-  /** A member that leaves writes unacknowledged for this long is suspected (protocol choice: 1 s). */
+  /**
+   * A segment that leaves writes unacknowledged for this long is suspected of having failed
+   * (protocol choice: 1 s).
+   */
   readonly segmentUs: Micros;
-  /** How long clients go on using an address of the cluster endpoint that they know. */
+  /** How long clients cache the address of the cluster endpoint. */
   readonly endpointUs: Micros;
 }
 
 type MutationName = 'commit-at-four-acks' | 'vcl-is-least-pgcl' | 'per-record-with-max-scl' | 'three-writes' | '2017-eviction-as-printed' | 'replica-beyond-vdl' | 'replica-record-by-record' | 'no-volume-epoch-check' | 'epoch-after-recovery-read' | 'no-truncation' | 'count-empty-member' | 'retire-before-hydrated' | 'collect-ignores-replicas' | 'no-completion-before-opening' | 'three-of-any-with-tails' | 'ack-before-persist' | 'scl-over-holes' | 'answer-behind' | 'vdl-is-vcl' | 'no-allocation-limit' | 'every-record-a-point' | 'page-without-meanwhile' | 'no-checksum' | 'collect-before-backup' | 'collect-ignores-reads' | 'keep-annulled' | 'purge-ignores-views' | 'never-resend' | 'silent-gossip' | 'shrink-before-complete' | 'tail-drops-first' | 'erase-before-recorded' | 'replica-invents-session' | 'patch-drops-transactions' | 'snapshot-per-select' | 'forward-runs-twice';
 
-/** A steady load from the application's connections. */
+/** The settings of the steady load that the application's connections generate. */
 interface WorkloadConfig extends WorkloadOptions {
   readonly on: boolean;
-  /** Transactions a second, over all connections. */
+  /** Transactions per second, summed over all connections. */
   readonly perSecond: number;
 }
 
-/** What transactions of the built-in workload are like. */
+/** The shape of the built-in workload's transactions. */
 interface WorkloadOptions {
-  /** Share of read-only transactions, 0–1000. */
+  /** The share of read-only transactions, in thousandths (0–1000). */
   readonly readPermille: number;
-  /** 0 spreads keys evenly, 1000 sends every access to a few hot ones. */
+  /** 0 spreads accesses evenly over the keys, and 1000 sends every access to a few hot keys. */
   readonly skewPermille: number;
   readonly statementsPerTransaction: number;
 }
 
-/** What a volume holds before a run begins. */
+/** The databases and tables that a volume contains at the start of a run. */
 interface VolumeSpec {
   readonly databases: readonly DatabaseSpec[];
 }
@@ -184,7 +250,7 @@ interface DatabaseSpec {
   readonly tables: readonly TableSpec[];
 }
 
-/** A table with the rows it starts with, in ascending key order if its leaves are to be well filled. */
+/** A table and its initial rows. List the rows in ascending key order to get well-filled leaves. */
 interface TableSpec {
   readonly create: CreateTable;
   readonly rows: readonly (readonly Value[])[];
@@ -196,16 +262,24 @@ interface CreateTable {
   readonly columns: readonly ColumnDefinition[];
   readonly primaryKey: string;
   readonly ifMissing: boolean;
-  /** Columns of the indexes asked for. There are none but the primary key's: the answer says so. */
+  /**
+   * The columns of each requested secondary index. Secondary indexes are not created, and the
+   * result message reports that.
+   */
   readonly indexes?: readonly (readonly string[])[];
-  /** The collation asked for, where text here is compared otherwise: the answer says so. */
+  /**
+   * The requested collation, if it differs from the simulated one. It is ignored, and the result
+   * message reports that.
+   */
   readonly collate?: string;
   readonly comment?: string;
-  /** What AUTO_INCREMENT begins with; 1 when it is left out. */
+  /** The initial AUTO_INCREMENT value (default 1). */
   readonly countsFrom?: number;
 }
 
-/** A table's name; without a database it is looked up in the session's current one. */
+/**
+ * A table name. If `database` is null, the table is looked up in the session's current database.
+ */
 interface TableName {
   readonly database: string | null;
   readonly table: string;
@@ -215,47 +289,49 @@ interface ColumnDefinition {
   readonly name: string;
   readonly type: ColumnType;
   readonly notNull: boolean;
-  /** What DEFAULT says, if it is there. */
+  /** The value of the DEFAULT clause, if there is one. */
   readonly default?: DefaultValue | undefined;
-  /** AUTO_INCREMENT. */
+  /** Set if the column is AUTO_INCREMENT. */
   readonly counts?: true;
-  /** ON UPDATE CURRENT_TIMESTAMP. */
+  /** Set if the column has ON UPDATE CURRENT_TIMESTAMP. */
   readonly renews?: true;
   readonly comment?: string;
 }
 
 /**
- * What a column holds. How a row keeps it: a decimal as a whole number of its last digit, dates and
- * times as ISO text of a fixed length, so that every kind is in order as numbers and texts are.
+ * The SQL type of a column. Rows store a DECIMAL as a scaled integer (19.99 as 1999) and dates and
+ * times as fixed-length ISO strings, so that all values sort correctly as plain numbers or strings.
  */
 type ColumnType =
   | { readonly kind: IntegerKind; readonly unsigned?: true }
-  /** TINYINT(1), which MySQL means by BOOLEAN. */
+  /** TINYINT(1), for which BOOLEAN is a synonym in MySQL. */
   | { readonly kind: 'boolean' }
   | { readonly kind: 'decimal'; readonly digits: number; readonly scale: number }
   | { readonly kind: 'double' }
   | { readonly kind: 'varchar' | 'char'; readonly length: number }
   | { readonly kind: 'text' }
   | { readonly kind: 'date' }
-  /** `fraction`: digits after the second, none when it is left out. */
+  /** `fraction` is the number of fractional second digits (default 0). */
   | { readonly kind: 'datetime' | 'timestamp'; readonly fraction?: number };
 
 type IntegerKind = 'tinyint' | 'smallint' | 'mediumint' | 'int' | 'bigint';
 
-/** What DEFAULT says: a value, or the time of the INSERT. */
+/** The value of a DEFAULT clause: a constant or CURRENT_TIMESTAMP. */
 type DefaultValue = Value | { readonly is: 'now' };
 
 type Value = number | string | null;
 
+/** An act together with the position in a run at which it is applied. */
 export interface Intervention {
-  /** Applied as the event after position `at`: number n + 1 of that microsecond. */
+  /** The act is applied immediately after this position, as event n + 1 of that microsecond. */
   readonly at: Position;
   readonly act: Act;
 }
 
 /**
- * What a person can do to a running cluster. Data with a place in the run: part of the run value, the
- * link, undo and the trace. A target is a storage node (B2) or an instance (W, R1).
+ * A fault or user command applied to a running cluster. Acts are plain data, so they are stored in
+ * runs, links, the undo history and traces. A `target` is a storage node ("B2") or an instance
+ * ("W", "R1").
  */
 export type Act =
   | { readonly op: 'crash'; readonly target: ActorId }
@@ -264,13 +340,19 @@ export type Act =
   | { readonly op: 'restore-zone'; readonly az: Az }
   | { readonly op: 'slow'; readonly target: ActorId; readonly on: boolean }
   | { readonly op: 'isolate'; readonly target: ActorId; readonly on: boolean }
-  /** A zone as an island: its machines hear each other, and nobody else. */
+  /**
+   * Partitions a zone from the rest of the network. Nodes within the zone can still reach each
+   * other.
+   */
   | { readonly op: 'isolate-zone'; readonly az: Az; readonly on: boolean }
-  /** The next message to the target, which may also be a segment (0/c), is lost. */
+  /** Drops the next message to the target, which may also be a segment such as "0/c". */
   | { readonly op: 'drop-next'; readonly target: ActorId }
-  /** Loss rate of messages to and from segments, in parts per million. */
+  /** Sets the loss rate of messages to and from segments, in parts per million. */
   | { readonly op: 'loss'; readonly ppm: number }
-  /** One statement list for one console session, at the writer (`W`) or a replica. `text` is for display only. */
+  /**
+   * Submits statements on a console session to `endpoint`: an instance or the cluster endpoint.
+   * `text` is for display only.
+   */
   | {
       readonly op: 'sql';
       readonly session: SessionId;
@@ -278,58 +360,79 @@ export type Act =
       readonly statements: readonly Statement[];
       readonly text: string;
     }
-  /** One write transaction of the built-in workload, `count` times. */
+  /** Runs `count` write transactions of the built-in workload. */
   | { readonly op: 'write'; readonly count: number }
-  /** One mini-transaction of bare records, one for each group named, in order: the log without a database. */
+  /**
+   * Writes one mini-transaction of raw redo records, one per listed protection group in order,
+   * bypassing the database layer.
+   */
   | { readonly op: 'records'; readonly groups: readonly GroupId[] }
-  /** One read of the built-in workload at the instance named. */
+  /** Runs one read of the built-in workload on the target instance. */
   | { readonly op: 'read'; readonly target: ActorId }
   | { readonly op: 'workload'; readonly workload: WorkloadConfig }
-  /** Chance that messages to and from segments arrive twice, in parts per million. */
+  /**
+   * Sets the probability that a message to or from a segment is delivered twice, in parts per
+   * million.
+   */
   | { readonly op: 'duplicate'; readonly ppm: number }
-  /** Nothing that `from` sends reaches `to`; both are hosts or instances. */
+  /**
+   * Blocks messages from the nodes in `from` to the nodes in `to`, in that direction only. Nodes
+   * may be storage hosts or instances.
+   */
   | {
       readonly op: 'partition';
       readonly from: readonly ActorId[];
       readonly to: readonly ActorId[];
       readonly on: boolean;
     }
-  /** The control plane answers nobody while it is down. */
+  /** Starts or stops the control plane. It does not respond to requests while it is down. */
   | { readonly op: 'control'; readonly on: boolean }
-  /** A host and everything on its disk is gone for good; restored, it comes back empty. */
+  /** Destroys a storage host and the data on its disk. If the host is restored, it starts empty. */
   | { readonly op: 'lose'; readonly target: ActorId }
-  /** One stored page of a segment is damaged on its disk. */
+  /** Corrupts one page on a segment's disk. */
   | { readonly op: 'corrupt'; readonly target: ActorId; readonly page: number }
-  /** A replica becomes the writer; with no target, the lowest-numbered one that is alive. */
+  /** Promotes a replica to writer. If `target` is null, uses the lowest-numbered live replica. */
   | { readonly op: 'promote'; readonly target: ActorId | null }
   /** Creates an instance in a zone. It starts as a replica, or as the writer if the cluster has none. */
   | { readonly op: 'add-instance'; readonly az: Az }
-  /** A segment, or all of a host, is to be replaced: because it is suspected, or because its disk is hot. */
+  /**
+   * Replaces a segment, or every segment on a host, because it is suspected of failure or its disk
+   * is hot.
+   */
   | {
       readonly op: 'replace';
       readonly target: ActorId;
       readonly reason: 'suspected' | 'hot';
     }
-  /** New software for a host, for those of a zone one after another, or for the writer, which keeps its sessions. */
+  /**
+   * Patches the software of a host, of a zone's hosts one at a time, or of the writer, which keeps
+   * its sessions.
+   */
   | { readonly op: 'patch'; readonly target: ActorId }
-  /** A zone is given up for long: 3 of 4 instead of 4 of 6 (SIGMOD'18 §4.1), or taken back in. */
+  /**
+   * Marks a zone as lost for an extended period, which changes the write quorum from 4 of 6 to 3 of
+   * 4 (SIGMOD'18 §4.1). `on: false` readmits the zone.
+   */
   | { readonly op: 'extended-loss'; readonly az: Az; readonly on: boolean }
-  /** The volume gets one more protection group. */
+  /** Adds a protection group to the volume. */
   | { readonly op: 'grow' }
-  /** A new volume is made from the backup, as it was at a time. */
+  /** Restores a new volume from backup, as of time `toUs`. */
   | { readonly op: 'restore-volume'; readonly toUs: Micros };
 
-/** Names one actor for the whole run: `W`, `R1`, `B2`, `0/c`, `app1`. */
+/** The ID of an actor, stable for the whole run. Examples: `W`, `R1`, `B2`, `0/c`, `app1`. */
 type ActorId = string;
 
 type Az = 'A' | 'B' | 'C';
 
-/** A connection to an instance; negative for the transactions that recovery rolls back. */
+/**
+ * Identifies a connection to an instance. Recovery uses negative IDs for the transactions that it
+ * rolls back.
+ */
 type SessionId = number;
 
 /**
- * What a session may ask for: a closed tree, so that a run never depends on a parser's version.
- * Rows come in key order.
+ * The syntax tree of an SQL statement. Runs store these trees rather than SQL text, so a replay
+ * does not depend on the parser's version. Queries return rows in primary key order by default.
  */
 type Statement =
   | Select
@@ -341,10 +444,16 @@ type Statement =
   | {
       readonly kind: 'insert';
       readonly table: TableName;
-      /** null: the table's own order; missing trailing values take their default. */
+      /**
+       * The listed columns, or null for all columns in table order. With null, omitted trailing
+       * values take their defaults.
+       */
       readonly columns: readonly string[] | null;
       readonly rows: readonly (readonly ValueExpr[])[];
-      /** ON DUPLICATE KEY UPDATE; empty: a duplicate is an error. Or INSERT IGNORE, or REPLACE. */
+      /**
+       * How to handle a duplicate key: the assignments of ON DUPLICATE KEY UPDATE, INSERT IGNORE,
+       * or REPLACE. An empty list makes a duplicate an error.
+       */
       readonly onDuplicate: readonly Assignment[] | 'ignore' | 'replace';
     }
   | (RowSelection & { readonly kind: 'update'; readonly set: readonly Assignment[] })
@@ -353,14 +462,22 @@ type Statement =
   | {
       readonly kind: 'begin';
       readonly readOnly?: true;
-      /** WITH CONSISTENT SNAPSHOT: its read view is taken at once, not by the first SELECT. */
+      /**
+       * WITH CONSISTENT SNAPSHOT: takes the read view immediately instead of at the first SELECT.
+       */
       readonly snapshot?: true;
     }
   /** SAVEPOINT, ROLLBACK TO and RELEASE SAVEPOINT. */
   | { readonly kind: 'savepoint' | 'rollback-to' | 'release-savepoint'; readonly name: string }
-  /** SET SESSION TRANSACTION ISOLATION LEVEL: for the session's next transactions. */
+  /**
+   * SET SESSION TRANSACTION ISOLATION LEVEL, which applies to the session's subsequent
+   * transactions.
+   */
   | { readonly kind: 'set-isolation'; readonly level: IsolationLevel }
-  /** SET aurora_replica_read_consistency: a replica forwards the session's writes, unless it is empty. */
+  /**
+   * SET aurora_replica_read_consistency. A non-empty level makes a replica forward the session's
+   * writes to the writer.
+   */
   | { readonly kind: 'set-consistency'; readonly level: ReadConsistency | '' }
   /** SET aurora_read_replica_read_committed: lets the session use READ COMMITTED on a replica. */
   | { readonly kind: 'set-read-committed'; readonly on: boolean }
@@ -378,11 +495,14 @@ interface Select {
   readonly offset?: number;
   readonly order?: readonly OrderByItem[];
   readonly distinct?: true;
-  /** FOR UPDATE, or LOCK IN SHARE MODE: it reads the newest versions, and keeps others from changing them. */
+  /**
+   * FOR UPDATE or LOCK IN SHARE MODE. A locking read returns the newest row versions and blocks
+   * other transactions from changing them.
+   */
   readonly lock?: 'update' | 'share';
 }
 
-/** What a SELECT answers in one place: a column, all of them, something made of them, or a value. */
+/** One item of a select list: a column with an optional alias, `*`, an aggregate or a constant. */
 type SelectItem =
   | string
   | { readonly column: string; readonly as: string }
@@ -390,10 +510,10 @@ type SelectItem =
   | Aggregate
   | { readonly value: Value; readonly as?: string };
 
-/** One number for all rows. Values that are NULL do not count. */
+/** An aggregate function over all selected rows. NULL values are ignored. */
 interface Aggregate {
   readonly of: AggregateName;
-  /** null: the rows themselves are counted. */
+  /** The column to aggregate, or null for COUNT(*). */
   readonly column: string | null;
   readonly distinct?: true;
   readonly as?: string;
@@ -401,17 +521,26 @@ interface Aggregate {
 
 type AggregateName = 'count' | 'min' | 'max' | 'sum' | 'avg';
 
-/** One condition of a WHERE; all of them must hold. Those on the primary key narrow the scan. */
+/**
+ * One condition of a WHERE clause. Conditions in a list are combined with AND, and those on the
+ * primary key narrow the scan.
+ */
 type WhereCondition =
   | { readonly column: string; readonly is: ComparisonOperator; readonly value: number | string }
   | { readonly column: string; readonly is: 'null' | 'not-null' }
-  /** `%` stands for any text, `_` for one character, and what follows a backslash for itself. */
+  /**
+   * In the pattern, `%` matches any string, `_` matches one character, and a backslash escapes the
+   * next character.
+   */
   | { readonly column: string; readonly is: 'like' | 'not-like'; readonly value: string }
   | OrCondition;
 
 type ComparisonOperator = '=' | '!=' | '<' | '<=' | '>' | '>=';
 
-/** All conditions of at least one alternative hold. Without alternatives nothing does. */
+/**
+ * An OR of alternatives, each a list of conditions combined with AND. It is false if there are no
+ * alternatives.
+ */
 interface OrCondition {
   readonly is: 'any';
   readonly of: readonly (readonly WhereCondition[])[];
@@ -422,13 +551,13 @@ interface OrderByItem {
   readonly descending: boolean;
 }
 
-/** Asks which pages another statement would look at, without doing it. */
+/** EXPLAIN: lists the pages that a statement would read, without executing it. */
 interface Explain {
   readonly kind: 'explain';
   readonly of: Extract<Statement, { readonly kind: 'select' | 'update' | 'delete' }>;
 }
 
-/** What changes the catalogue. */
+/** A statement that modifies the catalog. */
 type DdlStatement = CreateDatabase | CreateTable | AlterTable | DropOrTruncate;
 
 interface CreateDatabase {
@@ -445,17 +574,19 @@ interface AlterTable {
 }
 
 interface AddedColumn extends ColumnDefinition {
-  /** AFTER: it has to name the column that is the last until then. */
+  /**
+   * The column named by AFTER. It must be the current last column, because columns can only be
+   * appended.
+   */
   readonly after?: string;
 }
 
-/** What takes tables away, or their rows. */
 type DropOrTruncate = DropDatabase | DropTables | TruncateTable;
 
 interface DropDatabase {
   readonly kind: 'drop-database';
   readonly name: string;
-  /** IF EXISTS: without it there is nothing to do. */
+  /** Set by IF EXISTS: a missing database is then not an error. */
   readonly ifThere: boolean;
 }
 
@@ -470,15 +601,15 @@ interface TruncateTable {
   readonly name: TableName;
 }
 
-/** What only reads the catalogue. */
+/** A statement that only reads the catalog. */
 type ShowStatement =
   | { readonly kind: 'show-databases'; readonly like?: string }
   | { readonly kind: 'show-tables'; readonly database?: string; readonly like?: string }
-  /** DESCRIBE, and SHOW COLUMNS. */
+  /** DESCRIBE or SHOW COLUMNS. */
   | { readonly kind: 'describe'; readonly table: TableName }
   | { readonly kind: 'show-create-table'; readonly table: TableName };
 
-/** What is asked of an instance about itself, or done to it: no page is looked at. */
+/** A statement that inspects the instance itself or injects a fault. It reads no pages. */
 type SystemStatement = { readonly kind: 'system' } & (
   | {
       readonly does: 'select-variables';
@@ -492,28 +623,31 @@ type SystemStatement = { readonly kind: 'system' } & (
     }
   | { readonly does: 'show-variables'; readonly like: string; readonly global?: true }
   | { readonly does: 'show-volume-status' }
-  /** Of `information_schema.replica_host_status`. */
+  /** A SELECT from `information_schema.replica_host_status`. */
   | { readonly does: 'select-replicas'; readonly select: Select }
   | { readonly does: 'crash'; readonly what: 'instance' | 'dispatcher' | 'node' }
   | {
       readonly does: 'simulate';
       readonly fault: FaultInjection;
-      /** How much fails, in parts per million. */
+      /** The failure rate, in parts per million. */
       readonly ppm: number;
       readonly seconds: number;
     }
 );
 
-/** `@@name`, or `@@GLOBAL.name`: what new sessions begin with. */
+/**
+ * A system variable: `@@name` for the session's value, or `@@GLOBAL.name` for the value that new
+ * sessions start with.
+ */
 interface SystemVariable {
   readonly is: 'variable';
   readonly name: string;
   readonly global?: true;
 }
 
-/** What `ALTER SYSTEM SIMULATE` can ask for (AWS documentation: Fault injection). */
+/** A fault that `ALTER SYSTEM SIMULATE` can inject (AWS documentation: Fault injection). */
 type FaultInjection =
-  /** Of all replicas, or of one. */
+  /** Fails the named replica, or all replicas if `replica` is null. */
   | { readonly is: 'replica-failure'; readonly replica: string | null }
   | { readonly is: 'disk-failure'; readonly in: DiskFaultTarget }
   | {
@@ -523,15 +657,24 @@ type FaultInjection =
       readonly toMs: number;
     };
 
-/** A protection group or a storage node by its number from 0; null for the whole volume. */
+/**
+ * The zero-based index of a protection group (`disk`) or a storage node (`node`), or null for the
+ * whole volume.
+ */
 type DiskFaultTarget = { readonly of: 'disk' | 'node'; readonly index: number } | null;
 
-/** What a statement gives for a column: a value, or one that is known only when it runs. */
+/**
+ * A column value in a statement: a constant, or DEFAULT, NOW(), CURDATE() or LAST_INSERT_ID(),
+ * which are evaluated at execution time.
+ */
 type ValueExpr = Value | { readonly is: 'default' | 'now' | 'today' | 'last-id' };
 
 /**
- * `column = value`, or `column = of + plus`, where what is added may be a decimal, as text. VALUES(…) in
- * ON DUPLICATE KEY UPDATE is what would have been inserted.
+ * One assignment of a SET clause, in one of these forms:
+ * - `value`: a constant or a function call.
+ * - `of` and `plus`: a column plus a number. A decimal number is given as a string.
+ * - `inserted`: VALUES(col) in ON DUPLICATE KEY UPDATE, the value that would have been inserted.
+ * - `term`: an arithmetic expression.
  */
 type Assignment =
   | { readonly column: string; readonly value: ValueExpr }
@@ -539,7 +682,10 @@ type Assignment =
   | { readonly column: string; readonly inserted: string }
   | { readonly column: string; readonly term: ArithmeticExpr };
 
-/** Arithmetic with values, the row's columns, and those that VALUES(…) names. */
+/**
+ * An arithmetic expression over constants, columns of the row (`of`) and VALUES(col) references
+ * (`inserted`).
+ */
 type ArithmeticExpr =
   | Value
   | { readonly of: string }
@@ -552,7 +698,7 @@ type ArithmeticExpr =
 
 type ArithmeticOperator = '+' | '-' | '*' | '/';
 
-/** Which rows an UPDATE or DELETE changes. */
+/** The clauses that select the rows of an UPDATE or DELETE. */
 interface RowSelection {
   readonly table: TableName;
   readonly where: readonly WhereCondition[];
@@ -570,21 +716,29 @@ interface SelectValues {
 }
 
 /**
- * Which commits the SELECTs of one transaction see: those at its first SELECT, or at each one's own start.
+ * With `repeatable-read`, all SELECTs of a transaction use the snapshot taken by the first. With
+ * `read-committed`, each SELECT takes a new snapshot.
  */
 type IsolationLevel = 'repeatable-read' | 'read-committed';
 
-/** What reads at a replica wait for: nothing, their session's writes, or all commits before them. */
+/**
+ * The writes that a read on a replica waits for: none (`eventual`), those of its own session
+ * (`session`), or all earlier commits (`global`).
+ */
 type ReadConsistency = 'eventual' | 'session' | 'global';
 
-/** A protection group's number, from 0: one 10 GB slice of the volume, kept as six segments. */
+/**
+ * The zero-based number of a protection group: a 10 GB slice of the volume, stored as six segments.
+ */
 type GroupId = number;
 
+/** How far one step moves: to the adjacent event, key event (`beat`) or commit. */
 export type Grain = 'event' | 'beat' | 'commit';
 
 /**
- * What may be shown of a moment: plain data derived from the actors and from messages in flight.
- * The scene, the inspector, the accessible mirror and `window.redoscope.state()` read only this.
+ * A plain-data snapshot of the cluster at one simulated instant, derived from the actors and the
+ * in-flight messages. The scene, the inspector, the accessible mirror of the canvas and
+ * `window.redoscope.state()` all read this snapshot.
  */
 export interface ClusterView {
   readonly timeUs: Micros;
@@ -600,12 +754,15 @@ export interface ClusterView {
   readonly clients: readonly ClientView[];
   readonly endpoint: EndpointView;
   readonly control: ControlPlaneView;
-  /** Null while nothing is backed up. */
+  /** Null if backups are disabled. */
   readonly store: ObjectStoreView | null;
-  /** Null while no volume has been restored. */
+  /** Null until a restore from the backup starts. */
   readonly restored: RestoredVolumeView | null;
   readonly counters: Counters;
-  /** Only while there are any; whoever one of them meets says so, too. */
+  /**
+   * The active injected faults; absent if there are none. Each affected instance, host and segment
+   * also has a `simulated` field.
+   */
   readonly simulated?: readonly SimulatedFaultView[];
 }
 
@@ -615,19 +772,24 @@ interface VolumeView {
   readonly vdl: Lsn;
   readonly allocationLimit: Lsn;
   readonly epoch: number;
-  /** Raised when the volume grows or changes its quorum model. */
+  /** Incremented when the volume grows or changes its quorum model. */
   readonly geometryEpoch: number;
   readonly model: QuorumModelName;
-  /** What recoveries have annulled, oldest first. */
+  /** The LSN ranges annulled by recoveries, oldest first. */
   readonly ranges: readonly TruncationRangeView[];
-  /** The lowest read point any instance may still use. */
+  /** The lowest read point that any instance may still use. */
   readonly pgmrpl: Lsn;
 }
 
-/** A log sequence number: one increasing space for the whole volume (SIGMOD'17 §4.1). One per record. */
+/**
+ * A log sequence number. Each redo record has its own, from one increasing sequence for the whole
+ * volume (SIGMOD'17 §4.1).
+ */
 type Lsn = number;
 
-/** LSNs above `above` up to `upTo` were annulled when epoch `epoch` began; they never come back. */
+/**
+ * The LSNs in (`above`, `upTo`], which were permanently annulled when volume epoch `epoch` began.
+ */
 interface TruncationRangeView {
   readonly epoch: number;
   readonly above: Lsn;
@@ -639,43 +801,55 @@ interface ZoneView {
   readonly state: 'up' | 'down' | 'partly down';
   /** Present while the whole zone is down or partitioned, so that no instance can be created in it. */
   readonly unavailable?: 'outage' | 'partition';
-  /** Present when the zone has as many replicas as it may have. */
+  /** Present if the zone already has the maximum number of replicas. */
   readonly isFull?: true;
 }
 
 interface InstanceView {
   readonly id: ActorId;
-  /** A zombie still takes itself for the writer: another has opened the volume in a newer epoch. */
+  /**
+   * A `zombie` still acts as the writer although another instance has opened the volume in a newer
+   * epoch.
+   */
   readonly role: 'writer' | 'replica' | 'zombie';
   readonly az: Az;
-  /** `open` serves its clients; the others do not. */
+  /** Only an `open` instance serves clients. */
   readonly state: 'open' | 'recovering' | 'attaching' | 'fenced' | 'restarting' | 'down';
   /** True while a newly created instance boots for the first time; its `state` is then `restarting`. */
   readonly isNew?: boolean;
-  /** The volume epoch it works in. */
+  /** The volume epoch that the instance uses. */
   readonly epoch: number;
-  /** 0 is promoted first, 15 last. */
+  /**
+   * The promotion tier, on AWS's scale from 0 (promoted first) to 15. Always 0 for a writer and 1
+   * for a replica; see `failoverOrder` in the control plane view for the actual order.
+   */
   readonly tier: number;
   readonly isolated: boolean;
-  /** Hosts and instances that hear nothing of it although it is not isolated. */
+  /**
+   * The hosts and instances to which this instance's messages are blocked. Independent of
+   * `isolated`.
+   */
   readonly cutFrom: readonly ActorId[];
   readonly simulated?: SimulatedFaultView['is'];
-  /** The newer epoch that it was refused for; null when nobody refused it. */
+  /** The newer volume epoch that fenced this writer, or null if the instance is not fenced. */
   readonly refusedBy: number | null;
   readonly recovery: RecoveryView | null;
   readonly patch?: PatchView;
-  /** It restarts for its patch. */
+  /** True while the instance is restarting to apply a patch. */
   readonly patching?: boolean;
-  /** Transactions found open at recovery, still to be undone; their locks are held until then. */
+  /**
+   * The number of transactions that recovery found open and that have not been rolled back yet.
+   * They hold their locks until then.
+   */
   readonly undoLeft: number;
-  /** The oldest read point that a read here may still need. */
+  /** The oldest read point that a query on this instance may still need. */
   readonly oldestReadView: Lsn;
-  /** XState value as a path, e.g. `open`. */
+  /** The current state chart path, such as `open`. */
   readonly chart: string;
   readonly cacheCapacity: number;
-  /** Most recently used first. */
+  /** The pages in the buffer cache, most recently used first. */
   readonly cache: readonly CachedPageView[];
-  /** Writer: VDL. Replica: the VDL it knows and has applied up to. */
+  /** On the writer, the VDL. On a replica, the VDL up to which it has applied the redo stream. */
   readonly readPoint: Lsn;
   readonly highestReceived: Lsn;
   readonly lagUs: Micros;
@@ -694,65 +868,83 @@ interface InstanceView {
     readonly segment: SegmentId;
   }[];
   readonly sessions: readonly SessionView[];
-  /** What Aurora's own status function tells of a replica; null for a writer. */
+  /** The values that Aurora's replica status function reports, or null for a writer. */
   readonly status: ReplicaStatus | null;
-  /** Sentence when the instance cannot make progress: LSN allocation limit, cache full, undo full. */
+  /**
+   * A sentence that explains why the instance is stalled (LSN allocation limit, full cache or full
+   * undo pages), or null if it is not stalled.
+   */
   readonly stalled: string | null;
-  /** Only while sessions wait for room in the undo: the replicas whose read points keep purge from making it. */
+  /**
+   * The replicas whose read points prevent purge from freeing undo space. Present only while
+   * sessions are waiting for that space.
+   */
   readonly undoHeldBy?: readonly ActorId[];
-  /** Only while undo has grown beyond its fixed pages: the entries in overflow pages, and their limit. */
+  /**
+   * The number of undo entries in overflow pages, and its limit. Present only while the undo log
+   * has outgrown its fixed pages.
+   */
   readonly undoOverflow?: {
     readonly entries: number;
     readonly limit: number;
-    /** No further page fits, so a write that needs one fails. */
+    /** True if no more overflow pages can be added, so a write that needs another page fails. */
     readonly isAtLimit: boolean;
   };
 }
 
-/** A fault that `ALTER SYSTEM SIMULATE` has asked for. */
+/** A fault injected with `ALTER SYSTEM SIMULATE`. */
 interface SimulatedFaultView {
   readonly is: 'replica-failure' | 'disk-failure' | 'disk-congestion';
   readonly untilUs: Micros;
 }
 
-/** An instance that opens the volume: which step, and who of each group has answered it. */
+/**
+ * The progress of a recovering writer: its current phase and the responses from each protection
+ * group.
+ */
 interface RecoveryView {
   readonly phase: RecoveryPhase;
   readonly sinceUs: Micros;
-  /** The volume epoch it opens. */
+  /** The volume epoch that the writer is opening. */
   readonly epoch: number;
   readonly groups: readonly {
     readonly id: GroupId;
-    /** Members whose answer to the present step is in. */
+    /** The segments that have responded in the current phase. */
     readonly answered: readonly SegmentId[];
-    /** The least number of answers that can be enough. */
+    /** The minimum number of responses that can form a quorum. */
     readonly needed: number;
     readonly complete: boolean;
   }[];
-  /** Engines before 7 only: a membership change completed the quorum, and recovery will never notice. */
+  /**
+   * True if recovery is stuck because a membership change completed a quorum without a new
+   * response. Occurs only in engine versions before 7.
+   */
   readonly hangs: boolean;
-  /** Known once the log has been read. */
+  /** The recovered VCL, or null until the segments' logs have been read. */
   readonly vcl: Lsn | null;
   readonly vdl: Lsn | null;
   readonly range: TruncationRangeView | null;
 }
 
-/** The steps in which a volume is opened for writing, in their order (SIGMOD'18 §2.4). */
+/** The phases of opening a volume for writing, in order (SIGMOD'18 §2.4). */
 type RecoveryPhase = 'claiming' | 'polling' | 'truncating' | 'completing' | 'opening';
 
 /**
- * Segment actors are named `group/member`. Members that a group begins with have the letter of their
- * place, as in `0/c`; later ones go on with g, h, … and name their host as well, as in `0/g@B4`. A name
- * is never used again, so it says for ever which copy is meant and where it is.
+ * A segment's actor ID, in the form `group/member`. A group's initial members use their slot
+ * letter, as in `0/c`. Later members continue with g, h, … and include their host, as in `0/g@B4`.
+ * IDs are never reused, so an ID always identifies one segment and its host.
  */
 type SegmentId = `${number}/${string}`;
 
-/** A writer's patch that is under way, or has just ended. */
+/** A writer patch that is in progress or has just ended. */
 interface PatchView {
   readonly phase: 'waiting' | 'given up' | 'restarting' | 'done';
-  /** Before the restart those with an open transaction; from then on those that are kept. */
+  /**
+   * Before the restart, the number of sessions with an open transaction. From the restart on, the
+   * number of preserved sessions.
+   */
   readonly sessions: number;
-  /** Statements that wait for the new engine. */
+  /** The number of statements waiting for the engine to restart. */
   readonly held: number;
 }
 
@@ -760,15 +952,21 @@ interface CachedPageView {
   readonly page: PageNo;
   readonly group: GroupId;
   readonly lsn: Lsn;
-  /** May be evicted: every change of it is durable (page LSN ≤ VDL). */
+  /** True if every change to the page is durable (page LSN ≤ VDL), so the page can be evicted. */
   readonly durable: boolean;
   readonly kind: string;
 }
 
-/** A page's place in the volume, from 0; its protection group follows from it (`layout.ts`). */
+/**
+ * A zero-based page number in the volume. It determines the page's protection group (see
+ * `layout.ts`).
+ */
 type PageNo = number;
 
-/** A transaction, numbered when it first changes something. Never above the LSN of its first record. */
+/**
+ * A transaction ID, assigned at the transaction's first change. It never exceeds the LSN of the
+ * transaction's first record.
+ */
 type TxnId = number;
 
 interface SessionView {
@@ -783,52 +981,64 @@ interface SessionView {
     | 'waiting for durability'
     | 'stalled';
   readonly txn: TxnId | null;
-  /** Whose transaction has locked the row that it waits for. */
+  /**
+   * The session that holds the row lock this session is waiting for, or null if it is not waiting
+   * for a lock.
+   */
   readonly heldBy: SessionId | null;
   readonly detail: string;
 }
 
-/** What Aurora tells of a replica, with the names its own status function has. */
+/** A replica's status. Each field corresponds to a column of Aurora's replica status function. */
 interface ReplicaStatus {
-  /** durable_lsn: the VDL it has been told. */
+  /** The column durable_lsn: the latest VDL received from the writer. */
   readonly durableLsn: Lsn;
-  /** highest_lsn_rcvd */
+  /** The column highest_lsn_rcvd: the highest LSN received from the writer. */
   readonly highestReceivedLsn: Lsn;
-  /** current_read_lsn: where new read views stand. */
+  /** The column current_read_lsn: the LSN at which new read views are taken. */
   readonly currentReadLsn: Lsn;
-  /** oldest_read_view_lsn: what its statements and transactions still hold. */
+  /**
+   * The column oldest_read_view_lsn: the oldest LSN that a statement or transaction still needs.
+   */
   readonly oldestReadViewLsn: Lsn;
-  /** replica_lag_in_msec, in microseconds. */
+  /** The column replica_lag_in_msec, but in microseconds. */
   readonly lagUs: Micros;
-  /** cur_replay_latency_in_usec: from a record's arrival to its being applied. */
+  /**
+   * The column cur_replay_latency_in_usec: the time from a record's arrival until it is applied.
+   */
   readonly replayUs: Micros;
-  /** log_stream_speed_in_kib_per_second, over the last full second. */
+  /** The column log_stream_speed_in_kib_per_second, measured over the last full second. */
   readonly streamKibPerSecond: number;
-  /** pending_read_ios */
+  /** The column pending_read_ios: the number of page reads in flight. */
   readonly pendingReads: number;
-  /** active_txns: transactions begun here and not ended. */
+  /** The column active_txns: the number of open transactions on this replica. */
   readonly activeTransactions: number;
 }
 
 interface HostView {
   readonly id: HostId;
   readonly az: Az;
-  /** `lost` with everything on its disk: it would come back empty. */
+  /** `lost` means that the host and its disk contents are gone: if restored, it starts empty. */
   readonly state: 'up' | 'down' | 'restarting' | 'lost';
   readonly slow: boolean;
   readonly isolated: boolean;
-  /** Hosts and instances that hear nothing of it although it is not isolated. */
+  /**
+   * The hosts and instances to which this host's messages are blocked. Independent of `isolated`.
+   */
   readonly cutFrom: readonly ActorId[];
   readonly simulated?: SimulatedFaultView['is'];
   readonly dropNext: boolean;
-  /** Taken down for new software, and on its way back. */
+  /** True while the host is down or restarting for a software patch. */
   readonly patching: boolean;
   readonly diskQueue: number;
   readonly chart: string;
   readonly segments: readonly SegmentId[];
 }
 
-/** Storage hosts are named zone + number: A1…A4. Instances: W, R1…R15. */
+/**
+ * A host's name. Storage hosts are named by zone and number (A1…A4), and instances are W and
+ * R1…R15.
+ */
 type HostId = string;
 
 interface GroupView {
@@ -836,62 +1046,82 @@ interface GroupView {
   readonly pgcl: Lsn;
   /** LSN of the newest record issued for this group. */
   readonly tail: Lsn;
-  /** Over member letters: one expression, or several joined by and / or during a change. */
+  /**
+   * The write quorum, over member letters. During a membership change, it combines several
+   * expressions with `and` or `or`.
+   */
   readonly write: Quorum;
   readonly read: Quorum;
-  /** The same as text: `4/6 of abcdef AND 4/6 of abcdeg`. */
+  /** The write quorum as text, such as `4/6 of abcdef AND 4/6 of abcdeg`. */
   readonly writeText: string;
   readonly readText: string;
   readonly writesOk: boolean;
   readonly readsOk: boolean;
-  /** Raised by every step of a membership change. */
+  /** Incremented by every step of a membership change. */
   readonly membershipEpoch: number;
-  /** The six places in slot order. */
+  /** The quorum slots, in order from a to f. */
   readonly places: readonly QuorumSlotView[];
-  /** Members of the six places in slot order, then replacements that are on their way. */
+  /** The current members in slot order, followed by any replacements in progress. */
   readonly segments: readonly SegmentView[];
-  /** Places that count: six, or four while a zone is given up. */
+  /**
+   * The number of slots that count toward the quorum: normally six, or four while an AZ is dropped
+   * from the quorum.
+   */
   readonly copies: number;
-  /** Of them, those whose copy could acknowledge or answer now. */
+  /** The number of counted slots whose segment is up and reachable. */
   readonly healthy: number;
   readonly health: 'writes continue' | 'writes wait' | 'reads only' | 'data at risk';
   readonly firstPage: PageNo;
   readonly lastPage: PageNo;
-  /** The newest record of the group and who holds and has acknowledged it: the quorum meter. */
+  /**
+   * The acknowledgment status of the latest record sent to the group, or null if none has been
+   * sent.
+   */
   readonly meter: QuorumMeterView | null;
 }
 
-/** A quorum set: a Boolean expression over members (SIGMOD'18 §4.1). `M` names a member. */
+/**
+ * A quorum set: a Boolean expression over members (SIGMOD'18 §4.1). `M` is the type that identifies
+ * a member.
+ */
 type Quorum<M = string> =
   | { readonly k: number; readonly of: readonly M[] }
   | { readonly and: readonly Quorum<M>[] }
   | { readonly or: readonly Quorum<M>[] };
 
-/** One of a group's six places: who holds it, and who is to take it over. */
+/** One of a protection group's six quorum slots, with its current segment and any replacement. */
 interface QuorumSlotView {
   readonly slot: Slot;
-  /** The letter of its member: a…f at the start, g and on for those that came later. */
+  /** The member letter: a to f for the initial segments, and g onward for later ones. */
   readonly member: string;
   readonly segment: SegmentId;
-  /** Not counted while a zone is given up for long: four places are left. */
+  /**
+   * True if the slot does not count because its AZ was dropped from the quorum after a long outage,
+   * leaving four slots.
+   */
   readonly struck: boolean;
   readonly replacement: ReplacementView | null;
 }
 
-/** The six places of a quorum: a b in zone A, c d in zone B, e f in zone C. */
+/**
+ * One of the six positions in a quorum: a and b are in AZ A, c and d in AZ B, and e and f in AZ C.
+ */
 type Slot = 'a' | 'b' | 'c' | 'd' | 'e' | 'f';
 
-/** A new copy on its way to a place. It counts for writes at once, for reads when it is filled. */
+/**
+ * A new segment that is taking over a slot. It counts toward the write quorum immediately, and
+ * toward the read quorum once it is hydrated.
+ */
 interface ReplacementView {
   readonly member: string;
   readonly segment: SegmentId;
   readonly host: HostId;
-  /** Of the nominal 10 GB, 0–100. */
+  /** The percentage (0–100) of the nominal 10 GB copied so far. */
   readonly percent: number;
   readonly hydrated: boolean;
-  /** When the copying will be done, if nothing comes between; null when that is not known. */
+  /** The estimated time at which copying will finish, or null if there is no estimate. */
   readonly doneAtUs: Micros | null;
-  /** The peer it is being filled from. */
+  /** The peer segment that the data is being copied from. */
   readonly source: SegmentId | null;
 }
 
@@ -899,47 +1129,67 @@ interface SegmentView {
   readonly simulated?: SimulatedFaultView['is'];
   readonly id: SegmentId;
   readonly group: GroupId;
-  /** The place in the quorum that it holds or is to take. */
+  /** The quorum slot that the segment holds, or will take over if it is a replacement. */
   readonly slot: Slot;
-  /** Its letter: the slot's own for those the volume starts with, g and on for later ones. */
+  /**
+   * The member letter: a to f for a group's initial segments (the same as the slot), and g onward
+   * for later ones.
+   */
   readonly member: string;
   readonly host: HostId;
   readonly az: Az;
   readonly state: SegmentState;
   readonly chart: string;
-  /** A full copy keeps log and pages, a tail keeps the log only (SIGMOD'18 §4.2). */
+  /**
+   * A full segment stores the log and pages; a tail segment stores only the log (SIGMOD'18 §4.2).
+   */
   readonly kind: 'full' | 'tail';
-  /** How much of a new copy has arrived, 0–100; null for one that is not being filled. */
+  /** Hydration progress from 0 to 100, or null if the segment is not hydrating. */
   readonly percent: number | null;
   readonly epochs: Epochs;
-  /** What it was told is annulled, oldest first. */
+  /** The truncation ranges that the segment has received, oldest first. */
   readonly ranges: readonly TruncationRangeView[];
-  /** Lowest read point that may still be asked for, as it knows. */
+  /** The lowest read point that an instance may still request, as last reported to this segment. */
   readonly pgmrpl: Lsn;
-  /** Its log and pages up to here are in the object store. */
+  /** The LSN up to which the segment's log and pages are backed up in the object store. */
   readonly backedUpTo: Lsn;
   readonly damage: readonly CorruptPageView[];
   readonly scl: Lsn;
-  /** Records up to here are only in base pages; log below is gone. */
+  /**
+   * The LSN up to which the log has been garbage collected. Those changes exist only in the base
+   * pages.
+   */
   readonly floor: Lsn;
   readonly highest: Lsn;
-  /** Held above the first gap. */
+  /** The LSN ranges that the segment holds above its first gap. */
   readonly ahead: readonly LsnRange[];
-  /** Newest LSNs held at or below SCL, oldest first, at most 12: the ruler's ticks. */
+  /**
+   * The latest LSNs (at most 12) at or below the SCL, oldest first. They are drawn as ticks on the
+   * segment's LSN ruler.
+   */
   readonly recent: readonly Lsn[];
-  /** Of them, those that compensate: they take a change back. */
+  /** The LSNs in `recent` that are compensation records, which undo a change. */
   readonly undoes: readonly Lsn[];
   readonly hotRecords: number;
-  /** What the writer believes this segment is complete to. */
+  /** The highest SCL that the writer has received from this segment. */
   readonly ackedScl: Lsn;
-  /** Stored page versions, newest first. */
+  /**
+   * The pages that have several stored versions or unapplied redo records. `lsn` is the LSN of the
+   * latest stored version, and `chain` is the length of the page's redo chain.
+   */
   readonly pages: readonly { readonly page: PageNo; readonly lsn: Lsn; readonly chain: number }[];
-  /** How many times each of the eight steps ran: index 0 is step ①. Steps not built yet stay 0. */
+  /**
+   * How many times each of the storage node's eight steps (SIGMOD'17 Figure 4) has run. Index 0 is
+   * step ①.
+   */
   readonly steps: readonly number[];
   readonly gossipKnown: number;
 }
 
-/** `suspected`: a replacement is on its way. `retired`: replaced, and counted no more. */
+/**
+ * A `suspected` segment is being replaced. A `retired` segment has been replaced and does not count
+ * toward any quorum.
+ */
 type SegmentState =
   | 'absent'
   | 'hydrating'
@@ -950,25 +1200,31 @@ type SegmentState =
   | 'down';
 
 /**
- * What a request claims to know (SIGMOD'18 §2.4, §4.1). A segment refuses a claim older than its own and
- * adopts a newer one; nobody ever waits for a lease to run out.
+ * The epochs that a request carries (SIGMOD'18 §2.4, §4.1). A segment rejects epochs older than its
+ * own and adopts newer ones, so fencing never has to wait for a lease to expire.
  */
 interface Epochs {
-  /** Raised each time the volume is opened for writing after recovery: shuts out old writers. */
+  /** Incremented each time recovery opens the volume for writing. Fences old writers. */
   readonly volume: number;
-  /** Raised by every step of a group's membership change: shuts out old member lists. */
+  /**
+   * Incremented by every step of a group's membership change. Fences requests that use an old
+   * member list.
+   */
   readonly membership: number;
-  /** Raised when the volume grows or changes its quorum model: shuts out old maps. */
+  /**
+   * Incremented when the volume grows or changes its quorum model. Fences requests that use an old
+   * volume layout.
+   */
   readonly geometry: number;
 }
 
-/** A stored page that does not match its checksum, and what is done about it. */
+/** A stored page that fails its checksum, and the state of its repair. */
 interface CorruptPageView {
   readonly page: PageNo;
   readonly state: 'unnoticed' | 'found' | 'repairing';
 }
 
-/** A run of LSNs, both ends included. */
+/** An inclusive range of LSNs. */
 interface LsnRange {
   readonly first: Lsn;
   readonly last: Lsn;
@@ -976,7 +1232,7 @@ interface LsnRange {
 
 interface QuorumMeterView {
   readonly lsn: Lsn;
-  /** One for each member, in the order of the group's segments. */
+  /** One entry per segment, in the order of `GroupView.segments`. */
   readonly slots: readonly {
     readonly slot: Slot;
     readonly member: string;
@@ -988,33 +1244,45 @@ interface QuorumMeterView {
   readonly durable: boolean;
 }
 
-/** A message on its way. Its place at time t is (t − sentUs) / (dueUs − sentUs) of its path: linear. */
+/**
+ * An in-flight message. It moves at constant speed: at time t it has covered (t − sentUs) / (dueUs
+ * − sentUs) of its path.
+ */
 interface FlightView {
   readonly id: number;
   readonly kind: FlightKind;
-  /** Actor ids; a segment's host is in `fromHost` / `toHost` (instances and clients: their own id). */
+  /**
+   * `from` and `to` are actor IDs. `fromHost` and `toHost` are their hosts; an instance or a client
+   * is its own host.
+   */
   readonly from: ActorId;
   readonly to: ActorId;
   readonly fromHost: HostId;
   readonly toHost: HostId;
   readonly sentUs: Micros;
   readonly dueUs: Micros;
-  /** A lost message ends in a cross at `dueUs`, part of the way: it travels only `reach` (0–1) of its path. */
+  /**
+   * Why the message will be lost, or null if it will arrive. A lost message travels only the
+   * fraction `reach` (0–1) of its path and is drawn as a cross at `dueUs`.
+   */
   readonly lost: string | null;
   readonly reach: number;
   readonly group: GroupId | null;
   readonly first: Lsn | null;
   readonly last: Lsn | null;
   readonly count: number;
-  /** How many of its records compensate: they take a change back. */
+  /** The number of compensation records (records that undo a change) in the message. */
   readonly undoes: number;
   readonly txns: readonly TxnId[];
   readonly page: PageNo | null;
-  /** For acks: would be the k-th acknowledgement of the record at hand, if it were to arrive now. */
+  /**
+   * A short display label. For an ack, this is the ack count that the record would reach if the ack
+   * arrived now, such as `4 of 6`.
+   */
   readonly label: string;
 }
 
-/** What may be shown of messages on their way and of pages being built. Part of `ClusterView`. */
+/** The display category of a network message. Several message types can share a category. */
 type FlightKind =
   | 'query'
   | 'reply'
@@ -1027,14 +1295,14 @@ type FlightKind =
   | 'refusal'
   | 'gossip'
   | 'gossip-fill'
-  /** Questions of recovery to segments, and what they answer. */
+  /** A recovering writer's request to a segment. The response is a `recovery-answer`. */
   | 'recovery'
   | 'recovery-answer'
-  /** Base pages and log for a copy that is being filled. */
+  /** Base pages and redo log sent to a new segment that is being hydrated. */
   | 'hydration'
   | 'backup'
   | 'heartbeat'
-  /** What the control plane tells, and what it is told. */
+  /** A message to or from the control plane. */
   | 'order';
 
 interface TransactionView {
@@ -1047,7 +1315,10 @@ interface TransactionView {
   readonly groups: readonly GroupId[];
 }
 
-/** A page being built from redo on a storage node, record by record (SIGMOD'17 §4.2.3, '18 §3.4). */
+/**
+ * A page that a storage node is reconstructing by applying redo records one at a time (SIGMOD'17
+ * §4.2.3, '18 §3.4).
+ */
 interface PageRebuildView {
   readonly segment: SegmentId;
   readonly host: HostId;
@@ -1059,7 +1330,7 @@ interface PageRebuildView {
   readonly phase: 'reading base' | 'applying';
   readonly startedUs: Micros;
   readonly nextUs: Micros;
-  /** LSNs still to apply, in order, and those already applied. */
+  /** The records still to be applied, in LSN order. `done` lists those already applied. */
   readonly left: readonly RebuildRecord[];
   readonly done: readonly RebuildRecord[];
   readonly pageLsn: Lsn;
@@ -1074,23 +1345,29 @@ interface RebuildRecord {
   readonly rowKey?: Row['key'];
 }
 
-/** One version of a row, as a leaf page or an undo entry holds it. */
+/** One version of a row, as stored in a leaf page or an undo entry. */
 interface Row {
   readonly key: Key;
-  /** Every column that the table had then, in its order, the key's included. */
+  /**
+   * The values of all columns that the table had when this version was written, in column order and
+   * including the key.
+   */
   readonly values: readonly Value[];
-  /** Who wrote this version. */
+  /** The transaction that wrote this version. */
   readonly txn: TxnId;
-  /** The version before; null for the first. Meaningless once `txn` is settled for every reader. */
+  /**
+   * The previous version, or null if there is none. The pointer may be stale once `txn` is visible
+   * to all read views.
+   */
   readonly undo: UndoPointer | null;
-  /** Marked as deleted; the row goes away for good when purge finds that nobody can see it. */
+  /** True if the row is delete-marked. Purge removes it once no read view can see it. */
   readonly deleted: boolean;
 }
 
-/** What a primary key may hold. All keys of one table are of one type. */
+/** A primary key value. All keys in a table have the same type. */
 type Key = number | string;
 
-/** Where the version before this one is kept: an entry of an undo page. */
+/** The location of an undo entry, which holds the previous version of a row. */
 interface UndoPointer {
   readonly page: PageNo;
   readonly slot: number;
@@ -1098,7 +1375,10 @@ interface UndoPointer {
 
 interface ClientView {
   readonly id: ActorId;
-  /** Console sessions are typed by a person, application sessions by the workload. */
+  /**
+   * A `console` client sends statements that the user types. An `application` client sends the
+   * generated workload.
+   */
   readonly kind: 'console' | 'application';
   readonly endpoint: ActorId;
   readonly chart: string;
@@ -1106,38 +1386,44 @@ interface ClientView {
   readonly queued: number;
 }
 
-/** Where the cluster endpoint leads, and since when. */
+/** The instance that the cluster endpoint points to, and when the endpoint last changed. */
 interface EndpointView {
   readonly writer: ActorId;
   readonly sinceUs: Micros;
-  /** The writer is gone and no other has opened the volume yet: clients get no answer. */
+  /** True if the endpoint's target is not an open writer, so clients cannot be served. */
   readonly moving: boolean;
 }
 
-/** The control plane: who is watched, what is being changed. */
+/** The control plane's state: suspected failures and operations in progress. */
 interface ControlPlaneView {
   readonly state: 'available' | 'unavailable';
   readonly chart: string;
   readonly failover: FailoverView | null;
-  /** Hosts and instances that it has not heard of for too long. */
+  /** The hosts and instances that have been unresponsive for too long. */
   readonly suspects: readonly ActorId[];
   /** All instances, in the order in which a failover considers them. */
   readonly failoverOrder: readonly ActorId[];
   /** Instances that the user added and that are still being created; absent if there are none. */
   readonly launching?: readonly ActorId[];
-  /** A patch in progress: the hosts still to come, the first one under way. */
+  /** The hosts that remain in a rolling patch, starting with the one being patched. */
   readonly patching: readonly HostId[];
-  /** A zone given up for long: 3 of 4 instead of 4 of 6. */
+  /**
+   * The AZ that is dropped from the quorum after a long outage, or null. Writes then need 3 of 4
+   * instead of 4 of 6.
+   */
   readonly withoutZone: Az | null;
-  /** A group being added: its number, and the geometry epoch it will bring. */
+  /**
+   * The protection group being added and the geometry epoch that will include it, or null if the
+   * volume is not growing.
+   */
   readonly growing: { readonly group: GroupId; readonly epoch: number } | null;
 }
 
 interface FailoverView {
   readonly phase: FailoverPhase;
-  /** The writer that was given up. */
+  /** The writer that is being replaced. */
   readonly from: ActorId;
-  /** Who takes over; null while that is open. */
+  /** The instance being promoted, or null until one is selected. */
   readonly target: ActorId | null;
   readonly sinceUs: Micros;
   readonly phaseSinceUs: Micros;
@@ -1145,24 +1431,24 @@ interface FailoverView {
   readonly isBlocked?: boolean;
 }
 
-/** A failover's steps, as its phases are published (SIGMOD'17 §5; times are a protocol choice). */
+/** The phases of a failover (SIGMOD'17 §5). Their durations are a protocol choice. */
 type FailoverPhase = 'detecting' | 'electing' | 'recovering' | 'reconnecting';
 
-/** The object store: the continuous backup (SIGMOD'17 §3.3, §5). */
+/** The state of the continuous backup in the object store (SIGMOD'17 §3.3, §5). */
 interface ObjectStoreView {
-  /** Up to here the whole volume could be restored. */
+  /** The highest LSN to which the whole volume can be restored. */
   readonly backedUpTo: Lsn;
-  /** Latest moment to which the volume could be restored. */
+  /** The latest time to which the volume can be restored. */
   readonly restorableToUs: Micros;
-  /** Volume durable up to, minus backed up to, in records of the log. */
+  /** The backup lag in LSNs: the VDL minus `backedUpTo`. */
   readonly behind: number;
 }
 
-/** A volume made from the backup. */
+/** A volume restored from the backup. */
 interface RestoredVolumeView {
   readonly state: 'copying' | 'replaying' | 'open';
   readonly asOfUs: Micros;
-  /** Where it ends: a consistency point; null while that is being found. */
+  /** The consistency point at which the restored volume ends, or null until it is determined. */
   readonly vdl: Lsn | null;
   readonly percent: number;
 }
@@ -1175,7 +1461,7 @@ interface Counters {
   readonly lost: number;
 }
 
-/** One event as `events()` gives it: plain data. */
+/** One simulation event as plain data, as returned by `events()`. */
 export interface EventRow {
   readonly count: number;
   readonly timeUs: number;
@@ -1187,14 +1473,17 @@ export interface EventRow {
   readonly timer: string | null;
   readonly lost: string | null;
   readonly accepted: boolean;
-  /** What was reported, each with its own fields. */
+  /** The structured log entries that the event produced. Their fields depend on `type`. */
   readonly notes: readonly { readonly type: string; readonly [field: string]: unknown }[];
-  /** What a statement answered, where this is its answer. */
+  /** The statement's result if this event is a reply to a SQL statement, otherwise null. */
   readonly result: QueryResult | null;
   readonly sent: number;
 }
 
-/** What a finished statement answers. */
+/**
+ * The result of a successful statement: either rows, or the number of changed rows and a status
+ * message (`says`).
+ */
 type QueryResult =
   | {
       readonly kind: 'rows';
@@ -1205,27 +1494,32 @@ type QueryResult =
       readonly kind: 'done';
       readonly changed: number;
       readonly says: string;
-      /** A SET was accepted but has no effect. */
+      /** Set if a SET statement was accepted but has no effect. */
       readonly ignored?: true;
     };
 
-/** A statement of the protocol that did not hold, and where in the run that was first seen. */
+/** A violated invariant, with the position in the run at which the violation was first detected. */
 export interface Violation extends Breach {
-  /** I1 to I38, H1 to H8, L1 to L6. */
+  /**
+   * The invariant's ID, such as I1 to I38 (protocol), H1 to H8 (client history) or L1 to L6
+   * (liveness).
+   */
   readonly invariant: string;
   readonly title: string;
-  /** The position after the event that broke it, and that event's number. */
+  /**
+   * The position just after the event that violated the invariant. `count` is that event's number.
+   */
   readonly at: Position;
   readonly count: number;
 }
 
-/** How a statement was found not to hold: a sentence, and what shows it. */
+/** The result of a failed check: a one-sentence description and the evidence. */
 interface Breach {
   readonly says: string;
   readonly evidence: Evidence;
 }
 
-/** What a violation can be shown by. */
+/** The LSNs, pages, segments and instances involved in a violation. */
 interface Evidence {
   readonly lsns?: readonly Lsn[];
   readonly pages?: readonly PageNo[];
@@ -1234,8 +1528,9 @@ interface Evidence {
 }
 
 /**
- * Opens a preset by its name, a link, a scenario file by its text, bytes or content, or what `run()` gave; at its
- * beginning, or where the link says. Throws a TypeError that says in a sentence what is wrong with it.
+ * Opens a run. `source` can be a preset name, a link, a scenario file (as text, bytes or parsed
+ * JSON), or the result of `run()`. The run opens at the position that the source specifies, or else
+ * at its start. Throws a `TypeError` that describes the problem if the source is invalid.
  */
 export declare function open(source: string | Uint8Array | object): Redoscope;
 

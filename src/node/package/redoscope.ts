@@ -1,4 +1,11 @@
-/** What programs import: the page's console API in Node, without a page. Documented in docs/package.md. */
+/**
+ * The package's library entry point: the web app's console API, for use in Node. `open` loads a run
+ * and returns a `Redoscope` handle that can seek, apply faults and inspect the cluster. Documented
+ * in docs/package.md.
+ *
+ * `headless.ts` drives the web app's player without a UI. `declaration.test.ts` generates
+ * `redoscope.d.ts` from the exports of this file.
+ */
 
 import {
   parseEventQuery,
@@ -30,18 +37,24 @@ import type { Violation } from '../../verify/invariants/invariant.ts';
 import { checkInvariantsUpTo } from './check-invariants.ts';
 import { createHeadlessPlayer } from './headless.ts';
 
-/** Which events are wanted; a time alone, in microseconds, includes all of its events. */
+/**
+ * A filter for `events()`. `from` and `to` are inclusive. A plain number is a time in microseconds,
+ * and includes every event at that time.
+ */
 export interface EventQuery {
   readonly from?: number | Position;
   readonly to?: number | Position;
-  /** A type of message, of timer, or of what was reported. */
+  /** Matches events with this message type, timer type or note type. */
   readonly type?: string;
-  /** Who sent it or received it. */
+  /** Matches events that this actor sent or received. */
   readonly actor?: string;
   readonly limit?: number;
 }
 
-/** One line of the story: what happened, why, by which rule, and where that is published. */
+/**
+ * One line of narration: what happened, why, the protocol rule that applied, and the published
+ * source of that rule.
+ */
 export interface Sentence {
   readonly sentence: string;
   readonly why: string;
@@ -49,41 +62,62 @@ export interface Sentence {
   readonly source: string;
 }
 
-/** A run that is open, at some position. */
+/** A handle to an open run, which has a current position. */
 export interface Redoscope {
-  /** What could not be taken as it was when the run was opened, one sentence each. */
+  /**
+   * Warnings from opening the run, such as values that had to be adjusted. Each is one sentence.
+   */
   readonly remarks: readonly string[];
-  /** Everything that decides what happens. */
+  /** Returns the scenario, seed and interventions, which fully determine the run. */
   run(): Run;
   position(): Position;
-  /** Goes to a time in microseconds, after all of its events, or to a position; either way. */
+  /**
+   * Moves forward or backward to a position, or to a time in microseconds. Seeking to a time
+   * includes all events at that time.
+   */
   seek(at: number | Position): void;
-  /** To the next (1) or previous (-1) event, beat or commit. False when there is none, and nothing has changed. */
+  /**
+   * Moves to the next (1) or previous (-1) event, key event (`'beat'`) or commit. Returns false and
+   * does not move if there is none.
+   */
   step(grain: Grain, direction: 1 | -1): boolean;
-  /** Does something to the cluster, here or at a place of its own, and says what in a sentence. */
+  /**
+   * Applies an act at the current position, or seeks to an intervention's position and applies it
+   * there. Returns a one-sentence description of the act.
+   */
   intervene(what: Act | Intervention): string;
-  /** The whole cluster at the position. */
+  /** Returns a snapshot of the whole cluster at the current position. */
   state(): ClusterView;
-  /** Events played so far, oldest first. */
+  /** Returns the events simulated so far that match `query`, oldest first. */
   events(query?: EventQuery): Iterable<EventRow>;
-  /** An event in words. */
+  /** Returns a plain-English explanation of an event returned by `events()`. */
   narrate(event: Pick<EventRow, 'count'>): readonly Sentence[];
-  /** The first violation of each invariant up to the position: plays the run once more to find them. */
+  /**
+   * Returns the first violation of each invariant up to the current position. Each call replays the
+   * run from the start.
+   */
   violations(): readonly Violation[];
-  /** 64 bits over all events up to the position; the same on every machine. */
+  /**
+   * Returns a 64-bit hash of all events up to the current position. It is identical on every
+   * machine.
+   */
   hash(): string;
-  /** The link of this moment, from its "#" on: it goes behind the address of any Redoscope page. */
+  /**
+   * Returns a URL fragment, starting with "#", that opens the run at the current position. Append
+   * it to the URL of any Redoscope page.
+   */
   url(): string;
 }
 
 /**
- * Opens a preset by its name, a link, a scenario file by its text, bytes or content, or what `run()` gave; at its
- * beginning, or where the link says. Throws a TypeError that says in a sentence what is wrong with it.
+ * Opens a run. `source` can be a preset name, a link, a scenario file (as text, bytes or parsed
+ * JSON), or the result of `run()`. The run opens at the position that the source specifies, or else
+ * at its start. Throws a `TypeError` that describes the problem if the source is invalid.
  */
 export function open(source: string | Uint8Array | object): Redoscope {
   const { run, at, remarks } = loadRunSource(source);
   const player = createHeadlessPlayer(run);
-  /** Does something, and passes on what the engine noticed of itself on the way. */
+  /** Calls `act`, then throws any error that the player recorded, such as a stall. */
   const withFaultCheck = <T>(act: () => T): T => {
     const result = act();
     const fault = player.fault();

@@ -41,7 +41,10 @@ import {
 } from './volume/topology.ts';
 import { withZoneOutages } from './zone-outages.ts';
 
-/** What an act does at once: posts to actors, and changes to the network. */
+/**
+ * Returns the immediate effects of an act (a fault or user command): messages to actors, notes, and
+ * the new network state.
+ */
 export function applyAct(
   network: NetworkState,
   act: Act,
@@ -135,7 +138,7 @@ type CommandAct = Extract<
   }
 >;
 
-/** Acts that an operator would ask of the control plane, or do to one machine. */
+/** Translates an operator command into a message to the control plane or to a single actor. */
 function commandMessage({ cluster }: NetworkState, act: CommandAct): ExternalMessage {
   switch (act.op) {
     case 'control':
@@ -184,7 +187,7 @@ function commandMessage({ cluster }: NetworkState, act: CommandAct): ExternalMes
   }
 }
 
-/** Cuts or mends the links from every one of `from` to every one of `to`. */
+/** Blocks or unblocks the one-way links from every node in `from` to every node in `to`. */
 function applyPartition(
   network: NetworkState,
   { from, to, on }: Extract<Act, { readonly op: 'partition' }>,
@@ -200,7 +203,7 @@ function applyPartition(
   );
 }
 
-/** Cuts a zone off as a whole, or connects all of it. */
+/** Partitions a whole Availability Zone from the network, or reconnects it. */
 function applyZoneIsolation(
   network: NetworkState,
   { az, on }: Extract<Act, { readonly op: 'isolate-zone' }>,
@@ -217,7 +220,7 @@ function applyZoneIsolation(
 
 type WorkloadAct = Extract<Act, { readonly op: 'sql' | 'write' | 'read' | 'workload' }>;
 
-/** Acts that ask the application or a connection for work. */
+/** Translates a workload act into a message to the load generator or to a client session. */
 function workloadMessage(act: WorkloadAct): ExternalMessage {
   switch (act.op) {
     case 'sql': {
@@ -240,7 +243,7 @@ function workloadMessage(act: WorkloadAct): ExternalMessage {
   }
 }
 
-/** A host that is brought back comes back whole: at its own speed and on the network. */
+/** Clears the hosts' slowness and isolation, so that a restored host is fully healthy. */
 function clearHostFaults(network: NetworkState, hosts: readonly ActorId[]): NetworkState {
   const slow = network.slow.filter((id) => !hosts.includes(id));
   return reconnectHosts({ ...network, slow }, hosts);
@@ -264,7 +267,7 @@ const reactionWithNote = (
   notes: [note],
 });
 
-/** Instances that were made in a writer's place, as far as they exist. */
+/** Returns the IDs of the instances that have been created to replace the writer. */
 function replacementWriterIds(actorExists: (actor: ActorId) => boolean): readonly ActorId[] {
   const ids: ActorId[] = [];
   for (
@@ -276,7 +279,7 @@ function replacementWriterIds(actorExists: (actor: ActorId) => boolean): readonl
   return ids;
 }
 
-/** Every host of a zone and every instance there, those made since the beginning among them. */
+/** Returns all storage hosts and instances in a zone, including instances added during the run. */
 function nodesInZone(
   { cluster: { hosts, replicas } }: NetworkState,
   az: string,

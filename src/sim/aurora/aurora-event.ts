@@ -13,7 +13,7 @@ import type { AuroraNote } from './notes/notes.ts';
 import type { segmentMachine } from './storage/segment-chart.ts';
 import type { storageNodeMachine } from './storage/storage-node-chart.ts';
 
-/** Every chart of the cluster. */
+/** The union of all state machines in the cluster. */
 type AuroraChart =
   | typeof clientMachine
   | typeof controlMachine
@@ -24,10 +24,10 @@ type AuroraChart =
   | typeof storageNodeMachine
   | typeof writerMachine;
 
-/** Whatever a chart takes, and what a person does. */
+/** Any message that a state machine accepts, or a user's intervention. */
 export type AuroraMessage = EventFrom<AuroraChart>['message'] | InterventionMessage<Intervention>;
 
-/** The cluster as the engine knows it. */
+/** The types that specialize the generic simulation engine for Aurora. */
 export interface AuroraSystem extends SystemTypes {
   readonly network: NetworkState;
   readonly intervention: Intervention;

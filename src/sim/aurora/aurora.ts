@@ -1,3 +1,12 @@
+/**
+ * The model of an Aurora cluster that the generic simulation engine runs. It follows the SIGMOD'17
+ * and SIGMOD'18 papers.
+ *
+ * Every instance, storage node, segment and client is an actor driven by an XState machine, as are
+ * the control plane and the object store. Actors communicate only by messages, which the network
+ * model in `cluster/` delays or drops. This file maps actor IDs to their machines and inputs.
+ * `aurora-acts.ts` applies faults and user commands, and `aurora-event.ts` defines the event types.
+ */
 import { isApplicationClient, sessionOfClient } from '../database/statements/connections.ts';
 import type { ActorId } from '../engine/effect.ts';
 import type { ActorSpec, ExternalMessage, SystemModel } from '../engine/model.ts';
@@ -41,7 +50,7 @@ import {
   type SegmentId,
 } from './volume/topology.ts';
 
-/** The whole of Aurora as far as it is simulated, as a model for the engine. */
+/** Creates the engine's model of an Aurora cluster with the given configuration. */
 export function createAuroraModel(config: ClusterConfig): SystemModel<AuroraSystem> {
   const cluster = buildCluster(config);
   const network: NetworkState = {
@@ -81,7 +90,10 @@ export function createAuroraModel(config: ClusterConfig): SystemModel<AuroraSyst
   };
 }
 
-/** Where failures are to be noticed, instances begin to say that they live, and somebody to listen. */
+/**
+ * If failure detection is enabled, returns the signals that start the instances' heartbeats and the
+ * control plane's monitoring.
+ */
 function failureDetectionSignals({ config, replicas }: Cluster): readonly ExternalMessage[] {
   if (!config.detection.on) return [];
   return [
@@ -90,7 +102,7 @@ function failureDetectionSignals({ config, replicas }: Cluster): readonly Extern
   ];
 }
 
-/** The machine of an actor and what its first context is made from. */
+/** Returns an actor's state machine and the input for its initial context. */
 export function actorSpecFor(cluster: Cluster, id: ActorId): ActorSpec {
   if (isSegment(id)) return { machine: segmentMachineOf(id), input: segmentInput(cluster, id) };
   const { role } = cluster.placeOf(id);
@@ -123,7 +135,7 @@ function segmentInput(cluster: Cluster, id: SegmentId): SegmentInput {
     membership: initialMembership(config, group),
     writer: INITIAL_WRITER_ID,
     firstPage: group * config.pagesPerGroup,
-    // A later member has nothing before it is filled.
+    // A segment that is added later is empty until it is hydrated.
     pages: host === null ? initialPagesOfGroup(cluster, group) : [],
     lsn: host === null ? firstLsn : 0,
     pageCacheSize: config.builtPages,
@@ -141,7 +153,7 @@ const objectStoreInput = ({ firstLsn, config, pages }: Cluster): ObjectStoreInpu
 
 const restoredVolumeInput = ({ config, defaultDatabase, pages }: Cluster): RestoredVolumeInput => ({
   id: RESTORED_INSTANCE_ID,
-  // Bits by megabits a second are microseconds.
+  // Bits divided by megabits per second gives microseconds.
   copyUs: Math.ceil((config.segmentBytes * 8) / config.copyMbps),
   firstDatabase: defaultDatabase,
   pagesPerGroup: config.pagesPerGroup,

@@ -14,7 +14,7 @@ import { hasMutation } from './settings/mutations.ts';
 import { INITIAL_WRITER_ID } from './volume/topology.ts';
 import type { WriterInput } from './writer/writer.ts';
 
-/** The machine of an instance and what its first context is made from. */
+/** Returns an instance's state machine and the input for its initial context. */
 export function instanceActorSpec(cluster: Cluster, id: ActorId): ActorSpec {
   if (id === INITIAL_WRITER_ID) return { machine: writerMachine, input: writerInput(cluster) };
   const machine = cluster.replicas.includes(id) ? replicaMachine : unlaunchedInstanceMachine;
@@ -73,7 +73,7 @@ function writerInput(cluster: Cluster): WriterInput {
 
 function replicaInput(cluster: Cluster, id: ActorId): ReplicaInput {
   const { config, firstLsn } = cluster;
-  // Only the instances that a run starts with have read any pages.
+  // Only the instances that exist at the start of a run have a warm buffer cache.
   const isCold =
     !cluster.replicas.includes(id) &&
     engineHasRule(config.engine, 'cache survives an engine restart');

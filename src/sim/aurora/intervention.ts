@@ -7,8 +7,9 @@ import type { GroupId } from './volume/record.ts';
 import type { Az } from './volume/topology.ts';
 
 /**
- * What a person can do to a running cluster. Data with a place in the run: part of the run value, the
- * link, undo and the trace. A target is a storage node (B2) or an instance (W, R1).
+ * A fault or user command applied to a running cluster. Acts are plain data, so they are stored in
+ * runs, links, the undo history and traces. A `target` is a storage node ("B2") or an instance
+ * ("W", "R1").
  */
 export type Act =
   | { readonly op: 'crash'; readonly target: ActorId }
@@ -17,13 +18,19 @@ export type Act =
   | { readonly op: 'restore-zone'; readonly az: Az }
   | { readonly op: 'slow'; readonly target: ActorId; readonly on: boolean }
   | { readonly op: 'isolate'; readonly target: ActorId; readonly on: boolean }
-  /** A zone as an island: its machines hear each other, and nobody else. */
+  /**
+   * Partitions a zone from the rest of the network. Nodes within the zone can still reach each
+   * other.
+   */
   | { readonly op: 'isolate-zone'; readonly az: Az; readonly on: boolean }
-  /** The next message to the target, which may also be a segment (0/c), is lost. */
+  /** Drops the next message to the target, which may also be a segment such as "0/c". */
   | { readonly op: 'drop-next'; readonly target: ActorId }
-  /** Loss rate of messages to and from segments, in parts per million. */
+  /** Sets the loss rate of messages to and from segments, in parts per million. */
   | { readonly op: 'loss'; readonly ppm: number }
-  /** One statement list for one console session, at the writer (`W`) or a replica. `text` is for display only. */
+  /**
+   * Submits statements on a console session to `endpoint`: an instance or the cluster endpoint.
+   * `text` is for display only.
+   */
   | {
       readonly op: 'sql';
       readonly session: SessionId;
@@ -31,49 +38,68 @@ export type Act =
       readonly statements: readonly Statement[];
       readonly text: string;
     }
-  /** One write transaction of the built-in workload, `count` times. */
+  /** Runs `count` write transactions of the built-in workload. */
   | { readonly op: 'write'; readonly count: number }
-  /** One mini-transaction of bare records, one for each group named, in order: the log without a database. */
+  /**
+   * Writes one mini-transaction of raw redo records, one per listed protection group in order,
+   * bypassing the database layer.
+   */
   | { readonly op: 'records'; readonly groups: readonly GroupId[] }
-  /** One read of the built-in workload at the instance named. */
+  /** Runs one read of the built-in workload on the target instance. */
   | { readonly op: 'read'; readonly target: ActorId }
   | { readonly op: 'workload'; readonly workload: WorkloadConfig }
-  /** Chance that messages to and from segments arrive twice, in parts per million. */
+  /**
+   * Sets the probability that a message to or from a segment is delivered twice, in parts per
+   * million.
+   */
   | { readonly op: 'duplicate'; readonly ppm: number }
-  /** Nothing that `from` sends reaches `to`; both are hosts or instances. */
+  /**
+   * Blocks messages from the nodes in `from` to the nodes in `to`, in that direction only. Nodes
+   * may be storage hosts or instances.
+   */
   | {
       readonly op: 'partition';
       readonly from: readonly ActorId[];
       readonly to: readonly ActorId[];
       readonly on: boolean;
     }
-  /** The control plane answers nobody while it is down. */
+  /** Starts or stops the control plane. It does not respond to requests while it is down. */
   | { readonly op: 'control'; readonly on: boolean }
-  /** A host and everything on its disk is gone for good; restored, it comes back empty. */
+  /** Destroys a storage host and the data on its disk. If the host is restored, it starts empty. */
   | { readonly op: 'lose'; readonly target: ActorId }
-  /** One stored page of a segment is damaged on its disk. */
+  /** Corrupts one page on a segment's disk. */
   | { readonly op: 'corrupt'; readonly target: ActorId; readonly page: number }
-  /** A replica becomes the writer; with no target, the lowest-numbered one that is alive. */
+  /** Promotes a replica to writer. If `target` is null, uses the lowest-numbered live replica. */
   | { readonly op: 'promote'; readonly target: ActorId | null }
   /** Creates an instance in a zone. It starts as a replica, or as the writer if the cluster has none. */
   | { readonly op: 'add-instance'; readonly az: Az }
-  /** A segment, or all of a host, is to be replaced: because it is suspected, or because its disk is hot. */
+  /**
+   * Replaces a segment, or every segment on a host, because it is suspected of failure or its disk
+   * is hot.
+   */
   | {
       readonly op: 'replace';
       readonly target: ActorId;
       readonly reason: 'suspected' | 'hot';
     }
-  /** New software for a host, for those of a zone one after another, or for the writer, which keeps its sessions. */
+  /**
+   * Patches the software of a host, of a zone's hosts one at a time, or of the writer, which keeps
+   * its sessions.
+   */
   | { readonly op: 'patch'; readonly target: ActorId }
-  /** A zone is given up for long: 3 of 4 instead of 4 of 6 (SIGMOD'18 §4.1), or taken back in. */
+  /**
+   * Marks a zone as lost for an extended period, which changes the write quorum from 4 of 6 to 3 of
+   * 4 (SIGMOD'18 §4.1). `on: false` readmits the zone.
+   */
   | { readonly op: 'extended-loss'; readonly az: Az; readonly on: boolean }
-  /** The volume gets one more protection group. */
+  /** Adds a protection group to the volume. */
   | { readonly op: 'grow' }
-  /** A new volume is made from the backup, as it was at a time. */
+  /** Restores a new volume from backup, as of time `toUs`. */
   | { readonly op: 'restore-volume'; readonly toUs: Micros };
 
+/** An act together with the position in a run at which it is applied. */
 export interface Intervention {
-  /** Applied as the event after position `at`: number n + 1 of that microsecond. */
+  /** The act is applied immediately after this position, as event n + 1 of that microsecond. */
   readonly at: Position;
   readonly act: Act;
 }

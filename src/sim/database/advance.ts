@@ -37,20 +37,31 @@ import { failStatement, finishStatement } from './transactions/outcome.ts';
 import { runInsert } from './writes/insert.ts';
 import { runUpdateOrDelete } from './writes/update-delete.ts';
 
-/** The point at which an instance reads: its VDL, or the replica's copy of it. */
+/**
+ * The point at which an instance reads. On a replica, `vdl` is the latest VDL received from the
+ * writer.
+ */
 export interface ReadPoint {
-  /** Pages with an LSN at or below it can be had again, so they may be evicted. */
+  /**
+   * Pages with an LSN at or below this one can be fetched from storage again, so they may be
+   * evicted.
+   */
   readonly vdl: Lsn;
-  /** Where new read views stand, if not there: a database that writes its pages itself reads further on. */
+  /**
+   * The LSN for new read views; defaults to `vdl`. The MySQL baseline, which flushes its own pages,
+   * reads at a higher LSN.
+   */
   readonly readable?: Lsn;
   /** Simulated time, for NOW(). */
   readonly atUs?: number;
 }
 
 /**
- * Takes a session's statement as far as it can go without the outside world. Pure: the same call gives the
- * same answer, and a statement that was stopped goes on by calling again. Nothing is ever half done:
- * every change is one mini-transaction, and the statement's place moves only with it.
+ * Runs a session's statement until it finishes or needs something from the caller, such as a page
+ * or LSNs. Call it again to resume the statement.
+ *
+ * The function is pure. Each change is one atomic mini-transaction, and the statement advances only
+ * when that mini-transaction is applied.
  */
 export function advanceStatement(
   start: Database,
@@ -85,7 +96,10 @@ export function advanceStatement(
   }
 }
 
-/** To be called when a session has come to wait: where a person takes part, a wait for a row has an end. */
+/**
+ * Arms the lock wait timeout for a session that has started to wait for a row lock. A wait can time
+ * out only if it involves a console session or the session has set its own timeout.
+ */
 export function armLockWaitTimeout(
   db: Database,
   id: SessionId,
@@ -107,7 +121,10 @@ function applyReadPoint(db: Database, { vdl, readable = vdl }: ReadPoint): Datab
   });
 }
 
-/** What a session still waits for; a full cache is looked at again each time. */
+/**
+ * Returns the session's unfinished wait, or null if the session can run. A wait for cache space
+ * also returns null, so that it is retried on every call.
+ */
 function activeWait(db: Database, id: SessionId): SessionWait | null {
   const { waiting } = sessionOf(db, id);
   if (waiting === null || waiting.over || waiting.wait.reason === 'cache-full') return null;
@@ -194,8 +211,9 @@ const endStatement = (db: Database, session: Session): Database =>
     : withSession(db, sessionWith(session, { work: null }));
 
 /**
- * The progress with the pages it used marked as such. A page is asked for only if there is room for it
- * next to those the step needs, or two of them would take turns in driving each other out.
+ * Marks the pages that the step used as recently used. Turns a cache miss into a wait if the page
+ * cannot fit beside the other pages that the step needs, because those pages would otherwise keep
+ * evicting each other.
  */
 function finalizeProgress(
   progress: StatementProgress,
@@ -212,7 +230,7 @@ function finalizeProgress(
   return progressWithDb(progress, db);
 }
 
-/** The same progress on another database. */
+/** Returns a copy of `progress` with `db` replaced. */
 function progressWithDb(progress: StatementProgress, db: Database): StatementProgress {
   switch (progress.kind) {
     case 'mtr':
@@ -228,8 +246,9 @@ function progressWithDb(progress: StatementProgress, db: Database): StatementPro
 }
 
 /**
- * Ends a connection. An open transaction is rolled back: while `hasActiveStatement` says so, advance the session
- * until it is done, upon which it is gone.
+ * Closes a session. If its transaction has made changes, this starts a rollback. The caller must
+ * then call `advanceStatement` while `hasActiveStatement` is true, and the session is removed when
+ * the rollback finishes.
  */
 export function closeSession(db: Database, id: SessionId): Database {
   const next = wakeSession(db, id);
@@ -252,7 +271,10 @@ export function closeSession(db: Database, id: SessionId): Database {
   return withSession(next, sessionWith(session, { work, closing: true }));
 }
 
-/** The sessions whose wait is over, in the order they began to wait; call `advanceStatement` for each. */
+/**
+ * Returns the sessions whose wait has ended, in the order in which they began waiting. The caller
+ * should call `advanceStatement` for each.
+ */
 export function runnableSessions(db: Database, vdl: Lsn): readonly SessionId[] {
   return db.waiting.filter((id) => {
     const waiting = get(db.sessions, id)?.waiting ?? null;

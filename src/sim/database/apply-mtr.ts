@@ -13,15 +13,20 @@ import { sessionWith } from './session.ts';
 import { releaseLocks } from './transactions/locks.ts';
 import { isUndoPageFull, undoPagesToPurge } from './transactions/undo-space.ts';
 
-/** What follows from changes of the catalogue and of free space: the built-in workload makes none. */
+/**
+ * Handlers for dropped tables and freed pages. They are loaded lazily because the built-in workload
+ * never needs them.
+ */
 export const lazyCatalogEffects = new Lazy<
   typeof import('./writes/after-drop.ts') &
     Pick<typeof import('./writes/page-allocator.ts'), 'onPagesFreed'>
 >();
 
 /**
- * Applies a mini-transaction whose records now have LSNs to the pages in the cache. With the record that
- * ends a transaction its locks go: whoever takes them commits at a higher LSN, so never earlier.
+ * Applies a mini-transaction to the cached pages after its records have been assigned LSNs.
+ *
+ * The record that ends a transaction also releases its locks. This is safe before the record is
+ * durable, because the next lock holder commits at a higher LSN.
  */
 export function applyMtr(start: Database, records: readonly RecordWithLsn[]): Database {
   let db = start;
@@ -51,7 +56,10 @@ function applyRecord(db: Database, record: RecordWithLsn, issuing: SessionId | n
   return next;
 }
 
-/** Counts a new overflow page, and puts a chain on purge's list when its only page has filled up. */
+/**
+ * Accounts for a new overflow page, and queues an undo chain for purge when its first page fills
+ * up.
+ */
 function trackUndoAppend(db: Mutable<Database>, undo: Page, hasGrown: boolean): void {
   if (hasGrown) db.undoOverflow += db.undoEntries;
   if (isUndoPageFull(db, undo) && overflowEntryCount(undoBodyOf(undo)) === 0)
@@ -69,7 +77,10 @@ function recordCommit(
   return withSession(db, sessionWith(session, { work: { statement, phase, savepoint, commit } }));
 }
 
-/** Forgets a full undo page that has been emptied, and wakes those who wait for room in its group. */
+/**
+ * Updates the purge queue after an undo page is emptied, and wakes the sessions that are waiting
+ * for undo space in its group.
+ */
 function onUndoPageEmptied(db: Database, before: Page, undo: Page): Database {
   const freed = overflowEntryCount(undoBodyOf(before)) - overflowEntryCount(undoBodyOf(undo));
   const { no } = undo;
@@ -88,10 +99,11 @@ function onUndoPageEmptied(db: Database, before: Page, undo: Page): Database {
 }
 
 /**
- * Takes a page read from storage into the cache, giving up the least recently used pages whose LSN is at
- * or below the VDL. Without such a page nothing changes, and the session that asked will wait. The image
- * must be the page's newest: that is what "as of the VDL" gives for a page that is not cached (a cached
- * page is kept as it is).
+ * Adds a page read from storage to the cache, evicting the least recently used pages whose LSN is
+ * at or below the VDL. If no page can be evicted, the page is not added and the requesting session
+ * waits. An already cached page is not replaced.
+ *
+ * `page` must be the latest version. For an uncached page, a read at the VDL guarantees that.
  */
 export function admitToCache(db: Database, page: Page, vdl: Lsn): Database {
   const current = vdl > db.vdl ? databaseWith(db, { vdl }) : db;

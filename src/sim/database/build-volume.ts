@@ -19,7 +19,10 @@ import type { Statement } from './statements/statement.ts';
 
 const BUILDER_SESSION: SessionId = 1;
 
-/** The catalogue before there is anything, of a volume that converts values. */
+/**
+ * The initial, empty catalog page. It is marked `collated` so that inserted values are converted to
+ * their column types.
+ */
 const EMPTY_COLLATED_CATALOG: Page = {
   no: CATALOG_PAGE,
   lsn: 0,
@@ -27,8 +30,9 @@ const EMPTY_COLLATED_CATALOG: Page = {
 };
 
 /**
- * The pages that statements leave, all as of one LSN. Values are converted whatever the engine of the run: a
- * volume's specification is no statement of its people.
+ * Runs the statements and returns the resulting pages, all stamped with `lsn`. Values are converted
+ * to their column types in every engine version, because a volume specification is setup data and
+ * not SQL executed during the run.
  */
 export function buildVolumePages(
   statements: Iterable<Statement>,
@@ -46,7 +50,7 @@ export function buildVolumePages(
   return { pages, nextTxn: db.nextTxn };
 }
 
-/** Runs one statement, and the purge after it, on a database that has storage to itself. */
+/** Runs one statement and then purge, treating every change as immediately durable. */
 function runToCompletion(start: Database, statement: Statement): Database {
   let db = submitStatement(start, BUILDER_SESSION, statement);
   for (;;) {
@@ -80,13 +84,16 @@ function runToCompletion(start: Database, statement: Statement): Database {
 const omitDbReplacer = (name: string, value: unknown): unknown =>
   name === 'db' ? undefined : value;
 
-/** Stamps records with the next LSNs and counts them as durable. */
+/** Assigns the next LSNs to the records, applies them, and advances the VDL past them. */
 function applyAsDurable(db: Database, drafts: readonly DraftRecord[]): Database {
   const stamped = drafts.map((draft, i) => ({ ...draft, lsn: db.vdl + 1 + i }));
   return { ...applyMtr(db, stamped), vdl: db.vdl + stamped.length };
 }
 
-/** A page as a restored backup has it: nothing to undo, and all of it as of one LSN. */
+/**
+ * Returns the page as it would be in a restored backup: stamped with `lsn` and without undo
+ * information.
+ */
 function toSnapshotPage({ no, body }: Page, lsn: Lsn): Page {
   if (body.kind === 'undo') return { no, lsn, body: EMPTY_UNDO_BODY };
   if (body.kind === 'catalogue') {

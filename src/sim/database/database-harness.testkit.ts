@@ -21,7 +21,7 @@ import type { StatementProgress } from './transactions/mini-transaction.ts';
 import { bootstrapVolume, DEFAULT_VOLUME, type VolumeSpec } from './volume.ts';
 import { onVolumeGrown } from './writes/volume-growth.ts';
 
-/** Freezes a value and all it holds, stopping where somebody already has. */
+/** Recursively freezes a value, skipping objects that are already frozen. */
 function deepFreeze<T>(value: T): T {
   if (typeof value !== 'object' || value === null || Object.isFrozen(value)) return value;
   Object.freeze(value);
@@ -31,20 +31,22 @@ function deepFreeze<T>(value: T): T {
 
 export interface DatabaseHarnessOptions {
   readonly groups?: number;
-  /** How far the volume may grow; not at all when left out. */
+  /** The maximum number of protection groups. By default, the volume cannot grow. */
   readonly maxGroups?: number;
   readonly cache?: number;
   readonly volume?: VolumeSpec;
-  /** Off for long runs only. */
+  /**
+   * Whether to deep-freeze every state to catch mutation. Disable it only to speed up long tests.
+   */
   readonly frozen?: boolean;
   readonly byManual?: boolean;
-  /** How far undo may grow; not at all when left out. */
+  /** The maximum number of entries in undo overflow pages. By default, undo cannot grow. */
   readonly undoLimit?: number;
 }
 
 /**
- * A writer with the simplest storage there is: all records ever stamped, of which those up to `vdl` are
- * durable. What lies above can be lost. Pages are only ever rebuilt from the records.
+ * Runs a `Database` against minimal storage: a list of all issued records. Records up to `vdl` are
+ * durable, and later ones are lost in a crash. Pages are always rebuilt from the records.
  */
 export class DatabaseHarness {
   db: Database;
@@ -65,7 +67,7 @@ export class DatabaseHarness {
   misses = 0;
 
   readonly #frozen: boolean;
-  /** Records by page, and the image of each as storage built it last. */
+  /** The records of each page. `#pageImages` caches the last image built from them. */
   readonly #chains = new Map<PageNo, RecordWithLsn[]>();
   readonly #pageImages = new Map<PageNo, { readonly page: Page; readonly records: number }>();
 
@@ -102,7 +104,7 @@ export class DatabaseHarness {
     this.db = this.#frozen ? deepFreeze(db) : db;
   }
 
-  /** A page rebuilt from its first image and the records up to an LSN. */
+  /** Rebuilds a page from its initial image and its records up to `upTo`. */
   rebuildPage(no: PageNo, upTo: Lsn = this.lsn): Page {
     let page = this.#base.get(no);
     for (const { page: target, lsn, delta } of this.log) {
@@ -111,7 +113,9 @@ export class DatabaseHarness {
     return deepFreeze(page ?? emptyPage(no));
   }
 
-  /** What storage answers: as `rebuildPage`, but going on from the image it built last. */
+  /**
+   * Returns a page as of the VDL. Unlike `rebuildPage`, it continues from the last image it built.
+   */
   #readFromStorage(no: PageNo): Page {
     const chain = this.#chains.get(no) ?? [];
     const last = this.#pageImages.get(no) ?? { page: this.#base.get(no), records: 0 };
@@ -124,7 +128,7 @@ export class DatabaseHarness {
     return this.#frozen ? deepFreeze(built) : built;
   }
 
-  /** All pages that have ever been written, rebuilt. */
+  /** Rebuilds every page that has been written. */
   rebuildAllPages(upTo: Lsn = this.lsn): ReadonlyMap<PageNo, Page> {
     const pages = new Map(this.#base);
     for (const { page, lsn, delta } of this.log) {
@@ -151,7 +155,10 @@ export class DatabaseHarness {
     this.set(applyMtr(progress.db, records));
   }
 
-  /** One call of `advanceStatement` and what the outside owes it; null while the session has more to do. */
+  /**
+   * Calls `advanceStatement` once, and then issues the resulting mini-transaction or fetches the
+   * missing page.
+   */
   step(id: SessionId): StatementProgress {
     const progress = advanceStatement(this.db, id, { vdl: this.vdl });
     if (this.#frozen) deepFreeze(progress);
@@ -171,7 +178,10 @@ export class DatabaseHarness {
     this.vdl = this.lsn;
   }
 
-  /** Runs until the session is done, waits or is in a deadlock, with storage that is never behind. */
+  /**
+   * Runs a session until its statement ends, waits or deadlocks. Each mini-transaction becomes
+   * durable immediately.
+   */
   run(id: SessionId, statement?: Statement): StatementProgress {
     if (statement) this.set(submitStatement(this.db, id, statement));
     for (;;) {
@@ -189,7 +199,7 @@ export class DatabaseHarness {
     return progress.result;
   }
 
-  /** Runs a statement that must be refused, and says why it was. */
+  /** Runs a statement that must fail, and returns its error message. */
   runFailing(id: SessionId, statement: Statement): string {
     const progress = this.run(id, statement);
     if (progress.kind !== 'failed')
@@ -215,7 +225,7 @@ export class DatabaseHarness {
     return hasActiveStatement(this.db, id);
   }
 
-  /** One step of purge; false when there is nothing to do. */
+  /** Runs one purge step. Returns false if there was nothing to purge. */
   purge(limit: Lsn = this.vdl): boolean {
     const oldest = Math.min(limit, oldestReadPoint(this.db) ?? limit);
     const progress = purgeStep(this.db, oldest, this.vdl);
@@ -229,7 +239,10 @@ export class DatabaseHarness {
     while (this.purge()) this.makeDurable();
   }
 
-  /** Loses the writer and every record above the VDL, and opens a new writer. */
+  /**
+   * Simulates a crash: discards the records above the VDL and recovers a new database. Returns the
+   * sessions that roll back the interrupted transactions.
+   */
   crash(): readonly SessionId[] {
     this.log.splice(0, this.log.length, ...this.log.filter(({ lsn }) => lsn <= this.vdl));
     this.cpls = this.cpls.filter((lsn) => lsn <= this.vdl);
@@ -248,12 +261,12 @@ export class DatabaseHarness {
     return sessions;
   }
 
-  /** The rows of a table in its leaves, newest versions, whoever wrote them. */
+  /** Returns a table's leaf pages, including uncommitted changes. */
   leaves(table = 'orders'): readonly Page[] {
     return this.#leaves((_, name) => isSameName(name, table));
   }
 
-  /** The leaves of all tables of one database. */
+  /** Returns the leaf pages of all tables in a database. */
   leavesOf(database: string): readonly Page[] {
     return this.#leaves((name) => isSameName(name, database));
   }

@@ -1,3 +1,14 @@
+/**
+ * A small InnoDB-like engine with B+trees, a buffer cache, row locks, and MVCC based on undo logs
+ * (SIGMOD'17 §5, '18 §3.1). The Aurora writer and the MySQL baseline both use it. It does no I/O
+ * and does not assign LSNs.
+ *
+ * `Database` is the immutable state. The caller starts a statement with `submitStatement` and calls
+ * `advanceStatement` (`advance.ts`) repeatedly. On a cache miss, it fetches the page and calls
+ * `admitToCache`. For a mini-transaction, it assigns LSNs and calls `applyMtr` (`apply-mtr.ts`).
+ * `purge.ts` frees old undo, `recovery.ts` finds the transactions to roll back after a crash, and
+ * `volume.ts` builds the initial pages.
+ */
 import { assert, InvariantError } from '../engine/assert.ts';
 import type { Mutable } from '../engine/mutable.ts';
 import type { Key, Lsn, PageNo, SessionId, TxnId } from './ids.ts';
@@ -10,7 +21,7 @@ import { get, put, type SortedMap } from './sorted-map.ts';
 import type { IsolationLevel, Statement } from './statements/statement.ts';
 import type { DroppedTree } from './statements/table.ts';
 
-/** An exclusive row lock and those who wait for it, first come first served. */
+/** An exclusive row lock and its FIFO queue of waiting sessions. */
 export interface RowLock {
   readonly table: string;
   readonly key: Key;
@@ -25,59 +36,65 @@ export interface FullUndoPage {
 }
 
 /**
- * The writer's volatile memory: all of it is lost in a crash, and none of it is needed to get the data
- * back (SIGMOD'18 §2.4). An immutable value; every operation returns the next one.
+ * The writer's volatile state. All of it is lost in a crash, and none of it is needed for recovery
+ * (SIGMOD'18 §2.4). It is immutable: every operation returns a new value.
  */
 export interface Database {
-  /** Groups that exist now: the volume grows by appending more. */
+  /** The current size of the volume, which grows by appending protection groups. */
   readonly layout: VolumeLayout;
-  /** How many groups the volume may grow to. */
+  /** The maximum number of protection groups. */
   readonly maxGroups: number;
-  /** So many fill an undo page. */
+  /** The number of entries that fit on one undo page. */
   readonly undoEntries: number;
-  /** The most entries that overflow pages may hold, in all groups together; 0 if undo does not grow. */
+  /** The maximum total number of entries in undo overflow pages, or 0 if undo cannot grow. */
   readonly undoLimit: number;
-  /** Whether a page that may have been used before is read before it is taken: its log has to go on from its LSN. */
+  /**
+   * True if a previously used page is read before it is reallocated, so that its redo chain
+   * continues from its current LSN.
+   */
   readonly readsFreePages: boolean;
   /** See `usesMysqlSemantics`. */
   readonly byManual: boolean;
-  /** Whether a rollback ends at an undo entry that is not older than the one before: such a chain may be a cycle. */
+  /**
+   * True if a rollback stops at an undo entry that is not older than the previous one. This guards
+   * against a cycle in the undo chain.
+   */
   readonly checksUndoOrder: boolean;
   readonly cache: PageCache;
-  /** The highest durable point the instance has heard of. */
+  /** The highest VDL passed to this database so far. */
   readonly vdl: Lsn;
-  /** New read views stand here, or at the VDL if that is higher. */
+  /** New read views use this LSN or the VDL, whichever is higher. */
   readonly readable: Lsn;
   readonly sessions: SortedMap<SessionId, Session>;
-  /** Sessions that wait, in the order they began to. */
+  /** The waiting sessions, in the order in which they began waiting. */
   readonly waiting: readonly SessionId[];
   readonly locks: SortedMap<string, RowLock>;
   readonly history: CommitHistory;
   readonly nextTxn: TxnId;
   readonly nextAge: number;
-  /** Free pages by group, as far as space maps have been read; -1 where one has not. */
+  /** The number of free pages in each group, or -1 if the group's space map has not been read. */
   readonly free: readonly number[];
-  /** The undo page in use, by group. */
+  /** The current undo page of each group. */
   readonly undoPages: SortedMap<number, PageNo>;
-  /** Undo pages that purge has to empty, the oldest first. */
+  /** The full undo pages that are waiting for purge, oldest first. */
   readonly fullUndo: readonly FullUndoPage[];
-  /** Entries in overflow pages, in all groups together. */
+  /** The total number of entries in undo overflow pages. */
   readonly undoOverflow: number;
-  /** How far purge has come in the first of them it could empty. */
+  /** The position that purge has reached in the undo page it is emptying. */
   readonly purging: { readonly page: PageNo; readonly slot: number } | null;
-  /** Trees of dropped tables, whose pages purge has to give back. */
+  /** The B+trees of dropped tables whose pages purge has not freed yet. */
   readonly dropped: readonly DroppedTree[];
-  /** Whose records are about to be stamped. */
+  /** The session whose mini-transaction is waiting to be assigned LSNs. */
   readonly issuing: SessionId | null;
 }
 
 export interface DatabaseOptions extends VolumeLayout {
-  /** Pages the buffer cache holds; at least 16, so that one mini-transaction always fits. */
+  /** The buffer cache capacity. Must be at least 16 pages, so that any mini-transaction fits. */
   readonly cacheCapacityPages: number;
   /** See `PageCache`. */
   readonly evictsAsPrinted?: boolean;
   readonly checksUndoOrder?: boolean;
-  /** How many groups the volume may grow to; without it, it stays as it is. */
+  /** The maximum number of protection groups. By default, the volume cannot grow. */
   readonly maxGroups?: number;
   readonly undoEntries?: number;
   readonly undoLimit?: number;
@@ -85,19 +102,27 @@ export interface DatabaseOptions extends VolumeLayout {
   readonly byManual?: boolean;
 }
 
-/** What an instance starts with. */
 export interface DatabaseBootState {
-  /** A number above every transaction of the volume's past: after a crash, the next LSN is one. */
+  /**
+   * An ID higher than that of every earlier transaction on the volume. After a crash, the next LSN
+   * is a safe value.
+   */
   readonly nextTxn: TxnId;
-  /** The VDL it opens at. */
+  /** The VDL at which the volume is opened. */
   readonly vdl: Lsn;
-  /** Pages known to be current, such as those of a volume just made; kept up to the cache's capacity. */
+  /**
+   * Up-to-date pages to preload into the cache, such as those of a newly built volume. Pages beyond
+   * the cache's capacity are ignored.
+   */
   readonly pages?: readonly Page[];
 }
 
 export const MIN_CACHE_PAGES = 16;
 
-/** The memory of a writer that has just started. After a crash, call `recovered` before any session. */
+/**
+ * Returns the state of a newly started writer. After a crash, call `recoverOpenTransactions` before
+ * opening any session.
+ */
 export function openDatabase(options: DatabaseOptions, boot: DatabaseBootState): Database {
   const { groups, pagesPerGroup, cacheCapacityPages, evictsAsPrinted } = options;
   assert(cacheCapacityPages >= MIN_CACHE_PAGES, 'a buffer cache holds at least 16 pages');
@@ -130,10 +155,10 @@ export function openDatabase(options: DatabaseOptions, boot: DatabaseBootState):
   };
 }
 
-/** What a connection begins with, as in MySQL. */
+/** The isolation level of a new session, as in MySQL. */
 export const DEFAULT_ISOLATION: IsolationLevel = 'repeatable-read';
 
-/** Adds a connection, with `database` as its current one. */
+/** Opens a session with `database` as its current database. */
 export function openSession(db: Database, id: SessionId, database: string | null = null): Database {
   assert(get(db.sessions, id) === undefined, `session ${id} is already open`);
   return withSession(db, {
@@ -149,7 +174,10 @@ export function openSession(db: Database, id: SessionId, database: string | null
   });
 }
 
-/** Written out: a spread costs V8 twenty times as much. */
+/**
+ * Returns a shallow, mutable copy. The fields are listed explicitly because an object spread is
+ * about 20 times slower in V8.
+ */
 export const cloneDatabase = (db: Database): Mutable<Database> => ({
   layout: db.layout,
   maxGroups: db.maxGroups,
@@ -176,31 +204,34 @@ export const cloneDatabase = (db: Database): Mutable<Database> => ({
   issuing: db.issuing,
 });
 
-/** The database with some of its parts replaced: shorter than `cloneDatabase`, where it does not run for every row. */
+/**
+ * Returns a copy with the given fields replaced. Code that runs for every row should use
+ * `cloneDatabase` directly, which is faster.
+ */
 export const databaseWith = (
   db: Database,
   overrides: Partial<Omit<Database, 'maxGroups'>>,
 ): Database => Object.assign(cloneDatabase(db), overrides);
 
-/** The database with one session changed. */
+/** Returns a copy of the database with one session added or replaced. */
 export function withSession(db: Database, session: Session): Database {
   const next = cloneDatabase(db);
   next.sessions = put(db.sessions, session.id, session);
   return next;
 }
 
-/** A session that has to be open: without it the caller has lost count. */
+/** Returns an open session. Throws if there is none with this ID. */
 export function sessionOf(db: Database, id: SessionId): Session {
   const session = get(db.sessions, id);
   if (session === undefined) throw new InvariantError(`session ${id} is not open`);
   return session;
 }
 
-/** Whether a session has a statement under way, so that `advance` may be called for it. */
+/** True if the session has a statement in progress, so `advanceStatement` may be called for it. */
 export const hasActiveStatement = (db: Database, id: SessionId): boolean =>
   (get(db.sessions, id)?.work ?? null) !== null;
 
-/** Starts a session's work on one statement. It may have only one at a time. */
+/** Starts a statement on a session. Throws if the session is already running one. */
 export function submitStatement(db: Database, id: SessionId, statement: Statement): Database {
   const session = sessionOf(db, id);
   if (session.work !== null) throw new InvariantError(`session ${id} is still busy`);
@@ -209,7 +240,7 @@ export function submitStatement(db: Database, id: SessionId, statement: Statemen
   return withSession(db, sessionWith(session, { work }));
 }
 
-/** The session with its transaction, one that begins now if it has none. */
+/** Returns the session's open transaction, beginning a new one if there is none. */
 export function ensureTransaction(
   db: Database,
   session: Session,
@@ -234,7 +265,7 @@ export function ensureTransaction(
   return { db: withSession(next, opened), session: opened, txn };
 }
 
-/** The session with its statement in another phase. */
+/** Returns the session with its active statement moved to `phase`. */
 export function withPhase(session: Session, phase: StatementPhase): Session {
   if (session.work === null) throw new InvariantError(`session ${session.id} is idle`);
   const { statement, savepoint, commit } = session.work;

@@ -6,7 +6,10 @@ import type { Statement } from './statements/statement.ts';
 import { DEFAULT_VOLUME, type VolumeSpec } from './volume.ts';
 import { onVolumeGrown } from './writes/volume-growth.ts';
 
-/** Inserts rows in ascending keys from `from` until a statement cannot go on; says how many went in. */
+/**
+ * Inserts ascending keys starting at `from` until a statement waits or fails. Returns the number of
+ * rows inserted.
+ */
 function fillUp(harness: DatabaseHarness, from: number): number {
   for (let n = 0; n < 5_000; n++) {
     if (n % 20 === 0) harness.purgeAll();
@@ -125,7 +128,7 @@ const insertInto = (database: string, id: number): Statement => ({
   onDuplicate: [],
 });
 
-/** Runs a statement, in a volume that grows when it has to. */
+/** Runs a statement, and grows the volume if the statement waits for space. */
 function runAndGrowIfNeeded(harness: DatabaseHarness, statement: Statement): void {
   if (harness.run(1, statement).kind === 'wait') {
     harness.grow();

@@ -1,48 +1,68 @@
-/** A log sequence number: one increasing space for the whole volume (SIGMOD'17 §4.1). One per record. */
+/**
+ * A log sequence number. Each redo record has its own, from one increasing sequence for the whole
+ * volume (SIGMOD'17 §4.1).
+ */
 export type Lsn = number;
 
-/** A page's place in the volume, from 0; its protection group follows from it (`layout.ts`). */
+/**
+ * A zero-based page number in the volume. It determines the page's protection group (see
+ * `layout.ts`).
+ */
 export type PageNo = number;
 
-/** A transaction, numbered when it first changes something. Never above the LSN of its first record. */
+/**
+ * A transaction ID, assigned at the transaction's first change. It never exceeds the LSN of the
+ * transaction's first record.
+ */
 export type TxnId = number;
 
-/** A connection to an instance; negative for the transactions that recovery rolls back. */
+/**
+ * Identifies a connection to an instance. Recovery uses negative IDs for the transactions that it
+ * rolls back.
+ */
 export type SessionId = number;
 
-/** The owner of changes that belong to nobody's transaction: splits and purge. */
+/** The ID used for changes outside any user transaction, such as page splits and purge. */
 export const SYSTEM_TXN: TxnId = 0;
 
-/** What a primary key may hold. All keys of one table are of one type. */
+/** A primary key value. All keys in a table have the same type. */
 export type Key = number | string;
 
 export type Value = number | string | null;
 
-/** Where the version before this one is kept: an entry of an undo page. */
+/** The location of an undo entry, which holds the previous version of a row. */
 export interface UndoPointer {
   readonly page: PageNo;
   readonly slot: number;
 }
 
-/** One version of a row, as a leaf page or an undo entry holds it. */
+/** One version of a row, as stored in a leaf page or an undo entry. */
 export interface Row {
   readonly key: Key;
-  /** Every column that the table had then, in its order, the key's included. */
+  /**
+   * The values of all columns that the table had when this version was written, in column order and
+   * including the key.
+   */
   readonly values: readonly Value[];
-  /** Who wrote this version. */
+  /** The transaction that wrote this version. */
   readonly txn: TxnId;
-  /** The version before; null for the first. Meaningless once `txn` is settled for every reader. */
+  /**
+   * The previous version, or null if there is none. The pointer may be stale once `txn` is visible
+   * to all read views.
+   */
   readonly undo: UndoPointer | null;
-  /** Marked as deleted; the row goes away for good when purge finds that nobody can see it. */
+  /** True if the row is delete-marked. Purge removes it once no read view can see it. */
   readonly deleted: boolean;
 }
 
-/** Total order of two keys of one table: numbers by size, text by UTF-16 code unit. */
+/**
+ * True if `a` sorts before `b`. Numbers are compared numerically, and strings by UTF-16 code unit.
+ */
 export function isKeyBefore(a: Key, b: Key): boolean {
   return typeof a === 'number' && typeof b === 'number' ? a < b : String(a) < String(b);
 }
 
-/** Whether two pointers lead to the same undo entry, or both to none. */
+/** True if both pointers refer to the same undo entry, or both are null. */
 export function isSameUndoPointer(a: UndoPointer | null, b: UndoPointer | null): boolean {
   if (a === null || b === null) return a === b;
   return a.page === b.page && a.slot === b.slot;

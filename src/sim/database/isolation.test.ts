@@ -13,7 +13,10 @@ const itemOf = (harness: DatabaseHarness, id: number, key: number): unknown => {
   return result.kind === 'rows' ? result.rows[0]?.[1] : result;
 };
 
-/** Two sessions: the first reads at a level, the second writes. */
+/**
+ * Returns a database in which session 1 has read a row in an open transaction, and session 2 has
+ * then updated that row.
+ */
 function harnessAfterConcurrentUpdate(isolation: IsolationLevel | null): DatabaseHarness {
   const harness = new DatabaseHarness().open(1, 2);
   harness.runOk(2, put(5, 'first'));

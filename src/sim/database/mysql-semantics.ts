@@ -3,8 +3,9 @@ import type { SessionId } from './ids.ts';
 import { FIRST_CONSOLE_SESSION } from './statements/connections.ts';
 
 /**
- * Whether a session's statements do what MySQL's manual says, where older engines did otherwise. The built-in workload
- * is left as it was: its updates write even what is there already, so that no figure depends on which item is drawn.
+ * True if a session's statements follow the MySQL manual in cases where older engine versions
+ * deviate from it. This applies only to console sessions. The built-in workload always writes a row
+ * even if its value is unchanged, so that measurements do not depend on the random values.
  */
 export const usesMysqlSemantics = ({ byManual }: Database, id: SessionId): boolean =>
   byManual && id >= FIRST_CONSOLE_SESSION;

@@ -9,19 +9,25 @@ import { commitLsnOf, pruneCommitHistory } from './reads/commit-history.ts';
 import { descendToLeaf, findRowInLeaf } from './reads/tree.ts';
 import { forEachEntry } from './sorted-map.ts';
 
-/** How pages of dropped tables are given back: the built-in workload drops none. */
+/**
+ * Frees the pages of dropped tables. It is loaded lazily because the built-in workload never drops
+ * a table.
+ */
 export const lazyPageReclaim = new Lazy<typeof import('./writes/reclaim.ts')>();
 
 export type PurgeProgress =
-  /** As with a session's: stamp and install, or throw `db` away and try later. */
+  /** The caller must either assign LSNs and call `applyMtr`, or discard `db` and retry later. */
   | { readonly kind: 'mtr'; readonly db: Database; readonly drafts: readonly DraftRecord[] }
   | { readonly kind: 'miss'; readonly db: Database; readonly page: PageNo }
   | { readonly kind: 'idle'; readonly db: Database };
 
 /**
- * One step of purge: empties undo pages that are full and whose transactions all ended at or before the
- * oldest read point of any instance, after removing the deleted rows that they record. One mini-
- * transaction at most; call again until it is idle.
+ * Runs one purge step, which produces at most one mini-transaction. Call it again until it returns
+ * `idle`.
+ *
+ * A full undo page is purged once all of its transactions ended at or before the oldest read point
+ * of any instance. Purge removes the delete-marked rows that the page refers to, and then empties
+ * the page.
  */
 export function purgeStep(start: Database, oldestReadPoint: Lsn, vdl: Lsn): PurgeProgress {
   const limit = Math.min(oldestReadPoint, vdl);
@@ -33,7 +39,7 @@ export function purgeStep(start: Database, oldestReadPoint: Lsn, vdl: Lsn): Purg
   return dropped === undefined ? { kind: 'idle', db } : reclaimDroppedTree(db, dropped.root);
 }
 
-/** One step of giving back the pages of a dropped table. */
+/** Runs one step of freeing a dropped table's pages. */
 function reclaimDroppedTree(db: Database, root: PageNo): PurgeProgress {
   const step = lazyPageReclaim.module.reclaimDroppedTree(
     db.layout,
@@ -71,7 +77,10 @@ function purgeUndoPage(db: Database, { page: no }: FullUndoPage): PurgeProgress 
   return { kind: 'mtr', db: databaseWith(db, { purging: null }), drafts: [reset] };
 }
 
-/** The record that removes the row an entry says was deleted, or a page to fetch, or nothing. */
+/**
+ * Returns the record that removes an undo entry's delete-marked row. Returns a page number if that
+ * page must be fetched first, or null if there is nothing to remove.
+ */
 function planRowRemoval(
   db: Database,
   { root, key, txn }: UndoEntry,
@@ -82,7 +91,8 @@ function planRowRemoval(
   const row = path.kind === 'path' ? findRowInLeaf(path.leaf, key) : undefined;
   if (path.kind === 'damage' || row === undefined || !isSameUndoPointer(row.undo, pointer))
     return null;
-  // Pages of a dropped table may be another's by now, with a row of this key and an old pointer.
+  // A dropped table's pages may have been reused by another table whose row has the same key and a
+  // stale undo pointer.
   if (row.txn !== txn) return null;
   return {
     page: path.leaf.no,
@@ -92,7 +102,10 @@ function planRowRemoval(
   };
 }
 
-/** The lowest LSN that a statement or transaction of this instance still reads at; null when none does. */
+/**
+ * Returns the lowest LSN at which a statement or transaction on this instance is reading, or null
+ * if none is.
+ */
 export function oldestReadPoint(db: Database): Lsn | null {
   let oldest: Lsn | null = null;
   const consider = (lsn: Lsn | null): void => {

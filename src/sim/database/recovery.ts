@@ -21,7 +21,10 @@ import type { Table } from './statements/table.ts';
 import { acquireRowLock } from './transactions/locks.ts';
 import { undoPagesToPurge } from './transactions/undo-space.ts';
 
-/** Every undo page that may hold something, given the catalogue page: the undo segments to read. */
+/**
+ * Returns the undo pages that recovery must read: those of every group that the catalog lists as in
+ * use.
+ */
 export function listUndoPages(layout: VolumeLayout, catalog: Page): readonly PageNo[] {
   const groups = catalogBodyOf(catalog).openGroups;
   const pages: PageNo[] = [];
@@ -32,10 +35,12 @@ export function listUndoPages(layout: VolumeLayout, catalog: Page): readonly Pag
 }
 
 /**
- * A database that knows which transactions the crash cut off (SIGMOD'17 §4.3): those with a first undo
- * entry and no end mark, as of the recovered VDL. Each holds its row locks again and gets a session, with
- * a negative number, whose work is to roll it back: `advance` these while users already work. Takes the
- * catalogue page and the pages of `listUndoPages`, all read at the VDL.
+ * Finds the transactions that a crash interrupted: those with a first undo entry but no end mark at
+ * the recovered VDL (SIGMOD'17 §4.3). Each one reacquires its row locks and gets a rollback session
+ * with a negative ID. The caller runs these sessions with `advanceStatement`, concurrently with
+ * user sessions.
+ *
+ * `catalog` and `undoPages` (see `listUndoPages`) must have been read at the VDL.
  */
 export function recoverOpenTransactions(
   start: Database,
@@ -64,7 +69,7 @@ interface LocatedUndoEntry {
   readonly entry: UndoEntry;
 }
 
-/** Undo entries of transactions that did not end, in the order of the transactions' numbers. */
+/** Returns the undo entries of each unfinished transaction, ordered by transaction ID. */
 function findUnfinishedTxns(
   undoPages: readonly Page[],
 ): readonly (readonly [TxnId, readonly LocatedUndoEntry[]])[] {
@@ -84,8 +89,9 @@ function findUnfinishedTxns(
 }
 
 /**
- * A transaction is open if its home page has an entry of it and no end mark. A home page without either
- * has been emptied by purge, so the transaction had ended.
+ * Returns the open transactions whose home page (the undo page of their first change) is `page`. A
+ * transaction is open if that page has an entry for it but no end mark. If the page has neither,
+ * the transaction ended and was purged.
  */
 function openTxnsOnPage(page: Page): readonly TxnId[] {
   const chain = undoChainPages(undoBodyOf(page));
@@ -145,8 +151,9 @@ const ROLLBACK_WORK: ActiveStatement = {
 };
 
 /**
- * What a reader of pages as of one point has to know: the transactions that had not ended there, so that
- * undo hides what they wrote. Takes the pages of `listUndoPages`.
+ * Builds the commit history needed to read a snapshot of pages. It marks the unfinished
+ * transactions as active, so that reads use undo to hide their changes. `undoPages` are the pages
+ * listed by `listUndoPages`.
  */
 export const commitHistoryFromUndo = (undoPages: readonly Page[]): CommitHistory =>
   findUnfinishedTxns(undoPages).reduce(

@@ -48,7 +48,7 @@ const countOf = (name: string): Statement => ({
 const allOf = (name: string) =>
   ({ kind: 'select', table: tableName(name), columns: 'all', where: [], limit: null }) as const;
 
-/** Pages that space maps call taken, but for those that every group has. */
+/** Returns the pages that the space maps mark as allocated, excluding the fixed system pages. */
 function allocatedPages(harness: DatabaseHarness): readonly PageNo[] {
   const pages = [...harness.rebuildAllPages().values()];
   return pages
@@ -59,7 +59,10 @@ function allocatedPages(harness: DatabaseHarness): readonly PageNo[] {
     .sort((a, b) => a - b);
 }
 
-/** Pages of every tree that the catalogue leads to, dropped ones included, as often as it does. */
+/**
+ * Returns the pages of every tree in the catalog, including dropped trees. A page that is reachable
+ * twice is listed twice.
+ */
 function pagesInTrees(harness: DatabaseHarness): readonly PageNo[] {
   const pages = harness.rebuildAllPages();
   const catalog = catalogBodyOf(pages.get(CATALOG_PAGE) ?? emptyPage(CATALOG_PAGE));
@@ -196,7 +199,7 @@ it('every page is free or of one tree, whatever is created, dropped and cut off'
   );
 });
 
-/** The keys that each table must have in the end. */
+/** Runs the operations and returns the keys that each table should then contain. */
 function runOperations(
   harness: DatabaseHarness,
   operations: readonly Operation[],
@@ -204,7 +207,7 @@ function runOperations(
   const rows = new Map<string, Set<number>>();
   for (const each of operations) {
     if (each === 'purge') {
-      // What it issues may be lost.
+      // The purge records are not made durable, so a following crash can lose them.
       harness.purge();
       continue;
     }
@@ -217,7 +220,7 @@ function runOperations(
   return rows;
 }
 
-/** What a statement that was done made of the tables. */
+/** Applies a successful statement to the expected keys of each table. */
 function applyToModel(tables: Map<string, Set<number>>, statement: Statement): void {
   if (statement.kind === 'create-table' && !tables.has(statement.name.table))
     tables.set(statement.name.table, new Set());

@@ -24,8 +24,8 @@ import { DEFAULT_VOLUME } from './volume.ts';
 type Values = readonly Value[] | null;
 
 /**
- * What SQL promises, without pages, trees, undo or caches: every transaction's writes, taken from the
- * record stream, applied to one map in the order of their commit LSNs.
+ * A reference model without pages, trees, undo or caches. It collects each transaction's writes
+ * from the redo records and applies them to a map in commit LSN order.
  */
 class Oracle {
   readonly #base = new Map<Key, readonly Value[]>();
@@ -64,7 +64,7 @@ class Oracle {
     return [...rows.values()].sort((a, b) => Number(a[0]) - Number(b[0]));
   }
 
-  /** Forgets what a crash lost. */
+  /** Discards the writes that a crash lost. */
   crash(vdl: Lsn, log: readonly RecordWithLsn[]): void {
     this.#commits.splice(0);
     this.#writes.clear();
@@ -73,7 +73,10 @@ class Oracle {
 }
 
 const SESSIONS: readonly SessionId[] = [1, 2, 3, 4];
-/** Few keys, so that transactions meet; some far apart, so that leaves are several. */
+/**
+ * There are few keys so that transactions conflict, and some are far apart so that they fall on
+ * different leaves.
+ */
 const key = fc.constantFrom(1000, 1010, 1500, 1505, 1506, 1990);
 /** Keys that fill one leaf until it splits. */
 const splitKey = fc.integer({ min: 1541, max: 1568 });
@@ -149,7 +152,7 @@ const operationArbitrary: fc.Arbitrary<Operation> = fc.oneof(
   { weight: 2, arbitrary: fc.record({ kind: is('close'), session }) },
 );
 
-/** A world under a random course of events, held against the oracle after every one of them. */
+/** Runs random operations against a database and checks the results against the oracle. */
 class RandomRun {
   readonly harness: DatabaseHarness;
   readonly oracle = new Oracle(DEFAULT_VOLUME.databases[0]!.tables[0]!.rows);
@@ -157,7 +160,7 @@ class RandomRun {
   rollbackSessions: readonly SessionId[] = [];
   selects = 0;
   #seen = 0;
-  /** Rebuilt images by the cached ones that were found equal to them. */
+  /** Maps each cached page to the rebuilt page that it matched, to avoid comparing them again. */
   readonly #equal = new WeakMap<Page, Page>();
 
   constructor(cache: number) {
@@ -220,7 +223,7 @@ class RandomRun {
     return !harness.db.waiting.includes(id) || harness.runnableSessions().includes(id);
   }
 
-  /** A mini-transaction that gets no LSNs: the same call must give the same one again. */
+  /** Simulates a refused LSN allocation, and checks that a retry produces the same step. */
   deny(id: SessionId): void {
     if (!this.mayStep(id)) return;
     const { db, vdl } = this.harness;
@@ -260,7 +263,10 @@ class RandomRun {
     return named.toSorted((a, b) => age(b) - age(a))[0]!;
   }
 
-  /** Page images and commit outcomes agree with the records; what is not cached is durable. */
+  /**
+   * Checks that the cached pages match the redo log and that every uncached page is durable. Also
+   * passes new records to the oracle.
+   */
   check(): void {
     const { harness, oracle, stored } = this;
     const newRecords = harness.log.slice(this.#seen);
@@ -286,7 +292,7 @@ class RandomRun {
     expect(lost).toEqual([]);
   }
 
-  /** Lets everybody finish; whoever is idle inside a transaction commits. */
+  /** Runs all sessions to completion, and commits any transaction that is left open. */
   finish(): void {
     const { harness } = this;
     for (;;) {

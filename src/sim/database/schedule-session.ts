@@ -2,16 +2,16 @@ import { arm, type Effect } from '../engine/effect.ts';
 import type { Micros } from '../engine/time.ts';
 import type { SessionId } from './ids.ts';
 
-/** "Go on with this session's statement." */
+/** The timer that resumes a session's statement. */
 export interface RunSessionTimer {
   readonly type: 'RUN';
   readonly session: SessionId;
 }
 
-/** Time on an instance's processor for one mini-transaction (protocol choice). */
+/** The CPU time for one mini-transaction (protocol choice). */
 const MTR_CPU_US = 10;
 
-/** A session's next turn on the processor. */
+/** Schedules the session's next step after the CPU time of one mini-transaction. */
 export const scheduleSession = (session: SessionId): Effect =>
   scheduleSessionAfter(session, MTR_CPU_US);
 

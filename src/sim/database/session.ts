@@ -7,63 +7,69 @@ import type { KeyRange } from './reads/tree.ts';
 import type { IsolationLevel, QueryResult, Statement } from './statements/statement.ts';
 import type { Table } from './statements/table.ts';
 
-/** Locks of one transaction, the latest first. */
+/** A linked list of a transaction's locks, newest first. */
 interface HeldLock {
   readonly name: string;
   readonly before: HeldLock | null;
 }
 
-/** Where ROLLBACK TO leads back to. */
+/** A position in a transaction that ROLLBACK TO can return to. */
 interface Savepoint {
   readonly name: string;
-  /** The transaction's latest undo entry then. */
+  /** The transaction's latest undo entry when the savepoint was created. */
   readonly at: UndoPointer | null;
 }
 
-/** A session's open transaction, in the writer's memory only. */
+/** A session's open transaction. This state exists only in the writer's memory. */
 export interface Transaction {
-  /** Given with the first change; a transaction that only reads has none. */
+  /** Assigned at the first change, so it is null for a transaction that has only read. */
   readonly id: TxnId | null;
-  /** Order of beginning: of two transactions in a deadlock the one with the higher age goes. */
+  /**
+   * A sequence number in start order. In a deadlock, the transaction with the highest value (the
+   * youngest) is rolled back.
+   */
   readonly age: number;
-  /** Begun by BEGIN, so it ends by COMMIT or ROLLBACK and not with the statement. */
+  /** True if the transaction was started with BEGIN, and false for an autocommit transaction. */
   readonly explicit: boolean;
-  /** The session's level when it began. */
+  /** The session's isolation level when the transaction began. */
   readonly isolation: IsolationLevel;
-  /** REPEATABLE READ: the read view of all its SELECTs, taken by the first; null before. */
+  /**
+   * At REPEATABLE READ, the LSN of the read view that all of the transaction's SELECTs share. Null
+   * until that view is created.
+   */
   readonly view: Lsn | null;
-  /** The undo page of its first change, which will hold its end mark. */
+  /** The undo page of the transaction's first change. Its end mark is written to the same page. */
   readonly home: PageNo | null;
-  /** How many undo entries it has written. */
+  /** The number of undo entries that the transaction has written. */
   readonly changes: number;
-  /** The undo entry to take back first. */
+  /** The latest undo entry, where a rollback starts. */
   readonly last: UndoPointer | null;
   readonly locks: HeldLock | null;
   readonly savepoints: readonly Savepoint[];
-  /** START TRANSACTION READ ONLY. */
+  /** True if the transaction began with START TRANSACTION READ ONLY. */
   readonly readOnly: boolean;
 }
 
-/** A commit that is in the log: the reply to the client waits until the VDL has reached `lsn`. */
+/** A logged commit. The reply to the client is delayed until the VDL reaches `lsn`. */
 export interface CommitRef {
   readonly txn: TxnId;
   readonly lsn: Lsn;
 }
 
-/** Rows that are changed one by one. */
+/** The phase in which an UPDATE or DELETE changes rows one at a time. */
 interface ChangePhase {
   readonly kind: 'change';
   readonly table: Table;
   readonly checks: readonly RowFilter[];
-  /** What UPDATE sets; null for DELETE. */
+  /** The assignments of an UPDATE, or null for a DELETE. */
   readonly set: readonly PlannedAssignment[] | null;
   readonly rest: KeyRange | null;
   readonly changed: number;
-  /** Rows that had the new values already. */
+  /** The number of matched rows that already had the new values. */
   readonly same: number;
 }
 
-/** Where a statement stands. Each step to the next is one mini-transaction, or none. */
+/** The execution state of a statement. Each transition issues at most one mini-transaction. */
 export type StatementPhase =
   | { readonly kind: 'start' }
   | { readonly kind: 'read'; readonly lsn: Lsn; readonly read: ReadState }
@@ -73,15 +79,18 @@ export type StatementPhase =
       readonly rows: readonly (readonly Value[])[];
       readonly onDuplicate: readonly PlannedAssignment[] | 'ignore' | 'replace';
       readonly next: number;
-      /** Rows left out: their keys were there, or the values of ON DUPLICATE KEY UPDATE. */
+      /**
+       * The number of rows skipped, either as ignored duplicates or because ON DUPLICATE KEY UPDATE
+       * changed nothing.
+       */
       readonly skipped: number;
-      /** Rows that it updated. */
+      /** The number of existing rows that the statement updated. */
       readonly updated: number;
-      /** The first number that AUTO_INCREMENT gave. */
+      /** The first AUTO_INCREMENT value that the statement generated. */
       readonly firstId: number | null;
     }
   | ChangePhase
-  /** An UPDATE or DELETE with ORDER BY or LIMIT finds its rows first. */
+  /** An UPDATE or DELETE with ORDER BY or LIMIT collects its rows before it changes them. */
   | {
       readonly kind: 'pick';
       readonly order: readonly SortKey[];
@@ -90,7 +99,7 @@ export type StatementPhase =
       readonly rest: KeyRange | null;
       readonly onward: ChangePhase;
     }
-  /** A SELECT that locks what it finds. */
+  /** A locking SELECT, which locks each row that it finds. */
   | {
       readonly kind: 'lock';
       readonly table: Table;
@@ -102,11 +111,11 @@ export type StatementPhase =
   | { readonly kind: 'commit'; readonly onward: StatementPhase }
   | {
       readonly kind: 'undo';
-      /** The `nth` of the undo entry that was handled last. */
+      /** The sequence number (`nth`) of the undo entry that was rolled back last. */
       readonly lastNth?: number;
-      /** Undo entries after this one are taken back. */
+      /** The undo entries after this one are rolled back. Null rolls back all of them. */
       readonly to: UndoPointer | null;
-      /** The transaction ends with it; otherwise only the statement is undone. */
+      /** True if the rollback ends the transaction, and false for a partial rollback. */
       readonly whole: boolean;
       readonly onward: StatementPhase;
     }
@@ -116,12 +125,15 @@ export type StatementPhase =
 export interface ActiveStatement {
   readonly statement: Statement;
   readonly phase: StatementPhase;
-  /** The transaction's latest undo entry when the statement began: where its failure leads back to. */
+  /**
+   * The transaction's latest undo entry when the statement began. If the statement fails, it is
+   * rolled back to this point.
+   */
   readonly savepoint: UndoPointer | null;
   readonly commit: CommitRef | null;
 }
 
-/** What a session waits for, and who is in the way. */
+/** The reason that a session is blocked. */
 export type SessionWait =
   | {
       readonly reason: 'row-lock';
@@ -131,47 +143,47 @@ export type SessionWait =
       readonly holder: SessionId;
     }
   | { readonly reason: 'undo-full'; readonly group: number }
-  /** No free page is left in the `groups` that the volume has: one more has to be appended. */
+  /** The volume's `groups` protection groups have no free page, so another group must be added. */
   | { readonly reason: 'volume-growth'; readonly groups: number }
   | {
       readonly reason: 'cache-full';
-      /** How many pages need room. */
+      /** The number of pages that must fit into the cache. */
       readonly pages: number;
-      /** Pages that the next step needs as well, so they may not make that room. */
+      /** The pages that the next step also needs, which must not be evicted. */
       readonly keep: readonly PageNo[];
     };
 
 interface WaitState {
   readonly wait: SessionWait;
-  /** The cause is gone: the session may go on. */
+  /** True once the wait has ended and the session can resume. */
   readonly over: boolean;
-  /** When it gives up waiting for a row. */
+  /** The time at which a row lock wait times out. */
   readonly untilUs?: number;
 }
 
 export interface Session {
   readonly id: SessionId;
   readonly database: string | null;
-  /** What transactions that begin from now on get. */
+  /** The isolation level for the session's future transactions. */
   readonly isolation: IsolationLevel;
-  /** What LAST_INSERT_ID() is; 0 before AUTO_INCREMENT has given a number. */
+  /** The value of LAST_INSERT_ID(), or 0 if no AUTO_INCREMENT value has been generated. */
   readonly lastId: number;
-  /** Its `innodb_lock_wait_timeout`; null until it sets one. */
+  /** The session's `innodb_lock_wait_timeout` in seconds, or null if it has not been set. */
   readonly lockWaitS: number | null;
   readonly txn: Transaction | null;
   readonly work: ActiveStatement | null;
   readonly waiting: WaitState | null;
-  /** The session goes away with its present work. */
+  /** True if the session is removed when its current statement ends. */
   readonly closing: boolean;
 }
 
-/** A part that is replaced, or the old one: unlike `??` it lets null through. */
+/** Returns `value` unless it is undefined. Unlike `??`, this preserves null. */
 const definedOr = <T>(value: T | undefined, fallback: T): T =>
   value === undefined ? fallback : value;
 
 /**
- * The session with some of its parts replaced. Written out, because an object spread costs some twenty
- * times as much and this runs several times for every row.
+ * Returns a copy of the session with the given fields replaced. The fields are listed explicitly
+ * because this runs several times per row, and an object spread is about 20 times slower.
  */
 export function sessionWith(session: Session, overrides: Partial<Omit<Session, 'id'>>): Session {
   return {
@@ -187,7 +199,7 @@ export function sessionWith(session: Session, overrides: Partial<Omit<Session, '
   };
 }
 
-/** The transaction with some of its parts replaced. */
+/** Returns a copy of the transaction with the given fields replaced. */
 export function transactionWith(
   txn: Transaction,
   overrides: Partial<Omit<Transaction, 'age' | 'explicit' | 'isolation'>>,

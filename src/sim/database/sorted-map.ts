@@ -1,6 +1,9 @@
 import { isKeyBefore, type Key } from './ids.ts';
 
-/** An immutable map in key order (an AVL tree): every change is O(log n) and shares the rest. */
+/**
+ * An immutable sorted map, implemented as an AVL tree. Updates take O(log n) time and share the
+ * unchanged nodes.
+ */
 export type SortedMap<K extends Key, V> = Node<K, V> | null;
 
 interface Node<K extends Key, V> {
@@ -11,11 +14,14 @@ interface Node<K extends Key, V> {
   readonly height: number;
 }
 
-/** Numbers apart from texts, as in `isKeyBefore`: comparing what may be either takes several times as long. */
+/**
+ * Compares numbers and strings on separate paths, like `isKeyBefore`, because a polymorphic
+ * comparison is several times slower.
+ */
 const isSameKey = (a: Key, b: Key): boolean =>
   typeof a === 'number' && typeof b === 'number' ? a === b : String(a) === String(b);
 
-/** The value of a key; undefined when there is none. O(log n). */
+/** Returns the value for a key, or undefined if the key is absent. O(log n). */
 export function get<K extends Key, V>(map: SortedMap<K, V>, key: K): V | undefined {
   let node = map;
   while (node !== null) {
@@ -25,7 +31,7 @@ export function get<K extends Key, V>(map: SortedMap<K, V>, key: K): V | undefin
   return undefined;
 }
 
-/** The map with one value set; shares all it can with the map before. O(log n). */
+/** Returns a map with `key` set to `value`. O(log n). */
 export function put<K extends Key, V>(map: SortedMap<K, V>, key: K, value: V): SortedMap<K, V> {
   if (map === null) return { key, value, left: null, right: null, height: 1 };
   const { left, right, height } = map;
@@ -35,13 +41,14 @@ export function put<K extends Key, V>(map: SortedMap<K, V>, key: K, value: V): S
   const newChild = put(oldChild, key, value);
   const newLeft = goesLeft ? newChild : left;
   const newRight = goesLeft ? right : newChild;
-  // Mostly nothing has grown, and the other side, far away in memory, need not be looked at.
+  // The height is usually unchanged. Skipping the rebalance in that case avoids a slow memory read
+  // of the other subtree.
   return heightOf(newChild) === heightOf(oldChild)
     ? { key: map.key, value: map.value, left: newLeft, right: newRight, height }
     : rebalance(map.key, map.value, newLeft, newRight);
 }
 
-/** The map without a key, which it need not have had. O(log n). */
+/** Returns a map without `key`. The key does not have to be present. O(log n). */
 export function remove<K extends Key, V>(map: SortedMap<K, V>, key: K): SortedMap<K, V> {
   if (map === null) return null;
   const { left, right } = map;
@@ -56,7 +63,7 @@ export function remove<K extends Key, V>(map: SortedMap<K, V>, key: K): SortedMa
   return rebalance(successor.key, successor.value, left, remove(right, successor.key));
 }
 
-/** The entry with the lowest key. */
+/** Returns the entry with the lowest key, or null if the map is empty. */
 export function firstEntry<K extends Key, V>(map: SortedMap<K, V>): Node<K, V> | null {
   return map === null ? null : minNode(map);
 }

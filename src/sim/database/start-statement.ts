@@ -31,7 +31,10 @@ import {
 } from './transactions/mini-transaction.ts';
 import { failStatement, messageResult, READ_ONLY_TXN_ERROR } from './transactions/outcome.ts';
 
-/** What the built-in workload never does: definitions, savepoints, changes of rows in an order. */
+/**
+ * Statements that the built-in workload never runs, such as DDL, savepoints and ordered updates.
+ * They are loaded lazily.
+ */
 export const lazyWriteStatements = new Lazy<
   typeof import('./writes/create.ts') &
     typeof import('./writes/alter.ts') &
@@ -44,7 +47,10 @@ export const lazyWriteStatements = new Lazy<
 
 type WriteStatement = Extract<Statement, { readonly kind: 'insert' | 'update' | 'delete' }>;
 
-/** Takes a statement's first step: names are found and values checked before anything changes. */
+/**
+ * Runs a statement's first phase, which resolves names and validates values before anything is
+ * changed.
+ */
 export function runStartPhase(
   db: Database,
   session: Session,
@@ -120,7 +126,7 @@ export function runStartPhase(
   }
 }
 
-/** What is answered when a session has chosen a level. */
+/** Returns the reply text for a statement that sets the isolation level. */
 export const isolationSetMessage = (level: IsolationLevel): string =>
   `Isolation level set to ${printIsolationLevel(level)}, starting with the next transaction.`;
 
@@ -152,8 +158,8 @@ function startTransaction(
 }
 
 /**
- * At REPEATABLE READ the first SELECT of a transaction takes the read view of all of them; at READ
- * COMMITTED each takes its own.
+ * Starts a read. At REPEATABLE READ, a transaction's first SELECT creates the read view for all
+ * later ones. At READ COMMITTED, each SELECT gets its own.
  */
 function startReadStatement(
   db: Database,
@@ -219,8 +225,8 @@ function startWrite(
 }
 
 /**
- * An INSERT that takes numbers of AUTO_INCREMENT first writes down how far they have come: outside of its
- * transaction, so that what is taken back leaves a gap, and a restart gives no number twice.
+ * Starts an INSERT. If it generates AUTO_INCREMENT values, it first logs the new counter outside
+ * its transaction. A rollback therefore leaves a gap, and no value is reused after a restart.
  */
 function startInsert(
   db: Database,

@@ -267,7 +267,7 @@ describe('a statement', () => {
 
 type Rows = ReadonlyMap<number, readonly [number, string, number | null]>;
 
-/** The same statements on a Map, as a single reader of a SQL book would do them. */
+/** A reference model that executes the same statements on a `Map`, for a single session. */
 class ReferenceModel {
   rows: Rows = new Map();
   #saved: Rows | null = null;

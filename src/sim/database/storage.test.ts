@@ -28,7 +28,7 @@ import { advanceRead, startReplicaRead } from './reads/read.ts';
 import type { Statement } from './statements/statement.ts';
 import { bootstrapVolume, DEFAULT_LAYOUT, DEFAULT_VOLUME } from './volume.ts';
 
-/** When a statement begins that does not ask. */
+/** The evaluation context for statements that use neither NOW() nor LAST_INSERT_ID(). */
 const EVAL_CONTEXT = { atUs: 0, lastId: 0 };
 
 const keysOf = (harness: DatabaseHarness): readonly (readonly unknown[])[] =>
@@ -57,7 +57,8 @@ describe('the default volume', () => {
   it.each([DEFAULT_LAYOUT, { groups: 1, pagesPerGroup: 31 }])(
     'is in $groups group(s) what its statements make',
     (layout) => {
-      // Nothing is kept of another specification, though it says the same.
+      // Cloning the specification bypasses the cache and the prebuilt pages, so the statements
+      // actually run.
       const built = bootstrapVolume(structuredClone(DEFAULT_VOLUME), layout);
       expect(bootstrapVolume(DEFAULT_VOLUME, layout)).toStrictEqual(built);
     },
@@ -140,7 +141,10 @@ function tableOf(harness: DatabaseHarness, table: string) {
   return databases.flatMap(({ tables }) => tables).find(({ name }) => name === table);
 }
 
-/** Inserts keys from both ends of a range, twenty to a transaction, until one is refused. */
+/**
+ * Inserts keys from both ends of a range, twenty per transaction, until an INSERT fails. Returns
+ * the error message.
+ */
 function fill(harness: DatabaseHarness): string {
   for (let n = 0; n < 1_000; n++) {
     if (n % 20 === 0) {

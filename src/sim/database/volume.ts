@@ -7,7 +7,7 @@ import type { CreateTable } from './statements/definition.ts';
 import type { Statement } from './statements/statement.ts';
 import type { ComparisonOptions } from './statements/table.ts';
 
-/** A table with the rows it starts with, in ascending key order if its leaves are to be well filled. */
+/** A table and its initial rows. List the rows in ascending key order to get well-filled leaves. */
 interface TableSpec {
   readonly create: CreateTable;
   readonly rows: readonly (readonly Value[])[];
@@ -18,14 +18,14 @@ interface DatabaseSpec {
   readonly tables: readonly TableSpec[];
 }
 
-/** What a volume holds before a run begins. */
+/** The databases and tables that a volume contains at the start of a run. */
 export interface VolumeSpec {
   readonly databases: readonly DatabaseSpec[];
 }
 
-/** A volume's first content: every page has the LSN just below `nextLsn`, which is the VDL to begin at. */
+/** A volume's initial contents. Every page has the LSN `nextLsn - 1`, which is the initial VDL. */
 export interface InitialVolume {
-  /** Pages that have been written, by page number; all others are free. */
+  /** The pages that have been written, by page number. All other pages are free. */
   readonly pages: readonly Page[];
   readonly nextLsn: Lsn;
   readonly nextTxn: TxnId;
@@ -47,13 +47,16 @@ const ITEM_NAMES = [
   'radio',
 ];
 
-/** The keys that the default volume begins with: 1000, 1010 and so on up to 2190. */
+/** The default volume's initial keys: 1000, 1010, and so on up to 2190. */
 export const DEFAULT_KEYS = { first: 1000, step: 10, count: 120 } as const;
 
-/** The item that the default volume and the workload give to an order. */
+/** Maps a number to an item name for the `orders` table. */
 export const orderItemName = (n: number): string => ITEM_NAMES[n % ITEM_NAMES.length] ?? 'book';
 
-/** One database `shop` with one table `orders` of 120 rows; the built-in workload never goes below 1000. */
+/**
+ * A `shop` database with one `orders` table of 120 rows. The built-in workload never uses keys
+ * below 1000.
+ */
 export const DEFAULT_VOLUME: VolumeSpec = {
   databases: [
     {
@@ -87,13 +90,16 @@ export const DEFAULT_VOLUME: VolumeSpec = {
 
 const ROWS_PER_INSERT = 20;
 
-/** What the default volume does without. */
+/**
+ * Builds a volume from its statements. It is loaded lazily because the default volume uses prebuilt
+ * pages.
+ */
 export const lazyVolumeBuilder = new Lazy<typeof import('./build-volume.ts')>();
 
 /**
- * Builds a volume by running its statements through the database itself, with everything cached and
- * durable at once, as if restored from a backup taken just below `FIRST_LSN`. Throws when the statements
- * are refused: a volume's specification is checked where it enters.
+ * Builds a volume by running its statements through the database engine. The result looks like a
+ * backup taken just below `FIRST_LSN`. Throws if a statement fails, so callers must validate the
+ * specification first.
  */
 export function bootstrapVolume(
   spec: VolumeSpec,
@@ -116,12 +122,16 @@ const withCollation = ({ no, lsn, body }: Page, rules: ComparisonOptions): Page 
   body: body.kind === 'catalogue' ? { ...body, ...rules } : body,
 });
 
-/** Building takes longer than many a run: what was made of a specification is kept as long as that. */
+/**
+ * Caches built volumes by specification and layout, because building one takes longer than many
+ * runs do.
+ */
 const volumeCache = new WeakMap<VolumeSpec, Map<string, InitialVolume>>();
 
 /**
- * The default volume from pages that are kept as data: running its statements would take longer than all
- * else that a page does before its first picture. Each statement is a transaction.
+ * Loads the default volume from prebuilt pages, or returns null if none match. Running its
+ * statements would take longer than everything else the app does before its first frame. Each
+ * statement counts as one transaction.
  */
 function loadPrebuiltVolume(spec: VolumeSpec, layout: VolumeLayout): InitialVolume | null {
   if (spec !== DEFAULT_VOLUME) return null;

@@ -19,7 +19,7 @@ function keysOf(statements: readonly Statement[]): readonly number[] {
 
 const CONNECTIONS: readonly SessionId[] = [1, 2, 3];
 
-/** So many transactions, of one to four statements, over three connections. */
+/** Runs `count` workload transactions, of one to four statements each, over three connections. */
 class WorkloadDriver {
   readonly failed: string[] = [];
   readonly #queues = new Map<SessionId, Statement[]>(CONNECTIONS.map((id) => [id, []]));
@@ -31,7 +31,7 @@ class WorkloadDriver {
     this.#left = count;
   }
 
-  /** One step of every connection; false when all is done. */
+  /** Advances every connection by one step. Returns false when all transactions have finished. */
   step(): boolean {
     return CONNECTIONS.filter((id) => this.#stepOne(id)).length > 0;
   }

@@ -4,33 +4,42 @@ import type { WhereCondition } from './statements/select.ts';
 import type { Statement } from './statements/statement.ts';
 import { DEFAULT_KEYS, orderItemName } from './volume.ts';
 
-/** What transactions of the built-in workload are like. */
+/** The shape of the built-in workload's transactions. */
 export interface WorkloadOptions {
-  /** Share of read-only transactions, 0–1000. */
+  /** The share of read-only transactions, in thousandths (0–1000). */
   readonly readPermille: number;
-  /** 0 spreads keys evenly, 1000 sends every access to a few hot ones. */
+  /** 0 spreads accesses evenly over the keys, and 1000 sends every access to a few hot keys. */
   readonly skewPermille: number;
   readonly statementsPerTransaction: number;
 }
 
-/** A steady load from the application's connections. */
+/** The settings of the steady load that the application's connections generate. */
 export interface WorkloadConfig extends WorkloadOptions {
   readonly on: boolean;
-  /** Transactions a second, over all connections. */
+  /** Transactions per second, summed over all connections. */
   readonly perSecond: number;
 }
 
 const TABLE = { database: 'shop', table: 'orders' } as const;
 const HOT_KEY_COUNT = 4;
-/** One key in so many steps can come and go, so that a leaf gets one more row at most. */
+/**
+ * The workload inserts and deletes one extra key per this many initial keys, so that a leaf gains
+ * at most one row.
+ */
 const CHURN_KEY_STRIDE = 6;
 const CHURN_KEY_COUNT = DEFAULT_KEYS.count / CHURN_KEY_STRIDE;
-/** Of ten writes eight update, one puts a row that comes and goes, one deletes it. Of ten reads one is a range. */
+/**
+ * Out of ten writes, eight are updates, one is an upsert and one is a delete. Out of ten reads, one
+ * is a range scan.
+ */
 const OPERATION_CHOICES = 10;
 const RANGE_ROWS = 5;
 const MAX_STATEMENTS = 20;
 
-/** What each draw from a luck decides; from `burst` on there is one for each transaction of a burst. */
+/**
+ * The `deriveRandom` index for each random decision. Indexes from `burst` upward are used for the
+ * transactions of a burst, one each.
+ */
 const RANDOM_STREAM = {
   reads: 1,
   statement: 2,
@@ -41,20 +50,20 @@ const RANDOM_STREAM = {
   burst: 12,
 } as const;
 
-/** The page that bare records change, where the workload is made of those. */
+/** The page that is changed when the workload issues raw redo records instead of SQL. */
 export const RAW_RECORDS_PAGE = 1;
 
-/** Load begins so soon after it was switched on. */
+/** The delay between enabling the workload and its first transaction. */
 export const FIRST_TRANSACTION_DELAY_US = 300;
 
-/** When the next transaction is due: around the mean time between two, by half of it at most. */
+/** Returns the range for the delay before the next transaction: the mean interval ± 50%. */
 export function nextTransactionDelay({ perSecond }: WorkloadConfig): TimerDelay {
   const meanUs = Math.max(1, Math.floor(1_000_000 / perSecond));
   const half = Math.floor(meanUs / 2);
   return { fromUs: meanUs - half, toUs: meanUs + half + 1 };
 }
 
-/** The statements of each of so many write transactions at once. */
+/** Generates `count` write transactions, each as a list of statements. */
 export function generateWriteBurst(
   options: WorkloadOptions,
   count: number,
@@ -67,10 +76,12 @@ export function generateWriteBurst(
 }
 
 /**
- * The statements of one transaction of the built-in workload, from 32 bits of luck. It knows the default
- * volume: it updates the rows that are there, and puts and deletes a fixed few between them, so it runs for
- * ever in a volume that does not grow. It fails never, and going through its rows in ascending order keeps
- * it from deadlocks with itself. Reads are SELECTs without BEGIN, which a replica takes as well.
+ * Generates the statements of one workload transaction from a 32-bit random number.
+ *
+ * The workload assumes the default volume. It updates existing rows, and inserts and deletes a
+ * small fixed set of keys between them, so it never fails or grows the volume. It accesses rows in
+ * ascending key order to avoid deadlocks between its own transactions. Reads are SELECTs without
+ * BEGIN, so a replica can also run them.
  */
 export function generateTransaction(
   options: WorkloadOptions,
@@ -97,7 +108,10 @@ interface RowAccess {
   readonly statement: Statement;
 }
 
-/** The number of a prefilled key, 0 to 119: one of the hot few, or any. */
+/**
+ * Returns the index (0 to 119) of an initial key: a hot key with probability `skewPermille` / 1000,
+ * and otherwise any key.
+ */
 function pickKeyIndex({ skewPermille }: WorkloadOptions, draw: number): number {
   const isHot = randomIntBelow(deriveRandom(draw, RANDOM_STREAM.hot), 1000) < skewPermille;
   const keyDraw = deriveRandom(draw, RANDOM_STREAM.key);
@@ -107,12 +121,15 @@ function pickKeyIndex({ skewPermille }: WorkloadOptions, draw: number): number {
 
 const rowIdAt = (key: number): number => DEFAULT_KEYS.first + key * DEFAULT_KEYS.step;
 
-/** Halfway between two prefilled keys, one for each six of them. */
+/**
+ * Returns a nearby row ID for inserts and deletes. There is one per six initial keys, halfway
+ * between two of them.
+ */
 const churnRowIdNear = (key: number): number =>
   rowIdAt((Math.floor(key / CHURN_KEY_STRIDE) % CHURN_KEY_COUNT) * CHURN_KEY_STRIDE) +
   DEFAULT_KEYS.step / 2;
 
-/** By key, or now and then a short range. */
+/** Generates a point read or, one time in ten, a short range scan. */
 function generateRead(key: number, draw: number): RowAccess {
   const id = rowIdAt(key);
   const last = id + (RANGE_ROWS - 1) * DEFAULT_KEYS.step;

@@ -1,4 +1,7 @@
-/** Thrown when the simulation contradicts itself: always a bug of ours, never of the person using it. */
+/**
+ * Thrown when an internal invariant is violated. It always indicates a bug in the simulator, never
+ * a user error.
+ */
 export class InvariantError extends Error {
   override readonly name = 'InvariantError';
 }
@@ -8,7 +11,10 @@ export function assert(condition: unknown, message: string): asserts condition {
   if (!condition) throw new InvariantError(message);
 }
 
-/** Closes an exhaustive switch: reaching it is a compile error first and an `InvariantError` second. */
+/**
+ * Marks the default case of an exhaustive switch. A missing case is a compile error, and throws an
+ * `InvariantError` at run time.
+ */
 export function unreachable(value: never): never {
   throw new InvariantError(`unexpected value ${JSON.stringify(value)}`);
 }

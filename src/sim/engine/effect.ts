@@ -1,44 +1,55 @@
 import type { Micros } from './time.ts';
 
-/** Names one actor for the whole run: `W`, `R1`, `B2`, `0/c`, `app1`. */
+/** The ID of an actor, stable for the whole run. Examples: `W`, `R1`, `B2`, `0/c`, `app1`. */
 export type ActorId = string;
 
-/** What one actor tells another. The type names the chart event it becomes. */
+/**
+ * A message between actors. Its `type` is the event type that the receiver's state machine handles.
+ */
 export interface Message {
   readonly type: string;
 }
 
-/** A fact that a rule wants told: narration, pictures, traces and checks are made of these. */
+/**
+ * A structured log entry emitted by a rule. Captions, visualizations, traces and invariant checks
+ * are all built from notes.
+ */
 export interface Note {
   readonly type: string;
 }
 
 /**
- * A message or timer as the receiving chart sees it. The queue's own entry is handed over as it is,
- * so a rule can read when it arrived and from whom without any clock.
+ * A message or timer as delivered to an actor's state machine. It includes the sender and the
+ * arrival time, so rules need no clock. The kernel passes its queue entry directly, without
+ * copying.
  */
 export interface Delivery<M extends Message = Message> {
   readonly type: M['type'];
   readonly message: M;
   readonly from: ActorId;
-  /** When it arrives. */
+  /** The arrival time. */
   readonly atUs: Micros;
-  /** When it was sent, or the timer armed. */
+  /** The time at which the message was sent or the timer was armed. */
   readonly sentUs: Micros;
-  /** 32 uniform bits for a rule that has to choose, keyed by identity like every chance. */
+  /**
+   * A uniform 32-bit random value for rules that make a random choice. It is derived
+   * deterministically from the identity of this message or timer.
+   */
   readonly random: number;
 }
 
 /**
- * How long a timer runs: a whole number of microseconds, a draw from a named latency table
- * (times `permille`/1000), or a uniform draw from `fromUs` up to but excluding `toUs`.
+ * The duration of a timer, in one of three forms:
+ * - an integer number of microseconds
+ * - a sample from a named latency table, multiplied by `permille`/1000, plus `extraUs`
+ * - a uniform sample from `fromUs` (inclusive) to `toUs` (exclusive)
  */
 export type TimerDelay =
   | Micros
   | { readonly table: string; readonly permille?: number; readonly extraUs?: Micros }
   | { readonly fromUs: Micros; readonly toUs: Micros };
 
-/** Everything a rule may ask of the world. Plain data: the kernel alone carries it out. */
+/** A side effect requested by a rule. Effects are plain data, and only the kernel executes them. */
 export type Effect =
   | { readonly kind: 'send'; readonly to: ActorId; readonly message: Message }
   | {
@@ -51,20 +62,26 @@ export type Effect =
   | { readonly kind: 'affect'; readonly message: Message }
   | { readonly kind: 'note'; readonly note: Note };
 
-/** What a rule returns: the next context, and what it asks for. */
+/** The result of a rule: the actor's next context and the effects to execute. */
 export type RuleResult<C> = readonly [context: C, effects: readonly Effect[]];
 
-/** A protocol rule: pure, told when by the chart. */
+/**
+ * A protocol rule: a pure function that handles one message or timer. The actor's state machine
+ * decides when it is called.
+ */
 export type Rule<C, D> = (context: C, delivery: D) => RuleResult<C>;
 
 export const NO_EFFECTS: readonly Effect[] = [];
 
-/** Asks for a message to be sent: what becomes of it on the way is the network's. */
+/**
+ * Returns an effect that sends a message. The network model decides its delay and whether it is
+ * lost.
+ */
 export const send = (to: ActorId, message: Message): Effect => ({ kind: 'send', to, message });
 
 /**
- * Asks for a timer of this name, in the place of one that runs already; the message comes back when it is
- * due.
+ * Returns an effect that starts a named timer, replacing any running timer of that name. When the
+ * timer fires, the actor receives `message`.
  */
 export const arm = (timer: string, delay: TimerDelay, message: Message): Effect => ({
   kind: 'arm',
@@ -73,8 +90,10 @@ export const arm = (timer: string, delay: TimerDelay, message: Message): Effect 
   message,
 });
 
-/** Asks the network itself to change, at once. */
+/** Returns an effect that changes the state of the network model immediately. */
 export const affectNetwork = (message: Message): Effect => ({ kind: 'affect', message });
 
-/** Takes back a timer by its name, or with `*` all that the actor has armed. */
+/**
+ * Returns an effect that cancels the named timer, or all of the actor's timers if the name is `*`.
+ */
 export const disarm = (timer: string): Effect => ({ kind: 'disarm', timer });

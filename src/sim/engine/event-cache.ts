@@ -1,12 +1,15 @@
 import type { SystemTypes } from './model.ts';
 import type { SimEvent } from './sim-event.ts';
 
-/** Accounts of events by their count, in pages. Keeps the pages begun last and lets go of others. */
+/**
+ * A bounded cache of simulation events, indexed by event number (`count`). Events are grouped into
+ * fixed-size pages, which are evicted in FIFO order.
+ */
 export class EventCache<S extends SystemTypes> {
   readonly #pages = new Map<number, (SimEvent<S> | undefined)[]>();
   readonly #pageSize: number;
   readonly #maxPages: number;
-  /** The page written to last: mostly it is written to again. */
+  /** The page last written to, cached because consecutive writes usually hit the same page. */
   #currentPage: (SimEvent<S> | undefined)[] = [];
   #currentPageStart = Number.NaN;
 
@@ -15,7 +18,7 @@ export class EventCache<S extends SystemTypes> {
     this.#maxPages = maxPages;
   }
 
-  /** The counts of the first and last event of the page that an event lies in. */
+  /** Returns the first and last event numbers of the page that contains event `count`. */
   pageRange(count: number): readonly [first: number, last: number] {
     const first = count - ((count - 1) % this.#pageSize);
     return [first, first + this.#pageSize - 1];
@@ -44,7 +47,7 @@ export class EventCache<S extends SystemTypes> {
     this.#evictOldest();
   }
 
-  /** Forgets every event after `count`. */
+  /** Removes all events after event number `count`. */
   truncate(count: number): void {
     this.#currentPageStart = Number.NaN;
     for (const [first, page] of this.#pages) {

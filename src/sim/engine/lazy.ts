@@ -1,8 +1,9 @@
 import { InvariantError } from './assert.ts';
 
 /**
- * A slot for engine code that the first picture does not need, which keeps that code out of the first script. The engine
- * is synchronous, so an entry point must fill the slot before a run uses it: see `src/scenario/load-all-modules.ts`.
+ * Holds a lazily loaded module, which keeps code that the first frame does not need out of the
+ * initial bundle. The engine is synchronous, so an entry point must load the module before a run
+ * uses it. See `src/scenario/load-all-modules.ts`.
  */
 export class Lazy<Module> {
   #module: Module | null = null;
@@ -17,7 +18,10 @@ export class Lazy<Module> {
     return this.#module;
   }
 
-  /** Returns a stand-in for one function of the module, which can be wired up before the module is loaded. */
+  /**
+   * Returns a wrapper for one of the module's functions. The wrapper can be referenced before the
+   * module is loaded.
+   */
   forward<Name extends keyof Module>(name: Name): Module[Name] {
     type Call = (...args: readonly unknown[]) => unknown;
     const call: Call = (...args) => (this.module[name] as Call)(...args);

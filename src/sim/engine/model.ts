@@ -2,13 +2,16 @@ import type { AnyStateMachine } from 'xstate';
 import type { ActorId, Message, Note } from './effect.ts';
 import type { Micros, Position } from './time.ts';
 
-/** A machine and what its first context is made from. */
+/** An actor's state machine and the input for its initial context. */
 export interface ActorSpec {
   readonly machine: AnyStateMachine;
   readonly input: unknown;
 }
 
-/** A message about to leave, with the luck that decides its fate. */
+/**
+ * A message about to be sent, with the random values that determine its delay and whether it is
+ * lost.
+ */
 export interface OutgoingMessage {
   readonly from: ActorId;
   readonly to: ActorId;
@@ -17,33 +20,39 @@ export interface OutgoingMessage {
   readonly lossRandom: number;
 }
 
-/** How long a message travels, why it will not arrive (null when it will), and whether it does so twice. */
+/**
+ * The network's decision for one message: its delay, the reason it is lost (null if it arrives),
+ * and whether it is duplicated. `network` is the updated network state.
+ */
 export interface Transmission<N> {
   readonly network: N;
   readonly delayUs: Micros;
   readonly lost: string | null;
-  /** Time to a second arrival of the same message; null when it arrives once. */
+  /** The delay of a duplicate delivery, or null if the message is not duplicated. */
   readonly duplicateUs: Micros | null;
 }
 
-/** A message that starts without having been sent by an actor. */
+/** A message injected into the simulation rather than sent by an actor. */
 export interface ExternalMessage {
   readonly to: ActorId;
   readonly message: Message;
 }
 
-/** An action from outside, at a place in the run. */
+/** An external action, such as a fault or a user command, scheduled at a position in the run. */
 export interface ScheduledIntervention {
   readonly at: Position;
 }
 
-/** The message by which an action from outside is told. */
+/** The message that represents an intervention in the run's events. */
 export interface InterventionMessage<I extends ScheduledIntervention> {
   readonly type: 'INTERVENTION';
   readonly intervention: I;
 }
 
-/** What a system is made of, as types: each has its own, and whatever happens in it is told in them. */
+/**
+ * The types that are specific to one simulated system: its network state, interventions, notes and
+ * messages.
+ */
 export interface SystemTypes {
   readonly network: unknown;
   readonly intervention: ScheduledIntervention;
@@ -51,30 +60,42 @@ export interface SystemTypes {
   readonly message: Message;
 }
 
-/** What an action from outside does at once: a new network, messages to actors, facts to tell. */
+/**
+ * The immediate result of an intervention: the new network state, the messages to deliver and the
+ * notes to log.
+ */
 export interface InterventionResult<S extends SystemTypes> {
   readonly network: S['network'];
   readonly messages: readonly ExternalMessage[];
   readonly notes: readonly S['note'][];
 }
 
-/** Everything the kernel does not know: who the actors are and how the network between them behaves. */
+/**
+ * Defines a simulated system for the kernel: its actors, and the behavior of the network between
+ * them.
+ */
 export interface SystemModel<S extends SystemTypes> {
   readonly network: S['network'];
   /** Messages delivered at time 0. */
   readonly initialMessages: readonly ExternalMessage[];
-  /** The machine of an actor that is heard of for the first time. */
+  /**
+   * Returns the state machine and input of an actor. The kernel calls this when the actor receives
+   * its first message.
+   */
   actorSpec(id: ActorId): ActorSpec;
-  /** Decides one message's fate. Pure. */
+  /** Decides the delay, loss and duplication of one message. Must be pure. */
   transmit(network: S['network'], outgoing: OutgoingMessage): Transmission<S['network']>;
-  /** A draw from a named latency table, for a timer of the given actor. Pure. */
+  /** Samples a named latency table for one of the actor's timers. Must be pure. */
   sampleLatency(table: string, actor: ActorId, network: S['network'], random: number): Micros;
-  /** Carries out an action from outside; `actorExists` tells the actors that exist by then. Pure. */
+  /**
+   * Applies an intervention. `actorExists` reports whether an actor has been created yet. Must be
+   * pure.
+   */
   applyIntervention(
     network: S['network'],
     intervention: S['intervention'],
     actorExists: (actor: ActorId) => boolean,
   ): InterventionResult<S>;
-  /** Carries out what a rule asks of the network, where one does. Pure. */
+  /** Applies a network change that a rule requested with `affectNetwork`. Must be pure. */
   affect?(network: S['network'], message: Message): InterventionResult<S>;
 }

@@ -1,6 +1,6 @@
 /**
- * A context that its maker may still change. Rules work on a fresh copy and hand it out as the next
- * context, from when on nobody changes it. Copies are written out field by field: an object spread
- * costs V8 some twenty times as much, and this happens at every event.
+ * Removes `readonly` from the fields of `T`. A rule mutates a fresh copy of its context and returns
+ * it, after which the copy is immutable. Copies are written field by field, because an object
+ * spread is about 20 times slower in V8 and a copy is made on every event.
  */
 export type Mutable<T> = { -readonly [K in keyof T]: T[K] };

@@ -1,12 +1,15 @@
-/** The outcome of handling something from outside: a value, or a sentence that says what is wrong and what to do. */
+/**
+ * The result of an operation on external input: either a value, or an error message that explains
+ * the problem and how to fix it.
+ */
 export type Result<T> =
   | { readonly ok: true; readonly value: T }
   | { readonly ok: false; readonly problem: string };
 
-/** It worked, and this came of it. */
+/** Returns a successful `Result`. */
 export const ok = <T>(value: T): Result<T> => ({ ok: true, value });
 
-/** It did not, for a reason that its reader can act on. */
+/** Returns a failed `Result`. `problem` should be a message that the user can act on. */
 export const err = (problem: string): { readonly ok: false; readonly problem: string } => ({
   ok: false,
   problem,

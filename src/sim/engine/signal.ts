@@ -1,12 +1,11 @@
 import type { Delivery } from './effect.ts';
 
-/** A message without content: power, speed, links, and timers. */
+/** A message with no payload, used for timers and for changes to power, speed and links. */
 export interface Signal<T extends string> {
   readonly type: T;
 }
 
-/** The signal of a name. */
 export const signal = <T extends string>(type: T): Signal<T> => ({ type });
 
-/** The deliveries of a union of signals. */
+/** The union of the `Delivery` types for a union of signal names. */
 export type SignalDelivery<T extends string> = T extends string ? Delivery<Signal<T>> : never;

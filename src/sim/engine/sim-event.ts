@@ -3,7 +3,10 @@ import type { SystemTypes } from './model.ts';
 import type { Micros } from './time.ts';
 
 interface EnvelopeOf<M extends Message> {
-  /** Order of scheduling: unique in the run, and the tie-break between equal times. */
+  /**
+   * A sequence number assigned when the envelope is scheduled. It is unique within the run and
+   * breaks ties between equal arrival times.
+   */
   readonly order: number;
   readonly type: M['type'];
   readonly message: M;
@@ -12,30 +15,39 @@ interface EnvelopeOf<M extends Message> {
   readonly sentUs: Micros;
   readonly atUs: Micros;
   readonly random: number;
-  /** The timer's name; null for a message. */
+  /** The timer's name, or null for a message. */
   readonly timer: string | null;
-  /** Why it will not arrive; null when it will. */
+  /** The reason that the message is lost, or null if it will arrive. */
   readonly lost: string | null;
 }
 
 /**
- * A message or timer on its way to an actor; its type tells which of several kinds of message it carries. Doubles as
- * the `Delivery` its receiver's rule is given: XState hands actions only a context and an event, but a rule needs the
- * time and may need luck. So delivery makes no object.
+ * A scheduled message or timer, as a union discriminated by `type`. It is also the `Delivery`
+ * passed to the receiver's rule, so delivery allocates nothing. It carries the time and a random
+ * value because XState passes only a context and an event to actions.
  */
 export type Envelope<M extends Message> = M extends Message ? EnvelopeOf<M> : never;
 
-/** One event of a system, as it really happened: what arrived, what the rule reported, what it sent. */
+/**
+ * The record of one simulation event: the message or timer that was delivered, and the notes and
+ * messages that resulted.
+ */
 export interface SimEvent<S extends SystemTypes> {
-  /** Number of this event in the run, from 1. */
+  /** The number of this event in the run, starting at 1. */
   readonly count: number;
   readonly timeUs: Micros;
-  /** Number of this event within its microsecond, from 1: the position after it is (timeUs, n). */
+  /**
+   * The number of this event within its microsecond, starting at 1. The position just after the
+   * event is (`timeUs`, `n`).
+   */
   readonly n: number;
   readonly envelope: Envelope<S['message']>;
-  /** False when the receiver's chart does not accept such an event in its present state. */
+  /**
+   * False if the message was lost or the receiver's state machine has no transition for it in its
+   * current state.
+   */
   readonly accepted: boolean;
   readonly notes: readonly S['note'][];
-  /** Messages sent in consequence (timers are not listed). */
+  /** The messages sent while handling the event. Timers are not included. */
   readonly sent: readonly Envelope<S['message']>[];
 }

@@ -15,7 +15,7 @@ import {
 } from './toy.testkit.ts';
 
 const SEED = 3;
-/** So little that a short run needs everything that a long one does. */
+/** Tiny limits, so that a short run already exercises keyframe thinning and cache eviction. */
 const SMALL_RETENTION: RetentionPolicy = {
   spacing: 16,
   denseWindow: 96,
@@ -41,7 +41,7 @@ const FAULTS: readonly ToyAct[] = [
 const createTimeline = (acts: readonly ToyAct[], retention?: RetentionPolicy) =>
   new Timeline(toyModel(), SEED, acts, freezingDriver(), retention);
 
-/** A run played straight from its start, which knows nothing of time travel. */
+/** A reference run that only ever steps forward from the start. */
 class ReferenceRun {
   readonly #acts: readonly ToyAct[];
   readonly #kernel: Kernel<ToySystem>;
@@ -52,7 +52,7 @@ class ReferenceRun {
     this.#kernel = new Kernel(toyModel(), SEED, acts);
   }
 
-  /** How many events lie at or before a position. */
+  /** Returns the number of events at or before a position. */
   countAt(to: Position): number {
     for (;;) {
       const last = this.events.at(-1);
@@ -77,20 +77,20 @@ class ReferenceRun {
   }
 }
 
-/** As `toEqual`, which is slow, but only where it has something to say. */
+/** Equivalent to `toEqual`, but faster: the slow matcher runs only to report a mismatch. */
 const expectDeepEqual = (actual: unknown, expected: unknown): void => {
   if (!isDeepStrictEqual(actual, expected)) expect(actual).toEqual(expected);
 };
 
 type ToyTimeline = ReturnType<typeof createTimeline>;
 
-/** Another list of acts, and back to the present. */
+/** Replaces the timeline's interventions, then seeks to `present`. */
 function rerun(timeline: ToyTimeline, acts: readonly ToyAct[], present = timeline.position): void {
   timeline.setInterventions(acts);
   timeline.seek(present);
 }
 
-/** Walks about in a timeline and compares every place it comes to with a straight run. */
+/** Applies operations to a timeline and compares each resulting state with a reference run. */
 class TimelineChecker {
   #acts: readonly ToyAct[] = [];
   #timeline: ToyTimeline = createTimeline(this.#acts, SMALL_RETENTION);
@@ -108,7 +108,10 @@ class TimelineChecker {
     this.#reference = new ReferenceRun(acts);
   }
 
-  /** An act at the present, or at a place that may lie in the past or among events of one time. */
+  /**
+   * Adds an intervention at `at`, or at the current position if `at` is null. `at` may be in the
+   * past or between events of the same microsecond.
+   */
   act(does: ToyAct['does'], at: Position | null): void {
     const place = at ?? this.#timeline.position;
     const acts = [...this.#acts, { at: place, does, to: does === 'KILL' ? 'W' : 'S2' }];
@@ -160,7 +163,7 @@ class TimelineChecker {
     expect(this.#timeline.count).toBe(Math.max(0, count - 1));
   }
 
-  /** That the timeline is where it was sent: after every event of the place, and no other. */
+  /** Asserts that the timeline has run exactly the events at or before `to`. */
   #expectAt(to: Position): void {
     expect(this.#timeline.count).toBe(this.#reference.countAt(to));
     expect(this.#timeline.position.timeUs).toBe(to.timeUs);

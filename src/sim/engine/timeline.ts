@@ -1,3 +1,12 @@
+/**
+ * Time travel for a simulation run. A `Timeline` wraps a `Kernel` and periodically saves a keyframe
+ * (a snapshot of the whole simulation). Because runs are deterministic, it reaches any position by
+ * restoring the nearest earlier keyframe and replaying from there.
+ *
+ * The "edge" is the furthest position computed so far. To bound memory, keyframes get sparser with
+ * distance from the edge, and past events are evicted from the `EventCache` and recomputed on
+ * demand.
+ */
 import { assert } from './assert.ts';
 import { type ChartDriver, createCompiledDriver } from './charts/driver.ts';
 import { EventCache } from './event-cache.ts';
@@ -7,22 +16,34 @@ import type { ScheduledIntervention, SystemModel, SystemTypes } from './model.ts
 import type { SimEvent } from './sim-event.ts';
 import { comparePositions, type Micros, type Position } from './time.ts';
 
-/** How much of a run is kept so that no moment of it is far away. */
+/** Controls how many keyframes and events a `Timeline` keeps, trading memory for seek time. */
 export interface RetentionPolicy {
-  /** Events between keyframes where somebody has looked, as far back from the edge as `denseWindow` events. */
+  /**
+   * The number of events between keyframes. This spacing applies within `denseWindow` events of the
+   * edge, in the parts of the run that have been replayed.
+   */
   readonly spacing: number;
   readonly denseWindow: number;
-  /** Beyond, keyframes may lie apart by one part in so many of their distance from there. */
+  /**
+   * For events older than `denseWindow`, the gap between keyframes may grow to 1/`density` of their
+   * distance from that window.
+   */
   readonly density: number;
-  /** Events whose accounts are kept and let go of together. */
+  /** The number of events per page of the event cache. A page is evicted as a unit. */
   readonly pageSize: number;
   readonly pages: number;
 }
 
-/** Picks the few events whose accounts are kept as long as the run: later ones are told by them. */
+/**
+ * Selects the landmarks: the few events that are kept for the whole run because they are needed to
+ * describe later events.
+ */
 export type LandmarkPredicate<S extends SystemTypes> = (event: SimEvent<S>) => boolean;
 
-/** A keyframe has some 90 kB that its neighbours have not, a lonely one near a megabyte; an account half a kilobyte. */
+/**
+ * Memory use: about 90 kB for a keyframe that shares state with its neighbors, nearly 1 MB for an
+ * isolated keyframe, and 0.5 kB per cached event.
+ */
 const DEFAULT_RETENTION: RetentionPolicy = {
   spacing: 768,
   denseWindow: 300_000,
@@ -32,27 +53,29 @@ const DEFAULT_RETENTION: RetentionPolicy = {
 };
 
 /**
- * Where nobody has looked yet, one keyframe in so many is left. Each keeps what would else be garbage, and together
- * they cost a run a sixth of its speed.
+ * In parts of the run that have not been revisited, only every Nth keyframe is kept. Keyframes
+ * retain objects that would otherwise be garbage collected, and keeping all of them slows a run by
+ * a sixth.
  */
 const UNVISITED_KEYFRAME_STRIDE = 4;
 
 /**
- * Accounts of so many events that were carried out last are kept whoever asks. Few, and each in the place of an older
- * one: most are gone before the garbage collector has to move them, which halved the speed of the engine.
+ * The size of the ring buffer of recently executed events. It is small so that most events are
+ * released before the garbage collector has to move them, a cost that would halve the engine's
+ * speed.
  */
 const RECENT_EVENT_COUNT = 1_024;
 
-/** Of the first events too: few runs that somebody looks at are longer, and views read them from the beginning. */
+/**
+ * The first events of a run are always added to the cache. Few interactive runs are longer than
+ * this, and views read events from the start.
+ */
 const INITIAL_CACHED_EVENTS = 8_192;
 
-/** Of what is carried out again, one moment in so many is remembered for a while. */
+/** The number of events between the temporary keyframes that are saved during a replay. */
 const REPLAY_KEYFRAME_SPACING = 48;
 
-/**
- * A run that can be played, stepped both ways, sought and forked. Time travel is one mechanism: the
- * nearest keyframe at or before the moment, then replay.
- */
+/** A run that supports playing, stepping in both directions, seeking and forking. */
 export class Timeline<S extends SystemTypes> {
   readonly #kernel: Kernel<S>;
   readonly #retention: RetentionPolicy;
@@ -61,13 +84,18 @@ export class Timeline<S extends SystemTypes> {
   readonly #isLandmark: LandmarkPredicate<S>;
   #landmarks: SimEvent<S>[] = [];
   #keyframes: Keyframe<S['network']>[];
-  /** Moments that were passed last on the way to the present one: a step back from there is short. */
+  /**
+   * The last two temporary keyframes saved during a replay. They make the next backward step cheap.
+   */
   #replayKeyframes: readonly Keyframe<S['network']>[] = [];
-  /** As two numbers: an object for each event would cost more than the rest of this class. */
+  /**
+   * The edge position, stored as two numbers because allocating an object per event would cost more
+   * than the rest of this class.
+   */
   #edgeUs: Micros = 0;
   #edgeN = 0;
   #edgeCount = 0;
-  /** Interventions carried out before the edge. */
+  /** The number of interventions applied up to the edge (the furthest computed position). */
   #edgeApplied = 0;
   #interventions: readonly S['intervention'][];
 
@@ -87,41 +115,44 @@ export class Timeline<S extends SystemTypes> {
     this.#keyframes = [this.#kernel.save()];
   }
 
-  /** The cluster at the present position. Changes with it: read it, do not keep it. */
+  /**
+   * The simulation at the current position. It is mutated whenever the position changes, so do not
+   * hold on to it.
+   */
   get kernel(): Kernel<S> {
     return this.#kernel;
   }
   get position(): Position {
     return this.#kernel.position;
   }
-  /** The furthest position computed. */
+  /** The furthest position computed so far. */
   get edge(): Position {
     return { timeUs: this.#edgeUs, n: this.#edgeN };
   }
-  /** Events up to the present position. */
+  /** The number of events up to the current position. */
   get count(): number {
     return this.#kernel.count;
   }
-  /** Interventions carried out up to the present position. */
+  /** The number of interventions applied up to the current position. */
   get applied(): number {
     return this.#kernel.applied;
   }
   get edgeCount(): number {
     return this.#edgeCount;
   }
-  /** The landmarks among the events computed, oldest first. */
+  /** The computed events that match the `LandmarkPredicate`, oldest first. */
   get landmarks(): readonly SimEvent<S>[] {
     return this.#landmarks;
   }
   hash(): string {
     return this.#kernel.hash();
   }
-  /** When the next event happens; null when nothing ever will. */
+  /** Returns the time of the next event, or null if there is none. */
   nextUs(): Micros | null {
     return this.#kernel.nextUs();
   }
 
-  /** One event forward; null when nothing is left to happen. */
+  /** Runs the next event and returns it, or returns null if there is none. */
   stepForward(): SimEvent<S> | null {
     const event = this.#kernel.step();
     if (event === null) return null;
@@ -138,7 +169,10 @@ export class Timeline<S extends SystemTypes> {
     return event;
   }
 
-  /** Back to just before the last event. Returns the event undone; null at the start. */
+  /**
+   * Moves to just before the last event and returns that event. Returns null at the start of the
+   * run.
+   */
   stepBack(): SimEvent<S> | null {
     const { count } = this.#kernel;
     const undone = this.eventAt(count);
@@ -146,28 +180,31 @@ export class Timeline<S extends SystemTypes> {
     return undone;
   }
 
-  /** To the nearest moment at hand with no more than `count` events behind it. */
+  /** Restores the latest keyframe at or before event number `count`. */
   restoreKeyframeByCount(count: number): void {
     this.#kernel.restore(this.#lastKeyframe((k) => k.count <= count));
   }
 
-  /** To a position, exactly, either way. Beyond the edge the run is computed onward. */
+  /** Moves exactly to a position, forward or backward. Seeking past the edge extends the run. */
   seek(to: Position): void {
     this.restoreKeyframe(to);
     this.advanceTo(to, Number.POSITIVE_INFINITY);
   }
 
-  /** To the nearest moment at or before `to` that is at hand: `advanceTo` goes the rest of the way. */
+  /**
+   * Restores the latest keyframe at or before `to`. Call `advanceTo` to replay the remaining
+   * events.
+   */
   restoreKeyframe(to: Position): void {
     const isBackward = comparePositions(to, this.#kernel.position) < 0;
     const keyframe = this.#lastKeyframe((k) => comparePositions(k.position, to) <= 0);
-    // Ahead, a keyframe helps only if it lies nearer than the present position.
+    // When seeking forward, a keyframe helps only if it is ahead of the current position.
     if (isBackward || keyframe.count > this.#kernel.count) this.#kernel.restore(keyframe);
   }
 
   /**
-   * Lets the run go on to a position ahead, at most `maxEvents` events. False when it stopped short of it, so
-   * that a caller with a budget can come back.
+   * Runs forward to `to`, executing at most `maxEvents` events. Returns false if it hit that limit
+   * first, so that a caller with a time budget can resume later.
    */
   advanceTo(to: Position, maxEvents: number): boolean {
     for (let left = maxEvents; this.#kernel.hasEventBy(to); left--) {
@@ -178,7 +215,7 @@ export class Timeline<S extends SystemTypes> {
     return true;
   }
 
-  /** Accounts of the events in (`from`, `to`], oldest first; those let go of are recomputed. */
+  /** Returns the events in (`from`, `to`], oldest first. Evicted events are recomputed. */
   eventsBetween(from: Position, to: Position): readonly SimEvent<S>[] {
     const out: SimEvent<S>[] = [];
     for (let count = this.#firstAfter(from); count <= this.#edgeCount; count++) {
@@ -189,7 +226,7 @@ export class Timeline<S extends SystemTypes> {
     return out;
   }
 
-  /** The `count`-th event of the run; null when it has not been computed. */
+  /** Returns event number `count`, or null if the run has not reached it yet. */
   eventAt(count: number): SimEvent<S> | null {
     if (count < 1 || count > this.#edgeCount) return null;
     const latest = this.#recentEvents[count % RECENT_EVENT_COUNT];
@@ -197,7 +234,10 @@ export class Timeline<S extends SystemTypes> {
     return this.#eventCache.get(count) ?? this.#recomputeEvent(count);
   }
 
-  /** The oldest event whose account is sure to be at hand: older ones may take time to recompute. */
+  /**
+   * The number of the oldest event within the event cache's capacity, counting back from the
+   * furthest computed event. Older events may be slow to recompute.
+   */
   get oldestCachedCount(): number {
     const { pageSize, pages } = this.#retention;
     return Math.max(
@@ -207,8 +247,9 @@ export class Timeline<S extends SystemTypes> {
   }
 
   /**
-   * Changes what is done from outside: keeps the common past and forgets the rest. The run then stands at or
-   * before where it changes. Undo, redo and forking are all this, and the way back to the present.
+   * Replaces the list of interventions, keeping the part of the run before the first difference and
+   * discarding the rest. The position ends up at or before that difference. Undo, redo and forking
+   * all call this and then seek to the desired position.
    */
   setInterventions(interventions: readonly S['intervention'][]): void {
     const common = commonPrefix(this.#interventions, interventions);
@@ -220,7 +261,7 @@ export class Timeline<S extends SystemTypes> {
     if (!isStillValid(this.#edgeApplied, this.edge)) this.#fork(isStillValid);
   }
 
-  /** Forgets everything that no longer holds. */
+  /** Discards the keyframes, cached events and landmarks that the new interventions invalidate. */
   #fork(isStillValid: (applied: number, position: Position) => boolean): void {
     this.#replayKeyframes = [];
     const keyframe = this.#lastKeyframe((k) => isStillValid(k.applied, k.position));
@@ -249,7 +290,10 @@ export class Timeline<S extends SystemTypes> {
     this.#edgeApplied = this.#kernel.applied;
   }
 
-  /** The last keyframe that satisfies a condition which holds at the start of the run. */
+  /**
+   * Returns the latest keyframe that satisfies `condition`, which must hold for the start of the
+   * run.
+   */
   #lastKeyframe(condition: (keyframe: Keyframe<S['network']>) => boolean): Keyframe<S['network']> {
     const keyframe = this.#keyframes.findLast(condition) ?? this.#keyframes[0];
     assert(keyframe, 'the start of a run is always kept');
@@ -262,7 +306,7 @@ export class Timeline<S extends SystemTypes> {
     while (this.#kernel.count < count && this.stepForward() !== null);
   }
 
-  /** Recomputes the accounts around an event, and comes back. */
+  /** Replays the cache page that contains event `count`, then restores the current position. */
   #recomputeEvent(count: number): SimEvent<S> | null {
     const present = this.#kernel.save();
     const [first, last] = this.#eventCache.pageRange(count);
@@ -276,7 +320,7 @@ export class Timeline<S extends SystemTypes> {
     return this.#eventCache.get(count) ?? null;
   }
 
-  /** The count of the first event after a position. */
+  /** Returns the number of the first event after a position. */
   #firstAfter(position: Position): number {
     const next = this.#keyframes.findLastIndex((k) => comparePositions(k.position, position) <= 0);
     let low = (this.#keyframes[next]?.count ?? 0) + 1;
@@ -293,13 +337,14 @@ export class Timeline<S extends SystemTypes> {
   #saveKeyframe(isNew: boolean): void {
     const { count } = this.#kernel;
     const { spacing, denseWindow, density } = this.#retention;
-    // Far back few are enough, also for whoever goes through all of it.
+    // Replays before the dense window add no keyframes, so that scanning the whole run does not
+    // fill memory.
     if (!isNew && count < this.#edgeCount - denseWindow) return;
     const before = this.#keyframes.findLastIndex((keyframe) => keyframe.count <= count);
     if (this.#keyframes[before]?.count !== count)
       this.#keyframes.splice(before + 1, 0, this.#kernel.save());
     if (!isNew) return;
-    // The last two stay for whoever steps back from here.
+    // Keep the last two keyframes so that stepping back from the newest event is fast.
     const left = count - 2 * spacing;
     if (
       left % (UNVISITED_KEYFRAME_STRIDE * spacing) !== 0 &&
@@ -309,7 +354,10 @@ export class Timeline<S extends SystemTypes> {
     if (count % (spacing * density) === 0) this.#thinKeyframes();
   }
 
-  /** Drops keyframes whose neighbours lie near enough: the further back, the fewer are needed. */
+  /**
+   * Drops keyframes whose neighbors are close enough together. The allowed gap grows with distance
+   * from the edge.
+   */
   #thinKeyframes(): void {
     const all = this.#keyframes;
     const { denseWindow, density } = this.#retention;
@@ -326,7 +374,7 @@ export class Timeline<S extends SystemTypes> {
   }
 }
 
-/** After any position. */
+/** A position after every other position. */
 const END_OF_TIME: Position = { timeUs: Number.POSITIVE_INFINITY, n: 0 };
 
 function commonPrefix<I extends ScheduledIntervention>(a: readonly I[], b: readonly I[]): number {

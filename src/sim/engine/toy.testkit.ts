@@ -1,4 +1,7 @@
-/** A small world with everything the kernel can do: loss, ties, timers, nesting, late births. */
+/**
+ * A small test system that exercises every kernel feature: message loss, simultaneous events,
+ * timers, nested states and lazily created actors.
+ */
 import { setup } from 'xstate';
 import { type ChartDriver, createCompiledDriver, type TransitionResult } from './charts/driver.ts';
 import { protocolActions, ruleAction } from './charts/rule-action.ts';
@@ -222,7 +225,7 @@ export interface ToyAct extends ScheduledIntervention {
 interface ToyNetwork {
   readonly slow: readonly ActorId[];
   readonly lossPpm: number;
-  /** Messages handed over: a network may carry state. */
+  /** The number of messages transmitted, to test that the network can carry state. */
   readonly sentCount: number;
 }
 
@@ -240,7 +243,10 @@ function toyActorSpec(id: ActorId, segments: readonly ActorId[]): ActorSpec {
   return { machine: segmentMachine, input: segments.filter((other) => other !== id) };
 }
 
-/** One writer and six segments in which many things happen in the same microsecond. */
+/**
+ * Returns a model of one writer and six segments (by default), with many events in the same
+ * microsecond.
+ */
 export function toyModel(segmentCount = 6): SystemModel<ToySystem> {
   const segments = segmentIds(segmentCount);
   return {
@@ -275,7 +281,10 @@ function deepFreeze(value: unknown): void {
   for (const part of Object.values(value)) deepFreeze(part);
 }
 
-/** Freezes whatever a rule returns, so that a change in place throws where it is made. */
+/**
+ * Wraps a driver to deep-freeze contexts, events and effects, so that any mutation throws where it
+ * occurs.
+ */
 export function freezingDriver(driver: ChartDriver = createCompiledDriver()): ChartDriver {
   return (...args): TransitionResult => {
     deepFreeze(args[2]);
@@ -289,7 +298,7 @@ export function freezingDriver(driver: ChartDriver = createCompiledDriver()): Ch
 
 const byOrder = (a: Envelope<Message>, b: Envelope<Message>): number => a.order - b.order;
 
-/** Everything that a moment of a run consists of. */
+/** Serializes the kernel's observable state, for comparison in tests. */
 export const kernelDigest = (kernel: Kernel<ToySystem>): string =>
   JSON.stringify({
     hash: kernel.hash(),

@@ -5,7 +5,10 @@ import type { ActorId } from '../engine/effect.ts';
 import type { Position } from '../engine/time.ts';
 import type { Zone } from './topology.ts';
 
-/** What a person can do to the mirrored database. Data with a place in the run. */
+/**
+ * A fault or user command for the mirrored MySQL baseline. Acts are plain data, so a run can record
+ * and replay them.
+ */
 export type BaselineAct =
   | { readonly op: 'crash'; readonly target: ActorId }
   | { readonly op: 'restore'; readonly target: ActorId }
@@ -18,9 +21,9 @@ export type BaselineAct =
       readonly statements: readonly Statement[];
       readonly text: string;
     }
-  /** One write transaction of the built-in workload, `count` times. */
+  /** Runs `count` write transactions of the built-in workload. */
   | { readonly op: 'write'; readonly count: number }
-  /** One read of the built-in workload. */
+  /** Runs one read of the built-in workload. */
   | { readonly op: 'read' }
   | { readonly op: 'workload'; readonly workload: WorkloadConfig };
 

@@ -6,7 +6,8 @@ import type { SystemTypes } from '../engine/model.ts';
 import type { SimEvent } from '../engine/sim-event.ts';
 import type { BaselineEvent } from './baseline-event.ts';
 
-// The compiler holds these: `tsc` fails when one system's readers take what happened on the other.
+// These are compile-time assertions: `tsc` fails if code that reads one system's events accepts the
+// other system's.
 it('what happened on one system is refused by readers of the other', () => {
   expectTypeOf(new AuroraCommitHistory().read).parameter(0).toEqualTypeOf<AuroraEvent>();
   expectTypeOf(new MysqlCommitHistory().read).parameter(0).toEqualTypeOf<BaselineEvent>();

@@ -9,14 +9,14 @@ import type { BaselineNetwork } from './network.ts';
 import type { BaselineNote } from './notes.ts';
 import type { activeInstanceMachine } from './server/mysql-chart.ts';
 
-/** Every chart of the mirrored database. */
+/** The state machines of the mirrored MySQL baseline. */
 type BaselineChart =
   | typeof activeInstanceMachine
   | typeof blockVolumeMachine
   | typeof clientMachine
   | typeof loadGeneratorMachine;
 
-/** The mirrored database as the engine knows it. */
+/** The types that the simulation engine uses to run the mirrored MySQL baseline. */
 export interface BaselineSystem extends SystemTypes {
   readonly network: BaselineNetwork;
   readonly intervention: BaselineIntervention;

@@ -9,7 +9,7 @@ import type { BaselineSystem } from './baseline-event.ts';
 import { BASELINE_DEFAULTS, type BaselineConfig } from './config.ts';
 import type { BaselineNote, BaselineNoteOf, BaselineNoteType } from './notes.ts';
 
-/** A gentle load of write transactions on the default volume. */
+/** A light write-only workload on the default volume. */
 export const BASELINE_TEST_CONFIG: BaselineConfig = {
   comparing: { collated: true },
   byManual: true,
@@ -34,7 +34,7 @@ export const BASELINE_TEST_CONFIG: BaselineConfig = {
 
 export type BaselineTimeline = Timeline<BaselineSystem>;
 
-/** A run of the mirrored database with acts at given times. */
+/** Creates a mirrored MySQL timeline that applies each act at the given time. */
 export const createBaselineTimeline = (
   overrides: Partial<BaselineConfig>,
   acts: readonly (readonly [atUs: number, act: BaselineAct])[] = [],
@@ -46,7 +46,7 @@ export const createBaselineTimeline = (
     acts.map(([timeUs, act]) => ({ at: { timeUs, n: 0 }, act })),
   );
 
-/** Every note until a time, with when it was made. */
+/** Steps the timeline up to `untilUs` and yields each emitted note with its time. */
 export function* notesUntil(
   timeline: BaselineTimeline,
   untilUs: number,
@@ -62,13 +62,13 @@ export function* notesUntil(
   }
 }
 
-/** Whether a note is of a type that is known only when the test runs. */
+/** Type guard that narrows a note to the given type. */
 export const isNoteOfType = <T extends BaselineNoteType>(
   note: BaselineNote,
   type: T,
 ): note is BaselineNoteOf<T> => note.type === type;
 
-/** The notes of one type until a time. */
+/** Steps the timeline up to `untilUs` and returns the notes of one type, each with its time. */
 export const notesOfType = <T extends BaselineNoteType>(
   timeline: BaselineTimeline,
   untilUs: number,
@@ -78,7 +78,7 @@ export const notesOfType = <T extends BaselineNoteType>(
     isNoteOfType(note, type) ? [{ ...note, atUs }] : [],
   );
 
-/** The value at a rank given in thousandths. */
+/** Returns a quantile of a sorted array. For example, `permille` 990 gives the p99. */
 export function valueAtPermille(sorted: readonly number[], permille: number): number {
   return sorted[Math.floor((sorted.length * permille) / 1_000)] ?? 0;
 }

@@ -1,3 +1,13 @@
+/**
+ * Mirrored MySQL on EBS, the baseline that Aurora is compared with (SIGMOD'17 §3.1, Figure 2). An
+ * active instance and a standby run in two Availability Zones, each with a block volume and a
+ * mirror. Every block is written in five sequential steps: (1) volume, (2) mirror, (3) transfer to
+ * the standby, (4) the standby's volume, (5) the standby's mirror.
+ *
+ * This file assembles the actors: the instances (`server/`), the volumes (`block-volume.ts`), the
+ * clients (`client.ts`) and the workload (`load-generator.ts`). `network.ts` supplies latencies,
+ * and `view.ts` builds the state shown in the UI.
+ */
 import { openDatabase } from '../database/database.ts';
 import type { PageNo } from '../database/ids.ts';
 import { CATALOG_PAGE, undoPageOf } from '../database/pages/layout.ts';
@@ -44,7 +54,9 @@ import {
   type Zone,
 } from './topology.ts';
 
-/** Mirrored MySQL over EBS (SIGMOD'17 §3.1), as a model for the same engine. */
+/**
+ * Creates the mirrored MySQL model, which runs on the same simulation engine as the Aurora cluster.
+ */
 export function createBaselineModel(config: BaselineConfig): SystemModel<BaselineSystem> {
   const { groups, pagesPerGroup, volume, workload, comparing } = config;
   const boot = bootstrapVolume(volume, { groups, pagesPerGroup }, comparing);
@@ -63,7 +75,7 @@ export function createBaselineModel(config: BaselineConfig): SystemModel<Baselin
   };
 }
 
-/** The machine of an actor and what its first context is made from. */
+/** Returns an actor's state machine and the input for its initial context. */
 export function baselineActorSpec({ config, boot }: BaselineSetup, id: ActorId): ActorSpec {
   const { zone, role } = locateActor(id);
   if (zone !== null && role === 'volume')
@@ -145,7 +157,10 @@ function initialInstanceState(
   };
 }
 
-/** What the cache holds at the start: the catalogue, undo and inner pages, then leaves, as on the other side. */
+/**
+ * Returns the pages that are in the buffer cache at startup. As in the Aurora model, the catalog
+ * and undo pages are loaded first, then branch pages, then leaf pages.
+ */
 function initialCachePages(config: BaselineConfig, bootPages: readonly Page[]): readonly Page[] {
   const pagesByNo = new Map(bootPages.map((page) => [page.no, page]));
   const fixed: PageNo[] = [CATALOG_PAGE];
@@ -165,7 +180,7 @@ function initialLoadGenerator({ workload, source, connections }: BaselineConfig)
   };
 }
 
-/** What an act does at once. */
+/** Returns an act's immediate result: the new network state, and the messages and notes to emit. */
 function applyAct(network: BaselineNetwork, act: BaselineAct): InterventionResult<BaselineSystem> {
   switch (act.op) {
     case 'crash':
@@ -205,7 +220,7 @@ function applyAct(network: BaselineNetwork, act: BaselineAct): InterventionResul
   }
 }
 
-/** What is brought back comes back at its own speed. */
+/** Removes the restored actors from the slow list, so that they resume at normal speed. */
 const clearSlowActors = (
   { setup, slowActors }: BaselineNetwork,
   restored: readonly ActorId[],
@@ -223,7 +238,10 @@ const reactionWithMessages = (
   notes: [],
 });
 
-/** A whole zone: instance, volume and mirror. Volumes come back before who reads them. */
+/**
+ * Crashes or restores a zone's instance, volume and mirror. The volumes are restored before the
+ * instance that reads them.
+ */
 function crashOrRestoreZone(
   network: BaselineNetwork,
   az: Zone,

@@ -39,22 +39,25 @@ type IoJob =
   | { readonly kind: 'write'; readonly io: number; readonly block: VolumeBlock }
   | { readonly kind: 'read'; readonly request: VolumeReadTarget };
 
-/** One block volume (or the mirror of one): what is on it, and what waits for its bandwidth. */
+/** The state of a block volume or its mirror: the stored data and the I/O queue. */
 export interface BlockVolume {
   readonly id: ActorId;
-  /** Who writes to it: its instance, or the volume whose mirror it is. */
+  /**
+   * The actor that writes to this volume: the instance for a primary volume, or the primary volume
+   * for a mirror.
+   */
   readonly owner: ActorId;
-  /** Its mirror in the same zone; null for a mirror. */
+  /** The volume's mirror in the same zone, or null if this volume is itself a mirror. */
   readonly mirror: ActorId | null;
   readonly iops: number;
   readonly bytesPerSecond: number;
-  /** Pages that had content at the start and have not been written since. */
+  /** The pages that existed at startup. A read uses these if the page is not in `store`. */
   readonly initialPages: ReadonlyMap<PageNo, Page>;
   readonly store: VolumeContents;
   readonly queue: readonly IoJob[];
-  /** The bandwidth is taken up to here. */
+  /** The earliest time at which the volume can start another I/O. */
   readonly busyUntilUs: Micros;
-  /** Blocks that are here but not on the mirror yet. */
+  /** Blocks that this volume has stored but its mirror has not acknowledged, keyed by I/O ID. */
   readonly unmirrored: SortedMap<
     number,
     { readonly block: VolumeBlock; readonly persistedUs: Micros }
@@ -65,7 +68,10 @@ export type BlockVolumeInput = Omit<BlockVolume, 'queue' | 'busyUntilUs' | 'unmi
 
 const BANDWIDTH_TIMER = 'bandwidth';
 
-/** Written out: a spread costs V8 twenty times as much. */
+/**
+ * Returns a copy of the volume with new state. The fields are listed explicitly because an object
+ * spread is twenty times slower in V8.
+ */
 const volumeWith = (
   volume: BlockVolume,
   store: VolumeContents,
@@ -85,14 +91,17 @@ const volumeWith = (
   unmirrored,
 });
 
-/** How long a job takes up the volume: latency is the hop's, this is bandwidth (protocol choice). */
+/**
+ * Returns how long a job occupies the volume, given its IOPS and throughput limits (protocol
+ * choice). Latency is modeled separately, as part of the network hop.
+ */
 function occupancyUs({ iops, bytesPerSecond }: BlockVolume, job: IoJob): Micros {
   const bytes = job.kind === 'write' ? blockBytes(job.block) : 0;
   const byCount = Math.ceil((ioCountForBytes(bytes) * 1_000_000) / iops);
   return Math.max(byCount, Math.ceil((bytes * 1_000_000) / bytesPerSecond));
 }
 
-/** A job is done at once while there is bandwidth, and otherwise in its turn. */
+/** Runs the job immediately if the volume is idle, and queues it otherwise. */
 function submitJob(volume: BlockVolume, job: IoJob, atUs: Micros): RuleResult<BlockVolume> {
   const { store, queue, busyUntilUs, unmirrored } = volume;
   if (queue.length === 0 && busyUntilUs <= atUs) return runJob(volume, job, atUs);
@@ -101,7 +110,7 @@ function submitJob(volume: BlockVolume, job: IoJob, atUs: Micros): RuleResult<Bl
   return [waiting, [arm(BANDWIDTH_TIMER, busyUntilUs - atUs, signal('BANDWIDTH'))]];
 }
 
-/** Bandwidth is free again: the next in the queue, and the turn after it. */
+/** Runs the first queued job when the volume becomes idle, and arms a timer for the next job. */
 function runNextJob(
   volume: BlockVolume,
   { atUs }: Delivery<Signal<'BANDWIDTH'>>,
@@ -175,7 +184,10 @@ const onRead = (
   { message, atUs }: Delivery<VolumeReadRequest>,
 ): RuleResult<BlockVolume> => submitJob(volume, { kind: 'read', request: message.what }, atUs);
 
-/** The mirror has the block too: only now the instance is told (SIGMOD'17 §3.1: steps 1 and 2). */
+/**
+ * Handles the mirror's ack by acknowledging the write to the instance. This completes steps 1 and 2
+ * (SIGMOD'17 §3.1).
+ */
 function onMirrored(
   volume: BlockVolume,
   { message, atUs }: Delivery<MirrorBlockAck>,
@@ -194,19 +206,22 @@ function onMirrored(
   return [after, [send(volume.owner, ack)]];
 }
 
-/** Power lost: what waited for bandwidth is gone; what is stored stays. */
+/** Handles a power failure: queued I/Os are lost, and stored data survives. */
 function onCrash(volume: BlockVolume): RuleResult<BlockVolume> {
   const { store, unmirrored } = volume;
   return [volumeWith(volume, store, [], 0, unmirrored), [disarm('*')]];
 }
 
-/** Back: whoever writes here repeats what was not answered, and so does this volume to its mirror. */
+/**
+ * Handles a restart. Notifies the owner, which resends its unacknowledged I/Os, and resends
+ * unacknowledged blocks to the mirror.
+ */
 const onRestore = (volume: BlockVolume): RuleResult<BlockVolume> => [
   volume,
   [send(volume.owner, signal('VOLUME_UP')), ...resendUnmirrored(volume)],
 ];
 
-/** The mirror is back: it is sent what it has not confirmed. */
+/** Resends the unacknowledged blocks to a mirror that has restarted. */
 const onMirrorUp = (volume: BlockVolume): RuleResult<BlockVolume> => [
   volume,
   resendUnmirrored(volume),
@@ -228,7 +243,10 @@ type BlockVolumeEvent =
   | Delivery<VolumeReadRequest>
   | SignalDelivery<'BANDWIDTH' | 'VOLUME_UP' | 'CRASH' | 'RESTORE' | 'SLOW' | 'NORMAL'>;
 
-/** A block volume: serving at its speed, or down. It never votes: each one must take every write. */
+/**
+ * The state machine of a block volume, which is up (normal or slow) or down. There is no quorum:
+ * every volume must acknowledge every write.
+ */
 export const blockVolumeMachine = setup({
   types: {} as { context: BlockVolume; events: BlockVolumeEvent; input: BlockVolumeInput },
   actions: protocolActions,

@@ -5,51 +5,62 @@ import { PAGE_BYTES, type Page } from '../database/pages/page.ts';
 import { forEachEntry, get, put, type SortedMap } from '../database/sorted-map.ts';
 import { AppendLog } from '../engine/containers/append-log.ts';
 
-/** Everything that mirrored MySQL writes (SIGMOD'17 §3.1): the same information several times. */
+/**
+ * A unit of data that mirrored MySQL writes to its volume. The same change is written several
+ * times, in different kinds of block (SIGMOD'17 §3.1).
+ */
 export type VolumeBlock =
-  /** Write-ahead log, on the commit path. */
+  /** Write-ahead log records. Commits wait for this write. */
   | { readonly kind: 'redo'; readonly records: readonly RecordWithLsn[] }
-  /** The statements' effects once more, for replication and restore, on the commit path. */
+  /**
+   * The binary log, which records the changes again for replication and restore. Commits wait for
+   * this write.
+   */
   | { readonly kind: 'binlog'; readonly transactions: number; readonly bytes: number }
-  /** Copies of pages about to be written, against torn pages. */
+  /** Copies of pages that are about to be overwritten, used to repair torn pages. */
   | { readonly kind: 'double-write'; readonly pages: readonly Page[] }
   | { readonly kind: 'page'; readonly page: Page }
-  /** Where recovery will begin. */
+  /** The LSN after which recovery starts to replay the log. */
   | { readonly kind: 'checkpoint'; readonly lsn: Lsn }
-  /** A table's definition file. */
+  /** Table definition files. */
   | { readonly kind: 'metadata'; readonly files: number }
-  /** Marks all there is as out of date, before a copy. */
+  /** Invalidates the volume's contents before a resync. */
   | { readonly kind: 'erase' }
-  /** A whole volume, for a standby that has missed writes. */
+  /** A full copy of a volume, used to resync a standby that has missed writes. */
   | { readonly kind: 'copy'; readonly store: VolumeContents };
 
 export type BlockKind = VolumeBlock['kind'];
 
-/** What is on a volume. Blocks share structure with the instance that wrote them. */
+/**
+ * The data stored on a volume. Pages and records are immutable, so they are shared with the
+ * instance that wrote them instead of being copied.
+ */
 export interface VolumeContents {
   readonly pages: SortedMap<PageNo, Page>;
-  /** Redo above the checkpoint. */
+  /** The redo records after the checkpoint. */
   readonly log: AppendLog<RecordWithLsn>;
   readonly checkpoint: Lsn;
 }
 
-/** A volume that holds nothing above its first checkpoint. */
+/**
+ * Returns the contents of a volume with the given checkpoint and no written pages or redo records.
+ */
 export const emptyVolumeContents = (checkpoint: Lsn): VolumeContents => ({
   pages: null,
   log: AppendLog.empty(),
   checkpoint,
 });
 
-/** The log is written in sectors of this size. */
+/** Log writes are rounded up to whole sectors of this size. */
 const SECTOR_BYTES = 512;
-/** A definition file takes two pages of a file system. */
+/** The size of a table definition file: two file system pages. */
 const METADATA_BYTES = 8_192;
-/** A larger request counts, and takes, as several (what a block volume calls one I/O). */
+/** The maximum size of one I/O. A larger request is counted and timed as several I/Os. */
 const MAX_IO_BYTES = 262_144;
 
 const roundUpToSectors = (bytes: number): number => Math.ceil(bytes / SECTOR_BYTES) * SECTOR_BYTES;
 
-/** Nominal bytes of a block on its way to a volume. */
+/** Returns the nominal size of a block in bytes. */
 export function blockBytes(block: VolumeBlock): number {
   switch (block.kind) {
     case 'redo':
@@ -70,11 +81,14 @@ export function blockBytes(block: VolumeBlock): number {
   }
 }
 
-/** How many I/Os a volume counts for so many bytes. */
+/** Returns the number of I/Os that a request of this size counts as. */
 export const ioCountForBytes = (bytes: number): number =>
   Math.max(1, Math.ceil(bytes / MAX_IO_BYTES));
 
-/** The store after one write. Writing a block again changes nothing, so it may be repeated. */
+/**
+ * Returns the volume's contents after writing a block. The write is idempotent, so it is safe to
+ * retry.
+ */
 export function applyBlockWrite(store: VolumeContents, block: VolumeBlock): VolumeContents {
   switch (block.kind) {
     case 'redo':
@@ -112,7 +126,10 @@ function applyCheckpoint({ pages, log, checkpoint }: VolumeContents, lsn: Lsn): 
   return { pages, log: log.drop(log.firstIndex((record) => record.lsn > lsn)), checkpoint: lsn };
 }
 
-/** A copy brought up to date with what was written here while it was made. */
+/**
+ * Merges a resync copy with the newer writes that reached this volume while the copy was in
+ * transit.
+ */
 function mergeResyncCopy(copy: VolumeContents, local: VolumeContents): VolumeContents {
   const newest = copy.log.last?.lsn ?? copy.checkpoint;
   const later = local.log.slice(local.log.firstIndex(({ lsn }) => lsn > newest));
@@ -124,7 +141,7 @@ function mergeResyncCopy(copy: VolumeContents, local: VolumeContents): VolumeCon
   return applyCheckpoint(store, local.checkpoint);
 }
 
-/** Pages that have ever been written to the volume. */
+/** Returns the number of distinct pages that have been written to the volume. */
 export function storedPageCount(store: VolumeContents): number {
   let pages = 0;
   forEachEntry(store.pages, () => {

@@ -17,8 +17,9 @@ import { loadGeneratorMachine } from './load-generator.ts';
 import { activeInstanceMachine, standbyInstanceMachine } from './server/mysql-chart.ts';
 
 /**
- * Every chart, written out: a state, the events it accepts, and where they lead. The runs below take each
- * of them, so that one that is deleted, or added untested, is seen.
+ * The expected transitions of each state machine: for each state, the events it accepts and their
+ * target states. The runs below exercise every transition, so the tests fail if one is removed, or
+ * added without coverage.
  */
 const INSTANCE = {
   open: `QUERY RUN RAW WRITTEN STAGED PAGE_READ FLUSH PURGE GIVE_UP BEAT HELLO READY ALL_READ SYNCED
@@ -70,7 +71,7 @@ type Node = {
 const targetOf = (transition: unknown): string =>
   ((transition as { target?: string }).target ?? '').replace(' ', '_');
 
-/** The same rows, from a machine's own configuration. */
+/** Lists a machine's configured transitions in the same format as `EXPECTED`. */
 function configuredRows(
   name: string,
   { states = {}, on = {} }: Node,
@@ -88,7 +89,7 @@ function configuredRows(
 const row = (name: string, path: string, event: string, target: string): string =>
   `${name}: ${path} ${event}${target === '' ? '' : `→${target}`}`;
 
-/** The state path of a value, outermost first: up, up.slow. */
+/** Returns the paths of the active states, outermost first, such as `up` and `up.slow`. */
 function pathsOf(value: StateValue): readonly string[] {
   if (typeof value === 'string') return [value];
   return Object.entries(value).flatMap(([name, inner]) =>
@@ -101,7 +102,10 @@ const nodeAt = (machine: AnyStateMachine, path: string): Node | undefined =>
     .split('.')
     .reduce<Node | undefined>((node, name) => node?.states?.[name], machine.config as Node);
 
-/** The row of the transition that led from one state to another. */
+/**
+ * Returns the row for the transition from `before` to `after`, or null if no active state handles
+ * the event.
+ */
 function rowTaken(machine: AnyStateMachine, type: string, before: StateValue, after: StateValue) {
   const path = pathsOf(before).findLast((each) => type in (nodeAt(machine, each)?.on ?? {}));
   if (path === undefined) return null;
@@ -112,7 +116,7 @@ function rowTaken(machine: AnyStateMachine, type: string, before: StateValue, af
   return row(NAMES.get(machine) ?? '', path, type, target ?? '');
 }
 
-/** The transitions that a run takes. */
+/** Runs the timeline up to `untilUs` and returns the transitions taken. */
 function transitionsTaken(timeline: BaselineTimeline, untilUs: number): ReadonlySet<string> {
   const values = new Map<string, StateValue>();
   const taken = new Set<string>();
@@ -156,7 +160,10 @@ const crash = (target: string): BaselineAct => ({ op: 'crash', target });
 const restore = (target: string): BaselineAct => ({ op: 'restore', target });
 const SHORT_TIMEOUTS = { failoverTimeoutUs: 400_000, standbyTimeoutUs: 150_000 };
 
-/** Runs that between them go everywhere. */
+/**
+ * Runs that together exercise every transition. Each has config overrides, timed acts and a
+ * duration.
+ */
 const RUNS: readonly (readonly [
   Parameters<typeof createBaselineTimeline>[0],
   readonly (readonly [number, BaselineAct])[],
@@ -180,7 +187,7 @@ const RUNS: readonly (readonly [
     ],
     seconds(2),
   ],
-  // The standby away and back, in every state of the other.
+  // The standby fails and restarts while the active instance is in each of its states.
   [
     SHORT_TIMEOUTS,
     [
@@ -202,7 +209,7 @@ const RUNS: readonly (readonly [
     ],
     seconds(3),
   ],
-  // Take-overs, with clients that have to find the other instance.
+  // Failovers, after which clients must reconnect to the other instance.
   [
     SHORT_TIMEOUTS,
     [
@@ -220,7 +227,8 @@ const RUNS: readonly (readonly [
     ],
     seconds(6),
   ],
-  // Both down; one that was alone starts without asking.
+  // Both instances go down. An instance that was running without a standby recovers without asking
+  // its peer for its role.
   [
     SHORT_TIMEOUTS,
     [
@@ -241,7 +249,7 @@ const RUNS: readonly (readonly [
     seconds(4),
   ],
   [{ source: 'records', cachePages: 16 }, [], seconds(1)],
-  // A statement whose volume never answers.
+  // A statement times out because a volume never acknowledges its write.
   [
     { ...SHORT_TIMEOUTS, standbyTimeoutUs: seconds(60) },
     [

@@ -21,24 +21,27 @@ import { type SignalDelivery, signal } from '../engine/signal.ts';
 import type { QueryMessage, QueryReply, SubmitStatementsMessage } from './messages.ts';
 import { INSTANCE_IDS, peerInstanceOf } from './topology.ts';
 
-/** The client's end of one connection: one statement at a time. */
+/** The client side of a connection. It has at most one statement in flight. */
 export interface MysqlClient {
   readonly id: ActorId;
   readonly session: SessionId;
   readonly isApplication: boolean;
-  /** The instance it was last answered by: after a refusal the other one. */
+  /**
+   * The instance that receives this client's queries. It switches to the other instance after a
+   * refused connection or a timeout.
+   */
   readonly endpoint: ActorId;
   readonly queue: readonly QueuedStatement[];
   readonly current: QueuedStatement | null;
   readonly batchCount: number;
 }
 
-/** Between attempts to reach an open instance. */
+/** The delay between attempts to reach an open instance. */
 const RETRY_DELAY_US = 500_000;
-/** An answer that stays away for so long is not waited for: the machine asked is gone. */
+/** How long a client waits for a reply before it assumes that the instance is down. */
 const REPLY_TIMEOUT_US = 20_000_000;
 
-/** A connection that has not been used yet. */
+/** Creates an idle client that connects to the instance in zone A. */
 export const createMysqlClient = (id: ActorId, session: SessionId): MysqlClient => ({
   id,
   session,
@@ -72,7 +75,10 @@ function sendNextStatement(client: MysqlClient): RuleResult<MysqlClient> {
   return [updated, [send(endpoint, query), arm('patience', REPLY_TIMEOUT_US, signal('TIMEOUT'))]];
 }
 
-/** The answer is here: on with the next statement. Where nobody is open, the other instance is next. */
+/**
+ * Handles a reply by sending the next statement. If the instance refused or lost the connection,
+ * the client switches to the other instance and sends the next statement after a delay.
+ */
 function onReply(client: MysqlClient, { message }: Delivery<QueryReply>): RuleResult<MysqlClient> {
   const after: MysqlClient = { ...client, queue: queueAfterReply(client, message) };
   if (!message.elsewhere) return sendNextStatement(after);
@@ -85,7 +91,10 @@ function onReply(client: MysqlClient, { message }: Delivery<QueryReply>): RuleRe
   return [redirected, [arm('patience', RETRY_DELAY_US, signal('TRY_AGAIN'))]];
 }
 
-/** A failure takes the rest of its batch with it; an application rolls back what it was inside of. */
+/**
+ * Returns the queue that remains after a reply. An error discards the rest of the failed batch, and
+ * an application client also queues a rollback of the interrupted transaction.
+ */
 function queueAfterReply(
   { queue, current, isApplication }: MysqlClient,
   reply: QueryReply,
@@ -97,7 +106,10 @@ function queueAfterReply(
   return [queuedRollback(batch), ...rest];
 }
 
-/** Nobody answers: the machine is gone, and with it the connection. */
+/**
+ * Handles a reply timeout as a lost connection: discards the current batch and switches to the
+ * other instance.
+ */
 function onTimeout(client: MysqlClient): RuleResult<MysqlClient> {
   const { current } = client;
   const rest = client.queue.filter(({ batch }) => batch !== current?.batch);
@@ -109,11 +121,14 @@ type ClientEvent =
   | Delivery<QueryReply>
   | SignalDelivery<'TRY_AGAIN' | 'TIMEOUT'>;
 
-/** What is left after an answer decides where the connection stands. */
+/** True if the client still has statements to send after this reply. */
 const hasMoreStatements = (client: MysqlClient, reply: QueryReply): boolean =>
   queueAfterReply(client, reply).length > 0;
 
-/** A connection: idle, waiting for an answer, or looking for an instance that is open. */
+/**
+ * The state machine of a client connection: idle, waiting for a reply, or looking for an open
+ * instance.
+ */
 export const clientMachine = setup({
   types: {} as { context: MysqlClient; events: ClientEvent; input: MysqlClient },
   actions: protocolActions,
@@ -155,7 +170,7 @@ export const clientMachine = setup({
   },
 });
 
-/** Work that comes while nobody is open waits. */
+/** Queues statements without sending them, while the client is waiting to reconnect. */
 function enqueueWithoutSending(
   client: MysqlClient,
   delivery: Delivery<SubmitStatementsMessage>,

@@ -4,43 +4,62 @@ import type { VolumeSpec } from '../database/volume.ts';
 import type { WorkloadConfig } from '../database/workload.ts';
 import type { Micros } from '../engine/time.ts';
 
-/** MySQL on two mirrored block volumes, one pair in each of two zones (SIGMOD'17 §3.1, Figure 2). */
+/**
+ * The configuration of mirrored MySQL: two zones, each with an instance, a block volume and its
+ * mirror (SIGMOD'17 §3.1, Figure 2).
+ */
 export interface BaselineConfig {
-  /** What the workload is made of: SQL through the whole database, or bare log writes. */
+  /**
+   * The kind of workload: SQL transactions, or raw redo records that bypass statement execution.
+   */
   readonly source: 'sql' | 'records';
   readonly groups: number;
   readonly pagesPerGroup: number;
   readonly connections: number;
   readonly cachePages: number;
   readonly undoEntries: number;
-  /** How far undo may grow, in entries: as far as the cluster's. */
+  /** The maximum number of undo entries. It matches the Aurora cluster's limit. */
   readonly undoLimit: number;
-  /** Chance that one block write or read takes `tailUs` longer, in parts per million. */
+  /** The probability, in parts per million, that a block read or write takes an extra `tailUs`. */
   readonly tailPpm: number;
   readonly tailUs: Micros;
-  /** What one volume carries: I/Os and bytes a second. */
+  /** The limits of each volume, in I/Os per second and bytes per second. */
   readonly iops: number;
   readonly bytesPerSecond: number;
-  /** Records the redo log files hold; when they are full, changes wait for a checkpoint. */
+  /**
+   * The capacity of the redo log, in records. When the log is full, writes wait for a checkpoint.
+   */
   readonly logCapacity: number;
-  /** How often dirty pages are written in the background, and how many at a time. */
+  /**
+   * The interval between background flushes of dirty pages. Each flush writes at most
+   * `flushBatchPages` pages.
+   */
   readonly flushEveryUs: Micros;
   readonly flushBatchPages: number;
-  /** A standby that hears nothing for so long takes over. */
+  /**
+   * How long the standby waits without a heartbeat or write from the active instance before it
+   * promotes itself.
+   */
   readonly failoverTimeoutUs: Micros;
-  /** A standby that has not confirmed a write for so long is given up, and writes go on without it. */
+  /**
+   * How long the active instance waits for the standby's ack before it continues without the
+   * standby.
+   */
   readonly standbyTimeoutUs: Micros;
   readonly workload: WorkloadConfig;
   readonly volume: VolumeSpec;
-  /** Values are compared as the cluster beside it does it. */
+  /** How SQL values are compared. It matches the Aurora cluster's setting. */
   readonly comparing: ComparisonOptions;
-  /** Statements do what they do there. */
+  /**
+   * True if statements follow the MySQL manual (see `usesMysqlSemantics`). It matches the Aurora
+   * cluster's setting.
+   */
   readonly byManual: boolean;
 }
 
-/** What the papers and the products' manuals leave open, chosen (protocol choice). */
+/** Defaults for parameters that the papers and product manuals do not specify (protocol choice). */
 export const BASELINE_DEFAULTS = {
-  // The paper's comparison ran on volumes with 30,000 provisioned I/Os a second (SIGMOD'17 §6.1).
+  // The paper's comparison used volumes with 30,000 provisioned IOPS (SIGMOD'17 §6.1).
   iops: 30_000,
   bytesPerSecond: 500_000_000,
   logCapacity: 4_000,
@@ -50,13 +69,22 @@ export const BASELINE_DEFAULTS = {
   standbyTimeoutUs: 5_000_000,
 } as const satisfies Partial<BaselineConfig>;
 
-/** The service's default before MySQL 8.4, whatever the data (Amazon RDS User Guide, "Size limits on redo logs"). */
+/**
+ * The default redo log size in RDS before MySQL 8.4, regardless of data size (Amazon RDS User
+ * Guide, "Size limits on redo logs").
+ */
 const REDO_LOG_BYTES = 256_000_000;
-/** What the pages of one group stand for. */
+/** The real data size that the simulated pages of one protection group represent. */
 const GROUP_BYTES = 10_000_000_000;
-/** The mean of what an UPDATE writes: undo (116 bytes), the row (84) and the commit (58). */
+/**
+ * The mean size of the three records that an UPDATE writes: undo (116 bytes), row (84) and commit
+ * (58).
+ */
 const MEAN_RECORD_BYTES = 86;
 
-/** That log, made smaller by as much as the data is. */
+/**
+ * Returns the redo log capacity in records: the RDS default size, scaled down by the same factor as
+ * the simulated data.
+ */
 export const redoLogCapacityFor = (pagesPerGroup: number): number =>
   Math.round((REDO_LOG_BYTES * pagesPerGroup * PAGE_BYTES) / GROUP_BYTES / MEAN_RECORD_BYTES);

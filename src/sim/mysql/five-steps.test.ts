@@ -33,7 +33,8 @@ const redoWriteLatenciesUs = (
     .toSorted((a, b) => a - b);
 
 describe('a write through both mirrors and the standby', () => {
-  // 200,000 independent samples of the same hops, in microseconds: p50, p90, p99, p99.9.
+  // The reference values are the p50, p90, p99 and p99.9, in microseconds, of 200,000 independent
+  // samples of the same hops.
   it.each([
     ['healthy', {}, [3_790, 5_270, 7_080, 9_060]],
     ['1 % of block I/Os 20 ms longer', { tailPpm: 10_000 }, [3_840, 5_650, 24_500, 27_100]],
@@ -47,7 +48,7 @@ describe('a write through both mirrors and the standby', () => {
         valueAtPermille(latenciesUs, permille),
       );
       quantilesUs.forEach((us, i) => {
-        // The last of them stands for ten writes in ten thousand.
+        // The p99.9 depends on only 10 of the 10,000 writes, so it gets a wider tolerance.
         expect(Math.abs(us / reference[i]! - 1)).toBeLessThan(i === 3 ? 0.1 : 0.035);
       });
     },

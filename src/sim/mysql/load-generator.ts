@@ -29,7 +29,10 @@ import type {
 } from './messages.ts';
 import { INSTANCE_IDS } from './topology.ts';
 
-/** The application: the same transactions, at the same pace, as the other system is given. */
+/**
+ * The state of the workload generator, which issues the same transactions at the same rate as in
+ * the Aurora model.
+ */
 export interface LoadGenerator {
   readonly workload: WorkloadConfig;
   readonly source: BaselineConfig['source'];
@@ -48,7 +51,7 @@ function onSetWorkload(
   return [{ ...load, workload }, effects];
 }
 
-/** One transaction starts, and the next is due after a time around the mean. */
+/** Starts a transaction and schedules the next one after a random delay. */
 function onTick(
   load: LoadGenerator,
   { random }: SignalDelivery<'TICK'>,
@@ -84,7 +87,9 @@ function submitToNextClient(
   return send(clientOfSession((sequence % load.connections) + 1), submit);
 }
 
-/** So many write transactions at once, over all connections. */
+/**
+ * Starts `message.count` write transactions at once, distributed round-robin over the connections.
+ */
 function onBurst(
   load: LoadGenerator,
   { message, random }: Delivery<WriteBurstMessage>,
@@ -95,7 +100,7 @@ function onBurst(
   return [addTransactionCount(load, message.count), effects];
 }
 
-/** One read of a row. */
+/** Starts a transaction that reads a row. */
 function onReadOnce(
   load: LoadGenerator,
   { random }: Delivery<ReadOnceMessage>,
@@ -110,7 +115,10 @@ type LoadEvent =
   | Delivery<ReadOnceMessage>
   | SignalDelivery<'TICK'>;
 
-/** The application's load: one state, because a tick that is not armed never comes. */
+/**
+ * The state machine of the workload generator. One state is enough because stopping the workload
+ * just disarms the tick timer.
+ */
 export const loadGeneratorMachine = setup({
   types: {} as { context: LoadGenerator; events: LoadEvent; input: LoadGenerator },
   actions: protocolActions,

@@ -6,13 +6,18 @@ import type { WorkloadConfig } from '../database/workload.ts';
 import type { Micros } from '../engine/time.ts';
 import type { VolumeBlock, VolumeContents } from './blocks.ts';
 
-/** Step 1, and on the standby step 4: a block for the instance's own volume. */
+/**
+ * Writes a block to the instance's own volume: step 1 of a mirrored write, or step 4 on the
+ * standby.
+ */
 export interface WriteBlockRequest {
   readonly type: 'WRITE_BLOCK';
   readonly io: number;
   readonly block: VolumeBlock;
 }
-/** Steps 2 and 5: the volume passes the block to its mirror in the same zone. */
+/**
+ * Copies a block from a volume to its mirror in the same zone: steps 2 and 5 of a mirrored write.
+ */
 export interface MirrorBlockRequest {
   readonly type: 'MIRROR_BLOCK';
   readonly io: number;
@@ -22,14 +27,14 @@ export interface MirrorBlockAck {
   readonly type: 'MIRRORED';
   readonly io: number;
 }
-/** The volume's answer: the block is on the volume and on its mirror. */
+/** Acknowledges that both the volume and its mirror have stored the block. */
 export interface WriteBlockAck {
   readonly type: 'WRITTEN';
   readonly io: number;
   readonly persistedUs: Micros;
   readonly mirroredUs: Micros;
 }
-/** Step 3: the same block, to the standby in the other zone. */
+/** Sends a block to the standby in the other zone: step 3 of a mirrored write. */
 export interface StandbyWriteRequest {
   readonly type: 'STAGE';
   readonly io: number;
@@ -43,7 +48,7 @@ export interface StandbyWriteAck {
   readonly mirroredUs: Micros;
 }
 
-/** What an instance reads from its own volume. */
+/** A request from an instance to read from its own volume. */
 export interface VolumeReadRequest {
   readonly type: 'READ_VOLUME';
   readonly what: VolumeReadTarget;
@@ -66,18 +71,21 @@ export interface FullReadReply {
   readonly store: VolumeContents;
 }
 
-/** "I am back: what was I, and what are you?" The higher term knows better. */
+/**
+ * Sent by a restarted instance to ask its peer which role to take. It carries the sender's previous
+ * role and term. If both instances were active, the higher term wins.
+ */
 export interface RoleRequest {
   readonly type: 'HELLO';
   readonly role: 'active' | 'standby';
   readonly term: number;
 }
-/** The answer: the part the other one has to play. */
+/** The reply to a `RoleRequest`, with the role that the requester must take. */
 export interface RoleReply {
   readonly type: 'ROLE';
   readonly role: 'active' | 'standby';
 }
-/** The whole volume as the active instance has it. */
+/** A full copy of the active instance's volume, sent to resync the standby. */
 export interface ResyncMessage {
   readonly type: 'SYNC';
   readonly store: VolumeContents;
@@ -94,7 +102,7 @@ export interface QueryReply {
   readonly session: SessionId;
   readonly result: QueryResult | null;
   readonly problem: string | null;
-  /** Nobody is open here: try the other instance next. */
+  /** True if this instance is unavailable and the client should try the other instance. */
   readonly elsewhere: boolean;
 }
 export interface SubmitStatementsMessage {
@@ -102,7 +110,7 @@ export interface SubmitStatementsMessage {
   readonly statements: readonly Statement[];
   readonly text: string;
 }
-/** A single log write that is a transaction of its own. */
+/** Requests a transaction that consists of a single redo record. */
 export interface RawWriteMessage {
   readonly type: 'RAW';
   readonly page: PageNo;

@@ -8,28 +8,32 @@ import type { Micros } from '../engine/time.ts';
 import type { BaselineConfig } from './config.ts';
 import { type ActorLocation, locateActor } from './topology.ts';
 
-/** What never changes during a run: the choices made, and the volumes' first content. */
+/** The parts of a run that never change: the configuration and the initial volume contents. */
 export interface BaselineSetup {
   readonly config: BaselineConfig;
   readonly boot: InitialVolume;
 }
 
-/** The cast, and what is wrong right now. */
+/** The network state: the fixed setup and the actors that are currently slowed down. */
 export interface BaselineNetwork {
   readonly setup: BaselineSetup;
   readonly slowActors: readonly ActorId[];
 }
 
-/** A slow machine or volume takes this many times as long for everything. */
+/** The factor applied to every latency of a slowed instance or volume. */
 const SLOWDOWN_FACTOR = 10;
 const TAIL_LATENCY_SALT = 21;
 
-/** What travels to a block volume; its answers are part of the same hop and take no time of their own. */
+/**
+ * The types of request sent to a block volume. Their latency covers the round trip, so replies have
+ * no delay.
+ */
 const BLOCK_REQUESTS: readonly string[] = ['WRITE_BLOCK', 'MIRROR_BLOCK', 'READ_VOLUME'];
 
 /**
- * How long a message takes. A request to a volume takes one EBS hop, storing included; nothing is ever
- * lost on the way, only with the machine it was for.
+ * Samples the delay of a message. A request to a volume takes one EBS hop, which includes the time
+ * to store the block. The network never drops a message; a message is lost only if its recipient is
+ * down.
  */
 export function transmitMessage(
   network: BaselineNetwork,
@@ -56,7 +60,10 @@ function latencyTableFor(
   return 'crossAz';
 }
 
-/** Now and then any volume takes longer, as any disk does. */
+/**
+ * Returns `tailUs` with probability `tailPpm`, and 0 otherwise. This models occasional disk latency
+ * spikes.
+ */
 function sampleTailDelayUs({ setup }: BaselineNetwork, random: number): Micros {
   const { tailPpm, tailUs: extraUs } = setup.config;
   return tailPpm > 0 && randomIntBelow(deriveRandom(random, TAIL_LATENCY_SALT), 1_000_000) < tailPpm
@@ -67,7 +74,7 @@ function sampleTailDelayUs({ setup }: BaselineNetwork, random: number): Micros {
 const isSlow = ({ slowActors }: BaselineNetwork, id: ActorId): boolean =>
   slowActors.length > 0 && slowActors.includes(id);
 
-/** How long an actor's own work takes. */
+/** Samples the duration of an actor's local work from the named latency table. */
 export function sampleWorkDurationUs(
   network: BaselineNetwork,
   table: string,

@@ -4,14 +4,17 @@ import type { Micros } from '../engine/time.ts';
 import type { BlockKind } from './blocks.ts';
 import type { Zone } from './topology.ts';
 
-/** One step of a mirrored write, with its beginning and end. */
+/** One step of a mirrored write, with its start and end times. */
 export interface WriteHop {
   readonly step: 'volume' | 'mirror' | 'to standby' | 'standby volume' | 'standby mirror' | 'ack';
   readonly fromUs: Micros;
   readonly toUs: Micros;
 }
 
-/** What rules of the mirrored database report: enough to compare it with the cluster. */
+/**
+ * A structured log entry emitted by the mirrored MySQL model. These notes supply the data for the
+ * comparison with Aurora.
+ */
 export type BaselineNote =
   | {
       readonly type: 'statement';
@@ -19,7 +22,7 @@ export type BaselineNote =
       readonly session: SessionId;
       readonly text: string;
     }
-  // The five steps
+  // Mirrored block writes
   | {
       readonly type: 'write-begun';
       readonly instance: ActorId;
@@ -35,7 +38,10 @@ export type BaselineNote =
       readonly bytes: number;
       readonly ios: number;
     }
-  /** All five steps are done; `hops` follow each other and add up to the whole time. */
+  /**
+   * A mirrored write has completed. The `hops` are consecutive, and their durations add up to
+   * `tookUs`.
+   */
   | {
       readonly type: 'write-done';
       readonly io: number;
@@ -43,7 +49,7 @@ export type BaselineNote =
       readonly tookUs: Micros;
       readonly hops: readonly WriteHop[];
     }
-  // Commit
+  // Commits
   | {
       readonly type: 'group-begun';
       readonly commits: number;
@@ -57,7 +63,7 @@ export type BaselineNote =
       readonly session: SessionId | null;
       readonly waitedUs: Micros;
     }
-  // Pages and the log's end
+  // Page flushes, and stalls on a full log or cache
   | { readonly type: 'flush-begun'; readonly pages: readonly PageNo[]; readonly urgent: boolean }
   | {
       readonly type: 'log-full';
@@ -84,5 +90,5 @@ export type BaselineNoteOf<T extends BaselineNoteType> = Extract<
   { readonly type: T }
 >;
 
-/** A typed fact for the account of this event. */
+/** Returns an effect that records a note on the current event. */
 export const noteEffect = (entry: BaselineNote): Effect => ({ kind: 'note', note: entry });

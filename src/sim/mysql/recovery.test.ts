@@ -34,7 +34,10 @@ const sql = (session: number, statements: readonly Statement[]): BaselineAct => 
   text: '',
 });
 
-/** Every answer that reached a client until a time, with the client's name. */
+/**
+ * Runs the timeline up to `untilUs` and returns every query reply, paired with the receiving
+ * client's ID.
+ */
 function repliesUntil(
   timeline: BaselineTimeline,
   untilUs: number,
@@ -49,7 +52,10 @@ function repliesUntil(
   return out;
 }
 
-/** One insert every 5 ms on one of four connections; the last connection reads them all at the end. */
+/**
+ * Inserts a row every 5 ms over four connections while the faults occur, then reads the table on a
+ * fifth connection. Returns the IDs that were acknowledged and the IDs that are visible.
+ */
 function runInsertsWithFaults(
   faults: readonly (readonly [number, BaselineAct])[],
   overrides: Partial<BaselineConfig>,
@@ -60,7 +66,8 @@ function runInsertsWithFaults(
     { length: count },
     (_, i) => [i * 5_000, sql(101 + (i % 4), [insert(i)])] as const,
   );
-  // A first try may find out that somebody else is active now.
+  // Read twice, because after a failover the first attempt may go to the instance that is no longer
+  // active.
   const reads = [0, 1].map((n) => [readAtUs + seconds(n), sql(110, [selectAll])] as const);
   const acts = [...inserts, ...faults, ...reads].toSorted(([a], [b]) => a - b);
   const timeline = createBaselineTimeline({ workload: NO_WORKLOAD, ...overrides }, acts);
@@ -156,7 +163,10 @@ it('a transaction that the crash cut off is rolled back', () => {
   expect(rows).toMatchObject({ rows: [[3]] });
 });
 
-/** Commits without a checkpoint for so long, a crash and a restart: what recovery had to do. */
+/**
+ * Commits for `activeUs` without a checkpoint, then crashes and restarts the instance. Returns the
+ * note that describes the recovery.
+ */
 function recoveryAfter(activeUs: number) {
   const timeline = createBaselineTimeline({ flushEveryUs: seconds(60), logCapacity: 1_000_000 }, [
     [activeUs, { op: 'crash', target: 'mysqlA' }],
@@ -170,7 +180,8 @@ it('recovery takes as long as there is log since the last checkpoint', () => {
   const short = recoveryAfter(seconds(2));
   const long = recoveryAfter(seconds(12));
   expect(long.records).toBeGreaterThan(5 * short.records);
-  // Pages to read and write back are the same few; the rest grows with the log.
+  // Both runs read and write back the same few pages, so the extra time comes from replaying the
+  // longer log.
   const extraUs = long.tookUs - short.tookUs;
   expect(extraUs).toBeGreaterThan((long.records - short.records) * 4);
   expect(long.tookUs).toBeGreaterThan(1.8 * short.tookUs);

@@ -4,10 +4,10 @@ import type { ActorId } from '../engine/effect.ts';
 export type Zone = 'A' | 'B';
 export const ZONES: readonly Zone[] = ['A', 'B'];
 
-/** The database instances: the first is active at the start, the other stands by. */
+/** The database instances. A starts as the active instance and B as the standby. */
 export const INSTANCE_IDS = { A: 'mysqlA', B: 'mysqlB' } as const satisfies Record<Zone, ActorId>;
 
-/** Each instance's block volume, and the volume's own mirror in the same zone. */
+/** Each instance's block volume. `MIRROR_IDS` holds each volume's mirror in the same zone. */
 export const VOLUME_IDS = { A: 'ebsA', B: 'ebsB' } as const satisfies Record<Zone, ActorId>;
 export const MIRROR_IDS = { A: 'mirrorA', B: 'mirrorB' } as const satisfies Record<Zone, ActorId>;
 
@@ -15,13 +15,13 @@ export const LOAD_GENERATOR_ID: ActorId = 'load';
 
 type ActorRole = 'instance' | 'volume' | 'client';
 
-/** Where an actor lives and what it is: what latency and faults depend on. */
+/** An actor's zone and role, which determine its latencies and the faults that affect it. */
 export interface ActorLocation {
   readonly zone: Zone | null;
   readonly role: ActorRole;
 }
 
-/** The place of an actor, by its name alone. */
+/** Returns an actor's zone and role, derived from its ID. */
 export function locateActor(id: ActorId): ActorLocation {
   for (const zone of ZONES) {
     if (id === INSTANCE_IDS[zone]) return { zone, role: 'instance' };
@@ -30,13 +30,13 @@ export function locateActor(id: ActorId): ActorLocation {
   return { zone: null, role: 'client' };
 }
 
-/** Everything that stands in one zone. */
+/** Returns the IDs of the instance, volume and mirror in a zone. */
 export const actorsInZone = (zone: Zone): readonly ActorId[] => [
   INSTANCE_IDS[zone],
   VOLUME_IDS[zone],
   MIRROR_IDS[zone],
 ];
 
-/** The other instance of the pair. */
+/** Returns the ID of the other instance in the pair. */
 export const peerInstanceOf = (id: ActorId): ActorId =>
   id === INSTANCE_IDS.A ? INSTANCE_IDS.B : INSTANCE_IDS.A;

@@ -10,13 +10,16 @@ import { INSTANCE_IDS, MIRROR_IDS, VOLUME_IDS, ZONES, type Zone } from './topolo
 
 export type BaselineKernel = Kernel<BaselineSystem>;
 
-/** What may be shown of the mirrored database at one moment: plain data. */
+/** A plain-data snapshot of the mirrored MySQL baseline, for display. */
 export interface BaselineView {
   readonly instances: readonly BaselineInstanceView[];
   readonly volumes: readonly VolumeView[];
-  /** No write can be answered until something changes. */
+  /**
+   * True if writes cannot complete, because a required instance or volume is down or the active
+   * instance is not open.
+   */
   readonly isStopped: boolean;
-  /** Of whichever instance has done the writing so far. */
+  /** The counters of the active instance with the highest term. */
   readonly counters: BaselineCounters;
 }
 
@@ -26,7 +29,7 @@ interface BaselineInstanceView {
   readonly role: 'active' | 'standby';
   readonly state: string;
   readonly dirtyPages: number;
-  /** Those of the group that is being written included. */
+  /** The number of commits waiting for a log write, including those in the group being written. */
   readonly waitingCommits: number;
   readonly recovery: { readonly applied: number; readonly records: number } | null;
 }
@@ -36,12 +39,12 @@ interface VolumeView {
   readonly zone: Zone;
   readonly kind: 'volume' | 'mirror';
   readonly state: 'up' | 'slow' | 'down';
-  /** Requests that wait for bandwidth. */
+  /** The number of queued I/O requests. */
   readonly queueLength: number;
   readonly lastLsn: number;
 }
 
-/** Everything that may be shown of the present moment. Pure. */
+/** Builds the view of the kernel's current state, without side effects. */
 export function buildBaselineView(world: BaselineKernel): BaselineView {
   const instanceStates = ZONES.map((zone) =>
     getActorState<MysqlInstance>(world, INSTANCE_IDS[zone]),
@@ -59,7 +62,8 @@ export function buildBaselineView(world: BaselineKernel): BaselineView {
     instanceView(zone, instanceStates[i] as ActorState<MysqlInstance>),
   );
   const writerView = instances.find(({ id }) => id === writer.setup.id);
-  // A chain needs every link: the instance, its two disks, and while the standby is in sync that and its two.
+  // A write needs the active instance and both of its volumes. While the standby is in sync, a
+  // write also needs the standby and both of its volumes.
   const isChainBroken = [...instances, ...volumes].some(
     ({ state, zone }) =>
       state === 'down' && (writer.standby === 'in sync' || zone === writerView?.zone),
@@ -77,7 +81,10 @@ interface ActorState<C> {
   readonly state: string;
 }
 
-/** An actor as it is, or as it will begin. The last word of its chart's state says most. */
+/**
+ * Returns an actor's context and innermost state name. For an actor that has not started yet,
+ * returns the initial ones.
+ */
 function getActorState<C>(world: BaselineKernel, id: ActorId): ActorState<C> {
   const actor = world.actor(id);
   if (actor !== undefined)

@@ -15,18 +15,24 @@ import {
 } from '../volume/topology.ts';
 import type { ReadOverdueMessage } from './page-fetch.ts';
 
-/** What an instance knows of those who keep a group: arrays in the order of `members`. */
+/**
+ * An instance's view of a protection group's members. `hosts` and `latencyUs` are parallel to
+ * `members`.
+ */
 export interface GroupRouting {
   readonly membership: Membership;
   readonly members: readonly SegmentId[];
   readonly hosts: readonly HostId[];
-  /** Smoothed time of a page read from each member (SIGMOD'18 §3.1). */
+  /** The smoothed page read latency of each member (SIGMOD'18 §3.1). */
   readonly latencyUs: readonly Micros[];
-  /** What every request about the group presents: one shared object. */
+  /** The epochs sent with every request to the group. All requests share this object. */
   readonly epochs: Epochs;
 }
 
-/** Seats after a change: what is known of those who stay, stays. */
+/**
+ * Returns the routing for a new membership, keeping the latency estimates of the members that
+ * remain.
+ */
 function withMembership(
   routing: GroupRouting,
   membership: Membership,
@@ -48,11 +54,14 @@ function withMembership(
 const initialLatencyUs = (host: HostId, zone: Az): Micros =>
   zoneOfHost(host) === zone ? SAME_ZONE_US : OTHER_ZONE_US;
 
-/** What a page read is expected to take before any was measured. */
+/** Initial estimates of page read latency, used until a read has been measured. */
 const SAME_ZONE_US = 450;
 const OTHER_ZONE_US = 1_150;
 
-/** The members of a group as an instance sees them at first: their hosts, and guesses of latencies. */
+/**
+ * Creates an instance's initial routing for a protection group, estimating each member's latency
+ * from its zone.
+ */
 export function createGroupRouting(
   membership: Membership,
   instance: ActorId,
@@ -67,7 +76,10 @@ export function createGroupRouting(
   return { membership, members, hosts, latencyUs, epochs };
 }
 
-/** A segment knows a newer membership than a refused read claimed: it is asked for it (SIGMOD'18 §4.1). */
+/**
+ * If a segment refused a read and reported newer epochs, requests the current membership from it
+ * (SIGMOD'18 §4.1).
+ */
 export function refreshMembershipOnRefusal(
   routing: GroupRouting | undefined,
   message: ReadRefusedMessage | ReadOverdueMessage,
@@ -76,7 +88,9 @@ export function refreshMembershipOnRefusal(
   return requestMembershipIfStale(routing, message.segment, message.epochs);
 }
 
-/** One more request, to whoever presented newer epochs of the group. */
+/**
+ * Requests the group's membership from `peer` if the peer has a newer membership or geometry epoch.
+ */
 export function requestMembershipIfStale(
   { membership: { group }, epochs }: GroupRouting,
   peer: ActorId,
@@ -88,14 +102,17 @@ export function requestMembershipIfStale(
   return [send(peer, request)];
 }
 
-/** Whether a membership says anything that is not known. */
+/** True if the message has a newer membership or geometry epoch than `routing`. */
 export const isNewerMembershipOrGeometry = (
   routing: GroupRouting,
   { membership, geometry }: MembershipMessage,
 ): boolean =>
   isNewerMembership(membership, routing.membership) || geometry > routing.epochs.geometry;
 
-/** The seats after that, with the geometry it came with. */
+/**
+ * Returns the routing updated with the message's membership and geometry epoch, where they are
+ * newer.
+ */
 export function applyMembershipUpdate(
   routing: GroupRouting,
   { membership, geometry }: MembershipMessage,

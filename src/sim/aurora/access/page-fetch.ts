@@ -1,3 +1,12 @@
+/**
+ * Reads pages from storage, for both the writer and the replicas (SIGMOD'18 §3.1).
+ *
+ * A read does not need a quorum. The instance sends it to the eligible segment with the lowest
+ * measured latency, and hedges with a request to another segment if the response is late.
+ * `group-routing.ts` tracks each protection group's members, epochs and latency estimates. The
+ * other files in this folder hold more state that both roles share: vCPU scheduling and pending
+ * status queries.
+ */
 import type { Lsn, PageNo, SessionId } from '../../database/ids.ts';
 import { type ActorId, arm, type Effect, send } from '../../engine/effect.ts';
 import type { Micros } from '../../engine/time.ts';
@@ -8,47 +17,57 @@ import type { Epochs, TruncationRange } from '../volume/epochs.ts';
 import type { GroupId } from '../volume/record.ts';
 import type { SegmentId } from '../volume/topology.ts';
 
-/** A page asked of storage, and who waits for it. The same on the writer and on a replica. */
+/**
+ * An outstanding page read from storage, and the sessions waiting for it. Used by both the writer
+ * and the replicas.
+ */
 export interface PendingPageRead {
   readonly request: number;
   readonly page: PageNo;
   readonly group: GroupId;
   readonly readPoint: Lsn;
-  /** Last record of the group at or below the read point. */
+  /** The LSN of the group's last record at or below the read point. */
   readonly tail: Lsn;
   readonly attempts: readonly { readonly segment: SegmentId; readonly atUs: Micros }[];
   readonly sinceUs: Micros;
   readonly sessions: readonly SessionId[];
 }
 
-/** "Is the answer to this read overdue?" */
+/** The timer message that fires when the response to a page read is overdue. */
 export interface ReadOverdueMessage {
   readonly type: 'OVERDUE';
   readonly request: number;
 }
 
-/** Every so many reads another member is asked as well, to keep its latency estimate fresh. */
+/**
+ * Every Nth read is also sent to a second segment, to keep that segment's latency estimate current.
+ */
 const PROBE_EVERY_N_READS = 16;
-/** A read that takes this many times the expected latency is asked of a second member. */
+/**
+ * A read that takes this multiple of the expected latency is hedged with a request to another
+ * segment.
+ */
 const HEDGE_FACTOR = 3;
-/** With nobody left to ask, gossip is given this long to help. */
+/** The retry delay when there is no segment left to try. It gives gossip time to fill the gaps. */
 const RETRY_US = 5_000;
 
-/** A member that may be asked: its smoothed latency decides the order. */
+/**
+ * A segment that is eligible to serve a read. Candidates are tried in order of smoothed latency.
+ */
 export interface ReadCandidate {
   readonly segment: SegmentId;
   readonly latencyUs: Micros;
 }
 
-/** What an instance knows of the volume and of a group. */
+/** The epochs and truncation ranges that an instance sends with each read request. */
 export interface EpochsAndTruncations {
   readonly epochs: Epochs;
   readonly ranges: readonly TruncationRange[];
 }
 
 /**
- * Asks the best member not asked yet, now and then a second one, and sets the time after which the
- * answer counts as overdue (SIGMOD'18 §3.1). When all have been asked, the round begins again.
+ * Sends a read to the fastest untried segment (occasionally to two) and arms the overdue timer
+ * (SIGMOD'18 §3.1). Once every segment has been tried, the next round starts over with all of them.
  */
 export function sendPageRead(
   instance: ActorId,
@@ -98,11 +117,18 @@ function readRequestEffects(
   return [send(segment, message), note({ type: 'page-requested', ...details })];
 }
 
-/** A smoothed latency after one more sample: seven parts old, one part new. */
+/**
+ * Updates a latency estimate as an exponentially weighted moving average, giving the new sample a
+ * weight of 1/8.
+ */
 export const smoothLatency = (old: Micros, sample: Micros): Micros =>
   Math.floor((7 * old + sample) / 8);
 
-/** Whom a read has been waiting for since it was asked, if that is what a message says. */
+/**
+ * If the message is a read's overdue timer, returns the segments that have not responded, so that
+ * the caller can raise their latency estimates. Returns an empty list for other messages and in
+ * older engine versions.
+ */
 export const timedOutSegments = (
   read: PendingPageRead,
   { type }: { readonly type: string },
@@ -112,6 +138,6 @@ export const timedOutSegments = (
     ? read.attempts.map(({ segment }) => segment)
     : [];
 
-/** When a segment was asked for a read, if it was. */
+/** Returns the time at which the read was sent to `segment`, or null if it was not. */
 export const readSentAtUs = (read: PendingPageRead, segment: SegmentId): Micros | null =>
   read.attempts.find((each) => each.segment === segment)?.atUs ?? null;

@@ -1,13 +1,16 @@
 import type { SessionId } from '../../database/ids.ts';
 import type { Micros } from '../../engine/time.ts';
 
-/** A query of `replica_host_status` that waits for other instances to answer a probe. */
+/** A query of `replica_host_status` that is waiting for other instances to respond to a probe. */
 export interface ReplicaStatusQuery {
   readonly session: SessionId;
   readonly probedAtUs: Micros;
-  /** The first part of the stream after the query arrived. A replica that has it is in contact with the writer. */
+  /**
+   * The sequence number of the first redo stream message after the query arrived. A replica that
+   * has received it is in contact with the writer.
+   */
   readonly sequence: number;
 }
 
-/** The timer that runs the query again. */
+/** Returns the name of the timer that retries a session's status query. */
 export const statusQueryTimerName = (session: SessionId): string => `status ${session}`;

@@ -3,19 +3,23 @@ import type { Micros } from '../../engine/time.ts';
 import { engineHasRule } from '../settings/engine-version.ts';
 import type { InstanceSettings } from '../settings/instance-settings.ts';
 
-/** So long a statement keeps a vCPU: 32 of them did 600,000 reads or 121,000 writes a second (SIGMOD'17 §6.1.1). */
+/**
+ * The vCPU time per statement, derived from the measured 600,000 reads or 121,000 writes per second
+ * on 32 vCPUs (SIGMOD'17 §6.1.1).
+ */
 const READ_CPU_US = 53;
 const WRITE_CPU_US = 264;
 
-/** An instance, as far as its processors go. */
+/** The part of an instance's state that tracks when its busy vCPUs become free. */
 interface VcpuPool {
   readonly settings: InstanceSettings;
   vcpusFreeUs: readonly Micros[];
 }
 
 /**
- * Gives a statement the vCPU that is free first, and says how long it has to wait for it. Its work takes effect when
- * its turn begins (protocol choice): processors limit how much is done, and delay nobody while one is free.
+ * Reserves the earliest available vCPU for a statement and returns how long the statement must
+ * wait. The statement takes effect at the start of its slot (protocol choice), so vCPUs limit
+ * throughput but add no latency while one is free.
  */
 export function reserveVcpu(instance: VcpuPool, { kind }: Statement, atUs: Micros): Micros {
   const { engine, vcpus } = instance.settings;

@@ -13,7 +13,10 @@ import {
   type ObjectStoreInput,
 } from './object-store.ts';
 
-/** Log arrives from a segment: it is stored, and all members learn how far the group's log reaches. */
+/**
+ * Stores the redo that a segment uploaded, and notifies all members of the group of its backed-up
+ * LSN.
+ */
 function onStage(
   store: ObjectStore,
   { message }: Delivery<BackupUploadRequest>,
@@ -28,12 +31,15 @@ function onStage(
   return [next, effects];
 }
 
-/** Nothing is restored in the first picture, so these rules load later. */
+/** The restore rules. They are loaded lazily because the first screen does not need them. */
 export const lazyRestore = new Lazy<typeof import('./object-store-restore.ts')>();
 
 export type ObjectStoreEvent = Delivery<BackupUploadRequest> | Delivery<RestoreVolumeRequest>;
 
-/** The object store: it takes what segments stage, and gives what a restore needs. */
+/**
+ * The state machine of the object store. It accepts backup uploads from segments and serves restore
+ * requests.
+ */
 export const objectStoreMachine = setup({
   types: {} as { context: ObjectStore; events: ObjectStoreEvent; input: ObjectStoreInput },
   actions: protocolActions,

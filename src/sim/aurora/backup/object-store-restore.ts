@@ -12,16 +12,20 @@ import type { GroupId } from '../volume/record.ts';
 import { RESTORED_INSTANCE_ID } from '../volume/topology.ts';
 import { latestRestorePoint, type ObjectStore } from './object-store.ts';
 
-/** A point that can be restored: the last one at or before a time, or the latest there is. */
+/** The restore point chosen for a request, and the snapshot to start from. */
 interface RestoreSource {
   readonly mark: VdlTimestamp;
   readonly isLatest: boolean;
   readonly pages: ObjectStore['snapshot']['pages'];
-  /** Log above the pages is needed. */
+  /** True if redo must be applied to the snapshot's pages to reach the restore point. */
   readonly needsLog: boolean;
 }
 
-/** Chooses what to restore for a time: VDLs only, so that every choice is consistent (§9, UG). */
+/**
+ * Chooses the last restore point at or before `targetUs`, or the oldest snapshot if there is none.
+ * Only past VDLs are candidates, so the restored volume is always consistent (see the Aurora User
+ * Guide).
+ */
 function chooseRestoreSource(store: ObjectStore, targetUs: number): RestoreSource {
   const { marks, snapshot, olderSnapshots } = store;
   const newest = latestRestorePoint(store);
@@ -37,7 +41,7 @@ function chooseRestoreSource(store: ObjectStore, targetUs: number): RestoreSourc
   return { mark: from.mark, isLatest: false, pages: from.pages, needsLog: false };
 }
 
-/** What a restore is made from, group by group. */
+/** Returns the snapshot pages and redo records needed to restore each protection group. */
 function groupsToRestore(
   store: ObjectStore,
   { mark, pages, needsLog }: RestoreSource,
@@ -56,7 +60,10 @@ function groupsToRestore(
   return groups;
 }
 
-/** A new volume is asked for, as of a time: it gets a consistent point at or before that time. */
+/**
+ * Handles a point-in-time restore request by sending the data for the chosen restore point to the
+ * restored instance.
+ */
 export function restore(
   store: ObjectStore,
   { message }: Delivery<RestoreVolumeRequest>,

@@ -1,3 +1,11 @@
+/**
+ * Continuous backup and point-in-time restore (SIGMOD'17 §3.3, §5).
+ *
+ * Segments upload redo and pages to the object store in the background, without involving any
+ * instance. `ObjectStore` keeps a snapshot, the log after it and older snapshots, and
+ * `object-store-chart.ts` is its state machine. `object-store-restore.ts` chooses a restore point,
+ * from which `restored-chart.ts` builds a read-only `RestoredVolume`.
+ */
 import type { Lsn, PageNo } from '../../database/ids.ts';
 import { applyDelta } from '../../database/pages/delta.ts';
 import { emptyPage, type Page } from '../../database/pages/page.ts';
@@ -9,40 +17,45 @@ import { type Micros, seconds } from '../../engine/time.ts';
 import type { BackupUploadRequest, VdlTimestamp } from '../messages/messages-maintenance.ts';
 import type { GroupId, LogRecord } from '../volume/record.ts';
 
-/** One group's log in the object store, above the snapshot. */
+/** One protection group's backed-up redo since the latest snapshot. */
 interface StoredLog {
   readonly group: GroupId;
-  /** Everything of the group up to here is in the store. */
+  /** Every record of the group up to this LSN is backed up. */
   readonly upTo: Lsn;
   readonly log: AppendLog<LogRecord>;
 }
 
-/** All pages that were ever written, as of one point. */
+/** The contents of every page that has been written, as of one VDL. */
 interface Snapshot {
   readonly mark: VdlTimestamp;
   readonly pages: SortedMap<PageNo, Page>;
 }
 
 /**
- * The object store with the volume's backup (SIGMOD'17 §3.3, §5): a snapshot, the log above it, and older
- * snapshots. Segments fill it; no instance has a part in it. Records and pages are the very objects that
- * the segments hold.
+ * The volume's backup: the latest snapshot, the log after it, and older snapshots. Records and
+ * pages are shared by reference with the segments that uploaded them.
  */
 export interface ObjectStore {
   readonly id: ActorId;
   readonly groups: SortedMap<GroupId, StoredLog>;
   readonly snapshot: Snapshot;
-  /** Points before the snapshot that can still be restored, the oldest first. */
+  /** Earlier snapshots that can still be restored, oldest first. */
   readonly olderSnapshots: readonly Snapshot[];
-  /** How many records lie above the snapshot. */
+  /** The number of log records after the latest snapshot. */
   readonly records: number;
-  /** When the VDL got where, above the snapshot. */
+  /**
+   * The VDLs reached since the latest snapshot, with their times. These are the candidate restore
+   * points.
+   */
   readonly marks: AppendLog<VdlTimestamp>;
-  /** The volume's log is in the store up to here without a gap. */
+  /** The volume's log is backed up without gaps up to this LSN. */
   readonly completeLsn: Lsn;
-  /** Records whose predecessor in the volume is not in the store yet: their LSNs by the predecessor's. */
+  /**
+   * Maps `prevVolumeLsn` to LSN for the records above `completeLsn`, which are waiting for a gap in
+   * the volume's log to be filled.
+   */
   readonly nextLsnByPrev: SortedMap<Lsn, Lsn>;
-  /** Newest page version staged, to begin the next snapshot from. */
+  /** The newest uploaded version of each page, used to build the next snapshot. */
   readonly blocks: SortedMap<PageNo, Page>;
   readonly initialPages: ReadonlyMap<PageNo, Page>;
   readonly pagesPerGroup: number;
@@ -55,7 +68,7 @@ export interface ObjectStoreInput {
   readonly initialPages: ReadonlyMap<PageNo, Page>;
 }
 
-/** A store that holds the volume's first content: what it begins with is a backup already. */
+/** Creates an object store in which the volume's initial contents are already backed up. */
 export const newObjectStore = ({
   id,
   lsn,
@@ -90,21 +103,22 @@ const cloneStore = (store: ObjectStore): Mutable<ObjectStore> => ({
 });
 
 /**
- * Log that is kept above the snapshot, in records: within it every moment can be restored. Before that,
- * snapshots, the further apart the older they are (protocol choice: the real service keeps both for days).
+ * The number of records retained after the latest snapshot. Any point within them can be restored.
+ * Earlier times have only snapshots, which get sparser with age (protocol choice: the real service
+ * keeps both for days).
  */
 const RETAINED_RECORDS = 512;
 const COMPACTION_BATCH_RECORDS = 256;
 const MIN_SNAPSHOT_INTERVAL_US = seconds(1);
 const SNAPSHOT_DENSITY = 3;
 
-/** How far the store has a group's log. */
+/** Returns the LSN up to which a protection group's log is backed up. */
 export const backedUpLsn = (store: ObjectStore, group: GroupId): Lsn =>
   get(store.groups, group)?.upTo ?? store.snapshot.mark.vdl;
 
 /**
- * Takes in what a segment staged. Segments of a group hold the same records, so what another has staged
- * before is not stored twice; a record whose predecessor in the group is missing is not taken.
+ * Adds a segment's upload to the store. Skips records that another segment of the group has already
+ * uploaded, and records whose predecessor in the group is missing.
  */
 export function ingestBackup(store: ObjectStore, stage: BackupUploadRequest): Mutable<ObjectStore> {
   const next = cloneStore(store);
@@ -128,7 +142,10 @@ export function ingestBackup(store: ObjectStore, stage: BackupUploadRequest): Mu
   return next;
 }
 
-/** Follows the volume chain as far as the store has it: only that far is every group backed up. */
+/**
+ * Advances `completeLsn` along the volume's log chain until the first missing record. Only up to
+ * there is every group backed up.
+ */
 function advanceCompleteLsn(store: Mutable<ObjectStore>): void {
   for (;;) {
     const lsn = get(store.nextLsnByPrev, store.completeLsn);
@@ -143,7 +160,7 @@ function appendMark(store: Mutable<ObjectStore>, mark: VdlTimestamp): void {
   if (mark.atUs > last.atUs && mark.vdl > last.vdl) store.marks = store.marks.push(mark);
 }
 
-/** Old log is folded into a new snapshot, so that the store stays as large as it is. */
+/** Compacts old redo into a new snapshot, to bound the size of the store. */
 function compactLogIfLong(store: Mutable<ObjectStore>): void {
   const { marks, snapshot, records } = store;
   if (records < RETAINED_RECORDS + COMPACTION_BATCH_RECORDS) return;
@@ -171,7 +188,10 @@ function recordsAbove({ groups }: ObjectStore, above: Lsn): number {
   return count;
 }
 
-/** Snapshots lie a second apart, or a third of their age where that is more; the first one stays. */
+/**
+ * Drops snapshots so that the rest are at least one second apart, or a third of their age if that
+ * is longer. Always keeps the oldest and the newest.
+ */
 function thinSnapshots(older: readonly Snapshot[], nowUs: Micros): readonly Snapshot[] {
   const retained: Snapshot[] = [];
   let lastUs = Number.NEGATIVE_INFINITY;
@@ -185,7 +205,10 @@ function thinSnapshots(older: readonly Snapshot[], nowUs: Micros): readonly Snap
   return retained;
 }
 
-/** The snapshot brought forward: from staged versions where they help, else record by record. */
+/**
+ * Rolls the latest snapshot's pages forward to `vdl`, using uploaded page versions where possible
+ * and applying redo otherwise.
+ */
 function pagesAt(store: ObjectStore, vdl: Lsn): Snapshot['pages'] {
   let { pages } = store.snapshot;
   forEachEntry(store.groups, (_, { log }) => {
@@ -200,14 +223,20 @@ function pagesAt(store: ObjectStore, vdl: Lsn): Snapshot['pages'] {
   return pages;
 }
 
-/** A page with one more record; a staged version that has it, and nothing above `vdl`, saves the work. */
+/**
+ * Applies a record to a page. If the uploaded version `block` already includes the record and
+ * nothing above `vdl`, returns that instead.
+ */
 function rollPageForward(page: Page, block: Page | undefined, record: LogRecord, vdl: Lsn): Page {
   if (page.lsn >= record.lsn) return page;
   if (block !== undefined && block.lsn >= record.lsn && block.lsn <= vdl) return block;
   return applyDelta(page, record.page, record.lsn, record.delta);
 }
 
-/** The latest point that every group's backup reaches: what can be restored now. */
+/**
+ * Returns the latest restorable point: the newest recorded VDL up to which every group is backed
+ * up.
+ */
 export function latestRestorePoint({ marks, completeLsn, snapshot }: ObjectStore): VdlTimestamp {
   return marks.at(marks.firstIndex(({ vdl }) => vdl > completeLsn) - 1) ?? snapshot.mark;
 }

@@ -24,13 +24,19 @@ import {
   upsertPages,
 } from './restored-volume.ts';
 
-/** One group's pages after another, so that it can be watched. */
+/**
+ * The time to rebuild one protection group. Groups are rebuilt one at a time so that the user can
+ * watch the progress.
+ */
 const GROUP_BUILD_US = 1_000;
 const READ_ONLY_MESSAGE = 'The restored volume is read-only: send writes to the writer endpoint.';
 const NO_VOLUME_MESSAGE = 'Cannot connect: no volume has been restored yet.';
 const NOT_READY_MESSAGE = 'The volume is still being restored. Try again later.';
 
-/** Parts arrive: every group is copied from the object store at the speed of the network (§7.2). */
+/**
+ * Starts a restore. Rebuilding begins after `copyUs`, the time to copy the groups from the object
+ * store over the network.
+ */
 function startRestore(
   volume: RestoredVolume,
   { message }: Delivery<RestoreDataMessage>,
@@ -55,7 +61,10 @@ function startRestore(
   ];
 }
 
-/** One group's pages are built from snapshot and log; with the last of them the volume is ready. */
+/**
+ * Rebuilds the next protection group's pages from its snapshot and redo. Opens the volume after the
+ * last group.
+ */
 function buildNextGroup(volume: RestoredVolume): RuleResult<RestoredVolume> {
   const [group, ...remaining] = volume.pendingGroups;
   const next = cloneRestoredVolume(volume);
@@ -79,7 +88,7 @@ function buildNextGroup(volume: RestoredVolume): RuleResult<RestoredVolume> {
   return [next, effects];
 }
 
-/** Every page of a group: its snapshot and the records above it, oldest first. */
+/** Reconstructs a group's pages by applying its redo records to its snapshot in LSN order. */
 function reconstructPages({ initialPages }: RestoredVolume, group: RestoredGroup): readonly Page[] {
   const pages = new Map(group.pages.map((page) => [page.no, page]));
   for (const { page: no, lsn, delta } of group.records) {
@@ -89,7 +98,10 @@ function reconstructPages({ initialPages }: RestoredVolume, group: RestoredGroup
   return [...pages.values()];
 }
 
-/** Transactions that had not ended at the point are found in the undo pages, and hidden (§5.8). */
+/**
+ * Opens the volume for reads. The undo pages identify the transactions that were still open at the
+ * restore point, so that their changes can be hidden.
+ */
 function openVolume(volume: Mutable<RestoredVolume>, effects: Effect[]): void {
   const layout = { groups: 0, pagesPerGroup: volume.pagesPerGroup };
   const undo = listUndoPages(layout, getRestoredPage(volume, CATALOG_PAGE)).map((no) =>
@@ -107,12 +119,14 @@ function openVolume(volume: Mutable<RestoredVolume>, effects: Effect[]): void {
       wantedUs: targetUs,
       records,
     }),
-    // The chart moves on when this arrives.
+    // This signal moves the state machine to `ready`.
     { kind: 'send', to: id, message: signal('READY') },
   );
 }
 
-/** A read, as of the restored point; nothing can be changed here. */
+/**
+ * Executes a read as of the restore point. Rejects writes, since the restored volume is read-only.
+ */
 function onQuery(
   volume: RestoredVolume,
   { message, atUs }: Delivery<QueryMessage>,
@@ -181,7 +195,10 @@ export type RestoredVolumeEvent =
   | Delivery<QueryMessage>
   | SignalDelivery<'BUILD' | 'READY'>;
 
-/** A volume made from the backup: not there, being put together, ready for reads. */
+/**
+ * The state machine of a volume restored from backup: `absent`, then `assembling`, then `ready` for
+ * reads.
+ */
 export const restoredVolumeMachine = setup({
   types: {} as {
     context: RestoredVolume;

@@ -1,6 +1,9 @@
 import { Lazy } from '../../engine/lazy.ts';
 
-/** The chart of a restored volume, which there is only when somebody has asked for one. */
+/**
+ * The restored volume's state machine. It is loaded lazily because only runs with a restore need
+ * it.
+ */
 export const lazyRestoredMachine = new Lazy<
   typeof import('./restored-chart.ts').restoredVolumeMachine
 >();

@@ -7,32 +7,41 @@ import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { RestoredGroup, VdlTimestamp } from '../messages/messages-maintenance.ts';
 
-/** A connection to the restored volume, and the database it is in. */
+/** A session on the restored volume, with its current database. */
 interface RestoredSession {
   readonly id: SessionId;
   readonly database: string | null;
 }
 
 /**
- * A new volume made from the backup, with an instance on it that answers reads (SIGMOD'17 §5: restore is
- * a workflow of the control plane). It shares nothing with the volume it was made from.
+ * A new volume restored from backup, with an instance that serves reads. It is independent of the
+ * source volume. In Aurora, restore is a control plane workflow (SIGMOD'17 §5).
  */
 export interface RestoredVolume {
   readonly id: ActorId;
-  /** The consistency point it shows: every record at or below, none above. Null before the first restore. */
+  /**
+   * The restore point. The volume contains every record up to its VDL and none above. Null before
+   * the first restore.
+   */
   readonly mark: VdlTimestamp | null;
   readonly targetUs: Micros;
-  /** Later than asked for was not in the backup: this is the latest there is. */
+  /**
+   * True if the requested time was at or after the end of the backup, so the latest restorable
+   * point was used.
+   */
   readonly isLatest: boolean;
-  /** Groups whose pages are not built yet. */
+  /** The protection groups whose pages have not been rebuilt yet. */
   readonly pendingGroups: readonly RestoredGroup[];
   readonly groupCount: number;
   readonly records: number;
   readonly pages: SortedMap<PageNo, Page>;
-  /** Transactions that had not ended at the point: undo hides them. */
+  /**
+   * Identifies the transactions that were still open at the restore point. Reads use undo to hide
+   * their changes.
+   */
   readonly history: CommitHistory;
   readonly sessions: readonly RestoredSession[];
-  /** How long the copy of one group from the object store takes; groups are copied side by side. */
+  /** The time to copy one protection group from the object store. Groups are copied in parallel. */
   readonly copyUs: Micros;
   readonly firstDatabase: string | null;
   readonly pagesPerGroup: number;
@@ -47,7 +56,7 @@ export interface RestoredVolumeInput {
   readonly initialPages: ReadonlyMap<PageNo, Page>;
 }
 
-/** A volume that nobody has asked to be restored yet. */
+/** Creates the state of a volume for which no restore has been requested yet. */
 export const newRestoredVolume = (input: RestoredVolumeInput): RestoredVolume => ({
   id: input.id,
   mark: null,
@@ -65,7 +74,7 @@ export const newRestoredVolume = (input: RestoredVolumeInput): RestoredVolume =>
   initialPages: input.initialPages,
 });
 
-/** Written out: a spread costs V8 twenty times as much. */
+/** Copies field by field, because an object spread is about 20 times slower in V8. */
 export const cloneRestoredVolume = (volume: RestoredVolume): Mutable<RestoredVolume> => ({
   id: volume.id,
   mark: volume.mark,
@@ -83,15 +92,17 @@ export const cloneRestoredVolume = (volume: RestoredVolume): Mutable<RestoredVol
   initialPages: volume.initialPages,
 });
 
-/** A page as the restored volume has it: those never written are as they were at the start. */
+/**
+ * Returns a page of the restored volume. A page that was never written has its initial contents.
+ */
 export const getRestoredPage = ({ pages, initialPages }: RestoredVolume, no: PageNo): Page =>
   get(pages, no) ?? initialPages.get(no) ?? emptyPage(no);
 
-/** The pages with these in the place of their older versions. */
+/** Returns `pages` with `newPages` added, replacing any older versions. */
 export const upsertPages = (
   pages: RestoredVolume['pages'],
   newPages: readonly Page[],
 ): RestoredVolume['pages'] => newPages.reduce((all, page) => put(all, page.no, page), pages);
 
-/** The point it shows; 0 before there is one. */
+/** Returns the LSN of the restore point, or 0 before the first restore. */
 export const restorePointLsn = ({ mark }: RestoredVolume): Lsn => mark?.vdl ?? 0;

@@ -7,36 +7,39 @@ import type { QueryReply } from '../messages/messages.ts';
 import type { EngineVersion } from '../settings/engine-version.ts';
 import { INITIAL_WRITER_ID } from '../volume/topology.ts';
 
-/** One statement to send, and to whom. */
+/** A queued statement and its destination. */
 export interface PendingStatement extends QueuedStatement {
-  /** An instance, or the cluster's endpoint. */
+  /** An instance ID, or the cluster endpoint. */
   readonly endpoint: ActorId;
 }
 
-/** The client's end of one connection: sends one statement at a time and waits for its answer. */
+/** The client side of a connection. It sends one statement at a time and waits for the reply. */
 export interface Client {
   readonly id: ActorId;
   readonly session: SessionId;
   readonly isApplication: boolean;
   readonly engine: EngineVersion;
-  /** The instance that the present or the last statement went to. */
+  /** The instance that the most recent statement was sent to. */
   readonly endpoint: ActorId;
-  /** Where the cluster endpoint led when it was last looked up. */
+  /** The cached result of the last cluster endpoint lookup. */
   readonly writer: ActorId;
-  /** The instance that the connection is open to, as far as the client knows. */
+  /** The instance that the client believes it is connected to, or null if there is none. */
   readonly connectedTo: ActorId | null;
-  /** Whether a transaction is open, as far as the client knows. */
+  /** True if the client believes that a transaction is open. */
   readonly inTransaction: boolean;
-  /** Instances that still owe the reply to a statement that the client gave up. */
+  /** Instances that have not yet replied to a statement that the client abandoned. */
   readonly unresponsive: readonly ActorId[];
   readonly hasReadTimer: boolean;
   readonly queue: readonly PendingStatement[];
   readonly current: PendingStatement | null;
   readonly sinceUs: Micros | null;
   readonly batchCount: number;
-  /** How often the present statement was refused. */
+  /** The number of times that the current statement has been refused. */
   readonly retries: number;
-  /** Whether a look at a missing answer is due, and after how long. */
+  /**
+   * True while the timer that checks for an overdue reply is armed. Its interval is
+   * `replyTimeoutUs`.
+   */
   readonly hasReplyTimer: boolean;
   readonly replyTimeoutUs: Micros;
 }
@@ -49,7 +52,7 @@ export interface ClientInput {
   readonly replyTimeoutUs: Micros;
 }
 
-/** A connection that has not been used yet: it takes the first writer for the writer. */
+/** Creates an unused connection, which assumes that the initial writer is still the writer. */
 export const newClient = ({
   id,
   session,
@@ -76,7 +79,7 @@ export const newClient = ({
   replyTimeoutUs,
 });
 
-/** Written out: a spread costs V8 twenty times as much. */
+/** Copies field by field, because an object spread is about 20 times slower in V8. */
 export const cloneClient = (client: Client): Mutable<Client> => ({
   id: client.id,
   session: client.session,
@@ -97,13 +100,13 @@ export const cloneClient = (client: Client): Mutable<Client> => ({
   replyTimeoutUs: client.replyTimeoutUs,
 });
 
-/** As much of a client as tells what an answer means to it. */
+/** The subset of client state needed to interpret a reply. */
 export interface ClientStatementState<Part extends keyof PendingStatement>
   extends Pick<Client, 'inTransaction'> {
   readonly current: Pick<PendingStatement, Part> | null;
 }
 
-/** Whether a transaction is open after an answer: a lost connection takes it with it. */
+/** True if a transaction is open after the reply. Losing the connection ends the transaction. */
 export function isInTransactionAfter(
   { current, inTransaction }: ClientStatementState<'statement'>,
   reply: QueryReply,

@@ -9,7 +9,10 @@ import type { Micros } from '../../engine/time.ts';
 import type { FaultSimulationMessage, SimulatedFault } from '../messages/messages-faults.ts';
 import type { Client } from './client-connection.ts';
 
-/** An instance has agreed to a fault: it holds from here on, before the next statement leaves. */
+/**
+ * Activates a simulated fault that an instance has accepted, and schedules its end. The fault takes
+ * effect before the client sends its next statement.
+ */
 export function startInjectedFault(fault: SimulatedFault, atUs: Micros): readonly Effect[] {
   const start: FaultSimulationMessage = {
     type: 'SIMULATION',
@@ -21,7 +24,7 @@ export function startInjectedFault(fault: SimulatedFault, atUs: Micros): readonl
   return [affectNetwork(start), arm(`simulation ${atUs}`, fault.forUs, end)];
 }
 
-/** Its time is over. */
+/** Deactivates a simulated fault when its duration has elapsed. */
 export const endInjectedFault = (
   client: Client,
   { message }: Delivery<FaultSimulationMessage>,

@@ -9,7 +9,7 @@ import {
   testConfig,
 } from '../integration/test-cluster.testkit.ts';
 
-/** Hardly any page is cached, so reads at an isolated replica soon need storage. */
+/** The cache is small, so reads on an isolated replica soon need storage. */
 const COLD = { replicas: 1, cachePages: 16 } as const;
 
 const isolate = (ms: number, on: boolean) => actAt(ms, { op: 'isolate', target: 'R1', on });

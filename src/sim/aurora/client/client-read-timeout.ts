@@ -7,12 +7,16 @@ import { CLUSTER_ENDPOINT } from '../volume/topology.ts';
 import { type Client, cloneClient, type PendingStatement } from './client-connection.ts';
 
 /*
- * One connection of the built-in workload carries both writes and reads at replicas. A replica that is slow or
- * cannot reach storage would block the writes queued behind a read. So such a read times out, and the
- * connection reads at the writer until the replica answers. Console sessions wait, as a MySQL client does.
+ * Each connection of the built-in workload carries both writes and replica reads. A replica that is
+ * slow or cannot reach storage would block the writes queued behind a read. Such a read therefore
+ * times out, and the connection sends reads to the writer until the replica responds. Console
+ * sessions keep waiting, as a MySQL client does.
  */
 
-/** How long reads at replicas may hold up a statement for the writer (protocol choice). */
+/**
+ * The longest time that replica reads may block a statement queued for the writer (protocol
+ * choice).
+ */
 const READ_TIMEOUT_US = 20_000;
 
 const READ_TIMER_NAME = 'read timeout';
@@ -20,7 +24,7 @@ const READ_TIMER_NAME = 'read timeout';
 const TIMED_OUT_MESSAGE =
   'The read replica timed out. This connection sends reads to the writer until the replica responds.';
 
-/** True if a statement for the writer is queued behind a read at a replica. */
+/** True if a statement for the writer is queued behind a replica read. */
 const isBlockedByRead = ({ current, queue, isApplication, engine, writer }: Client): boolean =>
   isApplication &&
   current !== null &&
@@ -29,7 +33,10 @@ const isBlockedByRead = ({ current, queue, isApplication, engine, writer }: Clie
   queue.some(({ endpoint }) => endpoint === CLUSTER_ENDPOINT) &&
   engineHasRule(engine, 'replica reads time out');
 
-/** Keeps the timer running for exactly as long as the connection is blocked, by one read or by several in a row. */
+/**
+ * Arms the read timeout when the connection becomes blocked, and disarms it when it is unblocked.
+ * Consecutive reads share one timeout.
+ */
 export function withReadTimer(outcome: RuleResult<Client>): RuleResult<Client> {
   const [client, effects] = outcome;
   const isBlocked = isBlockedByRead(client);
@@ -42,7 +49,10 @@ export function withReadTimer(outcome: RuleResult<Client>): RuleResult<Client> {
   return [next, [...effects, timer]];
 }
 
-/** Fails the read, sends the queued ones to the writer, and avoids the replica from now on. */
+/**
+ * Fails the current read, redirects the queued reads to the writer, and marks the replica as
+ * unresponsive.
+ */
 export function timeOutRead(client: Client): RuleResult<Client> {
   const { id, session, endpoint, unresponsive, queue } = client;
   const next = cloneClient(client);
@@ -52,7 +62,7 @@ export function timeOutRead(client: Client): RuleResult<Client> {
   return [next, [send(id, reply)]];
 }
 
-/** The workload's statement, redirected to the writer if its replica is unresponsive. */
+/** Redirects a workload statement to the writer if its replica is unresponsive. */
 export const rerouteIfUnresponsive = (
   { isApplication, unresponsive }: Client,
   pending: PendingStatement,
@@ -61,7 +71,7 @@ export const rerouteIfUnresponsive = (
     ? { ...pending, endpoint: CLUSTER_ENDPOINT }
     : pending;
 
-/** Drops a reply that is no longer awaited. Its sender is responsive again. */
+/** Discards the reply to an abandoned statement, and marks its sender as responsive again. */
 export function dropLateReply(client: Client, { from }: Delivery<QueryReply>): RuleResult<Client> {
   if (!client.unresponsive.includes(from)) return [client, []];
   const next = cloneClient(client);

@@ -9,27 +9,37 @@ import { engineHasRule } from '../settings/engine-version.ts';
 import { CLUSTER_ENDPOINT, CONTROL_PLANE_ID } from '../volume/topology.ts';
 import { type Client, type ClientStatementState, cloneClient } from './client-connection.ts';
 
-/** Between two looks at where the cluster endpoint leads (protocol choice). */
+/** The range of delays between cluster endpoint lookups (protocol choice). */
 const ENDPOINT_LOOKUP_INTERVAL = { fromUs: 100_000, toUs: 300_000 };
-/** A client that finds no writer for so long gives its statement up (protocol choice). */
+/** A statement fails if the client cannot find a writer within this time (protocol choice). */
 const CONNECT_TIMEOUT_US = 60_000_000;
 
-/** The connection was gone before the statement came, and nothing was open on it: ask on a new one. */
+/**
+ * True if the connection had closed before the statement arrived and no transaction was open, so
+ * the statement can be resent on a new connection.
+ */
 export const isStaleConnection = (
   { inTransaction }: Pick<Client, 'inTransaction'>,
   { refused }: QueryReply,
 ): boolean => refused === 'no-connection' && !inTransaction;
 
-/** This is not the writer (any more), and nothing is lost by asking another. */
+/**
+ * True if a statement sent through the cluster endpoint was refused outside a transaction, so it is
+ * safe to retry on the current writer.
+ */
 export const shouldRetryOnNewWriter = (
   { current, inTransaction }: ClientStatementState<'endpoint'>,
   { refused }: QueryReply,
 ): boolean => refused !== null && current?.endpoint === CLUSTER_ENDPOINT && !inTransaction;
 
-/** The address of the endpoint that the client knows is no good: it looks for the writer. */
+/**
+ * Drops the connection and schedules a cluster endpoint lookup, because the cached writer address
+ * is stale.
+ */
 export function startReconnect(client: Client): RuleResult<Client> {
   const { session, endpoint, retries, isApplication, engine } = client;
-  // A person who types after a failover is long over should not sit through a backoff.
+  // Skip the backoff on a console session's first retry, since the failover may have finished long
+  // before the user typed the statement.
   const isImmediate =
     retries === 0 && !isApplication && engineHasRule(engine, 'console reconnects at once');
   const effects: Effect[] = [
@@ -42,7 +52,7 @@ export function startReconnect(client: Client): RuleResult<Client> {
   return [next, effects];
 }
 
-/** Asks where the cluster endpoint leads; the answer may never come. */
+/** Looks up the cluster endpoint, and schedules another attempt in case there is no response. */
 export const retryEndpointLookup = (client: Client): RuleResult<Client> => [
   client,
   [resolveEndpoint(), arm('look up', ENDPOINT_LOOKUP_INTERVAL, signal('LOOK_UP'))],
@@ -53,7 +63,10 @@ function resolveEndpoint(): Effect {
   return send(CONTROL_PLANE_ID, resolve);
 }
 
-/** An answer is long missing: perhaps the instance is cut off, and the endpoint leads elsewhere by now. */
+/**
+ * Handles the reply timer. If the reply is overdue, looks up the cluster endpoint again, since the
+ * writer may have been partitioned and replaced.
+ */
 export function onReplyTimeout(
   client: Client,
   { atUs }: Delivery<Signal<'PATIENCE_OVER'>>,
@@ -68,7 +81,7 @@ export function onReplyTimeout(
   return [next, effects];
 }
 
-/** Records where the cluster endpoint leads. */
+/** Caches the writer that the cluster endpoint resolved to. */
 export function updateWriterAddress(
   client: Client,
   { message }: Delivery<EndpointMessage>,
@@ -80,7 +93,10 @@ export function updateWriterAddress(
   return [next, [note({ type: 'reconnect', session, endpoint: message.writer, state: 'found' })]];
 }
 
-/** If the statement went to an instance that is no longer the writer, the client stops waiting. Its outcome is unknown. */
+/**
+ * Handles an endpoint lookup while a statement is in flight. If the statement went to an instance
+ * that is no longer the writer, the client abandons it and reports its outcome as unknown.
+ */
 export function onEndpointResolved(
   client: Client,
   delivery: Delivery<EndpointMessage>,
@@ -112,11 +128,11 @@ const connectionLostReply = ({ session }: Client, problem: string): QueryReply =
   lost: true,
 });
 
-/** Whether a statement has waited for a writer as long as a client is willing to. */
+/** True if the current statement has waited at least `CONNECT_TIMEOUT_US` for a writer. */
 export const hasConnectTimedOut = ({ sinceUs }: Client, atUs: Micros): boolean =>
   sinceUs !== null && atUs - sinceUs >= CONNECT_TIMEOUT_US;
 
-/** Nobody writes: the statement fails. */
+/** Fails the current statement because no writer was found in time. */
 export const failWithConnectTimeout = (client: Client): RuleResult<Client> => [
   client,
   [send(client.id, connectionLostReply(client, NO_WRITER_MESSAGE))],

@@ -1,3 +1,12 @@
+/**
+ * Models database clients. Each `Client` is one connection, used by either the built-in workload or
+ * a console session. It queues statements, sends them one at a time, and follows the cluster
+ * endpoint to the new writer after a failover.
+ *
+ * This file holds the state machine and `client-connection.ts` its state. `client-reconnect.ts`
+ * handles endpoint lookups and retries, and `client-read-timeout.ts` handles slow replicas.
+ * `load-generator.ts` spreads the workload's transactions over the connections.
+ */
 import { setup } from 'xstate';
 import {
   MAX_QUEUED_STATEMENTS,
@@ -50,7 +59,7 @@ import {
   updateWriterAddress,
 } from './client-reconnect.ts';
 
-/** Takes statements in; the first goes out at once when the connection is idle. */
+/** Queues the submitted statements. If the connection is idle, sends the first one immediately. */
 function submit(
   client: Client,
   { message, atUs }: Delivery<SubmitStatementsMessage>,
@@ -86,7 +95,10 @@ function sendNextStatement(client: Client, atUs: Micros): RuleResult<Client> {
   return sendStatement(next, current);
 }
 
-/** The present statement, to whoever its endpoint names; the first one there opens a connection. */
+/**
+ * Sends a statement to the instance that its endpoint resolves to. The first statement to an
+ * instance opens a connection.
+ */
 function sendStatement(
   client: Mutable<Client>,
   { endpoint, statement, text }: PendingStatement,
@@ -118,21 +130,27 @@ function sendStatement(
   return [client, effects];
 }
 
-/** Another instance knows nothing of the open transaction, and would report its COMMIT as a success. */
+/**
+ * Rejects a statement addressed to another instance during a transaction. That instance has no
+ * record of the transaction and would report its COMMIT as successful.
+ */
 const transactionElsewhereError = ({ session, connectedTo }: Client): Effect =>
   replyWithError(
     session,
     `This session has an open transaction on ${connectedTo}. End it there with COMMIT or ROLLBACK, or use another session.`,
   );
 
-/** Replies do not name their statement, so the client could not tell the late one from the new one. */
+/**
+ * Rejects a statement to an instance that still owes a reply. Replies do not identify their
+ * statement, so the client could not distinguish the late reply from the new one.
+ */
 const replyPendingError = ({ session }: Client, instance: ActorId): Effect =>
   replyWithError(
     session,
     `${instance} has not answered this session’s previous statement yet. Try again later, or use another session.`,
   );
 
-/** The answer is here: the next statement goes out, if there is one. */
+/** Handles a reply and sends the next queued statement, if any. */
 function onReply(client: Client, delivery: Delivery<QueryReply>): RuleResult<Client> {
   const { message, atUs } = delivery;
   const updated = cloneClient(client);
@@ -145,8 +163,8 @@ function onReply(client: Client, delivery: Delivery<QueryReply>): RuleResult<Cli
 }
 
 /**
- * What is left to send after an answer. A failure takes the rest of what was submitted with the
- * statement; an application that was inside a transaction rolls it back, if its connection still stands.
+ * Returns the queue after a reply. An error discards the rest of the statement's batch. If that
+ * interrupts a workload transaction and the connection is still open, a ROLLBACK is queued first.
  */
 function queueAfterReply(
   { queue, current, isApplication }: Client,
@@ -159,7 +177,7 @@ function queueAfterReply(
   return rollsBack ? [{ endpoint, ...queuedRollback(batch) }, ...rest] : rest;
 }
 
-/** The connection was gone before the statement came: a new one is opened for it. */
+/** Resends the current statement on a new connection. */
 function resendOnNewConnection(client: Client): RuleResult<Client> {
   if (client.current === null) return [client, NO_EFFECTS];
   const next = cloneClient(client);
@@ -167,7 +185,7 @@ function resendOnNewConnection(client: Client): RuleResult<Client> {
   return sendStatement(next, client.current);
 }
 
-/** The writer was looked up: the statement goes there. */
+/** Resends the current statement to the writer returned by an endpoint lookup. */
 function resendToResolvedWriter(
   client: Client,
   delivery: Delivery<EndpointMessage>,
@@ -191,7 +209,10 @@ const isExpectedReply = (client: Client, event: ClientEvent): event is Delivery<
   event.type === 'REPLY' &&
   (event.from === client.id || (event.from === client.endpoint && !isLateReply(client, event)));
 
-/** A connection: idle, waiting for the answer to its statement, or looking for the writer. */
+/**
+ * The state machine of a connection: `idle`, `waiting` for a reply, or `reconnecting` to the
+ * writer.
+ */
 export const clientMachine = setup({
   types: {} as { context: Client; events: ClientEvent; input: ClientInput },
   actions: protocolActions,

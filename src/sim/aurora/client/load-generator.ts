@@ -34,22 +34,24 @@ import { note } from '../notes/note.ts';
 import type { ClusterConfig } from '../settings/config.ts';
 import { CLUSTER_ENDPOINT } from '../volume/topology.ts';
 
-/** The application: a steady source of transactions over a pool of connections. */
+/**
+ * The simulated application, which issues a steady stream of transactions over a connection pool.
+ */
 export interface LoadGenerator {
   readonly workload: WorkloadConfig;
   readonly source: ClusterConfig['source'];
   readonly connections: number;
   readonly replicas: readonly ActorId[];
-  /** Where the cluster endpoint leads, for records that are written without a connection. */
+  /** The current writer. Raw records are sent to it directly, without a connection. */
   readonly writer: ActorId;
-  /** Transactions handed out so far: connections take turns. */
+  /** The number of transactions issued so far, used to choose connections round-robin. */
   readonly count: number;
 }
 
-/** The draw from a transaction's luck that decides which reader it goes to. */
+/** The key passed to `deriveRandom` when choosing the replica for a read-only transaction. */
 const REPLICA_CHOICE_DRAW = 11;
 
-/** Starts, stops or changes the load. */
+/** Starts, stops or reconfigures the workload. */
 function setWorkload(
   load: LoadGenerator,
   { message }: Delivery<SetWorkloadMessage>,
@@ -62,13 +64,13 @@ function setWorkload(
   return [{ ...load, workload }, effects];
 }
 
-/** One transaction starts, and the next is due after a time around the mean. */
+/** Starts one transaction and schedules the next after a randomized delay. */
 function tick(load: LoadGenerator, { random }: SignalDelivery<'TICK'>): RuleResult<LoadGenerator> {
   const nextTick = arm('tick', nextTransactionDelay(load.workload), signal('TICK'));
   return [addToCount(load, 1), [nextTick, startTransaction(load, random)]];
 }
 
-/** Written out: a spread costs V8 twenty times as much. */
+/** Copies field by field, because an object spread is about 20 times slower in V8. */
 const addToCount = (
   { workload, source, connections, replicas, writer, count }: LoadGenerator,
   added: number,
@@ -110,7 +112,7 @@ const pickReplica = (load: LoadGenerator, random: number): ActorId =>
   load.replicas[randomIntBelow(deriveRandom(random, REPLICA_CHOICE_DRAW), load.replicas.length)] ??
   CLUSTER_ENDPOINT;
 
-/** So many write transactions at once, over all connections. */
+/** Submits `count` write transactions at once, spread over the connections. */
 function burst(
   load: LoadGenerator,
   { message, random }: Delivery<WriteBurstMessage>,
@@ -121,7 +123,7 @@ function burst(
   return [addToCount(load, message.count), effects];
 }
 
-/** One read of a row, at the instance asked for. */
+/** Submits a single-row read to the requested instance. */
 function readOnce(
   load: LoadGenerator,
   { message, random }: Delivery<ReadOnceMessage>,
@@ -131,19 +133,19 @@ function readOnce(
   return [addToCount(load, 1), [submitTo(load, load.count, message.endpoint, statements)]];
 }
 
-/** The cluster endpoint leads elsewhere now. */
+/** Records the new writer after the cluster endpoint changes. */
 const onEndpointChanged = (
   load: LoadGenerator,
   { message }: Delivery<EndpointMessage>,
 ): RuleResult<LoadGenerator> => [{ ...load, writer: message.writer }, []];
 
-/** Bare records, written by hand: to whoever is the writer. */
+/** Forwards raw records that the user submitted to the current writer. */
 const forwardRawRecords = (
   load: LoadGenerator,
   { message }: Delivery<RawWriteMessage>,
 ): RuleResult<LoadGenerator> => [load, [send(load.writer, message)]];
 
-/** Bare records are durable: nobody waits for that. */
+/** Ignores the writer's reply that raw records are durable, since nothing waits for it. */
 const ignoreReply = (load: LoadGenerator, _: Delivery<QueryReply>): RuleResult<LoadGenerator> => [
   load,
   [],
@@ -158,7 +160,10 @@ export type LoadGeneratorEvent =
   | Delivery<ReadOnceMessage>
   | SignalDelivery<'TICK'>;
 
-/** The application's load: one state, because a tick that is not armed never comes. */
+/**
+ * The load generator's state machine. One state is enough, because stopping the workload only
+ * disarms the tick timer.
+ */
 export const loadGeneratorMachine = setup({
   types: {} as { context: LoadGenerator; events: LoadGeneratorEvent; input: LoadGenerator },
   actions: protocolActions,

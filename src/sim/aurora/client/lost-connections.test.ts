@@ -32,7 +32,10 @@ const sqlAt = (
   session = 101,
 ) => actAt(ms, sqlAct(session, statements, endpoint));
 
-/** Plays the interventions and returns the last reply that session 101 received before each of the given times. */
+/**
+ * Runs the interventions and returns the last reply that session 101 had received at each of the
+ * given times, in milliseconds.
+ */
 function repliesAt(times: readonly number[], interventions: readonly Intervention[]) {
   const cluster = new TestCluster(idleConfig({ detection: FAST_DETECTION }), interventions);
   attachChecker(cluster);
@@ -78,7 +81,8 @@ const WRITER_REPLACEMENTS: readonly (readonly [string, readonly Intervention[]])
 ];
 
 describe.each(WRITER_REPLACEMENTS)('after %s', (name, faults) => {
-  // A client that names a partitioned instance has no timeout, so it waits until the partition heals.
+  // A client that connects directly to a partitioned instance has no timeout, so it would wait
+  // until the partition heals.
   const endpoints = name === 'a partition' ? [CLUSTER_ENDPOINT] : [CLUSTER_ENDPOINT, 'W'];
 
   it.each(endpoints)('COMMIT at %s loses the connection and the row', (endpoint) => {

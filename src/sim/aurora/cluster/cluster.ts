@@ -1,3 +1,11 @@
+/**
+ * The environment that the actors run in. `Cluster` holds everything that is fixed for a run: the
+ * hosts and instances, their placement in Availability Zones, and the volume's initial pages.
+ *
+ * `network.ts` holds the part that changes (partitions, packet loss and slow hosts) and decides
+ * each message's latency and whether it is delivered. `injected-faults.ts` adds the faults
+ * requested through `ALTER SYSTEM SIMULATE`, and `zones.ts` reports which zones are unavailable.
+ */
 import type { Lsn, PageNo } from '../../database/ids.ts';
 import { CATALOG_PAGE, undoPageOf } from '../../database/pages/layout.ts';
 import { emptyPage, type Page } from '../../database/pages/page.ts';
@@ -28,28 +36,34 @@ import {
   zoneOfInstance,
 } from '../volume/topology.ts';
 
-/** What does not change during a run: who exists, where they are, and the volume's first content. */
+/**
+ * The immutable description of a cluster: its nodes, their locations, and the volume's initial
+ * contents.
+ */
 export interface Cluster {
   readonly config: ClusterConfig;
   readonly hosts: readonly HostId[];
   readonly replicas: readonly ActorId[];
-  /** Every page is as of this LSN at the start; it is VCL and VDL then. */
+  /** The LSN at the start of the run. It is also the initial VCL and VDL. */
   readonly firstLsn: Lsn;
   readonly nextTxn: number;
-  /** Pages that have content at the start. */
+  /** The pages that are not empty at the start of the run. */
   readonly pages: ReadonlyMap<PageNo, Page>;
-  /** A page as it is at the start: the same image for all who ask. */
+  /** Returns a page's initial contents. All callers get the same object. */
   readonly initialPage: (no: PageNo) => Page;
-  /** What caches hold at the start, the most useful pages first. */
+  /** The initial contents of the buffer caches, most useful pages first. */
   readonly warmPages: readonly Page[];
-  /** How often segments do what can wait: one value for all. */
+  /** The intervals of background work such as backup and scrubbing, shared by all segments. */
   readonly maintenance: MaintenanceSettings;
   /** The database that new connections start in. */
   readonly defaultDatabase: string | null;
   readonly placeOf: (id: ActorId) => ActorLocation;
 }
 
-/** Builds the volume and the map of a cluster. Throws when the volume's statements are refused. */
+/**
+ * Builds a cluster's layout and initial volume. Throws if the statements that define the volume
+ * fail.
+ */
 export function buildCluster(config: ClusterConfig): Cluster {
   const { groups, pagesPerGroup, volume } = config;
   const boot: InitialVolume = bootstrapVolume(
@@ -79,7 +93,10 @@ export function buildCluster(config: ClusterConfig): Cluster {
   };
 }
 
-/** The catalogue, inner pages of trees and the undo pages in use; then leaves. */
+/**
+ * Chooses the pages that start in the buffer cache: the catalog page, active undo pages, B-tree
+ * internal pages, and then leaves.
+ */
 function selectWarmPages(
   config: ClusterConfig,
   pages: readonly Page[],
@@ -93,7 +110,10 @@ function selectWarmPages(
   return [...fixed.map(pageAtStart), ...inner, ...leaves].slice(0, config.cachePages);
 }
 
-/** Pages that were never written are made when first asked for: a volume may have very many. */
+/**
+ * Returns a lookup of initial pages. Empty pages are created on demand, because a volume can have
+ * very many.
+ */
 function createInitialPageLookup(written: ReadonlyMap<PageNo, Page>): (no: PageNo) => Page {
   const pages = new Map(written);
   return (no) => {
@@ -129,14 +149,17 @@ function computePlace({ hostsPerZone }: ClusterConfig, id: ActorId): ActorLocati
   return { host: id, zone: '', role: 'client' };
 }
 
-/** Services of the region, in no zone in particular: the control plane, the object store, a restored volume. */
+/**
+ * True for regional services, which belong to no zone: the control plane, the object store and the
+ * restored instance.
+ */
 const isService = (id: ActorId): boolean =>
   id === CONTROL_PLANE_ID || id === OBJECT_STORE_ID || id === RESTORED_INSTANCE_ID;
 
-/** Whether an actor is a segment, by its name alone. */
+/** True if the actor ID has the form of a segment ID. */
 export const isSegment = (id: ActorId): id is SegmentId => id.includes('/');
 
-/** Who keeps a group at the start, as an instance sees them. */
+/** Returns an instance's routing for a protection group's initial membership. */
 export const initialGroupRouting = (
   { config }: Pick<Cluster, 'config'>,
   group: GroupId,
@@ -144,7 +167,7 @@ export const initialGroupRouting = (
 ): GroupRouting =>
   createGroupRouting(initialMembership(config, group), instance, config.hostsPerZone);
 
-/** Every page of a group as it is at the start, free ones included. */
+/** Returns the initial contents of every page in a protection group, including free pages. */
 export function initialPagesOfGroup(
   { config, initialPage }: Cluster,
   group: GroupId,
@@ -153,7 +176,7 @@ export function initialPagesOfGroup(
   return Array.from({ length: config.pagesPerGroup }, (_, i) => initialPage(first + i));
 }
 
-/** Segments that a host carries at the start. */
+/** Returns the segments that a host stores at the start of the run. */
 export function initialSegmentsOnHost({ config }: Cluster, host: HostId): readonly SegmentId[] {
   const segments: SegmentId[] = [];
   const zone = zoneOfHost(host);

@@ -5,7 +5,7 @@ import type { Micros } from '../../engine/time.ts';
 import type { FaultSimulationMessage, SimulatedFault } from '../messages/messages-faults.ts';
 import type { FaultNote } from '../notes/notes-faults.ts';
 
-/** A simulated fault while it lasts. */
+/** A fault injected by `ALTER SYSTEM SIMULATE` that is currently in effect. */
 export interface ActiveFault {
   readonly fault: SimulatedFault;
   readonly affected: ReadonlySet<ActorId>;
@@ -13,10 +13,16 @@ export interface ActiveFault {
 }
 
 const INJECTED_FAULT_SALT = 23;
-/** What a writer sends to replicas. Their reads of storage go on, and one that is promoted is one no more. */
+/**
+ * The message types that a simulated replica failure blocks. Only writer-to-replica traffic is
+ * affected, so the replica can still read from storage, and works normally once promoted.
+ */
 const WRITER_TO_REPLICA_TYPES = ['STREAM', 'ATTACHED', 'RESUMED', 'FALLEN_BEHIND', 'FORWARDED'];
 
-/** Why a message is lost to a simulated fault, or how much longer it takes. */
+/**
+ * Applies the active faults to a message. Returns the loss reason if it is dropped, or else the
+ * extra delay in microseconds.
+ */
 export function sampleFaultLossOrDelay(
   faults: readonly ActiveFault[],
   envelope: OutgoingMessage,
@@ -38,7 +44,10 @@ export function sampleFaultLossOrDelay(
   return extraDelayUs;
 }
 
-/** The gravest fault that meets one of these. */
+/**
+ * Returns the most severe kind of active fault that affects any of the actors. Disk failure takes
+ * precedence.
+ */
 export function worstFaultAffecting(
   faults: readonly ActiveFault[],
   ids: readonly ActorId[],
@@ -51,7 +60,10 @@ export function worstFaultAffecting(
   return simulated ? { simulated } : {};
 }
 
-/** The faults that last after one has begun or ended, and the note of it. */
+/**
+ * Returns the active faults after a fault starts or ends, along with a note that reports the
+ * change.
+ */
 export function updateActiveFaults(
   before: readonly ActiveFault[],
   { fault, untilUs, on }: FaultSimulationMessage,

@@ -8,44 +8,53 @@ import type { ActorLocation, HostId } from '../volume/topology.ts';
 import type { Cluster } from './cluster.ts';
 import { type ActiveFault, sampleFaultLossOrDelay } from './injected-faults.ts';
 
-/** What is wrong with the network and the hosts on it, right now. */
+/** The current state of the network, including all faults that affect links and hosts. */
 export interface NetworkState {
-  /** The cluster itself: what never changes during a run. */
+  /** The immutable cluster layout. */
   readonly cluster: Cluster;
-  /** Machines that are cut off, and zones whose machines were cut off together and hear each other. */
+  /**
+   * The isolated nodes, plus the names of zones that were isolated as a whole. Nodes within such a
+   * zone can still reach each other.
+   */
   readonly isolated: readonly HostId[];
-  /** Zones that were taken down as a whole, until one of their storage nodes is restored. Empty before engine 7. */
+  /**
+   * Zones that were shut down as a whole. A zone stays listed until one of its storage nodes is
+   * restored. Always empty before engine version 7.
+   */
   readonly outages: readonly string[];
   readonly slow: readonly HostId[];
-  /** Segments or hosts whose next message is to be lost. */
+  /** Segments or hosts whose next incoming message will be dropped. */
   readonly dropNext: readonly ActorId[];
   readonly lossPpm: number;
   readonly duplicatePpm: number;
-  /** Pairs of hosts or instances of which the second hears nothing of the first. */
+  /** One-way partitions between hosts or instances. */
   readonly blocked: readonly BlockedLink[];
-  /** What `ALTER SYSTEM SIMULATE` has asked for. */
+  /** The active faults injected by `ALTER SYSTEM SIMULATE`. */
   readonly injectedFaults: readonly ActiveFault[];
-  /** Every time taken, in thousandths of what the tables say. */
+  /** Scales every sampled latency, in thousandths: 1000 leaves the latency tables unchanged. */
   readonly latencyPermille: number;
   readonly tailPpm: number;
   readonly tailUs: Micros;
 }
 
-/** One direction of a link that carries nothing. */
+/** A link that drops all messages from `from` to `to`. The reverse direction is unaffected. */
 export interface BlockedLink {
   readonly from: HostId;
   readonly to: HostId;
 }
 
-/** A slow host takes this many times as long for everything. */
+/** The latency multiplier for a slow host, applied to both its messages and its local work. */
 const SLOW_HOST_FACTOR = 10;
 const TAIL_LATENCY_SALT = 21;
 const DUPLICATE_SALT = 22;
 
-/** A lost message gets this far along its way before it is gone. */
+/** The fraction of its transit time, in thousandths, after which a lost message disappears. */
 export const LOST_MESSAGE_TRAVEL_PERMILLE = 550;
 
-/** Decides one message's fate. Messages within a host take no time. */
+/**
+ * Decides a message's delay and whether it is lost or duplicated. Messages within a host are
+ * delivered instantly.
+ */
 export function transmitMessage(
   network: NetworkState,
   envelope: OutgoingMessage,
@@ -81,7 +90,10 @@ export function transmitMessage(
   return { network: next, delayUs: lostAfterUs, lost, duplicateUs: null };
 }
 
-/** A duplicate takes its own way: it may overtake the first. */
+/**
+ * Returns the delay of a duplicate, or null if the message is not duplicated. The delay is sampled
+ * independently, so the duplicate may arrive first.
+ */
 function sampleDuplicateDelayUs(
   network: NetworkState,
   envelope: OutgoingMessage,
@@ -136,7 +148,7 @@ function findLossReason(
   return null;
 }
 
-/** Why nothing at all gets from one host to another. */
+/** Returns a description of the partition that separates two hosts, or null if there is none. */
 function findPartitionReason(
   { isolated, blocked }: NetworkState,
   { host: from, zone }: ActorLocation,
@@ -158,14 +170,20 @@ const scaleLatency = ({ latencyPermille }: NetworkState, us: Micros): Micros =>
 const isSlow = (network: NetworkState, host: HostId): boolean =>
   network.slow.length > 0 && network.slow.includes(host);
 
-/** These machines hear everybody again; with the first of them, a zone is no island any more. */
+/**
+ * Ends the isolation of the given hosts. Reconnecting any host also clears its zone's entry in
+ * `isolated`.
+ */
 export function reconnectHosts(network: NetworkState, hosts: readonly HostId[]): NetworkState {
   const zones = hosts.map((host) => network.cluster.placeOf(host).zone);
   const isolated = network.isolated.filter((id) => !hosts.includes(id) && !zones.includes(id));
   return { ...network, isolated };
 }
 
-/** How long an actor's own work takes: longer on a slow host, now and then longer on any disk. */
+/**
+ * Samples the duration of an actor's local work. Slow hosts take longer, and disk I/O occasionally
+ * incurs tail latency.
+ */
 export function sampleWorkDurationUs(
   network: NetworkState,
   table: string,
@@ -185,10 +203,9 @@ export function sampleWorkDurationUs(
   return hitsTail ? tookUs + network.tailUs : tookUs;
 }
 
-/** The items but this one. */
 export const withoutItem = <T>(items: readonly T[], item: T): readonly T[] =>
   items.filter((each) => each !== item);
 
-/** The items and this one, once. */
+/** Appends `item` unless it is already present. */
 export const withItem = <T>(items: readonly T[], item: T): readonly T[] =>
   items.includes(item) ? items : [...items, item];

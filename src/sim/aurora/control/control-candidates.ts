@@ -18,8 +18,9 @@ import {
 } from './repair-state.ts';
 
 /**
- * A look at one wanted member: a host is asked to carry it, or the next one when the last has not answered
- * for `REPAIR_TIMEOUT_ROUNDS` rounds (SIGMOD'18 §4.1; the patience is a protocol choice).
+ * Advances the search for a replacement segment's host by one repair round (SIGMOD'18 §4.1). Sends
+ * the request to a host if none has been chosen, or if the last one has not responded for
+ * `REPAIR_TIMEOUT_ROUNDS` rounds (the timeout is a protocol choice).
  */
 export function advanceCandidateSearch(
   repair: RepairState,
@@ -43,7 +44,10 @@ export function advanceCandidateSearch(
   return withPendingReplacement(repair, work, { ...pending, silentRounds, waitedRounds });
 }
 
-/** The host is asked to carry a new member, which is named now if it was not before. */
+/**
+ * Requests that a host create the replacement segment. The first attempt also reserves the new
+ * member's name.
+ */
 function requestNewSegment(
   repair: RepairState,
   work: GroupRepairWork,
@@ -81,7 +85,10 @@ function requestNewSegment(
   return pending.memberNumber === null ? withMembership(next, reserveMemberName(membership)) : next;
 }
 
-/** Full peers, suspected ones last; groups and places begin with different ones, to share the work. */
+/**
+ * Orders the full segments that a new member can copy from, with suspected ones last. The starting
+ * point rotates by group and slot to spread the load.
+ */
 function rankCopySources(
   repair: RepairState,
   membership: Membership,

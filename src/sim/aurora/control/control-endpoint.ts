@@ -7,11 +7,11 @@ import type {
 } from '../messages/recovery-messages.ts';
 import { type ControlPlaneState, isZoneAvailableFor } from './control-state.ts';
 
-/** Who is the writer, or is to become it. */
+/** Returns the failover target if there is one, and otherwise the current writer. */
 export const designatedWriter = ({ failover, writer }: ControlPlaneState): ActorId =>
   failover?.target ?? writer;
 
-/** Where the cluster endpoint leads. */
+/** Builds the message that says which instance the cluster endpoint points to. */
 export const endpointMessageOf = ({
   writer,
   endpointEpoch,
@@ -21,18 +21,22 @@ export const endpointMessageOf = ({
   epoch: endpointEpoch,
 });
 
-/** Where the cluster endpoint leads, for whoever asks. */
+/** Replies to a cluster endpoint lookup. */
 export const onResolveEndpoint = (
   control: ControlPlaneState,
   { from }: Delivery<ResolveEndpointRequest>,
 ): RuleResult<ControlPlaneState> => [control, [send(from, endpointMessageOf(control))]];
 
-/** An instance has started and asks which part it plays: the volume may have another writer by now. */
+/**
+ * Replies to a starting instance with the current writer and volume epoch, since the writer may
+ * have changed while the instance was down.
+ */
 export function onRegisterInstance(
   control: ControlPlaneState,
   { message, from }: Delivery<RegisterInstanceRequest>,
 ): RuleResult<ControlPlaneState> {
-  // Its launch order was in flight when the zone failed. It retries until the zone returns.
+  // The instance's launch request was in flight when its zone failed. Ignore it: the instance
+  // retries until the zone recovers.
   if (!isZoneAvailableFor(control, from)) return [control, []];
   const launches = control.launches.filter(({ instance }) => instance !== from);
   const role: RoleAssignmentMessage = {

@@ -18,13 +18,14 @@ import { endpointMessageOf } from './control-endpoint.ts';
 import { type ControlPlaneState, type FailoverState, isZoneAvailableFor } from './control-state.ts';
 import { sortByFailoverPriority } from './failover-order.ts';
 
-/** An order to take over that is not followed is given again after this long (protocol choice). */
+/** The interval at which an unanswered takeover request is resent (protocol choice). */
 const TAKEOVER_RETRY_US = 500_000;
-/** So often; then another instance is tried. */
+/** After this many takeover requests, the control plane tries another instance. */
 const MAX_TAKEOVER_ATTEMPTS = 10;
 /**
- * A new machine takes so many times as long as a failure takes to be noticed: two minutes by default,
- * where the service's documents say "typically less than ten" (protocol choice).
+ * The time to launch a new instance, as a multiple of the failure detection timeout. This gives two
+ * minutes by default, while the AWS documentation says "typically less than ten" minutes (protocol
+ * choice).
  */
 const LAUNCH_TIME_FACTOR = 24;
 
@@ -40,8 +41,9 @@ const failoverNote = (step: FailoverStep, { from, target }: FailoverState): Effe
   note({ type: 'failover', step, from, to: target });
 
 /**
- * An instance lives. One that takes itself for the writer, or follows one, in an epoch that is over is
- * told where the writer is now (SIGMOD'17 §5: an agent on each instance).
+ * Records a heartbeat from an instance's agent (SIGMOD'17 §5). If the instance is still in an old
+ * epoch, as writer or replica, sends it the current writer. A heartbeat from the failed writer
+ * cancels a failover that has no target yet.
  */
 export function onHeartbeat(
   control: ControlPlaneState,
@@ -63,7 +65,7 @@ export function onHeartbeat(
   return [updated, [send(instance, endpointMessageOf(control))]];
 }
 
-/** A look at who has been silent for too long. */
+/** Checks periodically for missed heartbeats, and starts or advances a failover accordingly. */
 export function checkHeartbeats(
   control: ControlPlaneState,
   { atUs }: Delivery<Signal<'WATCH'>>,
@@ -118,7 +120,7 @@ const withPhase = (
   phaseSinceUs: atUs,
 });
 
-/** Somebody wants another writer, whatever the state of this one. */
+/** Starts a manual failover, regardless of the current writer's health. */
 export function onPromoteRequest(
   control: ControlPlaneState,
   { message, atUs }: Delivery<PromoteRequest>,
@@ -146,7 +148,10 @@ function electNextTarget(
   return electFailoverTarget(control, reset, atUs, effects);
 }
 
-/** Promotes a live instance, or else waits for one that is being created, or else creates one. */
+/**
+ * Promotes a live instance if there is one. Otherwise waits for an instance that is launching, or
+ * launches a new one.
+ */
 export function electFailoverTarget(
   control: ControlPlaneState,
   failover: FailoverState,
@@ -180,7 +185,10 @@ export function electFailoverTarget(
   );
 }
 
-/** As on AWS, the control plane does not pick another zone by itself. Every instance gets a new chance meanwhile. */
+/**
+ * Blocks the failover because the new writer's zone is unavailable. As on AWS, the control plane
+ * does not choose another zone by itself. Clearing `tried` makes every instance eligible again.
+ */
 function blockFailover(
   control: ControlPlaneState,
   failover: FailoverState,
@@ -206,7 +214,7 @@ function launchNewWriter(
     instances: [...control.instances, target],
     lastHeartbeatUs: [...control.lastHeartbeatUs, atUs],
   };
-  // It is not missed before it can have started.
+  // Do not time out the new instance before it has had time to boot.
   const bootDeadlineUs = atUs + launchUs + control.detection.instanceUs;
   return appointTarget(next, { ...failover, target, bootDeadlineUs }, 'launching', atUs, effects);
 }
@@ -244,7 +252,10 @@ function sendTakeover(
   return [{ ...control, failover: { ...failover, attempts: failover.attempts + 1 } }, effects];
 }
 
-/** The order may have been lost. Whoever does not follow it for long is passed over. */
+/**
+ * Resends the takeover request, which may have been lost. After too many attempts, chooses another
+ * target.
+ */
 export function retryTakeover(
   control: ControlPlaneState,
   { atUs }: Delivery<Signal<'ASK_AGAIN'>>,
@@ -257,7 +268,7 @@ export function retryTakeover(
   return electNextTarget(control, failover, atUs, []);
 }
 
-/** The control plane after somebody got the volume. */
+/** Updates a failover in progress after `instance` has claimed the volume. */
 export function recordVolumeClaim(
   control: ControlPlaneState,
   instance: ActorId,
@@ -270,7 +281,10 @@ export function recordVolumeClaim(
   return { ...control, failover: { ...next, target: instance, claimed: true, isBlocked: false } };
 }
 
-/** The volume is open again: a failover ends when clients have looked the endpoint up. */
+/**
+ * Enters the last phase of a failover once the volume is open again. The phase lasts until clients
+ * have had time to resolve the new endpoint.
+ */
 export function enterReconnectingPhase(
   control: ControlPlaneState,
   instance: ActorId,
@@ -279,7 +293,8 @@ export function enterReconnectingPhase(
 ): RuleResult<ControlPlaneState> {
   const { failover, detection } = control;
   if (failover === null) return [control, effects];
-  // Somebody passed over may have had the volume open before the one that was chosen then.
+  // Use `instance` as the target, because an earlier target may have opened the volume before the
+  // latest one could.
   const next = { ...withPhase(failover, 'reconnecting', atUs), target: instance, isBlocked: false };
   effects.push(
     failoverNote('reconnecting', next),
@@ -288,14 +303,17 @@ export function enterReconnectingPhase(
   return [{ ...control, failover: next }, effects];
 }
 
-/** Every address that a client may know has expired. */
+/** Ends the failover once every endpoint address that a client may have cached has expired. */
 export function completeFailover(control: ControlPlaneState): RuleResult<ControlPlaneState> {
   const { failover } = control;
   if (failover?.phase !== 'reconnecting') return [control, []];
   return [{ ...control, failover: null }, [failoverNote('done', failover)]];
 }
 
-/** The control plane is back: nobody is blamed for what it did not hear meanwhile. */
+/**
+ * Rearms the failover timers after a control plane outage. Also resets the heartbeat times, so that
+ * heartbeats missed during the outage do not trigger a failover.
+ */
 export function resumeFailoverTimers(
   control: ControlPlaneState,
   atUs: Micros,

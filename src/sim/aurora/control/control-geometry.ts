@@ -1,4 +1,7 @@
-/** Entry points of the rules that change the volume's geometry. The first picture never needs them, so they load later. */
+/**
+ * The rules that change the volume's geometry. They are loaded lazily because the first screen does
+ * not need them.
+ */
 import { arm, type Delivery, type Effect, type RuleResult } from '../../engine/effect.ts';
 import { Lazy } from '../../engine/lazy.ts';
 import { signal } from '../../engine/signal.ts';
@@ -37,20 +40,26 @@ export const advanceQuorumChangeIfPending = (
     ? control
     : lazyQuorumChange.module.advanceQuorumChange(control, effects);
 
-/** A host that carries part of a group to be is gone with it: another is asked at the next turn. */
+/**
+ * Discards a lost host's confirmations for the group being created, so that the next retry places
+ * its segment on another host.
+ */
 export const removeHostFromGrowth = (
   growth: VolumeGrowthState | null,
   host: HostId,
 ): VolumeGrowthState | null =>
   growth && { ...growth, hosted: growth.hosted.filter((id) => parseSegmentId(id).host !== host) };
 
-/** A lost disk may have held a late member that acknowledged records. Created again, it would deny having them. */
+/**
+ * Stops retrying segment creation on a lost host. The lost segment may already have acknowledged
+ * records, so recreating it empty under the same ID would be unsafe.
+ */
 export function forgetLostHost(control: ControlPlaneState, host: HostId): ControlPlaneState {
   if (!canCreateGroupOnQuorum(control)) return control;
   const lateMembers = control.lateMembers.filter((id) => parseSegmentId(id).host !== host);
   return { ...control, lateMembers, growth: removeHostFromGrowth(control.growth, host) };
 }
 
-/** After an outage it goes on with what it had begun. */
+/** Rearms the growth timer after a control plane outage, if growth was in progress. */
 export const resumeGrowthTimer = ({ growth, lateMembers }: ControlPlaneState): readonly Effect[] =>
   growth === null && lateMembers.length === 0 ? [] : [arm('grow', 0, signal('GROW_AGAIN'))];

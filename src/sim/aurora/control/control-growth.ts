@@ -37,13 +37,21 @@ import {
 } from './control-state.ts';
 import { currentMembership, currentMemberships, withMembership } from './repair-state.ts';
 
-/** So long the hosts are given before others are asked (protocol choice). */
+/**
+ * How long to wait for hosts to create their segments before trying other hosts (protocol choice).
+ */
 const GROWTH_RETRY_US = 1_000_000;
-/** Since engine 7 the first attempts follow each other this quickly, because a statement is waiting. */
+/**
+ * The shorter timeout for the first attempts, since a statement is waiting for the new group. Used
+ * from engine version 7.
+ */
 export const GROWTH_QUICK_RETRY_US = 50_000;
 const MAX_QUICK_RETRY_HOSTS = 12;
 
-/** An instance wants to know the volume's geometry, or has filled what it knows of it. */
+/**
+ * Sends an instance the protection groups that it is missing, or grows the volume if the instance
+ * has filled all existing groups.
+ */
 export function serveGeometryRequest(
   control: ControlPlaneState,
   { message, from }: Delivery<GeometryRequest>,
@@ -54,11 +62,11 @@ export function serveGeometryRequest(
   return startGrowth(control, from);
 }
 
-/** Somebody asks for one more group by hand. */
+/** Handles a user's request to add a protection group. */
 export const onGrowRequest = (control: ControlPlaneState): RuleResult<ControlPlaneState> =>
   control.growth === null ? startGrowth(control, null) : [control, []];
 
-/** What was appended to the groups that an instance knows. */
+/** Sends an instance the protection groups after its first `knownGroups`. */
 function sendGeometry(control: ControlPlaneState, to: ActorId, knownGroups: number): Effect {
   const { repair, geometryEpoch, settings } = control;
   const groups = currentMemberships(repair)
@@ -68,7 +76,10 @@ function sendGeometry(control: ControlPlaneState, to: ActorId, knownGroups: numb
   return send(to, message);
 }
 
-/** Six hosts are chosen, two in each zone, those with the fewest segments first (SIGMOD'17 §2.2). */
+/**
+ * Starts creating a protection group on six hosts, two per zone, preferring hosts with the fewest
+ * segments (SIGMOD'17 §2.2).
+ */
 function startGrowth(
   control: ControlPlaneState,
   requestedBy: ActorId | null,
@@ -95,7 +106,10 @@ function startGrowth(
   return [{ ...control, growth }, effects];
 }
 
-/** The membership with each place that is not `confirmed` on the best host that is left for it. */
+/**
+ * Returns the membership with each slot that is not `confirmed` assigned to the best remaining
+ * host.
+ */
 function placeSegments(
   control: ControlPlaneState,
   { group, places, ...rest }: Membership,
@@ -117,7 +131,9 @@ function placeSegments(
 const hostsOf = (membership: Membership): readonly HostId[] =>
   membersOf(membership).map((id) => parseSegmentId(id).host ?? '');
 
-/** Tells each host that has not answered which segment it is to carry. */
+/**
+ * Sends a creation request for each segment that is not confirmed yet, and arms the retry timer.
+ */
 function requestMissingSegments(
   control: ControlPlaneState,
   { group, membership, hosted, tried }: VolumeGrowthState,
@@ -149,7 +165,10 @@ function sendHostRequests(
   });
 }
 
-/** True if a write quorum of the new group exists, and no missing member can be expected soon. */
+/**
+ * True if a write quorum of the new group's segments exists and all missing members are
+ * unreachable.
+ */
 function shouldCreateOnQuorum(
   control: ControlPlaneState,
   { membership, hosted }: VolumeGrowthState,
@@ -165,7 +184,10 @@ function shouldCreateOnQuorum(
   );
 }
 
-/** Asks again for members that were missing when their group was founded. They start empty and catch up by gossip. */
+/**
+ * Resends creation requests for members that were missing when their group was created. They start
+ * empty and catch up by gossip.
+ */
 function retryLateMembers(control: ControlPlaneState): RuleResult<ControlPlaneState> {
   const membershipOf = (id: SegmentId) =>
     currentMembership(control.repair, parseSegmentId(id).group);
@@ -178,9 +200,9 @@ function retryLateMembers(control: ControlPlaneState): RuleResult<ControlPlaneSt
 }
 
 /**
- * A segment of the new group is there; with the last of them the group exists. Words from before another
- * claimed the volume do not count: the writer of then could make records durable in the new group that
- * the recovery never asks for (protocol choice).
+ * Handles a host's confirmation that it created a segment, and commits the new group once enough
+ * segments exist. Confirmations from an older volume epoch are ignored: the old writer could
+ * otherwise make records durable in a group that recovery never reads (protocol choice).
  */
 export function onSegmentHosted(
   control: ControlPlaneState,
@@ -204,8 +226,9 @@ export function onSegmentHosted(
 }
 
 /**
- * Not all have answered: others of their zones are asked in their place. When none is left to ask, a write
- * quorum founds the group, so that writes survive the loss of a zone. Before engine 7 it waits for all members.
+ * Handles the growth timeout by moving unconfirmed segments to other hosts in their zones. When no
+ * hosts are left to try, creates the group with only a write quorum, so that writes survive the
+ * loss of a zone. Engine versions before 7 wait for all members.
  */
 export function retryGrowth(
   control: ControlPlaneState,
@@ -223,7 +246,10 @@ export function retryGrowth(
   return [{ ...control, growth: next }, requestMissingSegments(control, next)];
 }
 
-/** The group exists from now on: the map is in the metadata, under the next geometry epoch. */
+/**
+ * Commits the new group's membership to the metadata under the next geometry epoch, and notifies
+ * the writer.
+ */
 function commitNewGroup(
   control: ControlPlaneState,
   growth: VolumeGrowthState,
@@ -256,7 +282,10 @@ function commitNewGroup(
   ];
 }
 
-/** The volume was claimed: whoever is there already has to promise to refuse the writer of before. */
+/**
+ * Repeats all creation requests after the volume epoch changes, because existing segments must
+ * accept the new epoch in order to fence the old writer.
+ */
 export function restartGrowthInNewEpoch(control: ControlPlaneState): RuleResult<ControlPlaneState> {
   const { growth } = control;
   if (growth === null) return [control, []];

@@ -1,7 +1,8 @@
 /**
- * An open writer reports storage nodes that stop acknowledging. Without one, the control plane checks them itself.
- * Otherwise a group that is down to a read quorum would never be repaired, and recovery needs a write quorum
- * (SIGMOD'17 §2.1; the health checks are a protocol choice).
+ * Normally the writer reports storage nodes that stop acknowledging. When there is no writer, the
+ * control plane checks the nodes itself. Otherwise a group that is down to a read quorum would
+ * never be repaired, and recovery, which needs a write quorum, could not finish (SIGMOD'17 §2.1;
+ * the health checks are a protocol choice).
  */
 import {
   arm,
@@ -24,7 +25,10 @@ import { type ControlPlaneState, isZoneAvailableFor } from './control-state.ts';
 import { requestReplacements } from './control-suspects.ts';
 import { currentMemberships, findRepairWork } from './repair-state.ts';
 
-/** A node is asked this many times before it is suspected, so that one lost message does not start a repair. */
+/**
+ * The number of unanswered checks before a node is suspected, so that one lost message does not
+ * start a repair.
+ */
 const HEALTH_CHECK_ATTEMPTS = 5;
 
 function lacksWriter(control: ControlPlaneState): boolean {
@@ -33,7 +37,7 @@ function lacksWriter(control: ControlPlaneState): boolean {
   return isFailingOver || volumeEpoch !== endpointEpoch || !isZoneAvailableFor(control, writer);
 }
 
-/** Members that are not being replaced already. */
+/** Returns the members that are not already being replaced. */
 const unsuspectedMembers = ({ repair }: ControlPlaneState): readonly SegmentId[] =>
   currentMemberships(repair).flatMap(({ group, places }) => {
     const replacements = findRepairWork(repair, group)?.replacements ?? [];
@@ -45,7 +49,7 @@ const unsuspectedMembers = ({ repair }: ControlPlaneState): readonly SegmentId[]
 const hostOf = ({ repair }: ControlPlaneState, segment: SegmentId): HostId =>
   hostOfSegment(repair.settings.hostsPerZone, segment);
 
-/** Adds the start of health checks to a rule's outcome, if they are needed and not running. */
+/** Extends a rule's result to start health checks, if they are needed and not already running. */
 export function withHealthChecks([
   control,
   effects,
@@ -76,7 +80,7 @@ function sendHealthChecks(
   return [{ ...control, healthCheck: { silent, attempt } }, effects];
 }
 
-/** A storage node has replied. */
+/** Marks a storage node as having responded to the current health check. */
 export function onHealthCheckReply(
   control: ControlPlaneState,
   { from }: Delivery,
@@ -87,7 +91,10 @@ export function onHealthCheckReply(
   return [{ ...control, healthCheck: { ...check, silent } }, NO_EFFECTS];
 }
 
-/** Asks the silent nodes again. After the last attempt, their segments are replaced and the next check begins. */
+/**
+ * Resends the check to nodes that have not responded. After the last attempt, starts replacing
+ * their segments and begins a new check.
+ */
 export function onHealthCheckDue(control: ControlPlaneState): RuleResult<ControlPlaneState> {
   const check = control.healthCheck;
   if (check === null || !lacksWriter(control))

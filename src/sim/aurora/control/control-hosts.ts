@@ -18,9 +18,10 @@ import {
 } from './repair-state.ts';
 
 /**
- * The host that is to carry a place of a group, an old one's or a new one's: in the zone of the place, none
- * that carries or was promised another member of the group, rather none whose own segments are suspected,
- * and of these the best (see `pickBestHost`), promises counted (protocol choice). Null when the zone has none.
+ * Chooses the host for a slot of a new or existing protection group (protocol choice). The host
+ * must be in the slot's zone, and must not have another member of the group, even a pending one.
+ * Hosts with no suspected segments are preferred, and `pickBestHost` chooses among them. Returns
+ * null if no host is eligible.
  */
 export function chooseHostForSlot(
   repair: RepairState,
@@ -38,7 +39,7 @@ export function chooseHostForSlot(
   return pickBestHost(repair, group, healthy.length > 0 ? healthy : eligible, tried, loads);
 }
 
-/** Hosts in the zone of a place that carry none of these segments. */
+/** Returns the hosts in the slot's zone that store none of the given segments. */
 function eligibleHosts(
   { settings: { hostsPerZone } }: RepairState,
   slot: Slot,
@@ -51,8 +52,8 @@ function eligibleHosts(
 }
 
 /**
- * Of these hosts one that was asked least often and has not answered, of these the one with the fewest
- * segments; of several the one whose turn it is.
+ * Returns the host with the fewest unanswered requests. Breaks ties by fewest segments, then by the
+ * group's placement order.
  */
 function pickBestHost(
   { settings: { hostsPerZone } }: RepairState,
@@ -71,7 +72,6 @@ function pickBestHost(
   return best ?? null;
 }
 
-/** How many of these segments each host has. */
 function countSegmentsPerHost(
   { settings }: RepairState,
   segments: readonly SegmentId[],
@@ -84,11 +84,14 @@ function countSegmentsPerHost(
   return loads;
 }
 
-/** Every segment of the volume, by the memberships of the present. */
+/** Returns every segment in the current memberships. */
 const allSegments = (repair: RepairState): readonly SegmentId[] =>
   currentMemberships(repair).flatMap(membersOf);
 
-/** Segments that hosts were asked to carry and that no membership has yet. */
+/**
+ * Returns the replacement segments that have been requested from hosts but are not in a membership
+ * yet.
+ */
 const pendingSegments = ({ groupWork }: RepairState): readonly SegmentId[] =>
   groupWork.flatMap(({ replacements }) =>
     replacements.flatMap(({ candidate, added }) =>
@@ -96,7 +99,10 @@ const pendingSegments = ({ groupWork }: RepairState): readonly SegmentId[] =>
     ),
   );
 
-/** Hosts of which some segment is suspected: nothing new goes there. */
+/**
+ * Returns the hosts that have a suspected, unresponsive segment. Placement avoids them when
+ * possible.
+ */
 function suspectedHosts({ groupWork, settings }: RepairState): ReadonlySet<HostId> {
   const hosts = new Set<HostId>();
   for (const { replacements } of groupWork)
@@ -106,6 +112,6 @@ function suspectedHosts({ groupWork, settings }: RepairState): ReadonlySet<HostI
   return hosts;
 }
 
-/** Segments on a host, by the memberships of the present. */
+/** Returns the segments on a host, according to the current memberships. */
 export const currentSegmentsOnHost = (repair: RepairState, host: HostId): readonly SegmentId[] =>
   allSegments(repair).filter((id) => hostOfSegment(repair.settings.hostsPerZone, id) === host);

@@ -39,7 +39,10 @@ export function onAddInstance(
     : [next, effects];
 }
 
-/** An Availability Zone has failed or returned. */
+/**
+ * Records which Availability Zones are unavailable, and unblocks a failover that was waiting for
+ * the writer's zone.
+ */
 export function onZoneStatus(
   control: ControlPlaneState,
   { message, atUs }: Delivery<ZoneStatusMessage>,
@@ -48,7 +51,8 @@ export function onZoneStatus(
   const { failover, detection, instances, lastHeartbeatUs } = next;
   if (!failover?.isBlocked || !detection.on || !isZoneAvailableFor(next, INITIAL_WRITER_ID))
     return [next, NO_EFFECTS];
-  // The old writer probably returns with its zone, and is ready long before a new instance would be.
+  // Go back to waiting for the old writer. It probably restarts with its zone, and will be ready
+  // long before a new instance would be.
   return [
     {
       ...next,

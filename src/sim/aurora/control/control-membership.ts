@@ -37,8 +37,9 @@ import {
 } from './repair-state.ts';
 
 /**
- * A look at a group that changes: hosts are asked to carry new members, members to record the present
- * epoch and to say how far they are complete. Everything is asked again until it is answered.
+ * Runs one repair round for a group whose membership is changing. It asks hosts to create
+ * replacement segments, and asks members to record the current epoch and report their SCL. Each
+ * round resends these requests, which covers lost messages.
  */
 export function runRepairRound(
   control: ControlPlaneState,
@@ -65,7 +66,10 @@ const sendMembership = (
   return to.map((id) => send(id, message));
 };
 
-/** A new member has begun to copy: it can be written into the membership. */
+/**
+ * Handles a replacement segment's report that it has started copying, which allows it to be added
+ * to the membership.
+ */
 export function onMemberJoined(
   control: ControlPlaneState,
   { message }: Delivery<MemberJoinedMessage>,
@@ -75,7 +79,8 @@ export function onMemberJoined(
   const work = findRepairWork(repair, group);
   const pending = work?.replacements.find(({ candidate }) => candidate === segment);
   if (work === undefined || pending === undefined) {
-    // Said twice, and meanwhile it has become a member, or has been one.
+    // This may be a duplicate message from a segment that has since become a member, or a former
+    // member. Such a segment must not be erased.
     const mustRetain = engineHasRule(repair.settings.engine, 'a late word erases no former member')
       ? mustRetainSegment(repair, group, segment)
       : findSlotAssignment(currentMembership(repair, group), segment) !== undefined;
@@ -90,7 +95,10 @@ const sendErase = (segment: SegmentId): Effect => {
   return send(segment, message);
 };
 
-/** A member has recorded the present epoch, or says again how far it is complete. */
+/**
+ * Handles a member's report that it has recorded the current epoch. Repeated reports update its
+ * SCL.
+ */
 export function onMembershipRecorded(
   control: ControlPlaneState,
   { message }: Delivery<MembershipRecordedMessage>,
@@ -116,7 +124,10 @@ export function onMembershipRecorded(
   );
 }
 
-/** A suspected member acknowledges again: the change goes back, if it has not gone too far. */
+/**
+ * Handles a suspected member that is acknowledging again. Its replacement is rolled back unless it
+ * has already completed.
+ */
 export function onSuspectResponding(
   control: ControlPlaneState,
   { message }: Delivery<SuspectRespondingMessage>,
@@ -130,7 +141,10 @@ export function onSuspectResponding(
   return advanceMembershipChange({ ...control, repair }, group, [], false);
 }
 
-/** A replaced member asks whether it may erase what it holds: not before others certainly have it. */
+/**
+ * Handles a replaced member's request to erase its data, which is granted only once other members
+ * are certain to have that data.
+ */
 export function onMemberRetiring(
   control: ControlPlaneState,
   { message }: Delivery<MemberRetiringMessage>,
@@ -139,12 +153,18 @@ export function onMemberRetiring(
   return [control, mustRetainSegment(control.repair, group, segment) ? [] : [sendErase(segment)]];
 }
 
-/** Whether a segment is a member, or was one and others have not yet recorded that it is gone. */
+/**
+ * True if the segment is a member, or is a former member whose removal a write quorum has not
+ * recorded yet.
+ */
 const mustRetainSegment = (repair: RepairState, group: GroupId, segment: SegmentId): boolean =>
   findSlotAssignment(currentMembership(repair, group), segment) !== undefined ||
   (findRepairWork(repair, group)?.retired.includes(segment) ?? false);
 
-/** Goes as far as the reports allow: one step at a time, each recorded before the next begins. */
+/**
+ * Advances a group's membership change as far as the members' reports allow. Each step's epoch must
+ * be recorded before the next step begins.
+ */
 function advanceMembershipChange(
   control: ControlPlaneState,
   group: GroupId,
@@ -180,7 +200,10 @@ function advanceMembershipChange(
   return advanceMembershipChange(next, group, effects, isRound);
 }
 
-/** Counts the reports: when they are enough, the instances hear of the present epoch. */
+/**
+ * Checks whether enough members have recorded the current epoch, and if so sends the membership to
+ * the instances. Once a write quorum has recorded it, erases the retired segments.
+ */
 function tallyReports(
   control: ControlPlaneState,
   group: GroupId,
@@ -213,7 +236,7 @@ function tallyReports(
   return { ...control, repair: withRepairWork(repair, next) };
 }
 
-/** Nothing to do at present: the next look is due, or all of it is over. */
+/** Removes the group's repair work if it is finished, and otherwise schedules the next round. */
 function finishOrScheduleRound(
   control: ControlPlaneState,
   work: GroupRepairWork,
@@ -230,6 +253,6 @@ function finishOrScheduleRound(
   return control;
 }
 
-/** The control plane is back: it goes on with what it had begun. */
+/** Resumes all unfinished repairs after a control plane outage. */
 export const resumeRepairRounds = ({ groupWork }: RepairState): readonly Effect[] =>
   groupWork.map(({ group }) => scheduleRepairRound(group, 0));

@@ -15,14 +15,18 @@ import { note } from '../notes/note.ts';
 import { AZS, hostIds, zoneOfHost } from '../volume/topology.ts';
 import type { ControlPlaneState } from './control-state.ts';
 
-/** How long the control plane waits before it looks again whether a host can be taken down. */
+/** The delay before checking again whether the next host can be taken down. */
 const PATCH_RETRY_US = 500_000;
-/** A host that is not back after so long is left to the repair of its segments. */
+/**
+ * If a patched host has not returned within this time, patching moves on and leaves its segments to
+ * normal repair.
+ */
 const PATCH_TIMEOUT_US = 5_000_000;
 
 /**
- * A host, a zone or the whole fleet is patched: one host after the other, one zone after the other, so
- * that never more than one member of a group is away (SIGMOD'17 §2.3). Nothing is replaced: it comes back.
+ * Queues a host, or all hosts in a zone, for patching. Hosts are patched one at a time, zone by
+ * zone, so that at most one member of a group is down (SIGMOD'17 §2.3). Segments are not replaced,
+ * because the host is expected to return.
  */
 export function onPatchRequest(
   control: ControlPlaneState,
@@ -47,7 +51,7 @@ export function onPatchRequest(
   return existing === null ? patchNextHost(next, atUs) : [next, NO_EFFECTS];
 }
 
-/** The next host of the queue goes down, once every group is whole. */
+/** Takes down the next queued host, or waits if any group is being repaired. */
 function patchNextHost(
   control: ControlPlaneState,
   atUs: Micros,
@@ -76,13 +80,15 @@ function patchNextHost(
   ];
 }
 
-/** Another look: nothing was free, or the host that was taken down has not come back. */
+/**
+ * Continues patching after a wait for repairs, or after the current host failed to return in time.
+ */
 export const onPatchTimer = (
   control: ControlPlaneState,
   { atUs }: Delivery<Signal<'PATCH_NEXT'>>,
 ): RuleResult<ControlPlaneState> => patchNextHost(clearCurrentHost(control), atUs);
 
-/** A host is back and its segments are complete: the next one's turn. */
+/** Moves on to the next host once the patched host is back and its segments have caught up. */
 export function onHostPatched(
   control: ControlPlaneState,
   { message, atUs }: Delivery<HostPatchedMessage>,

@@ -23,9 +23,10 @@ import {
 } from './repair-state.ts';
 
 /**
- * A zone is given up for long: 3 of the 4 copies left instead of 4 of 6 (SIGMOD'18 §4.1). Every group
- * first meets both, until its four survivors are complete; then the geometry changes for all of them
- * together (order: protocol choice). Taking the zone back goes the same way. Only a 4/6 volume can.
+ * Starts changing the write quorum from 4 of 6 to 3 of 4 after the extended loss of a zone
+ * (SIGMOD'18 §4.1), or back again. Each group first requires both quorums until its remaining
+ * members have caught up. Then the geometry changes for all groups at once (this order is a
+ * protocol choice). Applies only to volumes with the 4/6 model.
  */
 export function onExtendedZoneLoss(
   control: ControlPlaneState,
@@ -51,7 +52,7 @@ const quorumWithoutZone = (model: EffectiveQuorumModel, az: Az): QuorumChange =>
   away: slotsOfModel(model).filter((slot) => azOfSlot(slot) === az),
 });
 
-/** A group that is added while a zone is given up goes the same way as all others. */
+/** If a zone is currently excluded, starts the same quorum change for a newly added group. */
 export function applyQuorumChangeToNewGroup(
   repair: RepairState,
   group: GroupId,
@@ -70,7 +71,10 @@ export function applyQuorumChangeToNewGroup(
 const scheduleAllRounds = (groups: number): readonly Effect[] =>
   Array.from({ length: groups }, (_, group) => scheduleRepairRound(group, 0));
 
-/** Every group is on its way to a model, or, where it has not left the present one, stays there. */
+/**
+ * Sets the target quorum model of every group. A group that is partway through leaving that model
+ * cancels its change instead.
+ */
 function setTargetQuorum(
   repair: RepairState,
   quorumChange: ZoneQuorumChange,
@@ -86,7 +90,9 @@ function setTargetQuorum(
   return next;
 }
 
-/** Once all groups are ready, the geometry changes, and each of them takes its last step. */
+/**
+ * Once all groups are ready, increments the geometry epoch and schedules each group's final step.
+ */
 export function advanceQuorumChange(
   control: ControlPlaneState,
   effects: Effect[],
@@ -125,7 +131,7 @@ function hasTargetQuorum(repair: RepairState, group: GroupId): boolean {
   return away.length > 0 === (repair.quorumChange?.goal === 'given up');
 }
 
-/** When every group has the zone back, nothing is left to remember of its loss. */
+/** Clears the quorum change once every group has readmitted the zone. */
 function clearFinishedQuorumChange(
   control: ControlPlaneState,
   { goal }: ZoneQuorumChange,

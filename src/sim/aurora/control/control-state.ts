@@ -9,84 +9,106 @@ import type { GroupId } from '../volume/record.ts';
 import { type Az, type HostId, type SegmentId, zoneOfInstance } from '../volume/topology.ts';
 import type { RepairState } from './repair-state.ts';
 
-/** What the control plane has to know to let the volume grow. */
+/** The settings that the control plane needs to grow the volume. */
 export interface GrowthSettings extends Pick<ClusterConfig, 'pagesPerGroup' | 'maxGroups'> {
-  /** Every group begins complete to the LSN that the volume began at. */
+  /** The volume's initial LSN, which is also the initial SCL of every new group. */
   readonly firstLsn: Lsn;
 }
 
-/** A group that is being founded. Part of the metadata, like everything the control plane knows. */
+/**
+ * A protection group that is being created. Like all control plane state, it is durable metadata.
+ */
 export interface VolumeGrowthState {
   readonly group: GroupId;
   readonly membership: Membership;
-  /** Segments that have said they are there. */
+  /** The segments whose hosts have confirmed creating them. */
   readonly hosted: readonly SegmentId[];
-  /** Hosts that were asked and have not answered. */
+  /** The hosts that did not respond to a creation request. */
   readonly tried: readonly HostId[];
-  /** Who waits for it; null when somebody asked by hand. */
+  /** The instance that is waiting for the group, or null if the user requested it. */
   readonly requestedBy: ActorId | null;
 }
 
-/** A writer being replaced. What is published are the totals; the phases are a protocol choice. */
+/**
+ * A failover in progress. AWS publishes only total failover times, so the phases are a protocol
+ * choice.
+ */
 export interface FailoverState {
   readonly phase: 'detecting' | 'electing' | 'recovering' | 'reconnecting';
   readonly from: ActorId;
-  /** Whoever is to take over; null while that is open. */
+  /** The instance chosen to become the writer, or null if none has been chosen yet. */
   readonly target: ActorId | null;
-  /** Those that were asked to and did not. */
+  /** Earlier targets that failed to take over. */
   readonly tried: readonly ActorId[];
-  /** How often the target was asked. */
+  /** The number of takeover requests sent to the current target. */
   readonly attempts: number;
-  /** Until when the target cannot be expected to live: it is only being started. */
+  /**
+   * Until this time the target may still be booting, so its silence is not treated as a failure.
+   */
   readonly bootDeadlineUs: Micros;
-  /** Whether the target has claimed the volume. */
+  /** True once the target has claimed the volume. */
   readonly claimed: boolean;
-  /** No instance is alive, and none can be created until a zone returns or the user adds one. */
+  /**
+   * True if no instance is alive, and none can be created until a zone recovers or the user adds
+   * one.
+   */
   readonly isBlocked: boolean;
   readonly sinceUs: Micros;
   readonly phaseSinceUs: Micros;
 }
 
 /**
- * The control plane: metadata service, health monitor and repair in one actor (SIGMOD'17 §5: DynamoDB
- * holds the configuration, Host Manager watches instances, workflows repair segments).
+ * The state of the control plane, which combines the metadata service, health monitoring and repair
+ * in one actor. In Aurora, DynamoDB holds the configuration, the Host Manager monitors instances,
+ * and workflows repair segments (SIGMOD'17 §5).
  */
 export interface ControlPlaneState {
   readonly id: ActorId;
-  /** Raised by compare-and-set each time the volume is opened for writing (SIGMOD'18 §2.4). */
+  /** Incremented by compare-and-set each time the volume is opened for writing (SIGMOD'18 §2.4). */
   readonly volumeEpoch: number;
   readonly geometryEpoch: number;
-  /** What recoveries annulled, oldest first. */
+  /** The LSN ranges annulled by past recoveries, oldest first. */
   readonly ranges: readonly TruncationRange[];
-  /** Where each group ended, by its number, when each of these was recorded. */
+  /**
+   * For each entry in `ranges`, the last LSN of each protection group at that recovery, indexed by
+   * group.
+   */
   readonly groupTails: readonly (readonly Lsn[])[];
-  /** Who got the present epoch: it may ask again. */
+  /**
+   * The request that claimed the current volume epoch. It is kept so that a retry gets the same
+   * response.
+   */
   readonly claim: {
     readonly instance: ActorId;
     readonly boot: number;
     readonly expected: number;
   } | null;
-  /** Whoever the cluster endpoint points to, since when, and the epoch that one opened. */
+  /**
+   * The instance that the cluster endpoint points to. `endpointEpoch` is the volume epoch that it
+   * opened.
+   */
   readonly writer: ActorId;
   readonly endpointEpoch: number;
   readonly endpointSinceUs: Micros;
-  /** Every instance, and when it was last heard of. */
+  /** All instances. `lastHeartbeatUs` is a parallel array. */
   readonly instances: readonly ActorId[];
   readonly lastHeartbeatUs: readonly Micros[];
   readonly failover: FailoverState | null;
   /** Instances that the user added and that have not registered yet. */
   readonly launches: readonly { readonly instance: ActorId; readonly readyUs: Micros }[];
-  /** Zones that are down or partitioned. Engines before 7 never report any. */
+  /** Zones that are down or partitioned. Always empty before engine version 7. */
   readonly unavailableZones: readonly Az[];
-  /** The running health check: storage nodes that have not replied, and how often they were asked. */
+  /**
+   * The health check in progress: the storage nodes that have not replied, and the attempt number.
+   */
   readonly healthCheck: { readonly silent: readonly HostId[]; readonly attempt: number } | null;
   readonly settings: GrowthSettings;
-  /** The group that is being founded. */
+  /** The protection group being created, or null if there is none. */
   readonly growth: VolumeGrowthState | null;
-  /** Members of founded groups whose nodes have not created them yet. */
+  /** Members of committed groups that their hosts have not created yet. */
   readonly lateMembers: readonly SegmentId[];
   readonly detection: FailureDetectionConfig;
-  /** Who keeps what, and what is being changed about that. */
+  /** The groups' memberships and any changes in progress. */
   readonly repair: RepairState;
 }
 

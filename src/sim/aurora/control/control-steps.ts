@@ -27,10 +27,13 @@ import {
   updatePendingReplacements,
 } from './repair-state.ts';
 
-/** Changes of one group that go on together: expressions double with each (protocol choice). */
+/**
+ * The maximum number of concurrent replacements in one group. Each one doubles the size of the
+ * quorum expressions (protocol choice).
+ */
 const MAX_CONCURRENT_REPLACEMENTS = 2;
 
-/** What the control plane does next in a group. */
+/** The result of one step of a membership change. */
 interface ChangeStep {
   readonly membership: Membership;
   readonly work: GroupRepairWork;
@@ -38,10 +41,12 @@ interface ChangeStep {
 }
 
 /**
- * Whether the present epoch is recorded: by a write quorum of the stricter, conjunctive set, so that
- * nobody who does not know it can find a write quorum (SIGMOD'18 §4.1; which set is a protocol choice).
- * Where so many members are gone that no write quorum is left, a read quorum is enough after a while: it
- * meets every write quorum too, and without it nothing could be repaired (SIGMOD'17 §2.1).
+ * Checks whether enough members have recorded the current epoch to prevent a write quorum in any
+ * older epoch. Normally this takes a write quorum of the stricter, conjunctive quorum set
+ * (SIGMOD'18 §4.1; which set to use is a protocol choice), reported as `settled`.
+ *
+ * After a timeout, a read quorum is enough, since it also intersects every write quorum. Otherwise
+ * a group that has lost its write quorum could never be repaired (SIGMOD'17 §2.1).
  */
 export function checkEpochRecorded(
   membership: Membership,
@@ -55,9 +60,10 @@ export function checkEpochRecorded(
 }
 
 /**
- * The greatest LSN that can have been durable under a membership, by those who said what they have after
- * they refused everything older: whoever said nothing may have anything. Where single records count, what
- * lies beyond a gap counts too. Infinite while too few have been heard.
+ * Returns an upper bound on the LSN that can have become durable under `membership`, using the
+ * reports that members sent after fencing older epochs. A member that has not reported is assumed
+ * to have every record, so the result is infinite until enough have reported. Under the `perRecord`
+ * rule, records beyond a gap count too.
  */
 function maxDurableLsn(
   { repair }: ControlPlaneState,
@@ -71,8 +77,8 @@ function maxDurableLsn(
 }
 
 /**
- * An LSN of a group, or where recoveries that annulled it since let the group end: nobody will ever be
- * complete to more.
+ * Adjusts an LSN for later recoveries. No segment can reach an LSN in an annulled range, so such an
+ * LSN is lowered to the group's last LSN at that recovery.
  */
 function lsnAfterTruncations(
   { ranges, groupTails, settings }: ControlPlaneState,
@@ -86,7 +92,10 @@ function lsnAfterTruncations(
   );
 }
 
-/** Whoever is complete to here holds everything of the group that can be durable. */
+/**
+ * Returns the SCL that a segment must reach in order to hold every record of the group that may be
+ * durable.
+ */
 const requiredLsn = (
   control: ControlPlaneState,
   membership: Membership,
@@ -98,7 +107,7 @@ const requiredLsn = (
     Math.max(work.durableBound, maxDurableLsn(control, membership, work)),
   );
 
-/** The next step in a group, or null while there is nothing to do but wait. */
+/** Returns the next step of a group's membership change, or null if it must wait. */
 export function nextMembershipStep(
   control: ControlPlaneState,
   work: GroupRepairWork,
@@ -115,7 +124,10 @@ export function nextMembershipStep(
   return nextQuorumChangeStep(control, membership, work);
 }
 
-/** What was durable before the present epoch is known now: a new member has to hold it. */
+/**
+ * Records the highest LSN that may have been durable before the current epoch, which new members
+ * must catch up to. Returns null if too few members have reported.
+ */
 function recordDurableBound(
   control: ControlPlaneState,
   membership: Membership,
@@ -173,7 +185,9 @@ function nextReplacementStep(
   );
 }
 
-/** A suspicion that had to wait, of a member that has answered the control plane meanwhile. */
+/**
+ * True if a suspected member has reported to the control plane while its replacement was stalled.
+ */
 function isFalseSuspicion(
   { repair }: ControlPlaneState,
   { reports }: GroupRepairWork,
@@ -189,7 +203,7 @@ function isFalseSuspicion(
 const isHydrated = ({ places }: Membership, id: SegmentId): boolean =>
   places.some(({ replacement }) => replacement?.segment === id && replacement.hydrated);
 
-/** A suspicion that is over before anything was changed. */
+/** Cancels a replacement before the membership has changed, because the suspicion was cleared. */
 function dropPendingStep(
   membership: Membership,
   work: GroupRepairWork,
@@ -200,7 +214,10 @@ function dropPendingStep(
   return { membership, work: { ...work, replacements, retired }, noteEffect: null };
 }
 
-/** The member is back, or the new one is gone: the old one keeps its place (SIGMOD'18 §4.1). */
+/**
+ * Rolls back a replacement because the old member has recovered or the new one has stopped
+ * responding. The old member keeps its slot (SIGMOD'18 §4.1).
+ */
 function revertReplacementStep(
   membership: Membership,
   work: GroupRepairWork,
@@ -227,7 +244,10 @@ function revertReplacementStep(
   };
 }
 
-/** The new member holds what was durable when it joined, in pages and log: it counts for reads. */
+/**
+ * Marks the new member as hydrated once it has the pages and redo that were durable when it joined.
+ * It then counts toward read quorums.
+ */
 function markHydratedStep(
   control: ControlPlaneState,
   membership: Membership,
@@ -258,7 +278,10 @@ function markHydratedStep(
   };
 }
 
-/** The new member holds everything that can be durable: it takes the place. */
+/**
+ * Completes a replacement once the new member holds every record that may be durable. The new
+ * member takes over the slot.
+ */
 function completeReplacementStep(
   control: ControlPlaneState,
   membership: Membership,
@@ -285,7 +308,10 @@ function completeReplacementStep(
   };
 }
 
-/** A zone is given up for long, or taken back: another model, with the other one in force until then. */
+/**
+ * Returns the next step in excluding a lost zone from the quorum, or readmitting it. The old quorum
+ * model stays in force until the change completes.
+ */
 function nextQuorumChangeStep(
   control: ControlPlaneState,
   membership: Membership,
@@ -327,8 +353,9 @@ function nextQuorumChangeStep(
 }
 
 /**
- * Whether everyone who will count under the new model is complete to what can be durable: else a smaller
- * read quorum could miss it, in 6 of 90 cases.
+ * True if every member that counts under the new quorum model holds all records that may be
+ * durable. Otherwise the smaller read quorum could miss a durable record, in 6 of the 90
+ * combinations of write and read quorums.
  */
 export function isReadyForQuorumChange(
   control: ControlPlaneState,
@@ -348,7 +375,7 @@ export function isReadyForQuorumChange(
     );
 }
 
-/** The work after a step: nobody has recorded the new epoch yet. */
+/** Resets a group's work for a new membership epoch, which no member has recorded yet. */
 const resetForNewEpoch = (work: GroupRepairWork, priorMembership: Membership): GroupRepairWork => ({
   ...work,
   priorMembership,

@@ -39,14 +39,14 @@ import {
   withRepairWork,
 } from './repair-state.ts';
 
-/** The writer suspects a member: the search for another begins (SIGMOD'18 §4.1). */
+/** Starts replacing a member that the writer suspects has failed (SIGMOD'18 §4.1). */
 export const onSegmentSuspected = (
   control: ControlPlaneState,
   { message, from }: Delivery<SuspectSegmentMessage>,
 ): RuleResult<ControlPlaneState> =>
   requestReplacements(control, [message.segment], 'suspected', from);
 
-/** Somebody orders a segment, or all segments of a host, to be replaced (SIGMOD'17 §2.3). */
+/** Handles a user's request to replace a segment, or all segments on a host (SIGMOD'17 §2.3). */
 export function onReplaceRequest(
   control: ControlPlaneState,
   { message, from }: Delivery<ReplaceSegmentsRequest>,
@@ -57,8 +57,8 @@ export function onReplaceRequest(
 }
 
 /**
- * A machine is gone for good (SIGMOD'18 §4.1: a monitoring agent says so): after the time that any
- * suspicion takes, its members are replaced.
+ * Handles a monitoring agent's report that a host is permanently lost (SIGMOD'18 §4.1). Its
+ * segments are replaced after the usual failure detection timeout.
  */
 export function onHostLost(
   before: ControlPlaneState,
@@ -77,7 +77,7 @@ function armLostHostTimer({ detection }: ControlPlaneState, host: HostId): Effec
   return arm(`lost ${host}`, detection.segmentUs, missed);
 }
 
-/** That time has passed: whatever the lost host carries now is to be replaced. */
+/** Starts replacing every segment on a lost host once the detection timeout has expired. */
 export function onLostHostTimeout(
   control: ControlPlaneState,
   { message }: Delivery<LostHostTimeoutMessage>,
@@ -95,11 +95,14 @@ export function onLostHostTimeout(
   );
 }
 
-/** The control plane is back: the hosts it knew to be lost are missed once more. */
+/** Restarts the detection timers of lost hosts after a control plane outage. */
 export const rearmLostHostTimers = (control: ControlPlaneState): readonly Effect[] =>
   control.repair.lostHosts.map((host) => armLostHostTimer(control, host));
 
-/** Members to be replaced, but for those of which that is under way or that take no part. */
+/**
+ * Starts replacing the given segments, skipping any that are not members or are already being
+ * replaced.
+ */
 export function requestReplacements(
   control: ControlPlaneState,
   segments: readonly SegmentId[],
@@ -130,7 +133,10 @@ export function requestReplacements(
 const findReport = (work: GroupRepairWork | undefined, segment: SegmentId): MemberReport | null =>
   work?.reports.find((report) => report.segment === segment) ?? null;
 
-/** Whoever is suspected once more has to answer once more. */
+/**
+ * If the segment is already being replaced, marks its latest report as stale, so that only a newer
+ * report can clear the suspicion.
+ */
 function renewSuspicion(repair: RepairState, segment: SegmentId): RepairState {
   const work = findRepairWork(repair, parseSegmentId(segment).group);
   const existing = work?.replacements.find((each) => each.segment === segment);
@@ -141,7 +147,10 @@ function renewSuspicion(repair: RepairState, segment: SegmentId): RepairState {
   });
 }
 
-/** What is wanted in the place of a member; null when that is under way, or it is not one. */
+/**
+ * Creates the replacement state for a segment. Returns null if it is not a member or is already
+ * being replaced.
+ */
 function newPendingReplacement(
   repair: RepairState,
   segment: SegmentId,

@@ -22,8 +22,9 @@ import type { ControlPlaneState } from './control-state.ts';
 import { currentMemberships } from './repair-state.ts';
 
 /**
- * Opening for writing raises the volume epoch by compare-and-set (SIGMOD'18 §2.4): of two who want to,
- * one gets it. Whoever asks again because the answer was lost gets the same answer.
+ * Opens the volume for writing by incrementing the volume epoch with compare-and-set (SIGMOD'18
+ * §2.4), so only one of two competing instances succeeds. The request is idempotent, so it can be
+ * retried if the response is lost.
  */
 export function onOpenVolume(
   control: ControlPlaneState,
@@ -84,9 +85,10 @@ function refuseVolumeClaim(
 }
 
 /**
- * A truncation range is recorded here before any segment hears of it, and only of whoever has the
- * present epoch: a recovery that is repeated knows all that any segment may have dropped (protocol
- * choice; SIGMOD'17 §4.3 has the ranges carry epochs for the same end).
+ * Records a recovery's truncation range, if it is from the current volume epoch. Ranges are
+ * recorded here before they are sent to any segment, so a repeated recovery learns of everything
+ * that a segment may have discarded (protocol choice; SIGMOD'17 §4.3 versions the ranges with
+ * epochs for the same purpose).
  */
 export function recordTruncationRange(
   control: ControlPlaneState,
@@ -109,7 +111,10 @@ export function recordTruncationRange(
   return [{ ...control, ranges, groupTails }, effects];
 }
 
-/** The volume is open: the cluster endpoint leads there from now on. */
+/**
+ * Points the cluster endpoint at the instance that has finished opening the volume, and notifies
+ * all instances.
+ */
 export function onVolumeReady(
   control: ControlPlaneState,
   { message, atUs }: Delivery<VolumeReadyMessage>,

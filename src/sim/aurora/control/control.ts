@@ -1,3 +1,13 @@
+/**
+ * The control plane: one actor that stores the cluster's metadata and coordinates changes to it
+ * (SIGMOD'17 §5). It is not on the read or write path.
+ *
+ * This file holds the state machine, and `control-state.ts` its state. The other files hold its
+ * rules by topic: volume epochs (`control-volume.ts`), failover (`control-failover.ts`), volume
+ * growth (`control-growth.ts`), patching (`control-patch.ts`), and segment replacement through
+ * membership changes (SIGMOD'18 §4.1; `control-membership.ts`, `control-steps.ts` and
+ * `repair-state.ts`).
+ */
 import { setup } from 'xstate';
 import { protocolActions, ruleAction } from '../../engine/charts/rule-action.ts';
 import {
@@ -76,7 +86,7 @@ import {
 import { onOpenVolume, onVolumeReady, recordTruncationRange } from './control-volume.ts';
 import { newRepairState, type RepairSettings } from './repair-state.ts';
 
-/** No host is patched unless somebody orders it. */
+/** The host patching rules. They are loaded lazily because patching happens only on request. */
 export const lazyHostPatching = new Lazy<typeof import('./control-patch.ts')>();
 
 export interface ControlInput {
@@ -121,13 +131,19 @@ const onControlDown = (control: ControlPlaneState): RuleResult<ControlPlaneState
   [disarm('*'), note({ type: 'control', state: 'down' })],
 ];
 
-/** The monitor of machines goes on without it, and keeps what it saw. */
+/**
+ * Records a lost host while the control plane is down, since host monitoring runs independently.
+ * The repair timer is armed on recovery.
+ */
 const recordLostHost = (
   control: ControlPlaneState,
   delivery: Delivery<HostLostMessage>,
 ): RuleResult<ControlPlaneState> => [onHostLost(control, delivery)[0], NO_EFFECTS];
 
-/** It goes on with what it had begun: its knowledge is in a service that keeps it (SIGMOD'17 §5). */
+/**
+ * Resumes all unfinished work after an outage. The control plane's state survives because it is
+ * kept in a durable metadata service (SIGMOD'17 §5).
+ */
 function onControlUp(
   control: ControlPlaneState,
   { atUs }: Delivery,
@@ -186,7 +202,10 @@ export type ControlEvent =
       'WATCH' | 'ASK_AGAIN' | 'RECONNECTED' | 'CONTROL_DOWN' | 'CONTROL_UP' | 'PATCH_NEXT'
     >;
 
-/** Available, or not: a running volume goes on without it, nothing about it can be changed. */
+/**
+ * The control plane's state machine. While it is `unavailable`, the volume keeps serving reads and
+ * writes but cannot be reconfigured.
+ */
 export const controlMachine = setup({
   types: {} as { context: ControlPlaneState; events: ControlEvent; input: ControlInput },
   actions: protocolActions,

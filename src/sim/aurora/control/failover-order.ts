@@ -1,12 +1,12 @@
 import type { ActorId } from '../../engine/effect.ts';
 import { isReplicaId } from '../volume/topology.ts';
 
-/** W counts as 1, like the first of W2, W3 and so on. */
+/** Returns the numeric suffix of an instance ID. "W" counts as 1, so that it sorts before "W2". */
 const instanceNumber = (id: ActorId): number => Number(id.slice(1) || 1);
 
 /**
- * The order in which a failover considers instances: replicas by number, then former writers by number. There are no
- * promotion tiers. The control plane decides by this order, and the view passes it on for captions to predict by.
+ * Sorts failover candidates: replicas by number, then former writers by number. Promotion tiers are
+ * not modeled. The view exposes the same order so that captions can predict the failover target.
  */
 export const sortByFailoverPriority = (candidates: readonly ActorId[]): readonly ActorId[] =>
   candidates.toSorted(

@@ -1,7 +1,10 @@
 import { expect, it } from 'vitest';
 import { actAt, rawLogConfig, TestCluster } from '../integration/test-cluster.testkit.ts';
 
-/** How long after its order each of two members, copied in 8 ms, has been replaced. */
+/**
+ * Replaces two members, each of which takes 8 ms to copy, and returns the milliseconds from each
+ * request to its completion.
+ */
 function replacedAfterMs(engine: 4 | 5): readonly number[] {
   const acts = ['0/a', '0/c'].map((target, i) =>
     actAt(50 * i, { op: 'replace', target, reason: 'hot' }),

@@ -12,7 +12,7 @@ import {
 import type { GroupId } from '../volume/record.ts';
 import type { Az, HostId, SegmentId, Slot } from '../volume/topology.ts';
 
-/** What the control plane has to know of the cluster to repair it. */
+/** The cluster settings that the control plane needs for repairs. */
 export type RepairSettings = Pick<
   ClusterConfig,
   | 'engine'
@@ -25,32 +25,40 @@ export type RepairSettings = Pick<
   | 'repairRoundUs'
 >;
 
-/** A member that is to be replaced: the look-out for a host, then the change itself. */
+/**
+ * The progress of one member's replacement, from the search for a host through the membership
+ * change.
+ */
 export interface PendingReplacement {
   readonly slot: Slot;
   readonly segment: SegmentId;
   readonly reason: ReplaceReason;
-  /** The number that the new member is called after; null before one was given. */
+  /**
+   * The number that the new member's name is derived from, or null if none has been reserved yet.
+   */
   readonly memberNumber: number | null;
-  /** The new member, once a host has been asked to carry it. */
+  /** The new segment's ID, or null until a host has been asked to create it. */
   readonly candidate: SegmentId | null;
-  /** The candidate has begun to copy. */
+  /** True once the candidate has started copying data. */
   readonly joined: boolean;
-  /** The candidate has been written into the membership. */
+  /** True once the candidate has been added to the membership. */
   readonly added: boolean;
-  /** Hosts that were asked and did not answer. */
+  /** The hosts that have been asked to create the new segment. */
   readonly tried: readonly HostId[];
-  /** The member acknowledges again. */
+  /** True if the old member is acknowledging writes again. */
   readonly isResponding: boolean;
-  /** Rounds since the candidate was last heard of. */
+  /** The number of repair rounds since the candidate last responded. */
   readonly silentRounds: number;
-  /** Rounds since it was wanted. */
+  /** The number of repair rounds since the replacement was requested. */
   readonly waitedRounds: number;
-  /** What the member had said by then: it may have been lost since. */
+  /**
+   * The old member's last report from before it was suspected. That report is stale, so it cannot
+   * clear the suspicion.
+   */
   readonly priorReport: MemberReport | null;
 }
 
-/** What a member said when it recorded the present epoch, or later. */
+/** A member's reported progress, sent when or after it recorded the current epoch. */
 export interface MemberReport {
   readonly segment: SegmentId;
   readonly scl: Lsn;
@@ -58,56 +66,65 @@ export interface MemberReport {
   readonly hasBasePages: boolean;
 }
 
-/** One group that is being changed. Part of the metadata: it outlives an outage of the control plane. */
+/**
+ * The state of an ongoing change to one protection group. It is durable metadata, so it survives a
+ * control plane outage.
+ */
 export interface GroupRepairWork {
   readonly group: GroupId;
   readonly replacements: readonly PendingReplacement[];
   readonly quorumChange: QuorumChange | null;
-  /** By members that have recorded the present epoch. */
+  /** The latest report from each member that has recorded the current epoch. */
   readonly reports: readonly MemberReport[];
-  /** Enough of them that no older epoch can have a write quorum any more. */
+  /**
+   * True once enough members have recorded the current epoch that no older epoch can form a write
+   * quorum.
+   */
   readonly recorded: boolean;
-  /** A write quorum of them. */
+  /** True once a write quorum has recorded the current epoch. */
   readonly hasWriteQuorum: boolean;
-  /** The membership before the present one, until it is known what was durable under it. */
+  /**
+   * The previous membership, kept until the highest LSN that may have been durable under it is
+   * known.
+   */
   readonly priorMembership: Membership | null;
-  /** No more than this was durable when the present epoch began. */
+  /** An upper bound on the LSN that was durable when the current epoch began. */
   readonly durableBound: Lsn;
-  /** Rounds since the present epoch began. */
+  /** The number of repair rounds since the current epoch began. */
   readonly rounds: number;
-  /** Members that take part no more, and have not been told yet that they may erase what they hold. */
+  /** Former members that have not yet been instructed to erase their data. */
   readonly retired: readonly SegmentId[];
 }
 
-/** A zone that is given up for long, or is to be. */
+/** A volume-wide quorum change that excludes a zone after an extended loss, or readmits it. */
 export interface ZoneQuorumChange {
   readonly az: Az;
   readonly goal: 'given up' | 'taken back';
   readonly done: boolean;
 }
 
-/** A fleet being patched, one host at a time. */
+/** The state of a rolling patch, which takes down one host at a time. */
 interface FleetPatchState {
   readonly queue: readonly HostId[];
-  /** The host that is away now. */
+  /** The host that is currently down for patching, or null if there is none. */
   readonly current: HostId | null;
   readonly sinceUs: number;
 }
 
-/** What the control plane knows of who keeps what. */
+/** The control plane's record of protection group memberships and ongoing repairs. */
 export interface RepairState {
   readonly settings: RepairSettings;
   readonly groups: number;
-  /** Memberships that are not those their groups began with. */
+  /** The memberships that differ from their group's initial membership. */
   readonly memberships: ReadonlyMap<GroupId, Membership>;
   readonly groupWork: readonly GroupRepairWork[];
   readonly quorumChange: ZoneQuorumChange | null;
   readonly patching: FleetPatchState | null;
-  /** Hosts that will not come back, and whose segments have not been looked after yet. */
+  /** Permanently lost hosts whose segments have not been scheduled for replacement yet. */
   readonly lostHosts: readonly HostId[];
 }
 
-/** A control plane that changes nothing: every group has the members it began with. */
+/** Creates a state in which every group has its initial membership and no repair is in progress. */
 export const newRepairState = (settings: RepairSettings, groups: number): RepairState => ({
   settings,
   groups,
@@ -118,23 +135,26 @@ export const newRepairState = (settings: RepairSettings, groups: number): Repair
   lostHosts: [],
 });
 
-/** Who keeps a group, by the metadata service. */
+/** Returns a group's current membership, as recorded in the metadata service. */
 export const currentMembership = (
   { memberships, settings }: RepairState,
   group: GroupId,
 ): Membership => memberships.get(group) ?? initialMembership(settings, group);
 
-/** Who keeps each group, in order. */
+/** Returns the current membership of every group, in group order. */
 export const currentMemberships = (repair: RepairState): readonly Membership[] =>
   Array.from({ length: repair.groups }, (_, group) => currentMembership(repair, group));
 
-/** What goes on in a group; undefined when nothing does. */
+/** Returns the change in progress for a group, or undefined if there is none. */
 export const findRepairWork = (
   { groupWork }: RepairState,
   group: GroupId,
 ): GroupRepairWork | undefined => groupWork.find((work) => work.group === group);
 
-/** Work in a group that has only begun: its present epoch is recorded, nobody is wanted. */
+/**
+ * Creates empty repair work for a group, with no replacements and with the current epoch already
+ * recorded.
+ */
 export const newRepairWork = (group: GroupId): GroupRepairWork => ({
   group,
   replacements: [],
@@ -148,7 +168,7 @@ export const newRepairWork = (group: GroupId): GroupRepairWork => ({
   retired: [],
 });
 
-/** The repair with one group's work changed, begun, or, when nothing is left of it, taken away. */
+/** Returns the state with a group's repair work added or replaced. */
 export function withRepairWork(repair: RepairState, work: GroupRepairWork): RepairState {
   const exists = repair.groupWork.some(({ group }) => group === work.group);
   const groupWork = exists
@@ -157,14 +177,16 @@ export function withRepairWork(repair: RepairState, work: GroupRepairWork): Repa
   return { ...repair, groupWork };
 }
 
-/** What is wanted in a group, with `updated` in the place of what was wanted at the same slot. */
+/**
+ * Returns the group's replacements, with `updated` substituted for the entry with the same slot.
+ */
 export const updatePendingReplacements = (
   { replacements }: GroupRepairWork,
   updated: PendingReplacement,
 ): readonly PendingReplacement[] =>
   replacements.map((each) => (each.slot === updated.slot ? updated : each));
 
-/** The repair with one wanted member of a group changed. */
+/** Returns the state with one of a group's pending replacements updated. */
 export const withPendingReplacement = (
   repair: RepairState,
   work: GroupRepairWork,
@@ -172,22 +194,23 @@ export const withPendingReplacement = (
 ): RepairState =>
   withRepairWork(repair, { ...work, replacements: updatePendingReplacements(work, pending) });
 
-/** The repair once a group's work is over. */
 export const withoutRepairWork = (repair: RepairState, group: GroupId): RepairState => ({
   ...repair,
   groupWork: repair.groupWork.filter((work) => work.group !== group),
 });
 
-/** The repair with the membership of a group that is in force from now on. */
+/** Returns the state with `membership` as its group's current membership. */
 export const withMembership = (repair: RepairState, membership: Membership): RepairState => ({
   ...repair,
   memberships: new Map(repair.memberships).set(membership.group, membership),
 });
 
-/** Rounds after which an order to a host, or a step, counts as unanswered (protocol choice). */
+/**
+ * The number of repair rounds after which a request to a host, or a membership step, times out
+ * (protocol choice).
+ */
 export const REPAIR_TIMEOUT_ROUNDS = 5;
 
-/** The next look at a group that changes. */
 export function scheduleRepairRound(group: GroupId, delayUs: Micros): Effect {
   const round: RepairRoundMessage = { type: 'ROUND', group };
   return arm(`round ${group}`, delayUs, round);

@@ -11,7 +11,7 @@ import type { Act, Intervention } from '../intervention.ts';
 import { DEFAULT_CLUSTER_TUNING } from '../settings/config.ts';
 import { instanceIds } from '../view/view-actors.ts';
 
-/** An idle cluster that detects failures at the default speed. */
+/** Creates an idle cluster with the default failure detection timeouts. */
 function idleCluster(
   interventions: readonly Intervention[],
   changes: ConfigOverrides = {},

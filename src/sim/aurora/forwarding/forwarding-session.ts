@@ -9,7 +9,10 @@ import type { ForwardingSession } from '../replica/forwarding-session-state.ts';
 import type { Replica, ReplicaSession } from '../replica/replica.ts';
 import { newReplicaSession } from '../replica/replica-transactions.ts';
 
-/** A request is repeated after this long, as TCP would (protocol choice). */
+/**
+ * The interval at which an unanswered request is resent, modeling TCP retransmission (protocol
+ * choice).
+ */
 export const FORWARD_RETRY_US = 200_000;
 
 export const IDLE_TIMEOUT_ERROR =
@@ -26,11 +29,13 @@ export const replicaSessionOf = (
 ): ReplicaSession =>
   sessions.find((each) => each.id === id) ?? newReplicaSession(id, settings.defaultDatabase, vdl);
 
-/** All that the session has written lies at or below this. */
+/**
+ * Returns an upper bound on the LSNs that the session has written, including its open transaction.
+ */
 export const lastWrittenLsn = ({ lastCommitLsn, openTxn }: ForwardingSession): Lsn =>
   Math.max(lastCommitLsn, openTxn?.lsn ?? 0);
 
-/** The list with this in the place of what it had for the session. */
+/** Returns the list with `item` replacing any entry that has the same session ID. */
 export const upsertById = <T extends { readonly id: SessionId }>(
   items: readonly T[],
   item: T,
@@ -58,7 +63,7 @@ export function armForwardTimer(session: SessionId, delayUs: Micros): Effect {
 
 export const disarmForwardTimer = (session: SessionId): Effect => disarm(`forward ${session}`);
 
-/** The statement is not run; a transaction goes on. */
+/** Fails a statement without running it. An open transaction stays open. */
 export const rejectStatement = (
   { id: instance }: Pick<Replica, 'id'>,
   session: SessionId,
@@ -68,7 +73,10 @@ export const rejectStatement = (
   replyWithError(session, problem),
 ];
 
-/** Tells the writer to take back what is not committed. If that is lost, its idle timeout does. */
+/**
+ * Requests that the writer roll back the session's uncommitted work. If the request is lost, the
+ * writer's idle timeout rolls it back instead.
+ */
 export function rollBackAtWriter(
   replica: Mutable<Replica>,
   forwarder: ForwardingSession,
@@ -91,7 +99,7 @@ export function rollBackAtWriter(
   return [send(writer, end)];
 }
 
-/** The statement fails, and its transaction is over at both instances. */
+/** Fails the statement and ends its transaction on both the replica and the writer. */
 export function abortForwardedTransaction(
   replica: Mutable<Replica>,
   forwarder: ForwardingSession,

@@ -1,3 +1,12 @@
+/**
+ * Write forwarding: a session on a replica can run writes, which the replica forwards to the writer
+ * (AWS documentation: Write forwarding). Reads stay local, but may wait for the replica to catch
+ * up, depending on the session's consistency level (eventual, session or global).
+ *
+ * This file accepts statements on the replica, and `route.ts` decides where each one runs.
+ * `replica-waits.ts` handles responses, retries and timeouts. `writer-requests.ts` is the writer's
+ * side, which caches each session's last response so that retries are idempotent.
+ */
 import type { SessionId } from '../../database/ids.ts';
 import { evaluateSelectValues } from '../../database/reads/values.ts';
 import type { ReadConsistency } from '../../database/statements/statement.ts';
@@ -41,7 +50,10 @@ const CONSISTENCY_DESCRIPTIONS: Readonly<Record<ReadConsistency, string>> = {
   global: 'reads wait for the commits of all sessions',
 };
 
-/** A statement at a replica at which somebody forwards writes, or asks to. */
+/**
+ * Handles a statement on a replica where some session uses write forwarding, or a statement that
+ * enables it.
+ */
 export function onForwardingSessionQuery(
   before: Replica,
   query: Delivery<QueryMessage>,
@@ -59,7 +71,10 @@ export function onForwardingSessionQuery(
   return [replica, effects];
 }
 
-/** Why a session's transaction cannot go on; null if it can, or there is none. */
+/**
+ * Returns the reason that a session's transaction must abort, or null if it can continue or there
+ * is none.
+ */
 export function findAbortReason(
   replica: Replica,
   { id, openTxn }: ForwardingSession,
@@ -99,7 +114,7 @@ const replyOk = (
   replyWithResult(session, messageResult(text)),
 ];
 
-/** Sends a statement on its route. */
+/** Routes a statement: runs it locally, forwards it to the writer, or rejects it. */
 export function dispatchStatement(
   replica: Mutable<Replica>,
   forwarder: ForwardingSession,
@@ -107,7 +122,7 @@ export function dispatchStatement(
   effects: Effect[],
 ): RuleResult<Replica> {
   const { id } = forwarder;
-  // It is open from here on, also while its first statement waits.
+  // Create the replica session now, so that it exists while its first statement is waiting.
   updateReplicaSession(replica, id, {});
   const route = routeStatement(query.message.statement, replicaSessionOf(replica, id), forwarder);
   switch (route.to) {
@@ -125,7 +140,10 @@ export function dispatchStatement(
   }
 }
 
-/** The statement waits for what is asked of the writer, or without that for the session's own writes. */
+/**
+ * Holds a statement until the writer responds to the request `wants`. If that is null, holds it
+ * until the replica has applied the session's own writes.
+ */
 function holdStatement(
   replica: Mutable<Replica>,
   forwarder: ForwardingSession,
@@ -153,8 +171,9 @@ function holdStatement(
 }
 
 /**
- * What "committed when the read began" is, only the writer can say (protocol choice). A transaction that has its
- * read view keeps it, and has only its own changes to wait for.
+ * Delays a read until the replica satisfies the session's consistency level. Global consistency
+ * requires the writer's current VDL, since only the writer has the latest commits (protocol
+ * choice). A transaction that already has a read view keeps it, and waits only for its own writes.
  */
 function awaitReadView(
   replica: Mutable<Replica>,
@@ -178,7 +197,7 @@ function awaitReadView(
   ];
 }
 
-/** The replica is as far as the level demands: the read begins, as any other does. */
+/** Starts a read once the replica has caught up enough for the session's consistency level. */
 export function admitRead(
   replica: Mutable<Replica>,
   forwarder: ForwardingSession,

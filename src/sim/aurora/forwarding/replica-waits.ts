@@ -27,12 +27,16 @@ import { admitRead, dispatchStatement, findAbortReason } from './replica-request
 
 export { abortForwardedTransaction, rollBackAtWriter };
 
-/** So long a statement waits for a writer that says nothing, or for the replica's VDL (protocol choice). */
+/**
+ * How long a statement waits for an unresponsive writer, or for the replica's VDL to catch up
+ * (protocol choice).
+ */
 const NO_PROGRESS_TIMEOUT_US = 5_000_000;
 
 /**
- * So long it waits for a writer that is at it, as InnoDB does for a lock (protocol choice). The writer cannot see the
- * deadlock in which undo stays full for the read view that the waiting transaction has here.
+ * How long a statement waits for a writer that is still working on it. This matches InnoDB's lock
+ * wait timeout (protocol choice). It also breaks a deadlock that the writer cannot detect: the
+ * statement needs undo space, which its own read view on this replica keeps from being purged.
  */
 const STATEMENT_TIMEOUT_US = 50_000_000;
 
@@ -48,13 +52,13 @@ const REPLICA_STOPPED_ERROR =
 const isReadReady = ({ vdl }: Replica, held: PendingStatement | null): boolean =>
   held?.request === null && held.requiredLsn <= vdl;
 
-/** The replica's VDL has moved: reads that waited for it go on. */
+/** Wakes the reads that were waiting for the replica's VDL to reach its current value. */
 export const wakeReadyReads = (replica: Replica): readonly Effect[] =>
   replica.forwardingSessions
     .filter(({ pending }) => isReadReady(replica, pending))
     .map(({ id }) => armForwardTimer(id, 0));
 
-/** The writer has said something of a request. */
+/** Handles the writer's response to a forwarded request. Ignores responses to earlier requests. */
 export function onForwardResponse(
   before: Replica,
   { message, atUs }: Delivery<ForwardResponse>,
@@ -104,7 +108,7 @@ function relayReplyToClient(
   const forwarder = { ...before, lastCommitLsn, rollbackLsn, openTxn, lastId, pending: null };
   saveForwardingSession(replica, forwarder);
   const { txn } = replicaSessionOf(replica, id);
-  // A deadlock ends a transaction, too.
+  // Take the transaction state from the response, since a deadlock can also end a transaction.
   updateReplicaSession(
     replica,
     id,
@@ -115,13 +119,17 @@ function relayReplyToClient(
     disarmForwardTimer(id),
     note({ type: 'forward-answered', replica: replica.id, session: id, waitedUs }),
   ];
-  // Of a BEGIN, the writer has done only the commit of what was open.
+  // For a BEGIN, the writer has only committed the previous transaction. The BEGIN itself still has
+  // to run here.
   if (query.message.statement.kind === 'begin' && reply.problem === null)
     return dispatchStatement(replica, forwarder, { ...query, atUs }, effects);
   return [replica, [...effects, send(clientOfSession(id), reply)]];
 }
 
-/** A look at what a session waits for, on a replica that serves. */
+/**
+ * Handles a session's timer on a replica that is serving queries. Starts a held read if it is
+ * ready, and otherwise retries or times out.
+ */
 export function resumeHeldStatement(
   before: Replica,
   due: Delivery<ForwardTimerMessage>,
@@ -135,7 +143,10 @@ export function resumeHeldStatement(
   return admitRead(replica, forwarder, forwarder.pending.query, due.atUs, []);
 }
 
-/** What cannot go on yet is asked for again, or given up. */
+/**
+ * Resends the request of a statement that is still waiting, or fails the statement if it has timed
+ * out.
+ */
 export function retryOrTimeOutStatement(
   before: Replica,
   { message, atUs }: Delivery<ForwardTimerMessage>,
@@ -161,7 +172,10 @@ export function retryOrTimeOutStatement(
   return [replica, rejectStatement(replica, session, CATCH_UP_TIMEOUT_ERROR)];
 }
 
-/** The replica stops, is promoted, or follows another writer: all that was forwarded is over. */
+/**
+ * Aborts all forwarded work. Called when the replica stops, is promoted, or switches to another
+ * writer.
+ */
 export const abortAllForwarding = (replica: Mutable<Replica>): readonly Effect[] =>
   replica.forwardingSessions.flatMap((each) =>
     each.pending

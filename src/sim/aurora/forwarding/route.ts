@@ -3,7 +3,10 @@ import type { Statement } from '../../database/statements/statement.ts';
 import type { ForwardingSession } from '../replica/forwarding-session-state.ts';
 import type { ReplicaSession } from '../replica/replica.ts';
 
-/** Where a statement of a session that forwards is run: `read` is here too, once the level allows it. */
+/**
+ * Where a forwarding session's statement runs. `here` runs locally at once, `read` runs locally
+ * once the consistency level is met, `writer` is forwarded, and `nobody` is rejected.
+ */
 type StatementRoute =
   | { readonly to: 'here' | 'read' }
   | { readonly to: 'writer'; readonly statement: Statement }
@@ -21,7 +24,10 @@ const LOCAL_ROUTE: StatementRoute = { to: 'here' };
 const READ_ROUTE: StatementRoute = { to: 'read' };
 const rejectedRoute = (problem: string): StatementRoute => ({ to: 'nobody', problem });
 
-/** Changes of rows and locking reads are forwarded, whole (AWS documentation: Write forwarding). */
+/**
+ * Chooses a statement's route. DML and locking reads are forwarded as whole statements (AWS
+ * documentation: Write forwarding).
+ */
 export function routeStatement(
   statement: Statement,
   session: ReplicaSession,
@@ -56,7 +62,7 @@ export function routeStatement(
   }
 }
 
-/** As at the writer, BEGIN commits what is open. */
+/** As on the writer, BEGIN implicitly commits any open transaction. */
 function routeBegin(takesView: boolean, { openTxn }: ForwardingSession): StatementRoute {
   if (openTxn) return { to: 'writer', statement: { kind: 'commit' } };
   return takesView ? READ_ROUTE : LOCAL_ROUTE;
@@ -68,7 +74,7 @@ function routeToWriter(
   { readOnly }: ForwardingSession,
 ): StatementRoute {
   if (txn !== null && readOnly) return rejectedRoute(READ_ONLY_ERROR);
-  // The writer knows nothing of a USE at the replica.
+  // Qualify the table name, because a USE on the replica does not affect the writer's session.
   const table = { ...statement.table, database: statement.table.database ?? database };
   return { to: 'writer', statement: { ...statement, table } };
 }

@@ -54,7 +54,7 @@ const openTransactionError = (instance: ActorId): string =>
 const findForwardedSession = ({ forwarded }: Writer, id: SessionId) =>
   forwarded.find((each) => each.id === id);
 
-/** Whether the writer's end of the connection is the replica's for now. */
+/** True if the forwarded session has a running statement or an open transaction on the writer. */
 const isInUse = ({ response }: ForwardedSession): boolean =>
   response.kind === 'working' || (response.kind === 'ran' && response.open !== null);
 
@@ -66,14 +66,20 @@ function sendResult(
   return send(replica, message);
 }
 
-/** A client asks the writer itself: it may not get into what it has begun through a replica. */
+/**
+ * Handles a query sent directly to the writer. Rejects it if the session has a forwarded statement
+ * or transaction in progress.
+ */
 export function onDirectQuery(writer: Writer, query: Delivery<QueryMessage>): RuleResult<Writer> {
   const existing = findForwardedSession(writer, query.message.session);
   if (!existing || !isInUse(existing)) return startLocalStatement(writer, query);
   return [writer, [replyWithError(existing.id, openTransactionError(existing.replica))]];
 }
 
-/** A replica asks for one of its sessions, perhaps not for the first time. */
+/**
+ * Handles a request forwarded by a replica. A retried request gets the cached response instead of
+ * running again.
+ */
 export function onForwardRequest(
   writer: Writer,
   delivery: Delivery<ForwardRequest>,
@@ -98,7 +104,10 @@ export function onForwardRequest(
   return [writer, [sendResult(existing, existing.response), ...idleTimer]];
 }
 
-/** What happens instead when a new request cannot be run now; null when it can. */
+/**
+ * Checks a new request against the session's state on the writer. Returns null if it can run, or
+ * else the result of refusing it or cleaning up first.
+ */
 function checkRequestConflict(
   writer: Writer,
   request: ForwardedSession,
@@ -112,7 +121,8 @@ function checkRequestConflict(
   if (existing && isInUse(existing)) {
     if (existing.replica !== replica) return refuse(openTransactionError(existing.replica));
     if (startedUs === existing.startedUs && existing.response.kind === 'ran') return null;
-    // Word of its end was lost. The request comes again, and finds the connection free.
+    // The message that ended the previous transaction was lost. Roll that transaction back, so that
+    // the replica's retry finds the session free.
     return cancelForwardedTransaction(writer, existing, 'given up');
   }
   if (startedUs !== null && startedUs < requestedUs) return refuse(ROLLED_BACK_ERROR);
@@ -142,7 +152,10 @@ function runForwardedStatement(
   return [next, [armForwardTimer(id, IDLE_TIMEOUT_US), ...effects]];
 }
 
-/** The replica has given up. Its word may overtake the request that it is about, which is then not run. */
+/**
+ * Handles a replica's request to abort. The abort may arrive before the request that it cancels, so
+ * it is recorded to keep that request from running.
+ */
 function onEndRequest(writer: Writer, request: ForwardedSession): RuleResult<Writer> {
   const existing = findForwardedSession(writer, request.id);
   if (existing && isInUse(existing)) {
@@ -162,7 +175,7 @@ function onEndRequest(writer: Writer, request: ForwardedSession): RuleResult<Wri
   return [next, []];
 }
 
-/** Nothing was heard of a forwarded session for as long as it may be idle. */
+/** Rolls back a forwarded session's transaction when its idle timeout expires. */
 export function expireIdleSession(
   writer: Writer,
   { message }: Delivery<ForwardTimerMessage>,
@@ -173,7 +186,10 @@ export function expireIdleSession(
     : [writer, []];
 }
 
-/** Rolls back and frees the locks, unless the commit is in the log. */
+/**
+ * Rolls back a forwarded transaction and releases its locks, unless its commit is already in the
+ * log.
+ */
 function cancelForwardedTransaction(
   writer: Writer,
   existing: ForwardedSession,
@@ -192,7 +208,10 @@ function cancelForwardedTransaction(
   ];
 }
 
-/** Sends what the writer is about to tell a forwarded session's client to its replica instead. */
+/**
+ * Rewrites the replies in `effects` that are addressed to a forwarded session's client, so that
+ * they go to its replica instead.
+ */
 function redirectReplies(
   writer: Mutable<Writer>,
   effects: Effect[],
@@ -214,7 +233,10 @@ function redirectReplies(
   }
 }
 
-/** Answers go back the way their statements came, with how far the replica has to be to show them. */
+/**
+ * Sends the replies of forwarded statements back through their replicas, with the LSN that each
+ * replica must reach for the changes to be visible.
+ */
 export function relayRepliesToReplicas(
   writer: Mutable<Writer>,
   atUs: Micros,
@@ -229,6 +251,9 @@ export function relayRepliesToReplicas(
   });
 }
 
-/** The writer stops: it is the replicas that see these connections end. */
+/**
+ * When the writer stops, sends the disconnect errors of forwarded sessions to their replicas
+ * instead of their clients.
+ */
 export const notifyReplicasOfStop = (writer: Writer, effects: Effect[]): void =>
   redirectReplies(cloneWriter(writer), effects, () => WRITER_STOPPED);

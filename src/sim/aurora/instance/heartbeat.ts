@@ -4,13 +4,13 @@ import type { HeartbeatMessage } from '../messages/recovery-messages.ts';
 import { CONTROL_PLANE_ID } from '../volume/topology.ts';
 import type { Instance } from './instance.ts';
 
-/** Sets the next heartbeat, where anybody listens for one. */
+/** Schedules the next heartbeat, if failure detection is enabled. */
 export const scheduleHeartbeat = ({ settings }: Instance): readonly Effect[] =>
   settings.detection.on
     ? [arm('heartbeat', settings.detection.heartbeatUs, signal('HEARTBEAT_DUE'))]
     : [];
 
-/** Tells the control plane that this instance lives, and what it takes itself for (SIGMOD'17 §5). */
+/** Sends a heartbeat with the instance's role and epoch to the control plane (SIGMOD'17 §5). */
 export function sendHeartbeat(instance: Instance): RuleResult<Instance> {
   const { id, role, epoch } = instance;
   const message: HeartbeatMessage = { type: 'HEARTBEAT', instance: id, role, epoch };

@@ -1,3 +1,13 @@
+/**
+ * The state machine of a database instance. Writers and replicas share one machine because failover
+ * changes their roles (SIGMOD'18 §3.2).
+ *
+ * A writer is `recovering`, `open` or `fenced`. A replica is `attaching` or `following`. Either can
+ * be `absent`, `down` or `restarting`. The rules for normal operation are in `../writer` and
+ * `../replica`. This folder holds those for the transitions: crash and restart
+ * (`instance-lifecycle.ts`), fencing (`instance-fence.ts`), claiming the volume
+ * (`recovery-claim.ts`) and zero-downtime patching (`instance-patch.ts`).
+ */
 import { setup } from 'xstate';
 import type { RunSessionTimer } from '../../database/schedule-session.ts';
 import { protocolActions, ruleAction } from '../../engine/charts/rule-action.ts';
@@ -163,15 +173,21 @@ type InstanceEvent =
   | SignalDelivery<'FEEDBACK_DUE' | 'STREAM_GAP' | 'ATTACH_AGAIN' | 'RESTORE'>
   | Delivery<CrashMessage>;
 
-/** Storage has collected what this reader still reads: its read point has not counted for a while. */
+/**
+ * True if storage refused a read because it has garbage collected the page versions at the
+ * replica's read point.
+ */
 const isBelowFloor = ({ event }: { readonly event: InstanceEvent }): boolean =>
   (event as Delivery<ReadRefusedMessage>).message.reason === 'below-floor';
 
-/** That a message is of a newer volume epoch than this instance knows. */
+/** True if the message carries a newer volume epoch than the instance's own. */
 const hasNewerEpoch = ({ context, event }: { context: Instance; event: InstanceEvent }): boolean =>
   volumeEpochOf(event as DeliveryWithEpoch) > context.epoch;
 
-/** That an answer of the control plane is for this start of the instance, not for an earlier one. */
+/**
+ * True if the control plane's response is for the instance's current boot, rather than an earlier
+ * one.
+ */
 const isForThisBoot = ({ context, event }: { context: Instance; event: InstanceEvent }): boolean =>
   (event as Delivery<RoleAssignmentMessage | VolumeOpenedMessage | VolumeRefusedMessage>).message
     .boot === context.boot;
@@ -190,7 +206,10 @@ const hasCurrentEpoch = ({
   (event as Delivery<ReplicaAttachResponse | StreamResumedMessage | FallenBehindMessage>).message
     .epoch >= context.epoch;
 
-/** That the endpoint leads to another writer than the one this reader tries to attach to. */
+/**
+ * True if the cluster endpoint points to a different or newer writer than the one that this replica
+ * is attaching to.
+ */
 const pointsToOtherWriter = ({
   context,
   event,
@@ -203,7 +222,10 @@ const pointsToOtherWriter = ({
   return epoch > context.epoch || (epoch === context.epoch && writer !== context.writer);
 };
 
-/** That no transaction is open: the instant that a patch waits for. */
+/**
+ * True if the writer has no open transactions or running statements, so a zero-downtime patch can
+ * proceed.
+ */
 const isQuiescent = ({ context }: { context: Instance }): boolean =>
   lazyInstancePatching.module.isQuiescent(context as Writer);
 const restartForPatch = (instance: Instance, delivery: Delivery) =>
@@ -212,13 +234,13 @@ const retryPatchLater = asWriterRule((instance, delivery) =>
   lazyInstancePatching.module.retryPatchLater(instance, delivery),
 );
 
-/** What happens to an instance in every state in which its process runs. */
+/** The transitions shared by every state in which the instance's process is running. */
 const RUNNING_TRANSITIONS = {
   HEARTBEAT_DUE: { actions: ruleAction(sendHeartbeat) },
   CRASH: { target: 'down', actions: ruleAction(withPatchHandling(crashInstance)) },
 } as const;
 
-/** Rules of write forwarding, which are brought later. */
+/** Wrappers for the write forwarding rules, which are loaded lazily. */
 const onForwardRequest = asWriterRule<Delivery<ForwardRequest>>((...args) =>
   lazyWriterForwarding.module.onForwardRequest(...args),
 );
@@ -235,14 +257,17 @@ const retryOrTimeOutStatement = asReplicaRule<Delivery<ForwardTimerMessage>>((..
   lazyReplicaForwarding.module.retryOrTimeOutStatement(...args),
 );
 
-/** While a writer works, it may learn that it was replaced. */
+/**
+ * Fences a writer that receives a message from a newer volume epoch, which means that it has been
+ * replaced.
+ */
 const FENCE_TRANSITION = {
   guard: hasNewerEpoch,
   target: 'fenced',
   actions: ruleAction(withPatchHandling(fenceWriter)),
 } as const;
 
-/** Open for writing: all of it is the writer's work, but for the news that it was replaced. */
+/** The state of a writer that has the volume open for writing. */
 const OPEN_STATE = {
   on: {
     ...RUNNING_TRANSITIONS,
@@ -281,7 +306,10 @@ const OPEN_STATE = {
   },
 } as const;
 
-/** On its way to open the volume, phase by phase (SIGMOD'17 §4.3, '18 §2.4). */
+/**
+ * The state of a writer that is recovering the volume, with one substate per phase (SIGMOD'17 §4.3,
+ * SIGMOD'18 §2.4).
+ */
 const RECOVERING_STATE = {
   initial: 'claiming',
   on: {
@@ -339,7 +367,8 @@ const RECOVERING_STATE = {
     opening: {
       on: {
         PAGE: { actions: ruleAction(asWriterRule(onRecoveryPageResponse)) },
-        // It only reads by now: nothing else would tell it.
+        // This phase only reads from storage, so a refused read is the only sign that the writer
+        // has been replaced.
         READ_REFUSED: [
           { ...FENCE_TRANSITION, target: '#instance.fenced' },
           { actions: ruleAction(asWriterRule(writer.retryPageRead)) },
@@ -354,7 +383,7 @@ const RECOVERING_STATE = {
   },
 } as const;
 
-/** Reading along with the writer. */
+/** The state of a replica that is applying the writer's redo stream and serving reads. */
 const FOLLOWING_STATE = {
   on: {
     ...RUNNING_TRANSITIONS,
@@ -402,7 +431,7 @@ const FOLLOWING_STATE = {
   },
 } as const;
 
-/** On its way to read along: it asks the writer where to begin. */
+/** The state of a replica that is asking the writer where in the redo stream to start. */
 const ATTACHING_STATE = {
   on: {
     ...RUNNING_TRANSITIONS,
@@ -435,11 +464,7 @@ const ATTACHING_STATE = {
   },
 } as const;
 
-/**
- * A database instance: open for writing, on its way there, or reading along with the writer; down, or on
- * its way back. There is one chart for all, because the parts they play change; they differ only in how
- * they begin.
- */
+/** Creates the instance state machine. The variants differ only in their initial state. */
 const createInstanceMachine = (initial: 'open' | 'following' | 'absent') =>
   setup({
     types: {} as { context: Instance; events: InstanceEvent; input: WriterInput | ReplicaInput },
@@ -495,11 +520,11 @@ const createInstanceMachine = (initial: 'open' | 'following' | 'absent') =>
     },
   });
 
-/** The instance that has the volume open for writing when a run begins. */
+/** The machine for the instance that is the writer when a run starts. */
 export const writerMachine = createInstanceMachine('open');
 
-/** An instance that begins as a reader. */
+/** The machine for an instance that starts as a replica. */
 export const replicaMachine = createInstanceMachine('following');
 
-/** An instance that is started only when the control plane needs one. */
+/** The machine for an instance that does not exist until the control plane launches it. */
 export const unlaunchedInstanceMachine = createInstanceMachine('absent');

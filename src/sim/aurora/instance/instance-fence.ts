@@ -18,20 +18,20 @@ const NEW_WRITER_ERROR = 'This replica switched to a new writer. Run the stateme
 const STREAM_GAP_ERROR =
   'The replica missed part of the writer’s redo stream. Run the statement again.';
 
-/** Whatever can tell an instance that the volume is in a newer epoch than it knows. */
+/** A message that can reveal a newer volume epoch to an instance. */
 export type DeliveryWithEpoch =
   | Delivery<StaleEpochRefusal>
   | Delivery<ReadRefusedMessage>
   | Delivery<RedoStreamMessage>
   | Delivery<EndpointMessage>;
 
-/** The volume epoch that a message is of. */
 export const volumeEpochOf = ({ message }: DeliveryWithEpoch): number =>
   'epochs' in message ? message.epochs.volume : message.epoch;
 
 /**
- * A writer learns that it was replaced (SIGMOD'18 §2.4): it has committed nothing since, so nothing has
- * to be taken back; it only stops. Later it starts over, as a reader.
+ * Stops a writer that has discovered that it was replaced (SIGMOD'18 §2.4). It cannot have
+ * committed anything since the epoch changed, so there is nothing to undo. It later restarts as a
+ * replica.
  */
 export function fenceWriter(instance: Instance, delivery: DeliveryWithEpoch): RuleResult<Instance> {
   const { id, epoch, settings } = instance;
@@ -46,13 +46,13 @@ export function fenceWriter(instance: Instance, delivery: DeliveryWithEpoch): Ru
   return [next, effects];
 }
 
-/** The stream of a newer writer: this reader attaches to that one. */
+/** Attaches the replica to the sender of a redo stream from a newer epoch. */
 export const attachToStreamSender = (
   replica: Replica,
   delivery: Delivery<RedoStreamMessage>,
 ): RuleResult<Replica> => attachToWriter(replica, delivery.from, delivery.message.epoch);
 
-/** The endpoint leads to a newer writer. */
+/** Attaches the replica to the new writer that the cluster endpoint points to. */
 export const attachToEndpointWriter = (
   replica: Replica,
   { message }: Delivery<EndpointMessage>,
@@ -75,14 +75,20 @@ function attachToWriter(replica: Replica, writer: string, epoch: number): RuleRe
   return [{ ...next, feedbackArmed: false }, effects];
 }
 
-/** Part of the stream is lost, or storage has given up what is read here: the writer knows how to go on. */
+/**
+ * Fails running reads and reattaches to the writer. Used when the redo stream has a gap, or when
+ * storage has garbage collected the replica's read point.
+ */
 export function interruptReadsAndReattach(replica: Replica): RuleResult<Replica> {
   const [next, clientEffects] = failRunningStatements(replica, STREAM_GAP_ERROR);
   const [attaching, attachEffects] = requestStreamAttach(next);
   return [attaching, [...clientEffects, ...attachEffects]];
 }
 
-/** The stream may begin before the writer's answer arrives: kept for then. */
+/**
+ * Buffers stream messages that arrive before the writer's attach response. Drops those from an
+ * older epoch.
+ */
 export function bufferEarlyStream(
   replica: Replica,
   { message }: Delivery<RedoStreamMessage>,

@@ -40,12 +40,12 @@ const REPLICA_LOST_ERROR = 'The connection to the replica was lost. Run the stat
 const REPLICA_UNAVAILABLE_ERROR =
   'This replica is unavailable. Read from another instance, or try again later.';
 
-/** From power to asking which part to play (protocol choice). */
+/** The time from power-on until the instance registers with the control plane (protocol choice). */
 const BOOT_US = 100_000;
-/** An instance that asked and heard nothing asks again. */
+/** The interval at which an unanswered registration is resent. */
 const REGISTER_RETRY_US = 500_000;
 
-/** Nobody serves at the endpoint: the statement was not run. */
+/** Refuses a statement, without running it, because the instance is not serving queries. */
 export const refuseQuery = (
   instance: Instance,
   { message }: Delivery<QueryMessage>,
@@ -61,8 +61,9 @@ export const refuseQuery = (
 ];
 
 /**
- * Everything an instance knows is memory; the volume keeps what matters (SIGMOD'18 §2.4). Clients that
- * waited see their connections end.
+ * Crashes an instance. It loses its in-memory state, since all durable state is in the volume
+ * (SIGMOD'18 §2.4), and waiting clients are disconnected. The buffer cache can survive if only the
+ * database engine crashed.
  */
 export function crashInstance(
   instance: Instance,
@@ -75,12 +76,15 @@ export function crashInstance(
   return [next, [disarm('*'), down, ...clientEffects]];
 }
 
-/** The instance without its memory, and its clients without their connections. */
+/** Discards the instance's in-memory state and disconnects its waiting clients. */
 export function clearVolatileState(instance: Instance): RuleResult<Instance> {
   return instance.role === 'writer' ? clearWriterState(instance) : clearReplicaState(instance);
 }
 
-/** Its numbers stay as they were last known: nobody asks it any more, but they can be looked at. */
+/**
+ * Clears a writer's in-memory state, but keeps its last LSNs and counters so that they can still be
+ * displayed.
+ */
 function clearWriterState(writer: Writer): RuleResult<Instance> {
   const effects: Effect[] = [];
   const waiting = new Set(
@@ -119,23 +123,29 @@ function clearReplicaState(before: Replica): RuleResult<Instance> {
   ];
 }
 
-/** A new connection in place of one that was inside a transaction. */
+/**
+ * Returns a fresh session in place of one whose transaction was lost, marked so that the loss is
+ * still reported.
+ */
 const replaceLostSession = ({ id, database, view }: ReplicaSession): ReplicaSession => ({
   ...newReplicaSession(id, database, view),
   txnLost: true,
 });
 
-/** Power is back: the process starts. */
+/** Starts booting an instance that has stopped. */
 export const restartInstance = (instance: Instance): RuleResult<Instance> =>
   startBoot(instance, BOOT_US, []);
 
-/** Creating a new instance takes much longer than restarting one. */
+/** Boots a newly created instance, which takes much longer than a restart. */
 export const launchInstance = (
   instance: Instance,
   { message }: Delivery<TakeoverRequest | LaunchInstanceMessage>,
 ): RuleResult<Instance> => startBoot(instance, message.launchUs, []);
 
-/** Its claim to the volume was refused: it asks anew which part it plays. */
+/**
+ * Restarts an instance whose volume claim was refused, so that it requests its role from the
+ * control plane again.
+ */
 export function restartAfterRefusedClaim(instance: Instance): RuleResult<Instance> {
   const [next, clientEffects] = clearVolatileState(instance);
   return startBoot(next, 0, [disarm('*'), ...clientEffects]);
@@ -155,7 +165,10 @@ function startBoot(instance: Instance, delayUs: Micros, effects: Effect[]): Rule
   ];
 }
 
-/** It cannot know who is the writer by now: the control plane does. */
+/**
+ * Asks the control plane which instance is the writer, since that may have changed while this one
+ * was down. Retries until it gets a response.
+ */
 export function registerWithControlPlane(
   instance: Instance,
   _: Delivery<Signal<'REGISTER_DUE'>>,
@@ -168,7 +181,7 @@ export function registerWithControlPlane(
   ];
 }
 
-/** Somebody else is the writer: this instance reads along, whatever it was before. */
+/** Makes the instance a replica of the given writer, regardless of its previous role. */
 export function becomeReplica(
   instance: Instance,
   { message }: Delivery<RoleAssignmentMessage>,

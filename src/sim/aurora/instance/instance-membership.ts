@@ -4,7 +4,10 @@ import type { MembershipMessage, MembershipRequest } from '../messages/messages-
 import { cloneReplica, newReplicaGroup, type Replica } from '../replica/replica.ts';
 import type { Instance } from './instance.ts';
 
-/** A reader learns who keeps a group: from now on it asks those for pages (SIGMOD'18 §4.1). */
+/**
+ * Updates a group's membership on a replica, so that page reads go to the current members
+ * (SIGMOD'18 §4.1).
+ */
 export function updateReplicaMembership(
   replica: Replica,
   { message }: Delivery<MembershipMessage>,
@@ -21,7 +24,10 @@ export function updateReplicaMembership(
   return [next, NO_EFFECTS];
 }
 
-/** A segment has seen a newer epoch in a request, and asks what it stands for. */
+/**
+ * Sends a group's membership to a segment that saw a newer epoch in one of this instance's
+ * requests.
+ */
 export function onMembershipRequest<I extends Instance>(
   instance: I,
   { message, from }: Delivery<MembershipRequest>,

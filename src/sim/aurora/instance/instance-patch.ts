@@ -1,6 +1,7 @@
 /**
- * Zero-downtime patching (SIGMOD'17 §7.4): in an instant without open transactions the sessions are put aside, the
- * engine restarts and opens the volume as after a crash, and the sessions go on.
+ * Zero-downtime patching (SIGMOD'17 §7.4). The writer waits for an instant with no open
+ * transactions, saves its sessions, and restarts the engine. It then recovers the volume as after a
+ * crash and restores the sessions.
  */
 import { withSession } from '../../database/database.ts';
 import type { SessionId } from '../../database/ids.ts';
@@ -22,10 +23,13 @@ import type { Instance } from './instance.ts';
 import { clearVolatileState, restartInstance } from './instance-lifecycle.ts';
 import { withSurvivingCache } from './surviving-cache.ts';
 
-/** How often the instant is looked for, and for how long (protocol choice). */
+/**
+ * The polling interval and timeout of the wait for an instant with no open transactions (protocol
+ * choice).
+ */
 const POLL_INTERVAL_US = 1_000;
 const QUIESCE_TIMEOUT_US = 5_000_000;
-/** For so long a patch that was given up is part of how things stand. */
+/** How long a patch that timed out remains visible in the view. */
 const TIMEOUT_VISIBLE_US = 1_000_000;
 
 const NOT_RUN_ERROR = 'The writer did not resume after being patched. The statement was not run.';
@@ -39,7 +43,10 @@ function sessionsOf({ db, settings }: Writer): readonly Session[] {
   return sessions;
 }
 
-/** Sessions in a transaction or a statement, or whose commit is not answered yet; null stands for bare records. */
+/**
+ * Returns the sessions that block a patch: those with an open transaction, a running statement or
+ * an unacknowledged commit. Null represents raw records, which have no session.
+ */
 function blockingSessions(writer: Writer): readonly (SessionId | null)[] {
   const busy = sessionsOf(writer).filter(({ txn, work }) => txn !== null || work !== null);
   const waiting = [...writer.commits, ...writer.statusQueries].map(({ session }) => session);
@@ -59,7 +66,10 @@ const patchNote = (
 const waitedUs = ({ patch }: Writer, atUs: Micros): Micros =>
   patch?.phase === 'waiting' ? atUs - patch.sinceUs : 0;
 
-/** Not now. Nobody is held up to make such an instant: under enough load there is none. */
+/**
+ * Polls again for a quiescent instant, or gives up after the timeout. New statements are not held
+ * back, so under heavy load such an instant may never occur.
+ */
 export function retryPatchLater(writer: Writer, { atUs }: Delivery): RuleResult<Writer> {
   const retryTimer = arm('patch', POLL_INTERVAL_US, signal('PATCH'));
   const elapsedUs = waitedUs(writer, atUs);
@@ -75,19 +85,24 @@ export function retryPatchLater(writer: Writer, { atUs }: Delivery): RuleResult<
   ];
 }
 
-/** The instant has come: only the sessions and the buffer cache outlive the engine. */
+/** Restarts a quiescent writer's engine. Only the sessions and the buffer cache survive. */
 export function restartForPatch(writer: Writer, { atUs }: Delivery): RuleResult<Instance> {
   const sessions = sessionsOf(writer);
   const patch: SpooledSessions = { phase: 'restarting', sinceUs: atUs, sessions, held: [] };
   const [stopped] = clearVolatileState({ ...writer, patch });
   const [next, bootEffects] = restartInstance(withSurvivingCache(stopped, writer));
-  // The heartbeat that was due goes with the timers, and must not be missed.
+  // Send a heartbeat now, because the restart cancels the heartbeat timer and a missed heartbeat
+  // could start a failover.
   const heartbeatEffects = writer.settings.detection.on ? sendHeartbeat(writer)[1] : [];
   const restartNote = patchNote(writer, 'restarting', sessions.length, waitedUs(writer, atUs));
   return [next, [disarm('*'), ...heartbeatEffects, restartNote, ...bootEffects]];
 }
 
-/** What a patch makes of the `outcome` outcome of an event. Whatever does not lead to the open volume ends it. */
+/**
+ * Adjusts a rule's `outcome` for a patch in progress. Queries are held during the restart, and
+ * sessions are restored when the volume reopens. Any event that does not lead toward reopening the
+ * volume aborts the patch.
+ */
 export function adjustOutcomeForPatch(
   writer: Writer,
   { message, atUs }: Delivery,
@@ -99,13 +114,17 @@ export function adjustOutcomeForPatch(
     return abortPatch(writer, atUs, outcome);
   if (message.type === 'QUERY') return holdQuery(writer, patch, message as QueryMessage);
   if (message.type === 'OPENED') return restoreSessions([next, effects], patch, atUs);
-  // After another writer's epoch, clients have gone on without these sessions.
+  // If the epoch has changed, another writer has served the clients in the meantime, so the saved
+  // sessions are stale.
   const isSameEpoch =
     message.type === 'ROLE' && (message as RoleAssignmentMessage).epoch === writer.epoch;
   return isSameEpoch ? [{ ...next, patch }, effects] : abortPatch(writer, atUs, outcome);
 }
 
-/** A connection asks one thing at a time: who asks again has given up what they asked before. */
+/**
+ * Holds a query until the patch completes. A connection has one query in flight at a time, so this
+ * replaces any query already held for the session.
+ */
 function holdQuery(
   writer: Writer,
   patch: SpooledSessions,
@@ -130,7 +149,10 @@ function restoreSessions(
   ];
 }
 
-/** What waited was not run, so its client may ask the next writer. */
+/**
+ * Aborts the patch and refuses the held queries. They never ran, so their clients can safely retry
+ * on the next writer.
+ */
 function abortPatch(
   writer: Writer,
   atUs: Micros,
@@ -154,7 +176,7 @@ function abortPatch(
   return [unpatched, [...effects, abortNote, ...refusals]];
 }
 
-/** What is seen of a patch. That it is done is news until the next write. */
+/** Returns the patch status for the view. A completed patch is shown until the next write. */
 export function patchViewOf(writer: Writer, atUs: Micros): { patch?: PatchView; patching?: true } {
   const { patch } = writer;
   if (patch === null) return {};

@@ -3,19 +3,19 @@ import type { Replica } from '../replica/replica.ts';
 import type { Writer } from '../writer/writer.ts';
 
 /**
- * A database instance. What it is may change during its life: a reader that is promoted becomes the
- * writer, a writer that was replaced becomes a reader (SIGMOD'18 §3.2).
+ * A database instance. Its role can change: a promoted replica becomes the writer, and a replaced
+ * writer becomes a replica (SIGMOD'18 §3.2).
  */
 export type Instance = Writer | Replica;
 
 /**
- * A rule of the writer, for a state of the chart in which an instance is one. The chart is what makes
- * this true, so nothing is tested when an event arrives.
+ * Casts a writer rule for use in a state in which the instance is always a writer. The state
+ * machine guarantees the role, so there is no runtime check.
  */
 export const asWriterRule = <D extends Delivery>(rule: Rule<Writer, D>): Rule<Instance, D> =>
   rule as unknown as Rule<Instance, D>;
 
-/** The same for a reader. */
+/** Casts a replica rule for use in a state in which the instance is always a replica. */
 export const asReplicaRule = <D extends Delivery>(
   rule: (replica: Replica, delivery: D) => RuleResult<Instance>,
 ): Rule<Instance, D> => rule as unknown as Rule<Instance, D>;

@@ -3,10 +3,10 @@ import { Lazy } from '../../engine/lazy.ts';
 import type { Instance } from './instance.ts';
 import type * as rules from './instance-patch.ts';
 
-/** The rules of zero-downtime patching. */
+/** The lazily loaded rules of zero-downtime patching. */
 export const lazyInstancePatching = new Lazy<typeof rules>();
 
-/** A rule of an instance's life in which a patch has a say, if there is one. */
+/** Wraps a lifecycle rule so that a zero-downtime patch in progress can adjust its result. */
 export const withPatchHandling =
   <D extends Delivery>(rule: Rule<Instance, D>): Rule<Instance, D> =>
   (instance, delivery) =>

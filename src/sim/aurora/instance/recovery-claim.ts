@@ -32,7 +32,10 @@ import { bufferCacheOf, cacheSnapshotPoint, cacheSurvivesRestart } from './survi
 
 const PROMOTION_ERROR = 'This replica is being promoted to writer. Run the statement again.';
 
-/** A replica is to become the writer: it keeps its cache, and recovers the volume (SIGMOD'18 §3.2). */
+/**
+ * Promotes a replica to writer. It keeps its buffer cache and starts recovering the volume
+ * (SIGMOD'18 §3.2).
+ */
 export function promoteToWriter(
   replica: Replica,
   { message, atUs }: Delivery<TakeoverRequest>,
@@ -48,7 +51,10 @@ export function promoteToWriter(
   return [writer, [...clientEffects, ...effects]];
 }
 
-/** An instance that has started is still the writer: crash recovery, in place, with any cache that survived. */
+/**
+ * Starts crash recovery on a restarted instance that is still the writer, reusing any buffer cache
+ * that survived.
+ */
 export function recoverInPlace(
   instance: Instance,
   { message, atUs }: Delivery<RoleAssignmentMessage>,
@@ -65,7 +71,10 @@ export function recoverInPlace(
   return startVolumeClaim(writer, message.epoch, null, atUs);
 }
 
-/** A writer that knows nothing yet: what it was told in its life before counts no more. */
+/**
+ * Creates a blank writer state for recovery. The instance's previous sessions, transactions and
+ * acks are discarded.
+ */
 export function newRecoveringWriter(instance: Instance, cache: PageCache): Writer {
   const { id, settings, boot, epoch, ranges, nextRequest } = instance;
   const lsn = instance.role === 'writer' ? instance.volume.vdl : instance.vdl;
@@ -101,7 +110,7 @@ function startVolumeClaim(
   return [next, effects];
 }
 
-/** The answer may have been lost: the same claim again. */
+/** Resends the volume claim, in case the request or its response was lost. */
 export function retryVolumeClaim(
   writer: Writer,
   _: Delivery<Signal<'RECOVERY_AGAIN'>>,
@@ -126,7 +135,10 @@ function sendOpenVolume(writer: Writer, effects: Effect[]): void {
   );
 }
 
-/** The epoch is this instance's alone: it may ask the segments, who keep the volume, what they hold. */
+/**
+ * Handles a successful volume claim. The instance now owns the new epoch, and starts polling the
+ * segments for their state.
+ */
 export function onVolumeOpened(
   writer: Writer,
   { message }: Delivery<VolumeOpenedMessage>,

@@ -19,8 +19,8 @@ const tracksConnections = ({ settings }: Replica): boolean =>
   engineHasRule(settings.engine, 'transactions belong to connections');
 
 /**
- * Runs a statement only on a connection that this replica really has. Otherwise a demoted writer would accept the
- * COMMIT of a transaction that it lost when it restarted.
+ * Runs a statement only if its connection exists on this replica. Otherwise a demoted writer would
+ * accept the COMMIT of a transaction that it lost when it restarted.
  */
 export const withConnectionCheck =
   (run: Rule<Instance, Delivery<QueryMessage>>) =>
@@ -28,7 +28,8 @@ export const withConnectionCheck =
     const acceptsAny = hasMutation(replica.settings.mutations, 'replica-invents-session');
     if (acceptsAny || !tracksConnections(replica)) return run(replica, query);
     const { session: id, begins, needsWriter } = query.message;
-    // The client checks the role of the instance behind the cluster endpoint, as a failover-aware driver does.
+    // Refuse statements meant for the writer. This models a failover-aware driver, which checks the
+    // role of the instance behind the cluster endpoint.
     if (needsWriter) {
       const [closed, effects] = withoutTransaction(replica, id);
       return [closed, [...effects, replyWithRefusal(id, FAILOVER_ERROR, 'not-serving')]];
@@ -45,7 +46,10 @@ export const withConnectionCheck =
     return [next, [...closing, ...effects]];
   };
 
-/** A replica that is reattaching drops the connection, so the session's transaction has to end as well. */
+/**
+ * Refuses a query while the replica is reattaching. This drops the connection, so it also ends the
+ * session's transaction.
+ */
 export function refuseQueryAndDisconnect(
   replica: Replica,
   query: Delivery<QueryMessage>,
@@ -64,7 +68,9 @@ function withNewSession(replica: Replica, id: SessionId): Replica {
   return next;
 }
 
-/** Ends the transaction of a connection that has closed, here and at the writer if it forwarded writes. */
+/**
+ * Ends a closed connection's transaction on the replica, and on the writer if it forwarded writes.
+ */
 function withoutTransaction(
   replica: Replica,
   id: SessionId,

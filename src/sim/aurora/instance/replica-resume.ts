@@ -15,8 +15,8 @@ const FELL_BEHIND_ERROR =
   'The replica fell too far behind the writer and is restarting. Run the statement again.';
 
 /**
- * What was missed is here: the replica goes on with the cache it has. Read views are kept only if the
- * writer has kept what they need; otherwise the transactions that hold them are over.
+ * Replays the missed part of the redo stream, so that the replica keeps its buffer cache. Open
+ * transactions are aborted unless the writer has retained what their read views need.
  */
 export function onStreamResumed(
   replica: Replica,
@@ -38,7 +38,7 @@ export function onStreamResumed(
   return [next, effects];
 }
 
-/** Too far behind to catch up: the replica's engine restarts. */
+/** Restarts the engine of a replica that has fallen too far behind to catch up. */
 export function restartLaggingReplica(
   replica: Replica,
   { message }: Delivery<FallenBehindMessage>,

@@ -1,10 +1,10 @@
 /**
- * The buffer cache runs in its own process, so it survives a restart of the database engine but not of the host
- * (AWS documentation: Survivable page cache).
+ * The buffer cache runs in its own process, so it survives a restart of the database engine but not
+ * of the host (AWS documentation: Survivable page cache).
  *
- * A surviving cache is a snapshot as of the instance's VDL. Everything up to that LSN is durable, so no recovery can
- * truncate it. Before the instance serves again, `refreshed` applies the redo since then and drops the pages for which
- * that redo is no longer available.
+ * A surviving cache is a snapshot as of the instance's VDL. Everything up to that LSN is durable,
+ * so no recovery can truncate it. Before the instance serves again, `catchUpCache` applies the redo
+ * since then and drops the pages for which that redo is no longer available.
  */
 import { databaseWith } from '../../database/database.ts';
 import { mapCachedPages, type PageCache } from '../../database/pages/page-cache.ts';
@@ -19,7 +19,10 @@ export const bufferCacheOf = (instance: Instance): PageCache =>
 export const cacheSurvivesRestart = ({ settings }: Instance): boolean =>
   engineHasRule(settings.engine, 'cache survives an engine restart');
 
-/** Gives a `stopped` instance the part of its cache that survives from when it was `running`. */
+/**
+ * Returns the `stopped` instance with the surviving part of the buffer cache that it had while
+ * `running`.
+ */
 export function withSurvivingCache(stopped: Instance, running: Instance): Instance {
   if (!cacheSurvivesRestart(running)) return stopped;
   // Recovery may truncate changes above the VDL, and a page cannot be rolled back to an earlier LSN.
@@ -30,11 +33,12 @@ export function withSurvivingCache(stopped: Instance, running: Instance): Instan
   return { ...stopped, cache, streamEpoch: NO_STREAM_EPOCH };
 }
 
-/** The point up to which the instance's cached pages have all of their redo. */
+/** Returns the VDL and per-group LSNs up to which the instance's cached pages are current. */
 export function cacheSnapshotPoint(instance: Instance): WarmCachePoints {
   if (instance.role === 'replica')
     return { vdl: instance.vdl, tails: [...instance.groups].map(({ tail }) => tail) };
-  // An interrupted recovery may have moved the groups' tails without refreshing the cache, but not the VDL.
+  // Use the VDL for every group, because an interrupted recovery may have advanced the groups'
+  // tails without updating the cache.
   const { vdl } = instance.volume;
   return { vdl, tails: [...instance.groups].map(() => vdl) };
 }

@@ -3,10 +3,16 @@ import { Lazy } from '../../engine/lazy.ts';
 import type { QueryMessage } from '../messages/messages.ts';
 import type { Instance } from './instance.ts';
 
-/** What is asked of an instance about itself, which only people do. */
+/**
+ * The rules for statements that inspect an instance or inject faults. They are loaded lazily
+ * because only users issue such statements.
+ */
 export const lazySystemStatements = new Lazy<typeof import('../system/system-statement.ts')>();
 
-/** A rule for statements that leaves those to the instance. */
+/**
+ * Wraps a query rule so that system statements are handled by the instance itself, and all other
+ * statements by `rule`.
+ */
 export const withSystemStatements =
   (rule: Rule<Instance, Delivery<QueryMessage>>): Rule<Instance, Delivery<QueryMessage>> =>
   (instance, query) =>

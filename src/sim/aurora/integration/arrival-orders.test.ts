@@ -1,3 +1,9 @@
+/**
+ * Checks crash recovery against the order in which messages arrive, by calling the segment and
+ * recovery rules directly. The first part enumerates every order in which an old writer's record
+ * can race with a recovery. The second part checks which pairs of durability rule and recovery rule
+ * are safe together.
+ */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { emptyPage } from '../../database/pages/page.ts';
@@ -27,7 +33,10 @@ const NEW_EPOCHS = { ...INITIAL_EPOCHS, volume: 2 };
 const LIMIT = 20;
 const WRITE_QUORUM: Quorum<number> = { k: 4, of: [0, 1, 2, 3, 4, 5] };
 
-/** One of a single group's records, each of which ends a mini-transaction. */
+/**
+ * Returns a record for a volume with a single protection group. Every record ends a
+ * mini-transaction.
+ */
 const recordOf = (lsn: number): LogRecord => ({
   lsn,
   group: 0,
@@ -88,15 +97,24 @@ const ON_DISK: DiskDoneMessage = {
   tookUs: 0,
 };
 
-/** When the old writer's record reaches a member: before it answers, before it is cut off, or after. */
+/**
+ * When the old writer's record reaches a segment: before the recovery read, between that read and
+ * the truncation, or after the truncation.
+ */
 const ARRIVALS = ['before', 'between', 'after'] as const;
 type Arrival = (typeof ARRIVALS)[number];
 
-/** One member during a recovery that asks it, or does not, and then raises its epoch. */
+/**
+ * One segment during a recovery. The recovery may or may not read from the segment, but always
+ * truncates it and raises its epoch.
+ */
 class Member {
   #segment: Segment;
   readonly #arrives: Arrival;
-  /** Whether only the disk comes so late: the batch itself was there before the answer. */
+  /**
+   * True if the batch arrived before the recovery read and only its disk write is delayed until
+   * `#arrives`.
+   */
   readonly #waitsForDisk: boolean;
   acks = false;
 
@@ -123,7 +141,10 @@ class Member {
     return state;
   }
 
-  /** The time between the answer and the range, then the range, then whatever is still on its way. */
+  /**
+   * Truncates the segment above `vdl`. If the old writer's record is still in flight, it is
+   * delivered just before or just after the truncation.
+   */
   truncate(vdl: number): void {
     this.#reach('between');
     const ranges = [nextTruncationRange(NEW_EPOCHS.volume, vdl, [], LIMIT)];
@@ -147,7 +168,10 @@ class Member {
   }
 }
 
-/** Every order: three moments for each of the three who answer, two for each of those nobody asks. */
+/**
+ * Returns every arrival order. Each of the three segments that recovery reads has three possible
+ * arrival times; each of the other three has two.
+ */
 function arrivalOrders(): readonly (readonly Arrival[])[] {
   let orders: readonly (readonly Arrival[])[] = [[]];
   for (const slot of SLOTS) {
@@ -157,7 +181,10 @@ function arrivalOrders(): readonly (readonly Arrival[])[] {
   return orders;
 }
 
-/** Who acknowledged the record to the old writer, and whether it is lost although four of them did. */
+/**
+ * Runs a recovery with the given arrival order. Returns which segments acknowledged the old
+ * writer's record, and whether the record was lost despite a write quorum of acks.
+ */
 function runRecovery(order: readonly Arrival[], read: typeof OLD_EPOCHS, waitsForDisk: boolean) {
   const members = SLOTS.map((slot, i) => new Member(slot, order[i] ?? 'after', waitsForDisk));
   const responses = members.slice(0, 3).map((member) => member.recoveryRead(read));
@@ -186,7 +213,10 @@ describe.each([
   });
 });
 
-/** What a member that holds some of the records, one bit each, says of itself. */
+/**
+ * Returns the recovery response of the segment at index `at`. Each record has a bitmask in `masks`
+ * of the segments that hold it.
+ */
 function recoveryResponseOf(
   records: readonly LogRecord[],
   masks: readonly number[],
@@ -204,7 +234,10 @@ const READ_QUORUMS = [0, 1, 2, 3, 4, 5].flatMap((a, i) =>
     .flatMap((b, j) => [0, 1, 2, 3, 4, 5].slice(i + j + 2).map((c) => [a, b, c])),
 );
 
-/** In how many of the 20 read quorums recovery falls short of what the writer took for durable. */
+/**
+ * Counts how many of the 20 possible read quorums recover a VDL below the LSN that the writer
+ * considered durable.
+ */
 function countUnsafeQuorums(
   masks: readonly number[],
   pgclRule: PgclRule,

@@ -63,7 +63,7 @@ describe('a storage node that comes back', () => {
   });
 
   it('after more than a minute is given base pages, because the log is gone', () => {
-    // Nobody watches, so it is not replaced meanwhile.
+    // Failure detection is off so that the segment is not replaced while its node is down.
     const detection = { ...testConfig().detection, on: false };
     const cluster = new TestCluster(rawLogConfig({ detection, workload: { perSecond: 8 } }), [
       actAt(1_000, { op: 'crash', target: 'C1' }),

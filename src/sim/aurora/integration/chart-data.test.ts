@@ -47,13 +47,16 @@ interface StateConfig {
 const joinPath = (outer: string, name: string): string =>
   outer === '' ? name : `${outer}.${name}`;
 
-/** Where a target as it is written leads: a neighbour's name, or `#machine.path` from the outside. */
+/**
+ * Resolves a transition target to a full state path. The target is either a sibling's name or an
+ * absolute `#machine.path`.
+ */
 function resolveTarget(target: string, path: string): string {
   if (target.startsWith('#')) return target.slice(target.indexOf('.') + 1);
   return joinPath(path.split('.').slice(0, -1).join('.'), target);
 }
 
-/** Every state and transition, read from a machine as it was written down. */
+/** Lists every state and transition in a machine's configuration. */
 function rowsFromConfig(node: StateConfig, path = ''): readonly string[] {
   const transitionRows = Object.entries(node.on ?? {}).flatMap(([event, transitions]) =>
     [transitions].flat().map((transition) => {

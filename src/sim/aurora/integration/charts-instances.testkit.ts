@@ -10,7 +10,10 @@ import { actAt, idleConfig, sqlAct, TestCluster, testConfig } from './test-clust
 
 const RUNNING_TRANSITIONS = 'HEARTBEAT_DUE CRASH→down';
 
-/** The chart of an instance: a state, the events it accepts, and where they lead. */
+/**
+ * The expected transitions of the instance chart. Maps each state to the events that it accepts. An
+ * arrow after an event names the target state.
+ */
 export const INSTANCE_TRANSITIONS: Readonly<Record<string, string>> = {
   open: `${RUNNING_TRANSITIONS} QUERY RUN RAW FLUSH ACK PAGE READ_REFUSED→fenced READ_REFUSED OVERDUE SEND_STREAM
     PROBE FEEDBACK ATTACH FORWARD FORWARD_DUE PURGE RESEND TELL_POINTS GEOMETRY ASK_AGAIN_TO_GROW READY_AGAIN ENDPOINT→fenced ENDPOINT
@@ -32,7 +35,7 @@ export const INSTANCE_TRANSITIONS: Readonly<Record<string, string>> = {
   absent: 'QUERY TAKE_OVER→restarting LAUNCH→restarting',
 };
 
-/** The control plane as far as writers are concerned. */
+/** The control plane's events that concern the writer. */
 export const CONTROL_TRANSITIONS =
   'ASK_GEOMETRY HOSTED GROW GROW_AGAIN REGISTER OPEN_VOLUME RECORD_RANGE VOLUME_READY RESOLVE HEARTBEAT WATCH PROMOTE ASK_AGAIN RECONNECTED';
 
@@ -43,7 +46,7 @@ export const CLIENT_TRANSITIONS: Readonly<Record<string, string>> = {
   reconnecting: 'SUBMIT REPLY LOOK_UP→waiting LOOK_UP ENDPOINT→waiting PATIENCE_OVER SIMULATION',
 };
 
-/** Failures are noticed and clients are impatient: ten times as fast as by default. */
+/** Failure detection settings with heartbeats and failover ten times faster than the defaults. */
 export const FAST_DETECTION = {
   on: true,
   heartbeatUs: 100_000,
@@ -58,7 +61,10 @@ const smallConfig = { groups: 1, pagesPerGroup: 31, replicas: 0, connections: 1 
 const clusterEndpointQuery = sqlAct(101, [selectOrders(1_000)], 'cluster');
 const hosts = ['A1', 'A2', 'A3', 'A4', 'B1', 'B2', 'B3', 'B4'];
 
-/** Runs in which writers crash, are replaced, cut off, and come back. */
+/**
+ * Scenarios in which the writer crashes, is replaced, is partitioned, or restarts. Each entry is a
+ * duration and a cluster factory.
+ */
 export const INSTANCE_LIFECYCLE_SCRIPTS: readonly Script[] = [
   // The only instance goes down with its zone, and the user adds another.
   [
@@ -71,7 +77,7 @@ export const INSTANCE_LIFECYCLE_SCRIPTS: readonly Script[] = [
         actAt(600, { op: 'restore-zone', az: 'A' }),
       ]),
   ],
-  // A patch that waits for a transaction, and a statement that waits for the patch.
+  // A patch waits for an open transaction, and a statement waits for the patch.
   [
     200,
     () =>
@@ -82,7 +88,8 @@ export const INSTANCE_LIFECYCLE_SCRIPTS: readonly Script[] = [
         actAt(50, clusterEndpointQuery),
       ]),
   ],
-  // A writer that crashes and recovers in place, while much of storage and the control plane are away.
+  // The writer crashes and recovers in place while the control plane and most storage nodes are
+  // down.
   [
     6_000,
     () =>
@@ -107,7 +114,7 @@ export const INSTANCE_LIFECYCLE_SCRIPTS: readonly Script[] = [
         ],
       ),
   ],
-  // A writer that is replaced while it is cut off, asked to step down by hand, and replaced again.
+  // The writer is replaced while it is partitioned. Several manual failovers follow.
   [
     9_000,
     () =>
@@ -136,7 +143,7 @@ export const INSTANCE_LIFECYCLE_SCRIPTS: readonly Script[] = [
         ],
       ),
   ],
-  // No replica at all: a new instance is started, much later.
+  // The writer crashes with no replica to promote, so a new instance is launched much later.
   [
     20_000,
     () =>
@@ -146,7 +153,7 @@ export const INSTANCE_LIFECYCLE_SCRIPTS: readonly Script[] = [
         actAt(15_000, clusterEndpointQuery),
       ]),
   ],
-  // Nobody becomes the writer: a client gives up.
+  // No instance becomes the writer, so the client times out.
   [
     64_000,
     () =>
@@ -158,12 +165,18 @@ export const INSTANCE_LIFECYCLE_SCRIPTS: readonly Script[] = [
   ],
 ];
 
-/** What is handed to an actor in a state, because it takes two rare things at once to happen by itself. */
+/**
+ * A message delivered directly to an actor in a given state, for a transition that a scenario would
+ * reach only if two rare events coincided.
+ */
 interface InjectedMessage {
   readonly row: string;
   readonly to: string;
   readonly message: Message;
-  /** A run that has brought the actor there; by default it is put there as it is born. */
+  /**
+   * A cluster in which the actor is already in that state. If omitted, a newly created actor is
+   * forced into the state.
+   */
   readonly testCluster?: TestCluster;
 }
 
@@ -208,7 +221,7 @@ const SEGMENT_INJECTIONS: readonly InjectedMessage[] = [
   message('TRUNCATE', { group: 0, ...staleFields }),
 ].map((each) => ({ row: `segment: catchingUp ${each.type}`, to: '0/a', message: each }));
 
-/** A recovery of the writer, stopped in a phase. */
+/** Crashes and restarts the writer, then runs until its recovery reaches `phase`. */
 function runToRecoveryPhase(phase: string): TestCluster {
   const testCluster = new TestCluster(testConfig({ replicas: 0, groups: 2, pagesPerGroup: 31 }), [
     actAt(100, { op: 'crash', target: 'W' }),
@@ -248,7 +261,10 @@ function recoveryInjections(): readonly InjectedMessage[] {
   }));
 }
 
-/** A connection whose read at a replica has timed out, and whose replica answers at last. */
+/**
+ * Returns injections for a client whose read from a replica times out: the timeout itself, and the
+ * replica's late reply.
+ */
 function readTimeoutInjections(): readonly InjectedMessage[] {
   const workload = { readPermille: 700, skewPermille: 0 };
   const runUntil = (predicate: (client: Client, state: string) => boolean): TestCluster => {
@@ -272,7 +288,10 @@ function readTimeoutInjections(): readonly InjectedMessage[] {
   return [...late, { row, to: 'app1', message: message('READ_TIMEOUT'), testCluster }];
 }
 
-/** An actor as a run has it, or as it is born, in the state that a row names. */
+/**
+ * Returns the actor's machine and snapshot: taken from `testCluster` if there is one, otherwise
+ * newly created in the state that `row` names.
+ */
 function actorSnapshotFor({
   row,
   to,
@@ -289,7 +308,9 @@ function actorSnapshotFor({
   return [machine, machine.resolveState({ value, context })];
 }
 
-/** The rows that are taken when a message is handed to an actor in the state that the row names. */
+/**
+ * Delivers each injected message and returns the rows of the transition table that this covered.
+ */
 export function injectRareInstanceMessages(): readonly string[] {
   const drive = createCompiledDriver();
   const raw = {

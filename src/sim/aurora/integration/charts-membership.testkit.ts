@@ -15,9 +15,13 @@ const fastRepairConfig = () =>
     detection: { ...testConfig().detection, segmentUs: 60_000 },
   });
 
-/** Runs in which members are replaced, for good and not, hosts are patched, and a zone is given up. */
+/**
+ * Scenarios that cover segment replacement (completed and rolled back), storage node patching, and
+ * the extended loss of an AZ.
+ */
 export const MEMBERSHIP_SCRIPTS: readonly (readonly [ms: number, script: () => TestCluster])[] = [
-  // A host that is lost, one that comes back, one that is replaced because it is hot.
+  // One storage node is lost, two crash and restart, and one segment is replaced because its node
+  // is hot.
   [
     3_000,
     () =>
@@ -35,7 +39,8 @@ export const MEMBERSHIP_SCRIPTS: readonly (readonly [ms: number, script: () => T
         stopWorkloadAt(2_000),
       ]),
   ],
-  // A new member whose host goes down and comes back, and one whose host is lost as well.
+  // The storage node of a replacement segment crashes and restarts. Later, the node of another
+  // replacement is lost.
   [
     3_200,
     () =>
@@ -57,7 +62,7 @@ export const MEMBERSHIP_SCRIPTS: readonly (readonly [ms: number, script: () => T
         actAt(3_120, { op: 'lose', target: 'A4' }),
       ]),
   ],
-  // A zone that is patched, and another that is given up for long and taken back.
+  // One AZ is patched. Another is declared lost for an extended period and is then restored.
   [
     2_700,
     () =>
@@ -112,7 +117,7 @@ const joinMessage = { type: 'JOIN', order: copyOrder };
 const founding = { membership: originalMembership, lsn: 1, epochs, ranges: [], pages: [] };
 const bareMessage = (type: string) => ({ type });
 
-/** Messages that cross on their way so rarely that no script waits for it: they are handed over. */
+/** Messages for races that are too rare to script. The test delivers them directly to the actor. */
 const INJECTIONS: readonly InjectedMessage[] = [
   ...['idle', 'waiting', 'reconnecting'].map(
     (state): InjectedMessage => ['you1', 'client', state, bareMessage('SIMULATION')],
@@ -179,11 +184,11 @@ const INJECTIONS: readonly InjectedMessage[] = [
   ],
 ];
 
-/** A chart's outermost state: what is inside it is for others to try. */
+/** Returns the top-level state of a state value. Nested states are covered by other tests. */
 const topLevelState = (value: unknown): unknown =>
   typeof value === 'object' && value !== null ? Object.keys(value)[0] : value;
 
-/** Hands each over, and says which transitions that took. */
+/** Delivers each injected message and returns the transitions that were taken. */
 export function injectRareMembershipMessages(): readonly string[] {
   const { cluster } = new TestCluster(testConfig()).kernel.network;
   return INJECTIONS.map(([id, name, value, message, targetState, contextOverrides]) => {

@@ -21,10 +21,14 @@ const replicaReads = (from: number, count: number, stepMs: number): readonly Int
     ),
   );
 
-/** Runs in which, between them, everything happens to hosts, replicas, sessions, the backup and growth. */
+/**
+ * Scenarios that together cover the transitions for storage nodes, replicas, sessions, backup and
+ * volume growth.
+ */
 export const CHART_COVERAGE_SCRIPTS: readonly (readonly [ms: number, script: () => TestCluster])[] =
   [
-    // A slow host that restarts, read from while it catches up: since engine 3 such a host is soon asked no more.
+    // A slow storage node restarts and serves reads while it catches up. This needs engine version
+    // 2, because later versions soon stop sending reads to such a node.
     [
       450,
       () =>
@@ -57,7 +61,7 @@ export const CHART_COVERAGE_SCRIPTS: readonly (readonly [ms: number, script: () 
           ],
         ),
     ],
-    // A host that comes back cut off, and goes again.
+    // A storage node restarts while partitioned, then crashes again.
     [
       1650,
       () =>
@@ -87,7 +91,7 @@ export const CHART_COVERAGE_SCRIPTS: readonly (readonly [ms: number, script: () 
           ],
         ),
     ],
-    // Replicas that crash, fall behind and come back.
+    // Replicas crash, fall behind and reattach.
     [
       2600,
       () =>
@@ -118,7 +122,8 @@ export const CHART_COVERAGE_SCRIPTS: readonly (readonly [ms: number, script: () 
           ],
         ),
     ],
-    // A replica that is cut off from the writer alone: storage has collected what it still reads.
+    // A replica is partitioned from the writer only, so storage garbage-collects the page versions
+    // that the replica still reads.
     [
       4_400,
       () => {
@@ -147,7 +152,7 @@ export const CHART_COVERAGE_SCRIPTS: readonly (readonly [ms: number, script: () 
         );
       },
     ],
-    // More reads at once than a replica has vCPUs.
+    // A replica receives more concurrent reads than it has vCPUs.
     [
       10,
       () =>
@@ -156,7 +161,7 @@ export const CHART_COVERAGE_SCRIPTS: readonly (readonly [ms: number, script: () 
           Array.from({ length: 16 }, () => actAt(1, { op: 'read', target: 'R1' })),
         ),
     ],
-    // Sessions with more statements than one, and a writer that crashes.
+    // A session runs several statements, and the writer crashes.
     [
       250,
       () =>
@@ -167,7 +172,8 @@ export const CHART_COVERAGE_SCRIPTS: readonly (readonly [ms: number, script: () 
           actAt(210, sqlAct(101, [selectOrders(1_000)])),
         ]),
     ],
-    // Blocks that go bad while segments catch up, and a volume restored from the backup, twice.
+    // Pages are corrupted while segments catch up, and the volume is restored from backup more than
+    // once.
     [
       1200,
       () =>
@@ -191,7 +197,8 @@ export const CHART_COVERAGE_SCRIPTS: readonly (readonly [ms: number, script: () 
             actAt(120, { op: 'restore-volume', toUs: 90_000 }),
             ...['A1', 'A2', 'B2'].map((target) => actAt(150, { op: 'crash', target })),
             actAt(160, { op: 'corrupt', target: '0/a', page: 4 }),
-            // B1 hears the writer and the object store, but no peer: it cannot catch up for a while.
+            // B1 still receives messages from the writer and the object store, but not from its
+            // peers, so it cannot catch up until the partition heals.
             actAt(140, {
               op: 'partition',
               from: ['A1', 'A2', 'B2', 'C1', 'C2'],
@@ -219,7 +226,7 @@ export const CHART_COVERAGE_SCRIPTS: readonly (readonly [ms: number, script: () 
           ],
         ),
     ],
-    // A volume that is filled while a host, and at first the control plane, are away.
+    // The volume fills up while a storage node is down. The control plane is also down at first.
     [
       5_500,
       () =>
@@ -237,6 +244,6 @@ export const CHART_COVERAGE_SCRIPTS: readonly (readonly [ms: number, script: () 
           actAt(4_000, { op: 'grow' }),
         ]),
     ],
-    // A log without a database.
+    // Raw log writes, without the SQL layer.
     [50, () => new TestCluster(rawLogConfig())],
   ];

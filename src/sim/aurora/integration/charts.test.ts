@@ -28,17 +28,18 @@ import { TestCluster, testConfig } from './test-cluster.testkit.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 
-/** What a segment does beside reads and writes while its host is up. */
+/** The maintenance events that a segment handles while its storage node is up. */
 const MAINTENANCE =
   'POINTS COALESCE BACK_UP STAGED COLLECT SCRUB REPAIR_AGAIN FETCH_BLOCK BLOCK CORRUPT';
 
-/** What ends a segment, and what concerns every one that takes part. */
+/** Events that every active segment handles, mostly those that take it out of service. */
 const LEAVING = 'ASK_MEMBERSHIP ERASE→absent LOST→absent HOST_DOWN→down';
 const MEMBER = `MEMBERSHIP JOIN COPY REFUSED RETIRED→retired ${LEAVING}`;
 
 /**
- * Every chart, written out: a state, the events it accepts, and where they lead. The scripted runs
- * below take each of these transitions, so that one that is deleted, or added untested, is seen.
+ * The expected transitions of every chart: each state, the events it accepts, and their targets.
+ * The scripted scenarios must take every transition listed here, so deleting a transition or adding
+ * an untested one fails a test.
  */
 const CHARTS: readonly (readonly [AnyStateMachine, Readonly<Record<string, string>>])[] = [
   [
@@ -91,7 +92,10 @@ const CHARTS: readonly (readonly [AnyStateMachine, Readonly<Record<string, strin
   [loadGeneratorMachine, { ready: 'SET_WORKLOAD TICK BURST READ_ONCE ENDPOINT RAW REPLY' }],
 ];
 
-/** One transition: `segment: complete WRITE`, `segment: down HOST_UP→catchingUp`. */
+/**
+ * Expands a table into one row per transition, such as `segment: complete WRITE` or
+ * `segment: down HOST_UP→catchingUp`.
+ */
 const rowsOf = (id: string, table: Readonly<Record<string, string>>): readonly string[] =>
   Object.entries(table).flatMap(([state, events]) =>
     events.split(/\s+/).map((event) => `${id}: ${state} ${event}`),
@@ -104,7 +108,7 @@ type Node = {
   readonly on?: Readonly<Record<string, unknown>>;
 };
 
-/** The same rows, read from a machine's own configuration. */
+/** Returns rows in the format of `rowsOf`, read from a machine's configuration. */
 function rowsIn(id: string, { states = {}, on = {} }: Node, path = ''): readonly string[] {
   const own = Object.entries(on).flatMap(([event, transitions]) =>
     [transitions].flat().map((transition) => {
@@ -118,7 +122,7 @@ function rowsIn(id: string, { states = {}, on = {} }: Node, path = ''): readonly
   return [...own, ...inner];
 }
 
-/** The active states of a value, outermost first: `up`, `up.speed.slow`, … */
+/** Returns the paths of the active states, outermost first, such as `up` and `up.speed.slow`. */
 function activePaths(value: StateValue | undefined, path = ''): readonly string[] {
   if (value === undefined) return [];
   if (typeof value === 'string') return [path === '' ? value : `${path}.${value}`];
@@ -148,7 +152,7 @@ class Coverage {
     const before = values.get(to) ?? initialStateValue(cluster, to);
     const after = actor.snapshot.value as StateValue;
     values.set(to, after);
-    // Nearly every event repeats an earlier step, and the table is long.
+    // Most events repeat an earlier step, so skip those rather than scan the long table again.
     const step = JSON.stringify([actor.machine.id, before, type, after]);
     if (!accepted || this.#steps.has(step)) return;
     this.#steps.add(step);
@@ -162,7 +166,10 @@ const initialStateValue = (cluster: TestCluster, id: string): StateValue => {
   return born(machine, input).snapshot.value as StateValue;
 };
 
-/** The rows that explain how an event led from some states to others. */
+/**
+ * Returns the expected rows that match an event of `type` moving an actor from the states `from` to
+ * the states `to`.
+ */
 function matchingRows(
   id: string,
   from: readonly string[],
@@ -180,8 +187,9 @@ function matchingRows(
 }
 
 /**
- * The writer asks only members it knows to be complete, and holds PGMRPL below its read point: a
- * refusal can only be a late one. So it is handed to the writer here.
+ * Injects a `READ_REFUSED` into the writer and returns the row that it covers. Scenarios do not
+ * reliably produce one: the writer reads only from complete segments and keeps the PGMRPL below its
+ * read point, so only a delayed request can be refused.
  */
 function injectReadRefusal(): readonly string[] {
   const cluster = new TestCluster(testConfig({ cachePages: 16 }));
@@ -215,7 +223,7 @@ const UP: readonly StateValue[] = [
   { up: { speed: 'slow', link: 'isolated' } },
 ];
 
-/** Every machine in every state it can be in. */
+/** Every combination of a machine and one of its states. */
 const BY_STATE = CHARTS.flatMap(([machine, table]) => {
   const simpleStates = Object.keys(table)
     .filter((state) => !state.startsWith('up') && state !== 'recovering')

@@ -33,14 +33,14 @@ const unreliableNetwork = (lossPpm: number): ConfigOverrides => ({
   workload: { perSecond: 500 },
 });
 
-/** Freezes a value and all it is made of; what is frozen already has been done before. */
+/** Deep-freezes a value. Objects that are already frozen were visited earlier and are skipped. */
 function deepFreeze(value: unknown): void {
   if (typeof value !== 'object' || value === null || Object.isFrozen(value)) return;
   Object.freeze(value);
   for (const part of Object.values(value)) deepFreeze(part);
 }
 
-/** Counts each thing reachable only once, whatever holds it. */
+/** Returns the state value and context of every actor, keyed by actor ID. */
 const contextsOf = (cluster: TestCluster): unknown =>
   Object.fromEntries(
     cluster.kernel.actorIds().map((id) => {

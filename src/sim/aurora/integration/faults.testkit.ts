@@ -13,7 +13,10 @@ import { hostIds, INITIAL_WRITER_ID, replicaId } from '../volume/topology.ts';
 export const replicaIdsOf = ({ replicas }: ClusterConfig): readonly string[] =>
   Array.from({ length: replicas }, (_, i) => replicaId(i));
 
-/** Everything that can be broken, the writer apart: for it there is no way back. */
+/**
+ * Returns the IDs of the actors that random faults may crash. The writer is excluded because these
+ * tests do not recover from a writer crash.
+ */
 const hostAndReplicaIds = (cluster: ClusterConfig): readonly string[] => [
   ...hostIds(cluster.hostsPerZone),
   ...replicaIdsOf(cluster),
@@ -39,7 +42,10 @@ export const selectOrders = (from: number, to: number = from): Statement => ({
   limit: null,
 });
 
-/** Few keys, so that sessions meet; some below 1,000, where the workload never goes. */
+/**
+ * Keys come from a small set so that sessions conflict. Some are below 1,000, a range that the
+ * background workload never touches.
+ */
 const arbitraryKey = fc.oneof(
   fc.integer({ min: 1, max: 40 }),
   fc.nat(15).map((n) => 1_000 + n * 80),
@@ -60,7 +66,8 @@ const arbitraryStatement: fc.Arbitrary<Statement> = fc.oneof(
     arbitrary: fc.tuple(arbitraryKey, arbitraryItem).map(([id, name]) => insert([id, name])),
   },
   { weight: 2, arbitrary: arbitraryKey.map(remove) },
-  // Many new rows at once: pages split, and one mini-transaction reaches several groups.
+  // Inserting many rows at once splits pages, so one mini-transaction spans several protection
+  // groups.
   {
     weight: 2,
     arbitrary: fc.tuple(fc.nat(900), arbitraryItem).map(([from, name]) => {
@@ -74,7 +81,7 @@ const arbitraryStatement: fc.Arbitrary<Statement> = fc.oneof(
   },
 );
 
-/** A transaction as a person would type it: its statements, and how it ends. */
+/** An explicit transaction: BEGIN, up to four statements, then COMMIT or ROLLBACK. */
 const arbitraryTransaction: fc.Arbitrary<readonly Statement[]> = fc
   .tuple(
     fc.array(arbitraryStatement, { minLength: 1, maxLength: 4 }),
@@ -84,7 +91,7 @@ const arbitraryTransaction: fc.Arbitrary<readonly Statement[]> = fc
 
 const arbitraryZone = fc.constantFrom('A' as const, 'B' as const, 'C' as const);
 
-/** Anything that can go wrong and come back, on storage, replicas and links. */
+/** Generates a random fault or repair affecting storage nodes, replicas or network links. */
 export function arbitraryFault(cluster: ClusterConfig): fc.Arbitrary<Act> {
   const target = fc.constantFrom(...hostAndReplicaIds(cluster));
   const host = fc.constantFrom(...hostIds(cluster.hostsPerZone));
@@ -116,7 +123,9 @@ export function arbitraryFault(cluster: ClusterConfig): fc.Arbitrary<Act> {
   );
 }
 
-/** What people at the console do. */
+/**
+ * Generates a random user request: SQL from a console session, a burst of writes, or a single read.
+ */
 export function arbitraryUserRequest(cluster: ClusterConfig): fc.Arbitrary<Act> {
   const session = fc.integer({ min: 101, max: 104 });
   const statements = fc.oneof(

@@ -20,7 +20,7 @@ vi.setConfig({ testTimeout: 60_000 });
 
 const NAMES = ['shop', 'blog', 'bank'] as const;
 
-/** Three databases, each with the default table, empty. */
+/** Three databases, each with an empty copy of the default table. */
 const THREE_DATABASES: VolumeSpec = {
   databases: NAMES.map((name) => ({
     name,
@@ -44,7 +44,10 @@ const count = (database: string): Statement => ({
   limit: null,
 });
 
-/** Three consoles, each of which fills its own database until `statements` are through. */
+/**
+ * Creates a cluster in which three sessions each run `statements` inserts into their own database.
+ * Returns the cluster and the replies that it collects.
+ */
 function clusterWithInserts(
   statements: number,
   overrides: ConfigOverrides = {},

@@ -13,12 +13,16 @@ import {
 const RUNS = 4;
 const COMMITS = 5_000;
 const PER_SECOND = 20;
-/** The interval between two transactions is drawn between half and one and a half of its mean. */
+/**
+ * Enough simulated time for `COMMITS` commits. The 5% margin is needed because the interval between
+ * transactions varies randomly from 0.5 to 1.5 times its mean.
+ */
 const MAX_RUN_US = seconds((COMMITS * 1.05) / PER_SECOND);
 
 /**
- * Waits of commits in one run: from the moment its first record arms the network's turn, so the
- * building of the batch counts, to the acknowledgement that makes it four of six.
+ * Returns the commit latencies of one run. Each is measured from when the commit's first record
+ * schedules a flush, so batching time is included, to the ack that completes the 4-of-6 write
+ * quorum.
  */
 function commitLatencies(
   overrides: ConfigOverrides,

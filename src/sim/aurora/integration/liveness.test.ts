@@ -11,7 +11,10 @@ import {
   testConfig,
 } from './test-cluster.testkit.ts';
 
-/** What is still open in a cluster that was left alone after everything came back. */
+/**
+ * Describes everything that has not yet converged. The list is empty once the cluster has fully
+ * caught up.
+ */
 function unfinishedWork(testCluster: TestCluster): readonly string[] {
   const { writer } = testCluster;
   const problems: string[] = [];

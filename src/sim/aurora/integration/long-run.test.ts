@@ -21,6 +21,7 @@ it('chance takes no more memory the more pages are read', () => {
   const first = measureAt(3_000);
   const second = measureAt(6_000);
   expect(second.reads).toBeGreaterThan(500);
-  // Pairs of segments that had not met before are all that is new.
+  // The only new random sequences belong to pairs of segments that had not exchanged messages
+  // before.
   expect(second.sequences - first.sequences).toBeLessThan(100);
 });

@@ -70,7 +70,7 @@ it.each([
   expect(hostView(cluster.kernel, 'B2')).toMatchObject({ slow: false, isolated: false });
 });
 
-/** A failure is noticed ten times as fast as usual. */
+/** Detects instance failures ten times faster than the default. */
 const FAST_DETECTION = {
   ...DEFAULT_CLUSTER_TUNING.detection,
   heartbeatUs: 100_000,

@@ -16,7 +16,7 @@ const actOnHosts = (op: 'crash' | 'restore', ms: number, hosts: readonly string[
 const ZONE_C = ['C1', 'C2', 'C3', 'C4'];
 const ZONES_B_AND_C = ['B1', 'B2', 'B3', 'B4', ...ZONE_C];
 
-/** Nobody notices failures but the writer, so that no member is replaced. */
+/** Failure detection is off, so the control plane replaces no segments. */
 const config = testConfig({
   replicas: 1,
   detection: { ...testConfig().detection, on: false },

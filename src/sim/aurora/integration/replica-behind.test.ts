@@ -18,7 +18,10 @@ vi.setConfig({ testTimeout: 60_000 });
 
 const LOAD = { perSecond: 100, readPermille: 0 };
 
-/** One replica that hears nothing of the writer, nor the writer of it, for a while; storage stays in reach. */
+/**
+ * Creates a cluster whose only replica is partitioned from the writer, in both directions, from
+ * `fromMs` to `toMs`. The replica can still reach storage.
+ */
 function withPartitionedReplica(
   fromMs: number,
   toMs: number,
@@ -162,7 +165,7 @@ it('fifteen replicas attach, and come back after a crash, without a page being c
     expect(cachedPages(cluster.replica(name).cache)).toEqual([]);
     expect(cluster.writer.volume.vdl - cluster.replica(name).vdl).toBeLessThan(20);
   }
-  // Nobody reads, so nobody asks storage for anything.
+  // The workload has no reads, so the replicas request no pages from storage.
   expect(cluster.notesOf('page-requested').filter(({ instance }) => instance !== 'W')).toEqual([]);
   expect(cluster.notesOf('page-requested').length).toBeLessThan(requestCount + 20);
 });

@@ -34,7 +34,10 @@ const record = (lsn: number, page: number, cpl: boolean): LogRecord => ({
   epoch: 1,
 });
 
-/** Mini-transactions {1,2,3}, {4}, {5,6} on pages 0 and 1, of which page 0 is cached. */
+/**
+ * Three mini-transactions with LSNs {1,2,3}, {4} and {5,6}, alternating between pages 0 and 1. Only
+ * page 0 is cached.
+ */
 const log = [3, 4, 6].flatMap((end, i, ends) => {
   const first = (ends[i - 1] ?? 0) + 1;
   return Array.from({ length: end - first + 1 }, (_, n) =>
@@ -91,7 +94,7 @@ describe('the stream at a replica', () => {
       [replica] = onRedoStream(replica, delivery(message));
       return [replica.vdl, replica.applied, replica.skipped];
     });
-    // VDL 2 and 5 lie within mini-transactions: nothing of them is applied.
+    // VDLs 2 and 5 fall inside a mini-transaction, so that mini-transaction is not applied yet.
     expect(steps).toEqual([
       [0, 0, 0],
       [0, 0, 0],

@@ -30,7 +30,10 @@ type SqlRequest = readonly [
   endpoint?: string,
 ];
 
-/** What each session was told, in order: rows, what was done, or the sentence that says why not. */
+/**
+ * Runs SQL requests on a cluster and records each session's replies in order. A reply is a set of
+ * rows, a status message or an error message.
+ */
 class SessionReplies {
   readonly cluster: TestCluster;
   readonly #answers = new Map<number, (readonly (readonly Value[])[] | string)[]>();
@@ -58,7 +61,7 @@ class SessionReplies {
     return this.#answers.get(session) ?? [];
   }
 
-  /** Everything a session was told by a moment. */
+  /** Runs the cluster until `ms` and returns the replies that the session has received. */
   repliesAt(ms: number, session: number) {
     this.cluster.runTo(ms);
     return this.repliesOf(session);
@@ -203,7 +206,7 @@ describe('a writer that crashes', () => {
     [60, 101, [commit]],
     [70, 104, [selectOrders(1_000)], 'R1'],
   ];
-  // 103's commit is in the log by then, but no acknowledgement can have come back.
+  // At this time, the commit of session 103 is in the log, but no ack can have arrived yet.
   const acts = [actAt(40.9, { op: 'crash', target: 'W' })];
 
   it('tells clients that wait, refuses later statements with a sentence, and does nothing more', () => {
@@ -284,7 +287,7 @@ describe('bare records beside statements', () => {
   });
 
   it('are called by numbers that no transaction has', () => {
-    // After a recovery transactions are numbered from the next LSN on.
+    // After a recovery, transaction IDs start from the next LSN.
     const restart = [
       actAt(1, { op: 'crash', target: 'W' }),
       actAt(5, { op: 'restore', target: 'W' }),

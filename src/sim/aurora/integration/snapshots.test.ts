@@ -55,7 +55,8 @@ describe('a SELECT', () => {
 
 describe('a long statement on a replica', () => {
   it('keeps PGMRPL at its read view until it ends, and sees nothing newer', () => {
-    // All storage is cut off from the replica, so the statement cannot end before it is back.
+    // Every storage node is slowed down so that the statement keeps running while the writer moves
+    // ahead.
     const hosts = ['A', 'B', 'C'].flatMap((zone) => [1, 2, 3, 4].map((n) => `${zone}${n}`));
     const slow = (ms: number, on: boolean) =>
       hosts.map((target) => actAt(ms, { op: 'slow', target, on }));
@@ -88,7 +89,10 @@ describe('a long statement on a replica', () => {
   });
 });
 
-/** Every group is written to while a read view is open, and never again. */
+/**
+ * Creates a cluster in which every protection group receives writes while a read view is open at
+ * `reader`, and none afterward.
+ */
 const readWhileWritten = (reader: ActorId): TestCluster =>
   new TestCluster(idleConfig(), [
     actAt(10, sqlAct(101, [begin, selectOrders(1, 1)], reader)),

@@ -11,7 +11,7 @@ import type { TestCluster } from './test-cluster.testkit.ts';
 type Values = readonly Value[];
 type Select = Extract<Statement, { readonly kind: 'select' }>;
 
-/** A SELECT under way, and the point it has to be true at. */
+/** A SELECT in progress and the LSN of its read view. */
 interface PendingSelect {
   readonly select: Select;
   readonly view: Lsn;
@@ -19,19 +19,23 @@ interface PendingSelect {
 }
 
 /**
- * What a reader of `orders` must see at a point: the rows of exactly the transactions that committed
- * at or below it. Kept from what transactions wrote, without pages, undo or read views.
+ * Checks snapshot isolation: a SELECT on `orders` must return the rows of exactly the transactions
+ * that committed at or below its read view. The expected rows are derived from the redo records
+ * alone, independently of pages and undo.
  */
 export class SnapshotReadChecker {
   readonly testCluster: TestCluster;
   checked = 0;
-  /** Of these, answers to SELECTs inside a transaction that had a read view before. */
+  /** How many of the checked SELECTs reused an earlier read view of their session. */
   checkedInReusedView = 0;
-  /** Committed versions of each row by commit LSN; null where the row was deleted. */
+  /**
+   * The committed versions of each row, in commit LSN order. `values` is null if the row was
+   * deleted.
+   */
   readonly #rows = new Map<Key, { readonly lsn: Lsn; readonly values: Values | null }[]>();
   readonly #uncommitted = new Map<TxnId, Map<Key, Values | null>>();
   readonly #pending = new Map<number, PendingSelect>();
-  /** The read view of each session's last SELECT. */
+  /** The read view of each session's most recent SELECT. */
   readonly #views = new Map<number, Lsn>();
 
   constructor(testCluster: TestCluster) {
@@ -81,7 +85,10 @@ export class SnapshotReadChecker {
     this.#views.set(session, view);
   }
 
-  /** A transaction that has written sees its own changes, too: those are not looked at. */
+  /**
+   * Returns the session's read view, or null to skip the check. A transaction that has written also
+   * sees its own uncommitted changes, so it is not checked.
+   */
   #viewAtWriter(id: number): Lsn | null {
     const { db, volume } = this.testCluster.writer;
     const session = get(db.sessions, id);

@@ -54,7 +54,10 @@ const findSent = <T>(effects: readonly Effect[], type: string): T | undefined =>
     each.kind === 'send' && each.message.type === type ? [each.message as T] : [],
   )[0];
 
-/** The twelve segments of Figure 3, and the writer whose acknowledgements it draws. */
+/**
+ * The twelve segments of Figure 3 in SIGMOD'18, and the consistency points that the old writer
+ * computes from their acks.
+ */
 class Figure {
   readonly #segments = new Map<string, Segment>();
   #groups: readonly GroupPoints[];
@@ -98,7 +101,7 @@ class Figure {
     }
   }
 
-  /** The old writer counts an acknowledgement. */
+  /** Applies an ack to the old writer's consistency points. */
   #onAck(member: string, ack: Pick<WriteAckMessage, 'scl' | 'got'>): void {
     const group = groupOf(member);
     const points = this.#groups[group] ?? newGroupPoints(BASE_LSN, SLOTS.length);
@@ -107,7 +110,7 @@ class Figure {
     this.#volume = advanceVolumePoints(this.#volume, (id) => this.#groups[id]?.pgcl ?? BASE_LSN);
   }
 
-  /** The VDL of the old writer: what it answers commits by. */
+  /** The old writer's VDL, which determines the commits that it would acknowledge. */
   get vdl(): Lsn {
     return this.#volume.vdl;
   }
@@ -126,7 +129,10 @@ class Figure {
     return effects;
   }
 
-  /** A recovery in epoch 2 that is answered by these, and what it annuls. */
+  /**
+   * Runs the read phase of a recovery in epoch 2 against the given segments, and returns the
+   * resulting truncation range.
+   */
   recover(responders: readonly string[]): TruncationRange {
     const responses = responders.map((member) => {
       const target = {
@@ -160,7 +166,10 @@ class Figure {
     this.#applyResult(member, onTruncateRequest(this.segment(member), delivery(message, 'R1')));
   }
 
-  /** A batch that the old writer sent long ago arrives. Why it is refused; null when it is stored. */
+  /**
+   * Delivers a delayed batch from the old writer. Returns the reason it was rejected, or null if it
+   * was stored.
+   */
   deliverStrayWrite(member: string, lsn: Lsn): StaleEpochRefusal['reason'] | null {
     const write: WriteBatchMessage = {
       type: 'WRITE',
@@ -192,7 +201,10 @@ class Figure {
     return null;
   }
 
-  /** A member asks another how far it is; what it says to whoever knows less teaches it. */
+  /**
+   * Runs one gossip exchange. Returns `'filled'` if the peer sent a fill, the reason if the peer
+   * rejected the request, or null if it did not reply.
+   */
   gossip(requester: string, target: string): StaleEpochRefusal['reason'] | 'taught' | null {
     const { id, scl, epochs, ranges } = this.segment(requester);
     const message = { type: 'GOSSIP', segment: id, scl, epochs, ranges } as const;
@@ -228,7 +240,8 @@ describe('a batch of the old writer that arrives after the recovery of Figure 3'
   it('is stored by one that was not told yet, which discards it when it learns', () => {
     const figure = new Figure();
     const range = figure.recover(['A1', 'B1', 'D1', 'C2', 'D2', 'E2']);
-    // With 105 at A1 and B1 the volume would be complete to 105: its consistency point is still 104.
+    // A1 and B1 hold LSN 105, so the volume is complete to 105, but the last consistency point is
+    // still 104.
     expect(range).toEqual({ epoch: 2, above: RECOVERED_VDL, upTo: 124 });
     expect(figure.deliverStrayWrite('F1', 103)).toBeNull();
     expect(figure.deliverStrayWrite('F1', 105)).toBeNull();
@@ -267,7 +280,10 @@ describe('whatever else arrives of the old writer', () => {
     combinationsOfThree(groupMembers(2)).map((two) => [...one, ...two]),
   );
 
-  /** Everything that was issued reaches everybody, once the recovery has its answers. */
+  /**
+   * Runs a recovery's read phase, then delivers every record that the old writer issued to every
+   * segment of its group.
+   */
   function deliverAllRecords(responders: readonly string[]) {
     const figure = new Figure();
     const { above } = figure.recover(responders);
@@ -281,7 +297,7 @@ describe('whatever else arrives of the old writer', () => {
     const outcomes = PAIRS.map(deliverAllRecords);
     expect(outcomes).toHaveLength(400);
     expect(outcomes.filter(({ above, vdl }) => vdl > above)).toEqual([]);
-    // Where the recovery keeps all, so may the old writer: nobody is the worse for it.
+    // If recovery keeps every record, the old writer can safely acknowledge all of them.
     expect(outcomes.some(({ vdl }) => vdl === 107)).toBe(true);
     expect(outcomes.some(({ vdl }) => vdl === RECOVERED_VDL)).toBe(true);
   });

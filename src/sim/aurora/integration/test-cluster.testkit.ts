@@ -1,3 +1,10 @@
+/**
+ * The harness for the integration tests in this folder, which run a whole simulated cluster without
+ * a UI. A test builds a configuration (`testConfig`, `idleConfig` or `rawLogConfig`), schedules
+ * faults and SQL with `actAt`, and runs a `TestCluster`. It then asserts on the actors' state and
+ * on the notes (structured log entries) that they emitted. The other `.testkit.ts` files provide
+ * random faults, scripted scenarios and a snapshot isolation checker.
+ */
 import type { Statement } from '../../database/statements/statement.ts';
 import { DEFAULT_VOLUME } from '../../database/volume.ts';
 import type { WorkloadConfig } from '../../database/workload.ts';
@@ -31,7 +38,10 @@ export type ConfigOverrides = Partial<Omit<ClusterConfig, 'workload'>> & {
   readonly workload?: Partial<WorkloadConfig>;
 };
 
-/** A small cluster that writes 400 transactions a second, changed as asked. */
+/**
+ * Returns the configuration of a small cluster that runs 400 transactions per second, with
+ * `overrides` applied.
+ */
 export function testConfig({ workload, ...overrides }: ConfigOverrides = {}): ClusterConfig {
   return {
     engine: ENGINE_VERSION,
@@ -56,7 +66,7 @@ export function testConfig({ workload, ...overrides }: ConfigOverrides = {}): Cl
   };
 }
 
-/** What the instances of such a cluster are started with. */
+/** Returns the instance settings that match `testConfig(overrides)`. */
 export const testInstanceSettings = (overrides: ConfigOverrides = {}): InstanceSettings => ({
   ...testConfig(overrides),
   defaultDatabase: null,
@@ -65,7 +75,10 @@ export const testInstanceSettings = (overrides: ConfigOverrides = {}): InstanceS
   instances: ['W', 'R1', 'R2'],
 });
 
-/** Nothing but the log: one record a transaction, one group, no replicas. */
+/**
+ * Returns a configuration that writes raw log records instead of running SQL: one record per
+ * transaction, one protection group and no replicas.
+ */
 export const rawLogConfig = (overrides: ConfigOverrides = {}): ClusterConfig =>
   testConfig({
     source: 'records',
@@ -76,24 +89,24 @@ export const rawLogConfig = (overrides: ConfigOverrides = {}): ClusterConfig =>
     ...overrides,
   });
 
-/** A cluster that does nothing unless asked. */
+/** Returns a configuration with the background workload turned off. */
 export const idleConfig = (overrides: ConfigOverrides = {}): ClusterConfig =>
   testConfig({ ...overrides, workload: { ...overrides.workload, on: false } });
 
-/** An intervention at a moment, before whatever else happens then. */
+/** Schedules `act` at `ms` milliseconds, before any other event at that time. */
 export const actAt = (ms: number, act: Act): Intervention => ({
   at: { timeUs: millis(ms), n: 0 },
   act,
 });
 
-/** Statements of one console session, handed to its client together. */
+/** Returns an act that submits `statements` together on one console session. */
 export const sqlAct = (
   session: number,
   statements: readonly Statement[],
   endpoint: ActorId = 'W',
 ): Act => ({ op: 'sql', session, endpoint, statements, text: '' });
 
-/** Everything broken is whole again, and the load stops. */
+/** Returns interventions that heal every fault and stop the workload at `ms` milliseconds. */
 export function healAllAt(ms: number, cluster: ClusterConfig): readonly Intervention[] {
   const targets = hostAndInstanceIds(cluster);
   const acts: Act[] = [
@@ -109,12 +122,12 @@ export function healAllAt(ms: number, cluster: ClusterConfig): readonly Interven
   return acts.map((act) => actAt(ms, act));
 }
 
-/** A note with the moment it was told. */
+/** A note and the time at which it was emitted. */
 export type TimestampedNote<T extends NoteType = NoteType> = NoteOf<T> & { readonly atUs: Micros };
 
 type SimEventListener = (event: AuroraEvent, testCluster: TestCluster) => void;
 
-/** A run of a cluster that remembers what was told, and may be watched. */
+/** A simulated cluster that records every emitted note and lets tests observe each event. */
 export class TestCluster {
   readonly kernel: Kernel<AuroraSystem>;
   readonly config: ClusterConfig;
@@ -131,13 +144,13 @@ export class TestCluster {
     this.kernel = new Kernel(createAuroraModel(cluster), seed, inOrder, driver);
   }
 
-  /** Calls `listener` after every event from here on. */
+  /** Calls `listener` after every subsequent event. */
   watch(listener: SimEventListener): this {
     this.#listeners.push(listener);
     return this;
   }
 
-  /** Carries out the next event; null when nothing is under way. */
+  /** Executes and returns the next event, or returns null if no event is scheduled. */
   step(): AuroraEvent | null {
     const event = this.kernel.step();
     if (event === null) return null;
@@ -146,7 +159,7 @@ export class TestCluster {
     return event;
   }
 
-  /** Carries out every event up to a moment, in milliseconds from the beginning. */
+  /** Executes every event up to and including `ms` milliseconds from the start of the run. */
   runTo(ms: number): this {
     const until = millis(ms);
     for (let next = this.kernel.nextUs(); next !== null && next <= until; ) {
@@ -157,13 +170,16 @@ export class TestCluster {
     return this;
   }
 
-  /** So many events, or until nothing is under way. */
+  /** Executes `count` events, or fewer if the queue becomes empty. */
   runEvents(count: number): this {
     for (let i = 0; i < count && this.step() !== null; i++);
     return this;
   }
 
-  /** Runs until a condition holds; false when it has not within so many simulated seconds. */
+  /**
+   * Runs until `predicate` is true. Returns false if that does not happen within `withinSeconds` of
+   * simulated time.
+   */
   runUntil(predicate: () => boolean, withinSeconds = 60): boolean {
     const end = this.kernel.position.timeUs + seconds(withinSeconds);
     for (;;) {
@@ -183,7 +199,7 @@ export class TestCluster {
     list.push({ ...note, atUs });
   }
 
-  /** Everything told of one kind so far. */
+  /** Returns all notes of one type emitted so far. */
   notesOf<T extends NoteType>(type: T): readonly TimestampedNote<T>[] {
     return (this.#notes.get(type) ?? []) as unknown as readonly TimestampedNote<T>[];
   }
@@ -197,7 +213,7 @@ export class TestCluster {
   segment(id: SegmentId): Segment {
     return getSegment(this.kernel, id).context;
   }
-  /** An actor's chart state, as `up › normal · connected`. */
+  /** Returns an actor's chart state as text, such as `up › normal · connected`. */
   stateOf(id: ActorId): string {
     return getStorageNode(this.kernel, id).chart;
   }

@@ -23,7 +23,10 @@ import {
 
 vi.setConfig({ testTimeout: 60_000 });
 
-/** Every record that was issued, and every answer of a page, in order. */
+/**
+ * Records every redo record, page response and query reply in order, and computes the expected
+ * pages and rows from the redo records.
+ */
 class Ledger {
   readonly issued: LogRecord[] = [];
   readonly pageResponses: ReadPageResponse[] = [];
@@ -42,7 +45,7 @@ class Ledger {
     }
   }
 
-  /** A page by the records alone. */
+  /** Reconstructs page `no` as of LSN `upTo` from the recorded redo alone. */
   pageAt(no: number, upTo: number): Page {
     let page = this.cluster.kernel.network.cluster.pages.get(no) ?? emptyPage(no);
     for (const { page: target, lsn, delta } of this.issued)
@@ -50,7 +53,10 @@ class Ledger {
     return page;
   }
 
-  /** The rows of `orders` that transactions committed at or below an LSN leave. */
+  /**
+   * Returns the rows of `orders` as written by the transactions that committed at or below LSN
+   * `upTo`.
+   */
   rowsAt(upTo: number): readonly (readonly Value[])[] {
     const rows = new Map<Key, readonly Value[]>();
     for (const row of this.cluster.config.volume.databases[0]?.tables[0]?.rows ?? [])
@@ -60,7 +66,7 @@ class Ledger {
     return [...rows].toSorted(([a], [b]) => Number(a) - Number(b)).map(([, values]) => values);
   }
 
-  /** Row versions that a transaction wrote, in order. */
+  /** Returns the row versions that a transaction wrote, in order. */
   #written(txn: TxnId): readonly Row[] {
     return this.issued.flatMap((record) =>
       record.txn === txn && record.delta.kind === 'put-row' ? [record.delta.row] : [],

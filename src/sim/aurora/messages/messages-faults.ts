@@ -2,19 +2,22 @@ import type { FaultInjection } from '../../database/statements/system.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import type { Micros } from '../../engine/time.ts';
 
-/** A fault that `ALTER SYSTEM SIMULATE` has asked for, with those whom it meets. */
+/** A fault requested with `ALTER SYSTEM SIMULATE`, with its targets resolved. */
 export interface SimulatedFault {
   readonly is: FaultInjection['is'];
-  /** Segments, or replicas. */
+  /** The affected segments or replicas. */
   readonly targets: readonly ActorId[];
-  /** So many in a million of the requests to them are lost. */
+  /** The share of requests to the targets that are dropped, in parts per million. */
   readonly lossPpm: number;
-  /** Each of the others takes longer by a time between these. */
+  /** The range of extra delay for each request that is not dropped. */
   readonly delayUs: readonly [from: Micros, to: Micros];
   readonly forUs: Micros;
 }
 
-/** It begins, or its time is over. The client that asked keeps that time, since no fault can stop a client. */
+/**
+ * Starts or ends a simulated fault. The requesting client runs the fault's timer, because no fault
+ * can stop a client.
+ */
 export interface FaultSimulationMessage {
   readonly type: 'SIMULATION';
   readonly fault: SimulatedFault;
@@ -22,7 +25,7 @@ export interface FaultSimulationMessage {
   readonly on: boolean;
 }
 
-/** An instance crashes. */
+/** Crashes an instance. */
 export interface CrashMessage {
   readonly type: 'CRASH';
   /** Only the database engine crashes; the host and the buffer cache stay up. */

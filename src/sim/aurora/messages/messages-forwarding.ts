@@ -3,42 +3,54 @@ import type { Statement } from '../../database/statements/statement.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { QueryReply } from './messages.ts';
 
-/** What a replica asks of the writer for one of its sessions; repeated until it is answered. */
+/**
+ * Sent by a replica to the writer on behalf of a session that uses write forwarding. The replica
+ * retries until it receives a response.
+ */
 export interface ForwardRequest {
   readonly type: 'FORWARD';
   readonly session: SessionId;
-  /** The volume epoch of the writer that is meant. */
+  /** The volume epoch of the intended writer. */
   readonly epoch: number;
-  /** When it was first asked: a session asks one thing at a time, so this names the request. */
+  /**
+   * When the request was first sent. A session has only one request outstanding, so this also
+   * identifies the request.
+   */
   readonly askedUs: Micros;
-  /** The first request of its transaction; null outside of one. */
+  /** The `askedUs` of the first request in the transaction, or null outside a transaction. */
   readonly begunUs: Micros | null;
-  /** To run a statement, to tell the VDL, or to take back what is not committed. */
+  /**
+   * A statement to run, `'vdl'` to request the writer's VDL, or `'end'` to roll back uncommitted
+   * changes.
+   */
   readonly wants: Statement | 'vdl' | 'end';
   readonly text: string;
 }
 
-/** A transaction that is open at the writer for a session of a replica. */
+/** A transaction that is open on the writer on behalf of a replica's session. */
 export interface ForwardedTransaction {
   readonly begunUs: Micros;
-  /** Null before its first change. */
+  /** Null until the transaction makes its first change. */
   readonly txn: TxnId | null;
-  /** All its changes so far lie at or below this. */
+  /** An upper bound on the LSNs of the transaction's changes so far. */
   readonly lsn: Lsn;
-  /** From when on the writer may take it back for being idle. */
+  /** The time after which the writer may roll the transaction back for being idle. */
   readonly expiresUs: Micros;
 }
 
-/** What came of a statement at the writer. */
+/** The outcome of a forwarded statement on the writer. */
 export interface ForwardedStatementResult {
   readonly kind: 'ran';
   readonly reply: QueryReply;
   readonly open: ForwardedTransaction | null;
-  /** LAST_INSERT_ID() there. */
+  /** The session's `LAST_INSERT_ID()` on the writer. */
   readonly lastId: number;
 }
 
-/** The writer's answer to a request, or word that it is still at it. */
+/**
+ * The writer's response to a `ForwardRequest`. An answer of kind `'working'` means that the request
+ * is still running.
+ */
 export interface ForwardResponse {
   readonly type: 'FORWARDED';
   readonly session: SessionId;
@@ -47,11 +59,17 @@ export interface ForwardResponse {
     | ForwardedStatementResult
     | { readonly kind: 'vdl'; readonly vdl: Lsn }
     | { readonly kind: 'working' }
-    /** The transaction is over. What is refused was not run; of what is lost, nobody knows. */
+    /**
+     * The transaction has ended. With `'refused'` the statement did not run; with `'lost'` its
+     * outcome is unknown.
+     */
     | { readonly kind: 'refused' | 'lost'; readonly problem: string };
 }
 
-/** Time to look at a session that forwards: at what it waits for on a replica, at its silence on the writer. */
+/**
+ * The timer of a session that uses write forwarding. A replica uses it to check the session's
+ * pending request, and the writer uses it to check whether the session is idle.
+ */
 export interface ForwardTimerMessage {
   readonly type: 'FORWARD_DUE';
   readonly session: SessionId;

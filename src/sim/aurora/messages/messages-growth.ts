@@ -5,53 +5,65 @@ import type { Membership } from '../volume/membership.ts';
 import type { GroupId } from '../volume/record.ts';
 import type { SegmentId } from '../volume/topology.ts';
 
-/** An instance to the control plane: what the volume consists of, and one more group if `full`. */
+/**
+ * Sent by an instance to the control plane to request the volume's geometry. If `full` is true, it
+ * also requests a new protection group.
+ */
 export interface GeometryRequest {
   readonly type: 'ASK_GEOMETRY';
-  /** Groups that it knows of. */
+  /** The number of protection groups in the instance's current geometry. */
   readonly groups: number;
-  /** None of them has a free page left. */
+  /** True if none of those groups has a free page. */
   readonly full: boolean;
 }
 
-/** The groups that were appended after those that the asker knows (SIGMOD'18 §4.1: volume geometry). */
+/**
+ * Lists the protection groups that were added to the volume after those that the receiver already
+ * has (SIGMOD'18 §4.1: volume geometry).
+ */
 export interface GeometryMessage {
   readonly type: 'GEOMETRY';
   readonly epoch: number;
   readonly groups: readonly NewGroupSpec[];
 }
 
-/** A group as it begins: free pages, no log, complete to the LSN that the volume began at. */
+/**
+ * A newly added protection group. It starts with only free pages and an empty log, and is complete
+ * up to `lsn`, the volume's initial LSN.
+ */
 export interface NewGroupSpec {
   readonly membership: Membership;
   readonly lsn: Lsn;
 }
 
-/** The control plane to a host: carry this segment of a new group. */
+/** Sent by the control plane to ask a storage node to host a segment of a new protection group. */
 export interface HostSegmentRequest {
   readonly type: 'HOST';
   readonly segment: SegmentId;
   readonly founding: InitialSegmentState;
 }
 
-/** What a segment of a new group begins with. */
+/** The initial state of a segment in a new protection group. */
 interface InitialSegmentState extends NewGroupSpec {
   readonly epochs: Epochs;
   readonly ranges: readonly TruncationRange[];
   readonly pages: readonly Page[];
 }
 
-/** A host to the segment that it carries from now on. */
+/** Sent by a storage node to initialize a segment that it has started to host. */
 export interface InitSegmentMessage {
   readonly type: 'FOUND';
   readonly founding: InitialSegmentState;
 }
 
-/** A segment of a new group to the control plane: it is there. */
+/**
+ * Sent by a segment of a new protection group to the control plane to confirm that the segment
+ * exists.
+ */
 export interface SegmentHostedMessage {
   readonly type: 'HOSTED';
   readonly group: GroupId;
   readonly segment: SegmentId;
-  /** The volume epoch that it refuses older writers by. */
+  /** The segment's volume epoch. The segment rejects writers with an older epoch. */
   readonly volume: number;
 }

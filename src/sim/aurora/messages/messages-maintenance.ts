@@ -5,18 +5,22 @@ import type { Epochs, TruncationRange } from '../volume/epochs.ts';
 import type { GroupId, LogRecord } from '../volume/record.ts';
 import type { SegmentId } from '../volume/topology.ts';
 
-/** Steps of a storage node that yield to reads and writes (SIGMOD'17 §3.3). */
+/** A storage node task that has lower priority than reads and writes (SIGMOD'17 §3.3). */
 export type BackgroundStep = 'coalesce' | 'back-up' | 'collect' | 'scrub';
 
-/** The writer's VDL at a moment: what a restore to a time goes by. */
+/**
+ * The writer's VDL and the time at which it was reached. A point-in-time restore uses these to map
+ * a time to an LSN.
+ */
 export interface VdlTimestamp {
   readonly vdl: Lsn;
   readonly atUs: Micros;
 }
 
 /**
- * The writer's points without records, to members of a group that had the last of its records without
- * hearing that it became durable (protocol choice).
+ * Carries the writer's consistency points without any records. It is sent to the segments of an
+ * idle group, which would otherwise not find out that their last records became durable (protocol
+ * choice).
  */
 export interface ConsistencyPointsMessage {
   readonly type: 'POINTS';
@@ -29,29 +33,37 @@ export interface ConsistencyPointsMessage {
   readonly ranges: readonly TruncationRange[];
 }
 
-/** Log of a group, staged to the object store by one of its segments (SIGMOD'17 §3.3 step 6). */
+/**
+ * Sent by a segment to back up its protection group's log to the object store (SIGMOD'17 §3.3 step
+ * 6).
+ */
 export interface BackupUploadRequest {
   readonly type: 'STAGE';
   readonly segment: SegmentId;
   readonly group: GroupId;
-  /** Whoever wants to know what the store has of the group: its members. */
+  /** The group's segments, which the object store notifies of the backup's progress. */
   readonly members: readonly SegmentId[];
-  /** Durable records of the group, without a gap. */
+  /** A contiguous run of the group's durable records. */
   readonly records: readonly LogRecord[];
-  /** Page versions written since this segment staged the last ones. */
+  /** The page versions written since this segment's previous upload. */
   readonly blocks: readonly Page[];
-  /** When the VDL got where, in order. */
+  /** The times at which the VDL advanced, oldest first. */
   readonly marks: readonly VdlTimestamp[];
 }
 
-/** "The group's log up to here is in the object store, whoever put it there." */
+/**
+ * Confirms that the object store has the group's log up to `upTo`, no matter which segment uploaded
+ * it.
+ */
 export interface BackupUploadAck {
   readonly type: 'STAGED';
   readonly group: GroupId;
   readonly upTo: Lsn;
 }
 
-/** A segment whose stored version of a page fails its check asks a peer for that version. */
+/**
+ * Sent by a segment to request a page version from a peer, after its own copy fails the checksum.
+ */
 export interface FetchBlockRequest {
   readonly type: 'FETCH_BLOCK';
   readonly segment: SegmentId;
@@ -59,7 +71,11 @@ export interface FetchBlockRequest {
   readonly lsn: Lsn;
 }
 
-/** The page as of the LSN asked for, or of the peer's floor above it; null when it cannot tell. */
+/**
+ * The response to a `FetchBlockRequest`. `image` is the page as of the requested LSN, or as of the
+ * peer's garbage collection floor if that is higher. It is null if the peer cannot provide the
+ * page.
+ */
 export interface FetchBlockResponse {
   readonly type: 'BLOCK';
   readonly segment: SegmentId;
@@ -69,22 +85,28 @@ export interface FetchBlockResponse {
   readonly epochs: Epochs;
 }
 
-/** What a new volume is made from: snapshot pages, and the log above them up to the point chosen. */
+/**
+ * The data for a restored volume: the pages of a snapshot, and the log from that snapshot up to the
+ * restore point.
+ */
 export interface RestoreDataMessage {
   readonly type: 'RESTORE';
-  /** The time that was asked for. */
+  /** The requested restore time. */
   readonly wantedUs: Micros;
-  /** The point chosen: the VDL, and when it got there. */
+  /** The chosen restore point: a VDL and the time at which it was reached. */
   readonly mark: VdlTimestamp;
-  /** The backup does not reach so far: the point is the latest there is. */
+  /**
+   * True if the backup does not reach the requested time, so the latest restorable point was
+   * chosen.
+   */
   readonly isLatest: boolean;
   readonly groups: readonly RestoredGroup[];
 }
 
-/** One group's part of a restore. */
+/** The restore data of one protection group. */
 export interface RestoredGroup {
   readonly group: GroupId;
   readonly pages: readonly Page[];
-  /** Records above those pages, in order. */
+  /** The records to apply to `pages`, in LSN order. */
   readonly records: readonly LogRecord[];
 }

@@ -5,51 +5,60 @@ import type { Membership } from '../volume/membership.ts';
 import type { GroupId } from '../volume/record.ts';
 import type { HostId, SegmentId } from '../volume/topology.ts';
 
-/** The writer to the control plane: a member leaves writes unanswered while others acknowledge. */
+/**
+ * Sent by the writer to the control plane when a segment stops acknowledging writes that its peers
+ * acknowledge.
+ */
 export interface SuspectSegmentMessage {
   readonly type: 'SUSPECT';
   readonly segment: SegmentId;
 }
 
-/** The writer to the control plane: the member that is being replaced acknowledges again. */
+/**
+ * Sent by the writer to the control plane when a segment that is being replaced starts
+ * acknowledging writes again.
+ */
 export interface SuspectRespondingMessage {
   readonly type: 'ANSWERS';
   readonly group: GroupId;
   readonly segment: SegmentId;
 }
 
-/** The control plane to a host: make room for a new member of a group and fill it. */
+/** Sent by the control plane to ask a storage node to host and hydrate a replacement segment. */
 export interface HostReplacementRequest {
   readonly type: 'CARRY';
   readonly segment: SegmentId;
   readonly order: SegmentCopyPlan;
 }
 
-/** How a new member is to be filled. */
+/** Describes how to hydrate a replacement segment. */
 export interface SegmentCopyPlan {
-  /** Who keeps the group at present, without the new member. */
+  /** The group's current membership, without the new segment. */
   readonly membership: Membership;
   readonly kind: 'full' | 'tail';
-  /** The peers to copy from, the best first. */
+  /** The peers to copy from, in order of preference. */
   readonly sources: readonly SegmentId[];
-  /** How long the bytes of a whole segment take (SIGMOD'17 §2.2: 10 GB over 10 Gbit/s). */
+  /** The time needed to copy a whole segment (SIGMOD'17 §2.2: 10 GB over 10 Gbit/s). */
   readonly copyUs: Micros;
 }
 
-/** A host to the segment it now carries. */
+/** Sent by a storage node to start hydrating a replacement segment that it hosts. */
 export interface JoinGroupMessage {
   readonly type: 'JOIN';
   readonly order: SegmentCopyPlan;
 }
 
-/** A new member to the control plane: it has begun to copy, and can be written to. */
+/**
+ * Sent by a replacement segment to the control plane once it has started copying and can accept
+ * writes.
+ */
 export interface MemberJoinedMessage {
   readonly type: 'JOINED';
   readonly segment: SegmentId;
   readonly group: GroupId;
 }
 
-/** A new member to a full peer: the next part of its pages, please. */
+/** Sent by a replacement segment to request the next chunk of pages from a full segment. */
 export interface CopyChunkRequest {
   readonly type: 'COPY';
   readonly segment: SegmentId;
@@ -58,7 +67,7 @@ export interface CopyChunkRequest {
   readonly epochs: Epochs;
 }
 
-/** A peer's answer: this part of its pages is on its way. */
+/** The peer's response to a `CopyChunkRequest`, which starts the transfer of that chunk. */
 export interface CopyChunkResponse {
   readonly type: 'COPY_PART';
   readonly segment: SegmentId;
@@ -66,81 +75,95 @@ export interface CopyChunkResponse {
 }
 
 /**
- * Who keeps a group. From the control plane to members it asks to be recorded; to anybody else it tells
- * what those have recorded.
+ * Carries a protection group's membership. When the control plane sends it to the group's segments,
+ * it asks them to record the membership. Otherwise it announces a membership that is already
+ * recorded.
  */
 export interface MembershipMessage {
   readonly type: 'MEMBERSHIP';
   readonly membership: Membership;
   readonly geometry: number;
-  /** Whoever does not know this volume epoch has no business with this membership. */
+  /** The sender's volume epoch. A segment adopts this epoch together with the membership. */
   readonly volume: number;
 }
 
-/** A member to the control plane: recorded, and this is how far it is complete. */
+/**
+ * Sent by a segment to the control plane to confirm that it recorded a membership, and to report
+ * its SCL.
+ */
 export interface MembershipRecordedMessage {
   readonly type: 'RECORDED';
   readonly segment: SegmentId;
   readonly group: GroupId;
-  /** The membership epoch it has recorded. */
+  /** The membership epoch that the segment recorded. */
   readonly epoch: number;
   readonly scl: Lsn;
-  /** The newest record that it holds, beyond gaps as well. */
+  /** The highest LSN that the segment holds, including records after a gap. */
   readonly highest: Lsn;
-  /** It has base pages (a tail: the log), so its SCL says what it holds. */
+  /**
+   * True if the segment has its base pages (or, for a tail segment, its log), so its SCL accurately
+   * describes its contents.
+   */
   readonly based: boolean;
 }
 
-/** "Who keeps this group?" to anybody who knows of a newer epoch. */
+/**
+ * Requests a protection group's current membership from an actor that has presented a newer epoch.
+ */
 export interface MembershipRequest {
   readonly type: 'ASK_MEMBERSHIP';
   readonly group: GroupId;
 }
 
-/** A replaced member to the control plane: may it give up what it holds? */
+/** Sent by a replaced segment to ask the control plane whether it can discard its data. */
 export interface MemberRetiringMessage {
   readonly type: 'RETIRING';
   readonly segment: SegmentId;
   readonly group: GroupId;
 }
 
-/** The control plane to a replaced member: nobody needs what it holds any more. */
+/** Sent by the control plane to a replaced segment once its data is no longer needed. */
 export interface EraseSegmentMessage {
   readonly type: 'ERASE';
   readonly group: GroupId;
 }
 
-/** A segment to its host: there is nothing left of it here. */
+/** Sent by a segment to its storage node after it has erased its data. */
 export interface SegmentErasedMessage {
   readonly type: 'GONE';
   readonly segment: SegmentId;
 }
 
-/** A host to the control plane: it was patched, and its segments are complete again. */
+/**
+ * Sent by a storage node to the control plane once it is patched and its segments have caught up.
+ */
 export interface HostPatchedMessage {
   readonly type: 'PATCHED';
   readonly host: HostId;
 }
 
-/** A segment to its host: complete again. */
+/** Sent by a segment to its storage node once it has caught up. */
 export interface SegmentReadyMessage {
   readonly type: 'READY';
   readonly segment: SegmentId;
 }
 
-/** The monitor of machines: this one will not come back (SIGMOD'18 §4.1: a monitoring agent). */
+/** Reports that a storage node is permanently lost (SIGMOD'18 §4.1: a monitoring agent). */
 export interface HostLostMessage {
   readonly type: 'HOST_LOST';
   readonly host: HostId;
 }
 
-/** The time that any suspicion takes has passed since a host was lost. */
+/**
+ * A timer that fires once the usual failure detection delay has passed after the loss of a storage
+ * node.
+ */
 export interface LostHostTimeoutMessage {
   readonly type: 'HOST_MISSED';
   readonly host: HostId;
 }
 
-/** The next look of the control plane at a group that changes. */
+/** A timer that makes the control plane recheck a protection group whose membership is changing. */
 export interface RepairRoundMessage {
   readonly type: 'ROUND';
   readonly group: GroupId;

@@ -1,3 +1,10 @@
+/**
+ * The messages that the actors of a simulated Aurora cluster exchange. Each is a plain, immutable
+ * object identified by its `type`. This file covers writes, page reads, gossip, the redo stream to
+ * replicas, queries and operator commands (SIGMOD'17 §3 and §4). `recovery-messages.ts` covers
+ * crash recovery and failover. The `messages-*.ts` files cover membership changes, volume growth,
+ * backup and scrubbing, write forwarding and fault injection. `reply.ts` builds replies to clients.
+ */
 import type { Lsn, PageNo, SessionId, TxnId } from '../../database/ids.ts';
 import type { Page } from '../../database/pages/page.ts';
 import type { CommitHistory } from '../../database/reads/commit-history.ts';
@@ -12,32 +19,35 @@ import type { SimulatedFault } from './messages-faults.ts';
 import type { GeometryMessage } from './messages-growth.ts';
 import type { BackgroundStep } from './messages-maintenance.ts';
 
-/** A boxcar of redo for one segment, fully ordered by LSN (SIGMOD'17 §3.2). */
+/** A batch (boxcar) of redo records for one segment, ordered by LSN (SIGMOD'17 §3.2). */
 export interface WriteBatchMessage {
   readonly type: 'WRITE';
   readonly group: GroupId;
   readonly batch: number;
   readonly records: readonly LogRecord[];
   readonly epochs: Epochs;
-  /** What recoveries annulled: for members that were not told. */
+  /** The truncation ranges of past recoveries, included for segments that missed them. */
   readonly ranges: readonly TruncationRange[];
-  /** The writer's VDL: a floor for recovery that segments keep. */
+  /** The writer's VDL. Segments store it as a lower bound for a later recovery. */
   readonly vdl: Lsn;
-  /** When the VDL got there. */
+  /** The time at which the writer reached `vdl`. */
   readonly vdlAtUs: Micros;
-  /** No read below this will come any more. */
+  /** The protection group minimum read point: no future read will use a lower LSN. */
   readonly pgmrpl: Lsn;
-  /** Every member is known to be complete to here, so nobody needs gossip for it. */
+  /**
+   * Every segment in the group is known to be complete up to this LSN, so no gossip is needed below
+   * it.
+   */
   readonly allCompleteTo: Lsn;
 }
 
-/** "I have persisted your batch, and am complete to `scl`." */
+/** Acknowledges that a segment has persisted a batch, and reports the segment's SCL. */
 export interface WriteAckMessage {
   readonly type: 'ACK';
   readonly segment: SegmentId;
   readonly group: GroupId;
   readonly scl: Lsn;
-  /** LSNs persisted just now; used only when PGCL counts single records. */
+  /** The LSNs that were just persisted. Used only when the PGCL is computed per record. */
   readonly got: readonly Lsn[];
   readonly epochs: Epochs;
 }
@@ -47,7 +57,10 @@ export interface ReadPageRequest {
   readonly request: number;
   readonly page: PageNo;
   readonly readPoint: Lsn;
-  /** Last record of the group at or below the read point: what the segment must be complete to. */
+  /**
+   * The LSN of the group's last record at or below the read point. The segment must be complete up
+   * to this LSN to serve the read.
+   */
   readonly tail: Lsn;
   readonly epochs: Epochs;
   readonly ranges: readonly TruncationRange[];
@@ -70,13 +83,16 @@ export interface ReadRefusedMessage {
   readonly epochs: Epochs;
 }
 
-/** In which way a sender is out of date. */
+/** Identifies which of the sender's epochs is stale. */
 export type StaleEpochReason =
   | 'stale-volume-epoch'
   | 'stale-membership-epoch'
   | 'stale-geometry-epoch';
 
-/** "You are out of date": an answer to any request but a read, with what the segment knows. */
+/**
+ * Rejects a request that carries a stale epoch, and reports the segment's current epochs. Page
+ * reads use `ReadRefusedMessage` instead.
+ */
 export interface StaleEpochRefusal {
   readonly type: 'REFUSED';
   readonly segment: SegmentId;
@@ -85,7 +101,10 @@ export interface StaleEpochRefusal {
   readonly epochs: Epochs;
 }
 
-/** "I am complete to `scl`": the whole of what peers need to find each other's holes. */
+/**
+ * Reports a segment's SCL to a peer. The SCL is all that the peer needs to determine which records
+ * to send back.
+ */
 export interface GossipMessage {
   readonly type: 'GOSSIP';
   readonly segment: SegmentId;
@@ -94,26 +113,35 @@ export interface GossipMessage {
   readonly ranges: readonly TruncationRange[];
 }
 
-/** The records, or base pages where the log is gone, that a peer lacks. Empty: nothing to give. */
+/**
+ * The response to a `GossipMessage`: the missing records, or base pages if those records were
+ * garbage-collected. It is empty if the sender has nothing newer.
+ */
 export interface GossipFillMessage {
   readonly type: 'GOSSIP_FILL';
   readonly segment: SegmentId;
   readonly scl: Lsn;
-  /** How far its own log is folded into base pages; nothing for a tail, which has none. */
+  /**
+   * The LSN up to which the sender has merged its log into base pages. It is 0 for a tail segment,
+   * which stores no pages.
+   */
   readonly folded: Lsn;
   readonly epochs: Epochs;
   readonly ranges: readonly TruncationRange[];
   readonly records: readonly LogRecord[];
-  /** Base pages complete to `floor`, for a peer whose SCL lies below the floor. */
+  /**
+   * Base pages as of `floor`, the sender's garbage collection floor. Sent only to a peer whose SCL
+   * is below that floor.
+   */
   readonly blocks: {
     readonly floor: Lsn;
-    /** The group's last record at or below the floor. */
+    /** The LSN of the group's last record at or below `floor`. */
     readonly tail: Lsn;
     readonly pages: readonly Page[];
   } | null;
 }
 
-/** One write or read for the disk that a host's segments share. */
+/** Queues a read or write on the disk that all segments of a storage node share. */
 export interface DiskRequest {
   readonly type: 'DISK';
   readonly segment: SegmentId;
@@ -123,46 +151,55 @@ export type DiskJob =
   | { readonly kind: 'write'; readonly write: WriteBatchMessage; readonly from: ActorId }
   | { readonly kind: 'fill'; readonly fill: GossipFillMessage }
   | { readonly kind: 'read'; readonly read: number }
-  /** What can wait until the disk has nothing better to do. */
+  /** Low-priority work that waits until the disk is idle. */
   | { readonly kind: 'background'; readonly step: BackgroundStep };
 export interface DiskDoneMessage {
   readonly type: 'DISK_DONE';
   readonly job: DiskJob;
-  /** Time in the disk's queue and on the disk. */
+  /** The total of queueing time and service time. */
   readonly tookUs: Micros;
 }
 
-/** Redo for replicas, in whole mini-transactions, with the VDL as a control record (SIGMOD'18 §3.3). */
+/**
+ * Carries redo from the writer to a replica in whole mini-transactions, with the VDL as a control
+ * record (SIGMOD'18 §3.3).
+ */
 export interface RedoStreamMessage {
   readonly type: 'STREAM';
-  /** The volume epoch of the writer it comes from. */
+  /** The volume epoch of the sending writer. */
   readonly epoch: number;
   readonly sequence: number;
   readonly records: readonly LogRecord[];
   readonly vdl: Lsn;
-  /** When the writer's VDL got there: what lag is measured from. */
+  /** The time at which the writer reached `vdl`. Replica lag is measured from this time. */
   readonly vdlAtUs: Micros;
-  /** Groups that the volume has got by growing; null when nothing is new about that. */
+  /** The protection groups added by volume growth, or null if the geometry has not changed. */
   readonly geometry: GeometryMessage | null;
-  /** Feedback is wanted at once. */
+  /** Requests immediate feedback from the replica. */
   readonly asks?: true;
 }
-/** The oldest point that any read on the replica may still need, and how much of the stream it has. */
+/**
+ * Sent by a replica to the writer. It reports the oldest read point that the replica may still
+ * need, and its position in the redo stream.
+ */
 export interface ReplicaFeedbackMessage {
   readonly type: 'FEEDBACK';
   readonly replica: ActorId;
   readonly sequence: number;
   readonly readPoint: Lsn;
   readonly lagUs?: Micros;
-  /** Requests a part of the stream at once, to check that the writer is reachable. */
+  /** Requests an immediate stream message, to check that the writer is reachable. */
   readonly asks?: true;
 }
 export interface ReplicaAttachRequest {
   readonly type: 'ATTACH';
   readonly replica: ActorId;
-  /** The last part of the stream that it has in order; null when its cache is empty. */
+  /**
+   * The sequence number of the last stream message that the replica received in order, or null if
+   * its cache is empty.
+   */
   readonly sequence: number | null;
-  /** Whose stream that is: every writer counts its parts from the beginning. */
+  /** The volume epoch that `sequence` belongs to. Each new writer restarts the sequence numbers. */
   readonly epoch: number;
 }
 export interface ReplicaAttachResponse {
@@ -173,24 +210,36 @@ export interface ReplicaAttachResponse {
   readonly vdl: Lsn;
   readonly vdlAtUs: Micros;
   readonly tails: readonly Lsn[];
-  /** Groups that the volume has got by growing. */
+  /** The protection groups added by volume growth. */
   readonly geometry: GeometryMessage;
   readonly history: CommitHistory;
-  /** Up to VDL, what brings a cache up to date; above it, where the replica's stream starts. */
+  /**
+   * Records up to the VDL bring the replica's cache up to date. Records above the VDL are the start
+   * of its redo stream.
+   */
   readonly records: readonly LogRecord[];
 }
 
-/** What a replica lacks, so that it can go on with the cache it has. */
+/**
+ * Carries the stream messages that a replica missed, so that it can resume without discarding its
+ * cache.
+ */
 export interface StreamResumedMessage {
   readonly type: 'RESUMED';
   readonly epoch: number;
   readonly parts: readonly RedoStreamMessage[];
   readonly vdl: Lsn;
   readonly vdlAtUs: Micros;
-  /** Its read point counted all the time, so its read views are as good as ever. */
+  /**
+   * True if the writer honored the replica's read point throughout the interruption, so the
+   * replica's read views are still valid.
+   */
   readonly held: boolean;
 }
-/** A replica has been behind for too long to be given what it lacks: it has to restart. */
+/**
+ * Sent to a replica that has lagged for too long to resume the redo stream. The replica must
+ * restart.
+ */
 export interface FallenBehindMessage {
   readonly type: 'FALLEN_BEHIND';
   readonly epoch: number;
@@ -200,7 +249,7 @@ export interface FallenBehindMessage {
 export interface QueryMessage {
   readonly type: 'QUERY';
   readonly session: SessionId;
-  /** It opens the connection: nothing can be open on it yet. */
+  /** True if this query opens a new connection, which cannot have a transaction in progress. */
   readonly begins: boolean;
   /** The client addressed the cluster endpoint, so a replica must not run the statement. */
   readonly needsWriter?: boolean;
@@ -209,34 +258,40 @@ export interface QueryMessage {
 }
 export interface QueryReply {
   readonly type: 'REPLY';
-  /** Null when no connection asked: bare records. */
+  /** Null for a reply to a raw log write, which has no session. */
   readonly session: SessionId | null;
   readonly result: QueryResult | null;
   readonly problem: string | null;
-  /** The statement was not run, and why; null when it was. */
+  /** The reason that the statement was not run, or null if it was run. */
   readonly refused: 'not-serving' | 'no-connection' | 'busy' | 'read-only' | null;
-  /** The connection is gone, and whatever was open on it. */
+  /** True if the connection was lost, along with any open transaction. */
   readonly lost: boolean;
   readonly commit: { readonly txn: TxnId; readonly lsn: Lsn } | null;
-  /** The statement ended the session's transaction implicitly: it was DDL, or its failure rolled everything back. */
+  /**
+   * True if the statement implicitly ended the session's transaction, because it was DDL or because
+   * its failure caused a full rollback.
+   */
   readonly endsTransaction?: true;
-  /** A replica refused the statement, and the session could turn on write forwarding. */
+  /** True if a replica refused the statement, but the session could enable write forwarding. */
   readonly canForward?: true;
-  /** What the statement has asked for, and its client is to begin. */
+  /** The fault requested by an `ALTER SYSTEM SIMULATE` statement. The client starts the fault. */
   readonly fault?: SimulatedFault;
 }
 
-/** What a person, or the workload, asks a connection to do next. */
+/** Sent by the user or the workload to give a client its next statements. */
 export interface SubmitStatementsMessage {
   readonly type: 'SUBMIT';
   readonly endpoint: ActorId;
   readonly statements: readonly Statement[];
   readonly text: string;
 }
-/** One mini-transaction of bare records, a transaction of its own: the log without a database. */
+/**
+ * Writes raw log records without going through SQL. The records form one mini-transaction, which
+ * commits as its own transaction.
+ */
 export interface RawWriteMessage {
   readonly type: 'RAW';
-  /** One record for each, in order. */
+  /** The pages to write to. One record is generated for each, in order. */
   readonly pages: readonly PageNo[];
 }
 export interface SetWorkloadMessage {
@@ -252,21 +307,21 @@ export interface ReadOnceMessage {
   readonly endpoint: ActorId;
 }
 
-/** What a person, or an operator, asks of the control plane. */
+/** Asks the control plane to fail over to another instance. */
 export interface PromoteRequest {
   readonly type: 'PROMOTE';
-  /** Null: the control plane chooses. */
+  /** The instance to promote, or null to let the control plane choose. */
   readonly target: ActorId | null;
 }
 export interface ReplaceSegmentsRequest {
   readonly type: 'REPLACE';
-  /** A segment, or a host and all its segments. */
+  /** A segment, or a storage node to replace all of its segments. */
   readonly target: ActorId;
   readonly reason: 'suspected' | 'hot';
 }
 export interface PatchRequest {
   readonly type: 'PATCH';
-  /** A host, a zone whose hosts take turns, or the writer. */
+  /** A storage node, the writer, or an AZ whose storage nodes are then patched one at a time. */
   readonly target: ActorId;
 }
 export interface ExtendedZoneLossMessage {
@@ -278,7 +333,7 @@ export interface RestoreVolumeRequest {
   readonly type: 'RESTORE_VOLUME';
   readonly toUs: Micros;
 }
-/** A stored page is damaged. */
+/** Corrupts a stored page. */
 export interface CorruptPageMessage {
   readonly type: 'CORRUPT';
   readonly page: PageNo;

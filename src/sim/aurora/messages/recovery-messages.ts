@@ -6,13 +6,19 @@ import type { Membership } from '../volume/membership.ts';
 import type { GroupId, LogRecord } from '../volume/record.ts';
 import type { Az, SegmentId } from '../volume/topology.ts';
 
-/** "Which part do I play?", of an instance that has just started. `boot` counts its starts. */
+/**
+ * Sent by an instance at startup to ask the control plane for its role. `boot` is the number of
+ * times that the instance has started.
+ */
 export interface RegisterInstanceRequest {
   readonly type: 'REGISTER';
   readonly instance: ActorId;
   readonly boot: number;
 }
-/** "This one is the writer, or is to become it, after volume epoch `epoch`." */
+/**
+ * The response to a `RegisterInstanceRequest`. It gives the current volume epoch and names the
+ * instance that is, or is about to become, the writer.
+ */
 export interface RoleAssignmentMessage {
   readonly type: 'ROLE';
   readonly boot: number;
@@ -20,14 +26,17 @@ export interface RoleAssignmentMessage {
   readonly epoch: number;
 }
 
-/** "I want to open the volume for writing, in the epoch after `expected`": a compare-and-set. */
+/**
+ * Asks the control plane to open the volume for writing in the epoch after `expected`. This is a
+ * compare-and-set on the volume epoch.
+ */
 export interface OpenVolumeRequest {
   readonly type: 'OPEN_VOLUME';
   readonly instance: ActorId;
   readonly boot: number;
   readonly expected: number;
 }
-/** The epoch is yours, and this is what the volume is made of. */
+/** Grants the new volume epoch to the requesting instance and describes the volume's layout. */
 export interface VolumeOpenedMessage {
   readonly type: 'VOLUME_OPENED';
   readonly boot: number;
@@ -35,22 +44,31 @@ export interface VolumeOpenedMessage {
   readonly geometry: number;
   readonly memberships: readonly Membership[];
   readonly ranges: readonly TruncationRange[];
-  /** Every instance of the cluster. */
+  /** All instances in the cluster. */
   readonly instances: readonly ActorId[];
 }
-/** Somebody else has the volume, or is to have it. */
+/**
+ * Rejects a request to open the volume because another instance is, or is about to become, the
+ * writer.
+ */
 export interface VolumeRefusedMessage {
   readonly type: 'VOLUME_REFUSED';
   readonly boot: number;
 }
 
-/** The read of recovery: with it, a segment promises to listen to no older epoch (SIGMOD'18 §2.4). */
+/**
+ * Reads a segment's state during recovery. The segment also adopts the new epoch and rejects older
+ * epochs from then on (SIGMOD'18 §2.4).
+ */
 export interface RecoveryReadRequest {
   readonly type: 'RECOVERY_READ';
   readonly group: GroupId;
   readonly epochs: Epochs;
   readonly ranges: readonly TruncationRange[];
-  /** Records above this are wanted even if durable: for a cache that is current up to there. */
+  /**
+   * Also requests durable records above this LSN, to update a buffer cache that is current up to
+   * it. Null if there is no such cache.
+   */
   readonly above: Lsn | null;
 }
 export interface RecoveryReadResponse {
@@ -59,20 +77,23 @@ export interface RecoveryReadResponse {
   readonly group: GroupId;
   readonly epochs: Epochs;
   readonly scl: Lsn;
-  /** The writer's VDL as last heard. */
+  /** The latest VDL that the segment received from the writer. */
   readonly hint: Lsn;
-  /** The group's last record at or below where `records` begin. */
+  /** The LSN of the group's last record before `records`. */
   readonly tail: Lsn;
   readonly records: readonly LogRecord[];
 }
 
-/** The truncation range of a recovery, to be recorded before any segment hears of it. */
+/**
+ * Asks the control plane to record a recovery's truncation range. This must happen before any
+ * segment truncates.
+ */
 export interface RecordTruncationRequest {
   readonly type: 'RECORD_RANGE';
   readonly instance: ActorId;
   readonly boot: number;
   readonly range: TruncationRange;
-  /** Where each group ends now, by its number. */
+  /** The last LSN of each protection group after truncation, indexed by group ID. */
   readonly tails: readonly Lsn[];
 }
 export interface RecordTruncationResponse {
@@ -94,50 +115,53 @@ export interface TruncateResponse {
   readonly scl: Lsn;
 }
 
-/** "I have the volume open, in this epoch." */
+/** Sent by the new writer to the control plane once it has opened the volume in `epoch`. */
 export interface VolumeReadyMessage {
   readonly type: 'VOLUME_READY';
   readonly instance: ActorId;
   readonly epoch: number;
 }
-/** "Where is the writer?" */
+/** Asks the control plane which instance is the writer. */
 export interface ResolveEndpointRequest {
   readonly type: 'RESOLVE';
 }
-/** Where the cluster endpoint leads. */
+/** Announces the writer that the cluster endpoint points to. */
 export interface EndpointMessage {
   readonly type: 'ENDPOINT';
   readonly writer: ActorId;
   readonly epoch: number;
 }
-/** "I live", now and then, of every instance. */
+/** Sent periodically by every instance to show the control plane that it is alive. */
 export interface HeartbeatMessage {
   readonly type: 'HEARTBEAT';
   readonly instance: ActorId;
   readonly role: 'writer' | 'replica';
   readonly epoch: number;
 }
-/** "Become the writer, after volume epoch `epoch`." */
+/**
+ * Instructs an instance to become the writer. `epoch` is the current volume epoch, which the
+ * instance then raises.
+ */
 export interface TakeoverRequest {
   readonly type: 'TAKE_OVER';
   readonly epoch: number;
-  /** For an instance that does not exist yet: how long it takes to start one. */
+  /** The time needed to launch the instance, if it does not exist yet. */
   readonly launchUs: Micros;
 }
 
-/** The user asks the control plane for another instance. */
+/** Sent by the user to ask the control plane for an additional instance. */
 export interface AddInstanceRequest {
   readonly type: 'ADD_INSTANCE';
   readonly az: Az;
 }
 
-/** The control plane starts an instance that does not exist yet. */
+/** Sent by the control plane to launch a new instance. */
 export interface LaunchInstanceMessage {
   readonly type: 'LAUNCH';
   readonly launchUs: Micros;
 }
 
-/** The region's monitoring reports which Availability Zones are down or partitioned. */
+/** Sent by the region's monitoring to report which Availability Zones are down or partitioned. */
 export interface ZoneStatusMessage {
   readonly type: 'ZONE_STATUS';
   readonly unavailable: readonly Az[];

@@ -4,7 +4,7 @@ import type { QueryResult } from '../../database/statements/statement.ts';
 import { type Effect, send } from '../../engine/effect.ts';
 import type { QueryReply } from './messages.ts';
 
-/** A reply that says nothing yet. */
+/** Default values for the fields of a `QueryReply`. */
 export const EMPTY_REPLY = {
   type: 'REPLY',
   result: null,
@@ -18,7 +18,7 @@ export const EMPTY_REPLY = {
 export const withTransactionStatus = (reply: QueryReply, endsTransaction = false): QueryReply =>
   endsTransaction ? { ...reply, endsTransaction } : reply;
 
-/** A statement's result, to the client's end of the connection. */
+/** Sends a statement's result to the session's client. */
 export function replyWithResult(
   session: SessionId,
   result: QueryResult,
@@ -30,7 +30,10 @@ export function replyWithResult(
   );
 }
 
-/** A sentence that says why a statement was not run: this is not the instance to ask. */
+/**
+ * Sends a reply saying that this instance did not run the statement. Every reason except
+ * `'read-only'` also closes the connection.
+ */
 export function replyWithRefusal(
   session: SessionId,
   problem: string,
@@ -47,13 +50,13 @@ export function replyWithRefusal(
   return send(clientOfSession(session), canForward ? { ...reply, canForward } : reply);
 }
 
-/** The connection is gone, and with it the answer. */
+/** Notifies the client that its connection was lost before the statement returned a result. */
 export function replyWithDisconnect(session: SessionId, problem: string): Effect {
   const reply: QueryReply = { ...EMPTY_REPLY, session, problem, lost: true };
   return send(clientOfSession(session), reply);
 }
 
-/** A sentence that says why there is no result. */
+/** Sends a statement's error message to the session's client. */
 export function replyWithError(
   session: SessionId,
   problem: string,

@@ -2,8 +2,9 @@ import type { ActorId } from '../../engine/effect.ts';
 import { INITIAL_WRITER_ID, LOAD_GENERATOR_ID } from '../volume/topology.ts';
 
 /**
- * An actor as it is called on screen: the writer by its part, and by its own name, too, when it was not the
- * first. A segment goes by its host: see `hostOf` in `NarrationLookups`.
+ * Returns an actor's display name. The current writer is shown as "Writer", followed by its ID if
+ * it is not the original writer. Segments are named after their storage node instead: see `hostOf`
+ * in `NarrationLookups`.
  */
 export function actorDisplayName(actor: ActorId, writer: ActorId): string {
   if (actor === LOAD_GENERATOR_ID) return 'Application';

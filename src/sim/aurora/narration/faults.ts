@@ -11,7 +11,7 @@ import type {
 import { PUBLISHED_RULES, type PublishedRule } from './rules.ts';
 import { describeWriterPatch } from './writer-patch.ts';
 
-/** What was done to the cluster from outside, and what it is in consequence. */
+/** Narrators for injected faults, setting changes and the resulting state changes. */
 export const FAULT_NARRATORS: NoteNarrators<FaultNote['type']> = {
   node: describeNodeState,
   instance: describeInstanceState,
@@ -144,7 +144,10 @@ const INSTANCE_STATE_TEXT: Readonly<Record<NoteOf<'instance'>['state'], Omit<Sta
     },
   };
 
-/** What differs when only the engine restarts, so that `pages` stay in the buffer cache. */
+/**
+ * Returns the text for an engine-only restart, in which the buffer cache survives. `pages` is a
+ * formatted page count.
+ */
 const survivingCacheText = (pages: string) => ({
   down: {
     phrase: 'crashed: its sessions are lost, but its buffer cache survives',

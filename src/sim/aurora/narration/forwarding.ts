@@ -4,7 +4,7 @@ import type { NoteNarrators } from './narration-line.ts';
 import { PUBLISHED_RULES } from './rules.ts';
 import { sessionDisplayName } from './sql.ts';
 
-/** Writes that go through a replica, and the reads of their sessions. */
+/** Narrators for write forwarding and for the read consistency of forwarding sessions. */
 export const FORWARDING_NARRATORS: NoteNarrators<ForwardingNote['type']> = {
   forwarded: ({ replica, session, writer }, { nameOf }) => ({
     glyph: 'sql',

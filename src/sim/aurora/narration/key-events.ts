@@ -1,12 +1,16 @@
 import type { AuroraEvent } from '../aurora-event.ts';
 import type { NoteType } from '../notes/notes.ts';
 
-/** How much somebody wants to hear: beats only, every event of the protocol, or every message too. */
+/**
+ * The level of detail in the event list: key events only (`'beat'`), all protocol events
+ * (`'event'`), or every message as well (`'trace'`).
+ */
 export type NarrationLevel = 'beat' | 'event' | 'trace';
 
 /**
- * Which kinds of note are worth stopping at; null is told among the events, 'trace' only to those who
- * want everything. A table, so that a new kind of note has to decide.
+ * Maps each note type to its kind of key event (an event that playback can stop at). Null marks an
+ * ordinary protocol event, and `'trace'` marks a note shown only at the most detailed level. The
+ * table is exhaustive, so every new note type must be classified.
  */
 const KEY_EVENT_BY_NOTE = {
   statement: 'statement',
@@ -116,10 +120,10 @@ const KEY_EVENT_BY_NOTE = {
   workload: null,
 } as const satisfies { readonly [T in NoteType]: string | null };
 
-/** The moments worth stopping at: those of notes, and a message that is lost. */
+/** The kinds of key event: those derived from notes, plus `'lost'` for a dropped message. */
 export type KeyEventKind = Exclude<(typeof KEY_EVENT_BY_NOTE)[NoteType], 'trace' | null> | 'lost';
 
-/** The beat a kind of note makes, if any. */
+/** Returns the key event kind for a note type, or null if the note is not a key event. */
 export function keyEventKindOfNote(type: NoteType): KeyEventKind | null {
   const kind = KEY_EVENT_BY_NOTE[type];
   return kind === 'trace' ? null : kind;
@@ -132,8 +136,9 @@ export function narrationLevelOfNote(type: NoteType): NarrationLevel {
 }
 
 /**
- * The beat an event makes, or null: what the step grain "beat" stops at. Where one event makes several,
- * it is the furthest in the chain: an acknowledgement that returns a commit is that commit.
+ * Returns the key event kind of an event, or null if it has none. Stepping by key event stops at
+ * these events. If several notes qualify, the last one wins: an ack that completes a commit counts
+ * as the commit.
  */
 export function keyEventKindOf({ envelope, notes }: AuroraEvent): KeyEventKind | null {
   let kind: KeyEventKind | null = envelope.lost === null ? null : 'lost';
@@ -141,7 +146,10 @@ export function keyEventKindOf({ envelope, notes }: AuroraEvent): KeyEventKind |
   return kind;
 }
 
-/** Beats that say how the cluster stands, not what it does with its log: few of them, however long a run is. */
+/**
+ * The key events that change the cluster's status, as opposed to routine log traffic. They are rare
+ * even in a long run.
+ */
 const CLUSTER_STATUS_KINDS: readonly (KeyEventKind | null)[] = [
   'node',
   'instance',
@@ -158,6 +166,8 @@ const CLUSTER_STATUS_KINDS: readonly (KeyEventKind | null)[] = [
 export const changesClusterStatus = ({ notes }: AuroraEvent): boolean =>
   notes.some(({ type }) => CLUSTER_STATUS_KINDS.includes(keyEventKindOfNote(type)));
 
-/** Whether a client had a commit answered in this event: what the step grain "commit" stops at. */
+/**
+ * True if the event acknowledged a commit to a client. Stepping by commit stops at these events.
+ */
 export const isCommitEvent = ({ notes }: AuroraEvent): boolean =>
   notes.some(({ type }) => type === 'commit-returned');

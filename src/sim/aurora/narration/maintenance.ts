@@ -23,7 +23,9 @@ const describeResponders = (segments: readonly string[]): string =>
     ? 'no segment responded'
     : `only ${formatCount(segments.length, 'segment')} responded`;
 
-/** What storage does for its own good: backup, checks, repair of blocks, and work put off. */
+/**
+ * Narrators for backup, restore, scrubbing, page repair, deferred background work and quorum loss.
+ */
 export const MAINTENANCE_NARRATORS: NoteNarrators<MaintenanceNote['type']> = {
   staged: ({ segment, first, last, count: records, blocks }, { hostOf }) => ({
     glyph: 'store',

@@ -11,10 +11,10 @@ import {
 } from './narration-line.ts';
 import { PUBLISHED_RULES } from './rules.ts';
 
-/** A member by its letter, as the papers speak of F and G. */
+/** Returns a segment's letter in uppercase, as in the papers' segments F and G. */
 const memberLetter = (segment: SegmentId): string => parseSegmentId(segment).member.toUpperCase();
 
-/** Who keeps a group, and how that changes: suspicion, repair, another quorum model. */
+/** Narrators for membership changes: suspected segments, repair and changes of the quorum model. */
 export const MEMBERSHIP_NARRATORS: NoteNarrators<MembershipNote['type']> = {
   suspected: ({ group, segment, by }, { hostOf, nameOf }) => ({
     glyph: 'fail',

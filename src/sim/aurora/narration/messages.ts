@@ -9,7 +9,10 @@ import type { NarrationLine, NarrationLookups, NarrationRefs } from './narration
 import { expandNarrationRefs } from './refs.ts';
 import { PUBLISHED_RULES, type PublishedRule } from './rules.ts';
 
-/** Messages that a paper describes. How all others came about is this program's own. */
+/**
+ * The published rule for each message type that the papers describe. All other messages are the
+ * simulator's own design.
+ */
 const RULE_BY_MESSAGE_TYPE: Readonly<Record<string, PublishedRule>> = {
   WRITE: PUBLISHED_RULES.onlyLog,
   ACK: PUBLISHED_RULES.groupDurable,
@@ -24,15 +27,18 @@ const RULE_BY_MESSAGE_TYPE: Readonly<Record<string, PublishedRule>> = {
 
 const isSegment = (actor: string): actor is SegmentId => actor.includes('/');
 
-/** An actor by its name on screen: a segment's messages travel to and from its host. */
+/**
+ * Returns an actor's display name, shortened to fit a sentence. A segment is named after its
+ * storage node.
+ */
 const shortActorName = (actor: string, { hostOf, writer }: NarrationLookups): string =>
   actor === CONTROL_PLANE_ID
     ? 'Control plane'
     : truncateText(isSegment(actor) ? hostOf(actor) : actorDisplayName(actor, writer), 12);
 
 /**
- * What became of the message itself: lost, refused, or arrived with nothing to report. Null when the
- * notes of the event say it all.
+ * Narrates the delivery of the event's message: dropped, ignored, or received with no notable
+ * effect. Returns null if the event's notes already describe what happened.
  */
 export function narrateMessage(
   event: AuroraEvent,
@@ -75,9 +81,13 @@ export function narrateMessage(
   return messageLine(envelope, lookups, 'trace', truncateText(sentence, MAX_SENTENCE_LENGTH), why);
 }
 
-/** A message's name, with the records it carries: "redo batch (LSNs 1040–1042)". */
+/**
+ * Returns a message's display name and the LSNs that it carries, such as "redo batch (LSNs
+ * 1040–1042)".
+ */
 function messageLabel(envelope: AuroraEnvelope): string {
-  // RESTORE restarts a node, but it also carries the backup to a restored volume.
+  // The `RESTORE` type has two uses: restarting a node, and carrying backup data to a restored
+  // volume.
   const isBackup = envelope.type === 'RESTORE' && envelope.to === RESTORED_INSTANCE_ID;
   const name = isBackup ? 'backup data' : messageDisplayName(envelope.type);
   const [records] = lsnRangesOf(envelope);

@@ -375,7 +375,10 @@ describe('words', () => {
   });
 });
 
-/** What docs/sources.md has: "SIGMOD'17 §4.2.1", or "AWS documentation: Backup". */
+/**
+ * Returns the valid source labels from docs/sources.md, such as "SIGMOD'17 §4.2.1" or "AWS
+ * documentation: Backup".
+ */
 function sourcesListed(): readonly string[] {
   const text = readFileSync('docs/sources.md', 'utf8');
   const headings = [...text.matchAll(/^### (SIGMOD'1[78] §[\d.]+)/gm)];

@@ -1,3 +1,11 @@
+/**
+ * Narration turns simulation events into the text shown in the event list. While handling an event,
+ * an actor emits notes (structured log entries). `narrateEvent` maps each note to a
+ * `NarrationLine`: what happened, why, and the general rule behind it, with a citation. The
+ * narrators are grouped by topic (`write-path.ts`, `storage.ts`, `recovery.ts` and so on).
+ * `rules.ts` holds the cited rules, `messages.ts` describes message delivery itself, and
+ * `key-events.ts` selects the events that playback can stop at.
+ */
 import type { AuroraEvent } from '../aurora-event.ts';
 import type { AuroraNote, NoteType } from '../notes/notes.ts';
 import { actorDisplayName } from './actor-name.ts';
@@ -24,7 +32,7 @@ import { SQL_NARRATORS } from './sql.ts';
 import { STORAGE_NARRATORS } from './storage.ts';
 import { WRITE_PATH_NARRATORS } from './write-path.ts';
 
-/** One teller for every type of note: leaving one out does not compile. */
+/** The narrator for every note type. A missing type is a compile error. */
 const NARRATORS: NoteNarrators<NoteType> = {
   ...SQL_NARRATORS,
   ...WRITE_PATH_NARRATORS,
@@ -46,8 +54,9 @@ const describeNote = <T extends NoteType>(
 ): NoteDescription => NARRATORS[type](note, context);
 
 /**
- * The story of one event, in order: what became of the message if that needs saying, then each fact
- * that the rules reported. Never empty: an event with nothing to report is told at level 'trace'.
+ * Returns the narration lines for one event: first a line about the message's delivery, if needed,
+ * then one line per note. The result is never empty, because an event with nothing to report gets a
+ * line at level `'trace'`.
  */
 export function narrateEvent(
   event: AuroraEvent,

@@ -6,7 +6,10 @@ import type { HostId, SegmentId } from '../volume/topology.ts';
 import type { KeyEventKind, NarrationLevel } from './key-events.ts';
 import type { PublishedRule } from './rules.ts';
 
-/** The pictures an account can carry: one small set, so that shape and word always agree. */
+/**
+ * The icons that a narration line can have. The set is small so that each icon keeps one consistent
+ * meaning.
+ */
 export type NarrationGlyph =
   | 'sql'
   | 'redo'
@@ -26,45 +29,60 @@ export type NarrationGlyph =
   | 'heal'
   | 'setting';
 
-/** What an account is about, for filters and links. A missing list is an empty one. */
+/**
+ * The entities that a narration line refers to, used for filters and links. A list is empty if the
+ * line refers to no entity of that kind.
+ */
 export interface NarrationRefs {
   readonly hosts: readonly HostId[];
   readonly segments: readonly SegmentId[];
   readonly groups: readonly GroupId[];
-  /** Runs of LSNs, both ends included. Only records of `groups` are meant, when there are any. */
+  /**
+   * Inclusive LSN ranges. If `groups` is not empty, the ranges cover only the records of those
+   * groups.
+   */
   readonly lsns: readonly LsnRange[];
   readonly txns: readonly TxnId[];
   readonly pages: readonly PageNo[];
   readonly instances: readonly ActorId[];
 }
 
-/** One line of the story: what happened, why, by which rule, and who says so. */
+/**
+ * One line of narration: what happened, why, the general rule behind it, and the source of that
+ * rule.
+ */
 export interface NarrationLine {
   readonly beat: KeyEventKind | null;
   readonly level: NarrationLevel;
-  /** Of a kind that comes several times for one step forward: acknowledgements short of the quorum. */
+  /**
+   * True for a repetitive, low-importance line, such as an ack that does not complete the write
+   * quorum.
+   */
   readonly minor: boolean;
   readonly glyph: NarrationGlyph;
-  /** At most 90 characters, the actor first. */
+  /** What happened, in at most 90 characters, starting with the actor. */
   readonly sentence: string;
-  /** Why it happened here, with this event's own numbers. */
+  /** The explanation for this specific event, using its actual values. */
   readonly why: string;
-  /** The general rule it follows. */
+  /** The general rule that the event illustrates. */
   readonly rule: string;
   /** Where the rule is published, as listed in docs/sources.md. */
   readonly source: string;
   readonly refs: NarrationRefs;
 }
 
-/** What a sentence needs to know beyond its own event. */
+/** The cluster state that narration needs in addition to the event itself. */
 export interface NarrationLookups {
   readonly hostOf: (segment: SegmentId) => HostId;
   readonly groupOf: (page: PageNo) => GroupId;
-  /** Who the writer was as the event began. */
+  /** The instance that was the writer when the event began. */
   readonly writer: ActorId;
 }
 
-/** What a teller says of one note; the rest of `NarrationLine` follows from the note's type. */
+/**
+ * A narrator's output for one note. The remaining fields of `NarrationLine` are derived from the
+ * note's type.
+ */
 export interface NoteDescription {
   readonly glyph: NarrationGlyph;
   readonly sentence: string;
@@ -74,21 +92,24 @@ export interface NoteDescription {
   readonly minor?: boolean;
 }
 
-/** The other notes of the same event, where it happened, and the lookups. */
+/**
+ * The context passed to a narrator: the lookups, the actor that emitted the note, and all notes of
+ * the same event.
+ */
 export interface NarrationContext extends NarrationLookups {
-  /** Who reports: the actor that the event came to. */
+  /** The actor that handled the event and emitted its notes. */
   readonly reporter: ActorId;
-  /** An actor by its name on screen. */
+  /** Returns an actor's display name. */
   readonly nameOf: (actor: ActorId) => string;
   readonly notes: readonly { readonly type: string }[];
 }
 
 type NoteMap = { readonly [T in NoteType]: NoteOf<T> };
-/** One teller for each of the given types of note: a missing one is a compile error. */
+/** A narrator function for each of the note types `T`. A missing one is a compile error. */
 export type NoteNarrators<T extends NoteType> = {
   readonly [K in T]: (note: NoteMap[K], context: NarrationContext) => NoteDescription;
 };
 export type { NoteMap };
 
-/** One LSN as a run of one. */
+/** Returns a range that contains only `lsn`. */
 export const singleLsnRange = (lsn: Lsn): LsnRange => ({ first: lsn, last: lsn });

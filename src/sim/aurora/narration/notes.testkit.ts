@@ -5,7 +5,10 @@ import type { AuroraNote, NoteOf, NoteType } from '../notes/notes.ts';
 import type { LogRecord } from '../volume/record.ts';
 import type { NarrationLookups } from './narration-line.ts';
 
-/** Where things are in the tests: slots a…f of every group on A1 A2 B2 B1 C1 C2, 16 pages a group. */
+/**
+ * The test layout: slots a to f of every group are on nodes A1, A2, B2, B1, C1 and C2, and each
+ * group has 16 pages.
+ */
 export const TEST_LOOKUPS: NarrationLookups = {
   hostOf: (segment) =>
     ({ a: 'A1', b: 'A2', c: 'B2', d: 'B1', e: 'C1', f: 'C2' })[segment.slice(-1)] ?? '?',
@@ -13,7 +16,7 @@ export const TEST_LOOKUPS: NarrationLookups = {
   writer: 'W',
 };
 
-/** A record that changes page 7 of group 0, unless told otherwise. */
+/** Returns a sample redo record, by default for page 7 in group 0. */
 export const sampleLogRecord = (lsn: number, page = 7): LogRecord => ({
   lsn,
   page,
@@ -29,7 +32,7 @@ export const sampleLogRecord = (lsn: number, page = 7): LogRecord => ({
   delta: { kind: 'remove-row', key: 1 },
 });
 
-/** An event with the given notes. */
+/** Returns a sample event that carries the given notes. */
 export const eventWithNotes = (
   notes: readonly AuroraNote[],
   envelope: Partial<Envelope<Message>> = {},
@@ -60,7 +63,7 @@ type NotesByType = { readonly [T in NoteType]: NoteOf<T> };
 const note = <T extends NoteType>(type: T, fields: Omit<NoteOf<T>, 'type'>): NoteOf<T> =>
   ({ type, ...fields }) as NoteOf<T>;
 
-/** How large the numbers of a sample are. */
+/** The values used to fill in the sample notes. */
 interface SampleValues {
   readonly lsn: number;
   readonly page: number;
@@ -336,7 +339,7 @@ const sampleMaintenanceNotes = ({ lsn, page, group, count, us }: SampleValues) =
   };
 };
 
-/** One note of every type, with the numbers of an ordinary run. */
+/** One note of every type, with typical values. */
 export const TYPICAL_NOTES = sampleNotes({
   lsn: 1042,
   page: 7,
@@ -347,7 +350,7 @@ export const TYPICAL_NOTES = sampleNotes({
   text: "INSERT INTO orders VALUES (1, 'tea')",
 });
 
-/** The same with numbers larger than any run should reach, and text without end. */
+/** One note of every type, with very long text and numbers larger than any run should reach. */
 export const EXTREME_NOTES = sampleNotes({
   lsn: 999_999_999_999,
   page: 1_258_368,

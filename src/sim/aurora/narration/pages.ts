@@ -10,7 +10,7 @@ import {
 } from './narration-line.ts';
 import { PUBLISHED_RULES, type PublishedRule } from './rules.ts';
 
-/** A page on its way back from storage. */
+/** Narrators for page reads from storage and for cache eviction. */
 export const PAGE_NARRATORS: NoteNarrators<PageReadNote['type']> = {
   'page-requested': describePageRequest,
   'page-base': describeBasePage,
@@ -71,7 +71,10 @@ function describePageRequest(
   };
 }
 
-/** The writer hears every acknowledgement; a replica has to try, and takes a refusal for an answer. */
+/**
+ * Explains why an instance chose a segment for a read. The writer tracks each segment's SCL from
+ * acks. A replica receives no acks, so it tries a segment and may be refused.
+ */
 function explainSegmentChoice(
   { instance, readPoint, hedged }: NoteOf<'page-requested'>,
   segmentLabel: string,

@@ -14,7 +14,7 @@ import {
 } from './narration-line.ts';
 import { PUBLISHED_RULES, type PublishedRule } from './rules.ts';
 
-/** How the volume is opened anew, by whom, and what becomes of those who do not know yet. */
+/** Narrators for crash recovery, failover and the fencing of stale writers. */
 export const RECOVERY_NARRATORS: NoteNarrators<RecoveryNote['type']> = {
   refused: describeStaleEpochRefusal,
   'epoch-adopted': ({ segment, from, to }, { hostOf }) => ({

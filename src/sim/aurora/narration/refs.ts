@@ -4,7 +4,10 @@ import type { NarrationLookups, NarrationRefs } from './narration-line.ts';
 
 const unique = <T>(items: readonly T[]): readonly T[] => [...new Set(items)];
 
-/** Completes what a teller named: segments bring their hosts and groups, pages their groups. */
+/**
+ * Fills in the references that a narrator's list implies: the storage node and group of each
+ * segment, and the group of each page.
+ */
 export function expandNarrationRefs(
   partial: Partial<NarrationRefs>,
   lookups: NarrationLookups,

@@ -11,7 +11,7 @@ import {
 import { PUBLISHED_RULES } from './rules.ts';
 import { sessionDisplayName, txnDisplayName } from './sql.ts';
 
-/** The log stream from the writer to its replicas. */
+/** Narrators for the redo stream from the writer to its replicas. */
 export const REPLICA_NARRATORS: NoteNarrators<ReplicaNote['type']> = {
   'stream-sent': describeStreamSent,
   'stream-received': ({ replica, records, last, vdl }, { nameOf }) => ({

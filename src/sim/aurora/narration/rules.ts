@@ -1,18 +1,27 @@
-/** A general rule of the system, and where it is published. Sources are listed in docs/sources.md. */
+/**
+ * A general rule of Aurora's behavior, and where it is published. Sources are listed in
+ * docs/sources.md.
+ */
 export interface PublishedRule {
   readonly text: string;
   readonly source: string;
 }
 
-/** Where a rule is this program's own choice, because nothing is published. */
+/**
+ * The source label for a rule that is the simulator's own choice, because Aurora's behavior is not
+ * published.
+ */
 export const UNPUBLISHED_SOURCE_LABEL = 'Our choice';
 
-/** A page of the service's documentation, by its name in docs/sources.md. */
+/**
+ * Returns the source label for a page of the AWS documentation, using the page's name in
+ * docs/sources.md.
+ */
 const awsDocsSource = (page: string): string => `AWS documentation: ${page}`;
 
 const rule = (source: string, text: string): PublishedRule => ({ source, text });
 
-/** Every rule that narration leans on, told once. */
+/** Every rule that narration cites. */
 export const PUBLISHED_RULES = {
   engineDecides: rule(
     "SIGMOD'18 §2.3",

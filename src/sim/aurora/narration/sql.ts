@@ -6,17 +6,22 @@ import { appendTruncated } from './format.ts';
 import type { NoteNarrators } from './narration-line.ts';
 import { PUBLISHED_RULES } from './rules.ts';
 
-/** A session as its client is called on screen; recovery's own are negative. */
+/**
+ * Returns the display name of a session's client. Negative session IDs belong to crash recovery.
+ */
 export function sessionDisplayName(session: SessionId | null): string {
   if (session === null) return 'app';
   return session < 0 ? 'Recovery' : clientOfSession(session);
 }
 
-/** A transaction as it is called on screen; number 0 owns splits and purge. */
+/**
+ * Returns a transaction's display name. `SYSTEM_TXN`, which performs page splits and purge, is
+ * shown as "the engine".
+ */
 export const txnDisplayName = (txn: TxnId): string =>
   txn === SYSTEM_TXN ? 'the engine' : `txn ${txn}`;
 
-/** Statements and transactions, at an instance. */
+/** Narrators for SQL statements and transactions. */
 export const SQL_NARRATORS: NoteNarrators<SqlNote['type']> = {
   statement: ({ instance, session, text }, { nameOf, notes }) => ({
     glyph: 'sql',

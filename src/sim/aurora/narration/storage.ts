@@ -19,7 +19,10 @@ export const SEGMENT_STATE_LABELS: Readonly<Record<NoteOf<'segment-state'>['stat
   absent: 'gone',
 };
 
-/** What a storage node does with what it is sent. */
+/**
+ * Narrators for a storage node's processing of redo: persisting, gossip, coalescing and garbage
+ * collection.
+ */
 export const STORAGE_NARRATORS: NoteNarrators<StorageNote['type']> = {
   received: ({ segment, first, last, count: records }, { hostOf }) => ({
     glyph: 'redo',

@@ -19,7 +19,9 @@ import {
 import { PUBLISHED_RULES } from './rules.ts';
 import { sessionDisplayName, txnDisplayName } from './sql.ts';
 
-/** The write path at the writer, from records to the answered commit. */
+/**
+ * Narrators for the writer's write path, from generating redo records to acknowledging the commit.
+ */
 export const WRITE_PATH_NARRATORS: NoteNarrators<WritePathNote['type']> = {
   'mtr-closed': describeMiniTransaction,
   'allocation-stalled': ({ wanted, limit }, { nameOf, reporter }) => ({
@@ -154,8 +156,8 @@ const lsnBounds = (records: readonly LogRecord[]): { readonly first: Lsn; readon
 });
 
 /**
- * The acknowledgement that completes the quorum is told apart from those before and after it. It is
- * the one in whose event the group's durable point passes the record.
+ * Describes an ack, and marks the one that completes the write quorum. An ack completes the quorum
+ * if the group's PGCL reaches its LSN in the same event.
  */
 function describeAck(
   note: NoteOf<'acked'>,

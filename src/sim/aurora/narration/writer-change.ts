@@ -2,8 +2,9 @@ import type { ActorId } from '../../engine/effect.ts';
 import type { AuroraEvent } from '../aurora-event.ts';
 
 /**
- * Who is the writer from this event on; null for an event that leaves that as it is. It is whoever the
- * volume epoch was last raised for (SIGMOD'18 §2.4), whatever another takes itself for.
+ * Returns the instance that becomes the writer in this event, or null if the writer does not
+ * change. The writer is the instance for which the volume epoch was last raised (SIGMOD'18 §2.4),
+ * even if a stale instance still acts as the writer.
  */
 export function findNewWriter({ notes }: AuroraEvent): ActorId | null {
   let writer: ActorId | null = null;

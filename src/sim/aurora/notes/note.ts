@@ -1,5 +1,5 @@
 import type { Effect } from '../../engine/effect.ts';
 import type { AuroraNote } from './notes.ts';
 
-/** A typed fact for the account of this event. */
+/** Returns an effect that adds a note (a structured log entry) to the current event. */
 export const note = (payload: AuroraNote): Effect => ({ kind: 'note', note: payload });

@@ -3,7 +3,7 @@ import type { ActorId } from '../../engine/effect.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { HostId } from '../volume/topology.ts';
 
-/** What somebody breaks and mends, and the load. */
+/** Notes about injected faults, their repair, and workload changes. */
 export type FaultNote =
   | {
       readonly type: 'node';
@@ -23,18 +23,24 @@ export type FaultNote =
       readonly type: 'instance';
       readonly instance: ActorId;
       readonly state: 'down' | 'restarting' | 'up';
-      /** Pages in a buffer cache that survived a restart of the engine; absent if the cache was lost. */
+      /**
+       * The number of pages in a buffer cache that survived an engine restart. Absent if the cache
+       * was lost.
+       */
       readonly cachedPages?: number;
     }
   | {
       readonly type: 'writer-patch';
       readonly instance: ActorId;
       readonly state: 'waiting' | 'given up' | 'restarting' | 'done' | 'abandoned';
-      /** Those in its way while it waits or is given up; otherwise all. */
+      /**
+       * In the states `'waiting'` and `'given up'`, the number of sessions that block the patch.
+       * Otherwise, the total number of sessions.
+       */
       readonly sessions: number;
-      /** Statements that came during the restart. */
+      /** The number of statements that arrived during the restart and had to wait. */
       readonly held: number;
-      /** Since the state before. */
+      /** The time spent in the previous state. */
       readonly tookUs: Micros;
     }
   | { readonly type: 'zone'; readonly az: string; readonly state: 'down' | 'restored' }
@@ -56,10 +62,10 @@ export type FaultNote =
       readonly type: 'simulated-fault';
       readonly is: FaultInjection['is'];
       readonly state: 'begun' | 'over';
-      /** Segments, or replicas. */
+      /** The affected segments or replicas. */
       readonly targets: readonly ActorId[];
       readonly forUs: Micros;
-      /** All segments that fail now, by whichever query. */
+      /** All segments that are currently failing, from this or any other fault injection query. */
       readonly failing: readonly ActorId[];
     }
   | { readonly type: 'control'; readonly state: 'down' | 'up' }

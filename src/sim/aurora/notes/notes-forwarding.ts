@@ -3,14 +3,17 @@ import type { ReadConsistency } from '../../database/statements/statement.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import type { Micros } from '../../engine/time.ts';
 
-/** Writes that go through a replica, and the reads of their sessions. */
+/** Notes about write forwarding and about the read consistency of forwarding sessions. */
 export type ForwardingNote = { readonly replica: ActorId; readonly session: SessionId } & (
   | { readonly type: 'forwarded'; readonly writer: ActorId }
   | { readonly type: 'forward-answered'; readonly waitedUs: Micros }
   | { readonly type: 'forward-cancelled'; readonly cause: 'idle' | 'given up' }
   | {
       readonly type: 'read-held';
-      /** How far the replica is, and has to be; null while the writer is asked for that. */
+      /**
+       * `vdl` is the replica's current VDL, and `needs` is the LSN that it must reach. `needs` is
+       * null while the replica is requesting that LSN from the writer.
+       */
       readonly vdl: Lsn;
       readonly needs: Lsn | null;
     }
@@ -18,7 +21,7 @@ export type ForwardingNote = { readonly replica: ActorId; readonly session: Sess
       readonly type: 'read-admitted';
       readonly level: ReadConsistency;
       readonly vdl: Lsn;
-      /** The session's own writes lie at or below this; 0 without any. */
+      /** An upper bound on the LSNs of the session's own writes, or 0 if it has not written. */
       readonly written: Lsn;
       readonly waitedUs: Micros;
     }

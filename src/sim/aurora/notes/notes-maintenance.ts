@@ -5,11 +5,11 @@ import type { GroupId } from '../volume/record.ts';
 import type { HostId, SegmentId } from '../volume/topology.ts';
 
 /**
- * How a volume is kept up: backup and restore, scrubbing and repair of blocks, work put off, and what is
- * left of a group's quorums.
+ * Notes about volume maintenance: backup, restore, scrubbing, page repair, deferred background work
+ * and quorum loss.
  */
 export type MaintenanceNote =
-  /** Durable log and page versions left for the object store. */
+  /** A segment uploaded durable redo records and page versions to the object store. */
   | {
       readonly type: 'staged';
       readonly segment: SegmentId;
@@ -18,16 +18,16 @@ export type MaintenanceNote =
       readonly count: number;
       readonly blocks: number;
     }
-  /** The object store has the group's log up to here. */
+  /** The object store's copy of the group's log advanced to LSN `to`. */
   | { readonly type: 'backed-up'; readonly group: GroupId; readonly from: Lsn; readonly to: Lsn }
-  /** A version on a disk was damaged, by whoever tries the model out. */
+  /** An injected fault corrupted a page version on disk. */
   | {
       readonly type: 'block-damaged';
       readonly segment: SegmentId;
       readonly page: PageNo;
       readonly lsn: Lsn;
     }
-  /** A stored version does not have the sum it was written with: it is used for nothing any more. */
+  /** A stored page version failed its checksum and is no longer used. */
   | {
       readonly type: 'block-bad';
       readonly segment: SegmentId;
@@ -37,7 +37,7 @@ export type MaintenanceNote =
       readonly expected: number;
       readonly found: 'read' | 'scrub' | 'coalesce' | 'collect' | 'back-up';
     }
-  /** A peer's image took the place of a bad version. */
+  /** A corrupted page version was replaced with a peer's copy. */
   | {
       readonly type: 'block-repaired';
       readonly segment: SegmentId;
@@ -52,21 +52,27 @@ export type MaintenanceNote =
       readonly blocks: number;
       readonly bad: number;
     }
-  /** Background work of a host waits because reads and writes keep its disk busy. */
+  /** A storage node deferred background work because its disk is busy with reads and writes. */
   | {
       readonly type: 'background-deferred';
       readonly host: HostId;
       readonly waiting: number;
       readonly queue: number;
     }
-  /** Background work waited too long: the host slows down reads and writes until it has caught up. */
+  /**
+   * A storage node started or stopped throttling. It throttles reads and writes while its
+   * background work is overdue.
+   */
   | {
       readonly type: 'throttled';
       readonly host: HostId;
       readonly on: boolean;
       readonly waiting: number;
     }
-  /** Too few members of a group answer: what is written to it cannot become durable. */
+  /**
+   * Too few segments of a group respond for writes to become durable. `heard` lists those that do
+   * respond.
+   */
   | {
       readonly type: 'write-quorum-lost';
       readonly group: GroupId;
@@ -77,7 +83,7 @@ export type MaintenanceNote =
       readonly group: GroupId;
       readonly waitedUs: Micros;
     }
-  /** So few answer that a recovery, or a repair, would have to wait. */
+  /** Too few segments of a group respond for recovery or repair to proceed. */
   | {
       readonly type: 'read-quorum-lost';
       readonly group: GroupId;
@@ -88,7 +94,9 @@ export type MaintenanceNote =
       readonly group: GroupId;
       readonly heard: readonly SegmentId[];
     }
-  /** A new volume is being made from the backup, as of the point `lsn`, which was the VDL at `atUs`. */
+  /**
+   * A restore from backup started. The restore point is `lsn`, which was the VDL at time `atUs`.
+   */
   | {
       readonly type: 'restore-begun';
       readonly volume: ActorId;
@@ -98,7 +106,7 @@ export type MaintenanceNote =
       readonly isLatest: boolean;
       readonly groups: number;
     }
-  /** The pages of one group of a new volume are built. */
+  /** The pages of one protection group of the restored volume were rebuilt. */
   | {
       readonly type: 'group-restored';
       readonly volume: ActorId;
@@ -106,7 +114,7 @@ export type MaintenanceNote =
       readonly pages: number;
       readonly records: number;
     }
-  /** The new volume answers reads. */
+  /** The restored volume is ready to serve reads. */
   | {
       readonly type: 'volume-restored';
       readonly volume: ActorId;

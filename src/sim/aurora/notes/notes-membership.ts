@@ -5,7 +5,11 @@ import type { ReplaceReason } from '../volume/membership.ts';
 import type { GroupId } from '../volume/record.ts';
 import type { Az, HostId, SegmentId } from '../volume/topology.ts';
 
-/** What a step of a membership change did. */
+/**
+ * The kind of step in a membership change. A replacement segment is `'added'`, and the change then
+ * completes (`'forward'`) or is rolled back (`'back'`). The other steps exclude an AZ from the
+ * quorum or include it again.
+ */
 export type MembershipStep =
   | 'added'
   | 'forward'
@@ -16,7 +20,10 @@ export type MembershipStep =
   | 'with the zone'
   | 'keeping the zone';
 
-/** Facts about who keeps a group: suspicion, repair, the quorum model (SIGMOD'18 §4). */
+/**
+ * Notes about protection group membership: suspected segments, repair and changes of the quorum
+ * model (SIGMOD'18 §4).
+ */
 export type MembershipNote =
   | {
       readonly type: 'suspected';
@@ -24,7 +31,9 @@ export type MembershipNote =
       readonly segment: SegmentId;
       readonly by: ActorId;
     }
-  /** A host is asked to carry `segment` in the place of `instead`. */
+  /**
+   * The control plane chose a storage node for `segment`, which will replace the segment `instead`.
+   */
   | {
       readonly type: 'host-chosen';
       readonly group: GroupId;
@@ -32,32 +41,41 @@ export type MembershipNote =
       readonly instead: SegmentId;
       readonly reason: ReplaceReason;
     }
-  /** The zone has no host that could take it. */
+  /** No storage node in the AZ can host a replacement for the segment. */
   | {
       readonly type: 'no-host';
       readonly group: GroupId;
       readonly segment: SegmentId;
       readonly az: Az;
     }
-  /** The metadata service has the next membership of a group. */
+  /** The metadata service stored a new membership for the group. */
   | {
       readonly type: 'membership';
       readonly group: GroupId;
       readonly epoch: number;
       readonly step: MembershipStep;
-      /** Who is added, takes the place or keeps it; null where a whole zone is meant. */
+      /**
+       * The segment that is added, takes over the slot, or keeps it. Null if the step concerns a
+       * whole AZ.
+       */
       readonly subject: SegmentId | null;
       readonly instead: SegmentId | null;
       readonly write: string;
       readonly read: string;
     }
-  /** Enough members have recorded it, so that nobody can do without it. */
+  /**
+   * A quorum of segments recorded the membership, so requests with an older epoch can no longer
+   * succeed.
+   */
   | {
       readonly type: 'membership-recorded';
       readonly group: GroupId;
       readonly epoch: number;
       readonly segments: readonly SegmentId[];
-      /** A write quorum of it; otherwise only a read quorum, because no more are left. */
+      /**
+       * True if a write quorum recorded the membership. False if only a read quorum did, because no
+       * more segments are available.
+       */
       readonly byWriteQuorum: boolean;
     }
   | {
@@ -66,7 +84,7 @@ export type MembershipNote =
       readonly group: GroupId;
       readonly epoch: number;
     }
-  /** One part of a new member's pages has arrived. */
+  /** A replacement segment finished copying one chunk of its pages. */
   | {
       readonly type: 'copied';
       readonly segment: SegmentId;
@@ -74,23 +92,26 @@ export type MembershipNote =
       readonly part: number;
       readonly parts: number;
     }
-  /** A new member counts for reads from now on. */
+  /** A replacement segment is hydrated and counts toward the read quorum. */
   | {
       readonly type: 'hydrated';
       readonly group: GroupId;
       readonly segment: SegmentId;
       readonly scl: Lsn;
-      /** The most that can have been durable when it joined. */
+      /** The highest LSN that could have been durable when the segment joined. */
       readonly joinedAt: Lsn;
     }
-  /** All groups are ready to do without a zone, or to have it back. */
+  /** All protection groups finished excluding an AZ from their quorums, or including it again. */
   | {
       readonly type: 'geometry';
       readonly epoch: number;
       readonly az: Az;
       readonly state: 'given up' | 'taken back';
     }
-  /** A host goes down for new software, or is back and complete; `left` are still to come. */
+  /**
+   * A storage node restarted for a patch, or finished catching up after it. `left` is the number of
+   * nodes still to be patched.
+   */
   | {
       readonly type: 'patch';
       readonly host: HostId;

@@ -5,7 +5,7 @@ import type { ReadRefusedMessage } from '../messages/messages.ts';
 import type { GroupId } from '../volume/record.ts';
 import type { SegmentId } from '../volume/topology.ts';
 
-/** How a page is read back (SIGMOD'17 §4.2.3, SIGMOD'18 §3.1). */
+/** Notes about reading a page from storage (SIGMOD'17 §4.2.3, SIGMOD'18 §3.1). */
 export type PageReadNote =
   | {
       readonly type: 'page-requested';

@@ -6,16 +6,18 @@ import type { RecoveryPhase } from '../volume/control-views.ts';
 import type { GroupId } from '../volume/record.ts';
 import type { SegmentId } from '../volume/topology.ts';
 
-/** Epochs and truncation at a segment, recovery, failover (SIGMOD'17 §4.3, SIGMOD'18 §2.4). */
+/** Notes about epochs, truncation, crash recovery and failover (SIGMOD'17 §4.3, SIGMOD'18 §2.4). */
 export type RecoveryNote =
   | {
       readonly type: 'refused';
       readonly segment: SegmentId;
       readonly sender: ActorId;
-      /** The kind of message: `WRITE`, `GOSSIP`. */
+      /** The type of the rejected message, such as `WRITE` or `GOSSIP`. */
       readonly what: string;
       readonly reason: StaleEpochReason;
-      /** The epoch in question that came with it, and the one the segment knows. */
+      /**
+       * `presented` is the stale epoch in the message, and `known` is the segment's current epoch.
+       */
       readonly presented: number;
       readonly known: number;
     }
@@ -25,7 +27,9 @@ export type RecoveryNote =
       readonly from: number;
       readonly to: number;
     }
-  /** Annulled records are gone: the one case in which SCL may go down. */
+  /**
+   * A segment discarded its annulled records. This is the only case in which an SCL can decrease.
+   */
   | {
       readonly type: 'truncated';
       readonly segment: SegmentId;
@@ -36,16 +40,24 @@ export type RecoveryNote =
       readonly sclFrom: Lsn;
       readonly sclTo: Lsn;
     }
-  /** The compare-and-set at the control plane: somebody may open the volume in a new epoch. */
+  /**
+   * The control plane's compare-and-set succeeded, so the instance may open the volume in the new
+   * epoch.
+   */
   | { readonly type: 'epoch-raised'; readonly instance: ActorId; readonly epoch: number }
   | {
       readonly type: 'claim-refused';
       readonly instance: ActorId;
-      /** The epoch that it wanted to follow upon, and the one there is. */
+      /**
+       * `presented` is the volume epoch that the instance expected, and `known` is the actual one.
+       */
       readonly presented: number;
       readonly known: number;
     }
-  /** Records of older epochs above `above`, up to `upTo`, never count from now on. */
+  /**
+   * The control plane recorded a truncation range. Records from older epochs with LSNs in (`above`,
+   * `upTo`] are annulled.
+   */
   | {
       readonly type: 'range-recorded';
       readonly epoch: number;
@@ -56,7 +68,9 @@ export type RecoveryNote =
       readonly type: 'recovery';
       readonly instance: ActorId;
       readonly phase: RecoveryPhase;
-      /** The epoch it opens; until that is claimed, the one it wants to follow upon. */
+      /**
+       * The volume epoch being opened. During the claiming phase, this is still the previous epoch.
+       */
       readonly epoch: number;
     }
   | {
@@ -65,12 +79,15 @@ export type RecoveryNote =
       readonly segment: SegmentId;
       readonly group: GroupId;
       readonly scl: Lsn;
-      /** Records it holds that may not be durable yet. */
+      /** The number of records on the segment that may not be durable yet. */
       readonly records: number;
       readonly answers: number;
       readonly hasReadQuorum: boolean;
     }
-  /** The points that the answers give back: the volume is cut there. */
+  /**
+   * Recovery computed the VCL and VDL from the segments' responses. The log is truncated above the
+   * VDL.
+   */
   | {
       readonly type: 'recovery-points';
       readonly instance: ActorId;
@@ -84,14 +101,14 @@ export type RecoveryNote =
       readonly type: 'volume-opened';
       readonly instance: ActorId;
       readonly epoch: number;
-      /** VDL as it begins: the end of the truncation range. */
+      /** The initial VDL of the new epoch, which is the end of the truncation range. */
       readonly vdl: Lsn;
       readonly next: Lsn;
-      /** Transactions that were cut off and are now undone in the background. */
+      /** The number of interrupted transactions, which are rolled back in the background. */
       readonly undo: number;
       readonly tookUs: Micros;
     }
-  /** A writer learnt that it was replaced. */
+  /** A writer discovered that it has been replaced. */
   | {
       readonly type: 'fenced';
       readonly instance: ActorId;
@@ -112,7 +129,10 @@ export type RecoveryNote =
       readonly state: 'lost' | 'found';
     };
 
-/** What the control plane does about a writer that it does not hear of, or that somebody wants replaced. */
+/**
+ * A step of a failover. The control plane starts one when the writer misses its heartbeats or when
+ * the user requests it.
+ */
 export type FailoverStep =
   | 'detecting'
   | 'electing'

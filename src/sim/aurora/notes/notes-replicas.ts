@@ -2,7 +2,7 @@ import type { Lsn, PageNo, SessionId, TxnId } from '../../database/ids.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import type { Micros } from '../../engine/time.ts';
 
-/** The stream to replicas, and what they make of it (SIGMOD'17 §4.2.4, SIGMOD'18 §3.2). */
+/** Notes about the redo stream and how replicas apply it (SIGMOD'17 §4.2.4, SIGMOD'18 §3.2). */
 export type ReplicaNote =
   | {
       readonly type: 'stream-sent';
@@ -31,14 +31,18 @@ export type ReplicaNote =
       readonly lsn: Lsn;
       readonly page: PageNo;
     }
-  /** Missed parts of the stream came after all: the replica keeps its cache. */
+  /**
+   * The writer resent the stream messages that the replica missed, so the replica keeps its cache.
+   */
   | {
       readonly type: 'stream-resumed';
       readonly replica: ActorId;
       readonly parts: number;
       readonly records: number;
     }
-  /** A replica that attached anew has brought pages of its cache up to date; it had to let others go. */
+  /**
+   * A replica reattached. It brought `pages` cached pages up to date and evicted `dropped` others.
+   */
   | {
       readonly type: 'cache-kept';
       readonly replica: ActorId;
@@ -59,7 +63,10 @@ export type ReplicaNote =
       readonly ddl: 'ALTER TABLE' | 'TRUNCATE TABLE' | 'DROP TABLE';
       readonly table: string;
     }
-  /** A transaction is in the replica's commit history from now on: views at or above `lsn` see it. */
+  /**
+   * A replica added a transaction to its commit history. Read views at or above `lsn` see its
+   * changes.
+   */
   | {
       readonly type: 'commit-noticed';
       readonly replica: ActorId;

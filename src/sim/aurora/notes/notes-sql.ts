@@ -1,7 +1,7 @@
 import type { SessionId, TxnId } from '../../database/ids.ts';
 import type { ActorId } from '../../engine/effect.ts';
 
-/** What becomes of statements and transactions, at an instance. */
+/** Notes about SQL statements and transactions on an instance. */
 export type SqlNote =
   | {
       readonly type: 'statement';

@@ -2,9 +2,12 @@ import type { Lsn, PageNo } from '../../database/ids.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { HostId, SegmentId } from '../volume/topology.ts';
 
-/** The steps of a storage node, but for backup and scrubbing (SIGMOD'17 §3.3). */
+/**
+ * Notes about a storage node's processing steps (SIGMOD'17 §3.3). Backup and scrubbing are in
+ * `MaintenanceNote`.
+ */
 export type StorageNote =
-  /** Queued in the memory of a node. */
+  /** A batch of records was queued in the storage node's memory. */
   | {
       readonly type: 'received';
       readonly segment: SegmentId;
@@ -23,7 +26,10 @@ export type StorageNote =
       readonly sclTo: Lsn;
       readonly diskUs: Micros;
     }
-  /** The segment holds `before` but not what that points back to. */
+  /**
+   * The segment has a gap between LSNs `after` and `before`: it holds the record `before`, but not
+   * that record's predecessor.
+   */
   | {
       readonly type: 'gap-found';
       readonly segment: SegmentId;
@@ -45,10 +51,10 @@ export type StorageNote =
       readonly count: number;
       readonly sclFrom: Lsn;
       readonly sclTo: Lsn;
-      /** Whole pages came instead of records. */
+      /** True if the peer sent whole pages instead of redo records. */
       readonly byBlocks: boolean;
     }
-  /** A page got a new version at `to`. */
+  /** Redo records were coalesced into a new page version at LSN `to`. */
   | {
       readonly type: 'coalesced';
       readonly segment: SegmentId;
@@ -57,7 +63,7 @@ export type StorageNote =
       readonly to: Lsn;
       readonly records: number;
     }
-  /** Log up to `floor` is only in base pages from now on. */
+  /** The log up to `floor` was merged into base pages and discarded. */
   | {
       readonly type: 'collected';
       readonly segment: SegmentId;

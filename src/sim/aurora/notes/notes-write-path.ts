@@ -3,9 +3,15 @@ import type { Micros } from '../../engine/time.ts';
 import type { GroupId, LogRecord } from '../volume/record.ts';
 import type { HostId, SegmentId } from '../volume/topology.ts';
 
-/** What the writer does with what is written, up to the commit (SIGMOD'17 §4.2.1, §4.2.2, SIGMOD'18 §2.3). */
+/**
+ * Notes about the writer's write path, from generating redo to acknowledging the commit (SIGMOD'17
+ * §4.2.1, §4.2.2, SIGMOD'18 §2.3).
+ */
 export type WritePathNote =
-  /** The writer issued the records of one mini-transaction: only here does a record stand in full. */
+  /**
+   * The writer issued the records of one mini-transaction. This is the only note that contains full
+   * redo records.
+   */
   | {
       readonly type: 'mtr-closed';
       readonly mtr: number;
@@ -29,7 +35,10 @@ export type WritePathNote =
       readonly count: number;
       readonly bytes: number;
     }
-  /** `copies` counts those of the group's `members` that are complete to `lsn`, the newest record it covers. */
+  /**
+   * The writer received an ack whose highest record is `lsn`. Of the group's `members` segments,
+   * `copies` are complete up to that LSN.
+   */
   | {
       readonly type: 'acked';
       readonly segment: SegmentId;
@@ -62,5 +71,5 @@ export type WritePathNote =
       readonly page: PageNo;
       readonly records: number;
     }
-  /** Pages of a dropped table are free again. */
+  /** The pages of a dropped table were freed. */
   | { readonly type: 'pages-freed'; readonly pages: readonly PageNo[] };

@@ -1,3 +1,10 @@
+/**
+ * A note is a structured log entry that an actor emits while it handles an event, such as "the VDL
+ * advanced" or "a segment found a gap". Narration, visualizations, trace files, metrics and the
+ * invariant checker are all driven by notes and message deliveries. Each `notes-*.ts` file defines
+ * one family of notes, whose narration is in the file of the matching name in `../narration`.
+ * `note.ts` wraps a note as an effect.
+ */
 import type { FaultNote } from './notes-faults.ts';
 import type { ForwardingNote } from './notes-forwarding.ts';
 import type { VolumeGrowthNote } from './notes-growth.ts';
@@ -10,11 +17,7 @@ import type { SqlNote } from './notes-sql.ts';
 import type { StorageNote } from './notes-storage.ts';
 import type { WritePathNote } from './notes-write-path.ts';
 
-/**
- * Everything a rule can report. Narration, pictures, the trace file, metrics and the checker are made of
- * these and of message deliveries, and of nothing else. Each family has its narration in a file of the
- * same name.
- */
+/** Any note (structured log entry) that an actor can emit while it handles an event. */
 export type AuroraNote =
   | SqlNote
   | WritePathNote

@@ -4,16 +4,17 @@ import type { Page } from '../../database/pages/page.ts';
 import { mapCachedPages, type PageCache } from '../../database/pages/page-cache.ts';
 import type { LogRecord } from '../volume/record.ts';
 
-/** What is at hand of a group's log, and where it ends. */
+/** The available part of a protection group's log, and the LSN of the group's last record. */
 interface GroupLogTail {
   readonly tail: Lsn;
   readonly records: readonly LogRecord[];
 }
 
 /**
- * The cache of a replica at a later VDL, where it missed the stream (protocol choice). Its pages are current
- * up to `cachedTails`, the last record of each group then; what the log has for them since is applied, as a
- * replica would. Where the log at hand does not reach back so far, the group's pages go: storage has them.
+ * Brings a replica's cache up to a later VDL after it missed part of the redo stream (protocol
+ * choice). `cachedTails` holds the last LSN of each group that the cache reflects, and newer
+ * records are applied to the cached pages. If the available log of a group does not reach back that
+ * far, the group's pages are evicted and can be read from storage again.
  */
 export function catchUpCache(
   cache: PageCache,
@@ -28,7 +29,9 @@ export function catchUpCache(
   });
 }
 
-/** The group's records above a point, in order; null when not all of them are at hand. */
+/**
+ * Returns the group's records above LSN `above` in order, or null if any of them is unavailable.
+ */
 function recordsAbove({ tail, records }: GroupLogTail, above: Lsn): readonly LogRecord[] | null {
   const byLsn = new Map(records.map((record) => [record.lsn, record]));
   const chain: LogRecord[] = [];

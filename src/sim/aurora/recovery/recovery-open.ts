@@ -32,14 +32,17 @@ import { streamToAllReplicas } from '../writer/writer-stream.ts';
 import { onVdlAdvanced, POINTS_UPDATE_DELAY_US } from '../writer/writer-wake.ts';
 import { catchUpCache } from './recovery-cache.ts';
 
-/** That the volume is open is told the control plane again until it has answered. */
+/** How often the writer resends `VOLUME_READY` until the control plane responds. */
 const VOLUME_READY_RETRY_US = 500_000;
 
 /**
- * Every group is complete: VDL and VCL begin at the end of what was annulled, since nothing live lies in
- * there, and LSNs above (protocol choice: else the allocation limit would refuse the first of them). The
- * volume chain goes on from the last record that lives, which may lie below an earlier recovery's end. The
- * catalogue and the undo pages say which transactions were cut off.
+ * Starts the last phase of recovery, once every group is complete. It reads the catalog and undo
+ * pages to find the interrupted transactions.
+ *
+ * The VDL and VCL start at the end of the truncation range, which contains no live records, and new
+ * LSNs are allocated above it (protocol choice: otherwise the allocation limit would reject the
+ * first new LSN). The volume's backlink chain continues from the last surviving record, which may
+ * be below the end of an earlier recovery's range.
  */
 export function startReadingUndoPages(
   writer: Writer,
@@ -66,7 +69,10 @@ export function startReadingUndoPages(
   return [next, effects];
 }
 
-/** The instance's memory at the recovered VDL: nothing in it but what its cache has kept. */
+/**
+ * Returns the database state at the recovered VDL. Everything starts empty except for the cached
+ * pages that can be brought up to date.
+ */
 function openRecoveredDatabase(writer: Writer): Writer['db'] {
   const { settings, groups, nextLsn, volume, recovery } = writer;
   const boot = { nextTxn: nextLsn, vdl: volume.vdl };
@@ -80,7 +86,9 @@ function openRecoveredDatabase(writer: Writer): Writer['db'] {
   return databaseWith(db, { cache: { ...cache, asPrinted: db.cache.asPrinted } });
 }
 
-/** Asks for pages that are neither cached nor at hand; when none is left, the next step can be taken. */
+/**
+ * Adds `pages` to those that recovery needs, and fetches from storage the ones that are not cached.
+ */
 function requestRecoveryPages(
   writer: Mutable<Writer>,
   pages: readonly PageNo[],
@@ -99,7 +107,10 @@ function requestRecoveryPages(
   continueReadingUndo(writer, atUs, effects);
 }
 
-/** With the catalogue, the undo pages are known; with them, the volume can be opened. */
+/**
+ * Advances once all requested pages have arrived. After the catalog it requests the undo pages, and
+ * after those it opens the volume.
+ */
 function continueReadingUndo(writer: Mutable<Writer>, atUs: Micros, effects: Effect[]): void {
   const { neededPages, pages } = requireRecoveryState(writer);
   const catalog = findPage(pages, CATALOG_PAGE);
@@ -113,7 +124,7 @@ function continueReadingUndo(writer: Mutable<Writer>, atUs: Micros, effects: Eff
 const findPage = (pages: readonly Page[], no: PageNo): Page | undefined =>
   pages.find((page) => page.no === no);
 
-/** One of the pages is here, as of the recovered VDL. */
+/** Handles a page that recovery requested as of the recovered VDL. */
 export function onRecoveryPageResponse(
   writer: Writer,
   { message, atUs }: Delivery<ReadPageResponse>,
@@ -131,9 +142,10 @@ export function onRecoveryPageResponse(
 }
 
 /**
- * Open for users, without replaying anything. Transactions that were cut off hold their locks again and
- * are undone by compensating records while others work (SIGMOD'17 §4.3). Replicas hear of the new epoch,
- * and the control plane of the new writer.
+ * Opens the volume to clients without replaying redo. Interrupted transactions reacquire their
+ * locks and are rolled back with compensation records while other work proceeds (SIGMOD'17 §4.3).
+ * The writer announces the new epoch to the replicas and reports to the control plane that it is
+ * ready.
  */
 export function openRecoveredVolume(
   writer: Writer,
@@ -187,7 +199,7 @@ function sendVolumeReady({ id, epoch }: Writer, effects: Effect[]): void {
   );
 }
 
-/** The control plane has not answered yet. */
+/** Resends `VOLUME_READY` because the control plane has not responded. */
 export function retryVolumeReady(
   writer: Writer,
   _: Delivery<Signal<'READY_AGAIN'>>,
@@ -197,7 +209,7 @@ export function retryVolumeReady(
   return [writer, effects];
 }
 
-/** The control plane knows. */
+/** Stops resending `VOLUME_READY` once the control plane has responded. */
 export const onVolumeReadyAcked = (writer: Writer): RuleResult<Writer> => [
   writer,
   [disarm('ready')],

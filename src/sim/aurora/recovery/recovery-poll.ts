@@ -1,3 +1,13 @@
+/**
+ * Crash recovery (SIGMOD'17 §4.3, SIGMOD'18 §2.4). After claiming a new volume epoch, the writer
+ * goes through four phases:
+ * 1. This file polls a read quorum of every protection group and computes the VCL and VDL.
+ * 2. `recovery-truncate.ts` annuls all records above the VDL.
+ * 3. `recovery-replicate.ts` copies the surviving records to a write quorum.
+ * 4. `recovery-open.ts` finds the interrupted transactions and opens the volume.
+ * No redo is replayed. `RecoveryState` holds the progress, and `recovery-cache.ts` updates a
+ * surviving buffer cache.
+ */
 import {
   arm,
   type Delivery,
@@ -27,13 +37,16 @@ import { cloneWriter, cloneWriterGroup, type Writer, type WriterGroup } from '..
 import { adoptMembershipInRecovery } from '../writer/writer-membership.ts';
 import { persistTruncationRange } from './recovery-truncate.ts';
 
-/** With read quorums everywhere, late answers are waited for so long (protocol choice). */
+/**
+ * How long recovery waits for more responses once every group has a read quorum (protocol choice).
+ */
 const GRACE_PERIOD_US = 50_000;
 
 /**
- * Asks every member of every group what it holds. The question carries the new epoch, so that a member
- * promises, with its answer, to listen to no older one: else a record could become durable behind
- * recovery's back (protocol choice of order; the 2018 paper tells it after the read).
+ * Sends a recovery read to every segment that has not responded yet. The request carries the new
+ * epoch, so a segment that responds also rejects older epochs from then on. Otherwise, a record
+ * from the old writer could become durable after recovery has read the segment (protocol choice:
+ * the 2018 paper raises the epoch after the read).
  */
 export function sendRecoveryReads(writer: Writer, effects: Effect[]): void {
   const { polls, warmCache } = requireRecoveryState(writer);
@@ -56,7 +69,10 @@ export function sendRecoveryReads(writer: Writer, effects: Effect[]): void {
   effects.push(arm('recovery', RECOVERY_RETRY_US, signal('RECOVERY_AGAIN')));
 }
 
-/** Retries the members that have not replied. The others may have become a read quorum by a membership change. */
+/**
+ * Retries the segments that have not responded. It also rechecks the read quorums, because a
+ * membership change may have made the existing responses sufficient.
+ */
 export function retryRecoveryReads(
   writer: Writer,
   _: Delivery<Signal<'RECOVERY_AGAIN'>>,
@@ -75,7 +91,10 @@ export function retryRecoveryReads(
   return [next, [...effects, arm('grace', GRACE_PERIOD_US, signal('GRACE_OVER'))]];
 }
 
-/** A member's answer. With a read quorum of every group the volume's points can be computed. */
+/**
+ * Records a segment's response. Once every group has a read quorum, it schedules the computation of
+ * the VCL and VDL.
+ */
 export function onRecoveryReadResponse(
   writer: Writer,
   { message, atUs }: Delivery<RecoveryReadResponse>,
@@ -109,7 +128,8 @@ export function onRecoveryReadResponse(
     polls,
     ({ members }, { responses }) => responses.length === members.length,
   );
-  // Answers of former members may make the number full.
+  // Responses from former members can make the count match the group size without forming a read
+  // quorum.
   const mayDecide =
     hasReadQuorums || !engineHasRule(writer.settings.engine, 'the read quorum is of now');
   if (allResponded && mayDecide) effects.push(arm('grace', 0, signal('GRACE_OVER')));
@@ -121,8 +141,8 @@ export function onRecoveryReadResponse(
 }
 
 /**
- * A group has other members. The answers of those who left count no more: where the rest is no read quorum, nothing
- * may be decided until the new ones have answered.
+ * Handles a membership change during recovery. Responses from removed segments no longer count. If
+ * the remaining ones are not a read quorum, recovery waits for the new segments to respond.
  */
 export function onRecoveryMembershipChange(
   writer: Writer,
@@ -136,7 +156,10 @@ export function onRecoveryMembershipChange(
   return [next, [...effects, arm('recovery', 0, signal('RECOVERY_AGAIN'))]];
 }
 
-/** False for a reply that was sent before its member was full, or under an earlier membership, and arrives late. */
+/**
+ * False for a delayed response that was sent under an earlier membership, or before its segment was
+ * hydrated.
+ */
 function isCurrentResponse(
   { settings }: Writer,
   { membership, epochs }: WriterGroup,
@@ -148,7 +171,10 @@ function isCurrentResponse(
   return !mustBeFull || reply.scl >= (replacement.joinedAt ?? 0);
 }
 
-/** A replacement that replied while it was being filled may have lacked durable records, so it has to reply again. */
+/**
+ * Discards responses that a replacement segment sent while it was hydrating. It may have been
+ * missing durable records, so it must respond again.
+ */
 function withoutEarlyReplies(before: Writer, after: Writer, id: GroupId): Writer {
   const { recovery } = after;
   const [group, poll] = [before.groups.at(id), recovery?.polls[id]];
@@ -200,15 +226,15 @@ function everyGroupSatisfies(
 }
 
 /**
- * A member that was filled after the last writer had gone was never told a VDL. What is in its pages was durable
- * before they were made.
+ * Raises a response's VDL hint to its tail. A segment that was hydrated after the last writer
+ * failed has never received a VDL, but everything in its base pages was already durable.
  */
 const withHintFromPages = (response: SegmentRecoveryResponse): SegmentRecoveryResponse =>
   response.tail > response.hint ? { ...response, hint: response.tail } : response;
 
 /**
- * Enough was heard: the points of the volume are what the answers give (SIGMOD'17 §4.3). Everything
- * above the new VDL is to be annulled.
+ * Computes the VCL and VDL from the responses (SIGMOD'17 §4.3), and starts truncating all records
+ * above the VDL.
  */
 export function computeRecoveryPoints(
   writer: Writer,
@@ -252,7 +278,10 @@ export function computeRecoveryPoints(
   return [next, effects];
 }
 
-/** A group that ends where recovery cut it: whoever is complete to there is known by its answer. */
+/**
+ * Returns the group with its log ending at `tail`. Each segment's SCL is taken from its recovery
+ * response and capped at `tail`.
+ */
 function truncateGroupAt(
   group: WriterGroup,
   tail: number,

@@ -14,9 +14,10 @@ import { cloneWriter, type Writer } from '../writer/writer.ts';
 import { advanceMemberScl, applyTruncateResponse } from './recovery-truncate.ts';
 
 /**
- * What survived may be on a single segment: shown to somebody and then lost with the next crash, it
- * would make the volume go back. So it is brought to a write quorum of its group before anybody is
- * served (protocol choice; the 2018 paper rebuilds segments when a group has no write quorum, §2.4).
+ * Copies the surviving records to a write quorum of their group before the writer serves queries. A
+ * surviving record may exist on only one segment, so a client could otherwise see it and then lose
+ * it in the next failure (protocol choice; the 2018 paper rebuilds segments when a group has no
+ * write quorum, §2.4).
  */
 export function startReReplication(
   writer: Writer,
@@ -40,7 +41,10 @@ const isReplicatedToQuorum = (writer: Writer): boolean =>
     ),
   );
 
-/** Sends what survived to whoever is not known to have it; what is older, gossip brings. */
+/**
+ * Sends the surviving records to every segment that is not known to have them. Gossip fills in any
+ * older records.
+ */
 function sendSurvivingRecords(writer: Writer, effects: Effect[]): void {
   const recovered = requireRecoveredPoints(writer);
   for (const { id, members, epochs, points } of writer.groups) {
@@ -63,7 +67,7 @@ function sendSurvivingRecords(writer: Writer, effects: Effect[]): void {
   effects.push(arm('recovery', RECOVERY_RETRY_US, signal('RECOVERY_AGAIN')));
 }
 
-/** Who is not known to be complete is sent it again. */
+/** Resends the surviving records to the segments that are not yet known to be complete. */
 export function retryReReplication(
   writer: Writer,
   _: Delivery<Signal<'RECOVERY_AGAIN'>>,
@@ -75,7 +79,10 @@ export function retryReReplication(
   return [writer, effects];
 }
 
-/** A segment says how far it is complete now. */
+/**
+ * Updates a segment's SCL from its ack, and ends the phase once every group is complete on a write
+ * quorum.
+ */
 export function onReReplicationAck(
   writer: Writer,
   { message }: Delivery<WriteAckMessage>,
@@ -90,7 +97,10 @@ export function onReReplicationAck(
   return [next, isReplicatedToQuorum(next) ? [signalCompleted()] : []];
 }
 
-/** A segment that confirms the truncation late says as well how far it is complete. */
+/**
+ * Handles a truncation response that arrives during re-replication. Like an ack, it reports the
+ * segment's SCL.
+ */
 export function onLateTruncateResponse(
   writer: Writer,
   { message }: Delivery<TruncateResponse>,

@@ -20,8 +20,9 @@ import type { GroupRecoveryPoll } from '../writer/recovery-state.ts';
 import { cloneWriter, cloneWriterGroup, type Writer, type WriterGroup } from '../writer/writer.ts';
 
 /**
- * The truncation range goes to the control plane first, then to the segments: a recovery that follows
- * upon this one then knows of every range that any segment may have acted on (protocol choice).
+ * Records the truncation range with the control plane before any segment receives it. This
+ * guarantees that a later recovery finds every range that a segment may have applied (protocol
+ * choice).
  */
 export function persistTruncationRange(writer: Mutable<Writer>, effects: Effect[]): void {
   const { id, boot } = writer;
@@ -45,7 +46,7 @@ export function persistTruncationRange(writer: Mutable<Writer>, effects: Effect[
   );
 }
 
-/** The range is on record: every segment may hear of it. */
+/** Sends the truncation range to the segments once the control plane has recorded it. */
 export function onTruncationRecorded(
   writer: Writer,
   { message }: Delivery<RecordTruncationResponse>,
@@ -74,7 +75,10 @@ function sendTruncateRequests(writer: Writer, effects: Effect[]): void {
   effects.push(arm('recovery', RECOVERY_RETRY_US, signal('RECOVERY_AGAIN')));
 }
 
-/** Retries the members that have not confirmed, unless a membership change has made the others a write quorum. */
+/**
+ * Retries the segments that have not confirmed the truncation. If a membership change has turned
+ * the existing confirmations into a write quorum, it ends the phase instead.
+ */
 export function retryTruncation(
   writer: Writer,
   _: Delivery<Signal<'RECOVERY_AGAIN'>>,
@@ -89,8 +93,9 @@ export function retryTruncation(
 }
 
 /**
- * A segment has the new epoch and the range on record. With a write quorum of every group no older
- * writer can make anything durable, whoever answered the recovery read (SIGMOD'18 §2.4).
+ * Handles a segment's confirmation that it recorded the new epoch and the truncation range. Once a
+ * write quorum of every group has confirmed, an older writer cannot make anything durable, no
+ * matter which segments responded to the recovery read (SIGMOD'18 §2.4).
  */
 export function onTruncateResponse(
   writer: Writer,
@@ -114,7 +119,10 @@ const isTruncatedOnQuorum = (writer: Writer): boolean =>
     );
   });
 
-/** What a segment's word adds to what is known; null when it is of another epoch. */
+/**
+ * Returns the writer with the segment's confirmation and SCL recorded, or null if the response is
+ * from another epoch.
+ */
 export function applyTruncateResponse(
   writer: Writer,
   { segment, group: id, epochs, scl }: TruncateResponse,
@@ -134,7 +142,7 @@ export function applyTruncateResponse(
   return next;
 }
 
-/** The group as known once a member has said how far it is complete. */
+/** Returns the group with the segment's SCL raised to `scl`. A lower value is ignored. */
 export function advanceMemberScl(group: WriterGroup, segment: SegmentId, scl: number): WriterGroup {
   const memberIndex = group.members.indexOf(segment);
   const { points } = group;

@@ -5,28 +5,35 @@ import type { Micros } from '../../engine/time.ts';
 import type { QueryMessage } from '../messages/messages.ts';
 import type { ForwardedTransaction, ForwardRequest } from '../messages/messages-forwarding.ts';
 
-/** A statement that waits: for the writer's answer to a request, or else for the replica's VDL. */
+/**
+ * A statement that is waiting for the writer's response to `request` or, if `request` is null, for
+ * the replica's VDL to reach `requiredLsn`.
+ */
 export interface PendingStatement {
   readonly query: Delivery<QueryMessage>;
   readonly request: ForwardRequest | null;
   readonly requiredLsn: Lsn;
-  /** When it came, or the writer last said something of it. */
+  /** When the statement arrived, or when the writer last responded about it. */
   readonly lastProgressUs: Micros;
 }
 
 /**
- * A session of a replica that has set `aurora_replica_read_consistency`. The level outlives a restart of the
- * replica, as if the client set it again on connecting (protocol choice).
+ * A replica session that has enabled write forwarding by setting `aurora_replica_read_consistency`.
+ * The level survives a restart of the replica, as if the client set it again when reconnecting
+ * (protocol choice).
  */
 export interface ForwardingSession {
   readonly id: SessionId;
   readonly level: ReadConsistency;
-  /** Its last commit that was answered; 0 before the first. */
+  /** The LSN of the session's last acknowledged commit, or 0 if there is none. */
   readonly lastCommitLsn: Lsn;
-  /** A failed statement of the open transaction was undone up to here. Even `eventual` reads wait for that. */
+  /**
+   * The LSN at which the rollback of a failed statement in the open transaction ended. Even
+   * `eventual` reads wait for the replica to reach it.
+   */
   readonly rollbackLsn?: Lsn;
   readonly lastId: number;
-  /** Its last BEGIN said READ ONLY. */
+  /** True if the session's last BEGIN specified READ ONLY. */
   readonly readOnly: boolean;
   readonly openTxn: ForwardedTransaction | null;
   readonly pending: PendingStatement | null;

@@ -27,7 +27,10 @@ const isDdl = (
 const usesTable = ({ txn, work }: ReplicaSession, root: PageNo): boolean =>
   work?.scan?.table.root === root || (txn?.tables.includes(root) ?? false);
 
-/** Closes the connections that use a table if `delta`, a change of the catalog page, is DDL on it. */
+/**
+ * If `delta`, a change to the catalog page, is DDL on a table, closes the connections that are
+ * using that table.
+ */
 export function applyDdl(replica: Mutable<Replica>, delta: PageDelta, effects: Effect[]): void {
   if (!isDdl(delta) || !engineHasRule(replica.settings.engine, 'DDL ends replica transactions'))
     return;
@@ -42,7 +45,10 @@ export function applyDdl(replica: Mutable<Replica>, delta: PageDelta, effects: E
   }
 }
 
-/** A running statement fails now. An idle client finds out with its next statement. */
+/**
+ * Closes a session's connection. A running statement fails immediately, and an idle client gets the
+ * error on its next statement.
+ */
 function disconnectSession(
   replica: Mutable<Replica>,
   session: ReplicaSession,

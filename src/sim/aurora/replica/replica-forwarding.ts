@@ -6,7 +6,10 @@ import type { ForwardResponse, ForwardTimerMessage } from '../messages/messages-
 import type { ForwardingSession } from './forwarding-session-state.ts';
 import type { Replica } from './replica.ts';
 
-/** A replica's part in write forwarding, from `protocol/forwarding`: nothing but a typed SET leads there. */
+/**
+ * The replica's side of write forwarding, implemented in `../forwarding`. It is loaded lazily
+ * because only a SET statement from the user enables it.
+ */
 export const lazyReplicaForwarding = new Lazy<{
   onForwardingSessionQuery(
     replica: Replica,

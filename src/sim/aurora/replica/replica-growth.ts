@@ -5,8 +5,8 @@ import type { GeometryMessage } from '../messages/messages-growth.ts';
 import { newReplicaGroup, type Replica, type ReplicaGroup } from './replica.ts';
 
 /**
- * A reader learns from the writer's stream what the volume has got by growing, before any record of it
- * (SIGMOD'18 §3.4, §4.1). Its requests present the new geometry epoch from now on.
+ * Adds the protection groups created by volume growth. The redo stream announces a group before any
+ * of its records (SIGMOD'18 §3.4, §4.1). The replica's later requests carry the new geometry epoch.
  */
 export function updateReplicaGeometry(replica: Mutable<Replica>, geometry: GeometryMessage): void {
   const { epoch, groups: appended } = geometry;

@@ -59,7 +59,10 @@ import {
 const FORWARDING_HINT =
   " To forward writes from this replica, run SET aurora_replica_read_consistency = 'session'.";
 
-/** A statement arrives at a reader. */
+/**
+ * Handles a query sent to a replica, passing it to the write forwarding module if any session uses
+ * forwarding.
+ */
 export function onReplicaQuery(
   replica: Replica,
   query: Delivery<QueryMessage>,
@@ -71,7 +74,10 @@ export function onReplicaQuery(
     : executeOnReplica(replica, query, effects);
 }
 
-/** The reader runs it: its read view is the VDL this replica has applied (SIGMOD'18 §3.4). */
+/**
+ * Runs a statement on the replica itself. A new read view is taken at the VDL that the replica has
+ * applied (SIGMOD'18 §3.4).
+ */
 export function executeOnReplica(
   replica: Replica,
   { message, atUs }: Delivery<QueryMessage>,
@@ -112,7 +118,9 @@ export function executeOnReplica(
   return [stepSelect(next, session, atUs, effects), effects];
 }
 
-/** The session's transaction ended while it was idle. Its next statement fails with the cause. */
+/**
+ * Fails a statement with the reason that the session's transaction was aborted while it was idle.
+ */
 function reportLostTransaction(
   replica: Replica,
   session: ReplicaSession,
@@ -128,7 +136,7 @@ function reportLostTransaction(
   return [withSession(replica, { ...session, txnLost: false }), effects];
 }
 
-/** A vCPU is free for a statement that had to wait. */
+/** Resumes a statement that was waiting for a vCPU. */
 export function resumeReplicaStatement(
   replica: Replica,
   { message, atUs }: Delivery<RunSessionTimer>,
@@ -211,7 +219,10 @@ function failStatement(
   return replica;
 }
 
-/** A page that is not cached comes from the volume, as of this replica's own VDL. */
+/**
+ * Reads an uncached page from storage as of the replica's VDL, or joins a read of that page that is
+ * already in flight.
+ */
 function fetchPage(
   replica: Replica,
   page: PageNo,
@@ -249,7 +260,7 @@ function updatePendingRead(replica: Replica, read: ReplicaPageRead): Replica {
 
 const epochsOf = (group: ReplicaGroup | undefined): Epochs => group?.epochs ?? INITIAL_EPOCHS;
 
-/** Members that store pages. */
+/** Returns the group's full segments, which are those that store pages. */
 export function fullSegmentsOf(group: ReplicaGroup | undefined): readonly ReadCandidate[] {
   if (group === undefined) return [];
   const { membership, members, latencyUs } = group;
@@ -258,7 +269,10 @@ export function fullSegmentsOf(group: ReplicaGroup | undefined): readonly ReadCa
   );
 }
 
-/** A replica hears no acks, so it asks the nearest member and goes on when that one is behind. */
+/**
+ * Sends a page read to the nearest segment not yet tried. A replica receives no acks, so it cannot
+ * check in advance whether that segment is up to date.
+ */
 function sendReplicaPageRead(
   replica: Replica,
   read: ReplicaPageRead,
@@ -274,7 +288,7 @@ function sendReplicaPageRead(
   return updatePendingRead(replica, { ...read, attempts: sent.read.attempts });
 }
 
-/** Slow, lost or refused: another member is asked as well, and the first answer wins. */
+/** Sends a page read to another segment after a timeout or refusal. The first response wins. */
 export function retryReplicaPageRead(
   replica: Replica,
   { message, atUs }: Delivery<ReadOverdueMessage> | Delivery<ReadRefusedMessage>,
@@ -289,8 +303,9 @@ export function retryReplicaPageRead(
 }
 
 /**
- * The page is here, as of the read point. What the stream applied meanwhile is replayed on it before it
- * enters the cache, so that no cached page ever lags behind the replica's VDL.
+ * Handles a page returned as of its read point. Records that the replica applied during the read
+ * are replayed on the page before it is cached, so that no cached page lags behind the replica's
+ * VDL.
  */
 export function onReplicaPageResponse(
   replica: Replica,
@@ -323,7 +338,10 @@ export function onReplicaPageResponse(
   return [next, effects];
 }
 
-/** Every page of a replica is durable as it stands, so the least recently used one can always go. */
+/**
+ * Adds a page to the cache. Every page on a replica is durable, so the least recently used page can
+ * always be evicted.
+ */
 function admitPage(replica: Replica, page: Page, effects: Effect[]): Replica {
   const evicted = evictToFit(replica.cache, 1, replica.vdl, []) ?? replica.cache;
   if (evicted !== replica.cache)
@@ -357,7 +375,7 @@ function updateLatencyEstimate(
   return next;
 }
 
-/** Every transaction is over, and clients whose statement was under way have to ask again. */
+/** Aborts all transactions and fails all running statements with `problem`. */
 export function abortReplicaTransactions(replica: Replica, problem: string): RuleResult<Replica> {
   const [interrupted, effects] = failRunningStatements(replica, problem);
   const next = cloneReplica(interrupted);
@@ -370,7 +388,7 @@ export function abortReplicaTransactions(replica: Replica, problem: string): Rul
   ];
 }
 
-/** Clients whose statement was under way have to ask again; transactions in between go on. */
+/** Fails all running statements with `problem`, but leaves transactions open. */
 export function failRunningStatements(replica: Replica, problem: string): RuleResult<Replica> {
   const effects: Effect[] = [];
   for (const { id, work } of replica.sessions)

@@ -14,11 +14,13 @@ it('a replica tells how far it is, how late, and how fast its stream comes', () 
   expect(status.durableLsn).toBeGreaterThanOrEqual(status.currentReadLsn);
   expect(status.highestReceivedLsn).toBeGreaterThanOrEqual(status.durableLsn);
   expect(status.oldestReadViewLsn).toBeLessThanOrEqual(status.currentReadLsn);
-  // The record waits for acknowledgements in other zones, and the notice of VDL for one hop more.
+  // A record is applied only after the acks from other AZs reach the writer and the new VDL reaches
+  // the replica.
   expect(status.replayUs).toBeGreaterThan(300);
   expect(status.replayUs).toBeLessThan(5_000);
   expect(status.lagUs).toBeGreaterThan(100);
-  // Some 500 transactions a second of three records, a few hundred bytes.
+  // The workload runs about 500 transactions per second, each with three records totaling a few
+  // hundred bytes.
   expect(status.streamKibPerSecond).toBeGreaterThan(50);
   expect(status.streamKibPerSecond).toBeLessThan(400);
 });

@@ -4,29 +4,33 @@ import type { Replica } from './replica.ts';
 import { oldestReadPoint } from './replica-stream.ts';
 import { streamKibPerSecondAt } from './stream-rate.ts';
 
-/** What Aurora tells of a replica, with the names its own status function has. */
+/** A replica's status. Each field corresponds to a column of Aurora's replica status function. */
 export interface ReplicaStatus {
-  /** durable_lsn: the VDL it has been told. */
+  /** The column durable_lsn: the latest VDL received from the writer. */
   readonly durableLsn: Lsn;
-  /** highest_lsn_rcvd */
+  /** The column highest_lsn_rcvd: the highest LSN received from the writer. */
   readonly highestReceivedLsn: Lsn;
-  /** current_read_lsn: where new read views stand. */
+  /** The column current_read_lsn: the LSN at which new read views are taken. */
   readonly currentReadLsn: Lsn;
-  /** oldest_read_view_lsn: what its statements and transactions still hold. */
+  /**
+   * The column oldest_read_view_lsn: the oldest LSN that a statement or transaction still needs.
+   */
   readonly oldestReadViewLsn: Lsn;
-  /** replica_lag_in_msec, in microseconds. */
+  /** The column replica_lag_in_msec, but in microseconds. */
   readonly lagUs: Micros;
-  /** cur_replay_latency_in_usec: from a record's arrival to its being applied. */
+  /**
+   * The column cur_replay_latency_in_usec: the time from a record's arrival until it is applied.
+   */
   readonly replayUs: Micros;
-  /** log_stream_speed_in_kib_per_second, over the last full second. */
+  /** The column log_stream_speed_in_kib_per_second, measured over the last full second. */
   readonly streamKibPerSecond: number;
-  /** pending_read_ios */
+  /** The column pending_read_ios: the number of page reads in flight. */
   readonly pendingReads: number;
-  /** active_txns: transactions begun here and not ended. */
+  /** The column active_txns: the number of open transactions on this replica. */
   readonly activeTransactions: number;
 }
 
-/** What a replica would say of itself now. */
+/** Returns the replica's status at time `nowUs`. */
 export const replicaStatusOf = (replica: Replica, nowUs: Micros): ReplicaStatus => ({
   durableLsn: replica.writerVdl,
   highestReceivedLsn: replica.highestLsn,

@@ -43,13 +43,16 @@ import { lazyReplicaDdl } from './replica-tables.ts';
 import { abortSessionTransaction, activeReadViews } from './replica-transactions.ts';
 import { updateStreamRate } from './stream-rate.ts';
 
-/** A part of the stream that is missing this long is taken for lost. */
+/** How long a gap in the redo stream may last before the missing message is considered lost. */
 const GAP_TIMEOUT_US = 10_000;
 const FEEDBACK_INTERVAL_US = 100_000;
-/** A replica that asked to attach and heard nothing asks again. */
+/** How long a replica waits for an attach response before it retries. */
 const ATTACH_RETRY_US = 1_000_000;
 
-/** The writer's stream, put back in order by its sequence numbers, as a TCP connection would. */
+/**
+ * Handles a redo stream message. Out-of-order messages are buffered and processed by sequence
+ * number, as on a TCP connection.
+ */
 export function onRedoStream(
   replica: Replica,
   { message, atUs }: Delivery<RedoStreamMessage>,
@@ -72,7 +75,7 @@ export function onRedoStream(
 
 const armGapTimer = (): Effect => arm('gap', GAP_TIMEOUT_US, signal('STREAM_GAP'));
 
-/** A part of the stream and those that waited for it. */
+/** Accepts a stream message, then any buffered messages that directly follow it. */
 function acceptPartAndDrain(
   replica: Mutable<Replica>,
   stream: RedoStreamMessage,
@@ -88,7 +91,7 @@ function acceptPartAndDrain(
     acceptStreamPart(replica, buffered, atUs, effects);
 }
 
-/** Tells the writer in a while how far the replica has come. */
+/** Schedules a progress report to the writer, unless one is already scheduled. */
 function scheduleFeedback(replica: Mutable<Replica>, effects: Effect[]): void {
   if (replica.feedbackArmed) return;
   effects.push(arm('feedback', FEEDBACK_INTERVAL_US, signal('FEEDBACK_DUE')));
@@ -129,9 +132,9 @@ function acceptStreamPart(
 }
 
 /**
- * Applies whole mini-transactions, in order, and only up to the VDL the replica knows (SIGMOD'17
- * §4.2.4; the 2018 text prints "above"). A record of a page that is not cached is skipped: storage has
- * it.
+ * Applies queued mini-transactions whole and in order, up to the latest VDL received from the
+ * writer (SIGMOD'17 §4.2.4; the 2018 paper says "above" instead). Records for uncached pages are
+ * skipped, because storage has them.
  */
 function applyQueuedRedo(replica: Mutable<Replica>, atUs: Micros, effects: Effect[]): void {
   const from = replica.vdl;
@@ -156,13 +159,19 @@ function applyQueuedRedo(replica: Mutable<Replica>, atUs: Micros, effects: Effec
     effects.push(...lazyReplicaForwarding.module.wakeReadyReads(replica));
 }
 
-/** The VDL it knows; under mutations anything it was sent, or one record less than whole mini-transactions. */
+/**
+ * Returns the highest LSN that the replica may apply, which is the writer's VDL. Two protocol
+ * mutations deliberately change this: one removes the limit, and the other stops one record short.
+ */
 function maxApplyLsn({ settings: { mutations }, writerVdl }: Replica): Lsn {
   if (hasMutation(mutations, 'replica-beyond-vdl')) return Number.POSITIVE_INFINITY;
   return hasMutation(mutations, 'replica-record-by-record') ? writerVdl - 1 : writerVdl;
 }
 
-/** How long the parts that are through now had waited for the VDL that covers them. */
+/**
+ * Updates the replay latency: how long the most recently applied stream message waited for a VDL
+ * that covers it.
+ */
 function updateReplayLatency(replica: Mutable<Replica>, atUs: Micros): void {
   const { arrivals, vdl } = replica;
   const appliedCount = arrivals.firstIndex(({ lastLsn }) => lastLsn > vdl);
@@ -172,7 +181,10 @@ function updateReplayLatency(replica: Mutable<Replica>, atUs: Micros): void {
   replica.arrivals = arrivals.drop(appliedCount);
 }
 
-/** Where the mini-transaction that begins at an index ends, or the index while VDL is not there. */
+/**
+ * Returns the index just past the mini-transaction that starts at `begin`, or `begin` if that
+ * mini-transaction does not end at or below `vdl`.
+ */
 function endOfMtr(
   queue: AppendLog<LogRecord>,
   begin: number,
@@ -214,7 +226,7 @@ function withTail(groups: Vector<ReplicaGroup>, id: GroupId, tail: Lsn): Vector<
   return groups.with(id, newReplicaGroup(group, tail));
 }
 
-/** What reads of a group present from now on. */
+/** Sets the volume epoch that the replica sends with its reads from group `id`. */
 function withVolumeEpoch(
   groups: Vector<ReplicaGroup>,
   id: GroupId,
@@ -226,7 +238,9 @@ function withVolumeEpoch(
   return groups.with(id, { ...group, epochs: { volume, membership, geometry } });
 }
 
-/** Tells the writer how old a version reads here may still need (SIGMOD'17 §4.2.3). */
+/**
+ * Reports to the writer the oldest read point that this replica may still need (SIGMOD'17 §4.2.3).
+ */
 export function sendReplicaFeedback(replica: Replica): RuleResult<Replica> {
   const feedback: ReplicaFeedbackMessage = {
     type: 'FEEDBACK',
@@ -241,12 +255,13 @@ export function sendReplicaFeedback(replica: Replica): RuleResult<Replica> {
     effects.push(arm('feedback', FEEDBACK_INTERVAL_US, signal('FEEDBACK_DUE')));
   const next = cloneReplica(replica);
   next.feedbackArmed = holdsOldReadPoint;
-  // Whoever still reads here sees these commits: they need not be told apart any more.
+  // Commits at or below the oldest read point are visible to every read view, so they need not be
+  // tracked individually.
   next.history = pruneCommitHistory(replica.history, feedback.readPoint);
   return [next, effects];
 }
 
-/** The lowest point that a statement or a page read under way here still needs. */
+/** Returns the lowest LSN that any read view or in-flight page read on the replica still needs. */
 export function oldestReadPoint(replica: Replica): Lsn {
   let oldest = replica.vdl;
   for (const session of replica.sessions)
@@ -255,7 +270,10 @@ export function oldestReadPoint(replica: Replica): Lsn {
   return oldest;
 }
 
-/** A part of the stream did not come: the writer is asked for it, or for a place to begin at. */
+/**
+ * Asks the writer to resend the missed part of the redo stream or, if the replica cannot resume, to
+ * give it a new starting point.
+ */
 export function requestStreamAttach(replica: Replica): RuleResult<Replica> {
   const { id, cache, epoch, streamEpoch } = replica;
   const canResume = cache.size > 0 && streamEpoch === epoch;
@@ -277,7 +295,10 @@ export function requestStreamAttach(replica: Replica): RuleResult<Replica> {
   ];
 }
 
-/** Goes on with what was missed, up to the VDL as of now. */
+/**
+ * Accepts the stream messages that the replica missed, and applies them up to the writer's current
+ * VDL.
+ */
 export function replayMissedStream(
   replica: Mutable<Replica>,
   missed: readonly RedoStreamMessage[],
@@ -302,8 +323,9 @@ export function replayMissedStream(
 }
 
 /**
- * The cache as of the writer's VDL (protocol choice). Nothing in it is annulled, since a replica applies
- * nothing above VDL; pages of groups whose log the writer has not back to there are let go.
+ * Returns the cache brought up to the writer's VDL (protocol choice). The cache contains no
+ * annulled changes, because a replica never applies records above the VDL. A group's pages are
+ * evicted if the writer's records do not reach back far enough to update them.
  */
 function cacheAfterAttach(
   { cache, groups, settings }: Replica,
@@ -320,8 +342,8 @@ function cacheAfterAttach(
 }
 
 /**
- * Attached at the writer's VDL, and the stream from there on. No data are copied: the cache has what can be
- * brought up to date.
+ * Attaches the replica at the writer's VDL and follows the redo stream from there. No pages are
+ * copied: the replica keeps only the cached pages that it can bring up to date.
  */
 export function onAttachResponse(
   replica: Replica,
@@ -362,7 +384,7 @@ export function onAttachResponse(
   return [next, effects];
 }
 
-/** Reports how many of the replica's cached pages are left after it has attached. */
+/** Returns the note that reports how many cached pages the replica kept when it attached. */
 function attachedNote({ id, cache, streamEpoch }: Replica, pages: number): Effect {
   if (pages === 0) return note({ type: 'instance', instance: id, state: 'up' });
   return streamEpoch === NO_STREAM_EPOCH

@@ -5,10 +5,10 @@ import { findTable } from '../../database/reads/catalog-lookup.ts';
 import { Lazy } from '../../engine/lazy.ts';
 import type { Replica, ReplicaSession } from './replica.ts';
 
-/** The first picture runs no DDL, so these rules load later. */
+/** The replica's DDL handling. It is loaded lazily because the initial render runs no DDL. */
 export const lazyReplicaDdl = new Lazy<typeof import('./replica-ddl.ts')>();
 
-/** Adds the table that the session's SELECT is about to open to the tables of its transaction. */
+/** Records the table that the session's SELECT is about to open as used by its transaction. */
 export function trackOpenedTable(replica: Replica, session: ReplicaSession): ReplicaSession {
   const { txn, work } = session;
   if (txn === null || work?.statement.kind !== 'select' || work.scan !== null) return session;

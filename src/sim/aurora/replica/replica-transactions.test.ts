@@ -27,7 +27,10 @@ vi.setConfig({ testTimeout: 60_000 });
 const allowReadCommitted: Statement = { kind: 'set-read-committed', on: true };
 const setIsolation = (of: IsolationLevel): Statement => ({ kind: 'set-isolation', level: of });
 
-/** What a console session was answered, in order: an item, a number of rows, or a sentence. */
+/**
+ * Collects a client's replies in order. Each entry is the item in the first row, a status message
+ * or an error message.
+ */
 function collectReplies(cluster: TestCluster, client: string): readonly unknown[] {
   const replies: unknown[] = [];
   cluster.watch(({ envelope }) => {
@@ -40,7 +43,10 @@ function collectReplies(cluster: TestCluster, client: string): readonly unknown[
   return replies;
 }
 
-/** A row that the writer changes twice while session 101 reads it on a replica. */
+/**
+ * Returns a scenario in which the writer updates a row twice while session 101 reads it on a
+ * replica. The session starts with the statements in `first`.
+ */
 function readDuringUpdates(first: readonly Statement[]): readonly Intervention[] {
   return [
     actAt(0, sqlAct(102, [put(5, 'one')])),
@@ -187,7 +193,10 @@ describe('an idle transaction on a replica', () => {
   });
 });
 
-/** Sessions 105 to 108 stay at one reader each and read in transactions of either level. */
+/**
+ * Generates reads from sessions 105 to 108. Each session stays on one instance and uses
+ * transactions at either isolation level.
+ */
 const arbitraryRead: fc.Arbitrary<Act> = fc
   .tuple(
     fc.integer({ min: 105, max: 108 }),

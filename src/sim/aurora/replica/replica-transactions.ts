@@ -14,7 +14,7 @@ const READ_COMMITTED_ON_MESSAGE =
 const READ_COMMITTED_OFF_MESSAGE =
   'New transactions of this session use REPEATABLE READ on this replica.';
 
-/** A connection that has not been used yet. */
+/** Returns a new session with default settings and no transaction. */
 export const newReplicaSession = (
   id: number,
   database: string | null,
@@ -37,8 +37,8 @@ interface TransactionControlResult {
 }
 
 /**
- * What BEGIN, COMMIT, ROLLBACK and SET make of a connection to a replica, and what is answered; null for
- * a statement that is none of these. Nothing is written for any of them.
+ * Executes BEGIN, COMMIT, ROLLBACK or SET on a replica, none of which writes anything. Returns the
+ * updated session and the reply text, or null for any other statement.
  */
 export function executeTransactionControl(
   session: ReplicaSession,
@@ -97,8 +97,9 @@ function setReadCommitted(
 }
 
 /**
- * The session with the read view of its next statement: the VDL applied here, unless its transaction
- * has one already (SIGMOD'18 §3.4). The first SELECT of a transaction takes it, at REPEATABLE READ.
+ * Assigns the read view for the session's next statement: the transaction's view if it has one,
+ * otherwise the replica's VDL (SIGMOD'18 §3.4). At REPEATABLE READ, the first SELECT fixes the view
+ * for the whole transaction.
  */
 export function assignReadView(
   session: ReplicaSession,
@@ -111,14 +112,20 @@ export function assignReadView(
   return retainsView ? { ...session, view, txn: { ...txn, view } } : { ...session, view };
 }
 
-/** The points that a session's reads still need: those of its statement and of its transaction. */
+/**
+ * Returns the read views that the session still needs, for its running statement and for its
+ * transaction.
+ */
 export function activeReadViews({ work, view, txn }: ReplicaSession): readonly Lsn[] {
   const txnView = txn?.view ?? null;
   const views = work === null ? [] : [view];
   return txnView === null ? views : [...views, txnView];
 }
 
-/** A session whose transaction cannot go on: its next statement is told so, once. */
+/**
+ * Aborts the session's transaction, if it has one. The next statement then fails once with an
+ * error.
+ */
 export const abortSessionTransaction = (session: ReplicaSession): ReplicaSession => ({
   ...session,
   work: null,

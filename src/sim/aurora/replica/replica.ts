@@ -1,3 +1,11 @@
+/**
+ * A read replica (SIGMOD'17 §4.2.4, SIGMOD'18 §3.2 to §3.4). It shares the writer's storage volume
+ * and keeps its own buffer cache current by applying the writer's redo stream. This file defines
+ * its state, `Replica`. `replica-stream.ts` receives and applies the stream and reattaches after a
+ * gap. `replica-sessions.ts` runs queries and fetches uncached pages, and `replica-transactions.ts`
+ * manages read views. The other files cover DDL, volume growth, write forwarding and status
+ * reporting.
+ */
 import type { Lsn, PageNo, SessionId, TxnId } from '../../database/ids.ts';
 import type { Page } from '../../database/pages/page.ts';
 import { emptyCache, type PageCache, putPage } from '../../database/pages/page-cache.ts';
@@ -19,19 +27,25 @@ import type { LogRecord } from '../volume/record.ts';
 import type { ForwardingSession } from './forwarding-session-state.ts';
 import { type StreamRate, ZERO_STREAM_RATE } from './stream-rate.ts';
 
-/** A transaction on a replica: it only reads here, so all there is to it is what it sees. */
+/** A transaction on a replica. It only reads locally, so its state is mainly its read view. */
 interface ReadTransaction {
-  /** The session's level when it began. */
+  /** The session's isolation level when the transaction began. */
   readonly isolation: IsolationLevel;
-  /** REPEATABLE READ: the view of all its SELECTs, taken by the first; null before. */
+  /**
+   * At REPEATABLE READ, the read view that all of the transaction's SELECTs share. Null until the
+   * first SELECT takes it.
+   */
   readonly view: Lsn | null;
-  /** The root pages of the tables that it has read. */
+  /** The root pages of the tables that the transaction has read. */
   readonly tables: readonly PageNo[];
-  /** What it is at the writer, once it has forwarded a change. */
+  /** The transaction's ID on the writer, once it has forwarded a change. */
   readonly writerTxn?: TxnId | null;
 }
 
-/** A read under way, and the records of its page that were applied meanwhile. */
+/**
+ * An in-flight page read, with the records for that page that the replica has applied since the
+ * request.
+ */
 export interface ReplicaPageRead extends PendingPageRead {
   readonly redoSinceRequest: readonly LogRecord[];
 }
@@ -40,15 +54,18 @@ export interface ReplicaPageRead extends PendingPageRead {
 export interface ReplicaSession {
   readonly id: SessionId;
   readonly database: string | null;
-  /** What transactions that begin from now on get. */
+  /** The isolation level for new transactions. */
   readonly isolation: IsolationLevel;
-  /** `aurora_read_replica_read_committed`. */
+  /** The value of `aurora_read_replica_read_committed`. */
   readonly allowsReadCommitted: boolean;
   readonly txn: ReadTransaction | null;
-  /** Its transaction was cut off, and it has not been told yet. A string is the error to report instead of the usual one. */
+  /**
+   * Set if the transaction was aborted and the client has not been notified yet. A string is the
+   * error to report instead of the default one.
+   */
   readonly txnLost: boolean | string;
   readonly work: ReadState | null;
-  /** The read view of the statement under way. */
+  /** The read view of the running statement. */
   readonly view: Lsn;
 }
 
@@ -58,7 +75,7 @@ interface StreamPartArrival {
 }
 
 export interface ReplicaGroup extends GroupRouting {
-  /** Last record of the group at or below the replica's VDL. */
+  /** The LSN of the group's last record at or below the replica's VDL. */
   readonly tail: Lsn;
 }
 
@@ -66,57 +83,60 @@ export interface ReplicaGroup extends GroupRouting {
 export const NO_STREAM_EPOCH = 0;
 
 /**
- * A read replica: a private page cache kept current from the writer's stream, on the same volume
- * (SIGMOD'17 §4.2.4). All of it is memory.
+ * The state of a read replica: a private page cache over the shared volume, kept current from the
+ * writer's redo stream (SIGMOD'17 §4.2.4). None of it is persistent.
  */
 export interface Replica {
   readonly role: 'replica';
   readonly id: ActorId;
   readonly settings: InstanceSettings;
-  /** How often it was started. */
+  /** The number of times that the instance has started. */
   readonly boot: number;
-  /** Whom it follows, and the volume epoch that one opened. */
+  /** The writer that this replica follows. `epoch` is that writer's volume epoch. */
   readonly writer: ActorId;
   readonly epoch: number;
   readonly ranges: readonly TruncationRange[];
   readonly cache: PageCache;
   readonly history: CommitHistory;
-  /** The VDL it has applied up to: no page here holds anything above. */
+  /** The VDL up to which the replica has applied redo. No cached page has a higher LSN. */
   readonly vdl: Lsn;
-  /** The writer's VDL as far as it has been told, and when the writer got there. */
+  /** The latest VDL received from the writer. `writerVdlAtUs` is when the writer reached it. */
   readonly writerVdl: Lsn;
   readonly writerVdlAtUs: Micros;
   readonly sequence: number;
-  /** Whose stream the parts are counted in: the volume epoch of its writer. */
+  /** The volume epoch of the stream that `sequence` refers to. */
   readonly streamEpoch: number;
-  /** Parts of the stream that came before their turn. */
+  /** Stream messages that arrived early and are waiting for their predecessors. */
   readonly outOfOrder: readonly RedoStreamMessage[];
-  /** Records above VDL, in whole mini-transactions. */
+  /** Received records above the replica's VDL, in whole mini-transactions. */
   readonly queue: AppendLog<LogRecord>;
   readonly highestLsn: Lsn;
   readonly groups: Vector<ReplicaGroup>;
   readonly sessions: readonly ReplicaSession[];
-  /** When the vCPUs that were busy at the last statement are free. */
+  /** The times at which the busy vCPUs become free, as of the last statement. */
   readonly vcpusFreeUs: readonly Micros[];
   readonly reads: readonly ReplicaPageRead[];
   readonly nextRequest: number;
-  /** Sessions whose writes go to the writer. */
+  /** The sessions that forward their writes to the writer. */
   readonly forwardingSessions: readonly ForwardingSession[];
   readonly statusQueries: readonly ReplicaStatusQuery[];
-  /** When it last received the writer's stream in order. */
+  /** When the replica last received an in-order stream message. */
   readonly lastContactUs: Micros;
   readonly feedbackArmed: boolean;
   readonly lagUs: Micros;
-  /** When parts arrived whose last record is not applied yet, by that record. */
+  /** The arrival time and last LSN of each stream message that is not fully applied yet. */
   readonly arrivals: AppendLog<StreamPartArrival>;
-  /** How long the records applied last had waited for VDL. */
+  /** How long the most recently applied records waited for the VDL. */
   readonly replayUs: Micros;
   readonly streamRate: StreamRate;
   readonly applied: number;
   readonly skipped: number;
   readonly hits: number;
   readonly misses: number;
-  /** Commits it returned while it was the writer: statistics, nothing depends on them. */
+  /**
+   * The number of commits that this instance acknowledged while it was the writer. Used only for
+   * statistics.
+   */
   readonly commits: number;
 }
 
@@ -126,13 +146,13 @@ export interface ReplicaInput {
   readonly writer: ActorId;
   readonly lsn: Lsn;
   readonly settings: InstanceSettings;
-  /** Pages as of `lsn` that it has already read. */
+  /** The pages that are initially cached, as of `lsn`. */
   readonly warmPages: readonly Page[];
-  /** Who keeps each group, in order. */
+  /** The routing information of each protection group, indexed by group ID. */
   readonly groups: readonly GroupRouting[];
 }
 
-/** A replica attached to a volume at `lsn`, its cache empty. */
+/** Returns a replica attached to the volume at `lsn`, with `warmPages` in its cache. */
 export function newReplica(input: ReplicaInput): Replica {
   const { id, writer, lsn, settings, groups } = input;
   const { cachePages } = settings;
@@ -175,13 +195,19 @@ export function newReplica(input: ReplicaInput): Replica {
   };
 }
 
-/** A group as a replica knows it, its last record at or below VDL given. Written out: streams need it. */
+/**
+ * Combines a group's routing information with its tail LSN. The fields are listed rather than
+ * spread because this runs for every streamed record.
+ */
 export const newReplicaGroup = (
   { membership, members, hosts, latencyUs, epochs }: GroupRouting,
   tail: Lsn,
 ): ReplicaGroup => ({ membership, members, hosts, latencyUs, epochs, tail });
 
-/** Written out: a spread costs V8 twenty times as much. */
+/**
+ * Returns a shallow copy. The fields are listed because an object spread is about 20 times slower
+ * in V8.
+ */
 export function cloneReplica(replica: Replica): Mutable<Replica> {
   return {
     role: 'replica',

@@ -5,7 +5,10 @@ import { recordBytes } from '../volume/record-bytes.ts';
 const RATE_WINDOW_US = 1_000_000;
 const KIB = 1_024;
 
-/** How fast the stream came: bytes of the window that is open, and the rate of the one before. */
+/**
+ * Measures the redo stream's throughput. `bytes` counts the current window, and `kibPerSecond` is
+ * the rate of the previous one.
+ */
 export interface StreamRate {
   readonly sinceUs: Micros;
   readonly bytes: number;
@@ -14,7 +17,7 @@ export interface StreamRate {
 
 export const ZERO_STREAM_RATE: StreamRate = { sinceUs: 0, bytes: 0, kibPerSecond: 0 };
 
-/** The rate with one more part of the stream. */
+/** Adds a stream message to the current window, or starts a new window if a second has passed. */
 export function updateStreamRate(
   rate: StreamRate,
   stream: RedoStreamMessage,
@@ -34,7 +37,7 @@ function streamPartBytes({ records }: RedoStreamMessage): number {
   return bytes;
 }
 
-/** The rate as of a moment: none when nothing has come for a while. */
+/** Returns the stream rate at `nowUs`, or 0 if no message has arrived recently. */
 export const streamKibPerSecondAt = (
   { sinceUs, kibPerSecond }: StreamRate,
   nowUs: Micros,

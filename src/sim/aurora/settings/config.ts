@@ -1,3 +1,10 @@
+/**
+ * The configuration of a simulated Aurora cluster. `ClusterConfig` holds the topology, network and
+ * failure detection settings, the workload and the initial data. Defaults follow the papers where
+ * they give a figure. `instance-settings.ts` derives the subset that a database instance needs.
+ * `engine-version.ts` versions the simulator's behavior so that saved runs replay identically, and
+ * `mutation-list.ts` lists the protocol rules that can be broken on purpose.
+ */
 import { UNDO_ENTRIES_PER_PAGE } from '../../database/pages/page.ts';
 import type { VolumeSpec } from '../../database/volume.ts';
 import type { WorkloadConfig } from '../../database/workload.ts';
@@ -5,87 +12,122 @@ import type { Micros } from '../../engine/time.ts';
 import type { EngineVersion } from './engine-version.ts';
 import type { MutationName } from './mutations.ts';
 
-/** How PGCL is decided: from SCLs (the definition) or by counting each record's acks (Figure 3 as printed). */
+/**
+ * How the PGCL is computed: from the segments' SCLs, as the paper defines it, or by counting each
+ * record's acks, as its Figure 3 shows (SIGMOD'18).
+ */
 export type PgclRule = 'scl' | 'perRecord';
 
 /**
- * Which sets of copies make a write durable. `4/6` is Aurora's; `3/4` is what an extended loss of a zone
- * leaves (SIGMOD'18 §4.1), `full-tail` three full and three log-only copies (§4.2); the others are there
- * to be compared. Reads use the dual expression.
+ * Determines which sets of segments form a write quorum. `4/6` is Aurora's model. `3/4` applies
+ * during the extended loss of an AZ (SIGMOD'18 §4.1), and `full-tail` has three full and three
+ * log-only segments (§4.2). The others exist for comparison. The read quorum is the dual of the
+ * write quorum.
  */
 export type QuorumModelName = '4/6' | '3/4' | '2/3' | '6/6' | 'full-tail';
 
-/** Who notices failures by itself, and after how long. Off: only what a person asks for is done. */
+/**
+ * Settings for automatic failure detection. If `on` is false, failover and repair happen only at
+ * the user's request.
+ */
 export interface FailureDetectionConfig {
   readonly on: boolean;
-  /** How often an instance tells the control plane that it lives. */
+  /** How often an instance sends a heartbeat to the control plane. */
   readonly heartbeatUs: Micros;
-  /** An instance that was not heard of for this long is taken for dead. */
+  /** An instance that sends no heartbeat for this long is considered down. */
   readonly instanceUs: Micros;
-  /** A member that leaves writes unacknowledged for this long is suspected (protocol choice: 1 s). */
+  /**
+   * A segment that leaves writes unacknowledged for this long is suspected of having failed
+   * (protocol choice: 1 s).
+   */
   readonly segmentUs: Micros;
-  /** How long clients go on using an address of the cluster endpoint that they know. */
+  /** How long clients cache the address of the cluster endpoint. */
   readonly endpointUs: Micros;
 }
 
 export interface ClusterConfig {
-  /** No setting: a run keeps the engine that it was made with. */
+  /**
+   * The version of the simulator's behavior. It is not a user setting: a run keeps the version that
+   * created it.
+   */
   readonly engine: EngineVersion;
-  /** What the workload is made of: SQL through the whole database, or single bare records. */
+  /**
+   * The kind of workload: SQL statements that run through the whole database, or single raw log
+   * records.
+   */
   readonly source: 'sql' | 'records';
   readonly groups: number;
   readonly pagesPerGroup: number;
   readonly hostsPerZone: number;
   readonly replicas: number;
   readonly connections: number;
-  /** Processors of each instance: 2 for an r3.large, up to 32 for an r3.8xlarge (SIGMOD'17 §6.1.1). */
+  /**
+   * The number of vCPUs per instance, from 2 for an r3.large to 32 for an r3.8xlarge (SIGMOD'17
+   * §6.1.1).
+   */
   readonly vcpus: number;
-  /** Changes of rows that one undo page remembers. */
+  /** The number of row changes that fit in one undo page. */
   readonly undoEntries: number;
   readonly cachePages: number;
-  /** Built pages each segment keeps. */
+  /** The number of reconstructed pages that each segment caches. */
   readonly builtPages: number;
-  /** LSN Allocation Limit: no LSN above VDL + this (SIGMOD'17 §4.2.1). */
+  /**
+   * The LSN allocation limit: the writer allocates no LSN more than this far above the VDL
+   * (SIGMOD'17 §4.2.1).
+   */
   readonly allocationLimit: number;
   readonly pgclRule: PgclRule;
-  /** Chance that any one message to or from a segment is lost, in parts per million. */
+  /** The probability that a message to or from a segment is lost, in parts per million. */
   readonly lossPpm: number;
-  /** Chance that one disk write or page read takes `tailUs` longer, in parts per million. */
+  /**
+   * The probability that a disk write or page read is delayed by `tailUs`, in parts per million.
+   */
   readonly tailPpm: number;
   readonly tailUs: Micros;
-  /** Chance that a message to or from a segment arrives twice, in parts per million. */
+  /** The probability that a message to or from a segment is duplicated, in parts per million. */
   readonly duplicatePpm: number;
-  /** Every time the network, disks and processors take, in thousandths of the usual. */
+  /**
+   * A scale factor for all network, disk and CPU latencies, in thousandths. The normal value is
+   * 1,000.
+   */
   readonly latencyPermille: number;
   readonly quorumModel: QuorumModelName;
   readonly detection: FailureDetectionConfig;
-  /** The volume grows up to so many groups. */
+  /** The maximum number of protection groups that the volume can grow to. */
   readonly maxGroups: number;
-  /** What a segment weighs when it is copied, whatever its toy pages do: 10 GB (SIGMOD'17 §2.2). */
+  /**
+   * The nominal size of a segment, used to compute copy times regardless of its simulated contents.
+   * The default is 10 GB (SIGMOD'17 §2.2).
+   */
   readonly segmentBytes: number;
-  /** Speed of copying a segment, in megabits a second: 10 Gbit/s (SIGMOD'17 §2.2). */
+  /** The bandwidth for copying a segment, in Mbit/s. The default is 10 Gbit/s (SIGMOD'17 §2.2). */
   readonly copyMbps: number;
-  /** After so long a repair asks again whoever has not answered (protocol choice: 200 ms). */
+  /** How long a repair waits before it retries unanswered requests (protocol choice: 200 ms). */
   readonly repairRoundUs: Micros;
-  /** How often a segment stages log and pages to the object store; 0 for never. */
+  /**
+   * How often a segment backs up its log and pages to the object store, or 0 to disable backups.
+   */
   readonly backupEveryUs: Micros;
-  /** How often a segment checks what it stores; 0 for never. */
+  /** How often a segment verifies the checksums of its pages, or 0 to disable scrubbing. */
   readonly scrubEveryUs: Micros;
-  /** A replica that lags more than this starts over (protocol choice: 30 s; no figure is published). */
+  /**
+   * A replica that lags by more than this is restarted (protocol choice: 30 s; no figure is
+   * published).
+   */
   readonly replicaBehindUs: Micros;
-  /** Rules that are broken on purpose. */
+  /** The protocol rules that are deliberately broken in this run. */
   readonly mutations: readonly MutationName[];
   readonly workload: WorkloadConfig;
   readonly volume: VolumeSpec;
 }
 
-/** All that can be set. */
+/** The part of `ClusterConfig` that the user can set. */
 export type ClusterSettings = Omit<ClusterConfig, 'engine'>;
 
 export const clusterSettingsOf = ({ engine: _, ...settings }: ClusterConfig): ClusterSettings =>
   settings;
 
-/** How much a cluster bears, and how it deals with what goes wrong, unless a scenario says otherwise. */
+/** The default capacity and failure handling settings, which a scenario can override. */
 export const DEFAULT_CLUSTER_TUNING = {
   vcpus: 32,
   undoEntries: UNDO_ENTRIES_PER_PAGE,

@@ -1,91 +1,154 @@
 /**
- * By whose rules a run is played. Links and files say it: one of an earlier engine shows for ever what it showed
- * when it was made.
+ * The version of the simulator's behavior. Links and saved files record their version, so that an
+ * older run always replays exactly as it did when it was created.
  */
 export type EngineVersion = 2 | 3 | 4 | 5 | 6 | 7;
 
-/** The engine of today, which everything new is played by. */
+/** The current engine version, used for all new runs. */
 export const ENGINE_VERSION: EngineVersion = 7;
 
-/** The engine that plays what some version made: the oldest one kept for those before it, ours for those to come. */
+/**
+ * Returns the engine version that replays a run saved with `savedVersion`. Versions older than the
+ * oldest supported one map to that one, and future versions map to the current one.
+ */
 export const supportedEngineVersion = (savedVersion: number): EngineVersion =>
   ([2, 3, 4, 5, 6] as const).find((engine) => savedVersion < engine + 1) ?? ENGINE_VERSION;
 
-/** Every rule that changed the events of a run, and the engine that brought it. */
+/**
+ * Maps each behavior change that affects a run's events to the engine version that introduced it.
+ */
 const RULE_INTRODUCED_IN = {
-  /** Groups that nobody writes to hear when no read needs their log any more. */
+  /**
+   * The writer sends its minimum read point to idle groups, so that they can garbage-collect their
+   * logs.
+   */
   'read floor told to idle groups': 3,
-  /** Replicas bring their caches up to date when the volume has a new writer, and go on with them. */
+  /** When the volume gets a new writer, replicas update their caches instead of discarding them. */
   'caches outlive the writer': 3,
-  /** A segment that leaves a read waiting counts as that slow, also when another answers first. */
+  /**
+   * The time that a read spends waiting on a segment counts toward that segment's latency, even if
+   * another segment responds first.
+   */
   'silence counts as slow': 3,
-  /** A recovery goes by what copies have in pages where none of them has heard of a VDL. */
+  /**
+   * If no segment has received a VDL, recovery derives a lower bound from the segments' base pages.
+   */
   'pages tell what is durable': 4,
-  /** What joined and was replaced again is erased only when others have recorded that, whatever it says meanwhile. */
+  /**
+   * A segment that joined and was then replaced is erased only after its removal is recorded, even
+   * if a delayed message from it arrives.
+   */
   'a late word erases no former member': 4,
-  /** A member that is suspected has to answer anew: what it said before may be lost with it. */
+  /**
+   * A suspected segment is cleared only by a new report, because the data that it reported earlier
+   * may since have been lost.
+   */
   'old words clear nobody': 4,
-  /** A writer that hears of a group before the one that lies between asks for both. */
+  /**
+   * A writer that receives new groups out of order requests the geometry again instead of skipping
+   * a group.
+   */
   'groups are taken in their order': 4,
-  /** A new member that has caught up says so, and a second suspect is looked after at once: neither waits for a round. */
+  /**
+   * Repair proceeds without waiting for the next periodic round: a replacement segment reports as
+   * soon as it has caught up, and a second suspect is handled immediately.
+   */
   'repair waits for no round': 5,
-  /** A page of which a copy has no version that old is not there, rather than empty. */
+  /**
+   * If a segment has no version of a page that is old enough, the page is treated as unavailable
+   * rather than empty.
+   */
   'no version is no page': 5,
-  /** Batches of all groups leave an instance one after another. */
+  /** An instance sends the batches of all groups sequentially, through a single sender. */
   'one sender': 5,
-  /** A statement waits while all processors of its instance are busy. */
+  /** A statement waits while all vCPUs of its instance are busy. */
   'sessions share vCPUs': 5,
-  /** Mirrored MySQL's redo log is as small beside its data as the service's. */
+  /**
+   * In the mirrored MySQL baseline, the redo log has the same size relative to the data as in the
+   * real service.
+   */
   'scaled redo log': 5,
-  /** A replica forwards the writes of a session that asks for it, and tells people so when it refuses one. */
+  /**
+   * A replica forwards the writes of sessions that enable forwarding, and suggests forwarding when
+   * it rejects a write.
+   */
   'writes forwarded': 5,
-  /** A page that is taken again is read first, so that its next record points back to its last. */
+  /**
+   * A freed page is read before it is reused, so that its next record links back to its last one.
+   */
   'free pages are read': 5,
-  /** A recovery whose read quorum is replaced before it has decided asks the new members. */
+  /**
+   * If a membership change breaks a recovery's read quorum before the VDL is computed, recovery
+   * polls the new segments.
+   */
   'the read quorum is of now': 5,
-  /** What people type does what MySQL's manual says: see `sim/database/mysql-semantics.ts`. */
+  /** SQL statements behave as the MySQL manual specifies. See `sim/database/mysql-semantics.ts`. */
   'statements by the manual': 6,
-  /** A replica tells the writer how far it lags. */
+  /** A replica reports its lag to the writer. */
   'lag is reported': 6,
-  /** Feedback that confirms no more of the stream than before does not end a replica's silence. */
+  /** A replica whose feedback shows no progress in the redo stream still counts as unresponsive. */
   'repeated feedback is silence': 6,
-  /** A transaction lives on one connection to one instance, and no other instance or connection can continue it. */
+  /**
+   * A transaction belongs to one connection on one instance. No other connection or instance can
+   * continue it.
+   */
   'transactions belong to connections': 7,
   /** The buffer cache survives a restart of the database engine, but not of the host. */
   'cache survives an engine restart': 7,
-  /** A rollback ends where a damaged undo chain stops leading to older entries, instead of following a cycle. */
+  /**
+   * A rollback stops if a corrupted undo chain no longer leads to older entries, instead of
+   * following a cycle.
+   */
   'rollback checks undo order': 7,
-  /** Undo grows while purge is held back, instead of making writes wait. */
+  /** The undo log grows while purge is held back, instead of blocking writes. */
   'undo grows': 7,
-  /** A segment thins out the versions of a page that pile up while garbage collection is held back. */
+  /**
+   * A segment drops some of the page versions that accumulate while garbage collection is held
+   * back.
+   */
   'page versions are thinned out': 7,
-  /** A client also gives up on a replaced writer when the statement was already a retry. */
+  /** A client times out on a replaced writer even if the statement is already a retry. */
   'retried statements time out': 7,
-  /** A console session looks the cluster endpoint up without a delay when its statement is first refused. */
+  /**
+   * A console session resolves the cluster endpoint immediately when its statement is first
+   * refused.
+   */
   'console reconnects at once': 7,
-  /** The volume also grows while a zone is down. The missing segments are created when their nodes return. */
+  /**
+   * The volume can grow while an AZ is down. The missing segments are created when their nodes are
+   * restored.
+   */
   'a write quorum founds a group': 7,
   /** With write forwarding, a session never reads the partial changes of its own failed statement. */
   'reads wait for a statement rollback': 7,
-  /** Recovery counts its quorums again when a protection group's membership changes. */
+  /** Recovery recounts its quorums when a protection group's membership changes. */
   'recovery recounts quorums': 7,
-  /** While no writer is open, the control plane checks the storage nodes and repairs their segments. */
+  /**
+   * While no writer has the volume open, the control plane checks the storage nodes and repairs
+   * their segments.
+   */
   'repair needs no writer': 7,
   /** No instance starts in an Availability Zone that is down or partitioned. */
   'no instance in a failed zone': 7,
-  /** A query of `replica_host_status` probes the other instances, so that it shows which of them are in contact. */
+  /**
+   * A query on `replica_host_status` probes the other instances to show which of them are
+   * reachable.
+   */
   'replica status is probed': 7,
   /** A replica ignores READ COMMITTED unless the session has set `aurora_read_replica_read_committed`. */
   'replicas stay at repeatable read': 7,
-  /** A replica closes the connections that use a table when it applies DDL on that table. */
+  /** When a replica applies DDL on a table, it closes the connections that are using that table. */
   'DDL ends replica transactions': 7,
-  /** The workload gives up a read at a replica that holds up its writes. */
+  /** The workload times out a replica read that is blocking its writes. */
   'replica reads time out': 7,
-  /** A client that gave up on a replaced writer does not take its late reply for the reply to a later statement. */
+  /**
+   * After a client times out on a replaced writer, it drops that writer's late reply instead of
+   * matching it to a later statement.
+   */
   'late replies are dropped': 7,
 } as const satisfies Readonly<Record<string, EngineVersion>>;
 
-/** Asked wherever such a rule takes effect. */
+/** True if the engine version includes the given behavior change. */
 export const engineHasRule = (
   engine: EngineVersion,
   rule: keyof typeof RULE_INTRODUCED_IN,

@@ -7,7 +7,7 @@ import type { ClusterConfig } from './config.ts';
 import { type EngineVersion, engineHasRule } from './engine-version.ts';
 import { hasMutation } from './mutations.ts';
 
-/** What every instance of a cluster is started with, whichever part it plays. */
+/** The settings shared by every instance in a cluster, whether it is the writer or a replica. */
 export interface InstanceSettings
   extends Pick<
     ClusterConfig,
@@ -24,20 +24,28 @@ export interface InstanceSettings
     | 'replicaBehindUs'
     | 'maxGroups'
   > {
-  /** Groups that the volume begins with, and the LSN that every group begins at. */
+  /**
+   * The initial number of protection groups. `initialLsn` is the LSN at which every group starts.
+   */
   readonly initialGroups: number;
   readonly initialLsn: Lsn;
-  /** The database that new connections start in; null when the volume has none. */
+  /** The default database for new connections, or null if the volume has none. */
   readonly defaultDatabase: string | null;
   /** The instances that the cluster starts with. */
   readonly instances: readonly ActorId[];
 }
 
-/** How far undo may grow, in entries. */
+/**
+ * Returns the number of entries that the undo log may grow to, or 0 for engine versions in which it
+ * cannot grow.
+ */
 export const maxUndoEntriesFor = (engine: EngineVersion): number =>
   engineHasRule(engine, 'undo grows') ? MAX_UNDO_ENTRIES : 0;
 
-/** What a writer opens a volume of so many groups with, at first and after a recovery. */
+/**
+ * Returns the options with which a writer opens a volume of `groups` protection groups, at startup
+ * or after recovery.
+ */
 export const databaseOptionsFor = (
   settings: InstanceSettings,
   groups: number,
@@ -54,7 +62,7 @@ export const databaseOptionsFor = (
   byManual: engineHasRule(settings.engine, 'statements by the manual'),
 });
 
-/** What the catalogue of a new volume says. */
+/** Returns the value comparison rules to store in the catalog of a new volume. */
 export const comparisonOptionsFor = (engine: EngineVersion): ComparisonOptions => ({
   ...(engine > 2 && { collated: true }),
   ...(engineHasRule(engine, 'statements by the manual') && { exactTimes: true }),

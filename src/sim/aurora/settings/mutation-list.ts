@@ -1,14 +1,14 @@
-/** A rule that can be broken on purpose, to see who notices. */
+/** A protocol rule that can be deliberately broken, to show which invariant detects the failure. */
 export interface ProtocolMutation {
   readonly id: MutationName;
   readonly title: string;
-  /** What the broken rule does instead. */
+  /** A description of the broken behavior. */
   readonly says: string;
-  /** Invariants of which at least one has to catch it. */
+  /** The IDs of the invariants expected to detect the mutation. At least one of them must fail. */
   readonly caughtBy: readonly string[];
 }
 
-/** Every mutation: those that the papers' own text suggests first. */
+/** All protocol mutations. Those suggested by the papers' own text come first. */
 export const PROTOCOL_MUTATIONS = [
   {
     id: 'commit-at-four-acks',

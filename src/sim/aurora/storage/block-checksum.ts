@@ -1,12 +1,16 @@
 import type { Page } from '../../database/pages/page.ts';
 import { Lazy } from '../../engine/lazy.ts';
 
-/** No sum is added up before somebody has damaged a block. */
+/**
+ * The checksum code. It is loaded lazily because no checksum is computed until a page has been
+ * corrupted.
+ */
 export const lazyChecksums = new Lazy<typeof import('./block-crc.ts')>();
 
 /**
- * Whether a block still has the sum that it was written with. An image never changes, and a damaged copy is
- * another one: so only that has to be added up.
+ * True if `block` has the same checksum as the page that was originally written. Pages are
+ * immutable and corruption creates a new object, so checksums are computed only if the two are
+ * different objects.
  */
 export const checksumMatches = (block: Page, written: Page): boolean =>
   block === written ||

@@ -11,8 +11,8 @@ import type { DatabaseEntry, DroppedTree } from '../../database/statements/table
 import { finalizeHash, hashText, mixHash } from '../../engine/random/keyed-random.ts';
 
 /**
- * The check sum of a block (SIGMOD'17 §3.3 step 8: "periodically validate CRC codes on pages"): 32 bits
- * that depend on the page's number, its LSN and everything on it.
+ * Returns a 32-bit checksum of the page's number, LSN and contents (SIGMOD'17 §3.3 step 8:
+ * "periodically validate CRC codes on pages").
  */
 export const pageChecksum = (page: Page): number =>
   finalizeHash(mixBody(mixNumber(mixNumber(0, page.no), page.lsn), page));
@@ -40,7 +40,7 @@ function mixBody(hash: number, { body }: Page): number {
   }
 }
 
-/** Both halves of a whole number of up to 53 bits. */
+/** Mixes in the low and high halves of an integer of up to 53 bits. */
 const mixNumber = (hash: number, number: number): number =>
   mixHash(mixHash(hash, number | 0), Math.floor(number / 0x1_0000_0000));
 
@@ -84,7 +84,10 @@ function mixUndoEntry(hash: number, entry: UndoEntry): number {
 const mixEndMark = (hash: number, { txn, lsn, outcome }: TxnEndMark): number =>
   mixHash(mixNumber(mixNumber(hash, txn), lsn), outcome === 'committed' ? 1 : 0);
 
-/** The catalogue changes rarely and is deep: its text form will do. */
+/**
+ * Hashes the entry's JSON form, which is adequate because the catalog is deeply nested but rarely
+ * changes.
+ */
 const mixDatabase = (hash: number, database: DatabaseEntry): number =>
   mixHash(hash, hashText(JSON.stringify(database)));
 
@@ -92,8 +95,8 @@ const mixDroppedTrees = (hash: number, dropped: readonly DroppedTree[]): number 
   dropped.reduce((sum, { root, txn }) => mixNumber(mixNumber(sum, root), txn), hash);
 
 /**
- * What a failing disk makes of a block: one bit of it flipped. The copy differs from the image in one
- * place only, and looks like a page.
+ * Returns a copy of the page with one bit flipped, as a failing disk might produce. The copy
+ * differs in one place only and is still a well-formed page.
  */
 export function corruptPage(page: Page): Page {
   const { no, lsn, body } = page;
@@ -120,7 +123,10 @@ export function corruptPage(page: Page): Page {
   }
 }
 
-/** The last column with another value, or, where that cannot be told from the key, another writer. */
+/**
+ * Alters the row's last column. If the key is the only column, it alters the transaction ID
+ * instead.
+ */
 function corruptRow(row: Row): Row {
   const last = row.values.length - 1;
   const value = row.values[last];

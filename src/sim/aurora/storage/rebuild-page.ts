@@ -7,20 +7,23 @@ import { checksumMatches } from './block-checksum.ts';
 import type { Segment } from './segment.ts';
 import type { StoredPage } from './stored-page.ts';
 
-/** Index of the newest version of a stored page at or below an LSN; -1 when there is none. */
+/** Returns the index of the newest version at or below LSN `upTo`, or -1 if there is none. */
 export function versionIndexAt(stored: StoredPage | undefined, upTo: Lsn): number {
   const versions = stored?.versions ?? [];
   for (let i = versions.length - 1; i >= 0; i--) if ((versions[i]?.lsn ?? 0) <= upTo) return i;
   return -1;
 }
 
-/** The newest stored version of a page at or below an LSN, whether it is sound or not. */
+/**
+ * Returns the newest stored version of a page at or below LSN `upTo`, without verifying its
+ * checksum.
+ */
 export const pageVersionAt = (segment: Segment, pageIndex: number, upTo: Lsn): Page => {
   const stored = segment.pages[pageIndex];
   return stored?.versions[versionIndexAt(stored, upTo)] ?? emptyPage(segment.firstPage + pageIndex);
 };
 
-/** Whether a stored version still has the sum it was written with (SIGMOD'17 §3.3 step 8). */
+/** True if the stored version passes its checksum (SIGMOD'17 §3.3 step 8). */
 export function isVersionIntact(stored: StoredPage, index: number): boolean {
   const version = stored.versions[index];
   const written = stored.originals[index];
@@ -28,8 +31,9 @@ export function isVersionIntact(stored: StoredPage, index: number): boolean {
 }
 
 /**
- * Whether all versions of a page are newer than an LSN: a peer has mended it with an image from above this copy's floor.
- * A page that was never used is not so: it is stored as a free one.
+ * True if every stored version of the page is newer than `lsn`. This happens when a peer repairs
+ * the page with an image from above this segment's floor. It does not apply to an unused page,
+ * which is stored as a free page.
  */
 export const hasOnlyNewerVersions = (
   { maintenance }: Segment,
@@ -38,7 +42,10 @@ export const hasOnlyNewerVersions = (
 ): boolean =>
   versionIndexAt(stored, lsn) === -1 && engineHasRule(maintenance.engine, 'no version is no page');
 
-/** The newest stored version at or below an LSN; null when it fails its check, or none that old is here. */
+/**
+ * Returns the newest stored version at or below LSN `upTo`, or null if that version fails its
+ * checksum or all versions are newer.
+ */
 export function intactVersionAt(segment: Segment, pageIndex: number, upTo: Lsn): Page | null {
   const stored = segment.pages[pageIndex];
   if (hasOnlyNewerVersions(segment, stored, upTo)) return null;
@@ -49,7 +56,10 @@ export function intactVersionAt(segment: Segment, pageIndex: number, upTo: Lsn):
   return isVersionIntact(stored, index) ? version : null;
 }
 
-/** The page at an LSN, made from a sound version and the records above it; null without one. */
+/**
+ * Reconstructs a page as of `lsn` by applying redo to an intact stored version. Returns null if
+ * there is no such version.
+ */
 export function materializePage(segment: Segment, pageIndex: number, lsn: Lsn): Page | null {
   let page = intactVersionAt(segment, pageIndex, lsn);
   if (page === null) return null;
@@ -58,7 +68,7 @@ export function materializePage(segment: Segment, pageIndex: number, lsn: Lsn): 
   return page;
 }
 
-/** The stored page with one more version, written out of place (SIGMOD'17 §3.2). */
+/** Appends a new version to a stored page. Versions are written out of place (SIGMOD'17 §3.2). */
 export const appendPageVersion = (stored: StoredPage, image: Page): StoredPage => ({
   versions: [...stored.versions, image],
   originals: [...stored.originals, image],
@@ -66,9 +76,13 @@ export const appendPageVersion = (stored: StoredPage, image: Page): StoredPage =
   chainLength: 0,
 });
 
-/** The index of the record with this LSN in a segment's log, before another index; -1 when it is not there. */
+/**
+ * Returns the log index of the record with this LSN, searching below index `before`, or -1 if it is
+ * not found.
+ */
 function findLogIndex({ log }: Segment, lsn: Lsn, before: number): number {
-  // Where the group has every record of the volume, as mostly, its LSNs have no holes, and tell the place.
+  // Fast path: the group's LSNs are often consecutive, in which case the index can be computed
+  // directly.
   let low = Math.max(0, before - 1 - ((log.at(before - 1)?.lsn ?? lsn) - lsn));
   if (log.at(low)?.lsn === lsn) return low;
   let high = before;
@@ -81,8 +95,8 @@ function findLogIndex({ log }: Segment, lsn: Lsn, before: number): number {
 }
 
 /**
- * The records of a page in (above, upTo], oldest first, found by walking the block chain back from
- * the page's newest record (SIGMOD'18 §2.2).
+ * Returns a page's records with LSNs in (`above`, `upTo`], oldest first. It follows the page's
+ * backlinks from its newest record (SIGMOD'18 §2.2).
  */
 export function pageRecordsBetween(
   segment: Segment,
@@ -103,7 +117,10 @@ export function pageRecordsBetween(
   return records.reverse();
 }
 
-/** How many records of a page with this newest record lie above an LSN, in the log held here. */
+/**
+ * Counts the records in the segment's log that belong to one page and are above LSN `above`. `head`
+ * is the LSN of the page's newest record.
+ */
 export function countPageRecordsAbove(segment: Segment, head: Lsn, above: Lsn): number {
   let count = 0;
   let logIndex = segment.log.length;

@@ -7,17 +7,23 @@ import type { BackgroundStep } from '../messages/messages-maintenance.ts';
 import type { LogRecord } from '../volume/record.ts';
 import type { Segment } from './segment.ts';
 
-/** A page whose chain grows longer than this is coalesced (SIGMOD'17 §3.2: by the page, not the log). */
+/**
+ * A page is coalesced once it has more than this many unapplied records. The threshold is per page,
+ * not for the whole log (SIGMOD'17 §3.2).
+ */
 const COALESCE_CHAIN_THRESHOLD = 8;
-/** Soon, but not in the middle of the batch that made the chain long (protocol choice). */
+/**
+ * A short delay, so that coalescing does not start in the middle of the batch that triggered it
+ * (protocol choice).
+ */
 const COALESCE_DELAY = { fromUs: 2_000, toUs: 6_000 };
-/** How often a segment looks for log that nobody needs any more. */
+/** How often a segment checks for log records to garbage-collect. */
 export const GC_INTERVAL_US = 1_000_000;
 
-/** Every 100 ms give or take a half (protocol choice: no period was published). */
+/** The gossip interval: 100 ms ± 50% (protocol choice: Aurora's interval is not published). */
 export const GOSSIP_PERIOD = { fromUs: 50_000, toUs: 150_000 };
 
-/** A job for the disk of the segment's host. */
+/** Wraps a job as a request to the disk of the segment's storage node. */
 export const diskRequestFor = (segment: Segment, job: DiskJob): DiskRequest => ({
   type: 'DISK',
   segment: segment.id,
@@ -25,8 +31,8 @@ export const diskRequestFor = (segment: Segment, job: DiskJob): DiskRequest => (
 });
 
 /**
- * What the writer is told: the records that are on disk now, and how far the segment is complete
- * (SIGMOD'18 §2.3).
+ * Returns the ack for the writer, with the LSNs just persisted and the segment's SCL (SIGMOD'18
+ * §2.3).
  */
 export const createWriteAck = (
   segment: Segment,
@@ -40,7 +46,10 @@ export const createWriteAck = (
   epochs: segment.epochs,
 });
 
-/** Sets gossip, coalescing and collection going where the new content calls for them. */
+/**
+ * Arms the timers for gossip, coalescing, garbage collection, backup and scrubbing where there is
+ * work to do.
+ */
 export function scheduleBackgroundWork(
   segment: Mutable<Segment>,
   effects: Effect[],
@@ -60,7 +69,7 @@ export function scheduleBackgroundWork(
   return [segment, effects];
 }
 
-/** Sets backup and scrubbing going where there is something new to stage or to check. */
+/** Arms the backup and scrub timers if there is new data to back up or verify. */
 function scheduleBackupAndScrub(segment: Mutable<Segment>, effects: Effect[]): void {
   const { backup, scrub, maintenance } = segment;
   if (!backup.armed && maintenance.backupEveryUs > 0 && maxBackupLsn(segment) > backup.upTo) {
@@ -73,16 +82,22 @@ function scheduleBackupAndScrub(segment: Mutable<Segment>, effects: Effect[]): v
   }
 }
 
-/** A period, give or take a half, so that segments do not all work at once. */
+/** Returns a delay of `periodUs` ± 50%, so that segments do not all run at the same time. */
 const jitteredDelay = (periodUs: Micros): { readonly fromUs: Micros; readonly toUs: Micros } => ({
   fromUs: Math.ceil(periodUs / 2),
   toUs: Math.ceil((periodUs * 3) / 2),
 });
 
-/** What may be staged: held without a gap, and known to be durable. */
+/**
+ * Returns the highest LSN that can be backed up. The segment must be complete up to it, and it must
+ * be known to be durable.
+ */
 export const maxBackupLsn = ({ scl, vdl }: Segment): number => Math.min(scl, vdl);
 
-/** The time for a background step has come: the host does it when the disk has nothing better to do. */
+/**
+ * Returns a timer handler that queues a background step on the storage node's disk, where it runs
+ * at low priority.
+ */
 export const queueBackgroundStep =
   (step: BackgroundStep) =>
   (segment: Segment): RuleResult<Segment> => [
@@ -90,7 +105,10 @@ export const queueBackgroundStep =
     [send(segment.host, diskRequestFor(segment, { kind: 'background', step }))],
   ];
 
-/** Pages to coalesce that do not wait for it yet; null when there are none, as mostly. */
+/**
+ * Returns the indexes of pages that need coalescing and are not yet queued, or null in the common
+ * case that there are none.
+ */
 function findPagesToCoalesce({ pages, coalesceQueue }: Segment): readonly number[] | null {
   let pageIndexes: number[] | null = null;
   for (let i = 0; i < pages.length; i++) {
@@ -107,7 +125,7 @@ function findPagesToCoalesce({ pages, coalesceQueue }: Segment): readonly number
   return pageIndexes;
 }
 
-/** Arms the gossip timer while somebody, this segment or a peer, may lack something. */
+/** Arms the gossip timer if this segment or a peer may be missing records. */
 export function scheduleGossipIfNeeded(segment: Mutable<Segment>, effects: Effect[]): void {
   if (segment.gossipArmed || !mayNeedGossip(segment)) return;
   effects.push(arm('gossip', GOSSIP_PERIOD, signal('GOSSIP_TICK')));
@@ -115,6 +133,6 @@ export function scheduleGossipIfNeeded(segment: Mutable<Segment>, effects: Effec
   segment.gossipTarget = segment.scl;
 }
 
-/** Whether this segment or a peer may lack a record, as far as this segment knows. */
+/** True if this segment has a gap, or if some peer is not known to have all of its records. */
 export const mayNeedGossip = (segment: Segment): boolean =>
   segment.aboveGap.length > 0 || segment.scl > segment.allCompleteTo;

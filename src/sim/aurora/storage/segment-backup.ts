@@ -16,16 +16,22 @@ import { createWriteAck, maxBackupLsn, scheduleBackgroundWork } from './segment-
 import { withWriterEpochCheck } from './segment-epochs.ts';
 import { startBlockRepair } from './segment-scrub.ts';
 
-/** Records staged in one turn. */
 const MAX_RECORDS_PER_UPLOAD = 2_048;
-/** Moments closer together than this need not be told apart by a restore (protocol choice). */
+/**
+ * The minimum spacing between VDL timestamps, which limits the precision of a restore (protocol
+ * choice).
+ */
 const MIN_VDL_TIMESTAMP_GAP_US = 10_000;
-/** While the store cannot be reached, every other moment is forgotten. */
+/**
+ * When this many VDL timestamps accumulate, as happens while the object store is unreachable, every
+ * second one is dropped.
+ */
 const MAX_VDL_TIMESTAMPS = 256;
 
 /**
- * Step 6: log that is durable, and page versions written since, go to the object store; no instance has
- * a part in it (SIGMOD'17 §3.3). What lies above the VDL could still be annulled, so it waits.
+ * Storage step 6: uploads durable records and new page versions to the object store, without
+ * involving any instance (SIGMOD'17 §3.3). Records above the VDL are held back because they could
+ * still be annulled.
  */
 export function backUpSegment(
   segment: Segment,
@@ -73,7 +79,10 @@ export function backUpSegment(
   return scheduleBackgroundWork(next, effects);
 }
 
-/** The newest sound version of each page that was written since the last turn. */
+/**
+ * Returns the newest version of each page written since the last backup. A corrupted version is
+ * skipped and queued for repair.
+ */
 function blocksToBackUp(
   segment: Mutable<Segment>,
   to: number,
@@ -91,7 +100,10 @@ function blocksToBackUp(
   return blocks;
 }
 
-/** The object store has the group's log up to here: nobody needs to stage it again. */
+/**
+ * Records how much of the group's log the object store has, so that the segment does not upload it
+ * again.
+ */
 export function onBackupAck(
   segment: Segment,
   { message }: Delivery<BackupUploadAck>,
@@ -104,8 +116,9 @@ export function onBackupAck(
 }
 
 /**
- * The writer's points, without records: what is durable, and what nobody reads any more. Whoever had not
- * heard of this writer yet says how far it is: else it would be missed by it (protocol choice).
+ * Applies consistency points that the writer sent without records. If the sender is a new writer,
+ * the segment replies with its SCL, because the writer would otherwise consider it missing
+ * (protocol choice).
  */
 export function onConsistencyPoints(
   segment: Segment,
@@ -119,14 +132,20 @@ export function onConsistencyPoints(
   });
 }
 
-/** A member that is still being filled only learns whom it has to acknowledge to. */
+/**
+ * Handles consistency points during hydration. The segment adopts the sender's epoch and sends
+ * future acks to it, but ignores the points themselves.
+ */
 export const onPointsWhileHydrating = (
   segment: Segment,
   delivery: Delivery<ConsistencyPointsMessage>,
 ): RuleResult<Segment> =>
   withWriterEpochCheck(segment, delivery, (next, effects) => [next, effects]);
 
-/** Takes over the points that come with every batch. */
+/**
+ * Updates the segment's VDL, PGMRPL and `allCompleteTo` from the writer's values, which accompany
+ * every batch.
+ */
 export function applyConsistencyPoints(
   segment: Mutable<Segment>,
   {

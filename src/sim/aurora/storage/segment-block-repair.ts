@@ -20,12 +20,15 @@ import { type BadBlock, cloneSegment, isKnownBadBlock, type Segment } from './se
 import { scheduleBackgroundWork } from './segment-background.ts';
 import type { StoredPage } from './stored-page.ts';
 
-/** How long a peer is given before the next one is asked for a block. */
+/** How long to wait for a peer's copy of a page before trying the next peer. */
 const BLOCK_REPAIR_RETRY_US = 20_000;
 
 type DetectionSource = NoteOf<'block-bad'>['found'];
 
-/** Silently corrupts a page version on this segment's disk. Only its checksum reveals it. */
+/**
+ * Silently corrupts the newest version of a page on this segment's disk. Only the checksum reveals
+ * the corruption.
+ */
 export function corruptStoredPage(
   segment: Segment,
   { message }: Delivery<CorruptPageMessage>,
@@ -44,7 +47,10 @@ export function corruptStoredPage(
   return [next, [note({ type: 'block-damaged', ...details })]];
 }
 
-/** The same while the segment's host is up: the next scrub will look at it. */
+/**
+ * Like `corruptStoredPage`, but for a running storage node. It also schedules a scrub, which will
+ * find the corruption.
+ */
 export function corruptPageWhileUp(
   segment: Segment,
   delivery: Delivery<CorruptPageMessage>,
@@ -54,8 +60,8 @@ export function corruptPageWhileUp(
 }
 
 /**
- * A version that fails its check is used for nothing any more, least of all for an answer; a peer is
- * asked for it (SIGMOD'17 §3.3).
+ * Marks a page version that failed its checksum as bad, so that it is never used or returned, and
+ * requests a good copy from a peer (SIGMOD'17 §3.3).
  */
 export function startBlockRepair(
   segment: Mutable<Segment>,
@@ -87,7 +93,10 @@ export function startBlockRepair(
 
 const armRepairRetry = (): Effect => arm('repair', BLOCK_REPAIR_RETRY_US, signal('REPAIR_AGAIN'));
 
-/** Peers take turns, beginning with another one for each page. */
+/**
+ * Requests the page from the next peer in round-robin order. The starting peer depends on the page
+ * number.
+ */
 function requestBlockFromPeer(
   segment: Segment,
   { page, lsn, attempts }: BadBlock,
@@ -98,7 +107,7 @@ function requestBlockFromPeer(
   return [send(peer, request)];
 }
 
-/** No answer, or none that helps: the next peer is asked, for ever if need be. */
+/** Requests each unrepaired page from the next peer. Retries continue indefinitely. */
 export function retryBlockRepair(
   segment: Segment,
   _: Delivery<Signal<'REPAIR_AGAIN'>>,
@@ -115,13 +124,16 @@ export function retryBlockRepair(
   ];
 }
 
-/** Whether a bad version is still there: newer ones may have made it superfluous. */
+/**
+ * True if the bad version is still stored. It may have been superseded by newer versions and
+ * dropped.
+ */
 const isStillStored = ({ pages, firstPage }: Segment, { page, lsn }: BadBlock): boolean =>
   pages[page - firstPage]?.versions.some((version) => version.lsn === lsn) === true;
 
 /**
- * A peer lacks a block: it gets the page as of the same LSN, or of the floor where that is higher. A copy
- * without pages has nothing to give (SIGMOD'18 §4.2).
+ * Sends a peer the requested page as of the requested LSN, or as of this segment's floor if that is
+ * higher. A tail segment stores no pages, so it returns null (SIGMOD'18 §4.2).
  */
 export function onFetchBlockRequest(
   segment: Segment,
@@ -138,13 +150,15 @@ export function onFetchBlockRequest(
   return [segment, [send(message.segment, block)]];
 }
 
-/** The block is back: it takes the bad one's place, and reads of the page are answered again. */
+/**
+ * Replaces a bad page version with the peer's copy, so that the segment can serve the page again.
+ */
 export function onFetchBlockResponse(
   segment: Segment,
   { message, atUs }: Delivery<FetchBlockResponse>,
 ): RuleResult<Segment> {
   const { page, lsn, image, epochs } = message;
-  // Who has not heard of the newest recovery may still hold what it annulled.
+  // A peer that missed the latest recovery may still hold changes that the recovery annulled.
   if (epochs.volume < segment.epochs.volume) return [segment, []];
   const bad = segment.scrub.badBlocks.find((each) => each.page === page && each.lsn === lsn);
   const index = page - segment.firstPage;
@@ -163,7 +177,10 @@ export function onFetchBlockResponse(
   return [next, effects];
 }
 
-/** A newer image than the one asked for stands for all versions up to it. */
+/**
+ * Replaces the bad version at `lsn` with `image`. If the image is newer than `lsn`, it replaces all
+ * versions up to its own LSN.
+ */
 function replaceBadVersion(
   segment: Segment,
   stored: StoredPage,

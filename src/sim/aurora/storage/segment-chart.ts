@@ -119,7 +119,10 @@ export type SegmentEvent =
       | 'CAUGHT_UP'
     >;
 
-/** What the disk did decides which rule looks at it: each ignores the jobs of the others. */
+/**
+ * Returns a handler that dispatches a completed disk job by its kind. `onFill` handles gossip
+ * fills, which depend on the segment's state.
+ */
 const dispatchDiskDone =
   (
     onFill: (
@@ -147,7 +150,9 @@ const BACKGROUND_HANDLERS = {
   scrub: scrubSegment,
 } as const;
 
-/** What goes on beside reads and writes, in every state in which the host is up. */
+/**
+ * The background maintenance events, which a segment handles when it is complete or catching up.
+ */
 const maintenanceTransitions = {
   POINTS: { actions: ruleAction(onConsistencyPoints) },
   COALESCE: { actions: ruleAction(queueBackgroundStep('coalesce')) },
@@ -161,7 +166,10 @@ const maintenanceTransitions = {
   CORRUPT: { actions: ruleAction(lazyBlockRepair.forward('corruptPageWhileUp')) },
 } as const;
 
-/** What ends a copy, or its host's day, whatever it is doing. */
+/**
+ * The events that every existing segment on a running node handles: membership requests, erasure
+ * and node failure.
+ */
 const commonTransitions = {
   ASK_MEMBERSHIP: { actions: ruleAction(replyWithMembership) },
   ERASE: { target: 'absent', actions: ruleAction(eraseSegment) },
@@ -169,7 +177,7 @@ const commonTransitions = {
   HOST_DOWN: { target: 'down', actions: ruleAction(onHostDown) },
 } as const;
 
-/** What concerns every copy that has its pages and takes part. */
+/** The events that a segment handles once it has its pages and is serving requests. */
 const servingTransitions = {
   ...commonTransitions,
   MEMBERSHIP: { actions: ruleAction(onSegmentMembership) },
@@ -186,10 +194,15 @@ const servingTransitions = {
 } as const;
 
 /**
- * A copy of a group: absent, hydrating as a new member, catching up after that or after its host was
- * away, complete as far as it knows, retired when another has taken its place, or down with its host.
- * Those that catch up or are complete take writes and answer reads: whether a read is allowed is decided
- * by SCL, never by the state.
+ * Creates the state machine of a segment. The states are:
+ * - `absent`: not created yet, erased or lost.
+ * - `hydrating`: a replacement that is copying pages from a peer.
+ * - `catchingUp`: fetching missed records after hydration or a restart.
+ * - `complete`: not known to be missing any records.
+ * - `retired`: replaced by another segment.
+ * - `down`: its storage node is down.
+ * Both `catchingUp` and `complete` serve reads and writes. The SCL, not the state, determines
+ * whether a read is allowed.
  */
 const createSegmentMachine = (initial: 'complete' | 'absent') =>
   setup({
@@ -272,8 +285,8 @@ const createSegmentMachine = (initial: 'complete' | 'absent') =>
     },
   });
 
-/** A member that its group begins with. */
+/** The machine for a segment that exists from the start of the run. */
 export const segmentMachine = createSegmentMachine('complete');
 
-/** A member that is added later. */
+/** The machine for a segment that is created later, by repair or volume growth. */
 export const addedSegmentMachine = createSegmentMachine('absent');

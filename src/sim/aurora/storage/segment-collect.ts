@@ -21,18 +21,21 @@ import { sendGossipRequest } from './segment-gossip.ts';
 import { startBlockRepair } from './segment-scrub.ts';
 import type { StoredPage } from './stored-page.ts';
 
-/** How long log is kept for a member that lacks it; after that the member gets base pages instead. */
+/**
+ * How long a segment retains log records for a lagging peer. After that, the peer receives base
+ * pages instead.
+ */
 const LAGGING_PEER_RETENTION_US = 60_000_000;
-/** The draw from a turn's luck that decides which full peer is asked. */
+/** The salt that derives the choice of a full peer from the event's random number. */
 const FULL_PEER_SALT = 8;
-/** Between two pages, so that reads and writes get the disk in turn. */
+/** The pause between coalescing two pages, which lets reads and writes use the disk. */
 const COALESCE_PAUSE = { fromUs: 200, toUs: 600 };
-/** The most versions that a segment keeps of one page (protocol choice). */
+/** The maximum number of versions that a segment keeps of one page (protocol choice). */
 const MAX_VERSIONS = 256;
 
 /**
- * Step 5: a page with a long chain gets a new version, out of place (SIGMOD'17 §3.2). Old versions
- * stay until nobody can read them; the log stays too.
+ * Storage step 5: writes a new version, out of place, of the next page that has many unapplied
+ * records (SIGMOD'17 §3.2). The log and the old versions remain until no read can need them.
  */
 export function coalesceNextPage(
   segment: Segment,
@@ -71,8 +74,9 @@ export function coalesceNextPage(
 }
 
 /**
- * Versions pile up while an old read view holds back collection. At the maximum every other one is dropped, but
- * never the base: the log is still there, so the page can be rebuilt as of any read point.
+ * Drops every second version of a page once it has `MAX_VERSIONS`, as happens while an old read
+ * view holds back garbage collection. The base version and the log are kept, so the page can still
+ * be rebuilt as of any read point.
  */
 function thinOutVersions({ maintenance }: Segment, stored: StoredPage): StoredPage {
   const { versions, originals, headLsn, chainLength } = stored;
@@ -91,8 +95,9 @@ function thinOutVersions({ maintenance }: Segment, stored: StoredPage): StoredPa
 }
 
 /**
- * Step 7: log below the lowest read point is folded into base pages and dropped (SIGMOD'18 §3.4), but
- * only what is in the object store (§2.1). What a peer may still lack is kept for a minute.
+ * Storage step 7: merges the log below the minimum read point into base pages and discards it
+ * (SIGMOD'18 §3.4). Only records that are backed up are discarded (§2.1). Records that a peer may
+ * still need are retained for up to a minute.
  */
 export function collectGarbage(
   segment: Segment,
@@ -121,7 +126,10 @@ export function collectGarbage(
   return [next, effects];
 }
 
-/** Nobody reads below this any more, and the object store has it. */
+/**
+ * Returns the highest LSN that may be garbage-collected. It is limited by the minimum read point,
+ * the SCL and the progress of the backup.
+ */
 function maxCollectableLsn({ pgmrpl, scl, backup, maintenance, mutations }: Segment): Lsn {
   const readFloor = hasMutation(mutations, 'collect-ignores-reads') ? scl : Math.min(pgmrpl, scl);
   const waitsForBackup =
@@ -130,22 +138,28 @@ function maxCollectableLsn({ pgmrpl, scl, backup, maintenance, mutations }: Segm
 }
 
 /**
- * How far a segment may drop log as far as base pages are concerned. A full one makes them itself; a tail
- * has none, so it waits for a full one to have them (SIGMOD'18 §4.2).
+ * Returns how far the log can be discarded, up to `target`. A full segment builds its own base
+ * pages. A tail segment has none, so it waits until a full segment has built them (SIGMOD'18 §4.2).
  */
 const maxDroppableLsn = ({ kind, fullPeerFloor, mutations }: Segment, target: Lsn): Lsn =>
   kind === 'full' || hasMutation(mutations, 'tail-drops-first')
     ? target
     : Math.min(target, fullPeerFloor);
 
-/** A tail asks one of the full members how far it is. */
+/**
+ * Sends a gossip request from a tail segment to a random full segment, whose response reports its
+ * floor.
+ */
 function gossipWithFullPeer(segment: Segment, random: number): Effect[] {
   const full = segment.peers.filter((peer) => isFullSegment(segment.membership, peer));
   const peer = full[randomIntBelow(deriveRandom(random, FULL_PEER_SALT), full.length)];
   return peer === undefined ? [] : [...sendGossipRequest(segment, peer)];
 }
 
-/** Every page gets a base at the target, and everything older goes; a bad base is repaired first. */
+/**
+ * Builds a base version of every page at `target`, then discards older versions and log records. If
+ * any page is corrupted, it starts a repair and leaves the floor unchanged.
+ */
 function advanceLogFloor(
   segment: Mutable<Segment>,
   target: Lsn,
@@ -174,7 +188,7 @@ function materializeBasePage(
 ): StoredPage | null {
   const newest = stored.versions[stored.versions.length - 1];
   if (stored.versions.length === 1 && stored.headLsn === newest?.lsn) return stored;
-  // Its oldest version has all that would be folded.
+  // The page's oldest version already includes every record up to the target.
   if (hasOnlyNewerVersions(segment, stored, target)) return stored;
   const base = materializePage(segment, index, target);
   if (base === null) return null;

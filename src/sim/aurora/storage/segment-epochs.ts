@@ -18,15 +18,15 @@ import { isAnnulled } from '../volume/recovery-points.ts';
 import { cloneSegment, type Segment } from './segment.ts';
 import type { StoredPage } from './stored-page.ts';
 
-/** What a message presents of the volume's state: how new its sender's knowledge is. */
+/** The epochs and truncation ranges in a message, which show how up to date its sender is. */
 interface SenderEpochState {
   readonly epochs: Epochs;
   readonly ranges: readonly TruncationRange[];
 }
 
 /**
- * Why a request cannot be served: its sender's knowledge is older than this segment's (SIGMOD'18 §2.4).
- * Null when it is as new, or newer.
+ * Returns which of the presented epochs is older than the segment's, or null if none is. A request
+ * with a stale epoch must be rejected (SIGMOD'18 §2.4).
  */
 export function findStaleEpochReason(segment: Segment, presented: Epochs): StaleEpochReason | null {
   const { volume, membership, geometry } = segment.epochs;
@@ -36,14 +36,16 @@ export function findStaleEpochReason(segment: Segment, presented: Epochs): Stale
   return presented.geometry < geometry ? 'stale-geometry-epoch' : null;
 }
 
-/** Which of the three epochs a refusal is about. */
 const EPOCH_BY_REASON = {
   'stale-volume-epoch': 'volume',
   'stale-membership-epoch': 'membership',
   'stale-geometry-epoch': 'geometry',
 } as const satisfies Readonly<Record<StaleEpochReason, keyof Epochs>>;
 
-/** Tells a sender that it is out of date, and with what: it refreshes its state with one more request. */
+/**
+ * Rejects a request that has a stale epoch. The refusal carries the current epochs, so the sender
+ * can refresh its state with one more request.
+ */
 export function refuseStaleRequest(
   segment: Segment,
   { from, what, reason, epochs }: Omit<RefusalDetails, 'segment'>,
@@ -60,8 +62,9 @@ export function refuseStaleRequest(
 }
 
 /**
- * What a writer wants of a segment, whoever opens the volume being one: refused when it is out of date
- * (SIGMOD'18 §2.4), else done by a segment that knows what the writer knows, and answers to it from now on.
+ * Runs `handle` for a request from a writer or a recovering instance, unless its epochs are stale
+ * (SIGMOD'18 §2.4). The segment first adopts the sender's volume epoch and truncation ranges, and
+ * records the sender as its writer.
  */
 export function withWriterEpochCheck(
   segment: Segment,
@@ -80,13 +83,13 @@ export function withWriterEpochCheck(
 interface RefusalDetails {
   readonly segment: Segment;
   readonly from: ActorId;
-  /** The kind of message. */
+  /** The type of the rejected message. */
   readonly what: string;
   readonly reason: StaleEpochReason;
   readonly epochs: Epochs;
 }
 
-/** That a request was refused: what it was, and the epochs in question on both sides. */
+/** Returns the note for a rejected request, with the sender's epoch and the segment's epoch. */
 export const staleEpochNote = ({ segment, from, what, reason, epochs }: RefusalDetails): Effect =>
   note({
     type: 'refused',
@@ -98,17 +101,17 @@ export const staleEpochNote = ({ segment, from, what, reason, epochs }: RefusalD
     known: segment.epochs[EPOCH_BY_REASON[reason]],
   });
 
-/** Whether a sender knows less of the volume epoch, or of what was annulled in it, than this segment. */
+/** True if the sender has an older volume epoch or fewer truncation ranges than this segment. */
 export const isSenderOutOfDate = (
   { epochs, ranges }: SenderEpochState,
   segment: Segment,
 ): boolean => epochs.volume < segment.epochs.volume || ranges.length < segment.ranges.length;
 
 /**
- * The segment after a message that may know of a newer volume epoch or of a truncation range: it adopts
- * both at once, persistently, and drops what was annulled before it serves anything (SIGMOD'18 §2.4; how
- * late learners find out is a protocol choice). What it was told by peers of the time before counts no
- * more.
+ * Adopts a newer volume epoch or new truncation ranges from a message. The segment persists both
+ * together and drops annulled records before it serves anything (SIGMOD'18 §2.4). Learning of a
+ * missed recovery this way is a protocol choice. The recorded SCLs of its peers are reset, because
+ * they predate the recovery.
  */
 export function adoptEpochAndTruncations(
   segment: Segment,
@@ -159,9 +162,9 @@ function truncatedNote(before: Segment, after: Segment): Effect {
 }
 
 /**
- * Drops every annulled record, and the page images made with one. Records that follow in the log go with
- * it: they can only be annulled as well. SCL may go down here and nowhere else. Base pages stay, because
- * nothing above PGMRPL is ever folded into them.
+ * Drops all annulled records and the page versions built from them. Later records in the log are
+ * dropped too, because they must also be annulled. This is the only place where the SCL can
+ * decrease. Base pages are unaffected, because they never include records above the PGMRPL.
  */
 function dropAnnulledRecords(segment: Mutable<Segment>): void {
   const { log, ranges } = segment;
@@ -190,7 +193,7 @@ function firstAnnulledIndex(
 function dropAnnulledVersions(segment: Segment, stored: StoredPage, index: number): StoredPage {
   if (stored.headLsn <= segment.scl) return stored;
   const versions = stored.versions.filter(({ lsn }) => lsn <= segment.scl);
-  // Versions are in the order of their LSNs: those that go are the last ones.
+  // Versions are ordered by LSN, so the dropped ones are at the end.
   const originals = stored.originals.slice(0, versions.length);
   const newest = versions[versions.length - 1]?.lsn ?? 0;
   let headLsn: Lsn = newest;
@@ -203,7 +206,10 @@ function dropAnnulledVersions(segment: Segment, stored: StoredPage, index: numbe
   return { versions, originals, headLsn, chainLength };
 }
 
-/** Those of a peer's records that were not annulled: a peer may not know yet. */
+/**
+ * Filters annulled records out of those sent by a peer, which may not have the latest truncation
+ * range.
+ */
 export const withoutAnnulledRecords = (
   segment: Segment,
   records: readonly LogRecord[],

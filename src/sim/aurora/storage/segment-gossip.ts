@@ -28,15 +28,19 @@ import { hasBasePages, requestMembershipIfNewer } from './segment-membership.ts'
 import { storeRecords } from './segment-store-records.ts';
 import { newStoredPage } from './stored-page.ts';
 
-/** Once so many ticks have taught nothing, the period is ten times as long: a dead peer costs little. */
+/**
+ * After this many gossip ticks without progress, the interval becomes ten times longer, so that a
+ * dead peer costs little traffic.
+ */
 const TICKS_BEFORE_BACKOFF = 3;
 const BACKOFF_PERIOD = { fromUs: 500_000, toUs: 1_500_000 };
-/** The draw from a tick's luck that decides which peer is asked. */
+/** The salt that derives the choice of peer from the tick's random number. */
 const PEER_CHOICE_SALT = 7;
 
 /**
- * One turn of gossip (SIGMOD'17 §4.1): with a gap, ask any peer; otherwise tell a peer that is not
- * known to have what is older than the last turn.
+ * Runs one round of gossip (SIGMOD'17 §4.1). A segment with a gap contacts a random peer. Otherwise
+ * it contacts a peer that is not known to have the records that this segment had at the previous
+ * tick.
  */
 export function onGossipTick(
   segment: Segment,
@@ -45,7 +49,10 @@ export function onGossipTick(
   return runGossipRound(segment, random, false);
 }
 
-/** The same after a restart, when the segment cannot know what it missed: always ask somebody. */
+/**
+ * Runs one round of gossip while catching up. The segment cannot determine what it missed, so it
+ * always contacts a peer.
+ */
 export function onCatchUpGossipTick(
   segment: Segment,
   { random }: Delivery<Signal<'GOSSIP_TICK'>>,
@@ -82,13 +89,19 @@ function runGossipRound(
   return [next, effects];
 }
 
-/** Peers not known to hold what this segment held a tick ago. */
+/**
+ * Returns the peers that are not known to have every record that this segment had at the previous
+ * tick.
+ */
 function laggingPeers(segment: Segment): readonly SegmentId[] {
   if (segment.allCompleteTo >= segment.gossipTarget) return [];
   return segment.peers.filter((_, i) => (segment.peerScl[i] ?? 0) < segment.gossipTarget);
 }
 
-/** Asks a peer what this segment lacks; the answer also says what the peer has folded. */
+/**
+ * Asks a peer for the records above this segment's SCL. The response also reports the peer's
+ * garbage collection floor.
+ */
 export function sendGossipRequest(segment: Segment, peer: SegmentId): readonly Effect[] {
   const { id, scl, epochs, ranges } = segment;
   const request: GossipMessage = { type: 'GOSSIP', segment: id, scl, epochs, ranges };
@@ -99,8 +112,9 @@ export function sendGossipRequest(segment: Segment, peer: SegmentId): readonly E
 }
 
 /**
- * A peer says how far it is complete: give it what it lacks, or say how far this segment is. A peer that
- * knows less of the volume's epochs is refused, and told: it has to drop what was annulled first.
+ * Replies to a peer's gossip with this segment's SCL and any records that the peer is missing. A
+ * peer with a stale epoch is refused and sent the current epochs, because it must first drop any
+ * annulled records.
  */
 export function onGossipRequest(
   segment: Segment,
@@ -118,7 +132,10 @@ export function onGossipRequest(
   return [next, effects];
 }
 
-/** What a late learner is told: no records, but what it does not know. */
+/**
+ * Sends a peer that missed a recovery the current epochs and truncation ranges, without any
+ * records.
+ */
 function refuseOutdatedPeer(
   segment: Segment,
   peer: SegmentId,
@@ -132,7 +149,10 @@ function refuseOutdatedPeer(
   ];
 }
 
-/** Everything above a peer's SCL: records, or base pages and records where the log is gone. */
+/**
+ * Returns the records above the peer's SCL. If some of them were garbage-collected, it returns base
+ * pages and the remaining log instead.
+ */
 function buildGossipFill(segment: Segment, peerScl: Lsn): GossipFillMessage {
   const { id, scl, floor, log, epochs, ranges } = segment;
   const folded = segment.kind === 'full' ? floor : 0;
@@ -141,13 +161,17 @@ function buildGossipFill(segment: Segment, peerScl: Lsn): GossipFillMessage {
   const records = log.slice(log.firstIndex(({ lsn }) => lsn > peerScl));
   if (peerScl >= floor) return { ...common, records, blocks: null };
   const pages = segment.pages.flatMap((_, i) => intactVersionAt(segment, i, floor) ?? []);
-  // A block that is bad, or not here as of the floor, is given to nobody: the peer will ask somebody else.
+  // If any page is corrupted or has no version as of the floor, send nothing. The peer will try
+  // another segment.
   if (pages.length < segment.pages.length) return { ...common, records: [], blocks: null };
   const tail = log.at(0)?.prevSegmentLsn ?? scl;
   return { ...common, records: log.slice(0), blocks: { floor, tail, pages } };
 }
 
-/** What a peer gave goes to disk first, like any write; if the peer is behind, it is helped. */
+/**
+ * Handles a gossip response. New records are written to disk first, like any other write. If the
+ * peer is the one that is behind, the segment sends it the missing records.
+ */
 export function onGossipFill(
   segment: Segment,
   { message }: Delivery<GossipFillMessage>,
@@ -168,7 +192,10 @@ export function onGossipFill(
   return [next, effects];
 }
 
-/** A tail hears how far a full peer has made base pages: below that it may drop log. */
+/**
+ * Records a full peer's garbage collection floor on a tail segment, which may then discard its log
+ * up to that LSN.
+ */
 function withPeerFloor(segment: Segment, floor: Lsn): Segment {
   if (segment.kind === 'full' || floor <= segment.fullPeerFloor) return segment;
   const next = cloneSegment(segment);
@@ -177,8 +204,9 @@ function withPeerFloor(segment: Segment, floor: Lsn): Segment {
 }
 
 /**
- * While catching up: a peer that has nothing to give means that nothing was missed. Not so for a new
- * member without its base pages: the peer may be another one.
+ * Handles a gossip response while catching up. If the peer has nothing newer, the segment has
+ * caught up. This does not apply to a replacement that has no base pages yet, because the peer may
+ * be an empty replacement too.
  */
 export function onCatchUpGossipFill(
   segment: Segment,
@@ -193,7 +221,10 @@ export function onCatchUpGossipFill(
   return [next, [...effects, send(segment.id, signal('CAUGHT_UP'))]];
 }
 
-/** A peer's records are on disk: they count like any others, and the writer hears of it. */
+/**
+ * Stores records from gossip once they are on disk, and sends the writer an ack if the SCL
+ * advanced.
+ */
 export function onGossipFillPersisted(
   segment: Segment,
   { message }: Delivery<DiskDoneMessage>,
@@ -223,7 +254,7 @@ export function onGossipFillPersisted(
   return scheduleBackgroundWork(next, effects);
 }
 
-/** While catching up, the same peer is asked at once whether that was all. */
+/** Stores records from gossip while catching up, then immediately asks the same peer for more. */
 export function onCatchUpFillPersisted(
   segment: Segment,
   delivery: Delivery<DiskDoneMessage>,
@@ -233,7 +264,7 @@ export function onCatchUpFillPersisted(
   return [next, [...effects, ...sendGossipRequest(next, delivery.message.job.fill.segment)]];
 }
 
-/** Takes over a peer's base pages when this segment lies below the peer's floor. */
+/** Adopts a peer's base pages if this segment's SCL is below the peer's floor. */
 function adoptBasePages(segment: Segment, { blocks }: GossipFillMessage): Segment {
   if (blocks === null || blocks.tail <= segment.scl) return segment;
   if (segment.kind === 'full' && blocks.pages.length === 0) return segment;
@@ -249,7 +280,7 @@ function adoptBasePages(segment: Segment, { blocks }: GossipFillMessage): Segmen
   return next;
 }
 
-/** What a peer is complete to; with the least of all of them, `allCompleteTo` moves as well. */
+/** Records a peer's SCL, and advances `allCompleteTo` to the lowest SCL in the group. */
 function withPeerScl(segment: Segment, peer: SegmentId, scl: Lsn): Segment {
   const index = segment.peers.indexOf(peer);
   if (index < 0 || (segment.peerScl[index] ?? 0) >= scl) return segment;

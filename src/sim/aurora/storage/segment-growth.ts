@@ -5,7 +5,10 @@ import { CONTROL_PLANE_ID } from '../volume/topology.ts';
 import { newSegment, type Segment } from './segment.ts';
 import { adoptEpochAndTruncations } from './segment-epochs.ts';
 
-/** A copy of a new group begins: free pages, no log, complete as all its peers are (SIGMOD'17 §2.2). */
+/**
+ * Initializes a segment of a new protection group. Like its peers, it starts complete, with only
+ * free pages and an empty log (SIGMOD'17 §2.2).
+ */
 export function initializeSegment(
   segment: Segment,
   { message }: Delivery<InitSegmentMessage>,
@@ -20,7 +23,10 @@ export function initializeSegment(
   ];
 }
 
-/** Told again, it takes over a newer volume epoch, and says again that it is there. */
+/**
+ * Handles a retried initialization by adopting any newer volume epoch and confirming again that the
+ * segment exists.
+ */
 export function onRepeatedSegmentInit(
   segment: Segment,
   { message }: Delivery<InitSegmentMessage>,

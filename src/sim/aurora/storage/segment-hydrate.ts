@@ -20,15 +20,19 @@ import type { SegmentKind } from '../volume/quorum-model.ts';
 import { CONTROL_PLANE_ID } from '../volume/topology.ts';
 import { clearSegment, cloneSegment, peersOf, type Segment } from './segment.ts';
 
-/** A segment's pages come in so many parts, so that another peer can go on where one stopped. */
+/**
+ * The number of chunks in which a segment's pages are copied, so that an interrupted copy can
+ * resume from another peer.
+ */
 const COPY_CHUNKS = 16;
 
-/** A tail has no pages to copy: its log comes in one part. */
+/** A tail segment has no pages to copy, so its log is copied as a single chunk. */
 const chunksToCopy = (kind: SegmentKind): number => (kind === 'full' ? COPY_CHUNKS : 1);
 
 /**
- * A new member begins: empty, it takes writes from the start and copies base pages from a peer; only
- * when it has them is its SCL worth anything (SIGMOD'18 §4.1, §4.2; parts are a protocol choice).
+ * Starts hydrating an empty replacement segment. It accepts writes immediately while it copies base
+ * pages from a peer, but its SCL is meaningful only once the copy is done (SIGMOD'18 §4.1, §4.2;
+ * copying in chunks is a protocol choice).
  */
 export function startHydration(
   segment: Segment,
@@ -48,7 +52,7 @@ export function startHydration(
   return [next, [stateNote, sendJoined(next), ...requestChunk(next)]];
 }
 
-/** Asked once more to begin: it has begun. */
+/** Handles a retried join request by confirming again that hydration has started. */
 export const onRepeatedJoin = (segment: Segment): RuleResult<Segment> => [
   segment,
   [sendJoined(segment)],
@@ -73,7 +77,10 @@ function requestChunk({ id, epochs, hydration, maintenance }: Segment): readonly
   return [send(source, request), arm('copy', maintenance.repairRoundUs, signal('COPY_AGAIN'))];
 }
 
-/** A peer sends what it is asked for: a copy in the background, beside its other work. */
+/**
+ * Agrees to send the requested chunk. The copy runs in the background alongside the segment's other
+ * work.
+ */
 export function onCopyChunkRequest(
   segment: Segment,
   { message }: Delivery<CopyChunkRequest>,
@@ -83,7 +90,10 @@ export function onCopyChunkRequest(
   return [segment, [send(message.segment, response)]];
 }
 
-/** The part is on its way: it takes its share of the time that the whole takes. */
+/**
+ * Starts the timer that simulates the transfer of one chunk, which takes its share of the total
+ * copy time.
+ */
 export function onCopyChunkResponse(
   segment: Segment,
   { message, atUs }: Delivery<CopyChunkResponse>,
@@ -96,7 +106,10 @@ export function onCopyChunkResponse(
   return [next, [arm('copy', hydration.chunkUs, signal('PART_DONE'))]];
 }
 
-/** One part more is here. After the last one the log is next: peers are asked for it like any gap. */
+/**
+ * Records a copied chunk and requests the next one. After the last chunk, the segment fetches the
+ * log through gossip.
+ */
 export function onChunkCopied(segment: Segment): RuleResult<Segment> {
   const { hydration, id } = segment;
   const source = hydration?.sources[0];
@@ -110,7 +123,10 @@ export function onChunkCopied(segment: Segment): RuleResult<Segment> {
   return [next, [progressNote, send(id, signal('COPIED'))]];
 }
 
-/** The peer does not answer: the next one that is still a member is asked for the same part. */
+/**
+ * Requests the same chunk from the next peer that is still a member, after the current source fails
+ * to respond.
+ */
 export function retryCopyFromNextPeer(segment: Segment): RuleResult<Segment> {
   const { hydration, membership, id } = segment;
   if (hydration === null) return [segment, NO_EFFECTS];
@@ -126,7 +142,10 @@ export function retryCopyFromNextPeer(segment: Segment): RuleResult<Segment> {
   return [next, requestChunk(next)];
 }
 
-/** All parts are here: what they amount to, and the log above it, is handed over in one exchange. */
+/**
+ * Ends the timed copy and starts catching up. The chunks only simulate transfer time: the actual
+ * pages and the log arrive in one gossip exchange with the source.
+ */
 export function finishHydration(segment: Segment): RuleResult<Segment> {
   const { id, hydration, epochs, ranges, scl } = segment;
   const source = hydration?.sources[0];
@@ -142,7 +161,7 @@ export function finishHydration(segment: Segment): RuleResult<Segment> {
   return [next, effects];
 }
 
-/** The host is back: the copy goes on with the part it was at. */
+/** Resumes copying at the current chunk after the storage node restarts. */
 export function resumeHydration(segment: Segment): RuleResult<Segment> {
   const { hydration, id } = segment;
   if (hydration === null) return [segment, NO_EFFECTS];
@@ -154,7 +173,7 @@ export function resumeHydration(segment: Segment): RuleResult<Segment> {
   ];
 }
 
-/** How much of a new member is here, 0–100; null for one that is not being filled. */
+/** Returns hydration progress from 0 to 100, or null if the segment is not hydrating. */
 export function hydrationPercent({ hydration }: Segment, nowUs: Micros): number | null {
   if (hydration === null) return null;
   const { chunk, chunks, chunkUs, sinceUs } = hydration;

@@ -25,17 +25,22 @@ import { CONTROL_PLANE_ID, type SegmentId } from '../volume/topology.ts';
 import { clearSegment, cloneSegment, peersOf, type Segment } from './segment.ts';
 import { scheduleGossipIfNeeded } from './segment-background.ts';
 
-/** A replaced member asks again after this long whether it may erase what it holds. */
+/** How often a retired segment asks the control plane for permission to erase its data. */
 const RETIRE_RETRY_US = 1_000_000;
 
-/** Whether a segment has what it says it has: base pages, or for a tail the log above a floor. */
+/**
+ * True if the segment has its base pages (or, for a tail segment, its log above the floor), so that
+ * its SCL is meaningful.
+ */
 export const hasBasePages = ({ hydration, scl }: Segment): boolean => hydration === null && scl > 0;
 
 /**
- * Who keeps the group, from now on (SIGMOD'18 §4.1). The newest epoch counts, whoever brings it, because
- * the control plane has decided it before it told anybody; it gets to know that it is recorded. The
- * volume epoch that comes with it is a promise as in recovery: a writer of before cannot use what was
- * decided after it was replaced (protocol choice).
+ * Adopts a new membership for the group (SIGMOD'18 §4.1). The newest epoch wins regardless of the
+ * sender, because the control plane decides on a membership before it announces it. If the control
+ * plane is the sender, the segment confirms that it recorded the membership.
+ *
+ * The segment also adopts the accompanying volume epoch, as in recovery, so that a replaced writer
+ * cannot use a membership decided after its replacement (protocol choice).
  */
 export function onSegmentMembership(
   segment: Segment,
@@ -47,7 +52,10 @@ export function onSegmentMembership(
   return [next, effects];
 }
 
-/** A new member that has caught up says so unasked: else it would count only after the control plane's next round. */
+/**
+ * Reports to the control plane if this is a replacement segment that has caught up. Otherwise it
+ * would not count toward quorums until the control plane's next round.
+ */
 export function reportIfReplacement(segment: Segment): readonly Effect[] {
   const { membership, id, maintenance } = segment;
   const isNew = findSlotAssignment(membership, id)?.replacement?.segment === id;
@@ -93,7 +101,10 @@ function applyMembership(
 const isMember = (membership: Membership, id: SegmentId): boolean =>
   findSlotAssignment(membership, id) !== undefined;
 
-/** The others of the group may be others now; what is known of those who stay, stays. */
+/**
+ * Updates the list of peers for a new membership, keeping the recorded SCLs of the peers that
+ * remain.
+ */
 function updatePeers(segment: Mutable<Segment>, membership: Membership): void {
   const { id, peers, peerScl, epochs } = segment;
   const sclByPeer = new Map(peers.map((peer, i) => [peer, peerScl[i] ?? 0]));
@@ -103,7 +114,10 @@ function updatePeers(segment: Mutable<Segment>, membership: Membership): void {
   segment.peerScl = segment.peers.map((peer) => sclByPeer.get(peer) ?? 0);
 }
 
-/** A member from now on: what was written since it was filled went to others, so it asks them all. */
+/**
+ * Restarts gossip with all peers when a hydrated segment becomes a member, because it did not
+ * receive the writes made since its hydration.
+ */
 function onBecameMember(segment: Mutable<Segment>, effects: Effect[]): void {
   if (segment.hydration !== null) return;
   segment.peerScl = segment.peers.map(() => 0);
@@ -112,7 +126,10 @@ function onBecameMember(segment: Mutable<Segment>, effects: Effect[]): void {
   scheduleGossipIfNeeded(segment, effects);
 }
 
-/** Somebody knows a newer membership: it is asked for it, with one more message. */
+/**
+ * Requests the current membership from the sender if the sender presented a newer membership or
+ * geometry epoch.
+ */
 export function requestMembershipIfNewer(
   { epochs, group }: Segment,
   from: string,
@@ -124,7 +141,7 @@ export function requestMembershipIfNewer(
   return [send(from, request)];
 }
 
-/** A peer refused this segment for an old membership: it asks that peer for the present one. */
+/** Requests the current membership from a peer that rejected this segment's epoch as stale. */
 export function onRefusedByPeer(
   segment: Segment,
   { message, from }: Delivery<StaleEpochRefusal>,
@@ -132,7 +149,7 @@ export function onRefusedByPeer(
   return [segment, requestMembershipIfNewer(segment, from, message.epochs)];
 }
 
-/** Tells whoever asks who keeps the group. */
+/** Replies with the membership and epochs that this segment has recorded. */
 export function replyWithMembership(
   segment: Segment,
   { from }: Delivery<MembershipRequest>,
@@ -143,7 +160,10 @@ export function replyWithMembership(
   return [segment, [send(from, reply)]];
 }
 
-/** Others keep the group now: this copy serves nobody, and waits for leave to go (SIGMOD'18 §4.1). */
+/**
+ * Retires a replaced segment. It stops serving requests and asks the control plane for permission
+ * to erase its data (SIGMOD'18 §4.1).
+ */
 export function retireSegment(segment: Segment): RuleResult<Segment> {
   const { id } = segment;
   return [
@@ -152,7 +172,7 @@ export function retireSegment(segment: Segment): RuleResult<Segment> {
   ];
 }
 
-/** Asks again, or for the first time after a restart. */
+/** Asks again for permission to erase, after a timeout or a restart. */
 export const retryEraseRequest = (segment: Segment): RuleResult<Segment> => [
   segment,
   requestErase(segment),
@@ -163,14 +183,14 @@ function requestErase({ id, group }: Segment): readonly Effect[] {
   return [send(CONTROL_PLANE_ID, retiring), arm('retire', RETIRE_RETRY_US, signal('RETIRE_AGAIN'))];
 }
 
-/** Nobody needs this copy any more: its room is free. */
+/** Erases a segment that is no longer needed, and notifies its storage node. */
 export function eraseSegment(segment: Segment): RuleResult<Segment> {
   const erased: SegmentErasedMessage = { type: 'GONE', segment: segment.id };
   const [next, effects] = onSegmentLost(segment);
   return [next, [...effects, send(segment.host, erased)]];
 }
 
-/** The disk is gone with everything on it. */
+/** Discards all of the segment's data and timers, as when its disk is lost. */
 export function onSegmentLost(segment: Segment): RuleResult<Segment> {
   const { id } = segment;
   return [

@@ -21,20 +21,23 @@ import { adoptEpochAndTruncations, findStaleEpochReason } from './segment-epochs
 import { requestMembershipIfNewer } from './segment-membership.ts';
 import { startBlockRepair } from './segment-scrub.ts';
 
-/** "Apply the next record of this read", one timer for each read under way. */
+/**
+ * The timer that applies the next redo record for a page read. Each read in progress has its own.
+ */
 export interface ApplyNextRecordTimer {
   readonly type: 'APPLY_NEXT';
   readonly read: number;
 }
 
-/** The rows of a leaf; other pages have none to show. */
+/** Returns the rows of a leaf page, or an empty list for any other page. */
 export const leafRowsOf = ({ body }: Page): readonly Row[] =>
   body.kind === 'leaf' ? body.rows : [];
 
 /**
- * A page as of a read point (SIGMOD'17 §4.2.3, '18 §3.4). Accepted only of somebody who is up to date,
- * and only between the floor and what this segment is complete to; the group's tail at the read point
- * stands for the latter, so that an idle group can be read.
+ * Serves a page as of a read point (SIGMOD'17 §4.2.3, '18 §3.4). The request must carry current
+ * epochs, and the read point must lie between the segment's floor and its SCL. The SCL is compared
+ * with the group's last record at the read point, not with the read point itself, so that an idle
+ * group can still be read.
  */
 export function onReadPageRequest(
   segment: Segment,
@@ -51,7 +54,7 @@ export function onReadPageRequest(
   return [next, epochEffects.length > 0 ? [...epochEffects, ...effects] : effects];
 }
 
-/** Why a page cannot be answered, though its asker is up to date. */
+/** Returns the reason that the segment cannot serve a read with valid epochs, or null if it can. */
 function findReadRefusalReason(
   segment: Segment,
   { tail, readPoint }: ReadPageRequest,
@@ -98,13 +101,13 @@ function startPageRebuild(
   return [next, [send(segment.host, diskRequestFor(segment, { kind: 'read', read: read.id }))]];
 }
 
-/** A new member is asked for a page before it has its pages. */
+/** Rejects a read because this replacement segment has no pages yet. */
 export const refuseReadWhileHydrating = (
   segment: Segment,
   { message, from }: Delivery<ReadPageRequest>,
 ): RuleResult<Segment> => refuseRead(segment, message, from, 'hydrating');
 
-/** A replaced member is asked for a page by somebody who has not heard of that. */
+/** Rejects a read from an instance whose stale membership still includes this retired segment. */
 export const refuseReadWhileRetired = (
   segment: Segment,
   { message, from }: Delivery<ReadPageRequest>,
@@ -137,8 +140,8 @@ function readRefusalEffects(
 }
 
 /**
- * The stored version has come from the disk: if it has the sum it was written with, records can be
- * applied to it. A bad block is never returned (SIGMOD'17 §3.3).
+ * Verifies the checksum of a base version read from disk, then starts applying records to it. A
+ * corrupted page is never returned (SIGMOD'17 §3.3).
  */
 export function onBasePageRead(
   segment: Segment,
@@ -168,7 +171,10 @@ function refuseCorruptBase(segment: Segment, read: PageRebuild, atUs: Micros): R
   return [next, [...effects, ...readRefusalEffects(segment, request, read.instance, 'corrupt')]];
 }
 
-/** What the read needs was collected while the disk was busy: its reader had been given up. */
+/**
+ * Rejects a read whose read point was garbage-collected while it waited for the disk. This happens
+ * when the writer has stopped honoring the reading instance's read point.
+ */
 function refuseBelowFloor(segment: Segment, read: PageRebuild): RuleResult<Segment> {
   const next = cloneSegment(segment);
   next.reads = segment.reads.filter(({ id }) => id !== read.id);
@@ -189,7 +195,10 @@ const basePageNote = (segment: Segment, read: PageRebuild): Effect =>
     rows: leafRowsOf(read.base),
   });
 
-/** One record settles on the page: an event of its own, so that it can be seen and stepped. */
+/**
+ * Applies one record to the page being rebuilt. Each record is a separate event so that the user
+ * can step through the rebuild.
+ */
 export function applyNextRecord(
   segment: Segment,
   { message }: Delivery<ApplyNextRecordTimer>,
@@ -237,7 +246,7 @@ const cloneRebuild = (read: PageRebuild): Mutable<PageRebuild> => ({
   startedUs: read.startedUs,
 });
 
-/** Applies the next record after the time that takes, or answers when none is left. */
+/** Schedules the next record to be applied, or sends the finished page if none remains. */
 function continueRebuild(
   segment: Mutable<Segment>,
   read: PageRebuild,
@@ -276,7 +285,7 @@ function continueRebuild(
   return [segment, effects];
 }
 
-/** Keeps the built page, the newest image of each page only, the longest unused goes. */
+/** Adds a rebuilt page to the LRU cache, which keeps only the newest image of each page. */
 function addToPageCache({ pageCache, pageCacheSize }: Segment, image: Page): readonly Page[] {
   const existing = pageCache.find(({ no }) => no === image.no);
   const newest = existing !== undefined && existing.lsn > image.lsn ? existing : image;

@@ -10,9 +10,9 @@ import { scheduleBackgroundWork } from './segment-background.ts';
 import { withWriterEpochCheck } from './segment-epochs.ts';
 
 /**
- * Somebody who opens the volume asks what this segment holds. It adopts the new epoch and answers at
- * once: whatever arrives of an older epoch after this is refused, so nothing can become durable that
- * the answer does not show (protocol choice: promise on read).
+ * Replies to a recovering writer with the segment's state. The segment adopts the new epoch before
+ * it replies and rejects older epochs afterward, so no record can become durable that the reply
+ * omits (protocol choice: promise on read).
  */
 export function onRecoveryReadRequest(
   segment: Segment,
@@ -31,7 +31,8 @@ function buildRecoveryResponse(
   above: RecoveryReadRequest['above'],
 ): RecoveryReadResponse {
   const { id, group, scl, vdl, log, aboveGap } = segment;
-  // Below its hint a segment may have a hole, and records beyond it that count one by one.
+  // The SCL can be below the VDL because of a gap. The records after that gap must be included,
+  // because recovery counts them individually.
   const from = Math.min(above ?? vdl, vdl, scl);
   const first = log.firstIndex(({ lsn }) => lsn > from);
   return {
@@ -46,7 +47,10 @@ function buildRecoveryResponse(
   };
 }
 
-/** What the recovery annuls, on record here from now on (SIGMOD'18 §2.4). */
+/**
+ * Records a recovery's truncation range, drops the annulled records and confirms to the writer
+ * (SIGMOD'18 §2.4).
+ */
 export function onTruncateRequest(
   segment: Segment,
   delivery: Delivery<TruncateRequest>,

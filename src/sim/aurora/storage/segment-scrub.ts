@@ -6,12 +6,18 @@ import { isVersionIntact } from './rebuild-page.ts';
 import { cloneSegment, incrementStepCount, type Segment, STORAGE_STEP } from './segment.ts';
 import { scheduleBackgroundWork } from './segment-background.ts';
 
-/** No block goes bad unless the user corrupts one, so the repair rules load after the first picture. */
+/**
+ * The page repair code. It is loaded after the initial render, because a page goes bad only if the
+ * user corrupts it.
+ */
 export const lazyBlockRepair = new Lazy<typeof import('./segment-block-repair.ts')>();
 
 export const startBlockRepair = lazyBlockRepair.forward('startBlockRepair');
 
-/** Step 8: every stored version is read and its sum computed and compared (SIGMOD'17 §3.3). */
+/**
+ * Storage step 8: verifies the checksum of every stored page version, and starts repairing any that
+ * fail (SIGMOD'17 §3.3).
+ */
 export function scrubSegment(
   segment: Segment,
   { atUs }: Delivery<DiskDoneMessage>,

@@ -5,15 +5,15 @@ import { cloneSegment, type Segment, STORAGE_STEP } from './segment.ts';
 import type { StoredPage } from './stored-page.ts';
 
 /**
- * Takes records into the segment: those that follow the chain move SCL, those beyond a gap wait above
- * it, those already held change nothing (SIGMOD'18 §2.3: idempotent, holes are normal). A stored
- * successor follows at once when its predecessor arrives.
+ * Adds records to the segment. A record that extends the backlink chain advances the SCL, a record
+ * after a gap is held in `aboveGap`, and a duplicate is ignored (SIGMOD'18 §2.3: writes are
+ * idempotent and gaps are normal). Held records move to the log as soon as their gap is filled.
  */
 export function storeRecords(segment: Segment, records: readonly LogRecord[]): Mutable<Segment> {
   const next = cloneSegment(segment);
   const pages = segment.pages.slice();
   next.pages = pages;
-  // Base pages may just have closed the gap that the first of them waited above.
+  // Base pages just adopted from a peer may have filled the gap below the first held record.
   appendContiguousRecords(next, pages);
   for (const record of records) {
     if (record.lsn <= next.scl) continue;
@@ -40,7 +40,7 @@ function appendToLog(next: Mutable<Segment>, pages: StoredPage[], record: LogRec
   if (page !== undefined) pages[index] = extendPageChain(page, record);
 }
 
-/** Records that waited above the gap, as far as they now follow. */
+/** Moves records from `aboveGap` to the log for as long as they extend it without a gap. */
 function appendContiguousRecords(next: Mutable<Segment>, pages: StoredPage[]): void {
   for (;;) {
     const record = next.aboveGap[0];

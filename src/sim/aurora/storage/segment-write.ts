@@ -24,8 +24,8 @@ import { reportIfReplacement, requestMembershipIfNewer } from './segment-members
 import { storeRecords } from './segment-store-records.ts';
 
 /**
- * Step 1: into the incoming queue, in memory; the disk is asked to persist (SIGMOD'17 §3.3). A writer
- * that was replaced is refused (SIGMOD'18 §2.4).
+ * Storage step 1: queues a batch in memory and requests a disk write (SIGMOD'17 §3.3). A batch from
+ * a replaced writer is rejected (SIGMOD'18 §2.4).
  */
 export function onWriteBatch(
   segment: Segment,
@@ -50,13 +50,13 @@ export function onWriteBatch(
       count: records.length,
     }),
   ];
-  // Under a mutation: acknowledged before the disk has it.
+  // This protocol mutation deliberately acknowledges the batch before it is on disk.
   if (hasMutation(segment.mutations, 'ack-before-persist'))
     effects.splice(1, 0, send(from, createWriteAck(storeRecords(segment, records), records)));
   return [next, epochEffects.length > 0 ? [...epochEffects, ...effects] : effects];
 }
 
-/** A replaced member takes nothing more: whoever sends to it has not heard of that. */
+/** Rejects a write sent to a retired segment, because the sender must have a stale membership. */
 export const refuseWrite = (
   segment: Segment,
   { message, from }: Delivery<WriteBatchMessage>,
@@ -67,9 +67,9 @@ export const refuseWrite = (
 };
 
 /**
- * Step 2 is done: the batch is on disk, so it is acknowledged with the SCL (SIGMOD'17 §4.2.1). Step 3
- * sorts it into the log and sees gaps; the background steps are set going. A promise given to a new
- * writer while the batch waited for the disk comes first: the batch does not count.
+ * Completes storage steps 2 and 3 once a batch is on disk: adds it to the log, detects gaps,
+ * acknowledges it with the SCL (SIGMOD'17 §4.2.1) and schedules background work. The batch is
+ * rejected instead if the segment adopted a newer epoch while the batch waited for the disk.
  */
 export function onWritePersisted(
   segment: Segment,
@@ -101,7 +101,7 @@ export function onWritePersisted(
   return scheduleBackgroundWork(next, effects);
 }
 
-/** The gap below the first waiting record, when it was not there before. */
+/** Returns the gap below the first record in `aboveGap`, or null if there is no new gap. */
 function findNewGap(before: Segment, after: Segment): { after: number; before: number } | null {
   const first = after.aboveGap[0];
   if (first === undefined || first === before.aboveGap[0]) return null;
@@ -111,7 +111,10 @@ function findNewGap(before: Segment, after: Segment): { after: number; before: n
 const firstLsnOf = (records: readonly LogRecord[]): number => records[0]?.lsn ?? 0;
 const lastLsnOf = (records: readonly LogRecord[]): number => records[records.length - 1]?.lsn ?? 0;
 
-/** The host is gone: everything in memory with it; log and pages are on disk (SIGMOD'17 §3.3). */
+/**
+ * Discards the segment's in-memory state when its storage node goes down. The log and pages survive
+ * on disk (SIGMOD'17 §3.3).
+ */
 export function onHostDown(segment: Segment): RuleResult<Segment> {
   const next = cloneSegment(segment);
   next.pageCache = [];
@@ -126,7 +129,10 @@ export function onHostDown(segment: Segment): RuleResult<Segment> {
   return [next, [disarm('*'), note({ type: 'segment-state', segment: segment.id, state: 'down' })]];
 }
 
-/** The host is back: ask a peer at once what was missed. */
+/**
+ * Schedules immediate gossip after the storage node restarts, to fetch the records that the segment
+ * missed.
+ */
 export function onHostUp(segment: Segment): RuleResult<Segment> {
   const effects: Effect[] = [
     note({ type: 'segment-state', segment: segment.id, state: 'catching up' }),
@@ -137,7 +143,7 @@ export function onHostUp(segment: Segment): RuleResult<Segment> {
   return scheduleBackgroundWork(next, effects);
 }
 
-/** The segment lacks nothing that its peers have: the writer and the host hear of it. */
+/** Notifies the writer and the storage node that the segment has caught up with its peers. */
 export function onSegmentCaughtUp(segment: Segment): RuleResult<Segment> {
   const { id, host, writer } = segment;
   const ready: SegmentReadyMessage = { type: 'READY', segment: id };

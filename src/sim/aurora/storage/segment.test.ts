@@ -51,7 +51,10 @@ const emptySegment = (group = 0, slot: Slot = 'a'): Segment =>
     },
   });
 
-/** A chain of records with given LSNs, each of which puts a row on one of the group's pages. */
+/**
+ * Returns a backlinked chain of records with the given LSNs. Each record puts a row on one of the
+ * group's pages.
+ */
 function chainOf(lsns: readonly Lsn[], group = 0, pageOf: (lsn: Lsn) => number = (n) => n % PAGES) {
   const blocks = new Map<number, Lsn>();
   return lsns.map((lsn, i): LogRecord => {
@@ -95,7 +98,7 @@ const delivery = <M extends { readonly type: string }>(message: M, atUs = 0): De
     random: 0,
   }) as Delivery<M>;
 
-/** The host lets a background step run. */
+/** Returns the disk event that runs a background step. */
 const backgroundTurn = (step: BackgroundStep, atUs = 0): Delivery<DiskDoneMessage> =>
   delivery({ type: 'DISK_DONE', job: { kind: 'background', step }, tookUs: 0 }, atUs);
 
@@ -239,7 +242,7 @@ describe('coalescing and collecting', () => {
   });
 });
 
-/** A writer with two groups, 1 and 2, that has issued six records in three mini-transactions. */
+/** Returns a writer that has issued six records in three mini-transactions to groups 1 and 2. */
 function goldenWriter(records: readonly LogRecord[]): Writer {
   const layout = { groups: 3, pagesPerGroup: 6, cacheCapacityPages: 16 };
   const writer = newWriter({

@@ -1,3 +1,13 @@
+/**
+ * The storage tier (SIGMOD'17 §3.3, SIGMOD'18 §2). A `StorageNode` owns a disk that is shared by
+ * its segments. A `Segment` is one copy of a protection group: a redo log plus the page versions
+ * built from it. `segment-chart.ts` and `storage-node-chart.ts` define the state machines. The
+ * other `segment-*.ts` files implement the paper's eight steps (receive, persist, sort, gossip,
+ * coalesce, back up, collect garbage, scrub) as well as page reads, epochs, recovery and membership
+ * changes.
+ *
+ * A segment's "floor" is the LSN up to which its log has been merged into base pages and discarded.
+ */
 import type { Lsn, PageNo } from '../../database/ids.ts';
 import type { Page } from '../../database/pages/page.ts';
 import { AppendLog } from '../../engine/containers/append-log.ts';
@@ -14,38 +24,52 @@ import type { GroupId, LogRecord } from '../volume/record.ts';
 import type { HostId, SegmentId } from '../volume/topology.ts';
 import { newStoredPage, type StoredPage } from './stored-page.ts';
 
-/** The filling of a new member; survives a restart of its host. */
+/**
+ * The progress of copying pages to a replacement segment. It survives a restart of the storage
+ * node.
+ */
 interface HydrationState {
-  /** Peers to copy from, the present one first. */
+  /** The peers to copy from, starting with the current source. */
   readonly sources: readonly SegmentId[];
-  /** Parts that are here, of so many. */
+  /** The number of chunks copied so far, out of `chunks`. */
   readonly chunk: number;
   readonly chunks: number;
   readonly chunkUs: Micros;
-  /** Since when the present part is coming; null while its source has not answered. */
+  /**
+   * When the transfer of the current chunk started, or null while waiting for the source to
+   * respond.
+   */
   readonly sinceUs: Micros | null;
 }
 
-/** A page on its way to an instance: built from a version and the records above it. */
+/**
+ * A page read in progress, which reconstructs the page by applying redo records to a base version.
+ */
 export interface PageRebuild {
   readonly id: number;
   readonly request: number;
   readonly instance: ActorId;
   readonly readPoint: Lsn;
-  /** The stored or cached version it starts from. */
+  /** The stored or cached version that the rebuild starts from. */
   readonly base: Page;
-  /** The stored version as it was written; null for one from memory. */
+  /**
+   * The base version as originally written, for checksum verification. Null if the base came from
+   * the cache.
+   */
   readonly original: Page | null;
   readonly image: Page;
   readonly remaining: readonly LogRecord[];
   readonly applied: readonly LogRecord[];
-  /** The base was in the cache of built pages: no disk was touched. */
+  /** True if the base was in the cache of rebuilt pages, so no disk read was needed. */
   readonly hit: boolean;
   readonly phase: 'reading base' | 'applying';
   readonly startedUs: Micros;
 }
 
-/** How often a segment does what can wait; 0 for never. And by whose rules. */
+/**
+ * The engine version and the intervals of a segment's background tasks. A backup or scrub interval
+ * of 0 disables that task.
+ */
 export interface MaintenanceSettings {
   readonly engine: EngineVersion;
   readonly backupEveryUs: Micros;
@@ -53,101 +77,123 @@ export interface MaintenanceSettings {
   readonly repairRoundUs: Micros;
 }
 
-/** How far the group's log is in the object store, as far as this segment knows (SIGMOD'17 §3.3). */
+/**
+ * A segment's view of how much of its group's log has been backed up to the object store (SIGMOD'17
+ * §3.3).
+ */
 interface SegmentBackupState {
   readonly upTo: Lsn;
-  /** A turn is due. */
+  /** True if a backup is scheduled. */
   readonly armed: boolean;
-  /** When the VDL got where, as far as the store has not confirmed it. */
+  /** The times at which the VDL advanced, for LSNs that the object store has not yet confirmed. */
   readonly vdlTimestamps: readonly VdlTimestamp[];
-  /** Page versions up to here were staged. */
+  /** Page versions up to this LSN have been uploaded. */
   readonly blocksUpTo: Lsn;
 }
 
-/** A stored version that failed its check. */
+/** A stored page version that failed its checksum. */
 export interface BadBlock {
   readonly page: PageNo;
   readonly lsn: Lsn;
   readonly sinceUs: Micros;
-  /** How many peers have been asked. */
+  /** The number of repair requests sent to peers so far. */
   readonly attempts: number;
 }
 
 interface SegmentScrubState {
   readonly armed: boolean;
-  /** SCL when everything stored was last found sound; 0 when it has to be looked at again. */
+  /** The SCL at the last scrub that found no corruption, or 0 if another scrub is needed. */
   readonly verifiedScl: Lsn;
   readonly badBlocks: readonly BadBlock[];
 }
 
 /**
- * One of the six copies of a protection group (SIGMOD'17 §2.2): its redo log, and page versions that
- * are nothing but a cache of log application (§3.2). Records are shared objects; this holds references, 8 bytes each.
- * One log for all six would need a rule for who may forget what.
+ * One of the six copies of a protection group (SIGMOD'17 §2.2). It holds a redo log and page
+ * versions, which are only a cache of applied redo (§3.2).
+ *
+ * Record objects are shared between segments, so each log stores only 8-byte references. A single
+ * log shared by all six would need extra rules for when each segment may discard a record.
  */
 export interface Segment {
   readonly id: SegmentId;
   readonly group: GroupId;
-  /** A full segment keeps log and pages, a tail the log alone (SIGMOD'18 §4.2). */
+  /**
+   * A full segment stores the log and pages. A tail segment stores only the log (SIGMOD'18 §4.2).
+   */
   readonly kind: SegmentKind;
   readonly host: HostId;
-  /** Who keeps the group, as far as this segment has been told; persistent. */
+  /** The latest membership of the group that this segment has received. Survives a crash. */
   readonly membership: Membership;
-  /** The others of that membership: whom it gossips with. */
+  /** The other segments in the membership, which this segment gossips with. */
   readonly peers: readonly SegmentId[];
-  /** The newest epochs it has been told; persistent. */
+  /** The newest epochs that this segment has received. They survive a crash. */
   readonly epochs: Epochs;
-  /** What recoveries annulled, as far as it has been told; persistent. */
+  /** The truncation ranges that this segment has received. They survive a crash. */
   readonly ranges: readonly TruncationRange[];
   readonly mutations: readonly MutationName[];
   readonly writer: ActorId;
   readonly firstPage: PageNo;
-  /** The copying of pages to a new member; null once it has them, and for all others. */
+  /** The progress of hydration, or null if the segment is not hydrating. */
   readonly hydration: HydrationState | null;
-  /** Others have taken its place: it serves nobody any more. */
+  /** True if the segment has been replaced and no longer serves requests. */
   readonly retired: boolean;
 
-  /** Segment Complete LSN: every record of the group up to here is held (SIGMOD'18 §2.3). */
+  /**
+   * The segment complete LSN: the segment has every record of its group up to this LSN (SIGMOD'18
+   * §2.3).
+   */
   readonly scl: Lsn;
-  /** Everything up to here is in base pages; the log below is gone. */
+  /**
+   * The garbage collection floor. Records up to this LSN have been merged into base pages and
+   * discarded.
+   */
   readonly floor: Lsn;
-  /** Records in (floor, scl], in order, without a gap. */
+  /** The records in (`floor`, `scl`], in LSN order and without gaps. */
   readonly log: AppendLog<LogRecord>;
-  /** Records above the first gap, in order. */
+  /** The records after the first gap, in LSN order. */
   readonly aboveGap: readonly LogRecord[];
   readonly pages: readonly StoredPage[];
 
-  /** Most recently used first. In memory: lost when the host goes down. */
+  /**
+   * Recently rebuilt pages, most recently used first. This cache is in memory, so it is lost when
+   * the node goes down.
+   */
   readonly pageCache: readonly Page[];
   readonly pageCacheSize: number;
   readonly reads: readonly PageRebuild[];
   readonly nextReadId: number;
 
-  /** No read below this will come (SIGMOD'17 §4.2.3). */
+  /**
+   * The protection group minimum read point: no future read will use a lower LSN (SIGMOD'17
+   * §4.2.3).
+   */
   readonly pgmrpl: Lsn;
-  /** The writer's VDL as last heard. */
+  /** The latest VDL received from the writer. */
   readonly vdl: Lsn;
-  /** When the writer's VDL got there. */
+  /** The time at which the writer reached `vdl`. */
   readonly vdlAtUs: Micros;
-  /** All members are known to be complete to here. */
+  /** Every segment in the group is known to be complete up to this LSN. */
   readonly allCompleteTo: Lsn;
   readonly peerScl: readonly Lsn[];
-  /** SCL at the last gossip tick: only what is older than a tick is worth asking about. */
+  /**
+   * The SCL at the previous gossip tick. Only records at least one tick old are worth gossiping
+   * about.
+   */
   readonly gossipTarget: Lsn;
   readonly gossipArmed: boolean;
-  /** Gossip ticks in a row that taught nothing. */
+  /** The number of consecutive gossip ticks without progress. */
   readonly idleTicks: number;
   readonly gcArmed: boolean;
-  /** What a full peer is known to have folded into base pages; of use to a tail. */
+  /** The highest garbage collection floor reported by a full peer. Used only by tail segments. */
   readonly fullPeerFloor: Lsn;
-  /** Since when a peer's lag has kept log from being dropped. */
+  /** When a lagging peer started to hold back garbage collection, or null if none is. */
   readonly gcBlockedSinceUs: Micros | null;
-  /** Page indexes waiting to be coalesced. */
+  /** The indexes of the pages that are waiting to be coalesced. */
   readonly coalesceQueue: readonly number[];
   readonly maintenance: MaintenanceSettings;
   readonly backup: SegmentBackupState;
   readonly scrub: SegmentScrubState;
-  /** How often each of the eight steps ran (SIGMOD'17 Fig. 4). */
+  /** How many times each of the eight storage steps has run (SIGMOD'17 Fig. 4). */
   readonly stepCounts: readonly number[];
 }
 
@@ -165,7 +211,7 @@ export interface SegmentInput {
   readonly maintenance: MaintenanceSettings;
 }
 
-/** A segment that holds the volume's first content and no log yet. */
+/** Returns a segment with the volume's initial pages and an empty log. */
 export function newSegment(input: SegmentInput): Segment {
   const { id, host, membership, writer, firstPage, lsn, pageCacheSize } = input;
   const peers = peersOf(membership, id);
@@ -213,7 +259,10 @@ export function newSegment(input: SegmentInput): Segment {
   };
 }
 
-/** Written out: a spread costs V8 twenty times as much. */
+/**
+ * Returns a shallow copy. The fields are listed because an object spread is about 20 times slower
+ * in V8.
+ */
 export function cloneSegment(segment: Segment): Mutable<Segment> {
   return {
     id: segment.id,
@@ -257,7 +306,7 @@ export function cloneSegment(segment: Segment): Mutable<Segment> {
   };
 }
 
-/** A segment that holds nothing at all. */
+/** Returns the segment with all pages and records removed. Its epochs are kept. */
 export function clearSegment(segment: Segment): Segment {
   const { id, host, membership, writer, firstPage, pageCacheSize, mutations, maintenance } =
     segment;
@@ -265,11 +314,14 @@ export function clearSegment(segment: Segment): Segment {
   return { ...newSegment({ ...input, pages: [], lsn: 0 }), epochs: segment.epochs };
 }
 
-/** The other members of a group, old and new: whom a segment gossips with (SIGMOD'17 §4.1). */
+/**
+ * Returns the segments that `id` gossips with: all other members of its group, including both old
+ * and new members during a change (SIGMOD'17 §4.1).
+ */
 export const peersOf = (membership: Membership, id: SegmentId): readonly SegmentId[] =>
   membersOf(membership).filter((each) => each !== id);
 
-/** Names of the eight steps of a storage node, as indexes into `steps`. */
+/** The eight steps of a storage node, as indexes into `stepCounts`. */
 export const STORAGE_STEP = {
   receive: 0,
   persist: 1,
@@ -281,14 +333,14 @@ export const STORAGE_STEP = {
   scrub: 7,
 } as const;
 
-/** The counts of the eight steps with one more of this step. */
+/** Returns a copy of the step counts with the count for `step` incremented. */
 export function incrementStepCount(steps: readonly number[], step: number): readonly number[] {
   const next = steps.slice();
   next[step] = (next[step] ?? 0) + 1;
   return next;
 }
 
-/** Whether a stored version has failed its check before, and waits for a peer's. */
+/** True if the page version has already failed its checksum and is waiting for repair. */
 export const isKnownBadBlock = (
   { scrub: { badBlocks } }: Segment,
   page: PageNo,

@@ -15,16 +15,22 @@ import { cloneStorageNode, type QueuedDiskJob, type StorageNode } from './storag
 const DISK_TIMER = 'disk';
 const BACKGROUND_TIMER = 'background';
 
-/** With so many reads and writes waiting, background work is put off (protocol choice). */
+/**
+ * Background work is deferred while at least this many reads and writes are queued (protocol
+ * choice).
+ */
 const BUSY_QUEUE_LENGTH = 4;
-/** Put-off work looks again after this long. */
+/** How long deferred background work waits before it checks the queue again. */
 const DEFERRAL_RETRY_US = 5_000;
-/** Background work that waited so long may wait no longer (protocol choice). */
+/** The longest that background work can be deferred (protocol choice). */
 const MAX_DEFERRAL_US = 500_000;
-/** What a throttled read or write takes longer. */
+/** The extra latency of each read or write while the node is throttling. */
 const THROTTLE_DELAY_US = 2_000;
 
-/** Step 2 begins: the job waits for the disk. Only the head is timed. */
+/**
+ * Queues a job for the disk, which for a write is the start of storage step 2. Only the job at the
+ * head of a queue has a timer.
+ */
 export function enqueueDiskJob(
   node: StorageNode,
   { message, atUs }: Delivery<DiskRequest>,
@@ -48,7 +54,7 @@ function armDiskTimer({ job }: DiskRequest, throttled: boolean): Effect {
   return arm(DISK_TIMER, delay, signal('DISK_READY'));
 }
 
-/** The head of the queue is done: its segment hears of it, and the next job starts. */
+/** Completes the job at the head of the queue, notifies its segment and starts the next job. */
 export function finishDiskJob(
   node: StorageNode,
   { atUs }: Delivery<Signal<'DISK_READY'>>,
@@ -68,8 +74,9 @@ function sendDiskDone({ request, sinceUs }: QueuedDiskJob, atUs: Micros): Effect
 }
 
 /**
- * The turn of what can wait. It yields to reads and writes; when it has waited too long, they are slowed
- * down until it is done, so that to the writer this host is one slow member among six (SIGMOD'17 §3.3).
+ * Runs the next background job, or defers it if the disk is busy with reads and writes. Once a job
+ * is overdue, the node throttles reads and writes until the backlog is cleared. To the writer, the
+ * node then looks like one slow segment out of six (SIGMOD'17 §3.3).
  */
 export function runBackgroundJob(
   node: StorageNode,

@@ -28,10 +28,10 @@ import {
   type StorageNode,
 } from './storage-node.ts';
 
-/** How long a node takes from power to serving, simulated. */
+/** The simulated time from power-on until the node serves requests. */
 const RESTART_US = 50_000;
 
-/** A segment of a new group is to live here: power and disk reach it from now on. */
+/** Adds a segment of a new protection group to this node and initializes it. */
 function hostNewSegment(
   node: StorageNode,
   { message }: Delivery<HostSegmentRequest>,
@@ -41,7 +41,10 @@ function hostNewSegment(
   return [withSegment(node, segment), [send(segment, init)]];
 }
 
-/** Power lost: what waited in memory or had not reached the disk is gone; the disk itself stays. */
+/**
+ * Simulates a power failure. Queued jobs and other in-memory state are lost, but data on disk
+ * survives.
+ */
 function crashNode(node: StorageNode): RuleResult<StorageNode> {
   const segmentSignals = node.segments.map((segment) => send(segment, signal('HOST_DOWN')));
   return [
@@ -50,7 +53,7 @@ function crashNode(node: StorageNode): RuleResult<StorageNode> {
   ];
 }
 
-/** Power is back: the process starts and will read its disk. */
+/** Starts the node's restart timer after power is restored. */
 function powerUp(node: StorageNode): RuleResult<StorageNode> {
   return [
     node,
@@ -61,7 +64,7 @@ function powerUp(node: StorageNode): RuleResult<StorageNode> {
   ];
 }
 
-/** A new member of a group is to be carried: the segment begins to fill itself. */
+/** Adds a replacement segment to this node and starts its hydration. */
 function hostReplacementSegment(
   node: StorageNode,
   { message }: Delivery<HostReplacementRequest>,
@@ -76,7 +79,7 @@ function withSegment(node: StorageNode, segment: SegmentId): StorageNode {
   return segments.includes(segment) ? node : { ...node, segments: [...segments, segment] };
 }
 
-/** A segment has nothing left here. */
+/** Removes an erased segment from this node. */
 function onSegmentErased(
   node: StorageNode,
   { message }: Delivery<SegmentErasedMessage>,
@@ -85,7 +88,7 @@ function onSegmentErased(
   return [{ ...node, segments }, NO_EFFECTS];
 }
 
-/** The machine is lost for good, with its disks and everything on them. */
+/** Destroys the node permanently, along with all data on its disk. */
 function destroyNode(node: StorageNode): RuleResult<StorageNode> {
   const segmentSignals = node.segments.map((segment) => send(segment, signal('LOST')));
   return [
@@ -94,7 +97,10 @@ function destroyNode(node: StorageNode): RuleResult<StorageNode> {
   ];
 }
 
-/** Taken down for a patch: it restarts at once, and says when its segments are complete again. */
+/**
+ * Restarts the node for a patch. The node reports to the control plane once all of its segments
+ * have caught up.
+ */
 function restartForPatch(node: StorageNode): RuleResult<StorageNode> {
   const segmentSignals = node.segments.map((segment) => send(segment, signal('HOST_DOWN')));
   return [
@@ -108,7 +114,10 @@ function restartForPatch(node: StorageNode): RuleResult<StorageNode> {
   ];
 }
 
-/** A segment is complete again: after a patch the control plane waits for all of them. */
+/**
+ * Records that a segment has caught up. After a patch, the control plane waits for all of the
+ * node's segments to do so.
+ */
 function onSegmentReady(
   node: StorageNode,
   { message }: Delivery<SegmentReadyMessage>,
@@ -130,7 +139,10 @@ const reportHealthy = (node: StorageNode): RuleResult<StorageNode> => [
   [send(CONTROL_PLANE_ID, signal('HEALTHY'))],
 ];
 
-/** Serving again, with the segments as the disk has them. */
+/**
+ * Finishes a restart: brings the node's segments up from disk and applies any faults injected
+ * during the restart.
+ */
 function onNodeStarted(node: StorageNode): RuleResult<StorageNode> {
   const segmentSignals = node.segments.map((segment) => send(segment, signal('HOST_UP')));
   const changes = node.deferredSignals.map((change) => send(node.id, signal(change)));
@@ -148,7 +160,7 @@ const deferUntilUp = <T extends HostFaultSignal>(change: T) =>
     return [next, NO_EFFECTS];
   });
 
-/** Brought back whole: what was done to it while it was starting is undone. */
+/** Cancels the faults that were injected while the node was restarting. */
 function clearDeferredChanges(node: StorageNode): RuleResult<StorageNode> {
   const next = cloneStorageNode(node);
   next.deferredSignals = [];
@@ -187,7 +199,10 @@ export type StorageNodeEvent =
       | 'HEALTH_CHECK'
     >;
 
-/** Power × speed × link of one storage host. Only a node that is up takes work for its disk. */
+/**
+ * The state machine of a storage node. While the node is up, its speed and its network link are
+ * independent parallel states. Only a node that is up accepts disk jobs.
+ */
 export const storageNodeMachine = setup({
   types: {} as { context: StorageNode; events: StorageNodeEvent; input: StorageNode },
   actions: protocolActions,

@@ -3,33 +3,37 @@ import type { Micros } from '../../engine/time.ts';
 import type { DiskRequest } from '../messages/messages.ts';
 import type { HostId, SegmentId } from '../volume/topology.ts';
 
-/** A job that waits for the disk. */
 export interface QueuedDiskJob {
   readonly request: DiskRequest;
   readonly sinceUs: Micros;
 }
 
-/** A storage host: power, and the disk that all its segments share (SIGMOD'17 §5). */
+/** The state of a storage node: its segments and the disk that they share (SIGMOD'17 §5). */
 export interface StorageNode {
   readonly id: HostId;
   readonly segments: readonly SegmentId[];
-  /** Reads and writes, first in, first out; the head is on the disk. */
+  /** Pending reads and writes in FIFO order. The first one is in progress. */
   readonly queue: readonly QueuedDiskJob[];
-  /** What can wait: done one by one while the disk has little else to do. */
+  /** Low-priority jobs, which run one at a time while the disk is not busy. */
   readonly background: readonly QueuedDiskJob[];
-  /** Background work was put off, because of reads and writes. */
+  /** True while background work is deferred in favor of reads and writes. */
   readonly deferring: boolean;
-  /** Reads and writes are slowed down, because background work waited too long. */
+  /** True while reads and writes are throttled because background work is overdue. */
   readonly throttling: boolean;
-  /** What was done to it while it was starting: it takes effect once there is something to slow down or cut off. */
+  /**
+   * Faults injected or cleared while the node was restarting. They take effect once the node is up.
+   */
   readonly deferredSignals: readonly HostFaultSignal[];
-  /** Segments that are not complete again since it was taken down for a patch; null when it was not. */
+  /**
+   * The segments that have not caught up since the node restarted for a patch, or null if no patch
+   * is in progress.
+   */
   readonly patching: readonly SegmentId[] | null;
 }
 
 export type HostFaultSignal = 'SLOW' | 'NORMAL' | 'ISOLATE' | 'CONNECT';
 
-/** A host with nothing to do. */
+/** Returns an idle storage node. */
 export const newStorageNode = (id: HostId, segments: readonly SegmentId[]): StorageNode => ({
   id,
   segments,
@@ -41,7 +45,10 @@ export const newStorageNode = (id: HostId, segments: readonly SegmentId[]): Stor
   patching: null,
 });
 
-/** Written out: a spread costs V8 twenty times as much, and the disk is busy. */
+/**
+ * Returns a shallow copy. The fields are listed because this runs for every disk job and an object
+ * spread is about 20 times slower in V8.
+ */
 export const cloneStorageNode = (node: StorageNode): Mutable<StorageNode> => ({
   id: node.id,
   segments: node.segments,

@@ -1,7 +1,7 @@
 import type { Lsn } from '../../database/ids.ts';
 import type { Page } from '../../database/pages/page.ts';
 
-/** A stored page of one version, undamaged. */
+/** Returns a stored page whose only version is `page`. */
 export const newStoredPage = (page: Page): StoredPage => ({
   versions: [page],
   originals: [page],
@@ -9,14 +9,20 @@ export const newStoredPage = (page: Page): StoredPage => ({
   chainLength: 0,
 });
 
-/** One page of the group as this segment stores it. */
+/** One page as stored on a segment, with all of its retained versions. */
 export interface StoredPage {
-  /** Versions written out of place, oldest first. The first one holds everything up to the floor. */
+  /**
+   * The page's versions, written out of place, oldest first. The first includes every record up to
+   * the segment's floor.
+   */
   readonly versions: readonly Page[];
-  /** Each version as it was written, which its check sum is held to. */
+  /** Each version as originally written, used to verify its checksum. */
   readonly originals: readonly Page[];
-  /** The page's newest record at or below SCL; the newest version's LSN when there is none above. */
+  /**
+   * The LSN of the page's newest record at or below the SCL, or of its newest version if no record
+   * is newer.
+   */
   readonly headLsn: Lsn;
-  /** Records of the page above its newest version. */
+  /** The number of the page's records that are newer than its newest version. */
   readonly chainLength: number;
 }

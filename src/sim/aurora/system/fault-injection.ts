@@ -21,7 +21,10 @@ import type { Server, SystemStatementOf } from './server.ts';
 const MILLION = 1_000_000;
 const MAX_NAMED_TARGETS = 6;
 
-/** Only `CRASH NODE` also crashes the buffer cache. The instance is back before a failover would start. */
+/**
+ * Executes `ALTER SYSTEM CRASH`. The buffer cache survives every variant except `CRASH NODE`. The
+ * instance restarts before a failover would begin.
+ */
 export function executeCrashQuery(
   { id, role, settings }: Server,
   session: SessionId,
@@ -38,7 +41,10 @@ export function executeCrashQuery(
   return ok([replyWithDisconnect(session, message), send(id, crash), send(id, signal('RESTORE'))]);
 }
 
-/** The instance chooses whom a fault meets; its client has the network do it. */
+/**
+ * Executes `ALTER SYSTEM SIMULATE`. The instance selects the affected replicas or segments and
+ * returns the fault in its reply. The client then injects that fault into the network.
+ */
 export function executeSimulateQuery(
   server: Server,
   session: SessionId,
@@ -120,7 +126,10 @@ function findTargetSegments(
     : err(`Storage node ${index} (${hosts[index]}) holds no segments.`);
 }
 
-/** So many in a million of them, at random and at least one, in their order. */
+/**
+ * Returns a random sample of `ppm` parts per million of `all` (at least one element), in the
+ * original order.
+ */
 function sampleTargets(all: readonly ActorId[], ppm: number, random: number): readonly ActorId[] {
   const count = Math.max(1, Math.round((all.length * ppm) / MILLION));
   const shuffled = all

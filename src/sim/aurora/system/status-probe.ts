@@ -1,6 +1,7 @@
 /**
- * `replica_host_status` measures liveness on demand (protocol choice): periodic reports would fill an idle run with
- * events. The writer probes its replicas with an empty part of the stream, and a replica asks the writer for one.
+ * `replica_host_status` measures liveness on demand (protocol choice), because periodic reports
+ * would fill an idle run with events. The writer probes its replicas by sending an empty redo
+ * stream message, and a replica probes the writer by requesting such a message.
  */
 import { arm, type Delivery, type Effect, type RuleResult, send } from '../../engine/effect.ts';
 import { type ReplicaStatusQuery, statusQueryTimerName } from '../access/status-query.ts';
@@ -11,9 +12,12 @@ import { cloneWriter, type ReplicaLink } from '../writer/writer.ts';
 import { streamToAllReplicas } from '../writer/writer-stream.ts';
 import type { Server } from './server.ts';
 
-/** A round trip to another zone, and some more. */
+/** Slightly longer than a round trip to another AZ. */
 const INITIAL_WAIT_US = 2_000;
-/** The wait doubles up to this timeout, which lets a slow replica answer. */
+/**
+ * The total wait doubles until it reaches this timeout, which is long enough for a slow replica to
+ * respond.
+ */
 const PROBE_TIMEOUT_US = 128_000;
 
 export const findPendingStatusQuery = (

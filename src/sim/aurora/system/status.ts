@@ -19,13 +19,17 @@ import { hasAnsweredProbe, isProbeComplete } from './status-probe.ts';
 const NAME_COLUMN_TYPE: ColumnType = { kind: 'varchar', length: 100 };
 const COLUMNS: Readonly<Record<string, ColumnType>> = {
   SERVER_ID: NAME_COLUMN_TYPE,
-  // Kept as a whole number of its last digit: microseconds.
+  // A decimal with scale 3 is stored as an integer number of thousandths, so the stored value is in
+  // microseconds.
   REPLICA_LAG_IN_MILLISECONDS: { kind: 'decimal', digits: 15, scale: 3 },
   SESSION_ID: NAME_COLUMN_TYPE,
   LAST_UPDATE_TIMESTAMP: { kind: 'datetime', fraction: 6 },
 };
 
-/** Those of its columns that are simulated (AWS documentation: information_schema tables). */
+/**
+ * The `replica_host_status` table, with only the simulated columns (AWS documentation:
+ * information_schema tables).
+ */
 const REPLICA_HOST_STATUS: Table = {
   name: 'replica_host_status',
   columns: Object.entries(COLUMNS).map(([name, type]) => ({
@@ -52,10 +56,13 @@ const hostStatusRow = (
   atUs === null ? null : simTimeToDateTime(atUs),
 ];
 
-/** What a replica told is out of date after so long. */
+/** The age at which a replica's feedback counts as stale. */
 const FEEDBACK_STALE_US = 1_000_000;
 
-/** What it told last; later, for how long it has not had the whole stream. */
+/**
+ * Returns the lag that the replica last reported. If that report is stale, returns how long the
+ * replica has left part of the redo stream unacknowledged.
+ */
 function reportedLagUs({ feedback, silentSinceUs }: ReplicaLink, atUs: Micros): Micros | null {
   const isFresh = atUs - (silentSinceUs ?? feedback?.atUs ?? 0) < FEEDBACK_STALE_US;
   return isFresh ? (feedback?.lagUs ?? null) : atUs - (silentSinceUs ?? atUs);
@@ -86,11 +93,18 @@ function hostStatusRows(
   return [hostStatusRow(server.id, 'writer', atUs, 0), ...replicas];
 }
 
-/** The lag measured when a replica applied the VDL reached at `vdlAtUs`; 0 once it has been idle for a while. */
+/**
+ * Returns `lagUs`, the lag measured when the replica applied the VDL that the writer reached at
+ * `vdlAtUs`. Returns 0 if that measurement is stale, which means that the replica has been idle
+ * since.
+ */
 const recentLagUs = (lagUs: Micros, vdlAtUs: Micros, atUs: Micros): Micros =>
   atUs - (vdlAtUs + lagUs) < FEEDBACK_STALE_US ? lagUs : 0;
 
-/** A replica that did not answer keeps the timestamp of its last contact, and its lag counts from then. */
+/**
+ * Builds a replica's row after a probe. If the replica did not respond, the row shows the time of
+ * its last contact, and the lag is measured from that time.
+ */
 function probedReplicaRow(
   { vdlAtUs }: Writer,
   link: ReplicaLink,
@@ -107,7 +121,8 @@ function probedReplicaRow(
       feedback.atUs,
       recentLagUs(feedback.lagUs ?? 0, vdlAtUs, atUs),
     );
-  // Feedback from a replica that no longer receives the stream does not count as contact.
+  // Feedback does not count as contact if it was sent after the replica stopped receiving the redo
+  // stream.
   const contactUs = Math.min(feedback.atUs, silentSinceUs ?? feedback.atUs);
   return hostStatusRow(id, 'replica', contactUs, atUs - contactUs);
 }
@@ -128,7 +143,10 @@ export function selectReplicaHostStatus(
   return ok(buildResult(plan.value, rows));
 }
 
-/** What a fault can be aimed at: a disk is a protection group there. */
+/**
+ * Executes `SHOW VOLUME STATUS`, which counts the disks and nodes that a fault injection query can
+ * target. Each protection group counts as one disk.
+ */
 export const showVolumeStatus = ({ groups, settings }: Server): Result<QueryResult> =>
   ok({
     kind: 'rows',

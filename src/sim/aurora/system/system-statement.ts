@@ -1,3 +1,13 @@
+/**
+ * System statements: SQL that inspects or controls an instance instead of reading or writing
+ * tables. They bypass the database engine, and the module is loaded lazily because only users send
+ * them.
+ *
+ * `onSystemStatement` is the entry point. `variables.ts` serves system variables, `status.ts`
+ * serves `replica_host_status` and `SHOW VOLUME STATUS`, `status-probe.ts` checks which replicas
+ * are reachable, and `fault-injection.ts` implements `ALTER SYSTEM CRASH` and
+ * `ALTER SYSTEM SIMULATE`.
+ */
 import { hasActiveStatement, openSession } from '../../database/database.ts';
 import { get } from '../../database/sorted-map.ts';
 import type { QueryResult } from '../../database/statements/statement.ts';
@@ -15,7 +25,11 @@ import { selectReplicaHostStatus, showVolumeStatus } from './status.ts';
 import { deferUntilProbed, findPendingStatusQuery, removeStatusQuery } from './status-probe.ts';
 import { selectVariables, showVariables } from './variables.ts';
 
-/** Answers at once, unless replicas have to be asked first; null where the connection is gone or busy, which is told as for any statement. */
+/**
+ * Executes a system statement and replies immediately, unless it must wait for a replica probe.
+ * Returns null if the connection is closed or busy, so that the regular statement handler reports
+ * the error.
+ */
 export function onSystemStatement(
   before: Server,
   query: Delivery<QueryMessage>,

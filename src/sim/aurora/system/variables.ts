@@ -12,7 +12,7 @@ import type { Micros } from '../../engine/time.ts';
 import { engineHasRule } from '../settings/engine-version.ts';
 import type { Server, SystemStatementOf } from './server.ts';
 
-/** What an instance knows of a session; of none, what a new one begins with. */
+/** Returns the settings of a session, or the defaults for a new session if `id` is null. */
 function sessionSettings(server: Server, id: SessionId | null) {
   const defaults = {
     database: server.settings.defaultDatabase,
@@ -32,7 +32,10 @@ function sessionSettings(server: Server, id: SessionId | null) {
   };
 }
 
-/** Those that mean something here, by name. */
+/**
+ * Returns the simulated system variables by name: the session's values, or the global values if
+ * `id` is null.
+ */
 function systemVariables(
   server: Server,
   id: SessionId | null,
@@ -70,7 +73,7 @@ function readVariable(
   id: SessionId,
   { name, global }: SystemVariable,
 ): Result<Value> {
-  // MySQL 5.7 called it so.
+  // `tx_isolation` is the MySQL 5.7 name for `transaction_isolation`.
   const canonicalName = name === 'tx_isolation' ? 'transaction_isolation' : name;
   const found = systemVariables(server, global ? null : id).get(canonicalName);
   if (found !== undefined) return ok(typeof found === 'boolean' ? Number(found) : found);
@@ -110,7 +113,7 @@ export function showVariables(
   const rows = [...systemVariables(server, global ? null : id)]
     .filter(([name]) => matchesLike(name, like, true))
     .map(([name, value]) => [name, typeof value === 'boolean' ? (value ? 'ON' : 'OFF') : value]);
-  // No rows would say that MySQL has none.
+  // An empty result would wrongly suggest that MySQL has no such variable.
   if (rows.length === 0)
     return err(`No simulated variable matches '${like}'. Run SHOW VARIABLES to list them all.`);
   return ok({ kind: 'rows', columns: ['Variable_name', 'Value'], rows });

@@ -1,4 +1,7 @@
-/** Whose message or deed an event of a chart is. */
+/**
+ * The source of a state chart event: the user (`person`), a timer (`clock`), the actor itself, or
+ * another kind of actor.
+ */
 export type EventSender =
   | 'person'
   | 'clock'
@@ -14,12 +17,15 @@ export type EventSender =
 
 type EventsBySender = Readonly<Partial<Record<EventSender, string>>>;
 
-/** By machine and by sender, the events that come from there. Held against scripted runs. */
+/**
+ * The events that each sender can send, separated by spaces and grouped by the receiving state
+ * machine. A test checks this table against scripted runs.
+ */
 const EVENTS_BY_MACHINE: Readonly<Record<string, EventsBySender>> = {
   'storage node': {
     person: 'CRASH RESTORE SLOW NORMAL ISOLATE CONNECT LOSE',
     clock: 'DISK_READY BACKGROUND_READY STARTED',
-    // What was asked of it while it restarted.
+    // The node resends itself the commands that it received while restarting.
     self: 'SLOW NORMAL ISOLATE CONNECT',
     segment: 'DISK GONE READY',
     control: 'HOST CARRY TAKE_DOWN HEALTH_CHECK',
@@ -39,12 +45,14 @@ const EVENTS_BY_MACHINE: Readonly<Record<string, EventsBySender>> = {
   instance: {
     clock:
       'RUN FLUSH OVERDUE SEND_STREAM PROBE PURGE RESEND READY_AGAIN START_OVER TELL_POINTS ASK_AGAIN_TO_GROW WATCH RECOVERY_AGAIN GRACE_OVER TRUNCATION_DONE COMPLETED OPENED HEARTBEAT_DUE REGISTER_DUE FEEDBACK_DUE STREAM_GAP ATTACH_AGAIN FORWARD_DUE PATCH',
-    // A run begins with the first heartbeats.
+    // The initial `HEARTBEAT_DUE` is injected from outside when a run starts, so it is listed under
+    // `person`.
     person: 'CRASH RESTORE HEARTBEAT_DUE PATCH',
     segment: 'ACK PAGE READ_REFUSED REFUSED RECOVERY_STATE TRUNCATED ASK_MEMBERSHIP MEMBERSHIP',
     instance: 'ATTACH ATTACHED RESUMED FALLEN_BEHIND STREAM FEEDBACK FORWARD FORWARDED',
     client: 'QUERY',
-    // What waited for its patch, and a crash that a query has asked for.
+    // `QUERY` resends a query that was held during a patch. `CRASH` and `RESTORE` come from
+    // `ALTER SYSTEM CRASH`.
     self: 'QUERY CRASH RESTORE',
     control:
       'ROLE TAKE_OVER LAUNCH ENDPOINT VOLUME_OPENED VOLUME_REFUSED RANGE_RECORDED GEOMETRY MEMBERSHIP',
@@ -79,7 +87,10 @@ const EVENTS_BY_MACHINE: Readonly<Record<string, EventsBySender>> = {
   },
 };
 
-/** Who sends an event to actors of a machine; those named first are told first. */
+/**
+ * Returns the possible senders of an event to a state machine, in table order. The inspector shows
+ * the first one.
+ */
 export function sendersOfEvent(machine: string, event: string): readonly EventSender[] {
   const senders = Object.entries(EVENTS_BY_MACHINE[machine] ?? {}) as readonly (readonly [
     EventSender,

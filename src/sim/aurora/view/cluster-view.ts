@@ -1,3 +1,11 @@
+/**
+ * The view layer turns the simulation's internal state (`World`) into a `ClusterView`: a read-only,
+ * plain-data snapshot for the UI and the public API. Building a view never changes the run.
+ *
+ * `view.ts` and `flight-view.ts` declare the types, and `view-actors.ts` provides typed access to
+ * the actors. The other `view-*.ts` files each build one part, such as instances, storage, messages
+ * or recovery, and `buildClusterView` assembles the snapshot.
+ */
 import { unavailableZones } from '../cluster/zones.ts';
 import { AZS, type Az, nextReplicaId } from '../volume/topology.ts';
 import { minReadPoint } from '../writer/min-read-point.ts';
@@ -17,7 +25,7 @@ import { groupView, hostView } from './view-storage.ts';
 
 export type { World } from './view-actors.ts';
 
-/** Everything that may be shown of the present moment, as plain data. Pure. */
+/** Builds a plain-data snapshot of the cluster's current state. Does not modify `world`. */
 export function buildClusterView(world: World): ClusterView {
   const { cluster, injectedFaults } = world.network;
   const { context: writer } = getCurrentWriter(world);
@@ -60,7 +68,7 @@ export function buildClusterView(world: World): ClusterView {
   };
 }
 
-/** By everybody who is or was the writer. */
+/** Counts the commits of all current and former writers. */
 const totalCommits = (world: World): number =>
   instanceIds(world).reduce((sum, id) => {
     const { context } = getInstance(world, id);

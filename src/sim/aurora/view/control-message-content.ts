@@ -11,7 +11,10 @@ const truncationLabel = ({
   readonly upTo: number;
 }): string => `truncate ${above + 1}–${upTo}`;
 
-/** What messages of recovery and of the control plane are about, in a word or two; null for all others. */
+/**
+ * Returns the group and a short label for a recovery or control plane message, or null for any
+ * other message.
+ */
 export function controlMessageContent(message: AuroraMessage): ControlMessageContent | null {
   switch (message.type) {
     case 'RECOVERY_READ': {

@@ -4,7 +4,7 @@ import type { Micros } from '../../engine/time.ts';
 import type { GroupId } from '../volume/record.ts';
 import type { HostId, SegmentId } from '../volume/topology.ts';
 
-/** What may be shown of messages on their way and of pages being built. Part of `ClusterView`. */
+/** The display category of a network message. Several message types can share a category. */
 export type FlightKind =
   | 'query'
   | 'reply'
@@ -17,39 +17,51 @@ export type FlightKind =
   | 'refusal'
   | 'gossip'
   | 'gossip-fill'
-  /** Questions of recovery to segments, and what they answer. */
+  /** A recovering writer's request to a segment. The response is a `recovery-answer`. */
   | 'recovery'
   | 'recovery-answer'
-  /** Base pages and log for a copy that is being filled. */
+  /** Base pages and redo log sent to a new segment that is being hydrated. */
   | 'hydration'
   | 'backup'
   | 'heartbeat'
-  /** What the control plane tells, and what it is told. */
+  /** A message to or from the control plane. */
   | 'order';
 
-/** A message on its way. Its place at time t is (t − sentUs) / (dueUs − sentUs) of its path: linear. */
+/**
+ * An in-flight message. It moves at constant speed: at time t it has covered (t − sentUs) / (dueUs
+ * − sentUs) of its path.
+ */
 export interface FlightView {
   readonly id: number;
   readonly kind: FlightKind;
-  /** Actor ids; a segment's host is in `fromHost` / `toHost` (instances and clients: their own id). */
+  /**
+   * `from` and `to` are actor IDs. `fromHost` and `toHost` are their hosts; an instance or a client
+   * is its own host.
+   */
   readonly from: ActorId;
   readonly to: ActorId;
   readonly fromHost: HostId;
   readonly toHost: HostId;
   readonly sentUs: Micros;
   readonly dueUs: Micros;
-  /** A lost message ends in a cross at `dueUs`, part of the way: it travels only `reach` (0–1) of its path. */
+  /**
+   * Why the message will be lost, or null if it will arrive. A lost message travels only the
+   * fraction `reach` (0–1) of its path and is drawn as a cross at `dueUs`.
+   */
   readonly lost: string | null;
   readonly reach: number;
   readonly group: GroupId | null;
   readonly first: Lsn | null;
   readonly last: Lsn | null;
   readonly count: number;
-  /** How many of its records compensate: they take a change back. */
+  /** The number of compensation records (records that undo a change) in the message. */
   readonly undoes: number;
   readonly txns: readonly TxnId[];
   readonly page: PageNo | null;
-  /** For acks: would be the k-th acknowledgement of the record at hand, if it were to arrive now. */
+  /**
+   * A short display label. For an ack, this is the ack count that the record would reach if the ack
+   * arrived now, such as `4 of 6`.
+   */
   readonly label: string;
 }
 
@@ -60,7 +72,10 @@ interface RebuildRecord {
   readonly rowKey?: Row['key'];
 }
 
-/** A page being built from redo on a storage node, record by record (SIGMOD'17 §4.2.3, '18 §3.4). */
+/**
+ * A page that a storage node is reconstructing by applying redo records one at a time (SIGMOD'17
+ * §4.2.3, '18 §3.4).
+ */
 export interface PageRebuildView {
   readonly segment: SegmentId;
   readonly host: HostId;
@@ -72,7 +87,7 @@ export interface PageRebuildView {
   readonly phase: 'reading base' | 'applying';
   readonly startedUs: Micros;
   readonly nextUs: Micros;
-  /** LSNs still to apply, in order, and those already applied. */
+  /** The records still to be applied, in LSN order. `done` lists those already applied. */
   readonly left: readonly RebuildRecord[];
   readonly done: readonly RebuildRecord[];
   readonly pageLsn: Lsn;

@@ -61,10 +61,13 @@ const FLIGHT_KIND_BY_TYPE: Readonly<Record<string, FlightKind>> = {
   RETIRING: 'order',
 };
 
-/** What a message is to those who watch; undefined for what nobody outside a host sees. */
+/**
+ * Returns the display category of a message type, or undefined if messages of that type are not
+ * displayed.
+ */
 export const flightKindOf = (type: string): FlightKind | undefined => FLIGHT_KIND_BY_TYPE[type];
 
-/** What a message carries. */
+/** The fields of `FlightView` that describe a message's payload. */
 export type MessageContent = Pick<
   FlightView,
   'group' | 'first' | 'last' | 'count' | 'undoes' | 'txns' | 'page' | 'label'
@@ -81,7 +84,7 @@ const EMPTY_CONTENT: MessageContent = {
   label: '',
 };
 
-/** What can be told of a message by itself, without the state of anybody. */
+/** Describes a message's payload from the message alone, without reading any actor's state. */
 export function messageContent(message: AuroraMessage, from: string): MessageContent {
   switch (message.type) {
     case 'WRITE': {

@@ -4,8 +4,9 @@ import { isInstanceId } from '../volume/topology.ts';
 import { getInstance, type World } from './view-actors.ts';
 
 /**
- * True if this event happened at a writer where a write now waits for undo space; `world` is the state after it.
- * Only engines 2 to 6 have this wait. They report it in no note, and a new note would change their hashes.
+ * True if the event was delivered to a writer on which a write is waiting for undo space. `world`
+ * is the state after the event. Only engine versions 2 to 6 have this wait. They emit no note for
+ * it, and adding one would change their run hashes.
  */
 export function waitsForUndoSpace({ envelope }: AuroraEvent, world: World): boolean {
   if (!isInstanceId(envelope.to)) return false;

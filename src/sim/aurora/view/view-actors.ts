@@ -25,17 +25,23 @@ import type { Writer } from '../writer/writer.ts';
 
 export type World = Kernel<AuroraSystem>;
 
-/** An actor's chart state, as a path for people and as words to test, with what it knows. */
+/**
+ * An actor's context and its current chart state. `chart` is the full state path, formatted for
+ * display.
+ */
 export interface ActorState<C> {
   readonly context: C;
   readonly chart: string;
-  /** The outermost state. */
+  /** The name of the top-level chart state. */
   readonly state: string;
 }
 
 const initialStateCache = new WeakMap<Cluster, Map<ActorId, ActorState<unknown>>>();
 
-/** An actor as it is, or as it will begin when it is first heard of. */
+/**
+ * Returns an actor's state. Actors are created lazily, so this returns the initial state of an
+ * actor that does not exist yet.
+ */
 function getActorState(world: World, id: ActorId): ActorState<unknown> {
   const actor = world.actor(id);
   if (actor !== undefined) return toActorState(actor.snapshot.value, actor.context);
@@ -61,13 +67,16 @@ const toActorState = (value: StateValue, context: unknown): ActorState<unknown> 
   state: typeof value === 'string' ? value : (Object.keys(value)[0] ?? ''),
 });
 
-/** An actor's machine, and where in its chart it is. */
+/** An actor's state machine and its current XState value. */
 export interface MachineState {
   readonly machine: AnyStateMachine;
   readonly value: StateValue;
 }
 
-/** The same for whoever draws the chart. */
+/**
+ * Returns an actor's state machine and current state, or its initial state if the actor has not
+ * been created yet.
+ */
 export function machineStateOf(world: World, id: ActorId): MachineState {
   const actor = world.actor(id);
   if (actor !== undefined) return { machine: actor.machine, value: actor.snapshot.value };
@@ -75,7 +84,10 @@ export function machineStateOf(world: World, id: ActorId): MachineState {
   return { machine, value: startMachine(machine, input).snapshot.value };
 }
 
-/** `up › normal · connected`: nested states after ›, parallel ones beside each other. */
+/**
+ * Formats a state value, such as `up › normal · connected`. `›` precedes nested states, and `·`
+ * separates parallel states.
+ */
 function chartPath(value: StateValue): string {
   if (typeof value === 'string') return value;
   const parts = Object.entries(value).map(([name, inner]) =>
@@ -91,19 +103,19 @@ function leafStatesText(value: StateValue): string {
     .join(' · ');
 }
 
-/** Instances that there are, the one that began as the writer first. */
+/** Returns the IDs of all instances, starting with the initial writer. */
 export function instanceIds(world: World): readonly ActorId[] {
   const control = world.actor(CONTROL_PLANE_ID)?.context as ControlPlaneState | undefined;
   return control?.instances ?? [INITIAL_WRITER_ID, ...world.network.cluster.replicas];
 }
 
-/** An instance in whichever part it plays now. */
+/** Returns an instance in its current role, writer or replica. */
 export const getInstance = (world: World, id: ActorId): ActorState<Instance> =>
   getActorState(world, id) as ActorState<Instance>;
 
 /**
- * The writer of the newest volume epoch, whatever state it is in. Older ones that live on are zombies:
- * they are found by `getInstance`, never here.
+ * Returns the writer with the highest volume epoch, in whatever state it is. Use `getInstance` for
+ * a zombie (an older writer that is still running).
  */
 export function getCurrentWriter(world: World): ActorState<Writer> {
   let newest: ActorState<Writer> | null = null;
@@ -117,7 +129,10 @@ export function getCurrentWriter(world: World): ActorState<Writer> {
 
 const placeholderWriters = new WeakMap<Instance, Writer>();
 
-/** Between two writers there may be none: what the newest reader would begin with stands for it. */
+/**
+ * Returns a stand-in for periods with no writer: the initial writer state that the most up-to-date
+ * replica would have if it were promoted.
+ */
 function placeholderWriter(world: World): ActorState<Writer> {
   const replicas = instanceIds(world).map((id) => getReplica(world, id));
   const newest = replicas.reduce((a, b) => (b.context.vdl > a.context.vdl ? b : a));
@@ -132,7 +147,7 @@ function placeholderWriter(world: World): ActorState<Writer> {
 const isWriter = (found: ActorState<Instance>): found is ActorState<Writer> =>
   found.context.role === 'writer';
 
-/** An instance that reads. */
+/** Returns an instance as a replica, without checking its role. */
 export const getReplica = (world: World, id: ActorId): ActorState<Replica> =>
   getActorState(world, id) as ActorState<Replica>;
 export const getControlPlane = (world: World): ActorState<ControlPlaneState> =>
@@ -148,7 +163,9 @@ export const getSegment = (world: World, id: SegmentId): ActorState<Segment> =>
 export const getClient = (world: World, id: ActorId): ActorState<Client> =>
   getActorState(world, id) as ActorState<Client>;
 
-/** Clients that have been heard of, the application's first. */
+/**
+ * Returns the IDs of all clients created so far, with application clients before console clients.
+ */
 export const clientIds = (world: World): readonly ActorId[] =>
   world
     .actorIds()

@@ -10,7 +10,9 @@ import type {
 import { RESTORED_INSTANCE_ID } from '../volume/topology.ts';
 import { getObjectStore, getRestoredVolume, type World } from './view-actors.ts';
 
-/** The object store: how far the volume could be restored now. */
+/**
+ * Returns the latest point to which the volume can be restored, or null if backups are disabled.
+ */
 export function objectStoreView(world: World, vdl: Lsn): ObjectStoreView | null {
   if (world.network.cluster.config.backupEveryUs === 0) return null;
   const { context: store } = getObjectStore(world);
@@ -18,7 +20,7 @@ export function objectStoreView(world: World, vdl: Lsn): ObjectStoreView | null 
   return { backedUpTo, restorableToUs: atUs, behind: vdl - backedUpTo };
 }
 
-/** A volume made from the backup; null before the first. */
+/** Returns the volume restored from the backup, or null if no restore has started. */
 export function restoredVolumeView(world: World): RestoredVolumeView | null {
   if (world.actor(RESTORED_INSTANCE_ID) === undefined) return null;
   const { context: volume, state } = getRestoredVolume(world);
@@ -36,7 +38,10 @@ export function restoredVolumeView(world: World): RestoredVolumeView | null {
   };
 }
 
-/** Stored versions that do not have their sum any more: only whoever looks from outside sees them all. */
+/**
+ * Lists the pages that have a stored version with a bad checksum, including those that the segment
+ * has not detected yet.
+ */
 export function corruptPageViews({ pages, scrub, firstPage }: Segment): readonly CorruptPageView[] {
   if (scrub.verifiedScl > 0 && scrub.badBlocks.length === 0) return NO_DAMAGE;
   return pages.flatMap((stored, index) => {

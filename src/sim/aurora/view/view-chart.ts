@@ -4,14 +4,13 @@ import type { MachineState } from './view-actors.ts';
 export type { ChartState, ChartTransition } from '../../engine/charts/chart.ts';
 export { flattenChartStates } from '../../engine/charts/chart.ts';
 
-/** An actor's chart, and where in it the actor stands. */
+/** An actor's state chart and its active states. */
 export interface ChartView {
   readonly chart: Chart;
-  /** Paths of the states it is in, outermost first. */
+  /** The paths of the active states, outermost first. */
   readonly active: readonly string[];
 }
 
-/** Where an actor stands in its own chart. */
 export const chartView = ({ machine, value }: MachineState): ChartView => ({
   chart: chartOf(machine),
   active: activeStatePaths(value),

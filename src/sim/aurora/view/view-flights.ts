@@ -8,7 +8,7 @@ import { flightKindOf, type MessageContent, messageContent } from './message-con
 import type { FlightKind, FlightView } from './view.ts';
 import { getCurrentWriter, type World } from './view-actors.ts';
 
-/** Messages between hosts that are on their way, in order of sending. */
+/** Returns the messages in flight between different hosts, in the order in which they were sent. */
 export function flightViews(world: World): readonly FlightView[] {
   const { placeOf } = world.network.cluster;
   const out: FlightView[] = [];
@@ -48,8 +48,9 @@ function flightView(
 }
 
 /**
- * An acknowledgement says which one it would be if it arrived now; a repeated one counts no place twice, and
- * one of a copy that is still being filled does not count.
+ * Returns the ack count that would be reached if this ack arrived now, such as `4 of 6`. Returns an
+ * empty string if the ack would not raise the count, as when its slot is already counted or its
+ * segment is still hydrating.
  */
 function ackCountLabel(group: WriterGroup, { segment, scl }: WriteAckMessage): string {
   const { members, points, membership } = group;
@@ -60,7 +61,10 @@ function ackCountLabel(group: WriterGroup, { segment, scl }: WriteAckMessage): s
   return after > before ? `${after} of ${slotCount}` : '';
 }
 
-/** Of an acknowledgement, which one it would be and whose records it is for depends on the writer. */
+/**
+ * Returns a message's content. For an ack, adds the ack count and the acknowledged transactions,
+ * both of which come from the writer's state.
+ */
 function contentWithAckCount(world: World, { message, from }: AuroraEnvelope): MessageContent {
   const content = messageContent(message, from);
   if (message.type !== 'ACK') return content;

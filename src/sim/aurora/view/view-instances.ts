@@ -36,7 +36,7 @@ import {
 } from './view-actors.ts';
 import { pendingRollbackCount, recoveryView } from './view-recovery.ts';
 
-/** The pages of a cache, most recently used first. */
+/** Lists the pages in a buffer cache, most recently used first. */
 function cacheView(
   cache: PageCache,
   pagesPerGroup: number,
@@ -59,7 +59,7 @@ const pendingReadViews = (reads: readonly PendingPageRead[]): InstanceView['pend
     attempts.map(({ segment }) => ({ page, readPoint, segment })),
   );
 
-/** How much of the network an instance reaches. */
+/** Returns the network partitions that affect an instance. */
 function connectivityOf(world: World, id: ActorId): Pick<InstanceView, 'isolated' | 'cutFrom'> {
   const { isolated, blocked } = world.network;
   return {
@@ -68,7 +68,7 @@ function connectivityOf(world: World, id: ActorId): Pick<InstanceView, 'isolated
   };
 }
 
-/** An instance as it may be shown, in whichever part it plays. */
+/** Builds the view of a writer or a replica. */
 export function instanceView(world: World, id: ActorId): InstanceView {
   const { context, chart, state } = getInstance(world, id);
   const isNew =
@@ -88,7 +88,7 @@ export function instanceView(world: World, id: ActorId): InstanceView {
       };
 }
 
-/** An instance's boot counter starts at 1, and its launch raises it. */
+/** An instance's boot counter starts at 1 and is incremented when the instance is launched. */
 const BOOT_COUNT_AT_LAUNCH = 2;
 
 /** True for a writer that a failover created (W2, W3, …), or an added replica that has not registered yet. */
@@ -101,7 +101,10 @@ type CommonInstanceFields = Pick<
   'chart' | 'state' | 'isNew' | 'isolated' | 'cutFrom'
 >;
 
-/** Chart states in which an instance does not serve its clients; in the others it is open. */
+/**
+ * Maps the chart states in which an instance does not serve clients. Every other chart state is
+ * shown as `open`.
+ */
 const STATE_BY_CHART_STATE: Readonly<Record<string, InstanceView['state']>> = {
   recovering: 'recovering',
   attaching: 'attaching',
@@ -144,7 +147,10 @@ function writerView(world: World, writer: Writer, common: CommonInstanceFields):
   };
 }
 
-/** A writer that was replaced is a zombie as long as it takes itself for the writer. */
+/**
+ * Returns the role to show. A writer from an older epoch is a zombie while it is still open, and
+ * otherwise is shown as a replica.
+ */
 function writerRoleOf(
   world: World,
   { epoch }: Writer,
@@ -271,7 +277,10 @@ function replicaSessionView(
   return { session, state, txn: txn?.writerTxn ?? null, heldBy: null, detail };
 }
 
-/** Transactions that are open or wait for durability, as the log knows them. */
+/**
+ * Lists the writer's transactions that have a transaction ID and are either active or waiting for
+ * their commit to become durable.
+ */
 export function transactionViews(world: World): readonly TransactionView[] {
   const { context: writer } = getCurrentWriter(world);
   const views = new Map<number, TransactionView>();
@@ -305,7 +314,7 @@ const emptyTransactionView = (txn: number, session: number | null): TransactionV
   groups: [],
 });
 
-/** Pages being built somewhere right now. */
+/** Lists the page reconstructions in progress on all segments. */
 export function pageRebuildViews(world: World): readonly PageRebuildView[] {
   return world
     .actorIds()
@@ -344,7 +353,7 @@ function pageRebuildView(world: World, segment: Segment, read: PageRebuild): Pag
   };
 }
 
-/** Every connection that has been used, as its client sees it. */
+/** Lists the client side of every connection used so far. */
 export function clientViews(world: World): readonly ClientView[] {
   return clientIds(world).map((id) => {
     const { context, chart } = getClient(world, id);

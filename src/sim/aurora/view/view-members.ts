@@ -8,7 +8,10 @@ import { parseSegmentId, type SegmentId } from '../volume/topology.ts';
 import type { SegmentView } from './view.ts';
 import { type ActorState, getControlPlane, getSegment, type World } from './view-actors.ts';
 
-/** One of a group's places: who holds it, and how far the one that is to take it over has come. */
+/**
+ * Builds the view of a quorum slot: its current segment and the progress of its replacement, if
+ * any.
+ */
 export function quorumSlotView(
   world: World,
   { away }: Membership,
@@ -39,7 +42,10 @@ function replacementView(world: World, { segment: id, hydrated }: Replacement): 
   };
 }
 
-/** When the rest of the parts will be here, at the speed of the present one. */
+/**
+ * Estimates when hydration will finish at the speed of the current chunk. Returns null if the
+ * segment is not hydrating.
+ */
 function hydrationEndUs({ hydration }: Segment, nowUs: Micros): Micros | null {
   if (hydration === null) return null;
   const { chunk, chunks, chunkUs, sinceUs } = hydration;
@@ -55,8 +61,8 @@ const STATE_BY_CHART_STATE: Readonly<Record<string, SegmentView['state']>> = {
 };
 
 /**
- * The state of a copy in words; one that is up is suspected as long as another is to take its place, and
- * one whose machine was lost is as good as down.
+ * Returns the state to show for a segment. A running member is `suspected` while it is being
+ * replaced, and a member whose host was lost is `down`.
  */
 export function segmentStateOf(
   segment: ActorState<Segment>,
@@ -72,7 +78,10 @@ export function segmentStateOf(
 
 type MaintenanceView = Pick<ControlPlaneView, 'patching' | 'withoutZone'>;
 
-/** What the control plane is doing to hosts and zones. */
+/**
+ * Returns the hosts that the control plane is patching and the AZ, if any, that it has dropped from
+ * the quorum.
+ */
 export function maintenanceView(world: World): MaintenanceView {
   const { patching, quorumChange } = getControlPlane(world).context.repair;
   const current = patching?.current ?? null;
@@ -82,7 +91,7 @@ export function maintenanceView(world: World): MaintenanceView {
   };
 }
 
-/** Hosts of members that are to be replaced because nobody hears of them. */
+/** Returns the hosts of segments that are being replaced because they do not respond. */
 export function suspectedHosts(world: World): readonly string[] {
   const { groupWork } = getControlPlane(world).context.repair;
   const suspected = groupWork.flatMap(({ replacements }: GroupRepairWork): readonly SegmentId[] =>

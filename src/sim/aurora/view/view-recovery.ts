@@ -24,14 +24,14 @@ const PHASES: readonly RecoveryPhase[] = [
   'opening',
 ];
 
-/** Steps that end with an answer. */
+/** The recovery phases that wait for a quorum of responses. */
 const QUORUM_WAIT_PHASES: readonly RecoveryPhase[] = ['polling', 'truncating', 'completing'];
 
-/** Whether an instance is about to take the next step. */
+/** True if the instance has a pending timer that will advance its recovery. */
 const hasPhaseTimer = (world: World, id: ActorId): boolean =>
   world.pending.some(({ timer, to }) => to === id && (timer === 'phase' || timer === 'grace'));
 
-/** How far an instance has come with opening the volume; null when it is not about to. */
+/** Returns the progress of a writer's recovery, or null if the writer is not recovering. */
 export function recoveryView(world: World, writer: Writer, chart: string): RecoveryView | null {
   const { recovery, epoch } = writer;
   const phase = PHASES.find((name) => chart.endsWith(`› ${name}`));
@@ -72,7 +72,7 @@ function recoveryGroupView(
   };
 }
 
-/** Members whose answer to the present step is in. */
+/** Returns the segments that have responded in the current recovery phase. */
 function respondersInPhase(
   { members, points }: WriterGroup,
   { responses, truncated }: GroupRecoveryPoll,
@@ -90,7 +90,10 @@ function respondersInPhase(
   }
 }
 
-/** Transactions that a crash cut off and that are not undone yet. */
+/**
+ * Counts the transactions that a crash interrupted and that have not been rolled back yet. Their
+ * sessions have negative IDs.
+ */
 export function pendingRollbackCount({ db }: Writer): number {
   let count = 0;
   forEachEntry(db.sessions, (session) => {
@@ -104,7 +107,10 @@ type FailureDetectionView = Pick<
   'failover' | 'failoverOrder' | 'suspects' | 'launching'
 >;
 
-/** Whom the control plane misses, and how far it has come with replacing the writer. */
+/**
+ * Returns the state of failure detection and failover, including the instances whose heartbeats are
+ * late.
+ */
 export function failureDetectionView(world: World): FailureDetectionView {
   const { failover, detection, instances, lastHeartbeatUs, launches } =
     getControlPlane(world).context;
@@ -126,7 +132,10 @@ export function failureDetectionView(world: World): FailureDetectionView {
   };
 }
 
-/** Where the cluster endpoint leads. */
+/**
+ * Returns the instance that the cluster endpoint points to, and whether that instance is currently
+ * serving as the writer.
+ */
 export function endpointView(world: World, instances: readonly InstanceView[]): EndpointView {
   const { writer, endpointSinceUs } = getControlPlane(world).context;
   const target = instances.find(({ id }) => id === writer);

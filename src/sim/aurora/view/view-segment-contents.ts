@@ -8,26 +8,30 @@ import type { GroupId, LogRecord } from '../volume/record.ts';
 import type { SegmentId } from '../volume/topology.ts';
 import { getReplica, getSegment, type World } from './view-actors.ts';
 
-/** A page as one copy has it. */
+/** A page as stored on one segment. */
 export interface SegmentPageView {
   readonly no: PageNo;
-  /** The newest version on its disk. */
+  /** The latest version on the segment's disk. */
   readonly stored: Page;
-  /** Records that came after that version, oldest first. */
+  /** The redo records newer than `stored`, oldest first. */
   readonly laterRecords: readonly LogRecord[];
-  /** The newest that was made of both for somebody who asked; the stored version until then. */
+  /**
+   * The latest version that the segment has reconstructed for a read, or `stored` if there is none.
+   */
   readonly materialized: Page;
 }
 
-/** What one copy holds: its log, and its pages, of which the view of a cluster tells only where they stand. */
+/**
+ * The redo log and page contents of one segment. `ClusterView` carries only their LSNs and counts.
+ */
 export interface SegmentContentsView {
-  /** So many records in a row, without a gap. */
+  /** The number of contiguous records in the log, up to the first gap. */
   readonly records: number;
-  /** Records above the first gap. */
+  /** The number of records above the first gap. */
   readonly recordsAboveGap: number;
-  /** None in a copy that keeps the log alone. */
+  /** Empty for a tail segment, which stores only the log. */
   readonly pages: readonly PageNo[];
-  /** The place of a record in the log, from 0. */
+  /** Returns the zero-based index of a record in the log. */
   indexOfLsn(lsn: Lsn): number;
   page(no: PageNo): SegmentPageView;
 }
@@ -59,7 +63,10 @@ function segmentPageView(segment: Segment, no: PageNo): SegmentPageView {
   };
 }
 
-/** The copy that a replica asks first for a page of a group. */
+/**
+ * Returns the full segment with the lowest latency from a replica. The replica tries this segment
+ * first when it reads a page of the group.
+ */
 export function nearestSegment(world: World, replica: ActorId, group: GroupId): SegmentId | null {
   const holders = fullSegmentsOf(getReplica(world, replica).context.groups.at(group));
   return holders.toSorted((a, b) => a.latencyUs - b.latencyUs)[0]?.segment ?? null;

@@ -7,7 +7,9 @@ import { endpointView, failureDetectionView } from './view-recovery.ts';
 
 type ServiceViews = Pick<ClusterView, 'control' | 'endpoint' | 'store' | 'restored'>;
 
-/** What stands beside the cluster: control plane, endpoint, backup, a restored volume. */
+/**
+ * Builds the views of the control plane, the cluster endpoint, the backup and the restored volume.
+ */
 export function serviceViews(world: World, instances: readonly InstanceView[]): ServiceViews {
   const { vdl } = getCurrentWriter(world).context.volume;
   const { chart, state } = getControlPlane(world);
@@ -27,7 +29,10 @@ export function serviceViews(world: World, instances: readonly InstanceView[]): 
   };
 }
 
-/** The group that is being founded, and the geometry epoch it will bring. */
+/**
+ * Returns the protection group being added and the geometry epoch that will include it, or null if
+ * the volume is not growing.
+ */
 function volumeGrowthView(world: World): ControlPlaneView['growing'] {
   const { growth, geometryEpoch } = getControlPlane(world).context;
   return growth === null ? null : { group: growth.group, epoch: geometryEpoch + 1 };

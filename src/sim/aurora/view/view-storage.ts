@@ -31,7 +31,7 @@ import {
 import { corruptPageViews } from './view-backup.ts';
 import { quorumSlotView, segmentStateOf } from './view-members.ts';
 
-/** LSNs that a segment's ruler shows at most. */
+/** The maximum length of `SegmentView.recent`. */
 const MAX_RECENT_LSNS = 12;
 
 const HOST_STATES: Readonly<Record<string, HostView['state']>> = {
@@ -40,7 +40,7 @@ const HOST_STATES: Readonly<Record<string, HostView['state']>> = {
   lost: 'lost',
 };
 
-/** A storage host: its power, its faults and what waits for its disk. */
+/** Builds the view of a storage node: its state, its faults and its disk queue. */
 export function hostView(world: World, id: HostId): HostView {
   const { context, chart, state } = getStorageNode(world, id);
   const { isolated, slow, dropNext, blocked, injectedFaults } = world.network;
@@ -60,7 +60,7 @@ export function hostView(world: World, id: HostId): HostView {
   };
 }
 
-/** One protection group with its six members. */
+/** Builds the view of a protection group and its segments. */
 export function groupView(world: World, group: WriterGroup): GroupView {
   const { config, firstLsn } = world.network.cluster;
   const { members, membership } = group;
@@ -178,7 +178,9 @@ function buildSegmentView(
   };
 }
 
-/** Waiting records as runs that follow each other in the group's chain. */
+/**
+ * Groups records into ranges that are contiguous in the protection group's chain of back-pointers.
+ */
 function contiguousLsnRanges(records: readonly LogRecord[]): readonly LsnRange[] {
   const ranges: { first: number; last: number }[] = [];
   for (const { lsn, prevSegmentLsn } of records) {
@@ -189,7 +191,10 @@ function contiguousLsnRanges(records: readonly LogRecord[]): readonly LsnRange[]
   return ranges;
 }
 
-/** The newest record that has been sent, and how far it has come at each of the six. */
+/**
+ * Returns the status, at each segment, of the latest record sent to the group. Returns null if no
+ * record has been sent.
+ */
 function quorumMeterView(
   world: World,
   group: WriterGroup,
@@ -223,7 +228,7 @@ function meterSlotState(
   return sent ? 'sent' : 'missing';
 }
 
-/** Members for which a batch with this record is in flight or waits for a disk. */
+/** Returns the segments for which a batch containing `lsn` is in flight or queued for the disk. */
 function segmentsAwaitingRecord(world: World, group: GroupId, lsn: number): ReadonlySet<string> {
   const inFlight = world.pending.flatMap(({ message, to, lost }) =>
     lost === null && message.type === 'WRITE' && containsRecord(message, group, lsn) ? [to] : [],

@@ -23,8 +23,9 @@ import type { FlightView, PageRebuildView } from './flight-view.ts';
 export type { FlightKind, FlightView, PageRebuildView } from './flight-view.ts';
 
 /**
- * What may be shown of a moment: plain data derived from the actors and from messages in flight.
- * The scene, the inspector, the accessible mirror and `window.redoscope.state()` read only this.
+ * A plain-data snapshot of the cluster at one simulated instant, derived from the actors and the
+ * in-flight messages. The scene, the inspector, the accessible mirror of the canvas and
+ * `window.redoscope.state()` all read this snapshot.
  */
 export interface ClusterView {
   readonly timeUs: Micros;
@@ -40,16 +41,19 @@ export interface ClusterView {
   readonly clients: readonly ClientView[];
   readonly endpoint: EndpointView;
   readonly control: ControlPlaneView;
-  /** Null while nothing is backed up. */
+  /** Null if backups are disabled. */
   readonly store: ObjectStoreView | null;
-  /** Null while no volume has been restored. */
+  /** Null until a restore from the backup starts. */
   readonly restored: RestoredVolumeView | null;
   readonly counters: Counters;
-  /** Only while there are any; whoever one of them meets says so, too. */
+  /**
+   * The active injected faults; absent if there are none. Each affected instance, host and segment
+   * also has a `simulated` field.
+   */
   readonly simulated?: readonly SimulatedFaultView[];
 }
 
-/** A fault that `ALTER SYSTEM SIMULATE` has asked for. */
+/** A fault injected with `ALTER SYSTEM SIMULATE`. */
 interface SimulatedFaultView {
   readonly is: 'replica-failure' | 'disk-failure' | 'disk-congestion';
   readonly untilUs: Micros;
@@ -61,12 +65,12 @@ interface VolumeView {
   readonly vdl: Lsn;
   readonly allocationLimit: Lsn;
   readonly epoch: number;
-  /** Raised when the volume grows or changes its quorum model. */
+  /** Incremented when the volume grows or changes its quorum model. */
   readonly geometryEpoch: number;
   readonly model: QuorumModelName;
-  /** What recoveries have annulled, oldest first. */
+  /** The LSN ranges annulled by recoveries, oldest first. */
   readonly ranges: readonly TruncationRangeView[];
-  /** The lowest read point any instance may still use. */
+  /** The lowest read point that any instance may still use. */
   readonly pgmrpl: Lsn;
 }
 
@@ -75,7 +79,7 @@ export interface ZoneView {
   readonly state: 'up' | 'down' | 'partly down';
   /** Present while the whole zone is down or partitioned, so that no instance can be created in it. */
   readonly unavailable?: 'outage' | 'partition';
-  /** Present when the zone has as many replicas as it may have. */
+  /** Present if the zone already has the maximum number of replicas. */
   readonly isFull?: true;
 }
 
@@ -83,44 +87,56 @@ export interface CachedPageView {
   readonly page: PageNo;
   readonly group: GroupId;
   readonly lsn: Lsn;
-  /** May be evicted: every change of it is durable (page LSN ≤ VDL). */
+  /** True if every change to the page is durable (page LSN ≤ VDL), so the page can be evicted. */
   readonly durable: boolean;
   readonly kind: string;
 }
 
 export interface InstanceView {
   readonly id: ActorId;
-  /** A zombie still takes itself for the writer: another has opened the volume in a newer epoch. */
+  /**
+   * A `zombie` still acts as the writer although another instance has opened the volume in a newer
+   * epoch.
+   */
   readonly role: 'writer' | 'replica' | 'zombie';
   readonly az: Az;
-  /** `open` serves its clients; the others do not. */
+  /** Only an `open` instance serves clients. */
   readonly state: 'open' | 'recovering' | 'attaching' | 'fenced' | 'restarting' | 'down';
   /** True while a newly created instance boots for the first time; its `state` is then `restarting`. */
   readonly isNew?: boolean;
-  /** The volume epoch it works in. */
+  /** The volume epoch that the instance uses. */
   readonly epoch: number;
-  /** 0 is promoted first, 15 last. */
+  /**
+   * The promotion tier, on AWS's scale from 0 (promoted first) to 15. Always 0 for a writer and 1
+   * for a replica; see `failoverOrder` in the control plane view for the actual order.
+   */
   readonly tier: number;
   readonly isolated: boolean;
-  /** Hosts and instances that hear nothing of it although it is not isolated. */
+  /**
+   * The hosts and instances to which this instance's messages are blocked. Independent of
+   * `isolated`.
+   */
   readonly cutFrom: readonly ActorId[];
   readonly simulated?: SimulatedFaultView['is'];
-  /** The newer epoch that it was refused for; null when nobody refused it. */
+  /** The newer volume epoch that fenced this writer, or null if the instance is not fenced. */
   readonly refusedBy: number | null;
   readonly recovery: RecoveryView | null;
   readonly patch?: PatchView;
-  /** It restarts for its patch. */
+  /** True while the instance is restarting to apply a patch. */
   readonly patching?: boolean;
-  /** Transactions found open at recovery, still to be undone; their locks are held until then. */
+  /**
+   * The number of transactions that recovery found open and that have not been rolled back yet.
+   * They hold their locks until then.
+   */
   readonly undoLeft: number;
-  /** The oldest read point that a read here may still need. */
+  /** The oldest read point that a query on this instance may still need. */
   readonly oldestReadView: Lsn;
-  /** XState value as a path, e.g. `open`. */
+  /** The current state chart path, such as `open`. */
   readonly chart: string;
   readonly cacheCapacity: number;
-  /** Most recently used first. */
+  /** The pages in the buffer cache, most recently used first. */
   readonly cache: readonly CachedPageView[];
-  /** Writer: VDL. Replica: the VDL it knows and has applied up to. */
+  /** On the writer, the VDL. On a replica, the VDL up to which it has applied the redo stream. */
   readonly readPoint: Lsn;
   readonly highestReceived: Lsn;
   readonly lagUs: Micros;
@@ -139,17 +155,26 @@ export interface InstanceView {
     readonly segment: SegmentId;
   }[];
   readonly sessions: readonly SessionView[];
-  /** What Aurora's own status function tells of a replica; null for a writer. */
+  /** The values that Aurora's replica status function reports, or null for a writer. */
   readonly status: ReplicaStatus | null;
-  /** Sentence when the instance cannot make progress: LSN allocation limit, cache full, undo full. */
+  /**
+   * A sentence that explains why the instance is stalled (LSN allocation limit, full cache or full
+   * undo pages), or null if it is not stalled.
+   */
   readonly stalled: string | null;
-  /** Only while sessions wait for room in the undo: the replicas whose read points keep purge from making it. */
+  /**
+   * The replicas whose read points prevent purge from freeing undo space. Present only while
+   * sessions are waiting for that space.
+   */
   readonly undoHeldBy?: readonly ActorId[];
-  /** Only while undo has grown beyond its fixed pages: the entries in overflow pages, and their limit. */
+  /**
+   * The number of undo entries in overflow pages, and its limit. Present only while the undo log
+   * has outgrown its fixed pages.
+   */
   readonly undoOverflow?: {
     readonly entries: number;
     readonly limit: number;
-    /** No further page fits, so a write that needs one fails. */
+    /** True if no more overflow pages can be added, so a write that needs another page fails. */
     readonly isAtLimit: boolean;
   };
 }
@@ -166,7 +191,10 @@ export interface SessionView {
     | 'waiting for durability'
     | 'stalled';
   readonly txn: TxnId | null;
-  /** Whose transaction has locked the row that it waits for. */
+  /**
+   * The session that holds the row lock this session is waiting for, or null if it is not waiting
+   * for a lock.
+   */
   readonly heldBy: SessionId | null;
   readonly detail: string;
 }
@@ -174,15 +202,17 @@ export interface SessionView {
 export interface HostView {
   readonly id: HostId;
   readonly az: Az;
-  /** `lost` with everything on its disk: it would come back empty. */
+  /** `lost` means that the host and its disk contents are gone: if restored, it starts empty. */
   readonly state: 'up' | 'down' | 'restarting' | 'lost';
   readonly slow: boolean;
   readonly isolated: boolean;
-  /** Hosts and instances that hear nothing of it although it is not isolated. */
+  /**
+   * The hosts and instances to which this host's messages are blocked. Independent of `isolated`.
+   */
   readonly cutFrom: readonly ActorId[];
   readonly simulated?: SimulatedFaultView['is'];
   readonly dropNext: boolean;
-  /** Taken down for new software, and on its way back. */
+  /** True while the host is down or restarting for a software patch. */
   readonly patching: boolean;
   readonly diskQueue: number;
   readonly chart: string;
@@ -193,47 +223,67 @@ export interface SegmentView {
   readonly simulated?: SimulatedFaultView['is'];
   readonly id: SegmentId;
   readonly group: GroupId;
-  /** The place in the quorum that it holds or is to take. */
+  /** The quorum slot that the segment holds, or will take over if it is a replacement. */
   readonly slot: Slot;
-  /** Its letter: the slot's own for those the volume starts with, g and on for later ones. */
+  /**
+   * The member letter: a to f for a group's initial segments (the same as the slot), and g onward
+   * for later ones.
+   */
   readonly member: string;
   readonly host: HostId;
   readonly az: Az;
   readonly state: SegmentState;
   readonly chart: string;
-  /** A full copy keeps log and pages, a tail keeps the log only (SIGMOD'18 §4.2). */
+  /**
+   * A full segment stores the log and pages; a tail segment stores only the log (SIGMOD'18 §4.2).
+   */
   readonly kind: 'full' | 'tail';
-  /** How much of a new copy has arrived, 0–100; null for one that is not being filled. */
+  /** Hydration progress from 0 to 100, or null if the segment is not hydrating. */
   readonly percent: number | null;
   readonly epochs: Epochs;
-  /** What it was told is annulled, oldest first. */
+  /** The truncation ranges that the segment has received, oldest first. */
   readonly ranges: readonly TruncationRangeView[];
-  /** Lowest read point that may still be asked for, as it knows. */
+  /** The lowest read point that an instance may still request, as last reported to this segment. */
   readonly pgmrpl: Lsn;
-  /** Its log and pages up to here are in the object store. */
+  /** The LSN up to which the segment's log and pages are backed up in the object store. */
   readonly backedUpTo: Lsn;
   readonly damage: readonly CorruptPageView[];
   readonly scl: Lsn;
-  /** Records up to here are only in base pages; log below is gone. */
+  /**
+   * The LSN up to which the log has been garbage collected. Those changes exist only in the base
+   * pages.
+   */
   readonly floor: Lsn;
   readonly highest: Lsn;
-  /** Held above the first gap. */
+  /** The LSN ranges that the segment holds above its first gap. */
   readonly ahead: readonly LsnRange[];
-  /** Newest LSNs held at or below SCL, oldest first, at most 12: the ruler's ticks. */
+  /**
+   * The latest LSNs (at most 12) at or below the SCL, oldest first. They are drawn as ticks on the
+   * segment's LSN ruler.
+   */
   readonly recent: readonly Lsn[];
-  /** Of them, those that compensate: they take a change back. */
+  /** The LSNs in `recent` that are compensation records, which undo a change. */
   readonly undoes: readonly Lsn[];
   readonly hotRecords: number;
-  /** What the writer believes this segment is complete to. */
+  /** The highest SCL that the writer has received from this segment. */
   readonly ackedScl: Lsn;
-  /** Stored page versions, newest first. */
+  /**
+   * The pages that have several stored versions or unapplied redo records. `lsn` is the LSN of the
+   * latest stored version, and `chain` is the length of the page's redo chain.
+   */
   readonly pages: readonly { readonly page: PageNo; readonly lsn: Lsn; readonly chain: number }[];
-  /** How many times each of the eight steps ran: index 0 is step ①. Steps not built yet stay 0. */
+  /**
+   * How many times each of the storage node's eight steps (SIGMOD'17 Figure 4) has run. Index 0 is
+   * step ①.
+   */
   readonly steps: readonly number[];
   readonly gossipKnown: number;
 }
 
-/** `suspected`: a replacement is on its way. `retired`: replaced, and counted no more. */
+/**
+ * A `suspected` segment is being replaced. A `retired` segment has been replaced and does not count
+ * toward any quorum.
+ */
 type SegmentState =
   | 'absent'
   | 'hydrating'
@@ -248,34 +298,43 @@ export interface GroupView {
   readonly pgcl: Lsn;
   /** LSN of the newest record issued for this group. */
   readonly tail: Lsn;
-  /** Over member letters: one expression, or several joined by and / or during a change. */
+  /**
+   * The write quorum, over member letters. During a membership change, it combines several
+   * expressions with `and` or `or`.
+   */
   readonly write: Quorum;
   readonly read: Quorum;
-  /** The same as text: `4/6 of abcdef AND 4/6 of abcdeg`. */
+  /** The write quorum as text, such as `4/6 of abcdef AND 4/6 of abcdeg`. */
   readonly writeText: string;
   readonly readText: string;
   readonly writesOk: boolean;
   readonly readsOk: boolean;
-  /** Raised by every step of a membership change. */
+  /** Incremented by every step of a membership change. */
   readonly membershipEpoch: number;
-  /** The six places in slot order. */
+  /** The quorum slots, in order from a to f. */
   readonly places: readonly QuorumSlotView[];
-  /** Members of the six places in slot order, then replacements that are on their way. */
+  /** The current members in slot order, followed by any replacements in progress. */
   readonly segments: readonly SegmentView[];
-  /** Places that count: six, or four while a zone is given up. */
+  /**
+   * The number of slots that count toward the quorum: normally six, or four while an AZ is dropped
+   * from the quorum.
+   */
   readonly copies: number;
-  /** Of them, those whose copy could acknowledge or answer now. */
+  /** The number of counted slots whose segment is up and reachable. */
   readonly healthy: number;
   readonly health: 'writes continue' | 'writes wait' | 'reads only' | 'data at risk';
   readonly firstPage: PageNo;
   readonly lastPage: PageNo;
-  /** The newest record of the group and who holds and has acknowledged it: the quorum meter. */
+  /**
+   * The acknowledgment status of the latest record sent to the group, or null if none has been
+   * sent.
+   */
   readonly meter: QuorumMeterView | null;
 }
 
 export interface QuorumMeterView {
   readonly lsn: Lsn;
-  /** One for each member, in the order of the group's segments. */
+  /** One entry per segment, in the order of `GroupView.segments`. */
   readonly slots: readonly {
     readonly slot: Slot;
     readonly member: string;
@@ -299,7 +358,10 @@ export interface TransactionView {
 
 export interface ClientView {
   readonly id: ActorId;
-  /** Console sessions are typed by a person, application sessions by the workload. */
+  /**
+   * A `console` client sends statements that the user types. An `application` client sends the
+   * generated workload.
+   */
   readonly kind: 'console' | 'application';
   readonly endpoint: ActorId;
   readonly chart: string;

@@ -5,75 +5,89 @@ import type { GroupId } from './record.ts';
 import type { Az, HostId, SegmentId, Slot } from './topology.ts';
 
 /**
- * What may be shown of a cluster that is being repaired, opened anew, grown, backed up or restored.
- * Part of `ClusterView`.
+ * The parts of `ClusterView` that describe repair, recovery, failover, volume growth, backup and
+ * restore.
  */
 
-/** LSNs above `above` up to `upTo` were annulled when epoch `epoch` began; they never come back. */
+/**
+ * The LSNs in (`above`, `upTo`], which were permanently annulled when volume epoch `epoch` began.
+ */
 export interface TruncationRangeView {
   readonly epoch: number;
   readonly above: Lsn;
   readonly upTo: Lsn;
 }
 
-/** The steps in which a volume is opened for writing, in their order (SIGMOD'18 §2.4). */
+/** The phases of opening a volume for writing, in order (SIGMOD'18 §2.4). */
 export type RecoveryPhase = 'claiming' | 'polling' | 'truncating' | 'completing' | 'opening';
 
-/** An instance that opens the volume: which step, and who of each group has answered it. */
+/**
+ * The progress of a recovering writer: its current phase and the responses from each protection
+ * group.
+ */
 export interface RecoveryView {
   readonly phase: RecoveryPhase;
   readonly sinceUs: Micros;
-  /** The volume epoch it opens. */
+  /** The volume epoch that the writer is opening. */
   readonly epoch: number;
   readonly groups: readonly {
     readonly id: GroupId;
-    /** Members whose answer to the present step is in. */
+    /** The segments that have responded in the current phase. */
     readonly answered: readonly SegmentId[];
-    /** The least number of answers that can be enough. */
+    /** The minimum number of responses that can form a quorum. */
     readonly needed: number;
     readonly complete: boolean;
   }[];
-  /** Engines before 7 only: a membership change completed the quorum, and recovery will never notice. */
+  /**
+   * True if recovery is stuck because a membership change completed a quorum without a new
+   * response. Occurs only in engine versions before 7.
+   */
   readonly hangs: boolean;
-  /** Known once the log has been read. */
+  /** The recovered VCL, or null until the segments' logs have been read. */
   readonly vcl: Lsn | null;
   readonly vdl: Lsn | null;
   readonly range: TruncationRangeView | null;
 }
 
-/** One of a group's six places: who holds it, and who is to take it over. */
+/** One of a protection group's six quorum slots, with its current segment and any replacement. */
 export interface QuorumSlotView {
   readonly slot: Slot;
-  /** The letter of its member: a…f at the start, g and on for those that came later. */
+  /** The member letter: a to f for the initial segments, and g onward for later ones. */
   readonly member: string;
   readonly segment: SegmentId;
-  /** Not counted while a zone is given up for long: four places are left. */
+  /**
+   * True if the slot does not count because its AZ was dropped from the quorum after a long outage,
+   * leaving four slots.
+   */
   readonly struck: boolean;
   readonly replacement: ReplacementView | null;
 }
 
-/** A new copy on its way to a place. It counts for writes at once, for reads when it is filled. */
+/**
+ * A new segment that is taking over a slot. It counts toward the write quorum immediately, and
+ * toward the read quorum once it is hydrated.
+ */
 export interface ReplacementView {
   readonly member: string;
   readonly segment: SegmentId;
   readonly host: HostId;
-  /** Of the nominal 10 GB, 0–100. */
+  /** The percentage (0–100) of the nominal 10 GB copied so far. */
   readonly percent: number;
   readonly hydrated: boolean;
-  /** When the copying will be done, if nothing comes between; null when that is not known. */
+  /** The estimated time at which copying will finish, or null if there is no estimate. */
   readonly doneAtUs: Micros | null;
-  /** The peer it is being filled from. */
+  /** The peer segment that the data is being copied from. */
   readonly source: SegmentId | null;
 }
 
-/** A failover's steps, as its phases are published (SIGMOD'17 §5; times are a protocol choice). */
+/** The phases of a failover (SIGMOD'17 §5). Their durations are a protocol choice. */
 export type FailoverPhase = 'detecting' | 'electing' | 'recovering' | 'reconnecting';
 
 export interface FailoverView {
   readonly phase: FailoverPhase;
-  /** The writer that was given up. */
+  /** The writer that is being replaced. */
   readonly from: ActorId;
-  /** Who takes over; null while that is open. */
+  /** The instance being promoted, or null until one is selected. */
   readonly target: ActorId | null;
   readonly sinceUs: Micros;
   readonly phaseSinceUs: Micros;
@@ -81,53 +95,59 @@ export interface FailoverView {
   readonly isBlocked?: boolean;
 }
 
-/** The control plane: who is watched, what is being changed. */
+/** The control plane's state: suspected failures and operations in progress. */
 export interface ControlPlaneView {
   readonly state: 'available' | 'unavailable';
   readonly chart: string;
   readonly failover: FailoverView | null;
-  /** Hosts and instances that it has not heard of for too long. */
+  /** The hosts and instances that have been unresponsive for too long. */
   readonly suspects: readonly ActorId[];
   /** All instances, in the order in which a failover considers them. */
   readonly failoverOrder: readonly ActorId[];
   /** Instances that the user added and that are still being created; absent if there are none. */
   readonly launching?: readonly ActorId[];
-  /** A patch in progress: the hosts still to come, the first one under way. */
+  /** The hosts that remain in a rolling patch, starting with the one being patched. */
   readonly patching: readonly HostId[];
-  /** A zone given up for long: 3 of 4 instead of 4 of 6. */
+  /**
+   * The AZ that is dropped from the quorum after a long outage, or null. Writes then need 3 of 4
+   * instead of 4 of 6.
+   */
   readonly withoutZone: Az | null;
-  /** A group being added: its number, and the geometry epoch it will bring. */
+  /**
+   * The protection group being added and the geometry epoch that will include it, or null if the
+   * volume is not growing.
+   */
   readonly growing: { readonly group: GroupId; readonly epoch: number } | null;
 }
 
-/** Where the cluster endpoint leads, and since when. */
+/** The instance that the cluster endpoint points to, and when the endpoint last changed. */
 export interface EndpointView {
   readonly writer: ActorId;
   readonly sinceUs: Micros;
-  /** The writer is gone and no other has opened the volume yet: clients get no answer. */
+  /** True if the endpoint's target is not an open writer, so clients cannot be served. */
   readonly moving: boolean;
 }
 
-/** The object store: the continuous backup (SIGMOD'17 §3.3, §5). */
+/** The state of the continuous backup in the object store (SIGMOD'17 §3.3, §5). */
 export interface ObjectStoreView {
-  /** Up to here the whole volume could be restored. */
+  /** The highest LSN to which the whole volume can be restored. */
   readonly backedUpTo: Lsn;
-  /** Latest moment to which the volume could be restored. */
+  /** The latest time to which the volume can be restored. */
   readonly restorableToUs: Micros;
-  /** Volume durable up to, minus backed up to, in records of the log. */
+  /** The backup lag in LSNs: the VDL minus `backedUpTo`. */
   readonly behind: number;
 }
 
-/** A volume made from the backup. */
+/** A volume restored from the backup. */
 export interface RestoredVolumeView {
   readonly state: 'copying' | 'replaying' | 'open';
   readonly asOfUs: Micros;
-  /** Where it ends: a consistency point; null while that is being found. */
+  /** The consistency point at which the restored volume ends, or null until it is determined. */
   readonly vdl: Lsn | null;
   readonly percent: number;
 }
 
-/** A stored page that does not match its checksum, and what is done about it. */
+/** A stored page that fails its checksum, and the state of its repair. */
 export interface CorruptPageView {
   readonly page: PageNo;
   readonly state: 'unnoticed' | 'found' | 'repairing';

@@ -1,23 +1,30 @@
 import type { Lsn } from '../../database/ids.ts';
 
 /**
- * What a request claims to know (SIGMOD'18 §2.4, §4.1). A segment refuses a claim older than its own and
- * adopts a newer one; nobody ever waits for a lease to run out.
+ * The epochs that a request carries (SIGMOD'18 §2.4, §4.1). A segment rejects epochs older than its
+ * own and adopts newer ones, so fencing never has to wait for a lease to expire.
  */
 export interface Epochs {
-  /** Raised each time the volume is opened for writing after recovery: shuts out old writers. */
+  /** Incremented each time recovery opens the volume for writing. Fences old writers. */
   readonly volume: number;
-  /** Raised by every step of a group's membership change: shuts out old member lists. */
+  /**
+   * Incremented by every step of a group's membership change. Fences requests that use an old
+   * member list.
+   */
   readonly membership: number;
-  /** Raised when the volume grows or changes its quorum model: shuts out old maps. */
+  /**
+   * Incremented when the volume grows or changes its quorum model. Fences requests that use an old
+   * volume layout.
+   */
   readonly geometry: number;
 }
 
 export const INITIAL_EPOCHS: Epochs = { volume: 1, membership: 1, geometry: 1 };
 
 /**
- * What a recovery annulled (SIGMOD'17 §4.3, '18 §2.4): every record in (above, upTo] that was issued in
- * an older volume epoch, wherever it may still be on its way. No LSN in it is ever given again.
+ * The LSNs that a recovery annulled (SIGMOD'17 §4.3, '18 §2.4): every record in (`above`, `upTo`]
+ * from an older volume epoch, including records still in flight. These LSNs are never allocated
+ * again.
  */
 export interface TruncationRange {
   readonly epoch: number;

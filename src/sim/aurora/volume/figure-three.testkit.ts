@@ -3,8 +3,8 @@ import type { LogRecord } from './record.ts';
 import type { RecoveryResponse } from './recovery-points.ts';
 
 /**
- * Figure 3 of the 2018 paper, filled cell by filled cell: odd LSNs belong to the first group, even ones
- * to the second; mini-transactions {100,101}, {102,103,104}, {105,106,107}.
+ * The LSNs that each segment holds in Figure 3 of SIGMOD'18. Odd LSNs belong to the first group and
+ * even LSNs to the second. The mini-transactions are {100,101}, {102,103,104} and {105,106,107}.
  */
 export const LSNS_BY_MEMBER: Readonly<Record<string, readonly Lsn[]>> = {
   A1: [101, 105],
@@ -38,7 +38,7 @@ export const figureRecord = (lsn: Lsn, epoch = 1): LogRecord => ({
   epoch,
 });
 
-/** What a member of the figure answers. */
+/** Returns the response that a segment from Figure 3 would send to a recovering writer. */
 export function recoveryResponseOf(member: string): RecoveryResponse {
   const lsns = LSNS_BY_MEMBER[member] ?? [];
   let scl = BASE_LSN;
@@ -49,7 +49,7 @@ export function recoveryResponseOf(member: string): RecoveryResponse {
 export const groupMembers = (group: 1 | 2): readonly string[] =>
   [...'ABCDEF'].map((m) => `${m}${group}`);
 
-/** Every choice of three of the six members of a group. */
+/** Returns all combinations of three of a group's six members. */
 export const combinationsOfThree = (six: readonly string[]): readonly (readonly string[])[] =>
   six.flatMap((a, i) =>
     six.slice(i + 1).flatMap((b, j) => six.slice(i + j + 2).map((c) => [a, b, c])),

@@ -2,8 +2,8 @@ import type { Quorum } from './quorum.ts';
 import { parseSegmentId, type SegmentId } from './topology.ts';
 
 /**
- * A quorum expression as text, over the letters of its members: `4/6 of abcdef`, or several joined by
- * AND / OR, the inner ones in brackets, as SIGMOD'18 §4.1 prints them.
+ * Formats a quorum expression in the notation of SIGMOD'18 §4.1, such as `4/6 of abcdef`.
+ * Subexpressions are joined with AND or OR, and nested ones are parenthesized.
  */
 export function formatQuorum(quorum: Quorum, isNested = false): string {
   if ('k' in quorum) return `${quorum.k}/${quorum.of.length} of ${quorum.of.join('')}`;
@@ -13,7 +13,7 @@ export function formatQuorum(quorum: Quorum, isNested = false): string {
   return isNested && parts.length > 1 ? `(${text})` : text;
 }
 
-/** An expression over the letters of members. */
+/** Replaces the segment IDs in a quorum expression with member letters. */
 export function toMemberLetters(quorum: Quorum<SegmentId>): Quorum<string> {
   if ('k' in quorum)
     return { k: quorum.k, of: quorum.of.map((id) => parseSegmentId(id).member).toSorted() };

@@ -3,9 +3,12 @@ import type { GroupId } from './record.ts';
 const SEGMENTS_PER_ZONE = 2;
 
 /**
- * The hosts of a zone, by their numbers from 0, on which the two members of each group come to lie when a
- * volume grows group by group and every host is well: the control plane's own order, fewest segments first,
- * then by turn. Every zone chooses alike. With a single host in the zone both members would have to share it.
+ * Returns the zero-based indexes of the two hosts in a zone that store each group's segments, as
+ * consecutive pairs. The result is the same for every zone.
+ *
+ * This matches the control plane's placement when a volume grows one group at a time and all hosts
+ * are healthy: the least loaded host first, with ties broken round-robin. If a zone has only one
+ * host, both segments share it.
  */
 export function assignHostPairs(groups: number, hostsPerZone: number): Uint16Array {
   const pairs = new Uint16Array(groups * SEGMENTS_PER_ZONE);
@@ -21,10 +24,14 @@ export function assignHostPairs(groups: number, hostsPerZone: number): Uint16Arr
   return pairs;
 }
 
-/** The host with the fewest segments but one; the first by turn of several. */
+/**
+ * Returns the host with the fewest segments, other than `excludedHost`. Ties are broken
+ * round-robin, starting from the group number.
+ */
 function minLoadedHost(loads: Uint32Array, group: GroupId, excludedHost: number): number {
   const { length } = loads;
-  // Loads of hosts never differ by more than one: whoever has no more than the least has the fewest.
+  // Host loads never differ by more than one, so the search can stop at the first host whose load
+  // is at most `minLoad`.
   const minLoad = Math.floor((group * SEGMENTS_PER_ZONE) / length);
   let best = 0;
   let bestLoad = Number.POSITIVE_INFINITY;

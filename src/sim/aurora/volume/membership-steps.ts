@@ -10,21 +10,24 @@ import type { GroupId } from './record.ts';
 import type { HostId, SegmentId, Slot } from './topology.ts';
 
 /**
- * The steps of a membership change (SIGMOD'18 §4.1, Figure 5). Each gives the next membership; those that
- * change what counts for writes raise the epoch.
+ * The steps of a membership change (SIGMOD'18 §4.1, Figure 5). Each step returns the next
+ * membership, and increments the epoch if it changes the write quorum.
  */
 
-/** The members after the first six are called g, h, … z, a2, b2, … */
+/** Returns the name of a group's n-th member, counting from 0: a to z, then a2, b2, and so on. */
 const memberName = (ordinal: number): string => {
   const letter = String.fromCharCode('a'.charCodeAt(0) + (ordinal % 26));
   return ordinal < 26 ? letter : `${letter}${Math.floor(ordinal / 26) + 1}`;
 };
 
-/** What the n-th member that a group ever had is called, on a given host. */
+/**
+ * Returns the ID of a segment that joins a group on `host`. `ordinal` is the number of members
+ * named before it.
+ */
 export const newMemberSegmentId = (group: GroupId, ordinal: number, host: HostId): SegmentId =>
   `${group}/${memberName(ordinal)}@${host}`;
 
-/** One more name is given away, whether its bearer ever joins or not: none is used twice. */
+/** Reserves the next member name. Names are never reused, even if the segment never joins. */
 export const reserveMemberName = (membership: Membership): Membership => ({
   ...membership,
   named: membership.named + 1,
@@ -40,7 +43,10 @@ function updateSlot(
   );
 }
 
-/** A new member is added beside the one it may replace: from now on both ways have to be met. */
+/**
+ * Adds a replacement segment to a slot. Until the change ends, a write needs a quorum in both the
+ * old and the new member set.
+ */
 export function beginReplacement(
   membership: Membership,
   slot: Slot,
@@ -55,7 +61,10 @@ export function beginReplacement(
   };
 }
 
-/** What a new member has to hold before it counts for reads, or that it holds it. The epoch stays. */
+/**
+ * Records the LSN that a replacement must reach to count for reads, and whether it has reached it.
+ * Does not change the epoch.
+ */
 export function setHydrationProgress(
   membership: Membership,
   slot: Slot,
@@ -71,7 +80,9 @@ export function setHydrationProgress(
   };
 }
 
-/** Forwards: the new member has the place, the old one takes no part any more. */
+/**
+ * Completes a replacement: the new segment takes the slot, and the old segment leaves the group.
+ */
 export const completeReplacement = (membership: Membership, slot: Slot): Membership => ({
   ...membership,
   epoch: membership.epoch + 1,
@@ -82,21 +93,21 @@ export const completeReplacement = (membership: Membership, slot: Slot): Members
   })),
 });
 
-/** Backwards: the old member keeps its place. */
+/** Cancels a replacement: the old segment keeps the slot. */
 export const cancelReplacement = (membership: Membership, slot: Slot): Membership => ({
   ...membership,
   epoch: membership.epoch + 1,
   places: updateSlot(membership, slot, (assignment) => ({ ...assignment, replacement: null })),
 });
 
-/** On the way to another quorum model: writes have to meet both. */
+/** Starts a change of quorum model. Until the change ends, writes must satisfy both models. */
 export const beginQuorumChange = (membership: Membership, towards: QuorumChange): Membership => ({
   ...membership,
   epoch: membership.epoch + 1,
   towards,
 });
 
-/** Arrived at the other model. */
+/** Switches to the pending quorum model. */
 export const completeQuorumChange = (membership: Membership): Membership => ({
   ...membership,
   epoch: membership.epoch + 1,
@@ -105,7 +116,7 @@ export const completeQuorumChange = (membership: Membership): Membership => ({
   towards: null,
 });
 
-/** The model stays as it was. */
+/** Discards the pending quorum model and keeps the current one. */
 export const cancelQuorumChange = (membership: Membership): Membership => ({
   ...membership,
   epoch: membership.epoch + 1,

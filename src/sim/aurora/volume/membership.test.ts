@@ -21,7 +21,7 @@ const MODELS: readonly QuorumModelName[] = ['4/6', '3/4', '2/3', '6/6', 'full-ta
 const initialMembershipOf = (model: QuorumModelName): Membership =>
   initialMembership({ quorumModel: model, mutations: [] }, 0);
 
-/** A membership in which another member is to take over a place. */
+/** Returns the membership with a replacement segment added to a slot. */
 function withReplacement(
   membership: Membership,
   slot: Slot,
@@ -38,7 +38,7 @@ function withReplacement(
   };
 }
 
-/** The change of a place is over, one way or the other. */
+/** Ends the replacement in a slot, keeping either the old or the new segment. */
 const endReplacement = (membership: Membership, slot: Slot, keep: 'old' | 'new'): Membership => ({
   ...membership,
   epoch: membership.epoch + 1,
@@ -76,7 +76,7 @@ const withHydration = (membership: Membership, hydrated: boolean): Membership =>
   ),
 });
 
-/** What one change can go through: added, filled, finished forwards and backwards. */
+/** Returns every transition of one replacement: added, hydrated, and then completed or canceled. */
 function replacementTransitions(
   start: Membership,
   slot: Slot,
@@ -94,7 +94,10 @@ function replacementTransitions(
 }
 type Transition = readonly [Membership, Membership];
 
-/** A second failure in the middle of the first, and a zone given up and taken back. */
+/**
+ * Returns the transitions of one replacement and of two overlapping replacements. For 4/6, also
+ * includes dropping and restoring an AZ.
+ */
 function transitionsOf(model: QuorumModelName): readonly Transition[] {
   const start = initialMembershipOf(model);
   const slots = slotsOfModel(model);
@@ -242,11 +245,14 @@ const zonesOf = (slots: readonly Slot[]): readonly (readonly Slot[])[] =>
     ['e', 'f'],
   ].map((zone) => slots.filter((slot) => zone.includes(slot)));
 
-/** Whether the rest can still do something when some are lost. */
+/** True if the remaining segments satisfy the quorum after the given slots are lost. */
 const survivesLoss = (quorum: SegmentQuorum, lost: readonly Slot[]): boolean =>
   satisfiesQuorum(quorum, (id) => !lost.some((slot) => segmentId(0, slot) === id));
 
-/** How often something survives a zone, and a zone and any one more. */
+/**
+ * Returns how many of the possible AZ failures, and how many of the AZ+1 failures, a quorum
+ * survives.
+ */
 function tolerance(
   model: QuorumModelName,
   quorumOf: (m: Membership) => SegmentQuorum,

@@ -13,20 +13,29 @@ import {
 import type { GroupId } from './record.ts';
 import { type SegmentId, SLOTS, type Slot, segmentId } from './topology.ts';
 
-/** Why a member is replaced: nobody hears of it, or its disk has too much to do (SIGMOD'17 §2.3). */
+/**
+ * Why a segment is being replaced: it does not respond (`suspected`), or its disk is overloaded
+ * (`hot`). See SIGMOD'17 §2.3.
+ */
 export type ReplaceReason = 'suspected' | 'hot';
 
-/** A member that is being added in the place of another (SIGMOD'18 §4.1). */
+/** A segment that is being added to replace a member (SIGMOD'18 §4.1). */
 export interface Replacement {
   readonly segment: SegmentId;
   readonly reason: ReplaceReason;
-  /** What the group was durable to when it joined, at most; null until that is known. */
+  /**
+   * An upper bound on the group's durable LSN at the time the segment joined, or null until that
+   * bound is known.
+   */
   readonly joinedAt: Lsn | null;
-  /** It has its base pages and everything up to `joinedAt`: only then does it count for reads. */
+  /**
+   * True once the segment has its base pages and all records up to `joinedAt`. Only then does it
+   * count for reads.
+   */
   readonly hydrated: boolean;
 }
 
-/** One of the places of a quorum: who has it, and who is to have it. */
+/** A quorum slot, its current member and any replacement for that member. */
 export interface SlotAssignment {
   readonly slot: Slot;
   readonly kind: SegmentKind;
@@ -34,29 +43,28 @@ export interface SlotAssignment {
   readonly replacement: Replacement | null;
 }
 
-/** The quorum model that a group is on its way to, and the places that will not count in it. */
+/** The quorum model that a group is changing to, and the slots that will be excluded from it. */
 export interface QuorumChange {
   readonly model: EffectiveQuorumModel;
   readonly away: readonly Slot[];
 }
 
 /**
- * Who keeps a protection group, as of one membership epoch: an immutable fact. Every step of a change is
- * another one with the next epoch (SIGMOD'18 §4.1).
+ * The segments of a protection group in one membership epoch. It is immutable: each step of a
+ * change creates a new membership with the next epoch (SIGMOD'18 §4.1).
  */
 export interface Membership {
   readonly group: GroupId;
   readonly epoch: number;
   readonly model: EffectiveQuorumModel;
   readonly places: readonly SlotAssignment[];
-  /** Places that do not count at present: those of a zone that is given up for long. */
+  /** The slots excluded from the quorum because their AZ was dropped after a long outage. */
   readonly away: readonly Slot[];
   readonly towards: QuorumChange | null;
-  /** Members that the group has ever had: what the next one is called after. */
+  /** The number of member names used so far, which determines the next member's name. */
   readonly named: number;
 }
 
-/** The membership that a group begins with. */
 export function initialMembership(
   { quorumModel, mutations }: Pick<ClusterConfig, 'quorumModel' | 'mutations'>,
   group: GroupId,
@@ -71,14 +79,19 @@ export function initialMembership(
   return { group, epoch: 1, model, places, away: [], towards: null, named: SLOTS.length };
 }
 
-/** Everyone who takes part: the members in the order of their places, then those being added. */
+/**
+ * Returns all of the group's segments: the current members in slot order, then the replacements.
+ */
 export function membersOf({ places }: Membership): readonly SegmentId[] {
   const members = places.map(({ member }) => member);
   for (const { replacement } of places) if (replacement !== null) members.push(replacement.segment);
   return members;
 }
 
-/** The place that a segment has or is to have; undefined when it takes no part. */
+/**
+ * Returns the slot in which a segment is the member or the replacement, or undefined if the segment
+ * is not in the group.
+ */
 export const findSlotAssignment = (
   { places }: Membership,
   id: SegmentId,
@@ -86,8 +99,8 @@ export const findSlotAssignment = (
   places.find(({ member, replacement }) => member === id || replacement?.segment === id);
 
 /**
- * How many of the places that count are held by a member of which something is true: by the one who has
- * it, or by a successor that is hydrated. One that is still being filled holds none.
+ * Counts the slots whose member or hydrated replacement satisfies `predicate`. Ignores the slots in
+ * `away` and replacements that are still hydrating.
  */
 export function countSlotsWhere(
   { places, away }: Membership,
@@ -102,11 +115,13 @@ export function countSlotsWhere(
   return count;
 }
 
-/** Members that store pages, and so can be asked for one. */
+/** True if the segment stores pages as well as the log, so it can serve page reads. */
 export const isFullSegment = (membership: Membership, id: SegmentId): boolean =>
   findSlotAssignment(membership, id)?.kind === 'full';
 
-/** A later epoch, or the same one with more members that are hydrated. */
+/**
+ * True if `one` has a later epoch than `other`, or the same epoch and more hydrated replacements.
+ */
 export function isNewerMembership(one: Membership, other: Membership): boolean {
   if (one.epoch !== other.epoch) return one.epoch > other.epoch;
   return countHydrated(one) > countHydrated(other);
@@ -116,21 +131,26 @@ const countHydrated = ({ places }: Membership): number =>
   places.reduce((count, { replacement }) => count + (replacement?.hydrated === true ? 1 : 0), 0);
 
 /**
- * Sets of members that make a write durable: each combination of old and new members has to have a
- * write quorum of its own, so that either outcome of the change finds it (SIGMOD'18 §4.1).
+ * Returns the sets of segments that make a write durable. During a replacement, every combination
+ * of old and new members needs its own write quorum, so the write survives whether the change is
+ * completed or canceled (SIGMOD'18 §4.1).
  */
 export const writeQuorumOf = (membership: Membership): Quorum<SegmentId> =>
   cachedSegmentQuorum(membership, indexedQuorumsOf(membership).write);
 
 /**
- * Sets of members of which one at least has every durable record: those of any combination, but a member
- * being added counts only once it is hydrated (SIGMOD'18 §4.1; hydration is a protocol choice, because
- * with an empty new member 10 of 450 pairs of minimal sets would miss each other).
+ * Returns the sets of segments that together hold every durable record. During a replacement, a
+ * read quorum of any combination of old and new members is enough (SIGMOD'18 §4.1).
+ *
+ * A replacement counts only once it is hydrated (protocol choice). With an empty new member, 10 of
+ * the 450 pairs of minimal write and read sets would not overlap.
  */
 export const readQuorumOf = (membership: Membership): Quorum<SegmentId> =>
   cachedSegmentQuorum(membership, indexedQuorumsOf(membership).read);
 
-/** The write set over positions in `membersOf`: what the writer counts acknowledgements by. */
+/**
+ * Returns the write quorum over indexes into `membersOf`. The writer uses this form to count acks.
+ */
 export const writeQuorumByIndex = (membership: Membership): Quorum<number> =>
   indexedQuorumsOf(membership).write;
 
@@ -139,7 +159,10 @@ interface IndexedQuorums {
   readonly read: Quorum<number>;
 }
 
-/** Groups in the same situation share their expressions: a volume may have very many groups. */
+/**
+ * Caches quorum expressions by `shapeKey`. A volume can have very many groups, so groups with the
+ * same structure share their expressions.
+ */
 const quorumsByShape = new Map<string, IndexedQuorums>();
 
 function indexedQuorumsOf(membership: Membership): IndexedQuorums {
@@ -171,7 +194,10 @@ interface Candidate {
   readonly countsForReads: boolean;
 }
 
-/** For each place the positions of its member and of who is to follow. */
+/**
+ * Returns the candidates for each slot: its member and any replacement, identified by their indexes
+ * in `membersOf`.
+ */
 function candidatesOf({ places }: Membership): readonly (readonly Candidate[])[] {
   let nextIndex = places.length;
   return places.map(({ slot, kind, replacement }, index) => {
@@ -181,7 +207,7 @@ function candidatesOf({ places }: Membership): readonly (readonly Candidate[])[]
   });
 }
 
-/** Every way to pick one from each place, the first ones first. */
+/** Returns every way to choose one candidate per slot, in lexicographic order. */
 function combinations(
   choices: readonly (readonly Candidate[])[],
 ): readonly (readonly Candidate[])[] {
@@ -207,7 +233,10 @@ function buildWriteQuorum(membership: Membership): Quorum<number> {
   return combineQuorums(sets, (and) => ({ and }));
 }
 
-/** The model a group is on its way to does not count for reads before the group has arrived there. */
+/**
+ * Builds the read quorum from the current model only. A pending model does not count for reads
+ * until the change completes.
+ */
 function buildReadQuorum(membership: Membership): Quorum<number> {
   const { model, away } = membership;
   const hydrated = candidatesOf(membership).map((choice) =>
@@ -229,7 +258,10 @@ function combineQuorums(
 
 const segmentQuorumCache = new WeakMap<Membership, Map<Quorum<number>, Quorum<SegmentId>>>();
 
-/** An expression over positions with the members' names in it, made once for each membership. */
+/**
+ * Converts a quorum over member indexes to a quorum over segment IDs. The result is cached per
+ * membership.
+ */
 function cachedSegmentQuorum(membership: Membership, quorum: Quorum<number>): Quorum<SegmentId> {
   let cache = segmentQuorumCache.get(membership);
   if (cache === undefined) {

@@ -6,7 +6,10 @@ import { assignHostPairs } from './host-pairs.ts';
 import { initialMembership, membersOf, type SlotAssignment } from './membership.ts';
 import { azOfSlot, type HostId, hostOfSegment } from './topology.ts';
 
-/** What the control plane itself chooses, one group after another, for a volume that begins empty. */
+/**
+ * Returns the hosts that the control plane chooses for each group as an empty volume grows one
+ * group at a time.
+ */
 function controlPlanePlacement(
   groups: number,
   hostsPerZone: number,

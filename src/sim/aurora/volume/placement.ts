@@ -1,9 +1,9 @@
 import type { GroupId } from './record.ts';
 
 /**
- * How far down the line a host of a zone stands for a group, by its number in the zone from 0: groups start
- * counting at different hosts, so that load and risk, and what one host lost, are spread over many
- * (SIGMOD'17 §2.2, §3.3: high entropy; the order is a protocol choice).
+ * Returns a host's rank (0 is preferred) for a group's segments, given its zero-based index in the
+ * zone. Each group starts at a different host, which spreads load, risk and repair work over many
+ * hosts (SIGMOD'17 §2.2, §3.3: high-entropy placement; the order is a protocol choice).
  */
 export const hostPlacementRank = (hostsPerZone: number, group: GroupId, index: number): number =>
   (index + hostsPerZone - (group % hostsPerZone)) % hostsPerZone;

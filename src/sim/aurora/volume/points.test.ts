@@ -34,7 +34,7 @@ const record = (lsn: Lsn, group: number, cpl = false): LogRecord => ({
   epoch: 1,
 });
 
-/** A writer's points driven by hand, one acknowledgement at a time. */
+/** Tracks a writer's consistency points while a test supplies one ack at a time. */
 class PointsTracker {
   groups = new Map<number, GroupPoints>();
   volume: VolumePoints = newVolumePoints(0);
@@ -55,7 +55,7 @@ class PointsTracker {
     this.volume = { ...this.volume, pending: AppendLog.of(records) };
   }
 
-  /** Stores records at slots, each of which acknowledges with its SCL. */
+  /** Stores records on the segments in `slots`, and applies each segment's ack with its new SCL. */
   store(group: number, lsns: readonly Lsn[], slots: string): void {
     for (const slot of slots as Iterable<Slot>) {
       const at = SLOTS.indexOf(slot);

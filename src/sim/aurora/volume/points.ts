@@ -4,18 +4,27 @@ import type { PgclRule } from '../settings/config.ts';
 import { highestQuorumLsn, type Quorum, satisfiesQuorum } from './quorum.ts';
 import type { GroupId, LogRecord } from './record.ts';
 
-/** What the writer knows of one group's durability: ephemeral, rebuilt after a crash (SIGMOD'18 §2.3). */
+/**
+ * The writer's view of one group's durability. It is kept only in memory and rebuilt after a crash
+ * (SIGMOD'18 §2.3).
+ */
 export interface GroupPoints {
-  /** SCL of each member as last acknowledged, in the members' order. Lower bounds of the truth. */
+  /** The last acknowledged SCL of each member, in member order. The actual SCLs may be higher. */
   readonly scl: readonly Lsn[];
   readonly pgcl: Lsn;
-  /** Newest record issued for the group. */
+  /** The LSN of the latest record issued for the group. */
   readonly tail: Lsn;
-  /** Records above PGCL and who has them, one bit a member; kept only when single records count. */
+  /**
+   * The records above the PGCL, each with a bit mask of the members that acknowledged it. Used only
+   * by the `perRecord` rule.
+   */
   readonly recordAcks: readonly { readonly lsn: Lsn; readonly mask: number }[];
 }
 
-/** A group all of whose members are complete to `lsn`, with nothing under way. */
+/**
+ * Returns the points of a group whose members are all complete up to `lsn`, with no outstanding
+ * records.
+ */
 export const newGroupPoints = (lsn: Lsn, members: number): GroupPoints => ({
   scl: Array.from({ length: members }, () => lsn),
   pgcl: lsn,
@@ -23,7 +32,7 @@ export const newGroupPoints = (lsn: Lsn, members: number): GroupPoints => ({
   recordAcks: [],
 });
 
-/** The group after one more record was issued for it. */
+/** Returns the group's points after a record with the given LSN is issued. */
 export function trackIssuedRecord(points: GroupPoints, lsn: Lsn, rule: PgclRule): GroupPoints {
   const { scl, pgcl } = points;
   const recordAcks =
@@ -32,9 +41,11 @@ export function trackIssuedRecord(points: GroupPoints, lsn: Lsn, rule: PgclRule)
 }
 
 /**
- * One acknowledgement (SIGMOD'18 §2.3). By SCL, the definition: PGCL is the greatest LSN up to which a
- * write quorum is complete. By record, as Figure 3 of that paper counts: the greatest LSN below which
- * every record has a quorum of copies of its own, holes or not. `at` is the position of the member.
+ * Applies one member's ack and advances the PGCL (SIGMOD'18 §2.3).
+ *
+ * Under the `scl` rule, which is the paper's definition, the PGCL is the highest LSN up to which a
+ * write quorum is complete. Under `perRecord`, which matches the paper's Figure 3, it is the
+ * highest LSN up to which every record has its own write quorum, even if the segments have gaps.
  */
 export function applyAck(
   points: GroupPoints,
@@ -54,8 +65,9 @@ export function applyAck(
 }
 
 /**
- * The points after the members have changed: `from` gives the old position of each new one, -1 for those
- * that are new. PGCL never goes back: what was durable is so for either outcome of the change.
+ * Returns the points after a membership change. `oldIndexes` holds each member's previous index, or
+ * -1 for a new member. The PGCL never decreases, because durable records stay durable whether the
+ * change is completed or canceled.
  */
 export function remapGroupPoints(
   points: GroupPoints,
@@ -108,17 +120,17 @@ function advancePgclPerRecord(points: GroupPoints, writeQuorum: Quorum<number>):
   return { ...points, pgcl, recordAcks: recordAcks.slice(durableCount) };
 }
 
-/** The volume's points, and the records they have yet to pass. */
+/** The volume's VCL and VDL, and the records that are not yet durable. */
 export interface VolumePoints {
   readonly vcl: Lsn;
   readonly vdl: Lsn;
-  /** Every issued record above VDL, in order. */
+  /** All issued records above the VDL, in LSN order. */
   readonly pending: AppendLog<LogRecord>;
-  /** How many of them lie at or below VCL. */
+  /** The number of `pending` records at or below the VCL. */
   readonly belowVcl: number;
 }
 
-/** A volume that is durable to `lsn`, with nothing under way. */
+/** Returns the points of a volume that is durable up to `lsn`, with no outstanding records. */
 export const newVolumePoints = (lsn: Lsn): VolumePoints => ({
   vcl: lsn,
   vdl: lsn,
@@ -127,9 +139,12 @@ export const newVolumePoints = (lsn: Lsn): VolumePoints => ({
 });
 
 /**
- * VCL is the highest LSN such that every record at or below it is durable in its own group, and VDL the
- * highest consistency point at or below VCL (SIGMOD'17 §4.1). Not the least PGCL: an idle group has
- * nothing outstanding and holds nobody back. Each record is passed once.
+ * Advances the VCL and the VDL (SIGMOD'17 §4.1). The VCL is the highest LSN up to which every
+ * record is durable in its own group, and the VDL is the highest consistency point at or below the
+ * VCL.
+ *
+ * The VCL is not the minimum PGCL, because an idle group must not hold it back. The scan resumes at
+ * the previous VCL, so it passes each record once.
  */
 export function advanceVolumePoints(
   volume: VolumePoints,

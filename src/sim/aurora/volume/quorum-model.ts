@@ -3,10 +3,10 @@ import { hasMutation, type MutationName } from '../settings/mutations.ts';
 import { dualQuorum, type Quorum } from './quorum.ts';
 import { SLOTS, type Slot } from './topology.ts';
 
-/** A full segment keeps log and pages, a tail keeps log alone (SIGMOD'18 §4.2). */
+/** A full segment stores the log and pages; a tail segment stores only the log (SIGMOD'18 §4.2). */
 export type SegmentKind = 'full' | 'tail';
 
-/** What a membership can be under: the models a scenario offers, and two that are broken on purpose. */
+/** The quorum models that a scenario can select, plus two deliberately broken ones. */
 export type EffectiveQuorumModel = QuorumModelName | '3/6' | 'full-tail with 3 of any';
 
 interface QuorumMember<M> {
@@ -14,27 +14,27 @@ interface QuorumMember<M> {
   readonly kind: SegmentKind;
 }
 
-/** Which sets of copies make a write durable, and which sets a reader has to hear of. */
+/** Defines which sets of segments form a write quorum and which form a read quorum. */
 interface QuorumModel {
   readonly slots: readonly Slot[];
-  /** Places whose segment keeps log alone: one of the two in each zone. */
+  /** The slots that hold tail (log-only) segments. The full/tail model has one in each AZ. */
   readonly tailSlots: readonly Slot[];
   write<M>(members: readonly QuorumMember<M>[]): Quorum<M>;
-  /** The dual of the write expression, unless something else is given. */
+  /** Defaults to the dual of the write quorum. */
   read?<M>(members: readonly QuorumMember<M>[]): Quorum<M>;
 }
 
 const memberIds = <M>(members: readonly QuorumMember<M>[]): readonly M[] =>
   members.map(({ member }) => member);
 
-/** So many of all members, however many these are. */
+/** Returns a model in which any `k` members form a write quorum. */
 const thresholdModel = (k: number, slots: readonly Slot[]): QuorumModel => ({
   slots,
   tailSlots: [],
   write: (members) => ({ k, of: memberIds(members) }),
 });
 
-/** 4 of any 6, or all 3 full ones (SIGMOD'18 §4.2). */
+/** A write quorum is any 4 of the 6 segments, or all 3 full segments (SIGMOD'18 §4.2). */
 const fullTailModel: QuorumModel = {
   slots: SLOTS,
   tailSlots: ['b', 'd', 'f'],
@@ -62,7 +62,10 @@ const MODELS: Readonly<Record<EffectiveQuorumModel, QuorumModel>> = {
   },
 };
 
-/** The model a scenario asks for, or the broken one that a mutation puts in its place. */
+/**
+ * Returns the scenario's quorum model, or its broken variant if a mutation (a deliberate protocol
+ * bug) selects one.
+ */
 export function effectiveQuorumModel(
   name: QuorumModelName,
   mutations: readonly MutationName[],
@@ -73,20 +76,20 @@ export function effectiveQuorumModel(
   return name;
 }
 
-/** The places that a group begins with under a model: as many as the model has copies. */
+/** Returns the slots that a group starts with under a model, one per copy. */
 export const slotsOfModel = (model: EffectiveQuorumModel): readonly Slot[] => MODELS[model].slots;
 
-/** Whether a place keeps pages and log, or the log alone (SIGMOD'18 §4.2). */
+/** Returns whether a slot holds a full segment or a log-only tail segment (SIGMOD'18 §4.2). */
 export const segmentKindOf = (model: EffectiveQuorumModel, slot: Slot): SegmentKind =>
   MODELS[model].tailSlots.includes(slot) ? 'tail' : 'full';
 
-/** Sets of members that make a write durable (SIGMOD'17 §2.1, '18 §4). */
+/** Returns the sets of members that make a write durable (SIGMOD'17 §2.1, '18 §4). */
 export const modelWriteQuorum = <M>(
   model: EffectiveQuorumModel,
   members: readonly QuorumMember<M>[],
 ): Quorum<M> => MODELS[model].write(members);
 
-/** Sets of members of which one at least has every durable record. */
+/** Returns the sets of members that together hold every durable record. */
 export function modelReadQuorum<M>(
   model: EffectiveQuorumModel,
   members: readonly QuorumMember<M>[],

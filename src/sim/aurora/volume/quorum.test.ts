@@ -17,11 +17,14 @@ vi.setConfig({ testTimeout: 60_000 });
 const median = (values: readonly number[]): number =>
   values.toSorted((a, b) => a - b)[values.length >> 1] ?? Number.NaN;
 
-/** Writes only, so that whatever waits does so for storage. */
+/** Returns a config with a write-only workload, so that any wait is caused by storage. */
 const writeOnlyConfig = (changes: ConfigOverrides = {}) =>
   testConfig({ ...changes, workload: { perSecond: 200, readPermille: 0, ...changes.workload } });
 
-/** One member of every group, besides those in zone C. */
+/**
+ * Two hosts in AZ A that together hold one segment of every group. Crashing them along with AZ C is
+ * an AZ+1 failure.
+ */
 const EXTRA_HOSTS = ['A1', 'A3'];
 const azPlusOneFailure: readonly Intervention[] = [
   actAt(100, { op: 'crash-zone', az: 'C' }),
@@ -128,7 +131,7 @@ describe('a write batch', () => {
     cluster.runTo(100);
     const sent = cluster.notesOf('batch-sent');
     expect(Math.max(...sent.map(({ count }) => count))).toBeGreaterThan(4);
-    // At worst the batches of all four groups are before it at the sender.
+    // In the worst case, a batch is queued at the sender behind batches for all four groups.
     const longestUs = 4 * BATCH_SEND_US + 500;
     expect(Math.max(...waits)).toBeLessThan(longestUs);
     const issuedAtByLsn = new Map(
@@ -169,7 +172,10 @@ describe('replicas and commits', () => {
 });
 
 describe('the same run with one change', () => {
-  /** Delay and loss of every message, by sender, receiver, kind and how many-th it was. */
+  /**
+   * Returns the delay and loss of every message, keyed by sender, receiver, type and sequence
+   * number.
+   */
   function messageOutcomes(acts: readonly Intervention[]): ReadonlyMap<string, string> {
     const ordinals = new Map<string, number>();
     const seen = new Map<string, string>();

@@ -1,10 +1,13 @@
-/** A quorum set: a Boolean expression over members (SIGMOD'18 §4.1). `M` names a member. */
+/**
+ * A quorum set: a Boolean expression over members (SIGMOD'18 §4.1). `M` is the type that identifies
+ * a member.
+ */
 export type Quorum<M = string> =
   | { readonly k: number; readonly of: readonly M[] }
   | { readonly and: readonly Quorum<M>[] }
   | { readonly or: readonly Quorum<M>[] };
 
-/** Whether the members for which `has` holds satisfy the expression. */
+/** True if the members for which `has` returns true form a quorum. */
 export function satisfiesQuorum<M>(quorum: Quorum<M>, has: (member: M) => boolean): boolean {
   if ('k' in quorum) return countMatching(quorum.of, has) >= quorum.k;
   if ('and' in quorum) return quorum.and.every((part) => satisfiesQuorum(part, has));
@@ -12,8 +15,9 @@ export function satisfiesQuorum<M>(quorum: Quorum<M>, has: (member: M) => boolea
 }
 
 /**
- * The read expression that meets every set satisfying a write expression: and ↔ or, k of n becomes
- * (n−k+1) of n. 4/6 AND 4/6 gives 3/6 OR 3/6, as in SIGMOD'18 §4.1.
+ * Returns the read quorum that overlaps every set of a write quorum. It swaps AND with OR, and
+ * turns k of n into (n−k+1) of n. For example, 4/6 AND 4/6 becomes 3/6 OR 3/6, as in SIGMOD'18
+ * §4.1.
  */
 export function dualQuorum<M>(quorum: Quorum<M>): Quorum<M> {
   if ('k' in quorum) return { k: quorum.of.length - quorum.k + 1, of: quorum.of };
@@ -22,8 +26,8 @@ export function dualQuorum<M>(quorum: Quorum<M>): Quorum<M> {
 }
 
 /**
- * The greatest L such that the members whose value is at least L form a quorum: the 4th largest of
- * six for 4/6. `and` takes the smaller side, `or` the greater.
+ * Returns the highest LSN that a quorum of members has reached. For 4/6, this is the fourth largest
+ * of the six LSNs. An `and` takes the minimum of its parts, and an `or` takes the maximum.
  */
 export function highestQuorumLsn<M>(quorum: Quorum<M>, lsnOf: (member: M) => number): number {
   if ('k' in quorum) return kthLargest(quorum.of, quorum.k, lsnOf);
@@ -48,7 +52,10 @@ function countMatching<M>(members: readonly M[], has: (member: M) => boolean): n
   return count;
 }
 
-/** How many members the smallest sets that satisfy the expression have, if members are not shared. */
+/**
+ * Returns a lower bound on the number of members in a quorum. For an `and`, this is the size of its
+ * largest part.
+ */
 export function minQuorumSize<M>(quorum: Quorum<M>): number {
   if ('k' in quorum) return quorum.k;
   const parts = ('and' in quorum ? quorum.and : quorum.or).map(minQuorumSize);

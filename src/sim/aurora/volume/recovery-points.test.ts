@@ -24,7 +24,9 @@ const recover = (
 ): RecoveredPoints =>
   recoverPoints([one.map(recoveryResponseOf), two.map(recoveryResponseOf)], rule);
 
-/** How often each VCL is recovered, over all pairs of read quorums. */
+/**
+ * Counts how often each VCL is recovered, over all combinations of the two groups' read quorums.
+ */
 function countRecoveredVcls(rule: RecoveryRule): Readonly<Record<number, number>> {
   const counts: Record<number, number> = {};
   for (const one of combinationsOfThree(groupMembers(1)))
@@ -104,7 +106,9 @@ describe('a truncation range', () => {
   });
 });
 
-/** Two groups whose records were stored here and there, each complete up to a point everywhere. */
+/**
+ * Generates a log for two groups, with a random bit mask per record of the segments that store it.
+ */
 const storedLogArbitrary = fc
   .array(fc.tuple(fc.boolean(), fc.boolean(), fc.integer({ min: 0, max: 63 })), { maxLength: 12 })
   .map((entries) => {

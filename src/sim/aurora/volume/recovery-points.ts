@@ -2,40 +2,53 @@ import type { Lsn } from '../../database/ids.ts';
 import type { TruncationRange } from './epochs.ts';
 import type { LogRecord } from './record.ts';
 
-/** What one member told recovery of its log: annulled records are not in it. */
+/** A segment's report of its log to a recovering writer. It excludes annulled records. */
 export interface RecoveryResponse {
   readonly scl: Lsn;
-  /** The writer's VDL as the member last heard of it: everything up to there is durable. */
+  /**
+   * The latest VDL that the segment received from the writer. All records up to this LSN are
+   * durable.
+   */
   readonly hint: Lsn;
-  /** The group's last record at or below where `records` begin. */
+  /** The LSN of the group's last record before those in `records`. */
   readonly tail: Lsn;
-  /** Every record that it holds above its hint, or its SCL if that is lower, in order, holes or not. */
+  /**
+   * All records that the segment holds above the lower of `hint` and `scl`, in LSN order. There may
+   * be gaps.
+   */
   readonly records: readonly LogRecord[];
 }
 
 /**
- * How far a group is believed to be complete: by the records that the answers hold together, or by the
- * greatest SCL among them, which is unsafe when the writer counted single records.
+ * How recovery determines the LSN up to which a group is complete. `union` combines the records in
+ * all responses. `max-scl` takes the highest reported SCL, which is unsafe if the writer counted
+ * acks per record.
  */
 export type RecoveryRule = 'union' | 'max-scl';
 
-/** What recovery finds of one group. */
+/** The result of recovery for one protection group. */
 interface RecoveredGroup {
-  /** Everything of the group up to here is held by those who answered. */
+  /** The LSN up to which the responding segments together hold all of the group's records. */
   readonly completeLsn: Lsn;
-  /** Its last record at or below the recovered VDL. */
+  /** The LSN of the group's last record at or below the recovered VDL. */
   readonly tail: Lsn;
-  /** Records at or below the recovered VDL that fewer than a quorum may hold, in order. */
+  /**
+   * The records at or below the recovered VDL that may not have reached a write quorum, in LSN
+   * order.
+   */
   readonly surviving: readonly LogRecord[];
-  /** All that the answers hold of it at or below the recovered VDL, in order. */
+  /** All of the group's reported records at or below the recovered VDL, in LSN order. */
   readonly records: readonly LogRecord[];
 }
 
-/** The volume's points as a read quorum of every group gives them back. */
+/** The volume's consistency points, as recovered from a read quorum of every group. */
 export interface RecoveredPoints {
   readonly vcl: Lsn;
   readonly vdl: Lsn;
-  /** Everything up to here was known to be durable before anything was computed. */
+  /**
+   * The highest VDL that any segment reported. Records up to this LSN were already known to be
+   * durable.
+   */
   readonly floor: Lsn;
   readonly groups: readonly RecoveredGroup[];
   /** Records found above the recovered VDL. */
@@ -43,11 +56,13 @@ export interface RecoveredPoints {
 }
 
 /**
- * The points of a volume whose writer is gone (SIGMOD'17 §4.3, '18 §2.4). Per group, what the answers
- * hold without a gap; over all groups, the volume chain from the highest VDL that any member was told of
- * (protocol choice: the papers keep that chain as a fallback and leave the rule open); VDL is the highest
- * consistency point at or below. Acknowledged work is always inside, other work may be. Every group's
- * answers must be those of a read quorum.
+ * Recovers the volume's consistency points after the writer is lost (SIGMOD'17 §4.3, '18 §2.4).
+ * `groups` must contain the responses of a read quorum of every group.
+ *
+ * It first finds the LSN up to which each group's responses have no gap. It then follows the volume
+ * chain from the highest reported VDL to find the VCL (protocol choice: the papers keep that chain
+ * as a fallback and do not specify the rule). The VDL is the highest consistency point at or below
+ * the VCL. Acknowledged writes always survive, and unacknowledged writes may survive.
  */
 export function recoverPoints(
   groups: readonly (readonly RecoveryResponse[])[],
@@ -77,14 +92,17 @@ export function recoverPoints(
 
 const byLsn = (a: LogRecord, b: LogRecord): number => a.lsn - b.lsn;
 
-/** The records that the answers hold together, each once, in order. */
+/** Returns the union of the records in the responses, in LSN order. */
 function mergeRecords(responses: readonly RecoveryResponse[]): readonly LogRecord[] {
   const found = new Map<Lsn, LogRecord>();
   for (const { records } of responses) for (const record of records) found.set(record.lsn, record);
   return [...found.values()].sort(byLsn);
 }
 
-/** Whoever has the greatest SCL has everything up to there; the others may continue its chain. */
+/**
+ * Returns the LSN up to which a group is complete. It starts from the highest reported SCL. Under
+ * the `union` rule, records from any response can extend the chain from there.
+ */
 function groupCompleteLsn(
   responses: readonly RecoveryResponse[],
   records: readonly LogRecord[],
@@ -99,7 +117,10 @@ function groupCompleteLsn(
   return complete;
 }
 
-/** The volume chain from a point known to be complete, as long as each record has its group behind it. */
+/**
+ * Follows the volume chain upward from `floor`, and stops at a gap or at a record above its group's
+ * complete LSN.
+ */
 function followVolumeChain(
   sorted: readonly LogRecord[],
   floor: Lsn,
@@ -117,9 +138,10 @@ function followVolumeChain(
 }
 
 /**
- * What a recovery annuls: everything above its VDL up to an LSN that no earlier writer can have given
- * (SIGMOD'17 §4.3). A writer that recovered before may have given LSNs above its own range before any of
- * them became durable, so the bound starts from the highest range (protocol choice).
+ * Returns the range that a recovery annuls: from its VDL up to a bound that no earlier writer can
+ * have exceeded (SIGMOD'17 §4.3). An earlier recovered writer may have allocated LSNs above its own
+ * range without making any of them durable, so the bound is measured from the end of the highest
+ * existing range (protocol choice).
  */
 export function nextTruncationRange(
   epoch: number,
@@ -131,7 +153,7 @@ export function nextTruncationRange(
   return { epoch, above: vdl, upTo: highest + allocationLimit };
 }
 
-/** Whether a recovery annulled a record: it was issued before the recovery, above what it kept. */
+/** True if the record lies in a truncation range and was issued in an epoch before that range. */
 export const isAnnulled = (
   ranges: readonly TruncationRange[],
   { lsn, epoch }: Pick<LogRecord, 'lsn' | 'epoch'>,

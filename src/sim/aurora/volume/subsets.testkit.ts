@@ -3,21 +3,20 @@ import type { SegmentId } from './topology.ts';
 
 export type SegmentQuorum = Quorum<SegmentId>;
 
-/** Every member that an expression speaks of, once. */
+/** Returns the distinct members of a quorum expression. */
 export function quorumMembers(quorum: SegmentQuorum): readonly SegmentId[] {
   if ('k' in quorum) return quorum.of;
   const parts = 'and' in quorum ? quorum.and : quorum.or;
   return [...new Set(parts.flatMap(quorumMembers))];
 }
 
-/** All sets of the given members. */
 function subsetsOf(members: readonly SegmentId[]): readonly (readonly SegmentId[])[] {
   return Array.from({ length: 2 ** members.length }, (_, bits) =>
     members.filter((_, i) => (bits & (1 << i)) !== 0),
   );
 }
 
-/** The sets that satisfy an expression and of which no smaller part does. */
+/** Returns the sets that satisfy the quorum and have no proper subset that does. */
 export function minimalQuorumSets(quorum: SegmentQuorum): readonly (readonly SegmentId[])[] {
   const isQuorum = (set: readonly SegmentId[]): boolean =>
     satisfiesQuorum(quorum, (id) => set.includes(id));
@@ -26,7 +25,7 @@ export function minimalQuorumSets(quorum: SegmentQuorum): readonly (readonly Seg
   );
 }
 
-/** Pairs of minimal sets, one of each expression, that have nobody in common. */
+/** Returns the pairs of minimal sets, one from each quorum, that have no member in common. */
 export function disjointQuorumPairs(one: SegmentQuorum, other: SegmentQuorum): readonly string[] {
   const others = minimalQuorumSets(other);
   return minimalQuorumSets(one).flatMap((a) =>
@@ -36,7 +35,7 @@ export function disjointQuorumPairs(one: SegmentQuorum, other: SegmentQuorum): r
   );
 }
 
-/** Members by their letters, in alphabetical order. */
+/** Formats a set of segments as their member letters, in alphabetical order. */
 export const formatMemberSet = (set: readonly SegmentId[]): string =>
   set
     .map((id) => id.replace(/^\d+\/|@.*$/g, ''))

@@ -1,6 +1,16 @@
+/**
+ * The volume model. A volume is a sequence of protection groups, each stored as six segments in
+ * three AZs (SIGMOD'17 §2). This folder holds its data types and pure functions, but no actors.
+ *
+ * This file names and places zones, hosts, instances and segments, and `record.ts` defines the redo
+ * record. `quorum.ts` evaluates quorum expressions, which `membership.ts` derives from a group's
+ * members (SIGMOD'18 §4). `points.ts` advances the PGCL, VCL and VDL as acks arrive,
+ * `recovery-points.ts` recomputes them after a crash, and `epochs.ts` defines the epochs used for
+ * fencing (SIGMOD'18 §2.3, §2.4).
+ */
 import type { GroupId } from './record.ts';
 
-/** Where an actor lives: what latency and faults depend on. */
+/** The location of an actor, which determines its network latency and the faults that affect it. */
 export interface ActorLocation {
   readonly host: HostId;
   readonly zone: string;
@@ -10,100 +20,111 @@ export interface ActorLocation {
 export type Az = 'A' | 'B' | 'C';
 export const AZS: readonly Az[] = ['A', 'B', 'C'];
 
-/** The six places of a quorum: a b in zone A, c d in zone B, e f in zone C. */
+/**
+ * One of the six positions in a quorum: a and b are in AZ A, c and d in AZ B, and e and f in AZ C.
+ */
 export type Slot = 'a' | 'b' | 'c' | 'd' | 'e' | 'f';
 export const SLOTS: readonly Slot[] = ['a', 'b', 'c', 'd', 'e', 'f'];
 
-/** The zone that a place of a quorum lies in. */
 export const azOfSlot = (slot: Slot): Az => AZS[SLOTS.indexOf(slot) >> 1] ?? 'A';
 
 /**
- * Segment actors are named `group/member`. Members that a group begins with have the letter of their
- * place, as in `0/c`; later ones go on with g, h, … and name their host as well, as in `0/g@B4`. A name
- * is never used again, so it says for ever which copy is meant and where it is.
+ * A segment's actor ID, in the form `group/member`. A group's initial members use their slot
+ * letter, as in `0/c`. Later members continue with g, h, … and include their host, as in `0/g@B4`.
+ * IDs are never reused, so an ID always identifies one segment and its host.
  */
 export type SegmentId = `${number}/${string}`;
 
-/** The member that a group begins with in a place. */
+/** Returns the ID of a group's initial segment in a slot. */
 export const segmentId = (group: GroupId, slot: Slot): SegmentId => `${group}/${slot}`;
 
-/** Storage hosts are named zone + number: A1…A4. Instances: W, R1…R15. */
+/**
+ * A host's name. Storage hosts are named by zone and number (A1…A4), and instances are W and
+ * R1…R15.
+ */
 export type HostId = string;
 
-/** The application itself: what it asks for without a connection is answered here. */
+/**
+ * The actor that generates the application workload. It also receives the replies to requests that
+ * it sends without a connection.
+ */
 export const LOAD_GENERATOR_ID = 'load';
 
 export const INITIAL_WRITER_ID = 'W';
-/** The endpoint of whoever is the writer now. */
+/** The endpoint that resolves to the current writer. */
 export const CLUSTER_ENDPOINT = 'cluster';
-/** The control plane: metadata, health, repair. */
+/** The control plane, which manages metadata, health checks and repair. */
 export const CONTROL_PLANE_ID = 'control';
 /** The object store that holds the backup. */
 export const OBJECT_STORE_ID = 'S3';
-/** The instance on a volume restored from the backup. */
+/** The instance that serves a volume restored from the backup. */
 export const RESTORED_INSTANCE_ID = 'restored';
-/** A new instance in the writer's place: W2, W3, … */
+/** Returns the ID for a new instance that replaces the writer: W2, W3, and so on. */
 export const nextWriterId = (instances: readonly string[]): string =>
   `${INITIAL_WRITER_ID}${instances.filter((id) => /^W\d*$/.test(id)).length + 1}`;
 
-/** Whether an actor is a database instance, by its name alone. */
+/** True if the ID belongs to a database instance. */
 export const isInstanceId = (id: string): boolean => /^[WR]\d*$/.test(id);
 
-/** The replica of an index from 0: R1, R2, … */
+/** Returns the ID of the replica with a zero-based index: R1, R2, and so on. */
 export const replicaId = (index: number): string => `R${index + 1}`;
 
 /** A cluster has at most this many replicas (AWS documentation: Replication). */
 export const MAX_REPLICAS = 15;
 
-/** Every name that a replica can have. */
+/** All possible replica IDs. */
 export const REPLICA_IDS: readonly string[] = Array.from({ length: MAX_REPLICAS }, (_, i) =>
   replicaId(i),
 );
 
-/** The name of a new replica in a zone, which the name determines; null when the zone has its five. */
+/**
+ * Returns the first unused replica ID for a zone (a replica's ID determines its zone), or null if
+ * the zone already has five replicas.
+ */
 export const nextReplicaId = (instances: readonly string[], az: Az): string | null =>
   REPLICA_IDS.find((id) => zoneOfInstance(id) === az && !instances.includes(id)) ?? null;
 
-/** Whether an actor began as a replica, by its name alone. */
+/** True if the instance was created as a replica, even if it has since been promoted. */
 export const isReplicaId = (id: string): boolean => id.startsWith('R');
 
-/** The writer lives in zone A; replicas take B, C, A in turn. */
+/**
+ * Returns an instance's zone. Instances created as writers are in A, and replicas rotate through B,
+ * C and A.
+ */
 export const zoneOfInstance = (id: string): Az =>
   isReplicaId(id) ? (AZS[Number(id.slice(1)) % AZS.length] ?? 'A') : 'A';
 
 interface ParsedSegmentId {
   readonly group: GroupId;
-  /** The letter that the papers would use: a–f at the start, then g, h, … */
+  /** The member letter, as in the papers: a to f for the initial segments, then g, h, and so on. */
   readonly member: string;
-  /** The host of a member that was added later; null for those a group begins with. */
+  /** The host of a segment that was added later, or null for an initial segment. */
   readonly host: HostId | null;
 }
 
-/** Group, member and host of a segment's name. */
 export function parseSegmentId(id: SegmentId): ParsedSegmentId {
   const slash = id.indexOf('/');
   const [member = '', host] = id.slice(slash + 1).split('@');
   return { group: Number(id.slice(0, slash)), member, host: host ?? null };
 }
 
-/** Storage hosts of a fleet with so many in each zone: A1, A2, … C4. */
+/** Returns the IDs of all storage hosts, given the number per zone: A1, A2, … C4. */
 export const hostIds = (perZone: number): readonly HostId[] =>
   AZS.flatMap((az) => Array.from({ length: perZone }, (_, i) => `${az}${i + 1}`));
 
 /**
- * The host of a segment: two distinct hosts in each zone, shifted from group to group so that the
- * load of one host is spread over many groups.
+ * Returns the host of a group's initial segment. Each group uses two distinct hosts per zone, and
+ * the pair shifts from group to group to spread the load.
  */
 export function initialHostOf(perZone: number, group: GroupId, slot: Slot): HostId {
   const second = SLOTS.indexOf(slot) % 2;
   return `${azOfSlot(slot)}${((2 * group + second) % perZone) + 1}`;
 }
 
-/** The host of any segment, by its name alone. */
+/** Returns the host of an initial or replacement segment, derived from its ID. */
 export function hostOfSegment(perZone: number, id: SegmentId): HostId {
   const { group, member, host } = parseSegmentId(id);
   return host ?? initialHostOf(perZone, group, SLOTS.find((slot) => slot === member) ?? 'a');
 }
 
-/** The zone of a host, by its name alone. */
 export const zoneOfHost = (host: HostId): Az => AZS.find((az) => host.startsWith(az)) ?? 'A';

@@ -8,7 +8,7 @@ import type { GroupId } from '../volume/record.ts';
 import type { SegmentId } from '../volume/topology.ts';
 import type { GroupWithoutQuorum, Writer, WriterGroup } from './writer.ts';
 
-/** An acknowledgement from a member of a group that is short of its quorum. */
+/** Records that a segment has responded, if its group is currently waiting for a write quorum. */
 export function trackStuckGroupAck(
   writer: Mutable<Writer>,
   group: GroupId,
@@ -23,9 +23,12 @@ export function trackStuckGroupAck(
 }
 
 /**
- * Once a turn: everything overdue was just sent again to all members, and who is there answers. Groups
- * in which too few do have lost their write quorum, or their read quorum too; the writer waits, and
- * nothing is answered that is not durable (SIGMOD'17 §2.1; noticing it so is a protocol choice).
+ * Detects lost and regained quorums, once per resend interval. Overdue records were resent to all
+ * members in the previous interval, so every reachable segment should have responded.
+ *
+ * A group with too few responses has lost its write quorum, and possibly its read quorum. The
+ * writer then waits, and acknowledges no commit until it is durable (SIGMOD'17 §2.1; the detection
+ * method is a protocol choice).
  */
 export function detectQuorumLoss(
   writer: Mutable<Writer>,
@@ -80,7 +83,7 @@ function checkStuckGroup(
   };
 }
 
-/** Its records have a quorum now. */
+/** Returns a "quorum regained" note for each quorum that was reported as lost. */
 function quorumRegainedNotes(stuck: GroupWithoutQuorum, atUs: Micros): readonly Effect[] {
   const { group, sinceUs, responders, writeLossReported, readLossReported } = stuck;
   const effects: Effect[] = [];

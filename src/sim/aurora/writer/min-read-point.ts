@@ -4,8 +4,8 @@ import { hasMutation } from '../settings/mutations.ts';
 import type { Writer } from './writer.ts';
 
 /**
- * PGMRPL: the lowest point any read on any instance may still use (SIGMOD'17 §4.2.3). One value for
- * all groups.
+ * Returns the PGMRPL: the lowest read point that any instance may still use (SIGMOD'17 §4.2.3). A
+ * single value covers all protection groups.
  */
 export function minReadPoint(writer: Writer): Lsn {
   let lowest = Math.min(writer.volume.vdl, oldestReadPoint(writer.db) ?? writer.volume.vdl);

@@ -3,7 +3,10 @@ import type { Session } from '../../database/session.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { QueryMessage } from '../messages/messages.ts';
 
-/** What outlives the engine while it is patched, but no crash: sessions, and what they ask meanwhile. */
+/**
+ * The sessions that are preserved while the engine restarts for a patch, and the queries they send
+ * in the meantime. This state does not survive a crash.
+ */
 export interface SpooledSessions {
   readonly phase: 'restarting';
   readonly sinceUs: Micros;
@@ -11,7 +14,7 @@ export interface SpooledSessions {
   readonly held: readonly QueryMessage[];
 }
 
-/** How far a writer's patch has come, and since when it is there. */
+/** The current phase of a writer's patch, and the time at which that phase began. */
 export type WriterPatchState =
   | { readonly phase: 'waiting' | 'given up'; readonly sinceUs: Micros }
   | SpooledSessions
@@ -22,11 +25,14 @@ export type WriterPatchState =
       readonly nextLsn: Lsn;
     };
 
-/** A writer's patch that is under way, or has just ended. */
+/** A writer patch that is in progress or has just ended. */
 export interface PatchView {
   readonly phase: 'waiting' | 'given up' | 'restarting' | 'done';
-  /** Before the restart those with an open transaction; from then on those that are kept. */
+  /**
+   * Before the restart, the number of sessions with an open transaction. From the restart on, the
+   * number of preserved sessions.
+   */
   readonly sessions: number;
-  /** Statements that wait for the new engine. */
+  /** The number of statements waiting for the engine to restart. */
   readonly held: number;
 }

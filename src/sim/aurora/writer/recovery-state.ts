@@ -6,43 +6,48 @@ import type { TruncationRange } from '../volume/epochs.ts';
 import type { RecoveredPoints, RecoveryResponse } from '../volume/recovery-points.ts';
 import type { SegmentId } from '../volume/topology.ts';
 
-/** One member's answer to the recovery read. */
+/** One segment's response to a recovery read. */
 export interface SegmentRecoveryResponse extends RecoveryResponse {
   readonly segment: SegmentId;
 }
 
-/** What recovery has heard of one group. */
+/** The responses that recovery has received from one protection group. */
 export interface GroupRecoveryPoll {
   readonly responses: readonly SegmentRecoveryResponse[];
   /** Members that have recorded the truncation range. */
   readonly truncated: readonly SegmentId[];
 }
 
-/** Up to where the cache of an instance that was promoted or restarted is current. */
+/** The LSNs up to which the buffer cache of a promoted or restarted instance is current. */
 export interface WarmCachePoints {
   readonly vdl: Lsn;
-  /** By group, its last record at or below that. */
+  /** For each group, the LSN of its last record at or below `vdl`. */
   readonly tails: readonly Lsn[];
 }
 
-/** What an instance that opens the volume has found out so far. Memory: a crash begins it anew. */
+/**
+ * The progress of an instance that is recovering the volume. It is kept only in memory, so recovery
+ * starts over after a crash.
+ */
 export interface RecoveryState {
-  /** The epoch that its claim follows upon. */
+  /** The volume epoch that this instance believes is current. It claims the next one. */
   readonly expectedEpoch: number;
   readonly sinceUs: Micros;
   /** Null when the cache is empty. */
   readonly warmCache: WarmCachePoints | null;
   readonly polls: readonly GroupRecoveryPoll[];
-  /** Every group has a read quorum: late answers are waited for a little longer. */
+  /** True once every group has a read quorum. Recovery then waits briefly for late responses. */
   readonly hasReadQuorums: boolean;
   readonly points: RecoveredPoints | null;
-  /** What it annuls; null until that is known. */
+  /** The LSN range to annul, or null until it is computed. */
   readonly range: TruncationRange | null;
-  /** The control plane has it on record, so segments may hear of it. */
+  /**
+   * True once the control plane has recorded the range. Only then may the range be sent to the
+   * segments.
+   */
   readonly isRangeRecorded: boolean;
-  /** Pages of the catalogue and of undo: those it needs, and those it has. */
+  /** The catalog and undo pages that recovery needs. `pages` holds those fetched so far. */
   readonly neededPages: readonly PageNo[];
   readonly pages: readonly Page[];
-  /** Every other instance of the cluster. */
   readonly otherInstances: readonly ActorId[];
 }

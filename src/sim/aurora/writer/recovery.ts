@@ -13,14 +13,17 @@ import type {
 } from './recovery-state.ts';
 import type { Writer, WriterGroup } from './writer.ts';
 
-/** What was not heard is asked again after this long (protocol choice). */
+/** How long recovery waits before it retries unanswered requests (protocol choice). */
 export const RECOVERY_RETRY_US = 200_000;
 
-/** A membership change can complete a quorum without any new reply, so each retry counts again. */
+/**
+ * True if this engine version rechecks the quorums on every retry. The recheck is needed because a
+ * membership change can complete a quorum without any new response.
+ */
 export const recountsQuorumsOnRetry = ({ settings }: Writer): boolean =>
   engineHasRule(settings.engine, 'recovery recounts quorums');
 
-/** A recovery that wants to follow upon the epoch `expectedEpoch`, and has heard nobody yet. */
+/** Returns the initial state of a recovery that will claim the epoch after `expectedEpoch`. */
 export const newRecoveryState = (
   expectedEpoch: number,
   sinceUs: Micros,
@@ -39,33 +42,36 @@ export const newRecoveryState = (
   otherInstances: [],
 });
 
-/** The recovery of a writer whose chart says that it is recovering. */
+/** Returns the writer's recovery state. Throws if the writer is not recovering. */
 export function requireRecoveryState({ id, recovery }: Writer): RecoveryState {
   if (recovery === null) throw new InvariantError(`${id} is not recovering the volume`);
   return recovery;
 }
 
-/** The points of a recovery that is past its poll. */
+/** Returns the recovered consistency points. Throws if the polling phase has not finished. */
 export function requireRecoveredPoints(writer: Writer): RecoveredPoints {
   const { points } = requireRecoveryState(writer);
   if (points === null) throw new InvariantError(`${writer.id} does not know the points yet`);
   return points;
 }
 
-/** Whether an answer counts: a member that is still being filled may lack what is durable. */
+/**
+ * True if a segment's response counts toward the read quorum. A segment that is still hydrating
+ * does not count, because it may lack durable records.
+ */
 const countsTowardReadQuorum = (membership: Membership, segment: SegmentId): boolean => {
   const assignment = findSlotAssignment(membership, segment);
   return assignment?.member === segment || assignment?.replacement?.hydrated === true;
 };
 
-/** The answers that the points of a group may be computed from. */
+/** Returns the responses that may be used to compute a group's consistency points. */
 export const eligibleResponses = (
   { membership }: WriterGroup,
   { responses }: GroupRecoveryPoll,
 ): readonly SegmentRecoveryResponse[] =>
   responses.filter(({ segment }) => countsTowardReadQuorum(membership, segment));
 
-/** Whether a read quorum of the group has answered (SIGMOD'17 §4.3). */
+/** True if a read quorum of the group has responded (SIGMOD'17 §4.3). */
 export const hasReadQuorum = (
   { membership }: WriterGroup,
   { responses }: GroupRecoveryPoll,
@@ -74,7 +80,7 @@ export const hasReadQuorum = (
     responses.some(({ segment }) => segment === member),
   );
 
-/** Whether the members for which a predicate holds are a write quorum of the group. */
+/** True if the members that satisfy `predicate` form a write quorum of the group. */
 export const isWriteQuorum = (
   { quorum }: WriterGroup,
   predicate: (member: number) => boolean,

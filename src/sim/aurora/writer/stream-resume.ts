@@ -11,9 +11,9 @@ import type {
 import { cloneWriter, type ReplicaLink, type Writer } from './writer.ts';
 
 /**
- * Keeps a part of the stream for replicas that may have missed it, as the sender of a TCP connection
- * does, until all have said that they have it. Those silent for too long are not waited for: they will
- * have to restart.
+ * Retains a redo stream message until all replicas have acknowledged it, like a TCP send buffer.
+ * Messages are not retained for a replica that has been behind for longer than `replicaBehindUs`,
+ * which must restart instead.
  */
 export function retainStreamPart(
   writer: Mutable<Writer>,
@@ -37,14 +37,17 @@ function minConfirmedSequence(
   return lowest;
 }
 
-/** For how long a replica has not had the whole stream, as far as the writer knows. */
+/** Returns how long the replica has left part of the redo stream unacknowledged. */
 const streamLagUs = ({ silentSinceUs }: ReplicaLink, atUs: Micros): Micros =>
   silentSinceUs === null ? 0 : atUs - silentSinceUs;
 
 /**
- * A replica that missed part of the stream asks for the rest. It gets what it lacks and keeps its cache,
- * or is told to restart when it has fallen behind for longer than the limit; null when it has to attach
- * anew, because its cache is empty, what it lacks is not kept, or it followed the stream of another.
+ * Handles a replica's request to resume the redo stream after a gap. The writer resends the missing
+ * messages, and the replica keeps its cache. A replica that has been behind for longer than the
+ * limit is instructed to restart.
+ *
+ * Returns null if the replica must attach from scratch: its cache is empty, the missing messages
+ * have been discarded, or it was following another writer.
  */
 export function tryResumeStream(
   writer: Writer,
@@ -86,7 +89,10 @@ function resendMissedParts(
   return [next, effects];
 }
 
-/** The link counts again: from its old read point if that has counted all the time. */
+/**
+ * Returns the link for a replica that has resumed. The replica keeps its read point if it stayed
+ * attached, and otherwise starts at the VDL.
+ */
 const reattachLink = (
   { id, readPoint, sequence, attached }: ReplicaLink,
   vdl: Lsn,

@@ -34,10 +34,11 @@ import { reportSuspectRecovered, requestNewerMembership } from './writer-suspect
 import { onVdlAdvanced } from './writer-wake.ts';
 
 /**
- * A segment has persisted a batch: its SCL moves here, and with it PGCL, VCL and VDL as far as they
- * can; commits that VDL now covers are answered (SIGMOD'18 §2.3). No thread waits for any of it. What
- * was acknowledged in another volume epoch says nothing in this one; what a member says that knows a
- * newer membership counts only once the writer knows that too.
+ * Handles a segment's ack. Updates the segment's SCL, advances the PGCL, VCL and VDL, and replies
+ * to the commits that the new VDL covers. No thread blocks on any of this (SIGMOD'18 §2.3).
+ *
+ * An ack from another volume epoch is ignored. An ack with a newer membership epoch is not counted;
+ * the writer requests that membership instead.
  */
 export function onAck(
   writer: Writer,
@@ -95,7 +96,10 @@ function ackNote(
   });
 }
 
-/** VCL and VDL follow the groups' points; what waited for them goes on (SIGMOD'18 §2.3). */
+/**
+ * Advances the VCL and VDL from the groups' PGCLs, and resumes the work that was waiting for the
+ * VDL (SIGMOD'18 §2.3).
+ */
 export function advanceDurability(writer: Mutable<Writer>, atUs: Micros, effects: Effect[]): void {
   const { groups, volume: before } = writer;
   const volume = applyVdlMutation(
@@ -114,7 +118,10 @@ export function advanceDurability(writer: Mutable<Writer>, atUs: Micros, effects
   onVdlAdvanced(writer, effects);
 }
 
-/** How far each group is durable; under a mutation, how far the least of them is. */
+/**
+ * Returns a function that looks up a group's PGCL. With the deliberate bug `vcl-is-least-pgcl`,
+ * that function returns the minimum PGCL of all groups.
+ */
 function pgclLookup({ groups, settings }: Writer): (group: GroupId) => Lsn {
   if (!hasMutation(settings.mutations, 'vcl-is-least-pgcl'))
     return (group) => groups.at(group)?.points.pgcl ?? 0;
@@ -122,7 +129,7 @@ function pgclLookup({ groups, settings }: Writer): (group: GroupId) => Lsn {
   return () => minPgcl;
 }
 
-/** Under a mutation, VDL goes wherever VCL goes. */
+/** Applies the deliberate bug `vdl-is-vcl`, if enabled, which sets the VDL to the VCL. */
 const applyVdlMutation = (
   volume: VolumePoints,
   mutations: readonly MutationName[],
@@ -131,7 +138,10 @@ const applyVdlMutation = (
     ? { ...volume, vdl: volume.vcl }
     : volume;
 
-/** Under a mutation, a commit waits for its own record and for nothing before it. */
+/**
+ * Implements the deliberate bug `commit-at-four-acks`: replies to a commit once its own record is
+ * durable, without waiting for earlier records in other groups.
+ */
 function replyToAckedCommits(writer: Mutable<Writer>, atUs: Micros, effects: Effect[]): void {
   const { commits, groups, volume } = writer;
   const isAcked = ({ lsn }: WaitingCommit): boolean => {
@@ -145,7 +155,7 @@ function replyToAckedCommits(writer: Mutable<Writer>, atUs: Micros, effects: Eff
     lazyWriterForwarding.module.relayRepliesToReplicas(writer, atUs, effects);
 }
 
-/** Each group's last record at or below the new VDL. */
+/** Sets each group's `durableTail` to its last record at or below the new VDL. */
 function advanceDurableTails(
   groups: Vector<WriterGroup>,
   before: VolumePoints,
@@ -163,7 +173,7 @@ function advanceDurableTails(
   }
 }
 
-/** Answers every client whose commit record lies at or below VDL (SIGMOD'17 §4.2.2). */
+/** Replies to every client whose commit record is at or below the VDL (SIGMOD'17 §4.2.2). */
 function replyToDurableCommits(writer: Mutable<Writer>, atUs: Micros, effects: Effect[]): void {
   const { commits, volume } = writer;
   let replied = 0;
@@ -179,7 +189,9 @@ function replyToDurableCommits(writer: Mutable<Writer>, atUs: Micros, effects: E
     lazyWriterForwarding.module.relayRepliesToReplicas(writer, atUs, effects);
 }
 
-/** The commit's reply and its account. */
+/**
+ * Returns the effects that report a commit: a `commit-returned` note and the reply to the client.
+ */
 export function commitReplyEffects(commit: WaitingCommit, atUs: Micros): readonly Effect[] {
   const { txn, lsn, session, sinceUs, result } = commit;
   const reply: QueryReply = {

@@ -8,8 +8,8 @@ import { note } from '../notes/note.ts';
 import type { Writer } from './writer.ts';
 
 /**
- * A page from storage enters the cache. What must leave for it has only durable changes: page LSN at or
- * below VDL (SIGMOD'17 §4.2.3 prints the inequality reversed).
+ * Adds a page read from storage to the buffer cache. Only pages whose LSN is at or below the VDL
+ * can be evicted to make room (SIGMOD'17 §4.2.3 prints this inequality reversed).
  */
 export function admitPage(writer: Mutable<Writer>, page: Page, effects: Effect[]): void {
   const { vdl } = writer.volume;
@@ -19,7 +19,10 @@ export function admitPage(writer: Mutable<Writer>, page: Page, effects: Effect[]
   writer.db = db;
 }
 
-/** What left the cache between two moments; nothing can have left one that has not shrunk. */
+/**
+ * Returns a note for each page evicted between two database states. Skips the comparison unless the
+ * cache has shrunk.
+ */
 export function evictionNotes(
   before: Database,
   after: Database,

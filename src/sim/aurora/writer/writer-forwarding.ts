@@ -6,7 +6,7 @@ import type { QueryMessage } from '../messages/messages.ts';
 import type { ForwardRequest, ForwardTimerMessage } from '../messages/messages-forwarding.ts';
 import type { Writer } from './writer.ts';
 
-/** The writer's part in write forwarding, from `protocol/forwarding`. */
+/** The writer's side of write forwarding, loaded lazily from the `forwarding` folder. */
 export const lazyWriterForwarding = new Lazy<{
   onDirectQuery(writer: Writer, query: Delivery<QueryMessage>): RuleResult<Writer>;
   onForwardRequest(writer: Writer, request: Delivery<ForwardRequest>): RuleResult<Writer>;

@@ -1,4 +1,6 @@
 import { Lazy } from '../../engine/lazy.ts';
 
-/** The volume of the first picture never grows, so these rules load later. */
+/**
+ * The rules for volume growth. They are loaded lazily because the first screen does not need them.
+ */
 export const lazyWriterGrowth = new Lazy<typeof import('./writer-growth.ts')>();

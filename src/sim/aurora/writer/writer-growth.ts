@@ -25,10 +25,16 @@ import {
 import { scheduleStreamSend } from './writer-stream.ts';
 import { wakeSessions } from './writer-wake.ts';
 
-/** The control plane may be away: it is asked again (protocol choice). */
+/**
+ * How long the writer waits before it retries a growth request, in case the control plane is
+ * unavailable (protocol choice).
+ */
 const GROWTH_RETRY_US = 1_000_000;
 
-/** No free page is left: the control plane is asked for one more group (SIGMOD'17 §2.2). */
+/**
+ * Requests another protection group from the control plane when the volume has no free pages
+ * (SIGMOD'17 §2.2).
+ */
 export function requestVolumeGrowth(writer: Mutable<Writer>, effects: Effect[]): void {
   if (writer.growthRequested) return;
   writer.growthRequested = true;
@@ -44,15 +50,16 @@ function requestGeometry({ groups }: Writer, full: boolean): Effect {
   return send(CONTROL_PLANE_ID, request);
 }
 
-/** The control plane has not answered: the question may have been lost. */
+/** Resends a growth request that the control plane has not answered. */
 export const retryVolumeGrowth = (
   writer: Writer,
   _: Delivery<Signal<'ASK_AGAIN_TO_GROW'>>,
 ): RuleResult<Writer> => [writer, growthRequestEffects(writer)];
 
 /**
- * The volume has grown: the new groups are used from now on, under the new geometry epoch, which every
- * request presents (SIGMOD'18 §4.1). Members of the other groups adopt it from the next request.
+ * Adopts the protection groups that were added to the volume. All later requests carry the new
+ * geometry epoch (SIGMOD'18 §4.1), and the segments of existing groups adopt that epoch from their
+ * next request.
  */
 export function adoptGeometry(
   writer: Writer,
@@ -61,7 +68,8 @@ export function adoptGeometry(
   const { epoch, groups: appended } = message;
   const newGroups = appended.filter(({ membership }) => membership.group >= writer.groups.length);
   if (newGroups.length === 0) return [writer, []];
-  // One message has overtaken another: a group has its place in the volume, and none may be left out.
+  // Geometry messages can arrive out of order. Groups must be appended in order, so if one would be
+  // skipped, the writer requests the current geometry instead.
   const skipsGroup = newGroups[0]?.membership.group !== writer.groups.length;
   if (skipsGroup && engineHasRule(writer.settings.engine, 'groups are taken in their order'))
     return [writer, [requestGeometry(writer, false)]];
@@ -79,7 +87,8 @@ export function adoptGeometry(
   next.db = onVolumeGrown(writer.db, groups.length);
   const details = { instance: writer.id, epoch, groups: groups.length };
   effects.push(note({ type: 'geometry-learnt', ...details }));
-  // Whoever waited for a page goes on, also when another took the wake-up before.
+  // Wake the sessions that were waiting for a free page. This also covers any session that missed
+  // an earlier wake-up.
   wakeSessions(next, effects);
   return [next, effects];
 }

@@ -24,15 +24,18 @@ import { scheduleStreamSend } from './writer-stream.ts';
 import { scheduleSuspectCheck } from './writer-suspects.ts';
 import { schedulePointsUpdate, scheduleResend } from './writer-wake.ts';
 
-/** Whether a mini-transaction of so many records may be given LSNs now (SIGMOD'17 §4.2.1). */
+/**
+ * True if `recordCount` more LSNs can be allocated without exceeding the allocation limit
+ * (SIGMOD'17 §4.2.1).
+ */
 export const canAllocateLsns = (writer: Writer, recordCount: number): boolean =>
   writer.nextLsn + recordCount - 1 <= maxAllocatableLsn(writer) ||
   hasMutation(writer.settings.mutations, 'no-allocation-limit');
 
 /**
- * Gives one mini-transaction its contiguous LSNs and back-pointers, marks its last record as a
- * consistency point and puts each record into its group's boxcar and the replicas' stream
- * (SIGMOD'17 §4.1, '18 §2.2). Nothing ever waits for company.
+ * Issues a mini-transaction (SIGMOD'17 §4.1, '18 §2.2). Assigns contiguous LSNs and back-pointers,
+ * marks the last record as a consistency point, and queues each record in its group's boxcar (send
+ * buffer) and in the replica stream. A boxcar never waits to fill up.
  */
 export function issueMtr(
   writer: Mutable<Writer>,
@@ -106,7 +109,7 @@ function addToBoxcar(
   writer.groups = writer.groups.with(record.group, next);
 }
 
-/** Puts records that were lost on their way back into the boxcar, before those that wait in it. */
+/** Queues records to be resent, ahead of those already in the group's boxcar. */
 export function requeueRecords(
   writer: Mutable<Writer>,
   id: GroupId,
@@ -122,7 +125,10 @@ export function requeueRecords(
   writer.groups = writer.groups.with(id, next);
 }
 
-/** The boxcar leaves: to the members of its group and to nobody else (SIGMOD'17 §3.2, §5). */
+/**
+ * Sends a group's queued records as one batch, only to the segments of that group (SIGMOD'17 §3.2,
+ * §5).
+ */
 export function flushBoxcar(
   writer: Writer,
   { message, atUs }: Delivery<FlushTimer>,

@@ -17,10 +17,12 @@ import { requeueRecords } from './writer-issue.ts';
 import { sendConsistencyPoints } from './writer-points.ts';
 
 /**
- * The writer learns who keeps a group from now on (SIGMOD'18 §4.1). What it has issued and not seen
- * durable goes to all of them at once, because those it went to before may have refused it. New members
- * hear of the writer even if it has nothing to write: else they would look silent to it (protocol choice).
- * What was decided after it was replaced is none of its business.
+ * Adopts a group's new membership (SIGMOD'18 §4.1). Records that are not yet durable are resent to
+ * all members, because the previous members may have rejected them.
+ *
+ * The writer contacts new members even if it has nothing to write, so that it does not later
+ * suspect them for being silent (protocol choice). It ignores a membership from a newer volume
+ * epoch, which was decided after this writer was replaced.
  */
 export function adoptMembership(
   writer: Writer,
@@ -79,7 +81,7 @@ function applyMembership(
   return next;
 }
 
-/** While the volume is being opened: the phase that is under way goes on with the members of now. */
+/** Adopts a new membership during recovery. The current phase continues with the new members. */
 export function adoptMembershipInRecovery(
   writer: Writer,
   { message }: Delivery<MembershipMessage>,
@@ -96,7 +98,10 @@ export function adoptMembershipInRecovery(
   return [next, []];
 }
 
-/** A member refused a write for an old membership: one more request brings the present one. */
+/**
+ * Handles a write that a segment rejected for a stale epoch, by requesting the current membership
+ * or geometry.
+ */
 export function onWriteRefused(
   writer: Writer,
   { message }: Delivery<StaleEpochRefusal>,
@@ -105,7 +110,8 @@ export function onWriteRefused(
   if (group === undefined) return [writer, []];
   const requests = requestMembershipIfStale(group, message.segment, message.epochs);
   if (message.epochs.geometry <= group.epochs.geometry) return [writer, requests];
-  // A newer map may have more groups than this writer knows: only the control plane has all of it.
+  // A newer geometry may include groups that this writer lacks, and only the control plane has the
+  // full list.
   const geometryRequest: GeometryRequest = {
     type: 'ASK_GEOMETRY',
     groups: writer.groups.length,

@@ -8,9 +8,12 @@ import { cloneWriter, type Writer, type WriterGroup } from './writer.ts';
 import { POINTS_UPDATE_DELAY_US } from './writer-wake.ts';
 
 /**
- * Points travel with the log. Where no more log follows, they are sent on their own, or the end of a
- * group's log would never be known to be durable, backed up and collected (protocol choice). Members that
- * keep log for a read that is still under way hear of its end.
+ * Sends the consistency points to groups that have no more writes. The points normally travel with
+ * write batches, so without this message the end of an idle group's log would never be known to be
+ * durable, backed up or garbage collected (protocol choice).
+ *
+ * A group that must keep its log for an ongoing read is added to `pinnedGroups` and is updated
+ * again when that read ends.
  */
 export function sendPointsToIdleGroups(
   writer: Writer,
@@ -36,7 +39,10 @@ export function sendPointsToIdleGroups(
   return [next, effects];
 }
 
-/** Tells members how far the volume is durable, and whom they have to acknowledge to. */
+/**
+ * Sends the current VDL, PGMRPL and epochs to the given segments. The message also identifies the
+ * writer to which they must send acks.
+ */
 export function sendConsistencyPoints(
   members: readonly SegmentId[],
   writer: Writer,

@@ -23,8 +23,9 @@ import { cloneWriter, cloneWriterGroup, incrementCounter, type Writer } from './
 import { admitPage } from './writer-cache.ts';
 
 /**
- * A page that is not in the cache is asked of one segment known to have it, as of VDL: no quorum is
- * read (SIGMOD'17 §4.2.3). A page out of the cache has no change above VDL, because eviction saw to it.
+ * Fetches an uncached page as of the VDL from a single segment that is known to be complete; no
+ * quorum read is needed (SIGMOD'17 §4.2.3). The eviction rule guarantees that an uncached page has
+ * no changes above the VDL.
  */
 export function fetchPage(
   writer: Mutable<Writer>,
@@ -73,7 +74,10 @@ function startPageRead(
   replaceRead(writer, sent.read);
 }
 
-/** Members with pages that the writer knows to be complete to the group's tail at the read point. */
+/**
+ * Returns the full segments that can serve a read: those whose acknowledged SCL covers the group's
+ * last record at the read point.
+ */
 function eligibleSegments(
   writer: Writer,
   { group: id, tail }: PendingPageRead,
@@ -88,7 +92,9 @@ function eligibleSegments(
   );
 }
 
-/** Slow, lost or refused: another member is asked as well, and the first answer wins. */
+/**
+ * Sends a page read to another segment after a timeout or a refusal. The first response is used.
+ */
 export function retryPageRead(
   writer: Writer,
   { message, atUs }: Delivery<ReadOverdueMessage> | Delivery<ReadRefusedMessage>,
@@ -103,7 +109,10 @@ export function retryPageRead(
   return [next, effects];
 }
 
-/** Nobody waits for a page any longer: it is here. */
+/**
+ * Returns the effects that complete a page read: canceling its timeout and emitting a
+ * `page-admitted` note.
+ */
 export const pageReadDoneEffects = (
   { id }: Writer,
   { request, page, sinceUs }: PendingPageRead,
@@ -119,7 +128,7 @@ export const pageReadDoneEffects = (
   }),
 ];
 
-/** The page is here: it enters the cache, and those who waited for it go on. */
+/** Adds a fetched page to the buffer cache and resumes the sessions that were waiting for it. */
 export function onPageResponse(
   writer: Writer,
   { message, atUs }: Delivery<ReadPageResponse>,
@@ -135,7 +144,7 @@ export function onPageResponse(
   return [next, effects];
 }
 
-/** Keeps the latency estimate of a member that has answered, or should have. */
+/** Updates a segment's latency estimate after a read completes or times out. */
 function updateLatencyEstimate(
   writer: Mutable<Writer>,
   segment: SegmentId,

@@ -7,14 +7,19 @@ import { cloneWriter, type Writer } from './writer.ts';
 import { requeueRecords } from './writer-issue.ts';
 import { scheduleResend } from './writer-wake.ts';
 
-/** Records sent again in one turn, so that a long outage does not end in one huge batch. */
+/**
+ * The maximum number of records resent per interval, so that a long outage does not end in one huge
+ * batch.
+ */
 const MAX_RESEND_RECORDS = 512;
 
 /**
- * Gossip fills a hole that some member can fill; what no member holds, or too few have acknowledged,
- * only the writer can send again (protocol choice: the papers leave it to the network). Records still
- * short of their quorum since the turn before go back into their group's boxcar: operations are
- * idempotent, and who has them already answers with its SCL (SIGMOD'18 §2.3).
+ * Resends the records that have lacked a write quorum for a full resend interval. Gossip can only
+ * fill a gap from a segment that has the record, so the writer must resend records that were lost
+ * or that too few segments acknowledged (protocol choice: the papers leave this to the network).
+ *
+ * Writes are idempotent: a segment that already has a record just responds with its SCL (SIGMOD'18
+ * §2.3).
  */
 export function resendOverdueRecords(
   writer: Writer,
@@ -33,7 +38,10 @@ export function resendOverdueRecords(
   return [next, effects];
 }
 
-/** By group, records sent at least one turn ago that have no quorum yet. */
+/**
+ * Returns, by group, the records that were issued at least one resend interval ago and still lack a
+ * write quorum.
+ */
 function findOverdueRecords(writer: Writer): ReadonlyMap<GroupId, readonly LogRecord[]> {
   const byGroup = new Map<GroupId, LogRecord[]>();
   let count = 0;

@@ -5,21 +5,22 @@ import { engineHasRule } from '../settings/engine-version.ts';
 import type { GroupId } from '../volume/record.ts';
 import type { Writer } from './writer.ts';
 
-/** "The sender has a turn for this group's boxcar." */
+/** The timer that fires when the sender is ready to send a group's queued records. */
 export interface FlushTimer {
   readonly type: 'FLUSH';
   readonly group: GroupId;
 }
 
 /**
- * So long a batch keeps the sender. SIGMOD'17 Table 1 has 27,378,000 transactions of 0.95 I/Os in 30 minutes: at six
- * I/Os a batch, 2,408 batches a second.
+ * How long one batch occupies the sender. SIGMOD'17 Table 1 reports 27,378,000 transactions in 30
+ * minutes at 0.95 I/Os each. At six I/Os per batch, that is 2,408 batches per second.
  */
 export const BATCH_SEND_US = 415;
 
 /**
- * The first record in a boxcar asks the instance's one sender for its next turn. That is at once when it is free; else
- * the boxcar fills until the batches before it have left (SIGMOD'18 §2.2).
+ * Reserves the instance's single sender when the first record enters a boxcar (a group's send
+ * buffer). If the sender is free, the batch is sent right away. Otherwise, the boxcar keeps filling
+ * until the earlier batches have been sent (SIGMOD'18 §2.2).
  */
 export function scheduleFlush(writer: Mutable<Writer>, group: GroupId, atUs: Micros): Effect {
   const extraUs = Math.max(0, writer.senderFreeUs - atUs);

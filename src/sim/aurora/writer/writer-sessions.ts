@@ -54,7 +54,7 @@ import { onReadViewClosed, PURGE_PAUSE_US, wakeSessions } from './writer-wake.ts
 const NO_CONNECTION_ERROR =
   'The connection was lost when the writer stopped, and any open transaction was rolled back. Start it again.';
 
-/** Whoever took the instance for gone and comes back may find it at what they asked before. */
+/** A client that timed out and reconnected may find its earlier statement still running. */
 const BUSY_ERROR = 'This connection is still running an earlier statement. Try again.';
 
 const ABANDONED_TXN_ERROR =
@@ -65,7 +65,7 @@ type ProgressOf<K extends StatementProgress['kind']> = Extract<
   { readonly kind: K }
 >;
 
-/** A statement arrives from a client. */
+/** Handles a statement sent by a client. */
 export const startStatement = (
   writer: Writer,
   query: Delivery<QueryMessage>,
@@ -74,7 +74,7 @@ export const startStatement = (
     ? lazyWriterForwarding.module.onDirectQuery(writer, query)
     : startLocalStatement(writer, query);
 
-/** A statement begins on a connection; the connection is opened with the first one. */
+/** Starts a statement on the writer. A connection's first statement also opens its session. */
 export function startLocalStatement(
   writer: Writer,
   { message, atUs }: Delivery<QueryMessage>,
@@ -102,7 +102,10 @@ export function startLocalStatement(
 const bindsTxnsToConnections = ({ settings }: Writer): boolean =>
   engineHasRule(settings.engine, 'transactions belong to connections');
 
-/** The client gave up its previous connection inside a transaction. The new connection must not inherit that. */
+/**
+ * Rolls back the transaction that a client left open on its previous connection, so that the new
+ * connection does not inherit it.
+ */
 function rollBackAbandonedTxn(writer: Writer, session: SessionId): RuleResult<Writer> {
   const next = cloneWriter(writer);
   next.db = abortTransaction(
@@ -113,7 +116,10 @@ function rollBackAbandonedTxn(writer: Writer, session: SessionId): RuleResult<Wr
   return [next, [scheduleSession(session)]];
 }
 
-/** Goes on with a statement after a wait for a vCPU, a mini-transaction, a page, a lock or LSNs. */
+/**
+ * Resumes a statement after it waited for a vCPU, a mini-transaction, a page, a lock or LSN
+ * allocation.
+ */
 export function resumeStatement(
   writer: Writer,
   { message, atUs }: Delivery<RunSessionTimer>,
@@ -125,7 +131,10 @@ export function resumeStatement(
   return [next, effects];
 }
 
-/** One step of a statement: a mini-transaction, a wait, or the end. No thread is ever blocked. */
+/**
+ * Runs one step of a statement without blocking. The step issues a mini-transaction, starts a wait
+ * or ends the statement.
+ */
 function stepStatement(
   writer: Mutable<Writer>,
   session: SessionId,
@@ -181,7 +190,10 @@ function stepStatement(
   wakeSessions(writer, effects);
 }
 
-/** The mini-transaction gets its LSNs, or the statement waits at the allocation limit as if untouched. */
+/**
+ * Assigns LSNs to a mini-transaction and applies it. If that would exceed the allocation limit,
+ * discards the step and stalls the statement.
+ */
 function logMtr(
   writer: Mutable<Writer>,
   step: ProgressOf<'mtr'>,
@@ -249,13 +261,19 @@ const deadlockNote = (db: Database, { victim, sentence }: ProgressOf<'deadlock'>
     sentence,
   });
 
-/** DDL commits the open transaction. Only console sessions run DDL. */
+/**
+ * True if the session is running DDL, which implicitly commits its open transaction. Only console
+ * sessions run DDL.
+ */
 function runsDdl(db: Database, session: SessionId): boolean {
   const work = session >= FIRST_CONSOLE_SESSION && get(db.sessions, session)?.work;
   return work ? isDdlStatement(work.statement) : false;
 }
 
-/** The reply goes at once, unless a commit has to wait for VDL (SIGMOD'17 §4.2.2). */
+/**
+ * Replies to the client immediately, unless the statement committed and must wait for the VDL
+ * (SIGMOD'17 §4.2.2).
+ */
 function finishStatement(
   writer: Mutable<Writer>,
   session: SessionId,
@@ -264,7 +282,8 @@ function finishStatement(
   atUs: Micros,
   effects: Effect[],
 ): void {
-  // A transaction that a crash cut off has no client any more.
+  // Negative sessions roll back transactions that a crash interrupted, so there is no client to
+  // reply to.
   if (session < 0) return;
   if (commit === null) {
     const rows = result.kind === 'rows' ? result.rows.length : result.changed;
@@ -296,8 +315,9 @@ function queueCommit(
 }
 
 /**
- * A transaction of bare records, without statements: for the log alone. Like any change it needs its
- * pages in the cache; without, it only brings one in.
+ * Issues a transaction of raw redo records, without SQL, to exercise only the log. Like any change,
+ * it needs its pages in the cache. If a page is missing, this fetches the page and drops the
+ * transaction.
  */
 export function issueRawTransaction(
   writer: Writer,
@@ -316,7 +336,7 @@ export function issueRawTransaction(
     return [next, effects];
   }
   const after = applyMtr(next.db, issueMtr(next, drafts, null, atUs, effects));
-  // It is called by its LSN, so no transaction that begins later may be.
+  // A raw transaction uses its commit LSN as its ID, so later transactions must get higher IDs.
   next.db = databaseWith(after, { nextTxn: Math.max(after.nextTxn, txn + 1) });
   queueCommit(next, { lsn: txn, txn, session: null, sinceUs: atUs, result: null }, atUs, effects);
   return [next, effects];
@@ -335,7 +355,8 @@ function purgeNote(records: readonly LogRecord[]): readonly Effect[] {
 }
 
 /**
- * One step of purge in the background: undo that no read view of any instance needs (SIGMOD'18 §3.1).
+ * Runs one background purge step, which removes undo that no read view on any instance needs
+ * (SIGMOD'18 §3.1).
  */
 export function runPurgeStep(
   writer: Writer,

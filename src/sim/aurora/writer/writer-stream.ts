@@ -17,21 +17,35 @@ import { retainStreamPart, tryResumeStream } from './stream-resume.ts';
 import { cloneWriter, type ReplicaLink, type Writer } from './writer.ts';
 import { onReadViewClosed } from './writer-wake.ts';
 
-/** A replica that leaves the stream unanswered this long no longer holds back collection (protocol choice). */
+/**
+ * A replica that does not acknowledge the redo stream for this long is detached, so that it stops
+ * blocking garbage collection (protocol choice).
+ */
 const REPLICA_DETACH_TIMEOUT_US = 2_000_000;
-/** Between two looks at replicas that have not said that they have everything (protocol choice). */
+/**
+ * The interval between checks of replicas that have not acknowledged the whole redo stream
+ * (protocol choice).
+ */
 const PROBE_INTERVAL_US = 1_000_000;
-/** Feedback comes every 100 ms while there is something to tell: so long a silence is odd. */
+/**
+ * A replica that is silent for this long is probed. An active replica sends feedback every 100 ms.
+ */
 const FEEDBACK_TIMEOUT_US = 500_000;
 
-/** Asks for the network's next turn, if there is anybody to tell (SIGMOD'18 §3.2). */
+/**
+ * Schedules the next redo stream message, unless one is already scheduled or there are no replicas
+ * (SIGMOD'18 §3.2).
+ */
 export function scheduleStreamSend(writer: Mutable<Writer>, effects: Effect[]): void {
   if (writer.streamArmed || writer.replicas.length === 0) return;
   effects.push(arm('stream', { table: 'build' }, signal('SEND_STREAM')));
   writer.streamArmed = true;
 }
 
-/** Whole mini-transactions and the VDL go to every replica; nobody waits for them (SIGMOD'18 §3.3). */
+/**
+ * Sends complete mini-transactions and the VDL to every attached replica. Commits do not wait for
+ * the replicas (SIGMOD'18 §3.3).
+ */
 export function sendStream(
   writer: Writer,
   { atUs }: Delivery<Signal<'SEND_STREAM'>>,
@@ -46,7 +60,7 @@ export function sendStream(
   return sendStreamPart(next, recipients, atUs);
 }
 
-/** The next part of the stream, empty or not, to the replicas named. */
+/** Sends the next redo stream message to `recipients`, even if it contains no records. */
 function sendStreamPart(
   writer: Mutable<Writer>,
   recipients: readonly ReplicaLink[],
@@ -86,14 +100,17 @@ function sendStreamPart(
   return [writer, effects];
 }
 
-/** Arranges a look at the replicas, if none is due. */
+/** Schedules a check for unresponsive replicas, unless one is already scheduled. */
 export function scheduleReplicaProbe(writer: Mutable<Writer>, effects: Effect[]): void {
   if (writer.probeArmed || writer.replicas.length === 0) return;
   effects.push(arm('probe', PROBE_INTERVAL_US, signal('PROBE')));
   writer.probeArmed = true;
 }
 
-/** A part of the stream to everybody, as a new writer's first is: who followed another attaches anew. */
+/**
+ * Sends a redo stream message to all replicas, including detached ones. It serves as a liveness
+ * probe, and a new writer uses it to make the previous writer's replicas reattach.
+ */
 export function streamToAllReplicas(
   writer: Mutable<Writer>,
   atUs: Micros,
@@ -106,7 +123,10 @@ export function streamToAllReplicas(
 const hasTimedOut = ({ silentSinceUs }: ReplicaLink, atUs: Micros): boolean =>
   silentSinceUs !== null && atUs - silentSinceUs >= REPLICA_DETACH_TIMEOUT_US;
 
-/** The link after word from its replica, or none. Written out, because this goes on all the time. */
+/**
+ * Returns the link with a new read point and `silentSinceUs`. The fields are listed instead of
+ * spread because this is a hot path.
+ */
 const updateLink = (
   { id, sequence, attached, feedback }: ReplicaLink,
   readPoint: Lsn,
@@ -116,8 +136,9 @@ const updateLink = (
 const detachLink = (link: ReplicaLink): ReplicaLink => ({ ...link, attached: false });
 
 /**
- * A replica that has not said for a while that it has everything may have lost the end of the stream:
- * one more part, sent to all and even to those given up, lets it see the gap (protocol choice).
+ * Probes replicas that have not acknowledged the whole redo stream for a while, because they may
+ * have missed its end. One more stream message, sent even to detached replicas, lets them detect
+ * the gap (protocol choice).
  */
 export function probeReplicas(
   writer: Writer,
@@ -129,7 +150,8 @@ export function probeReplicas(
   const next = cloneWriter(writer);
   next.probeArmed = false;
   next.replicas = replicas;
-  // Who waits for undo to be emptied may wait for a read view on a replica that is gone: ask.
+  // A session that waits for undo space may be blocked by a read view on a dead replica, so any
+  // waiting session triggers a probe.
   const waiting = writer.db.waiting.length > 0;
   if (!waiting && replicas.every(({ silentSinceUs }) => silentSinceUs === null)) return [next, []];
   const isSilent = replicas.some(({ silentSinceUs }) =>
@@ -145,7 +167,10 @@ export function probeReplicas(
   return [next, [arm('probe', PROBE_INTERVAL_US, signal('PROBE'))]];
 }
 
-/** Since when a replica has lacked part of the stream, after it has said that it has this much. */
+/**
+ * Returns the link's next `silentSinceUs` after the replica acknowledges `sequence`, or null if the
+ * replica has caught up.
+ */
 function nextSilentSinceUs(
   writer: Writer,
   link: ReplicaLink,
@@ -153,14 +178,18 @@ function nextSilentSinceUs(
   atUs: Micros,
 ): Micros | null {
   if (sequence >= writer.sequence) return null;
-  // One with an old read view goes on telling of that, also when it has missed the end of the stream.
+  // A replica with an old read view keeps sending feedback even if it missed the end of the stream,
+  // so feedback without progress does not reset the timeout.
   const isStuck =
     sequence <= link.sequence &&
     engineHasRule(writer.settings.engine, 'repeated feedback is silence');
   return isStuck ? (link.silentSinceUs ?? atUs) : atUs;
 }
 
-/** A replica says how old a version its reads may still need (SIGMOD'17 §4.2.3). */
+/**
+ * Handles a replica's feedback, which reports the oldest read point that the replica still needs
+ * (SIGMOD'17 §4.2.3).
+ */
 export function onReplicaFeedback(
   writer: Writer,
   { message, atUs }: Delivery<ReplicaFeedbackMessage>,
@@ -170,7 +199,7 @@ export function onReplicaFeedback(
   const feedback = { lagUs, sequence, atUs };
   next.replicas = writer.replicas.map((link) => {
     if (link.id !== replica) return link;
-    // A detached replica's read point no longer counts, but its feedback still shows that it is alive.
+    // A detached replica's read point is ignored, but its feedback still shows that it is alive.
     if (!link.attached)
       return engineHasRule(writer.settings.engine, 'replica status is probed')
         ? { ...link, feedback }
@@ -190,15 +219,19 @@ export function onReplicaFeedback(
   return message.asks ? streamToAllReplicas(next, atUs, effects) : [next, effects];
 }
 
-/** A replica that missed part of the stream goes on where it was, if it can; otherwise it joins anew. */
+/**
+ * Handles a replica's attach request. Resumes the redo stream where the replica left off if
+ * possible, and otherwise attaches the replica at the VDL.
+ */
 export const onReplicaAttach = (
   writer: Writer,
   delivery: Delivery<ReplicaAttachRequest>,
 ): RuleResult<Writer> => tryResumeStream(writer, delivery) ?? attachAtVdl(writer, delivery);
 
 /**
- * A replica joins at VDL: no data are copied (protocol choice of order: its read point is registered
- * before it learns VDL, so that nothing it may ask for is collected).
+ * Attaches a replica at the current VDL, without copying any pages. The writer registers the
+ * replica's read point before it sends the VDL, so that no page version the replica may request is
+ * garbage collected (the order is a protocol choice).
  */
 function attachAtVdl(
   writer: Writer,
@@ -233,7 +266,10 @@ function attachAtVdl(
   return [next, [send(link.id, attached)]];
 }
 
-/** What the writer still has of the log up to VDL, for caches that were current before. */
+/**
+ * Returns the durable records that the writer still holds. A reattaching replica uses them to bring
+ * its existing cache up to date.
+ */
 function retainedDurableRecords({
   recoveredRecords,
   streamParts,
@@ -243,7 +279,9 @@ function retainedDurableRecords({
   return [...recoveredRecords, ...streamed.filter(({ lsn }) => lsn <= volume.vdl)];
 }
 
-/** The groups that the volume has got by growing, as replicas have to know them (SIGMOD'18 §4.1). */
+/**
+ * Builds the message that describes to replicas the groups added by volume growth (SIGMOD'18 §4.1).
+ */
 function geometryOf({ groups, settings }: Writer): GeometryMessage {
   const { initialGroups, initialLsn: lsn } = settings;
   const appended: NewGroupSpec[] = [];

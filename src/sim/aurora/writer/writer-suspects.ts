@@ -19,7 +19,7 @@ import type { GroupPoints } from '../volume/points.ts';
 import { CONTROL_PLANE_ID, type SegmentId } from '../volume/topology.ts';
 import { cloneWriter, cloneWriterGroup, type Writer, type WriterGroup } from './writer.ts';
 
-/** Sets the time of the next look at members that leave writes unanswered. */
+/** Schedules the next check for segments that do not acknowledge writes. */
 export function scheduleSuspectCheck(writer: Mutable<Writer>, effects: Effect[]): void {
   const { on, segmentUs } = writer.settings.detection;
   if (writer.suspectCheckArmed || !on) return;
@@ -28,9 +28,10 @@ export function scheduleSuspectCheck(writer: Mutable<Writer>, effects: Effect[])
 }
 
 /**
- * A member is suspected when it lacks what another had acknowledged a whole period ago, and has said
- * nothing since (SIGMOD'18 §4.1: an instance that sees no timely acks; the period is a protocol choice).
- * Suspicion may be wrong: it starts a change that can be taken back.
+ * Reports unresponsive segments to the control plane. A segment is suspected if it has sent no ack
+ * for a whole period and lacks records that another segment acknowledged before that period
+ * (SIGMOD'18 §4.1; the period is a protocol choice). A false suspicion is safe, because the
+ * resulting membership change can be canceled.
  */
 export function reportSuspectSegments(
   writer: Writer,
@@ -53,7 +54,10 @@ export function reportSuspectSegments(
   return [next, effects];
 }
 
-/** Members in places of their own: the control plane itself looks after those being added. */
+/**
+ * Returns the members that are behind and have sent no ack in this period. Replacements are skipped
+ * because the control plane monitors them.
+ */
 function unresponsiveMembers({
   membership,
   points,
@@ -79,7 +83,10 @@ function resetSuspectWindow(
   return groups.with(group.id, next);
 }
 
-/** A member that is being replaced because nobody heard of it acknowledges, and lacks nothing durable. */
+/**
+ * Notifies the control plane if a suspected segment that is being replaced has sent an ack and
+ * holds all durable records.
+ */
 export function reportSuspectRecovered(
   group: WriterGroup,
   memberIndex: number,
@@ -96,7 +103,10 @@ export function reportSuspectRecovered(
   return [send(CONTROL_PLANE_ID, message)];
 }
 
-/** A member knows a newer membership: the writer asks it for that (SIGMOD'18 §4.1). */
+/**
+ * Requests the current membership from a segment that reported a newer membership epoch (SIGMOD'18
+ * §4.1).
+ */
 export const requestNewerMembership = (
   group: WriterGroup,
   segment: SegmentId,

@@ -8,16 +8,23 @@ import type { GroupId } from '../volume/record.ts';
 import { minReadPoint } from './min-read-point.ts';
 import { maxAllocatableLsn, type Writer } from './writer.ts';
 
-/** Purge works in the background, one mini-transaction at a time. */
+/** The delay between background purge steps. Each step issues at most one mini-transaction. */
 export const PURGE_PAUSE_US = 500;
 
-/** An acknowledgement that is missing this long is not waited for any more, as TCP would not. */
+/**
+ * How long the writer waits for acks before it resends records, like a TCP retransmission timeout.
+ */
 const RESEND_TIMEOUT_US = 200_000;
 
-/** So long after a group's last batch its members hear what became of it (protocol choice). */
+/**
+ * How long after a group's last batch the writer sends its segments the updated consistency points
+ * (protocol choice).
+ */
 export const POINTS_UPDATE_DELAY_US = 100_000;
 
-/** VDL moved: what waited for durability, for LSNs or for room in the cache may go on. */
+/**
+ * Resumes the work that was waiting for the VDL: purge, and sessions that need LSNs or cache space.
+ */
 export function onVdlAdvanced(writer: Mutable<Writer>, effects: Effect[]): void {
   schedulePurge(writer, effects);
   onMinReadPointAdvanced(writer, effects);
@@ -28,12 +35,15 @@ export function onVdlAdvanced(writer: Mutable<Writer>, effects: Effect[]): void 
   writer.stalled = [];
 }
 
-/** Sessions whose wait is over go on. */
+/** Schedules the sessions whose wait has ended. */
 export function wakeSessions({ db, volume }: Writer, effects: Effect[]): void {
   for (const session of runnableSessions(db, volume.vdl)) effects.push(scheduleSession(session));
 }
 
-/** A read view has ended: purge may now be able to free undo pages, and the pages of a dropped table. */
+/**
+ * Handles the end of a read view, which may let purge free undo pages and the pages of dropped
+ * tables.
+ */
 export function onReadViewClosed(writer: Mutable<Writer>, effects: Effect[]): void {
   const { waiting, dropped, byManual, undoOverflow } = writer.db;
   if (waiting.length > 0 || undoOverflow > 0 || (byManual && dropped.length > 0))
@@ -41,7 +51,10 @@ export function onReadViewClosed(writer: Mutable<Writer>, effects: Effect[]): vo
   onMinReadPointAdvanced(writer, effects);
 }
 
-/** Groups whose log nobody reads any more hear of it, once each: storage may collect it then. */
+/**
+ * Schedules one consistency point update for each pinned group whose log no read still needs, so
+ * that its segments can garbage collect that log.
+ */
 function onMinReadPointAdvanced(writer: Mutable<Writer>, effects: Effect[]): void {
   if (writer.pinnedGroups.length === 0) return;
   const floor = minReadPoint(writer);
@@ -59,7 +72,9 @@ function schedulePurge(writer: Mutable<Writer>, effects: Effect[]): void {
   writer.purging = true;
 }
 
-/** Sets the time after which what is issued by now is looked at again. */
+/**
+ * Arms the resend timer, unless it is already armed. The timer covers the records issued so far.
+ */
 export function scheduleResend(writer: Mutable<Writer>, effects: Effect[]): void {
   if (writer.resendArmed) return;
   effects.push(arm('resend', RESEND_TIMEOUT_US, signal('RESEND')));
@@ -67,7 +82,10 @@ export function scheduleResend(writer: Mutable<Writer>, effects: Effect[]): void
   writer.resendUpToLsn = writer.prevVolumeLsn;
 }
 
-/** A batch left for a group: its members will have to hear how far the volume is durable then. */
+/**
+ * Schedules a consistency point update for a group, so that its segments receive the new VDL even
+ * if no further batch is sent.
+ */
 export function schedulePointsUpdate(
   writer: Mutable<Writer>,
   group: GroupId,

@@ -1,3 +1,14 @@
+/**
+ * The writer instance (SIGMOD'17 §4.2, '18 §2). `Writer` is its in-memory state. The other files
+ * hold its rules: functions that take a `Writer` and a message, and return the next `Writer` and a
+ * list of effects.
+ *
+ * `writer-sessions.ts` runs SQL statements. `writer-issue.ts` assigns LSNs to their redo records
+ * and batches them in one boxcar (send buffer) per protection group. `writer-acks.ts` advances the
+ * VDL as acks arrive and then replies to commits. `writer-reads.ts` fetches pages on a cache miss,
+ * and `writer-stream.ts` streams redo to the replicas. The remaining files cover retries,
+ * membership changes, volume growth and recovery state.
+ */
 import type { Database } from '../../database/database.ts';
 import type { Lsn, SessionId, TxnId } from '../../database/ids.ts';
 import type { QueryResult } from '../../database/statements/statement.ts';
@@ -27,41 +38,57 @@ import type { ForwardedSession } from './forwarded-state.ts';
 import type { WriterPatchState } from './patch-state.ts';
 import type { RecoveryState } from './recovery-state.ts';
 
-/** A group with records that have been short of a write quorum for longer than a turn of resending. */
+/**
+ * A protection group whose records have lacked a write quorum for more than one resend interval.
+ */
 export interface GroupWithoutQuorum {
   readonly group: GroupId;
   readonly sinceUs: Micros;
-  /** Members that acknowledged anything since the last turn. */
+  /** The segments that have sent an ack in the current resend interval. */
   readonly responders: readonly SegmentId[];
-  /** It was told that writes, or reads, have no quorum. */
+  /** True if the loss of the write quorum has already been reported in a note. */
   readonly writeLossReported: boolean;
   readonly readLossReported: boolean;
 }
 
-/** One protection group as the writer's storage driver sees it. */
+/** The state that the writer's storage driver keeps for one protection group. */
 export interface WriterGroup extends GroupRouting {
   readonly id: GroupId;
-  /** Sets of positions in `members` that make a write durable. */
+  /** The write quorum, over indexes into `members`. */
   readonly quorum: Quorum<number>;
   readonly points: GroupPoints;
-  /** Last record of the group at or below VDL: what a reader at VDL needs a segment to have. */
+  /**
+   * The LSN of the group's last record at or below the VDL. A segment must be complete up to this
+   * LSN to serve a read at the VDL.
+   */
   readonly durableTail: Lsn;
-  /** Records waiting for the sender's turn: one boxcar, copied to six segments (SIGMOD'18 §2.2). */
+  /**
+   * The records waiting to be sent. They are sent as one batch to all six segments (SIGMOD'18
+   * §2.2).
+   */
   readonly boxcar: readonly LogRecord[];
   readonly batch: number;
-  /** When the last batch left. */
+  /** The time at which the last batch was sent. */
   readonly sentAtUs: Micros;
-  /** Who has acknowledged anything since the last look at silent members, one bit each. */
+  /**
+   * A bit mask of the members that have sent an ack since the last check for unresponsive segments.
+   */
   readonly ackMask: number;
-  /** The newest SCL of any member at that look: what all should have acknowledged by the next. */
+  /**
+   * The highest SCL of any member at the last check. Every member should reach it by the next
+   * check.
+   */
   readonly expectedScl: Lsn;
 }
 
-/** A transaction in the log whose client is told when VDL gets there (SIGMOD'17 §4.2.2). */
+/**
+ * A commit that is waiting for the VDL to reach its LSN before the client gets a reply (SIGMOD'17
+ * §4.2.2).
+ */
 export interface WaitingCommit {
   readonly lsn: Lsn;
   readonly txn: TxnId;
-  /** Null for bare records, which no connection asked for. */
+  /** Null for a transaction of raw redo records, which has no connection. */
   readonly session: SessionId | null;
   readonly sinceUs: Micros;
   readonly result: QueryResult | null;
@@ -69,18 +96,27 @@ export interface WaitingCommit {
   readonly endsTransaction?: boolean;
 }
 
-/** A replica that receives the stream. */
+/** The writer's state for one replica that receives the redo stream. */
 export interface ReplicaLink {
   readonly id: ActorId;
-  /** The oldest point its reads may need: it starts at the VDL handed over. */
+  /**
+   * The oldest LSN that the replica's reads may need. It starts at the VDL at which the replica
+   * attached.
+   */
   readonly readPoint: Lsn;
-  /** The last part of the stream that it has said it has. */
+  /** The sequence number of the last stream message that the replica acknowledged. */
   readonly sequence: number;
-  /** Since when it has not said that it has the whole stream; null when it has. */
+  /**
+   * The time since which the replica has left part of the stream unacknowledged, or null if it has
+   * caught up.
+   */
   readonly silentSinceUs: Micros | null;
-  /** False once it has been silent too long: its reads count no more until it attaches again. */
+  /** False after the replica times out. Its read point is then ignored until it reattaches. */
   readonly attached: boolean;
-  /** Its latest feedback: the lag, the last part of the stream that it had, and when that arrived. */
+  /**
+   * The replica's latest feedback: its lag, its last received stream sequence number, and the time
+   * the feedback arrived.
+   */
   readonly feedback?:
     | { readonly lagUs: Micros | undefined; readonly sequence: number; readonly atUs: Micros }
     | undefined;
@@ -93,19 +129,24 @@ export interface WriterCounters {
   readonly misses: number;
 }
 
-/** The one instance that writes: all of this is memory, and lost in a crash (SIGMOD'18 §2.4). */
+/**
+ * The state of the writer instance. All of it is in memory and is lost in a crash (SIGMOD'18 §2.4).
+ */
 export interface Writer {
   readonly role: 'writer';
   readonly id: ActorId;
   readonly settings: InstanceSettings;
-  /** How often it was started. */
+  /** The number of times the instance has started. */
   readonly boot: number;
-  /** Null when the volume is open. */
+  /** Null once recovery has finished and the volume is open. */
   readonly recovery: RecoveryState | null;
   readonly patch: WriterPatchState | null;
-  /** The volume epoch that it opened. */
+  /** The volume epoch that this writer opened. */
   readonly epoch: number;
-  /** What recoveries annulled, its own included: sent along, for segments that do not know yet. */
+  /**
+   * The truncation ranges of all recoveries, including this writer's. Requests carry them for
+   * segments that have not received them yet.
+   */
   readonly ranges: readonly TruncationRange[];
   readonly nextLsn: Lsn;
   readonly prevVolumeLsn: Lsn;
@@ -113,44 +154,47 @@ export interface Writer {
   readonly groups: Vector<WriterGroup>;
   readonly volume: VolumePoints;
   readonly vdlAtUs: Micros;
-  /** When the sender is through with the batches that have asked for a turn. */
+  /** The time at which the sender will have sent all scheduled batches. */
   readonly senderFreeUs: Micros;
-  /** When the vCPUs that were busy at the last statement are free. */
+  /** The time at which each busy vCPU becomes free, as of the last statement. */
   readonly vcpusFreeUs: readonly Micros[];
   readonly commits: AppendLog<WaitingCommit>;
   readonly db: Database;
   readonly reads: readonly PendingPageRead[];
   readonly nextRequest: number;
-  /** Sessions that want LSNs above the allocation limit. */
+  /** The sessions that are stalled at the LSN allocation limit. */
   readonly stalled: readonly SessionId[];
   readonly replicas: readonly ReplicaLink[];
-  /** Sessions that have written through a replica. */
+  /** The sessions whose writes were forwarded by a replica. */
   readonly forwarded: readonly ForwardedSession[];
   readonly statusQueries: readonly ReplicaStatusQuery[];
   readonly outbox: readonly LogRecord[];
-  /** Durable records that recovery came across: caches of replicas may lack them. */
+  /** The durable records found during recovery, which replicas' caches may lack. */
   readonly recoveredRecords: readonly LogRecord[];
-  /** Parts of the stream that some replica may still ask for again. */
+  /** The stream messages retained in case a replica needs them resent. */
   readonly streamParts: AppendLog<RedoStreamMessage>;
   readonly streamArmed: boolean;
-  /** Whether a look at silent replicas is due. */
+  /** True if a check for unresponsive replicas is scheduled. */
   readonly probeArmed: boolean;
   readonly sequence: number;
   readonly purging: boolean;
-  /** Whether a look at missing acknowledgements is due, and what was issued when it was arranged. */
+  /** True if the resend timer is armed. The timer covers the records up to `resendUpToLsn`. */
   readonly resendArmed: boolean;
   readonly resendUpToLsn: Lsn;
-  /** Groups that have had log, and not heard yet that it is durable. */
+  /** The groups whose segments have not yet been notified that their latest records are durable. */
   readonly groupsToNotify: readonly GroupId[];
-  /** Groups that have heard it, but keep log for a read that was under way. */
+  /**
+   * The groups whose log is durable but must be kept for an ongoing read. They get another update
+   * when the read ends.
+   */
   readonly pinnedGroups: readonly GroupId[];
-  /** A group was asked for, because no page is free. */
+  /** True while a request for another protection group is outstanding. */
   readonly growthRequested: boolean;
-  /** Replicas have not been told of the newest groups yet. */
+  /** True if the volume has grown since the last stream message to the replicas. */
   readonly geometryChanged: boolean;
-  /** Groups whose oldest records have been short of a quorum for long. */
+  /** The groups with overdue records that still lack a write quorum. */
   readonly stuckGroups: readonly GroupWithoutQuorum[];
-  /** Whether a look at members that leave writes unanswered is due. */
+  /** True if a check for unresponsive segments is scheduled. */
   readonly suspectCheckArmed: boolean;
   readonly counters: WriterCounters;
 }
@@ -160,16 +204,18 @@ export interface WriterInput {
   readonly id: ActorId;
   readonly lsn: Lsn;
   readonly settings: InstanceSettings;
-  /** Who keeps each group, in order. */
+  /** The membership and routing of each protection group, in order. */
   readonly groups: readonly GroupRouting[];
   readonly replicas: readonly ActorId[];
   readonly db: Database;
 }
 
-/** A writer that has just opened a volume whose every record up to `lsn` is durable everywhere. */
+/**
+ * Returns a writer for a newly opened volume in which every segment is complete up to `input.lsn`.
+ */
 export function newWriter(input: WriterInput): Writer {
   const { id, lsn, settings, db } = input;
-  // The replicas that a run starts with are in contact at time 0.
+  // The initial replicas count as having sent feedback at time 0.
   const feedback = engineHasRule(settings.engine, 'replica status is probed')
     ? { lagUs: 0, sequence: 0, atUs: 0 }
     : undefined;
@@ -224,7 +270,7 @@ export function newWriter(input: WriterInput): Writer {
   };
 }
 
-/** A group that holds nothing but what is durable at every member. */
+/** Returns the state of a group whose members are all complete up to `lsn`. */
 export function newWriterGroup(
   { membership, members, hosts, latencyUs, epochs }: GroupRouting,
   lsn: Lsn,
@@ -247,7 +293,10 @@ export function newWriterGroup(
   };
 }
 
-/** Written out: a spread costs V8 twenty times as much. */
+/**
+ * Returns a shallow, mutable copy. The fields are listed explicitly because an object spread is
+ * about 20 times slower in V8.
+ */
 export function cloneWriter(writer: Writer): Mutable<Writer> {
   return {
     role: 'writer',
@@ -293,7 +342,7 @@ export function cloneWriter(writer: Writer): Mutable<Writer> {
   };
 }
 
-/** The same for a group. */
+/** Returns a shallow, mutable copy. Like `cloneWriter`, it avoids an object spread for speed. */
 export const cloneWriterGroup = (group: WriterGroup): Mutable<WriterGroup> => ({
   id: group.id,
   membership: group.membership,
@@ -311,7 +360,6 @@ export const cloneWriterGroup = (group: WriterGroup): Mutable<WriterGroup> => ({
   latencyUs: group.latencyUs,
 });
 
-/** Counts something that happened at the writer. */
 export function incrementCounter(
   writer: Mutable<Writer>,
   counter: keyof WriterCounters,
@@ -323,6 +371,6 @@ export function incrementCounter(
   writer.counters = counters;
 }
 
-/** The highest LSN that may be allocated now (SIGMOD'17 §4.2.1). */
+/** Returns the highest LSN that may be allocated at the current VDL (SIGMOD'17 §4.2.1). */
 export const maxAllocatableLsn = (writer: Writer): Lsn =>
   writer.volume.vdl + writer.settings.allocationLimit;

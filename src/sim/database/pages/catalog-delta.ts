@@ -3,7 +3,7 @@ import type { TableSchema } from '../statements/schema.ts';
 import { type Column, type DroppedTree, isSameName, type Table } from '../statements/table.ts';
 import { type CatalogBody, NUMBER_BYTES } from './page.ts';
 
-/** Changes of the catalogue page. */
+/** A change to the catalog page. */
 export type CatalogDelta =
   | { readonly kind: 'open-group'; readonly group: number }
   | { readonly kind: 'add-database'; readonly name: string }
@@ -15,16 +15,16 @@ export type CatalogDelta =
       readonly columns: readonly Column[];
       readonly schema: TableSchema;
     }
-  /** What AUTO_INCREMENT gives next in the table with this root. */
+  /** Sets the next AUTO_INCREMENT value of the table with this root page. */
   | { readonly kind: 'count-to'; readonly root: PageNo; readonly next: number }
   | ({ readonly kind: 'drop-table'; readonly name: string } & DroppedTree)
-  /** The table goes on with an empty tree. */
+  /** Replaces the table's B+tree with the empty tree rooted at `to`. */
   | ({ readonly kind: 'truncate-table'; readonly name: string; readonly to: PageNo } & DroppedTree)
   | { readonly kind: 'drop-database'; readonly name: string }
-  /** All pages of a dropped tree are free. */
+  /** Removes a dropped tree from the catalog once all its pages have been freed. */
   | { readonly kind: 'forget-tree'; readonly root: PageNo };
 
-/** What the catalogue says after one change. */
+/** Returns the catalog with `delta` applied. */
 export function applyCatalogDelta(body: CatalogBody, delta: CatalogDelta): CatalogBody {
   switch (delta.kind) {
     case 'open-group':
@@ -66,7 +66,10 @@ export function applyCatalogDelta(body: CatalogBody, delta: CatalogDelta): Catal
   }
 }
 
-/** The catalogue with what `change` makes of one table's entry. */
+/**
+ * Replaces the table that has this root page with the result of `change`. An empty result removes
+ * the table.
+ */
 const updateTable = (
   body: CatalogBody,
   root: PageNo,
@@ -84,7 +87,7 @@ const addDroppedTree = (body: CatalogBody, { root, txn }: DroppedTree): CatalogB
   dropped: [...(body.dropped ?? []), { root, txn }],
 });
 
-/** The table with an empty tree, and with AUTO_INCREMENT from 1 on. */
+/** Points the table at a new, empty tree and resets AUTO_INCREMENT to 1. */
 const truncateTable = (table: Table, root: PageNo, txn: number): Table => ({
   ...table,
   root,
@@ -92,7 +95,7 @@ const truncateTable = (table: Table, root: PageNo, txn: number): Table => ({
   ...(table.next === undefined ? {} : { next: 1 }),
 });
 
-/** The change in plain words. */
+/** Returns a short description of the change, for display. */
 export function describeCatalogDelta(delta: CatalogDelta): string {
   switch (delta.kind) {
     case 'open-group':
@@ -116,7 +119,7 @@ export function describeCatalogDelta(delta: CatalogDelta): string {
   }
 }
 
-/** Its nominal size, without the record's header. */
+/** Returns the nominal payload size in bytes, excluding the redo record header. */
 export function catalogDeltaBytes(delta: CatalogDelta): number {
   switch (delta.kind) {
     case 'add-database':

@@ -15,13 +15,16 @@ import {
 } from './page.ts';
 import { dropOldestUndoPage, extendUndoChain } from './undo-chain.ts';
 
-/** The built-in workload leaves the catalogue as it is. */
+/** Catalog changes are loaded lazily because the built-in workload never modifies the catalog. */
 export const lazyCatalogDeltas = new Lazy<typeof import('./catalog-delta.ts')>();
 
-/** A small change to one page: what a redo record carries, and all that ever reaches storage. */
+/**
+ * A change to one page: the payload of a redo record. The writer sends only these to storage, never
+ * whole pages.
+ */
 export type PageDelta =
   | { readonly kind: 'format-leaf'; readonly rows: readonly Row[]; readonly schema?: TableSchema }
-  /** Brings all rows of a leaf forward to a later version of their table's columns. */
+  /** Upgrades all rows of a leaf to a newer schema version. */
   | { readonly kind: 'upgrade-leaf'; readonly schema: TableSchema }
   | {
       readonly kind: 'format-branch';
@@ -30,29 +33,38 @@ export type PageDelta =
     }
   | { readonly kind: 'put-row'; readonly row: Row }
   | { readonly kind: 'remove-row'; readonly key: Key }
-  /** Drops every row, or child, at or after the key: the half that a split moved away. */
+  /**
+   * Removes every row or child pointer at or above `key`: the half that a split moved to another
+   * page.
+   */
   | { readonly kind: 'cut-from'; readonly key: Key }
   | { readonly kind: 'add-child'; readonly child: ChildPointer }
   | { readonly kind: 'format-space'; readonly used: number }
   | { readonly kind: 'use-page'; readonly index: number }
-  /** Pages of the group are free again: bit i stands for its page i. */
+  /**
+   * Marks pages as free in the space map. Bit i of `freed` corresponds to page i of the protection
+   * group.
+   */
   | { readonly kind: 'free-pages'; readonly freed: number }
-  /** With `newPage`, the undo chain first grows by one page. */
+  /** Appends an undo entry. If `newPage` is set, the undo chain first grows by one page. */
   | { readonly kind: 'append-undo'; readonly entry: UndoEntry; readonly newPage?: true }
   | { readonly kind: 'end'; readonly txn: TxnId; readonly outcome: TxnEndMark['outcome'] }
   /** Empties the oldest page of an undo chain. */
   | { readonly kind: 'reset-undo' }
-  /** Leaves the page as it is but for its LSN, so that it can be made for ever, of any page. */
+  /** Changes only the page's LSN, so it can be applied to any page any number of times. */
   | { readonly kind: 'touch' }
   | CatalogDelta;
 
 /**
- * 'undo' saves a version, 'data' changes a page, 'commit' makes a transaction's changes lasting, 'clr'
- * compensates: it takes a change back, or marks a transaction as rolled back.
+ * The role of a redo record:
+ * - `undo` saves the previous version of a row.
+ * - `data` modifies a page.
+ * - `commit` commits a transaction.
+ * - `clr` (compensation log record) reverts a change or marks a transaction as rolled back.
  */
 export type RecordKind = 'data' | 'undo' | 'commit' | 'clr';
 
-/** A redo record as the database asks for it, before an LSN is stamped on it. */
+/** A redo record that has not been assigned an LSN yet. */
 export interface DraftRecord {
   readonly page: PageNo;
   readonly kind: RecordKind;
@@ -60,16 +72,17 @@ export interface DraftRecord {
   readonly delta: PageDelta;
 }
 
-/** A redo record with its LSN. */
 export interface RecordWithLsn extends DraftRecord {
   readonly lsn: Lsn;
 }
 
 /**
- * The page image after one change: the only way a page ever changes, on the writer, on replicas and in
- * storage alike (SIGMOD'17 §3.2: the log is the database). `page` is undefined when no record has
- * touched it yet. Total and deterministic: a change that does not suit the page's content is applied to
- * an empty page of the kind it needs.
+ * Returns the page image with `delta` applied. This is the only way a page changes, on the writer,
+ * on replicas and in storage (SIGMOD'17 §3.2: the log is the database). `page` is undefined if the
+ * page has never been written.
+ *
+ * The function is deterministic and accepts any page: if the page is of the wrong kind, the delta
+ * is applied to an empty page of the right kind.
  */
 export function applyDelta(page: Page | undefined, no: PageNo, lsn: Lsn, delta: PageDelta): Page {
   const index = lsn & (IMAGE_CACHE_SIZE - 1);
@@ -81,13 +94,16 @@ export function applyDelta(page: Page | undefined, no: PageNo, lsn: Lsn, delta: 
   return image;
 }
 
-/** A power of two: as many changes as a busy volume makes in a second, after which storage has applied them. */
+/**
+ * Must be a power of two. It covers about one second of redo records on a busy volume, by which
+ * time storage has applied them.
+ */
 const IMAGE_CACHE_SIZE = 8_192;
 
 /**
- * What the newest changes made of which image. The writer, its replicas and six segments apply every record
- * to the same image: so it is made once, and all share the result. Found by LSN, which costs a tenth of what
- * a weak map does.
+ * Caches recent results of `applyDelta`. The writer, its replicas and six segments all apply each
+ * record to the same image, so the result is computed once and shared. Indexing by LSN costs a
+ * tenth as much as a `WeakMap` lookup.
  */
 const imageCache = Array.from<ImageCacheEntry | undefined>({ length: IMAGE_CACHE_SIZE });
 
@@ -141,7 +157,10 @@ function applyToBody(body: PageBody, lsn: Lsn, delta: PageDelta): PageBody {
   }
 }
 
-/** All rows of a leaf are of its version, also one that a rollback brings back from before. */
+/**
+ * Builds a leaf with every row padded to the leaf's schema version, including an older row restored
+ * by a rollback.
+ */
 const leafBody = (rows: readonly Row[], schema: TableSchema | undefined): PageBody =>
   schema
     ? { kind: 'leaf', rows: rows.map((row) => padRowToSchema(row, schema)), schema }
@@ -163,7 +182,8 @@ function upsertRow(rows: readonly Row[], row: Row): readonly Row[] {
   return rows.toSpliced(index, rows[index]?.key === row.key ? 1 : 0, row);
 }
 
-// `toSpliced` makes a list of just the right length; one that is pushed to keeps room for half as many again.
+// `toSpliced` allocates an array of exactly the required length, whereas `push` reserves 50% spare
+// capacity.
 function appendUndoEntry({ entries, ends, overflow }: UndoBody, entry: UndoEntry): UndoBody {
   return undoBody(entries.toSpliced(entries.length, 0, entry), ends, overflow);
 }

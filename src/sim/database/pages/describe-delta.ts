@@ -8,7 +8,7 @@ const RECORD_HEADER_BYTES = 50;
 const ROW_HEADER_BYTES = 20;
 const MAX_DESCRIPTION_LENGTH = 60;
 
-/** Describes a change in at most 60 characters: "row 123 written". */
+/** Describes a change in at most 60 characters, for example "row 123 written". */
 export function describeDelta(delta: PageDelta): string {
   const text = deltaText(delta);
   return text.length <= MAX_DESCRIPTION_LENGTH
@@ -55,8 +55,8 @@ const undoEntryText = ({ key, before }: UndoEntry): string =>
   before === null ? `undo record for new row ${key}` : `undo record with the old row ${key}`;
 
 /**
- * Nominal size of the redo record of a change, in bytes, its header of about 50 bytes included. A record
- * never says more than the page it changes holds.
+ * Returns the nominal size in bytes of the redo record for `delta`, including a header of about 50
+ * bytes. The payload is capped at the size of a page.
  */
 export function deltaBytes(delta: PageDelta): number {
   return RECORD_HEADER_BYTES + Math.min(PAGE_BYTES, payloadBytes(delta));

@@ -4,10 +4,16 @@ import { layoutKey, type PrebuiltPage } from './first-pages.ts';
 import type { VolumeLayout } from './layout.ts';
 import type { Page } from './page.ts';
 
-/** That of the runs which the page opens with: whoever opens another has what builds it. */
+/**
+ * The layouts to prebuild: only that of the runs shown on page load. Other layouts are built at run
+ * time.
+ */
 const LAYOUTS: readonly VolumeLayout[] = [{ groups: 1, pagesPerGroup: 31 }];
 
-/** Another volume that says the same: nothing is kept of it, so its statements run. */
+/**
+ * A clone of the default volume. It does not match the prebuilt pages by identity, so its
+ * statements are really executed.
+ */
 const VOLUME_CLONE = structuredClone(DEFAULT_VOLUME);
 
 function toPrebuiltPage({ no, body }: Page): PrebuiltPage {

@@ -3,18 +3,22 @@ import PAGES from './first-pages.json' with { type: 'json' };
 import type { VolumeLayout } from './layout.ts';
 import type { Page, PageBody } from './page.ts';
 
-/** A page as it is kept: of a leaf only where its rows begin and end among those of the table. */
+/**
+ * A page as stored in `first-pages.json`. A leaf stores only an index range into the table's rows.
+ */
 export type PrebuiltPage =
   | { readonly no: PageNo; readonly rows: readonly [from: number, to: number] }
   | { readonly no: PageNo; readonly body: PageBody };
 
 const PREBUILT_PAGES = PAGES as Readonly<Record<string, readonly PrebuiltPage[]>>;
 
-/** What a layout is kept by. */
+/** Returns the key of a layout in `first-pages.json`. */
 export const layoutKey = ({ groups, pagesPerGroup }: VolumeLayout): string =>
   `${groups} ${pagesPerGroup}`;
 
-/** The pages that the default table's rows lie in, where they are kept as data: in the usual layouts. */
+/**
+ * Returns the prebuilt pages of the default volume, or undefined if there are none for this layout.
+ */
 export const loadPrebuiltPages = (
   layout: VolumeLayout,
   lsn: Lsn,

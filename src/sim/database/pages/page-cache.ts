@@ -4,24 +4,27 @@ import type { Page } from './page.ts';
 
 interface CacheEntry {
   readonly page: Page;
-  /** When the page was last used, by the cache's own count. */
+  /** The value of the cache's `uses` counter when the page was last used. */
   readonly used: number;
 }
 
 /**
- * An instance's private page cache: immutable, with a capacity and least-recently-used order. Only
- * a lookup is on the hot path, and it allocates nothing.
+ * An instance's buffer cache: an immutable LRU cache with a fixed capacity in pages. Only lookups
+ * are on the hot path, and they do not allocate.
  */
 export interface PageCache {
   readonly capacity: number;
   readonly size: number;
   readonly uses: number;
   readonly pages: SortedMap<PageNo, CacheEntry>;
-  /** Evicts by the inequality that the 2017 paper prints: for showing what that would do. */
+  /**
+   * If true, eviction follows the reversed inequality printed in SIGMOD'17, to demonstrate its
+   * effect. See `findEvictionVictim`.
+   */
   readonly asPrinted: boolean;
 }
 
-/** A cache of so many pages; `asPrinted` evicts by the inequality as the 2017 paper prints it. */
+/** Returns an empty cache that holds up to `capacity` pages. */
 export const emptyCache = (capacity: number, asPrinted = false): PageCache => ({
   capacity,
   size: 0,
@@ -30,15 +33,15 @@ export const emptyCache = (capacity: number, asPrinted = false): PageCache => ({
   asPrinted,
 });
 
-/** A page that is in the cache; looking at it does not count as use. */
+/** Returns a cached page without changing the LRU order. */
 export function peekPage(cache: PageCache, no: PageNo): Page | undefined {
   return get(cache.pages, no)?.page;
 }
 
-/** Marks a page as used just now. */
+/** Marks a page as the most recently used. */
 export const touchPage = (cache: PageCache, no: PageNo): PageCache => touchPages(cache, [no]);
 
-/** Marks pages as used just now, in this order. */
+/** Marks pages as recently used, in the given order. */
 export function touchPages(cache: PageCache, used: readonly PageNo[]): PageCache {
   let { uses, pages } = cache;
   for (const no of used) {
@@ -51,7 +54,10 @@ export function touchPages(cache: PageCache, used: readonly PageNo[]): PageCache
   return { capacity, size, uses, pages, asPrinted };
 }
 
-/** Keeps a page image, as the most recently used. The caller has made room for it. */
+/**
+ * Inserts or replaces a page and marks it as the most recently used. The caller must make space
+ * first.
+ */
 export function putPage(cache: PageCache, page: Page): PageCache {
   const uses = cache.uses + 1;
   const isNew = get(cache.pages, page.no) === undefined;
@@ -72,9 +78,9 @@ function evictPage(cache: PageCache, no: PageNo): PageCache {
 }
 
 /**
- * The page to give up first: the least recently used of those whose every change is durable, page LSN
- * at or below the VDL. SIGMOD'17 §4.2.3 prints this inequality the other way round, which would drop
- * exactly the pages that storage cannot yet give back.
+ * Returns the least recently used page that is not in `keep` and whose changes are all durable
+ * (page LSN ≤ VDL), or null if there is none. SIGMOD'17 §4.2.3 prints this inequality reversed,
+ * which would evict exactly the pages that storage cannot serve yet.
  */
 export function findEvictionVictim(
   cache: PageCache,
@@ -90,7 +96,7 @@ export function findEvictionVictim(
   return (oldest as CacheEntry | null)?.page ?? null;
 }
 
-/** The cache with room for `count` more pages, or null when too many of its pages must stay. */
+/** Evicts pages until `count` more fit. Returns null if too few pages are evictable. */
 export function evictToFit(
   cache: PageCache,
   count: number,
@@ -106,7 +112,10 @@ export function evictToFit(
   return next;
 }
 
-/** The cache with every page as `transform` makes it, each used when it was; where that is null, it is gone. */
+/**
+ * Applies `transform` to every cached page, preserving the LRU order. A null result evicts the
+ * page.
+ */
 export function mapCachedPages(
   cache: PageCache,
   transform: (page: Page) => Page | null,
@@ -121,7 +130,7 @@ export function mapCachedPages(
   return { capacity, size, uses, pages, asPrinted };
 }
 
-/** Every page in the cache, by page number. */
+/** Returns all cached pages, sorted by page number. */
 export function cachedPages(cache: PageCache): readonly Page[] {
   const pages: Page[] = [];
   forEachEntry(cache.pages, (_, { page }) => {

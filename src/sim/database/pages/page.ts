@@ -1,40 +1,64 @@
+/**
+ * The page model. A volume is a sequence of immutable `Page` images: B+tree leaves and branches,
+ * undo pages, one space map per protection group, and one catalog page. `layout.ts` defines where
+ * each kind is placed.
+ *
+ * A page changes only by applying a `PageDelta`, the payload of a redo record (`delta.ts`). The
+ * writer, the replicas and the storage nodes share that code (SIGMOD'17 §3.2). `page-cache.ts` is
+ * an instance's buffer cache, and `undo-chain.ts` lets an undo page grow when purge falls behind.
+ */
 import type { Key, Lsn, PageNo, Row, TxnId, UndoPointer } from '../ids.ts';
 import type { TableSchema } from '../statements/schema.ts';
 import type { ComparisonOptions, DatabaseEntry, DroppedTree } from '../statements/table.ts';
 
-/** Nominal size of a page: 16 KB in Aurora MySQL. Pages here hold few rows so that splits show. */
+/**
+ * The nominal page size: 16 KB, as in Aurora MySQL. Simulated pages hold only a few rows so that
+ * splits are easy to see.
+ */
 export const PAGE_BYTES = 16_384;
 export const NUMBER_BYTES = 8;
 export const MAX_LEAF_ROWS = 8;
 export const MAX_BRANCH_CHILDREN = 8;
 export const UNDO_ENTRIES_PER_PAGE = 32;
 
-/** The version a change replaced, so that readers can see it and a rollback can bring it back. */
+/** The row version that a change replaced. Older read views read it, and a rollback restores it. */
 export interface UndoEntry {
   readonly txn: TxnId;
-  /** Root of the tree the row lives in. */
+  /** The root page of the B+tree that contains the row. */
   readonly root: PageNo;
   readonly key: Key;
-  /** The row before the change; null when there was none. */
+  /** The row before the change, or null if it did not exist. */
   readonly before: Row | null;
-  /** The change marked the row as deleted, so purge has something to remove. */
+  /** True if the change marked the row as deleted, so purge must remove the row later. */
   readonly deletes: boolean;
-  /** Its number among the transaction's entries, from 0. */
+  /** The zero-based index of this entry among its transaction's undo entries. */
   readonly nth: number;
-  /** The same transaction's entry to take back after this one. */
+  /**
+   * The transaction's previous undo entry, which a rollback processes next. Null for the first
+   * entry.
+   */
   readonly previous: UndoPointer | null;
-  /** The undo page of the transaction's first entry, which also holds its end mark. */
+  /**
+   * The undo page of the transaction's first entry. The transaction's `TxnEndMark` is written to
+   * the same page.
+   */
   readonly home: PageNo;
 }
 
-/** How and at which LSN a transaction ended; that LSN is its commit LSN (SIGMOD'18 §2.3: SCN). */
+/**
+ * Records how a transaction ended. For a committed transaction, `lsn` is the commit LSN (the SCN of
+ * SIGMOD'18 §2.3).
+ */
 export interface TxnEndMark {
   readonly txn: TxnId;
   readonly lsn: Lsn;
   readonly outcome: 'committed' | 'rolled-back';
 }
 
-/** A child holds the keys from `from` on; the first child's `from` is null: from the lowest. */
+/**
+ * A pointer from a branch page to the child that holds keys starting at `from`. For the first
+ * child, `from` is null (no lower bound).
+ */
 export interface ChildPointer {
   readonly from: Key | null;
   readonly page: PageNo;
@@ -58,19 +82,22 @@ export interface UndoRecords {
   readonly ends: readonly TxnEndMark[];
 }
 
-/** The newest page of an undo chain, and the older ones if it has grown: see `undo-chain.ts`. */
+/** The newest page of an undo chain, plus any older pages in `overflow`. See `undo-chain.ts`. */
 export interface UndoBody extends UndoRecords {
   readonly kind: 'undo';
   readonly overflow?: {
-    /** Full pages, oldest first. */
+    /** The full pages, oldest first, grouped into chunks. */
     readonly chunks: readonly (readonly UndoRecords[])[];
-    /** The slot of their first entry, and the one after their last: that of `entries[0]`. */
+    /**
+     * The overflow pages cover the slots from `firstSlot` up to but excluding `endSlot`, which is
+     * the slot of `entries[0]`.
+     */
     readonly firstSlot: number;
     readonly endSlot: number;
   };
 }
 
-/** Which pages of a group are taken: bit i stands for the group's page i. */
+/** The allocation bitmap of a protection group. Bit i is set if the group's page i is in use. */
 interface SpaceMapBody {
   readonly kind: 'space';
   readonly used: number;
@@ -79,9 +106,15 @@ interface SpaceMapBody {
 export interface CatalogBody extends ComparisonOptions {
   readonly kind: 'catalogue';
   readonly databases: readonly DatabaseEntry[];
-  /** Groups that have ever held data pages are those below this number. */
+  /**
+   * The number of protection groups that have ever held data pages. They are groups 0 to
+   * `openGroups` - 1.
+   */
   readonly openGroups: number;
-  /** Trees whose pages have to be given back, the oldest first; left out where nothing was ever dropped. */
+  /**
+   * Dropped B+trees whose pages are still to be freed, oldest first. Undefined if no tree has ever
+   * been dropped.
+   */
   readonly dropped?: readonly DroppedTree[];
 }
 
@@ -91,22 +124,28 @@ interface FreeBody {
 
 export type PageBody = LeafBody | BranchBody | UndoBody | SpaceMapBody | CatalogBody | FreeBody;
 
-/** An immutable image of one page; `lsn` is that of the last record applied to it. */
+/** An immutable image of one page. `lsn` is the LSN of the last redo record applied to it. */
 export interface Page {
   readonly no: PageNo;
   readonly lsn: Lsn;
   readonly body: PageBody;
 }
 
-/** What storage answers for a page that no record has ever touched. */
+/** Returns the image that storage serves for a page that has never been written. */
 export const emptyPage = (no: PageNo): Page => ({ no, lsn: 0, body: { kind: 'free' } });
 
 export const EMPTY_UNDO_BODY: UndoBody = { kind: 'undo', entries: [], ends: [] };
 
-/** The undo content of a page; a page never written counts as an empty undo page. */
+/**
+ * Returns the undo content of a page. A page that has never been written counts as an empty undo
+ * page.
+ */
 export const undoBodyOf = (page: Page): UndoBody =>
   page.body.kind === 'undo' ? page.body : EMPTY_UNDO_BODY;
 
-/** What a page says as the catalogue; a page never written says nothing. */
+/**
+ * Returns the catalog stored in a page. A page that has never been written counts as an empty
+ * catalog.
+ */
 export const catalogBodyOf = ({ body }: Page): CatalogBody =>
   body.kind === 'catalogue' ? body : { kind: 'catalogue', databases: [], openGroups: 0 };

@@ -1,35 +1,38 @@
 import { EMPTY_UNDO_BODY, type UndoBody, type UndoEntry, type UndoRecords } from './page.ts';
 
 /*
- * An undo page that cannot be purged in time grows into a chain: its full content becomes an overflow page, and
- * new entries go on in an empty one. Purge drops the oldest page of a chain first. Slots are numbered through the
- * whole chain, so undo pointers stay valid.
+ * An undo page that cannot be purged in time grows into a chain: its full contents become an
+ * overflow page, and new entries go into an empty page. Purge drops the oldest page of a chain
+ * first. Slots are numbered across the whole chain, so undo pointers stay valid.
  */
 
-/** Overflow pages are kept in chunks, so that a new image of a long chain shares nearly all of the old one. */
+/**
+ * Overflow pages are stored in chunks so that a new image of a long chain shares most of its memory
+ * with the previous image.
+ */
 const PAGES_PER_CHUNK = 128;
 
-/** One page of a chain, and the slot of its first entry. */
+/** One page of an undo chain, with the slot number of its first entry. */
 export interface UndoChainPage extends UndoRecords {
   readonly firstSlot: number;
 }
 
-/** The slot that the next entry gets. */
+/** Returns the slot that the next appended entry will occupy. */
 export const nextUndoSlot = ({ entries, overflow }: UndoBody): number =>
   (overflow?.endSlot ?? 0) + entries.length;
 
-/** How many entries are in overflow pages. */
+/** Returns the number of entries in the chain's overflow pages. */
 export const overflowEntryCount = ({ overflow }: UndoBody): number =>
   overflow === undefined ? 0 : overflow.endSlot - overflow.firstSlot;
 
-/** The entry in a slot; undefined once it is purged. */
+/** Returns the entry in `slot`, or undefined if it has been purged. */
 export function undoEntryAt({ entries, overflow }: UndoBody, slot: number): UndoEntry | undefined {
   if (overflow === undefined) return entries[slot];
   const { chunks, firstSlot, endSlot } = overflow;
   if (slot >= endSlot) return entries[slot - endSlot];
   const oldest = chunks[0];
   if (slot < firstSlot || oldest?.[0] === undefined) return undefined;
-  // All overflow pages are full, and so are all chunks but the first and the last.
+  // Every overflow page is full, and so is every chunk except the first and the last.
   const pageSize = oldest[0].entries.length;
   const index = Math.floor((slot - firstSlot) / pageSize);
   const indexAfterFirstChunk = index - oldest.length;
@@ -42,13 +45,16 @@ export function undoEntryAt({ entries, overflow }: UndoBody, slot: number): Undo
   return page?.entries[(slot - firstSlot) % pageSize];
 }
 
-/** The page that purge drops next. */
+/** Returns the oldest page of the chain, which purge drops next. */
 export function oldestUndoPage(body: UndoBody): UndoChainPage {
   const { entries, ends } = body.overflow?.chunks[0]?.[0] ?? body;
   return { entries, ends, firstSlot: body.overflow?.firstSlot ?? 0 };
 }
 
-/** Every page of the chain, oldest first. Linear in its length: for recovery, restores and checksums. */
+/**
+ * Returns all pages of the chain, oldest first. This takes linear time and is meant for recovery,
+ * restores and checksums.
+ */
 export function undoChainPages(body: UndoBody): readonly UndoChainPage[] {
   const { firstSlot, entries: oldest } = oldestUndoPage(body);
   return [...(body.overflow?.chunks.flat() ?? []), body].map(({ entries, ends }, index) => ({
@@ -58,7 +64,7 @@ export function undoChainPages(body: UndoBody): readonly UndoChainPage[] {
   }));
 }
 
-/** The chain with a new, empty page at its end. */
+/** Appends an empty page to the chain. */
 export function extendUndoChain(body: UndoBody): UndoBody {
   const { chunks = [], firstSlot = 0 } = body.overflow ?? {};
   const page = { entries: body.entries, ends: body.ends };
@@ -71,7 +77,6 @@ export function extendUndoChain(body: UndoBody): UndoBody {
   return { kind: 'undo', entries: [], ends: [], overflow };
 }
 
-/** The chain without its oldest page. */
 export function dropOldestUndoPage({ entries, ends, overflow }: UndoBody): UndoBody {
   const [oldest, ...rest] = overflow?.chunks[0] ?? [];
   if (overflow === undefined || oldest === undefined) return EMPTY_UNDO_BODY;

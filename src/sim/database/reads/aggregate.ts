@@ -3,7 +3,7 @@ import type { AggregateName } from '../statements/select.ts';
 import { comparisonKey } from './collation.ts';
 import { compareValues, distinctBy } from './order.ts';
 
-/** One value for all, those that are NULL left out. */
+/** Computes an SQL aggregate over `all`, ignoring NULL values. */
 export function computeAggregate(
   aggregate: AggregateName,
   all: readonly Value[],
@@ -42,21 +42,21 @@ function extremeValue(values: readonly Key[], direction: -1 | 1, collated: boole
 
 const isInteger = (value: Key): boolean => Number.isSafeInteger(value);
 
-/** A sum of DOUBLEs: every addition is rounded, in the order of the rows. */
+/** Sums DOUBLE values in row order. Each addition is rounded, so the order affects the result. */
 const floatSum = (values: readonly Key[]): number =>
   values.reduce<number>((sum, value) => sum + Number(value), 0);
 
-/** Sums of numbers that are exact may not be: they are taken in whole numbers of any size. */
+/** Sums with `bigint`, because a sum of safe integers can exceed the safe integer range. */
 const bigintSum = (values: readonly Key[]): bigint =>
   values.reduce((sum, value) => sum + BigInt(value), 0n);
 
-/** A number where that is exact, and its digits where it is too large. */
+/** Returns the sum as a number if it is a safe integer, and otherwise as a string of digits. */
 function bigintToValue(sum: bigint): Value {
   const number = Number(sum);
   return Number.isSafeInteger(number) ? number : String(sum);
 }
 
-/** With four more digits than the values have, as MySQL gives it, the last one rounded. */
+/** Returns the average as a string rounded to four extra decimal places, as in MySQL. */
 function average(sum: bigint, count: bigint): Value {
   const magnitude = sum < 0n ? -sum : sum;
   const scaled = (magnitude * 20_000n + count) / (count * 2n);

@@ -3,7 +3,7 @@ import type { ComparisonOperator, WhereCondition } from '../statements/select.ts
 import { isSameName, type Table } from '../statements/table.ts';
 import type { KeyRange } from './tree.ts';
 
-/** A comparison that bounds a key, as all but `!=` do. */
+/** A comparison that limits the range of a key. Every operator except `!=` does so. */
 export interface KeyBound {
   readonly is: ComparisonOperator;
   readonly value: Key;
@@ -11,7 +11,7 @@ export interface KeyBound {
 
 const FULL_RANGE: KeyRange = { from: null, fromOpen: false, to: null, toOpen: false, next: null };
 
-/** The keys within all bounds; there may be none. */
+/** Returns the key range that satisfies all bounds. The range may be empty. */
 export function rangeFromBounds(bounds: readonly KeyBound[]): KeyRange {
   let range = FULL_RANGE;
   for (const { is, value } of bounds) {
@@ -33,7 +33,10 @@ export function withUpperBound(range: KeyRange, to: Key, toOpen: boolean): KeyRa
   return { ...range, to, toOpen: open };
 }
 
-/** The range of a WHERE that only bounds a key of whole numbers; null for any other. */
+/**
+ * Returns the key range of a WHERE clause that consists only of bounds on an INT or BIGINT primary
+ * key. Returns null for any other clause.
+ */
 export function simpleKeyRange(
   { columns, key }: Table,
   where: readonly WhereCondition[],

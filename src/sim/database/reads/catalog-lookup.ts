@@ -10,7 +10,7 @@ import {
 
 const formatNames = (names: readonly string[]): string => names.join(', ') || 'none';
 
-/** The catalogue's entry of a database, or a sentence that names those there are. */
+/** Looks up a database by name. The error lists the available databases. */
 export function findDatabase(catalog: CatalogBody, name: string): Result<DatabaseEntry> {
   const found = catalog.databases.find((each) => isSameName(each.name, name));
   if (found !== undefined) return ok(found);
@@ -18,7 +18,7 @@ export function findDatabase(catalog: CatalogBody, name: string): Result<Databas
   return err(`Database ${name} does not exist. Available databases: ${formatNames(names)}.`);
 }
 
-/** The database a statement means: the one it names, or the session's. */
+/** Looks up the database named in a statement, falling back to the session's current database. */
 export function resolveDatabase(
   catalog: CatalogBody,
   named: string | null,
@@ -29,7 +29,7 @@ export function resolveDatabase(
   return findDatabase(catalog, name);
 }
 
-/** The catalogue's entry of a table, or a sentence that says what is missing. */
+/** Looks up a table by name. Returns an error if the database or the table does not exist. */
 export function findTable(
   catalog: CatalogBody,
   name: TableName,
@@ -47,10 +47,14 @@ export function findTable(
 
 const collatedTables = new WeakMap<Table, Table>();
 
-/** The table as one whose text is collated: made once, because every statement asks for it. */
+/**
+ * Returns the table with the volume's comparison options set. The result is cached because every
+ * statement looks up its table.
+ */
 function asCollated(table: Table, { exactTimes }: ComparisonOptions): Table {
   let cached = collatedTables.get(table);
-  // The tables that a volume begins with are shared by runs of all engines.
+  // Runs with different engine versions share the initial `Table` objects, so the cached copy may
+  // have different options.
   if (cached === undefined || cached.exactTimes !== exactTimes) {
     cached = { ...table, collated: true, ...(exactTimes && { exactTimes }) };
     collatedTables.set(table, cached);
@@ -58,7 +62,7 @@ function asCollated(table: Table, { exactTimes }: ComparisonOptions): Table {
   return cached;
 }
 
-/** Where a column stands in a table's rows, or a sentence that names those there are. */
+/** Returns the index of a column in the table's rows. The error lists the available columns. */
 export function findColumnIndex(table: Table, name: string): Result<number> {
   const at = table.columns.findIndex((column) => isSameName(column.name, name));
   if (at >= 0) return ok(at);

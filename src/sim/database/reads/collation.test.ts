@@ -2,7 +2,10 @@ import { expect, it } from 'vitest';
 import { collationKey } from './collation.ts';
 import { matchesLike } from './like.ts';
 
-/** The root collation of Unicode, which MySQL's default is made from; without accents and case. */
+/**
+ * The Unicode root collation, on which MySQL's default collation is based, ignoring accents and
+ * case.
+ */
 const rootCollator = new Intl.Collator('und', { sensitivity: 'base' });
 
 const characters = (from: number, to: number): readonly string[] =>
@@ -10,7 +13,7 @@ const characters = (from: number, to: number): readonly string[] =>
     /[\p{L}\p{N}\p{P}\p{S}\p{Zs}]/u.test(character),
   );
 
-/** Letters of phonetics and of few languages, which are left as they are. */
+/** Phonetic and rarely used letters that `collationKey` does not fold correctly. */
 const RARE_LETTERS = 'ĿŀƾǄǅǆǱǲǳʣʦˡͺҐґ';
 
 const compareCodeUnits = (a: string, b: string): number => Number(a > b) - Number(a < b);

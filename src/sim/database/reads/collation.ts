@@ -2,11 +2,14 @@ import type { Value } from '../ids.ts';
 import { isTextType } from '../statements/column-type.ts';
 import type { Table } from '../statements/table.ts';
 
-/** The order of ASCII in `utf8mb4_0900_ai_ci`; what is missing here counts for nothing there. */
+/**
+ * The sort order of ASCII characters in `utf8mb4_0900_ai_ci`. The collation ignores the control
+ * characters that are not listed.
+ */
 const ASCII_ORDER =
   '\t\n\v\f\r _-,;:!?.\'"()[]{}@*/\\&#%`^+<=>|~$0123456789abcdefghijklmnopqrstuvwxyz';
 
-/** Letters that are others with a stroke, or two in one. */
+/** Maps ligatures, stroked letters and other variants to their base letters. */
 const LETTER_FOLDING: Readonly<Record<string, string>> = {
   ß: 'ss',
   æ: 'ae',
@@ -19,12 +22,17 @@ const LETTER_FOLDING: Readonly<Record<string, string>> = {
   ς: 'σ',
 };
 
-/** Accents, but for the breve that makes another letter of и, and those that stand alone. */
+/**
+ * Matches combining accents, except standalone accents and the breve that turns и into the separate
+ * letter й.
+ */
 const ACCENTS = /(?<! |[Ии](?=\u0306))[\u0300-\u036f]+/g;
 
 /**
- * A text's rank in MySQL's default collation: those that it takes for equal have the same, and ranks are in
- * its order by code unit. Exact for ASCII, and but for the order for other Latin, Greek and Cyrillic letters.
+ * Returns a sort key for MySQL's default collation. Strings that the collation treats as equal get
+ * the same key, and comparing keys by code unit gives the collation's order. This is exact for
+ * ASCII. For other Latin, Greek and Cyrillic letters, equality is preserved but the order may
+ * differ.
  */
 export const collationKey = (text: string): string =>
   text
@@ -37,12 +45,18 @@ export const collationKey = (text: string): string =>
       return at < 0 ? '' : String.fromCharCode(at + 1);
     });
 
-/** Whether a column is compared so. A tree has its keys in the order of their code units. */
+/**
+ * True if the column at index `at` is compared by collation. The primary key never is, because the
+ * B+tree orders keys by code unit.
+ */
 export function isCollated({ collated, columns, key }: Table, at: number): boolean {
   const column = columns[at];
   return collated === true && at !== key && column !== undefined && isTextType(column.type);
 }
 
-/** What stands for a value in comparisons with others of its column. */
+/**
+ * Returns the form of `value` to use in comparisons: the collation key for collated text, and
+ * otherwise the value itself.
+ */
 export const comparisonKey = <V extends Value>(value: V, collated: boolean): V | string =>
   collated && typeof value === 'string' ? collationKey(value) : value;

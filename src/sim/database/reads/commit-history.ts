@@ -3,28 +3,35 @@ import type { DraftRecord } from '../pages/delta.ts';
 import { firstEntry, get, put, remove, type SortedMap } from '../sorted-map.ts';
 
 /**
- * What an instance knows of transactions that not every reader can take for granted: those active, and
- * those that ended above the oldest read view. A transaction that is not in here is settled. The redo
- * stream alone is enough to keep it, so a replica does (SIGMOD'18 §3.4: commit history).
+ * Tracks the transactions whose visibility depends on the read view: those that are active, and
+ * those that ended after the oldest read view was taken. Any other transaction is treated as
+ * visible to all readers. The history can be built from the redo stream alone, so replicas maintain
+ * it too (SIGMOD'18 §3.4).
  */
 export interface CommitHistory {
-  /** Commit LSN by transaction; null while it is active, and when it was taken back. */
+  /** Maps each transaction to its commit LSN, or to null if it is active or was rolled back. */
   readonly outcomes: SortedMap<TxnId, Lsn | null>;
-  /** Transaction by the LSN that ended it, to forget the oldest first. */
+  /**
+   * Maps the LSN at which a transaction ended to its ID, so that the oldest can be pruned first.
+   */
   readonly ends: SortedMap<Lsn, TxnId>;
 }
 
 export const EMPTY_COMMIT_HISTORY: CommitHistory = { outcomes: null, ends: null };
 
-/** The commit LSN of a transaction, null while it is active or taken back, undefined once it is settled. */
+/**
+ * Returns the transaction's commit LSN, null if it is active or rolled back, or undefined if it is
+ * no longer tracked.
+ */
 export function commitLsnOf(history: CommitHistory, txn: TxnId): Lsn | null | undefined {
   return get(history.outcomes, txn);
 }
 
 /**
- * The history after one record of the stream: a transaction's first record makes it active, its commit
- * record commits it at that LSN. One that is taken back is seen by nobody, for as long as some reader
- * stands below its last compensating record, where pages still have what it wrote.
+ * Updates the history with one redo record. A transaction's first record makes it active, and its
+ * commit record sets its commit LSN. A rolled-back transaction stays in the history, invisible,
+ * while any reader is below its last compensation record, because pages at that LSN still contain
+ * its writes.
  */
 export function updateCommitHistory(
   history: CommitHistory,
@@ -39,13 +46,16 @@ export function updateCommitHistory(
   return get(outcomes, txn) === null ? history : withActiveTxn(history, txn);
 }
 
-/** The history with a transaction known to be active, such as one that a crash cut off. */
+/** Marks a transaction as active, for example one that was interrupted by a crash. */
 export const withActiveTxn = ({ outcomes, ends }: CommitHistory, txn: TxnId): CommitHistory => ({
   outcomes: put(outcomes, txn, null),
   ends,
 });
 
-/** Forgets transactions that ended at or below `oldestReadLsn`: all readers agree about them. */
+/**
+ * Removes the transactions that ended at or below `oldestReadLsn`, because all readers agree on
+ * their outcome.
+ */
 export function pruneCommitHistory(history: CommitHistory, oldestReadLsn: Lsn): CommitHistory {
   let { outcomes, ends } = history;
   for (;;) {

@@ -8,31 +8,35 @@ import type { GetPage, PageCorruption, PageMiss } from './read-view.ts';
 import { type KeyRange, type LeafRows, readLeafRows } from './tree.ts';
 import { planWhere } from './where.ts';
 
-/** A page on the way from a table's root to the rows that a statement looks at. */
+/** A page on the path from a table's root to the rows that a statement scans. */
 export interface VisitedPage {
   readonly page: PageNo;
   readonly kind: 'branch' | 'leaf';
-  /** Rows of a leaf that the statement looks at. */
+  /** The number of rows scanned in a leaf, or null for a branch page. */
   readonly rows: number | null;
-  /** Who wrote the newest of them; null where there is none. */
+  /**
+   * The newest transaction that wrote one of the scanned rows, or null if there are no such rows.
+   */
   readonly transaction: TxnId | null;
-  /** Whether the instance had the page, or asked storage for it. */
+  /** Whether the page was already in the buffer cache or had to be fetched from storage. */
   readonly readFrom: 'cache' | 'storage';
 }
 
 const COLUMNS = ['page', 'kind', 'rows', 'transaction', 'read_from'];
 
-/** A search for pages under way: like any read it holds none of them. */
+/** The state of an EXPLAIN in progress. Like any other read, it pins no pages in the cache. */
 export interface ExplainScan {
   readonly table: Table;
-  /** What is still to be gone through; null at the end. */
+  /** The key ranges left to scan, or null when the scan is complete. */
   readonly rest: KeyRange | null;
   readonly pages: readonly VisitedPage[];
-  /** Pages that had to be fetched. */
+  /** The pages that were fetched from storage. */
   readonly fetched: readonly PageNo[];
 }
 
-/** The part of a WHERE that concerns the key says which pages are looked at. */
+/**
+ * Starts an EXPLAIN. Only the WHERE conditions on the primary key determine which pages it visits.
+ */
 export function startExplainScan(
   { of }: Explain,
   catalog: CatalogBody,
@@ -45,7 +49,7 @@ export function startExplainScan(
   return ok({ table: table.value, rest: where.value.range, pages: [], fetched: [] });
 }
 
-/** A survey after one leaf more, or stopped at a page that is not at hand. */
+/** Advances the scan by one leaf. `stop` is set if a page is uncached or corrupt. */
 export function stepExplainScan(
   scan: ExplainScan,
   range: KeyRange,
@@ -66,7 +70,9 @@ export function stepExplainScan(
   return { scan: { ...scan, rest: leaf.rest, pages }, stop: null };
 }
 
-/** A leaf that has rows of two ranges, as IN makes them. */
+/**
+ * Merges two visits to the same leaf, which occur when it overlaps several key ranges (as with IN).
+ */
 const mergeLeafVisits = (before: VisitedPage, { rows, transaction }: VisitedPage): VisitedPage => ({
   ...before,
   rows: (before.rows ?? 0) + (rows ?? 0),
@@ -74,7 +80,7 @@ const mergeLeafVisits = (before: VisitedPage, { rows, transaction }: VisitedPage
     before.transaction === null ? transaction : Math.max(before.transaction, transaction ?? 0),
 });
 
-/** Pages on the way to a leaf that earlier leaves have not led over. */
+/** Returns the leaf, preceded by the branch pages on its path that the scan has not listed yet. */
 function newlyVisitedPages(
   { path, rows }: LeafRows,
   { pages, fetched }: ExplainScan,
@@ -118,7 +124,7 @@ export const explainResult = ({ pages }: ExplainScan): QueryResult => ({
   ]),
 });
 
-/** The pages that an answer tells of. */
+/** Converts the rows of an EXPLAIN result back into `VisitedPage` values. */
 export const parseExplainRows = (rows: readonly (readonly Value[])[]): readonly VisitedPage[] =>
   rows.map(([page, kind, found, transaction, readFrom]) => ({
     page: Number(page),

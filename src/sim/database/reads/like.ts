@@ -1,15 +1,15 @@
 import { comparisonKey } from './collation.ts';
 
 /**
- * Whether a text is like a pattern, in which `%` stands for any text, `_` for one character, and what
- * follows a backslash for itself. As in MySQL, characters are compared one by one.
+ * Implements SQL LIKE: `%` matches any string, `_` matches one character, and a backslash escapes
+ * the next character. As in MySQL, characters are compared one at a time.
  */
 export function matchesLike(text: string, pattern: string, collated: boolean): boolean {
   const characters = [...text.normalize('NFC')].map((each) => comparisonKey(each, collated));
   const tokens = pattern.normalize('NFC').match(/\\.|./gsu) ?? [];
   let at = 0;
   let part = 0;
-  /** Where the rest of the pattern was last tried after the latest `%`. */
+  /** The text and pattern positions of the latest attempt to match what follows the last `%`. */
   let backtrack: { readonly at: number; readonly part: number } | null = null;
   while (at < characters.length) {
     const token = tokens[part];

@@ -1,13 +1,16 @@
 import { isKeyBefore, type Value } from '../ids.ts';
 
-/** Below 0 when `a` comes first in ORDER BY, 0 when both are equal. NULL is lower than any value. */
+/**
+ * Compares two values for ORDER BY. Returns -1 if `a` sorts first, 1 if `b` does, and 0 if they are
+ * equal. NULL sorts before all other values.
+ */
 export function compareValues(a: Value, b: Value): number {
   if (a === b) return 0;
   if (a === null || b === null) return a === null ? -1 : 1;
   return isKeyBefore(a, b) ? -1 : 1;
 }
 
-/** The first of each kind. */
+/** Removes duplicates, keeping the first item for each key. */
 export function distinctBy<T>(
   items: readonly T[],
   keyOf: (item: T) => Value | readonly Value[],

@@ -7,16 +7,21 @@ import { primaryKeyOf, type Table } from '../statements/table.ts';
 import { findColumnIndex } from './catalog-lookup.ts';
 import { type EvalContext, evaluateForColumn } from './value-expr.ts';
 
-/** Rows to insert, and what AUTO_INCREMENT had to do with them. */
+/** The complete rows of an INSERT, and the resulting AUTO_INCREMENT state. */
 export interface InsertPlan {
   readonly rows: readonly (readonly Value[])[];
-  /** What it gives next. */
+  /**
+   * The table's next AUTO_INCREMENT value after the insert, or undefined if it has no such column.
+   */
   readonly nextAutoIncrement: number | undefined;
-  /** The first number that it gave. */
+  /** The first AUTO_INCREMENT value that the insert generated, or null if it generated none. */
   readonly firstId: number | null;
 }
 
-/** Full rows for an INSERT: columns named or in table order, the missing ones at their defaults. */
+/**
+ * Builds complete rows for an INSERT, filling omitted columns with their defaults. If `names` is
+ * null, the values are in table order.
+ */
 export function planInsert(
   table: Table,
   names: readonly string[] | null,
@@ -53,7 +58,7 @@ export function planInsert(
 
 type InputRow = readonly (Value | undefined)[];
 
-/** A row with the number of AUTO_INCREMENT, which takes NULL and 0 for no value. */
+/** Sets the primary key to the next AUTO_INCREMENT value if the key is missing, NULL or 0. */
 const withAutoIncrement = ({ key }: Table, input: InputRow, next: number | undefined): InputRow =>
   next === undefined || (input[key] ?? 0) !== 0 ? input : input.with(key, next);
 
@@ -79,7 +84,10 @@ function validateValueCount(
   return `Got ${formatCount(valueCount, 'value')} for ${formatCount(columnCount, 'column')} of ${name}: give one value per column.`;
 }
 
-/** The row as it is kept. `input`: a value for each column as SQL writes it, undefined for none. */
+/**
+ * Converts a row to its stored form. `input` has one SQL literal per column, or undefined to use
+ * the column's default.
+ */
 function buildStoredRow(table: Table, input: InputRow): Result<readonly Value[]> {
   const values: Value[] = [];
   for (const [i, column] of table.columns.entries()) {

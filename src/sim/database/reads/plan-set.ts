@@ -13,21 +13,27 @@ import { findColumnIndex } from './catalog-lookup.ts';
 import { lazyQueries } from './read.ts';
 import { type EvalContext, evaluateForColumn } from './value-expr.ts';
 
-/** An assignment with its columns found. */
+/** An assignment of a SET clause, with column names resolved to indexes. */
 export interface PlannedAssignment {
   readonly column: number;
-  /** The column it begins from; null when the value is all. */
+  /**
+   * The index of the source column, to which `value` is added. Null if `value` is assigned as a
+   * constant.
+   */
   readonly of: number | null;
   readonly value: Value;
-  /** That column is of the row that was to be inserted. */
+  /**
+   * If set, the source column is read from the row that the INSERT tried to add, as with
+   * VALUES(col).
+   */
   readonly inserted?: true;
-  /** What is calculated, in place of the above. */
+  /** An arithmetic expression to evaluate. If present, it overrides `of` and `value`. */
   readonly term?: ArithmeticExpr;
-  /** ON UPDATE CURRENT_TIMESTAMP. */
+  /** Marks an implicit assignment from ON UPDATE CURRENT_TIMESTAMP. */
   readonly renews?: true;
 }
 
-/** Finds the columns of SET and checks what can be checked before any row is seen. */
+/** Resolves the columns of a SET clause and performs the checks that do not depend on a row. */
 export function planSetClause(
   table: Table,
   set: readonly Assignment[],
@@ -46,7 +52,10 @@ export function planSetClause(
   );
 }
 
-/** Columns with ON UPDATE CURRENT_TIMESTAMP, where SET leaves them out. */
+/**
+ * Returns implicit assignments for the ON UPDATE CURRENT_TIMESTAMP columns that the SET clause
+ * omits.
+ */
 function onUpdateTimestampSetters(
   table: Table,
   setters: readonly PlannedAssignment[],
@@ -67,7 +76,7 @@ function planAssignment(
   const at = findColumnIndex(table, assignment.column);
   if (!at.ok) return at;
   const column = table.columns[at.value];
-  // `id = id` is how an upsert is told to do nothing.
+  // `id = id` is allowed because it is the usual way to make an upsert do nothing.
   const isSelfAssignment =
     'of' in assignment && assignment.plus === 0 && isSameName(assignment.of, assignment.column);
   if (column === undefined || (at.value === table.key && !(context.byManual && isSelfAssignment))) {
@@ -88,7 +97,7 @@ function planAssignment(
   return value.ok ? ok({ column: at.value, of: null, value: value.value }) : value;
 }
 
-/** What begins from another column, or from the same one. */
+/** Plans an assignment that reads a column, such as `a = b`, `a = a + 1` or `a = VALUES(a)`. */
 function planColumnCopy(
   table: Table,
   assignment: Exclude<Assignment, { readonly value: unknown } | { readonly term: unknown }>,
@@ -113,8 +122,11 @@ function planColumnCopy(
 }
 
 /**
- * A row's values after SET, or why a column cannot hold them. `inserted`: those VALUES(…) speaks of. By the manual each
- * assignment sees those to its left, and null stands for a row that stays as it is.
+ * Returns the row's values after applying the SET clause, or an error if a value does not fit its
+ * column. `inserted` is the row that VALUES(col) refers to.
+ *
+ * With `byManual` (MySQL semantics), each assignment sees the results of the earlier ones, and the
+ * result is null if the row is unchanged.
  */
 export function applySetClause(
   table: Table,

@@ -3,14 +3,20 @@ import { type KeyBound, rangeFromBounds, withLowerBound, withUpperBound } from '
 import type { RowFilter } from './row-filter.ts';
 import type { KeyRange } from './tree.ts';
 
-/** Whether a check is no more than a bound of the key, so that a scan within the range need not look at it. */
+/**
+ * True if the filter is only a bound on the primary key. The scan range enforces such a filter, so
+ * rows need not be checked against it.
+ */
 export const isKeyBound = (key: number, check: RowFilter): check is RowFilter & KeyBound =>
   check.is !== 'any' &&
   check.column === key &&
   ['=', '<', '<=', '>', '>='].includes(check.is) &&
   check.value !== null;
 
-/** The keys of all rows that can satisfy the checks, as ranges from the lowest on; null when there are none. */
+/**
+ * Returns the key ranges that can contain matching rows, as a linked list in ascending order, or
+ * null if there are none.
+ */
 export function scanRangeFor(key: number, checks: readonly RowFilter[]): KeyRange | null {
   return disjointRangesFor(key, checks).reduceRight<KeyRange | null>(
     (next, range) => ({ ...range, next }),
@@ -18,7 +24,10 @@ export function scanRangeFor(key: number, checks: readonly RowFilter[]): KeyRang
   );
 }
 
-/** Ranges that do not meet, in order. One that bounds alone describe stays, though it may hold no key. */
+/**
+ * Returns sorted, non-overlapping key ranges for the filters. If there is no OR filter, the result
+ * is a single range, which may be empty.
+ */
 function disjointRangesFor(key: number, checks: readonly RowFilter[]): readonly KeyRange[] {
   let ranges: readonly KeyRange[] = [
     rangeFromBounds(checks.filter((check) => isKeyBound(key, check))),
@@ -43,7 +52,7 @@ function intersectRanges(range: KeyRange, { from, fromOpen, to, toOpen }: KeyRan
 const isNonEmptyRange = ({ from, fromOpen, to, toOpen }: KeyRange): boolean =>
   from === null || to === null || isKeyBefore(from, to) || (from === to && !fromOpen && !toOpen);
 
-/** The same keys as ranges that do not meet. */
+/** Sorts the ranges, drops empty ones and merges those that overlap. */
 function mergeRanges(ranges: readonly KeyRange[]): readonly KeyRange[] {
   const merged: KeyRange[] = [];
   for (const range of ranges.filter(isNonEmptyRange).toSorted(byStart)) {

@@ -3,30 +3,29 @@ import { type Page, type UndoEntry, undoBodyOf } from '../pages/page.ts';
 import { undoEntryAt } from '../pages/undo-chain.ts';
 import { type CommitHistory, commitLsnOf } from './commit-history.ts';
 
-/** Finds a page in an instance's cache. */
+/** Looks up a page in an instance's buffer cache. Returns undefined on a miss. */
 export type GetPage = (no: PageNo) => Page | undefined;
 
-/** A page that has to be fetched from storage before the work can go on. */
+/** A cache miss: the page must be fetched from storage before the statement can continue. */
 export interface PageMiss {
   readonly kind: 'miss';
   readonly page: PageNo;
 }
 
-/** The page that reading cannot go on without. */
 export const pageMiss = (page: PageNo): PageMiss => ({ kind: 'miss', page });
 
-/** The tree, or an undo chain, is not as it must be: only a broken log can do that. */
+/** An inconsistency in a B+tree or an undo chain. Only a damaged redo log can cause one. */
 export interface PageCorruption {
   readonly kind: 'damage';
   readonly problem: string;
 }
 
-/** What contradicts itself. */
 export const pageCorruption = (problem: string): PageCorruption => ({ kind: 'damage', problem });
 
 /**
- * What one reader may see: rows committed at or below `lsn` (a VDL), and its own transaction's. The
- * history is the instance's current one, so transactions begun after the view are known to it.
+ * An MVCC snapshot. It includes the rows committed at or below `lsn` (a VDL) and the writes of
+ * `ownTxn`. `history` is the instance's current commit history, so it also covers transactions that
+ * started after the snapshot.
  */
 export interface ReadView {
   readonly lsn: Lsn;
@@ -34,7 +33,7 @@ export interface ReadView {
   readonly history: CommitHistory;
 }
 
-/** Whether a reader may see what this transaction wrote. */
+/** True if the writes of `txn` are visible in the read view. */
 export function isTxnVisible(view: ReadView, txn: TxnId): boolean {
   if (txn === view.ownTxn) return true;
   const outcome = commitLsnOf(view.history, txn);
@@ -42,8 +41,8 @@ export function isTxnVisible(view: ReadView, txn: TxnId): boolean {
 }
 
 /**
- * The newest version of a row that the view may see, found by following undo (SIGMOD'18 §3.1); null
- * when there was none, or it was deleted.
+ * Follows the undo records to the newest version of the row that is visible in the read view
+ * (SIGMOD'18 §3.1). Returns null if the row did not exist or was deleted as of that view.
  */
 export function visibleVersion(
   view: ReadView,

@@ -1,3 +1,13 @@
+/**
+ * Executes read-only statements, on the writer and on replicas. A read is a resumable `ReadState`:
+ * `advanceRead` runs it until it finishes or needs an uncached page, which the caller fetches
+ * before resuming.
+ *
+ * A SELECT turns its WHERE clause into key ranges and row filters (`where.ts`), scans the B+tree
+ * (`tree.ts`), follows undo records to the row version that its `ReadView` may see (`read-view.ts`,
+ * SIGMOD'18 §3.1), and then sorts, aggregates and projects the rows (`result-plan.ts`).
+ * `plan-insert.ts` and `plan-set.ts` compute the row values for INSERT and UPDATE.
+ */
 import { Lazy } from '../../engine/lazy.ts';
 import { err, ok, type Result } from '../../engine/result.ts';
 import { checkLoopLimit } from '../../engine/stall.ts';
@@ -29,7 +39,10 @@ export type ReadStatement =
   | Extract<Statement, { readonly kind: 'select' | 'values' | 'explain' | 'use' }>
   | ShowStatement;
 
-/** What the built-in workload never asks for: it reads rows as they are. */
+/**
+ * Query features that are loaded lazily, because the built-in workload only runs plain `SELECT *`
+ * queries.
+ */
 export const lazyQueries = new Lazy<
   typeof import('./result-plan.ts') &
     typeof import('./explain.ts') &
@@ -39,7 +52,7 @@ export const lazyQueries = new Lazy<
     typeof import('./values.ts')
 >();
 
-/** Rows found so far, the latest first: a list that grows by one and shares the rest. */
+/** The rows found so far, as an immutable linked list with the latest row first. */
 interface FoundRows {
   readonly values: readonly Value[];
   readonly before: FoundRows | null;
@@ -48,30 +61,30 @@ interface FoundRows {
 interface Scan {
   readonly table: Table;
   readonly checks: readonly RowFilter[];
-  /** null: the rows as they are. */
+  /** The plan for sorting, aggregating and projecting the rows, or null for a plain `SELECT *`. */
   readonly answer: ResultPlan | null;
-  /** What is still to be read; null at the end. */
+  /** The key ranges left to scan, or null when the scan is complete. */
   readonly rest: KeyRange | null;
-  /** So many rows are enough; null when all have to be seen. */
+  /** The number of rows after which the scan can stop, or null if it must read all rows. */
   readonly enough: number | null;
   readonly count: number;
   readonly found: FoundRows | null;
 }
 
 /**
- * A reading statement under way. It holds no page: between two calls any page may leave the cache, so a
- * cache smaller than the table is enough.
+ * The state of a read-only statement in progress. It pins no pages, so any page may be evicted
+ * between two calls and the cache can be smaller than the table.
  */
 export interface ReadState {
   readonly statement: ReadStatement;
   readonly database: string | null;
   readonly scan: Scan | null;
-  /** The same for an EXPLAIN. */
+  /** The scan state of an EXPLAIN, used instead of `scan`. */
   readonly survey?: ExplainScan;
 }
 
 export type ReadProgress =
-  /** Fetch the page as of a point at or above the view's, then go on with `work`. */
+  /** The caller must fetch the page at or above the read view's LSN, then resume with `work`. */
   | { readonly kind: 'miss'; readonly page: number; readonly work: ReadState }
   | { readonly kind: 'done'; readonly result: QueryResult }
   | { readonly kind: 'failed'; readonly problem: string };
@@ -85,8 +98,8 @@ export function isReadStatement(statement: Statement): statement is ReadStatemen
 }
 
 /**
- * Starts a statement on a read replica, in the session's current database. A statement that writes, or
- * belongs to a writing transaction, is refused with a sentence.
+ * Starts a statement on a read replica, in the session's current database. Returns an error if the
+ * statement is not a read or if it locks rows.
  */
 export function startReplicaRead(
   statement: Statement,
@@ -103,7 +116,7 @@ export function startReplicaRead(
   return ok(startRead(statement, database, context));
 }
 
-/** A statement that reads only, with nothing of it read yet. */
+/** Returns the initial state of a read-only statement. */
 export const startRead = (
   statement: ReadStatement,
   database: string | null,
@@ -118,9 +131,12 @@ export const startRead = (
 });
 
 /**
- * Reads on until the statement is finished or needs a page. The same code serves the writer and the
- * replicas; `view` must keep its `lsn` from call to call, while its history is always the current one.
- * `getPage` answers images at or above the view's LSN: undo leads back from there (SIGMOD'18 §3.4).
+ * Runs a read until it finishes or needs an uncached page. The writer and the replicas share this
+ * code.
+ *
+ * `view.lsn` must stay the same across calls, while `view.history` must be current. `getPage` must
+ * return images at or above `view.lsn`; older row versions are reconstructed from undo (SIGMOD'18
+ * §3.4).
  */
 export function advanceRead(start: ReadState, getPage: GetPage, view: ReadView): ReadProgress {
   let work = start;
@@ -132,7 +148,7 @@ export function advanceRead(start: ReadState, getPage: GetPage, view: ReadView):
   }
 }
 
-/** Reads one leaf further, or as far into it as the pages at hand allow. */
+/** Advances a read by at most one leaf, stopping early on a cache miss. */
 export function stepRead(work: ReadState, getPage: GetPage, view: ReadView): ReadStep {
   if (work.scan !== null) return stepScan(work, work.scan, getPage, view);
   if (work.survey) return stepExplain(work, work.survey, getPage);
@@ -196,7 +212,10 @@ function stepExplain(work: ReadState, before: ExplainScan, getPage: GetPage): Re
   return stop ? { kind: 'miss', page: stop.page, work: next } : { kind: 'on', work: next };
 }
 
-/** A scan after one leaf, or as far into it as it came. */
+/**
+ * The scan state after reading one leaf. `stop` is set if a cache miss or corruption interrupted
+ * the step.
+ */
 interface LeafScanResult {
   readonly scan: Scan;
   readonly stop: PageMiss | PageCorruption | null;

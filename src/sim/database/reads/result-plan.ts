@@ -19,7 +19,9 @@ import { compareValues, distinctBy } from './order.ts';
 
 type Row = readonly Value[];
 
-/** One column of the answer, with the table's column found. */
+/**
+ * One column of a query result: a table column (resolved to its index), a constant or an aggregate.
+ */
 type ResultColumn = { readonly title: string } & (
   | { readonly column: number; readonly type: ColumnType; readonly collated: boolean }
   | { readonly value: Value }
@@ -38,10 +40,10 @@ export interface SortKey {
   readonly collated: boolean;
 }
 
-/** What is made of the rows that a scan finds. */
+/** Describes how the scanned rows are turned into a query result. */
 export interface ResultPlan {
   readonly parts: readonly ResultColumn[];
-  /** All rows make one. */
+  /** True for an aggregate query, which returns a single row. */
   readonly sums: boolean;
   readonly order: readonly SortKey[];
   readonly distinct: boolean;
@@ -137,7 +139,10 @@ function planAggregate(table: Table, aggregate: Aggregate): Result<readonly Resu
   return ok([{ title, of, over: at.value, distinct, collated, ...(type ? { type } : {}) }]);
 }
 
-/** Rows come in key order, so that what stands after the key makes no difference, nor does the key itself. */
+/**
+ * Resolves an ORDER BY clause. The primary key is unique, so sort keys after it are dropped. An
+ * ascending primary key is dropped too, because the scan already returns rows in that order.
+ */
 export function planOrderBy(
   table: Table,
   order: readonly OrderByItem[],
@@ -153,7 +158,7 @@ export function planOrderBy(
   return ok(sortKeys.slice(0, sortKeys[key]?.descending ? key + 1 : key));
 }
 
-/** After so many rows the scan may end; null when all have to be seen. */
+/** Returns the number of rows after which the scan can stop, or null if it must read all rows. */
 export const scanRowLimit = ({
   sums,
   order,
@@ -163,7 +168,7 @@ export const scanRowLimit = ({
 }: ResultPlan): number | null =>
   sums || distinct || order.length > 0 || limit === null ? null : offset + limit;
 
-/** The answer from the rows found, in key order. */
+/** Builds the query result from the scanned rows, which must be in primary key order. */
 export function buildResult(plan: ResultPlan, found: readonly Row[]): QueryResult {
   const { parts, sums, order, distinct, offset, limit } = plan;
   const rows = sums

@@ -3,18 +3,21 @@ import type { ComparisonOperator, WhereCondition } from '../statements/select.ts
 import { comparisonKey } from './collation.ts';
 import { matchesLike } from './like.ts';
 
-/** A condition with its column found: what a scan checks row by row. */
+/** A WHERE condition with its column resolved to an index. A scan evaluates it for each row. */
 export type RowFilter =
   | {
       readonly column: number;
       readonly is: Exclude<WhereCondition['is'], 'any'>;
       readonly value: Value;
-      /** Text is compared by its rank; the value is one, but for a pattern. */
+      /**
+       * If true, text is compared by collation, and `value` is already a collation key unless it is
+       * a LIKE pattern.
+       */
       readonly collated: boolean;
     }
   | { readonly is: 'any'; readonly of: readonly (readonly RowFilter[])[] };
 
-/** Whether a row's values satisfy every check; a comparison with NULL is never true. */
+/** True if the row satisfies every filter. A comparison with NULL is never true. */
 export const matchesFilters = (values: readonly Value[], checks: readonly RowFilter[]): boolean =>
   checks.every((filter) =>
     filter.is === 'any'

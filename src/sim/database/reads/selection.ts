@@ -7,12 +7,15 @@ import { simpleKeyRange } from './bounds.ts';
 import type { RowFilter } from './row-filter.ts';
 import type { WherePlan } from './where.ts';
 
-/** Conditions that the built-in workload never has: it only says which keys it wants. */
+/**
+ * General WHERE support is loaded lazily, because the built-in workload only selects rows by
+ * primary key.
+ */
 export const lazyConditions = new Lazy<
   typeof import('./where.ts') & typeof import('./row-filter.ts')
 >();
 
-/** The keys to scan for a WHERE, and what their rows must satisfy. */
+/** Returns the key ranges to scan and the row filters to apply for a WHERE clause. */
 export function planRowSelection(
   table: Table,
   where: readonly WhereCondition[],
@@ -21,6 +24,6 @@ export function planRowSelection(
   return range === null ? lazyConditions.module.planWhere(table, where) : ok({ range, checks: [] });
 }
 
-/** Whether a row is one that the WHERE selects among those of its keys. */
+/** True if a row within the scanned key ranges passes the remaining WHERE filters. */
 export const isRowSelected = (values: readonly Value[], checks: readonly RowFilter[]): boolean =>
   checks.length === 0 || lazyConditions.module.matchesFilters(values, checks);

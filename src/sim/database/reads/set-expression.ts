@@ -6,7 +6,7 @@ import { isSameName, type Table } from '../statements/table.ts';
 import { toDisplayValue } from '../statements/typed-value.ts';
 import { findColumnIndex } from './catalog-lookup.ts';
 
-/** Finds the columns that a term of SET speaks of, or says which is missing. */
+/** Checks that every column referenced by a SET expression exists. */
 export function validateSetExpression(table: Table, term: ArithmeticExpr): Result<unknown> {
   if (typeof term !== 'object' || term === null) return ok(null);
   if (!('op' in term)) return findColumnIndex(table, 'of' in term ? term.of : term.inserted);
@@ -14,7 +14,7 @@ export function validateSetExpression(table: Table, term: ArithmeticExpr): Resul
   return left.ok ? validateSetExpression(table, term.right) : left;
 }
 
-/** What it comes to for a row. */
+/** Evaluates a SET expression for one row. `inserted` is the row that VALUES(col) refers to. */
 export const evaluateSetExpression = (
   { columns }: Table,
   term: ArithmeticExpr,

@@ -10,7 +10,7 @@ import { toDisplayValue } from '../statements/typed-value.ts';
 import { findTable, resolveDatabase } from './catalog-lookup.ts';
 import { matchesLike } from './like.ts';
 
-/** What SHOW and DESCRIBE answer, from the catalogue alone. */
+/** Executes SHOW or DESCRIBE, which read only the catalog. */
 export function executeShow(
   statement: ShowStatement,
   catalog: CatalogBody,

@@ -10,7 +10,10 @@ import {
   pageMiss,
 } from './read-view.ts';
 
-/** Higher than any tree in a volume of 2^53 pages: a damaged tree may not send a reader in circles. */
+/**
+ * Exceeds the height of any valid tree in a volume of 2^53 pages. It stops a descent from looping
+ * forever in a corrupt tree.
+ */
 const MAX_TREE_HEIGHT = 20;
 
 export interface BranchPage extends Page {
@@ -21,20 +24,20 @@ export interface LeafPage extends Page {
   readonly body: LeafBody;
 }
 
-/** The way from the root to the leaf that holds, or would hold, a key. */
+/** The path from the root to the leaf that holds, or would hold, a key. */
 export interface TreePath {
   readonly kind: 'path';
-  /** The root first; empty when the root is the leaf. */
+  /** The branch pages, starting at the root. Empty if the root is a leaf. */
   readonly branches: readonly BranchPage[];
   readonly leaf: LeafPage;
-  /** All keys of the leaf are below this; null in the last leaf. */
+  /** The exclusive upper bound of the leaf's keys, or null for the last leaf. */
   readonly upperBound: Key | null;
 }
 
 const isBranch = (page: Page): page is BranchPage => page.body.kind === 'branch';
 const isLeaf = (page: Page): page is LeafPage => page.body.kind === 'leaf';
 
-/** Descends to the leaf of `key`, or to the lowest leaf when it is null. */
+/** Descends to the leaf for `key`, or to the leftmost leaf if `key` is null. */
 export function descendToLeaf(
   getPage: GetPage,
   root: PageNo,
@@ -71,21 +74,21 @@ function childIndex(children: readonly ChildPointer[], key: Key | null): number 
   return at;
 }
 
-/** The row with this key in a leaf, marked as deleted or not. */
+/** Returns the leaf's row with this key, even if it is marked as deleted. */
 export const findRowInLeaf = (leaf: LeafPage, key: Key): Row | undefined =>
   leaf.body.rows.find((row) => row.key === key);
 
-/** Keys from `from` to `to`; null is no bound, and an open end is left out. */
+/** The keys between `from` and `to`. A null bound is unlimited, and an open bound is exclusive. */
 export interface KeyRange {
   readonly from: Key | null;
   readonly fromOpen: boolean;
   readonly to: Key | null;
   readonly toOpen: boolean;
-  /** Where a scan goes on after it: a range of higher keys. */
+  /** The next range to scan, which has higher keys, or null if this is the last. */
   readonly next: KeyRange | null;
 }
 
-/** The range that is left once a scan has gone past `key`. */
+/** Returns the part of the range above `key`. */
 export const rangeAfterKey = ({ to, toOpen, next }: KeyRange, key: Key): KeyRange => ({
   from: key,
   fromOpen: true,
@@ -97,15 +100,15 @@ export const rangeAfterKey = ({ to, toOpen, next }: KeyRange, key: Key): KeyRang
 export interface LeafRows {
   readonly kind: 'rows';
   readonly path: TreePath;
-  /** The leaf's rows within the range, in key order, with all columns of the table. */
+  /** The leaf's rows within the range, in key order and padded to the table's current schema. */
   readonly rows: readonly Row[];
-  /** What is left of the range and those after it; null at the end. */
+  /** The key ranges left to scan after this leaf, or null if there are none. */
   readonly rest: KeyRange | null;
 }
 
 /**
- * The rows of the first leaf of a range. Leaves have no sibling pointers: a scan goes on by descending
- * again for the rest, so it holds nothing while it waits for a page.
+ * Reads the rows in the first leaf of a range. Leaves have no sibling pointers: a scan descends
+ * from the root again for each leaf, so it pins no pages while it waits for a fetch.
  */
 export function readLeafRows(
   getPage: GetPage,

@@ -3,17 +3,22 @@ import { coerceToColumnType, lazyValueConversion } from '../statements/column-va
 import type { ValueExpr } from '../statements/statement.ts';
 import type { Column } from '../statements/table.ts';
 
-/** What a statement's values may depend on beside its text. */
+/** The run-time state that a statement's values can depend on. */
 export interface EvalContext {
-  /** Simulated time, for NOW(). */
+  /** The simulated time in microseconds, for NOW(). */
   readonly atUs: number;
-  /** For LAST_INSERT_ID(). */
+  /** The value of LAST_INSERT_ID(). */
   readonly lastId: number;
-  /** See `usesMysqlSemantics`. */
+  /**
+   * True if the statement follows the MySQL manual, false for the behavior of older engine
+   * versions. See `usesMysqlSemantics`.
+   */
   readonly byManual?: boolean;
 }
 
-/** What a statement gives, as SQL would write it; undefined for what is left to the column. */
+/**
+ * Evaluates an expression to an SQL literal. Returns undefined for DEFAULT or a missing expression.
+ */
 export function evaluateValueExpr(
   expr: ValueExpr | undefined,
   { atUs, lastId }: EvalContext,
@@ -31,7 +36,10 @@ export function evaluateValueExpr(
   }
 }
 
-/** The same for a column: where nothing is given, some take the time. */
+/**
+ * Evaluates an expression for a column. A missing value becomes the current time if the column has
+ * DEFAULT CURRENT_TIMESTAMP.
+ */
 export function evaluateForColumn(
   column: Column,
   expr: ValueExpr | undefined,

@@ -1,7 +1,10 @@
 import type { QueryResult, SelectValues } from '../statements/statement.ts';
 import { type EvalContext, evaluateValueExpr } from './value-expr.ts';
 
-/** SELECT without a table, with what depends on the moment as it is now. */
+/**
+ * Replaces the function calls in a SELECT without a table, such as NOW() and DATABASE(), with their
+ * current values.
+ */
 export const evaluateSelectValues = (
   { columns }: SelectValues,
   database: string | null,
@@ -17,7 +20,10 @@ export const evaluateSelectValues = (
   }),
 });
 
-/** What it answers, once it is settled. */
+/**
+ * Builds the result of a SELECT without a table. The statement must have gone through
+ * `evaluateSelectValues`.
+ */
 export const selectValuesResult = ({ columns }: SelectValues): QueryResult => ({
   kind: 'rows',
   columns: columns.map(({ as }) => as),

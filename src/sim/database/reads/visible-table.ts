@@ -2,7 +2,10 @@ import { err, ok, type Result } from '../../engine/result.ts';
 import type { Table } from '../statements/table.ts';
 import { isTxnVisible, type ReadView } from './read-view.ts';
 
-/** A table as it was at a read view: a repeated SELECT has the same columns, and none that a crash could take back. */
+/**
+ * Returns the table definition as of a read view. A repeated SELECT thus returns the same columns,
+ * and never a column that a crash could still roll back.
+ */
 export function visibleTable(table: Table, view: ReadView): Result<Table> {
   const { name } = table;
   const isVisible = ({ since }: Pick<Table, 'since'>): boolean =>
@@ -12,7 +15,7 @@ export function visibleTable(table: Table, view: ReadView): Result<Table> {
       `Table ${name} was created or truncated after this transaction took its snapshot: start a new transaction.`,
     );
   if (table.columns.every(isVisible)) return ok(table);
-  // A reader needs the name only to say what the table lacks.
+  // Reads use the name only in "no such column" errors, so it can carry an explanation.
   const displayName = `${name}, as of this transaction’s snapshot,`;
   return ok({ ...table, name: displayName, columns: table.columns.filter(isVisible) });
 }

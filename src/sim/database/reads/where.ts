@@ -12,14 +12,14 @@ import { isKeyBound, scanRangeFor } from './ranges.ts';
 import type { RowFilter } from './row-filter.ts';
 import type { KeyRange } from './tree.ts';
 
-/** A WHERE against one table: the keys to scan, and what their rows must satisfy. */
+/** The plan for a WHERE clause: the key ranges to scan, and the filters to apply to their rows. */
 export interface WherePlan {
-  /** null: no row can satisfy it. */
+  /** The key ranges to scan, or null if no row can match. */
   readonly range: KeyRange | null;
   readonly checks: readonly RowFilter[];
 }
 
-/** Splits a WHERE into key ranges and checks. */
+/** Splits a WHERE clause into primary key ranges and row filters. */
 export function planWhere(table: Table, where: readonly WhereCondition[]): Result<WherePlan> {
   const checks = planFilters(table, where);
   if (!checks.ok) return checks;
@@ -67,7 +67,11 @@ function planFilter(table: Table, condition: WhereCondition): Result<RowFilter> 
   });
 }
 
-/** A time as its column keeps it, and longer where it has more to say; null where either is none. */
+/**
+ * Formats a date or time literal for comparison with a column. It is cut to the column's precision
+ * unless that would drop nonzero digits. Returns null if the column is not a date or time, or if
+ * the literal is invalid.
+ */
 function comparableTime(type: ColumnType, value: Key): string | null {
   if (type.kind !== 'date' && type.kind !== 'datetime' && type.kind !== 'timestamp') return null;
   const exact = normalizeDateTime(String(value), 6);

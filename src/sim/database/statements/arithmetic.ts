@@ -3,18 +3,18 @@ import type { Value } from '../ids.ts';
 import type { ArithmeticExpr, ArithmeticOperator } from './statement.ts';
 import { formatDecimal } from './typed-value.ts';
 
-/** A number without any rounding, and how many digits after the point MySQL shows of it. */
+/** An exact fraction. `scale` is the number of decimal places that MySQL displays for it. */
 interface Rational {
   readonly numerator: bigint;
-  /** Above 0. */
+  /** Always positive. */
   readonly denominator: bigint;
   readonly scale: number;
 }
 
-/** A DOUBLE makes one of all that is calculated with it. */
+/** An exact value or a DOUBLE (`number`). An operation with a DOUBLE operand yields a DOUBLE. */
 type Numeric = Rational | number;
 
-/** What a column stands for in a term. */
+/** Returns the value of a column that an expression refers to. */
 export type OperandResolver = (
   column: Exclude<ArithmeticExpr, Value | { readonly op: ArithmeticOperator }>,
 ) => {
@@ -22,13 +22,16 @@ export type OperandResolver = (
   readonly isDouble: boolean;
 };
 
-/** MySQL's `div_precision_increment`, and how many more digits of a quotient a column is given. */
+/**
+ * The extra decimal places of a quotient. `shown` is MySQL's div_precision_increment. `stored` is
+ * added on top of it when the quotient is assigned to a column.
+ */
 const QUOTIENT_EXTRA_DIGITS = { shown: 4, stored: 5 } as const;
 const MAX_SCALE = 30;
 
 const powerOfTen = (power: number): bigint => BigInt(`1${'0'.repeat(power)}`);
 
-/** A number digit by digit: `1.5e-3` as `0.0015`. */
+/** Converts scientific notation to plain decimal notation: `1.5e-3` becomes `0.0015`. */
 export function expandExponent(text: string): string {
   const found = /^(-?)(\d*)\.?(\d*)e([+-]?\d{1,3})$/i.exec(text);
   if (found === null) return text;
@@ -114,7 +117,7 @@ function applyOperator(
   return ok(isExact ? applyRationalOp(a, op, b) : applyDoubleOp(toDouble(a), op, toDouble(b)));
 }
 
-/** Halves go away from zero. */
+/** Rounds to `scale` decimal places, with ties away from zero. */
 function roundToScale({ numerator, denominator }: Rational, scale: number): Value {
   const twice = (2n * numerator * powerOfTen(scale)) / denominator;
   const digits = (twice + (twice < 0n ? -1n : 1n)) / 2n;
@@ -122,7 +125,10 @@ function roundToScale({ numerator, denominator }: Rational, scale: number): Valu
   return isInteger ? Number(digits) : formatDecimal(digits, scale);
 }
 
-/** A number as a whole one; what is no number stays. Of a DOUBLE halves go to the even side. */
+/**
+ * Rounds to an integer: ties go to even for a DOUBLE (`number`) and away from zero for a decimal
+ * string. Non-numeric text is returned unchanged.
+ */
 export function roundToInteger(value: number | string): Value {
   if (typeof value === 'number')
     return Math.abs(value % 1) === 0.5 ? 2 * Math.round(value / 2) + 0 : Math.round(value) + 0;
@@ -130,7 +136,10 @@ export function roundToInteger(value: number | string): Value {
   return exact === null ? value : roundToScale(exact, 0);
 }
 
-/** What a term comes to, as SQL would write it: to be `shown`, or to be `stored`, which rounds once more. */
+/**
+ * Evaluates an expression to an SQL literal. If `use` is `stored`, an inexact quotient keeps extra
+ * digits, because the column rounds the value again.
+ */
 export function evaluateArithmetic(
   term: ArithmeticExpr,
   use: keyof typeof QUOTIENT_EXTRA_DIGITS,

@@ -4,11 +4,14 @@ import { INTEGER_MAX_VALUES } from './column-type.ts';
 import { roundDateTime } from './date-text.ts';
 import type { Column } from './table.ts';
 
-/** A day with other signs between its numbers, or none. */
+/** Rewrites a date such as 2024/12/31, 2024.12.31 or 20241231 as 2024-12-31. */
 const normalizeDateSeparators = (text: string): string =>
   text.replace(/^\s*(\d{4})(?:[/.](\d\d?)[/.](\d\d?)|(\d\d)(\d\d))(?!\d)/, '$1-$2$4-$3$5');
 
-/** What MySQL makes of a value before it looks whether the column can hold it. */
+/**
+ * Applies MySQL's implicit conversions, such as rounding, which come before the check that the
+ * value fits the column.
+ */
 export function coerceToColumnType({ type }: Column, value: Value): Value {
   if (value === null) return null;
   const text = String(value);
@@ -18,7 +21,7 @@ export function coerceToColumnType({ type }: Column, value: Value): Value {
         ? value.slice(0, type.length)
         : value;
     case 'date':
-      // Only a time may follow the day.
+      // Parsing the value as a datetime rejects anything but a time after the date.
       return roundDateTime(normalizeDateSeparators(text), 0) ?? '';
     case 'datetime':
     case 'timestamp':

@@ -1,47 +1,47 @@
-/** Whole numbers by how many bytes MySQL keeps them in, and the most that each holds with a sign. */
+/** The maximum signed value of each MySQL integer type. */
 export const INTEGER_MAX_VALUES = {
   tinyint: 127,
   smallint: 32_767,
   mediumint: 8_388_607,
   int: 2_147_483_647,
-  /** MySQL goes on to 2^63; numbers here are exact up to 2^53. */
+  /** MySQL allows up to 2^63, but JavaScript numbers are exact only up to 2^53. */
   bigint: Number.MAX_SAFE_INTEGER,
 } as const;
 
 export type IntegerKind = keyof typeof INTEGER_MAX_VALUES;
 
 /**
- * What a column holds. How a row keeps it: a decimal as a whole number of its last digit, dates and
- * times as ISO text of a fixed length, so that every kind is in order as numbers and texts are.
+ * The SQL type of a column. Rows store a DECIMAL as a scaled integer (19.99 as 1999) and dates and
+ * times as fixed-length ISO strings, so that all values sort correctly as plain numbers or strings.
  */
 export type ColumnType =
   | { readonly kind: IntegerKind; readonly unsigned?: true }
-  /** TINYINT(1), which MySQL means by BOOLEAN. */
+  /** TINYINT(1), for which BOOLEAN is a synonym in MySQL. */
   | { readonly kind: 'boolean' }
   | { readonly kind: 'decimal'; readonly digits: number; readonly scale: number }
   | { readonly kind: 'double' }
   | { readonly kind: 'varchar' | 'char'; readonly length: number }
   | { readonly kind: 'text' }
   | { readonly kind: 'date' }
-  /** `fraction`: digits after the second, none when it is left out. */
+  /** `fraction` is the number of fractional second digits (default 0). */
   | { readonly kind: 'datetime' | 'timestamp'; readonly fraction?: number };
 
-/** Bounds of MySQL, or of what is exact here. */
+/** The maximum length or precision of each type. These are MySQL's limits, except for `decimal`. */
 export const TYPE_LIMITS = {
-  /** A row of 65,535 bytes, with four for a character. */
+  /** MySQL's row size limit of 65,535 bytes, at four bytes per character. */
   varchar: 16_383,
   char: 255,
   text: 65_535,
-  /** Numbers of so many digits are exact; MySQL has 65. */
+  /** JavaScript numbers are exact to 15 digits. MySQL allows 65. */
   decimal: 15,
   fraction: 6,
 } as const;
 
-/** Whether a type holds text: dates and times are none, though they are kept as such. */
+/** True for string types. Dates and times do not count, although they are stored as strings. */
 export const isTextType = ({ kind }: ColumnType): boolean =>
   kind === 'varchar' || kind === 'char' || kind === 'text';
 
-/** Whether values of a type can be added to. */
+/** True for numeric types, which support arithmetic. */
 export const isNumberType = (type: ColumnType): boolean =>
   !isTextType(type) &&
   type.kind !== 'date' &&

@@ -3,20 +3,28 @@ import { ok, type Result } from '../../engine/result.ts';
 import type { Key, Value } from '../ids.ts';
 import type { Column } from './table.ts';
 
-/** All that the built-in workload does without: it gives whole numbers for BIGINT and short texts for VARCHAR. */
+/**
+ * Value conversions are loaded lazily, because the built-in workload only uses integers for BIGINT
+ * and short strings for VARCHAR.
+ */
 export const lazyValueConversion = new Lazy<
   typeof import('./typed-value.ts') &
     typeof import('./coerce.ts') &
     typeof import('./legacy-type-checks.ts')
 >();
 
-/** What a row keeps for a value as SQL writes it, or why the column cannot hold it. */
+/**
+ * Converts an SQL literal to its stored form, or returns an error if it does not fit the column.
+ */
 export const toStoredValue = (column: Column, literal: Value, converts = true): Result<Value> =>
   isStoredAsIs(column, literal)
     ? ok(literal)
     : lazyValueConversion.module.toStoredValue(column, literal, converts);
 
-/** What MySQL makes of a value before it looks whether the column can hold it. */
+/**
+ * Applies MySQL's implicit conversions, such as rounding, which come before the check that the
+ * value fits the column.
+ */
 export const coerceToColumnType = (column: Column, literal: Value): Value =>
   isStoredAsIs(column, literal)
     ? literal
@@ -27,12 +35,15 @@ function isStoredAsIs({ type }: Column, literal: Value): boolean {
   return type.kind === 'varchar' && typeof literal === 'string' && literal.length <= type.length;
 }
 
-/** What a column's values are compared with for a value in a WHERE, or why there is nothing to compare. */
+/**
+ * Converts a WHERE literal to a form comparable with the column's stored values, or returns an
+ * error if the types are incompatible.
+ */
 export const toComparableValue = (column: Column, literal: Key, converts: boolean): Result<Key> =>
   isStoredAsIs(column, literal)
     ? ok(literal)
     : lazyValueConversion.module.toComparableValue(column, literal, converts);
 
-/** What people see of what a row keeps. */
+/** Converts a stored value to its display form. Only DECIMAL values differ. */
 export const toDisplayValue = (type: Column['type'], value: Value): Value =>
   type.kind === 'decimal' ? lazyValueConversion.module.toDisplayValue(type, value) : value;

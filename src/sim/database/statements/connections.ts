@@ -3,34 +3,43 @@ import type { SessionId } from '../ids.ts';
 import { printStatement } from './print-statement.ts';
 import type { Statement } from './statement.ts';
 
-/** Connections 1–99 belong to the application's workload, from 101 on to people at the console. */
+/**
+ * Session IDs 1–99 belong to the built-in workload. IDs from 101 up belong to the user's SQL
+ * console.
+ */
 export const FIRST_CONSOLE_SESSION = 101;
 
-/** The actor that stands for the client's end of a connection. */
+/** Returns the ID of the client actor that owns a session. */
 export const clientOfSession = (session: SessionId): ActorId =>
   session < FIRST_CONSOLE_SESSION ? `app${session}` : `you${session - FIRST_CONSOLE_SESSION + 1}`;
 
-/** Whether a client is one of the workload's, not a person's. */
+/** True if the client belongs to the built-in workload rather than the SQL console. */
 export const isApplicationClient = (client: ActorId): boolean => client.startsWith('app');
 
-/** The connection that a client stands at the end of. */
+/** Returns the session of a client actor. This is the inverse of `clientOfSession`. */
 export function sessionOfClient(client: ActorId): SessionId {
   const number = Number(client.slice(3));
   return isApplicationClient(client) ? number : FIRST_CONSOLE_SESSION - 1 + number;
 }
 
-/** An application that is this many statements behind drops work instead of queueing it. */
+/** An application client with this many queued statements drops new work instead of queueing it. */
 export const MAX_QUEUED_STATEMENTS = 64;
 
-/** One statement to send. */
+/** A statement waiting to be sent, with its SQL text for display. */
 export interface QueuedStatement {
   readonly statement: Statement;
   readonly text: string;
-  /** Statements submitted together: when one fails, the rest of them is not sent. */
+  /**
+   * Identifies the statements that were submitted together. If one fails, the rest of the batch is
+   * not sent.
+   */
   readonly batch: number;
 }
 
-/** Statements submitted together, each with the text to show: what a person wrote, where that is one. */
+/**
+ * Builds the queue entries for statements submitted together. A single statement keeps the `text`
+ * that the user typed, if any. Otherwise the SQL is generated from each statement.
+ */
 export const toStatementBatch = (
   statements: readonly Statement[],
   text: string,
@@ -42,7 +51,9 @@ export const toStatementBatch = (
     batch,
   }));
 
-/** What an application sends first when a statement inside its transaction has failed. */
+/**
+ * Returns the ROLLBACK that an application client sends after a statement in its transaction fails.
+ */
 export const queuedRollback = (batch: number): QueuedStatement => ({
   statement: { kind: 'rollback' },
   text: 'ROLLBACK',

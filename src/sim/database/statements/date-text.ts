@@ -11,7 +11,7 @@ const isLeapYear = (year: number): boolean =>
 const daysInMonth = (year: number, month: number): number =>
   (DAYS_PER_MONTH[month - 1] ?? 0) + (month === 2 && isLeapYear(year) ? 1 : 0);
 
-/** A day as "2024-02-29"; null for what is none. */
+/** Normalizes a date to the form "2024-02-29". Returns null if it is invalid. */
 export function normalizeDate(text: string): string | null {
   const [, year = '', month, day] = DATE_PATTERN.exec(text.trim()) ?? [];
   const [m, d] = [Number(month), Number(day)];
@@ -19,7 +19,10 @@ export function normalizeDate(text: string): string | null {
   return `${year}-${padTwoDigits(m)}-${padTwoDigits(d)}`;
 }
 
-/** A day and time as "2024-02-29 12:30:00", with so many digits of the second; null for what is none. */
+/**
+ * Normalizes a datetime to the form "2024-02-29 12:30:00", truncated or padded to `fraction`
+ * fractional digits. Returns null if it is invalid.
+ */
 export function normalizeDateTime(text: string, fraction: number): string | null {
   const [day = '', time = '0:0', trailing] = text.trim().split(/[ T]+/);
   const date = normalizeDate(day);
@@ -30,7 +33,11 @@ export function normalizeDateTime(text: string, fraction: number): string | null
   return `${date} ${padTwoDigits(h)}:${padTwoDigits(m)}:${padTwoDigits(s)}${parts}`;
 }
 
-/** The same with the digits that are too many rounded, not cut off. */
+/**
+ * Rounds a datetime to `fraction` fractional digits, carrying into the larger fields. The result
+ * still has six digits, so the caller must truncate it with `normalizeDateTime`. Returns null if
+ * the text is invalid.
+ */
 export function roundDateTime(text: string, fraction: number): string | null {
   const exact = normalizeDateTime(text, 6);
   if (exact === null || (exact[20 + fraction] ?? '0') < '5') return exact;
@@ -49,7 +56,7 @@ export function roundDateTime(text: string, fraction: number): string | null {
   for (let at = 6; at >= 0; at--) {
     const [sum, limit] = [(parts[at] ?? 0) + carry, limits[at] ?? 0];
     carry = sum >= limit ? 1 : 0;
-    // Months and days begin at 1.
+    // Months and days wrap around to 1, and the other fields to 0.
     parts[at] = carry ? Number(at <= 2) : sum;
   }
   const fractionDigits = String(parts[6]).padStart(6, '0');
@@ -57,8 +64,8 @@ export function roundDateTime(text: string, fraction: number): string | null {
 }
 
 /**
- * What a clock shows inside a run, to the microsecond. A run has no date of its own: it begins as the year
- * 2000 does.
+ * Formats simulated time as a datetime with microsecond precision. Every run starts at 2000-01-01
+ * 00:00:00.
  */
 export function simTimeToDateTime(atUs: number): string {
   const seconds = Math.floor(atUs / SECOND_US);

@@ -2,18 +2,18 @@ import type { Value } from '../ids.ts';
 import type { ColumnType } from './column-type.ts';
 import type { TableName } from './table.ts';
 
-/** What DEFAULT says: a value, or the time of the INSERT. */
+/** The value of a DEFAULT clause: a constant or CURRENT_TIMESTAMP. */
 export type DefaultValue = Value | { readonly is: 'now' };
 
 export interface ColumnDefinition {
   readonly name: string;
   readonly type: ColumnType;
   readonly notNull: boolean;
-  /** What DEFAULT says, if it is there. */
+  /** The value of the DEFAULT clause, if there is one. */
   readonly default?: DefaultValue | undefined;
-  /** AUTO_INCREMENT. */
+  /** Set if the column is AUTO_INCREMENT. */
   readonly counts?: true;
-  /** ON UPDATE CURRENT_TIMESTAMP. */
+  /** Set if the column has ON UPDATE CURRENT_TIMESTAMP. */
   readonly renews?: true;
   readonly comment?: string;
 }
@@ -30,17 +30,26 @@ export interface CreateTable {
   readonly columns: readonly ColumnDefinition[];
   readonly primaryKey: string;
   readonly ifMissing: boolean;
-  /** Columns of the indexes asked for. There are none but the primary key's: the answer says so. */
+  /**
+   * The columns of each requested secondary index. Secondary indexes are not created, and the
+   * result message reports that.
+   */
   readonly indexes?: readonly (readonly string[])[];
-  /** The collation asked for, where text here is compared otherwise: the answer says so. */
+  /**
+   * The requested collation, if it differs from the simulated one. It is ignored, and the result
+   * message reports that.
+   */
   readonly collate?: string;
   readonly comment?: string;
-  /** What AUTO_INCREMENT begins with; 1 when it is left out. */
+  /** The initial AUTO_INCREMENT value (default 1). */
   readonly countsFrom?: number;
 }
 
 export interface AddedColumn extends ColumnDefinition {
-  /** AFTER: it has to name the column that is the last until then. */
+  /**
+   * The column named by AFTER. It must be the current last column, because columns can only be
+   * appended.
+   */
   readonly after?: string;
 }
 
@@ -54,7 +63,7 @@ export interface AlterTable {
 interface DropDatabase {
   readonly kind: 'drop-database';
   readonly name: string;
-  /** IF EXISTS: without it there is nothing to do. */
+  /** Set by IF EXISTS: a missing database is then not an error. */
   readonly ifThere: boolean;
 }
 
@@ -69,20 +78,19 @@ interface TruncateTable {
   readonly name: TableName;
 }
 
-/** What takes tables away, or their rows. */
 export type DropOrTruncate = DropDatabase | DropTables | TruncateTable;
 
-/** What changes the catalogue. */
+/** A statement that modifies the catalog. */
 export type DdlStatement = CreateDatabase | CreateTable | AlterTable | DropOrTruncate;
 
 /** True for DDL: CREATE, ALTER, DROP and TRUNCATE. */
 export const isDdlStatement = ({ kind }: { readonly kind: string }): boolean =>
   /^(?:create|alter|drop|truncate)-/.test(kind);
 
-/** What only reads the catalogue. */
+/** A statement that only reads the catalog. */
 export type ShowStatement =
   | { readonly kind: 'show-databases'; readonly like?: string }
   | { readonly kind: 'show-tables'; readonly database?: string; readonly like?: string }
-  /** DESCRIBE, and SHOW COLUMNS. */
+  /** DESCRIBE or SHOW COLUMNS. */
   | { readonly kind: 'describe'; readonly table: TableName }
   | { readonly kind: 'show-create-table'; readonly table: TableName };

@@ -4,14 +4,18 @@ import { printColumnType } from './print-column-type.ts';
 import type { Column } from './table.ts';
 
 /**
- * What volumes of engine 2 refuse, where those of today convert: a number for text, text for a number. Their
- * runs go on as they went. Types that came later always convert.
+ * Type checks for volumes of engine version 2, which reject a number for a text column and text for
+ * an integer column. Newer versions convert such values; the checks remain so that old runs replay
+ * identically. Column types added after version 2 always convert.
  */
 
-/** The longest VARCHAR there. */
+/** The maximum VARCHAR length in engine version 2. */
 export const LEGACY_MAX_VARCHAR_LENGTH = 255;
 
-/** Why such a volume does not keep a value, or null when it may. */
+/**
+ * Returns the error that engine version 2 reports for storing `literal` in the column, or null if
+ * it is allowed.
+ */
 export function validateLegacyValue(column: Column, literal: Key): string | null {
   if (!isTypeMismatch(column, literal)) return null;
   const { name, type } = column;
@@ -20,7 +24,10 @@ export function validateLegacyValue(column: Column, literal: Key): string | null
     : `Column ${name} is ${printColumnType(type)}: give it a whole number, not text.`;
 }
 
-/** Why it compares nothing with a value, or null when it may. */
+/**
+ * Returns the error that engine version 2 reports for comparing the column with `literal`, or null
+ * if it is allowed.
+ */
 export function validateLegacyComparison(column: Column, literal: Key): string | null {
   if (!isTypeMismatch(column, literal)) return null;
   const { name, type } = column;
@@ -28,7 +35,10 @@ export function validateLegacyComparison(column: Column, literal: Key): string |
   return `Column ${name} is ${printColumnType(type)}: compare it with ${hint}.`;
 }
 
-/** Why it does not copy from one column to another, or null when it may. */
+/**
+ * Returns the error that engine version 2 reports for assigning one column to another, or null if
+ * it is allowed.
+ */
 export const validateLegacyColumnCopy = (to: Column, from: Column, name: string): string | null =>
   [to, from].some(({ type }) => type.kind === 'varchar')
     ? `Only numbers can be copied or added: ${to.name} and ${name} must be INT or BIGINT.`

@@ -1,6 +1,6 @@
 import type { ColumnType } from './column-type.ts';
 
-/** A column type as SQL writes it: "VARCHAR(40)". */
+/** Formats a column type as SQL, for example "VARCHAR(40)". */
 export function printColumnType(type: ColumnType): string {
   switch (type.kind) {
     case 'varchar':

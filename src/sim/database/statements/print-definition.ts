@@ -75,7 +75,7 @@ const printDefault = (defaultValue: NonNullable<ColumnDefinition['default']> | n
     ? 'CURRENT_TIMESTAMP'
     : printLiteral(defaultValue);
 
-/** The statement that makes a table like this one, for SHOW CREATE TABLE. */
+/** Reconstructs a table's CREATE TABLE statement, for SHOW CREATE TABLE. */
 export function toCreateTable({ name: table, columns, key, next, comment }: Table): CreateTable {
   return {
     kind: 'create-table',

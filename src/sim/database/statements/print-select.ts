@@ -28,7 +28,7 @@ const printOrderBy = (
     ? ''
     : ` ORDER BY ${order.map((each) => printOrderItem(each, select)).join(', ')}`;
 
-/** The rows that an UPDATE or DELETE changes. */
+/** Formats the WHERE, ORDER BY and LIMIT clauses of an UPDATE or DELETE. */
 export function printRowSelection({
   table,
   where: conditions,
@@ -69,7 +69,10 @@ function printExpression(output: Expression): string {
   return `${of.toUpperCase()}(${distinct ? 'DISTINCT ' : ''}${argument})`;
 }
 
-/** A column is named with its table where something selected bears its name: that would be meant. */
+/**
+ * Formats an ORDER BY item. The column is qualified with its table if a select alias has the same
+ * name, because the alias would take precedence.
+ */
 function printOrderItem(
   { by, descending }: OrderByItem,
   { columns, table }: Pick<Select, 'columns' | 'table'>,
@@ -83,13 +86,16 @@ function printOrderItem(
   return descending ? `${column} DESC` : column;
 }
 
-/** SQL knows no OFFSET without a LIMIT. */
+/** MySQL does not allow OFFSET without LIMIT, so a very large limit is printed if there is none. */
 function printLimit(limit: number | null, offset: number | undefined): string {
   if (offset !== undefined) return ` LIMIT ${limit ?? Number.MAX_SAFE_INTEGER} OFFSET ${offset}`;
   return limit === null ? '' : ` LIMIT ${limit}`;
 }
 
-/** A WHERE with a space before it, or nothing. */
+/**
+ * Formats a WHERE clause with a leading space, or returns an empty string if there are no
+ * conditions.
+ */
 function printWhere(conditions: readonly WhereCondition[]): string {
   const [first, second] = conditions;
   if (first === undefined) return '';
@@ -115,7 +121,10 @@ function printOr({ of }: OrCondition, parenthesize: boolean): string {
   return parenthesize ? `(${text})` : text;
 }
 
-/** Alternatives that are the values of one column, as IN; null when they are not. */
+/**
+ * Formats the alternatives as an IN list if they are all equality tests on the same column.
+ * Otherwise returns null.
+ */
 function printInList(alternatives: OrCondition['of']): string | null {
   const values: string[] = [];
   let column: string | null = null;

@@ -9,14 +9,17 @@ import {
 import type { ComparisonOperator, RowSelection, Select, WhereCondition } from './select.ts';
 import type { Assignment, IsolationLevel, Statement } from './statement.ts';
 
-/** How statements are written that the built-in workload never has. */
+/** Lazily loaded printers for the statements that the built-in workload never sends. */
 export const lazyStatementPrinters = new Lazy<
   typeof import('./print-definition.ts') &
     typeof import('./print-select.ts') &
     typeof import('./print-system.ts')
 >();
 
-/** A statement as SQL, on one line and without a semicolon. Parsing it gives the same statement. */
+/**
+ * Formats a statement as one line of SQL without a semicolon. Parsing the text yields the same
+ * statement.
+ */
 export function printStatement(statement: Statement): string {
   switch (statement.kind) {
     case 'begin':
@@ -81,7 +84,7 @@ function printBegin({ readOnly, snapshot }: StatementOfKind<'begin'>): string {
   return modes.length === 0 ? 'BEGIN' : `START TRANSACTION ${modes.join(', ')}`;
 }
 
-/** An isolation level as SQL writes it. */
+/** Formats an isolation level as SQL, for example "READ COMMITTED". */
 export const printIsolationLevel = (level: IsolationLevel): string =>
   level.replace('-', ' ').toUpperCase();
 
@@ -97,7 +100,10 @@ const isComparison = (
 ): condition is Extract<WhereCondition, { is: ComparisonOperator }> =>
   /^[!<=>]+$/.test(condition.is);
 
-/** A WHERE that only says which keys it wants; what else chooses rows is written by who knows more. */
+/**
+ * Formats a WHERE clause that consists only of simple comparisons. Anything else is delegated to
+ * the lazily loaded `printRowSelection`.
+ */
 function printSimpleWhere(statement: RowSelection): string {
   const { where, order, limit } = statement;
   const bounds = where.filter(isComparison);

@@ -2,7 +2,10 @@ import type { Value } from '../ids.ts';
 import type { SelectValues, ValueExpr } from './statement.ts';
 import type { TableName } from './table.ts';
 
-/** Words of SQL that are likely as names; quoted, any name is one. */
+/**
+ * Matches a name that needs no quoting, unless it is in `RESERVED_WORDS` (the SQL keywords likely
+ * to be used as names).
+ */
 const BARE_IDENTIFIER = /^[a-z_][a-z0-9_]*$/i;
 const RESERVED_WORDS = new Set(
   'add all and as asc between by case check column create cross database databases default delete desc distinct drop else end exists from group having if in index insert int into is join key left like limit not null on or order outer primary right rollback select set show start table tables then to union update use using values when where with'.split(
@@ -10,7 +13,7 @@ const RESERVED_WORDS = new Set(
   ),
 );
 
-/** A name as SQL writes it: in backquotes where it needs them. */
+/** Formats an identifier, adding backticks if it needs quoting. */
 export const printIdentifier = (text: string): string =>
   BARE_IDENTIFIER.test(text) && !RESERVED_WORDS.has(text.toLowerCase())
     ? text
@@ -40,7 +43,7 @@ export const printValueExpr = (
 ): string =>
   typeof value === 'object' && value !== null ? FUNCTIONS[value.is] : printLiteral(value);
 
-/** A value with its alias, unless that is how it is written. */
+/** Formats a selected value, omitting the alias if it equals the default column title. */
 export function printAliasedValue({ value, as }: SelectValues['columns'][number]): string {
   const text = printValueExpr(value);
   return as === (typeof value === 'string' ? value : text)

@@ -3,15 +3,24 @@ import type { TableName } from './table.ts';
 
 export type ComparisonOperator = '=' | '!=' | '<' | '<=' | '>' | '>=';
 
-/** One condition of a WHERE; all of them must hold. Those on the primary key narrow the scan. */
+/**
+ * One condition of a WHERE clause. Conditions in a list are combined with AND, and those on the
+ * primary key narrow the scan.
+ */
 export type WhereCondition =
   | { readonly column: string; readonly is: ComparisonOperator; readonly value: number | string }
   | { readonly column: string; readonly is: 'null' | 'not-null' }
-  /** `%` stands for any text, `_` for one character, and what follows a backslash for itself. */
+  /**
+   * In the pattern, `%` matches any string, `_` matches one character, and a backslash escapes the
+   * next character.
+   */
   | { readonly column: string; readonly is: 'like' | 'not-like'; readonly value: string }
   | OrCondition;
 
-/** All conditions of at least one alternative hold. Without alternatives nothing does. */
+/**
+ * An OR of alternatives, each a list of conditions combined with AND. It is false if there are no
+ * alternatives.
+ */
 export interface OrCondition {
   readonly is: 'any';
   readonly of: readonly (readonly WhereCondition[])[];
@@ -19,16 +28,16 @@ export interface OrCondition {
 
 export type AggregateName = 'count' | 'min' | 'max' | 'sum' | 'avg';
 
-/** One number for all rows. Values that are NULL do not count. */
+/** An aggregate function over all selected rows. NULL values are ignored. */
 export interface Aggregate {
   readonly of: AggregateName;
-  /** null: the rows themselves are counted. */
+  /** The column to aggregate, or null for COUNT(*). */
   readonly column: string | null;
   readonly distinct?: true;
   readonly as?: string;
 }
 
-/** What a SELECT answers in one place: a column, all of them, something made of them, or a value. */
+/** One item of a select list: a column with an optional alias, `*`, an aggregate or a constant. */
 export type SelectItem =
   | string
   | { readonly column: string; readonly as: string }
@@ -41,7 +50,7 @@ export interface OrderByItem {
   readonly descending: boolean;
 }
 
-/** Which rows an UPDATE or DELETE changes. */
+/** The clauses that select the rows of an UPDATE or DELETE. */
 export interface RowSelection {
   readonly table: TableName;
   readonly where: readonly WhereCondition[];
@@ -58,6 +67,9 @@ export interface Select {
   readonly offset?: number;
   readonly order?: readonly OrderByItem[];
   readonly distinct?: true;
-  /** FOR UPDATE, or LOCK IN SHARE MODE: it reads the newest versions, and keeps others from changing them. */
+  /**
+   * FOR UPDATE or LOCK IN SHARE MODE. A locking read returns the newest row versions and blocks
+   * other transactions from changing them.
+   */
   readonly lock?: 'update' | 'share';
 }

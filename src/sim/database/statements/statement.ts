@@ -1,15 +1,30 @@
+/**
+ * The syntax tree of the supported MySQL subset. The engine executes `Statement` values, never SQL
+ * text, and returns a `QueryResult`.
+ *
+ * `select.ts`, `definition.ts` and `system.ts` define the nodes for queries, DDL and system
+ * statements. `table.ts`, `column-type.ts` and `schema.ts` describe tables as the catalog stores
+ * them. `column-value.ts` and `typed-value.ts` convert between SQL literals and stored values, and
+ * `print-statement.ts` turns a statement back into SQL.
+ */
 import type { Value } from '../ids.ts';
 import type { DdlStatement, ShowStatement } from './definition.ts';
 import type { RowSelection, Select } from './select.ts';
 import type { SystemStatement } from './system.ts';
 import type { TableName } from './table.ts';
 
-/** What a statement gives for a column: a value, or one that is known only when it runs. */
+/**
+ * A column value in a statement: a constant, or DEFAULT, NOW(), CURDATE() or LAST_INSERT_ID(),
+ * which are evaluated at execution time.
+ */
 export type ValueExpr = Value | { readonly is: 'default' | 'now' | 'today' | 'last-id' };
 
 export type ArithmeticOperator = '+' | '-' | '*' | '/';
 
-/** Arithmetic with values, the row's columns, and those that VALUES(…) names. */
+/**
+ * An arithmetic expression over constants, columns of the row (`of`) and VALUES(col) references
+ * (`inserted`).
+ */
 export type ArithmeticExpr =
   | Value
   | { readonly of: string }
@@ -21,8 +36,11 @@ export type ArithmeticExpr =
     };
 
 /**
- * `column = value`, or `column = of + plus`, where what is added may be a decimal, as text. VALUES(…) in
- * ON DUPLICATE KEY UPDATE is what would have been inserted.
+ * One assignment of a SET clause, in one of these forms:
+ * - `value`: a constant or a function call.
+ * - `of` and `plus`: a column plus a number. A decimal number is given as a string.
+ * - `inserted`: VALUES(col) in ON DUPLICATE KEY UPDATE, the value that would have been inserted.
+ * - `term`: an arithmetic expression.
  */
 export type Assignment =
   | { readonly column: string; readonly value: ValueExpr }
@@ -31,16 +49,20 @@ export type Assignment =
   | { readonly column: string; readonly term: ArithmeticExpr };
 
 /**
- * Which commits the SELECTs of one transaction see: those at its first SELECT, or at each one's own start.
+ * With `repeatable-read`, all SELECTs of a transaction use the snapshot taken by the first. With
+ * `read-committed`, each SELECT takes a new snapshot.
  */
 export type IsolationLevel = 'repeatable-read' | 'read-committed';
 
-/** What reads at a replica wait for: nothing, their session's writes, or all commits before them. */
+/**
+ * The writes that a read on a replica waits for: none (`eventual`), those of its own session
+ * (`session`), or all earlier commits (`global`).
+ */
 export type ReadConsistency = 'eventual' | 'session' | 'global';
 
 /**
- * What a session may ask for: a closed tree, so that a run never depends on a parser's version.
- * Rows come in key order.
+ * The syntax tree of an SQL statement. Runs store these trees rather than SQL text, so a replay
+ * does not depend on the parser's version. Queries return rows in primary key order by default.
  */
 export type Statement =
   | Select
@@ -52,10 +74,16 @@ export type Statement =
   | {
       readonly kind: 'insert';
       readonly table: TableName;
-      /** null: the table's own order; missing trailing values take their default. */
+      /**
+       * The listed columns, or null for all columns in table order. With null, omitted trailing
+       * values take their defaults.
+       */
       readonly columns: readonly string[] | null;
       readonly rows: readonly (readonly ValueExpr[])[];
-      /** ON DUPLICATE KEY UPDATE; empty: a duplicate is an error. Or INSERT IGNORE, or REPLACE. */
+      /**
+       * How to handle a duplicate key: the assignments of ON DUPLICATE KEY UPDATE, INSERT IGNORE,
+       * or REPLACE. An empty list makes a duplicate an error.
+       */
       readonly onDuplicate: readonly Assignment[] | 'ignore' | 'replace';
     }
   | (RowSelection & { readonly kind: 'update'; readonly set: readonly Assignment[] })
@@ -64,14 +92,22 @@ export type Statement =
   | {
       readonly kind: 'begin';
       readonly readOnly?: true;
-      /** WITH CONSISTENT SNAPSHOT: its read view is taken at once, not by the first SELECT. */
+      /**
+       * WITH CONSISTENT SNAPSHOT: takes the read view immediately instead of at the first SELECT.
+       */
       readonly snapshot?: true;
     }
   /** SAVEPOINT, ROLLBACK TO and RELEASE SAVEPOINT. */
   | { readonly kind: 'savepoint' | 'rollback-to' | 'release-savepoint'; readonly name: string }
-  /** SET SESSION TRANSACTION ISOLATION LEVEL: for the session's next transactions. */
+  /**
+   * SET SESSION TRANSACTION ISOLATION LEVEL, which applies to the session's subsequent
+   * transactions.
+   */
   | { readonly kind: 'set-isolation'; readonly level: IsolationLevel }
-  /** SET aurora_replica_read_consistency: a replica forwards the session's writes, unless it is empty. */
+  /**
+   * SET aurora_replica_read_consistency. A non-empty level makes a replica forward the session's
+   * writes to the writer.
+   */
   | { readonly kind: 'set-consistency'; readonly level: ReadConsistency | '' }
   /** SET aurora_read_replica_read_committed: lets the session use READ COMMITTED on a replica. */
   | { readonly kind: 'set-read-committed'; readonly on: boolean }
@@ -89,13 +125,16 @@ export interface SelectValues {
   }[];
 }
 
-/** Asks which pages another statement would look at, without doing it. */
+/** EXPLAIN: lists the pages that a statement would read, without executing it. */
 export interface Explain {
   readonly kind: 'explain';
   readonly of: Extract<Statement, { readonly kind: 'select' | 'update' | 'delete' }>;
 }
 
-/** What a finished statement answers. */
+/**
+ * The result of a successful statement: either rows, or the number of changed rows and a status
+ * message (`says`).
+ */
 export type QueryResult =
   | {
       readonly kind: 'rows';
@@ -106,6 +145,6 @@ export type QueryResult =
       readonly kind: 'done';
       readonly changed: number;
       readonly says: string;
-      /** A SET was accepted but has no effect. */
+      /** Set if a SET statement was accepted but has no effect. */
       readonly ignored?: true;
     };

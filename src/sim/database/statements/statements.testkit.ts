@@ -2,7 +2,10 @@ import type { Statement } from './statement.ts';
 
 type Rows = readonly (readonly (number | string | null)[])[];
 
-/** The statements that change rows of the table `orders`, in a named database or the session's own. */
+/**
+ * Returns builders for statements that modify the `orders` table. A null `database` means the
+ * session's current database.
+ */
 export function ordersTableStatements(database: string | null) {
   const table = { database, table: 'orders' };
   const where = (id: number) => [{ column: 'id', is: '=', value: id }] as const;

@@ -1,16 +1,19 @@
 import type { Value } from '../ids.ts';
 import type { Select } from './select.ts';
 
-/** `@@name`, or `@@GLOBAL.name`: what new sessions begin with. */
+/**
+ * A system variable: `@@name` for the session's value, or `@@GLOBAL.name` for the value that new
+ * sessions start with.
+ */
 export interface SystemVariable {
   readonly is: 'variable';
   readonly name: string;
   readonly global?: true;
 }
 
-/** What `ALTER SYSTEM SIMULATE` can ask for (AWS documentation: Fault injection). */
+/** A fault that `ALTER SYSTEM SIMULATE` can inject (AWS documentation: Fault injection). */
 export type FaultInjection =
-  /** Of all replicas, or of one. */
+  /** Fails the named replica, or all replicas if `replica` is null. */
   | { readonly is: 'replica-failure'; readonly replica: string | null }
   | { readonly is: 'disk-failure'; readonly in: DiskFaultTarget }
   | {
@@ -20,10 +23,13 @@ export type FaultInjection =
       readonly toMs: number;
     };
 
-/** A protection group or a storage node by its number from 0; null for the whole volume. */
+/**
+ * The zero-based index of a protection group (`disk`) or a storage node (`node`), or null for the
+ * whole volume.
+ */
 export type DiskFaultTarget = { readonly of: 'disk' | 'node'; readonly index: number } | null;
 
-/** What is asked of an instance about itself, or done to it: no page is looked at. */
+/** A statement that inspects the instance itself or injects a fault. It reads no pages. */
 export type SystemStatement = { readonly kind: 'system' } & (
   | {
       readonly does: 'select-variables';
@@ -37,13 +43,13 @@ export type SystemStatement = { readonly kind: 'system' } & (
     }
   | { readonly does: 'show-variables'; readonly like: string; readonly global?: true }
   | { readonly does: 'show-volume-status' }
-  /** Of `information_schema.replica_host_status`. */
+  /** A SELECT from `information_schema.replica_host_status`. */
   | { readonly does: 'select-replicas'; readonly select: Select }
   | { readonly does: 'crash'; readonly what: 'instance' | 'dispatcher' | 'node' }
   | {
       readonly does: 'simulate';
       readonly fault: FaultInjection;
-      /** How much fails, in parts per million. */
+      /** The failure rate, in parts per million. */
       readonly ppm: number;
       readonly seconds: number;
     }

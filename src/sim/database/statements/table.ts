@@ -2,7 +2,9 @@ import type { Key, PageNo, TxnId, Value } from '../ids.ts';
 import type { ColumnType } from './column-type.ts';
 import type { TableSchema } from './schema.ts';
 
-/** A table's name; without a database it is looked up in the session's current one. */
+/**
+ * A table name. If `database` is null, the table is looked up in the session's current database.
+ */
 export interface TableName {
   readonly database: string | null;
   readonly table: string;
@@ -12,47 +14,55 @@ export interface Column {
   readonly name: string;
   readonly type: ColumnType;
   readonly nullable: boolean;
-  /** What a missing value becomes. */
+  /** The stored value to use when an INSERT omits the column. */
   readonly default: Value;
-  /** No DEFAULT and no NULL: every INSERT must give a value. */
+  /** True if the column is NOT NULL and has no DEFAULT, so every INSERT must provide a value. */
   readonly required: boolean;
-  /** A missing value becomes the time. */
+  /** DEFAULT CURRENT_TIMESTAMP: an INSERT that omits the column sets it to the current time. */
   readonly stamps?: true;
-  /** So does one that an UPDATE leaves out. */
+  /** ON UPDATE CURRENT_TIMESTAMP: an UPDATE that omits the column sets it to the current time. */
   readonly renews?: true;
-  /** AUTO_INCREMENT: a missing value becomes the next number of the table. */
+  /** AUTO_INCREMENT: an INSERT that omits the column uses the table's next counter value. */
   readonly counts?: true;
   readonly comment?: string;
-  /** The ALTER TABLE that added it: who reads as of before does not see it. */
+  /**
+   * The ALTER TABLE transaction that added the column. The column is hidden from older read views.
+   */
   readonly since?: TxnId;
 }
 
-/** How the values of a whole volume are compared, which its catalogue says. */
+/** Volume-wide rules for comparing values, stored in the catalog. */
 export interface ComparisonOptions {
   /**
-   * Text is compared and values are converted as MySQL does it; without it by code unit and not at all, as in
-   * volumes of engine 2.
+   * If set, text comparisons and type conversions follow MySQL. Otherwise, as in engine version 2,
+   * text is compared by code unit and values are not converted.
    */
   readonly collated?: true;
-  /** Days and times are compared as moments; without it as far as their columns have digits, as up to engine 5. */
+  /**
+   * If set, dates and times are compared at full precision. Otherwise, as in engine versions up to
+   * 5, they are compared only at the column's precision.
+   */
   readonly exactTimes?: true;
 }
 
-/** A table as the catalogue page holds it. */
+/** A table's entry in the catalog page. */
 export interface Table extends ComparisonOptions {
   readonly name: string;
   readonly columns: readonly Column[];
   /** Index of the primary key in `columns`. */
   readonly key: number;
-  /** Root page of its clustered B+tree; a split of the root keeps the number. */
+  /**
+   * The root page of the table's clustered B+tree. The page number stays the same when the root
+   * splits.
+   */
   readonly root: PageNo;
   /**
-   * The transaction that emptied the table, or made it anew under the name of a dropped one: who reads as
-   * of before would take it for empty.
+   * The transaction that truncated the table, or recreated it after a DROP. Older read views must
+   * not read the table, because it would wrongly appear empty.
    */
   readonly since?: TxnId;
   readonly schema?: TableSchema;
-  /** What AUTO_INCREMENT gives next. */
+  /** The next AUTO_INCREMENT value. */
   readonly next?: number;
   readonly comment?: string;
 }
@@ -62,22 +72,24 @@ export interface DatabaseEntry {
   readonly tables: readonly Table[];
 }
 
-/** A tree that is no table's any more: its pages are given back once nobody can read them. */
+/**
+ * The B+tree of a dropped or truncated table. Its pages are freed once no read view can access
+ * them.
+ */
 export interface DroppedTree {
   readonly root: PageNo;
-  /** Who dropped it. */
+  /** The transaction that dropped the tree. */
   readonly txn: TxnId;
 }
 
-/** A row's primary key; a key is never NULL. */
+/** Returns a row's primary key, which is never NULL. */
 export const primaryKeyOf = (table: Table, values: readonly Value[]): Key => values[table.key] ?? 0;
 
-/** Names are compared without regard to case. */
+/** Compares SQL identifiers case-insensitively. */
 export const isSameName = (a: string, b: string): boolean =>
   a === b || a.toLowerCase() === b.toLowerCase();
 
-/** Of one table. */
 export const MAX_TABLE_COLUMNS = 32;
 
-/** What a catalogue page has room for: so many of each in the whole volume. */
+/** The capacity of the catalog page. Each limit applies to the volume as a whole. */
 export const CATALOG_LIMITS = { databases: 16, tables: 32, columns: 200 } as const;

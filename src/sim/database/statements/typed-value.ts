@@ -17,9 +17,9 @@ import type { Column } from './table.ts';
 export { simTimeToDateTime } from './date-text.ts';
 
 /**
- * What a row keeps for a value as SQL writes it, or why the column cannot hold it. Numbers in quotes and
- * text without are taken, as in MySQL: `'1'` for 1, but where nothing `converts`. Numbers with a fraction come
- * as text.
+ * Converts an SQL literal to its stored form, or returns an error if it does not fit the column. If
+ * `converts` is true, quoted numbers such as `'1'` are accepted for numeric columns and numbers for
+ * text columns, as in MySQL. Decimal literals are passed as strings.
  */
 export function toStoredValue(column: Column, literal: Value, converts: boolean): Result<Value> {
   const { name, type, nullable } = column;
@@ -30,7 +30,6 @@ export function toStoredValue(column: Column, literal: Value, converts: boolean)
   return nullable ? ok(null) : err(`Column ${name} cannot be NULL: give it a value.`);
 }
 
-/** What is kept for a value that is not NULL. */
 function toStoredNonNull(name: string, type: ColumnType, literal: Key): Result<Key> {
   switch (type.kind) {
     case 'varchar':
@@ -62,9 +61,9 @@ function toStoredText(
   input: string,
 ): Result<string> {
   const limit = type.kind === 'text' ? TYPE_LIMITS.text : type.length;
-  // MySQL gives back a CHAR without the spaces at its end.
+  // MySQL strips trailing spaces from CHAR values.
   const text = type.kind === 'char' ? input.replace(/ +$/, '') : input;
-  // No text has more characters than code units, and most are short.
+  // Fast path: a string never has more characters than UTF-16 code units.
   if (text.length <= limit) return ok(text);
   const length = [...text].length;
   if (length <= limit) return ok(text);
@@ -98,7 +97,10 @@ function toStoredInteger(
   );
 }
 
-/** A decimal is kept as a whole number of its last digit; more digits than it has are rounded. */
+/**
+ * Converts a decimal to a scaled integer (19.99 becomes 1999 at scale 2), rounding any excess
+ * digits.
+ */
 function toStoredDecimal(
   name: string,
   type: Extract<ColumnType, { readonly kind: 'decimal' }>,
@@ -120,8 +122,9 @@ function toStoredDecimal(
 }
 
 /**
- * What a column's values are compared with for a value in a WHERE, or why there is nothing to compare. It
- * need not fit the column: every TINYINT is below 1000.
+ * Converts a WHERE literal to a form comparable with the column's stored values, or returns an
+ * error if the types are incompatible. The literal need not fit the column: a TINYINT can be
+ * compared with 1000.
  */
 export function toComparableValue(column: Column, literal: Key, converts: boolean): Result<Key> {
   const { name, type } = column;
@@ -164,18 +167,24 @@ export function formatDecimal(value: number | bigint, scale: number): string {
   return scale === 0 ? `${sign}${digits}` : `${sign}${digits.slice(0, at)}.${digits.slice(at)}`;
 }
 
-/** What people see of what a row keeps: a DECIMAL(9,2) of 1999 is 19.99. */
+/**
+ * Converts a stored value to its display form. For example, 1999 in a DECIMAL(9,2) column is
+ * displayed as 19.99.
+ */
 export const toDisplayValue = (type: ColumnType, value: Value): Value =>
   type.kind === 'decimal' && typeof value === 'number' ? formatDecimal(value, type.scale) : value;
 
-/** The same of a sum or an average of what rows keep, which may be digits as text. */
+/** Converts an aggregate of stored values to its display form. `total` may be a numeric string. */
 export function aggregateToDisplayValue(type: ColumnType, total: Value): Value {
   if (type.kind !== 'decimal' || type.scale === 0 || total === null) return total;
   const [integerPart = '', fractionPart = ''] = String(total).split('.');
   return formatDecimal(BigInt(integerPart + fractionPart), type.scale + fractionPart.length);
 }
 
-/** A column's value and a number more, as SQL would write the sum. NULL plus anything is NULL. */
+/**
+ * Adds `plus` to a stored value and returns the sum as an SQL literal. The result is NULL if either
+ * operand is NULL.
+ */
 export function addToStoredValue(type: ColumnType, value: Value, plus: Value): Value {
   if (value === null || plus === null) return null;
   if (type.kind === 'double') return Number(value) + Number(plus);

@@ -10,8 +10,8 @@ import { abortTransaction } from './outcome.ts';
 import { isUndoPinnedBy } from './undo-space.ts';
 
 /**
- * Puts a session to sleep until a row is free, unless that would close a ring of waits: then the youngest
- * transaction of the ring is rolled back, and its session hears why.
+ * Suspends a session until a row lock is free. If waiting would cause a deadlock, aborts the
+ * youngest transaction in the cycle with a deadlock error.
  */
 export function waitForRowLock(db: Database, id: SessionId, wait: SessionWait): StatementProgress {
   const cycle = findWaitCycle(db, id, wait);
@@ -23,9 +23,10 @@ export function waitForRowLock(db: Database, id: SessionId, wait: SessionWait): 
 }
 
 /**
- * The sessions that would wait for each other in a ring if this one began to wait, itself first; null
- * when there is none. A session waits for one lock and a lock has one holder, so the way is a line. Who
- * waits for undo space that only the others' transactions keep is in the ring as well.
+ * Returns the cycle of sessions that would deadlock if session `id` started waiting, with `id`
+ * first, or null if there is none. Each session waits for one lock and each lock has one holder, so
+ * the search follows a single chain. The chain is also a deadlock if its last session waits for
+ * undo space that the chain's own transactions pin.
  */
 function findWaitCycle(
   db: Database,
@@ -44,7 +45,7 @@ function findWaitCycle(
   return next?.reason === 'undo-full' && isUndoPinnedBy(db, next.group, cycle) ? cycle : null;
 }
 
-/** Of sessions in a ring, the one whose transaction began last. */
+/** Returns the session in the cycle whose transaction started last. */
 function youngestSession(db: Database, cycle: readonly SessionId[]): SessionId {
   const startOrder = (id: SessionId): number => get(db.sessions, id)?.txn?.age ?? 0;
   return cycle.reduce((youngest, each) =>
@@ -52,13 +53,16 @@ function youngestSession(db: Database, cycle: readonly SessionId[]): SessionId {
   );
 }
 
-/** Console sessions are numbered like their tabs. The workload's connections have no tab. */
+/**
+ * Returns a session's name for error messages. Console sessions are numbered like their tabs in the
+ * SQL console.
+ */
 const sessionLabel = (id: SessionId): string =>
   id < FIRST_CONSOLE_SESSION
     ? `application connection ${id}`
     : `session ${id - FIRST_CONSOLE_SESSION + 1}`;
 
-/** Why a transaction was chosen to end, in a sentence. */
+/** Builds the deadlock error message, which lists each session's wait and names the victim. */
 function deadlockMessage(
   db: Database,
   cycle: readonly SessionId[],

@@ -25,8 +25,9 @@ type CommitPhase = Extract<StatementPhase, { readonly kind: 'commit' }>;
 type UndoPhase = Extract<StatementPhase, { readonly kind: 'undo' }>;
 
 /**
- * Commits: one mini-transaction of one record, so that the commit record is a CPL and the test VDL ≥
- * commit LSN is exact (SIGMOD'17 §4.2.2). The session does not wait here; its reply does.
+ * Writes the commit record as its own MTR. The record is therefore a CPL, and the test VDL ≥ commit
+ * LSN is exact (SIGMOD'17 §4.2.2). This step does not wait for durability; only the reply to the
+ * client does.
  */
 export function runCommit(
   db: Database,
@@ -38,9 +39,11 @@ export function runCommit(
 }
 
 /**
- * Takes back one change of the transaction, the latest first, with a compensating record; when none is
- * left and the whole transaction goes, marks it as rolled back. It needs no undo space of its own, and
- * doing it again after a crash changes nothing: an entry counts only while the row still points to it.
+ * Reverts the transaction's latest remaining change with a compensation record. When a full
+ * rollback has no changes left, marks the transaction as rolled back.
+ *
+ * A rollback needs no undo space. It is also safe to repeat after a crash, because an undo entry is
+ * applied only if the row still points to it.
  */
 export function runUndo(
   db: Database,
@@ -93,15 +96,17 @@ function undoEntry(
 }
 
 /**
- * An intact chain leads to ever older entries. A writer that evicts an undo page before it is durable reads a stale
- * copy back and assigns the same slots again, so an entry can end up pointing to itself or to a newer one.
+ * True if the entry is older than the one just undone, as it always is in an intact chain. A writer
+ * that evicts an undo page before it is durable reads back a stale copy and reuses slots, so an
+ * entry can end up pointing to itself or to a newer entry.
  */
 const isOlderEntry = ({ nth }: UndoEntry, { lastNth }: UndoPhase): boolean =>
   lastNth === undefined || nth < lastNth;
 
 /**
- * What takes a change back. A version before that was a deletion nobody needs to see is not put back:
- * purge may have passed it already, and would not come again.
+ * Returns the delta that reverts a change. If the previous version is a deletion that all readers
+ * already see, the row is removed instead of restored: purge may have processed that deletion
+ * already and would not revisit it.
  */
 function compensatingDelta(db: Database, { before, key }: UndoEntry): PageDelta {
   if (before === null) return { kind: 'remove-row', key };

@@ -19,8 +19,9 @@ export function setLockWaitTimeout(db: Database, session: Session, seconds: numb
 }
 
 /**
- * A session that has come to wait for a row gets its deadline, and a turn then, which an earlier one replaces. DROP and
- * TRUNCATE get none: in MySQL they wait for a lock of another kind, for a year.
+ * Sets the deadline of a session that is waiting for a row lock, and schedules the session to run
+ * at that time. An earlier wake-up replaces the timer. DROP and TRUNCATE get no deadline, because
+ * in MySQL they wait for a metadata lock, whose timeout is one year.
  */
 export function armLockWaitTimeout(db: Database, id: SessionId, atUs: Micros, effects: Effect[]) {
   const session = sessionOf(db, id);
@@ -31,7 +32,9 @@ export function armLockWaitTimeout(db: Database, id: SessionId, atUs: Micros, ef
   return withSession(db, sessionWith(session, { waiting: { ...waiting, untilUs } }));
 }
 
-/** The wait has lasted too long: the statement is taken back, and its transaction goes on. */
+/**
+ * Fails and rolls back the statement whose lock wait timed out. An explicit transaction stays open.
+ */
 export function onLockWaitTimeout(before: Database, id: SessionId, wait: SessionWait): Database {
   const db = wakeSession(before, id);
   const session = sessionOf(db, id);

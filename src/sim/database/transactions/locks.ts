@@ -6,7 +6,7 @@ import type { Table } from '../statements/table.ts';
 
 const lockName = (table: Table, key: Key): string => `${table.root}/${key}`;
 
-/** Who else holds the lock of a row, as something to wait for; null when nobody does. */
+/** Returns the wait for the row's lock if another session holds it, and otherwise null. */
 export function findRowLockConflict(
   db: Database,
   id: SessionId,
@@ -19,7 +19,10 @@ export function findRowLockConflict(
   return { reason: 'row-lock', lock: name, table: table.name, key, holder: lock.holder };
 }
 
-/** Who else holds a lock of any row of a table, as something to wait for; null when nobody does. */
+/**
+ * Returns a wait for the first of the table's row locks that another session holds, or null if
+ * there is none.
+ */
 export function findTableLockConflict(
   db: Database,
   id: SessionId,
@@ -32,7 +35,10 @@ export function findTableLockConflict(
   return wait;
 }
 
-/** Takes the exclusive lock of a row, free or already the session's own, to the end of its transaction. */
+/**
+ * Acquires an exclusive row lock until the end of the transaction. The lock must be free or already
+ * held by this session.
+ */
 export function acquireRowLock(db: Database, session: Session, table: Table, key: Key): Database {
   const name = lockName(table, key);
   if (session.txn === null || get(db.locks, name) !== undefined) return db;
@@ -41,7 +47,7 @@ export function acquireRowLock(db: Database, session: Session, table: Table, key
   return withSession(databaseWith(db, { locks }), sessionWith(session, { txn }));
 }
 
-/** Puts a session to sleep; one that waits for a row lock joins its queue. */
+/** Marks a session as waiting. If it waits for a row lock, it also joins that lock's queue. */
 export function suspendSession(db: Database, session: Session, wait: SessionWait): Database {
   const waiting = db.waiting.includes(session.id) ? db.waiting : [...db.waiting, session.id];
   const next = withSession(
@@ -54,7 +60,7 @@ export function suspendSession(db: Database, session: Session, wait: SessionWait
   return withLock(next, wait.lock, { ...lock, queue: [...lock.queue, session.id] });
 }
 
-/** A session that no longer waits, and no longer stands in any queue. */
+/** Ends a session's wait and removes it from the lock queue, if it is in one. */
 export function wakeSession(db: Database, id: SessionId): Database {
   const session = sessionOf(db, id);
   if (session.waiting === null) return db;
@@ -67,7 +73,10 @@ export function wakeSession(db: Database, id: SessionId): Database {
   return withLock(next, wait.lock, { ...lock, queue });
 }
 
-/** Ends a session's transaction in memory: its locks go to those who wait longest for them. */
+/**
+ * Clears the session's transaction and grants each of its locks to the session that has waited
+ * longest.
+ */
 export function releaseLocks(db: Database, id: SessionId): Database {
   const session = sessionOf(db, id);
   let next = withSession(db, sessionWith(session, { txn: null }));

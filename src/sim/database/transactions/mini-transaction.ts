@@ -1,3 +1,13 @@
+/**
+ * Transactions on the writer. A statement runs in steps, and each `StatementProgress` specifies
+ * what the caller must do next: assign LSNs to a mini-transaction (MTR, SIGMOD'17 §4.1), fetch a
+ * page, wait, or reply to the client.
+ *
+ * A transaction holds exclusive row locks until it ends (`locks.ts`, `deadlock.ts`, `lock-wait.ts`)
+ * and saves old row versions in undo pages (`undo-space.ts`). `end-transaction.ts` writes the
+ * commit record or rolls the changes back, and `outcome.ts` selects the phase that follows a
+ * successful or failed statement.
+ */
 import { cloneDatabase, type Database, sessionOf } from '../database.ts';
 import type { PageNo, SessionId } from '../ids.ts';
 import type { DraftRecord } from '../pages/delta.ts';
@@ -8,39 +18,52 @@ import type { QueryResult } from '../statements/statement.ts';
 import { suspendSession } from './locks.ts';
 
 /**
- * Where a session's work has come to. Every kind carries the database to go on with; only that of 'mtr'
- * may be thrown away, when the records cannot be given LSNs yet, and the session tried again later.
+ * The outcome of advancing a statement. Every variant carries the new database state, which the
+ * caller must adopt. Only an `mtr` outcome may be discarded, if LSNs cannot be allocated yet; the
+ * caller then retries the session later.
  */
 export type StatementProgress =
   /**
-   * One mini-transaction (SIGMOD'17 §4.1): give its records contiguous LSNs in this order, flag the last
-   * as CPL, and hand them to `install`. Nothing is applied before that.
+   * One mini-transaction (SIGMOD'17 §4.1). The caller must assign contiguous LSNs to the records in
+   * order, mark the last as a CPL, and pass them to `applyMtr`. No page changes until then.
    */
   | { readonly kind: 'mtr'; readonly db: Database; readonly drafts: readonly DraftRecord[] }
-  /** Fetch the page's newest version, `admit` it, and go on. Keep one read per page outstanding. */
+  /**
+   * A cache miss. The caller must fetch the newest version of the page, pass it to `admitToCache`
+   * and resume, with at most one outstanding read per page.
+   */
   | { readonly kind: 'miss'; readonly db: Database; readonly page: PageNo }
-  /** The session sleeps until `woken` names it. */
+  /** The session is suspended until `runnableSessions` returns it. */
   | {
       readonly kind: 'wait';
       readonly db: Database;
       readonly reason: SessionWait['reason'];
       readonly on: SessionWait;
     }
-  /** A ring of waits: the victim's work is now its rollback, so advance the victim. */
+  /**
+   * A deadlock was detected. The caller must advance the victim session, which then rolls back its
+   * transaction.
+   */
   | {
       readonly kind: 'deadlock';
       readonly db: Database;
       readonly victim: SessionId;
       readonly sentence: string;
     }
-  /** Finished. With a commit, the reply may go out when the VDL has reached its LSN. */
+  /**
+   * The statement succeeded. If `commit` is set, the reply must wait until the VDL reaches the
+   * commit LSN.
+   */
   | {
       readonly kind: 'done';
       readonly db: Database;
       readonly result: QueryResult;
       readonly commit: CommitRef | null;
     }
-  /** Refused, and undone; a transaction begun by BEGIN stays open unless a deadlock ended it. */
+  /**
+   * The statement failed and was rolled back. A transaction opened with BEGIN stays open unless it
+   * was a deadlock victim.
+   */
   | {
       readonly kind: 'failed';
       readonly db: Database;
@@ -48,20 +71,23 @@ export type StatementProgress =
       readonly commit: CommitRef | null;
     };
 
-/** One step of work: either nothing outside is needed yet, or it is time to tell the caller. */
+/**
+ * The result of one execution step: `on` if execution can continue at once, or an outcome that the
+ * caller must handle.
+ */
 export type StatementStep = { readonly kind: 'on'; readonly db: Database } | StatementProgress;
 
-/** Nothing outside is needed: the statement goes on. */
+/** Returns a step that continues the statement without involving the caller. */
 export const continueStep = (db: Database): StatementStep => ({ kind: 'on', db });
 
-/** The statement needs a page that is not in the cache. */
+/** Returns a step that requests an uncached page. */
 export const pageMissStep = (db: Database, { page }: PageMiss): StatementStep => ({
   kind: 'miss',
   db,
   page,
 });
 
-/** Puts the session to sleep and says so. */
+/** Suspends the session and returns the matching `wait` outcome. */
 export function waitStep(db: Database, id: SessionId, wait: SessionWait): StatementProgress {
   return {
     kind: 'wait',
@@ -72,8 +98,9 @@ export function waitStep(db: Database, id: SessionId, wait: SessionWait): Statem
 }
 
 /**
- * A session's mini-transaction: `after` is the database that holds once the records are installed.
- * Pages it creates need room in the cache, so it may have to wait for the VDL instead.
+ * Returns an `mtr` outcome for `drafts`, with `after` as the state to apply them to. New pages need
+ * space in the cache. If too few pages are evictable, the session instead stays in state `before`
+ * and waits for the VDL to advance.
  */
 export function miniTransactionStep(
   before: Database,

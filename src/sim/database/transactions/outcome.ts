@@ -6,7 +6,10 @@ import type { QueryResult } from '../statements/statement.ts';
 import { wakeSession } from './locks.ts';
 import { continueStep, type StatementStep } from './mini-transaction.ts';
 
-/** The statement has an answer: without BEGIN its transaction commits first. */
+/**
+ * Moves a successful statement to its reply phase. In autocommit mode, the transaction commits
+ * first.
+ */
 export function finishStatement(
   db: Database,
   session: Session,
@@ -19,7 +22,10 @@ export function finishStatement(
   );
 }
 
-/** The statement is refused: what it has done is undone, and with it an autocommit transaction. */
+/**
+ * Fails a statement and rolls back its changes. In autocommit mode, the whole transaction is rolled
+ * back.
+ */
 export function failStatement(db: Database, session: Session, problem: string): StatementStep {
   const fail: StatementPhase = { kind: 'fail', problem };
   if (session.txn === null) return continueStep(withSession(db, withPhase(session, fail)));
@@ -28,7 +34,10 @@ export function failStatement(db: Database, session: Session, problem: string): 
   return continueStep(withSession(db, withPhase(session, undo)));
 }
 
-/** Turns a session's work into the rollback of its whole transaction, after which it is told why. */
+/**
+ * Makes a session roll back its whole transaction and then fail its statement with the error
+ * `problem`.
+ */
 export function abortTransaction(db: Database, id: SessionId, problem: string): Database {
   const next = wakeSession(db, id);
   const fail: StatementPhase = { kind: 'fail', problem };
@@ -39,7 +48,10 @@ export function abortTransaction(db: Database, id: SessionId, problem: string): 
 export const READ_ONLY_TXN_ERROR =
   'Cannot write in a READ ONLY transaction: COMMIT or ROLLBACK first.';
 
-/** What there is to say of rows that an update left as they were. */
+/**
+ * Returns a note about rows that an update matched but did not change, or an empty list if there
+ * were none.
+ */
 export const describeUnchangedRows = (count: number): readonly string[] =>
   count > 0
     ? [`${formatCount(count, 'row')} already had these values and needed no redo records.`]
@@ -48,5 +60,5 @@ export const describeUnchangedRows = (count: number): readonly string[] =>
 export const describeAffectedRows = (count: number, verb: string): string =>
   `${formatCount(count, 'row')} ${verb}.`;
 
-/** A statement that changed no row, with the sentence that says what it did. */
+/** Returns a result that has a status message and no changed rows. */
 export const messageResult = (says: string): QueryResult => ({ kind: 'done', changed: 0, says });

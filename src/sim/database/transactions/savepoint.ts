@@ -10,7 +10,10 @@ const replyPhase = (message: string): StatementPhase => ({
   result: messageResult(message),
 });
 
-/** SAVEPOINT and what leads back to one: only what is in memory changes, and rows by their undo. */
+/**
+ * Runs SAVEPOINT, ROLLBACK TO or RELEASE SAVEPOINT. Savepoints exist only in memory; ROLLBACK TO
+ * restores rows from their undo records.
+ */
 export function runSavepointStatement(
   db: Database,
   session: Session,

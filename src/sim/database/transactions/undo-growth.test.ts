@@ -20,7 +20,7 @@ function updateRow(harness: DatabaseHarness, times: number): void {
   for (let i = 0; i < times; i++) harness.runOk(1, update(1000, `v${i}`));
 }
 
-/** Opens a read view in session 2 and returns what it sees. */
+/** Opens a read view in session 2 and returns the rows visible in it. */
 function openReadView(harness: DatabaseHarness) {
   harness.runOk(2, begin);
   return harness.runOk(2, select());
@@ -75,7 +75,7 @@ describe('undo that is allowed to grow', () => {
     const harness = createHarness();
     openReadView(harness);
     updateRow(harness, 200);
-    // Its first entry and its end mark are on different pages of one chain.
+    // This transaction's first undo entry and its end mark land on different pages of one chain.
     harness.runOk(1, begin);
     updateRow(harness, 70);
     harness.runOk(1, commit);
@@ -114,7 +114,7 @@ it('an undo chain finds every slot that is not purged, across chunks', () => {
   const apply = (delta: PageDelta): void => {
     page = applyDelta(page, 1, page.lsn + 1, delta);
   };
-  // Two entries per page.
+  // Start a new page after every two entries.
   for (let slot = 0; slot < 800; slot++)
     apply({
       kind: 'append-undo',

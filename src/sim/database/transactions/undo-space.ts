@@ -10,7 +10,7 @@ import { get } from '../sorted-map.ts';
 export interface UndoSpace {
   readonly kind: 'room';
   readonly page: Page;
-  /** The page is full, so its chain has to grow. */
+  /** True if the page is full, so its chain must grow by one page. */
   readonly needsOverflow: boolean;
 }
 
@@ -21,20 +21,23 @@ export interface UndoSpaceFull {
 export const UNDO_EXHAUSTED_ERROR =
   'This transaction changed too many rows and ran out of undo space: commit more often.';
 
-/** How far undo may grow, in entries. It bounds memory: see "Undo" in `docs/model.md`. */
+/**
+ * The maximum number of entries in overflow undo pages. It bounds memory use; see "Undo" in
+ * `docs/model.md`.
+ */
 export const MAX_UNDO_ENTRIES = 1_000_000;
 
 export const UNDO_LIMIT_ERROR =
   'The undo log has reached its size limit. End the oldest open transaction, on the writer or a replica, so that purge can free space.';
 
-/** True if undo has grown and has no room for another overflow page. */
+/** True if undo has overflow pages and another would exceed the limit. */
 export const isAtUndoLimit = (db: Database): boolean => db.undoOverflow > 0 && !canUndoGrow(db);
 
 const canUndoGrow = (db: Database): boolean => db.undoOverflow + db.undoEntries <= db.undoLimit;
 
 /**
- * An undo page of the group with room for one more entry, starting from the one in use. If all are full, the one
- * in use grows.
+ * Finds an undo page of the group with space for one more entry, starting at the current page. If
+ * all are full, returns the current page with `needsOverflow` set, or `full` if undo may not grow.
  */
 export function findUndoSpace(
   db: Database,
@@ -55,7 +58,10 @@ export function findUndoSpace(
     : { kind: 'room', page: inUse, needsOverflow: true };
 }
 
-/** Whether purge can never empty an undo page of the group while these sessions wait. */
+/**
+ * True if every undo page of the group holds an entry from one of these sessions' transactions.
+ * Purge cannot free any of the pages while those sessions wait.
+ */
 export function isUndoPinnedBy(
   db: Database,
   group: number,
@@ -72,13 +78,15 @@ export function isUndoPinnedBy(
 const hasEntryOfAny = (page: Page, txns: readonly (TxnId | null)[]): boolean =>
   undoBodyOf(page).entries.some(({ txn }) => txns.includes(txn));
 
-/** What purge has to empty next in this page's chain: its oldest page if that is full, otherwise nothing. */
+/**
+ * Returns the oldest page of the undo chain as a purge candidate if that page is full, and
+ * otherwise an empty list.
+ */
 export function undoPagesToPurge(db: Database, page: Page): readonly FullUndoPage[] {
   const { entries } = oldestUndoPage(undoBodyOf(page));
   if (entries.length < db.undoEntries) return [];
   return [{ page: page.no, txns: [...new Set(entries.map(({ txn }) => txn))] }];
 }
 
-/** Whether an undo page has room for no entry more. */
 export const isUndoPageFull = (db: Database, page: Page): boolean =>
   undoBodyOf(page).entries.length >= db.undoEntries;

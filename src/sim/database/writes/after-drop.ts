@@ -5,7 +5,10 @@ import { type Session, type StatementPhase, sessionWith } from '../session.ts';
 import { forEachEntry } from '../sorted-map.ts';
 import { failStatement } from '../transactions/outcome.ts';
 
-/** What follows from a change of the catalogue for purge, and for statements that were on their way. */
+/**
+ * Handles a catalog change made by DROP or TRUNCATE: queues the old B+tree for purge and fails the
+ * statements still running on it. Also dequeues a tree once its pages are freed.
+ */
 export function onDropOrTruncate(db: Database, delta: PageDelta): Database {
   if (delta.kind === 'forget-tree') {
     return databaseWith(db, { dropped: db.dropped.filter(({ root }) => root !== delta.root) });
@@ -22,14 +25,20 @@ export function onDropOrTruncate(db: Database, delta: PageDelta): Database {
   return next;
 }
 
-/** The tree whose rows a statement changes or locks. */
+/**
+ * Returns the root page of the table whose rows the statement is changing or locking, or null if
+ * there is none.
+ */
 function targetRootOf(phase: StatementPhase | undefined): PageNo | null {
   if (phase === undefined) return null;
   if (phase.kind === 'pick') return phase.onward.table.root;
   return 'table' in phase ? phase.table.root : null;
 }
 
-/** A statement that has not changed any row of a table that is gone, or the table would still be there. */
+/**
+ * Wakes and fails a statement whose table was dropped or truncated. The statement cannot have
+ * changed any of the table's rows, because its row locks would have blocked the DDL.
+ */
 function interruptStatement(db: Database, session: Session, problem: string): Database {
   const { waiting } = session;
   const woken = sessionWith(session, { waiting: waiting && { ...waiting, over: true } });

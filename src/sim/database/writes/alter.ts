@@ -15,8 +15,9 @@ import { commitDdl, validateColumnCapacity } from './create.ts';
 import { planColumnDefinition } from './plan-table.ts';
 
 /**
- * ALTER TABLE … ADD COLUMN is one record for the catalogue, and looks at no page of the table (SIGMOD'17 §7.3). It
- * waits for nobody: a statement under way goes on with the columns that it knows, and its rows count as older ones.
+ * Runs ALTER TABLE … ADD COLUMN as a single catalog record, without reading any page of the table
+ * (SIGMOD'17 §7.3). It never waits for locks: a statement in progress continues with the old
+ * columns, and its rows are treated as rows of the older schema version.
  */
 export function alterTable(
   db: Database,
@@ -71,7 +72,11 @@ function planAddedColumn({ name, columns, collated }: Table, added: AddedColumn)
   return planColumnDefinition(added, false, collated === true);
 }
 
-/** Without a default and without NULL it is what MySQL gives a type by itself; its day zero is no date. */
+/**
+ * Returns the value of a new column in existing rows. A NOT NULL column without a default gets
+ * MySQL's implicit default for its type. Date and time types return an error instead, because
+ * MySQL's zero date is not a valid date.
+ */
 function backfillValue(column: Column, atUs: number): Result<Value> {
   if (column.stamps) return toStoredValue(column, simTimeToDateTime(atUs), true);
   if (!column.required) return ok(column.default);

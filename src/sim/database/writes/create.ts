@@ -22,8 +22,8 @@ import { allocatePages, onVolumeFull } from './page-allocator.ts';
 import { planCreateTable, validateName } from './plan-table.ts';
 
 /**
- * CREATE or ALTER is a transaction of one mini-transaction: atomic without undo, its last record, the change to
- * the catalogue, is its commit record.
+ * Commits a CREATE or ALTER as a single MTR, which makes it atomic without undo. The last record,
+ * the catalog change, doubles as the commit record.
  */
 export function commitDdl(
   db: Database,
@@ -41,7 +41,7 @@ export function commitDdl(
   ]);
 }
 
-/** CREATE DATABASE: one more entry in the catalogue. */
+/** Runs CREATE DATABASE, which adds an entry to the catalog. */
 export function createDatabase(
   db: Database,
   session: Session,
@@ -65,7 +65,10 @@ export function createDatabase(
   return commitDdl(db, session, [], { kind: 'add-database', name }, `Database ${name} created.`);
 }
 
-/** CREATE TABLE: an entry in the catalogue, and an empty leaf for the root of its tree. */
+/**
+ * Runs CREATE TABLE, which adds a catalog entry and allocates an empty leaf as the root of the
+ * table's B+tree.
+ */
 export function createTable(
   db: Database,
   session: Session,
@@ -90,7 +93,8 @@ export function createTable(
   const hasTextKey =
     usesMysqlSemantics(db, session.id) && key !== undefined && isTextType(key.type);
   const message = `Table ${name.table} created.${ignoredOptionsWarning(statement)}${hasTextKey ? TEXT_KEY_WARNING : ''}`;
-  // Somebody may still read as of when another table had this name.
+  // An open read view may date from when a dropped table had this name, so the new table must be
+  // hidden from older views.
   const since = catalog.dropped?.length ? { since: db.nextTxn } : {};
   return addTableWithRoot(
     db,
@@ -104,7 +108,10 @@ export function createTable(
 
 const TEXT_KEY_WARNING = ' Unlike in MySQL, its primary key is case- and accent-sensitive.';
 
-/** What was asked for and is not there. */
+/**
+ * Returns a warning about the secondary indexes and collation that were requested but ignored, or
+ * an empty string.
+ */
 function ignoredOptionsWarning({ indexes = [], collate }: CreateTable): string {
   const keys = formatList(indexes.map((index) => `KEY (${index.join(', ')})`));
   const keysWarning = ` Ignored ${keys}: Redoscope indexes only the primary key, so other lookups scan the table.`;

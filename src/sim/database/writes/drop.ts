@@ -26,17 +26,17 @@ import {
 import { failStatement, finishStatement, messageResult } from '../transactions/outcome.ts';
 import { allocatePages, onVolumeFull } from './page-allocator.ts';
 
-/** What a removal concerns, and what is said of it. */
+/** The objects that a DROP or TRUNCATE affects, and its result message. */
 interface RemovalPlan {
   readonly tables: readonly Table[];
-  /** The database that goes with its tables. */
+  /** The database to drop along with its tables, or null if only tables are affected. */
   readonly database: string | null;
   readonly message: string;
 }
 
 /**
- * DROP and TRUNCATE: like CREATE a transaction of one mini-transaction. It waits for those who have changed
- * rows of the tables; their pages come back later, when nobody reads as of before.
+ * Runs DROP or TRUNCATE as a single MTR, like CREATE. It first waits for all row locks on the
+ * tables. Their pages are freed later, once no older read view remains.
  */
 export function dropOrTruncate(
   before: Database,
@@ -50,7 +50,8 @@ export function dropOrTruncate(
   const { tables, database, message } = plan.value;
   if (tables.length === 0 && database === null)
     return finishStatement(before, session, messageResult(message));
-  // Locks that it waits for become its own, and a transaction's end gives them on.
+  // The statement needs a transaction: any lock that it waits for is granted to it, and is released
+  // when the transaction ends.
   const { db, session: txnSession } = ensureTransaction(before, session, false);
   for (const table of tables) {
     const wait = findTableLockConflict(db, txnSession.id, table);
@@ -123,7 +124,7 @@ function planDrop(
   return ok({ tables, database: null, message: messages.join(' ') });
 }
 
-/** The table gets a new, empty root, and the old tree is dropped. */
+/** Gives the table a new, empty root page and drops the old tree. */
 function truncateTable(
   db: Database,
   session: Session,
@@ -151,7 +152,10 @@ function truncateTable(
   return commitRemoval(next, session, [...allocation.drafts, leaf], changes, message);
 }
 
-/** The last change of the catalogue is the commit record; then the locks go. */
+/**
+ * Writes the catalog changes as one MTR, with the last change as the commit record. The following
+ * commit phase releases the locks.
+ */
 function commitRemoval(
   db: Database,
   session: Session,

@@ -31,12 +31,15 @@ import {
 } from '../transactions/outcome.ts';
 import { writeRow } from './write-row.ts';
 
-/** The built-in workload fills no leaf of the default volume. */
+/**
+ * Page splits are loaded lazily because the built-in workload never fills a leaf of the default
+ * volume.
+ */
 export const lazyPageSplit = new Lazy<typeof import('./split.ts')>();
 
 type InsertPhase = Extract<StatementPhase, { readonly kind: 'insert' }>;
 
-/** Takes an INSERT one row, or one split, further. */
+/** Advances an INSERT by one row or one page split. */
 export function runInsert(
   before: Database,
   session: Session,
@@ -63,7 +66,10 @@ export function runInsert(
   return writeInsertedRow(db, txnSession, phase, path, row, values, getPage);
 }
 
-/** The answer, with the number that AUTO_INCREMENT gave: the first one, when there are several. */
+/**
+ * Finishes an INSERT. The result reports the row counts and the first AUTO_INCREMENT value
+ * generated, if any.
+ */
 function finishInsert(db: Database, session: Session, phase: InsertPhase): StatementStep {
   const { rows, skipped, updated, firstId, onDuplicate: mode } = phase;
   const count = rows.length - skipped;

@@ -28,7 +28,7 @@ import { failStatement, finishStatement, READ_ONLY_TXN_ERROR } from '../transact
 
 type LockPhase = Extract<StatementPhase, { readonly kind: 'lock' }>;
 
-/** Begins a SELECT that locks what it finds. */
+/** Starts a SELECT … FOR UPDATE or LOCK IN SHARE MODE. */
 export function startLockingRead(
   db: Database,
   session: Session,
@@ -58,8 +58,8 @@ export function startLockingRead(
 }
 
 /**
- * Takes it one leaf further. Like a change it reads the newest versions, and waits for the lock of any row in its
- * range that another transaction holds.
+ * Advances a locking read by one leaf. Like an UPDATE, it reads the newest row versions and waits
+ * for any row in its key range that another transaction has locked.
  */
 export function runLockingRead(
   before: Database,

@@ -18,11 +18,17 @@ import { type StatementStep, waitStep } from '../transactions/mini-transaction.t
 import { failStatement } from '../transactions/outcome.ts';
 import { wakeFreePageWaiters } from './volume-growth.ts';
 
-/** After a restart, stop reading space maps once this many are known and one is half free. */
+/**
+ * After a restart, the allocator stops reading space maps once it has read this many and one of the
+ * groups is at least half free.
+ */
 const MIN_SPACE_MAPS_TO_READ = 16;
 const UNKNOWN = -1;
 
-/** Data pages taken, the records that take them, and what is then known of free space. */
+/**
+ * A successful allocation: the pages, the records that mark them as used, and the updated free page
+ * count of each group.
+ */
 export interface PageAllocation {
   readonly kind: 'taken';
   readonly pages: readonly PageNo[];
@@ -30,7 +36,10 @@ export interface PageAllocation {
   readonly free: readonly number[];
 }
 
-/** What the allocator learns from a space map it has just read. */
+/**
+ * The free page counts after the allocator has read one more space map. The caller stores them and
+ * retries.
+ */
 export interface FreeSpaceUpdate {
   readonly kind: 'learned';
   readonly free: readonly number[];
@@ -41,8 +50,8 @@ export interface VolumeFull {
 }
 
 /**
- * No group has a free page left: the session waits until the volume has grown (SIGMOD'17 §2.2), or is
- * refused where it may not grow any further.
+ * Handles a volume with no free pages. The session waits for the volume to grow (SIGMOD'17 §2.2),
+ * or its statement fails if the volume is at its maximum size.
  */
 export function onVolumeFull(db: Database, session: Session): StatementStep {
   const { layout, maxGroups } = db;
@@ -52,7 +61,10 @@ export function onVolumeFull(db: Database, session: Session): StatementStep {
   return failStatement(db, session, problem);
 }
 
-/** Pages of a group are free again, as its space map says now. */
+/**
+ * Updates a group's free page count from its new space map, and wakes the sessions that are waiting
+ * for a free page.
+ */
 export function onPagesFreed(db: Database, { no, body }: Page): Database {
   const group = groupOf(db.layout, no);
   const known = db.free[group] ?? UNKNOWN;
@@ -62,7 +74,7 @@ export function onPagesFreed(db: Database, { no, body }: Page): Database {
   );
 }
 
-/** The record that gives pages of one group back. */
+/** Returns the record that frees `pages`, which must all belong to one protection group. */
 export const draftFreePages = (layout: VolumeLayout, pages: readonly PageNo[]): DraftRecord => ({
   page: spaceMapPageOf(layout, groupOf(layout, pages[0] ?? 0)),
   kind: 'data',
@@ -74,8 +86,9 @@ export const draftFreePages = (layout: VolumeLayout, pages: readonly PageNo[]): 
 });
 
 /**
- * Takes data pages one by one from the group with the most free ones, the lowest page first, so that the
- * leaves of a table spread over the groups. A group is opened when no open one is emptier.
+ * Allocates `count` data pages. Each is the lowest free page of the group with the most free pages,
+ * so a table's leaves spread across the groups. An unused group is opened if it has more free pages
+ * than every open group.
  */
 export function allocatePages(
   db: Database,
@@ -109,14 +122,21 @@ export function allocatePages(
   return unread === undefined ? { kind: 'taken', pages, drafts, free } : pageMiss(unread);
 }
 
-/** A space map does not say which of its free pages were a table's once: any may be, after the first DROP or TRUNCATE. */
+/**
+ * True if a free page may have been used before, in which case it must be read so that its log
+ * continues from its last LSN. The space map does not track this, so after the first DROP or
+ * TRUNCATE it applies to every page of an open group.
+ */
 const mayBeReusedPage = (db: Database, { body }: Page, no: PageNo): boolean =>
   db.readsFreePages &&
   body.kind === 'catalogue' &&
   body.dropped !== undefined &&
   groupOf(db.layout, no) < body.openGroups;
 
-/** An open group whose space map has not been read since the start, while it is worth reading. */
+/**
+ * Returns the next open group whose space map has not been read since startup, or null if the
+ * allocator does not need to read more.
+ */
 function nextUnreadSpaceMap({ layout, free }: Database, openGroups: number): number | null {
   if (openGroups < layout.groups) return null;
   const known = free.filter((count) => count !== UNKNOWN);
@@ -137,7 +157,7 @@ function readSpaceMap(db: Database, getPage: GetPage, group: number): FreeSpaceU
   return { kind: 'learned', free };
 }
 
-/** Notes a group's free pages, those between it and the last noted being unknown. */
+/** Sets a group's free page count, padding the array with `UNKNOWN` as needed. */
 function setFreeCount(free: number[], group: number, count: number): void {
   while (free.length < group) free.push(UNKNOWN);
   free[group] = count;

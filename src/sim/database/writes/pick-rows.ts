@@ -17,8 +17,9 @@ import { failStatement } from '../transactions/outcome.ts';
 type PickPhase = Extract<StatementPhase, { readonly kind: 'pick' }>;
 
 /**
- * Takes the choice of rows for an UPDATE or DELETE with ORDER BY or LIMIT one leaf further. Nothing is changed
- * before all are known. It waits for locks as the change itself does.
+ * Scans one more leaf to select the rows of an UPDATE or DELETE that has ORDER BY or LIMIT. No row
+ * is modified until the selection is complete. The scan waits for row locks, like the modification
+ * itself.
  */
 export function pickRowsToChange(
   before: Database,

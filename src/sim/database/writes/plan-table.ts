@@ -14,7 +14,7 @@ export function validateName(name: string): string | null {
   return `The name ${name.slice(0, 12)}… is longer than ${MAX_NAME_LENGTH} characters: shorten it.`;
 }
 
-/** What the catalogue will say of a table, but for its root page; or what is wrong with it. */
+/** Validates a CREATE TABLE and returns the table's catalog entry, without its root page. */
 export function planCreateTable(
   statement: CreateTable,
   converts: boolean,

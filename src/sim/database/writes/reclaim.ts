@@ -11,9 +11,9 @@ interface ReclaimStep {
 }
 
 /**
- * One mini-transaction more of giving back a tree that nobody reads: a branch above leaves gives these back
- * and is itself an empty leaf from then on, until the root is the last page. So a crash leaves a tree again,
- * and nothing is given back twice.
+ * Plans the next MTR that frees part of a dropped B+tree. It frees the leaves under one branch and
+ * turns that branch into an empty leaf; the root is freed last. The pages form a valid tree after
+ * every MTR, so no page is freed twice after a crash.
  */
 export function reclaimDroppedTree(
   layout: VolumeLayout,
@@ -44,7 +44,10 @@ export function reclaimDroppedTree(
 const childrenOf = ({ body }: Page): readonly PageNo[] =>
   body.kind === 'branch' ? body.children.map(({ page }) => page) : [];
 
-/** A branch whose children are all leaves; null when the page is none, or no page of a tree. */
+/**
+ * Finds a branch at or below page `no` whose children are all leaves. Returns null if `no` is not a
+ * branch page.
+ */
 function lowestBranch(
   getPage: GetPage,
   no: PageNo,
@@ -52,7 +55,7 @@ function lowestBranch(
   const page = getPage(no);
   if (page === undefined) return pageMiss(no);
   if (page.body.kind !== 'branch') return null;
-  // Leaves themselves need not be read.
+  // The children of a level-1 branch are all leaves, so they need not be read.
   for (const child of page.body.level > 1 ? childrenOf(page) : []) {
     const below = lowestBranch(getPage, child);
     if (below !== null) return below;

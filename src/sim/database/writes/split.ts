@@ -21,7 +21,7 @@ import {
 
 type TreePage = BranchPage | LeafPage;
 
-/** Records of one split, and what is then known of free space. */
+/** The redo records of one page split, and the updated free page count of each group. */
 interface Split {
   readonly kind: 'split';
   readonly drafts: readonly DraftRecord[];
@@ -33,7 +33,7 @@ const isFull = ({ body }: TreePage): boolean =>
     ? body.rows.length >= MAX_LEAF_ROWS
     : body.children.length >= MAX_BRANCH_CHILDREN;
 
-/** A row more does not fit into its leaf: one step towards room for it. */
+/** Performs one page split toward making space for `key` in its full leaf. */
 export function splitForInsert(
   db: Database,
   session: Session,
@@ -60,9 +60,11 @@ export function splitForInsert(
 }
 
 /**
- * Splits one page so that there is room nearer to the leaf for `key`: the highest page whose parent has
- * room, or the root. Called again until the leaf itself has room. One mini-transaction over several
- * pages, often in several protection groups, that readers see whole or not at all (SIGMOD'18 §3.3).
+ * Plans the split of one page on the path to `key`: the lowest page whose parent is not full, or
+ * else the root. The insert repeats this until the leaf has space.
+ *
+ * A split is one MTR over several pages, often in several protection groups, and is atomic to
+ * readers (SIGMOD'18 §3.3).
  */
 function planSplit(
   db: Database,
@@ -85,7 +87,10 @@ function planSplit(
   return { kind: 'split', drafts: [...allocation.drafts, ...drafts], free: allocation.free };
 }
 
-/** In the middle; three quarters along when keys come in ascending order, so that pages end fuller. */
+/**
+ * Returns the index to split at: the middle, or three quarters of the way if the key is appended at
+ * the end of the table, so that ascending inserts leave fuller pages.
+ */
 function splitPoint(path: TreePath, page: TreePage, key: Key): number {
   const size = page.body.kind === 'leaf' ? page.body.rows.length : page.body.children.length;
   const last = path.leaf.body.rows.at(-1);
@@ -103,7 +108,7 @@ interface SplitHalves {
 
 function splitHalves({ body }: TreePage, at: number): SplitHalves {
   if (body.kind === 'leaf') {
-    // Rows move as they are, so both halves are of the leaf's schema version.
+    // Rows are moved unchanged, so both halves keep the leaf's schema version.
     return {
       lower: { ...body, kind: 'format-leaf', rows: body.rows.slice(0, at) },
       upper: { ...body, kind: 'format-leaf', rows: body.rows.slice(at) },
@@ -141,7 +146,9 @@ function splitNonRoot(
   ];
 }
 
-/** The root keeps its page number: what it held moves to two new pages. */
+/**
+ * Splits the root by moving its contents to two new pages, so that the root keeps its page number.
+ */
 function splitRoot(
   root: TreePage,
   halves: SplitHalves,

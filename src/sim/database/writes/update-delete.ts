@@ -30,8 +30,9 @@ import { writeRow } from './write-row.ts';
 type ChangePhase = Extract<StatementPhase, { readonly kind: 'change' }>;
 
 /**
- * Takes an UPDATE or DELETE one row further. It reads the newest versions, not a read view, and waits
- * for the lock of any row in its range that another transaction has changed, whatever its conditions say.
+ * Advances an UPDATE or DELETE by one row. It reads the newest row versions instead of a read view.
+ * It waits for any row in its key range that another transaction has locked, even if the row does
+ * not match the other WHERE conditions.
  */
 export function runUpdateOrDelete(
   before: Database,

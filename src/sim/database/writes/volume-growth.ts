@@ -2,8 +2,8 @@ import { type Database, databaseWith, sessionOf, withSession } from '../database
 import { sessionWith } from '../session.ts';
 
 /**
- * The volume has this many groups from now on. Groups are only ever appended, so no page changes its
- * place. Sessions that waited for room may go on.
+ * Records that the volume has grown to `groups` protection groups, and wakes the sessions that are
+ * waiting for a free page. Groups are only appended, so existing pages do not move.
  */
 export function onVolumeGrown(db: Database, groups: number): Database {
   if (groups <= db.layout.groups) return db;
@@ -11,7 +11,7 @@ export function onVolumeGrown(db: Database, groups: number): Database {
   return wakeFreePageWaiters(databaseWith(db, { layout }));
 }
 
-/** There is a free page again for whom it may concern. */
+/** Wakes every session that is waiting for a free page. */
 export function wakeFreePageWaiters(db: Database): Database {
   let next = db;
   for (const id of db.waiting) {

@@ -1,3 +1,12 @@
+/**
+ * The write path. Each statement advances in small steps, and a step produces at most one
+ * mini-transaction (MTR, SIGMOD'17 §4.1) of draft redo records.
+ *
+ * `insert.ts` and `update-delete.ts` find and lock each row, then call `writeRow` to log its undo
+ * entry and its new version. `split.ts` splits full B+tree pages, using free pages from
+ * `page-allocator.ts`. `create.ts`, `alter.ts` and `drop.ts` run DDL against the catalog page, and
+ * `reclaim.ts` later frees the pages of dropped tables.
+ */
 import { cloneDatabase, type Database, withPhase } from '../database.ts';
 import type { Row, TxnId, UndoPointer, Value } from '../ids.ts';
 import type { DraftRecord, PageDelta } from '../pages/delta.ts';
@@ -31,11 +40,14 @@ import {
   type UndoSpace,
 } from '../transactions/undo-space.ts';
 
-/** One row to write, where, and where the statement goes on afterwards. */
+/**
+ * A row version to write, its target leaf, and the phase in which the statement continues
+ * afterward.
+ */
 export interface RowWrite {
   readonly table: Table;
   readonly leaf: LeafPage;
-  /** The version there now; null when there is no row with the key. */
+  /** The current version of the row, or null if no row has this key. */
   readonly before: Row | null;
   readonly values: readonly Value[];
   readonly deleted: boolean;
@@ -43,8 +55,8 @@ export interface RowWrite {
 }
 
 /**
- * Writes one row version as a mini-transaction of two records: the undo entry that keeps the version
- * before, then the row. Both pages are of one protection group. The session holds the row's lock.
+ * Writes one row version as an MTR: an undo entry that saves the previous version, followed by the
+ * new row. Both pages are in the same protection group. The session must hold the row's lock.
  */
 export function writeRow(
   db: Database,
@@ -103,7 +115,8 @@ function draftRowRecords(
     { page: leaf.no, kind: 'data', txn: id, delta: { kind: 'put-row', row } },
   ];
   const { schema } = table;
-  // Modify-on-write (SIGMOD'17 §7.3). It has no undo: the rows mean the same in either version.
+  // Upgrade the leaf to the current schema (modify-on-write, SIGMOD'17 §7.3). The upgrade needs no
+  // undo, because the rows are logically the same in both versions.
   if (schema && schema.version > schemaVersionOf(leaf.body.schema))
     drafts.splice(1, 0, {
       page: leaf.no,

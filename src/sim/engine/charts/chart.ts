@@ -1,27 +1,33 @@
 import type { AnyStateMachine, AnyStateNode, StateValue } from 'xstate';
 
-/** One arrow of a chart, or, without a target, something a state answers without leaving it. */
+/**
+ * One transition of a state machine. A transition without a target handles the event without
+ * leaving the state.
+ */
 export interface ChartTransition {
   readonly event: string;
-  /** The path of the state it leads to; null when the state stays. */
+  /** The path of the target state, or null if the state does not change. */
   readonly to: string | null;
-  /** Whether it is taken only when a condition holds: several may then be named alike. */
+  /**
+   * True if the transition has a guard. A state can have several guarded transitions for the same
+   * event.
+   */
   readonly guarded: boolean;
 }
 
-/** A state and those inside it. */
+/** A state, with its child states and transitions. */
 export interface ChartState {
-  /** Names from the outermost state inwards, joined by dots; empty for the chart itself. */
+  /** The state names from the outermost to this one, joined by dots. Empty for the root. */
   readonly path: string;
   readonly name: string;
   readonly kind: 'simple' | 'nested' | 'parallel' | 'final';
-  /** Where it begins, by name; null for one that holds no others, or all of them at once. */
+  /** The name of the initial child state, or null if the state is parallel or has no children. */
   readonly initial: string | null;
   readonly states: readonly ChartState[];
   readonly transitions: readonly ChartTransition[];
 }
 
-/** A machine as plain data, for whoever draws it. */
+/** A state machine as plain data, for rendering. */
 export interface Chart {
   readonly id: string;
   readonly root: ChartState;
@@ -29,7 +35,10 @@ export interface Chart {
 
 const charts = new WeakMap<AnyStateMachine, Chart>();
 
-/** A machine's states and transitions, as XState itself has resolved them. The same machine, the same chart. */
+/**
+ * Returns a machine's states and transitions as resolved by XState. The result is cached per
+ * machine.
+ */
 export function chartOf(machine: AnyStateMachine): Chart {
   let chart = charts.get(machine);
   if (chart === undefined) {
@@ -66,7 +75,10 @@ function kindOf({ type }: AnyStateNode): ChartState['kind'] {
   }
 }
 
-/** The states that a value means, outermost first: `up`, `up.speed`, `up.speed.slow`, … */
+/**
+ * Returns the paths of all active states in an XState value, outermost first. For example: `up`,
+ * `up.speed`, `up.speed.slow`.
+ */
 export function activeStatePaths(value: StateValue, parentPath = ''): readonly string[] {
   const childPath = (name: string): string => (parentPath === '' ? name : `${parentPath}.${name}`);
   if (typeof value === 'string') return [childPath(value)];
@@ -76,7 +88,7 @@ export function activeStatePaths(value: StateValue, parentPath = ''): readonly s
   ]);
 }
 
-/** A chart's states, each before those inside it; the chart itself is none of them. */
+/** Returns all states of a chart in preorder, excluding the root. */
 export const flattenChartStates = ({ root }: Chart): readonly ChartState[] =>
   root.states.flatMap(withDescendants);
 

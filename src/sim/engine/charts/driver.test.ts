@@ -33,12 +33,12 @@ const summarize = ({ snapshot, context, effects, accepted }: TransitionResult) =
   accepted,
 });
 
-/** As `toEqual`, which is slow, but only where it has something to say. */
+/** Equivalent to `toEqual`, but faster: the slow matcher runs only to report a mismatch. */
 const expectDeepEqual = (actual: unknown, expected: unknown): void => {
   if (!isDeepStrictEqual(actual, expected)) expect(actual).toEqual(expected);
 };
 
-/** What XState itself makes of an event, in the words of a driver. */
+/** Runs an event through XState itself and converts the outcome to a driver's result format. */
 function transitionWithXState(
   machine: AnyStateMachine,
   snapshot: AnyMachineSnapshot,

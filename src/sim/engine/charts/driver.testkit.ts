@@ -27,7 +27,10 @@ const emitEffect = (c: TestContext): RuleResult<TestContext> => [
 ];
 const everyThird = ({ context }: { context: TestContext }): boolean => context.n % 3 === 0;
 
-/** Everything at once: parallel regions, nesting, inheritance, guards, always, after, re-entry. */
+/**
+ * Combines many statechart features: parallel regions, nesting, inherited transitions, guards,
+ * `always`, `after` and re-entry.
+ */
 export const allFeaturesMachine = setup({
   types: {} as { context: TestContext; events: EventObject },
   actions: protocolActions,
@@ -116,7 +119,7 @@ export const allFeaturesMachine = setup({
   },
 });
 
-/** The conditions of the fast driver, each in a chart of its own so that none hides another. */
+/** Builds a minimal machine that tests one condition of the compiled driver in isolation. */
 export const minimalMachine = (on: object, rest: object = {}): AnyStateMachine =>
   setup({
     types: {} as { context: TestContext; events: EventObject },
@@ -128,7 +131,7 @@ export const minimalMachine = (on: object, rest: object = {}): AnyStateMachine =
     states: { a: { on: on as never, ...rest }, b: { on: { BACK: 'a' } } },
   });
 
-/** A chart whose state b has something to it. */
+/** Builds a machine whose target state `b` has the given extra configuration. */
 const machineWithTarget = (b: object): AnyStateMachine =>
   setup({
     types: {} as { context: TestContext; events: EventObject },
@@ -237,7 +240,10 @@ const historyMachine = createMachine({
   },
 });
 
-/** Every way a chart may be made, so that no shortcut of the fast driver is taken where it may not. */
+/**
+ * One machine per statechart feature, to check that the compiled driver takes its fast path only
+ * when that is valid.
+ */
 export const TEST_CHARTS: readonly (readonly [string, AnyStateMachine])[] = [
   ['everything at once', allFeaturesMachine],
   [
@@ -302,7 +308,7 @@ export const TEST_CHARTS: readonly (readonly [string, AnyStateMachine])[] = [
   ['a wildcard below a name', minimalMachine({ 'FAMILY.*': { actions: ruleAction(appendEvent) } })],
 ];
 
-/** Every event that one of them knows. */
+/** The event types handled by the machines in `TEST_CHARTS`. */
 export const TEST_EVENT_TYPES = [
   'INHERITED',
   'LOOK',

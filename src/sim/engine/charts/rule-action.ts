@@ -4,12 +4,12 @@ import type { Effect, Rule } from '../effect.ts';
 type AnyRule = Rule<unknown, unknown>;
 const rules = new WeakMap<object, AnyRule>();
 
-/** The one action a protocol machine declares: "ask the kernel for these". */
+/** The parameters of the `effects` action, through which a machine passes effects to the kernel. */
 export type EffectsParams = readonly Effect[];
 
 /**
- * Lifts a pure rule into an XState action: the chart says *when*, the rule says *what*. The result
- * is typed by the delivery the rule takes, so wiring it to another event is a compile error.
+ * Wraps a pure rule in an XState action. The action is typed by the delivery that the rule accepts,
+ * so attaching it to a different event is a compile error.
  */
 export function ruleAction<C, D extends EventObject>(
   rule: Rule<C, D>,
@@ -23,8 +23,8 @@ export function ruleAction<C, D extends EventObject>(
   return action as unknown as (args: { context: C; event: D }) => void;
 }
 
-/** The rule behind an action made by `ruleAction`, if it is one. */
+/** Returns the rule of an action created by `ruleAction`, or undefined for any other action. */
 export const ruleOfAction = (action: unknown): AnyRule | undefined => rules.get(action as object);
 
-/** What every protocol machine passes to XState's `setup` as its actions. */
+/** The `actions` object that every protocol machine passes to XState's `setup`. */
 export const protocolActions = { effects: (_: unknown, _params: EffectsParams): void => {} };

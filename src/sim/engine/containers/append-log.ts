@@ -2,9 +2,9 @@ const CHUNK_BITS = 6;
 const CHUNK_SIZE = 1 << CHUNK_BITS;
 
 /**
- * An immutable list that grows at the end and is trimmed at the front, in amortised constant time
- * and sharing everything with its earlier versions. A version may push in place when nobody else
- * has: each version knows its own length, so older ones never see the addition.
+ * An immutable list that supports appending at the end and dropping from the front in amortized
+ * constant time. Versions share their storage. The first `push` from a version appends in place,
+ * which is safe because each version has its own length.
  */
 export class AppendLog<T> {
   readonly #chunks: T[][];
@@ -57,7 +57,7 @@ export class AppendLog<T> {
     return new AppendLog([...this.#chunks.slice(0, at), newChunk], this.#offset, this.length + 1);
   }
 
-  /** Without its first `count` entries. */
+  /** Returns the list without its first `count` entries. */
   drop(count: number): AppendLog<T> {
     if (count <= 0) return this;
     if (count >= this.length) return AppendLog.empty<T>();
@@ -71,7 +71,10 @@ export class AppendLog<T> {
     );
   }
 
-  /** The first index whose entry satisfies a condition that is false, then true along the list. */
+  /**
+   * Returns the index of the first entry that satisfies `predicate`, or `length` if none does. It
+   * uses binary search, so all matching entries must come after all others.
+   */
   firstIndex(predicate: (item: T) => boolean): number {
     let low = 0;
     let high = this.length;
@@ -100,7 +103,7 @@ export class AppendLog<T> {
     }
   }
 
-  /** So that digests and inspectors see the entries. */
+  /** Serializes as a plain array, so that state digests and inspectors show the entries. */
   toJSON(): readonly T[] {
     return this.slice(0);
   }

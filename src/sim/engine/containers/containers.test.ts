@@ -12,7 +12,7 @@ describe('an append log', () => {
     { weight: 1, arbitrary: fc.record({ on, drop: fc.integer({ min: -1, max: 220 }) }) },
   );
 
-  /** A log beside the plain array it stands for. */
+  /** A log paired with the plain array that it should equal. */
   type Version = readonly [log: AppendLog<number>, plain: readonly number[]];
 
   function changed([log, plain]: Version, op: Op, nextItem: () => number): Version {

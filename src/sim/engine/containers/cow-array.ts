@@ -1,12 +1,13 @@
 const CHUNK_BITS = 5;
 const CHUNK_SIZE = 1 << CHUNK_BITS;
 
-/** A saved state of a `CowArray`: the chunks as they were, shared until somebody writes. */
+/** A snapshot of a `CowArray`. It shares each chunk with the array until that chunk is modified. */
 export type CowArraySnapshot<T> = readonly (readonly (T | undefined)[])[];
 
 /**
- * A growing array whose `save` costs one reference per 32 entries: chunks are copied only when they
- * are written to after a save. Keyframes of a large cluster share whatever did not change.
+ * A growable copy-on-write array. `save` copies one reference per 32 entries, and a chunk is copied
+ * only on the first write after a save. This lets the keyframes (simulation snapshots) of a large
+ * cluster share their unchanged state.
  */
 export class CowArray<T> {
   #chunks: (T | undefined)[][] = [];

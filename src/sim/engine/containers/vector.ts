@@ -2,8 +2,9 @@ const CHUNK_BITS = 5;
 const CHUNK_SIZE = 1 << CHUNK_BITS;
 
 /**
- * An immutable array of fixed length in which `with` copies 32 entries and one spine, whatever the
- * length up to 32,768: the per-event cost of a volume of a thousand groups is that of one.
+ * An immutable fixed-length array. `with` copies only one 32-entry chunk and the list of chunks,
+ * and stays cheap up to 32,768 entries. An event thus costs about the same with a thousand
+ * protection groups as with one.
  */
 export class Vector<T> {
   readonly #chunks: readonly (readonly T[])[];

@@ -1,10 +1,10 @@
-/** A timer of an actor: the flight that carries it is told by its order. */
+/** A running timer of an actor. `order` identifies the queued envelope that will fire it. */
 export interface ArmedTimer {
   readonly name: string;
   readonly order: number;
 }
 
-/** Shared by all actors without a timer. */
+/** A shared empty list for all actors that have no timers. */
 export const NO_TIMERS: readonly ArmedTimer[] = [];
 
 function indexOf(timers: readonly ArmedTimer[], name: string): number {
@@ -12,7 +12,7 @@ function indexOf(timers: readonly ArmedTimer[], name: string): number {
   return -1;
 }
 
-/** The timers but the one of that name; the same list when there is none. */
+/** Returns the list without the named timer, or the same list if there is no such timer. */
 export function withoutTimer(timers: readonly ArmedTimer[], name: string): readonly ArmedTimer[] {
   const at = indexOf(timers, name);
   if (at === -1) return timers;
@@ -20,7 +20,7 @@ export function withoutTimer(timers: readonly ArmedTimer[], name: string): reado
   return timers.toSpliced(at, 1);
 }
 
-/** The timers with this one armed anew. */
+/** Returns the list with `armed` added, replacing any timer of the same name. */
 export function withTimer(timers: readonly ArmedTimer[], armed: ArmedTimer): readonly ArmedTimer[] {
   if (timers.length === 0) return [armed];
   const next = timers.slice();

@@ -7,7 +7,10 @@ import { createToyKernel, runEvents, toyAct } from './kernel.testkit.ts';
 import { Kernel } from './kernel.ts';
 
 describe('chance', () => {
-  /** The delay and loss of every message, by kind and link and its number there. */
+  /**
+   * Returns each message's delay, loss and random value, keyed by sender, receiver, type and
+   * ordinal.
+   */
   function messageOutcomes(events: readonly SimEvent<ToySystem>[]): ReadonlyMap<string, string> {
     const ordinals = new Map<string, number>();
     const out = new Map<string, string>();
@@ -64,7 +67,7 @@ describe('chance', () => {
     ]);
   });
 
-  /** The luck behind the first message from the writer to its first segment. */
+  /** Returns the base random value of the first WRITE from the writer to segment S0. */
   function firstWriteRandom(seed: number): number {
     const directory = new ActorDirectory(seed);
     return randomAt(directory.link(directory.entry('W'), 'S0', 'WRITE').key, 0);

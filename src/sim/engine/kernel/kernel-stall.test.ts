@@ -19,7 +19,7 @@ function stallOf(kernel: Kernel<ScriptedSystem>): StallError {
   throw new Error('the run ended without a stall');
 }
 
-/** Arms a timer of 5 µs, and loops forever when it fires. */
+/** Arms a 5 µs timer on GO, and loops forever when the timer fires. */
 function loopsOnTimer(type: string) {
   if (type === 'A') for (let steps = 0; ; steps++) checkLoopLimit(steps, 'the rule');
   return type === 'GO' ? [armTimerA(5)] : [];
@@ -56,7 +56,10 @@ describe('a loop inside one event', () => {
 });
 
 describe('endless events at one instant', () => {
-  /** A kernel with a timer pending, as if `n` events had already run in this microsecond. */
+  /**
+   * Returns a kernel with a pending timer, as if `n` events had already run in the current
+   * microsecond.
+   */
   function busyKernel(n: number, delayUs: number): Kernel<ScriptedSystem> {
     const kernel = createScriptedKernel(() => [armTimerA(delayUs)]);
     runEvents(kernel, 1);

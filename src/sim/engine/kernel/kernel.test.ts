@@ -18,7 +18,7 @@ import {
 } from './kernel.testkit.ts';
 import { Kernel } from './kernel.ts';
 
-/** Whether a flight is the second copy of the one scheduled just before it. */
+/** True if `envelope` is a network duplicate of the envelope scheduled just before it. */
 const isDuplicate = (before: Envelope<Message> | undefined, envelope: Envelope<Message>): boolean =>
   before?.message === envelope.message && before.to === envelope.to;
 

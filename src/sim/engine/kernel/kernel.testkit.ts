@@ -8,24 +8,24 @@ import { Kernel } from './kernel.ts';
 
 type ToyKernel = Kernel<ToySystem>;
 
-/** A world of one actor: its network counts the acts. */
+/** A test system with one actor. Its network state counts the interventions applied. */
 export interface ScriptedSystem extends SystemTypes {
   readonly network: number;
   readonly intervention: ToyAct;
 }
 
-/** Something done to a toy world, after `n` events of a microsecond. */
+/** Returns an intervention scheduled after the `n`-th event of the microsecond `timeUs`. */
 export const toyAct = (timeUs: number, n: number, does: ToyAct['does'], to = 'S1'): ToyAct => ({
   at: { timeUs, n },
   does,
   to,
 });
 
-/** The toy world, which fails loudly when a context is changed in place. */
+/** Creates a kernel for the toy model. Contexts are frozen, so mutating one throws. */
 export const createToyKernel = (acts: readonly ToyAct[] = [], seed = 1): ToyKernel =>
   new Kernel(toyModel(), seed, acts, freezingDriver());
 
-/** At most so many events, one by one as they happen. */
+/** Steps the kernel up to `events` times, yielding each event as it runs. */
 export function* iterateEvents<S extends SystemTypes>(
   kernel: Kernel<S>,
   events: number,
@@ -37,13 +37,15 @@ export function* iterateEvents<S extends SystemTypes>(
   }
 }
 
-/** So many events, once they have happened. */
+/** Steps the kernel up to `events` times and returns the events. */
 export const runEvents = <S extends SystemTypes>(
   kernel: Kernel<S>,
   events: number,
 ): readonly SimEvent<S>[] => [...iterateEvents(kernel, events)];
 
-/** Acts that keep a toy world busy: slow, killed, choked and flooded actors. */
+/**
+ * A mix of faults for the toy model: slow, killed and overloaded actors, and heavy message loss.
+ */
 export const FAULT_SCHEDULE: readonly ToyAct[] = [
   toyAct(90, 0, 'CHOKE', 'S2'),
   toyAct(200, 1, 'KILL', 'S1'),
@@ -54,7 +56,10 @@ export const FAULT_SCHEDULE: readonly ToyAct[] = [
   toyAct(900, 0, 'storm'),
 ];
 
-/** A world of one actor that answers each event by its name. */
+/**
+ * Creates a kernel with a single actor, which handles each event by returning the effects from
+ * `respond`.
+ */
 export function createScriptedKernel(
   respond: (type: string) => readonly Effect[],
   acts: readonly ToyAct[] = [],
@@ -96,18 +101,21 @@ export function createScriptedKernel(
   return new Kernel(model, 1, acts);
 }
 
-/** What that actor has heard by the end, each with its time. */
+/**
+ * Runs up to 100 events and returns the type and time of each event that the scripted actor
+ * received.
+ */
 export const runAndListReceived = (kernel: Kernel<ScriptedSystem>): readonly string[] => {
   runEvents(kernel, 100);
   const context = kernel.actor('it')?.context as { received: readonly string[] } | undefined;
   return context?.received ?? [];
 };
 
-/** Arms timer `a`, which is heard as `A`. */
+/** Returns an effect that arms timer `a`, which fires with a message of type `A`. */
 export const armTimerA = (delay: Parameters<typeof arm>[1]): Effect =>
   arm('a', delay, { type: 'A' });
 
-/** Answers by the name of what was heard. */
+/** Returns a `respond` function that looks up the effects for each event type in `script`. */
 export const respondByType =
   (script: Readonly<Record<string, readonly Effect[]>>) => (type: string) =>
     script[type] ?? [];

@@ -1,3 +1,13 @@
+/**
+ * The deterministic discrete-event simulator. It contains nothing specific to databases: a
+ * `SystemModel` supplies the actors and the network. Each actor is an XState machine whose pure
+ * rules return effects, such as sending a message or arming a timer.
+ *
+ * Pending messages and timers are `Envelope` values in a priority queue (`queue.ts`). Delivering
+ * one produces a `SimEvent`. The model, the seed and the interventions (injected faults and user
+ * commands) fully determine a run. Actor state is immutable, so a `Keyframe` snapshot of a run is
+ * cheap.
+ */
 import { assert } from '../assert.ts';
 import { type ChartDriver, createCompiledDriver, startMachine } from '../charts/driver.ts';
 import { CowArray } from '../containers/cow-array.ts';
@@ -16,14 +26,18 @@ import { ReusableBuffer } from './reusable-buffer.ts';
 
 const EXTERNAL_SENDER: ActorId = 'outside';
 
-/** Purposes of redrawing one luck, so that delay, loss and choice are independent. */
+/**
+ * Salts that derive independent values for delay, loss and the receiver's choice from one random
+ * value.
+ */
 const DELAY_SALT = 1;
 const LOSS_SALT = 2;
 const CHOICE_SALT = 3;
 
 /**
- * The only loop of the simulation: takes the earliest event, lets the receiver's chart and rule
- * answer, and carries out what the rule asked for. Owns time, chance and messages.
+ * The simulation's event loop. Each step takes the earliest event, runs the receiver's state
+ * machine and executes the resulting effects. The kernel is the only source of time, randomness and
+ * message delivery.
  */
 export class Kernel<S extends SystemTypes> {
   readonly #model: SystemModel<S>;
@@ -43,13 +57,22 @@ export class Kernel<S extends SystemTypes> {
   #order = 0;
   #hashA = 0x9747b28c | 0;
   #hashB = 0x3c6ef372 | 0;
-  /** The next flight; undefined when it has to be looked up anew, null when there is none. */
+  /**
+   * The cached result of `#peek`: undefined if it must be recomputed, or null if nothing is
+   * pending.
+   */
   #next: QueuedEnvelope | null | undefined;
-  /** Of the event being carried out: what it sent and told so far, the timers of its actor. */
+  /**
+   * Scratch state for the current event: the messages sent, the notes emitted and the receiver's
+   * timers.
+   */
   readonly #sent = new ReusableBuffer<Envelope<Message>>();
   readonly #notes = new ReusableBuffer<Note>();
   #timers: readonly ArmedTimer[] = NO_TIMERS;
-  /** Who had the last event: whoever looks on asks for it by name, several times. */
+  /**
+   * Caches the index of the last event's receiver, because observers look that actor up several
+   * times after each event.
+   */
   #lastId: ActorId | null = null;
   #lastIndex = 0;
 
@@ -73,37 +96,39 @@ export class Kernel<S extends SystemTypes> {
   get position(): Position {
     return { timeUs: this.#nowUs, n: this.#n };
   }
-  /** Events so far. */
+  /** The number of events run so far. */
   get count(): number {
     return this.#count;
   }
   get network(): S['network'] {
     return this.#network;
   }
-  /** Everything under way: messages and armed timers, in no particular order. */
+  /** All in-flight messages and armed timers, in no particular order. */
   get pending(): readonly Envelope<S['message']>[] {
     const live = this.#queue.all.filter((queued) => this.#isLive(queued));
     return live.map(({ envelope }) => envelope as Envelope<S['message']>);
   }
 
-  /** An actor by name, or undefined before it is first heard of. */
+  /** Returns an actor by ID, or undefined if it has not received a message yet. */
   actor(id: ActorId): Actor | undefined {
     const index = id === this.#lastId ? this.#lastIndex : this.#directory.indexOf(id);
     return index === undefined ? undefined : this.#actors.get(index);
   }
 
-  /** Names of the actors that exist now. */
+  /** Returns the IDs of all actors created so far. */
   actorIds(): readonly ActorId[] {
     return this.#directory.names.filter((id) => this.actor(id) !== undefined);
   }
 
-  /** 64 bits that depend on every event up to now: who, what, when, and what each rule reported. */
+  /**
+   * Returns a 64-bit hash, in hex, of all events so far: their receivers, types, times and notes.
+   */
   hash(): string {
     const hex = (word: number): string => (word >>> 0).toString(16).padStart(8, '0');
     return hex(this.#hashA) + hex(this.#hashB);
   }
 
-  /** When the next event happens, or null when nothing is under way. */
+  /** Returns the time of the next event, or null if nothing is pending. */
   nextUs(): Micros | null {
     const envelope = this.#peek();
     const intervention = this.#interventions[this.#applied];
@@ -112,21 +137,27 @@ export class Kernel<S extends SystemTypes> {
     return envelope === null ? at : Math.min(at, envelope.atUs);
   }
 
-  /** Whether the next event lies at or before a position. */
+  /** True if the next event is at or before the position `to`. */
   hasEventBy(to: Position): boolean {
     const next = this.nextUs();
     if (next === null || next > to.timeUs) return false;
     return next < to.timeUs || (next > this.#nowUs ? 0 : this.#n) < to.n;
   }
 
-  /** Lets time pass to `timeUs` when no event is due before or at it. */
+  /**
+   * Advances the clock to `timeUs` without running events. The caller must ensure that it skips
+   * none.
+   */
   advanceClock(timeUs: Micros): void {
     if (timeUs <= this.#nowUs) return;
     this.#nowUs = timeUs;
     this.#n = 0;
   }
 
-  /** Carries out the next event; null when nothing is under way. Throws a `StallError` if the run cannot go on. */
+  /**
+   * Runs the next event and returns it, or returns null if nothing is pending. Throws a
+   * `StallError` if the run cannot make progress.
+   */
   step(): SimEvent<S> | null {
     const envelope = this.#peek();
     const intervention = this.#interventions[this.#applied];
@@ -145,7 +176,8 @@ export class Kernel<S extends SystemTypes> {
     } catch (error) {
       if (!(error instanceof LoopLimitError)) throw error;
       const at = this.position;
-      // Rules are pure, so putting the event back leaves a valid state to inspect, change or rewind.
+      // Rules are pure, so requeueing the event leaves a valid state that the user can inspect,
+      // change or rewind.
       this.#queue.push(envelope);
       this.#nowUs = nowUs;
       this.#n = n;
@@ -348,7 +380,9 @@ export class Kernel<S extends SystemTypes> {
     };
   }
 
-  /** The next live flight; forgets timers that were disarmed or armed anew since. */
+  /**
+   * Returns the next envelope to deliver, discarding timers that have been disarmed or replaced.
+   */
   #peek(): QueuedEnvelope | null {
     if (this.#next !== undefined) return this.#next;
     let first = this.#queue.first;
@@ -376,7 +410,8 @@ export class Kernel<S extends SystemTypes> {
       a = mixNoteIntoHash(mixHash(a, this.#directory.hash(note.type)), note);
     this.#hashA = a;
     this.#hashB = mixHash(mixHash(this.#hashB, envelope.order), sent.length ^ envelope.random);
-    // Charts are untyped to the engine: that they send and tell what their system says is taken on trust here.
+    // State machines are untyped here, so the cast assumes that they emit only the message and note
+    // types of `S`.
     return {
       count: this.#count,
       timeUs: this.#nowUs,
@@ -419,8 +454,9 @@ export class Kernel<S extends SystemTypes> {
   }
 
   /**
-   * Another run that has the same past and from here on only what is given: nothing it does is felt here.
-   * Chance is keyed by identity, so that what the two still have in common happens to both alike.
+   * Returns an independent copy of the run that has the same history but only `futureInterventions`
+   * from here on. Random values are keyed by link, so messages that occur in both runs get the same
+   * values.
    */
   fork(futureInterventions: readonly S['intervention'][]): Kernel<S> {
     const applied = this.#interventions.slice(0, this.#applied);
@@ -430,12 +466,15 @@ export class Kernel<S extends SystemTypes> {
     return fork;
   }
 
-  /** Replaces the interventions that have not been applied yet; those applied must be the same. */
+  /**
+   * Replaces the list of interventions. Those already applied must remain unchanged at the start of
+   * the list.
+   */
   reschedule(interventions: readonly S['intervention'][]): void {
     this.#interventions = interventions;
   }
 
-  /** How many interventions have been applied. */
+  /** The number of interventions applied so far. */
   get applied(): number {
     return this.#applied;
   }

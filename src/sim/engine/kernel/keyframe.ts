@@ -4,7 +4,7 @@ import type { Position } from '../time.ts';
 import type { ArmedTimer } from './armed-timers.ts';
 import type { QueuedEnvelope } from './queue.ts';
 
-/** A running actor: where its chart is, what it knows, and which of its timers are armed. */
+/** A running actor: its state machine, current state, context and armed timers. */
 export interface Actor {
   readonly machine: AnyStateMachine;
   readonly snapshot: AnyMachineSnapshot;
@@ -12,7 +12,10 @@ export interface Actor {
   readonly timers: readonly ArmedTimer[];
 }
 
-/** A moment of a run that can be returned to. References only: nothing is cloned. */
+/**
+ * A snapshot of the kernel from which a run can resume. It references the immutable state instead
+ * of cloning it.
+ */
 export interface Keyframe<N> {
   readonly position: Position;
   readonly count: number;

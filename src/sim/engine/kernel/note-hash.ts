@@ -1,7 +1,7 @@
 import type { Note } from '../effect.ts';
 import { mixHash } from '../random/keyed-random.ts';
 
-/** Folds a note's numbers into a hash: LSNs, counts and times, whatever the note has. */
+/** Mixes all numeric fields of a note, such as LSNs, counts and times, into a hash. */
 export function mixNoteIntoHash(hash: number, note: Note): number {
   let h = hash;
   const fields = note as unknown as Readonly<Record<string, unknown>>;

@@ -3,19 +3,19 @@ import type { ActorLink } from '../random/actor-directory.ts';
 import type { Envelope } from '../sim-event.ts';
 import type { Micros } from '../time.ts';
 
-/** What a queue orders by. */
+/** The sort key of a queue entry. */
 interface Timed {
   readonly atUs: Micros;
   readonly order: number;
 }
 
-/** A flight as it waits, with the link that it travels. */
+/** A queued envelope, with the link that it is sent over. */
 export interface QueuedEnvelope extends Timed {
   readonly envelope: Envelope<Message>;
   readonly link: ActorLink;
 }
 
-/** A binary heap of flights, earliest first, ties in order of scheduling. */
+/** A binary min-heap of envelopes, ordered by arrival time and then by scheduling order. */
 export class EnvelopeQueue<T extends Timed> {
   #items: T[] = [];
 
@@ -27,7 +27,9 @@ export class EnvelopeQueue<T extends Timed> {
     return this.#items[0];
   }
 
-  /** Everything waiting, in no particular order. The array is the queue's own: do not change it. */
+  /**
+   * All entries, in no particular order. This is the internal array, so callers must not modify it.
+   */
   get all(): readonly T[] {
     return this.#items;
   }
@@ -74,7 +76,7 @@ export class EnvelopeQueue<T extends Timed> {
     items[hole] = item;
   }
 
-  /** A copy that later changes leave alone. */
+  /** Returns a copy of the entries for `restore`. */
   save(): readonly T[] {
     return this.#items.slice();
   }

@@ -1,6 +1,9 @@
 const NONE: readonly never[] = [];
 
-/** What one event adds up to, without the spare room that growing an array leaves in each account. */
+/**
+ * Collects the items produced during one event. `take` returns an array of exactly the right size,
+ * so stored events do not retain the spare capacity of a grown array.
+ */
 export class ReusableBuffer<T> {
   readonly #items: T[] = [];
   #count = 0;
@@ -17,7 +20,7 @@ export class ReusableBuffer<T> {
     const count = this.#count;
     if (count === 0) return NONE;
     this.#count = 0;
-    // Mostly there is one: written out, that costs a fraction of a slice.
+    // A single item is the common case, and an array literal is much faster than `slice`.
     return count === 1 ? [this.#items[0] as T] : this.#items.slice(0, count);
   }
 }

@@ -1,31 +1,36 @@
 import type { ActorId } from '../effect.ts';
 import { hashText, mixHash } from './keyed-random.ts';
 
-/** A directed pair of actors and a kind of message: the identity that chance is keyed by. */
+/**
+ * Identifies a sender, a receiver and a message type or timer name. Each link has its own stream of
+ * random values.
+ */
 export interface ActorLink {
   readonly index: number;
   readonly key: number;
-  /** Its receiver, from the first arrival on: no event has to find it by name. */
+  /** The receiver, cached on first use to avoid a lookup by ID for every event. */
   to: ActorEntry | null;
-  /** The type of the message that arrived last, and its hash with the receiver's. */
+  /**
+   * The type of the last message delivered. `hash` caches its hash combined with the receiver's.
+   */
   type: string;
   hash: number;
 }
 
-/** An actor's number, its name's hash, and the links that start at it. */
+/** An actor's index, the hash of its ID, and its outgoing links. */
 export interface ActorEntry {
   readonly index: number;
   readonly hash: number;
-  /** By receiver, then by kind. */
+  /** Outgoing links, keyed by receiver and then by message type. */
   readonly links: Map<ActorId, Map<string, ActorLink>>;
-  /** Those that lead back to it, as its timers' do. */
+  /** The links from the actor to itself, which its timers use. */
   readonly selfLinks: Map<string, ActorLink>;
 }
 
 /**
- * What a timer's chance is keyed by. A name may end in a number that never comes again, `apply #7`: all of
- * those draw from one sequence, in the order they are armed, or a run would need more memory the longer it
- * lasts.
+ * Removes a serial number from a timer name, so `apply #7` becomes `apply`. Such timers share one
+ * random stream, in the order in which they are armed. A stream per name would make memory grow
+ * with the length of the run.
  */
 function stripSerialSuffix(kind: string): string {
   const at = kind.indexOf(' #');
@@ -33,8 +38,9 @@ function stripSerialSuffix(kind: string): string {
 }
 
 /**
- * Small numbers for actors and links. Only ever grows and holds nothing that depends on time, so it
- * needs no place in keyframes; which number a thing gets never reaches a result.
+ * Assigns small integer indexes to actors and links. Keyframes need not include the directory,
+ * because it only grows and is independent of simulated time. The indexes never affect simulation
+ * results.
  */
 export class ActorDirectory {
   readonly #seed: number;
@@ -63,12 +69,12 @@ export class ActorDirectory {
     return entry;
   }
 
-  /** An actor's number; undefined when nobody has mentioned it yet. */
+  /** Returns an actor's index, or undefined if the actor is not registered. */
   indexOf(id: ActorId): number | undefined {
     return this.#entries.get(id)?.index;
   }
 
-  /** Every actor ever heard of, in order of first mention. */
+  /** The IDs of all registered actors, in order of registration. */
   get names(): readonly ActorId[] {
     return this.#names;
   }
@@ -89,13 +95,13 @@ export class ActorDirectory {
     );
   }
 
-  /** Who is at the end of a link. */
+  /** Returns the entry of a link's receiver, registering the actor if necessary. */
   receiver(link: ActorLink, id: ActorId): ActorEntry {
     link.to ??= this.entry(id);
     return link.to;
   }
 
-  /** The hash of what arrives over a link, and where. */
+  /** Returns the combined hash of a message type and its receiver, cached on the link. */
   arrivalHash(link: ActorLink, type: string, to: ActorEntry): number {
     if (link.type !== type) {
       link.type = type;
@@ -125,7 +131,7 @@ export class ActorDirectory {
     return link;
   }
 
-  /** The hash of a kind of message or note. */
+  /** Returns the cached hash of a message or note type. */
   hash(kind: string): number {
     let hash = this.#hashes.get(kind);
     if (hash === undefined) {

@@ -13,7 +13,10 @@ import { QUANTILE_COUNT, quantileRankAt, sampleDurationUs } from './quantiles.ts
 
 const word = fc.integer({ min: 0, max: 0xffff_ffff });
 
-/** How far counts in equal boxes lie from even: about the number of boxes when draws are uniform. */
+/**
+ * Returns the chi-square statistic of the draws over equal buckets. For uniform draws it is close
+ * to the number of buckets.
+ */
 function chiSquare(
   draws: readonly number[],
   buckets: number,
@@ -25,7 +28,7 @@ function chiSquare(
   return counts.reduce((sum, count) => sum + (count - expected) ** 2 / expected, 0);
 }
 
-/** Beyond it, uniform draws would come once in about ten thousand times. */
+/** The chi-square value that uniform draws exceed about once in 10,000 trials. */
 const chiSquareLimit = (buckets: number): number => buckets - 1 + 4 * Math.sqrt(2 * (buckets - 1));
 
 describe('chance', () => {

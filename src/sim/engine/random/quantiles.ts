@@ -1,14 +1,17 @@
 import type { Micros } from '../time.ts';
 
 /**
- * A distribution of durations as whole microseconds at fixed ranks. Sixteen octaves of sixteen even
- * steps each: an octave covers half of what lies between its start and rank 1, and the last one all
- * of it. So the tail keeps its shape to rank 1 − 1/524288 and the 99th percentile is as exact as
- * the median. One more value, the 257th, closes the last step.
+ * A latency distribution, stored as 257 quantiles in integer microseconds. The ranks form 16
+ * octaves of 16 equal steps, plus a final value at rank 1. Each octave covers half of the remaining
+ * ranks, and the last covers all that remain. The tail is thus resolved up to rank 1 − 1/524288,
+ * and p99 is as precise as the median.
  */
 export type QuantileTable = readonly number[];
 
-/** A table by how much each value is above the one before: so it is a quarter as long, compressed. */
+/**
+ * Decodes a delta-encoded table. Delta encoding makes the tables a quarter of the size after
+ * compression.
+ */
 export function quantilesFromDeltas(deltas: readonly number[]): QuantileTable {
   let value = 0;
   return deltas.map((delta) => {
@@ -23,7 +26,7 @@ const STEPS_PER_OCTAVE = 1 << STEP_BITS;
 
 export const QUANTILE_COUNT = OCTAVES * STEPS_PER_OCTAVE + 1;
 
-/** The rank that the value at an index of a table stands for, from 0 to 1. */
+/** Returns the quantile rank, from 0 to 1, of the table entry at `index`. */
 export function quantileRankAt(index: number): number {
   const octave = Math.min(index >> STEP_BITS, OCTAVES - 1);
   const start = 1 - 1 / (1 << octave);
@@ -31,7 +34,10 @@ export function quantileRankAt(index: number): number {
   return start + (width * (index - octave * STEPS_PER_OCTAVE)) / STEPS_PER_OCTAVE;
 }
 
-/** The duration at the rank that 32 uniform bits stand for, linear between the table's values. */
+/**
+ * Samples a duration by treating a uniform 32-bit value as a rank and interpolating linearly
+ * between table entries.
+ */
 export function sampleDurationUs(table: QuantileTable, random: number): Micros {
   const octave = Math.min(Math.clz32(~random), OCTAVES - 1);
   const bits = 31 - Math.min(octave, OCTAVES - 2) - STEP_BITS;

@@ -61,13 +61,13 @@ import {
   onStandbyWriteAck,
 } from './mysql-writes.ts';
 
-/** Power is back: who is active now? */
+/** After a restart, starts asking the peer which role this instance should take. */
 const startRoleRequests = (mysql: MysqlInstance): RuleResult<MysqlInstance> => [
   mysql,
   roleRequestEffects(mysql),
 ];
 
-/** Nobody took over. */
+/** Starts recovery as the active instance, because the peer was not promoted during the outage. */
 const resumeAsActive = (
   mysql: MysqlInstance,
   delivery: Delivery<RoleReply>,
@@ -76,7 +76,7 @@ const resumeAsActive = (
   return [next, [disarm('hello'), ...effects]];
 };
 
-/** The other one is active: wait for what it has to say. */
+/** Takes the standby role because the peer is active. The peer then starts the resync. */
 const becomeStandby = (mysql: MysqlInstance): RuleResult<MysqlInstance> => [
   { ...mysql, role: 'standby' },
   [disarm('hello')],
@@ -126,7 +126,7 @@ const chart = setup({
   },
 });
 
-/** Nothing runs. */
+/** The state of a crashed instance, which rejects queries until it is restarted. */
 const downState = chart.createStateConfig({
   on: {
     QUERY: { actions: ruleAction(rejectQuery) },
@@ -137,7 +137,10 @@ const downState = chart.createStateConfig({
   },
 });
 
-/** One of the two instances: open or recovering, standing by or being brought up to date, or down. */
+/**
+ * Creates an instance's state machine. An active instance is open or recovering, and a standby is
+ * standing by or resyncing. Either can be down, or starting (asking its peer which role to take).
+ */
 const createInstanceMachine = (initial: 'open' | 'standing by') =>
   chart.createMachine({
     id: `mysql ${initial}`,
@@ -225,7 +228,7 @@ const createInstanceMachine = (initial: 'open' | 'standing by') =>
     },
   });
 
-/** The instance that is active at the start. */
+/** The state machine of the instance that is initially active. */
 export const activeInstanceMachine = createInstanceMachine('open');
-/** The one that stands by then. */
+/** The state machine of the instance that is initially the standby. */
 export const standbyInstanceMachine = createInstanceMachine('standing by');

@@ -13,10 +13,13 @@ import { type MysqlInstance, oldestUnflushedLsn } from './mysql.ts';
 import { writeBlock } from './mysql-io.ts';
 import { hasLogSpace, startGroupCommit } from './mysql-log.ts';
 
-/** Above this share of the log in use, pages are written without a pause, as InnoDB does. */
+/** When redo log usage exceeds this share, dirty pages are flushed continuously, as in InnoDB. */
 const URGENT_LOG_USAGE_PERMILLE = 750;
 
-/** Arranges the next look at dirty pages: in a while, or at once when somebody is held up by them. */
+/**
+ * Schedules the next flush of dirty pages. The flush starts immediately if sessions are blocked on
+ * it or the log is nearly full, and after `flushEveryUs` otherwise.
+ */
 export function scheduleFlush(mysql: Mutable<MysqlInstance>, effects: Effect[]): void {
   if (mysql.flush !== null || mysql.dirty === null) return;
   const urgent = isFlushUrgent(mysql);
@@ -46,15 +49,16 @@ function isWaitingForCacheSpace({ sessions, waiting }: MysqlInstance['db']): boo
 }
 
 /**
- * Dirty pages, the longest dirty first, are on their way: first all of them in one double-write, so that a
- * torn page can be mended, then each in its place. Their redo must be on the volumes before (WAL).
+ * Starts flushing a batch of dirty pages, oldest first. The batch is written to the double-write
+ * buffer, so that a torn page can be repaired, and then each page is written in place. A page is
+ * eligible only once its redo is durable (the write-ahead logging rule).
  */
 export function startFlush(mysql: Mutable<MysqlInstance>, atUs: Micros, effects: Effect[]): void {
   mysql.isFlushScheduled = false;
   if (mysql.flush !== null) return;
   const pages = selectPagesToFlush(mysql);
   if (pages.length === 0) {
-    // Nothing may go before its redo has.
+    // A page cannot be flushed before its redo is durable, so write the log buffer and retry later.
     startGroupCommit(mysql, atUs, effects);
     if (mysql.dirty !== null) {
       mysql.isFlushScheduled = true;
@@ -84,7 +88,9 @@ function selectPagesToFlush({ dirty, db, loggedLsn, setup }: MysqlInstance): rea
     .map(({ page }) => page);
 }
 
-/** The double-write is on all volumes: now each page may be written over the one that was there. */
+/**
+ * Writes each page of the current flush in place. Called once the double-write is on all volumes.
+ */
 export function writeFlushPages(
   mysql: Mutable<MysqlInstance>,
   atUs: Micros,
@@ -100,7 +106,10 @@ export function writeFlushPages(
   for (const page of flush.pages) writeBlock(mysql, { kind: 'page', page }, atUs, effects);
 }
 
-/** One page is in its place. True when it was the last of its flush. */
+/**
+ * Records that one in-place page write has completed. Returns true if it was the last write of the
+ * flush.
+ */
 export function completePageWrite(mysql: Mutable<MysqlInstance>): boolean {
   const { flush } = mysql;
   if (flush === null || flush.remainingWrites === null) return false;
@@ -116,7 +125,10 @@ export function completePageWrite(mysql: Mutable<MysqlInstance>): boolean {
   return true;
 }
 
-/** A fuzzy checkpoint: recovery may begin behind every change that is on its page by now. */
+/**
+ * Writes a fuzzy checkpoint at the highest LSN up to which every change has been flushed. If the
+ * checkpoint would not advance, schedules another flush instead.
+ */
 export function writeCheckpoint(
   mysql: Mutable<MysqlInstance>,
   atUs: Micros,
@@ -127,7 +139,10 @@ export function writeCheckpoint(
   else scheduleFlush(mysql, effects);
 }
 
-/** The checkpoint is on the volumes: log behind it is free, and pages behind it may be evicted. */
+/**
+ * Advances the checkpoint once it is durable. This frees log space and makes flushed pages
+ * evictable, so the sessions waiting for either are resumed.
+ */
 export function onCheckpointWritten(
   mysql: Mutable<MysqlInstance>,
   lsn: number,

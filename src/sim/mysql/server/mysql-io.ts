@@ -13,11 +13,10 @@ import type {
 import { noteEffect, type WriteHop } from '../notes.ts';
 import type { MysqlInstance, PendingBlockWrite } from './mysql.ts';
 
-/** Blocks that a client waits for: their way is kept for the picture of one commit. */
-
 /**
- * Step 1 of five: a block leaves for the instance's own volume, which passes it to its mirror. Steps 3 to
- * 5 follow when both have it: 1, 3 and 5 are sequential and synchronous (SIGMOD'17 §3.1).
+ * Starts a mirrored write by sending the block to the instance's own volume (step 1), which copies
+ * it to its mirror (step 2). Steps 3 to 5 start only after both have stored it: steps 1, 3 and 5
+ * are sequential and synchronous (SIGMOD'17 §3.1).
  */
 export function writeBlock(
   mysql: Mutable<MysqlInstance>,
@@ -45,7 +44,7 @@ export function writeBlock(
   countBlockWrite(mysql, block.kind, ios, bytes);
 }
 
-/** Sends a block to the instance's own volume, for the first time or again. */
+/** Returns an effect that sends a block to the instance's own volume. Also used for retries. */
 export function sendBlockToVolume(
   { setup }: MysqlInstance,
   io: number,
@@ -72,8 +71,9 @@ function countBlockWrite(
 }
 
 /**
- * Steps 1 and 2 are done. Step 3 sends the block on to the standby; without one, the write is done.
- * Returns the write when it is.
+ * Handles the completion of steps 1 and 2, and forwards the block to the standby (step 3) unless
+ * the standby is lost. Returns the write if it is now complete, or null if it must wait for an
+ * in-sync standby or the ack is a duplicate.
  */
 export function completeLocalWrite(
   mysql: Mutable<MysqlInstance>,
@@ -108,11 +108,14 @@ export function completeLocalWrite(
 
 const STANDBY_TIMER = 'give up';
 
-/** Each confirmation puts off the moment at which the standby is given up. */
+/**
+ * Starts or restarts the timeout after which the active instance continues without the standby.
+ * Each ack from the standby restarts it.
+ */
 const armStandbyTimeout = ({ setup }: MysqlInstance): Effect =>
   arm(STANDBY_TIMER, setup.standbyTimeoutUs, signal('GIVE_UP'));
 
-/** Whether any block is on its way to the standby and back. */
+/** True if any write is waiting for the standby's ack. */
 function hasPendingStandbyWrites({ pendingWrites }: MysqlInstance): boolean {
   let isPending = false;
   forEachEntry(pendingWrites, (_, { local }) => {
@@ -121,7 +124,10 @@ function hasPendingStandbyWrites({ pendingWrites }: MysqlInstance): boolean {
   return isPending;
 }
 
-/** The standby has it on both its volumes and has said so: all five steps are done. */
+/**
+ * Handles the standby's ack, which completes all five steps. Returns the write, or null if it was
+ * not waiting for the standby.
+ */
 export function completeStandbyWrite(
   mysql: Mutable<MysqlInstance>,
   ack: StandbyWriteAck,
@@ -162,7 +168,10 @@ function noteWriteDone(
   effects.push(noteEffect({ type: 'write-done', io: id, block: block.kind, tookUs, hops }));
 }
 
-/** The standby is written off: what waited for it alone is done, oldest first. */
+/**
+ * Completes the writes that were waiting only for the standby's ack, and returns them, oldest
+ * first.
+ */
 export function completeWritesWithoutStandby(
   mysql: Mutable<MysqlInstance>,
   atUs: Micros,

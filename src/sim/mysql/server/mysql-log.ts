@@ -15,10 +15,16 @@ import {
 } from './mysql.ts';
 import { writeBlock } from './mysql-io.ts';
 
-/** What the binary log adds to the rows of a transaction: begin, table map, commit. */
+/**
+ * The binlog overhead per transaction, in addition to its rows: the begin, table map and commit
+ * events.
+ */
 const BINLOG_TRANSACTION_BYTES = 180;
 
-/** Gives one mini-transaction its LSNs and puts it into the log buffer; its pages are dirty from now on. */
+/**
+ * Assigns LSNs to the records of one mini-transaction, appends them to the log buffer, and marks
+ * their pages dirty.
+ */
 export function appendToLogBuffer(
   mysql: Mutable<MysqlInstance>,
   drafts: readonly DraftRecord[],
@@ -40,13 +46,19 @@ function markDirty(mysql: Mutable<MysqlInstance>, page: PageNo, lsn: number): vo
   if (get(mysql.dirty, page) === undefined) mysql.dirty = put(mysql.dirty, page, lsn);
 }
 
-/** Whether the redo log has room for so many more records above the last checkpoint. An empty one takes any. */
+/**
+ * True if the redo log has space for `records` more records. An empty log accepts any number, even
+ * beyond its capacity.
+ */
 export const hasLogSpace = (
   { nextLsn, checkpoint, setup }: MysqlInstance,
   records: number,
 ): boolean => nextLsn + records - 1 - checkpoint <= Math.max(records, setup.logCapacity);
 
-/** A commit waits for the group it will be in; one begins at once if none is being written. */
+/**
+ * Adds a commit to the next commit group, and starts that group immediately if no other group is
+ * being written.
+ */
 export function enqueueCommit(
   mysql: Mutable<MysqlInstance>,
   commit: WaitingCommit,
@@ -58,8 +70,8 @@ export function enqueueCommit(
 }
 
 /**
- * Group commit: everything in the log buffer goes out in one write, and the commits in it share it. The
- * next group is what gathers meanwhile.
+ * Starts a group commit, which writes the whole log buffer as one block shared by all waiting
+ * commits. Records and commits that arrive during the write form the next group.
  */
 export function startGroupCommit(
   mysql: Mutable<MysqlInstance>,
@@ -102,7 +114,10 @@ function metadataAndBinlogSizes(
   return { metadataFiles, binlogBytes };
 }
 
-/** One write of the group is done: what has to follow it does, and at the end the clients are answered. */
+/**
+ * Starts the group's next write after the previous one completes. The order is redo, metadata,
+ * binlog. After the last write, replies to the clients.
+ */
 export function advanceGroupCommit(
   mysql: Mutable<MysqlInstance>,
   atUs: Micros,

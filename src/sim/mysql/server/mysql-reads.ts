@@ -10,13 +10,16 @@ import { cloneInstance, incrementCounter, type MysqlInstance } from './mysql.ts'
 import { scheduleFlush } from './mysql-flush.ts';
 import { wakeSessions } from './mysql-wake.ts';
 
-/** Asks the instance's own volume; the mirrors are never read. */
+/** Returns an effect that reads from the instance's own volume. Mirrors never serve reads. */
 export function requestVolumeRead({ setup }: MysqlInstance, target: VolumeReadTarget): Effect {
   const read: VolumeReadRequest = { type: 'READ_VOLUME', what: target };
   return send(setup.volume, read);
 }
 
-/** A page is not in the cache: it is read from the volume, once for all who want it. Null: for purge. */
+/**
+ * Reads a page from the volume after a cache miss. Concurrent misses on the same page share one
+ * read. `session` is null if no session is waiting, as for purge.
+ */
 export function fetchPage(
   mysql: Mutable<MysqlInstance>,
   page: PageNo,
@@ -34,7 +37,10 @@ export function fetchPage(
   mysql.pendingReads = mysql.pendingReads.map((each) => (each === pending ? joined : each));
 }
 
-/** The page is here. It may only push out pages that are on the volumes: page LSN at or below the checkpoint. */
+/**
+ * Caches a page that was read from the volume and resumes the sessions waiting for it. Only flushed
+ * pages (page LSN at or below the checkpoint) can be evicted to make space.
+ */
 export function onPageRead(
   mysql: MysqlInstance,
   { message }: Delivery<PageReadReply>,

@@ -33,14 +33,19 @@ import { completeLocalWrite, writeBlock } from './mysql-io.ts';
 import { requestVolumeRead } from './mysql-reads.ts';
 import { heartbeatEffects, resendPendingIo } from './mysql-standby.ts';
 
-/** Redo is replayed in runs of so many records; the pages of a run are read together. */
+/**
+ * The number of redo records replayed per batch. The pages that a batch needs are read in parallel.
+ */
 const REPLAY_BATCH_RECORDS = 64;
 
 const CONNECTION_LOST_MESSAGE =
   'The connection to MySQL was lost. If a commit was in progress, its outcome is unknown.';
 const CONNECTION_REFUSED_MESSAGE = 'Cannot connect: this instance is down or still recovering.';
 
-/** What an instance knows only in memory is gone; clients that waited see their connections end. */
+/**
+ * Discards the instance's in-memory state, and sends a connection-lost error to each client that
+ * was waiting for a reply.
+ */
 export function crashInstance(mysql: MysqlInstance): RuleResult<MysqlInstance> {
   const effects: Effect[] = [disarm('*')];
   const waiting = new Set([...mysql.commits, ...(mysql.group?.commits ?? [])].map(sessionOf));
@@ -66,7 +71,9 @@ const emptyDatabase = ({ setup }: MysqlInstance, lsn: number, pages: readonly Pa
   return openDatabase(options, { nextTxn: lsn + 1, vdl: lsn, pages });
 };
 
-/** Nobody is open here. */
+/**
+ * Rejects a query because this instance is not open, and directs the client to the other instance.
+ */
 export const rejectQuery = (
   mysql: MysqlInstance,
   { message }: Delivery<QueryMessage>,
@@ -76,8 +83,8 @@ export const rejectQuery = (
 ];
 
 /**
- * Recovery begins: read the redo log from the last checkpoint on. Unlike in Aurora, nothing is served
- * before it has been replayed (SIGMOD'17 §4.3).
+ * Starts crash recovery by reading the redo log from the last checkpoint. Unlike Aurora, MySQL
+ * serves no queries until the log has been replayed (SIGMOD'17 §4.3).
  */
 export function startRecovery(mysql: MysqlInstance, { atUs }: Delivery): RuleResult<MysqlInstance> {
   const next = cloneInstance(mysql);
@@ -93,7 +100,10 @@ export function startRecovery(mysql: MysqlInstance, { atUs }: Delivery): RuleRes
   return [next, [requestVolumeRead(mysql, { kind: 'log' }), ...heartbeatEffects(mysql)]];
 }
 
-/** The standby has heard nothing for too long: it becomes the active instance, with its own volumes. */
+/**
+ * Promotes the standby after the failover timeout expires. It takes a new term and runs crash
+ * recovery on its own volume.
+ */
 export function promoteStandby(
   mysql: MysqlInstance,
   delivery: Delivery<Signal<'SILENCE'>>,
@@ -105,7 +115,7 @@ export function promoteStandby(
   return startRecovery(next, delivery);
 }
 
-/** The log is here: its pages are read and its records applied, in runs. */
+/** Stores the redo log that was read from the volume and starts replaying it in batches. */
 export function onLogRead(
   mysql: MysqlInstance,
   { message }: Delivery<LogReadReply>,
@@ -120,7 +130,10 @@ export function onLogRead(
   return [next, effects];
 }
 
-/** Pages for the next run of records; when none is missing, the time to apply them. */
+/**
+ * Requests the pages that the next batch of records needs. If they are all loaded, arms a timer for
+ * the time it takes to apply the batch.
+ */
 function continueReplay(mysql: Mutable<MysqlInstance>, effects: Effect[]): void {
   const { recovery } = mysql;
   if (recovery === null) return;
@@ -138,13 +151,16 @@ function continueReplay(mysql: Mutable<MysqlInstance>, effects: Effect[]): void 
 const nextReplayBatch = ({ records, appliedCount }: RecoveryState): readonly RecordWithLsn[] =>
   records.slice(appliedCount, appliedCount + REPLAY_BATCH_RECORDS);
 
-/** Behind the last record: what it takes to know which transactions were cut off. */
+/**
+ * Returns the pages needed after replay to find the interrupted transactions: the catalog page if
+ * it is not loaded yet, and otherwise the undo pages.
+ */
 function requiredUndoPages({ setup }: MysqlInstance, { pages }: RecoveryState): readonly PageNo[] {
   const catalog = get(pages, CATALOG_PAGE);
   return catalog === undefined ? [CATALOG_PAGE] : listUndoPages(setup, catalog);
 }
 
-/** One page of a run is here. */
+/** Stores a page read for replay, and continues once all pages of the batch have arrived. */
 export function onReplayPageRead(
   mysql: MysqlInstance,
   { message }: Delivery<PageReadReply>,
@@ -160,7 +176,10 @@ export function onReplayPageRead(
   return [next, effects];
 }
 
-/** A run is applied: each record to its page, unless the page has it already. */
+/**
+ * Applies one batch of redo records, skipping those that a page already contains. After the last
+ * batch, writes the pages back.
+ */
 export function replayRedoBatch(
   mysql: MysqlInstance,
   { atUs }: Delivery<Signal<'REPLAY'>>,
@@ -187,7 +206,10 @@ export function replayRedoBatch(
   return [next, effects];
 }
 
-/** What was replayed goes back to the volume, so that recovery need not be repeated (protocol choice). */
+/**
+ * Writes the replayed pages back to the volume, so that a later recovery does not repeat the replay
+ * (protocol choice).
+ */
 function writeBackReplayedPages(
   mysql: Mutable<MysqlInstance>,
   recovery: RecoveryState,
@@ -211,7 +233,10 @@ function writeBackReplayedPages(
 const lastLsn = ({ records, checkpoint }: RecoveryState): number =>
   records[records.length - 1]?.lsn ?? checkpoint;
 
-/** The pages, and then a checkpoint at the end of the log, are on the volume. */
+/**
+ * Advances the last phase of recovery as each write completes: the double-write, the pages, then a
+ * checkpoint at the end of the log. After the checkpoint, the instance opens.
+ */
 export function onRecoveryWriteAck(
   mysql: MysqlInstance,
   { message, atUs }: Delivery<WriteBlockAck>,
@@ -228,7 +253,10 @@ export function onRecoveryWriteAck(
   return [next, effects];
 }
 
-/** Open again. Transactions that the crash cut off are rolled back beside new work. */
+/**
+ * Opens the instance after recovery. Transactions that the crash interrupted are rolled back
+ * concurrently with new work.
+ */
 export function finishRecovery(
   mysql: MysqlInstance,
   { atUs }: Delivery<Signal<'OPEN'>>,
@@ -265,7 +293,7 @@ export function finishRecovery(
   return [next, effects];
 }
 
-/** The volume is back while recovery needs it: everything that is missing is asked for again. */
+/** Resends all outstanding reads and writes when the volume restarts during recovery. */
 export function retryRecoveryIo(mysql: MysqlInstance): RuleResult<MysqlInstance> {
   const { recovery } = mysql;
   const [, writes] = resendPendingIo(mysql);

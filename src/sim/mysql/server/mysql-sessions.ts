@@ -32,7 +32,7 @@ type ProgressOfKind<K extends StatementProgress['kind']> = Extract<
 
 const PURGE_DELAY_US = 500;
 
-/** A statement arrives on a connection; the connection is opened with the first one. */
+/** Starts executing a client's statement. The first statement on a connection opens its session. */
 export function startStatement(
   mysql: MysqlInstance,
   { message, atUs }: Delivery<QueryMessage>,
@@ -49,7 +49,9 @@ export function startStatement(
   return [next, effects];
 }
 
-/** Goes on with a statement after a mini-transaction, a page, a lock or room in the log. */
+/**
+ * Resumes a statement after a mini-transaction, or after a wait for a page, a lock or log space.
+ */
 export function resumeStatement(
   mysql: MysqlInstance,
   { message, atUs }: Delivery<RunSessionTimer>,
@@ -61,7 +63,10 @@ export function resumeStatement(
   return [next, effects];
 }
 
-/** One step of a statement: a mini-transaction, a wait, or the end. */
+/**
+ * Executes one step of a statement, which produces a mini-transaction, blocks, or ends the
+ * statement.
+ */
 function stepStatement(
   mysql: Mutable<MysqlInstance>,
   session: SessionId,
@@ -99,7 +104,10 @@ function stepStatement(
   wakeSessions(mysql, effects);
 }
 
-/** The mini-transaction goes into the log buffer, or the statement waits for a checkpoint as if untouched. */
+/**
+ * Logs and applies a mini-transaction. If the redo log is full, discards the step, and the session
+ * retries it after a checkpoint.
+ */
 function logMiniTransaction(
   mysql: Mutable<MysqlInstance>,
   { db, drafts }: ProgressOfKind<'mtr'>,
@@ -120,7 +128,10 @@ function logMiniTransaction(
   wakeSessions(mysql, effects);
 }
 
-/** The reply goes at once, unless a commit has to wait for its group's log writes. */
+/**
+ * Sends the statement's result. If the statement commits a transaction, the reply waits until the
+ * commit group's log writes complete.
+ */
 function finishStatement(
   mysql: Mutable<MysqlInstance>,
   session: SessionId,
@@ -130,7 +141,7 @@ function finishStatement(
 ): void {
   if (commit === null) {
     effects.push(sendResult(session, result));
-    // A read view may have ended.
+    // The statement may have closed a read view, which allows more undo to be purged.
     if (mysql.db.undoOverflow > 0) schedulePurge(mysql, effects);
     return;
   }
@@ -138,7 +149,10 @@ function finishStatement(
   enqueueCommit(mysql, { lsn, txn, session, sinceUs: atUs, result }, atUs, effects);
 }
 
-/** A transaction of one log record, without statements: for measuring the five steps alone. */
+/**
+ * Commits a transaction that consists of one redo record, without running SQL. Used to measure the
+ * latency of a mirrored write in isolation.
+ */
 export function commitRawRecord(
   mysql: MysqlInstance,
   { message, atUs }: Delivery<RawWriteMessage>,
@@ -153,21 +167,24 @@ export function commitRawRecord(
   const txn = mysql.nextLsn;
   const draft = { page: message.page, kind: 'commit', txn, delta: { kind: 'touch' } } as const;
   const after = applyMtr(mysql.db, appendToLogBuffer(next, [draft]));
-  // It is called by its LSN, so no transaction that begins later may be.
+  // This transaction uses its LSN as its ID, so later transactions must get higher IDs.
   next.db = databaseWith(after, { nextTxn: Math.max(after.nextTxn, txn + 1) });
   enqueueCommit(next, { lsn: txn, txn, session: null, sinceUs: atUs, result: null }, atUs, effects);
   scheduleFlush(next, effects);
   return [next, effects];
 }
 
-/** Arranges for old versions to be thrown away, one mini-transaction at a time. */
+/** Schedules the purge of old row versions, which proceeds one mini-transaction at a time. */
 export function schedulePurge(mysql: Mutable<MysqlInstance>, effects: Effect[]): void {
   if (mysql.isPurgeScheduled) return;
   mysql.isPurgeScheduled = true;
   effects.push(arm('purge', PURGE_DELAY_US, signal('PURGE')));
 }
 
-/** One step of purge: undo that no read view needs. It writes redo and dirties pages like any change. */
+/**
+ * Runs one purge step, which removes undo that no read view needs. Like any other change, it writes
+ * redo and dirties pages.
+ */
 export function runPurgeStep(mysql: MysqlInstance): RuleResult<MysqlInstance> {
   const oldest = Math.min(oldestReadPoint(mysql.db) ?? mysql.committedLsn, mysql.committedLsn);
   const step = purgeStep(mysql.db, oldest, mysql.committedLsn);

@@ -24,13 +24,16 @@ import { sendBlockToVolume, writeBlock } from './mysql-io.ts';
 import { requestVolumeRead } from './mysql-reads.ts';
 import { stopWaitingForStandby } from './mysql-writes.ts';
 
-/** Signs of life come ten times as often as their absence is noticed. */
+/** The number of heartbeats sent per failover timeout. */
 const HEARTBEATS_PER_TIMEOUT = 10;
 const ROLE_REQUEST_INTERVAL_US = 1_000_000;
-/** What it takes to copy one page to a volume that has missed writes (protocol choice). */
+/** The time to copy one page during a standby resync (protocol choice). */
 const COPY_PAGE_US = 500;
 
-/** Step 4: a block from the active instance is written to the standby's own volume, which mirrors it (5). */
+/**
+ * Writes a block from the active instance to the standby's own volume (step 4), which copies it to
+ * its mirror (step 5).
+ */
 export function onStandbyWriteRequest(
   mysql: MysqlInstance,
   { message, atUs }: Delivery<StandbyWriteRequest>,
@@ -42,7 +45,10 @@ export function onStandbyWriteRequest(
   return [next, effects];
 }
 
-/** Steps 4 and 5 are done: the active instance is told, and only then is the write complete. */
+/**
+ * Acknowledges a block to the active instance once steps 4 and 5 are done. The mirrored write is
+ * complete only when this ack arrives.
+ */
 export function ackStandbyWrite(
   mysql: MysqlInstance,
   { message }: Delivery<WriteBlockAck>,
@@ -63,7 +69,7 @@ function standbyAckFor(
   return { type: 'STAGED', io: activeIoId ?? 0, arrivedUs: startedUs, persistedUs, mirroredUs };
 }
 
-/** The active instance lives: the moment at which this one takes over is put off. */
+/** Restarts the standby's failover timeout, because the active instance is known to be alive. */
 export const resetFailoverTimer = (mysql: MysqlInstance): RuleResult<MysqlInstance> => [
   mysql,
   armFailoverTimer(mysql),
@@ -73,31 +79,40 @@ const armFailoverTimer = ({ setup }: MysqlInstance): readonly Effect[] => [
   arm('watch', setup.failoverTimeoutUs, signal('SILENCE')),
 ];
 
-/** A sign of life, so that nobody takes over from an instance that has nothing to write. */
+/**
+ * Sends a periodic heartbeat, so that the standby does not mistake an idle instance for a failed
+ * one.
+ */
 export const onHeartbeatDue = (mysql: MysqlInstance): RuleResult<MysqlInstance> => [
   mysql,
   heartbeatEffects(mysql),
 ];
 
-/** The sign of life, and the timer of the next. */
+/** Returns the effects that send a heartbeat and schedule the next one. */
 export const heartbeatEffects = ({ setup }: MysqlInstance): readonly Effect[] => [
   send(setup.peer, signal('HEARTBEAT')),
   arm('heartbeat', Math.ceil(setup.failoverTimeoutUs / HEARTBEATS_PER_TIMEOUT), signal('BEAT')),
 ];
 
-/** Power is back, but the other one may have taken over since: it is asked, again and again. */
+/**
+ * Resends the role request. A restarted instance must wait for a reply, because its peer may have
+ * been promoted during the outage.
+ */
 export const retryRoleRequest = (mysql: MysqlInstance): RuleResult<MysqlInstance> => [
   mysql,
   roleRequestEffects(mysql),
 ];
 
-/** Who one is and in which term, said to the other instance, again and again until that answers. */
+/** Returns the effects that send this instance's role and term to its peer and schedule a retry. */
 export function roleRequestEffects({ setup, role, term }: MysqlInstance): readonly Effect[] {
   const hello: RoleRequest = { type: 'HELLO', role, term };
   return [send(setup.peer, hello), arm('hello', ROLE_REQUEST_INTERVAL_US, signal('SAY_HELLO'))];
 }
 
-/** Asked by the other one who has just come back. */
+/**
+ * Replies to a restarted peer with the role it must take. The peer becomes the standby if this
+ * instance is active and the peer was a standby or has an older term.
+ */
 export function replyToRoleRequest(
   mysql: MysqlInstance,
   { message }: Delivery<RoleRequest>,
@@ -108,7 +123,10 @@ export function replyToRoleRequest(
   return [mysql, [send(mysql.setup.peer, role)]];
 }
 
-/** The same, while open: the standby has missed something, so it gets everything anew. */
+/**
+ * Handles a role request while this instance is open. The restarted peer may have missed writes, so
+ * this also starts a full resync.
+ */
 export function readmitStandby(
   mysql: MysqlInstance,
   delivery: Delivery<RoleRequest>,
@@ -120,7 +138,7 @@ export function readmitStandby(
   return [next, allEffects];
 }
 
-/** What is on the standby's volumes is out of date: it says so there before anything newer arrives. */
+/** Prepares the standby for a resync by erasing its stale volume before any new blocks arrive. */
 export function prepareForResync(
   mysql: MysqlInstance,
   { atUs }: Delivery<Signal<'PREPARE'>>,
@@ -133,7 +151,10 @@ export function prepareForResync(
   return [next, effects];
 }
 
-/** The standby is ready: every new block goes to it as well, and the volume as it is now follows. */
+/**
+ * Starts a resync once the standby has erased its volume. The active instance forwards every new
+ * block from this point, and reads its own volume to send a full copy.
+ */
 export function startResync(
   mysql: MysqlInstance,
   { atUs }: Delivery<Signal<'READY'>>,
@@ -145,7 +166,7 @@ export function startResync(
   return [next, effects];
 }
 
-/** The volume's content goes to the standby, which takes its time to write it all. */
+/** Sends the full copy of the active instance's volume to the standby. */
 export function sendResyncCopy(
   mysql: MysqlInstance,
   { message }: Delivery<FullReadReply>,
@@ -154,7 +175,10 @@ export function sendResyncCopy(
   return [mysql, [send(mysql.setup.peer, sync)]];
 }
 
-/** The whole content of the other's volume, which takes its time to carry over. */
+/**
+ * Receives the full copy on the standby, and simulates the transfer time with a delay of
+ * `COPY_PAGE_US` per page.
+ */
 export function receiveResyncCopy(
   mysql: MysqlInstance,
   { message }: Delivery<ResyncMessage>,
@@ -163,7 +187,10 @@ export function receiveResyncCopy(
   return [mysql, [arm('copy', delayUs, { ...message, type: 'COPIED' })]];
 }
 
-/** Everything has been carried over: it is written beside what was staged meanwhile. */
+/**
+ * Writes the transferred copy to the standby's volume, which merges it with the blocks forwarded in
+ * the meantime.
+ */
 export function writeResyncCopy(
   mysql: MysqlInstance,
   { message, atUs }: Delivery<Omit<ResyncMessage, 'type'> & Signal<'COPIED'>>,
@@ -175,7 +202,10 @@ export function writeResyncCopy(
   return [next, effects];
 }
 
-/** From now on a write is complete only when the standby has it, too. */
+/**
+ * Marks the standby as in sync after it has stored the full copy. Subsequent writes wait for its
+ * ack.
+ */
 export function markStandbyInSync(mysql: MysqlInstance): RuleResult<MysqlInstance> {
   if (mysql.standby !== 'resyncing') return [mysql, NO_EFFECTS];
   const next = cloneInstance(mysql);
@@ -186,8 +216,8 @@ export function markStandbyInSync(mysql: MysqlInstance): RuleResult<MysqlInstanc
 }
 
 /**
- * A block is confirmed that nobody waited for: it was written while the standby was given everything. With
- * the last of them the standby has all that any client was told of, and may take over from now on.
+ * Handles the standby's ack for a block that was forwarded asynchronously during the resync. After
+ * the last such ack, the standby has every acknowledged commit and becomes eligible for failover.
  */
 export function onResyncWriteAck(
   mysql: MysqlInstance,
@@ -201,7 +231,7 @@ export function onResyncWriteAck(
   return [next, isLast ? [send(mysql.setup.peer, signal('IN_SYNC'))] : NO_EFFECTS];
 }
 
-/** The volume is back: what it has not answered is sent again. */
+/** Resends the unacknowledged reads and writes after the volume restarts. */
 export function resendPendingIo(mysql: MysqlInstance): RuleResult<MysqlInstance> {
   const effects: Effect[] = [];
   forEachEntry(mysql.pendingWrites, (id, { block, local }) => {

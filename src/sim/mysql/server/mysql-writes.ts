@@ -26,7 +26,10 @@ import { advanceGroupCommit } from './mysql-log.ts';
 import { schedulePurge } from './mysql-sessions.ts';
 import { wakeSessions } from './mysql-wake.ts';
 
-/** Steps 1 and 2 of a write are done at the active instance. */
+/**
+ * Handles the ack from the active instance's own volume, which completes steps 1 and 2 of a
+ * mirrored write.
+ */
 export function onLocalWriteAck(
   mysql: MysqlInstance,
   { message, atUs }: Delivery<WriteBlockAck>,
@@ -38,7 +41,7 @@ export function onLocalWriteAck(
   return [next, effects];
 }
 
-/** All five are. */
+/** Handles the standby's ack, which completes all five steps of a mirrored write. */
 export function onStandbyWriteAck(
   mysql: MysqlInstance,
   { message, atUs }: Delivery<StandbyWriteAck>,
@@ -51,13 +54,17 @@ export function onStandbyWriteAck(
   return [next, effects];
 }
 
-/** The standby has kept silent too long: from now on this instance's zone has to be enough. */
+/**
+ * Marks the standby as lost when its ack times out. Writes then complete in the active instance's
+ * zone alone.
+ */
 export function onStandbyTimeout(
   mysql: MysqlInstance,
   { atUs }: Delivery<Signal<'GIVE_UP'>>,
 ): RuleResult<MysqlInstance> {
   const effects: Effect[] = [
-    // If it lives after all it must not take over without what is written from here on.
+    // If the standby is still alive, make it resync, so that it cannot be promoted while missing
+    // the writes that follow.
     send(mysql.setup.peer, signal('PREPARE')),
   ];
   const next = cloneInstance(mysql);
@@ -65,7 +72,10 @@ export function onStandbyTimeout(
   return [next, effects];
 }
 
-/** The standby counts no more until it is in sync again: writes that waited for it alone are done. */
+/**
+ * Stops waiting for the standby's acks until it is in sync again, and completes the writes that
+ * were waiting only for the standby.
+ */
 export function stopWaitingForStandby(
   mysql: Mutable<MysqlInstance>,
   standby: 'lost' | 'resyncing',
@@ -77,7 +87,7 @@ export function stopWaitingForStandby(
     onWriteComplete(mysql, io, atUs, effects);
 }
 
-/** What follows a write, by what was written. */
+/** Continues the group commit, flush or checkpoint that a completed write belongs to. */
 function onWriteComplete(
   mysql: Mutable<MysqlInstance>,
   { block }: PendingBlockWrite,
@@ -107,7 +117,7 @@ function onWriteComplete(
   }
 }
 
-/** A look at dirty pages is due. */
+/** Starts a flush of dirty pages when the flush timer fires. */
 export function onFlushDue(
   mysql: MysqlInstance,
   { atUs }: Delivery<Signal<'FLUSH'>>,

@@ -1,3 +1,13 @@
+/**
+ * The state of one instance of mirrored MySQL (SIGMOD'17 §3.1). It executes SQL with the same
+ * database code as the Aurora model, but writes its own redo log, binlog and pages to a block
+ * volume.
+ *
+ * `mysql-chart.ts` is the state machine. Its rules run statements (`mysql-sessions.ts`), group
+ * commits (`mysql-log.ts`), page flushes and checkpoints (`mysql-flush.ts`), crash recovery
+ * (`mysql-recovery.ts`), and heartbeats and standby resync (`mysql-standby.ts`). Every block goes
+ * through the five-step mirrored write in `mysql-io.ts`.
+ */
 import type { Database } from '../../database/database.ts';
 import type { Lsn, PageNo, SessionId, TxnId } from '../../database/ids.ts';
 import type { RecordWithLsn } from '../../database/pages/delta.ts';
@@ -9,28 +19,34 @@ import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { BlockKind, VolumeBlock } from '../blocks.ts';
 
-/** A block on its way through the five steps. */
+/** A mirrored block write that is in progress. */
 export interface PendingBlockWrite {
   readonly id: number;
   readonly block: VolumeBlock;
   readonly startedUs: Micros;
-  /** At the standby: the active instance's number of the same write. */
+  /** On the standby, the active instance's ID for the same write. Null on the active instance. */
   readonly activeIoId: number | null;
-  /** Steps 1 and 2 are done: when the own volume and its mirror had the block. */
+  /**
+   * The times at which the local volume and its mirror stored the block, or null until steps 1 and
+   * 2 are done.
+   */
   readonly local: { readonly persistedUs: Micros; readonly mirroredUs: Micros } | null;
 }
 
-/** A transaction whose client is answered when its group is on all four volumes. */
+/** A commit whose reply is held until its group's log writes are on all four volumes. */
 export interface WaitingCommit {
   readonly lsn: Lsn;
   readonly txn: TxnId;
-  /** Null for bare records, which no connection asked for. */
+  /** Null for a raw record write, which has no client session. */
   readonly session: SessionId | null;
   readonly sinceUs: Micros;
   readonly result: QueryResult | null;
 }
 
-/** What is written together: all log there was when the one before was done, and its commits. */
+/**
+ * A group commit in progress. It covers the redo and commits that accumulated while the previous
+ * group was being written.
+ */
 export interface CommitGroup {
   readonly phase: 'redo' | 'metadata' | 'binlog';
   readonly lastLsn: Lsn;
@@ -39,30 +55,40 @@ export interface CommitGroup {
   readonly binlogBytes: number;
 }
 
-/** Dirty pages on their way to the volumes: the double-write first, then each page in its place. */
+/**
+ * A batch of dirty pages being flushed: first to the double-write buffer, then each page in place.
+ */
 interface Flush {
   readonly pages: readonly Page[];
-  /** The first change among them that is on no page of a volume yet. */
+  /**
+   * The oldest unflushed LSN when the flush started. The checkpoint cannot reach it until the flush
+   * completes.
+   */
   readonly oldestLsn: Lsn;
-  /** Page writes that are not done; null while the double-write is under way. */
+  /**
+   * The number of outstanding in-place page writes, or null while the double-write is in progress.
+   */
   readonly remainingWrites: number | null;
 }
 
-/** A page that sessions wait for. */
+/** An outstanding page read and the sessions waiting for it. */
 interface PendingPageRead {
   readonly page: PageNo;
   readonly sessions: readonly (SessionId | null)[];
 }
 
-/** The way back from a crash: redo since the last checkpoint, page by page (SIGMOD'17 §4.3 on others). */
+/**
+ * The progress of crash recovery, which replays the redo log from the last checkpoint. SIGMOD'17
+ * §4.3 describes this traditional approach.
+ */
 export interface RecoveryState {
   readonly startedUs: Micros;
   readonly checkpoint: Lsn;
   readonly records: readonly RecordWithLsn[];
-  /** Records applied so far. */
+  /** The number of records replayed so far. */
   readonly appliedCount: number;
   readonly pages: SortedMap<PageNo, Page>;
-  /** Pages asked for and not here yet. */
+  /** Pages that have been requested from the volume but have not arrived. */
   readonly pendingPages: readonly PageNo[];
 }
 
@@ -76,11 +102,14 @@ export interface BaselineCounters {
   readonly commits: number;
   readonly hits: number;
   readonly misses: number;
-  /** Written by the active instance to its volume; the copies below it are not in here. */
+  /**
+   * The active instance's writes to its own volume, by block kind. Copies to the mirrors and the
+   * standby are not counted.
+   */
   readonly written: Readonly<Partial<Record<BlockKind, IoCount>>>;
 }
 
-/** What does not change about an instance. */
+/** The fixed configuration of an instance. */
 interface MysqlSetup {
   readonly id: ActorId;
   readonly peer: ActorId;
@@ -100,46 +129,58 @@ interface MysqlSetup {
   readonly firstDatabase: string | null;
 }
 
-/** One of the two instances. What both parts have is here; what is lost in a crash is `InstanceMemory`. */
+/**
+ * The state of an active or standby instance. The fields declared here survive a crash; those of
+ * `InstanceMemory` do not.
+ */
 export interface MysqlInstance extends InstanceMemory {
   readonly setup: MysqlSetup;
   readonly role: 'active' | 'standby';
-  /** Raised at each take-over, so that of two who think they are active the later one is. */
+  /** Incremented at each failover. If both instances claim to be active, the higher term wins. */
   readonly term: number;
-  /** Whether the standby has everything, is being given it, or is written off. Active instance only. */
+  /** The standby's replication status. Meaningful only on the active instance. */
   readonly standby: 'in sync' | 'resyncing' | 'lost';
-  /** Writes sent to a standby that is being given everything, and not confirmed by it yet. */
+  /**
+   * The IDs of writes that were forwarded to the standby during a resync and are not yet
+   * acknowledged.
+   */
   readonly unconfirmed: readonly number[];
   readonly nextIo: number;
   readonly counters: BaselineCounters;
 }
 
-/** What is in an instance's memory only. */
+/** The in-memory state of an instance, which is lost in a crash. */
 export interface InstanceMemory {
   readonly db: Database;
   readonly nextLsn: Lsn;
-  /** Redo that no write has taken along yet: the log buffer. */
+  /** Redo records that are not yet part of a log write. */
   readonly logBuffer: readonly RecordWithLsn[];
-  /** On all volumes up to here, binary log included: new read views stand here. */
+  /**
+   * The LSN up to which both the redo log and the binlog are on all volumes. New read views use
+   * this LSN.
+   */
   readonly committedLsn: Lsn;
   readonly loggedLsn: Lsn;
   readonly commits: readonly WaitingCommit[];
   readonly group: CommitGroup | null;
   readonly pendingWrites: SortedMap<number, PendingBlockWrite>;
   readonly pendingReads: readonly PendingPageRead[];
-  /** By page, its first change that is not on the volumes: what a checkpoint may not pass. */
+  /**
+   * Maps each dirty page to the LSN of its oldest unflushed change. The checkpoint must stay below
+   * all of these.
+   */
   readonly dirty: SortedMap<PageNo, Lsn>;
   readonly flush: Flush | null;
-  /** Whether a look at dirty pages is due. */
+  /** True if the flush timer is armed. */
   readonly isFlushScheduled: boolean;
   readonly isPurgeScheduled: boolean;
   readonly checkpoint: Lsn;
-  /** Sessions that wait for room in the redo log. */
+  /** Sessions waiting for space in the redo log. */
   readonly stalledSessions: readonly SessionId[];
   readonly recovery: RecoveryState | null;
 }
 
-/** The memory of an instance whose volume is complete up to `lsn`. */
+/** Returns the initial in-memory state of an instance whose volume is complete up to `lsn`. */
 export const createInstanceMemory = (db: Database, lsn: Lsn): InstanceMemory => ({
   db,
   nextLsn: lsn + 1,
@@ -159,7 +200,10 @@ export const createInstanceMemory = (db: Database, lsn: Lsn): InstanceMemory => 
   recovery: null,
 });
 
-/** A copy to change. Written out: a spread costs V8 twenty times as much. */
+/**
+ * Returns a mutable shallow copy. The fields are listed explicitly because an object spread is
+ * twenty times slower in V8.
+ */
 export function cloneInstance(mysql: MysqlInstance): Mutable<MysqlInstance> {
   return {
     setup: mysql.setup,
@@ -188,7 +232,7 @@ export function cloneInstance(mysql: MysqlInstance): Mutable<MysqlInstance> {
   };
 }
 
-/** The instance with a new memory, as after a crash. */
+/** Returns a copy of the instance with its in-memory state replaced, as after a crash. */
 export const withInstanceMemory = (
   mysql: MysqlInstance,
   memory: InstanceMemory,
@@ -199,7 +243,6 @@ export const withInstanceMemory = (
 
 export const ZERO_COUNTERS: BaselineCounters = { commits: 0, hits: 0, misses: 0, written: {} };
 
-/** Counts commits, hits or misses. */
 export function incrementCounter(
   mysql: Mutable<MysqlInstance>,
   counter: 'commits' | 'hits' | 'misses',
@@ -211,7 +254,10 @@ export function incrementCounter(
   mysql.counters = counters;
 }
 
-/** The first change that is on no page of a volume yet; what recovery would have to begin with. */
+/**
+ * Returns the LSN of the oldest change that has not been flushed to its page, or `nextLsn` if there
+ * is none. Recovery would have to replay from this LSN.
+ */
 export function oldestUnflushedLsn({ dirty, flush, nextLsn }: InstanceMemory): Lsn {
   let oldest = nextLsn;
   forEachEntry(dirty, (_, dirtyLsn) => {

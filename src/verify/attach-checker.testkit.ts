@@ -1,7 +1,7 @@
 import type { TestCluster } from '../sim/aurora/integration/test-cluster.testkit.ts';
 import { InvariantChecker } from './checker.ts';
 
-/** Holds a trial to every invariant after each event: the first that is broken ends the test. */
+/** Checks every invariant after each event of a test cluster, and throws on the first violation. */
 export function attachChecker(cluster: TestCluster): InvariantChecker {
   const checker = new InvariantChecker(cluster.kernel);
   cluster.watch((event) => {

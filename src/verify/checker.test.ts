@@ -11,7 +11,10 @@ import type { Act, Intervention } from '../sim/aurora/intervention.ts';
 import { InvariantChecker } from './checker.ts';
 import { INVARIANTS } from './invariants/catalog.ts';
 
-/** Clusters small enough that everything meets: few pages cached, several groups, slow disks. */
+/**
+ * Generates small clusters in which features are likely to interact: small caches, several
+ * protection groups and slow disks.
+ */
 const cluster: fc.Arbitrary<ConfigOverrides> = fc
   .record({
     groups: fc.integer({ min: 1, max: 4 }),
@@ -33,11 +36,14 @@ const cluster: fc.Arbitrary<ConfigOverrides> = fc
   })
   .map((changes) => ({ ...changes, pagesPerGroup: changes.groups < 3 ? 31 : 16 }));
 
-/** Long enough for some thousand events, gossip among them where the load is low. */
+/**
+ * Returns a run length that produces a few thousand events. At low load, the run is long enough to
+ * include gossip.
+ */
 const lengthMs = (changes: ConfigOverrides): number =>
   changes.workload?.perSecond === 2_000 ? 60 : changes.workload?.perSecond === 600 ? 160 : 240;
 
-/** A cluster, what goes wrong in it and what is asked of it, at random moments. */
+/** Generates a cluster configuration with faults and user requests at random times. */
 const faultyRun = cluster.chain((changes) => {
   const config = testConfig(changes);
   const moment = fc.nat(lengthMs(changes) * 20).map((n) => n / 20);

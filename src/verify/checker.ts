@@ -1,3 +1,11 @@
+/**
+ * Runtime verification of the simulated Aurora protocol.
+ *
+ * `InvariantChecker` observes each event, updates an independent record of the run (`ledger/`), and
+ * checks the rules in `invariants/` against it. `client-history/` checks the replies that clients
+ * receive, and `oracle/` computes expected pages and query results. `fuzz/` generates random fault
+ * schedules, and `commit-stalls/` measures how long faults delay commits.
+ */
 import type { AuroraEnvelope, AuroraEvent } from '../sim/aurora/aurora-event.ts';
 import type { AuroraNote, NoteOf } from '../sim/aurora/notes/notes.ts';
 import type { World } from '../sim/aurora/view/view-actors.ts';
@@ -21,7 +29,7 @@ import { STALL_VIOLATION_ID, stallToViolation } from './stall-violation.ts';
 
 const NO_VIOLATIONS: readonly Violation[] = [];
 
-/** Costly checks are made once in so many events. */
+/** The number of events between runs of the expensive checks. */
 const PERIODIC_CHECK_INTERVAL = 1_024;
 
 type Check<S> = readonly [
@@ -31,8 +39,9 @@ type Check<S> = readonly [
 type ChecksByType<S> = ReadonlyMap<string, readonly Check<S>[]>;
 
 /**
- * Holds a run to every invariant after each event. It looks only at what the event touched, keeps books
- * of its own, and never changes anything. Call `observe` after every event of the run, from its first one.
+ * Checks the invariants after each event of a run. It inspects only the state that the event
+ * touched, keeps its own ledger of the run, and never modifies the simulation. Call `observe` after
+ * every event, starting with the first.
  */
 export class InvariantChecker {
   readonly #ledger: Ledger;
@@ -56,10 +65,10 @@ export class InvariantChecker {
     return this.#violationsById.size === 0 ? NO_VIOLATIONS : [...this.#violationsById.values()];
   }
 
-  /** How many invariants are watched. */
+  /** The number of invariants that are checked. */
   readonly invariantCount: number = INVARIANTS.length;
 
-  /** What happened, and the world as it is after it. */
+  /** Checks one event. `world` is the simulation state after the event. */
   observe(event: AuroraEvent, world: World): void {
     const ledger = this.#ledger;
     ledger.beginEvent(event, world);
@@ -78,19 +87,22 @@ export class InvariantChecker {
     if (this.#eventCount % PERIODIC_CHECK_INTERVAL === 0) this.runPeriodicChecks();
   }
 
-  /** Makes the costly checks now, as at the end of a run. */
+  /** Runs the expensive checks immediately, for example at the end of a run. */
   runPeriodicChecks(): void {
     this.#checkNewMemberships();
     for (const [invariant, check] of PERIODIC_CHECKS) this.#report(invariant, check(this.#ledger));
   }
 
-  /** Members of groups that were not seen before. */
+  /** Checks the protection group memberships that have appeared since the last call. */
   #checkNewMemberships(): void {
     for (const configuration of this.#ledger.takeMembershipChanges())
       this.#runChecks(MEMBERSHIP_CHECKS, configuration);
   }
 
-  /** Promises of progress that are not kept yet: for a run that was healed some time ago. */
+  /**
+   * Returns the liveness properties that are not satisfied yet. Meaningful only some time after all
+   * faults have been healed.
+   */
   unmetLiveness(
     properties: readonly LivenessProperty[] = LIVENESS_AFTER_HEALING,
   ): readonly Violation[] {
@@ -100,7 +112,7 @@ export class InvariantChecker {
     });
   }
 
-  /** The engine has found the simulation to contradict itself. */
+  /** Records a failed internal assertion of the simulation engine as a violation. */
   reportAssertionFailure(says: string): void {
     const evidence = {};
     const title = 'An internal assertion failed';
@@ -110,18 +122,21 @@ export class InvariantChecker {
     );
   }
 
-  /** The kernel cannot get past the next event. */
+  /** Records a violation because the kernel cannot get past the next event. */
   reportStall(error: StallError): void {
     this.#violationsById.set(STALL_VIOLATION_ID, stallToViolation(error, this.#ledger.world.count));
   }
 
-  /** Says so of every promise that is not kept. */
+  /** Records a violation for each liveness property that is not satisfied. */
   requireLiveness(properties: readonly LivenessProperty[] = LIVENESS_AFTER_HEALING): void {
     for (const violation of this.unmetLiveness(properties))
       this.#violationsById.set(violation.invariant, violation);
   }
 
-  /** Passes on what clients can observe of an event, and nothing else. A restored volume has a history of its own. */
+  /**
+   * Passes only the client-visible messages of an event to the history checker. Queries to a
+   * restored volume are excluded, because that volume has a separate history.
+   */
   #checkClientHistory({ envelope, accepted, sent }: AuroraEvent): void {
     if (accepted && envelope.type === 'REPLY') {
       const anomaly = this.#history.onReply(envelope.to, envelope.from, envelope.message);
@@ -133,13 +148,17 @@ export class InvariantChecker {
     for (const each of sent) {
       if (each.type === 'ENDPOINT' && each.to === LOAD_GENERATOR_ID)
         this.#history.onEndpointMoved(each.message.writer);
-      // An instance sends itself the queries that it held during a patch.
+      // Skip the queries that an instance sends to itself, which it does to replay those held
+      // during a patch.
       else if (each.type === 'QUERY' && each.from !== each.to && each.to !== RESTORED_INSTANCE_ID)
         this.#history.onRequest(each.from, each.to, each.message);
     }
   }
 
-  /** The actor that the event happened to. What its chart did not accept has not changed it. */
+  /**
+   * Checks the state of the actor that received the event. An instance is skipped if its state
+   * machine ignored the event, because its state is then unchanged.
+   */
   #checkActor({ to }: AuroraEnvelope, accepted: boolean): void {
     const disk = this.#ledger.currentDisk;
     if (disk !== null) this.#checkSegment(disk);
@@ -162,7 +181,7 @@ export class InvariantChecker {
       for (const [invariant, check] of WRITER_CHECKS)
         this.#report(invariant, check(writer, incarnation, ledger));
     const replica = ledger.replicaState(id);
-    // What one that is not attached remembers is of the time before.
+    // Skip a replica that is not attached to the writer, because its state is stale.
     if (replica !== null && ledger.isFollowing(id))
       for (const [invariant, check] of REPLICA_CHECKS)
         this.#report(invariant, check(replica, ledger));
@@ -190,7 +209,7 @@ export class InvariantChecker {
   }
 }
 
-/** The checks of one kind, with the invariants they belong to. */
+/** Returns the checks of one kind, each paired with its invariant. */
 function checksOfKind<K extends keyof InvariantChecks>(
   kind: K,
 ): readonly (readonly [Invariant, NonNullable<InvariantChecks[K]>])[] {
@@ -209,7 +228,7 @@ const WRITER_CHECKS = checksOfKind('writer');
 const REPLICA_CHECKS = checksOfKind('replica');
 const PERIODIC_CHECKS = checksOfKind('seldom');
 
-/** Checks by the name of what they look at. */
+/** Indexes the checks of one kind by the note type or message type that they inspect. */
 function checksByType<S>(kind: 'notes' | 'arrived' | 'sent'): ChecksByType<S> {
   const table = new Map<string, Check<S>[]>();
   for (const invariant of INVARIANTS)

@@ -14,7 +14,7 @@ import {
 
 vi.setConfig({ testTimeout: 120_000 });
 
-/** Small and lossy, so that what a recovery finds is ragged; whatever fails is noticed in milliseconds. */
+/** A small cluster with message loss, so that recovery finds segments at different LSNs. */
 const smallConfig = (overrides: ConfigOverrides = {}) =>
   testConfig({
     groups: 1,
@@ -45,7 +45,7 @@ const stopWorkload = actAt(WORKLOAD_STOP_MS, {
   workload: { ...testConfig().workload, on: false },
 });
 
-/** The writer crashes and recovers where it is. */
+/** A scenario in which the writer crashes and recovers without a failover. */
 const recoveryScenario = (seed: number, replicas = 0): CrashTestScenario => ({
   config: smallConfig({ replicas, detection: { ...fastDetection, on: false } }),
   acts: [
@@ -58,7 +58,10 @@ const recoveryScenario = (seed: number, replicas = 0): CrashTestScenario => ({
   isEnd: (note) => note.type === 'volume-opened',
 });
 
-/** A replica is promoted while the old writer lives on and is written to. */
+/**
+ * A scenario in which a replica is promoted while the old writer is still running and receiving
+ * writes.
+ */
 const failoverScenario = (seed: number): CrashTestScenario => ({
   config: smallConfig({ replicas: 2, detection: fastDetection }),
   acts: [
@@ -70,7 +73,10 @@ const failoverScenario = (seed: number): CrashTestScenario => ({
   isEnd: (note) => note.type === 'volume-opened',
 });
 
-/** A member gives its place to another: begun, filled, recorded, and the old one erased. */
+/**
+ * A scenario that covers a complete segment replacement: choosing a host, hydrating the new
+ * segment, recording the membership and erasing the old segment.
+ */
 const replacementScenario = (seed: number): CrashTestScenario => ({
   config: smallConfig({ replicas: 0, detection: fastDetection, workload: { perSecond: 200 } }),
   acts: [actAt(5, { op: 'replace', target: '0/f', reason: 'hot' }), stopWorkload],
@@ -90,7 +96,10 @@ const controlDown: FaultSchedule = [
 const HOSTS = ['A1', 'B2', 'C1', 'A2', 'B1', 'C2'];
 const hostAt = (k: number): string => HOSTS[k % HOSTS.length] ?? 'A1';
 
-/** What is found wrong when a course is interrupted after each of its events in turn. */
+/**
+ * Reruns a scenario once for each of its crash points, injecting faults at that point, and returns
+ * all the violations found.
+ */
 const findViolations = (
   scenario: CrashTestScenario,
   faultsAt: (k: number) => FaultSchedule,

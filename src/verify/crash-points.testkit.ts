@@ -6,25 +6,37 @@ import type { ClusterConfig } from '../sim/aurora/settings/config.ts';
 import { type Micros, millis, type Position } from '../sim/engine/time.ts';
 import { InvariantChecker } from './checker.ts';
 
-/** A short run in which something goes on that may be interrupted anywhere. */
+/**
+ * A short run with an operation, such as a recovery, that a test interrupts after each of its
+ * events.
+ */
 export interface CrashTestScenario {
   readonly config: ClusterConfig;
   readonly acts: readonly Intervention[];
   readonly seed: number;
-  /** What begins it and what ends it, as told. */
+  /** Matches the note that starts the operation. `isEnd` matches the note that ends it. */
   readonly isStart: (note: AuroraNote) => boolean;
   readonly isEnd: (note: AuroraNote) => boolean;
 }
 
-/** After these nothing is different but when somebody was last heard of. */
+/**
+ * Events of these types are not crash points, because they change nothing but the time at which a
+ * node was last seen.
+ */
 const IDLE_MESSAGE_TYPES = ['HEARTBEAT', 'HEARTBEAT_DUE', 'WATCH', 'TICK'];
-/** Everything is well again so long after it was interrupted, and has to come to rest. */
+/**
+ * The delay between the injected fault and the healing of all faults, after which the cluster must
+ * settle.
+ */
 const HEAL_DELAY_US = millis(60);
 const TIMEOUT_SECONDS = 30;
-/** Written at the end: whoever is the writer then has to answer. */
+/** The number of writes submitted after healing, which the final writer must commit. */
 const FINAL_WRITE_COUNT = 4;
 
-/** The moments right after each event, from the one that begins it to the one that ends it. */
+/**
+ * Returns the position just after each event of the scenario's operation, from its first event to
+ * its last.
+ */
 export function findCrashPoints({
   config,
   acts,
@@ -46,7 +58,7 @@ export function findCrashPoints({
   return points;
 }
 
-/** What is done at the point and how long after it, in microseconds. */
+/** The acts to inject, each with its delay after the crash point, in microseconds. */
 export type FaultSchedule = readonly (readonly [afterUs: Micros, act: Act])[];
 
 function healingInterventions(config: ClusterConfig, atUs: Micros): readonly Intervention[] {
@@ -60,7 +72,10 @@ function healingInterventions(config: ClusterConfig, atUs: Micros): readonly Int
   return acts.map((act) => ({ at: { timeUs: atUs, n: 0 }, act }));
 }
 
-/** The course, interrupted at a point; what is found wrong then or after everything came back. */
+/**
+ * Runs the scenario with faults injected at `at`, then heals the cluster. Returns the invariant and
+ * liveness violations.
+ */
 export function runWithFaultsAt(
   { config, acts, seed }: CrashTestScenario,
   at: Position,

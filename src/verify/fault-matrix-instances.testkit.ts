@@ -17,11 +17,14 @@ import {
 } from './fault-matrix.testkit.ts';
 import { checkCommitsIndependentOfReplicas } from './invariants/replica-independence.ts';
 
-/** When an instance had the volume open in the epoch after the first; in milliseconds. */
+/** Returns the time, in milliseconds, at which the volume was first reopened with a new epoch. */
 const reopenedAtMs = ({ cluster }: FaultCaseRun): number =>
   (cluster.notesOf('volume-opened')[0]?.atUs ?? 0) / 1_000;
 
-/** Nobody but the writer of the newest epoch commits what the recovery did not find. */
+/**
+ * Asserts that the old writer commits nothing above the recovered VDL, and that commits continue
+ * after R1 opens the volume.
+ */
 function expectOnlyNewestEpochCommits(run: FaultCaseRun): void {
   const [points] = run.cluster.notesOf('recovery-points');
   const late = run.commits.filter(({ writer, lsn }) => writer === 'W' && lsn > (points?.vdl ?? 0));
@@ -30,7 +33,10 @@ function expectOnlyNewestEpochCommits(run: FaultCaseRun): void {
   expect(run.commitsBetween(reopenedAtMs(run), 800).length).toBeGreaterThan(20);
 }
 
-/** A long transaction on a replica, whose links are cut later: how far the floors of storage got. */
+/**
+ * Returns a segment's garbage collection floor before and after the replica is partitioned from the
+ * writer. If `hasLongRead` is true, the replica holds a transaction open.
+ */
 function measureGcFloors(hasLongRead: boolean): readonly number[] {
   const open = sqlAct(101, [begin, selectOrders(1_000)], 'R1');
   const cluster = new TestCluster(
@@ -51,7 +57,7 @@ function measureGcFloors(hasLongRead: boolean): readonly number[] {
   return [cluster.runTo(2_900) && floor(), cluster.runTo(8_000) && floor()];
 }
 
-/** F9 to F12 and F15: what happens to instances and to the metadata service. */
+/** Fault cases F9 to F12 and F15: failures of instances and of the metadata service. */
 export const INSTANCE_FAULT_CASES: readonly FaultCase[] = [
   {
     id: 'F9',
@@ -109,7 +115,8 @@ export const INSTANCE_FAULT_CASES: readonly FaultCase[] = [
       detection: { ...testConfig().detection, endpointUs: 100_000 },
     },
     interventions: (seed) => {
-      // It is heard by storage, and hears too little of it to know: of nobody, of one zone, of two.
+      // Storage still receives the writer's messages, but the writer gets replies from no zone, one
+      // zone or two zones, depending on the seed.
       const silent = STORAGE_HOSTS.filter(
         (host) => !['', 'B', 'BC'][seed % 3]?.includes(host[0] ?? ''),
       );
@@ -135,7 +142,8 @@ export const INSTANCE_FAULT_CASES: readonly FaultCase[] = [
   {
     id: 'F12',
     fault: 'one replica is slow and another dead',
-    // With few undo pages writers would wait until nobody may need the versions in them.
+    // Use extra undo pages. With too few, writes would wait for the replicas to release old row
+    // versions.
     overrides: { replicas: 2, groups: 4, pagesPerGroup: 16, workload: { perSecond: 100 } },
     interventions: () => [
       actAt(FAULT_START_MS, { op: 'slow', target: 'R1', on: true }),

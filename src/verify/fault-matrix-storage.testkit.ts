@@ -14,7 +14,10 @@ import {
   setIsolatedAt,
 } from './fault-matrix.testkit.ts';
 
-/** Members are missed, and hosts that are lost reported, within tens of milliseconds. */
+/**
+ * Failure detection settings that notice unresponsive segments and destroyed nodes quickly.
+ * `segmentUs` is the timeout for a segment.
+ */
 const detectionWithTimeout = (segmentUs: number) => ({
   on: true,
   heartbeatUs: 10_000,
@@ -23,23 +26,26 @@ const detectionWithTimeout = (segmentUs: number) => ({
   endpointUs: 10_000,
 });
 
-/** Much is on its way to disks at any time. */
+/** Slow disks, so that many writes are in flight at any time. */
 const slowDisks = { tailPpm: 300_000, tailUs: 3_000 };
 const falseSclConfig = { lossPpm: 100_000, mutations: ['scl-over-holes'] } as const;
 
-/** Whoever has to recover asks storage first, and shuts out readers of before. */
+/**
+ * Restarts the writer. Its recovery must query storage first, and fences readers from the previous
+ * epoch.
+ */
 const writerRestart = [
   actAt(FAULT_START_MS + 5, { op: 'crash', target: 'W' }),
   actAt(FAULT_START_MS + 10, { op: 'restore', target: 'W' }),
 ] as const;
 
-/** The last commit that was answered is on no copy that is left. */
+/** Asserts that no surviving segment has the last acknowledged commit. */
 function expectLastCommitLost({ cluster, commits }: FaultCaseRun, survivingSlots: string): void {
   const scls = [...survivingSlots].map((slot) => cluster.segment(`0/${slot as Slot}`).scl);
   expect(commits.at(-1)?.lsn).toBeGreaterThan(Math.max(...scls));
 }
 
-/** F1 to F8, F13, F14 and F16: what happens to messages, copies and disks. */
+/** Fault cases F1 to F8, F13, F14 and F16: failures of messages, segments and disks. */
 export const STORAGE_FAULT_CASES: readonly FaultCase[] = [
   {
     id: 'F1',

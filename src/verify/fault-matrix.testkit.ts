@@ -14,45 +14,59 @@ import type { ActorId } from '../sim/engine/effect.ts';
 import { type Micros, millis } from '../sim/engine/time.ts';
 import { InvariantChecker } from './checker.ts';
 
-/** When it begins to go wrong, when it is mended, and when the load stops; in milliseconds. */
+/**
+ * The default times, in milliseconds, at which a fault starts, the fault ends, and the workload
+ * stops.
+ */
 export const FAULT_START_MS = 100;
 export const FAULT_END_MS = 400;
 const LOAD_STOP_MS = 800;
-/** Whatever was under way when it broke has come through by then. */
+/** The time allowed, after a fault starts, for operations already in flight to finish. */
 const SETTLE_MS = 20;
 const HOSTS_PER_ZONE = 4;
 const FIRST_READ_SESSION = 110;
 const READ_INTERVAL_MS = 15;
 
-/** What a row of the matrix promises of writes and of reads while it is broken. */
+/** The expected behavior of writes and of reads while a fault is active. */
 type ExpectedWrites = 'go on' | 'wait';
 type ExpectedReads = 'go on' | 'from caches' | 'none';
 
-/** A kind of failure, what is done to have it, and what must stay true. */
+/**
+ * A row of the fault matrix: a kind of failure, the interventions that cause it, and the expected
+ * behavior.
+ */
 export interface FaultCase {
   readonly id: string;
   readonly fault: string;
   readonly overrides?: ConfigOverrides;
-  /** What is done to a cluster, in milliseconds; the seed may choose whom it meets. */
+  /**
+   * Returns the interventions that cause the fault. The seed may select which nodes are affected.
+   */
   readonly interventions: (seed: number) => readonly Intervention[];
   readonly writes?: ExpectedWrites;
   readonly reads?: ExpectedReads;
-  /** Who is asked to read while it is broken. */
+  /** The instances that receive test reads while the fault is active. */
   readonly readInstances?: readonly ActorId[];
-  /** From when and until when writes and reads are as promised; by default while it is broken. */
+  /**
+   * The interval in which `writes` and `reads` are checked. It defaults to the time during which
+   * the fault is active.
+   */
   readonly fromMs?: number;
   readonly untilMs?: number;
-  /** When the load stops. */
+  /** The time at which the workload stops. */
   readonly loadStopMs?: number;
-  /** Invariants that may not hold; all of them when nothing is claimed. */
+  /** The invariants that this fault may violate, or 'all' if the protocol makes no guarantee. */
   readonly allowedViolations?: readonly string[] | 'all';
-  /** Nothing comes back, and nothing is promised of what follows. */
+  /** True if the fault is never healed, so liveness is not checked. */
   readonly isPermanent?: boolean;
-  /** Everything else that the row says, in words. */
+  /** Additional assertions, keyed by test title. */
   readonly assertions?: Readonly<Record<string, (run: FaultCaseRun, seed: number) => void>>;
 }
 
-/** The hosts of some places of group 0. */
+/**
+ * Returns the storage nodes that initially host the given slots of protection group 0, such as
+ * 'ace'.
+ */
 export const hostsOfSlots = (slots: string): readonly ActorId[] =>
   [...slots].map((slot) => initialHostOf(HOSTS_PER_ZONE, 0, slot as Slot));
 export const STORAGE_HOSTS = hostIds(HOSTS_PER_ZONE);
@@ -73,7 +87,7 @@ export const partitionAct = (from: readonly ActorId[], to: readonly ActorId[], o
   on,
 });
 
-/** A small cluster whose reads have to go to storage, and in which a copy takes 50 ms. */
+/** A small cluster whose reads miss the cache, and in which copying a segment takes 50 ms. */
 const faultMatrixConfig = (overrides: ConfigOverrides = {}) =>
   testConfig({
     groups: 1,
@@ -87,7 +101,10 @@ const faultMatrixConfig = (overrides: ConfigOverrides = {}) =>
     workload: { perSecond: 200, readPermille: 0, ...overrides.workload },
   });
 
-/** A SELECT of two keys here and there, by a session of its own. */
+/**
+ * Schedules periodic SELECTs while the fault is active. Each reads two rows at a different key, in
+ * its own session.
+ */
 function scheduleReads(instances: readonly ActorId[]): readonly Intervention[] {
   const interventions: Intervention[] = [];
   for (
@@ -108,14 +125,14 @@ function scheduleReads(instances: readonly ActorId[]): readonly Intervention[] {
   return interventions;
 }
 
-/** A commit as it was answered, and by whom. */
+/** An acknowledged commit and the writer that acknowledged it. */
 interface Commit {
   readonly writer: ActorId;
   readonly atUs: Micros;
   readonly lsn: number;
 }
 
-/** A row of the matrix, played once with every invariant looking on. */
+/** One run of a fault case, with all invariants checked. */
 export class FaultCaseRun {
   readonly cluster: TestCluster;
   readonly checker: InvariantChecker;
@@ -149,7 +166,7 @@ export class FaultCaseRun {
     return this.cluster.kernel.count % 64 === 0 && this.checker.unmetLiveness().length === 0;
   }
 
-  /** Invariants that did not hold. */
+  /** The IDs of the invariants that were violated. */
   get violatedInvariants(): readonly string[] {
     return this.checker.violations.map(({ invariant }) => invariant);
   }
@@ -161,12 +178,18 @@ export class FaultCaseRun {
     return this.#faultCase.untilMs ?? FAULT_END_MS;
   }
 
-  /** Commits answered between two moments, in milliseconds; by default while it was broken. */
+  /**
+   * Returns the commits acknowledged between two times, in milliseconds. The default is the
+   * interval during which the fault is active.
+   */
   commitsBetween(fromMs = this.fromMs, toMs = this.untilMs): readonly Commit[] {
     return filterByTimeRange(this.commits, fromMs, toMs);
   }
 
-  /** How many SELECTs were sent while it was broken, and how many of them had their rows before the end. */
+  /**
+   * The number of SELECTs sent while the fault was active, and how many of them returned their rows
+   * before it ended.
+   */
   get readCounts(): { readonly sent: number; readonly succeeded: number } {
     const replies = filterByTimeRange(this.cluster.notesOf('replied'), this.fromMs, this.untilMs);
     const sessions = new Set(replies.filter(({ rows }) => rows >= 2).map(({ session }) => session));
@@ -181,7 +204,7 @@ export class FaultCaseRun {
     };
   }
 
-  /** Pages that came from storage while it was broken. */
+  /** The pages read from storage while the fault was active. */
   get pagesFromStorage(): readonly TimestampedNote<'page-admitted'>[] {
     return filterByTimeRange(this.cluster.notesOf('page-admitted'), this.fromMs, this.untilMs);
   }

@@ -16,7 +16,10 @@ import { attachChecker } from './attach-checker.testkit.ts';
 const SESSION = 101;
 const ONE_GROUP = { groups: 1, pagesPerGroup: 31, hostsPerZone: 3, replicas: 1 } as const;
 
-/** A checked run with a read view that is open from 10 ms on, and the rows that its session receives. */
+/**
+ * Creates a cluster, with invariant checking, in which a session opens a read view at 10 ms.
+ * Collects that session's results and the times at which writes wait for undo space.
+ */
 function longRead(
   endpoint: string,
   more: readonly Intervention[],

@@ -15,7 +15,10 @@ import type { SessionId } from '../sim/database/ids.ts';
 import type { ActorId } from '../sim/engine/effect.ts';
 import { canRegainWriteQuorum, isInService, isSegmentAlive } from './invariants/availability.ts';
 
-/** Each completes the sentence "This run was made with an older engine, in which …". */
+/**
+ * The known faults of older engine versions. Each description completes the sentence in
+ * `olderEngineNotice`.
+ */
 const FAULT_DESCRIPTIONS = {
   'lost-commit': 'a demoted writer acknowledges the COMMIT of a transaction that it lost',
   'recovery-hangs': 'recovery hangs after a membership change',
@@ -29,10 +32,16 @@ export type OlderEngineFault = keyof typeof FAULT_DESCRIPTIONS;
 export const olderEngineNotice = (fault: OlderEngineFault): string =>
   `This run was made with an older version of the simulator, in which ${FAULT_DESCRIPTIONS[fault]}.`;
 
-/** True for an engine that has these faults. Its runs keep them, so that their links never change. */
+/**
+ * True if this engine version has the known faults. They are preserved so that shared links always
+ * replay the same run.
+ */
 const hasKnownFaults = (engine: EngineVersion): boolean => !engineHasRule(engine, 'undo grows');
 
-/** Finds the first point at which a run of engines 2 to 6 contradicts Aurora. Call `observe` after every event. */
+/**
+ * Detects the first point at which a run of engine versions 2 to 6 behaves differently from Aurora.
+ * Call `observe` after every event.
+ */
 export class OlderEngineFaultDetector {
   #fault: OlderEngineFault | null = null;
   /** Sessions whose last BEGIN went to a writer. */

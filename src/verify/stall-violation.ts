@@ -1,10 +1,13 @@
 import type { StallError } from '../sim/engine/stall.ts';
 import type { Violation } from './invariants/invariant.ts';
 
-/** What stands in `Violation.invariant` for a run that stopped making progress. */
+/** The value of `Violation.invariant` for a run that stopped making progress. */
 export const STALL_VIOLATION_ID = 'stall';
 
-/** A stall as a violation. `completed` is the number of events before the one that stalls. */
+/**
+ * Converts a stall to a violation. `completed` is the number of events that ran before the stalled
+ * one.
+ */
 export const stallToViolation = ({ message, at }: StallError, completed: number): Violation => ({
   says: message,
   evidence: {},

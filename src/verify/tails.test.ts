@@ -7,7 +7,10 @@ const FULL = ['0/a', '0/c', '0/e'];
 const HOSTS_OF_FULL = ['A1', 'B1', 'C1'];
 const HOSTS_OF_TAILS = ['A2', 'B2', 'C2'];
 
-/** Full and tail copies of one group that is written to for some seconds. */
+/**
+ * Creates a cluster with one protection group of full and tail segments under a light write load,
+ * and attaches an invariant checker.
+ */
 function createCheckedCluster(
   mutations: readonly MutationName[],
   acts: ReturnType<typeof actAt>[] = [],

@@ -113,7 +113,8 @@ describe("a writer's patch", () => {
       );
       cluster.runTo(2_500);
       expect(states()).toEqual(['restarting', 'abandoned']);
-      // A client that hears nothing cannot know that it may ask again.
+      // If the writer is isolated, the client gets no reply, so it cannot tell whether a retry is
+      // safe.
       expect(cluster.notesOf('commit-returned')).toHaveLength(op === 'isolate' ? 0 : 1);
       expect(view().clients.map(({ waitingSinceUs }) => waitingSinceUs)).toEqual([null]);
     },

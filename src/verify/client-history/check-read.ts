@@ -11,21 +11,36 @@ import {
   toRowConstraint,
 } from './snapshot-search.ts';
 
-/** What a client knows about the snapshot of one read, or of all reads of a transaction. */
+/**
+ * The constraints that client history places on the snapshot of one read, or of all reads in a
+ * transaction.
+ */
 export interface ClientSnapshot {
   readonly instance: ActorId;
   readonly requestedAt: LogicalTime;
-  /** The commits that the instance owes every reader. */
+  /**
+   * The snapshot must include every commit up to this LSN, whatever the session's consistency
+   * level.
+   */
   readonly minLsn: Lsn;
-  /** The commits that the session's consistency level demands. */
+  /** The minimum snapshot LSN that the session's consistency level requires. */
   readonly consistencyMinLsn: Lsn;
-  /** The first reply from the snapshot; Infinity until then. */
+  /**
+   * The latest time at which the snapshot can have been taken: the first reply that used it.
+   * Infinity until then.
+   */
   takenAt: LogicalTime;
-  /** What earlier reads returned; null unless reads are repeatable. */
+  /**
+   * The rows that earlier reads returned from this snapshot, or null if reads need not be
+   * repeatable.
+   */
   readonly earlierReads: Map<RowHistory, RowObservation> | null;
 }
 
-/** Checks the rows of a read, and records which transactions in doubt they prove to be committed. */
+/**
+ * Checks the rows of a read against its snapshot and returns the anomaly, if any. Also marks as
+ * committed every in-doubt transaction without which the rows cannot be explained.
+ */
 export function checkSnapshotRead(
   commits: CommitTracker,
   snapshot: ClientSnapshot,
@@ -90,7 +105,10 @@ const readAnomaly = (
   says: `read ${formatObservation(constraint)}, ${reason}.`,
 });
 
-/** Adds one promise at a time to find the weakest that a read breaks by itself; null if it breaks none. */
+/**
+ * Finds the weakest rule that a read violates on its own, by tightening the snapshot bounds one
+ * rule at a time. Returns null if the read violates none.
+ */
 function classifyAnomaly(
   constraints: readonly RowConstraint[],
   snapshot: ClientSnapshot,

@@ -23,10 +23,13 @@ const rows = (...found: Value[][]): StepReply => ({
 const ERROR: StepReply = { problem: 'An error.' };
 const LOST: StepReply = { problem: 'The connection was lost.', lost: true };
 
-/** `client@instance`, its statement, and the reply. Without a statement, the reply is to the client's last one. */
+/**
+ * One step of a history: `client@instance`, a statement and its reply, or a move of the cluster
+ * endpoint. If `sql` is null, the reply belongs to the client's pending statement.
+ */
 type Step = readonly [sender: string, sql: string | null, reply: StepReply] | { endpoint: string };
 
-/** The rules that a written-out history breaks. */
+/** Feeds the steps to a new checker and returns the IDs of the rules that they violate. */
 async function violatedRules(...steps: readonly Step[]): Promise<readonly string[]> {
   const history = new ClientHistory(DEFAULT_VOLUME, 'W');
   const violated: string[] = [];

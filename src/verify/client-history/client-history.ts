@@ -1,10 +1,15 @@
 /**
- * A black-box checker in the manner of Jepsen. Its inputs are the scenario's initial rows, the requests that clients
- * send, the replies that they receive, and the moves of the cluster endpoint. It imports only types from the database
- * and the protocol.
+ * A black-box consistency checker in the style of Jepsen. Its only inputs are the scenario's
+ * initial rows, the clients' requests and replies, and moves of the cluster endpoint. It imports
+ * only types from the database and the protocol.
  *
- * The reply to a commit names its LSN, as MySQL's can name a GTID. That orders the acknowledged transactions, so each
- * read can be checked when it returns, without a search over all orders.
+ * A commit reply includes its LSN, much as MySQL's can include a GTID. The LSNs order the
+ * acknowledged transactions, so each read is checked when it returns, without a search over all
+ * possible orders.
+ *
+ * `rules.ts` lists the guarantees. `TableModel` and `RowHistory` hold the committed row versions,
+ * `CommitTracker` holds the in-doubt transactions, and `check-read.ts` looks for a snapshot that
+ * explains each read.
  */
 
 import type { QueryMessage, QueryReply } from '../../sim/aurora/messages/messages.ts';
@@ -20,18 +25,18 @@ import { checkSelect, snapshotForStatement, takeSnapshotAtBegin } from './sessio
 import { TableRegistry } from './table-model.ts';
 import { type DmlStatement, isDml, type ModeledWrite, modelWrites } from './writes.ts';
 
-/** A statement that waits for its reply. */
+/** A statement that has been sent and has no reply yet. */
 interface PendingRequest {
   readonly connection: ConnectionState;
   readonly query: QueryMessage;
   readonly sentAt: LogicalTime;
-  /** What it may commit. */
+  /** The transaction that the statement may commit, or null if it cannot commit any writes. */
   readonly inDoubt: InDoubtTransaction | null;
-  /** The snapshot that it may read or take. */
+  /** The snapshot that the statement may read from or create, or null if it uses none. */
   readonly snapshot: ClientSnapshot | null;
 }
 
-/** BEGIN and DDL commit an open transaction implicitly. */
+/** Statements that commit an open transaction. BEGIN and DDL do so implicitly. */
 const COMMITTING_STATEMENTS: ReadonlySet<Statement['kind']> = new Set([
   ...(['commit', 'begin', 'create-database', 'create-table', 'alter-table'] as const),
   ...(['drop-database', 'drop-table', 'truncate-table'] as const),
@@ -67,7 +72,11 @@ export class ClientHistory {
     this.#requests.set(client, { connection, query, sentAt, inDoubt, snapshot });
   }
 
-  /** A client that gives up on a statement sends the reply to itself. Late replies of other instances are ignored. */
+  /**
+   * Records a reply and returns the anomaly that it reveals, if any. A client that abandons a
+   * statement sends itself an error reply, so `from` can be the client. Late replies from other
+   * instances are ignored.
+   */
   onReply(client: ActorId, from: ActorId, reply: QueryReply): HistoryAnomaly | null {
     const request = this.#requests.get(client);
     if (!request || (from !== client && from !== request.connection.instance)) return null;
@@ -111,7 +120,8 @@ export class ClientHistory {
     } else if (wasRun && connection.transaction) connection.transaction.mayHaveEnded = true;
     if (wasRun && reply.lost) return null;
     if (statement.kind === 'create-table') this.#tables.onCreateFailed(statement);
-    // DDL commits the open transaction before it fails.
+    // A failed DDL statement may already have committed the open transaction, so that transaction
+    // stays in doubt.
     return wasRun && !isDml(statement) ? null : this.#recordNotCommitted(inDoubt);
   }
 
@@ -166,14 +176,18 @@ export class ClientHistory {
     return this.#recordNotCommitted(inDoubt);
   }
 
-  /** COMMIT, BEGIN or DDL has succeeded. */
+  /**
+   * Handles a successful COMMIT, BEGIN or DDL statement, each of which commits the open
+   * transaction.
+   */
   #onTransactionEnd(request: PendingRequest, lsn: number | null): HistoryAnomaly | null {
     const { connection, query, inDoubt } = request;
     const { transaction } = connection;
     const { kind } = query.statement;
     connection.transaction = null;
     if (!transaction || !inDoubt || transaction.statements.length === 0) return null;
-    // DDL names its own LSN, and a replica answers a forwarded BEGIN itself.
+    // The LSN in a DDL reply belongs to the DDL itself, and a forwarding replica replies to BEGIN
+    // locally. Neither reply carries the commit LSN of the transaction.
     const expectsLsn = kind === 'commit' || (kind === 'begin' && !connection.mayForward);
     if (expectsLsn && lsn !== null) {
       this.#recordCommit(request, inDoubt.writes, lsn);

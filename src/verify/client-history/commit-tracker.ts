@@ -3,29 +3,37 @@ import type { ActorId } from '../../sim/engine/effect.ts';
 import type { LogicalTime } from './row-history.ts';
 import type { ModeledWrite } from './writes.ts';
 
-/** A transaction that may have committed, at an unknown LSN: its reply is on its way, was lost, or named no LSN. */
+/**
+ * A transaction that may have committed at an unknown LSN, because its reply is pending, was lost,
+ * or had no LSN.
+ */
 export interface InDoubtTransaction {
   readonly writes: readonly ModeledWrite[];
   readonly sentAt: LogicalTime;
-  /** If it committed, then above this LSN. */
+  /** If the transaction committed, its commit LSN is greater than this. */
   readonly afterLsn: Lsn;
-  /** When it first turned out to be committed. */
+  /** When the transaction was first found to have committed. Infinity until then. */
   committedAt: LogicalTime;
-  /** Whether its client received a success reply. */
+  /** True if the client received a success reply. */
   isAcknowledged: boolean;
-  /** Instances that must show it, and since when. */
+  /**
+   * For each instance on which the transaction must be visible, the time from which that applies.
+   */
   readonly visibleSince: Map<ActorId, LogicalTime>;
 }
 
-/** Consecutive commits that one writer acknowledged to its own clients. */
+/**
+ * A range of consecutive commits that one writer acknowledged to its directly connected clients.
+ */
 interface WriterTerm {
   readonly firstLsn: Lsn;
   lastLsn: Lsn;
 }
 
 /**
- * What clients know about commits, and so how fresh each instance has to be. A writer that was replaced without
- * noticing still serves reads, so an instance owes only the commits that it must know about.
+ * Tracks the commits that clients have observed, and derives the oldest snapshot that each instance
+ * may serve. A writer that has not detected its replacement still serves reads, so the minimum
+ * differs by instance.
  */
 export class CommitTracker {
   readonly inDoubt = new Set<InDoubtTransaction>();
@@ -33,14 +41,19 @@ export class CommitTracker {
   readonly #writerFloors = new Map<ActorId, Lsn>();
   readonly #forwardedFloors = new Map<ActorId, Lsn>();
   readonly #terms: WriterTerm[] = [{ firstLsn: 0, lastLsn: 0 }];
-  /** The writer of the last term; null once the endpoint has moved away from it. */
+  /**
+   * The writer of the latest term, or null once the cluster endpoint has moved to another instance.
+   */
   #termWriter: ActorId | null;
 
   constructor(firstWriter: ActorId) {
     this.#termWriter = firstWriter;
   }
 
-  /** A client has sent a statement that may commit these writes. */
+  /**
+   * Registers an in-doubt transaction for a statement that has just been sent and may commit
+   * `writes`.
+   */
   addInDoubt(writes: readonly ModeledWrite[], sentAt: LogicalTime): InDoubtTransaction {
     const transaction: InDoubtTransaction = {
       writes,
@@ -54,7 +67,7 @@ export class CommitTracker {
     return transaction;
   }
 
-  /** A reply from this instance named a commit LSN. */
+  /** Records that a reply from `instance` carried the commit LSN `lsn`. */
   acknowledge(instance: ActorId, lsn: Lsn, mayBeForwarded: boolean): void {
     this.#latestLsn = Math.max(this.#latestLsn, lsn);
     raiseFloor(mayBeForwarded ? this.#forwardedFloors : this.#writerFloors, instance, lsn);
@@ -65,7 +78,10 @@ export class CommitTracker {
     this.#termWriter = instance;
   }
 
-  /** The cluster endpoint now leads to this writer, which has recovered everything committed so far. */
+  /**
+   * Records that the cluster endpoint points to `writer`, which must have recovered every commit so
+   * far.
+   */
   moveEndpoint(writer: ActorId, now: LogicalTime): void {
     raiseFloor(this.#writerFloors, writer, this.#latestLsn);
     if (writer !== this.#termWriter) this.#termWriter = null;
@@ -73,19 +89,25 @@ export class CommitTracker {
       if (transaction.committedAt < now) confirmCommitted(transaction, writer, now);
   }
 
-  /** The lowest snapshot that any read at an instance may use. */
+  /** Returns the lowest snapshot LSN that any read on `instance` may use. */
   minSnapshotLsn(instance: ActorId): Lsn {
     return this.#writerFloors.get(instance) ?? 0;
   }
 
-  /** The same at global consistency: all commits of the newest writer that the instance is known to follow. */
+  /**
+   * Returns the lowest snapshot LSN allowed at global consistency. The snapshot must include all
+   * commits of the newest writer that `instance` is known to follow.
+   */
   minGlobalSnapshotLsn(instance: ActorId): Lsn {
     const floor = Math.max(this.minSnapshotLsn(instance), this.#forwardedFloors.get(instance) ?? 0);
     return Math.max(floor, this.#terms.findLast(({ firstLsn }) => firstLsn <= floor)?.lastLsn ?? 0);
   }
 }
 
-/** The transaction has committed. From now on `instance`, if there is one, must show it. */
+/**
+ * Marks an in-doubt transaction as committed. Unless `instance` is null, the transaction must be
+ * visible on that instance from `now` on.
+ */
 export function confirmCommitted(
   transaction: InDoubtTransaction,
   instance: ActorId | null,

@@ -9,35 +9,43 @@ import type { ActorId } from '../../sim/engine/effect.ts';
 import type { ClientSnapshot } from './check-read.ts';
 import type { ModeledWrite } from './writes.ts';
 
-/** A transaction that a client has begun. */
 export interface OpenTransaction {
   readonly isolation: IsolationLevel | 'unknown';
-  /** The writes of each statement that changed rows. */
+  /** The writes of each statement that changed rows, in statement order. */
   readonly statements: (readonly ModeledWrite[])[];
-  /** How many of those statements came before each savepoint. */
+  /** For each savepoint name, the length of `statements` when the savepoint was set. */
   readonly savepoints: Map<string, number>;
   snapshot: ClientSnapshot | null;
-  /** Some errors end the transaction (a deadlock) and some do not. Only a later reply settles which it was. */
+  /**
+   * True after an error or reconnect that may have ended the transaction. Some errors, such as a
+   * deadlock, end it and others do not, so only a later reply shows whether it is still open.
+   */
   mayHaveEnded: boolean;
 }
 
-/** What a client can know about its connection to one instance. */
+/**
+ * The state of a client's connection to one instance, as far as it can be inferred from requests
+ * and replies.
+ */
 export class ConnectionState {
   readonly instance: ActorId;
   transaction: OpenTransaction | null = null;
   isolation: OpenTransaction['isolation'] = 'repeatable-read';
-  /** The consistency level that is certainly in force. */
+  /** The read consistency level that is known to be in effect, or '' if none is. */
   consistency: ReadConsistency | '' = '';
-  /** Whether the instance could be a replica that forwards this session's writes. */
+  /** True if the instance may be a replica that forwards this session's writes. */
   mayForward = false;
-  /** The session's last commit at its present consistency level. */
+  /** The LSN of the session's last commit at its current consistency level. */
   lastCommitLsn: Lsn = 0;
 
   constructor(instance: ActorId) {
     this.instance = instance;
   }
 
-  /** After a reconnect, the session's settings and transaction may or may not still be there. */
+  /**
+   * Marks the session's settings and open transaction as uncertain, because they may not survive a
+   * reconnect.
+   */
   reconnect(): void {
     if (this.transaction) this.transaction.mayHaveEnded = true;
     this.#allowIsolationReset();
@@ -45,12 +53,15 @@ export class ConnectionState {
     this.lastCommitLsn = 0;
   }
 
-  /** A setting can take effect even if its reply is lost. */
+  /**
+   * Updates the state when a statement is sent, because a SET can take effect even if its reply is
+   * lost.
+   */
   onSent(statement: Statement): void {
     if (statement.kind === 'set-consistency' && statement.level !== '') this.mayForward = true;
     if (statement.kind === 'set-isolation' && statement.level !== this.isolation)
       this.isolation = 'unknown';
-    // This resets the level on a replica, but not on the writer.
+    // Turning this setting off resets the isolation level on a replica, but not on the writer.
     if (statement.kind === 'set-read-committed' && !statement.on) this.#allowIsolationReset();
   }
 
@@ -58,7 +69,7 @@ export class ConnectionState {
     if (this.isolation !== 'repeatable-read') this.isolation = 'unknown';
   }
 
-  /** Applies a successful statement that neither reads nor writes. */
+  /** Applies a successful statement that neither reads nor writes rows. */
   onSuccess(statement: Statement, result: QueryResult | null): void {
     const { transaction, isolation } = this;
     switch (statement.kind) {
@@ -83,7 +94,7 @@ export class ConnectionState {
         );
         break;
       case 'set-isolation':
-        // A replica that ignores the request promises to stay at REPEATABLE READ.
+        // A replica that ignores the request must stay at REPEATABLE READ.
         this.isolation =
           result?.kind === 'done' && result.ignored ? 'repeatable-read' : statement.level;
         break;

@@ -2,7 +2,10 @@ import type { Key } from '../../sim/database/ids.ts';
 import type { ComparisonOperator, WhereCondition } from '../../sim/database/statements/select.ts';
 import { hasKey, type KeySet, type TableModel } from './table-model.ts';
 
-/** The keys that a WHERE can select. `isExact` if it selects every existing row among them. */
+/**
+ * The primary keys that a WHERE clause can match. `isExact` is true if it matches every existing
+ * row in `keys`.
+ */
 export interface KeyFilter {
   readonly keys: KeySet;
   readonly isExact: boolean;
@@ -20,7 +23,10 @@ const COMPARATORS: Readonly<Record<Exclude<ComparisonOperator, '='>, (a: Key, b:
     '>=': (a, b) => a >= b,
   };
 
-/** Only comparisons of the primary key are evaluated. Any other condition may hold for any row. */
+/**
+ * Returns the keys that a WHERE clause can match. Only comparisons on the primary key are
+ * evaluated. Any other condition is treated as possibly true for every row.
+ */
 export function keyFilterForWhere(table: TableModel, where: readonly WhereCondition[]): KeyFilter {
   const filters = where.map((condition) => keyFilterForCondition(table, condition));
   const passes = (key: Key): boolean => filters.every(({ keys }) => hasKey(keys, key));

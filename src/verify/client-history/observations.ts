@@ -4,13 +4,19 @@ import { keyFilterForWhere } from './key-filter.ts';
 import type { ModelCell, RowHistory } from './row-history.ts';
 import type { TableModel } from './table-model.ts';
 
-/** What a read says about one row: its cells, or null for a row that is absent. */
+/**
+ * One row as seen by a read. `row` holds its cells, or null if the read shows that the row does not
+ * exist.
+ */
 export interface RowObservation {
   readonly history: RowHistory;
   readonly row: readonly ModelCell[] | null;
 }
 
-/** The rows that a SELECT returned, and those that it would have returned if they existed. */
+/**
+ * Returns an observation for each row that a SELECT returned, and for each known key whose absence
+ * the result proves.
+ */
 export function observeRows(
   table: TableModel,
   select: Select,
@@ -32,7 +38,10 @@ export function observeRows(
   return [...observed.values(), ...absent.map((history) => ({ history, row: null }))];
 }
 
-/** Where each column of the table is in the result, or -1; null for aggregates and other computed results. */
+/**
+ * Maps each table column to its index in the result, or to -1 if it is not selected. Returns null
+ * for aggregates and other computed results.
+ */
 function resultColumnIndexes(table: TableModel, { columns }: Select): readonly number[] | null {
   if (columns === 'all') return table.columns.map((_, i) => i);
   if (columns === 'count') return null;
@@ -45,7 +54,7 @@ function resultColumnIndexes(table: TableModel, { columns }: Select): readonly n
   return table.columns.map((_, i) => selected.indexOf(i));
 }
 
-/** For example `row 7 of orders as (7, "tea")`. */
+/** Formats an observation for an anomaly message, for example `row 7 of orders as (7, "tea")`. */
 export function formatObservation({ history: { table, key }, row }: RowObservation): string {
   if (row === null) return `no row ${key} in ${table}`;
   const cells = row.filter((cell) => cell !== undefined).map((cell) => JSON.stringify(cell));

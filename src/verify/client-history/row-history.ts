@@ -1,21 +1,24 @@
 import type { Key, Lsn, Value } from '../../sim/database/ids.ts';
 
-/** A column's value; undefined where it is unknown. */
+/** A column's value, or undefined if it is unknown. */
 export type ModelCell = Value | undefined;
 
-/** A row's cells; null if the row does not exist; undefined if even that is unknown. */
+/** A row's cells, null if the row does not exist, or undefined if its existence is unknown. */
 export type RowState = readonly ModelCell[] | null | undefined;
 
-/** What a statement does to one row. Given an unknown row, it returns what holds whatever the row was. */
+/**
+ * The effect of a statement on one row. Given an unknown row, it returns only the facts that hold
+ * for every possible prior state.
+ */
 export type RowChange = (before: RowState) => RowState;
 
-/** The order in which clients sent requests and received replies. */
+/** A counter that orders the requests and replies of all clients. */
 export type LogicalTime = number;
 
-/** A change by an acknowledged transaction. */
+/** A change to one row, made by an acknowledged transaction. */
 export interface CommittedChange {
   readonly lsn: Lsn;
-  /** When the client asked to commit. No earlier snapshot can contain the change. */
+  /** When the client requested the commit. A snapshot taken earlier cannot contain the change. */
   readonly sentAt: LogicalTime;
   readonly change: RowChange;
 }
@@ -24,7 +27,7 @@ export interface CommittedVersion extends CommittedChange {
   row: RowState;
 }
 
-/** True unless the two states contradict each other. */
+/** True unless the two states contradict each other. An unknown row or cell matches anything. */
 export function areRowStatesCompatible(a: RowState, b: RowState): boolean {
   if (a === undefined || b === undefined) return true;
   if (a === null || b === null) return a === b;
@@ -43,7 +46,10 @@ export class RowHistory {
     this.#versions = [{ lsn: 0, sentAt: 0, change: () => initial, row: initial }];
   }
 
-  /** Replies can overtake each other, so a commit may belong before others. */
+  /**
+   * Inserts a commit in LSN order and recomputes the later versions, because replies can arrive out
+   * of commit order.
+   */
   add({ lsn, sentAt, change }: CommittedChange): void {
     const versions = this.#versions;
     const index = this.#indexAt(lsn) + 1;
@@ -54,7 +60,7 @@ export class RowHistory {
     }
   }
 
-  /** The newest version at or below an LSN. */
+  /** Returns the newest version at or below `lsn`. */
   versionAt(lsn: Lsn): CommittedVersion {
     return this.#versions[this.#indexAt(lsn)] as CommittedVersion;
   }

@@ -1,4 +1,7 @@
-/** What clients are promised. Each rule is judged from requests and replies alone. */
+/**
+ * The guarantees that the database gives its clients. Each rule is checked from requests and
+ * replies alone.
+ */
 export const HISTORY_RULES = {
   H1: {
     title: 'A successful COMMIT has committed',
@@ -46,7 +49,7 @@ export const RULES_REQUIRING_DURABILITY: readonly HistoryRuleId[] = [
   'H8',
 ];
 
-/** A broken rule, and a sentence that says how. */
+/** A violation of a history rule. `says` describes it in one sentence. */
 export interface HistoryAnomaly {
   readonly rule: HistoryRuleId;
   readonly says: string;

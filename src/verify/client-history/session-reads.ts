@@ -10,7 +10,10 @@ import type { HistoryAnomaly } from './rules.ts';
 import type { TableRegistry } from './table-model.ts';
 import { rowAfterWrites } from './writes.ts';
 
-/** The snapshot that a statement sent now will read or take; null if it has none. */
+/**
+ * Returns the snapshot that a statement sent at `now` will read from or create, or null if there is
+ * none to check.
+ */
 export function snapshotForStatement(
   commits: CommitTracker,
   connection: ConnectionState,
@@ -20,7 +23,8 @@ export function snapshotForStatement(
   const { instance, transaction } = connection;
   if (statement.kind === 'begin' && statement.snapshot)
     return createSnapshot(commits, connection, connection.isolation === 'repeatable-read', now);
-  // A locking read sees the newest versions, even those that are not durable yet. It is not judged.
+  // Locking reads are not checked, because they see the newest row versions, even those that are
+  // not yet durable.
   if (statement.kind !== 'select' || statement.lock) return null;
   if (transaction === null) return createSnapshot(commits, connection, false, now);
   const { isolation, mayHaveEnded } = transaction;
@@ -52,7 +56,7 @@ function createSnapshot(
   return { instance, requestedAt, minLsn, consistencyMinLsn, takenAt: Infinity, earlierReads };
 }
 
-/** START TRANSACTION WITH CONSISTENT SNAPSHOT has succeeded. */
+/** Sets the transaction's snapshot after START TRANSACTION WITH CONSISTENT SNAPSHOT succeeds. */
 export function takeSnapshotAtBegin(
   { transaction }: ConnectionState,
   snapshot: ClientSnapshot,
@@ -61,7 +65,6 @@ export function takeSnapshotAtBegin(
   if (transaction) transaction.snapshot = { ...snapshot, takenAt: now };
 }
 
-/** A SELECT that has returned its rows. */
 interface CompletedSelect {
   readonly select: Select;
   readonly rows: readonly (readonly Value[])[];
@@ -69,7 +72,10 @@ interface CompletedSelect {
   readonly now: LogicalTime;
 }
 
-/** Rows that the transaction has changed must show those changes. All others must come from the snapshot. */
+/**
+ * Checks the result of a SELECT. Rows that the transaction has modified must reflect its own
+ * writes, and all other rows must come from the snapshot.
+ */
 export function checkSelect(
   tables: TableRegistry,
   commits: CommitTracker,

@@ -1,7 +1,8 @@
 /**
- * Looks for a point in the commit order that explains a read. Transactions in doubt have no place in that order, so
- * each row may take its value from any of them that could fit. That accepts some impossible reads and rejects no
- * possible one.
+ * Searches for a point in the commit order that explains a read. The position of an in-doubt
+ * transaction in that order is unknown, so each row may take its value from any in-doubt
+ * transaction that could fit. The search therefore accepts some invalid reads, but never rejects a
+ * valid one.
  */
 import type { Lsn } from '../../sim/database/ids.ts';
 import type { InDoubtTransaction } from './commit-tracker.ts';
@@ -14,7 +15,7 @@ import {
 } from './row-history.ts';
 import { rowAfterWrites } from './writes.ts';
 
-/** An observed row, with what each transaction in doubt would have made of it. */
+/** An observed row, plus the state that each in-doubt transaction would have left the row in. */
 export interface RowConstraint extends RowObservation {
   readonly candidates: readonly {
     readonly transaction: InDoubtTransaction;
@@ -25,11 +26,11 @@ export interface RowConstraint extends RowObservation {
 export interface SnapshotBounds {
   /** The snapshot contains every commit up to this LSN. */
   readonly minLsn: Lsn;
-  /** It contains no commit that was requested after this. */
+  /** The snapshot contains no commit that was requested after this time. */
   readonly takenAt: LogicalTime;
-  /** Transactions in doubt that it contains. */
+  /** In-doubt transactions that the snapshot must contain. */
   readonly included: readonly InDoubtTransaction[];
-  /** One that it does not contain. */
+  /** An in-doubt transaction that the snapshot must not contain. */
   readonly excluded?: InDoubtTransaction;
 }
 
@@ -45,7 +46,10 @@ export function toRowConstraint(
   return { history, row, candidates };
 }
 
-/** Null if some snapshot within the bounds explains all clues; otherwise the first that the newest one contradicts. */
+/**
+ * Returns null if some snapshot within `bounds` satisfies all constraints. Otherwise returns the
+ * first constraint that the newest snapshot violates.
+ */
 export function findUnsatisfiedConstraint(
   constraints: readonly RowConstraint[],
   bounds: SnapshotBounds,
@@ -56,7 +60,8 @@ export function findUnsatisfiedConstraint(
   );
   let first: RowConstraint | null = null;
   let snapshot = Infinity;
-  // Steps back past each version that contradicts its clue, until a whole round passes without a step.
+  // Start at the newest snapshot and move it back past each row version that violates a constraint,
+  // until all constraints hold at the same snapshot.
   for (let i = 0, agreeing = 0; agreeing < constraints.length; ) {
     const constraint = constraints[i] as RowConstraint;
     const version = constraint.history.versionAt(snapshot);
@@ -89,7 +94,8 @@ function satisfiesConstraint(
       transaction.sentAt < bounds.takenAt &&
       transaction.committedAt > version.sentAt;
     if (mayBeNewest && areRowStatesCompatible(written, row)) return true;
-    // If it came first, the version was derived from a row that the history does not have.
+    // If the in-doubt transaction committed before this version, the version was applied to a row
+    // state that the history lacks. Recompute it from an unknown row.
     if (transaction.afterLsn < version.lsn) committed = version.change(undefined);
     else isOverwritten ||= bounds.included.includes(transaction);
   }

@@ -7,7 +7,10 @@ import { type CommittedChange, type ModelCell, RowHistory } from './row-history.
 
 const INTEGER_TYPES = ['tinyint', 'smallint', 'mediumint', 'int', 'bigint'];
 
-/** The value that a column stores for a literal; unknown wherever the database would convert or generate it. */
+/**
+ * Returns the value that a column stores for a literal, or undefined if the database would convert
+ * or generate the value.
+ */
 export function toStoredCell(column: ColumnDefinition, literal: ValueExpr | undefined): ModelCell {
   const value = literal === undefined ? (column.default ?? null) : literal;
   const { type } = column;
@@ -25,19 +28,25 @@ const cellIfExact = (
   isExact: boolean,
 ): ModelCell => (isExact || (value === null && !notNull) ? (value as Value) : undefined);
 
-/** The rows that a statement may have touched, or did return: a list of keys, or a test. */
+/** A set of primary keys, given as a list or as a predicate. */
 export type KeySet = readonly Key[] | ((key: Key) => boolean);
 
 export const hasKey = (keys: KeySet, key: Key): boolean =>
   typeof keys === 'function' ? keys(key) : keys.includes(key);
 
-/** A table as its CREATE TABLE describes it. Columns that ALTER TABLE appends are ignored. */
+/**
+ * The checker's model of a table: its columns from CREATE TABLE and the history of each row.
+ * Columns added by ALTER TABLE are ignored.
+ */
 export class TableModel {
   readonly name: string;
   readonly columns: readonly ColumnDefinition[];
   readonly keyColumn: number;
   readonly #rows = new Map<Key, RowHistory>();
-  /** Commits without a list of keys. They also apply to rows that are first mentioned later. */
+  /**
+   * Commits whose keys are given by a predicate. They are also applied to rows that the checker
+   * first encounters later.
+   */
   readonly #rangeCommits: { readonly keys: KeySet; readonly commit: CommittedChange }[] = [];
 
   constructor({ name, columns, primaryKey }: CreateTable) {
@@ -46,19 +55,22 @@ export class TableModel {
     this.keyColumn = this.columnIndex(primaryKey);
   }
 
-  /** -1 for a column that the model does not have. */
+  /** Returns the index of a column, or -1 if the model has no such column. */
   columnIndex(name: string): number {
     const lowerName = name.toLowerCase();
     return this.columns.findIndex((column) => column.name.toLowerCase() === lowerName);
   }
 
-  /** The key that a literal stands for, unless it would be converted or generated. */
+  /**
+   * Returns the primary key for a literal, or undefined if the database would convert or generate
+   * the key.
+   */
   keyOf(literal: ValueExpr | undefined): Key | undefined {
     const column = this.columns[this.keyColumn];
     return (column && toStoredCell(column, literal)) ?? undefined;
   }
 
-  /** Adds the rows that the scenario starts with; false if a key cannot be modeled. */
+  /** Adds the scenario's initial rows. Returns false if a key cannot be modeled. */
   load(rows: readonly (readonly Value[])[]): boolean {
     for (const values of rows) {
       const key = this.keyOf(values[this.keyColumn]);
@@ -78,7 +90,10 @@ export class TableModel {
     return row;
   }
 
-  /** The listed rows, or those mentioned so far that pass the test. */
+  /**
+   * Returns the histories of the listed keys or, for a predicate, of the matching rows encountered
+   * so far.
+   */
   rows(keys: KeySet): readonly RowHistory[] {
     if (typeof keys !== 'function') return keys.map((key) => this.row(key));
     const rows: RowHistory[] = [];
@@ -93,8 +108,10 @@ export class TableModel {
 }
 
 /**
- * The tables that can be judged, by name alone: a client cannot be sure of its current database after a reconnect.
- * A name that could mean two tables, in two databases or one after the other, is given up for the rest of the run.
+ * The tables that the checker tracks. They are keyed by table name alone, because a client's
+ * current database is uncertain after a reconnect. If a name could refer to two tables (in
+ * different databases, or after the table is recreated), the checker stops tracking it for the rest
+ * of the run.
  */
 export class TableRegistry {
   readonly #byName = new Map<string, TableModel | null>();
@@ -110,13 +127,19 @@ export class TableRegistry {
     return this.#byName.get(tableKey(name)) ?? null;
   }
 
-  /** Called when the statement is sent, because other sessions can use the table before the reply arrives. */
+  /**
+   * Registers a table when CREATE TABLE is sent, because other sessions can use the table before
+   * the reply arrives.
+   */
   onCreateSent(create: CreateTable): void {
     const id = tableKey(create.name);
     this.#byName.set(id, this.#byName.has(id) ? null : new TableModel(create));
   }
 
-  /** The statement has failed, so the name is free again, unless it was given up. */
+  /**
+   * Frees the table name after CREATE TABLE fails, unless the checker has stopped tracking that
+   * name.
+   */
   onCreateFailed({ name }: CreateTable): void {
     if (this.find(name)) this.#byName.delete(tableKey(name));
   }

@@ -59,7 +59,8 @@ describe('a COMMIT after a failover', () => {
 
 describe('the late reply to a statement that the client gave up', () => {
   const detection = { ...idleConfig().detection, endpointUs: 20_000 };
-  // Session 101 waits for a row at W, gives up after the failover, and asks W again just as the row is released.
+  // Session 101 waits for a row lock on W and abandons the statement after the failover. It then
+  // sends W another statement just as the lock is released.
   const steps: readonly ScriptStep[] = [
     [1, "BEGIN; REPLACE INTO orders VALUES (1, 'a')", 102, 'W'],
     [5, "BEGIN; REPLACE INTO orders VALUES (1, 'b')"],
@@ -98,7 +99,10 @@ const TABLES = [
   'CREATE TABLE w (id VARCHAR(5) PRIMARY KEY, n INT)',
 ];
 
-/** `#` stands for a small number. Many of these are outside what the checker models. */
+/**
+ * Statement templates, in which `#` is replaced by a small random number. Many use features that
+ * the checker does not model.
+ */
 const STATEMENTS = [
   ...['BEGIN', 'BEGIN', 'COMMIT', 'COMMIT', 'ROLLBACK', 'START TRANSACTION READ ONLY'],
   ...['START TRANSACTION WITH CONSISTENT SNAPSHOT', 'SAVEPOINT s#', 'ROLLBACK TO S#'],

@@ -16,7 +16,7 @@ type Insert = Extract<DmlStatement, { readonly kind: 'insert' }>;
 export const isDml = (statement: Statement): statement is DmlStatement =>
   statement.kind === 'insert' || statement.kind === 'update' || statement.kind === 'delete';
 
-/** One change, applied to each of some rows. */
+/** A change that a statement applies to each row in `keys`. */
 export interface ModeledWrite {
   readonly table: TableModel;
   readonly keys: KeySet;
@@ -29,8 +29,8 @@ const MAYBE_DELETED: RowChange = (before) => (before === null ? null : undefined
 const MAYBE_INSERTED: RowChange = (before) => before ?? undefined;
 
 /**
- * The writes of a statement that changed this many rows. With a null count the reply is missing, and the result
- * describes the statement in case it changed anything.
+ * Models the writes of a DML statement that changed `affectedRows` rows. Pass null if there is no
+ * reply: the result then assumes that the statement changed at least one row.
  */
 export function modelWrites(
   tables: TableRegistry,
@@ -70,7 +70,8 @@ function modelInsert(
     const key = cells[table.keyColumn] ?? null;
     if (key === null)
       return { table, keys: ALL_KEYS, change: overwrites ? UNKNOWN_CHANGE : MAYBE_INSERTED };
-    // From now on, a range read that lacks this row says something about it.
+    // Register the row with the table, so that a later range read that omits it counts as an
+    // observation of its absence.
     const keys = [table.row(key).key];
     if (skipsSome) return { table, keys, change: UNKNOWN_CHANGE };
     if (typeof onDuplicate === 'string' || !overwrites) return { table, keys, change: () => cells };
@@ -90,7 +91,10 @@ const upsertChange =
     return before ? updated : updated.map((cell, i) => (cell === inserted[i] ? cell : undefined));
   };
 
-/** For each column, its new value as a function of the old one; null where the column is not assigned. */
+/**
+ * For each column, a function from its old value to its new value, or null if the column is not
+ * assigned.
+ */
 type ColumnSetters = readonly (ColumnSetter | null)[];
 type ColumnSetter = (before: ModelCell) => ModelCell;
 
@@ -132,7 +136,10 @@ function compileAssignment(
   return (before) => (typeof before === 'number' ? toStoredCell(column, before + plus) : undefined);
 }
 
-/** What some writes leave of a row, whatever it was before; null if they do not touch it. */
+/**
+ * Returns the state that `writes` leave a row in, regardless of its prior state, or null if they do
+ * not touch the row.
+ */
 export function rowAfterWrites(
   writes: readonly ModeledWrite[],
   { table, key }: RowHistory,

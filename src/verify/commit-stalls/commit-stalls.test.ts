@@ -1,6 +1,7 @@
 /**
- * Checks the bound on commit stalls for every preset and every question's settings. By default it runs each kind
- * of fault briefly on one target. `COMMIT_STALLS_MS=3000` runs every fault on every target for that long.
+ * Checks the commit stall bound for the configuration of every preset and every question screen. By
+ * default, each kind of fault runs briefly on one target. With `COMMIT_STALLS_MS=3000`, every fault
+ * runs on every target for 3,000 ms.
  */
 import { describe, expect, it } from 'vitest';
 import { loadQuestion } from '../../lessons/questions/load.ts';
@@ -36,7 +37,10 @@ function configOf(id: string): ClusterConfig {
   return config;
 }
 
-/** Several presets and questions share their settings, apart from whether the workload is on at first. */
+/**
+ * Returns a key for deduplicating configurations. Several presets and questions differ only in
+ * whether the workload starts enabled.
+ */
 const keyOf = (config: ClusterConfig): string =>
   JSON.stringify({ ...config, workload: { ...config.workload, on: true } });
 const keys = [...configs.values()].map(keyOf);
@@ -47,7 +51,10 @@ const distinctConfigIds = [...configs.keys()].filter(
 const toleratedFaults = (config: ClusterConfig): readonly SingleFault[] =>
   listSingleFaults(config).filter((fault) => isProgressGuaranteed(config, fault));
 
-/** One fault of each kind; `rotation` picks its target. */
+/**
+ * Returns one fault of each kind. `rotation` selects the target, so that different configurations
+ * cover different targets.
+ */
 function sampleFaults(faults: readonly SingleFault[], rotation: number): readonly SingleFault[] {
   return [...new Set(faults.map(({ kind }) => kind))].flatMap((kind) => {
     const targets = faults.filter((fault) => fault.kind === kind);
@@ -55,7 +62,7 @@ function sampleFaults(faults: readonly SingleFault[], rotation: number): readonl
   });
 }
 
-/** The faults after which commits stall for longer than the bound. */
+/** Runs each fault and returns a message for every commit stall that exceeds the bound. */
 const stallViolations = (config: ClusterConfig, faults: readonly SingleFault[], lengthUs: Micros) =>
   faults.flatMap((fault) => {
     const stall = measureLongestStall(config, fault, { seed: 1, lengthUs });
@@ -65,7 +72,10 @@ const stallViolations = (config: ClusterConfig, faults: readonly SingleFault[], 
 const faultsNamed = (config: ClusterConfig, name: string): readonly SingleFault[] =>
   listSingleFaults(config).filter((fault) => fault.name === name);
 
-/** About as long as the workload needs to fill the busiest group's three undo pages, plus the bound. */
+/**
+ * Estimates how long the workload takes to fill the three undo pages of the busiest protection
+ * group, and adds the stall bound.
+ */
 function undoFillUs(config: ClusterConfig): Micros {
   const { groups, undoEntries, workload } = config;
   const transactions = 4 * undoEntries * Math.min(groups, 4);

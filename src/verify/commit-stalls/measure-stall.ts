@@ -6,21 +6,22 @@ import { type Micros, millis } from '../../sim/engine/time.ts';
 import type { SingleFault } from './single-faults.ts';
 import { type CommitStall, CommitStallMeter } from './stall-meter.ts';
 
-/** By then the workload is under way. */
+/** When the fault is injected. The delay lets the workload start first. */
 const FAULT_AT_US = millis(20);
 
 const driver = createCompiledDriver();
 
 /**
- * The longest commit stall of a cluster under its own workload, switched on if need be, and one lasting fault.
- * The measurement ends early if the volume has to grow while the control plane, which adds groups, is down.
+ * Runs a cluster for `lengthUs` with its workload enabled and one permanent fault, and returns the
+ * longest commit stall. The run ends early if the volume must grow while the control plane is down,
+ * because only the control plane can add protection groups.
  */
 export function measureLongestStall(
   config: ClusterConfig,
   fault: SingleFault,
   { seed, lengthUs }: { readonly seed: number; readonly lengthUs: Micros },
 ): CommitStall {
-  // A read-only workload has no commits to measure, so half of it writes.
+  // A read-only workload has no commits to measure, so change it to 50% writes.
   const readPermille = config.workload.readPermille < 1_000 ? config.workload.readPermille : 500;
   const configWithLoad = { ...config, workload: { ...config.workload, on: true, readPermille } };
   const interventions = fault.acts.map((act) => ({ at: { timeUs: FAULT_AT_US, n: 0 }, act }));

@@ -16,14 +16,14 @@ import { FIRST_CONSOLE_SESSION } from '../../sim/database/statements/connections
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 
-/** One thing that goes wrong and stays so. It never hits the writer. */
+/** A single fault that is never repaired. It never takes down the writer. */
 export interface SingleFault {
-  /** What goes wrong, such as `crash replica`: the same for every target. */
+  /** The type of fault without its target, such as `crash replica`. */
   readonly kind: string;
-  /** With its target, such as `crash R1`. */
+  /** The fault with its target, such as `crash R1`. */
   readonly name: string;
   readonly acts: readonly Act[];
-  /** Storage nodes that stop acknowledging. */
+  /** The storage nodes that stop acknowledging writes because of this fault. */
   readonly silencedNodes: readonly ActorId[];
 }
 
@@ -46,7 +46,7 @@ const nodeFaults = (node: ActorId): readonly SingleFault[] =>
     silencedNodes: op === 'slow' ? [] : [node],
   }));
 
-/** A replica has no disk to lose. */
+/** Returns the faults of one replica. There is no `lose` fault, because a replica has no disk. */
 const replicaFaults = (replica: ActorId): readonly SingleFault[] =>
   (['crash', 'slow', 'isolate'] as const).map((op) => ({
     kind: `${op} replica`,
@@ -94,7 +94,7 @@ const untargetedFault = (name: string, ...acts: Act[]): SingleFault => ({
   silencedNodes: [],
 });
 
-/** Every single fault of a cluster that spares the writer, and no fault at all. */
+/** Lists every single fault that leaves the writer running, plus a baseline with no fault. */
 export function listSingleFaults(config: ClusterConfig): readonly SingleFault[] {
   const nodes = hostIds(config.hostsPerZone);
   const replicas = Array.from({ length: config.replicas }, (_, i) => replicaId(i));
@@ -110,8 +110,8 @@ export function listSingleFaults(config: ClusterConfig): readonly SingleFault[] 
 }
 
 /**
- * Whether the papers promise that commits continue: no rule is broken on purpose, and the fault leaves every
- * protection group a write quorum (SIGMOD'17 §2.1).
+ * True if the papers guarantee that commits continue: no protocol mutation is enabled, and every
+ * protection group keeps a write quorum despite the fault (SIGMOD'17 §2.1).
  */
 export function isProgressGuaranteed(
   config: ClusterConfig,

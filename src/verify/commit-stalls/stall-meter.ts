@@ -5,11 +5,11 @@ import { isApplicationClient } from '../../sim/database/statements/connections.t
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 
-/** A time during which the workload waited for a write. */
+/** An interval during which the workload was waiting for a write to complete. */
 export interface CommitStall {
   readonly fromUs: Micros;
   readonly lengthUs: Micros;
-  /** The writer asked for a new protection group meanwhile. */
+  /** True if the writer requested a new protection group during the stall. */
   readonly includesGrowth: boolean;
 }
 
@@ -17,33 +17,39 @@ const isWrite = ({ kind }: Statement): boolean =>
   kind === 'insert' || kind === 'update' || kind === 'delete' || kind === 'commit';
 
 /**
- * Measures commit stalls from the workload's requests and replies alone. A stall is the longer of two waits:
- * - one write's, from its arrival at the writer to its reply, however many others succeed meanwhile;
- * - the whole workload's, from submitting a write until any write succeeds. This includes writes that fail, and
+ * Measures commit stalls from the workload's requests and replies alone. A stall is the longer of
+ * two waits:
+ * - The time from one write's arrival at the writer to its reply, even if other writes succeed in
+ *   the meantime.
+ * - The time from submitting a write until any write succeeds. This covers writes that fail, and
  *   writes that never reach the writer because their connections are blocked.
  */
 export class CommitStallMeter {
-  /** When each connection's current write arrived at the writer. */
+  /** When each session's pending write arrived at the writer. */
   readonly #arrivedUs = new Map<SessionId, Micros>();
-  /** When the first write after the last successful one was submitted. */
+  /**
+   * When the first write since the last successful write was submitted, or null if there has been
+   * none.
+   */
   #submittedUs: Micros | null = null;
   #longest: CommitStall = { fromUs: 0, lengthUs: 0, includesGrowth: false };
   #growthRequestedUs = Number.NEGATIVE_INFINITY;
 
-  /** Call after every event. */
+  /** Must be called after every simulation event. */
   observe({ envelope: { message, from, to }, timeUs, sent, notes }: AuroraEvent): void {
     if (message.type === 'QUERY' && isApplicationClient(from) && isWrite(message.statement))
       this.#arrivedUs.set(message.session, timeUs);
     const isSubmitted =
       message.type === 'SUBMIT' && isApplicationClient(to) && message.statements.some(isWrite);
-    // A bare record whose page is not cached only loads the page.
+    // A raw redo record request counts as a write only if it closes an MTR. If the page is not
+    // cached, the request only loads the page.
     const isIssued = message.type === 'RAW' && notes.some(({ type }) => type === 'mtr-closed');
     if (isSubmitted || isIssued) this.#submittedUs ??= timeUs;
     if (notes.some(({ type }) => type === 'growth-asked')) this.#growthRequestedUs = timeUs;
     for (const each of sent) if (each.message.type === 'REPLY') this.#onReply(each.message, timeUs);
   }
 
-  /** The longest stall up to a time, including one that has not ended. */
+  /** Returns the longest stall up to `nowUs`, including a stall that is still in progress. */
   longest(nowUs: Micros): CommitStall {
     const fromUs = Math.min(this.#submittedUs ?? nowUs, ...this.#arrivedUs.values());
     const lengthUs = nowUs - fromUs;
@@ -51,7 +57,7 @@ export class CommitStallMeter {
     return { fromUs, lengthUs, includesGrowth: this.#growthRequestedUs >= fromUs };
   }
 
-  /** A reply without a session acknowledges a bare record. */
+  /** Ends the wait for a write. A reply with a null session acknowledges a raw redo record. */
   #onReply({ session, problem }: QueryReply, timeUs: Micros): void {
     if (session !== null && !this.#arrivedUs.has(session)) return;
     this.#longest = this.longest(timeUs);

@@ -10,31 +10,36 @@ import { runSchedule } from './run-schedule.ts';
 import type { FuzzSchedule } from './schedule.ts';
 import { type FuzzFailure, shrinkFailure } from './shrink.ts';
 
-/** What to try. */
+/** A range of seeds to fuzz, and the options to run them with. */
 export interface FuzzTask {
-  /** A profile's name, or `all`: then each seed plays one of them in turn. */
+  /** The ID of a fault profile, or `all` to assign the profiles to seeds round-robin. */
   readonly faults: string;
   readonly mutations: readonly MutationName[];
-  /** Invariants that count; all without it. */
+  /** The IDs of the invariants whose violation counts as a failure. Defaults to all invariants. */
   readonly shows?: readonly string[];
-  /** Whose rules are played by; today's without it. */
+  /** The engine version to simulate. Defaults to the current version. */
   readonly engine?: EngineVersion;
-  /** Both ends included. */
+  /** The first seed. The range from `from` to `to` is inclusive. */
   readonly from: number;
   readonly to: number;
 }
 
-/** A seed that failed, before anybody made it smaller. */
+/** A seed whose schedule failed, before shrinking. */
 export interface FailedSeed {
   readonly seed: number;
   readonly profile: string;
   readonly violation: Violation;
 }
 
-/** What came of a stretch of seeds. Plain data: it travels between processes. */
+/**
+ * The results for a range of seeds. It must be serializable, because it is sent between processes.
+ */
 export interface FuzzBatchResult {
   readonly runs: number;
-  /** Runs with at least 20 commits and a fault that changed a message's fate or an actor's state. */
+  /**
+   * The number of runs with at least 20 commits and a fault that affected a message's delivery or
+   * an actor's state.
+   */
   readonly full: number;
   readonly events: readonly number[];
   readonly commits: readonly number[];
@@ -42,10 +47,9 @@ export interface FuzzBatchResult {
   readonly counts: TransitionCounts;
 }
 
-/** A schedule counts when so much was committed and something went wrong. */
+/** The minimum number of commits for a run to be counted in `FuzzBatchResult.full`. */
 const MIN_COMMITS = 20;
 
-/** The profile that a seed plays. */
 function profileForSeed(faults: string, seed: number): FaultProfile {
   const profile =
     findFaultProfile(faults) ?? ROUND_ROBIN_PROFILES[seed % ROUND_ROBIN_PROFILES.length];
@@ -63,7 +67,9 @@ export function scheduleForSeed(
     : { ...schedule, ignoredInvariants: invariantIdsExcept(shows) };
 }
 
-/** Tries every seed of a task; with `stopAtFirst` only as far as the first that fails. */
+/**
+ * Runs the schedule of every seed in the task. With `stopAtFirst`, stops after the first failure.
+ */
 export function runFuzzBatch(task: FuzzTask, stopAtFirst = false): FuzzBatchResult {
   const coverage = new ChartCoverage();
   const events: number[] = [];
@@ -84,7 +90,7 @@ export function runFuzzBatch(task: FuzzTask, stopAtFirst = false): FuzzBatchResu
   return { runs: events.length, full, events, commits, failed, counts: coverage.counts };
 }
 
-/** A failed seed as the smallest schedule that fails alike. */
+/** Shrinks the schedule of a failed seed to a smaller one that violates the same invariant. */
 export const shrinkFailedSeed = (
   task: Omit<FuzzTask, 'from' | 'to'>,
   { seed, violation }: FailedSeed,

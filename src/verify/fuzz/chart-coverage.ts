@@ -10,10 +10,16 @@ interface StateNodeConfig {
   readonly on?: Readonly<Record<string, unknown>>;
 }
 
-/** How often each transition of each chart was taken, and each reason to refuse given. */
+/**
+ * How many times each statechart transition was taken and each refusal reason was sent, keyed by
+ * name.
+ */
 export type TransitionCounts = Readonly<Record<string, number>>;
 
-/** One transition: where a chart was, what it heard, where that led. */
+/**
+ * A statechart transition: its source state, event type and target state (null if it has no
+ * target).
+ */
 interface ChartTransition {
   readonly name: string;
   readonly state: string;
@@ -21,14 +27,16 @@ interface ChartTransition {
   readonly target: string | null;
 }
 
-/** A state of a chart, and how often each type of event has left an actor in it. */
+/**
+ * A statechart state, with a count for each event type of the events that left the state unchanged.
+ */
 interface StateStats {
   readonly machine: AnyStateMachine;
   readonly paths: readonly string[];
   readonly selfLoops: Map<string, { times: number }>;
 }
 
-/** Counts what the charts do in many runs. */
+/** Counts the statechart transitions taken across many runs. */
 export class ChartCoverage {
   readonly #counts = new Map<string, number>();
   readonly #transitions = new Map<
@@ -36,9 +44,12 @@ export class ChartCoverage {
     ReadonlyMap<string, readonly ChartTransition[]>
   >();
   readonly #initialSnapshots = new Map<AnyStateMachine, AnyMachineSnapshot>();
-  /** Most events leave a chart where it is: which transitions those were is worked out once, at the end. */
+  /**
+   * Most events do not change the state. For speed, these events are only counted per state, and
+   * are matched to transitions when `counts` is read.
+   */
   readonly #statsByState = new Map<string, readonly StateStats[]>();
-  /** Where each actor's chart stood. */
+  /** Each actor's statechart state after its previous event. */
   #previousStates = new Map<ActorId, { value: StateValue; stats: StateStats }>();
   #world: World | null = null;
 
@@ -104,7 +115,10 @@ export class ChartCoverage {
     return stats;
   }
 
-  /** Where every actor of a machine begins: its input decides what it knows, never its state. */
+  /**
+   * Returns the initial snapshot of a machine. It is cached per machine, because an actor's input
+   * affects its context but never its initial state.
+   */
   #initialSnapshot(machine: AnyStateMachine, id: ActorId, { network }: World): AnyMachineSnapshot {
     let initial = this.#initialSnapshots.get(machine);
     if (initial === undefined) {
@@ -118,7 +132,10 @@ export class ChartCoverage {
     this.#counts.set(name, (this.#counts.get(name) ?? 0) + times);
   }
 
-  /** A machine's transitions by event, each counted from zero as soon as there is such an actor. */
+  /**
+   * Returns a machine's transitions by event type. The first call sets their counts to zero, so
+   * that transitions that are never taken are still reported.
+   */
   #transitionsOf(machine: AnyStateMachine): ReadonlyMap<string, readonly ChartTransition[]> {
     let byType = this.#transitions.get(machine);
     if (byType === undefined) {
@@ -151,7 +168,7 @@ function listTransitions(
   return [...direct, ...inner];
 }
 
-/** The active states of a chart, outermost first: `up`, `up.speed`, `up.speed.slow`. */
+/** Returns the paths of the active states, outermost first: `up`, `up.speed`, `up.speed.slow`. */
 function activeStatePaths(value: StateValue | undefined, path: string): readonly string[] {
   if (value === undefined) return [];
   const childPath = (name: string): string => (path === '' ? name : `${path}.${name}`);

@@ -4,24 +4,32 @@ import { DEFAULT_VOLUME } from '../../sim/database/volume.ts';
 import { type Micros, millis } from '../../sim/engine/time.ts';
 import type { SeededRng } from './seeded-rng.ts';
 
-/** What a fault profile changes of the cluster it plays in. */
+/** The settings that a fault profile overrides in the randomly generated cluster. */
 export type ClusterOverrides = Partial<Omit<ClusterConfig, 'workload' | 'detection'>> & {
   readonly detectsFailures?: boolean;
   readonly endpointUs?: Micros;
-  /** Whether there is load all the time; drawn without it. */
+  /**
+   * True to run the workload continuously, false to write in bursts. Chosen at random if omitted.
+   */
   readonly steadyLoad?: boolean;
   readonly perSecond?: number;
   readonly readPermille?: number;
 };
 
-/** Bare records reach states of the log that statements, which read first, seldom come to. */
+/**
+ * The share of clusters that write raw redo records instead of SQL. Raw records reach log states
+ * that SQL statements rarely do, because statements read before they write.
+ */
 const RAW_RECORDS_PERMILLE = 300;
-/** Others are written to in bursts, which fill batches. */
+/**
+ * The share of clusters with a continuous workload. The rest receive writes in bursts, which fill
+ * batches.
+ */
 const STEADY_LOAD_PERMILLE = 500;
 
 /**
- * Small clusters in which everything meets soon: few pages cached, few groups, failures noticed within
- * tens of milliseconds, segments that weigh little.
+ * Generates a small cluster in which edge cases occur quickly. It has small caches, few protection
+ * groups, small segments, and failure detection timeouts of tens of milliseconds.
  */
 export function randomSmallCluster(rng: SeededRng, overrides: ClusterOverrides): ClusterConfig {
   const {

@@ -14,7 +14,7 @@ import type { ActorId } from '../../sim/engine/effect.ts';
 import { millis } from '../../sim/engine/time.ts';
 import type { SeededRng } from './seeded-rng.ts';
 
-/** One thing that goes wrong, or is asked for at a bad moment: drawn for a cluster. */
+/** Generates the acts of one random fault or badly timed operation for a cluster. */
 export type FaultGenerator = (rng: SeededRng, cluster: ClusterConfig) => readonly Act[];
 
 export const storageHostIds = ({ hostsPerZone }: ClusterConfig): readonly ActorId[] =>
@@ -48,7 +48,7 @@ const restore = (target: ActorId): Act => ({ op: 'restore', target });
 export const crashHost = onRandomTarget(storageHostIds, crash);
 export const restoreHost = onRandomTarget(storageHostIds, restore);
 export const destroyHost = onRandomTarget(storageHostIds, (target) => ({ op: 'lose', target }));
-/** A host is lost for good in the moment in which it starts again. */
+/** Crashes a random storage node, then destroys it permanently just as it restarts. */
 export const destroyRestartingHost: FaultGenerator = (rng, cluster) => {
   const target = rng.pick(storageHostIds(cluster));
   return target === undefined ? [] : [crash(target), restore(target), { op: 'lose', target }];
@@ -91,12 +91,14 @@ export const restoreZone: FaultGenerator = (rng) => [
   { op: 'restore-zone', az: rng.pick(AZS) ?? 'B' },
 ];
 
-/** A zone with storage only: the writer's own stays. */
+/** Crashes zone B or C, leaving the initial writer's zone running. */
 export const crashNonWriterZone: FaultGenerator = (rng) => [
   { op: 'crash-zone', az: rng.pick(['B', 'C']) },
 ];
 
-/** Some hosts or instances hear nothing of some others, one way or both. */
+/**
+ * Partitions one random set of storage nodes and instances from another, in one or both directions.
+ */
 export const partitionNetwork: FaultGenerator = (rng, cluster) => {
   const all = [...storageHostIds(cluster), ...allInstanceIds(cluster)];
   const from = rng.sample(all, rng.between(1, 3));
@@ -107,7 +109,9 @@ export const partitionNetwork: FaultGenerator = (rng, cluster) => {
   return partitionActs(rng, from, to);
 };
 
-/** An instance hears nothing of some of the storage, or is not heard there, or both. */
+/**
+ * Partitions an instance, usually the writer, from some storage nodes, in one or both directions.
+ */
 export const partitionWriter: FaultGenerator = (rng, cluster) => {
   const hosts = storageHostIds(cluster);
   const target = rng.chancePermille(700)
@@ -127,7 +131,6 @@ function partitionActs(
   return rng.pick([[outbound], [inbound], [outbound, inbound], [outbound, inbound]]);
 }
 
-/** Every link works again. */
 export const healPartitions: FaultGenerator = (_, cluster) => [healPartitionsAct(cluster)];
 
 export const healPartitionsAct = (cluster: ClusterConfig): Act => {
@@ -140,14 +143,16 @@ export const healPartitionsAct = (cluster: ClusterConfig): Act => {
   return { op: 'partition', from: all, to: all, on: false };
 };
 
-/** The object store is out of reach of some hosts. */
+/** Blocks or unblocks messages from some storage nodes to the object store. */
 export const partitionObjectStore: FaultGenerator = (rng, cluster) => {
   const hosts = storageHostIds(cluster);
   const from = rng.sample(hosts, rng.between(1, hosts.length));
   return [{ op: 'partition', from, to: [OBJECT_STORE_ID], on: randomToggle(rng) }];
 };
 
-/** A replica hears nothing of the writer, though the writer may hear it. */
+/**
+ * Blocks or unblocks messages from the writer to one replica. The opposite direction is unaffected.
+ */
 export const partitionReplicaFromWriter: FaultGenerator = (rng, cluster) => {
   const target = rng.pick(replicaIds(cluster));
   return target === undefined

@@ -1,3 +1,12 @@
+/**
+ * The fuzzer's schedule generator. A seed and a `FaultProfile` determine a `FuzzSchedule`: a small
+ * random cluster (`cluster.ts`) plus timed faults (`faults.ts`) and client requests
+ * (`requests.ts`). Most schedules end by repairing their faults.
+ *
+ * `runSchedule` checks the safety invariants throughout the run, and liveness after the repair.
+ * `batch.ts` runs a range of seeds, and `shrinkFailure` reduces a failing schedule to a small
+ * reproduction.
+ */
 import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import type { MutationName } from '../../sim/aurora/settings/mutations.ts';
@@ -22,24 +31,38 @@ import { randomRequest } from './requests.ts';
 import type { FuzzSchedule } from './schedule.ts';
 import { SeededRng } from './seeded-rng.ts';
 
-/** Simulated time that everything may take to be well again: gossip, repair and attaching are slow. */
+/**
+ * The simulated time that the cluster has to recover after the faults are healed. It is long
+ * because gossip, repair and attaching to the volume are slow.
+ */
 const RECOVERY_TIMEOUT_US = millis(30_000);
 const FIRST_FAULT_US = millis(15);
-/** Many short ones find more than few long ones, and some things only a longer one comes to. */
+/**
+ * The range of lengths for most runs. Many short runs find more bugs than a few long ones, but some
+ * states are reached only in a long run.
+ */
 const SHORT_RUN_MS = [25, 50] as const;
 const LONG_RUN_MS = [60, 120] as const;
 const LONG_RUN_PERMILLE = 200;
 const BURST_COUNT = 5;
 const MAX_REQUESTS = 4;
-/** Once healed, the volume is written to again: whoever is the writer then has to answer. */
+/**
+ * The delay between healing and a final set of writes, which checks that the current writer still
+ * responds.
+ */
 const POST_HEAL_WRITE_DELAY_US = millis(20);
 const POST_HEAL_WRITE_COUNT = 8;
-/** With so many hosts a group may have lost what only the backup has: outside of what the design survives. */
+/**
+ * If this many storage nodes are destroyed, a protection group may lose data that survives only in
+ * the backup. The design does not tolerate that.
+ */
 const DATA_LOSS_HOST_COUNT = 4;
-/** A swarm's seed draws so many kinds of trouble. */
+/** The maximum number of fault types that one seed of the `swarm` profile uses. */
 const MAX_SWARM_FAULT_KINDS = 5;
 
-/** The schedule that a seed stands for. The same seed gives the same one, on every machine. */
+/**
+ * Generates the schedule for a profile and a seed. The result is deterministic on every platform.
+ */
 export function generateSchedule(
   profile: FaultProfile,
   seed: number,
@@ -77,7 +100,10 @@ export function generateSchedule(
   };
 }
 
-/** Whether all has to be well again, and what may be broken. */
+/**
+ * Returns whether the cluster must recover from the generated faults, and which invariants they are
+ * allowed to violate.
+ */
 function guaranteesAfter(
   generated: readonly Intervention[],
   { heals = true, ignoredInvariants = [] }: FaultProfile,
@@ -90,7 +116,7 @@ function guaranteesAfter(
 
 const interventionAt = (timeUs: Micros, act: Act): Intervention => ({ at: { timeUs, n: 0 }, act });
 
-/** So that something goes wrong in every one. */
+/** Drops one message early in the run, so that the schedule has at least one fault. */
 const initialMessageLoss = (rng: SeededRng): readonly Intervention[] => [
   interventionAt(rng.below(FIRST_FAULT_US), {
     op: 'drop-next',
@@ -121,7 +147,7 @@ function randomFaults(
   }).flat();
 }
 
-/** What goes on beside the trouble. */
+/** Generates the client requests that run alongside the faults. */
 const backgroundLoad = (
   rng: SeededRng,
   cluster: ClusterConfig,
@@ -140,13 +166,16 @@ const randomRequests = (
     interventionAt(rng.below(lengthUs), randomRequest(rng, cluster)),
   );
 
-/** Load that comes all at once, now and then. */
+/** Generates bursts of writes at random times. */
 const randomBursts = (rng: SeededRng, lengthUs: Micros): readonly Intervention[] =>
   Array.from({ length: BURST_COUNT }, () =>
     interventionAt(rng.below(lengthUs), { op: 'write', count: rng.between(2, 6) }),
   );
 
-/** True if a healing act would restart or reconnect a machine that a permanent fault has taken out. */
+/**
+ * True if a healing act would restart or reconnect a node or instance that a permanent fault took
+ * down.
+ */
 function undoesFault(healing: Act, fault: Act): boolean {
   if (healing.op === 'slow') return false;
   if ('target' in healing && 'target' in fault) return healing.target === fault.target;
@@ -160,7 +189,10 @@ function affectedZone(act: Act): string | null {
   return isInstanceId(act.target) ? zoneOfInstance(act.target) : zoneOfHost(act.target);
 }
 
-/** Everything broken is whole again, and the load stops. */
+/**
+ * Returns the interventions that stop the workload, repair all faults, and then issue a few final
+ * writes.
+ */
 function healingInterventions(cluster: ClusterConfig, timeUs: Micros): readonly Intervention[] {
   const acts: Act[] = [
     { op: 'workload', workload: { ...cluster.workload, on: false } },
@@ -168,7 +200,8 @@ function healingInterventions(cluster: ClusterConfig, timeUs: Micros): readonly 
     { op: 'loss', ppm: 0 },
     { op: 'duplicate', ppm: 0 },
     healPartitionsAct(cluster),
-    // Instances that were started in the place of others are known to their zones alone.
+    // Replacement instances are not listed in the configuration, so they can be restored only
+    // through their zones.
     ...AZS.map((az): Act => ({ op: 'restore-zone', az })),
   ];
   for (const target of [...storageHostIds(cluster), ...allInstanceIds(cluster)])

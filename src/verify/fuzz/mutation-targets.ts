@@ -2,11 +2,14 @@ import type { MutationName } from '../../sim/aurora/settings/mutations.ts';
 import { INVARIANTS } from '../invariants/catalog.ts';
 import { LIVENESS_PROPERTIES } from '../invariants/liveness.ts';
 
-/** Where a broken rule is looked for, and by what it is known. */
+/** How to detect a mutation (a deliberately broken protocol rule) by fuzzing. */
 interface MutationTarget {
-  /** The fault profile in which it shows soonest. */
+  /** The fault profile that exposes the mutation fastest. */
   readonly faults: string;
-  /** Invariants that count: those by which a client can tell, where the rule can break one. */
+  /**
+   * The invariants whose violation counts as detecting the mutation. Client-visible invariants are
+   * used wherever the mutation can violate one.
+   */
   readonly shows: readonly string[];
 }
 
@@ -56,6 +59,9 @@ const ALL_INVARIANT_IDS: readonly string[] = [...INVARIANTS, ...LIVENESS_PROPERT
   ({ id }) => id,
 );
 
-/** What is passed over, so that a run goes on until one of these is broken. */
+/**
+ * Returns all invariant IDs except `invariantIds`. A run that ignores the result continues until
+ * one of `invariantIds` is violated.
+ */
 export const invariantIdsExcept = (invariantIds: readonly string[]): readonly string[] =>
   ALL_INVARIANT_IDS.filter((id) => !invariantIds.includes(id));

@@ -13,10 +13,16 @@ const table = { database: 'shop', table: 'orders' };
 const begin: Statement = { kind: 'begin' };
 const ITEMS = ['anvil', 'bell', 'comb', 'drum'] as const;
 
-/** An instance that comes into being when nobody is left to take over; before, it serves nobody. */
+/**
+ * The ID of the writer that is created if no replica is available for failover. Until then, no
+ * instance serves this endpoint.
+ */
 const FUTURE_WRITER = nextWriterId([INITIAL_WRITER_ID]);
 
-/** Few keys, so that sessions meet; some below 1,000, where the workload never goes. */
+/**
+ * Picks from a small set of keys so that sessions conflict. Half of the picks are below 1,000, a
+ * range that the workload never uses.
+ */
 const randomKey = (rng: SeededRng): number =>
   rng.chancePermille(500) ? rng.between(1, 40) : 1_000 + rng.below(16) * 80;
 
@@ -51,7 +57,7 @@ function randomStatement(rng: SeededRng): Statement {
     case 2:
       return insertStatement([[id, item]], null);
     case 3: {
-      // Many new rows at once: pages split, and one mini-transaction reaches several groups.
+      // A multi-row insert splits pages, so that one MTR spans several protection groups.
       const first = 2_200 + rng.below(900);
       return insertStatement(
         Array.from({ length: 12 }, (_, i) => [first + i, item]),
@@ -65,7 +71,10 @@ function randomStatement(rng: SeededRng): Statement {
   }
 }
 
-/** What people at the console do: transactions that end, do not end, or are taken back. */
+/**
+ * Generates a request like a console user's: a read, a write, or a transaction that commits, rolls
+ * back or stays open.
+ */
 export function randomRequest(rng: SeededRng, cluster: ClusterConfig): Act {
   if (rng.chancePermille(300)) return randomReadRequest(rng, cluster);
   if (rng.chancePermille(100)) return { op: 'write', count: rng.between(1, 8) };
@@ -81,7 +90,10 @@ export function randomRequest(rng: SeededRng, cluster: ClusterConfig): Act {
   return { op: 'sql', session, endpoint: INITIAL_WRITER_ID, statements: sent, text: '' };
 }
 
-/** One mini-transaction over some groups, for the log alone. */
+/**
+ * Generates one MTR of raw redo records across random protection groups. It exercises the log
+ * without SQL.
+ */
 function randomRawRecords(rng: SeededRng, { groups }: ClusterConfig): Act {
   const all = Array.from({ length: groups }, (_, group) => group);
   return { op: 'records', groups: rng.sample(all, rng.between(1, groups)) };
@@ -97,7 +109,7 @@ function randomReadRequest(rng: SeededRng, cluster: ClusterConfig): Act {
   return { op: 'sql', session, endpoint, statements: randomReadStatements(rng), text: '' };
 }
 
-/** One SELECT, or a transaction that looks several times, and may stay open. */
+/** Generates one SELECT, or a transaction that reads several times and may stay open. */
 function randomReadStatements(rng: SeededRng): readonly Statement[] {
   if (rng.chancePermille(500)) return [randomSelect(rng)];
   const level = rng.pick(['repeatable-read', 'read-committed'] as const);

@@ -18,28 +18,33 @@ import type { ChartCoverage } from './chart-coverage.ts';
 import { findFaultProfile } from './profiles/profiles.ts';
 import type { FuzzSchedule } from './schedule.ts';
 
-/** What came of a schedule. */
 export interface ScheduleOutcome {
-  /** Empty when all was well; those excused are left out. */
+  /**
+   * The violations found, excluding those of the schedule's `ignoredInvariants`. Empty if the run
+   * passed.
+   */
   readonly violations: readonly Violation[];
   readonly events: number;
   readonly commits: number;
-  /** Messages that were lost or doubled and actors whose state a fault changed. */
+  /**
+   * The number of lost messages, plus the number of times that a fault changed an actor's state.
+   */
   readonly faults: number;
 }
 
-/** Promises of progress are looked at once in so many events. */
+/** The number of events between liveness checks. */
 const LIVENESS_CHECK_EVERY_EVENTS = 128;
 
-/** What charts decide is the same in every run: found out once for all of them. */
+/** Shared by all runs, so that each statechart transition is resolved only once. */
 const driver = createCompiledDriver();
 
 const createWorld = ({ config, seed, interventions }: FuzzSchedule): World =>
   new Kernel(createAuroraModel(config), seed, interventions, driver);
 
 /**
- * Carries a schedule out with every invariant looking on. First it may only not go wrong; once it has
- * been healed it must also come to rest, with everything durable and everybody answered.
+ * Runs a schedule and checks the invariants after every event. If the schedule heals its faults,
+ * the cluster must also satisfy the liveness properties by the end: all writes durable and all
+ * requests answered.
  */
 export function runSchedule(
   schedule: FuzzSchedule,
@@ -60,7 +65,7 @@ export function runSchedule(
     if (unexpectedViolations(checker, schedule).length > 0 || isQuiescent(event)) break;
   }
   runFinalChecks(schedule, checker);
-  // A run that another violation has cut short ends at its last event.
+  // If a violation stopped the run early, measure commit stalls only up to the last event.
   const endUs = checker.violations.length > 0 ? world.position.timeUs : schedule.endUs;
   const stalls = meter
     ? commitStallViolations(schedule.config, meter.longest(endUs), world.count)
@@ -72,7 +77,10 @@ export function runSchedule(
   };
 }
 
-/** The next event; a simulation that contradicts itself ends there, and that is a violation as well. */
+/**
+ * Executes the next event. If the simulator fails an internal assertion or stalls, reports that as
+ * a violation and returns null.
+ */
 function stepOrReport(world: World, checker: InvariantChecker): AuroraEvent | null {
   try {
     return world.step();
@@ -84,7 +92,10 @@ function stepOrReport(world: World, checker: InvariantChecker): AuroraEvent | nu
   }
 }
 
-/** Whether a healed run has come to rest: a costly question, asked now and then. */
+/**
+ * Returns a function that tests whether a healed run satisfies its liveness properties and can stop
+ * early. The test is expensive, so it runs only periodically.
+ */
 function createQuiescenceCheck(
   schedule: FuzzSchedule,
   checker: InvariantChecker,

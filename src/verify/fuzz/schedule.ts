@@ -2,18 +2,27 @@ import type { Intervention } from '../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 
-/** One thing to try: a cluster, what is done to it and when, until everything is made whole again. */
+/**
+ * One fuzz test case: a cluster configuration, a seed, and the timed faults, requests and repairs
+ * to apply.
+ */
 export interface FuzzSchedule {
   readonly profile: string;
   readonly config: ClusterConfig;
   readonly seed: number;
   readonly interventions: readonly Intervention[];
-  /** From when on nothing is broken any more and no load is added; null when it is never healed. */
+  /**
+   * The time at which the faults are healed and the workload stops, or null if the schedule never
+   * heals.
+   */
   readonly healedUs: Micros | null;
-  /** When it is over: nothing has to be true sooner. */
+  /** The time limit of the run, which is also the deadline for the liveness properties. */
   readonly endUs: Micros;
-  /** Invariants that may fail under these faults, because nobody promises them (protocol's own limits). */
+  /**
+   * The IDs of the invariants that may fail, because the protocol does not guarantee them under
+   * these faults.
+   */
   readonly ignoredInvariants: readonly string[];
-  /** Whether commit stalls are checked against their bound. */
+  /** If set, commit stalls are checked against their bound. */
   readonly boundsCommitStalls?: true;
 }

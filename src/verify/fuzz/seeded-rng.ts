@@ -1,6 +1,6 @@
 import { deriveRandom, randomIntBelow } from '../../sim/engine/random/keyed-random.ts';
 
-/** Throws that follow from a seed alone, one after another. */
+/** A deterministic random number generator: the seed alone determines the sequence of values. */
 export class SeededRng {
   readonly #seed: number;
   #drawCount = 0;
@@ -9,18 +9,18 @@ export class SeededRng {
     this.#seed = seed;
   }
 
-  /** A whole number from 0 up to but excluding `limit`. */
+  /** Returns a random integer from 0 up to, but not including, `limit`. */
   below(limit: number): number {
     this.#drawCount++;
     return randomIntBelow(deriveRandom(this.#seed, this.#drawCount), limit);
   }
 
-  /** A whole number, both ends included. */
+  /** Returns a random integer between `from` and `to`, inclusive. */
   between(from: number, to: number): number {
     return from + this.below(to - from + 1);
   }
 
-  /** True so many times in a thousand. */
+  /** Returns true with a probability of `permille` / 1,000. */
   chancePermille(permille: number): boolean {
     return this.below(1_000) < permille;
   }
@@ -31,7 +31,7 @@ export class SeededRng {
     return items[this.below(items.length)];
   }
 
-  /** So many different ones, or all when there are fewer. */
+  /** Picks `count` random items without replacement, or all items if there are fewer. */
   sample<T>(items: readonly T[], count: number): readonly T[] {
     const remaining = [...items];
     const selected: T[] = [];

@@ -6,24 +6,26 @@ import { STALL_VIOLATION_ID } from '../stall-violation.ts';
 import { runSchedule } from './run-schedule.ts';
 import type { FuzzSchedule } from './schedule.ts';
 
-/** A schedule that breaks an invariant, and how it does. */
+/** A failing schedule and the violation that it produces. */
 export interface FuzzFailure {
   readonly schedule: FuzzSchedule;
   readonly violation: Violation;
 }
 
-/** Runs that shrinking may cost. */
+/** The default limit on the number of runs spent shrinking one failure. */
 const MAX_SHRINK_RUNS = 160;
 
 /**
- * The smallest schedule found that still breaks the same invariant: fewer interventions, then a smaller
- * cluster and less load, then everything earlier. What it returns has been run, and failed.
+ * Returns the smallest schedule found that still violates the same invariant. It first removes
+ * interventions, then reduces the cluster and the load, then moves interventions earlier. The
+ * returned schedule has been run and is known to fail.
  */
 export function shrinkFailure(
   failure: FuzzFailure,
   maxRuns: number = MAX_SHRINK_RUNS,
 ): FuzzFailure {
-  // Every attempt that reproduces a stall would use up the guard's whole budget.
+  // Do not shrink a stalled simulation, because every attempt that reproduces it would run until
+  // the kernel's stall limit.
   if (failure.violation.invariant === STALL_VIOLATION_ID) return failure;
   const shrinker = new Shrinker(failure, maxRuns);
   shrinker.trimEnd();
@@ -47,7 +49,10 @@ const withConfig =
     return { ...schedule, config, interventions };
   };
 
-/** What is done to replicas that are no more is left out: no link could be opened that names them. */
+/**
+ * Removes references to replicas that the reduced configuration lacks. A shared link that mentions
+ * such a replica would fail to open.
+ */
 function dropMissingReplicas(
   intervention: Intervention,
   { replicas }: ClusterConfig,
@@ -67,7 +72,9 @@ const withWorkload = (part: Partial<ClusterConfig['workload']>) => (config: Clus
   workload: { ...config.workload, ...part },
 });
 
-/** Each is tried once: some lead to another run altogether, and are not kept. */
+/**
+ * Ways to simplify the cluster. Each is tried once, and is discarded if the run no longer fails.
+ */
 const CONFIG_REDUCTIONS: readonly ((config: ClusterConfig) => Partial<ClusterConfig>)[] = [
   () => ({ lossPpm: 0 }),
   () => ({ duplicatePpm: 0 }),
@@ -93,7 +100,10 @@ class Shrinker {
     this.#runsLeft = maxRuns;
   }
 
-  /** Keeps a changed schedule when it still breaks the invariant. */
+  /**
+   * Applies a shrink step, and keeps the result if it still violates the same invariant. Returns
+   * true if it was kept.
+   */
   attempt(step: ShrinkStep): boolean {
     const schedule = this.#runsLeft > 0 ? step(this.best.schedule) : null;
     if (schedule === null) return false;
@@ -105,7 +115,10 @@ class Shrinker {
     return true;
   }
 
-  /** Nothing after the violation matters; a promise of progress needs all of its time. */
+  /**
+   * Cuts the schedule off at the violation. Liveness violations are skipped, because they need the
+   * full recovery timeout.
+   */
   trimEnd(): void {
     const { violation } = this.best;
     if (violation.invariant.startsWith('L')) return;
@@ -118,7 +131,10 @@ class Shrinker {
     }));
   }
 
-  /** Takes away half of them, then quarters, down to single ones, as long as it still fails. */
+  /**
+   * Removes interventions in chunks, halving the chunk size down to one, and keeps each removal
+   * after which the run still fails.
+   */
   dropInterventions(): void {
     for (let size = this.#droppable().length; size >= 1; size = Math.floor(size / 2))
       for (let from = 0; from < this.#droppable().length; ) {
@@ -127,13 +143,16 @@ class Shrinker {
       }
   }
 
-  /** Healing is what makes progress a duty: it stays. */
+  /**
+   * Returns the interventions before healing. The healing acts must stay, because liveness is
+   * required only after them.
+   */
   #droppable(): readonly Intervention[] {
     const { interventions, healedUs } = this.best.schedule;
     return interventions.filter(({ at }) => healedUs === null || at.timeUs < healedUs);
   }
 
-  /** Moves what is left towards the beginning, one after another. */
+  /** Tries to move each remaining intervention earlier, one at a time. */
   makeEarlier(): void {
     const count = this.#droppable().length;
     for (let i = 0; i < count; i++)
@@ -152,7 +171,10 @@ const withoutInterventions =
       ? null
       : { ...schedule, interventions: schedule.interventions.filter((i) => !removed.includes(i)) };
 
-/** The i-th intervention at some quarters of its time, but not before the one that precedes it. */
+/**
+ * Moves an intervention earlier, so that its delay after the previous one is `quarters` / 4 of the
+ * original. Returns null if the time would not change.
+ */
 function moveInterventionEarlier(
   schedule: FuzzSchedule,
   index: number,

@@ -1,4 +1,7 @@
-/** The conditions under which the papers promise progress, judged from which machines really work. */
+/**
+ * Determines whether the papers guarantee progress, based on which storage nodes and instances are
+ * actually up.
+ */
 
 import { currentMemberships } from '../../sim/aurora/control/repair-state.ts';
 import {
@@ -27,15 +30,18 @@ import {
 import type { ActorId } from '../../sim/engine/effect.ts';
 import type { Ledger } from '../ledger/ledger.ts';
 
-/** True for a storage node or instance that has power and a network. */
+/** True if a storage node or instance is running and is not isolated from the network. */
 export function isInService(world: World, node: ActorId): boolean {
   const { state } = getStorageNode(world, node);
-  // An instance whose launch crossed the start of an outage never finishes starting.
+  // An instance that was launching when its zone failed never finishes starting.
   if (isInstanceId(node) && world.network.outages.includes(zoneOfInstance(node))) return false;
   return state !== 'down' && state !== 'lost' && !world.network.isolated.includes(node);
 }
 
-/** True if every protection group has a read quorum and enough nodes for a write quorum, and an instance can run. */
+/**
+ * True if the control plane can repair the cluster: every protection group has a read quorum and
+ * enough nodes to regain a write quorum, and an instance can run.
+ */
 export function isProgressPossible(ledger: Ledger): boolean {
   const { state, context } = getControlPlane(ledger.world);
   if (state === 'unavailable' || !ledger.cluster.config.detection.on) return false;
@@ -45,7 +51,10 @@ export function isProgressPossible(ledger: Ledger): boolean {
   );
 }
 
-/** An instance is alive, or the control plane can create one in the first writer's zone. */
+/**
+ * True if an instance is in service, or the control plane can create one in the initial writer's
+ * zone.
+ */
 function canRunInstance(ledger: Ledger): boolean {
   const { world, outages } = ledger;
   const az = zoneOfInstance(INITIAL_WRITER_ID);
@@ -59,7 +68,10 @@ const hostOf = ({ network }: World, id: SegmentId) =>
 export const isSegmentAlive = (world: World, id: SegmentId): boolean =>
   isInService(world, hostOf(world, id)) && getSegment(world, id).state !== 'absent';
 
-/** True if the group has a read quorum, and spare nodes enough to get back to a write quorum. */
+/**
+ * True if the protection group has a read quorum and enough spare storage nodes to rebuild a write
+ * quorum.
+ */
 export function canRegainWriteQuorum(world: World, membership: Membership): boolean {
   const isAlive = (id: SegmentId): boolean => isSegmentAlive(world, id);
   if (!satisfiesQuorum(readQuorumOf(membership), isAlive)) return false;
@@ -67,7 +79,8 @@ export function canRegainWriteQuorum(world: World, membership: Membership): bool
   const spares = world.network.cluster.hosts.filter(
     (host) => !usedHosts.includes(host) && isInService(world, host),
   );
-  // A place can be held by its member, by a replacement that is under way, or by a spare node of its zone.
+  // A slot can be filled by its current segment, by a replacement in progress, or by a spare node
+  // in the same zone.
   const fillable = membership.places.filter(({ slot, member, replacement }) => {
     if (isAlive(member) || (replacement !== null && isAlive(replacement.segment))) return true;
     const spare = spares.findIndex((host) => zoneOfHost(host) === azOfSlot(slot));

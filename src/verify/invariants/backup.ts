@@ -17,7 +17,10 @@ import type { Ledger } from '../ledger/ledger.ts';
 import { type Breach, createBreach } from './invariant.ts';
 import { expectedReadQuorum } from './quorums.ts';
 
-/** Log up to a floor is gone at one segment: the object store and full members have it. */
+/**
+ * Checks that the redo records that a segment discarded, up to `floor`, remain available from the
+ * backup and from a full segment in every read quorum.
+ */
 export function checkDiscardedLogBackedUp(
   ledger: Ledger,
   segment: SegmentId,
@@ -42,7 +45,7 @@ export function checkDiscardedLogBackedUp(
   const writer = ledger.writerState(ledger.latestIncarnation.instance);
   const writerGroup = writer?.groups.at(group);
   if (writerGroup === undefined) return null;
-  // Who is gone for good answers nobody, as part of no quorum.
+  // A segment whose disk was wiped cannot respond, so it is not part of any read quorum.
   const lacks = (id: SegmentId): boolean =>
     !ledger.disk(id).isWiped &&
     (!isFullSegment(writerGroup.membership, id) || ledger.disk(id).scl < tail);
@@ -53,7 +56,7 @@ export function checkDiscardedLogBackedUp(
   );
 }
 
-/** A page image that is handed on is what the log makes of it at its own LSN. */
+/** Checks that a page image sent by a segment matches the redo log at the page's own LSN. */
 export function checkSentPageImage(
   ledger: Ledger,
   from: ActorId,
@@ -66,7 +69,7 @@ export function checkSentPageImage(
   return createBreach(`${from} sent ${mismatch}.`, { segments: [from], pages: [page.no] });
 }
 
-/** The first thing found among several. */
+/** Returns the first breach that `check` reports for `items`, or null if there is none. */
 export function findFirstBreach<T>(
   items: readonly T[],
   check: (item: T) => Breach | null,
@@ -78,7 +81,10 @@ export function findFirstBreach<T>(
   return null;
 }
 
-/** Page by page, and at a point that was durable at the time asked for. */
+/**
+ * Checks that a volume was restored to a consistency point that was durable at the requested time,
+ * and that every page matches the redo log at that point.
+ */
 export function checkRestoredVolume(
   { volume, lsn, wantedUs }: NoteOf<'volume-restored'>,
   ledger: Ledger,

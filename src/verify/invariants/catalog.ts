@@ -1,3 +1,12 @@
+/**
+ * The catalog of safety invariants. An `Invariant` states one property of the protocol and supplies
+ * the checks for it (see `invariant.ts`). `InvariantChecker` calls these checks as a run executes.
+ * They compare the actors' state and messages with the `Ledger`, the checker's independent record
+ * of the run, and return a `Breach` on a mismatch.
+ *
+ * I1 to I38 are defined in this folder, grouped by topic. H1 to H8 are the rules of the client
+ * history checker. The liveness properties, L1 to L6, are in `liveness.ts`.
+ */
 import { HISTORY_RULES } from '../client-history/rules.ts';
 import { CONSISTENCY_INVARIANT } from './consistency.ts';
 import { DURABILITY_INVARIANTS } from './durability.ts';
@@ -11,7 +20,7 @@ import { READ_INVARIANTS } from './reads.ts';
 import { REPLICA_INVARIANTS } from './replicas.ts';
 import { ZONE_INVARIANT } from './zones.ts';
 
-/** Every statement that is watched while a run goes on, in the order of their numbers. */
+/** All safety invariants, ordered by ID. */
 export const INVARIANTS: readonly Invariant[] = [
   ...LOG_ORDER_INVARIANTS,
   ...LOG_POSITION_INVARIANTS,
@@ -23,6 +32,6 @@ export const INVARIANTS: readonly Invariant[] = [
   ...MAINTENANCE_INVARIANTS,
   CONSISTENCY_INVARIANT,
   ZONE_INVARIANT,
-  // These have no checks against the ledger: `ClientHistory` reports them.
+  // `ClientHistory` reports violations of these rules, so they have no checks against the ledger.
   ...Object.entries(HISTORY_RULES).map(([id, rule]) => ({ id, ...rule, checks: {} })),
 ];

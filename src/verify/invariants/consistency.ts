@@ -1,6 +1,9 @@
 import { createBreach, type Invariant } from './invariant.ts';
 
-/** I37. That the rows are those of the read view, with the session's open changes, is I21's to say. */
+/**
+ * I37: a read view is recent enough for the session's consistency level. I21 separately checks that
+ * the returned rows match the read view and the session's own changes.
+ */
 export const CONSISTENCY_INVARIANT: Invariant = {
   id: 'I37',
   title: 'Reads wait as their consistency level requires',
@@ -14,7 +17,8 @@ export const CONSISTENCY_INVARIANT: Invariant = {
         const viewLsn = ledger.pendingSelects(from).get(session)?.lsn;
         if (viewLsn === undefined || level === '' || level === 'eventual') return null;
         const timeline = ledger.timelineOf(from);
-        // A writer that was replaced and has not heard of it cannot tell of its successor's commits.
+        // A writer that has not detected its replacement cannot report its successor's commits, so
+        // require only commits on this instance's timeline.
         const needsGlobalCommit =
           level === 'global' && timeline.record(globalCommitLsn) !== undefined;
         const requiredLsn = Math.max(ownCommitLsn, needsGlobalCommit ? globalCommitLsn : 0);

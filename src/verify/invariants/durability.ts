@@ -3,7 +3,7 @@ import type { Ledger } from '../ledger/ledger.ts';
 import { type Breach, createBreach, type Invariant } from './invariant.ts';
 import { checkReadQuorumCoverage } from './read-quorum-coverage.ts';
 
-/** I11 to I15: what was acknowledged or shown stays. */
+/** I11 to I15: data that was acknowledged to a client, or read by one, is never lost. */
 export const DURABILITY_INVARIANTS: readonly Invariant[] = [
   {
     id: 'I11',
@@ -78,7 +78,7 @@ export const DURABILITY_INVARIANTS: readonly Invariant[] = [
   },
 ];
 
-/** Rows that a transaction wrote, on the pages it changed. */
+/** Checks that no leaf page still contains a row written by a rolled-back transaction. */
 function checkRollbackComplete(ledger: Ledger, txn: number): Breach | null {
   const timeline = ledger.timelineOf(ledger.event?.envelope.to ?? '');
   const lsns: Lsn[] = [];

@@ -17,7 +17,10 @@ import {
 } from './fencing.ts';
 import { type Breach, createBreach, type Invariant } from './invariant.ts';
 
-/** I26 to I28, and I31: old epochs are shut out, quorums meet, copies stand apart. */
+/**
+ * I26 to I28 and I31: old epochs are fenced, quorums overlap, and segments are spread across nodes
+ * and zones.
+ */
 export const EPOCH_INVARIANTS: readonly Invariant[] = [
   {
     id: 'I26',
@@ -57,7 +60,10 @@ export const EPOCH_INVARIANTS: readonly Invariant[] = [
 
 type QuorumTest = (quorum: Quorum<SegmentId>) => boolean;
 
-/** Every way to part the members into two sides. */
+/**
+ * Yields every split of `members` into two sets. Each set is given as a function that tests whether
+ * it satisfies a quorum.
+ */
 function* bipartitions(
   members: readonly SegmentId[],
 ): Generator<readonly [QuorumTest, QuorumTest]> {
@@ -86,7 +92,8 @@ function checkQuorumsOverlap(membership: Membership): Breach | null {
 }
 
 function checkOverlapAcrossChange(before: Membership | null, after: Membership): Breach | null {
-  // Who learns of several steps at once was shut out of all but the last.
+  // Compare only consecutive membership epochs. A writer that skips several epochs was fenced
+  // during the intermediate ones.
   if (before === null || after.epoch > before.epoch + 1) return null;
   const members = [...new Set([...membersOf(before), ...membersOf(after)])];
   const [earlier, later] = [writeQuorumOf(before), writeQuorumOf(after)];

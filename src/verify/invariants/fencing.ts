@@ -8,7 +8,10 @@ import type { Ledger } from '../ledger/ledger.ts';
 import type { ShadowSegmentDisk } from '../ledger/shadow-disk.ts';
 import { type Breach, createBreach } from './invariant.ts';
 
-/** A segment acknowledges what an older epoch's writer sent, though it has promised a newer one. */
+/**
+ * Checks that a segment does not acknowledge a write from an older volume epoch after it has
+ * accepted a newer one.
+ */
 export function checkStaleWriteRejected(
   { to, message }: Envelope<DiskDoneMessage>,
   ledger: Ledger,
@@ -28,7 +31,9 @@ export function checkStaleWriteRejected(
   );
 }
 
-/** A writer that was replaced gets something durable that its successor does not have. */
+/**
+ * Checks that a replaced writer does not advance its VDL to an LSN that its successor truncated.
+ */
 export function checkOldWriterVdl(ledger: Ledger): Breach | null {
   const incarnation = ledger.activeIncarnation(ledger.event?.envelope.to ?? '');
   if (incarnation === undefined || incarnation.timeline === ledger.timeline) return null;
@@ -43,7 +48,7 @@ export function checkOldWriterVdl(ledger: Ledger): Breach | null {
   );
 }
 
-/** Of one epoch there is one writer (SIGMOD'18 §2.4). */
+/** Checks that no two instances are the writer in the same volume epoch (SIGMOD'18 §2.4). */
 export function checkOneWriterPerEpoch(
   { instance, epoch }: WriterIncarnation,
   ledger: Ledger,
@@ -57,7 +62,10 @@ export function checkOneWriterPerEpoch(
   });
 }
 
-/** Looked at when the ranges or the records above the first gap have changed; I5 sees the rest. */
+/**
+ * Checks that a segment holds no annulled records. Only the records above the first gap and the
+ * last contiguous record are examined, because I5 covers the rest.
+ */
 export function checkAnnulledRecordsDiscarded(
   { id, ranges, log, aboveGap }: Segment,
   { timeline }: ShadowSegmentDisk,
@@ -76,7 +84,10 @@ export function checkAnnulledRecordsDiscarded(
   );
 }
 
-/** What a segment knows to be annulled it gives to no peer (SIGMOD'17 §4.3). */
+/**
+ * Checks that a segment does not gossip a record that lies in one of its own truncation ranges
+ * (SIGMOD'17 §4.3).
+ */
 export function checkAnnulledRecordsNotGossiped(
   { from, message }: Envelope<GossipFillMessage>,
   ledger: Ledger,

@@ -12,7 +12,7 @@ import type { WriterIncarnation } from '../ledger/incarnation.ts';
 import type { Ledger } from '../ledger/ledger.ts';
 import type { ShadowSegmentDisk } from '../ledger/shadow-disk.ts';
 
-/** What a violation can be shown by. */
+/** The LSNs, pages, segments and instances involved in a violation. */
 export interface Evidence {
   readonly lsns?: readonly Lsn[];
   readonly pages?: readonly PageNo[];
@@ -20,18 +20,23 @@ export interface Evidence {
   readonly instances?: readonly ActorId[];
 }
 
-/** How a statement was found not to hold: a sentence, and what shows it. */
+/** The result of a failed check: a one-sentence description and the evidence. */
 export interface Breach {
   readonly says: string;
   readonly evidence: Evidence;
 }
 
-/** A statement of the protocol that did not hold, and where in the run that was first seen. */
+/** A violated invariant, with the position in the run at which the violation was first detected. */
 export interface Violation extends Breach {
-  /** I1 to I38, H1 to H8, L1 to L6. */
+  /**
+   * The invariant's ID, such as I1 to I38 (protocol), H1 to H8 (client history) or L1 to L6
+   * (liveness).
+   */
   readonly invariant: string;
   readonly title: string;
-  /** The position after the event that broke it, and that event's number. */
+  /**
+   * The position just after the event that violated the invariant. `count` is that event's number.
+   */
   readonly at: Position;
   readonly count: number;
 }
@@ -45,35 +50,40 @@ type MessageChecks = {
   ) => CheckResult;
 };
 
-/** What an invariant looks at; each function is handed the books as they are after the event. */
+/**
+ * The callbacks that check an invariant. Each receives the ledger (the checker's own record of the
+ * run) and returns a `Breach`, or null if the invariant holds.
+ */
 export interface InvariantChecks {
-  /** Before a record enters the books. */
+  /** Called when a writer issues a redo record, before the record is added to the ledger. */
   readonly issued?: (issue: IssuedRecord, ledger: Ledger) => CheckResult;
   readonly truncated?: (truncation: LogTruncation, ledger: Ledger) => CheckResult;
-  /** An instance has the volume open for writing, in an epoch of its own. */
+  /** Called when an instance opens the volume for writing in a new epoch. */
   readonly opened?: (writer: WriterIncarnation, ledger: Ledger) => CheckResult;
   readonly membership?: (change: ObservedMembershipChange, ledger: Ledger) => CheckResult;
   readonly notes?: { readonly [T in NoteType]?: (note: NoteOf<T>, ledger: Ledger) => CheckResult };
-  /** Messages that their receiver's chart accepted, by type. */
+  /** Called for each delivered message that the receiver's statechart accepted, by message type. */
   readonly arrived?: MessageChecks;
-  /** Messages on their way, by type. */
+  /** Called for each message that is sent, by message type. */
   readonly sent?: MessageChecks;
-  /** After every event at one of them. */
+  /**
+   * `segment`, `writer` and `replica` are called after each event that an actor of that kind
+   * handles.
+   */
   readonly segment?: (segment: Segment, disk: ShadowSegmentDisk, ledger: Ledger) => CheckResult;
   readonly writer?: (writer: Writer, incarnation: WriterIncarnation, ledger: Ledger) => CheckResult;
   readonly replica?: (replica: Replica, ledger: Ledger) => CheckResult;
-  /** Costly ones: every few hundred events, and at the end. */
+  /** An expensive check that runs only periodically and at the end of a run. */
   readonly seldom?: (ledger: Ledger) => CheckResult;
 }
 
-/** A statement of the protocol that holds at every moment of every run. */
+/** A property of the protocol that must hold at every point of every run. */
 export interface Invariant {
   readonly id: string;
   readonly title: string;
-  /** The statement in words. */
+  /** A description of the property in plain English. */
   readonly says: string;
   readonly checks: InvariantChecks;
 }
 
-/** What is wrong, and where it can be seen. */
 export const createBreach = (says: string, evidence: Evidence = {}): Breach => ({ says, evidence });

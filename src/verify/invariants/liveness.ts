@@ -18,16 +18,19 @@ import type { Ledger } from '../ledger/ledger.ts';
 import { isInService, isProgressPossible } from './availability.ts';
 import { type Breach, createBreach } from './invariant.ts';
 
-/** Something that must come to an end, within a bound, once nothing is broken any more. */
+/** A property that must become true within a time limit after faults stop occurring. */
 export interface LivenessProperty {
   readonly id: string;
   readonly title: string;
   readonly says: string;
-  /** What is still open; null when the promise is kept. */
+  /** Returns a description of the work that is still unfinished, or null if the property holds. */
   readonly check: (ledger: Ledger) => Breach | null;
 }
 
-/** L1 to L5: what has to come true after everything was healed and the load has stopped. */
+/**
+ * L1 to L5: the properties that must eventually hold after all faults are healed and the workload
+ * has stopped.
+ */
 export const LIVENESS_AFTER_HEALING: readonly LivenessProperty[] = [
   {
     id: 'L1',
@@ -54,7 +57,8 @@ export const LIVENESS_AFTER_HEALING: readonly LivenessProperty[] = [
     says: 'Gossip brings every healthy segment of a protection group to the same SCL.',
     check(ledger) {
       if (findOpenWriter(ledger) === null) return null;
-      // By the metadata: a writer may learn only when it writes again who keeps a group.
+      // Use the control plane's memberships, because the writer may not learn of a membership
+      // change until its next write.
       for (const membership of currentMemberships(getControlPlane(ledger.world).context.repair)) {
         const { group } = membership;
         const { lastLsn } = ledger.timeline.chain(group);
@@ -119,7 +123,7 @@ export const LIVENESS_AFTER_HEALING: readonly LivenessProperty[] = [
   },
 ];
 
-/** L6: what has to come true although some machines never return. */
+/** L6: the property that must eventually hold even if some nodes or instances never come back. */
 export const LIVENESS_WITHOUT_HEALING: LivenessProperty = {
   id: 'L6',
   title: 'Writes resume despite permanent faults',
@@ -163,12 +167,19 @@ function checkProgress(ledger: Ledger): Breach | null {
   return waiting ? createBreach(`${waiting} has no reply from the writer.`, { instances }) : null;
 }
 
-/** A transaction that a user left open may hold a row lock for good, which is no failure of the cluster. */
+/**
+ * True if a client is waiting for a reply from the cluster endpoint and no session is blocked on a
+ * row lock. A transaction that a user left open can hold a lock forever, which is not a cluster
+ * failure.
+ */
 const isWaitingForWriter = ({ current }: Client, { db }: Writer): boolean =>
   current?.endpoint === CLUSTER_ENDPOINT &&
   !db.waiting.some((id) => get(db.sessions, id)?.waiting?.wait.reason === 'row-lock');
 
-/** A group with a place that has two members, or with two quorum models. */
+/**
+ * Returns the membership of a protection group that is still replacing a segment or changing its
+ * quorum model.
+ */
 function findUnfinishedMembershipChange({ world }: Ledger): Membership | undefined {
   return currentMemberships(getControlPlane(world).context.repair).find(
     ({ places, towards }) =>
@@ -176,7 +187,7 @@ function findUnfinishedMembershipChange({ world }: Ledger): Membership | undefin
   );
 }
 
-/** The instance that is open for writing in the newest epoch. */
+/** Returns the writer of the newest epoch, or null if it does not have the volume open. */
 function findOpenWriter(ledger: Ledger): Writer | null {
   const { instance } = ledger.latestIncarnation;
   const writer = ledger.writerState(instance);
@@ -199,7 +210,10 @@ function describeStuckReads(ledger: Ledger, writer: Writer, id: ActorId): string
   return `${id} is stuck at LSN ${replica.vdl}, behind the writer’s VDL of ${writer.volume.vdl}.`;
 }
 
-/** Who forwards through a replica and is not answered, or still has a transaction at the writer. */
+/**
+ * Describes a session that forwards through `replica` and still has a pending statement or an open
+ * transaction on the writer. Returns null if there is none.
+ */
 function describeStuckForwarding(
   ledger: Ledger,
   { db, forwarded }: Writer,

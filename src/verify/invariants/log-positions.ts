@@ -3,7 +3,9 @@ import { formatCount } from '../../text/format.ts';
 import { createBreach, type Invariant } from './invariant.ts';
 import { checkAckedScl, checkPgclHasWriteQuorum, checkPgclMonotonic } from './pgcl-checks.ts';
 
-/** I5 to I10: SCL, PGCL, VCL, VDL and PGMRPL. */
+/**
+ * I5 to I10: the log positions (SCL, PGCL, VCL, VDL and PGMRPL) are correct, ordered and monotonic.
+ */
 export const LOG_POSITION_INVARIANTS: readonly Invariant[] = [
   {
     id: 'I5',
@@ -103,7 +105,8 @@ export const LOG_POSITION_INVARIANTS: readonly Invariant[] = [
     checks: {
       arrived: { ACK: checkPgclMonotonic },
       segment({ id, scl, floor, pgmrpl, epochs }, disk) {
-        // A copy that was not begun yet, or whose disk is gone, holds nothing and promises nothing.
+        // Skip a segment that is not yet initialized or has lost its disk, because it has no state
+        // to preserve.
         if (scl === 0) return null;
         const { volume, membership, geometry } = disk.epochs;
         if (epochs.volume < volume || epochs.membership < membership || epochs.geometry < geometry)

@@ -7,7 +7,7 @@ import {
 import { createBreach, type Invariant } from './invariant.ts';
 import { findOldestNeededLsn } from './oldest-read-point.ts';
 
-/** I33 to I36: collection, backup, scrub and restore. */
+/** I33 to I36: garbage collection, backup, scrubbing and restore. */
 export const MAINTENANCE_INVARIANTS: readonly Invariant[] = [
   {
     id: 'I33',

@@ -13,20 +13,23 @@ import { Ledger } from '../ledger/ledger.ts';
 import type { Breach } from './invariant.ts';
 import { MEMBERSHIP_INVARIANTS } from './membership.ts';
 
-/** A cluster in which a copy takes a tenth of a second. */
+/** Returns a configuration in which copying a segment takes 100 ms. */
 const fastCopyConfig = (overrides: ConfigOverrides = {}) =>
   testConfig({ copyMbps: 800_000, workload: { perSecond: 300, readPermille: 0 }, ...overrides });
 
 const REPLACE_SEGMENT = [actAt(50, { op: 'replace', target: '0/f', reason: 'hot' })];
 
-/** A run with the checker looking on. */
+/** Attaches a new invariant checker to the cluster and returns the checker. */
 function withChecker(cluster: TestCluster): InvariantChecker {
   const checker = new InvariantChecker(cluster.kernel);
   cluster.watch((event) => checker.observe(event, cluster.kernel));
   return checker;
 }
 
-/** The invariants broken while a member is replaced under a rule that is broken on purpose. */
+/**
+ * Replaces a segment with a protocol mutation enabled, and returns the IDs of the violated
+ * invariants.
+ */
 function invariantsViolatedBy(mutation: MutationName): readonly string[] {
   const cluster = new TestCluster(fastCopyConfig({ mutations: [mutation] }), REPLACE_SEGMENT);
   const checker = withChecker(cluster);

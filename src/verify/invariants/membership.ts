@@ -5,7 +5,10 @@ import type { Lsn } from '../../sim/database/ids.ts';
 import type { Ledger } from '../ledger/ledger.ts';
 import { type Breach, createBreach, type Invariant } from './invariant.ts';
 
-/** I29, I30 and I32: members are filled before they count and kept until they do not; groups stay. */
+/**
+ * I29, I30 and I32: new segments catch up before they count, replaced segments are not erased
+ * early, and protection groups are only appended.
+ */
 export const MEMBERSHIP_INVARIANTS: readonly Invariant[] = [
   {
     id: 'I29',
@@ -80,7 +83,9 @@ export const MEMBERSHIP_INVARIANTS: readonly Invariant[] = [
   },
 ];
 
-/** A member that lacks what was durable before it joined. */
+/**
+ * Checks that a new segment has every record that was durable when it joined its protection group.
+ */
 function checkMemberHydrated(
   ledger: Ledger,
   segment: SegmentId,
@@ -90,7 +95,8 @@ function checkMemberHydrated(
   if (durable === undefined) return null;
   const requiredLsn: Lsn = ledger.timeline.lastGroupLsnUpTo(parseSegmentId(segment).group, durable);
   const { scl, sclBeforeWipe } = ledger.disk(segment);
-  // Its word may be older than the loss of its disk.
+  // The segment may have reported that it was hydrated before it lost its disk, so also accept its
+  // SCL from before the wipe.
   if (Math.max(scl, sclBeforeWipe) >= requiredLsn) return null;
   return createBreach(
     `${segment} ${actionText} with an SCL of only ${scl}, but LSN ${requiredLsn} was already durable when it joined.`,

@@ -5,7 +5,10 @@ import { oldestReadPoint as oldestOfDatabase } from '../../sim/database/purge.ts
 import type { ActorId } from '../../sim/engine/effect.ts';
 import type { Ledger } from '../ledger/ledger.ts';
 
-/** The lowest point that any read under way, or still to come, may use, and whose it is. */
+/**
+ * Returns the lowest read point that any current or future read may use, and the instance that
+ * needs it.
+ */
 export function findOldestNeededLsn(ledger: Ledger): {
   readonly instance: ActorId;
   readonly lsn: Lsn;

@@ -9,7 +9,10 @@ import type { Ledger } from '../ledger/ledger.ts';
 import { type Breach, createBreach } from './invariant.ts';
 import { expectedWriteQuorum } from './quorums.ts';
 
-/** An acknowledgement says no more than is true (SIGMOD'18 §2.3: the writer's copies are lower bounds). */
+/**
+ * Checks that an ack does not overstate the segment's SCL. The writer's view of each SCL must be a
+ * lower bound (SIGMOD'18 §2.3).
+ */
 export function checkAckedScl(
   { message }: Envelope<WriteAckMessage>,
   ledger: Ledger,
@@ -27,7 +30,7 @@ export function checkAckedScl(
   );
 }
 
-/** PGCL has moved to a point that a write quorum is complete to, by what their disks have. */
+/** Checks that the PGCL advances only to an LSN that a write quorum actually has on disk. */
 export function checkPgclHasWriteQuorum(
   { to, message }: Envelope<WriteAckMessage>,
   ledger: Ledger,
@@ -35,7 +38,7 @@ export function checkPgclHasWriteQuorum(
   const incarnation = ledger.activeIncarnation(to);
   const writer = ledger.writerState(to);
   const group = writer?.groups.at(message.group);
-  // What a writer that was replaced believes is judged by what it tells its clients.
+  // Skip a replaced writer. It is checked only through its replies to clients.
   if (writer === null || group === undefined || incarnation?.timeline !== ledger.timeline)
     return null;
   const { pgcl } = group.points;
@@ -66,7 +69,10 @@ function isCompleteTo(ledger: Ledger, segment: SegmentId, lsn: Lsn): boolean {
   return disk.scl >= lsn || disk.isCompleteTo(lsn) || disk.sclBeforeWipe >= lsn;
 }
 
-/** Counting single records: the first one above the old PGCL that too few hold. */
+/**
+ * For the per-record PGCL rule: returns the first LSN between the previous and the current PGCL
+ * that has not reached a write quorum, or null.
+ */
 function findFirstLsnWithoutQuorum(
   group: WriterGroup,
   { timeline }: WriterIncarnation,
@@ -77,12 +83,13 @@ function findFirstLsnWithoutQuorum(
   for (let i = chain.indexAbove(previousPgcl); ; i++) {
     const lsn = chain.at(i)?.lsn;
     if (lsn === undefined || lsn > group.points.pgcl) return null;
-    // A member that was erased meanwhile had it when it said so.
+    // Count segments that have ever held the record, because a segment may have been erased after
+    // it sent its ack.
     if (lacksWriteQuorum(group, (segment) => ledger.disk(segment).hasHeld(lsn))) return lsn;
   }
 }
 
-/** PGCL never goes back while its writer lives. */
+/** Checks that a protection group's PGCL never decreases within one writer incarnation. */
 export function checkPgclMonotonic(
   { to, message }: Envelope<WriteAckMessage>,
   ledger: Ledger,

@@ -12,7 +12,7 @@ interface GroupQuorums {
   readonly read: Quorum<SegmentId>;
 }
 
-/** Asked for with every durable record: kept as long as the membership is. */
+/** Caches the quorums of each membership, because they are needed for every durable record. */
 const quorumCache = new WeakMap<Membership, GroupQuorums>();
 
 function quorumsOf({ membership }: WriterGroup): GroupQuorums {
@@ -24,9 +24,13 @@ function quorumsOf({ membership }: WriterGroup): GroupQuorums {
   return quorums;
 }
 
-/** Which sets of segments make a record of the group durable, as the writer sees it. */
+/**
+ * Returns the write quorum of a protection group, according to the writer's view of its membership.
+ */
 export const expectedWriteQuorum = (group: WriterGroup): Quorum<SegmentId> =>
   quorumsOf(group).write;
 
-/** Which sets of segments have to know everything durable. */
+/**
+ * Returns the read quorum of a protection group, according to the writer's view of its membership.
+ */
 export const expectedReadQuorum = (group: WriterGroup): Quorum<SegmentId> => quorumsOf(group).read;

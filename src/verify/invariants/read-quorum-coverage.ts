@@ -8,9 +8,9 @@ import { type Breach, createBreach } from './invariant.ts';
 import { expectedReadQuorum } from './quorums.ts';
 
 /**
- * The first live record in (above, upTo] that some read quorum would not find: the members that lack it
- * form one. Looked at from the newest record of each group down, because whoever is complete to it holds
- * all others.
+ * Checks that every read quorum holds each untruncated record in (`above`, `upTo`]. A record fails
+ * if the segments that lack it form a read quorum. Each group's newest record is checked first,
+ * because a segment that is complete up to that record holds all the others.
  */
 export function checkReadQuorumCoverage(ledger: Ledger, above: Lsn, upTo: Lsn): Breach | null {
   const writer = ledger.writerState(ledger.latestIncarnation.instance);
@@ -47,7 +47,10 @@ function checkGroupCoverage(
   return null;
 }
 
-/** Whether those who could answer and do not hold something are too few to be a read quorum. */
+/**
+ * True if every read quorum includes a segment for which `holds` is true. Wiped segments are
+ * excluded, because they cannot respond.
+ */
 const isInEveryReadQuorum = (
   ledger: Ledger,
   group: WriterGroup,

@@ -9,7 +9,7 @@ import { isDeepEqual } from '../oracle/apply-redo.ts';
 import { expectedSelectResult } from '../oracle/select.ts';
 import { type Breach, createBreach, type Invariant } from './invariant.ts';
 
-/** I16 to I21: pages and rows are what the log makes of them. */
+/** I16 to I21: the pages and rows that reads return match the redo log. */
 export const READ_INVARIANTS: readonly Invariant[] = [
   {
     id: 'I16',
@@ -122,7 +122,10 @@ export const READ_INVARIANTS: readonly Invariant[] = [
   },
 ];
 
-/** What one segment would answer for one of its pages as of the newest VDL it has; others follow by turns. */
+/**
+ * Spot-checks that a segment would serve a page correctly at the lower of the VDL and its SCL.
+ * Successive calls rotate through the segments and pages.
+ */
 function checkStoredPage(ledger: Ledger): Breach | null {
   const { disk, round } = ledger.nextDisk();
   const segment = disk && ledger.segmentState(disk.id);
@@ -130,7 +133,8 @@ function checkStoredPage(ledger: Ledger): Breach | null {
   const readPoint = Math.min(ledger.latestIncarnation.vdl, disk.scl);
   if (disk.timeline !== ledger.timeline || readPoint < segment.floor) return null;
   const page = materializePage(segment, round % segment.pages.length, readPoint);
-  // A damaged version is never answered: whoever needs it mends it first.
+  // `page` is null if the stored version is corrupt. That is not a violation, because the segment
+  // repairs such a page before serving it.
   const mismatch = page && ledger.describePageMismatch(disk.timeline, page, readPoint);
   if (page === null || mismatch === null) return null;
   return createBreach(`${disk.id} would answer a read as of LSN ${readPoint} with ${mismatch}.`, {
@@ -140,7 +144,7 @@ function checkStoredPage(ledger: Ledger): Breach | null {
   });
 }
 
-/** A reader that knows less than the segment is told so, and not answered. */
+/** Checks that a segment refuses a read from an older volume epoch than the one it has accepted. */
 function checkStaleReadRejected(
   { to, from, message }: Envelope<ReadPageRequest>,
   ledger: Ledger,
@@ -167,7 +171,7 @@ function checkReadAtConsistencyPoint(ledger: Ledger, instance: string, lsn: numb
   });
 }
 
-/** A page that has just come from storage is as new as its reader. */
+/** Checks that a page just fetched from storage is up to date for the instance that cached it. */
 function checkAdmittedPage(ledger: Ledger, instance: string, pageNo: number): Breach | null {
   const cache = ledger.cacheOf(instance);
   const page = cache && peekPage(cache, pageNo);
@@ -181,7 +185,8 @@ function checkCachedPage(
 ): Breach | null {
   const timeline = ledger.timelineOf(instance);
   const isReplica = ledger.replicaState(instance) !== null;
-  // What one that is not attached remembers is of the time before.
+  // Skip a replica that is not attached to a writer, because its cache dates from an earlier
+  // attachment.
   if (isReplica && !ledger.isFollowing(instance)) return null;
   const upTo = isReplica ? replicaCacheLsn(ledger, instance) : writerCacheLsn(ledger, instance);
   const mismatch = ledger.describePageMismatch(timeline, page, upTo);
@@ -192,13 +197,19 @@ function checkCachedPage(
   });
 }
 
-/** The replica's VDL at the end of the event: one that attaches may apply more redo in the same event. */
+/**
+ * Returns the replica's VDL as of the end of the current event. A replica may attach and apply more
+ * redo in the same event.
+ */
 function replicaCacheLsn(ledger: Ledger, instance: string): number {
   const viewNote = ledger.event?.notes.findLast((note) => note.type === 'read-view');
   return viewNote?.replica === instance ? viewNote.to : ledger.replicaProgress(instance).vdl;
 }
 
-/** A running writer caches every record that it issued; a stopped one only those up to its VDL. */
+/**
+ * Returns the LSN up to which a writer's cached pages must be current: its latest LSN while
+ * running, or its VDL once stopped.
+ */
 function writerCacheLsn(ledger: Ledger, instance: string): number {
   const writer = ledger.writerState(instance);
   const isStopped = writer?.recovery === null && !ledger.isOpen(instance);
@@ -222,7 +233,10 @@ function checkAllCachesCurrent(ledger: Ledger): Breach | null {
   return null;
 }
 
-/** The answer to a SELECT is what the transactions committed at its snapshot made. */
+/**
+ * Checks that the result of a SELECT matches the transactions that had committed as of its
+ * snapshot.
+ */
 function checkSelectResult({ from, message }: Envelope<QueryReply>, ledger: Ledger): Breach | null {
   const { session, result } = message;
   const select = session === null ? undefined : ledger.pendingSelects(from).get(session);
@@ -243,7 +257,7 @@ function checkSelectResult({ from, message }: Envelope<QueryReply>, ledger: Ledg
   );
 }
 
-/** Which rows are missing and which should not be there, the first of each. */
+/** Describes the first missing row and the first unexpected row, with a count of the rest. */
 function describeRowDifference(actual: readonly unknown[], expected: readonly unknown[]): string {
   const [actualRows, expectedRows] = [actual, expected].map((rows) =>
     rows.map((row) => JSON.stringify(row)),

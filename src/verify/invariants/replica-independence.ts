@@ -7,10 +7,12 @@ import type { Micros } from '../../sim/engine/time.ts';
 import { type Breach, createBreach } from './invariant.ts';
 
 /**
- * I24 as two runs of one scenario: in the second the replicas hear nothing of the writer. Every commit is
- * answered at the same moment in both, because the luck of a message depends on its own link alone. What
- * it finds at most is the first commit that differs; for loads that do not wait for purge, which does wait
- * for the oldest read view of replicas.
+ * Checks I24 by running a scenario twice, the second time with the writer's messages to the
+ * replicas blocked. Every commit must be acknowledged at the same time in both runs, because each
+ * link's delays and losses are drawn independently. Reports the first commit that differs.
+ *
+ * Valid only for workloads that do not wait for undo purge, because purge waits for the oldest read
+ * view on the replicas.
  */
 export function checkCommitsIndependentOfReplicas(
   config: ClusterConfig,
@@ -36,7 +38,7 @@ export function checkCommitsIndependentOfReplicas(
   return null;
 }
 
-/** When each commit was answered. */
+/** Runs a scenario and returns the time at which each commit was acknowledged, keyed by LSN. */
 function measureCommitTimes(
   config: ClusterConfig,
   seed: number,

@@ -3,7 +3,7 @@ import { cachedPages } from '../../sim/database/pages/page-cache.ts';
 import type { Ledger } from '../ledger/ledger.ts';
 import { type Breach, createBreach, type Invariant } from './invariant.ts';
 
-/** I22 to I25: replicas follow the log, never ahead of what is durable. */
+/** I22 to I25: read replicas apply the redo log in order and never advance past the VDL. */
 export const REPLICA_INVARIANTS: readonly Invariant[] = [
   {
     id: 'I22',
@@ -74,7 +74,9 @@ export const REPLICA_INVARIANTS: readonly Invariant[] = [
   },
 ];
 
-/** The next record of the line, and no other, is looked at. */
+/**
+ * Checks that the record that a replica applied or skipped is the next one in its timeline's log.
+ */
 function checkAppliedInOrder(
   ledger: Ledger,
   replica: string,

@@ -6,7 +6,8 @@ import { type Breach, createBreach, type Invariant } from './invariant.ts';
 function checkNotInFailedZone(instance: ActorId, ledger: Ledger): Breach | null {
   const az = zoneOfInstance(instance);
   const sinceUs = ledger.outages.get(az);
-  // The outage reaches each instance in an event of its own, within the same microsecond.
+  // Allow the microsecond in which the outage begins, because each instance is stopped by a
+  // separate event at that time.
   if (sinceUs === undefined || sinceUs === ledger.world.position.timeUs) return null;
   return createBreach(`${instance} runs in Availability Zone ${az}, which is down.`, {
     instances: [instance],

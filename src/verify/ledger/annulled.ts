@@ -1,7 +1,10 @@
 import type { TruncationRange } from '../../sim/aurora/volume/epochs.ts';
 import type { LogRecord } from '../../sim/aurora/volume/record.ts';
 
-/** Whether one of these recoveries has annulled a record: issued before it, above what it kept. */
+/**
+ * True if a record was annulled: it lies in one of the truncation ranges and was written in an
+ * epoch before that range's.
+ */
 export const isAnnulled = (
   ranges: readonly TruncationRange[],
   { lsn, epoch }: LogRecord,

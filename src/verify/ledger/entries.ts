@@ -4,22 +4,27 @@ import type { Lsn } from '../../sim/database/ids.ts';
 import type { VolumeTimeline } from '../oracle/volume-timeline.ts';
 import type { WriterIncarnation } from './incarnation.ts';
 
-/** A group's members as seen for the first time, and as they were before. */
+/**
+ * A newly observed membership of a protection group, and the previous one (null if this is the
+ * first).
+ */
 export interface ObservedMembershipChange {
   readonly before: Membership | null;
   readonly after: Membership;
 }
 
-/** One record about to take its place in the log. */
+/** A redo record that a writer has issued and that is about to be added to the ledger. */
 export interface IssuedRecord {
   readonly record: LogRecord;
   readonly mtr: number;
-  /** The last record of its mini-transaction. */
   readonly isLastInMtr: boolean;
   readonly writer: WriterIncarnation;
 }
 
-/** A recovery has decided what counts: the line before, the line after. */
+/**
+ * A log truncation by crash recovery, with the timelines before and after it. Records in (`above`,
+ * `upTo`] are annulled.
+ */
 export interface LogTruncation {
   readonly epoch: number;
   readonly above: Lsn;

@@ -3,16 +3,19 @@ import type { Lsn } from '../../sim/database/ids.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import type { VolumeTimeline } from '../oracle/volume-timeline.ts';
 
-/** One life of a writer: an instance in one volume epoch, and what it may claim. */
+/**
+ * One instance's tenure as the writer in one volume epoch, with the log positions that the checker
+ * expects of it.
+ */
 export class WriterIncarnation {
   readonly instance: ActorId;
   readonly timeline: VolumeTimeline;
-  /** The greatest PGCL it has claimed, by group. */
+  /** The highest PGCL that this writer has reported for each protection group. */
   readonly pgcl = new Map<GroupId, Lsn>();
   vcl: Lsn;
   vdl: Lsn;
   pgmrpl: Lsn;
-  /** How many records of its line lie at or below VCL. */
+  /** The number of records in the timeline at or below the VCL. */
   #completeCount: number;
 
   constructor(instance: ActorId, timeline: VolumeTimeline, startLsn: Lsn) {
@@ -29,8 +32,9 @@ export class WriterIncarnation {
   }
 
   /**
-   * VCL and VDL by their definitions: VCL passes record after record while each is durable in its own
-   * group, VDL is the last consistency point passed (SIGMOD'17 §4.1).
+   * Advances the VCL and VDL according to their definitions (SIGMOD'17 §4.1). The VCL moves past
+   * each record that is durable in its own protection group, and the VDL is the last consistency
+   * point at or below the VCL.
    */
   advance(pgclOf: (group: GroupId) => Lsn): void {
     const { log } = this.timeline;

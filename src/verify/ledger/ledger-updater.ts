@@ -24,20 +24,23 @@ import {
   recordSnapshotOnReadAdmitted,
 } from './snapshots.ts';
 
-/** Who wants to know before something enters the books. */
+/**
+ * Callbacks that let the checker run invariant checks at specific points while the ledger is
+ * updated.
+ */
 export interface LedgerHooks {
   onIssue(issue: IssuedRecord): void;
   onTruncation(truncation: LogTruncation): void;
   onWriterOpened(writer: WriterIncarnation): void;
 }
 
-/** The group whose PGCL an event may have moved; none for most. */
+/** Returns the protection group whose PGCL a message may have advanced, or -1 if there is none. */
 function affectedGroup(message: AuroraMessage): number {
   if (message.type === 'ACK') return message.group;
   return message.type === 'MEMBERSHIP' ? message.membership.group : -1;
 }
 
-/** Writes into the books what each event says. */
+/** Updates the ledger from each simulation event. */
 export class LedgerUpdater {
   readonly #ledger: Ledger;
   readonly #hooks: LedgerHooks;
@@ -47,7 +50,10 @@ export class LedgerUpdater {
     this.#hooks = hooks;
   }
 
-  /** What has to be known before the event is judged. */
+  /**
+   * Records the parts of an event that the invariant checks depend on. Called before the checks
+   * run.
+   */
   beforeChecks(event: AuroraEvent): void {
     const { envelope, accepted } = event;
     this.#recordTruncations(event);
@@ -71,7 +77,7 @@ export class LedgerUpdater {
     recordSelectSnapshot(ledger, envelope.to, envelope.message);
   }
 
-  /** After a note was judged. */
+  /** Records a note. Called after the checks for that note have run. */
   recordNote(note: AuroraNote): void {
     if (note.type === 'replica-applied' || note.type === 'replica-skipped')
       this.#ledger.replicaProgress(note.replica).lastRecordLsn = note.lsn;
@@ -93,13 +99,16 @@ export class LedgerUpdater {
     else if (!outages.has(note.az)) outages.set(note.az, world.position.timeUs);
   }
 
-  /** A recovery is complete: the end of what it annulled is durable, without a record. */
+  /**
+   * Records when the recovered VDL was reached. That LSN is the end of the truncation range, and is
+   * durable although it has no redo record.
+   */
   #onRecoveryComplete(instance: string): void {
     const vdl = this.#ledger.writerState(instance)?.volume.vdl;
     if (vdl !== undefined) this.#ledger.vdlReachedUs.set(vdl, this.#ledger.world.position.timeUs);
   }
 
-  /** Who keeps a group, and how many groups there are. */
+  /** Records changes to the membership of protection groups and to the volume's geometry. */
   #onMembershipNote(note: AuroraNote): void {
     const { membershipHistory, world } = this.#ledger;
     if (note.type === 'membership' || note.type === 'group-founded') {
@@ -128,7 +137,10 @@ export class LedgerUpdater {
     );
   }
 
-  /** After the event was judged. */
+  /**
+   * Records the state that the checks of later events compare against. Called after the checks have
+   * run.
+   */
   afterChecks({ envelope, sent }: AuroraEvent): void {
     const disk = this.#ledger.currentDisk;
     if (disk !== null) this.#recordSegmentState(disk);
@@ -136,7 +148,10 @@ export class LedgerUpdater {
     for (const each of sent) if (each.type === 'REPLY') this.#onReply(each);
   }
 
-  /** What was annulled is learnt from whoever knows it first: the metadata service, as a rule. */
+  /**
+   * Records each truncation range when it first appears. That is usually at the metadata service,
+   * but may be at a segment.
+   */
   #recordTruncations({ notes }: AuroraEvent): void {
     for (const note of notes) if (note.type === 'range-recorded') this.#recordTruncation(note);
     const disk = this.#ledger.currentDisk;
@@ -163,7 +178,7 @@ export class LedgerUpdater {
     });
   }
 
-  /** An instance that has the volume open for the first time in this epoch. */
+  /** Starts a new writer incarnation if the instance has just opened the volume in a new epoch. */
   #detectOpenedWriter(instance: string): void {
     const ledger = this.#ledger;
     const writer = ledger.writerState(instance);
@@ -173,9 +188,11 @@ export class LedgerUpdater {
     const incarnation = ledger.addIncarnation(writer);
     this.#hooks.onWriterOpened(incarnation);
     for (const { id, membership, points } of writer.groups) {
-      // It went by these from its first write on: nothing became durable without whom they add.
+      // Pass LSN 0 because the new writer includes any joining segments from its first write, so
+      // they have nothing extra to catch up on.
       ledger.membershipHistory.onAdopted(membership, 0);
-      // What recovery found durable was so by the quorums of then: members may have changed since.
+      // Accept the recovered PGCL without checking it. It was established by earlier quorums, whose
+      // members may have changed since.
       incarnation.pgcl.set(id, points.pgcl);
     }
   }
@@ -183,7 +200,7 @@ export class LedgerUpdater {
   #onMtrClosed(instance: string, { records, mtr }: NoteOf<'mtr-closed'>): void {
     const writer = this.#ledger.activeIncarnation(instance);
     if (writer === undefined) return;
-    // The event that issues may have moved VDL first.
+    // The same event may have advanced the VDL before it issued these records.
     this.#advanceVclAndVdl(instance);
     records.forEach((record, i) => {
       this.#hooks.onIssue({ record, mtr, isLastInMtr: i === records.length - 1, writer });
@@ -191,7 +208,7 @@ export class LedgerUpdater {
     });
   }
 
-  /** Whatever a disk has finished for a segment that is up is held from then on. */
+  /** Records a completed disk write or gossip fill on the segment's shadow disk. */
   #onDiskDone(
     id: SegmentId,
     { message }: Envelope<DiskDoneMessage>,
@@ -199,18 +216,22 @@ export class LedgerUpdater {
   ): void {
     const { job } = message;
     const disk = this.#ledger.disk(id);
-    // A write that waited for the disk while a newer epoch was promised is refused, and not there.
+    // A write is rejected, and not stored, if the segment accepted a newer epoch while the write
+    // was queued for the disk.
     const isStored = notes.some(({ type }) => type === 'persisted');
     if (job.kind === 'write' && isStored) disk.store(job.write.records);
     if (job.kind !== 'fill') return;
     const { blocks } = job.fill;
-    // A full copy has no use for the floor of a peer that keeps no pages.
+    // A full segment cannot adopt the garbage collection point of a peer that sent no base pages.
     const usable = blocks !== null && (blocks.pages.length > 0 || this.#isTail(id));
     if (usable) disk.rebase(blocks.floor);
     disk.store(job.fill.records);
   }
 
-  /** A copy that is emptied, or begins to be filled. */
+  /**
+   * Updates the shadow disk when a segment is erased, starts hydrating, or is created for a new
+   * protection group.
+   */
   #onSegmentState({ segment, state }: NoteOf<'segment-state'>): void {
     const disk = this.#ledger.disk(segment);
     if (state === 'absent') disk.wipe();
@@ -222,7 +243,10 @@ export class LedgerUpdater {
     return this.#ledger.segmentState(id)?.kind === 'tail';
   }
 
-  /** An attached replica begins at the writer's VDL, and may go on from there in the same event. */
+  /**
+   * Resets a replica's progress to the writer's VDL when the replica attaches. It may apply more
+   * redo in the same event.
+   */
   #onAttached({ to, message }: Envelope<ReplicaAttachResponse>): void {
     const progress = this.#ledger.replicaProgress(to);
     const { vdl, epoch } = message;
@@ -255,7 +279,7 @@ export class LedgerUpdater {
       );
   }
 
-  /** What a writer claimed with this event it may not take back. */
+  /** Records the writer's PGMRPL and PGCL, so that later events can be checked for decreases. */
   #recordWriterPositions({ to, message }: AuroraEnvelope): void {
     const writer = this.#ledger.writerState(to);
     const incarnation = this.#ledger.activeIncarnation(to);

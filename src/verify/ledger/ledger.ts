@@ -1,3 +1,13 @@
+/**
+ * The ledger is the invariant checker's independent record of a run: the redo records that were
+ * issued, the records that reached each disk, and the commits and reads that clients saw.
+ * Invariants compare the actors' state with it.
+ *
+ * `LedgerUpdater` builds the ledger from notes (structured log entries) and messages. The ledger
+ * holds a `VolumeTimeline` per volume epoch, a `WriterIncarnation` per writer, a
+ * `ShadowSegmentDisk` per segment, the `MembershipHistory`, and the snapshots of running SELECTs
+ * (see `snapshots.ts`).
+ */
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import { type Cluster, isSegment } from '../../sim/aurora/cluster/cluster.ts';
 import type { Instance } from '../../sim/aurora/instance/instance.ts';
@@ -30,62 +40,79 @@ import { MembershipHistory } from './membership-history.ts';
 import { SessionConsistencyTracker } from './session-tracker.ts';
 import { ShadowSegmentDisk } from './shadow-disk.ts';
 
-/** How far a replica has come, by what it said of each record. */
+/** A replica's position in the redo log, derived from the notes that it emits. */
 interface ReplicaProgress {
-  /** What the writer it attached to goes on with. */
+  /** The timeline of the writer that the replica is attached to. */
   timeline: VolumeTimeline;
-  /** Its read view, and the last record it looked at. */
+  /**
+   * The replica's VDL, which is its read view. `lastRecordLsn` is the last record that it applied
+   * or skipped.
+   */
   vdl: Lsn;
   lastRecordLsn: Lsn;
 }
 
 type Select = Extract<Statement, { readonly kind: 'select' }>;
 
-/** A SELECT under way, and the snapshot it reads at. */
+/** A running SELECT and the snapshot that it reads from. */
 export interface PendingSelect {
   readonly statement: Select;
   readonly lsn: Lsn;
   readonly ownTxn: TxnId | null;
   readonly database: string | null;
-  /** It waits for a vCPU at the writer, and has no snapshot yet. */
+  /**
+   * True if the statement is waiting for a vCPU on the writer and has not taken its snapshot yet.
+   */
   readonly awaitsCpu?: boolean;
 }
 
 /**
- * What a run has been seen to do: records issued, what reached which disk, what was acknowledged and
- * shown. Kept from notes and messages; actors are looked at only to be judged.
+ * The checker's record of a run, with accessors for the actors' current state so that checks can
+ * compare the two.
  */
 export class Ledger {
   readonly cluster: Cluster;
-  /** Everyone who has been one: new ones may be launched. */
+  /** The IDs of all instances seen so far, including those launched during the run. */
   readonly instances: Set<ActorId>;
   readonly #firstTimeline: VolumeTimeline;
-  /** One for each volume epoch that a recovery decided on, oldest first. */
+  /** One timeline per volume epoch, oldest first. */
   readonly #timelines: VolumeTimeline[];
   readonly #disks = new Map<SegmentId, ShadowSegmentDisk>();
-  /** One more after each recovery, newest last. */
+  /** The initial writer and one incarnation per crash recovery, oldest first. */
   readonly #incarnations: WriterIncarnation[];
-  /** When the VDL got to each LSN that it stood at. */
+  /** For each value that the VDL has had, the time at which it was reached. */
   readonly vdlReachedUs = new Map<Lsn, Micros>();
-  /** How far a full member of each group has made base pages. */
+  /**
+   * For each protection group, the highest LSN up to which a full segment has coalesced redo
+   * records into base pages.
+   */
   readonly coalescedLsn = new Map<GroupId, Lsn>();
   readonly #memberships = new Map<GroupId, Membership>();
   readonly membershipHistory: MembershipHistory;
-  /** Availability Zones that were taken down, and when. */
+  /** The Availability Zones that are currently down, and when each outage began. */
   readonly outages = new Map<string, Micros>();
   readonly sessions = new SessionConsistencyTracker();
   readonly #replicas = new Map<ActorId, ReplicaProgress>();
   readonly #pendingSelects = new Map<ActorId, Map<SessionId, PendingSelect>>();
-  /** Images found to be what the log makes of their page at their LSN. */
+  /** Page images that already matched the redo log, so that their content is not compared again. */
   readonly #verifiedPages = new WeakSet<Page>();
-  /** The highest commit that a client was told of, and the highest point a client was shown. */
+  /**
+   * The highest commit LSN acknowledged to any client. `maxReadLsn` is the highest LSN at which any
+   * client has read.
+   */
   maxAckedLsn: Lsn;
   maxReadLsn: Lsn;
   #diskCursor = 0;
-  /** The actor of the event, and what it is if it is an instance or a segment: asked for several times. */
+  /**
+   * The actor that handles the current event. It and `#currentInstance` are cached because checks
+   * look them up repeatedly.
+   */
   #currentActor: ActorId = '';
   #currentInstance: Instance | null = null;
-  /** Null when the event happened to no segment. */
+  /**
+   * The shadow disk of the segment that handles the current event, or null if the actor is not a
+   * segment.
+   */
   currentDisk: ShadowSegmentDisk | null = null;
   world: World;
   event: AuroraEvent | null = null;
@@ -108,28 +135,30 @@ export class Ledger {
   get incarnations(): readonly WriterIncarnation[] {
     return this.#incarnations;
   }
-  /** The writer since the last recovery. */
+  /** The most recent writer incarnation. */
   get latestIncarnation(): WriterIncarnation {
     return this.#incarnations[this.#incarnations.length - 1] as WriterIncarnation;
   }
-  /** What counts now: the line of the last recovery. */
+  /** The current timeline, created by the most recent crash recovery if there has been one. */
   get timeline(): VolumeTimeline {
     return this.#timelines[this.#timelines.length - 1] as VolumeTimeline;
   }
-  /** The line that a recovery of this epoch decided on. */
   timelineForEpoch(epoch: number): VolumeTimeline | undefined {
     return this.#timelines.findLast((timeline) => timeline.epoch === epoch);
   }
 
-  /** The writer that goes on with a line. */
+  /** Returns the writer incarnation that appends to `timeline`. */
   incarnationOfTimeline(timeline: VolumeTimeline): WriterIncarnation | undefined {
     return this.#incarnations.find((each) => each.timeline === timeline);
   }
 
-  /** The life that an instance leads as a writer now; undefined when it is a reader, or not open yet. */
+  /**
+   * Returns an instance's current writer incarnation, or undefined if it is a replica or has not
+   * opened the volume yet.
+   */
   activeIncarnation(instance: ActorId): WriterIncarnation | undefined {
     const writer = this.writerState(instance);
-    // One that is recovering has no life as a writer yet, or none any more.
+    // During crash recovery, any previous incarnation has ended and the next has not started.
     if (writer === null || writer.recovery !== null) return undefined;
     for (let i = this.#incarnations.length - 1; i >= 0; i--) {
       const each = this.#incarnations[i];
@@ -138,7 +167,10 @@ export class Ledger {
     return undefined;
   }
 
-  /** The greatest PGCL that any writer has claimed for a group: annulled records may lie below it. */
+  /**
+   * Returns the highest PGCL that any writer has reported for a protection group. Records below it
+   * may since have been annulled.
+   */
   maxPgcl(group: GroupId): Lsn {
     return this.#incarnations.reduce(
       (durable, { pgcl }) => Math.max(durable, pgcl.get(group) ?? 0),
@@ -146,20 +178,23 @@ export class Ledger {
     );
   }
 
-  /** Whether an instance has the volume open for writing: not while it recovers, or is shut out. */
+  /**
+   * True if an instance has the volume open for writing. False while it is recovering or fenced.
+   */
   isOpen(instance: ActorId): boolean {
     return this.world.actor(instance)?.snapshot.value === 'open';
   }
 
-  /** Whether an instance follows a writer's stream: what it was before counts no more. */
+  /** True if an instance is a replica that is currently applying a writer's redo stream. */
   isFollowing(instance: ActorId): boolean {
     return this.world.actor(instance)?.snapshot.value === 'following';
   }
 
-  /** An instance has the volume open in an epoch in which it had not. */
+  /** Adds an incarnation for a writer that has opened the volume in a new epoch. */
   addIncarnation(writer: Writer): WriterIncarnation {
     const { id, epoch, volume } = writer;
-    // Without a range of its own it goes on with whatever it takes for the end of the log.
+    // If no truncation range was recorded for this epoch, treat the writer's VDL as the end of the
+    // log.
     const timeline =
       this.timelineForEpoch(epoch) ??
       this.forkTimeline({ epoch, above: volume.vdl, upTo: volume.vdl });
@@ -168,14 +203,17 @@ export class Ledger {
     return incarnation;
   }
 
-  /** A recovery has decided what counts from now on. */
+  /** Starts a new timeline by applying a crash recovery's truncation range to the current one. */
   forkTimeline({ epoch, above, upTo }: TruncationRange): VolumeTimeline {
     const timeline = this.timeline.fork(epoch, above, upTo);
     this.#timelines.push(timeline);
     return timeline;
   }
 
-  /** The line that an instance reads: its own, or that of the writer it follows. */
+  /**
+   * Returns the timeline that an instance reads from: its own if it is a writer, or its writer's if
+   * it is a replica.
+   */
   timelineOf(instance: ActorId): VolumeTimeline {
     if (instance === RESTORED_INSTANCE_ID) return this.timeline;
     const writer = this.writerState(instance);
@@ -187,7 +225,7 @@ export class Ledger {
     let disk = this.#disks.get(id);
     if (disk === undefined) {
       const { group, member } = parseSegmentId(id);
-      // Members that are added later begin with nothing.
+      // Segments that are added after the start of the run begin without base pages.
       const isInitialMember = SLOTS.some((slot) => slot === member);
       disk = new ShadowSegmentDisk(id, group, this.#firstTimeline, isInitialMember);
       this.#disks.set(id, disk);
@@ -195,7 +233,10 @@ export class Ledger {
     return disk;
   }
 
-  /** Copies by turns, and how often that was; null when there are none yet. */
+  /**
+   * Returns the next shadow disk in round-robin order (null if there are none yet) and the number
+   * of completed rounds.
+   */
   nextDisk(): { readonly disk: ShadowSegmentDisk | null; readonly round: number } {
     const all = [...this.#disks.values()];
     this.#diskCursor++;
@@ -213,7 +254,7 @@ export class Ledger {
     return progress;
   }
 
-  /** SELECTs under way at an instance, by session. */
+  /** Returns the running SELECTs on an instance, keyed by session. */
   pendingSelects(instance: ActorId): Map<SessionId, PendingSelect> {
     let selects = this.#pendingSelects.get(instance);
     if (selects === undefined) {
@@ -223,7 +264,7 @@ export class Ledger {
     return selects;
   }
 
-  /** Memberships that writers have come to know since this was asked last. */
+  /** Returns the memberships that writers have adopted since the previous call. */
   takeMembershipChanges(): readonly ObservedMembershipChange[] {
     const changes: ObservedMembershipChange[] = [];
     for (const id of this.instances)
@@ -255,13 +296,13 @@ export class Ledger {
   #lookUpInstance(id: ActorId): Instance | null {
     if (!this.instances.has(id)) {
       if (!isInstanceId(id) || !instanceIds(this.world).includes(id)) return null;
-      // Started in the place of one that was lost.
+      // This instance was launched during the run, for example to replace a failed one.
       this.instances.add(id);
     }
     return (this.world.actor(id)?.context as Instance | undefined) ?? null;
   }
 
-  /** Turns to the next event, and to the actor it happened to. */
+  /** Sets the current event and caches the actor that handles it. */
   beginEvent(event: AuroraEvent, world: World): void {
     this.event = event;
     this.world = world;
@@ -273,12 +314,16 @@ export class Ledger {
 
   cacheOf(instance: ActorId): PageCache | null {
     const writer = this.writerState(instance);
-    // Until its recovery knows where the log ends, nobody reads what is cached.
+    // The cache is not read, and so is not checked, until crash recovery has found the end of the
+    // log.
     if (writer?.recovery && writer.recovery.neededPages.length === 0) return null;
     return writer?.db.cache ?? this.replicaState(instance)?.cache ?? null;
   }
 
-  /** What is wrong with an image of a page as of an LSN; null when it is what the log makes of it. */
+  /**
+   * Compares a page image with the redo log as of `lsn`. Returns a description of the mismatch, or
+   * null if they match.
+   */
   describePageMismatch(timeline: VolumeTimeline, page: Page, lsn: Lsn): string | null {
     const expectedLsn = timeline.pageLsn(page.no, lsn);
     if (page.lsn !== expectedLsn)

@@ -8,15 +8,21 @@ import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import { parseSegmentId, type SegmentId, SLOTS } from '../../sim/aurora/volume/topology.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
 
-/** What a new member has to hold, and whether a writer counts it already. */
+/**
+ * The LSN that a new segment must catch up to, and whether a writer has adopted a membership that
+ * includes the segment.
+ */
 interface JoiningMember {
   readonly lsn: Lsn;
   readonly isAdopted: boolean;
 }
 
-/** Who kept each group when, as the control plane decided it, and who has recorded that. */
+/**
+ * Tracks the memberships that the control plane has decided for each protection group, and which
+ * segments have recorded them.
+ */
 export class MembershipHistory {
-  /** How many groups there are, and the geometry epoch that this makes. */
+  /** The number of protection groups in the volume. */
   groupCount: number;
   geometryEpoch = 1;
   readonly #decided = new Map<GroupId, Membership[]>();
@@ -27,7 +33,10 @@ export class MembershipHistory {
     this.groupCount = groupCount;
   }
 
-  /** A configuration is decided: what is durable by then the members it adds have to get. */
+  /**
+   * Records a membership that the control plane has decided. The segments that it adds must catch
+   * up to `durableLsn`.
+   */
   onDecided(membership: Membership, durableLsn: Lsn): void {
     const history = this.#decided.get(membership.group) ?? [];
     this.#decided.set(membership.group, [...history, membership]);
@@ -37,8 +46,9 @@ export class MembershipHistory {
   }
 
   /**
-   * A writer goes by a configuration from now on: until now records became durable without the members
-   * that it adds. What becomes durable from now on has a write quorum without the old members, too.
+   * Records that a writer has adopted a membership. Redo records up to `durableLsn` became durable
+   * without the added segments, so those segments must catch up to that LSN. Later records also
+   * reach a write quorum that excludes the old segments.
    */
   onAdopted(membership: Membership, durableLsn: Lsn): void {
     for (const segment of addedSegments(membership)) {
@@ -48,7 +58,9 @@ export class MembershipHistory {
     }
   }
 
-  /** What was durable when a member joined; undefined for those that were there from the start. */
+  /**
+   * Returns the LSN that was durable when a segment joined, or undefined for an original member.
+   */
   durableLsnAtJoin(segment: SegmentId): Lsn | undefined {
     return this.#joining.get(segment)?.lsn;
   }
@@ -57,13 +69,17 @@ export class MembershipHistory {
     this.#recordedEpochs.set(segment, Math.max(epoch, this.#recordedEpochs.get(segment) ?? 0));
   }
 
-  /** Whether nobody can need a segment: a write quorum goes by members without it, or it never was one. */
+  /**
+   * True if a segment is safe to erase: it was never a member, or a write quorum has recorded a
+   * later membership that excludes it.
+   */
   canErase(segment: SegmentId): boolean {
     const { group, member } = parseSegmentId(segment);
     const decided = this.#decided.get(group) ?? [];
     const last = decided.findLastIndex((each) => findSlotAssignment(each, segment) !== undefined);
     const isInitialMember = SLOTS.some((slot) => slot === member);
-    // A host that was asked to found a group and did not answer in time was never one of its members.
+    // A storage node that replied too late to a request to host a new protection group never became
+    // a member.
     if (last === -1 && (!isInitialMember || decided.length > 0 || group >= this.groupCount))
       return true;
     return decided.slice(last + 1).some((membership) => {

@@ -4,20 +4,25 @@ import type { ReadConsistency } from '../../sim/database/statements/statement.ts
 import type { ActorId } from '../../sim/engine/effect.ts';
 import type { Envelope } from '../../sim/engine/sim-event.ts';
 
-/** What a replica has promised a session, by what its client asked and was told. */
+/**
+ * The consistency requirements of one session on a replica, derived from its requests and replies.
+ */
 interface TrackedSession {
   level: ReadConsistency | '';
-  /** What it asked last. */
+  /** The session's most recent query. */
   query: QueryMessage;
-  /** Its last commit through this replica. */
+  /** The LSN of the session's last commit through this replica. */
   ownCommitLsn: Lsn;
-  /** The last commit that anybody had been told of when it asked for its present read view. */
+  /**
+   * The highest commit LSN acknowledged to any client when the session requested its current read
+   * view.
+   */
   globalCommitLsn: Lsn;
-  /** `viewing` once its transaction has a read view, which it keeps. */
+  /** `viewing` means that the transaction has taken its read view, which it keeps until it ends. */
   transaction: 'none' | 'begun' | 'viewing';
 }
 
-/** Sessions that have asked a replica for a read consistency. */
+/** Tracks the sessions that have set a read consistency level on a replica. */
 export class SessionConsistencyTracker {
   readonly #sessions = new Map<ActorId, Map<SessionId, TrackedSession>>();
 
@@ -48,13 +53,13 @@ export class SessionConsistencyTracker {
     if (!tracked) return;
     const { statement } = tracked.query;
     if (commit !== null) tracked.ownCommitLsn = commit.lsn;
-    // One that fails may have taken the view nevertheless.
+    // A SELECT may take the transaction's read view even if it fails.
     if (statement.kind === 'select' && !statement.lock && tracked.transaction === 'begun')
       tracked.transaction = 'viewing';
     if (result !== null) applySuccessfulQuery(tracked);
   }
 
-  /** A replica that becomes the writer ends its connections. */
+  /** Removes a replica's sessions, because it closes its connections when it is promoted. */
   onPromoted(replica: ActorId): void {
     this.#sessions.delete(replica);
   }

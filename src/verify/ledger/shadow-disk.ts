@@ -9,30 +9,39 @@ import type { Lsn } from '../../sim/database/ids.ts';
 import type { VolumeTimeline } from '../oracle/volume-timeline.ts';
 import { isAnnulled } from './annulled.ts';
 
-/** What one segment was given to keep, told by what its disk finished: the truth about its SCL. */
+/**
+ * Tracks which records one segment has on disk, based on its completed disk writes. This gives the
+ * checker the segment's true SCL.
+ */
 export class ShadowSegmentDisk {
   readonly id: SegmentId;
   readonly group: GroupId;
-  /** Held above the first gap. */
+  /** The LSNs of the stored records above the first gap in the log. */
   readonly #aboveGap = new Set<Lsn>();
-  /** Held so before its disk was emptied. */
+  /** The LSNs that were in `#aboveGap` when the disk was wiped. */
   readonly #aboveGapBeforeWipe = new Set<Lsn>();
   #timeline: VolumeTimeline;
-  /** Index, in its group's chain, of the first record that is missing. */
+  /** The index of the first missing record in the protection group's record chain. */
   #nextIndex: number;
   #floor: Lsn;
-  /** Index of the first record above the floor. */
+  /** The index of the first record above the garbage collection point, `#floor`. */
   #floorIndex: number;
-  /** What it knows to be annulled, and the epochs it was seen with. */
+  /** The truncation ranges that the segment has received. */
   ranges: readonly TruncationRange[] = [];
   epochs: Epochs = INITIAL_EPOCHS;
-  /** The greatest PGMRPL it was seen with. */
+  /** The segment's PGMRPL after its most recent event. */
   pgmrpl: Lsn;
-  /** What it was complete to before its disk was emptied: words of then may still be on their way. */
+  /**
+   * The highest SCL before the disk was wiped. Messages sent before the wipe may still be in
+   * flight.
+   */
   sclBeforeWipe: Lsn = 0;
-  /** Its disk was emptied, and it has not begun anew: it answers nobody. */
+  /**
+   * True if the disk was wiped and the segment has not been recreated. A wiped segment responds to
+   * no requests.
+   */
   isWiped = false;
-  /** It has base pages, without which no record counts. */
+  /** True if the segment has base pages. Without them, its records do not count toward the SCL. */
   #hasBasePages: boolean;
 
   constructor(id: SegmentId, group: GroupId, timeline: VolumeTimeline, hasBasePages: boolean) {
@@ -47,14 +56,14 @@ export class ShadowSegmentDisk {
     this.#hasBasePages = hasBasePages;
   }
 
-  /** The line its records belong to: that of the last recovery it has heard of. */
+  /** The timeline of the latest crash recovery whose truncation range the segment has received. */
   get timeline(): VolumeTimeline {
     return this.#timeline;
   }
   get floor(): Lsn {
     return this.#floor;
   }
-  /** The last record it is complete to. */
+  /** The segment's true SCL, or 0 if it has no base pages. */
   get scl(): Lsn {
     if (!this.#hasBasePages) return 0;
     return (
@@ -62,14 +71,20 @@ export class ShadowSegmentDisk {
       this.#timeline.initial.firstLsn
     );
   }
-  /** How many records it has to keep: those between a floor and SCL. */
+  /**
+   * Returns the number of records above `floor` and at or below the SCL, all of which the segment
+   * must retain.
+   */
   countRecordsAbove(floor: Lsn): number {
     if (!this.#hasBasePages) return 0;
     if (floor === this.#floor) return this.#nextIndex - this.#floorIndex;
     return this.#nextIndex - this.#timeline.chain(this.group).indexAbove(floor);
   }
 
-  /** Whether an LSN says the same as this copy's SCL: none of its records lies between the two. */
+  /**
+   * True if `lsn` is equivalent to the segment's SCL, meaning that no record of its protection
+   * group lies between the two.
+   */
   isCompleteTo(lsn: Lsn): boolean {
     if (!this.#hasBasePages) return lsn === 0;
     const chain = this.#timeline.chain(this.group);
@@ -80,12 +95,12 @@ export class ShadowSegmentDisk {
     return lsn <= this.scl || this.#aboveGap.has(lsn);
   }
 
-  /** Whether it holds a record, or did before its disk was emptied. */
+  /** True if the segment holds the record, or held it before its disk was wiped. */
   hasHeld(lsn: Lsn): boolean {
     return this.holds(lsn) || lsn <= this.sclBeforeWipe || this.#aboveGapBeforeWipe.has(lsn);
   }
 
-  /** Records that its disk has. */
+  /** Marks records as written to disk and advances the SCL. Annulled records are ignored. */
   store(records: readonly LogRecord[]): void {
     const chain = this.#timeline.chain(this.group);
     for (const record of records) {
@@ -97,14 +112,14 @@ export class ShadowSegmentDisk {
     this.#advanceScl();
   }
 
-  /** Base pages that hold everything up to an LSN. */
+  /** Records that the segment has received base pages that include every record up to `floor`. */
   rebase(floor: Lsn): void {
     this.#hasBasePages = true;
     this.#nextIndex = Math.max(this.#nextIndex, this.#timeline.chain(this.group).indexAbove(floor));
     this.#advanceScl();
   }
 
-  /** Begun anew on an empty disk, as a member of a new group. */
+  /** Reinitializes a wiped disk as a segment of a new protection group. */
   onGroupCreated(): void {
     this.isWiped = false;
     this.rebase(this.#timeline.initial.firstLsn);
@@ -116,7 +131,10 @@ export class ShadowSegmentDisk {
     this.#floorIndex = this.#timeline.chain(this.group).indexAbove(floor);
   }
 
-  /** Recoveries have annulled something, and this segment knows. */
+  /**
+   * Applies the truncation ranges that the segment has received, and switches to the resulting
+   * timeline.
+   */
   truncate(timeline: VolumeTimeline, ranges: readonly TruncationRange[]): void {
     const newRanges = ranges.filter(({ epoch }) => epoch > this.#timeline.epoch);
     const scl = Math.min(this.scl, ...newRanges.map(({ above }) => above));
@@ -129,7 +147,7 @@ export class ShadowSegmentDisk {
     this.#advanceScl();
   }
 
-  /** Its disk is empty. */
+  /** Marks the disk as empty, but remembers which records it held. */
   wipe(): void {
     this.sclBeforeWipe = Math.max(this.sclBeforeWipe, this.scl);
     for (const lsn of this.#aboveGap) this.#aboveGapBeforeWipe.add(lsn);

@@ -7,13 +7,13 @@ import { get } from '../../sim/database/sorted-map.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import type { Ledger, PendingSelect } from './ledger.ts';
 
-/** Remembers at which snapshot a statement reads, as soon as its instance has chosen one. */
+/** Records the snapshot that a SELECT reads from, if its instance has chosen one. */
 export function recordSelectSnapshot(
   ledger: Ledger,
   to: ActorId,
   { session, statement }: Pick<QueryMessage, 'session' | 'statement'>,
 ): void {
-  // What locks rows reads the newest versions, which no snapshot has.
+  // A locking read sees the newest row versions instead of a snapshot.
   if (statement.kind !== 'select' || statement.lock) return;
   const snapshot =
     writerSnapshot(ledger, to, session) ??
@@ -22,13 +22,19 @@ export function recordSelectSnapshot(
   if (snapshot !== null) ledger.pendingSelects(to).set(session, { statement, ...snapshot });
 }
 
-/** A statement that had to wait for a vCPU gets its snapshot with its turn. */
+/**
+ * Records the snapshot of a SELECT that waited for a vCPU. It takes its snapshot only when it
+ * starts to run.
+ */
 export function recordSnapshotAfterCpuWait(ledger: Ledger, to: ActorId, session: SessionId): void {
   const select = ledger.pendingSelects(to).get(session);
   if (select?.awaitsCpu) recordSelectSnapshot(ledger, to, { session, statement: select.statement });
 }
 
-/** A session that forwards gets its snapshot when its wait is over. */
+/**
+ * Records the snapshot of a SELECT on a forwarding session, once the replica has caught up as far
+ * as the consistency level requires.
+ */
 export function recordSnapshotOnReadAdmitted(
   ledger: Ledger,
   { replica, session, vdl, written }: NoteOf<'read-admitted'>,
@@ -37,12 +43,13 @@ export function recordSnapshotOnReadAdmitted(
   if (tracked === undefined) return;
   recordSelectSnapshot(ledger, replica, tracked.query);
   const selects = ledger.pendingSelects(replica);
-  // Of its open transaction, an eventual read may see any part.
+  // At eventual consistency, a read may see any part of its own open transaction, so its result
+  // cannot be checked.
   if (tracked.level === 'eventual' && written > vdl && selects.get(session)?.ownTxn)
     selects.delete(session);
 }
 
-/** A restored volume shows one point for ever. */
+/** Returns the snapshot of a read on a restored volume, which is always at the restore point. */
 function restoredVolumeSnapshot(
   { world }: Ledger,
   instance: string,
@@ -57,7 +64,10 @@ function restoredVolumeSnapshot(
 
 type Snapshot = Omit<PendingSelect, 'statement'>;
 
-/** A transaction keeps the view of its first SELECT; a statement alone reads at VDL. */
+/**
+ * Returns the snapshot of a read on the writer. A transaction keeps the read view of its first
+ * SELECT, and a statement outside a transaction reads at the VDL.
+ */
 function writerSnapshot(ledger: Ledger, instance: string, id: SessionId): Snapshot | null {
   const writer = ledger.writerState(instance);
   const session = writer && get(writer.db.sessions, id);

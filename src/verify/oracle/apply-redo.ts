@@ -6,8 +6,9 @@ import type { Table } from '../../sim/database/statements/table.ts';
 import { applyUndoDelta } from './undo.ts';
 
 /**
- * A page after one redo record, written a second time from the meaning of the records alone, so that a
- * mistake in the storage engine's own version shows (SIGMOD'17 §3.2: the log is the database).
+ * Returns a page after one redo record is applied. This deliberately reimplements the storage
+ * engine's log applicator, so that bugs in the engine's version are detected (SIGMOD'17 §3.2: the
+ * log is the database).
  */
 export const applyRedo = (
   page: Page | undefined,
@@ -54,7 +55,7 @@ function applyDelta(body: PageBody, lsn: Lsn, delta: PageDelta): PageBody {
 
 type DeltaOf<K extends PageDelta['kind']> = Extract<PageDelta, { readonly kind: K }>;
 
-/** Numbers by size, text by code unit. */
+/** Compares keys: numbers numerically, and strings by code unit. */
 export const isKeyLess = (a: Key, b: Key): boolean =>
   typeof a === typeof b ? a < b : String(a) < String(b);
 
@@ -82,7 +83,10 @@ function applyTreeDelta(
   return leafBody(remaining, schema);
 }
 
-/** Exactly the columns of a schema version: a row that is ahead of its page would differ from this. */
+/**
+ * Pads or trims a row to exactly the columns of `schema`, so that a row with a newer schema version
+ * than its page shows up as a mismatch.
+ */
 export const padToSchema = (
   values: readonly Value[],
   schema: TableSchema | undefined,
@@ -108,13 +112,15 @@ function withRow(rows: readonly Row[], row: Row): readonly Row[] {
 const sortChildren = (children: readonly ChildPointer[]): readonly ChildPointer[] =>
   children.toSorted((a, b) => childRank(a, b) - childRank(b, a));
 
-/** The first child, which has no key, comes before all others. */
+/**
+ * Returns 1 if `a` sorts after `b`, and 0 otherwise. The leftmost child has no key and sorts first.
+ */
 function childRank(a: ChildPointer, b: ChildPointer): number {
   if (b.from === null) return a.from === null ? 0 : 1;
   return a.from !== null && isKeyLess(b.from, a.from) ? 1 : 0;
 }
 
-/** Changes of one table that is there. */
+/** The catalog changes that apply to one existing table. */
 type TableDelta = DeltaOf<'add-columns' | 'count-to' | 'drop-table' | 'truncate-table'>;
 
 function applyCatalogDelta(
@@ -160,7 +166,7 @@ function applyTableDelta(old: CatalogBody, delta: TableDelta): CatalogBody {
   return { ...old, databases, dropped: [...(old.dropped ?? []), { root, txn }] };
 }
 
-/** None is left when the table is dropped. */
+/** Returns the updated table in a one-element array, or an empty array if the table is dropped. */
 function updateTable(table: Table, delta: TableDelta): readonly Table[] {
   if (delta.kind === 'drop-table') return [];
   if (delta.kind === 'count-to') return [{ ...table, next: delta.next }];
@@ -170,7 +176,7 @@ function updateTable(table: Table, delta: TableDelta): readonly Table[] {
   return [table.next === undefined ? empty : { ...empty, next: 1 }];
 }
 
-/** Whether two plain values say the same. */
+/** True if two JSON-like values are structurally equal. */
 export function isDeepEqual(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
@@ -186,7 +192,7 @@ export function isDeepEqual(a: unknown, b: unknown): boolean {
   );
 }
 
-/** Whether two pages have the same content. The cost does not grow with the length of an undo chain. */
+/** True if two page bodies are equal. The cost does not grow with the length of an undo chain. */
 export function isPageBodyEqual(a: PageBody, b: PageBody): boolean {
   if (a.kind !== 'undo' || b.kind !== 'undo' || !a.overflow || !b.overflow)
     return isDeepEqual(a, b);
@@ -199,7 +205,10 @@ export function isPageBodyEqual(a: PageBody, b: PageBody): boolean {
   );
 }
 
-/** Parts of undo chains that were found equal: successive images share nearly all of them. */
+/**
+ * Caches the undo chain chunks that compared equal, because successive page images share nearly all
+ * of them.
+ */
 const equalityCache = new WeakMap<object, object>();
 
 function isDeepEqualCached(a: object, b: object): boolean {

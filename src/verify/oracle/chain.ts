@@ -1,10 +1,10 @@
 import type { LogRecord } from '../../sim/aurora/volume/record.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
 
-/** Records in order of LSN: the whole volume's, or one group's. */
+/** A list of redo records in LSN order, for the whole volume or for one protection group. */
 export class RecordChain {
   readonly #records: LogRecord[] = [];
-  /** Where the volume starts: what stands before the first record. */
+  /** The volume's starting LSN, which precedes the first record. */
   readonly #firstLsn: Lsn;
 
   constructor(firstLsn: Lsn) {
@@ -27,7 +27,10 @@ export class RecordChain {
     return this.#records[this.#records.length - 1]?.lsn ?? this.#firstLsn;
   }
 
-  /** Index of the first record above an LSN; the ends are asked about most. */
+  /**
+   * Returns the index of the first record above `lsn`. Lookups at the end of the chain are the most
+   * common, and skip the binary search.
+   */
   indexAbove(lsn: Lsn): number {
     const records = this.#records;
     let high = records.length;
@@ -41,7 +44,10 @@ export class RecordChain {
     return low;
   }
 
-  /** The last LSN at or below another. */
+  /**
+   * Returns the LSN of the last record at or below `lsn`, or the volume's starting LSN if there is
+   * none.
+   */
   lastLsnUpTo(lsn: Lsn): Lsn {
     return this.#records[this.indexAbove(lsn) - 1]?.lsn ?? this.#firstLsn;
   }

@@ -1,10 +1,16 @@
 import type { Value } from '../../sim/database/ids.ts';
 import type { Table } from '../../sim/database/statements/table.ts';
 
-/** Below 0 when the first comes first, 0 when both are equal. NULL comes before all else. */
+/**
+ * Returns a negative number if `a` sorts first, 0 if the values are equal, and a positive number
+ * otherwise. NULL sorts before all other values.
+ */
 export type ValueComparator = (a: Value, b: Value) => number;
 
-/** ASCII in the order of MySQL's default collation; what cannot be seen has no place in it. */
+/**
+ * The ASCII characters in the order of MySQL's default collation. Control characters other than
+ * whitespace are omitted, because the collation ignores them.
+ */
 const ASCII_COLLATION_ORDER = `\t\n\v\f\r _-,;:!?.'"()[]{}@*/\\&#%\`^+<=>|~$0123456789abcdefghijklmnopqrstuvwxyz`;
 const ASCII_WEIGHTS = new Map(
   Array.from(ASCII_COLLATION_ORDER, (character, i) => [character, String.fromCharCode(i)]),
@@ -14,11 +20,14 @@ const LETTER_EXPANSIONS = new Map(
   Object.entries({ ß: 'ss', æ: 'ae', œ: 'oe', ø: 'o', đ: 'd', ð: 'd', ł: 'l', ħ: 'h', ς: 'σ' }),
 );
 
-/** Whether this is an accent over the letter before. й is no и, and some accents stand alone. */
+/**
+ * True if `letter` is a combining accent that the collation ignores. The exceptions are the breve
+ * in й, which is a different letter from и, and an accent after a space, which stands alone.
+ */
 const isCombiningAccent = (previous: string, letter: string): boolean =>
   /[\u0300-\u036f]/.test(letter) && previous !== ' ' && previous + letter !== 'и\u0306';
 
-/** A text letter by letter, without case and accents. */
+/** Returns a sort key for `text` that ignores case and accents. */
 function collationKey(text: string): string {
   let weights = '';
   let previous = '';
@@ -31,7 +40,10 @@ function collationKey(text: string): string {
   return weights;
 }
 
-/** How the values of a column are compared: keys, and all text in old volumes, by code unit. */
+/**
+ * Returns the comparator for a column. Text uses the collation, except in primary keys and in
+ * volumes from older engine versions, where it is compared by code unit.
+ */
 export function columnComparator(table: Table, columnIndex: number): ValueComparator {
   const isText = ['varchar', 'char', 'text'].includes(table.columns[columnIndex]?.type.kind ?? '');
   const usesCollation = isText && table.collated === true && columnIndex !== table.key;

@@ -4,14 +4,13 @@ import type { Table } from '../../sim/database/statements/table.ts';
 import { columnComparator, type ValueComparator } from './collation.ts';
 import { normalizeDateTime, toStoredValue } from './value-conversion.ts';
 
-/** Whether two names are one. */
 export const equalsIgnoreCase = (a: string, b: string): boolean =>
   a.toLowerCase() === b.toLowerCase();
 
 export const columnIndexOf = (table: Table, name: string): number =>
   table.columns.findIndex((column) => equalsIgnoreCase(column.name, name));
 
-/** Whether a condition is true of a row. */
+/** Evaluates a WHERE condition against a row. */
 export function meetsCondition(
   table: Table,
   values: readonly Value[],
@@ -52,7 +51,10 @@ function satisfiesOperator(order: number, operator: string): boolean {
   }
 }
 
-/** A text against a pattern, part by part: how much of the text can be used up by then. */
+/**
+ * Evaluates LIKE. After each element of the pattern, `matchedLengths` holds the lengths of the text
+ * prefixes that match so far.
+ */
 function matchesLikePattern(compare: ValueComparator, value: string, pattern: string): boolean {
   const text = [...value.normalize('NFC')];
   let matchedLengths: readonly number[] = [0];

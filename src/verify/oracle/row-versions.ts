@@ -3,7 +3,9 @@ import type { Key, Lsn, PageNo, Row, TxnId, Value } from '../../sim/database/ids
 import type { Page, UndoEntry } from '../../sim/database/pages/page.ts';
 import { isKeyLess } from './apply-redo.ts';
 
-/** One version of a row, by the transaction that wrote it; null values: there is no such row. */
+/**
+ * One version of a row and the transaction that wrote it. `values` is null if the row is deleted.
+ */
 interface Version {
   readonly txn: TxnId;
   readonly values: readonly Value[] | null;
@@ -11,15 +13,18 @@ interface Version {
 
 interface VersionChain {
   readonly key: Key;
-  /** Before the first record; null when there was no such row. */
+  /** The row's values at the start of the run, or null if it did not exist. */
   readonly base: readonly Value[] | null;
-  /** Oldest first: locks let nobody write a row before its last writer's transaction has ended. */
+  /**
+   * Oldest first. This is also commit order, because a row stays locked until the transaction that
+   * wrote it ends.
+   */
   readonly versions: Version[];
 }
 
 interface VersionedTable {
   readonly chains: Map<Key, VersionChain>;
-  /** The same in key order; null when a key has come since. */
+  /** The chains in key order, or null if a key has been added since they were last sorted. */
   sorted: readonly VersionChain[] | null;
 }
 
@@ -29,17 +34,18 @@ interface WrittenVersion {
 }
 
 /**
- * The tables as a list of versions for each row, and the transactions that made them: what a snapshot
- * has to answer, without pages, trees or undo chains.
+ * A simple multiversion store, with a list of versions for each row and the commit LSN of each
+ * transaction. It computes the rows that a snapshot must return without using pages, B-trees or
+ * undo chains.
  */
 export class RowVersionStore {
-  /** By root page of the table. */
+  /** Keyed by the table's root page. */
   readonly #tables = new Map<PageNo, VersionedTable>();
-  /** Commit LSN by transaction. */
+  /** The commit LSN of each committed transaction. */
   readonly #commits = new Map<TxnId, Lsn>();
-  /** What each open transaction wrote, in order. */
+  /** The row versions that each open transaction has written, in order. */
   readonly #openWrites = new Map<TxnId, WrittenVersion[]>();
-  /** An undo entry whose row follows in the same mini-transaction. */
+  /** The latest undo entry, until its row change follows in the same MTR. */
   #pendingUndo: UndoEntry | null = null;
 
   constructor(pages: ReadonlyMap<PageNo, Page>) {
@@ -72,7 +78,10 @@ export class RowVersionStore {
     if (!this.#openWrites.has(txn)) this.#openWrites.set(txn, []);
   }
 
-  /** A row moved by a split has no undo entry, and is no new version. */
+  /**
+   * Adds a row version. A row change without an undo entry is ignored, because it only moves the
+   * row during a page split.
+   */
   #write(txn: TxnId, row: Row): void {
     const entry = this.#pendingUndo;
     if (entry === null || entry.txn !== txn || entry.key !== row.key) return;
@@ -83,7 +92,7 @@ export class RowVersionStore {
     this.#openWrites.get(txn)?.push({ chain, version });
   }
 
-  /** A compensating record takes back the transaction's latest change of that row. */
+  /** Applies a compensation log record, which undoes the transaction's latest change to the row. */
   #undoWrite(txn: TxnId, key: Key | null): void {
     const written = this.#openWrites.get(txn) ?? [];
     for (let last = written.pop(); last !== undefined; last = written.pop()) {
@@ -114,8 +123,8 @@ export class RowVersionStore {
   }
 
   /**
-   * Every row of a table that a reader at `lsn` sees, in key order: of each row the latest version whose
-   * transaction committed at or below it, or is the reader's own.
+   * Returns the rows of a table that are visible at `lsn`, in key order. For each row, this is the
+   * latest version that was committed at or below `lsn` or written by `ownTxn`.
    */
   visibleRows(root: PageNo, lsn: Lsn, ownTxn: TxnId | null): readonly (readonly Value[])[] {
     const table = this.#table(root);

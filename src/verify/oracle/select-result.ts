@@ -8,7 +8,10 @@ import { toDisplayValue } from './value-conversion.ts';
 
 type Row = readonly Value[];
 
-/** One column of the answer, made of each row or, where any of them is an aggregate, of all rows. */
+/**
+ * One column of a result. `evaluate` receives a single row, or all rows if any result column is an
+ * aggregate.
+ */
 interface ResultColumn {
   readonly title: string;
   readonly isAggregate?: true;
@@ -16,7 +19,10 @@ interface ResultColumn {
   readonly compare: ValueComparator;
 }
 
-/** What a SELECT says of the rows that its WHERE leaves, which come in key order. */
+/**
+ * Builds the result of a SELECT from the rows that match its WHERE clause, which must be in key
+ * order.
+ */
 export function buildSelectResult(table: Table, select: Select, rows: readonly Row[]): QueryResult {
   const { columns, offset = 0 } = select;
   const limit = columns === 'count' ? null : select.limit;
@@ -101,14 +107,14 @@ function aggregateValues(
   return formatQuotient(sum, BigInt(values.length));
 }
 
-/** Numbers with fractions are added one by one. */
+/** Computes SUM or AVG in floating point, adding the values in order. */
 function aggregateFloats(fn: Aggregate['of'], values: readonly Key[]): number {
   let sum = 0;
   for (const value of values) sum += Number(value);
   return fn === 'sum' ? sum : sum / values.length;
 }
 
-/** A quotient with four digits after the point, halves away from zero. */
+/** Formats `sum` / `count` with four decimal places, rounding halves away from zero. */
 function formatQuotient(sum: bigint, count: bigint): string {
   const truncated = (sum * 10_000n) / count;
   const remainder = sum * 10_000n - truncated * count;

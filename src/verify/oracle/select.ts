@@ -9,16 +9,22 @@ import type { VolumeTimeline } from './volume-timeline.ts';
 
 type Select = Extract<Statement, { readonly kind: 'select' }>;
 
-/** From where a statement looks at the volume. */
+/** The snapshot and session context in which a statement reads. */
 export interface ReadSnapshot {
   readonly lsn: Lsn;
-  /** The reader's own transaction, whose changes it sees as well. */
+  /**
+   * The session's open transaction, whose uncommitted changes are also visible. Null if there is
+   * none.
+   */
   readonly ownTxn: TxnId | null;
   /** The session's current database. */
   readonly database: string | null;
 }
 
-/** What a SELECT must answer at a snapshot; null when the statement cannot be judged here. */
+/**
+ * Returns the result that a SELECT must produce at a snapshot, or null if its table is not in the
+ * catalog and it cannot be checked.
+ */
 export function expectedSelectResult(
   timeline: VolumeTimeline,
   select: Select,
@@ -51,7 +57,7 @@ function findTable(
     : null;
 }
 
-/** The page that says what databases there are: the only one of its kind. */
+/** Returns the catalog as of `lsn`. A volume has exactly one catalog page. */
 function catalogAt(timeline: VolumeTimeline, lsn: Lsn): CatalogBody | null {
   for (const [no, { body }] of timeline.initial.pages)
     if (body.kind === 'catalogue') {

@@ -6,10 +6,13 @@ type UndoDelta = Extract<PageDelta, { readonly kind: 'append-undo' | 'end' | 're
 
 const EMPTY_UNDO_BODY: UndoBody = { kind: 'undo', entries: [], ends: [] };
 
-/** Part of the page format: overflow pages are stored in chunks of at most this many. */
+/** The maximum number of overflow pages in a chunk. This is part of the page format. */
 const CHUNK_PAGES = 128;
 
-/** An undo chain after one redo record, computed independently of the storage engine. */
+/**
+ * Returns an undo chain after one redo record is applied, computed independently of the storage
+ * engine.
+ */
 export function applyUndoDelta(body: PageBody, lsn: Lsn, delta: UndoDelta): UndoBody {
   const old = body.kind === 'undo' ? body : EMPTY_UNDO_BODY;
   switch (delta.kind) {

@@ -1,7 +1,10 @@
 import type { Key, Value } from '../../sim/database/ids.ts';
 import type { Column } from '../../sim/database/statements/table.ts';
 
-/** What people see of a value that a row keeps: of a decimal it keeps the digits alone. */
+/**
+ * Converts a stored value to the form that a query returns. A DECIMAL is stored as digits only, so
+ * this inserts the decimal point.
+ */
 export function toDisplayValue(type: Column['type'] | undefined, value: Value): Value {
   if (type?.kind !== 'decimal' || type.scale === 0 || value === null) return value;
   const [digits = '', rest = ''] = `${value}`.replace('-', '').split('.');
@@ -10,7 +13,7 @@ export function toDisplayValue(type: Column['type'] | undefined, value: Value): 
   return `${`${value}`.startsWith('-') ? '-' : ''}${all.slice(0, point)}.${all.slice(point)}${rest}`;
 }
 
-/** A value as SQL writes it in the form that rows keep, to compare with. */
+/** Converts a SQL literal to the form in which rows store it, so that the two can be compared. */
 export function toStoredValue(type: Column['type'] | undefined, value: Key): Key {
   switch (type?.kind) {
     case undefined:
@@ -29,7 +32,10 @@ export function toStoredValue(type: Column['type'] | undefined, value: Key): Key
   }
 }
 
-/** Each part of a date with all its digits; `fraction` is null where a day alone is kept. */
+/**
+ * Zero-pads each part of a date or time. `fraction` is the number of fractional second digits, or
+ * null for a DATE column.
+ */
 export function normalizeDateTime(text: string, fraction: number | null): string {
   const [year = '', month, day, hour, minute, second, rest = ''] = text.match(/\d+/g) ?? [];
   const padTwo = (part = '0'): string => part.padStart(2, '0');

@@ -1,3 +1,13 @@
+/**
+ * The oracle is a reference model of the volume, which the invariant checker uses to compute
+ * expected pages and query results. It derives everything from the redo log (SIGMOD'17 §3.2) and
+ * has no segments, caches or quorums. It is written independently of the storage engine, so that
+ * the two do not share bugs.
+ *
+ * `VolumeTimeline` holds the log of one volume epoch. It builds pages with `apply-redo.ts` and
+ * tracks row versions in a `RowVersionStore`. `select.ts` evaluates a SELECT against those
+ * versions.
+ */
 import type { GroupId, LogRecord } from '../../sim/aurora/volume/record.ts';
 import type { Lsn, PageNo } from '../../sim/database/ids.ts';
 import type { Page } from '../../sim/database/pages/page.ts';
@@ -5,32 +15,41 @@ import { applyRedo } from './apply-redo.ts';
 import { RecordChain } from './chain.ts';
 import { RowVersionStore } from './row-versions.ts';
 
-/** What a volume begins with. */
+/** The volume's starting LSN and pages. */
 export interface InitialVolume {
   readonly firstLsn: Lsn;
   readonly pages: ReadonlyMap<PageNo, Page>;
 }
 
-/** A page's records, and its image after some of them: all of the newest, and one in so many before. */
+/**
+ * A page's redo records and its cached images. `images[i]` is the page after record `i`, or null if
+ * that image was evicted.
+ */
 interface PageHistory {
   base: Page;
   readonly records: LogRecord[];
   readonly images: (Page | null)[];
 }
 
-/** Older images are made again from the last one kept before them: hardly anybody asks. */
+/**
+ * The number of recent images cached per page. Older images are rarely needed, so they are rebuilt
+ * on demand from the nearest earlier checkpoint.
+ */
 const RECENT_IMAGES_CACHED = 32;
 const IMAGE_CHECKPOINT_INTERVAL = 16;
 
 /**
- * The volume as one straight line: every record that counts in one volume epoch, in order. Knows nothing
- * of segments, caches or quorums. A recovery makes a new line out of the surviving part of the old one.
+ * The linear history of the volume in one volume epoch: every record that has not been truncated,
+ * in LSN order. Crash recovery forks a new timeline from the surviving records.
  */
 export class VolumeTimeline {
-  /** The volume epoch whose writer goes on with it. */
+  /** The volume epoch whose writer appends to this timeline. */
   readonly epoch: number;
   readonly initial: InitialVolume;
-  /** Every LSN at which the volume was declared consistent without a record: its start, ends of ranges. */
+  /**
+   * The consistency points that have no redo record: the volume's starting LSN and the end of each
+   * truncation range.
+   */
   readonly declaredPoints: readonly Lsn[];
   readonly log: RecordChain;
   readonly rows: RowVersionStore;
@@ -52,7 +71,7 @@ export class VolumeTimeline {
     this.rows.add(record);
   }
 
-  /** The newest record; where the volume starts when there is none. */
+  /** The LSN of the newest record, or the volume's starting LSN if there are no records. */
   get lastLsn(): Lsn {
     return this.log.lastLsn;
   }
@@ -66,7 +85,7 @@ export class VolumeTimeline {
     return chain;
   }
 
-  /** The last record of a group at or below an LSN. */
+  /** Returns the LSN of a protection group's last record at or below `lsn`. */
   lastGroupLsnUpTo(group: GroupId, lsn: Lsn): Lsn {
     return this.chain(group).lastLsnUpTo(lsn);
   }
@@ -76,18 +95,23 @@ export class VolumeTimeline {
     return record?.lsn === lsn ? record : undefined;
   }
 
-  /** The page's newest record at or below an LSN; its first LSN when it has none. */
+  /**
+   * Returns the LSN of the page's newest record at or below `lsn`, or the page's initial LSN if
+   * there is none.
+   */
   pageLsn(no: PageNo, lsn: Lsn = this.lastLsn): Lsn {
     const { base, records } = this.#pageHistory(no);
     return records[countUpTo(records, lsn) - 1]?.lsn ?? base.lsn;
   }
 
-  /** The page as of an LSN: its first content and every record of it up to there. */
+  /**
+   * Returns the page as of `lsn`: its initial content with all of its records up to `lsn` applied.
+   */
   page(no: PageNo, lsn: Lsn = this.lastLsn): Page {
     const history = this.#pageHistory(no);
     const recordCount = countUpTo(history.records, lsn);
     const { images, records } = history;
-    // The newest image is always there.
+    // The newest cached image is never evicted, so the cache can always be extended from it.
     for (let i = images.length; i < recordCount; i++) {
       const record = records[i];
       if (record === undefined) break;
@@ -98,17 +122,17 @@ export class VolumeTimeline {
     return reconstructPage(history, no, recordCount);
   }
 
-  /** Pages that have content, from the start or since. */
+  /** Returns the numbers of the initial pages and of all pages touched since. */
   pageNumbers(): readonly PageNo[] {
     return [...new Set([...this.initial.pages.keys(), ...this.#pageHistories.keys()])];
   }
 
-  /** Whether the volume was consistent at this LSN: the end of a mini-transaction, or declared so. */
+  /** True if `lsn` is the end of an MTR or one of `declaredPoints`. */
   isConsistencyPoint(lsn: Lsn): boolean {
     return this.declaredPoints.includes(lsn) || this.record(lsn)?.cpl === true;
   }
 
-  /** The last consistency point at or below an LSN. */
+  /** Returns the last consistency point at or below `lsn`. */
   lastConsistencyPoint(lsn: Lsn): Lsn {
     for (let i = this.log.indexAbove(lsn) - 1; ; i--) {
       const record = this.log.at(i);
@@ -117,7 +141,10 @@ export class VolumeTimeline {
     }
   }
 
-  /** What is left of the line when everything in (above, upTo] is annulled; LSNs go on above `upTo`. */
+  /**
+   * Returns a new timeline in which the records in (`above`, `upTo`] are annulled. Its new LSNs
+   * start above `upTo`.
+   */
   fork(epoch: number, above: Lsn, upTo: Lsn): VolumeTimeline {
     const next = new VolumeTimeline(this.initial, epoch, [...this.declaredPoints, upTo]);
     for (const record of this.log.recordsUpTo(above)) next.add(record);
@@ -135,7 +162,9 @@ export class VolumeTimeline {
   }
 }
 
-/** The page after so many of its records, from the last image that was kept at or before it. */
+/**
+ * Rebuilds a page after its first `recordCount` records, starting from the nearest cached image.
+ */
 function reconstructPage(
   { base, records, images }: PageHistory,
   no: PageNo,
@@ -149,7 +178,10 @@ function reconstructPage(
   return page;
 }
 
-/** How many records lie at or below an LSN; most questions are about the newest. */
+/**
+ * Returns the number of records at or below `lsn`. Lookups of the newest record are the most
+ * common, and skip the binary search.
+ */
 function countUpTo(records: readonly LogRecord[], lsn: Lsn): number {
   let high = records.length;
   if ((records[high - 1]?.lsn ?? 0) <= lsn) return high;

@@ -16,10 +16,12 @@ import { actsAtPermille, crashActs, type TimedActs } from './profile-helpers.ts'
 
 const REPLICA = replicaId(0);
 
-/** A permille is a fifth of a millisecond. */
+/** The fixed length of a scripted run. At 200 ms, one unit of `atPermille` is 0.2 ms. */
 export const SCRIPT_LENGTH_MS = [200, 200] as const;
 
-/** Nothing happens but what a profile says. */
+/**
+ * Defaults for a profile that runs only its own acts, with no added load, message loss or healing.
+ */
 export const SCRIPT_ONLY_DEFAULTS = {
   matrixRows: [],
   faults: [],
@@ -28,7 +30,10 @@ export const SCRIPT_ONLY_DEFAULTS = {
   heals: false,
 } as const;
 
-/** One group, a replica to take over, and no load. */
+/**
+ * Returns the settings of a cluster with one protection group, one replica as a failover target,
+ * and no workload.
+ */
 export const idleClusterOverrides = (rng: SeededRng): ClusterOverrides => ({
   groups: 1,
   pagesPerGroup: 31,
@@ -42,7 +47,7 @@ export const idleClusterOverrides = (rng: SeededRng): ClusterOverrides => ({
 export const writerPartitionActs = (hosts: readonly string[], on: boolean): readonly Act[] =>
   hosts.length === 0 ? [] : [{ op: 'partition', from: [INITIAL_WRITER_ID], to: hosts, on }];
 
-/** Acts one after another. */
+/** Builds a sequence of timed acts. Times and waits are in thousandths of the run's length. */
 class ScriptBuilder {
   readonly #rng: SeededRng;
   readonly acts: TimedActs[] = [];
@@ -62,13 +67,13 @@ class ScriptBuilder {
     return this;
   }
 
-  /** So many times in a thousand. */
+  /** Adds the acts with a probability of `permille` / 1,000. */
   maybeAdd(permille: number, ...acts: readonly Act[]): this {
     return this.#rng.chancePermille(permille) ? this.add(...acts) : this;
   }
 }
 
-/** Copies that a write does not reach: one of each zone, or any. */
+/** Picks the storage nodes that will miss a write: either one per zone, or a random subset. */
 const pickMissedHosts = (rng: SeededRng, hosts: readonly string[]): readonly string[] =>
   rng.chancePermille(200)
     ? AZS.flatMap((az) =>
@@ -79,7 +84,10 @@ const pickMissedHosts = (rng: SeededRng, hosts: readonly string[]): readonly str
       )
     : rng.sample(hosts, rng.pick([0, 2, 2, 3, 4, 5]));
 
-/** A few writes that reach some copies each. Returns those that have everything. */
+/**
+ * Adds a few writes that each reach only some segments. Returns the storage nodes that receive all
+ * of them.
+ */
 function addDivergentWrites(
   script: ScriptBuilder,
   rng: SeededRng,
@@ -97,12 +105,16 @@ function addDivergentWrites(
   return complete;
 }
 
-/** What comes between the last write and the crash. */
+/**
+ * Generates the acts between the last write and the writer's crash. `complete` lists the storage
+ * nodes that have every write.
+ */
 type BeforeCrashActs = (rng: SeededRng, complete: readonly string[]) => readonly Act[];
 
 /**
- * Writes that reach some copies each, none of which may ask another. Then the writer crashes, mostly with those that
- * have everything, and now and then whoever came after it.
+ * Returns a script that makes the segments diverge: each write reaches only some of them, and
+ * gossip is usually blocked. The writer then crashes, usually along with the storage nodes that
+ * have every write. In some runs, the next writer crashes too.
  */
 const divergenceScript =
   (beforeCrash: BeforeCrashActs = () => []) =>
@@ -129,13 +141,13 @@ const divergenceScript =
     return script.acts.flat();
   };
 
-/** A member is replaced, mostly one that has everything. */
+/** Replaces a segment, choosing one that has every write if there is one. */
 const replaceMember: BeforeCrashActs = (rng, complete) => {
   const target = rng.pick(complete) ?? segmentId(0, rng.pick(SLOTS) ?? 'a');
   return [{ op: 'replace', target, reason: 'hot' }];
 };
 
-/** A zone goes and is given up for long. */
+/** Crashes a zone and declares the outage long-term, which changes the write quorum to 3 of 4. */
 const loseZoneLongTerm: BeforeCrashActs = (rng) => {
   const az = rng.pick(AZS) ?? 'C';
   return [
@@ -144,7 +156,10 @@ const loseZoneLongTerm: BeforeCrashActs = (rng) => {
   ];
 };
 
-/** Copies that differ when the writer crashes, in all the ways in which a quorum can be counted. */
+/**
+ * Profiles in which the segments have diverged when the writer crashes. Each uses a different
+ * quorum configuration.
+ */
 export const DIVERGENCE_PROFILES: readonly FaultProfile[] = [
   {
     ...SCRIPT_ONLY_DEFAULTS,

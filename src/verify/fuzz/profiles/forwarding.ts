@@ -7,7 +7,10 @@ import type { FaultProfile } from './profile.ts';
 
 const table = { database: 'shop', table: 'orders' } as const;
 
-/** Few rows, so that sessions meet, and below those that others keep locked for ever. */
+/**
+ * The keys that the sessions write. There are few, so that sessions conflict, and they are negative
+ * to avoid rows that other sessions may lock indefinitely.
+ */
 const KEY_RANGE = [-3, -1] as const;
 
 const READ_ROWS: Statement = {
@@ -32,7 +35,10 @@ function randomWrite(rng: SeededRng): Statement {
   };
 }
 
-/** A session writes through its replica and reads at once; after a failure it rolls back. */
+/**
+ * Generates a session that writes through a replica and immediately reads back. A final ROLLBACK
+ * ends any transaction that an error left open.
+ */
 function forwardingSessionActs(rng: SeededRng, replicas: number): readonly Act[] {
   const sessionIndex = rng.below(6);
   const level = rng.pick(['eventual', 'session', 'global'] as const);
@@ -91,6 +97,7 @@ export const FORWARDING_PROFILE: FaultProfile = {
     f.toggleSlowNode,
   ],
   faultCount: [1, 6],
-  // Each of the ten may take a minute to time out, one after the other.
+  // Each of the ten session scripts may take a minute to time out, and they can wait for each
+  // other.
   recoveryTimeoutUs: seconds(630),
 };

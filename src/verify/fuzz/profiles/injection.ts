@@ -7,7 +7,10 @@ import * as f from '../faults.ts';
 import type { SeededRng } from '../seeded-rng.ts';
 import type { FaultProfile } from './profile.ts';
 
-/** Sessions of their own: others may be waiting for a row. */
+/**
+ * Sends one statement to a random instance. It uses dedicated session IDs, because other sessions
+ * may be blocked on a row lock.
+ */
 const statementActs = (
   rng: SeededRng,
   cluster: ClusterConfig,

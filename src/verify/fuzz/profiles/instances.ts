@@ -10,7 +10,7 @@ import {
   type TimedActs,
 } from './profile-helpers.ts';
 
-/** Trouble with whoever writes and reads: F9 to F12. */
+/** Profiles for failures of the writer and the replicas (rows F9 to F12 of the fault matrix). */
 export const INSTANCE_PROFILES: readonly FaultProfile[] = [
   {
     id: 'writer-crash',
@@ -96,7 +96,7 @@ export const INSTANCE_PROFILES: readonly FaultProfile[] = [
       ];
       const hosts = f.storageHostIds(cluster);
       const restoreActs = hosts.map((target): Act => ({ op: 'restore', target }));
-      // Gossip would fill the holes before anybody recovers.
+      // Usually block gossip, which would otherwise fill the gaps before crash recovery starts.
       const blockGossip: Act = {
         op: 'partition',
         from: hosts,

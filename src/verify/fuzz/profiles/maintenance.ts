@@ -3,7 +3,10 @@ import * as f from '../faults.ts';
 import type { FaultProfile } from './profile.ts';
 import { actsAtPermille, NO_OVERRIDES } from './profile-helpers.ts';
 
-/** Trouble while the volume is looked after: damage, collection, the metadata service, changes of members. */
+/**
+ * Profiles for faults during volume maintenance: page corruption, garbage collection, control plane
+ * outages and membership changes.
+ */
 export const MAINTENANCE_PROFILES: readonly FaultProfile[] = [
   {
     id: 'corruption',

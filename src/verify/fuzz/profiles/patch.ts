@@ -2,7 +2,9 @@ import { INITIAL_WRITER_ID } from '../../../sim/aurora/volume/topology.ts';
 import * as f from '../faults.ts';
 import type { FaultProfile } from './profile.ts';
 
-/** Whoever may be the writer by then. */
+/**
+ * Sends a patch request to every instance, because any of them may be the writer after a failover.
+ */
 const patchWriter: f.FaultGenerator = (_, cluster) =>
   [INITIAL_WRITER_ID, ...f.replicaIds(cluster)].map((target) => ({ op: 'patch', target }));
 
@@ -15,7 +17,7 @@ export const WRITER_PATCH_PROFILE: FaultProfile = {
     detectsFailures: rng.chancePermille(700),
     perSecond: rng.pick([50, 200]),
   }),
-  // A restart takes 100 ms.
+  // Long enough to cover a restart, which takes 100 ms.
   lengthMs: [150, 350],
   script: (rng) => [
     { atPermille: rng.between(20, 300), act: { op: 'patch', target: INITIAL_WRITER_ID } },

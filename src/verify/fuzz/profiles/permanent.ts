@@ -6,7 +6,7 @@ import * as f from '../faults.ts';
 import type { SeededRng } from '../seeded-rng.ts';
 import type { FaultProfile } from './profile.ts';
 
-/** Short repair rounds keep these runs short, since most of them end with a repair. */
+/** Shortens the repair rounds to keep the runs short, because most of them end with a repair. */
 const fastRepairOverrides = (rng: SeededRng): ClusterOverrides => ({
   source: 'sql',
   hostsPerZone: rng.pick([2, 3, 4, 4]),
@@ -31,7 +31,7 @@ const failInstance: f.FaultGenerator = (rng, cluster) => {
   return [rng.chancePermille(700) ? { op: 'crash', target } : { op: 'isolate', target, on: true }];
 };
 
-/** The writer's zone fails as often as the other two together. */
+/** Crashes or partitions one zone. Half of the time it is zone A, where the initial writer runs. */
 const failZone: f.FaultGenerator = (rng) => {
   const az = rng.chancePermille(250) ? 'A' : (rng.pick(AZS) ?? 'A');
   return [
@@ -60,7 +60,10 @@ const TRANSIENT_FAULTS: readonly f.FaultGenerator[] = [
   ],
 ];
 
-/** Liveness without healing, as in TigerBeetle's simulator: some faults stay for good, and L6 demands progress. */
+/**
+ * Profiles that test liveness without healing, as in TigerBeetle's simulator. Some faults are
+ * permanent, and liveness property L6 requires progress despite them.
+ */
 export const PERMANENT_FAULT_PROFILES: readonly FaultProfile[] = [
   {
     id: 'az-plus-one',

@@ -8,7 +8,7 @@ import type { FaultProfile } from './profile.ts';
 
 export type TimedActs = readonly { readonly atPermille: number; readonly act: Act }[];
 
-/** Hosts that carry some places of one group: what a quorum depends on. */
+/** Returns the storage nodes that initially hold the given slots of a random protection group. */
 function hostsOfSlots(
   rng: SeededRng,
   cluster: ClusterConfig,
@@ -24,7 +24,7 @@ export const actsAtPermille = (atPermille: number, acts: readonly Act[]): TimedA
 export const crashActs = (targets: readonly ActorId[]): readonly Act[] =>
   targets.map((target) => ({ op: 'crash', target }));
 
-/** A whole zone goes, and perhaps some copies more. */
+/** Returns a script that crashes one zone plus `extraHosts` storage nodes in other zones. */
 export function crashZonePlusHosts(extraHosts: number): NonNullable<FaultProfile['script']> {
   return (rng, cluster) => {
     const az = rng.pick(AZS) ?? 'C';
@@ -37,7 +37,10 @@ export function crashZonePlusHosts(extraHosts: number): NonNullable<FaultProfile
   };
 }
 
-/** So many places of one group go at once. */
+/**
+ * Returns a script that simultaneously fails the storage nodes of `count` segments in one
+ * protection group.
+ */
 export function failSegmentHosts(
   count: number,
   op: 'crash' | 'lose' | 'isolate',

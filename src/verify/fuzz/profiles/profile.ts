@@ -6,7 +6,10 @@ import type { ClusterOverrides } from '../cluster.ts';
 import type { FaultGenerator } from '../faults.ts';
 import type { SeededRng } from '../seeded-rng.ts';
 
-/** What nobody claims when a group has lost what only the backup has. */
+/**
+ * The invariants that are not guaranteed once a protection group has lost data that survives only
+ * in the backup.
+ */
 export const INVARIANTS_BROKEN_BY_DATA_LOSS: readonly string[] = [
   'I12',
   'I13',
@@ -15,35 +18,51 @@ export const INVARIANTS_BROKEN_BY_DATA_LOSS: readonly string[] = [
   ...RULES_REQUIRING_DURABILITY,
 ];
 
-/** A kind of trouble: what the cluster is like, what goes wrong, and what is promised nevertheless. */
+/**
+ * A class of fuzz schedules: the cluster settings, the faults to inject, and the guarantees that
+ * must still hold.
+ */
 export interface FaultProfile {
   readonly id: string;
   readonly title: string;
   readonly says: string;
-  /** The rows of the fault matrix that it plays. */
+  /**
+   * The rows of the fault matrix (see docs/verification.md) that this profile covers, such as `F9`.
+   */
   readonly matrixRows: readonly string[];
   readonly overrides: (rng: SeededRng) => ClusterOverrides;
-  /** What may go wrong, each as often as it stands here. */
+  /** The faults to pick from at random. Listing a fault more than once increases its weight. */
   readonly faults: readonly FaultGenerator[];
-  /** How many of them a schedule has. */
+  /** The range for the number of random faults in a schedule. */
   readonly faultCount: readonly [min: number, max: number];
-  /** How long the trouble lasts, in milliseconds. */
+  /** The range for the length of the fault phase, in milliseconds. */
   readonly lengthMs?: readonly [min: number, max: number];
-  /** What always happens, as a share of the time of trouble in thousandths. */
+  /**
+   * Generates acts that every schedule includes. `atPermille` is an act's time, in thousandths of
+   * the fault phase.
+   */
   readonly script?: (
     rng: SeededRng,
     cluster: ClusterConfig,
   ) => readonly { readonly atPermille: number; readonly act: Act }[];
-  /** Faults that healing leaves in place. L6 is then demanded instead of L1 to L5. */
+  /**
+   * Generates faults that are never healed. If set, liveness property L6 is required instead of L1
+   * to L5.
+   */
   readonly permanentFaults?: FaultGenerator;
-  /** Whether it says all that happens: no load and no healing is added. */
+  /** If true, the schedule contains only the profile's own acts, with no added load or healing. */
   readonly scriptOnly?: boolean;
-  /** How long everything may take to be well again; 30 s without it. */
+  /** The time that the cluster has to recover after healing. Defaults to 30 seconds. */
   readonly recoveryTimeoutUs?: Micros;
-  /** Invariants and promises of liveness that these faults may break, because nobody claims otherwise. */
+  /**
+   * The IDs of the invariants and liveness properties that are not guaranteed under these faults.
+   */
   readonly ignoredInvariants?: readonly string[];
-  /** False when what was lost does not come back, so that no progress is promised. */
+  /** If false, the faults are not healed and liveness is not checked. Defaults to true. */
   readonly heals?: boolean;
-  /** Its faults spare the writer and every write quorum, so commit stalls are checked against their bound. */
+  /**
+   * If set, commit stalls are checked against their bound. The faults must leave the writer and
+   * every write quorum intact.
+   */
   readonly boundsCommitStalls?: true;
 }

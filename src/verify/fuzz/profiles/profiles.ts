@@ -1,3 +1,12 @@
+/**
+ * The registry of fault profiles. Each `FaultProfile` (see `profile.ts`) describes one class of
+ * random schedules.
+ *
+ * `storage.ts`, `instances.ts` and `maintenance.ts` cover the fault matrix in docs/verification.md.
+ * `rare.ts`, `targeted.ts` and `divergence.ts` script sequences that random faults rarely produce.
+ * The `users` folder simulates SQL console sessions, and the remaining profiles each stress one
+ * feature, such as write forwarding or patching.
+ */
 import * as f from '../faults.ts';
 import { FORWARDING_PROFILE } from './forwarding.ts';
 import { FAULT_INJECTION_PROFILE } from './injection.ts';
@@ -16,14 +25,14 @@ import { TABLE_DDL_PROFILE } from './tables.ts';
 import { TARGETED_PROFILES } from './targeted.ts';
 import { USER_SESSION_PROFILES } from './users/user-profiles.ts';
 
-/** Every kind of trouble by itself, in the order of the fault matrix. */
+/** The profiles that each test one type of failure, in the order of the fault matrix. */
 const FAULT_MATRIX_PROFILES: readonly FaultProfile[] = [
   ...STORAGE_PROFILES,
   ...INSTANCE_PROFILES,
   ...MAINTENANCE_PROFILES,
 ];
 
-/** All that can go wrong and come back. */
+/** All faults from which the cluster can recover without data loss. */
 const RECOVERABLE_FAULTS = [
   ...new Set(
     FAULT_MATRIX_PROFILES.filter(
@@ -64,14 +73,17 @@ const OVERLOAD_PROFILE: FaultProfile = {
   faults: [...FORWARDING_PROFILE.faults, ...WRITER_PATCH_PROFILE.faults],
 };
 
-/** Those that seeds play by turns: another one here would give every seed another schedule. */
+/**
+ * The profiles that `all` assigns to seeds round-robin. Adding a profile here changes which
+ * schedule each seed produces.
+ */
 export const ROUND_ROBIN_PROFILES: readonly FaultProfile[] = [
   ...FAULT_MATRIX_PROFILES,
   ...RARE_FAULT_PROFILES,
   SWARM_PROFILE,
 ];
 
-/** Every profile that has a name. */
+/** All profiles that can be selected by ID. */
 export const FAULT_PROFILES: readonly FaultProfile[] = [
   ...ROUND_ROBIN_PROFILES,
   TABLE_DDL_PROFILE,

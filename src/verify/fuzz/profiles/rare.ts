@@ -31,7 +31,7 @@ const RARE_TIMINGS_PROFILE: FaultProfile = {
     perSecond: rng.pick([60, 100]),
   }),
   lengthMs: [250, 700],
-  // Two copies may be lost for good, and no more: nobody promises progress after that.
+  // Destroy at most two storage nodes, because progress is not guaranteed beyond that.
   script: (rng, cluster) => [
     ...actsAtPermille(rng.between(10, 300), f.replaceSegment(rng, cluster)),
     ...actsAtPermille(rng.between(200, 700), f.toggleControlPlane(rng, cluster)),
@@ -58,7 +58,10 @@ const partitionBothWays = (from: readonly ActorId[], to: readonly ActorId[]): re
   { op: 'partition', from: to, to: from, on: true },
 ];
 
-/** A member is replaced that the control plane cannot tell: it stays, asks, goes down and comes back. */
+/**
+ * Replaces a segment while its storage node is partitioned from the control plane, so the old
+ * segment keeps acting as a member. The node may then restart or be destroyed.
+ */
 function staleMemberScript(rng: SeededRng, { hostsPerZone }: ClusterConfig): TimedActs {
   const slot = rng.pick(SLOTS) ?? 'a';
   const host = initialHostOf(hostsPerZone, 0, slot);
@@ -80,7 +83,10 @@ function staleMemberScript(rng: SeededRng, { hostsPerZone }: ClusterConfig): Tim
   ];
 }
 
-/** The hosts of a zone are not heard by the control plane, which asks them again to carry a member. */
+/**
+ * Blocks messages from one zone's storage nodes to the control plane during a segment replacement,
+ * so the control plane has to repeat its request to host the new segment.
+ */
 function oneWayPartitionScript(rng: SeededRng, { hostsPerZone }: ClusterConfig): TimedActs {
   const slot = rng.pick(SLOTS) ?? 'a';
   const zone = zoneOfHost(initialHostOf(hostsPerZone, 0, slot));
@@ -97,7 +103,9 @@ function oneWayPartitionScript(rng: SeededRng, { hostsPerZone }: ClusterConfig):
   ];
 }
 
-/** A host comes back that no peer can be heard from, and what it has is damaged. */
+/**
+ * Restarts a storage node while it is partitioned from its peers, then corrupts some of its pages.
+ */
 function isolatedCorruptHostScript(
   rng: SeededRng,
   { hostsPerZone, pagesPerGroup }: ClusterConfig,
@@ -122,7 +130,10 @@ function isolatedCorruptHostScript(
   ];
 }
 
-/** A replica that hears nothing reads on, until what it would need has been collected. */
+/**
+ * Partitions a replica from the other instances and the control plane, then reads from it after the
+ * page versions that it needs may have been garbage collected.
+ */
 function isolatedReplicaScript(rng: SeededRng, cluster: ClusterConfig): TimedActs {
   const others = [
     INITIAL_WRITER_ID,
@@ -145,7 +156,8 @@ const STALE_MEMBERS_PROFILE: FaultProfile = {
   overrides: (rng) => ({
     hostsPerZone: 3,
     groups: 1,
-    // Nobody replaces what was lost by itself here: a lost host may carry no other group's member.
+    // Automatic repair is off in this profile, so a destroyed storage node must not hold a segment
+    // of a second protection group.
     maxGroups: 1,
     pagesPerGroup: 31,
     replicas: rng.between(1, 2),
@@ -195,8 +207,8 @@ const LONG_WRITER_OUTAGE_PROFILE: FaultProfile = {
 };
 
 /**
- * What is rare by itself, done on purpose. Left out of the swarm: hosts are lost here, and every run takes
- * long.
+ * Profiles that force situations that rarely arise at random. They are excluded from the swarm
+ * profile because they destroy storage nodes and take long to run.
  */
 export const RARE_FAULT_PROFILES: readonly FaultProfile[] = [
   RARE_TIMINGS_PROFILE,

@@ -7,7 +7,7 @@ import * as f from '../faults.ts';
 import type { SeededRng } from '../seeded-rng.ts';
 import type { FaultProfile } from './profile.ts';
 
-/** The table of the built-in workload. */
+/** The table that the built-in workload uses. */
 const table = { database: 'shop', table: 'orders' };
 const SCAN: Statement = { kind: 'select', table, columns: 'all', where: [], limit: null };
 const REPLICA_STATUS_QUERY: Statement = {
@@ -16,7 +16,10 @@ const REPLICA_STATUS_QUERY: Statement = {
   select: { ...SCAN, table: { database: 'information_schema', table: 'replica_host_status' } },
 };
 
-/** Each session stays on one replica, so that its transaction spans several faults. */
+/**
+ * Sends statements on one of three sessions. Each session always uses the same replica, so that its
+ * transaction can span several faults.
+ */
 function replicaSessionActs(
   rng: SeededRng,
   cluster: ClusterConfig,

@@ -22,7 +22,7 @@ export const ENGINE_RESTARTS_PROFILE: FaultProfile = {
   says: 'Database engines crash under load and keep their buffer caches, while redo records are lost, read replicas are partitioned, and failovers happen.',
   matrixRows: [],
   overrides: (rng) => ({ source: 'sql', detectsFailures: rng.chancePermille(500), perSecond: 300 }),
-  // A restart takes 100 ms.
+  // Long enough to cover a restart, which takes 100 ms.
   lengthMs: [200, 500],
   faults: [
     ...[crashEngine, crashEngine, crashEngine, crashEngine, f.promoteReplica, f.setMessageLoss],

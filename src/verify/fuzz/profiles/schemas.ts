@@ -6,9 +6,9 @@ import * as f from '../faults.ts';
 import type { SeededRng } from '../seeded-rng.ts';
 import type { FaultProfile } from './profile.ts';
 
-/** The table of the built-in workload. */
+/** The table that the built-in workload uses. */
 const table = { database: 'shop', table: 'orders' };
-/** Few, so that statements often name one that is there. */
+/** The list is short so that statements often refer to a column that already exists. */
 const COLUMNS = ['a', 'b', 'c', 'd'] as const;
 
 const sqlAct = (session: number, endpoint: ActorId, statements: readonly Statement[]): Act => ({
@@ -35,7 +35,7 @@ function randomWrite(rng: SeededRng): Statement {
     { column: 'id', is: '<', value: from + 60 },
   ] as const;
   const column = rng.pick(COLUMNS);
-  // Enough to split a leaf.
+  // Insert up to nine rows, which is enough to split a leaf page.
   const rows = Array.from({ length: rng.between(1, 9) }, (_, i) => [from + i, 'knot']);
   return rng.pick<Statement>([
     { kind: 'insert', table, columns: null, rows, onDuplicate: 'replace' },
@@ -47,7 +47,7 @@ function randomWrite(rng: SeededRng): Statement {
 
 const SELECT_ALL: Statement = { kind: 'select', table, columns: 'all', where: [], limit: null };
 
-/** A transaction that is under way while the table is altered. */
+/** Runs a write transaction concurrently with an ALTER TABLE. */
 const writeDuringAlter: f.FaultGenerator = (rng, cluster) => [
   sqlAct(rng.between(109, 110), CLUSTER_ENDPOINT, [
     { kind: 'begin' },
@@ -60,7 +60,10 @@ const writeDuringAlter: f.FaultGenerator = (rng, cluster) => [
   ...addColumns(rng, cluster),
 ];
 
-/** Reads once more at the view that the session has had since its last turn, and takes a new one. */
+/**
+ * On each instance, reads again from the session's open read view, then ends that transaction and
+ * reads from a new view.
+ */
 const readOnEveryInstance: f.FaultGenerator = (rng, cluster) =>
   [CLUSTER_ENDPOINT, ...f.replicaIds(cluster)].map((endpoint, i) =>
     sqlAct(111 + i, endpoint, [

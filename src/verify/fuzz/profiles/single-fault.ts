@@ -9,15 +9,17 @@ export const SINGLE_FAULT_PROFILE: FaultProfile = {
   matrixRows: [],
   overrides: (rng) => ({
     steadyLoad: true,
-    // With more slow operations than this, the load alone would saturate the disks.
+    // If slow disk operations were more frequent than this, the workload alone would saturate the
+    // disks.
     tailPpm: rng.pick([0, 0, 10_000]),
-    // Shorter than the suspicion timeout: a slow disk that gets its segment replaced would be a second fault.
+    // Keep this below the timeout for suspecting a segment. Replacing a segment because of a slow
+    // disk would be a second fault.
     tailUs: millis(4),
     quorumModel: rng.pick(['4/6', '4/6', '4/6', 'full-tail']),
   }),
   lengthMs: [250, 500],
   script(rng, cluster) {
-    // Drawn by kind first: most faults would otherwise be those of storage nodes.
+    // Pick the kind of fault first. A uniform pick would mostly yield storage node faults.
     const faults = listSingleFaults(cluster).filter((fault) =>
       isProgressGuaranteed({ ...cluster, mutations: [] }, fault),
     );

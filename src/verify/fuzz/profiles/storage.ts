@@ -2,7 +2,7 @@ import * as f from '../faults.ts';
 import { type FaultProfile, INVARIANTS_BROKEN_BY_DATA_LOSS } from './profile.ts';
 import { crashZonePlusHosts, failSegmentHosts, NO_OVERRIDES } from './profile-helpers.ts';
 
-/** Trouble with storage and what carries its messages: F1 to F8, in the order of the fault matrix. */
+/** Profiles for storage and network failures (rows F1 to F8 of the fault matrix, in order). */
 export const STORAGE_PROFILES: readonly FaultProfile[] = [
   {
     id: 'network',

@@ -6,7 +6,10 @@ import type { FaultProfile } from './profile.ts';
 
 const TABLE_NAMES = ['orders', 'left', 'right'] as const;
 
-/** The workload goes on in a table that has come back. */
+/**
+ * Uses the columns of the workload's table, so that the workload can continue after `orders` is
+ * recreated.
+ */
 const createTable = (table: string): Statement => ({
   kind: 'create-table',
   name: { database: 'shop', table },
@@ -37,7 +40,10 @@ function randomStatement(rng: SeededRng): Statement {
   }
 }
 
-/** Tables come, are filled, emptied and dropped, with readers and writers in between. */
+/**
+ * Generates one session that creates, fills, truncates and drops tables, and another that reads
+ * them in a transaction.
+ */
 const churnTables: f.FaultGenerator = (rng, cluster) => {
   const statements = Array.from({ length: rng.between(2, 5) }, () => randomStatement(rng));
   const readEndpoint = rng.pick([INITIAL_WRITER_ID, ...f.replicaIds(cluster)]) ?? INITIAL_WRITER_ID;

@@ -24,7 +24,7 @@ import {
 import type { FaultProfile } from './profile.ts';
 import { actsAtPermille, type TimedActs } from './profile-helpers.ts';
 
-/** Some copies miss the next message, whatever it is; nobody has to mend that. */
+/** Drops the next message to some segments, then writes. The fault needs no healing. */
 function dropOneMessageScript(rng: SeededRng): TimedActs {
   const missed = rng.sample(SLOTS, rng.below(7));
   const lost = missed.map((slot): Act => ({ op: 'drop-next', target: segmentId(0, slot) }));
@@ -67,7 +67,10 @@ const OPEN_READ_STATEMENTS: readonly Statement[] = [
   },
 ];
 
-/** Somebody looks once and leaves the transaction open, or the object store hears nothing. */
+/**
+ * May delay garbage collection in two ways: by leaving a read transaction open on a replica, and by
+ * making the object store unreachable.
+ */
 function delayGcScript(rng: SeededRng, cluster: ClusterConfig): TimedActs {
   const partitionStore: Act = {
     op: 'partition',
@@ -96,8 +99,9 @@ const partitionWriterFromHosts: f.FaultGenerator = (rng, cluster) =>
 const clientRequest: f.FaultGenerator = (rng, cluster) => [randomRequest(rng, cluster)];
 
 /**
- * Trouble in an order that random schedules seldom come to; who, when and how many is drawn. Runs are short, so that
- * many can be tried and the ones that fail can be told.
+ * Profiles that script fault sequences that random schedules rarely produce. The targets, times and
+ * counts are still random. Runs are short, so that many can be tried and failures are easy to
+ * explain.
  */
 export const TARGETED_PROFILES: readonly FaultProfile[] = [
   ...DIVERGENCE_PROFILES,

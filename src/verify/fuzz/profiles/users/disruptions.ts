@@ -5,13 +5,13 @@ import type { ActorId } from '../../../../sim/engine/effect.ts';
 import * as f from '../../faults.ts';
 import type { SeededRng } from '../../seeded-rng.ts';
 
-/** A fault, and the acts that end it. */
+/** Generates the acts that start a fault and the acts that end it. */
 export type Disruption = (
   rng: SeededRng,
   cluster: ClusterConfig,
 ) => { readonly start: readonly Act[]; readonly end: readonly Act[] };
 
-/** No script uses this session, so it never waits for a row. */
+/** No session script uses this session, so it is never blocked on a row lock. */
 const ADMIN_SESSION = 110;
 
 const randomReplica = (rng: SeededRng, cluster: ClusterConfig): ActorId =>
@@ -44,7 +44,10 @@ export const restartWriter: Disruption = () => {
   return { start: [...start, ...end], end: [] };
 };
 
-/** The old writer misses the failover, so it keeps serving the clients that still reach it. */
+/**
+ * Fails over while the old writer is partitioned, so the old writer keeps serving the clients that
+ * can still reach it.
+ */
 export const promoteBehindPartition: Disruption = (rng, cluster) => {
   const { start, end } = isolateAndReconnect(INITIAL_WRITER_ID);
   return { start: [...start, ...f.promoteReplica(rng, cluster)], end };
@@ -66,13 +69,16 @@ export const alterSystemCrash: Disruption = (rng) => {
   };
 };
 
-/** Only the writer accepts a patch, whichever instance that is by now. */
+/** Sends a patch request to every instance. Only the current writer accepts it. */
 export const patchWriter: Disruption = (_, cluster) => ({
   start: f.allInstanceIds(cluster).map((target) => ({ op: 'patch', target })),
   end: [],
 });
 
-/** Forwarded statements reach the writer, but their answers are lost. */
+/**
+ * Blocks messages from the writer to the replicas, so forwarded statements execute but their
+ * replies are lost.
+ */
 export const dropForwardedReplies: Disruption = (_, cluster) => {
   const link = { op: 'partition', from: [INITIAL_WRITER_ID], to: f.replicaIds(cluster) } as const;
   return { start: [{ ...link, on: true }], end: [{ ...link, on: false }] };

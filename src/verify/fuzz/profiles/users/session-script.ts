@@ -3,7 +3,10 @@ import type { SeededRng } from '../../seeded-rng.ts';
 
 const table = { database: 'shop', table: 'orders' } as const;
 
-/** Few rows, so that sessions conflict. They lie below the rows of the built-in workload. */
+/**
+ * Sessions use keys from 1 to this value, below the built-in workload's keys. The range is small so
+ * that sessions conflict.
+ */
 const MAX_KEY = 6;
 
 /** Reads every row that the sessions write. */
@@ -15,7 +18,7 @@ export const SELECT_ALL_SESSION_ROWS: Statement = {
   limit: null,
 };
 
-/** Values hardly ever repeat, so a read shows which write it saw. */
+/** Generates a write with a nearly unique value, so that a read reveals which write it saw. */
 function randomWrite(rng: SeededRng): Statement {
   const key = rng.between(1, MAX_KEY);
   const value = `v${rng.below(100_000)}`;
@@ -34,7 +37,10 @@ function randomWrite(rng: SeededRng): Statement {
   ]);
 }
 
-/** Rarer statements inside a transaction. The DDL commits it. */
+/**
+ * Generates less common statements for use inside a transaction: a savepoint, a locking read, or
+ * DDL (which commits the transaction).
+ */
 const randomRareStatements = (rng: SeededRng): readonly Statement[] =>
   rng.pick<readonly Statement[]>([
     [{ kind: 'savepoint', name: 's' }, randomWrite(rng), { kind: 'rollback-to', name: 's' }],
@@ -47,7 +53,9 @@ function randomTransactionStep(rng: SeededRng): readonly Statement[] {
   return rng.chancePermille(650) ? [randomWrite(rng)] : [SELECT_ALL_SESSION_ROWS];
 }
 
-/** What a user types before a fault, and after it. A transaction usually spans the two. */
+/**
+ * The statements that a user runs before and after a fault. A transaction usually spans both parts.
+ */
 export interface SessionScript {
   readonly beforeFault: readonly Statement[];
   readonly afterFault: readonly Statement[];

@@ -1,6 +1,9 @@
 /**
- * Profiles that do what people do at the SQL console: a few sessions type one statement at a time, keep going after
- * errors, and have transactions open while an instance fails. There is no background load, so seeds are cheap.
+ * Fault profiles that simulate users at the SQL console. A few sessions send one statement at a
+ * time, continue after errors, and have transactions open when an instance fails. There is no
+ * background load, so runs are cheap.
+ *
+ * `session-script.ts` generates the statements, and `disruptions.ts` generates the faults.
  */
 
 import type { Act } from '../../../../sim/aurora/intervention.ts';
@@ -23,13 +26,19 @@ import {
   writerScript,
 } from './session-script.ts';
 
-/** Heartbeats are most of a run's events, so it is as short as it can be. */
+/** The length of a run. It is kept as short as possible, because most events are heartbeats. */
 const LENGTH_MS = 500;
-/** Transactions open within this time, and the first fault strikes. */
+/** Transactions begin and the first fault occurs within this time from the start of the run. */
 const BEGIN_WINDOW_MS = 20;
-/** An instance restarts in 100 ms. Sessions go on before, during and after that. */
+/**
+ * The period in which sessions resume and faults end. An instance restarts in 100 ms, so statements
+ * arrive before, during and after a restart.
+ */
 const FAULT_WINDOW_MS = 200;
-/** Restarts are over by now. A client may still need 100 to 300 ms to look up the writer. */
+/**
+ * When the final reads are sent. Restarts have finished by then, but a client may still need 100 to
+ * 300 ms to look up the writer.
+ */
 const FINAL_READS_MS = 330;
 
 const actsAtMs = (ms: number, acts: readonly Act[]): TimedActs =>
@@ -60,7 +69,10 @@ const sqlAct = (session: number, endpoint: ActorId, statement: Statement): Act =
   text: '',
 });
 
-/** Statements are submitted one by one, so an error does not cancel the rest. */
+/**
+ * Generates the acts of one user's session. Each statement is a separate act, so an error does not
+ * cancel the rest.
+ */
 function userSessionActs(
   rng: SeededRng,
   cluster: ClusterConfig,
@@ -70,7 +82,7 @@ function userSessionActs(
   const [endpoint, script] = user(rng, cluster);
   const acts = (statements: readonly Statement[], target = endpoint) =>
     statements.map((statement) => sqlAct(session, target, statement));
-  // Some users then switch to another endpoint, whatever they have left open.
+  // Some users also switch to another endpoint, even if they still have a transaction open.
   const [otherEndpoint, otherScript] = rng.pick([
     clusterEndpointUser,
     firstWriterUser,
@@ -101,11 +113,15 @@ function disruptionActs(
   const { start, end } = disruption(rng, cluster);
   const startMs = rng.below(withinMs);
   const endMs = rng.between(startMs, rng.pick([startMs + BEGIN_WINDOW_MS, FAULT_WINDOW_MS]));
-  // Shrinking keeps the acts at the end, so it cannot fake a liveness failure by dropping a repair.
+  // Repeat the repair at the end of the run, where shrinking never removes acts. Otherwise
+  // shrinking could drop the repair and cause a false liveness failure.
   return [...actsAtMs(startMs, start), ...actsAtMs(endMs, end), ...actsAtMs(LENGTH_MS, end)];
 }
 
-/** New sessions read at the cluster endpoint and at every instance. The last read keeps the run going for the others. */
+/**
+ * Reads from the cluster endpoint and from every instance in new sessions. One more read at the end
+ * keeps the run going while the others complete.
+ */
 function finalReads(cluster: ClusterConfig): TimedActs {
   const reads = [CLUSTER_ENDPOINT, ...f.allInstanceIds(cluster)].map((endpoint, i) =>
     sqlAct(FIRST_FINAL_SESSION + i, endpoint, SELECT_ALL_SESSION_ROWS),
@@ -115,14 +131,14 @@ function finalReads(cluster: ClusterConfig): TimedActs {
 
 interface UserProfileSpec {
   readonly users: readonly [UserGenerator, ...UserGenerator[]];
-  /** One of these strikes while transactions are open. */
+  /** One of these faults occurs while transactions are open. */
   readonly firstFaults: readonly [d.Disruption, ...d.Disruption[]];
-  /** In some runs, one of these follows. */
+  /** In 40% of runs, one of these faults also occurs. */
   readonly secondFaults: readonly [d.Disruption, ...d.Disruption[]];
   readonly overrides: (rng: SeededRng) => ClusterOverrides;
 }
 
-/** The smallest cluster, with little background work. */
+/** The smallest possible cluster, with no workload and infrequent backups and scrubbing. */
 const QUIET_CLUSTER: ClusterOverrides = {
   source: 'sql',
   steadyLoad: false,
@@ -154,7 +170,7 @@ const createUserProfile = (
       : []),
     ...finalReads(cluster),
   ],
-  // Each session may have to wait for a lock or an idle timeout, several times over.
+  // Each session may have to wait for several lock or idle timeouts in a row.
   recoveryTimeoutUs: seconds(630),
 });
 

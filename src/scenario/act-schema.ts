@@ -27,7 +27,10 @@ function fieldSchema(field: ActFieldSpec): v.GenericSchema {
   return field.includes('anybody') ? v.nullable(nameSchema) : nameSchema;
 }
 
-/** An act of one kind from outside: every field known and in its bounds. */
+/**
+ * Returns the schema that validates an untrusted act with the given `op`. Unknown fields and
+ * out-of-range values are rejected.
+ */
 export function actSchema(op: Act['op']): v.GenericSchema<unknown, Act> {
   const fields = Object.entries(actFieldSpecs(op)).map(([field, fieldType]) => [
     field,

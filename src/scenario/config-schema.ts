@@ -13,7 +13,7 @@ import type { WorkloadConfig } from '../sim/database/workload.ts';
 import { createTableSchema } from './statements/definition-schema.ts';
 import { identifierSchema, rowSchema } from './statements/value-schema.ts';
 
-/** A whole number, brought into its range rather than refused. */
+/** A schema that rounds a number and clamps it to a range instead of rejecting it. */
 const clampedInteger = (min: number, max: number) =>
   v.pipe(
     v.number(),
@@ -22,7 +22,7 @@ const clampedInteger = (min: number, max: number) =>
 
 const ppm = clampedInteger(0, 1_000_000);
 
-/** How much load the built-in workload makes. */
+/** The settings of the built-in workload. */
 export const workloadSchema = v.strictObject({
   on: v.boolean(),
   perSecond: clampedInteger(1, 100_000),
@@ -56,7 +56,7 @@ const detectionSchema = v.strictObject({
   endpointUs: clampedInteger(1_000, 600_000_000),
 }) satisfies v.GenericSchema<unknown, FailureDetectionConfig>;
 
-/** Settings that older files do not have, with what they meant by leaving them out. */
+/** Settings that older files lack. Each defaults to the behavior that those files assumed. */
 const FIELDS_SINCE_ENGINE_2 = {
   duplicatePpm: v.optional(ppm, DEFAULT_CLUSTER_TUNING.duplicatePpm),
   latencyPermille: v.optional(clampedInteger(1, 100_000), DEFAULT_CLUSTER_TUNING.latencyPermille),
@@ -96,8 +96,9 @@ export const FIELDS_SINCE_ENGINE_5 = {
 };
 
 /**
- * Every setting of a cluster, with the range it is brought into. Groups: up to the 128 TiB of a volume in
- * steps of 10 GB. Pages a group: what one space map can count. Replicas: as many as Aurora attaches.
+ * All cluster settings, with the ranges they are clamped to. `groups` is limited by a 128 TiB
+ * volume in 10 GB steps, `pagesPerGroup` by what one space map can track, and `replicas` by
+ * Aurora's maximum.
  */
 export const configSchema = v.strictObject({
   source: v.picklist(['sql', 'records']),

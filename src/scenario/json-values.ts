@@ -1,11 +1,14 @@
-/** Whether a value from outside has fields to look at. */
+/** True if the value is an object other than null or an array. */
 export const isRecord = (value: unknown): value is { readonly [key: string]: unknown } =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
-/** Far more than any run has, and far less than a function that calls itself can bear. */
+/**
+ * The maximum nesting depth of input. It is far above what any run needs, and far below what would
+ * overflow the call stack.
+ */
 const MAX_DEPTH = 40;
 
-/** Whether lists and records stand in each other further than anything here reads. */
+/** True if arrays and objects are nested beyond `MAX_DEPTH`. */
 export function isNestedTooDeeply(value: unknown): boolean {
   let level: object[] = [{ value }];
   for (let depth = 0; depth < MAX_DEPTH && level.length > 0; depth++) {
@@ -18,12 +21,12 @@ export function isNestedTooDeeply(value: unknown): boolean {
   return level.length > 0;
 }
 
-/** Names that reach an object's prototype: nobody's setting is called so. */
+/** Keys that could pollute an object's prototype. No setting has one of these names. */
 const UNSAFE_KEYS: ReadonlySet<string> = new Set(['__proto__', 'constructor', 'prototype']);
 
 /**
- * What `value` says otherwise than `base`, or undefined when nothing. Records are compared field by
- * field, anything else as a whole.
+ * Returns the parts of `value` that differ from `base`, or undefined if there are none. Objects are
+ * compared field by field, and all other values as a whole.
  */
 export function deepDiff(base: unknown, value: unknown): unknown {
   if (!isRecord(base) || !isRecord(value)) {
@@ -35,7 +38,7 @@ export function deepDiff(base: unknown, value: unknown): unknown {
   return changed.length === 0 ? undefined : Object.fromEntries(changed);
 }
 
-/** Whether two plain values say the same, in whatever order their fields were written. */
+/** True if two JSON values are equal, ignoring the order of keys. */
 export function deepEqual(a: unknown, b: unknown): boolean {
   if (Array.isArray(a) && Array.isArray(b))
     return a.length === b.length && a.every((each, i) => deepEqual(each, b[i]));
@@ -44,7 +47,9 @@ export function deepEqual(a: unknown, b: unknown): boolean {
   return [...keys].every((key) => deepEqual(a[key], b[key]));
 }
 
-/** `base` with the changes that `deepDiff` found. The result has no key that could reach a prototype. */
+/**
+ * Returns `base` with a diff from `deepDiff` applied. Skips keys that could pollute a prototype.
+ */
 export function applyDiff(base: unknown, changes: unknown): unknown {
   if (changes === undefined) return base;
   if (!isRecord(base) || !isRecord(changes)) return changes;

@@ -3,12 +3,15 @@ import type { Run } from './run.ts';
 import { SIX_COPIES_PRESET } from './six-copies.ts';
 
 const SEED = 114;
-/** A write begins a moment later, every page it needs is at hand, and a replica lacks one. */
+/**
+ * Where the landing page's run opens: just before a write begins. At this point the writer has
+ * cached every page that the write needs, and the replica is missing one of them.
+ */
 export const LANDING_START_POSITION: Position = { timeUs: 2_450, n: 0 };
-/** One write takes about three seconds to watch. */
+/** The playback speed. At this speed, one write takes about three seconds to watch. */
 export const LANDING_SIM_US_PER_SECOND: Micros = 500;
 
-/** What somebody sees who comes for the first time. */
+/** Returns the run that the landing page shows to a first-time visitor. */
 export const createLandingRun = (): Run => ({
   scenario: SIX_COPIES_PRESET,
   seed: SEED,

@@ -4,7 +4,7 @@ import { seconds } from '../sim/engine/time.ts';
 import { createTimeline } from './open.ts';
 import { DEFAULT_RUN, findPreset } from './presets.ts';
 
-/** Every note of the preset's run, with its time. */
+/** Yields every note of the `latency-check` preset's run, with its time. */
 function* notesUntil(untilUs: number): Generator<readonly [AuroraNote, number]> {
   const scenario = findPreset('latency-check') ?? DEFAULT_RUN.scenario;
   const timeline = createTimeline({ ...DEFAULT_RUN, scenario });
@@ -15,7 +15,10 @@ function* notesUntil(untilUs: number): Generator<readonly [AuroraNote, number]> 
   }
 }
 
-/** For each record, the time from its mini-transaction to the acknowledgement that made it durable. */
+/**
+ * Returns, in ascending order, the time from each record's mini-transaction to the ack that made
+ * the record durable.
+ */
 function latenciesUs(untilUs: number): readonly number[] {
   const issuedAt = new Map<number, number>();
   const latencies: number[] = [];
@@ -33,7 +36,8 @@ it('a healthy commit path takes what its hops add up to', () => {
   const at = (permille: number) =>
     latencies[Math.floor((latencies.length * permille) / 1_000)] ?? 0;
   expect(latencies.length).toBeGreaterThan(900);
-  // Four of six, writer in zone A: the reference is 200,000 samples of the same hops, in microseconds.
+  // The reference values, in microseconds, come from 200,000 samples of the same hops, with a 4 of
+  // 6 quorum and the writer in AZ A.
   for (const [permille, reference] of [
     [500, 1_030],
     [900, 1_270],

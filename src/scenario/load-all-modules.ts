@@ -1,5 +1,6 @@
 /**
- * Fills every `Lazy` slot. Import this for its side effect wherever a run can contain more than the built-in workload.
+ * Loads every lazily loaded (`Lazy`) module. Import this file for its side effect wherever a run
+ * can contain more than the built-in workload.
  */
 
 import './acts/load-rules.ts';

@@ -12,7 +12,7 @@ import { DEFAULT_RUN, findPreset } from './presets.ts';
 
 const at = (ms: number, act: Act): Intervention => ({ at: wholeMicrosecond(millis(ms)), act });
 
-/** A run in which nearly everything happens that can. */
+/** A script that triggers nearly every kind of event. */
 const interventions = [
   at(5, { op: 'crash', target: 'B2' }),
   at(8, { op: 'drop-next', target: 'A2' }),

@@ -4,7 +4,10 @@ import { parseScenarioFile } from './files/file.ts';
 import { decodeLink } from './links/link.ts';
 import { toBase64Url } from './packing/base64url.ts';
 
-/** Few characters when packed, and more than a function that calls itself can follow. */
+/**
+ * Deep enough to overflow the call stack of a recursive parser, although the input compresses to a
+ * short link.
+ */
 const DEPTH = 40_000;
 const NESTED = [
   `${'['.repeat(DEPTH)}${']'.repeat(DEPTH)}`,

@@ -6,8 +6,9 @@ import { type LandmarkPredicate, Timeline } from '../sim/engine/timeline.ts';
 import type { Run } from './run.ts';
 
 /**
- * A run ready to be played from its beginning, with the landmarks that somebody wants. Throws when its
- * volume cannot be built: check runs first.
+ * Creates a seekable timeline positioned at the start of a run. `isLandmark` selects events that
+ * are never evicted from the event cache. Throws if the run's volume cannot be built, so validate
+ * the run first.
  */
 export const createTimeline = (
   { scenario, seed, interventions }: Run,
@@ -22,6 +23,9 @@ export const createTimeline = (
     isLandmark,
   );
 
-/** The same without a past to go back to: for whoever only looks on. */
+/**
+ * Creates a forward-only simulation of a run. Unlike `createTimeline`, it keeps no history to seek
+ * back in.
+ */
 export const createWorld = ({ scenario, seed, interventions }: Run): World =>
   new Kernel(createAuroraModel(scenario.config), seed, interventions);

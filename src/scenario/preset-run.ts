@@ -3,13 +3,17 @@ import { DEMONSTRATIONS } from './demonstrations/demonstrations.ts';
 import { DEFAULT_RUN, findPreset } from './presets.ts';
 import type { Run } from './run.ts';
 
-/** A run as it opens, and where. */
+/** A run and a position in it. */
 export interface PositionedRun {
   readonly run: Run;
   readonly at: Position;
 }
 
-/** What opens under the name of a preset: a demonstration with its script, any other as it is. */
+/**
+ * Returns the run for a preset ID, or undefined if there is no such preset. A demonstration comes
+ * with its own seed, interventions and opening position. Any other preset starts at the beginning
+ * with the default seed.
+ */
 export function findPresetRun(id: string): PositionedRun | undefined {
   const demo = DEMONSTRATIONS.find(({ scenario }) => scenario.id === id);
   if (demo !== undefined) {

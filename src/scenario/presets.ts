@@ -7,8 +7,9 @@ import type { Run, Scenario } from './run.ts';
 import { SIX_COPIES_PRESET } from './six-copies.ts';
 
 /**
- * The named starting points. Links and files store a run as its difference from one of these, so a preset's id and
- * settings never change (the golden links check this). Its title and description may be reworded.
+ * The named starting points for runs. Links and files store a run as a diff against one of these
+ * presets, so a preset's ID and settings must never change (the golden link tests check this). Its
+ * title and description may be reworded.
  */
 
 const metadata = (id: string, title: string, says: string) => ({ id, title, says });
@@ -137,9 +138,8 @@ export const PRESETS: readonly [Scenario, ...Scenario[]] = [
   ...DEMONSTRATIONS.map((demonstration) => demonstration.scenario),
 ];
 
-/** The preset of an id; undefined when there is none. */
 export const findPreset = (id: string): Scenario | undefined =>
   PRESETS.find((preset) => preset.id === id);
 
-/** What opens when nobody asks for anything else. */
+/** The run to open when no other is specified. */
 export const DEFAULT_RUN: Run = { scenario: PRESETS[0], seed: 41, interventions: [] };

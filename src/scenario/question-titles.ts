@@ -1,4 +1,4 @@
-/** What a question of the page asks, and the chapter of the story that has more about it. */
+/** Titles that are shared by a question and the chapter that covers it in more depth. */
 export const QUESTION_TITLES = {
   write: 'What does a write send?',
   reader: 'How far behind are read replicas?',

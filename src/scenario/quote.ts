@@ -3,7 +3,7 @@ const MAX_QUOTE_LENGTH = 60;
 export const truncateText = (text: string): string =>
   text.length > MAX_QUOTE_LENGTH ? `${text.slice(0, MAX_QUOTE_LENGTH)}…` : text;
 
-/** Anything from outside, short enough to be shown. */
+/** Quotes an untrusted value for an error message, truncating it if it is long. */
 export const quoteValue = (value: unknown): string => `"${truncateText(stringify(value))}"`;
 
 function stringify(value: unknown): string {
@@ -11,14 +11,14 @@ function stringify(value: unknown): string {
   try {
     return JSON.stringify(value) ?? String(value);
   } catch {
-    // It has itself in it, or numbers that JSON does not know.
+    // `JSON.stringify` throws on circular references and on BigInt values.
     return typeof value === 'object' ? 'an object' : String(value);
   }
 }
 
 const MAX_NAMES = 16;
 
-/** Names to choose from, not so many that nobody reads them. */
+/** Joins names with commas, listing at most `MAX_NAMES` of them. */
 export const formatTruncatedList = (names: readonly string[]): string =>
   names.length <= MAX_NAMES
     ? names.join(', ')

@@ -6,7 +6,10 @@ import type { Run } from './run.ts';
 import { validateRun } from './validate-run.ts';
 import type { Validated } from './validation.ts';
 
-/** The same seed and interventions under another configuration, or why that cannot be. */
+/**
+ * Returns a run with the same seed and interventions but a new configuration, or an error if that
+ * combination is invalid.
+ */
 export function reconfigureRun(run: Run, config: ClusterConfig): Result<Validated<Run>> {
   const { scenario, seed, interventions } = run;
   const base = basePresetOf(scenario);
@@ -20,7 +23,7 @@ export function reconfigureRun(run: Run, config: ClusterConfig): Result<Validate
   });
 }
 
-/** The configuration of the preset that a run started from, for the engine that plays the run. */
+/** Returns the configuration of the run's base preset, with the run's own engine version. */
 export const presetConfig = ({ scenario }: Run): ClusterConfig => ({
   ...basePresetOf(scenario).config,
   engine: scenario.config.engine,

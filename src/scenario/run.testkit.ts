@@ -7,7 +7,7 @@ import type { LinkContent } from './links/payload.ts';
 import { PRESETS } from './presets.ts';
 import type { Run } from './run.ts';
 
-/** Arbitrary runs, statements and links, as a person could make them. */
+/** Generators of valid runs, statements and links, for property-based tests. */
 
 const preset = fc.constantFrom(...PRESETS);
 const host = fc.constantFrom('A1', 'A2', 'B1', 'B2', 'C1', 'C2');
@@ -179,7 +179,10 @@ export const arbitraryRun: fc.Arbitrary<Run> = fc
     ...rest,
   }));
 
-/** Names that reach an object's prototype are refused, so no look may be called so. */
+/**
+ * Keys that could pollute a prototype are rejected, so they must not be generated as UI setting
+ * names.
+ */
 const key = fc
   .stringMatching(/^[a-z]{1,10}$/)
   .filter((name) => name !== 'prototype' && name !== 'constructor');

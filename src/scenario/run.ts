@@ -1,35 +1,46 @@
+/**
+ * Defines a `Run`: a `Scenario` (the cluster configuration), a random seed and a list of
+ * interventions. The simulation is deterministic, so these three reproduce every event, and they
+ * are what links and files store.
+ *
+ * `presets.ts` lists the named scenarios, `validate-run.ts` builds a run from untrusted input, and
+ * `open.ts` starts simulating one. `acts/` defines the kinds of intervention, and `files/` reads
+ * and writes runs.
+ */
 import type { Intervention } from '../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../sim/aurora/settings/config.ts';
 import { comparePositions, type Position } from '../sim/engine/time.ts';
 
-/** Where a run starts from: a named preset, or a file's own configuration. */
+/** The starting point of a run: a named preset, or a custom configuration from a file. */
 export interface Scenario {
   readonly id: string;
   readonly title: string;
-  /** One sentence: what this scenario is for. */
+  /** A short description of what the scenario shows. */
   readonly says: string;
   readonly config: ClusterConfig;
-  /** How long it plays when nobody says otherwise. */
+  /** The default length of the run, in simulated microseconds. */
   readonly lengthUs: number;
 }
 
-/** Everything that decides what happens: same run, same events, on every machine. */
+/**
+ * Everything that determines a simulation. The same run produces the same events on every machine.
+ */
 export interface Run {
   readonly scenario: Scenario;
-  /** Unsigned 32-bit. */
+  /** The random seed, an unsigned 32-bit integer. */
   readonly seed: number;
-  /** In order of position. */
+  /** The faults and commands to apply, sorted by position. */
   readonly interventions: readonly Intervention[];
 }
 
-/** More acts than this are not read from a link or a file, and not done on the page. */
+/** The maximum number of interventions in a run. It applies to links, files and the UI alike. */
 export const MAX_INTERVENTIONS = 2_000;
 
-/** The interventions at or before a position. */
+/** Returns the interventions at or before a position. */
 export const interventionsUpTo = (run: Run, to: Position): readonly Intervention[] =>
   run.interventions.filter(({ at }) => comparePositions(at, to) <= 0);
 
-/** The same scenario, seed and interventions, played by another engine. */
+/** Returns the same run with a different engine version. */
 export const withEngine = (run: Run, engine: ClusterConfig['engine']): Run => ({
   ...run,
   scenario: { ...run.scenario, config: { ...run.scenario.config, engine } },

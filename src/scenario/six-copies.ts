@@ -2,7 +2,10 @@ import { seconds } from '../sim/engine/time.ts';
 import { BASE_CONFIG, LIGHT_WORKLOAD } from './demonstrations/base-config.ts';
 import type { Scenario } from './run.ts';
 
-/** The preset of the first visit: the page shows it before it has the others. */
+/**
+ * The landing page's preset. It is in its own file so that the page can render before the other
+ * presets have loaded.
+ */
 export const SIX_COPIES_PRESET: Scenario = {
   id: 'six-copies',
   title: 'Six copies',
@@ -14,7 +17,8 @@ export const SIX_COPIES_PRESET: Scenario = {
     hostsPerZone: 2,
     replicas: 1,
     connections: 1,
-    // One leaf fits in no cache: it has to be asked for, and is made from the log.
+    // The cache is too small to hold every leaf page, so one has to be read from storage, which
+    // reconstructs it from the log.
     cachePages: 20,
     workload: { ...LIGHT_WORKLOAD, readPermille: 0, skewPermille: 1_000 },
   },

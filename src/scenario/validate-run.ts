@@ -25,12 +25,15 @@ import { nestedTooDeeplyMessage, type Validated, validateWithSchema } from './va
 import './load-all-modules.ts';
 import { MAX_INTERVENTIONS, type Run, type Scenario } from './run.ts';
 
-/** A run as somebody outside describes it: a preset, and what is different from it. */
+/**
+ * An unvalidated run from a link or file, described as a preset plus its differences from that
+ * preset.
+ */
 export interface RawRun {
   readonly preset: string;
   readonly metadata: unknown;
   readonly changes: unknown;
-  /** The version of the engine that made it. */
+  /** The engine version that the run was created with. */
   readonly engineVersion: number;
   readonly seed: number;
   readonly interventions: readonly RawIntervention[];
@@ -50,7 +53,7 @@ const truncatedString = (maxLength: number) =>
     v.transform((input) => input.slice(0, maxLength)),
   );
 
-/** What a scenario says of itself, beside its configuration. */
+/** A scenario's fields other than its configuration. */
 const metadataSchema = v.strictObject({
   id: truncatedString(60),
   title: truncatedString(60),
@@ -61,7 +64,10 @@ const metadataSchema = v.strictObject({
   ),
 });
 
-/** The run that a description means, or the first thing that is wrong with it. */
+/**
+ * Validates an untrusted run. Returns the run and any adjustments made to it, or the first error
+ * found. If given, `actName` replaces "Action N" in messages.
+ */
 export function validateRun(raw: RawRun, actName?: string): Result<Validated<Run>> {
   if (isNestedTooDeeply(raw)) return err(nestedTooDeeplyMessage('The scenario'));
   const preset = findPreset(raw.preset);
@@ -115,13 +121,19 @@ function validateScenario(
   });
 }
 
-/** The preset's very volume where it says the same: what it begins with is known by that. */
+/**
+ * Reuses the preset's volume object if the two volumes are equal, because a volume's initial
+ * contents are cached by object identity.
+ */
 const reusePresetVolume = (preset: ClusterConfig, config: ClusterConfig): ClusterConfig =>
   deepDiff(preset.volume, config.volume) === undefined
     ? { ...config, volume: preset.volume }
     : config;
 
-/** Whether the data fit: the only way to know is to build the volume, so only a changed one is. */
+/**
+ * Returns an error message if the tables are invalid or do not fit in the volume. Checking this
+ * requires building the volume, so it is skipped if the volume is the same as the preset's.
+ */
 function findVolumeError(preset: ClusterConfig, config: ClusterConfig): string | null {
   const shape = ({ volume, groups, pagesPerGroup }: ClusterConfig) =>
     ({ volume, groups, pagesPerGroup }) as const;
@@ -147,7 +159,8 @@ function validateInterventions(
   }
   const interventions: Intervention[] = [];
   const adjustments: string[] = [];
-  // Only the run can tell which replicas these interventions create.
+  // Which replicas `add-instance` creates is known only at run time, so accept every possible
+  // replica ID as a target.
   const addsInstances = raw.some(({ act }) => isRecord(act) && act['op'] === 'add-instance');
   const maxConfig = addsInstances ? { ...config, replicas: MAX_REPLICAS } : config;
   for (const [index, { at, act }] of raw.entries()) {
@@ -159,7 +172,7 @@ function validateInterventions(
     interventions.push({ at, act: result.value.value });
     adjustments.push(...result.value.adjustments);
   }
-  // Stable, so that those at one position stay in the order in which they were written.
+  // The sort is stable, so interventions at the same position keep their original order.
   const value = interventions.toSorted((a, b) => comparePositions(a.at, b.at));
   return ok({ value, adjustments });
 }
@@ -181,7 +194,9 @@ const instanceIds = ({ replicas }: ClusterConfig): readonly string[] => [
   ...Array.from({ length: replicas }, (_, i) => `R${i + 1}`),
 ];
 
-/** An instance that a failover makes: whether, only the run can tell. */
+/**
+ * Matches the ID of a writer that a failover creates. Whether it exists is known only at run time.
+ */
 const REPLACEMENT_WRITER_PATTERN = /^W[2-9]\d?$/;
 
 function findTargetError(act: Act, config: ClusterConfig): string | null {
@@ -216,7 +231,10 @@ function findNameError(
   return `${quoteValue(target)} is not in this cluster. Valid targets: ${formatTruncatedList(validNames)}.`;
 }
 
-/** Bare records overwrite what the database keeps in their place. */
+/**
+ * Raw redo records would overwrite the database's own pages, so they are allowed only in runs
+ * without SQL.
+ */
 function findRawRecordsError(groups: readonly number[], config: ClusterConfig): string | null {
   if (config.source !== 'records')
     return 'raw redo records can be written only when "source" is "records".';
@@ -226,7 +244,10 @@ function findRawRecordsError(groups: readonly number[], config: ClusterConfig): 
     : `protection group ${unknown} is not in this cluster, which has ${config.groups}, numbered from 0.`;
 }
 
-/** Members a group starts with are `0/c`, later ones `0/g@B4`; groups may come while the volume grows. */
+/**
+ * True if `target` could name a segment. Initial segments have names like `0/c`, and replacements
+ * like `0/g@B4`. The group may be one that is added later, when the volume grows.
+ */
 function isSegmentName(target: string, config: ClusterConfig): boolean {
   const [, group, host] = /^(\d{1,6})\/(?:[a-f]|[a-z]\d{0,3}@([ABC]\d{1,3}))$/.exec(target) ?? [];
   if (group === undefined) return false;

@@ -4,19 +4,18 @@ import { plural } from '../text/format.ts';
 import { deepDiff, isNestedTooDeeply, isRecord } from './json-values.ts';
 import { quoteValue, truncateText } from './quote.ts';
 
-/** A value that was accepted, and what had to be changed for that, one sentence each. */
+/** A value that passed validation, with one sentence for each adjustment made to it. */
 export interface Validated<T> {
   readonly value: T;
   readonly adjustments: readonly string[];
 }
 
-/** For what holds lists within lists without end. */
 export const nestedTooDeeplyMessage = (label: string): string =>
   `${label} is nested too deeply to open.`;
 
 /**
- * Checks a value from outside against a schema that may bring numbers into range. `label` begins the
- * sentences: "The configuration".
+ * Validates an untrusted value against a schema, which may clamp numbers. `label` is the subject of
+ * any messages, such as "The configuration".
  */
 export function validateWithSchema<T>(
   schema: v.GenericSchema<unknown, T>,
@@ -24,7 +23,7 @@ export function validateWithSchema<T>(
   label: string,
 ): Result<Validated<T>> {
   if (isNestedTooDeeply(value)) return err(nestedTooDeeplyMessage(label));
-  // Only the first problem is told, and of the rest there may be a million.
+  // Only the first issue is reported, and a large input could have millions.
   const result = v.safeParse(schema, value, { abortEarly: true });
   if (!result.success) return err(describeIssue(result.issues[0], label));
   return ok({
@@ -37,7 +36,7 @@ function describeIssue(issue: v.BaseIssue<unknown>, label: string): string {
   const path = v.getDotPath(issue);
   const subject = path === null ? label : `${label}: ${quoteValue(path)}`;
   if (issue.expected === 'never') return `${subject} is not a known field.`;
-  // Of a field that is not there, its own name is what is expected.
+  // Valibot reports a missing field as an issue with its key.
   if (issue.path?.at(-1)?.origin === 'key') return `${label} is missing ${quoteValue(path)}.`;
   const received = truncateText(issue.received);
   if (!issue.type.endsWith('_length'))
@@ -67,7 +66,7 @@ function describeExpected({ type, expected }: v.BaseIssue<unknown>): string {
   );
 }
 
-/** One sentence for every number that is no longer what was given. */
+/** Returns one sentence for each value that validation changed. */
 function describeAdjustments(input: unknown, output: unknown, label: string): readonly string[] {
   return changedLeaves(input, deepDiff(input, output), '').map(
     ({ path, from, to }) =>
@@ -82,7 +81,7 @@ interface ChangedLeaf {
 }
 
 function changedLeaves(input: unknown, change: unknown, path: string): readonly ChangedLeaf[] {
-  // What was not given has only been filled in.
+  // A default that was filled in for a missing field is not an adjustment.
   if (input === undefined || change === undefined) return [];
   if (!isRecord(input) || !isRecord(change)) return [{ path, from: input, to: change }];
   return Object.keys(change).flatMap((key) =>

@@ -5,11 +5,17 @@ import {
   type TextSpan,
 } from './text/split-sql.ts';
 
-/** An ALTER TABLE taken apart: the parser knows only some of its forms. */
+/**
+ * An ALTER TABLE statement split into clauses, because the parser library supports only some of its
+ * forms.
+ */
 interface AlterClauses {
-  /** For each added column a statement that adds it alone, with every word at the place where it was typed. */
+  /**
+   * One ALTER TABLE statement per added column. The other clauses are replaced with spaces, so that
+   * error positions match the original text.
+   */
   readonly additions: readonly string[];
-  /** The words of every other clause. */
+  /** The text of each clause that does not add a column. */
   readonly others: readonly string[];
 }
 
@@ -18,7 +24,10 @@ const ADD_PREFIX = /^\s*add\b\s*(?:column\b\s*)?/i;
 const NON_COLUMN_KEYWORD =
   /^\s*(index|key|unique|primary|foreign|fulltext|spatial|constraint|check|partition|if)(?=[\s(`]|$)/i;
 
-/** Null for any other statement, and for one that ends after the table's name. */
+/**
+ * Splits an ALTER TABLE statement into clauses. Returns null if `text` is another kind of statement
+ * or has nothing after the table name.
+ */
 export function splitAlterClauses(text: string): AlterClauses | null {
   const mask = maskQuotesAndComments(text).trimEnd();
   const prefixLength = ALTER_TABLE_PREFIX.exec(mask)?.[0].length;
@@ -38,7 +47,10 @@ export function splitAlterClauses(text: string): AlterClauses | null {
   return { additions, others };
 }
 
-/** The parts of a list in brackets; anything else is one part. */
+/**
+ * Returns the spans of the items in a parenthesized list. Any other text is returned as a single
+ * span.
+ */
 function splitParenthesizedList(mask: string, [from, to]: TextSpan): readonly TextSpan[] {
   const text = mask.slice(from, to).trimEnd();
   return /^\(.*\)$/s.test(text)

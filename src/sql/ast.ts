@@ -1,11 +1,15 @@
-/** A node of the parser's tree. Nothing about it is taken for granted: hostile text shapes it. */
+/**
+ * A node of the parser library's syntax tree. Its fields are `unknown` because the tree is built
+ * from untrusted input.
+ */
 export interface AstNode {
   readonly [field: string]: unknown;
 }
 
 /**
- * Why a statement cannot be taken, as a sentence. Thrown from deep inside a tree and caught once, where
- * the text came in, so that no reader of a node has to pass problems on.
+ * Reports an invalid or unsupported statement, with a message for the user. It can be thrown at any
+ * depth of the syntax tree and is caught once, in `parse-sql.ts`, so that the functions in between
+ * need not propagate errors.
  */
 export class SqlRejectionError extends Error {
   override readonly name = 'Refusal';
@@ -21,7 +25,7 @@ export const rejectUnsupported = (feature: string, suggestion: string): never =>
 export const isAstNode = (value: unknown): value is AstNode =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
-/** A field that must be a node. */
+/** Returns the child node in `field`. Rejects the statement if there is none. */
 export function requireChild(node: AstNode, field: string): AstNode {
   const value = node[field];
   return isAstNode(value)
@@ -29,7 +33,7 @@ export function requireChild(node: AstNode, field: string): AstNode {
     : rejectSql(`This statement is incomplete (missing: ${field}). Check its syntax.`);
 }
 
-/** A field that is a list of nodes, or nothing. */
+/** Returns the nodes listed in `field`, or an empty array if the field is not a list. */
 export function childNodes(node: AstNode, field: string): readonly AstNode[] {
   const value = node[field];
   return Array.isArray(value) ? value.filter(isAstNode) : [];
@@ -40,7 +44,10 @@ export function stringField(node: AstNode, field: string): string | null {
   return typeof value === 'string' ? value : null;
 }
 
-/** What fields of the parser's tree are called in SQL, and what to do without them. */
+/**
+ * Maps a syntax tree field to the name of its SQL feature and a suggested workaround, for error
+ * messages.
+ */
 const UNSUPPORTED_FEATURES: Readonly<
   Record<string, readonly [feature: string, suggestion: string]>
 > = {
@@ -87,8 +94,8 @@ const UNSUPPORTED_FEATURES: Readonly<
 };
 
 /**
- * Refuses whatever a node says beyond the fields that are understood: an unknown feature is named, never
- * passed over in silence.
+ * Rejects the statement if the node has a non-empty field outside `supportedFields`, so that an
+ * unsupported feature is reported by name instead of silently ignored.
  */
 export function rejectUnknownFields(node: AstNode, supportedFields: readonly string[]): void {
   for (const [field, value] of Object.entries(node)) {

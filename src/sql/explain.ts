@@ -1,14 +1,22 @@
 import type { Statement } from '../sim/database/statements/statement.ts';
 import { type AstNode, rejectUnsupported } from './ast.ts';
 
-/** The parser takes EXPLAIN before SELECT alone. */
+/**
+ * The parser library supports EXPLAIN only before SELECT, so EXPLAIN UPDATE and EXPLAIN DELETE need
+ * special handling.
+ */
 const EXPLAIN_BEFORE_DML = /^\s*explain(?=\s+(update|delete)\b)/i;
 
-/** A text without the EXPLAIN that it begins with, as long as before; the same text where that is no help. */
+/**
+ * Replaces the leading EXPLAIN of an UPDATE or DELETE with spaces, which preserves error positions.
+ * Returns any other text unchanged.
+ */
 export const stripExplainPrefix = (text: string): string =>
   text.replace(EXPLAIN_BEFORE_DML, (match) => ' '.repeat(match.length));
 
-/** What the parser would have made of the EXPLAIN that was left out. */
+/**
+ * Wraps a syntax tree in an EXPLAIN node, to restore the keyword that `stripExplainPrefix` removed.
+ */
 export const wrapInExplainNode = (tree: unknown): AstNode => ({ type: 'explain', expr: tree });
 
 export function toExplainStatement(statement: Statement): Statement {

@@ -14,7 +14,7 @@ const SIMULATE = new RegExp(
   'i',
 );
 const REPLICA_FAILURE = /^read replica failure(?: to (?:all|(['"`]?)([^'"`]+)\1))?$/i;
-/** Taken before the delay and after it. */
+/** Matches the optional target disk or node, which may appear before or after the delay range. */
 const DISK_OR_NODE_TARGET = / (?:in )?(disk|node) (\d{1,9})\b/i;
 const CONGESTION = /^disk congestion between (\d+) and (\d+) milliseconds$/i;
 const SECONDS_PER_UNIT: Readonly<Record<string, number>> = {
@@ -24,7 +24,7 @@ const SECONDS_PER_UNIT: Readonly<Record<string, number>> = {
   day: 86_400,
 };
 
-/** What follows ALTER SYSTEM: Aurora's fault injection queries. */
+/** Parses an Aurora fault injection query. `sql` is the text after ALTER SYSTEM. */
 export function parseAlterSystem(sql: string): Statement {
   const crash = CRASH.exec(sql);
   if (crash) {

@@ -15,10 +15,13 @@ import { parseIdentifier, parseTableName } from './parse-primitives.ts';
 const RECREATE_TABLE_HINT = 'create a new table and insert the rows into it';
 const PRIMARY_KEY_HINT = `rows are stored in primary key order, so ${RECREATE_TABLE_HINT}`;
 
-/** What is so anyway. */
+/** Matches ALGORITHM and LOCK clauses that request the existing behavior and can be ignored. */
 const NO_OP_CLAUSE = /^(algorithm ?=? ?(instant|inplace|default)|lock ?=? ?(none|default))$/i;
 
-/** Clauses that add no column, by how they begin, and why there are none. */
+/**
+ * Patterns for the start of each unsupported ALTER TABLE clause, with the explanation shown to the
+ * user.
+ */
 const UNSUPPORTED_CLAUSES: readonly (readonly [pattern: RegExp, reason: string])[] = [
   [/^(add( column)? )?if( not)? exists/i, 'MySQL does not support it either, so leave it out'],
   [/^(add|drop) primary key/i, PRIMARY_KEY_HINT],
@@ -43,7 +46,10 @@ const UNSUPPORTED_CLAUSES: readonly (readonly [pattern: RegExp, reason: string])
   ],
 ];
 
-/** ALTER TABLE, of which each added column has been parsed alone: see `splitAlterClauses`. */
+/**
+ * Converts an ALTER TABLE node whose added columns were each parsed separately (see
+ * `splitAlterClauses`).
+ */
 export function parseAlterTable(node: AstNode): AlterTable {
   const others = Array.isArray(node['others']) ? node['others'].map(String) : [];
   const rejected = others.find((clause) => !NO_OP_CLAUSE.test(clause));

@@ -9,7 +9,10 @@ const OPERATORS: readonly ArithmeticOperator[] = ['+', '-', '*', '/'];
 export const isArithmetic = ({ type, operator }: AstNode): boolean =>
   (type === 'binary_expr' || type === 'unary_expr') && OPERATORS.some((op) => op === operator);
 
-/** Arithmetic as a tree; `parseOperand` reads what stands between its signs. */
+/**
+ * Converts an arithmetic expression to an `ArithmeticExpr` tree, using `parseOperand` for the
+ * leaves.
+ */
 export function parseArithmetic(
   node: AstNode,
   parseOperand: (node: AstNode) => ArithmeticExpr,
@@ -31,7 +34,7 @@ export function parseArithmetic(
     : { op, left: parseSide('left'), right: parseSide('right') };
 }
 
-/** What arithmetic of values alone comes to. */
+/** Evaluates a constant expression. Rejects the statement if the expression refers to a column. */
 export function evaluateConstant(term: ArithmeticExpr, use: 'shown' | 'stored'): Value {
   const value = evaluateArithmetic(term, use, () =>
     rejectSql('A column cannot be used in this expression: use a literal value.'),
@@ -39,7 +42,10 @@ export function evaluateConstant(term: ArithmeticExpr, use: 'shown' | 'stored'):
   return value.ok ? value.value : rejectSql(value.problem);
 }
 
-/** A number with a fraction, digit by digit as text: numbers in a run are whole, so that they are exact. */
+/**
+ * Returns the text of a numeric literal that has a fractional part, or null for any other node.
+ * Decimals are kept as strings to stay exact, because the simulation uses only integer numbers.
+ */
 export function decimalLiteralText(node: AstNode): string | null {
   if (node['type'] !== 'number') return null;
   const text = String(node['value']);

@@ -13,7 +13,10 @@ const FROM = `(?:(?: from| in) ${NAME})?`;
 
 type CaptureGroups = readonly (string | undefined)[];
 
-/** Short statements that the parser lacks, by their words. */
+/**
+ * Patterns for simple statements that the parser library does not support, each with a function
+ * that builds the `Statement`.
+ */
 const STATEMENT_PATTERNS: readonly (readonly [
   pattern: string,
   read: (match: CaptureGroups) => Statement,
@@ -100,7 +103,10 @@ function parseLikePattern(quoted: string | undefined): { readonly like?: string 
   return { like: String(parseLiteral({ type: 'single_quote_string', value })) };
 }
 
-/** What MySQL has and this page has not, by how it begins, and what to do instead. */
+/**
+ * Patterns for the start of MySQL statements that Redoscope does not support, each with a
+ * suggestion for the user.
+ */
 const UNSUPPORTED_STATEMENTS: readonly (readonly [pattern: string, instead: string])[] = [
   ['alter (?!table\\b)\\w+', 'the only supported ALTER is ALTER TABLE … ADD COLUMN'],
   ['rename table', 'create a new table and insert the rows into it'],
@@ -127,7 +133,7 @@ const UNSUPPORTED_MATCHERS = UNSUPPORTED_STATEMENTS.map(([pattern, suggestion]) 
   suggestion,
 }));
 
-/** Whether a statement is read by its words, or refused by them, without the parser. */
+/** True if `parseByRegex` parses or rejects this statement, so the parser library is not needed. */
 export const isHandledByRegex = (sql: string): boolean =>
   REGEX_PARSERS.some((parser) => parser.regex.test(sql)) ||
   UNSUPPORTED_MATCHERS.some(({ prefix }) => prefix.test(sql));

@@ -21,7 +21,7 @@ import { parseValueExpr } from './parse-value-expr.ts';
 export const definedColumnName = (definition: AstNode): string =>
   parseIdentifier(requireChild(definition, 'column')['column'], 'column');
 
-/** One column of CREATE TABLE or ALTER TABLE. */
+/** Parses a column definition in CREATE TABLE or ALTER TABLE. */
 export function parseColumnDefinition(definition: AstNode): ColumnDefinition {
   rejectUnknownFields(definition, [
     'column',
@@ -34,7 +34,8 @@ export function parseColumnDefinition(definition: AstNode): ColumnDefinition {
     'unique',
     'comment',
     'reference_definition',
-    // Unicode has the letters of every character set.
+    // The character set is ignored because text is stored as Unicode, which covers every character
+    // set.
     'character_set',
     'collate',
   ]);
@@ -77,7 +78,10 @@ function parseDefault(node: AstNode): DefaultValue {
     : rejectUnsupported('That DEFAULT', 'use a literal value');
 }
 
-/** Whether a column has ON UPDATE CURRENT_TIMESTAMP, which the parser takes for part of what is before it. */
+/**
+ * True if the column has ON UPDATE CURRENT_TIMESTAMP. The parser library attaches this clause to
+ * the default value, or reports it as a foreign key action.
+ */
 function hasOnUpdateTimestamp(definition: AstNode, defaultValue: AstNode | null): boolean {
   if (isAstNode(defaultValue?.['over'])) return defaultValue['over']['type'] === 'on update';
   if (!isAstNode(definition['reference_definition'])) return false;
@@ -86,7 +90,9 @@ function hasOnUpdateTimestamp(definition: AstNode, defaultValue: AstNode | null)
   return rejectUnsupported('A foreign key', 'leave it out');
 }
 
-/** Types that are others under another name, or nearly. */
+/**
+ * Maps unsupported column types to the closest supported type, which the error message suggests.
+ */
 const TYPE_ALTERNATIVES: Readonly<Record<string, string>> = {
   FLOAT: 'DOUBLE, or DECIMAL for exact amounts',
   YEAR: 'SMALLINT',

@@ -18,7 +18,7 @@ import {
 } from './parse-primitives.ts';
 import { NULL_SAFE_EQUAL_PLACEHOLDER } from './rewrite.ts';
 
-/** What is true when a comparison is false. */
+/** Maps each comparison operator to its logical negation. */
 const NEGATED_OPERATOR: Readonly<Record<ComparisonOperator, ComparisonOperator>> = {
   '=': '!=',
   '!=': '=',
@@ -28,7 +28,7 @@ const NEGATED_OPERATOR: Readonly<Record<ComparisonOperator, ComparisonOperator>>
   '>=': '<',
 };
 
-/** The same comparison with its sides exchanged. */
+/** Maps each comparison operator to its equivalent when the operands are swapped. */
 const SWAPPED_OPERATOR: Readonly<Record<ComparisonOperator, ComparisonOperator>> = {
   '=': '=',
   '!=': '!=',
@@ -49,7 +49,10 @@ const OPERATOR_HINTS: Readonly<Record<string, string>> = {
   RLIKE: 'use LIKE',
 };
 
-/** At least one of the alternatives holds. Where one has no conditions there is nothing to check. */
+/**
+ * Combines alternatives with OR, where each alternative is a list of conditions joined by AND. An
+ * empty alternative is always true, so the result is then an empty list.
+ */
 export function buildDisjunction(
   alternatives: readonly (readonly WhereCondition[])[],
 ): readonly WhereCondition[] {
@@ -73,7 +76,10 @@ export const operatorName = (node: AstNode): string =>
     ? (stringField(node, 'operator')?.toUpperCase() ?? '')
     : '';
 
-/** What has to hold so that one comparison, or whatever stands in its place, is true, or false. */
+/**
+ * Converts a single predicate to the conditions under which it is true or, if `isTrue` is false,
+ * the conditions under which it is false.
+ */
 export function parsePredicate(
   node: AstNode,
   scope: TableName,
@@ -100,7 +106,9 @@ export function parsePredicate(
   }
 }
 
-/** A number alone is true unless it is 0. */
+/**
+ * Returns the condition for a bare column used as a predicate, which is true if the value is not 0.
+ */
 const truthinessCondition = (column: string, isTrue: boolean): readonly WhereCondition[] => [
   { column, is: isTrue ? '!=' : '=', value: 0 },
 ];
@@ -150,7 +158,7 @@ function parseLike(node: AstNode, scope: TableName, holds: boolean): WhereCondit
   return { column, is: holds ? 'like' : 'not-like', value };
 }
 
-/** The pattern with a backslash wherever another character was chosen in its place. */
+/** Rewrites a LIKE pattern with a custom ESCAPE character to use backslash escapes. */
 function toBackslashEscapes(pattern: string, escapeChar: unknown): string {
   if (typeof escapeChar !== 'string' || [...escapeChar].length > 1) {
     return rejectSql("ESCAPE needs one character in quotes, such as '|'.");
@@ -178,7 +186,9 @@ function parseIs(node: AstNode, scope: TableName, holds: boolean): readonly Wher
   return holds ? truth : buildDisjunction([truth, [{ column, is: 'null' }]]);
 }
 
-/** The sides of a comparison: that of the column first, and whether they were exchanged for it. */
+/**
+ * Returns the operands of a comparison with the column first, and whether they had to be swapped.
+ */
 function orderOperands(
   node: AstNode,
 ): readonly [column: AstNode, value: AstNode, isSwapped: boolean] {
@@ -189,7 +199,7 @@ function orderOperands(
   return isSwapped ? [right, left, true] : [left, right, false];
 }
 
-/** `<=>`, which also holds between NULL and NULL. */
+/** Parses the null-safe equality operator `<=>`, which treats two NULLs as equal. */
 function parseNullSafeEqual(
   node: AstNode,
   scope: TableName,
@@ -223,7 +233,10 @@ function parseComparison(
   ];
 }
 
-/** `1 = 1`, which programs put where a condition may follow. */
+/**
+ * Evaluates a comparison of two literals, such as the `1 = 1` that generated SQL often uses as a
+ * placeholder condition.
+ */
 function compareConstants(
   left: AstNode,
   right: AstNode,

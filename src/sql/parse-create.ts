@@ -78,14 +78,14 @@ function parsePrimaryKey(
       .filter(({ resource }) => resource !== 'column' && resource !== 'index')
       .map(parseKeyConstraint),
   ];
-  // Without one InnoDB keeps rows in the order of the first key that is unique and never NULL.
+  // If there is no primary key, InnoDB clusters the rows by the first UNIQUE NOT NULL key.
   const uniqueColumn = columns.find((part) => part['unique'] && isNotNull(part));
   const [primaryKey = uniqueColumn && definedColumnName(uniqueColumn), another] = keys;
   if (another !== undefined) {
     return rejectSql(`Table ${table} has more than one PRIMARY KEY: keep only one.`);
   }
   for (const part of columns) {
-    // Where the key is a column's own, it is unique all the same.
+    // UNIQUE is allowed on the primary key column, which is unique anyway.
     if (!part['unique'] || definedColumnName(part) === primaryKey) continue;
     return rejectUnsupported('UNIQUE', 'only the primary key can be unique');
   }
@@ -118,7 +118,10 @@ function parseKeyConstraint(part: AstNode): string {
   return parseIdentifier(column?.['column'], 'key column');
 }
 
-/** The columns of an index: the answer will say that there is none. */
+/**
+ * Returns the columns of a secondary index. The index is not created, and the statement's result
+ * says so.
+ */
 function parseIndexColumns(part: AstNode): readonly string[] {
   const keyword = stringField(part, 'keyword')?.toUpperCase() ?? 'KEY';
   if (keyword !== 'KEY' && keyword !== 'INDEX') return rejectUnsupported(keyword, 'leave it out');
@@ -129,7 +132,10 @@ function parseIndexColumns(part: AstNode): readonly string[] {
 
 type TableOptions = Pick<CreateTable, 'collate' | 'comment' | 'countsFrom'>;
 
-/** What follows the closing bracket. InnoDB and UTF-8 are what there is anyway. */
+/**
+ * Parses a table option that follows the column list. Options that select InnoDB or UTF-8 are
+ * accepted and have no effect.
+ */
 function parseTableOption(option: AstNode): TableOptions {
   const keyword = stringField(option, 'keyword')?.toUpperCase() ?? '';
   const { value } = option;
@@ -138,7 +144,7 @@ function parseTableOption(option: AstNode): TableOptions {
   if (keyword === 'ENGINE') {
     return value === 'INNODB' ? {} : rejectUnsupported(`ENGINE=${String(value)}`, 'use InnoDB');
   }
-  // How InnoDB lays rows out in a page shows in no answer.
+  // ROW_FORMAT is ignored because the page layout does not affect query results.
   if (keyword === 'ROW_FORMAT') return {};
   if (keyword === 'AUTO_INCREMENT') return { countsFrom: Math.max(1, Number(value)) };
   if (keyword === 'COMMENT') {
@@ -150,8 +156,9 @@ function parseTableOption(option: AstNode): TableOptions {
 }
 
 /**
- * The collation that an option of a table or database asks for; empty where text is compared so anyway,
- * null where the option is about something else. Unicode has the letters of every character set.
+ * Returns the collation that a table or database option requests. Returns an empty string if the
+ * option matches the default comparison rules, or null if it is not a collation or character set
+ * option. Any character set except binary is accepted, because text is stored as Unicode.
  */
 function requestedCollation(option: AstNode): string | null {
   const keyword = stringField(option, 'keyword')?.toUpperCase() ?? '';

@@ -68,7 +68,10 @@ function parseInsertedData(node: AstNode): Pick<Insert, 'columns' | 'rows'> {
   };
 }
 
-/** What becomes of rows whose keys are there already. */
+/**
+ * Parses how an INSERT handles duplicate keys: REPLACE, IGNORE, or the assignments of ON DUPLICATE
+ * KEY UPDATE.
+ */
 function parseOnDuplicate(node: AstNode, table: TableName): Insert['onDuplicate'] {
   const update = node['on_duplicate_update'];
   const hasIgnore = String(node['prefix']).startsWith('ignore');
@@ -112,14 +115,14 @@ export function parseUpdate(node: AstNode): Statement {
 
 export function parseDelete(node: AstNode): Statement {
   rejectUnknownFields(node, ['type', 'table', 'from', 'where', 'orderby', 'limit']);
-  // What stands between DELETE and FROM.
+  // The `table` field lists the tables between DELETE and FROM, as in a multi-table delete.
   if (childNodes(node, 'table').length > 1)
     return rejectUnsupported('JOIN', 'delete from one table at a time');
   const { table, scope } = parseTableWithAlias(node, 'from');
   return { kind: 'delete', table, ...parseRowSelection(node, scope) };
 }
 
-/** Which rows are changed, in what order, and how many at most. */
+/** Parses the WHERE, ORDER BY and LIMIT clauses of an UPDATE or DELETE. */
 function parseRowSelection(node: AstNode, scope: TableName): Omit<RowSelection, 'table'> {
   const order = childNodes(node, 'orderby').map((part) => parseOrderByItem(part, [], scope));
   const { limit, offset } = parseLimit(node);
@@ -165,7 +168,10 @@ function parseAssignment(node: AstNode, table: TableName): Assignment {
 const isNumber = (term: ArithmeticExpr): term is number | string =>
   typeof term === 'number' || (typeof term === 'string' && /^-?\d{1,19}\.\d{1,19}$/.test(term));
 
-/** VALUES(…) alone and `column ± number`, which are most of what is asked, have forms of their own. */
+/**
+ * Converts the most common assignments, a bare `VALUES(column)` and `column ± number`, to their
+ * dedicated forms. Any other assignment keeps its expression tree.
+ */
 function simplifyAssignment(column: string, term: ArithmeticExpr): Assignment {
   if (typeof term !== 'object' || term === null) return { column, value: term };
   if ('inserted' in term) return { column, ...term };

@@ -10,7 +10,10 @@ import {
 } from './ast.ts';
 import { parseColumnRef, parseLiteral, tableQualifierOf } from './parse-primitives.ts';
 
-/** One part of an ORDER BY, which may mean a column by its alias or by its place in SELECT. */
+/**
+ * Parses one ORDER BY item, which can refer to a column by name, by alias, or by position in the
+ * SELECT list.
+ */
 export function parseOrderByItem(
   part: AstNode,
   columns: readonly SelectItem[],
@@ -37,7 +40,10 @@ export function parseOrderByItem(
     : { by, descending };
 }
 
-/** The column of the table that is shown; null where it is none, or all of them. */
+/**
+ * Returns the table column that a SELECT item outputs, or null if the item is a literal, an
+ * aggregate or `*`.
+ */
 export function sourceColumnOf(item: SelectItem): string | null {
   if (typeof item === 'string') return item;
   return 'column' in item && !('of' in item) ? item.column : null;
@@ -46,7 +52,7 @@ export function sourceColumnOf(item: SelectItem): string | null {
 const hasAlias = (item: SelectItem, name: string): boolean =>
   typeof item === 'object' && 'as' in item && isSameName(item.as ?? '', name);
 
-/** `LIMIT n`, `LIMIT n OFFSET m` or `LIMIT m, n`. */
+/** Parses `LIMIT n`, `LIMIT n OFFSET m` or `LIMIT m, n`. */
 export function parseLimit(node: AstNode): Pick<Select, 'limit' | 'offset'> {
   if (!isAstNode(node['limit'])) return { limit: null };
   const [first, second] = childNodes(node['limit'], 'value').map(parseLimitCount);
@@ -56,7 +62,10 @@ export function parseLimit(node: AstNode): Pick<Select, 'limit' | 'offset'> {
   return { limit, offset };
 }
 
-/** MySQL's manual asks for all rows from some row on with the largest number there is. */
+/**
+ * Parses a LIMIT or OFFSET count. Very large values are clamped instead of rejected, because the
+ * MySQL manual recommends a huge limit to select all rows after an offset.
+ */
 function parseLimitCount(node: AstNode): number {
   const value = node['type'] === 'bigint' ? Number.MAX_SAFE_INTEGER : parseLiteral(node);
   if (typeof value === 'number' && value >= 0) return value;

@@ -14,7 +14,7 @@ import { evaluateConstant, isArithmetic, parseArithmetic } from './parse-arithme
 const MAX_IDENTIFIER_LENGTH = 64;
 const MAX_STRING_LENGTH = 2_000;
 
-/** A literal: a whole number, a text in quotes, TRUE, FALSE or NULL. */
+/** Parses a number, a quoted string, TRUE, FALSE, NULL, or arithmetic on these. */
 export function parseLiteral(node: AstNode): Value {
   if (isLiteral(node)) rejectUnknownFields(flattenSuffix(node), ['type', 'value']);
   if (isArithmetic(node)) return evaluateConstant(parseArithmetic(node, parseLiteral), 'stored');
@@ -51,7 +51,7 @@ const NODE_TYPE_LABELS: Readonly<Record<string, string>> = {
   expr_list: 'A list in parentheses',
 };
 
-/** What a part of a statement is called where it cannot be taken. */
+/** Returns a name for an unsupported syntax node, for use in an error message. */
 export function describeNode(node: AstNode): string {
   if ('ast' in node) return 'A subquery';
   if (typeof node['operator'] === 'string' && !isArithmetic(node))
@@ -62,7 +62,9 @@ export function describeNode(node: AstNode): string {
     : `${functionName}()`;
 }
 
-/** The name of a function that is called; null where none is. */
+/**
+ * Returns the uppercase name of the called function, or null if the node is not a function call.
+ */
 export function calledFunctionName(node: AstNode): string | null {
   if (node['type'] === 'aggr_func') return stringField(node, 'name')?.toUpperCase() ?? null;
   if (node['type'] !== 'function' || !isAstNode(node['name'])) return null;
@@ -74,11 +76,17 @@ const LITERAL_TYPES = 'null bool number bigint single_quote_string double_quote_
 
 export const isLiteral = (node: AstNode): boolean => LITERAL_TYPES.includes(String(node['type']));
 
-/** The parser keeps COLLATE of a text in a part of its own. */
+/**
+ * Moves the fields of a node's `suffix`, where the parser library puts a string's COLLATE clause,
+ * into the node itself.
+ */
 const flattenSuffix = ({ suffix, ...node }: AstNode): AstNode =>
   isAstNode(suffix) ? { ...node, ...suffix } : node;
 
-/** One with a fraction stays text, digit by digit: numbers in a run are whole, so that they are exact. */
+/**
+ * Returns an integer as a number and a decimal as a string. Decimals are kept as strings to stay
+ * exact, because the simulation uses only integer numbers.
+ */
 function parseNumber(value: unknown): number | string {
   const number = Number(value);
   if (Number.isSafeInteger(number)) return number + 0;
@@ -98,7 +106,10 @@ const ESCAPE_SEQUENCES: Readonly<Record<string, string>> = {
   _: '\\_',
 };
 
-/** The parser leaves doubled quotes as they were typed, and what follows a backslash but for line breaks and tabs. */
+/**
+ * Decodes doubled quotes and backslash escapes in a string literal. The parser library decodes only
+ * line breaks and tabs.
+ */
 function unescapeString(raw: string, type: string): string {
   const escapePattern = type === 'single_quote_string' ? /\\(.)|'(')/gs : /\\(.)|"(")/gs;
   const text = raw.replace(escapePattern, (_, escaped?: string, quote = '') =>
@@ -108,7 +119,7 @@ function unescapeString(raw: string, type: string): string {
   return rejectSql(`This string is too long: the limit is ${MAX_STRING_LENGTH} characters.`);
 }
 
-/** A name, of a table, column or database. */
+/** Validates and returns an identifier, such as a table, column or database name. */
 export function parseIdentifier(value: unknown, objectType: string): string {
   if (typeof value !== 'string' || value === '')
     return rejectSql(`The name of the ${objectType} is missing.`);
@@ -118,7 +129,10 @@ export function parseIdentifier(value: unknown, objectType: string): string {
   );
 }
 
-/** The only table of a list, and what its columns may have before their names: it, or its alias. */
+/**
+ * Parses a table list that must have exactly one table. `scope` is the name that may qualify its
+ * columns: the alias if there is one, and otherwise the table name.
+ */
 export function parseTableWithAlias(
   node: AstNode,
   field: string,
@@ -135,20 +149,21 @@ export function parseTableWithAlias(
   return { table, scope };
 }
 
-/** The only table of a list, and nothing more than its name. */
+/** Parses a table list that must have exactly one table, without an alias. */
 export function parseTableName(node: AstNode, field: string): TableName {
   const { table, scope } = parseTableWithAlias(node, field);
   return scope === table ? table : rejectUnsupported('AS', 'use the name without an alias');
 }
 
 /**
- * Whether something can be meant as a column. To MySQL a name in double quotes is a text, to others a
- * column; where a column has to stand a text would be of no use.
+ * True if the node can be a column reference. MySQL treats a double-quoted name as a string, but
+ * other databases treat it as a column. It is accepted as a column here, because a string would be
+ * useless where a column is expected.
  */
 export const isColumnRef = (node: AstNode): boolean =>
   node['type'] === 'column_ref' || node['type'] === 'double_quote_string';
 
-/** A column's name, plain or with that of the statement's own table before it. */
+/** Parses a column name, optionally qualified with the name of the statement's table. */
 export function parseColumnRef(node: AstNode, { table }: TableName): string {
   if (node['type'] === 'double_quote_string') return parseIdentifier(parseLiteral(node), 'column');
   if (node['type'] !== 'column_ref') {
@@ -166,7 +181,10 @@ export function parseColumnRef(node: AstNode, { table }: TableName): string {
   return columnNameOf(node);
 }
 
-/** What stands before a column's name, in backquotes or not. */
+/**
+ * Returns the table qualifier of a column reference, whether or not it is in backticks, or null if
+ * there is none.
+ */
 export function tableQualifierOf(node: AstNode): string | null {
   const qualifier = node['table'];
   return isAstNode(qualifier) ? stringField(qualifier, 'value') : stringField(node, 'table');

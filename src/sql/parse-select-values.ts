@@ -32,7 +32,10 @@ const MAX_HEADER_LENGTH = 64;
 const isValueColumn = (column: ResultColumn): column is ValueColumn =>
   typeof column.value !== 'object' || column.value?.is !== 'variable';
 
-/** SELECT without a table: values, arithmetic, and what a session can ask of itself and its server. */
+/**
+ * Parses a SELECT without a table, which can return literals, arithmetic, function results and
+ * system variables.
+ */
 export function parseSelectWithoutTable(node: AstNode): Statement {
   rejectUnknownFields(node, ['type', 'columns', 'from', 'into', 'limit']);
   const { limit, offset } = parseLimit(node);
@@ -48,7 +51,9 @@ export function parseSelectWithoutTable(node: AstNode): Statement {
     : { kind: 'system', does: 'select-variables', columns };
 }
 
-/** A value, and what stands above it when it has no alias: how it is written. */
+/**
+ * Parses a selected expression and derives its default column header from the expression's text.
+ */
 function parseResultColumn(node: AstNode): ResultColumn {
   if (node['type'] === 'column_ref') return rejectSql('A column needs a table: add a FROM clause.');
   if (node['type'] === 'var' && node['prefix'] === '@@') return parseSystemVariable(node);

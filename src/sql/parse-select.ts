@@ -80,7 +80,10 @@ function parseTableSelect(node: AstNode): Select {
   };
 }
 
-/** FOR SHARE has been written as what it means before MySQL 8. */
+/**
+ * Parses FOR UPDATE or LOCK IN SHARE MODE. `rewriteForParser` has already converted MySQL 8's FOR
+ * SHARE to the latter, older syntax.
+ */
 function parseLockingClause(node: AstNode): Pick<Select, 'lock'> {
   const text = stringField(node, 'locking_read')?.toUpperCase() ?? '';
   if (text === '') return {};
@@ -92,7 +95,10 @@ function parseLockingClause(node: AstNode): Pick<Select, 'lock'> {
   );
 }
 
-/** `*` and `COUNT(*)` alone, which are most of what is asked, have a word each. That for counting knows no LIMIT 0. */
+/**
+ * Converts the most common SELECT lists, a lone `*` or `COUNT(*)`, to the shorthands 'all' and
+ * 'count'. The 'count' shorthand does not support LIMIT 0, so it is not used if `isEmpty` is true.
+ */
 function simplifySelectList(columns: readonly SelectItem[], isEmpty: boolean): Select['columns'] {
   const [only, another] = columns;
   if (typeof only !== 'object' || another !== undefined) return columns;
@@ -101,7 +107,7 @@ function simplifySelectList(columns: readonly SelectItem[], isEmpty: boolean): S
   return isCount && !isEmpty ? 'count' : columns;
 }
 
-/** One part of what is selected: a column, `*`, an aggregate or a value, with its alias. */
+/** Parses one item of the SELECT list, with its alias: a column, `*`, an aggregate or a literal. */
 function parseSelectItem(part: AstNode, scope: TableName): SelectItem {
   rejectUnknownFields(part, ['expr', 'type', 'as']);
   const expression = requireChild(part, 'expr');
@@ -131,7 +137,7 @@ function parseAggregate(node: AstNode, scope: TableName): Exclude<SelectItem, st
   const args = requireChild(node, 'args');
   rejectUnknownFields(args, ['expr', 'distinct']);
   const argument = requireChild(args, 'expr');
-  // COUNT(1) counts rows as well: a value is there in each.
+  // COUNT(1) is equivalent to COUNT(*), because a number is never NULL.
   const countsRows =
     of === 'count' && (argument['type'] === 'star' || argument['type'] === 'number');
   const column = countsRows ? null : parseColumnRef(argument, scope);

@@ -16,7 +16,7 @@ const SET_TRANSACTION = /^(?:(session|local|global) )?transaction (?:isolation l
 const ASSIGNMENT =
   /^(@@)?(?:(session|local|global|persist)[ .])?([\w$]+) ?:?= ?(?:(['"])([^'"]*)\4|([\w.+-]+))$/i;
 
-/** What follows SET. */
+/** Parses a SET statement. `sql` is the text after the SET keyword. */
 export function parseSetStatement(sql: string): Statement {
   const [, scope, level, mode] = SET_TRANSACTION.exec(sql) ?? [];
   if (mode)
@@ -30,7 +30,7 @@ export function parseSetStatement(sql: string): Statement {
   return parseVariableAssignment(ASSIGNMENT.exec(sql) ?? []);
 }
 
-/** What DEFAULT stands for. */
+/** The value that each variable takes when it is set to DEFAULT. */
 const VARIABLE_DEFAULTS: Readonly<Record<string, string>> = {
   transaction_isolation: DEFAULT_ISOLATION,
   innodb_lock_wait_timeout: String(DEFAULT_LOCK_WAIT_TIMEOUT_S),
@@ -53,7 +53,8 @@ function parseVariableAssignment([
     : (quoted ?? bare).toLowerCase();
   switch (name) {
     case 'transaction_isolation':
-      // With @@ alone it is for the next transaction only.
+      // In MySQL, the `@@` prefix without a scope sets the isolation level for the next transaction
+      // only.
       return parseIsolationLevel(!isGlobal && !(atPrefix && !scope), value);
     case 'innodb_lock_wait_timeout':
       return parseLockWaitTimeout(isGlobal, Number(value));

@@ -284,7 +284,10 @@ const simpleCondition: fc.Arbitrary<WhereCondition> = fc.oneof(
     value: text,
   }),
 );
-/** An alternative that is one of several alternatives, and no more, would be those. */
+/**
+ * Generates an OR condition. Each alternative starts with a simple condition, because the parser
+ * would flatten an alternative that is only a nested OR.
+ */
 const anyOf = (inner: fc.Arbitrary<WhereCondition>): fc.Arbitrary<WhereCondition> =>
   fc.record({
     is: fc.constant('any' as const),
@@ -314,7 +317,7 @@ const column: fc.Arbitrary<ColumnDefinition> = fc
     { requiredKeys: ['name', 'type', 'notNull'] },
   )
   .filter((each) => !each.notNull || each.default !== null);
-/** Something selected that is no plain column, with an alias that is nobody else's name. */
+/** Generates an alias that cannot collide with a generated column name. */
 const as = fc.stringMatching(/^[a-z]{1,8} y$/);
 const selectItem: fc.Arbitrary<SelectItem> = fc.oneof(
   fc.record({ column: name, as }),

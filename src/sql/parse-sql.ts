@@ -1,3 +1,13 @@
+/**
+ * The SQL front end, which converts MySQL text to the plain `Statement` values that the simulation
+ * executes.
+ *
+ * `parseSql` normalizes the text (`text/`) and parses it with the node-sql-parser library. Syntax
+ * that the library lacks is rewritten first (`rewrite.ts`, `explain.ts`, `alter-clauses.ts`) or
+ * matched directly (`parse-by-regex.ts`). `parse-statement.ts` then passes each syntax tree to the
+ * converter for its statement type. Unsupported features are rejected by name, with a suggested
+ * alternative.
+ */
 import type { Statement } from '../sim/database/statements/statement.ts';
 import { err, ok, type Result } from '../sim/engine/result.ts';
 import { formatNumber } from '../text/format.ts';
@@ -16,14 +26,19 @@ import { type StatementText, splitStatements } from './text/split-sql.ts';
 const MAX_SQL_LENGTH = 4_000;
 export const MAX_STATEMENTS = 20;
 
-/** In place of a statement that asks for nothing: it keeps its number. */
+/**
+ * A placeholder for a no-op statement, which keeps the statement numbers in error messages correct.
+ */
 const SKIPPED_STATEMENT = Symbol('passed over');
 
 interface SqlParser {
   astify(text: string, options: { readonly database: string }): unknown;
 }
 
-/** MySQL's dialect alone, some 53 kB gzipped, fetched with the first statement typed. */
+/**
+ * Loads the MySQL-only build of the parser library (about 53 kB gzipped). It is fetched when the
+ * first statement is parsed.
+ */
 async function loadParser(): Promise<SqlParser> {
   const loaded: unknown = await import('node-sql-parser/build/mysql.js');
   const module = isAstNode(loaded) && isAstNode(loaded['default']) ? loaded['default'] : loaded;
@@ -32,9 +47,10 @@ async function loadParser(): Promise<SqlParser> {
 }
 
 /**
- * Reads SQL as it is typed: one or more statements, separated by semicolons. The parser's tree goes no
- * further than this folder, so that a run never depends on its version. A text that cannot be taken
- * gives a sentence that says what is wrong, where, and what to do; it never throws, whatever the text.
+ * Parses one or more SQL statements separated by semicolons. Invalid input never causes an
+ * exception: it returns an error message that says what is wrong, where, and how to fix it. The
+ * parser library's syntax tree is not exposed outside this folder, so a run never depends on the
+ * library's version.
  */
 export async function parseSql(text: string): Promise<Result<readonly Statement[]>> {
   if (text.length > MAX_SQL_LENGTH) {
@@ -61,7 +77,10 @@ function parseWithFallbacks(parser: SqlParser, text: string): Result<readonly un
   }
 }
 
-/** One statement at a time, where some are read without the parser; null when none is. */
+/**
+ * Parses the statements one at a time, which is necessary if any is a no-op, an ALTER TABLE, or
+ * handled by `parseByRegex`. Returns null if the text can be parsed as a whole.
+ */
 function parseSeparately(parser: SqlParser, text: string): Result<readonly unknown[]> | null {
   const all = splitStatements(text);
   const pieces = all.filter((piece) => !isNoOpStatement(piece, all));
@@ -84,7 +103,7 @@ function parseSeparately(parser: SqlParser, text: string): Result<readonly unkno
   return ok(trees);
 }
 
-/** The tree of an ALTER TABLE; null for any other statement. */
+/** Parses an ALTER TABLE statement clause by clause. Returns null for any other statement. */
 function parseAlterByClause(parser: SqlParser, text: string): Result<readonly unknown[]> | null {
   const clauses = splitAlterClauses(text);
   if (clauses === null) return null;
@@ -99,11 +118,13 @@ function parseAlterByClause(parser: SqlParser, text: string): Result<readonly un
 
 function parseToAsts(parser: SqlParser, text: string): readonly unknown[] {
   const tree = parser.astify(text, { database: 'mysql' });
-  // Of a comment before a semicolon it makes an empty list.
+  // The parser library returns a nested empty array for a comment followed by a semicolon.
   return [tree].flat(2);
 }
 
-/** The trees of a text that begins with the EXPLAIN of a change; null for any other. */
+/**
+ * Parses text that starts with EXPLAIN UPDATE or EXPLAIN DELETE. Returns null for any other text.
+ */
 function parseExplainedDml(parser: SqlParser, text: string): Result<readonly unknown[]> | null {
   const dml = stripExplainPrefix(text);
   if (dml === text) return null;
@@ -113,7 +134,10 @@ function parseExplainedDml(parser: SqlParser, text: string): Result<readonly unk
     : parsed;
 }
 
-/** The text in words that the parser knows, if it has any that it does not; null when that is no help. */
+/**
+ * Parses the text after rewriting the MySQL syntax that the parser library does not support.
+ * Returns null if there is nothing to rewrite.
+ */
 function parseRewritten(parser: SqlParser, text: string): Result<readonly unknown[]> | null {
   const rewrittenSql = rewriteForParser(text);
   if (rewrittenSql === text) return null;

@@ -18,11 +18,14 @@ import { parseDrop } from './parse-drop.ts';
 import { parseIdentifier, parseTableName } from './parse-primitives.ts';
 import { parseSelect } from './parse-select.ts';
 
-/** What can be done here, for sentences that say so. */
+/** The list of supported statements, for use in error messages. */
 export const SUPPORTED_STATEMENTS_TEXT =
   'SELECT, INSERT, UPDATE, DELETE, EXPLAIN, BEGIN, COMMIT, ROLLBACK, SET, CREATE, ALTER, DROP, TRUNCATE, DESCRIBE, USE, or SHOW';
 
-/** One statement of the parser's tree as ours; throws a `Refusal` for anything that has no place there. */
+/**
+ * Converts a syntax tree to a `Statement`. Throws `SqlRejectionError` if the statement is invalid
+ * or unsupported.
+ */
 export function astToStatement(node: unknown): Statement {
   if (!isAstNode(node)) return rejectSql('No SQL statement found.');
   switch (node['type']) {

@@ -5,7 +5,7 @@ import { decimalLiteralText } from './parse-arithmetic.ts';
 import { calledFunctionName, parseLiteral } from './parse-primitives.ts';
 import { DEFAULT_PLACEHOLDER } from './rewrite.ts';
 
-/** Functions whose value is known when the statement runs. */
+/** Functions that are evaluated when the statement executes, not when it is parsed. */
 const RUNTIME_FUNCTIONS: Readonly<Record<string, Exclude<ValueExpr, Value>>> = {
   NOW: { is: 'now' },
   CURRENT_TIMESTAMP: { is: 'now' },
@@ -16,7 +16,7 @@ const RUNTIME_FUNCTIONS: Readonly<Record<string, Exclude<ValueExpr, Value>>> = {
 
 const DATE_LITERAL_TYPES = ['date', 'datetime', 'timestamp'];
 
-/** What an INSERT or a SET gives for a column. */
+/** Parses the value that an INSERT or a SET clause assigns to a column. */
 export function parseValueExpr(node: AstNode): ValueExpr {
   if (DATE_LITERAL_TYPES.includes(String(node['type']))) return stringField(node, 'value');
   if (node['type'] === 'column_ref' && node['column'] === DEFAULT_PLACEHOLDER)

@@ -5,7 +5,10 @@ import { type AstNode, childNodes, isAstNode, rejectSql, requireChild } from './
 import { buildDisjunction, operatorName, parsePredicate } from './parse-condition.ts';
 import { calledFunctionName } from './parse-primitives.ts';
 
-/** A WHERE as a list of conditions that must all hold; none when there is no WHERE. */
+/**
+ * Converts a WHERE clause to a list of conditions that must all hold. Returns an empty list if
+ * there is no WHERE clause.
+ */
 export function parseWhere(statement: AstNode, scope: TableName): readonly WhereCondition[] {
   const where = statement['where'];
   const conditions = isAstNode(where) ? parseBooleanExpr(where, scope, true) : [];
@@ -29,8 +32,9 @@ const nestingDepth = (conditions: readonly WhereCondition[]): number =>
   );
 
 /**
- * What has to hold so that a condition is true, or false. NOT is carried inwards to the comparisons, which
- * changes nothing where values are NULL: a comparison with NULL is neither true nor false.
+ * Converts a Boolean expression to the conditions under which it is true or, if `isTrue` is false,
+ * the conditions under which it is false. NOT is pushed down to the comparisons. This is also
+ * correct for NULL values, because a comparison with NULL is neither true nor false.
  */
 function parseBooleanExpr(
   node: AstNode,
@@ -47,7 +51,7 @@ function parseBooleanExpr(
     : alternatives.flatMap((operands) => buildDisjunction(operands.map(parseOperand)));
 }
 
-/** What stands between ANDs and ORs, and whether a NOT stands before it. */
+/** An operand of AND or OR, and whether it is negated by NOT. */
 interface Operand {
   readonly node: AstNode;
   readonly isNegated: boolean;
@@ -56,8 +60,8 @@ interface Operand {
 type LogicToken = Operand | 'and' | 'or';
 
 /**
- * The operands of a condition: those joined by AND together, apart where an OR stands between them. The
- * parser ranks both alike, so its tree is taken for no more than the order in which they are written.
+ * Splits an expression at each OR into groups of operands joined by AND. The parser library gives
+ * AND and OR the same precedence, so only the order of its nodes is used, not their nesting.
  */
 function splitAtOr(node: AstNode): readonly (readonly Operand[])[] {
   const alternatives: Operand[][] = [[]];
@@ -88,7 +92,10 @@ const flattenUnlessParenthesized = (node: AstNode): readonly LogicToken[] =>
 
 const isAndOr = (node: AstNode): boolean => ['AND', '&&', 'OR'].includes(operatorName(node));
 
-/** What NOT stands before; null when there is none. With a bracket after it the parser sees a function. */
+/**
+ * Returns the operand of a NOT expression, or null for any other node. The parser library treats
+ * NOT followed by a parenthesis as a function call.
+ */
 function negatedOperand(node: AstNode): AstNode | null {
   if (['NOT', '!'].includes(operatorName(node))) return requireChild(node, 'expr');
   if (calledFunctionName(node) !== 'NOT') return null;

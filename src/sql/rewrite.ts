@@ -1,13 +1,19 @@
 import { maskQuotesAndComments, replaceWithSpaces } from './text/split-sql.ts';
 
-/** Stands for MySQL's `<=>`, which the parser does not know; MySQL does not know this one. */
+/**
+ * Replaces MySQL's `<=>` operator, which the parser library does not support. MySQL has no `<@`
+ * operator, so the placeholder is unambiguous.
+ */
 export const NULL_SAFE_EQUAL_PLACEHOLDER = '<@';
 
-/** Quoted text and comments, which stay as they are, and what is looked for. */
+/**
+ * Matches the tokens to rewrite. It also matches quoted text and comments, so that their contents
+ * are skipped.
+ */
 const REWRITE_PATTERN =
   /'(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*"|`[^`]*`|--[^\n]*|#[^\n]*|\/\*.*?\*\/|<=>|(?<![\w`.])\.\d|(?<=\)\s*|\b(?:into|insert)\s+(?!into\b)\S+\s+)value(?=\s*\()|(?:\(\s*\)\s*)?\bvalues\s*\(\s*\)|\b(?:for\s+share\b|default(?=\s*(?:[,);]|$|where\b))|(?:bool|serial)(?=\s*(?:[,)]|$)|\s+[a-z]))/gis;
 
-/** Stands for DEFAULT where a value may stand. */
+/** A placeholder column name that replaces the DEFAULT keyword where it is used as a value. */
 export const DEFAULT_PLACEHOLDER = '=dflt';
 
 const REPLACEMENTS: Readonly<Record<string, string>> = {
@@ -25,7 +31,10 @@ function rewriteToken(token: string): string {
   return REPLACEMENTS[token.toLowerCase().replace(/\s+/, ' ')] ?? token;
 }
 
-/** `VALUES (…) AS new ON DUPLICATE KEY UPDATE n = new.n` as it was written before MySQL 8.0.19. */
+/**
+ * Rewrites the row alias in `VALUES (…) AS new ON DUPLICATE KEY UPDATE n = new.n` to `VALUES(n)`,
+ * the syntax used before MySQL 8.0.19.
+ */
 function rewriteRowAlias(text: string): string {
   const mask = maskQuotesAndComments(text);
   const match = /(?<=\))\s*as\s+(\w+)(?=\s+on\s+duplicate\b)/i.exec(mask);
@@ -42,8 +51,8 @@ function rewriteRowAlias(text: string): string {
 }
 
 /**
- * The text in words that the parser knows, where MySQL has others. Where it can be it is as long as before, so that
- * problems are found at their places.
+ * Rewrites MySQL syntax that the parser library does not support into equivalent syntax that it
+ * does. Replacements keep the same length where possible, so that error positions stay accurate.
  */
 export const rewriteForParser = (text: string): string =>
   rewriteRowAlias(text).replace(REWRITE_PATTERN, rewriteToken);

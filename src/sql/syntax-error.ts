@@ -8,17 +8,21 @@ const SUPPORTED_VERBS = new Set(
   ),
 );
 
-/** What MySQL knows and this page does not. */
+/** The first keywords of MySQL statements that Redoscope does not support. */
 const UNSUPPORTED_VERBS = new Set(
   'analyze call check checksum do flush grant handler kill load lock optimize purge rename repair reset revoke table unlock values with xa'.split(
     ' ',
   ),
 );
 
-/** Why the parser could not read a text. `parsed`: the other words in which it was given to it. */
+/**
+ * Returns a message for the user that explains a parse error in `text`. If the text was rewritten
+ * before parsing, `parsed` is the rewritten version.
+ */
 export function describeSyntaxError(text: string, error: unknown, parsed = text): string {
   const stop = errorOffset(parsed, error);
-  // What follows the place is mostly as it was typed.
+  // Map the offset back to the original text by its distance from the end, because the text after
+  // the error is usually not rewritten.
   const offset = stop === null ? null : Math.max(0, stop + text.length - parsed.length);
   const verb = statementVerbAt(text, offset ?? 0);
   if (UNSUPPORTED_VERBS.has(verb.toLowerCase())) {
@@ -36,7 +40,8 @@ export function describeSyntaxError(text: string, error: unknown, parsed = text)
 }
 
 function describeErrorAt(text: string, offset: number): string {
-  // The parser may stop inside a word that begins like one it knows.
+  // The parser can stop in the middle of a word that starts like a keyword, so move back to the
+  // start of the word.
   const from = /\w/.test(text[offset] ?? '') ? text.slice(0, offset).search(/\w*$/) : offset;
   const location = formatLineAndColumn(text, from);
   const rest = text.slice(from).trim();
@@ -44,7 +49,10 @@ function describeErrorAt(text: string, offset: number): string {
   return `Syntax error near “${errorExcerpt(rest)}” at ${location}.`;
 }
 
-/** Where in the text the parser stopped. It counts from the first character that is no space. */
+/**
+ * Returns the offset in `text` at which parsing failed, or null if the error has no location. The
+ * parser's own offset excludes leading whitespace.
+ */
 function errorOffset(text: string, error: unknown): number | null {
   const start =
     isAstNode(error) && isAstNode(error['location']) ? error['location']['start'] : null;
@@ -52,7 +60,10 @@ function errorOffset(text: string, error: unknown): number | null {
   return typeof offset === 'number' ? offset + text.length - text.trimStart().length : null;
 }
 
-/** The parser understood every word, but refuses what they say. */
+/**
+ * Describes an error that has no location, which means that the syntax was valid but a semantic
+ * check failed.
+ */
 function describeUnlocatedError(error: unknown): string {
   const row = error instanceof Error ? /value count at row (\d+)/.exec(error.message)?.[1] : null;
   return row
@@ -60,7 +71,7 @@ function describeUnlocatedError(error: unknown): string {
     : 'This statement could not be parsed. Simplify it.';
 }
 
-/** The word that the statement around an offset begins with. */
+/** Returns the first word of the statement that contains `offset`. */
 function statementVerbAt(text: string, offset: number): string {
   const statement = text.slice(text.slice(0, offset).lastIndexOf(';') + 1);
   return /^\s*([a-z_]+)/i.exec(statement)?.[1] ?? '';

@@ -5,10 +5,16 @@ import { type NodeOrInstanceView, nodeStatus } from '../../status/components/nod
 import { isControlPlaneUp } from '../../status/components/services.ts';
 import { currentDisplayName } from './current-name.ts';
 
-/** What a name may be the name of. `anybody`: it may be left open, as null. */
+/**
+ * The kinds of entity that an act's target can name. `'anybody'` means that the target may also be
+ * null.
+ */
 export type ActTargetType = 'host' | 'instance' | 'segment' | 'zone' | 'endpoint' | 'anybody';
 
-/** What a field holds: the name of one of these, a whole number within bounds, or what it is called itself. */
+/**
+ * The type of an act's field: the name of an entity of one of the listed kinds, a bounded integer,
+ * or one of the named types.
+ */
 export type ActFieldSpec =
   | readonly ActTargetType[]
   | { readonly min: number; readonly max: number }
@@ -21,66 +27,81 @@ export type ActFieldSpec =
   | 'text'
   | 'workload';
 
-/** What can be done to something now: its name, and the act, or a sentence saying why not. */
+/**
+ * An action offered in the UI. If it is enabled, `act` is the act to apply. If it is disabled,
+ * `act` is null and `reason` explains why.
+ */
 export interface Action {
   readonly title: string;
-  /** The same in two words, where the thing itself is named beside it. */
+  /** A shorter title, for places where the target is already named. */
   readonly shortTitle?: string;
-  /** What it does, in a sentence, where its name does not say it all. */
+  /** A one-sentence explanation, if the title alone is not enough. */
   readonly description?: string;
   readonly act: Act | null;
   readonly reason: string | null;
-  /** For things that are on or off: whether it is on. */
+  /** For a toggle, true if it is currently on. */
   readonly on: boolean;
 }
 
-/** What an act can be done to: a kind of thing, the part that an instance plays, or a service by its name. */
+/** What an action can be offered for: a kind of entity, an instance's role, or a named service. */
 export type ActionTargetKind =
   | ('node' | 'segment' | 'zone' | 'group' | 'control' | 'S3')
   | ('instance' | InstanceView['role']);
 
-/** How an act is offered, wherever acts are: menus, the inspector, the palette, and with a key everywhere. */
+/**
+ * Creates an `Action` for menus, the inspector and the command palette, optionally with a keyboard
+ * shortcut.
+ */
 export type ActionProvider = {
   readonly id: string;
   readonly group: 'Workload' | 'Fault' | 'Change';
   readonly targets: readonly ActionTargetKind[];
 } & (ProviderWithShortcut | ProviderWithoutShortcut);
 
-/** A command, too: for whatever is selected, or for nothing. */
+/**
+ * A provider that is also a global command. It receives the ID of the selected entity, or null if
+ * nothing is selected.
+ */
 interface ProviderWithShortcut {
   readonly keys: string;
-  /** What people call it who do not know its name. */
+  /** Alternative search terms for the command. */
   readonly synonyms: readonly string[];
   action(view: ClusterView, id: string | null): Action;
 }
 
 interface ProviderWithoutShortcut {
   readonly keys?: undefined;
-  /** Null where there is nothing that it could be done to. */
+  /** Returns null if the action does not apply to the entity. */
   action(view: ClusterView, id: string): Action | null;
 }
 
-/** A kind of act, told once: links, checks, menus, keys, the palette, flags and sentences read this. */
+/**
+ * The single definition of one kind of act. Links, validation, menus, shortcuts, the command
+ * palette and timeline flags are all derived from it.
+ */
 export interface ActDefinition<A extends Act> {
-  /** Its fields, in the order in which links list them. */
+  /** The act's fields, in the order in which links encode them. */
   readonly fields: { readonly [F in Exclude<keyof A, 'op'>]: ActFieldSpec };
-  /** What was done: "B2 killed". */
+  /** Describes the act in the past tense, such as "B2 killed". */
   describe(act: A, nameOf: (actor: ActorId) => string): string;
-  /** Two or three words beside its flag on the timeline. */
+  /** Returns a label of two or three words for the act's flag on the timeline. */
   flagText(act: A): string;
-  /** Whether it breaks something, and does not mend it or ask for it. */
+  /** True if the act injects a fault, as opposed to a repair or a request. Defaults to false. */
   isFault?(act: A): boolean;
-  /** Why the mirrored database has nothing of the kind, in words that follow a colon. */
+  /**
+   * Returns why mirrored MySQL has no equivalent of the act, as a lowercase clause to follow a
+   * colon.
+   */
   whyNoCounterpart?(act: A): string;
   readonly providers?: readonly ActionProvider[];
 }
 
-/** Acts of some kinds; all of them together have to be complete. */
+/** Maps every `op` to its definition. Each file of definitions provides a subset. */
 export type ActDefinitions = {
   readonly [O in Act['op']]: ActDefinition<Extract<Act, { readonly op: O }>>;
 };
 
-/** Why nothing can be done to a machine that does not run. */
+/** Returns the reason why an action is disabled for a node or instance that is not running. */
 export const notRunningReason = (view: ClusterView, node: NodeOrInstanceView): string =>
   `${currentDisplayName(view, node.id)} is ${nodeStatus(node).label}.`;
 
@@ -98,15 +119,17 @@ export const disabledAction = (title: string, reason: string, on = false): Actio
   act: null,
 });
 
-/** A deed that may have to wait for something: then it says so. */
+/** Disables an action with the given reason. Returns the action unchanged if the reason is null. */
 export const disableIfBlocked = (reason: string | null, action: Action): Action =>
   reason === null ? action : { ...action, reason, act: null };
 
-/** Whatever the control plane decides waits for it. */
+/**
+ * Returns the reason to disable an action that needs the control plane, or null if the control
+ * plane is up.
+ */
 export const controlPlaneDownReason = (view: ClusterView): string | null =>
   isControlPlaneUp(view) ? null : 'This needs the control plane, which is down.';
 
-/** Storage nodes and instances. */
 export const NODE_OR_INSTANCE: readonly ActTargetType[] = ['host', 'instance'];
 
 export const NO_SELECTION_MESSAGE = 'Select a storage node or an instance first.';

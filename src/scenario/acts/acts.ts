@@ -1,3 +1,12 @@
+/**
+ * The registry of acts. An `Act` is a fault or a user command, expressed as data. Each kind of act
+ * has one `ActDefinition` (`act-definition.ts`), which gives its fields, its descriptions and the
+ * UI actions that create it.
+ *
+ * The definitions are grouped into `workload.ts`, `power.ts`, `network.ts` and `volume.ts`.
+ * `preconditions.ts` explains why an act would have no effect. The simulator, not this folder,
+ * implements what each act does.
+ */
 import './load-rules.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { actorDisplayName } from '../../sim/aurora/narration/actor-name.ts';
@@ -15,7 +24,7 @@ import { POWER_ACTS } from './power.ts';
 import { VOLUME_ACTS } from './volume.ts';
 import { WORKLOAD_ACTS } from './workload.ts';
 
-/** Every kind of act, in the order in which menus offer them: the most wanted first. */
+/** Every kind of act, in menu order, with the most commonly used first. */
 const ACT_DEFINITIONS: ActDefinitions = {
   ...WORKLOAD_ACTS,
   ...POWER_ACTS,
@@ -25,40 +34,49 @@ const ACT_DEFINITIONS: ActDefinitions = {
 
 export const ACT_OPS: readonly string[] = Object.keys(ACT_DEFINITIONS);
 
-/** Whether something names an act. */
 export const isActOp = (op: unknown): op is Act['op'] =>
   typeof op === 'string' && ACT_OPS.includes(op);
 
-/** What an act takes: its fields without `op`, in the order in which links list them. */
+/**
+ * Returns the types of an act's fields other than `op`, in the order in which links encode them.
+ */
 export const actFieldSpecs = (op: Act['op']): Readonly<Record<string, ActFieldSpec>> =>
   ACT_DEFINITIONS[op].fields;
 
-/** What is offered, wherever acts are. */
+/** The providers of all actions that the UI offers, in menu order. */
 export const ACTION_PROVIDERS: readonly ActionProvider[] = Object.values(ACT_DEFINITIONS).flatMap(
   ({ providers = [] }) => providers,
 );
 
-/** The kind of an act, to be asked about just that act. */
+/**
+ * Returns an act's definition. The cast is safe as long as the definition's methods are called only
+ * with that act.
+ */
 const definitionOf = ({ op }: Act) => ACT_DEFINITIONS[op] as ActDefinition<Act>;
 
 /**
- * What was done and when: "B2 killed at 12.850 ms". Toasts, flags and branch names say it. `writer` is who
- * was the writer then.
+ * Describes an act and its time, such as "B2 killed at 12.850 ms", for toasts, timeline flags and
+ * branch names. `writer` is the instance that was the writer at that time.
  */
 export const describeActWithTime = (act: Act, atUs: Micros, writer: ActorId): string =>
   `${describeAct(act, writer)} at ${formatClockTime(atUs)}`;
 
-/** The same without the time: "B2 killed". */
+/** Describes an act without its time, such as "B2 killed". */
 export const describeAct = (act: Act, writer: ActorId): string =>
   definitionOf(act).describe(act, (id) => actorDisplayName(id, writer));
 
-/** Two or three words beside the flag of an act; the tooltip of the track tells when. */
+/**
+ * Returns a label of two or three words for an act's flag on the timeline. The time is left to the
+ * tooltip.
+ */
 export const timelineFlagText = (act: Act): string => definitionOf(act).flagText(act);
 
-/** Whether something was broken, and not mended or asked for. */
+/** True if the act injects a fault, as opposed to a repair or a request. */
 export const isFault = (act: Act): boolean => definitionOf(act).isFault?.(act) ?? false;
 
-/** Why an act has no counterpart on the mirrored database, in words that follow a colon. */
+/**
+ * Returns why mirrored MySQL has no equivalent of an act, as a lowercase clause to follow a colon.
+ */
 export const whyNoMysqlCounterpart = (act: Act): string =>
   definitionOf(act).whyNoCounterpart?.(act) ??
   'its volumes have a fixed size and are never repaired';

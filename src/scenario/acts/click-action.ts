@@ -11,7 +11,10 @@ import { findOutageZone, findZoneView, zoneStatus } from '../../status/component
 import type { Action } from './act-definition.ts';
 import { currentDisplayName } from './current-name.ts';
 
-/** What a press does, or why it does nothing now; `on`: it mends. */
+/**
+ * The act that a click applies, or the reason why it does nothing. `on` is true if the click
+ * repairs a fault.
+ */
 export type ClickAction = Pick<Action, 'act' | 'reason' | 'on'>;
 
 const faultAction = (act: Act): ClickAction => ({ act, reason: null, on: false });
@@ -22,13 +25,13 @@ const inProgressAction = (name: string, status = 'restarting'): ClickAction => (
   on: true,
 });
 
-/** Why an instance cannot restart; null if it can. */
+/** Returns why an instance cannot restart, or null if it can. */
 export function whyCannotRestart(view: ClusterView, id: string): string | null {
   const az = findOutageZone(view, id);
   return az && `${id} cannot start while Availability Zone ${az} is down. Restart the AZ first.`;
 }
 
-/** Crash what is up, restore what is down. */
+/** Returns the action that crashes a running node or instance, or restarts one that is down. */
 export function togglePower(view: ClusterView, node: NodeOrInstanceView): ClickAction {
   const { id: target } = node;
   if (isNodeRestarting(node))
@@ -43,7 +46,7 @@ export function togglePower(view: ClusterView, node: NodeOrInstanceView): ClickA
     : faultAction({ op: 'crash', target });
 }
 
-/** Take a zone down, or bring all of it back. */
+/** Returns the action that crashes an Availability Zone, or restarts it if it is down. */
 export function toggleZonePower(view: ClusterView, zone: ZoneView): ClickAction {
   const { az } = zone;
   const { name } = zoneStatus(view, zone);
@@ -54,8 +57,8 @@ export function toggleZonePower(view: ClusterView, zone: ZoneView): ClickAction 
 }
 
 /**
- * What one press on a machine or a zone does, in every picture: it breaks what is whole, and brings back what is
- * dead or cut off.
+ * Returns the action for a click on a node, an instance or an Availability Zone, in any picture. A
+ * click kills a running target, restarts one that is down, and reconnects one that is partitioned.
  */
 export function clickActionFor(view: ClusterView, id: string): ClickAction {
   const zone = findZoneView(view, id);

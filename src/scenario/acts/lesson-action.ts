@@ -2,10 +2,16 @@ import type { Act } from '../../sim/aurora/intervention.ts';
 import type { Position } from '../../sim/engine/time.ts';
 import type { Run } from '../run.ts';
 
-/** What a question or a chapter step asks the user to do. Each of the two adds its own stop condition. */
+/**
+ * The action that a question or a chapter step asks the user to perform. Questions and steps each
+ * extend it with their own stop condition.
+ */
 export interface LessonAction {
   readonly label: string;
-  /** Applied in order, at the current position. Omitted if the action does not change the run. */
+  /**
+   * The acts to apply, in order, at the current position. Omitted if the action does not change the
+   * run.
+   */
   readonly acts?: readonly Act[];
 }
 

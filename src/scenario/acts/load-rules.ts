@@ -1,5 +1,6 @@
 /**
- * Fills the `Lazy` slots that a menu action or a preset can need before `src/scenario/load-all-modules.ts` has loaded.
+ * Loads the `Lazy` modules that a menu action or a preset may need before
+ * `src/scenario/load-all-modules.ts` has loaded.
  */
 
 import { lazyRestore } from '../../sim/aurora/backup/object-store-chart.ts';

@@ -18,7 +18,10 @@ import {
 } from './act-definition.ts';
 import { currentDisplayName } from './current-name.ts';
 
-/** Any machine can be kept from hearing the next message; of a node it is known whether it will be. */
+/**
+ * Returns the action that drops the next message to a node or instance. The action is disabled if
+ * the target is down, or is a storage node that already has a drop pending.
+ */
 function dropNextAction(view: ClusterView, target: ActorId | null): Action {
   const title = 'Drop the next message';
   if (target === null) return disabledAction(title, NO_SELECTION_MESSAGE);
@@ -76,7 +79,10 @@ export function toggleZonePartitionAction(view: ClusterView, id: string | null):
   };
 }
 
-/** Heartbeats go one way, so that way is all that has to be cut. */
+/**
+ * Heartbeats go only from the instance to the control plane, so the partition needs to block only
+ * that direction.
+ */
 function toggleControlPartitionAction({ instances }: ClusterView, id: ActorId): Action | null {
   const instance = instances.find((each) => each.id === id);
   if (!instance) return null;
@@ -96,7 +102,6 @@ function toggleControlPartitionAction({ instances }: ClusterView, id: ActorId): 
   };
 }
 
-/** In parts per million. */
 const RATE_PPM_FIELD: ActFieldSpec = { min: 0, max: 1_000_000 };
 
 const describeRateChange = (label: string, ppm: number): string =>
@@ -107,7 +112,7 @@ const formatActorList = (names: readonly ActorId[], nameOf: (actor: ActorId) => 
 
 const noNetworkFaultsReason = (): string => 'its network faults are not simulated';
 
-/** What gets through. */
+/** Acts that drop, duplicate or block network messages. */
 export const NETWORK_ACTS = {
   'drop-next': {
     fields: { target: ['host', 'instance', 'segment'] },

@@ -87,7 +87,10 @@ const promoteAction = (view: ClusterView, id: ActorId): Action => ({
     'The replica opens the volume in a new epoch and keeps its buffer cache. No data is copied.',
 });
 
-/** The control plane creates a writer only in the zone of the first one. */
+/**
+ * Returns why a failover is impossible, or null. With no replica to promote, the control plane can
+ * create a writer only in the original writer's Availability Zone.
+ */
 const whyCannotFailOver = (view: ClusterView): string | null =>
   findZoneView(view, view.instances[0]?.az ?? null)?.unavailable &&
   view.instances.every((each) => isDownOrDestroyed(each) || each.isolated)
@@ -126,7 +129,7 @@ const noCounterpartReason = ({ target }: { readonly target: ActorId }): string =
 const noZoneCReason = (): string => 'it has nothing in AZ C';
 const noControlPlaneReason = (): string => 'it has no control plane';
 
-/** Who is up, how fast, and who writes. */
+/** Acts that kill, restart, slow down, promote or add parts of the cluster. */
 export const POWER_ACTS = {
   crash: {
     fields: { target: NODE_OR_INSTANCE },

@@ -13,11 +13,13 @@ import { controlPlaneDownReason } from './act-definition.ts';
 import { whyCannotRestart } from './click-action.ts';
 import { currentDisplayName } from './current-name.ts';
 
-/** Only one group is added at a time. */
+/**
+ * Returns why the volume cannot grow, or null. Only one protection group can be added at a time.
+ */
 export const whyCannotGrow = ({ control }: ClusterView): string | null =>
   control.growing && 'A protection group is already being added.';
 
-/** Why an instance takes no patch; null for all else. */
+/** Returns why an instance cannot be patched, or null if it can be or `id` is not an instance. */
 export function whyCannotPatchInstance(view: ClusterView, id: string): string | null {
   const instance = findInstanceView(view, id);
   if (!instance) return null;
@@ -26,7 +28,7 @@ export function whyCannotPatchInstance(view: ClusterView, id: string): string | 
   return instance.role === 'writer' && isUp(instance) ? null : `${id} is not a running writer.`;
 }
 
-/** Why no instance can be created in a zone; null if one can. */
+/** Returns why an instance cannot be created in an Availability Zone, or null if it can. */
 export function whyCannotAddInstance(view: ClusterView, az: Az): string | null {
   if (findZoneView(view, az)?.unavailable) return `Availability Zone ${az} is unavailable.`;
   if (findZoneView(view, az)?.isFull)
@@ -34,7 +36,10 @@ export function whyCannotAddInstance(view: ClusterView, az: Az): string | null {
   return controlPlaneDownReason(view);
 }
 
-/** Why an act would change nothing, since things stand so already; null for all else, which need no `getView`. */
+/**
+ * Returns why an act would have no effect in the cluster's current state, or null. `getView` is
+ * called only for the kinds of act that need it.
+ */
 export function whyActIsNoOp(getView: () => ClusterView, act: Act): string | null {
   switch (act.op) {
     case 'crash': {

@@ -11,7 +11,7 @@ import {
 } from './act-definition.ts';
 import { whyCannotGrow, whyCannotPatchInstance } from './preconditions.ts';
 
-/** A copy by its own name, or the first on the node with this name. */
+/** Returns the segment with this ID, or the first segment on the storage node with this ID. */
 const findSegment = ({ groups }: ClusterView, id: string): SegmentView | undefined =>
   groups.flatMap(({ segments }) => segments).find((each) => each.id === id || each.host === id);
 
@@ -34,7 +34,9 @@ function corruptPageAction(view: ClusterView, targetId: string): Action | null {
   return { ...action, shortTitle: title, description };
 }
 
-/** Whether there is anything to replace on a node. */
+/**
+ * Returns the reason to disable a replacement if the node holds no segments, and null otherwise.
+ */
 const noSegmentsReason = ({ hosts }: ClusterView, id: string): string | null =>
   hosts.some((host) => host.id === id && host.segments.length === 0)
     ? `${id} holds no segments.`
@@ -166,7 +168,7 @@ const restoreVolumeAction = ({ store }: ClusterView): Action | null =>
       'Creates a new volume from the backup, which you can query. The current volume is not affected.',
   };
 
-/** What becomes of copies, and of the volume that they are. */
+/** Acts on segments and the volume: corruption, loss, replacement, patching, growth and restore. */
 export const VOLUME_ACTS = {
   corrupt: {
     fields: { target: ['segment'], page: { min: 0, max: 1_000_000 } },

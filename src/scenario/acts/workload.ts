@@ -16,7 +16,10 @@ const ENDPOINT_TARGETS: readonly ActTargetType[] = ['instance', 'endpoint'];
 
 const BURST_SIZE = 20;
 
-/** One read: at the instance selected, else at a replica, else at the writer. */
+/**
+ * Returns the action that reads one row from the selected instance. With no instance selected, it
+ * uses a replica, or else the writer.
+ */
 function readAction(view: ClusterView, selected: ActorId | null): Action {
   const title = 'Read a row';
   const selectedInstance = findInstanceView(view, selected);
@@ -40,7 +43,7 @@ function writeAction(view: ClusterView, count: number): Action {
   return { ...action, shortTitle: 'Write' };
 }
 
-/** The object of "sent to". */
+/** Returns the name of a request's recipient, to follow the words "sent to". */
 function describeRecipient(target: ActorId, nameOf: (actor: ActorId) => string): string {
   if (target === RESTORED_INSTANCE_ID) return 'the restored volume';
   return target === CLUSTER_ENDPOINT || nameOf(target) !== target ? 'the writer' : target;
@@ -48,7 +51,7 @@ function describeRecipient(target: ActorId, nameOf: (actor: ActorId) => string):
 
 const countLabel = (n: number, noun: string): string => (n > 1 ? formatCount(n, noun) : noun);
 
-/** What is asked of the database. */
+/** Acts that send reads and writes to the database. */
 export const WORKLOAD_ACTS = {
   write: {
     fields: { count: { min: 1, max: 10_000 } },

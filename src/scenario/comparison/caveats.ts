@@ -2,7 +2,7 @@ import { type EngineVersion, engineHasRule } from '../../sim/aurora/settings/eng
 import { formatNumber } from '../../text/format.ts';
 import { PUBLISHED_IO_RESULTS } from './compare.ts';
 
-/** What decides between the two systems, at any load and size. */
+/** The main difference between the two systems, which holds at any load and data size. */
 export const KEY_DIFFERENCE_TEXT =
   'A commit waits for one parallel round trip on Aurora, but for a chain of sequential hops on mirrored MySQL.';
 
@@ -13,7 +13,10 @@ const batchesPerSecond = Math.round(
   (transactionsPerSecond * PUBLISHED_IO_RESULTS.aurora.iosPerTransaction) / SEGMENTS_PER_GROUP,
 );
 
-/** What has to be said wherever simulated I/Os for a transaction stand beside the published ones. */
+/**
+ * Caveats to show wherever simulated I/Os per transaction appear next to the published figures.
+ * `putIn` says what was calibrated, and `left` explains the remaining difference.
+ */
 export interface IoComparisonCaveats {
   readonly putIn: string;
   readonly left: string;
@@ -26,11 +29,14 @@ export const ioComparisonCaveats = (engine: EngineVersion): IoComparisonCaveats 
   left: `The remaining difference comes from load and size. In the paper, ${formatNumber(transactionsPerSecond)} transactions per second filled Aurora’s batches, and with 100 GB of data MySQL’s commits rarely shared a page write.`,
 });
 
-/** A count of commits is easily mistaken for a benchmark result. */
+/** Shown with commit counts, which are easily mistaken for benchmark results. */
 export const OFFERED_LOAD_CAVEAT =
   'Commit counts are capped by the offered load: they do not measure capacity.';
 
-/** Which figures of a comparison are inputs of the model, or follow directly from them, by field name. */
+/**
+ * Returns a caveat for each comparison figure that is an input of the model or follows directly
+ * from one, keyed by field name.
+ */
 export const calibrationCaveats = (engine: EngineVersion) => ({
   transactions: `${OFFERED_LOAD_CAVEAT} MySQL’s limit depends on the size chosen for its redo log.`,
   iosPerTransaction: ioComparisonCaveats(engine).putIn,

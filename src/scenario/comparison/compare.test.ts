@@ -12,7 +12,7 @@ import { countIosFromMessages } from './recount.testkit.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 
-/** Both sides of a preset with changes, for so long. */
+/** Runs a preset with configuration overrides on both systems until `untilUs`. */
 function comparePreset(
   preset: string,
   changes: Partial<ClusterConfig>,
@@ -78,7 +78,7 @@ it('I/Os for a transaction fall below one on Aurora as the load rises, at no cos
 
 it('at the published load the sender is never idle, and the two come out about even at this size', () => {
   const { aurora, mysql } = compareWithMysql(PAPER_LOAD_DEMO.run, millis(200));
-  // Table 1: 27,378,000 transactions of 0.95 I/Os in 1,800 s.
+  // Table 1 reports 27,378,000 transactions in 1,800 s, at 0.95 I/Os each.
   expect(aurora.ios / 0.2 / ((27_378_000 * 0.95) / 1_800)).toBeCloseTo(1, 1);
   expect(aurora.iosPerTransaction).toBeLessThan(1.1);
   expect(mysql.iosPerTransaction).toBeGreaterThan(1);
@@ -88,7 +88,7 @@ it('at the published load the sender is never idle, and the two come out about e
 it('the redo log is to the pages of a group as 256 MB are to 10 GB', () => {
   const { config } = findPreset('busy')!;
   const { aurora } = comparePreset('busy', { workload: WRITES }, millis(300));
-  // Six copies of three records.
+  // Each transaction writes three records, and each record is sent to six segments.
   const recordBytes = aurora.bytesPerTransaction / 6 / 3;
   const logBytes = toMysqlConfig(config).logCapacity * recordBytes;
   expect(logBytes / (config.pagesPerGroup * 16_384) / 0.0256).toBeCloseTo(1, 1);

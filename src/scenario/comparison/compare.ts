@@ -1,3 +1,11 @@
+/**
+ * Runs the same workload on Aurora and on mirrored MySQL, and compares their write I/Os and commit
+ * latency, as in SIGMOD'17 §3.2 and Table 1.
+ *
+ * `counterpart.ts` translates a cluster's configuration and acts to MySQL, and `mirrored.ts` builds
+ * the MySQL timeline from them. This file measures both runs. `caveats.ts` explains which figures
+ * are calibrated and which are results.
+ */
 import type { AuroraMessage } from '../../sim/aurora/aurora-event.ts';
 import { recordBytes } from '../../sim/aurora/volume/record-bytes.ts';
 import type { SystemTypes } from '../../sim/engine/model.ts';
@@ -9,26 +17,32 @@ import { createTimeline } from '../open.ts';
 import type { Run } from '../run.ts';
 import { openMysqlTimeline } from './mirrored.ts';
 
-/** Requests of one kind, what a volume counts for them, and their bytes. */
+/**
+ * Totals for one kind of write: the number of requests, the I/Os that a volume counts for them, and
+ * their size in bytes.
+ */
 interface WriteStats {
   readonly writes: number;
   readonly ios: number;
   readonly bytes: number;
 }
 
-/** What one of the two systems did with the same work. */
+/** The measurements of one of the two systems. */
 interface SystemStats {
   readonly transactions: number;
-  /** Write I/Os that leave the database instance, in all and for each transaction. */
+  /** The total number of write I/Os that the database instance issued. */
   readonly ios: number;
   readonly iosPerTransaction: number;
   readonly bytesPerTransaction: number;
   readonly byKind: Readonly<Record<string, WriteStats>>;
-  /** Of these, how many one storage volume, or one segment of each group, has to take. */
+  /**
+   * Write I/Os per transaction that reach a single copy: one MySQL volume, or one segment of each
+   * Aurora protection group.
+   */
   readonly iosPerTransactionAtOneCopy: number;
   readonly pageReads: number;
   readonly commitUs: Percentiles;
-  /** Messages that have to follow one another before a commit is answered. */
+  /** The number of sequential network hops that a commit waits for. */
   readonly synchronousHops: number;
   readonly recoveryUs: readonly Micros[];
 }
@@ -45,7 +59,7 @@ export interface SystemComparison {
   readonly mysql: SystemStats;
 }
 
-/** What is added up while a run goes on. */
+/** Counters accumulated during a run. */
 interface Tally {
   readonly writesByKind: Map<string, WriteStats>;
   readonly commitsUs: number[];
@@ -69,17 +83,23 @@ function addWrite({ writesByKind }: Tally, kind: string, ios: number, bytes: num
   });
 }
 
-/** Network I/O as measured for the paper: write-only load, 100 GB, 30 minutes (SIGMOD'17 §3.2, Table 1). */
+/**
+ * The network I/O measured in the paper, for a write-only load on 100 GB over 30 minutes (SIGMOD'17
+ * §3.2, Table 1).
+ */
 export const PUBLISHED_IO_RESULTS = {
   source: "SIGMOD'17 §3.2",
   aurora: { transactions: 27_378_000, iosPerTransaction: 0.95 },
   mysql: { transactions: 780_000, iosPerTransaction: 7.4 },
 } as const;
 
-/** Is shown every event: of Aurora, and then of MySQL from the beginning. */
+/** Called with every event of the Aurora run, then with every event of the MySQL run. */
 type EventObserver = (event: { readonly count: number; readonly timeUs: Micros }) => void;
 
-/** Both systems under the same work and the matching faults, until the same time. */
+/**
+ * Runs the same workload and equivalent faults on both systems until `untilUs`, and returns their
+ * measurements.
+ */
 export const compareWithMysql = (
   run: Run,
   untilUs: Micros,
@@ -102,7 +122,10 @@ function* stepUntil<S extends SystemTypes>(
   }
 }
 
-/** Every batch goes out once for each member of its group, and each of these is an I/O (SIGMOD'17 §3.2). */
+/**
+ * Measures Aurora. Each batch is sent to every segment of its protection group, and each send
+ * counts as one I/O (SIGMOD'17 §3.2).
+ */
 function measureAurora(run: Run, untilUs: Micros, onEvent?: EventObserver): SystemStats {
   const tally = newTally();
   for (const { notes, sent } of stepUntil(createTimeline(run), untilUs, onEvent)) {
@@ -116,7 +139,7 @@ function measureAurora(run: Run, untilUs: Micros, onEvent?: EventObserver): Syst
 }
 
 const SEGMENTS_PER_GROUP = 6;
-/** There and back: the six copies of a batch travel side by side. */
+/** One round trip, because a batch is sent to all six segments in parallel. */
 const AURORA_HOPS = 2;
 
 function countMessage(tally: Tally, message: AuroraMessage): void {
@@ -130,7 +153,10 @@ function countMessage(tally: Tally, message: AuroraMessage): void {
   );
 }
 
-/** Each of the four volumes takes every I/O; all but the first of them are not the instance's own. */
+/**
+ * Measures mirrored MySQL. Every write reaches all four volumes, but counts once, because the
+ * active instance itself writes only to the first.
+ */
 function measureMysql(run: Run, untilUs: Micros, onEvent?: EventObserver): SystemStats {
   const tally = newTally();
   for (const { notes, sent } of stepUntil(openMysqlTimeline(run), untilUs, onEvent)) {
@@ -140,7 +166,10 @@ function measureMysql(run: Run, untilUs: Micros, onEvent?: EventObserver): Syste
   return summarizeTally(tally, 1, MYSQL_HOPS);
 }
 
-/** Redo and then the binary log, each through six hops, the acknowledgement included. */
+/**
+ * The redo log and then the binlog are written in sequence. Each takes six hops, including the
+ * acknowledgment.
+ */
 const MYSQL_HOPS = 12;
 
 function countNote(tally: Tally, note: BaselineNote): void {

@@ -13,15 +13,21 @@ import {
 } from '../../sim/mysql/config.ts';
 import { INSTANCE_IDS, MIRROR_IDS, VOLUME_IDS } from '../../sim/mysql/topology.ts';
 
-/** Bare records have no data that a log could be in proportion to. */
+/**
+ * True if MySQL's redo log is sized in proportion to the data. Runs of raw records have no data to
+ * scale it to.
+ */
 const hasScaledLog = ({ engine, source }: ClusterConfig): boolean =>
   source === 'sql' && engineHasRule(engine, 'scaled redo log');
 
-/** The same database, cache, load and disks as a cluster's, on mirrored volumes. */
+/**
+ * Returns a mirrored MySQL configuration with the same database, cache, workload and disks as an
+ * Aurora cluster.
+ */
 export const toMysqlConfig = (config: ClusterConfig): BaselineConfig => ({
   ...BASELINE_DEFAULTS,
   source: config.source,
-  // A volume of a fixed size has all its room from the start.
+  // MySQL's volume cannot grow, so it starts at the Aurora volume's maximum size.
   groups: Math.max(config.groups, config.maxGroups),
   pagesPerGroup: config.pagesPerGroup,
   connections: config.connections,
@@ -39,7 +45,10 @@ export const toMysqlConfig = (config: ClusterConfig): BaselineConfig => ({
   byManual: engineHasRule(config.engine, 'statements by the manual'),
 });
 
-/** Which part of the pair stands for an instance or a storage host of the cluster; null for none. */
+/**
+ * Maps an Aurora instance or storage node to the corresponding MySQL instance or volume, or to null
+ * if there is none.
+ */
 function mysqlTargetFor(target: string): string | null {
   if (target === 'W') return INSTANCE_IDS.A;
   if (target.startsWith('A')) return target === 'A1' ? VOLUME_IDS.A : MIRROR_IDS.A;
@@ -47,7 +56,7 @@ function mysqlTargetFor(target: string): string | null {
   return null;
 }
 
-/** What a person's act means for the mirrored database; null where it has nothing of the kind. */
+/** Returns the equivalent of an act on mirrored MySQL, or null if there is none. */
 export function toMysqlAct(act: Act): BaselineAct | null {
   switch (act.op) {
     case 'crash':

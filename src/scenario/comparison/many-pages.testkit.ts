@@ -6,12 +6,15 @@ import type { Run } from '../run.ts';
 interface ManyPagesOptions {
   readonly seed: number;
   readonly transactions: number;
-  /** Transactions that start at the same moment, at most four. */
+  /** The number of transactions that start at the same time. At most four. */
   readonly sessions?: number;
   readonly everyMs?: number;
 }
 
-/** The `many-pages` demonstration at any length. It ends when MySQL has flushed its last dirty pages. */
+/**
+ * Returns the `many-pages` demonstration with any number of transactions. The run is long enough
+ * for MySQL to flush its last dirty pages.
+ */
 export function manyPagesRun(options: ManyPagesOptions): Run {
   const {
     seed,
@@ -23,7 +26,7 @@ export function manyPagesRun(options: ManyPagesOptions): Run {
   if (!scenario) throw new Error('the many-pages demonstration is missing');
   const interventions = Array.from({ length: transactions }, (_, i) => {
     const round = Math.floor(i / sessions);
-    // A new value each time: an update that changes nothing writes no redo.
+    // Each round uses a new value, because an update that changes nothing writes no redo.
     const act = multiPageWriteAct(round, i % sessions, `tea ${round}`);
     return { at: endOfInstant(millis(1 + round * everyMs)), act };
   });

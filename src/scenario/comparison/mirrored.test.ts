@@ -51,7 +51,7 @@ it('what two runs have in common stays computed: the same acts are the same ther
   const timeline = openMysqlTimeline(runOf([SLOW, ISOLATE]));
   timeline.seek({ timeUs: millis(60), n: 0 });
   timeline.setInterventions(mysqlInterventions(forked));
-  // Up to the crash nothing has to be forgotten.
+  // The timeline has to rewind to the crash, where the two runs diverge.
   expect(timeline.position.timeUs).toBeLessThanOrEqual(CRASH.at.timeUs);
   timeline.seek({ timeUs: millis(60), n: 0 });
   const freshTimeline = openMysqlTimeline(forked);

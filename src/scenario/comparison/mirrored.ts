@@ -6,10 +6,13 @@ import type { BaselineSystem } from '../../sim/mysql/baseline-event.ts';
 import type { Run } from '../run.ts';
 import { toMysqlAct, toMysqlConfig } from './counterpart.ts';
 
-/** The timeline of a run on the mirrored database. */
+/** The timeline of a run on mirrored MySQL. */
 export type MysqlTimeline = Timeline<BaselineSystem>;
 
-/** One act, one counterpart: so that two runs that share acts share what is kept of their common past. */
+/**
+ * Maps each intervention to a single translated object, so that runs that share interventions can
+ * reuse the history computed for them.
+ */
 const counterpartCache = new WeakMap<Intervention, BaselineIntervention | null>();
 
 function toMysqlIntervention(intervention: Intervention): BaselineIntervention | null {
@@ -21,11 +24,17 @@ function toMysqlIntervention(intervention: Intervention): BaselineIntervention |
   return counterpart;
 }
 
-/** What is done to the mirrored database when this is done to the cluster, at the same places of the run. */
+/**
+ * Translates a run's interventions to mirrored MySQL, keeping their positions and omitting those
+ * with no equivalent.
+ */
 export const mysqlInterventions = ({ interventions }: Run): readonly BaselineIntervention[] =>
   interventions.flatMap((each) => toMysqlIntervention(each) ?? []);
 
-/** The same run on mirrored MySQL: same seed, same statements at the same times, and the faults that have a counterpart. */
+/**
+ * Creates the timeline of the same run on mirrored MySQL, with the same seed, the same statements
+ * at the same times, and the faults that have an equivalent.
+ */
 export const openMysqlTimeline = (run: Run): MysqlTimeline =>
   new Timeline(
     createBaselineModel(toMysqlConfig(run.scenario.config)),
@@ -33,6 +42,6 @@ export const openMysqlTimeline = (run: Run): MysqlTimeline =>
     mysqlInterventions(run),
   );
 
-/** Of what was done to the cluster, that which means nothing to the mirrored database. */
+/** Returns the interventions that have no equivalent on mirrored MySQL. */
 export const auroraOnlyInterventions = ({ interventions }: Run): readonly Intervention[] =>
   interventions.filter((each) => toMysqlIntervention(each) === null);

@@ -3,7 +3,10 @@ import { BASE_CONFIG, LIGHT_WORKLOAD } from '../demonstrations/base-config.ts';
 import type { PositionedRun } from '../preset-run.ts';
 import { DEFAULT_RUN } from '../presets.ts';
 
-/** As many transactions a second as in SIGMOD'17 Table 1, with the connections, cache and undo that so many need. */
+/**
+ * A run at the transaction rate of SIGMOD'17 Table 1, with enough connections, cache and undo space
+ * to sustain that rate.
+ */
 export const PAPER_LOAD_DEMO: PositionedRun = {
   run: {
     ...DEFAULT_RUN,
@@ -21,6 +24,7 @@ export const PAPER_LOAD_DEMO: PositionedRun = {
       lengthUs: millis(300),
     },
   },
-  // Later MySQL is further behind than Aurora's commits are kept, and no transaction can be shown on both.
+  // Open early in the run. Later, MySQL lags so far behind that Aurora's matching commits are no
+  // longer retained, and no transaction can be shown on both systems.
   at: endOfInstant(millis(80)),
 };

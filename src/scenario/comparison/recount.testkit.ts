@@ -1,4 +1,7 @@
-/** Counts write I/Os and transactions from messages alone, to cross-check `compare`, which relies on notes. */
+/**
+ * Counts write I/Os and transactions from messages alone, to cross-check `compareWithMysql`, which
+ * relies on notes.
+ */
 
 import type { Micros } from '../../sim/engine/time.ts';
 import { VOLUME_IDS } from '../../sim/mysql/topology.ts';
@@ -12,10 +15,16 @@ interface IoCounts {
   readonly transactions: number;
 }
 
-/** A volume counts each started 256 KB as one I/O. Only a double-write block can be that large here. */
+/**
+ * A volume counts one I/O per 256 KB (16 pages), rounded up. Only a double-write block can be that
+ * large here.
+ */
 const PAGES_PER_IO = 16;
 
-/** From the trace file: batches that arrive at segments, and replies that arrive at clients. */
+/**
+ * Counts, from trace lines, the batches that arrive at segments and the replies that arrive at
+ * clients.
+ */
 function recountAurora(run: Run, untilUs: Micros): IoCounts {
   const world = createWorld(run);
   const count = { ios: 0, transactions: 0 };
@@ -27,7 +36,10 @@ function recountAurora(run: Run, untilUs: Micros): IoCounts {
   return count;
 }
 
-/** Blocks that arrive at the active instance's volume, and replies that arrive at clients. */
+/**
+ * Counts the blocks that arrive at the active instance's volume and the replies that arrive at
+ * clients.
+ */
 function recountMysql(run: Run, untilUs: Micros): IoCounts {
   const { kernel } = openMysqlTimeline(run);
   const count = { ios: 0, transactions: 0 };
@@ -41,7 +53,10 @@ function recountMysql(run: Run, untilUs: Micros): IoCounts {
   return count;
 }
 
-/** For a run of single-statement write transactions that is idle by `untilUs`. */
+/**
+ * Counts I/Os and transactions on both systems. The run must consist of single-statement write
+ * transactions, and be idle by `untilUs`.
+ */
 export const countIosFromMessages = (run: Run, untilUs: Micros) => ({
   aurora: recountAurora(run, untilUs),
   mysql: recountMysql(run, untilUs),

@@ -1,43 +1,51 @@
+/**
+ * Estimates the monthly AWS bill for a run, under both Aurora storage configurations: Standard and
+ * I/O-Optimized.
+ *
+ * `usage.ts` counts the billable I/Os and log bytes in the run's events, and `prices.ts` holds the
+ * published prices, which the user can override. This file extrapolates the usage to a month and
+ * applies the prices.
+ */
 import type { Micros } from '../../sim/engine/time.ts';
 import type { Prices } from './prices.ts';
 import type { UsageMeter } from './usage.ts';
 
-/** A cluster as it is billed. */
+/** The usage and size of a cluster, from which its bill is computed. */
 export interface BillingInput {
   readonly usage: Pick<UsageMeter, 'fromUs' | 'writeIos' | 'readIos' | 'logBytes'>;
-  /** Up to when its use was counted. */
+  /** The simulated time up to which usage was counted. */
   readonly untilUs: Micros;
   readonly volumeBytes: number;
   readonly instances: number;
 }
 
-/** US dollars a month, with either configuration of the storage. */
+/** A cost in US dollars per month, for the Standard and I/O-Optimized storage configurations. */
 export interface MonthlyCost {
   readonly standard: number;
   readonly optimized: number;
 }
 
-/** One line of a bill: so many I/Os, gigabytes or instances in a month, and what they cost. */
+/** One line of a bill. `amount` is the month's quantity of I/Os, gigabytes or instances. */
 interface BillLine extends MonthlyCost {
   readonly amount: number;
 }
 
 export type BillCategory = 'writes' | 'reads' | 'storage' | 'backup' | 'instances';
 
-/** What a month costs if all of it goes like the run. */
+/** The cost of a month of usage at the run's rate. */
 export interface MonthlyBill {
   readonly lines: Readonly<Record<BillCategory, BillLine>>;
   readonly total: MonthlyCost;
 }
 
-/** As AWS reckons a month. */
+/** The length of a month in AWS pricing. */
 const HOURS_PER_MONTH = 730;
 const HOUR_US = 3_600_000_000;
 const DAY_US = 24 * HOUR_US;
 const GIGABYTE = 1_000_000_000;
 const MILLION = 1_000_000;
 
-/** Carries the rate of a run on for a month, and puts prices to it. */
+/** Extrapolates a run's usage to a month and applies the prices. */
 export function estimateMonthlyBill(
   { usage, untilUs, volumeBytes, instances }: BillingInput,
   prices: Prices,
@@ -74,8 +82,9 @@ const billLine = (amount: number, standard: number, optimized = standard): BillL
 });
 
 /**
- * Gigabytes of backup that cost something: the changes of all days kept, less as much as the volume holds.
- * They never count for more than the volume on each day, and a single day is free.
+ * Returns the billable backup size in GB: the changes over all retained days, minus a free
+ * allowance equal to the volume's size. Each day's changes are capped at the volume's size, and one
+ * day of retention is free.
  */
 function billableBackupGb(changedGbPerDay: number, volumeGb: number, days: number): number {
   if (days <= 1) return 0;

@@ -10,7 +10,7 @@ import { estimateMonthlyBill } from './bill.ts';
 import { isValidPrice, PRICE_NAMES, PUBLISHED_PRICES, pricesWithOverrides } from './prices.ts';
 import { billedWriteIos, UsageMeter } from './usage.ts';
 
-/** A redo record of so many bytes: its header takes 50 of them. */
+/** Returns a redo record of the given total size, including its 50-byte header. */
 const record = (lsn: number, bytes: number): LogRecord =>
   ({ lsn, delta: { kind: 'add-database', name: 'x'.repeat(bytes - 50) } }) as unknown as LogRecord;
 
@@ -20,7 +20,7 @@ interface BatchOptions {
   readonly notes?: readonly Partial<AuroraNote>[];
 }
 
-/** An event in which a batch leaves for the copies of its group. */
+/** Returns an event that sends a batch to the segments of its protection group. */
 function event(
   records: readonly LogRecord[],
   { group = 0, copies = 6, notes = [] }: BatchOptions = {},
@@ -81,7 +81,7 @@ it('what a run used is what its events say, each instance and copy included', ()
       bytes += note.bytes;
     }
   }
-  // Nothing was lost, and no batch of small transactions comes near 4 KB.
+  // No message is lost, and every batch is well under 4 KB, so each batch is exactly one I/O.
   expect(usage.writeIos).toBe(batches);
   expect(usage.logBytes).toBe(bytes);
   expect(batches).toBeGreaterThan(20);
@@ -93,7 +93,7 @@ describe('a month like the run', () => {
   const prices = pricesWithOverrides({});
 
   it('has 730 hours of its rate, at 0.20 dollars a million, or none', () => {
-    // 100 and 50 in 2 s: 50 and 25 a second, for 2,628,000 s.
+    // 100 writes and 50 reads in 2 s are 50 and 25 per second. A month has 2,628,000 s.
     const usage = { ...noUsage, writeIos: 100, readIos: 50 };
     const { writes, reads } = estimateMonthlyBill(
       { ...cluster, usage, untilUs: seconds(2) },
@@ -119,7 +119,7 @@ describe('a month like the run', () => {
     const { storage, instances } = lines;
     expect(storage.standard).toBeCloseTo(10);
     expect(storage.optimized).toBeCloseTo(22.5);
-    // Two at 0.26 dollars for 730 hours.
+    // Two instances at $0.26 per hour for 730 hours.
     expect(instances.standard).toBeCloseTo(379.6);
     expect(instances.optimized).toBeCloseTo(493.48);
     expect(total.standard).toBeCloseTo(389.6);
@@ -127,17 +127,17 @@ describe('a month like the run', () => {
   });
 
   it('has backup free for one day, and up to the size of the volume', () => {
-    // 0.5 MB a second are 43.2 GB a day.
+    // 0.5 MB per second is 43.2 GB per day.
     const usage = { ...noUsage, logBytes: 500_000 };
     const backupLine = (backupDays: number, changed = usage) =>
       estimateMonthlyBill({ ...cluster, usage: changed }, { ...prices, backupDays }).lines.backup;
     expect(backupLine(1).amount).toBe(0);
     expect(backupLine(2).amount).toBe(0);
-    // 7 × 43.2 − 100.
+    // Seven days of changes, minus the free allowance: 7 × 43.2 − 100.
     expect(backupLine(7).amount).toBeCloseTo(202.4);
     expect(backupLine(7).standard).toBeCloseTo(4.2504);
     expect(backupLine(7).optimized).toBe(backupLine(7).standard);
-    // Never more than the volume on each day: 7 × 100 − 100.
+    // Each day's changes are capped at the volume's size: 7 × 100 − 100.
     expect(backupLine(7, { ...noUsage, logBytes: 5_000_000 }).amount).toBeCloseTo(600);
   });
 

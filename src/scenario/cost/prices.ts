@@ -1,17 +1,17 @@
-/** What AWS asks for: US dollars, but for a share and a number of days. */
+/** The inputs to a bill. Prices are in US dollars. */
 export interface Prices {
-  /** A GB of the volume for a month. */
+  /** The price per GB-month of volume storage, with the Standard configuration. */
   readonly storage: number;
   readonly optimizedStorage: number;
-  /** A million reads and writes; I/O-Optimized includes them. */
+  /** The price per million read or write I/Os. I/O-Optimized does not charge for them. */
   readonly ios: number;
-  /** An hour of one instance. */
+  /** The price per instance-hour. */
   readonly instance: number;
-  /** What I/O-Optimized adds to that, in per cent. */
+  /** The surcharge on the instance price with I/O-Optimized, in percent. */
   readonly optimizedInstance: number;
-  /** A GB of backup for a month, beyond what is free. */
+  /** The price per GB-month of backup beyond the free allowance. */
   readonly backup: number;
-  /** Days for which backups are kept. */
+  /** The backup retention period. */
   readonly backupDays: number;
 }
 
@@ -22,14 +22,14 @@ interface SourcePage {
   readonly url: string;
 }
 
-/** A price as AWS publishes it, and what may stand in its place. */
+/** A price that AWS publishes, with its source and the range allowed for overrides. */
 interface PublishedPrice {
   readonly value: number;
   readonly title: string;
   readonly unit: string;
   readonly min: number;
   readonly max: number;
-  /** After the point. */
+  /** The number of decimal places. */
   readonly digits: number;
   readonly page: SourcePage;
 }
@@ -67,7 +67,7 @@ const publishedPrice = (
 
 const GB_MONTH = '$ per GB-month';
 
-/** On-demand prices in us-east-1, as they stood on the day below. */
+/** On-demand prices in us-east-1, as of `PRICES_AS_OF`. */
 export const PUBLISHED_PRICES: Readonly<Record<PriceName, PublishedPrice>> = {
   storage: publishedPrice(0.1, 'Storage, Standard', GB_MONTH, STORAGE_PAGE),
   optimizedStorage: publishedPrice(0.225, 'Storage, I/O-Optimized', GB_MONTH, STORAGE_PAGE),
@@ -87,11 +87,11 @@ const PRICES_AS_OF = '2026-12-21';
 
 export const PRICE_NAMES = Object.keys(PUBLISHED_PRICES) as readonly PriceName[];
 
-/** Whether a price can be that. */
+/** True if `value` is within the range allowed for this price. */
 export const isValidPrice = (name: PriceName, value: number | undefined): value is number =>
   value !== undefined && value >= PUBLISHED_PRICES[name].min && value <= PUBLISHED_PRICES[name].max;
 
-/** The published prices, and in their place what a person typed. */
+/** Returns the published prices, with the user's valid overrides applied. */
 export const pricesWithOverrides = (overrides: Readonly<Record<string, number>>): Prices =>
   Object.fromEntries(
     PRICE_NAMES.map((name) => {
@@ -100,7 +100,7 @@ export const pricesWithOverrides = (overrides: Readonly<Record<string, number>>)
     }),
   ) as Record<PriceName, number>;
 
-/** Where the prices of a bill come from. */
+/** Returns a phrase that says where the bill's prices come from. */
 export function describePriceSource(overrides: Readonly<Record<string, number>>): string {
   const published = `published by AWS for us-east-1 as of ${PRICES_AS_OF}`;
   return Object.keys(overrides).length > 0 ? `some edited, the rest ${published}` : published;

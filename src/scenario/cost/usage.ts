@@ -7,35 +7,44 @@ import type { PageNo } from '../../sim/database/ids.ts';
 import { pageIndexesInBitmap } from '../../sim/database/pages/layout.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 
-/** Log is billed in units of this size, as one write I/O each. */
+/** Redo is billed at one write I/O per unit of this size. */
 const WRITE_IO_BYTES = 4_096;
 
-/** The write I/Os of log that leaves at one moment: small records share a unit, and what is larger takes several. */
+/**
+ * Returns the billed write I/Os for one batch of redo. Small records in a batch share a unit, and a
+ * large batch takes several.
+ */
 export const billedWriteIos = (bytes: number): number => Math.ceil(bytes / WRITE_IO_BYTES);
 
-/** What a run used of what AWS bills by use, counted event by event. */
+/** Counts a run's billable usage. Call `read` with each event, in order. */
 export class UsageMeter {
-  /** Up to here each group's log is counted: copies, and what is sent again, are not billed again. */
+  /**
+   * The highest LSN counted for each protection group, so that the six copies and any retries are
+   * billed only once.
+   */
   readonly #countedLsn = new Map<GroupId, number>();
-  /** Pages that tables have given back, and that none has taken again. */
+  /** Pages that tables have freed and that have not been reused. */
   readonly #freedPages = new Set<PageNo>();
   #fromUs: Micros | null = null;
   #writeIos = 0;
   #readIos = 0;
   #logBytes = 0;
 
-  /** Since when it counts: the run's beginning, or what is left of its accounts. */
+  /**
+   * The time when counting began: the start of the run, or the first event read if earlier events
+   * were no longer available.
+   */
   get fromUs(): Micros {
     return this.#fromUs ?? 0;
   }
   get writeIos(): number {
     return this.#writeIos;
   }
-  /** Pages that came from storage because an instance did not have them, over all instances. */
+  /** The number of pages read from storage on cache misses, summed over all instances. */
   get readIos(): number {
     return this.#readIos;
   }
-  /** Of log, each record once. */
+  /** The bytes of redo written, counting each record once. */
   get logBytes(): number {
     return this.#logBytes;
   }
@@ -67,7 +76,10 @@ export class UsageMeter {
   }
 }
 
-/** The storage that is billed: every group, less what DROP and TRUNCATE have given back. */
+/**
+ * Returns the billed storage in bytes: the size of all protection groups, minus the pages freed by
+ * DROP and TRUNCATE.
+ */
 export const billedVolumeBytes = (
   { freedPages }: UsageMeter,
   groups: number,

@@ -3,7 +3,7 @@ import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import { DEFAULT_LAYOUT, DEFAULT_VOLUME } from '../../sim/database/volume.ts';
 import type { WorkloadConfig } from '../../sim/database/workload.ts';
 
-/** One write every 2.5 ms: at the usual pace, one on screen every 2.5 seconds. */
+/** One transaction every 2.5 ms, which is one every 2.5 seconds at the default playback speed. */
 export const LIGHT_WORKLOAD: WorkloadConfig = {
   on: true,
   perSecond: 400,
@@ -31,7 +31,7 @@ export const BASE_CONFIG: ClusterConfig = {
   volume: DEFAULT_VOLUME,
 };
 
-/** The same without any load. */
+/** The base configuration with the workload turned off. */
 export const IDLE_CONFIG: ClusterConfig = {
   ...BASE_CONFIG,
   workload: { ...LIGHT_WORKLOAD, on: false },

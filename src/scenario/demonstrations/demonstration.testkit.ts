@@ -10,7 +10,7 @@ import type { Run } from '../run.ts';
 
 export type TimedNote<T extends NoteType> = NoteOf<T> & { readonly atUs: Micros };
 
-/** A demonstration played headless, as far as a test wants it. */
+/** Runs a demonstration headlessly and records its events for a test. */
 export class DemonstrationRunner {
   readonly run: Run;
   readonly timeline: Timeline<AuroraSystem>;
@@ -23,7 +23,7 @@ export class DemonstrationRunner {
     this.timeline = createTimeline(this.run);
   }
 
-  /** Plays on up to a moment, in milliseconds. */
+  /** Runs until the given simulated time, in milliseconds. */
   runToMs(ms: number): this {
     const until = millis(ms);
     for (let next = this.timeline.nextUs(); next !== null && next <= until; ) {
@@ -39,7 +39,7 @@ export class DemonstrationRunner {
     return buildClusterView(this.timeline.kernel);
   }
 
-  /** Everything told of one kind so far. */
+  /** Returns all notes of one type emitted so far, each with its time. */
   notesOfType<T extends NoteType>(type: T): readonly TimedNote<T>[] {
     return this.events.flatMap(({ timeUs, notes }) =>
       notes
@@ -49,6 +49,6 @@ export class DemonstrationRunner {
   }
 }
 
-/** The number at a share of a list's length, in order. */
+/** Returns the quantile of `values` at `fraction` (from 0 to 1), or NaN if the list is empty. */
 export const quantile = (values: readonly number[], fraction: number): number =>
   values.toSorted((a, b) => a - b)[Math.floor(values.length * fraction)] ?? Number.NaN;

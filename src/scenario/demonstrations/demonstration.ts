@@ -1,3 +1,11 @@
+/**
+ * A demonstration is a preset with scripted faults and statements that shows one behavior of
+ * Aurora, such as failover or repair. It is written as a `DemonstrationScript` and built into a
+ * `Demonstration`.
+ *
+ * The scripts are grouped by topic, one file each, and `demonstrations.ts` lists them all. Each
+ * file's tests check that its runs show what their descriptions claim.
+ */
 import type { Act, Intervention } from '../../sim/aurora/intervention.ts';
 import { type ClusterConfig, DEFAULT_CLUSTER_TUNING } from '../../sim/aurora/settings/config.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
@@ -6,8 +14,8 @@ import { endOfInstant, type Micros, millis, type Position } from '../../sim/engi
 import type { Scenario } from '../run.ts';
 
 /**
- * A scenario with a script: what is done in it, with which seed, and the moment it opens at. Everything
- * on screen still comes from the run.
+ * A scenario with a fixed seed, scripted interventions and an opening position. Only the inputs are
+ * scripted: everything on screen still comes from the simulation.
  */
 export interface Demonstration {
   readonly scenario: Scenario;
@@ -16,7 +24,9 @@ export interface Demonstration {
   readonly at: Position;
 }
 
-/** What a demonstration is made of: `config` says what differs from a quiet cluster. */
+/**
+ * The source of a demonstration. `config` returns the settings that differ from an idle cluster's.
+ */
 export interface DemonstrationScript {
   readonly id: string;
   readonly title: string;
@@ -24,12 +34,12 @@ export interface DemonstrationScript {
   readonly config?: (idleConfig: ClusterConfig) => Partial<ClusterConfig>;
   readonly seed?: number;
   readonly acts: readonly (readonly [ms: number, act: Act])[];
-  /** Where it opens, in milliseconds. */
+  /** The opening position, in simulated milliseconds. */
   readonly openAtMs: number;
   readonly lengthUs: Micros;
 }
 
-/** The demonstration of a script, on top of the configuration of a quiet cluster. */
+/** Builds a demonstration from a script, applying the script's settings on top of `idleConfig`. */
 export function buildDemonstration(
   idleConfig: ClusterConfig,
   script: DemonstrationScript,
@@ -44,10 +54,10 @@ export function buildDemonstration(
   };
 }
 
-/** Scripts give times to the microsecond. */
+/** Converts a script's time, which may have a fraction of a millisecond, to whole microseconds. */
 const toWholeMicros = (ms: number): Micros => Math.round(millis(ms));
 
-/** A person's own connection, by number from 1. */
+/** Returns the session ID of the user's nth connection, counting from 1. */
 export const userSessionId = (number: number): number => 100 + number;
 
 export const ORDERS_TABLE = { database: 'shop', table: 'orders' } as const;
@@ -78,14 +88,14 @@ export const selectAllOrdersStatement = (): Statement => ({
 export const BEGIN: Statement = { kind: 'begin' };
 export const COMMIT: Statement = { kind: 'commit' };
 
-/** Statements on one connection, one after the other. */
+/** Returns an act that runs statements in order on one session. */
 export const sqlAct = (
   session: number,
   endpoint: string,
   ...statements: readonly Statement[]
 ): Act => ({ op: 'sql', session, endpoint, statements, text: '' });
 
-/** A steady load of writes and some reads. */
+/** Returns a steady workload of mostly writes and 10% reads. */
 export const steadyWorkload = (
   perSecond: number,
   overrides: Partial<WorkloadConfig> = {},
@@ -98,7 +108,10 @@ export const steadyWorkload = (
   ...overrides,
 });
 
-/** Failures are noticed and dealt with ten times as fast as in life, so that one can wait for it. */
+/**
+ * Detects failures ten times faster than the realistic defaults, so that the user does not have to
+ * wait long.
+ */
 export const FAST_FAILURE_DETECTION = {
   detection: {
     on: true,
@@ -109,7 +122,7 @@ export const FAST_FAILURE_DETECTION = {
   },
 } as const;
 
-/** Failures are dealt with only when somebody asks for it. */
+/** Turns off failure detection, so that failovers and repairs happen only on request. */
 export const NO_FAILURE_DETECTION = {
   detection: { ...DEFAULT_CLUSTER_TUNING.detection, on: false },
 } as const;

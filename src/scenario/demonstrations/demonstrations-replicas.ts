@@ -2,13 +2,16 @@ import type { Act } from '../../sim/aurora/intervention.ts';
 import { seconds } from '../../sim/engine/time.ts';
 import { type DemonstrationScript, NO_FAILURE_DETECTION, steadyWorkload } from './demonstration.ts';
 
-/** The writer and one replica hear nothing of each other; both reach storage and their clients. */
+/**
+ * Partitions the writer and R1 from each other, or reconnects them. Both can still reach storage
+ * and their clients.
+ */
 const partitionReplicaActs = (ms: number, on: boolean): readonly (readonly [number, Act])[] => [
   [ms, { op: 'partition', from: ['W'], to: ['R1'], on }],
   [ms, { op: 'partition', from: ['R1'], to: ['W'], on }],
 ];
 
-/** Replicas: what they miss, and how they come back. */
+/** Demonstrations of a replica that falls behind and recovers. */
 export const REPLICA_DEMO_SCRIPTS: readonly DemonstrationScript[] = [
   {
     id: 'fallen-behind',

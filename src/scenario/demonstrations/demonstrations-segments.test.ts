@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { DemonstrationRunner, quantile } from './demonstration.testkit.ts';
 
-/** Commits answered between two moments, in milliseconds. */
+/** Returns the commits acknowledged between two times, given in milliseconds. */
 const commitsIn = (demo: DemonstrationRunner, fromMs: number, toMs: number) =>
   demo
     .notesOfType('commit-returned')
@@ -25,14 +25,15 @@ describe('a zone and one more', () => {
     const filled = demo.notesOfType('hydrated').map(({ segment }) => segment);
     expect(filled).toContain('0/h@B3');
     const regainedMs = (regained?.atUs ?? 0) / 1_000;
-    // The writer says so at its next turn of resending.
+    // The writer reports the regained quorum only at its next retry, so commits may resume slightly
+    // earlier.
     expect(commitsIn(demo, 420, regainedMs - 200)).toEqual([]);
     expect(commitsIn(demo, regainedMs, 5_000).length).toBeGreaterThan(200);
     expect(demo.notesOfType('page-answered').some(({ atUs }) => atUs > 450_000)).toBe(true);
   });
 });
 
-/** Steps of the membership changes of group 0, with their epochs. */
+/** Returns the epoch, step and write quorum of each membership change of group 0. */
 const membershipSteps = (demo: DemonstrationRunner) =>
   demo.notesOfType('membership').map(({ epoch, step, write }) => [epoch, step, write]);
 

@@ -11,7 +11,10 @@ import {
   userSessionId,
 } from './demonstration.ts';
 
-/** One group of copies on two of three hosts in each zone, so that a lost copy has somewhere to go. */
+/**
+ * One protection group that uses two of the three nodes in each Availability Zone, which leaves a
+ * spare node for a replacement segment.
+ */
 const ONE_GROUP: Partial<ClusterConfig> = {
   groups: 1,
   pagesPerGroup: 31,
@@ -21,14 +24,17 @@ const ONE_GROUP: Partial<ClusterConfig> = {
   workload: steadyWorkload(200),
 };
 
-/** Copying 10 GB in 0.8 s and failures noticed ten times as fast: a repair to watch. */
+/**
+ * Speeds up repair so that it can be watched: a 10 GB segment is copied in 0.8 s, and failures are
+ * detected ten times faster.
+ */
 const FAST_REPAIR: Partial<ClusterConfig> = {
   ...ONE_GROUP,
   ...FAST_FAILURE_DETECTION,
   copyMbps: 100_000,
 };
 
-/** Six copies: what may be lost, and how it is mended. */
+/** Demonstrations of segment failures and repair. */
 export const SEGMENT_DEMO_SCRIPTS: readonly DemonstrationScript[] = [
   {
     id: 'zone-lost',

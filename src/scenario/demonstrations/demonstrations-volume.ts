@@ -25,7 +25,7 @@ const tableSpec = (database: string, table: string, rows: number) => ({
   rows: Array.from({ length: rows }, (_, i) => [1000 + 10 * i, orderItemName(i)] as const),
 });
 
-/** Three databases whose pages share the groups of one volume. */
+/** Three databases that share the protection groups of one volume. */
 export const THREE_DATABASE_VOLUME: VolumeSpec = {
   databases: [
     { name: 'shop', tables: [tableSpec('shop', 'orders', 24)] },
@@ -34,7 +34,10 @@ export const THREE_DATABASE_VOLUME: VolumeSpec = {
   ],
 };
 
-/** New rows of one table, on a connection of its own. */
+/**
+ * Returns an act that inserts `count` rows into a table on the given session, one statement per
+ * row.
+ */
 export const insertRowsAct = (
   session: number,
   database: string,
@@ -52,7 +55,7 @@ export const insertRowsAct = (
     })),
   );
 
-/** The volume: how it grows, is kept whole, and comes back as it was. */
+/** Demonstrations of volume growth, page repair and point-in-time restore. */
 export const VOLUME_DEMO_SCRIPTS: readonly DemonstrationScript[] = [
   {
     id: 'growth',

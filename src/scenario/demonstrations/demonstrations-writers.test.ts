@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { QueryReply } from '../../sim/aurora/messages/messages.ts';
 import { DemonstrationRunner } from './demonstration.testkit.ts';
 
-/** Answers that a connection of a person got, in order. */
+/** Returns the replies that a client received, in order. */
 const repliesTo = (demo: DemonstrationRunner, client: string): readonly QueryReply[] =>
   demo.events.flatMap(({ envelope }) =>
     envelope.type === 'REPLY' && envelope.to === client && envelope.lost === null
@@ -10,7 +10,7 @@ const repliesTo = (demo: DemonstrationRunner, client: string): readonly QueryRep
       : [],
   );
 
-/** Keys of the rows that an answer has. */
+/** Returns the primary keys of the rows in a reply. */
 const keysOf = (reply: QueryReply | undefined): readonly unknown[] =>
   reply?.result?.kind === 'rows' ? reply.result.rows.map(([id]) => id) : [];
 

@@ -15,13 +15,13 @@ import {
   userSessionId,
 } from './demonstration.ts';
 
-/** Failures of instances dealt with ten times as fast as in life. */
+/** A steady workload, with failures detected ten times faster than the realistic defaults. */
 const FAST_FAILOVER: Partial<ClusterConfig> = {
   ...FAST_FAILURE_DETECTION,
   workload: steadyWorkload(200),
 };
 
-/** Writers and readers: crashes, successors, and what replicas show. */
+/** Demonstrations of database instances: crash recovery, failover and reads on replicas. */
 export const INSTANCE_DEMO_SCRIPTS: readonly DemonstrationScript[] = [
   {
     id: 'crash-recovery',
@@ -39,7 +39,8 @@ export const INSTANCE_DEMO_SCRIPTS: readonly DemonstrationScript[] = [
           insertOrderStatement(6, 'never'),
         ),
       ],
-      // A batch of group 1 gets lost altogether: what other groups have beyond it hangs in the air.
+      // Drop a batch for all six segments of group 1. The resulting gap keeps later records in
+      // other groups from becoming durable.
       ...[...'abcdef'].map((slot): readonly [number, Act] => [
         96,
         { op: 'drop-next', target: `1/${slot}` },

@@ -41,7 +41,10 @@ describe('a lost packet', () => {
   });
 });
 
-/** LSNs of the figure: its 100 is the first record of the run. */
+/**
+ * Returns a demonstration's consistency points, renumbered as in the paper's figure, where the
+ * first record has LSN 100.
+ */
 function figurePoints(id: string): {
   readonly pgcl: number[];
   readonly vcl: number;

@@ -15,10 +15,16 @@ import {
   userSessionId,
 } from './demonstration.ts';
 
-/** Which of a group's six members take a record, in slot order: x has it, a dot loses it. */
+/**
+ * One character for each of a protection group's six segments, in slot order: "x" if the segment
+ * receives a record, "." if the record is dropped.
+ */
 type DeliveryPattern = string;
 
-/** One record for a group, lost on its way to the members with a dot. */
+/**
+ * Returns the acts that write one record to a protection group, and drop it for the segments marked
+ * "." in `pattern`.
+ */
 function recordActs(
   ms: number,
   group: number,
@@ -32,7 +38,10 @@ function recordActs(
   return [...drops, [ms, { op: 'records', groups: [group] }]];
 }
 
-/** A log of bare records, nothing else going on, and groups enough for the figures of the papers. */
+/**
+ * A cluster that writes only raw redo records, with no background activity and enough protection
+ * groups for the papers' figures.
+ */
 const RAW_RECORDS_CONFIG: Partial<ClusterConfig> = {
   ...NO_FAILURE_DETECTION,
   source: 'records',
@@ -43,7 +52,10 @@ const RAW_RECORDS_CONFIG: Partial<ClusterConfig> = {
   scrubEveryUs: 0,
 };
 
-/** Figure 3 of the 2018 paper, cell by cell: even records in group 2, odd ones in group 1. */
+/**
+ * Reproduces Figure 3 of the 2018 paper cell by cell. Even LSNs go to group 2, and odd LSNs to
+ * group 1.
+ */
 const FIGURE_3 = [
   ...recordActs(1, 2, 'xxxxxx'),
   ...recordActs(4, 1, 'xxxxxx'),
@@ -55,10 +67,16 @@ const FIGURE_3 = [
   ...recordActs(22, 1, '..xxxx'),
 ];
 
-/** Sessions that write at the same moments, far enough apart for both systems to come to rest. */
+/**
+ * Rounds in which several sessions write at once. The rounds are far enough apart for both Aurora
+ * and MySQL to become idle between them.
+ */
 export const MULTI_PAGE_WORKLOAD = { rounds: 6, everyMs: 120, sessions: 4, rows: 4 } as const;
 
-/** One statement that changes rows all over the table: no two of a turn lie on the same page, or hardly any. */
+/**
+ * Returns one statement that updates rows spread across the table, so that rows in the same round
+ * rarely share a page.
+ */
 export function multiPageWriteAct(round: number, session: number, item = 'tea'): Act {
   const { count, first, step } = DEFAULT_KEYS;
   const rows = Array.from({ length: MULTI_PAGE_WORKLOAD.rows }, (_, i) => {
@@ -89,7 +107,7 @@ const multiPageWrites = Array.from(
   },
 );
 
-/** Writes: how redo becomes durable, and what does not disturb it. */
+/** Demonstrations of the write path: how redo becomes durable, and which faults it tolerates. */
 export const WRITE_DEMO_SCRIPTS: readonly DemonstrationScript[] = [
   {
     id: 'two-groups',
@@ -148,7 +166,8 @@ export const WRITE_DEMO_SCRIPTS: readonly DemonstrationScript[] = [
     title: 'Complete to LSN 1007, durable to 1000',
     says: 'Only the first seven redo records of a mini-transaction reach a write quorum. The volume complete LSN (VCL) advances to 1007, but the durable LSN (VDL) stays at 1000.',
     config: () => RAW_RECORDS_CONFIG,
-    // The volume begins durable to 1000, and the mini-transaction ends at 1100: the figures of the 2017 paper.
+    // The VDL starts at 1000 and the mini-transaction ends at 1100, as in the example in the 2017
+    // paper.
     acts: [
       ...[...'abc'].map((slot): readonly [number, Act] => [
         10,

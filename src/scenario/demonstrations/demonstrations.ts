@@ -6,7 +6,7 @@ import { VOLUME_DEMO_SCRIPTS } from './demonstrations-volume.ts';
 import { INSTANCE_DEMO_SCRIPTS } from './demonstrations-writers.ts';
 import { WRITE_DEMO_SCRIPTS } from './demonstrations-writes.ts';
 
-/** Every demonstration, in the order of the story they tell. */
+/** All demonstrations, in presentation order. */
 export const DEMONSTRATIONS: readonly Demonstration[] = [
   ...WRITE_DEMO_SCRIPTS,
   ...INSTANCE_DEMO_SCRIPTS,

@@ -1,3 +1,11 @@
+/**
+ * Reads and writes scenario files: editable JSON that stores a run as a preset, its differences
+ * from that preset, and its interventions (see docs/scenario.md).
+ *
+ * A run can also be read from a standalone HTML page (`run-page.ts`), from the header of a trace
+ * (`trace.ts`), or from any text that contains a link. `file-text.ts` and `lenient-json.ts`
+ * tolerate the encodings and comments that come from editing by hand.
+ */
 import * as v from 'valibot';
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
@@ -19,29 +27,28 @@ import { parseLenientJson } from './lenient-json.ts';
 import { parseTraceHeader } from './parse-trace-header.ts';
 import { embedScenarioInHtml, extractScenarioFromHtml } from './run-page.ts';
 
-/** What a scenario file calls itself. */
+/** The value of a scenario file's `format` field. */
 export const SCENARIO_FILE_FORMAT = 'redoscope-scenario';
 const MAX_FILE_CHARACTERS = 1024 * 1024;
 
-/** How somebody saw a run who saved it. */
+/** The playback state that is saved along with a run. */
 export interface SavedViewState {
-  /** The moment that it opens at; null for the beginning. */
+  /** The position to open at, or null for the start of the run. */
   readonly at: Position | null;
-  /** Simulated microseconds a second; null for the usual speed. */
+  /** The playback speed in simulated microseconds per second, or null for the default. */
   readonly rateUs: Micros | null;
-  /** The address where Redoscope is published; null for none. */
+  /** The public URL of the Redoscope site, or null if there is none. */
   readonly page: string | null;
 }
 
 const NO_VIEW_STATE: SavedViewState = { at: null, rateUs: null, page: null };
 
-/** A run as read from a file. */
 export interface ParsedScenarioFile extends SavedViewState {
   readonly run: Run;
   readonly adjusted: readonly string[];
-  /** The engine it was made with. */
+  /** The engine version that the file was created with. */
   readonly madeWith: number;
-  /** What the laboratory is asked about the run; '' for nothing. */
+  /** The Lab experiment query saved with the run, or an empty string if there is none. */
   readonly lab: string;
 }
 
@@ -50,7 +57,7 @@ const NO_RUN_MESSAGE =
 
 const anyRecordSchema = v.record(v.string(), v.unknown());
 
-/** Version 1. Only `format`, `version` and `preset` have to be there. */
+/** Version 1 of the file format. Only `format`, `version` and `preset` are required. */
 const fileSchema = v.strictObject({
   format: v.literal(SCENARIO_FILE_FORMAT),
   version: v.number(),
@@ -66,7 +73,10 @@ const fileSchema = v.strictObject({
   page: v.optional(v.pipe(v.string(), v.regex(/^https?:\/\//))),
 });
 
-/** A run as a file that a person can read and change: what differs from a preset, and what was done. */
+/**
+ * Serializes a run as human-editable JSON that holds its differences from a preset, and its
+ * interventions.
+ */
 export function serializeScenarioFile(
   { scenario, seed, interventions }: Run,
   lab = '',
@@ -88,14 +98,18 @@ export function serializeScenarioFile(
     ...(page === null ? {} : { page }),
   };
   const text = JSON.stringify(file, null, 2);
-  // Many rows with every value on a line of its own may be more than opens again.
+  // Pretty-printing a run with many rows can exceed the size limit for reopening it, so fall back
+  // to compact JSON.
   return `${text.length < MAX_FILE_CHARACTERS ? text : JSON.stringify(file)}\n`;
 }
 
 const optionalField = (name: string, value: unknown): object =>
   value === undefined ? {} : { [name]: value };
 
-/** Reads a scenario file, the one in a page, or the run of an export. Nothing in it is trusted; what is wrong is said in a sentence. */
+/**
+ * Parses a run from a scenario file, a standalone HTML page or an export. The input is untrusted,
+ * and any problem is returned as an error message.
+ */
 export function parseScenarioFile(input: string): Result<ParsedScenarioFile> {
   const isHtml = input.trimStart().startsWith('<');
   const text = isHtml ? extractScenarioFromHtml(input) : input;
@@ -105,7 +119,10 @@ export function parseScenarioFile(input: string): Result<ParsedScenarioFile> {
   return parseScenarioJson(text);
 }
 
-/** The run that a trace begins with, or that of the link in any other file; null where there is neither. */
+/**
+ * Reads the run from a trace's header, or else from the first link in the text. Returns null if
+ * there is neither.
+ */
 function parseExportedRun(text: string): Result<ParsedScenarioFile> | null {
   const traced = parseTraceHeader(text);
   if (traced) return traced.ok ? ok({ ...traced.value, ...NO_VIEW_STATE, lab: '' }) : traced;
@@ -149,7 +166,10 @@ function parseScenarioJson(text: string): Result<ParsedScenarioFile> {
   return ok({ run: run.value.value, adjusted, madeWith: engine, lab, at, rateUs, page });
 }
 
-/** An empty page with a run in it; or why it could not open that run again. */
+/**
+ * Embeds a run in the standalone HTML template. Returns an error if the resulting page could not be
+ * opened again.
+ */
 export function buildStandalonePage(
   templateHtml: string,
   run: Run,
@@ -160,7 +180,7 @@ export function buildStandalonePage(
   return opened.ok ? ok(page) : opened;
 }
 
-/** The file's data as the present version has them. */
+/** Parses a scenario file's JSON and upgrades it to the current format version. */
 function parseAndUpgrade(text: string): Result<unknown> {
   const parsed = parseLenientJson(text);
   if (!parsed.ok && text.includes(SCENARIO_FILE_FORMAT))

@@ -1,14 +1,18 @@
 import { err, ok, type Result } from '../../sim/engine/result.ts';
 
 const STRING_PATTERN = String.raw`"(?:[^"\\\n]|\\.)*"`;
-// A text that is not closed ends with its line: else it would be searched anew from each quote in it.
+// The closing quote is optional, so an unterminated string matches to the end of its line.
+// Otherwise the search would restart from every quote inside it.
 const COMMENTS = new RegExp(String.raw`${STRING_PATTERN}?|//[^\n]*|/\*[^]*?(?:\*/|$)`, 'g');
 const TRAILING_COMMAS = new RegExp(String.raw`${STRING_PATTERN}?|,(?=\s*[\]}])`, 'g');
 
 const blankUnlessString = (part: string): string =>
   part.startsWith('"') ? part : part.replace(/[^\n]/g, ' ');
 
-/** JSON as people edit it, with comments and a comma after the last. Where it is none, its line if that can be told. */
+/**
+ * Parses JSON that may contain comments and trailing commas. On failure, the error gives the
+ * approximate location, such as "line 3".
+ */
 export function parseLenientJson(text: string): Result<unknown> {
   const strictJson = text
     .replace(COMMENTS, blankUnlessString)
@@ -26,7 +30,10 @@ const TOKEN = new RegExp(
   String.raw`\s*(?:([{}[\],:])|(${STRING_PATTERN})|-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?|true|false|null)`,
   'y',
 );
-/** What may follow what: `v` is a value but a text, `t` a text, and `^` the beginning. */
+/**
+ * The tokens that may follow each token. `t` is a string, `v` is any other scalar, and `^` is the
+ * start of the input.
+ */
 const ALLOWED_NEXT_TOKENS: Readonly<Record<string, string>> = {
   '^': '{[',
   '{': 't}',
@@ -39,7 +46,10 @@ const ALLOWED_NEXT_TOKENS: Readonly<Record<string, string>> = {
   ']': ',}]',
 };
 
-/** Browsers do not agree on how they tell the place of an error, and not all of them do. */
+/**
+ * Returns the offset of the first syntax error. The errors from `JSON.parse` cannot be used,
+ * because browsers report the position differently or not at all.
+ */
 function findErrorOffset(text: string): number {
   let [previous, offset] = ['^', 0];
   TOKEN.lastIndex = 0;

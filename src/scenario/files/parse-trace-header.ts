@@ -27,7 +27,7 @@ interface ParsedTraceHeader {
   readonly madeWith: number;
 }
 
-/** The run that the first line of a trace tells; null for a text that is no trace. */
+/** Parses the run from the first line of a trace. Returns null if the text is not a trace. */
 export function parseTraceHeader(text: string): Result<ParsedTraceHeader> | null {
   const [line = ''] = text.trimStart().split('\n', 1);
   const data = line.includes(`"${TRACE_FORMAT}"`) ? parseLenientJson(line) : null;

@@ -1,6 +1,6 @@
 /**
- * Every SCL, PGCL, VCL, VDL and commit decision of a run, recomputed from its trace alone. It reads
- * JSON lines and shares no code with the protocol, as an outsider would write it after docs/trace.md.
+ * Recomputes every SCL, PGCL, VCL, VDL and commit decision of a run from its trace alone. It shares
+ * no code with the protocol, like a checker that a third party would write from docs/trace.md.
  */
 
 export interface TraceRecord {
@@ -11,7 +11,7 @@ export interface TraceRecord {
   readonly prevSegmentLsn: number;
 }
 
-/** One note of a trace line; which fields it has follows from its type. */
+/** A note in a trace line. Which fields are present depends on `type`. */
 export interface TraceNote {
   readonly type: string;
   readonly segment: string;
@@ -36,7 +36,10 @@ export interface TraceEvent {
   readonly notes: readonly TraceNote[];
 }
 
-/** Where everything stands, as told by the trace or as recomputed. */
+/**
+ * The consistency points and acknowledged commits, either as reported in the trace or as
+ * recomputed.
+ */
 export interface ConsistencyPoints {
   readonly pgcl: Readonly<Record<number, number>>;
   readonly vcl: number;
@@ -45,10 +48,10 @@ export interface ConsistencyPoints {
 }
 
 const groupOf = (segment: string): number => Number(segment.split('/')[0]);
-/** A segment without its host: what write sets call it by its letter. */
+/** Strips the host from a segment ID, leaving the group and the letter that write sets use. */
 const memberOf = (segment: string): string => segment.split('@')[0] ?? '';
 
-/** So many of these letters, each of several times: `4/6 of abcdef AND 4/6 of abcdeg`. */
+/** A list of quorums that must all be met, such as `4/6 of abcdef AND 4/6 of abcdeg`. */
 type WriteSet = readonly { readonly quorumSize: number; readonly slots: string }[];
 const INITIAL_WRITE_SET: WriteSet = [{ quorumSize: 4, slots: 'abcdef' }];
 const parseWriteSet = (write: string): WriteSet =>
@@ -58,27 +61,29 @@ const parseWriteSet = (write: string): WriteSet =>
   }));
 
 export class TraceRecomputer {
-  /** Records issued, in order, and how many of them the volume is complete to. */
+  /**
+   * All issued records, in LSN order. The first `#completeCount` of them are at or below the VCL.
+   */
   readonly #log: TraceRecord[] = [];
   #completeCount = 0;
   #vdl = 0;
-  /** For each group, the LSN that follows an LSN. */
+  /** For each protection group, maps an LSN to the next LSN in that group. */
   readonly #nextLsn = new Map<number, Map<number, number>>();
-  /** What each segment holds above its SCL, and its SCL. */
+  /** The LSNs that each segment has stored. */
   readonly #storedLsns = new Map<string, Set<number>>();
   readonly #scl = new Map<string, number>();
-  /** What the writer has been told of each segment's SCL. */
+  /** The highest SCL that each segment has acknowledged to the writer. */
   readonly #ackedScl = new Map<string, number>();
-  /** Write sets by group and epoch, those that the writer goes by, and what was durable by them. */
+  /** Every write set announced so far, keyed by protection group and membership epoch. */
   readonly #writeSetsByEpoch = new Map<string, string>();
   readonly #writeSets = new Map<number, WriteSet>();
   readonly #lastPgcl = new Map<number, number>();
   readonly #queuedCommits = new Map<number, number>();
   readonly #returnedCommits: number[] = [];
-  /** The LSN everything begins at: what the first record of the run points back to. */
+  /** The LSN at which the volume starts, taken from the first record's back-pointer. */
   #initialLsn = 0;
 
-  /** Takes one event in; contradictions come back in words. */
+  /** Applies one event, and returns a message for each inconsistency found. */
   applyEvent({ i, notes }: TraceEvent): readonly string[] {
     const problems: string[] = [];
     for (const note of notes) {
@@ -105,7 +110,10 @@ export class TraceRecomputer {
     };
   }
 
-  /** Transactions whose commit record lies at or below a durable point and that wait for an answer. */
+  /**
+   * Returns the transactions that still await a reply although their commit record is at or below
+   * `vdl`.
+   */
   dueCommits(vdl: number): readonly number[] {
     return [...this.#queuedCommits].filter(([, lsn]) => lsn <= vdl).map(([txn]) => txn);
   }
@@ -146,7 +154,10 @@ export class TraceRecomputer {
     }
   }
 
-  /** Records now on a segment's disk, and its SCL: as far as the chain of back-pointers reaches. */
+  /**
+   * Adds records to a segment and recomputes its SCL by following the chain of back-pointers.
+   * Returns a message if the trace disagrees.
+   */
   #storeRecords(
     { segment, first, last, count, sclTo }: TraceNote,
     byBlocks: boolean,
@@ -179,12 +190,15 @@ export class TraceRecomputer {
     return this.#scl.get(segment) ?? this.#initialScl(segment);
   }
 
-  /** Members that are added later begin with nothing. */
+  /** The original six segments start at the initial LSN. Segments added later start empty. */
   #initialScl(segment: string): number {
     return /\/[a-f]$/.test(segment) ? this.#initialLsn : 0;
   }
 
-  /** The writer goes by another write set from now on; what was durable by the last one stays so. */
+  /**
+   * Switches the writer to a new write set. The PGCL is computed first, so that records durable
+   * under the old set stay durable.
+   */
   #adoptMembership({ actor, group, epoch }: TraceNote): string | null {
     if (actor !== 'W') return null;
     const write = this.#writeSetsByEpoch.get(`${group} ${epoch}`);
@@ -194,7 +208,10 @@ export class TraceRecomputer {
     return null;
   }
 
-  /** The greatest SCL that so many members of every part of the write set have reached. */
+  /**
+   * Returns the highest SCL that a quorum in every part of the write set has acknowledged. The
+   * result never decreases.
+   */
   #pgcl(group: number): number {
     const sets = this.#writeSets.get(group) ?? INITIAL_WRITE_SET;
     const sclOf = (slot: string): number =>

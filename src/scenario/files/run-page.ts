@@ -1,25 +1,31 @@
 /**
- * A web page that has a run in it, as a scenario file. `standalone.html` is such a page without one. Everything else
- * in the page is text of the build: what people wrote is in this place alone.
+ * Matches the script tag that holds a scenario file in a standalone page. The tag is empty in the
+ * template, `standalone.html`. It is the only place in the page with user-supplied text.
  */
 const RUN_SCRIPT_TAG = /(<script type="application\/json" id="run">)([^<]*)/;
 
-/** Letters of any alphabet as JSON escapes them: the page means the same in whatever encoding it is read. */
+/**
+ * Escapes "<" so that the JSON cannot close its script tag, and non-ASCII characters so that the
+ * page reads the same in any encoding.
+ */
 const escapeJsonForHtml = (json: string): string =>
   json.replace(
     /[<\u007f-\uffff]/g,
     (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`,
   );
 
-/** The page with a scenario file in it, in place of any other. */
+/** Embeds a scenario file in a page, replacing any existing one. */
 export const embedScenarioInHtml = (html: string, file: string): string =>
   html.replace(RUN_SCRIPT_TAG, (_, tag: string) => tag + escapeJsonForHtml(file));
 
-/** The scenario file that is in a page; '' where there is none. */
+/** Returns the scenario file embedded in a page, or an empty string if there is none. */
 export const extractScenarioFromHtml = (html: string): string =>
   RUN_SCRIPT_TAG.exec(html)?.[2]?.trim() ?? '';
 
-/** Where everybody finds the page whose address is in a text; null where only one machine does. */
+/**
+ * Returns the directory of the first HTTP or HTTPS URL in a text. Returns null if there is no such
+ * URL or it points to localhost.
+ */
 export function findPublicBaseUrl(text: string): string | null {
   const [url = ''] = /https?:\/\/[^\s#"<>]+/.exec(text) ?? [];
   if (!URL.canParse(url)) return null;

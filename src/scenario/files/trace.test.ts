@@ -16,14 +16,14 @@ function runOf(preset: string, interventions: readonly Intervention[] = []): Run
   return { scenario, seed: 7, interventions };
 }
 
-/** A demonstration with everything that is done in it. */
+/** Returns a demonstration's run, including its interventions. */
 function demonstrationRun(id: string): Run {
   const opening = findPresetRun(id);
   if (opening === undefined) throw new Error(`no demonstration ${id}`);
   return opening.run;
 }
 
-/** A run's trace, as an outsider gets it. */
+/** Returns the lines of a run's trace, as they would be written to a file. */
 function linesOf(run: Run, untilMs: number): readonly string[] {
   const timeline = createTimeline(run);
   timeline.seek(wholeMicrosecond(millis(untilMs)));
@@ -34,7 +34,7 @@ function linesOf(run: Run, untilMs: number): readonly string[] {
 const eventsOf = (lines: readonly string[]): readonly TraceEvent[] =>
   lines.slice(1).map((line) => JSON.parse(line));
 
-/** What the trace itself says the writer decided. */
+/** Tracks the consistency points and commits that the trace reports. */
 class ReportedPoints {
   readonly pgcl: Record<number, number> = {};
   vcl = 0;
@@ -50,7 +50,7 @@ class ReportedPoints {
     }
   }
 
-  /** What it says otherwise than somebody who recomputed everything. */
+  /** Returns the names of the reported points that differ from the recomputed ones. */
   differences({ pgcl, vcl, vdl }: ConsistencyPoints): readonly string[] {
     const groups = Object.keys(this.pgcl).map(Number);
     const mismatches = groups
@@ -64,7 +64,7 @@ class ReportedPoints {
 
 const DECISION_NOTE_TYPES = ['pgcl', 'vcl', 'vdl', 'commit-returned', 'acked'];
 
-/** Every disagreement between what a trace claims and what follows from it. */
+/** Returns every disagreement between what a trace reports and what is recomputed from it. */
 function disagreements(lines: readonly string[]): readonly string[] {
   const mismatches: string[] = [];
   const recomputer = new TraceRecomputer();

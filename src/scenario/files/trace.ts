@@ -2,11 +2,11 @@ import type { AuroraEnvelope, AuroraEvent } from '../../sim/aurora/aurora-event.
 import { isRecord } from '../json-values.ts';
 import type { Run } from '../run.ts';
 
-/** What a trace file calls itself, and its version: see docs/trace.md. */
+/** The value of a trace's `format` field. The format is documented in docs/trace.md. */
 export const TRACE_FORMAT = 'redoscope-trace';
 const TRACE_VERSION = 1;
 
-/** The first line of a trace: everything that decides what follows. */
+/** Returns the first line of a trace, which holds everything needed to reproduce the run. */
 export function formatTraceHeader({ scenario, seed, interventions }: Run): string {
   const header = {
     format: TRACE_FORMAT,
@@ -19,7 +19,10 @@ export function formatTraceHeader({ scenario, seed, interventions }: Run): strin
   return JSON.stringify(header);
 }
 
-/** One event as one line of JSON, complete enough to check every decision without our code. */
+/**
+ * Formats an event as one line of JSON, with enough detail for an external tool to check every
+ * protocol decision.
+ */
 export function formatTraceLine(event: AuroraEvent): string {
   const { count, timeUs, n, envelope, accepted, notes, sent } = event;
   const line = {
@@ -41,7 +44,10 @@ export function formatTraceLine(event: AuroraEvent): string {
   return JSON.stringify(line);
 }
 
-/** A message on its way, told where it is sent; its arrival is an event of its own with the same id. */
+/**
+ * Describes a message in the event that sends it. Its delivery is a separate event with the same
+ * `id`.
+ */
 const sentMessageEntry = (envelope: AuroraEnvelope): object => ({
   id: envelope.order,
   type: envelope.type,
@@ -52,8 +58,9 @@ const sentMessageEntry = (envelope: AuroraEnvelope): object => ({
 });
 
 /**
- * A message without what the notes tell in full: its plain fields, and of records their LSNs only.
- * Every record stands once in the trace, in the `mtr-closed` note that issued it.
+ * Returns a message's payload without the details that notes already contain: simple fields are
+ * kept, and records are reduced to their LSNs. Each record appears in full only once in a trace, in
+ * the `mtr-closed` note that issued it.
  */
 function summarizePayload({ message }: AuroraEnvelope): object {
   const fields: Readonly<Record<string, unknown>> = { ...message };
@@ -73,10 +80,13 @@ function summarizePayload({ message }: AuroraEnvelope): object {
   return Object.fromEntries(entries);
 }
 
-/** What is told as it is: no note has all of it. */
+/** Fields that are copied in full, because no note contains all of their data. */
 const VERBATIM_FIELDS: readonly string[] = ['intervention', 'epochs', 'membership', 'result'];
 
-/** What is told of the things in a list: of records their LSNs, of page images the pages' numbers. */
+/**
+ * For each list field, the one property to keep from its items: the LSN of a record, the number of
+ * a page, or the ID of a group.
+ */
 const LIST_PROJECTIONS: Readonly<Record<string, { readonly as: string; readonly field: string }>> =
   {
     records: { as: 'lsns', field: 'lsn' },

@@ -5,7 +5,10 @@ import { MAX_LINK_TEXT_LENGTH } from './extract-links.ts';
 import { decodeLink, encodeLink, findLinkInText } from './link.ts';
 import type { LinkContent } from './payload.ts';
 
-/** What a program does to a text with a link in it; `at`, from 0 to 1, says where. */
+/**
+ * Models how a program such as a mail client alters text that contains a link. `at`, from 0 to 1,
+ * selects the position or line width.
+ */
 type Transform = (text: string, at: number) => string;
 
 const PAGE_URL = 'https://example.org/redoscope/';
@@ -14,10 +17,10 @@ const insertAt = (text: string, at: number, inserted: string): string => {
   const index = Math.floor(at * text.length);
   return text.slice(0, index) + inserted + text.slice(index);
 };
-/** Broken into lines, with something at the end and at the beginning of each. */
+/** Wraps text at 40 to 99 characters, adding `end` before each line break and `start` after it. */
 const wrapLines = (text: string, at: number, end = '', start = ''): string => {
   const width = 40 + Math.floor(at * 60);
-  // An escape of mail is never broken.
+  // Never split the quoted-printable escape "=3D" across lines.
   const piece = new RegExp(`(?:=3D|.){1,${width}}`, 'g');
   const lines = text.split('\n').flatMap((line) => line.match(piece) ?? ['']);
   return lines.join(`${end}\n${start}`);
@@ -27,7 +30,7 @@ const surround = (before: string, after: string): Transform => {
 };
 
 const TRANSFORMS: Readonly<Record<string, Transform>> = {
-  // Mail
+  // Email
   'broken into lines': (text, at) => wrapLines(text, at),
   'broken into flowed lines': (text, at) => wrapLines(text, at, ' '),
   'quoted in an answer': (text, at) => `> ${wrapLines(text, at, '', '> ')}`,
@@ -69,7 +72,10 @@ const TRANSFORMS: Readonly<Record<string, Transform>> = {
   'escaped for a shell': (text) => text.replace(/[&#=?()<>;]/g, '\\$&'),
 };
 
-/** What becomes of an address of one line where a shell or a program reads it next. */
+/**
+ * Transforms that are applied last, and only to single-line text, when the URL is pasted into a
+ * shell or a program.
+ */
 const FINAL_TRANSFORMS: typeof TRANSFORMS = {
   'broken for a shell': (text, at) => (text.includes('\n') ? text : wrapLines(text, at, '\\')),
   'in JSON': (text) =>

@@ -1,16 +1,23 @@
 /**
- * What mail, chat, editors and shells do to a link, taken back. Whoever reads a link reads it through here:
- * address bar, console API and command line.
+ * Recovers links from text that email clients, chat apps, editors or shells have escaped or
+ * wrapped. The address bar, the console API and the command line all read links through this
+ * module.
  */
 
-/** Put into long words so that they may be broken, and seen by nobody. */
+/**
+ * Invisible characters, such as the soft hyphens and zero-width spaces that apps insert to break
+ * long words.
+ */
 const INVISIBLE_CHARS = /[\p{Default_Ignorable_Code_Point}\0]/gu;
-/** More text than anybody looks for a link in. */
+/** The longest text, in characters, that is searched for a link. */
 export const MAX_LINK_TEXT_LENGTH = 1024 * 1024;
-/** Each program on the way may change what the one before has changed. */
+/** Escapes can be nested, because each program that forwards a link may escape it again. */
 const MAX_UNESCAPE_PASSES = 6;
 
-/** A text without the escapes of addresses, markup, JSON and Markdown; `lines` says what becomes of those. */
+/**
+ * Removes URL, HTML, JSON and Markdown escapes from text. Each pass first applies `transformLines`
+ * to handle line breaks.
+ */
 function unescapeText(text: string, transformLines: (text: string) => string): string {
   let decoded = unwrapProofpointUrls(text);
   for (let i = 0; i < MAX_UNESCAPE_PASSES; i++) {
@@ -29,13 +36,17 @@ function unescapeText(text: string, transformLines: (text: string) => string): s
   return decoded.replace(/[‐‑−]/g, '-');
 }
 
-/** The addresses that Proofpoint has put its own around, each in a spelling of its own. */
+/**
+ * Extracts the original URL from a Proofpoint URL Defense wrapper. Versions 2 and 3 use different
+ * encodings.
+ */
 const unwrapProofpointUrls = (text: string): string =>
   text
     .replace(/https:\/\/urldefense\.[\w.]+\/v2\/url\?u=([\w.-]+)\S*/, (_, url: string) =>
       url.replaceAll('_', '/').replaceAll('-', '%'),
     )
-    // A star stands for a sign that is listed at the end: in our links the first is the "#".
+    // Version 3 replaces special characters with "*" and lists them at the end. In a Redoscope
+    // link, the first of them is "#".
     .replace(/https:\/\/urldefense\.[\w.]+\/v3\/__(\S{1,70000}?)__;\S*/, (_, url: string) =>
       url.replace(/\*(?=v\d+\.|q=|ch=)/, '#'),
     );
@@ -48,34 +59,49 @@ function tryDecodeUri(escapes: string): string {
   }
 }
 
-/** The end of a line that mail or a shell has broken; the "=" of a parameter is its own. */
+/**
+ * Matches the trailing "=" or backslash that email or a shell adds when wrapping a line, but not
+ * the "=" after a parameter name.
+ */
 const SOFT_LINE_BREAK = /(?<!(?:\W|26)(?:t|play|part|simple|ch|q)\\?)=$|\\$/;
 
-/** Lines as one, without the marks of quoted mail before them. An empty one ends what stands before it. */
+/**
+ * Joins wrapped lines and strips email quote markers (">"). An empty line becomes a space, which
+ * terminates a link.
+ */
 function joinWrappedLines(text: string): string {
   const line = text
     .split(/\r\n?|\n/)
     .map((each) => each.trim().replace(/^[>\s]+/, '') || ' ')
     .map((each) => each.replace(SOFT_LINE_BREAK, ''))
     .join('');
-  // An address bar joins lines by itself, and leaves the marks in.
+  // Address bars join pasted lines but keep the quote markers, so remove those too.
   return /<\W{0,9}http/i.test(line) ? line : line.replace(/> ?(?=\S)/g, '');
 }
 
-/** Mail that escapes each "=" puts others where it breaks a line. */
+/**
+ * Decodes quoted-printable text, in which "=" is written as "=3D" and any other "=" is a soft line
+ * break.
+ */
 const decodeQuotedPrintable = (text: string): string =>
   /(?:^|[&?])(?:t|play|part|simple|ch|q)=+3D/.test(text)
     ? text.replace(/=(?!3D)/g, '').replaceAll('=3D', '=')
     : text;
 
-/** A text as it was before anybody forwarded it. */
+/** Reverses the escaping and line wrapping that forwarding added to the text. */
 export const unescapeAndJoinLines = (text: string): string => unescapeText(text, joinWrappedLines);
 
-/** Where one of our links begins, be it damaged. Without its "#" it has to be whole. */
+/**
+ * Matches the start of a link, even a damaged one. Without a leading "#", the prefix must be intact
+ * and at the start of the text.
+ */
 const LINK_START =
   /#\W{0,9}(?=v\d|v$|(?:ch|q)=|(?:t|play|simple)=|\d*\.?[djz]\.\w)|^\W{0,9}(?=v\d+\.[a-z]\.|ch=s)/i;
 
-/** The first link in a text as this page writes it, "#v1.d.abc&t=12.850ms"; '' where there is none. */
+/**
+ * Returns the first link in the text in canonical form, such as "#v1.d.abc&t=12.850ms", or '' if
+ * there is none.
+ */
 function canonicalFragment(text: string): string {
   const start = LINK_START.exec(text);
   if (start === null) return '';
@@ -83,7 +109,8 @@ function canonicalFragment(text: string): string {
     /^\S*/.exec(decodeQuotedPrintable(text.slice(start.index + start[0].length))) ?? [];
   const [step] = /^(?:ch=s\d\d(?:\.[a-z\d]+(?:-[a-z\d]+)*)?|q=[a-z\d]+)/i.exec(rest) ?? [];
   if (step !== undefined) return `#${step.toLowerCase()}`;
-  // What no closing mark is, and yet no letter of a link, was changed on the way: it is kept, to be noticed.
+  // Stray characters that are not closing punctuation indicate corruption. Keep them so that
+  // decoding reports the link as damaged.
   const [body = ''] = /^(?:(?!:~:)[\w!$%*+./:=@^~-])*[\w-]/.exec(rest) ?? [];
   const [, timeParam] = /[&?]t=+([^&?]*)/.exec(rest) ?? [];
   const [at = timeParam] = /^\d+(?:\.\d+)?(?:[muµμ]?s)(?:\.\d+)?/.exec(timeParam ?? '') ?? [];
@@ -98,8 +125,8 @@ function canonicalFragment(text: string): string {
 }
 
 /**
- * The link in a text that somebody forwarded, as this page writes it. A text can often be read in more than one
- * way: the likeliest comes first. None where nothing in it is ours: "#top".
+ * Returns the possible readings of a link in forwarded text, in canonical form and with the most
+ * likely first. Returns an empty list if the text has no Redoscope link, as with "#top".
  */
 export function findLinkCandidates(text: string): readonly string[] {
   if (text.length > MAX_LINK_TEXT_LENGTH) return [];
@@ -107,11 +134,11 @@ export function findLinkCandidates(text: string): readonly string[] {
   const likeliest = canonicalFragment(unescapeAndJoinLines(text));
   const candidates = [
     likeliest,
-    // What follows in the next line is no part of it.
+    // Assume that the link ends at the first line break.
     canonicalFragment(unjoined),
-    // A space is no end of it.
+    // Assume that the link continues past whitespace.
     canonicalFragment(unjoined.replace(/[\s>]+/g, '')),
-    // It stood in Markdown's underscores.
+    // Assume that a trailing underscore closes Markdown italics.
     likeliest.replace(/[.!]?_(?=&|$)/, ''),
   ];
   return [...new Set(candidates)].filter((each) => each !== '');

@@ -16,13 +16,13 @@ const golden: readonly Golden[] = JSON.parse(
   readFileSync('src/scenario/links/golden-links.json', 'utf8'),
 );
 
-/** JSON with its keys in order, so that it depends on the value alone. */
+/** Serializes to JSON with sorted keys, so that equal values produce equal strings. */
 const canonicalJson = (value: unknown): string =>
   JSON.stringify(value, (_, field: unknown) =>
     isRecord(field) ? Object.fromEntries(Object.entries(field).sort()) : field,
   );
 
-/** A link's value with its volume, which is long, told by a hash. */
+/** Returns a link's content with its large volume definition replaced by a hash. */
 function withHashedVolume({ run, ...rest }: LinkContent): object {
   const { scenario, seed, interventions } = run;
   const { volume, ...config } = scenario.config;
@@ -30,7 +30,6 @@ function withHashedVolume({ run, ...rest }: LinkContent): object {
   return { ...rest, run: { scenario: { ...scenario, config, volume: hash }, seed, interventions } };
 }
 
-/** What a golden link decodes to. */
 function decodeGoldenLink(link: string): object {
   const opened = decodeLink(link);
   if (!opened.ok) throw new Error(opened.problem);
@@ -38,7 +37,8 @@ function decodeGoldenLink(link: string): object {
   return withHashedVolume(opened.value.link);
 }
 
-// Settings that were added since may be there too: a preset says what they are.
+// Match partially, because the preset supplies any settings that were added after the link was
+// created.
 it.each(golden)(
   'the link "$says" means for ever what it meant when it was made',
   ({ link, value }) => {

@@ -18,13 +18,13 @@ import {
 } from './link.ts';
 import type { LinkContent } from './payload.ts';
 
-/** What a link decodes to, or the sentence that refuses it. */
+/** Returns the decoded link, or the error message if decoding fails. */
 const decodeOrError = (url: string) => {
   const result = decodeLink(url);
   return result.ok ? result.value : result.problem;
 };
 
-/** A link written by hand: plain JSON, codec j. */
+/** Builds a link from uncompressed JSON (codec "j"), as a user could by hand. */
 const jsonLink = (payload: unknown): string =>
   `#v1.j.${toBase64Url(strToU8(typeof payload === 'string' ? payload : JSON.stringify(payload)))}`;
 
@@ -337,7 +337,10 @@ describe('around links', () => {
   });
 });
 
-/** Some 4 kB that no packing makes shorter than three quarters. */
+/**
+ * Returns 4,000 pseudorandom base64 characters, which cannot be compressed below three quarters of
+ * their size.
+ */
 function noise(seed: number): string {
   let text = '';
   for (let i = 0; text.length < 4_000; i++)
@@ -345,7 +348,7 @@ function noise(seed: number): string {
   return text.slice(0, 4_000);
 }
 
-/** Interventions of every kind, one after another, at times nobody chose. */
+/** Returns a link with `count` interventions of mixed kinds at irregular times. */
 function mixedInterventionsLink(count: number): LinkContent {
   const acts: readonly Act[] = [
     { op: 'crash', target: 'B2' },

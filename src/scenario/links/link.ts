@@ -1,3 +1,12 @@
+/**
+ * Encodes a run as a URL fragment, such as "#v1.d.abc&t=12.850ms", and decodes it again. Runs are
+ * deterministic, so a link needs only the scenario, the seed, the engine version and the user's
+ * interventions. The fragment holds a format version, a codec ID, the packed payload and optional
+ * playback parameters.
+ *
+ * `payload.ts` defines the JSON payload, `../packing` compresses it, `versions.ts` upgrades older
+ * formats, and `extract-links.ts` recovers links that were escaped or wrapped in transit.
+ */
 import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
 import type { Position } from '../../sim/engine/time.ts';
@@ -15,16 +24,16 @@ import { findLinkCandidates, MAX_LINK_TEXT_LENGTH } from './extract-links.ts';
 import { basePresetOf, type LinkContent, parseLinkPayload, toLinkPayload } from './payload.ts';
 import { LINK_FORMAT, upgradeToCurrentVersion } from './versions.ts';
 
-/** A link as opened here. */
+/** The result of decoding a link. */
 export interface DecodedLink {
   readonly link: LinkContent;
-  /** What could not be taken as it was, one sentence each. */
+  /** Warnings about values that were adjusted or dropped during decoding, one message each. */
   readonly adjusted: readonly string[];
-  /** The version of the engine it was made with. */
+  /** The engine version that created the link. */
   readonly madeWith: number;
 }
 
-/** What opens when a link says nothing. */
+/** The content used when the URL has no fragment. */
 export const DEFAULT_LINK: LinkContent = {
   run: DEFAULT_RUN,
   at: null,
@@ -41,10 +50,13 @@ const PARTIAL_RUN_PARAM = 'part=1';
 const PARTIAL_RUN_WARNING =
   'This run was too large for a link, so only the first part of it is included. Ask the sender for the scenario file to see all of it.';
 
-/** Whether a link tells only a part of its run, as the whole is too large for one. */
+/** True if the link holds only part of its run, because the full run was too large to encode. */
 export const isPartialLink = (link: string): boolean => link.includes(`&${PARTIAL_RUN_PARAM}`);
 
-/** The fragment of a link, with its "#". A run that is too large is told as far as it fits. */
+/**
+ * Encodes a link as a URL fragment, including the "#". A run that is too large is shortened until
+ * it fits, and the link is marked as partial.
+ */
 export function encodeLink(link: LinkContent): string {
   let included = link;
   let packed = packLinkText(JSON.stringify(toLinkPayload(included)));
@@ -60,19 +72,25 @@ export function encodeLink(link: LinkContent): string {
   ].join('&');
 }
 
-/** Half of the acts, or the preset alone where there are none. */
+/**
+ * Keeps the first half of the interventions. If there are none, replaces the scenario with its base
+ * preset.
+ */
 function halveRun({ interventions, ...run }: Run): Run {
   const half = interventions.slice(0, Math.floor(interventions.length / 2));
   const scenario = interventions.length === 0 ? basePresetOf(run.scenario) : run.scenario;
   return { ...run, scenario, interventions: half };
 }
 
-/** The link in a text as this page would write it; '' where there is none of ours, as in "#top". */
+/**
+ * Returns the link in the text in canonical form, or '' if there is no Redoscope link, as with
+ * "#top".
+ */
 export const findLinkInText = (text: string): string => findLinkCandidates(text)[0] ?? '';
 
 /**
- * Reads a fragment, with or without its "#", a whole address, or a text that has one in it, whatever was done to
- * it on its way. Nothing in it is trusted.
+ * Decodes a link from a fragment (with or without "#"), a full URL or surrounding text, even if it
+ * was escaped or wrapped in transit. The input is untrusted and is fully validated.
  */
 export function decodeLink(text: string): Result<DecodedLink> {
   if (text.length > MAX_LINK_TEXT_LENGTH) return err(LINK_TOO_LARGE_MESSAGE);
@@ -90,7 +108,7 @@ export function decodeLink(text: string): Result<DecodedLink> {
 
 interface DecodeAttempt {
   readonly result: Result<DecodedLink>;
-  /** No other way to read the text would find more in it. */
+  /** True if trying other readings of the text cannot give a better result. */
   readonly isFinal: boolean;
 }
 
@@ -99,7 +117,7 @@ const failedAttempt = (problem: string): DecodeAttempt => ({
   isFinal: problem !== LINK_TRUNCATED_MESSAGE && problem !== LINK_DAMAGED_MESSAGE,
 });
 
-/** A fragment as `findLinkCandidates` writes it. */
+/** Decodes one canonical fragment returned by `findLinkCandidates`. */
 function decodeFragment(fragment: string): DecodeAttempt {
   const [body = '', ...parameters] = fragment.slice(1).split('&');
   if (/^(ch|q)=/.test(body)) return failedAttempt(BROWSER_ONLY_MESSAGE);
@@ -121,18 +139,21 @@ function decodeFragment(fragment: string): DecodeAttempt {
   return { result, isFinal: playback.adjusted.length === 0 };
 }
 
-/** A sentence for a link that a newer engine made; null when it is one that is kept here. */
+/**
+ * Returns a warning if the link was created by a newer engine version, or null if that version is
+ * supported.
+ */
 export function newerEngineWarning(madeWith: number): string | null {
   if (madeWith <= ENGINE_VERSION) return null;
   return `This run was made with a newer simulator (version ${madeWith}; this is version ${ENGINE_VERSION}), so it may play differently.`;
 }
 
-/** Whether a link was made by a version of this that is yet to come here. */
+/** True if the text contains a link whose format version is newer than this build can read. */
 export function isNewerLinkFormat(text: string): boolean {
   return Number(/^#v(\d{1,6})\b/.exec(findLinkInText(text))?.[1] ?? 0) > LINK_FORMAT.version;
 }
 
-/** How a link's length is judged: some programs cut long ones. */
+/** Returns a link's length and advice on sharing it, since some apps truncate long links. */
 export function rateLinkLength(link: string): {
   readonly characters: number;
   readonly advice: string;
@@ -143,7 +164,9 @@ export function rateLinkLength(link: string): {
   return { characters, advice: 'Too long for many apps: share a file instead.' };
 }
 
-/** The payload of "v1.d.abc", brought up to the present version. */
+/**
+ * Unpacks a link body such as "v1.d.abc" and upgrades its payload to the current format version.
+ */
 function decodePayload(body: string): Result<unknown> {
   const [, version, codec = '', characters = ''] =
     /^v(\d{1,6})\.([a-z])\.([\w-]*)$/.exec(body) ?? [];
@@ -156,7 +179,10 @@ function decodePayload(body: string): Result<unknown> {
   return value.ok ? upgradeToCurrentVersion(LINK_FORMAT, Number(version), value.value) : value;
 }
 
-/** A link that ends within its first words has been cut; anything else there is damage. */
+/**
+ * Returns the error message for a malformed link body: truncated if it ends within the version and
+ * codec prefix, otherwise damaged. An unsupported version takes precedence.
+ */
 function diagnoseMalformedLink(body: string): string {
   const version = /^v(\d{1,6})\b/.exec(body)?.[1];
   const versionCheck =
@@ -179,7 +205,7 @@ interface PlaybackParams {
   readonly adjusted: readonly string[];
 }
 
-/** Where the link opens. */
+/** Parses the `t` (start position) and `play` (autoplay) parameters. */
 function parsePlaybackParams(parameters: readonly string[]): PlaybackParams {
   const t = parameters.find((each) => each.startsWith('t='))?.slice('t='.length);
   const play = parameters.includes('play=1');

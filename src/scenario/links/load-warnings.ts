@@ -1,6 +1,9 @@
 import { newerEngineWarning } from './link.ts';
 
-/** What has to be said beside a run that was opened: what was adjusted, and whether a newer engine made it. */
+/**
+ * Returns the warnings to show for a loaded run: the adjusted values, plus a notice if a newer
+ * engine version created the run.
+ */
 export function collectLoadWarnings(
   adjusted: readonly string[],
   madeWith: number,

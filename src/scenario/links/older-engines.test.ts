@@ -20,8 +20,8 @@ function runOf(link: string): Run {
 }
 
 /**
- * Every preset as it opened, and a run of each profile of faults, with the hash that engine 2 gave them:
- * `sim run LINK --until 30ms` prints it. None of these may ever change.
+ * Covers every preset and one run per fault profile, each with the hash that engine version 2
+ * produces. `sim run LINK --until 30ms` prints the hash. These hashes must never change.
  */
 it.each(RUNS)('engine 2 plays "$says" as it always did', ({ link, untilMs, hash }) => {
   const timeline = createTimeline(runOf(link));
@@ -29,13 +29,16 @@ it.each(RUNS)('engine 2 plays "$says" as it always did', ({ link, untilMs, hash 
   expect(timeline.hash()).toBe(hash);
 });
 
-/** The same runs, in the same order, by the rules of later engines. None of these may ever change either. */
+/**
+ * The same runs, in the same order, under later engine versions. These hashes must never change
+ * either.
+ */
 it.each(
   RUNS.flatMap((run, k) => [
     { ...run, engine: 3 as const, hash: BY_ENGINE_3[k] },
     { ...run, engine: 4 as const, hash: BY_ENGINE_4[k] },
     { ...run, engine: 5 as const, hash: BY_ENGINE_5[k] },
-    // Its rules change none of these hashes.
+    // Engine 6 produces the same hashes as engine 5 for these runs.
     { ...run, engine: 6 as const, hash: BY_ENGINE_5[k] },
   ]),
 )('engine $engine plays "$says" as it always did', ({ link, untilMs, engine, hash }) => {
@@ -46,7 +49,7 @@ it.each(
   expect(timeline.hash()).toBe(hash);
 });
 
-/** Statements that the engines answer differently, among others. */
+/** These runs include SQL statements whose results differ between engine versions. */
 it.each([
   [2, ANSWERED_BY_2],
   [5, ANSWERED_BY_5],

@@ -11,25 +11,25 @@ import type { Run, Scenario } from '../run.ts';
 import { type RawIntervention, validateRun } from '../validate-run.ts';
 import { validateWithSchema } from '../validation.ts';
 
-/** Small settings of the page that a link may carry; what they mean is the page's business. */
+/** Small UI settings stored in a link. They are opaque here and are interpreted by the app. */
 export type LinkUiSettings = Readonly<Record<string, string | number | boolean | null>>;
 
-/** Everything a link says. */
+/** The content of a link: a run, plus how to present it. */
 export interface LinkContent {
   readonly run: Run;
-  /** The moment it opens at; null for the beginning. */
+  /** The position to open at, or null for the beginning. */
   readonly at: Position | null;
   readonly play: boolean;
-  /** What the sender calls it, as plain text; '' for nothing. */
+  /** A plain-text title chosen by the sender, or '' for none. */
   readonly title: string;
   readonly ui: LinkUiSettings;
 }
 
-/** In place of n: after every event of that microsecond. */
+/** Sentinel for a position's `n` that means "after every event in that microsecond". */
 const AFTER_ALL = -1;
 const MAX_UI_SETTINGS = 16;
 const MAX_TITLE_LENGTH = 60;
-/** A question to the laboratory with all its settings fits. */
+/** Large enough to hold a Lab experiment with all of its settings. */
 export const MAX_UI_VALUE_LENGTH = 200;
 
 const nonNegativeInteger = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
@@ -45,7 +45,9 @@ const titleSchema = v.pipe(
   v.transform((text) => text.slice(0, MAX_TITLE_LENGTH)),
 );
 
-/** The payload of a version 1 link. What is `unknown` here is checked against the preset. */
+/**
+ * The payload of a version 1 link. The `unknown` fields are validated later, against the preset.
+ */
 const payloadSchema = v.strictObject({
   sc: v.string(),
   own: v.optional(v.record(v.string(), v.unknown())),
@@ -67,7 +69,7 @@ const payloadSchema = v.strictObject({
 type Payload = v.InferInput<typeof payloadSchema>;
 type InterventionTuple = NonNullable<Payload['iv']>[number];
 
-/** What a payload means, before anybody asks where to open it. */
+/** A validated payload. It excludes the playback position, which is a separate URL parameter. */
 export interface ParsedLinkPayload {
   readonly run: Run;
   readonly title: string;
@@ -76,19 +78,22 @@ export interface ParsedLinkPayload {
   readonly madeWith: number;
 }
 
-/** What a scenario says of itself. */
+/** Returns a scenario without its cluster configuration. */
 export const scenarioMetadata = ({ config: _, ...about }: Scenario): Omit<Scenario, 'config'> =>
   about;
 
-/** The preset a scenario is told by its differences from. */
+/**
+ * Returns the preset that a scenario is encoded relative to: the one with the same ID, or else the
+ * default.
+ */
 export const basePresetOf = (scenario: Scenario): Scenario =>
   findPreset(scenario.id) ?? DEFAULT_RUN.scenario;
 
-/** What a configuration sets otherwise than a preset. */
+/** Returns the settings in `config` that differ from the preset `base`. */
 export const configDiffFromPreset = (base: Scenario, config: ClusterConfig): unknown =>
   deepDiff(clusterSettingsOf(base.config), clusterSettingsOf(config));
 
-/** A link as plain data: only what differs from its preset. */
+/** Converts link content to a JSON payload that holds only the differences from its preset. */
 export function toLinkPayload({ run, title, ui }: LinkContent): object {
   const { scenario, seed, interventions } = run;
   const base = basePresetOf(scenario);
@@ -104,7 +109,7 @@ export function toLinkPayload({ run, title, ui }: LinkContent): object {
   };
 }
 
-/** What plain data from outside mean, or the first thing that is wrong with them. */
+/** Validates an untrusted payload and returns its content, or the first error found. */
 export function parseLinkPayload(payload: unknown): Result<ParsedLinkPayload> {
   const shape = validateWithSchema(payloadSchema, payload, 'The link');
   if (!shape.ok) return shape;
@@ -126,7 +131,9 @@ export function parseLinkPayload(payload: unknown): Result<ParsedLinkPayload> {
   return ok({ run: run.value.value, title, ui, adjusted, madeWith: ev });
 }
 
-/** An intervention as [µs, n, op, …its fields in order]. */
+/**
+ * Encodes an intervention as `[timeUs, n, op, ...fields]`, with the act's fields in a fixed order.
+ */
 function toInterventionTuple({ at, act }: Intervention): InterventionTuple {
   const n = at.n === endOfInstant(at.timeUs).n ? AFTER_ALL : at.n;
   const fields: Readonly<Record<string, unknown>> = { ...act };
@@ -143,7 +150,8 @@ function parseInterventionTuple(
   index: number,
 ): Result<RawIntervention> {
   const at: Position = n === AFTER_ALL ? endOfInstant(timeUs) : { timeUs, n };
-  // An unknown op is refused by name, with all others that are there, when the act is checked.
+  // Pass an unknown op through. Act validation rejects it later with a message that lists the valid
+  // ops.
   if (!isActOp(op)) return ok({ at, act: { op } });
   const fields = Object.keys(actFieldSpecs(op));
   if (values.length !== fields.length) {

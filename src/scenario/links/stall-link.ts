@@ -2,15 +2,18 @@ import { StallError } from '../../sim/engine/stall.ts';
 import type { Run } from '../run.ts';
 import { encodeLink } from './link.ts';
 
-/** What a stalled run is reported with. Plain data, so that a worker can send it. */
+/** Describes a stalled run. It is serializable, so that a worker can post it. */
 export interface StallReport {
-  /** Names the seed, the simulated time and the cause. */
+  /** States the seed, the simulated time and the cause. */
   readonly message: string;
-  /** Opens the run at the event that stalls. */
+  /** A link that opens the run at the stalling event. */
   readonly link: string;
 }
 
-/** A stall together with the link of its run, which the kernel does not have. */
+/**
+ * A stall error that includes a link to the run. The kernel's `StallError` has no access to the
+ * link.
+ */
 export class StalledRunError extends Error implements StallReport {
   override readonly name = 'StalledRunError';
   readonly link: string;
@@ -26,11 +29,17 @@ export const createStallReport = ({ message, at }: StallError, run: Run): StallR
   link: encodeLink({ run, at, play: false, title: '', ui: {} }),
 });
 
-/** Adds the run's link to a stall. Any other error is returned unchanged. */
+/**
+ * Converts a `StallError` to a `StalledRunError` with the run's link. Returns any other error
+ * unchanged.
+ */
 export const withStallLink = (error: unknown, run: Run): unknown =>
   error instanceof StallError ? new StalledRunError(createStallReport(error, run)) : error;
 
-/** Calls `play`, which plays `run`, and adds the run's link to a stall. */
+/**
+ * Calls `simulate`, which executes `run`. If the run stalls, rethrows the error with the run's
+ * link.
+ */
 export function runWithStallLink<T>(run: Run, simulate: () => T): T {
   try {
     return simulate();

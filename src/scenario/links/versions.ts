@@ -1,19 +1,25 @@
 import { assert } from '../../sim/engine/assert.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
 
-/** Makes the next version's value out of one version's. Kept for ever: old links stay good. */
+/**
+ * Converts a value from one format version to the next. Upgrades are never removed, so that old
+ * links keep working.
+ */
 type Upgrade = (value: unknown) => unknown;
 
-/** A format with a version number, and how its earlier versions are read. */
+/** A versioned serialization format, with the upgrades needed to read its earlier versions. */
 export interface VersionedFormat {
-  /** What to call it in a sentence: "link", "file". */
+  /** The format's name in error messages, such as "link" or "file". */
   readonly label: string;
   readonly version: number;
-  /** `upgrades[i]` makes version i + 2 out of version i + 1. */
+  /** `upgrades[i]` converts version i + 1 to version i + 2. */
   readonly upgrades: readonly Upgrade[];
 }
 
-/** Declares a format; a version without an upgrader is found when the program loads. */
+/**
+ * Defines a format. Asserts that every earlier version has an upgrade, so a missing one fails at
+ * module load.
+ */
 export function defineFormat(format: VersionedFormat): VersionedFormat {
   const { label, version, upgrades } = format;
   assert(upgrades.length === version - 1, `every version of a ${label} needs an upgrader`);
@@ -23,7 +29,10 @@ export function defineFormat(format: VersionedFormat): VersionedFormat {
 export const LINK_FORMAT = defineFormat({ label: 'link', version: 1, upgrades: [] });
 export const FILE_FORMAT = defineFormat({ label: 'file', version: 1, upgrades: [] });
 
-/** A value of some version as one of the present version. */
+/**
+ * Upgrades a value from `version` to the format's current version. Returns an error if `version` is
+ * invalid or too new.
+ */
 export function upgradeToCurrentVersion(
   format: VersionedFormat,
   version: number,

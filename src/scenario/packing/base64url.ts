@@ -1,7 +1,7 @@
 const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_';
 const VALUES: ReadonlyMap<string, number> = new Map([...ALPHABET].map((char, i) => [char, i]));
 
-/** Bytes as text that survives in a link: six bits for each character, without padding. */
+/** Encodes bytes as unpadded base64url, which is safe to use in a URL. */
 export function toBase64Url(bytes: Uint8Array): string {
   let text = '';
   for (let i = 0; i < bytes.length; i += 3) {
@@ -12,7 +12,7 @@ export function toBase64Url(bytes: Uint8Array): string {
   return text;
 }
 
-/** The bytes that `toBase64Url` made text of; null when it cannot have made this text. */
+/** Decodes unpadded base64url. Returns null if `toBase64Url` could not have produced the text. */
 export function fromBase64Url(text: string): Uint8Array | null {
   const bytes = new Uint8Array(Math.floor((text.length * 3) / 4));
   let word = 0;
@@ -27,7 +27,8 @@ export function fromBase64Url(text: string): Uint8Array | null {
     bits -= 8;
     bytes[length++] = (word >> bits) & 255;
   }
-  // A single character left over, or bits set that no byte owns, is a cut or a change.
+  // A single leftover character or nonzero padding bits mean that the text was truncated or
+  // altered.
   const isValid = bits < 6 && (word & ((1 << bits) - 1)) === 0;
   return isValid ? bytes : null;
 }

@@ -1,7 +1,9 @@
 /**
- * Text that version 1 links are likely to contain, commonest last: a packed link refers back into it
- * instead of spelling things out. Frozen: a changed character would break every link packed with it, and
- * a test holds its hash. Another version of the format may bring another dictionary.
+ * The preset DEFLATE dictionary for version 1 links. It holds strings that payloads are likely to
+ * contain, with the most common last.
+ *
+ * Do not edit it: any change would break every link compressed with it, and a test pins its hash. A
+ * new format version may use a different dictionary.
  */
 export const DEFLATE_DICTIONARY = [
   '{"sc":"latency-check","sc":"no-replicas","sc":"many-replicas","sc":"one-group","sc":"paper",',

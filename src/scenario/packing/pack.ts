@@ -1,9 +1,18 @@
+/**
+ * Compresses a link's JSON payload into URL-safe text, and decompresses it again. Packing tries
+ * three codecs (none, DEFLATE, and DEFLATE with the preset dictionary in `dictionary.ts`), encodes
+ * each result as base64url, and keeps the shortest. Links are untrusted input, so unpacking limits
+ * both the packed and the decompressed size.
+ */
 import { deflateSync, FlateErrorCode, Inflate, strFromU8, strToU8 } from 'fflate';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
 import { fromBase64Url, toBase64Url } from './base64url.ts';
 import { DEFLATE_DICTIONARY } from './dictionary.ts';
 
-/** How a link's text is packed: as it is, deflated, or deflated with the dictionary. */
+/**
+ * The codec of a packed link: "j" for uncompressed JSON, "z" for DEFLATE, "d" for DEFLATE with the
+ * preset dictionary.
+ */
 type CodecId = 'j' | 'z' | 'd';
 
 interface Codec {
@@ -14,7 +23,10 @@ interface Codec {
 
 const MAX_PACKED_CHARACTERS = 64 * 1024;
 const MAX_UNPACKED_BYTES = 256 * 1024;
-/** Packed bytes taken at a time: none of them can make more than a thousand bytes. */
+/**
+ * Input is inflated in small chunks so that the size limit can be checked between them. One input
+ * byte can expand to about 1,000 bytes.
+ */
 const INFLATE_CHUNK_BYTES = 256;
 
 export const LINK_DAMAGED_MESSAGE =
@@ -40,7 +52,10 @@ const CODECS: readonly Codec[] = [
   },
 ];
 
-/** A text as "codec.characters", by whichever codec makes it shortest; null when `unpack` would not take it. */
+/**
+ * Packs text as "<codec>.<base64url>", using the codec with the shortest output. Returns null if it
+ * exceeds the size limits of `unpackLinkText`.
+ */
 export function packLinkText(text: string): string | null {
   const bytes = strToU8(text);
   if (bytes.length > MAX_UNPACKED_BYTES) return null;
@@ -49,13 +64,17 @@ export function packLinkText(text: string): string | null {
   return shortest.length > MAX_PACKED_CHARACTERS ? null : shortest;
 }
 
-/** The text that a codec's characters stand for. Never inflates further than the cap. */
+/**
+ * Decodes and decompresses packed text. Stops with an error as soon as the output exceeds the size
+ * limit.
+ */
 export function unpackLinkText(codecId: string, characters: string): Result<string> {
   const codec = CODECS.find((each) => each.id === codecId);
   if (codec === undefined) return err(LINK_DAMAGED_MESSAGE);
   if (characters.length > MAX_PACKED_CHARACTERS) return err(LINK_TOO_LARGE_MESSAGE);
   const bytes = fromBase64Url(characters);
-  // Its characters were checked before, so what does not come out even has lost its end.
+  // The caller has already validated the alphabet, so invalid base64url means that the link was
+  // truncated.
   if (bytes === null) return err(LINK_TRUNCATED_MESSAGE);
   const unpacked = codec.unpack(bytes);
   return unpacked.ok ? ok(strFromU8(unpacked.value)) : unpacked;

@@ -10,19 +10,25 @@ import { flightKindOf, messageContent } from '../../sim/aurora/view/message-cont
 import type { FlightKind } from '../../sim/aurora/view/view.ts';
 import { messageDisplayName } from '../../text/message-names.ts';
 
-/** One message as a line of the diagram. */
+/** A message drawn as an arrow in the diagram. */
 export interface MessageArrow {
   readonly envelope: AuroraEnvelope;
   readonly from: string;
   readonly to: string;
   readonly kind: FlightKind;
-  /** Why it was for nothing; null when it was heard. */
+  /** The reason that the message was lost or rejected, or null if the receiver accepted it. */
   readonly lossReason: string | null;
-  /** What the writer made of an acknowledgement; null where it did not count. */
+  /**
+   * The note that the writer emitted when it counted this ack. Null for other messages and for acks
+   * that were not counted.
+   */
   readonly ackNote: NoteOf<'acked'> | null;
 }
 
-/** What nobody waits for, what answers, and what asks. */
+/**
+ * Mermaid arrow styles: dashed for responses, open for asynchronous messages. Other kinds use
+ * `REQUEST_ARROWHEAD`.
+ */
 const ARROWHEADS: Readonly<Partial<Record<FlightKind, string>>> = {
   ack: '-->>',
   reply: '-->>',
@@ -44,7 +50,7 @@ const LOST_ARROWHEAD = '-x';
 export const arrowheadOf = ({ kind, lossReason }: MessageArrow): string =>
   lossReason === null ? (ARROWHEADS[kind] ?? REQUEST_ARROWHEAD) : LOST_ARROWHEAD;
 
-/** What a line says of its message. */
+/** Returns an arrow's label, followed by the loss reason if the message was lost. */
 export const arrowLabel = (arrow: MessageArrow): string =>
   arrow.lossReason === null
     ? contentText(arrow.envelope)
@@ -91,7 +97,7 @@ function contentText({ message, type, from }: AuroraEnvelope): string {
   }
 }
 
-/** Messages whose label in the picture says more than their name, such as an epoch or an LSN range. */
+/** Message types whose canvas label adds detail to their name, such as an epoch or an LSN range. */
 const TYPES_WITH_DETAIL: ReadonlySet<string> = new Set([
   'READ_REFUSED',
   'REFUSED',
@@ -116,7 +122,7 @@ function forwardedText({ answer }: ForwardResponse): string {
   return answer.kind === 'working' ? 'still running' : answer.problem;
 }
 
-/** SCL first: how far the segment is complete is what a quorum is counted by. */
+/** Formats an ack. The SCL comes before the stored LSNs because quorums are computed from it. */
 function ackText({ group, scl, got }: WriteAckMessage): string {
   const stored = got.length === 0 ? 'nothing new' : formatLsnSpan(got);
   return `ack: PG ${group}, SCL ${scl}, stored ${stored}`;
@@ -133,14 +139,17 @@ function replyText({ problem, lost, commit, result }: QueryReply): string {
   return result === null ? 'done' : 'result';
 }
 
-/** Record numbers as "7" or "7–9 ×3". */
+/** Formats LSNs as "7", or as a range with a count, such as "7–9 ×3". */
 export function formatLsnSpan(lsns: readonly number[]): string {
   const [first] = lsns;
   const last = lsns.at(-1);
   return first === last ? `${first ?? ''}` : `${first}–${last} ×${lsns.length}`;
 }
 
-/** Whether anybody outside a host sees such a message; a lost one is always worth a line. */
+/**
+ * Returns the kind of arrow to draw for a message, or null for a message that is internal to a
+ * host. Lost messages are always drawn.
+ */
 export function arrowKindOf({ type, lost }: AuroraEnvelope): FlightKind | null {
   return flightKindOf(type) ?? (lost === null ? null : 'order');
 }

@@ -9,7 +9,7 @@ import { buildSequenceDiagram, type SequenceDiagramScope } from './sequence.ts';
 
 export const SAMPLE_LINK = '#v1.d.abc-_&t=12.850ms';
 
-/** Every run that diagrams are tried on. */
+/** The IDs of all demonstrations and presets that the diagram tests cover. */
 export const RUN_IDS: readonly string[] = [
   ...new Set([
     ...DEMONSTRATIONS.map(({ scenario }) => scenario.id),
@@ -17,7 +17,10 @@ export const RUN_IDS: readonly string[] = [
   ]),
 ];
 
-/** A run around the moment that it is for. */
+/**
+ * Runs a preset until 20 ms after the position at which it opens. The returned time range starts 25
+ * ms before that position.
+ */
 export function runPastOpeningPosition(id: string): {
   readonly runner: DemonstrationRunner;
   readonly fromUs: number;
@@ -29,14 +32,14 @@ export function runPastOpeningPosition(id: string): {
   return { runner, fromUs: Math.max(0, at - millis(25)), toUs };
 }
 
-/** What would end, begin, colour or typeset something if Mermaid took it for its own. */
+/** Strings that Mermaid would interpret as syntax, styles or formulas if they were not escaped. */
 export const MERMAID_INJECTION_STRINGS: readonly string[] = [
   "INSERT INTO shop.orders VALUES (1, 'end; %%{init: {}}%% #35; <br/> <script>&lt;&amp;')",
   'wrap: the END of style fill:#fff; classDef a:#b;',
   '$$x^2$$ "quoted" `ticks` [box] {braces} (brackets) a->>b: c + - ~~~',
 ];
 
-/** A run whose title and statements are written to harm whatever draws them. */
+/** Returns a run whose title and SQL statements contain Mermaid injection attempts. */
 export function runWithInjectionStrings(): DemonstrationRunner {
   const { run } = new DemonstrationRunner('quiet');
   const interventions = MERMAID_INJECTION_STRINGS.map((text, i) => ({
@@ -53,7 +56,6 @@ export function runWithInjectionStrings(): DemonstrationRunner {
   }).runToMs(20);
 }
 
-/** The diagram of a part of a run, which must have one. */
 export function buildDiagramOrThrow(
   runner: DemonstrationRunner,
   scope: SequenceDiagramScope,

@@ -1,4 +1,7 @@
-/** The part of Mermaid's grammar for sequence diagrams that ours are written in, and nothing more. */
+/**
+ * An arrow in a parsed diagram. This file parses only the subset of Mermaid's sequence diagram
+ * grammar that the generator emits.
+ */
 
 interface ArrowStatement {
   readonly from: string;
@@ -15,15 +18,15 @@ export interface ParsedDiagram {
   readonly comments: readonly string[];
   readonly boxes: ReadonlyMap<string, readonly string[]>;
   readonly participants: readonly string[];
-  /** Arrows and notes in order; those of one `par` have numbers of their branches. */
+  /** Arrows and notes in order. An arrow inside a `par` block carries the index of its branch. */
   readonly items: readonly DiagramItem[];
 }
 
 const NAME_PATTERN = '[A-Za-z][A-Za-z0-9]*';
-/** Text without what ends a statement, begins a comment, closes a block, or is markup or a formula. */
+/** Matches text in which Mermaid's special characters appear only as numeric entities. */
 const ESCAPED_TEXT = /^(?:[^#;<>%&$\n]|#\d+;)+$/;
 
-/** Reads a diagram, or throws at the first line that it may not have. */
+/** Parses a diagram. Throws at the first line that is not valid in the supported subset. */
 export function parseSequenceDiagram(diagram: string): ParsedDiagram {
   if (!diagram.endsWith('\n')) throw new Error('it does not end with a line break');
   const lines = diagram.slice(0, -1).split('\n');
@@ -36,7 +39,7 @@ export function parseSequenceDiagram(diagram: string): ParsedDiagram {
   return { comments, ...parser.result() };
 }
 
-/** One kind of statement, and what becomes of it. */
+/** A statement's pattern and the parser action that handles it. */
 type GrammarRule = readonly [
   pattern: RegExp,
   apply: (parser: DiagramParser, match: readonly string[]) => void,
@@ -157,6 +160,6 @@ function assertEscaped(text: string): string {
   return text;
 }
 
-/** A text as the reader sees it. */
+/** Decodes Mermaid's numeric entities, giving the text as it is displayed. */
 const decodeEntities = (text: string): string =>
   text.replace(/#(\d+);/g, (_, code: string) => String.fromCharCode(Number(code)));

@@ -14,10 +14,10 @@ import {
 } from '../../sim/aurora/volume/topology.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 
-/** More than these do not fit side by side. */
+/** The maximum number of lifelines that fit side by side. */
 export const MAX_PARTICIPANTS = 14;
 
-/** All clients as one, where there are too many. */
+/** The name of the lifeline that all clients share when there are too many participants. */
 const MERGED_CLIENTS = 'clients';
 
 const SERVICES: readonly string[] = [
@@ -30,21 +30,26 @@ const isHost = (id: string): boolean => /^[ABC]\d+$/.test(id);
 export const isClient = (id: string): boolean =>
   !isHost(id) && !isInstanceId(id) && !SERVICES.includes(id);
 
-/** The machine that an actor runs on, which is what has a lifeline: segments share their host's. */
+/**
+ * Returns the node that an actor runs on. Lifelines belong to nodes, so a segment maps to its host.
+ */
 export const nodeOfActor = (hostsPerZone: number, id: ActorId): string =>
   id.includes('/') ? hostOfSegment(hostsPerZone, id as SegmentId) : id;
 
-/** Who gets a lifeline, and under which name. */
+/** The mapping from nodes to the diagram's lifelines. */
 export interface Lifelines {
-  /** The lifeline that a place is drawn on; null when there was no room for it. */
+  /** Returns the name of a node's lifeline, or null if the node was omitted for lack of space. */
   nameOf(node: string): string | null;
   readonly names: readonly string[];
   readonly omitted: readonly string[];
-  /** Clients drawn as one; empty when each has its own. */
+  /** The clients that share one lifeline. Empty if each client has its own. */
   readonly mergedClients: readonly string[];
 }
 
-/** Gives lifelines to the places used: if they are too many, clients share one and replicas go first. */
+/**
+ * Assigns lifelines to the given nodes. If there are too many, merges the clients into one
+ * lifeline, then omits services and replicas first.
+ */
 export function assignLifelines(used: readonly string[]): Lifelines {
   const nodes = [...new Set(used)];
   const clients = nodes.filter(isClient);
@@ -67,13 +72,16 @@ function rankOf(node: string): number {
   return isClient(node) ? 2 : 4;
 }
 
-/** The declarations: clients, a box for each zone, services. */
+/**
+ * Returns the Mermaid participant declarations: first clients, then a box for each Availability
+ * Zone, then services.
+ */
 export function participantDeclarations(names: readonly string[]): readonly string[] {
   const line = (name: string): string => `participant ${name}`;
   const boxes = AZS.flatMap((az) => {
     const inside = names.filter((name) => zoneOfNode(name) === az).toSorted(compareNodeNames);
     if (inside.length === 0) return [];
-    // The first word would be taken for a colour.
+    // Without "transparent", Mermaid would try to parse the title's first word as a color.
     return [`box transparent Availability Zone ${az}`, ...inside.map(line), 'end'];
   });
   const outside = names.filter((name) => zoneOfNode(name) === null).toSorted(compareNodeNames);
@@ -89,7 +97,7 @@ export function zoneOfNode(node: string): Az | null {
   return isInstanceId(node) ? zoneOfInstance(node) : null;
 }
 
-/** Instances before hosts, and 2 before 10. */
+/** Sorts instances before storage hosts, and numeric suffixes by value (2 before 10). */
 export function compareNodeNames(a: string, b: string): number {
   const number = (name: string): number => Number(/\d+$/.exec(name)?.[0] ?? 0);
   return Number(isHost(a)) - Number(isHost(b)) || rankOf(a) - rankOf(b) || number(a) - number(b);

@@ -5,7 +5,10 @@ import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import { parseSegmentId, type SegmentId } from '../../sim/aurora/volume/topology.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
 
-/** Copies of a protection group that were seen to acknowledge, and how many it takes. */
+/**
+ * The number of a protection group's segments that acknowledged a record (`copies`), with the
+ * group's size and write quorum.
+ */
 export interface QuorumTally {
   readonly copies: number;
   readonly members: number;
@@ -17,7 +20,10 @@ interface SegmentAcks {
   readonly ackedLsns: Set<Lsn>;
 }
 
-/** Counts acknowledgements as they are drawn, so that no note claims more than the diagram shows. */
+/**
+ * Counts acks as they are drawn, so that a "durable" note never claims more acks than the diagram
+ * shows.
+ */
 export class QuorumAckCounter {
   readonly #rule: PgclRule;
   readonly #acks = new Map<GroupId, Map<SegmentId, SegmentAcks>>();
@@ -27,7 +33,7 @@ export class QuorumAckCounter {
     this.#rule = rule;
   }
 
-  /** An acknowledgement that is drawn, and what the writer made of it. */
+  /** Records a drawn ack, along with the quorum sizes from the writer's note for it. */
   add({ segment, scl, got }: WriteAckMessage, { members, needed }: NoteOf<'acked'>): void {
     const { group } = parseSegmentId(segment);
     this.#quorums.set(group, { members, needed });
@@ -39,7 +45,10 @@ export class QuorumAckCounter {
     segments.set(segment, acks);
   }
 
-  /** Who has a record, by the group whose acknowledgements lag most; null when too few were drawn. */
+  /**
+   * Returns the tally of the protection group with the fewest acks for its LSN in `lastLsnByGroup`.
+   * Returns null if the drawn acks do not form a write quorum in every group.
+   */
   weakestQuorum(lastLsnByGroup: ReadonlyMap<GroupId, Lsn>): QuorumTally | null {
     let weakest: QuorumTally | null = null;
     for (const [group, lastLsn] of lastLsnByGroup) {
@@ -53,7 +62,10 @@ export class QuorumAckCounter {
     return weakest;
   }
 
-  /** A record above a hole counts only where single records do. */
+  /**
+   * True if the segment has acknowledged `lsn`. A record above the SCL counts only under the
+   * `perRecord` rule.
+   */
   #hasAcked({ scl, ackedLsns }: SegmentAcks, lsn: Lsn): boolean {
     return scl >= lsn || (this.#rule === 'perRecord' && ackedLsns.has(lsn));
   }

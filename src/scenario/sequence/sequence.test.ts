@@ -38,7 +38,7 @@ interface Record {
 const recordsOf = (runner: DemonstrationRunner): readonly Record[] =>
   runner.notesOfType('mtr-closed').flatMap(({ records }) => records);
 
-/** The newest of some records in each group. */
+/** Returns the highest LSN of the records in each protection group. */
 const lastLsnByGroup = (records: readonly Record[]): ReadonlyMap<number, number> =>
   new Map(
     records
@@ -50,11 +50,11 @@ interface Ack {
   readonly from: string;
   readonly group: number;
   readonly scl: number;
-  /** The first and the last record stored. */
+  /** The LSNs of the first and last records stored. */
   readonly stored: readonly [number, number] | null;
 }
 
-/** An acknowledgement as a reader of the diagram sees it. */
+/** Parses an ack from an arrow's label. Returns null if the arrow is not a delivered ack. */
 function parseAck({
   head,
   from,
@@ -71,8 +71,9 @@ const ackIncludes = ({ stored }: Ack, lsn: number): boolean =>
   stored !== null && stored[0] <= lsn && lsn <= stored[1];
 
 /**
- * Every note that names a number of copies comes after acknowledgements of as many that are complete to
- * the record in question, in each group of it: those of a transaction, or else the group heard of last.
+ * Asserts that each "durable (N of M)" note follows acks from N segments that have the relevant
+ * record, in every protection group involved. These are the transaction's groups if its records are
+ * given, and otherwise the group of the latest ack. Returns the number of notes checked.
  */
 function expectEnoughAcks(
   items: readonly DiagramItem[],
@@ -109,7 +110,10 @@ function expectEnoughAcks(
   return notes;
 }
 
-/** Why messages were lost in a stretch of time: redo where it was sent, the rest where it ended. */
+/**
+ * Returns the loss reason of each message lost in a time range. Redo is timed when it is sent, and
+ * other messages when they would arrive.
+ */
 function lossReasons(
   events: readonly AuroraEvent[],
   fromUs: number,
@@ -124,7 +128,7 @@ function lossReasons(
     .flatMap(({ lost }) => lost ?? []);
 }
 
-/** What there was to check, so that no check passes for want of it. */
+/** Counts of the cases that were checked, used to ensure that the tests do not pass vacuously. */
 interface Coverage {
   readonly lost: number;
   readonly whole: number;
@@ -134,7 +138,7 @@ interface Coverage {
 
 const NO_COVERAGE: Coverage = { lost: 0, whole: 0, durable: 0, transactions: 0 };
 
-/** Looks at each run once, whichever test asks first. */
+/** Memoizes a check by run ID, so that several tests can share its result. */
 function memoizeByRun(check: (id: string) => Coverage): (id: string) => Coverage {
   const cache = new Map<string, Coverage>();
   return (id) => {

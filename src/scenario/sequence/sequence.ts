@@ -1,3 +1,11 @@
+/**
+ * Exports one transaction or a time range of a run as a Mermaid sequence diagram.
+ *
+ * `transaction-messages.ts` finds a transaction's messages, and `steps.ts` turns simulation events
+ * into a list of `DiagramStep` values. `participants.ts` assigns nodes to lifelines, and
+ * `step-printer.ts` formats each step as Mermaid, using the labels from `arrows.ts`. This file adds
+ * the header and truncates the result to Mermaid's size limit.
+ */
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { FlightKind } from '../../sim/aurora/view/view.ts';
 import type { TxnId } from '../../sim/database/ids.ts';
@@ -28,18 +36,21 @@ import {
   transactionMessageIds,
 } from './transaction-messages.ts';
 
-/** What a diagram is of: one transaction, or everything in a stretch of time, both ends included. */
+/** The part of a run that a diagram covers: one transaction, or an inclusive time range. */
 export type SequenceDiagramScope =
   | { readonly kind: 'transaction'; readonly txn: TxnId }
   | { readonly kind: 'range'; readonly fromUs: Micros; readonly toUs: Micros };
 
-/** Mermaid refuses longer texts unless told otherwise (`maxTextSize`). */
+/** Mermaid's default maxTextSize setting. Mermaid refuses to render longer diagrams. */
 export const MAX_DIAGRAM_CHARACTERS = 50_000;
-/** What is kept free for saying that something was cut. */
+/** Space reserved for the note that reports truncation. */
 const TRUNCATION_NOTE_CHARACTERS = 600;
 const MAX_LINK_LENGTH = 8_000;
 
-/** Left out of a stretch of time, the least telling first: as much as it takes to fit. */
+/**
+ * Message kinds to omit from a time-range diagram, least informative first. Each level is tried in
+ * turn until the diagram fits.
+ */
 const OMISSION_LEVELS: readonly (readonly FlightKind[])[] = [
   ['heartbeat'],
   ['heartbeat', 'gossip'],
@@ -47,8 +58,8 @@ const OMISSION_LEVELS: readonly (readonly FlightKind[])[] = [
 ];
 
 /**
- * A Mermaid sequence diagram of what really happened in a run. The events are those of the run in their
- * order; the link is told in a comment, so that whoever sees the diagram can open its run.
+ * Builds a Mermaid sequence diagram from a run's events, which must be in order. `link` is included
+ * in a comment so that a reader of the diagram can open the run.
  */
 export function buildSequenceDiagram(
   events: readonly AuroraEvent[],
@@ -84,7 +95,6 @@ export function buildSequenceDiagram(
 const transactionTitle = ({ txn, lsns }: TransactionFootprint): string =>
   `Transaction ${txn}, redo records ${formatLsnSpan([...lsns])}`;
 
-/** One diagram being written. */
 class DiagramBuilder {
   readonly #run: Run;
   readonly #link: string;
@@ -165,7 +175,10 @@ class DiagramBuilder {
     ].join('\n');
   }
 
-  /** As many steps as there is room for, and a word about the rest. */
+  /**
+   * Returns the lines of as many steps as fit within the size limit, followed by a note if any were
+   * omitted.
+   */
   #truncateToFit(
     printed: readonly PrintedStep[],
     headerLength: number,
@@ -197,7 +210,7 @@ class DiagramBuilder {
   }
 }
 
-/** A diagram needs something to draw. */
+/** A placeholder for a diagram with no messages, since Mermaid needs something to draw. */
 const EMPTY_DIAGRAM_BODY: readonly string[] = ['participant W', 'Note over W: nothing was sent'];
 
 const messageCountOf = (step: DiagramStep): number =>

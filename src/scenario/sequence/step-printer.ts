@@ -10,27 +10,31 @@ import type { Lifelines } from './participants.ts';
 import { QuorumAckCounter } from './quorum-ack-counter.ts';
 import type { DiagramStep } from './steps.ts';
 
-/** A step in Mermaid's words, and how many messages it shows. */
+/** A step formatted as Mermaid lines, with the number of messages that it shows. */
 export interface PrintedStep {
   readonly atUs: number;
   readonly lines: readonly string[];
   readonly messageCount: number;
-  /** How many blocks it leaves open, or closes. */
+  /** The change in nesting depth: 1 if the step opens a block, -1 if it closes one. */
   readonly depthChange: -1 | 0 | 1;
 }
 
-/** Readable on light and on dark paper. */
+/** A translucent gray that is readable on both light and dark backgrounds. */
 const SHADED_BLOCK = 'rect rgba(128, 128, 128, 0.15)';
 
 /**
- * Prints steps one after another. A volume is called durable by so many of six only when that many
- * acknowledgements have been drawn: of the records in `lastLsnByGroup`, or else of those acknowledged last.
+ * Formats steps as Mermaid, in order. A note says "durable (N of 6)" only if N acks have already
+ * been drawn. It counts acks for the records in `lastLsnByGroup` or, if that is null, for the most
+ * recently acknowledged record.
  */
 export class MermaidStepPrinter {
   readonly #lifelines: Lifelines;
   readonly #lastLsnByGroup: ReadonlyMap<GroupId, Lsn> | null;
   readonly #ackCounter: QuorumAckCounter;
-  /** How far whoever was heard of last has come: with it the quorum was complete. */
+  /**
+   * The protection group and LSN of the most recently drawn ack, which is the ack that completes a
+   * quorum.
+   */
   #lastAck: readonly [GroupId, Lsn] | null = null;
 
   constructor(
@@ -43,7 +47,7 @@ export class MermaidStepPrinter {
     this.#ackCounter = new QuorumAckCounter(rule);
   }
 
-  /** Null for what has no lifeline to stand on. */
+  /** Formats one step. Returns null if its participants have no lifelines. */
   print(step: DiagramStep): PrintedStep | null {
     const { atUs } = step;
     switch (step.kind) {
@@ -98,7 +102,10 @@ export class MermaidStepPrinter {
     return `durable (${tally.copies} of ${tally.members}), VDL ${vdl}`;
   }
 
-  /** What lies beyond the VDL is not what became durable. */
+  /**
+   * Returns the latest ack's group and LSN. The LSN is capped at the VDL, since later records are
+   * not durable yet.
+   */
   #lastAckUpTo(vdl: Lsn): ReadonlyMap<GroupId, Lsn> {
     if (this.#lastAck === null) return new Map();
     const [group, lsn] = this.#lastAck;

@@ -8,29 +8,29 @@ import type { Micros } from '../../sim/engine/time.ts';
 import { arrowKindOf, formatLsnSpan, type MessageArrow } from './arrows.ts';
 import type { TransactionFootprint } from './transaction-messages.ts';
 
-/** One piece of the diagram, in the order of time. */
+/** One element of a diagram, with its simulated time. */
 export type DiagramStep = { readonly atUs: Micros } & (
   | { readonly kind: 'arrow'; readonly arrow: MessageArrow }
-  /** One batch on its way to all copies at once. */
+  /** One redo batch sent to the segments of a protection group in parallel. */
   | { readonly kind: 'fan'; readonly group: GroupId; readonly arrows: readonly MessageArrow[] }
   | { readonly kind: 'note'; readonly over: string; readonly text: string }
   | { readonly kind: 'durable'; readonly over: string; readonly vdl: Lsn }
   | { readonly kind: 'wait'; readonly over: string; readonly on: boolean }
 );
 
-/** Which part of what happened is to be drawn. */
+/** Selects the messages and notes to draw. */
 export interface DiagramFilter {
   readonly footprint: TransactionFootprint | null;
-  /** Orders of the messages wanted; null for all. */
+  /** The `order` values of the envelopes to draw, or null to draw all of them. */
   readonly messageIds: ReadonlySet<number> | null;
-  /** Kinds of messages that are left out, unless they were lost. */
+  /** Message kinds to omit. Lost messages are drawn regardless. */
   readonly omittedKinds: ReadonlySet<FlightKind>;
 }
 
 const NOT_ACCEPTED_REASON = 'not accepted by the receiver';
 type NodeLookup = (id: string) => string;
 
-/** Arrows between machines, as they are chosen. */
+/** Converts messages between nodes into arrows, applying a `DiagramFilter`. */
 class ArrowSelector {
   readonly #filter: DiagramFilter;
   readonly #nodeOf: NodeLookup;
@@ -44,12 +44,15 @@ class ArrowSelector {
     this.#rejectedIds = new Set(refused.map(({ envelope }) => envelope.order));
   }
 
-  /** Messages of the kinds that are left out. */
+  /** The number of messages skipped because their kind is in `omittedKinds`. */
   get omittedCount(): number {
     return this.#omittedCount;
   }
 
-  /** The arrow of a message, if it is wanted, with what its receiver made of it. */
+  /**
+   * Returns the arrow for a message, or null if it is filtered out. `notes` are the notes that the
+   * receiver emitted while handling it.
+   */
   arrowOf(envelope: AuroraEnvelope, notes: readonly AuroraNote[] = []): MessageArrow | null {
     const { messageIds, omittedKinds } = this.#filter;
     if (envelope.timer !== null || envelope.from === 'outside') return null;
@@ -69,15 +72,16 @@ class ArrowSelector {
   }
 }
 
-/** What is drawn of a run, and how many messages are not because of their kind. */
+/** The steps to draw, and the number of messages omitted because of their kind. */
 export interface DiagramSteps {
   readonly steps: readonly DiagramStep[];
   readonly omittedCount: number;
 }
 
 /**
- * The steps of a diagram. Redo stands where it is sent, because it leaves for all copies at once;
- * everything else stands where it arrives, so that a quorum is complete when its last arrow is drawn.
+ * Converts events into diagram steps. Redo is placed at its send time, because it goes to all
+ * segments at once. Other messages are placed at their arrival time, so that a quorum is complete
+ * exactly when its last ack is drawn.
  */
 export function buildDiagramSteps(
   events: readonly AuroraEvent[],
@@ -117,7 +121,7 @@ const crossesCommitLsn = (
   footprint: TransactionFootprint | null,
 ): boolean => footprint === null || (from < footprint.commitLsn && footprint.commitLsn <= to);
 
-/** Redo for one group goes to its members together. */
+/** Groups the redo messages sent by an event into one step per protection group. */
 function fanOutSteps(
   { sent }: AuroraEvent,
   selector: ArrowSelector,
@@ -141,7 +145,10 @@ function fanOutSteps(
   });
 }
 
-/** What the transaction itself does between its messages. */
+/**
+ * Returns the step for a transaction's own activity (logging redo or waiting for its commit), or
+ * null for any other note.
+ */
 function transactionStep(
   note: AuroraNote,
   footprint: TransactionFootprint,
@@ -170,7 +177,10 @@ const STATE_LABELS: Partial<Record<NoteOf<'node'>['state'], string>> = {
   connected: 'reconnected',
 };
 
-/** What breaks and mends, in a stretch of time. */
+/**
+ * Returns a diagram note for a storage node or instance that changes state, such as by failing or
+ * recovering. Used only in time-range diagrams.
+ */
 function faultStep(note: AuroraNote, atUs: Micros): DiagramStep | null {
   if (note.type === 'node')
     return { kind: 'note', atUs, over: note.host, text: STATE_LABELS[note.state] ?? note.state };

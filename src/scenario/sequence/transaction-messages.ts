@@ -10,24 +10,27 @@ import type { GroupId, LogRecord } from '../../sim/aurora/volume/record.ts';
 import type { Lsn, SessionId, TxnId } from '../../sim/database/ids.ts';
 import type { Envelope } from '../../sim/engine/sim-event.ts';
 
-/** What a transaction left behind in a run. */
+/** The redo records, session and event range of one transaction in a run. */
 export interface TransactionFootprint {
   readonly txn: TxnId;
   readonly lsns: ReadonlySet<Lsn>;
-  /** The newest record of the transaction in each protection group that it touches. */
+  /** The transaction's highest LSN in each protection group that it wrote to. */
   readonly lastLsnByGroup: ReadonlyMap<GroupId, Lsn>;
-  /** What has to be durable before it may be answered. */
+  /** The LSN that must be durable before the commit is acknowledged. */
   readonly commitLsn: Lsn;
   readonly session: SessionId | null;
-  /** Numbers of the events it begins and is answered with; null while it is not answered. */
+  /**
+   * The sequence number of the event that starts the transaction. `replyEvent` is that of the event
+   * that acknowledges the commit, or null if there is none yet.
+   */
   readonly firstEvent: number;
   readonly replyEvent: number | null;
 }
 
-/** A note about one transaction, and the number of the event that it was made in. */
+/** A note, with the sequence number of the event that emitted it. */
 type NumberedNote = { readonly count: number; readonly note: AuroraNote };
 
-/** The traces of a transaction; null when it wrote nothing in these events. */
+/** Returns a transaction's footprint, or null if it wrote no redo in these events. */
 export function findTransactionFootprint(
   txn: TxnId,
   events: readonly AuroraEvent[],
@@ -56,7 +59,7 @@ export function findTransactionFootprint(
 
 const START_NOTE_TYPES: readonly string[] = ['transaction-begun', 'mtr-closed'];
 
-/** The orders of the messages that a transaction's way consists of. */
+/** Returns the `order` values of all envelopes that belong to a transaction. */
 export function transactionMessageIds(
   footprint: TransactionFootprint,
   events: readonly AuroraEvent[],
@@ -66,13 +69,16 @@ export function transactionMessageIds(
   return collector.messageIds;
 }
 
-/** Reads the events of a run in order and keeps the messages of one transaction. */
+/** Scans a run's events in order and collects the messages of one transaction. */
 class MessageCollector {
   readonly messageIds = new Set<number>();
   readonly #footprint: TransactionFootprint;
   readonly #completeSegments = new Set<string>();
   readonly #notifiedReplicas = new Set<string>();
-  /** The newest statement on the connection: only the next event says whether it begins something. */
+  /**
+   * The messages of the session's latest statement. They are buffered because only a later event
+   * shows whether the statement starts the transaction.
+   */
   #requestIds: readonly number[] = [];
 
   constructor(footprint: TransactionFootprint) {
@@ -87,7 +93,7 @@ class MessageCollector {
     for (const each of sent) {
       const replied = isOpen && this.#isReply(each);
       if (replied || this.#belongsToTransaction(each, envelope)) this.messageIds.add(each.order);
-      // Whoever told how far it is complete was answered with what it lacked.
+      // Also include the gossip message that this fill responds to.
       if (each.type === 'GOSSIP_FILL' && this.messageIds.has(each.order))
         this.messageIds.add(envelope.order);
     }
@@ -119,7 +125,8 @@ class MessageCollector {
       case 'GOSSIP_FILL':
         return this.#carriesRecords(envelope);
       case 'STREAM':
-        // Both, when one message carries the records and tells that they are durable.
+        // Call both checks without short-circuiting, because `announcesDurability` also records
+        // that the replica was notified.
         return [this.#carriesRecords(envelope), this.#announcesDurability(envelope)].includes(true);
       case 'ACK':
         return this.#acknowledges(envelope);
@@ -138,20 +145,25 @@ class MessageCollector {
     return message.records.some(({ lsn }) => this.#footprint.lsns.has(lsn));
   }
 
-  /** The first message to a replica that makes the transaction visible there. */
+  /**
+   * True for the first stream message to a replica whose VDL makes the transaction visible there.
+   */
   #announcesDurability({ message, to, lost }: Envelope<RedoStreamMessage>): boolean {
     if (message.vdl < this.#footprint.commitLsn || this.#notifiedReplicas.has(to)) return false;
     if (lost === null) this.#notifiedReplicas.add(to);
     return true;
   }
 
-  /** Whether it says something new about the transaction's records. */
+  /**
+   * True if the ack lists one of the transaction's records, or is the segment's first ack whose SCL
+   * covers them all.
+   */
   #acknowledges({ message, lost }: Envelope<WriteAckMessage>): boolean {
     const { group, segment, scl, got } = message;
     const tail = this.#footprint.lastLsnByGroup.get(group);
     if (tail === undefined) return false;
     const covers = scl >= tail && !this.#completeSegments.has(segment);
-    // One that is lost tells nobody: the next one is still news.
+    // A lost ack never reaches the writer, so the segment's next ack must be drawn too.
     if (covers && lost === null) this.#completeSegments.add(segment);
     return covers || got.some((lsn) => this.#footprint.lsns.has(lsn));
   }

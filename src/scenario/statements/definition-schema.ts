@@ -50,7 +50,9 @@ export const createDatabaseSchema = v.strictObject({
   ifMissing: v.boolean(),
 });
 
-/** CREATE TABLE, which a volume's first content is told with as well. */
+/**
+ * The schema of CREATE TABLE. It also validates the table definitions in a volume's initial data.
+ */
 export const createTableSchema = v.strictObject({
   kind: v.literal('create-table'),
   name: tableNameSchema,
@@ -74,7 +76,6 @@ export const alterTableSchema = v.strictObject({
   add: v.pipe(v.array(addedColumnSchema), v.minLength(1), v.maxLength(MAX_COLUMNS)),
 });
 
-/** DROP and TRUNCATE. */
 export const dropAndTruncateSchemas = [
   v.strictObject({
     kind: v.literal('drop-database'),
@@ -90,7 +91,7 @@ export const dropAndTruncateSchemas = [
 ] as const;
 
 const like = v.exactOptional(stringSchema);
-/** SHOW and DESCRIBE. */
+/** The schemas of SHOW and DESCRIBE statements. */
 export const showSchemas = [
   v.strictObject({ kind: v.literal('show-databases'), like }),
   v.strictObject({

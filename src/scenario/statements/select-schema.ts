@@ -28,7 +28,10 @@ const simpleConditions = [
 const conditionList = (condition: v.GenericSchema<unknown, WhereCondition>) =>
   v.pipe(v.array(condition), v.maxLength(MAX_CONDITIONS));
 
-/** Conditions with alternatives in them up to a depth, which bounds what a hostile tree makes of the reader. */
+/**
+ * Returns the schema of a WHERE condition with ORs nested up to `depth` levels. The limit bounds
+ * recursion on untrusted input.
+ */
 function conditionSchema(depth: number): v.GenericSchema<unknown, WhereCondition> {
   if (depth === 0) return v.variant('is', simpleConditions);
   const alternatives = v.pipe(
@@ -41,7 +44,7 @@ function conditionSchema(depth: number): v.GenericSchema<unknown, WhereCondition
   ]);
 }
 
-/** A WHERE: all of its conditions must hold. */
+/** A WHERE clause: a list of conditions that must all hold. */
 const whereSchema = conditionList(conditionSchema(MAX_CONDITION_DEPTH));
 
 const aliasSchema = v.exactOptional(identifierSchema);
@@ -68,7 +71,7 @@ const orderBySchema = v.exactOptional(
   boundedArray(v.strictObject({ by: identifierSchema, descending: v.boolean() })),
 );
 
-/** Which rows an UPDATE or DELETE changes. */
+/** The fields that select the rows for an UPDATE or DELETE. */
 export const rowSelectionFields = {
   table: tableNameSchema,
   where: whereSchema,
@@ -84,7 +87,6 @@ export const valueColumnSchema = v.strictObject({
   as: identifierSchema,
 });
 
-/** SELECT without a table. */
 export const selectWithoutTableSchema = v.strictObject({
   kind: v.literal('values'),
   columns: boundedArray(valueColumnSchema),

@@ -1,3 +1,12 @@
+/**
+ * Validates SQL statement trees from untrusted sources such as links and scenario files. Runs store
+ * statements already parsed, so the trees are checked against these schemas before they reach the
+ * engine.
+ *
+ * `statementSchema` combines the schemas for DDL (`definition-schema.ts`), queries
+ * (`select-schema.ts`) and instance-level commands (`system-schema.ts`). `value-schema.ts` holds
+ * the shared value types and size limits.
+ */
 import * as v from 'valibot';
 import type { ArithmeticExpr, Statement } from '../../sim/database/statements/statement.ts';
 import {
@@ -56,7 +65,10 @@ const updateSchema = v.strictObject({
 });
 const deleteSchema = v.strictObject({ kind: v.literal('delete'), ...rowSelectionFields });
 
-/** A statement tree from outside: every field known, every list and text bounded. */
+/**
+ * The schema of a statement tree. It rejects unknown fields and limits the length of every list and
+ * string.
+ */
 export const statementSchema: v.GenericSchema<unknown, Statement> = v.variant('kind', [
   createDatabaseSchema,
   v.strictObject({ kind: v.literal('use'), database: identifierSchema }),

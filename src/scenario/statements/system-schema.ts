@@ -30,7 +30,9 @@ const systemCommandSchema = <const D extends string, const E extends v.ObjectEnt
   entries: E,
 ) => v.strictObject({ kind: v.literal('system'), does: v.literal(does), ...entries });
 
-/** What is asked of an instance about itself, or done to it. */
+/**
+ * The schema of statements that query an instance's variables and status, or inject faults into it.
+ */
 export const systemStatementSchema = v.variant('does', [
   systemCommandSchema('select-variables', {
     columns: v.pipe(v.array(v.union([variable, valueColumnSchema])), v.maxLength(MAX_COLUMNS)),

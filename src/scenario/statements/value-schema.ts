@@ -1,18 +1,21 @@
 import * as v from 'valibot';
 
-/** Bounds that no honest statement reaches and no hostile one passes. */
+/**
+ * This limit and those below are generous for normal statements, but bound the size of malicious
+ * ones.
+ */
 export const MAX_ROWS = 200;
 export const MAX_COLUMNS = 32;
 export const MAX_CONDITIONS = 200;
-/** So many brackets inside one another, in a WHERE. */
+/** The maximum nesting depth of parentheses in a WHERE clause. */
 export const MAX_CONDITION_DEPTH = 5;
-/** So many steps of arithmetic inside one another. */
+/** The maximum nesting depth of an arithmetic expression. */
 export const MAX_EXPRESSION_DEPTH = 24;
 export const MAX_LOCK_WAIT_S = 1_073_741_824;
 const MAX_IDENTIFIER_LENGTH = 64;
 const MAX_STRING_LENGTH = 2_000;
 
-/** What a database, table or column is called. */
+/** The name of a database, table or column. */
 export const identifierSchema = v.pipe(
   v.string(),
   v.minLength(1),
@@ -27,14 +30,16 @@ export const tableNameSchema = v.strictObject({
   table: identifierSchema,
 });
 
-/** What a statement gives for a column: a value, or one that is known only when it runs. */
+/**
+ * A value supplied for a column: a literal, or a placeholder such as DEFAULT or NOW() that is
+ * resolved at execution time.
+ */
 export const inputValueSchema = v.union([
   literalSchema,
   v.strictObject({ is: v.picklist(['default', 'now', 'today', 'last-id']) }),
 ]);
 export const inputRowSchema = v.pipe(v.array(inputValueSchema), v.maxLength(MAX_COLUMNS));
-/** A number with a fraction: numbers themselves are whole, so that they are exact. */
+/** A decimal number, stored as a string to keep it exact. Numeric literals are always integers. */
 export const decimalStringSchema = v.pipe(v.string(), v.maxLength(40), v.regex(/^-?\d+\.\d+$/));
 
-/** The values of one row. */
 export const rowSchema = v.pipe(v.array(literalSchema), v.maxLength(MAX_COLUMNS));

@@ -5,7 +5,7 @@ import { endOfInstant, type Micros, millis } from '../../sim/engine/time.ts';
 import { DemonstrationRunner } from '../demonstrations/demonstration.testkit.ts';
 import { type NodeEvent, toNodeEvents } from './node-events.ts';
 
-/** What a person breaks while clients write, and mends again. */
+/** Faults to inject while clients are writing, and the acts that undo them. */
 const ACTS: readonly Act[] = [
   { op: 'crash', target: 'B1' },
   { op: 'restore', target: 'B1' },
@@ -19,7 +19,7 @@ const ACTS: readonly Act[] = [
   { op: 'restore-zone', az: 'A' },
 ];
 
-/** Short runs in which machines fail and come back, and messages get lost or come twice. */
+/** Generates short runs in which nodes fail and recover, and messages are lost or duplicated. */
 export const faultyRunArbitrary: fc.Arbitrary<DemonstrationRunner> = fc
   .record({
     seed: fc.nat(0xffff_ffff),
@@ -36,7 +36,10 @@ export const nodeEventsOf = (
   fromUs: Micros = 0,
 ): readonly NodeEvent[] => [...toNodeEvents(events, run.scenario, fromUs)];
 
-/** The machine that a message arrives on, as the network sees it; null when it never left one. */
+/**
+ * Returns a message's destination host according to the network model, or null if the message does
+ * not cross the network.
+ */
 export function destinationHost(
   { timeline }: DemonstrationRunner,
   { from, to }: AuroraEnvelope,

@@ -10,31 +10,35 @@ import type { Micros } from '../../sim/engine/time.ts';
 import type { Scenario } from '../run.ts';
 import { nodeOfActor } from '../sequence/participants.ts';
 
-/** Where messages end that the network lost, or that their receiver did not take. */
+/**
+ * The pseudo-node that receives messages that were lost in the network or rejected by their
+ * receiver.
+ */
 const DROPPED_PSEUDO_NODE = 'dropped';
 
-/** A fact as the event list tells it. */
+/** One line of an event's description, worded as in the app's event list. */
 export interface EventDescription {
   readonly sentence: string;
   readonly why: string;
-  /** How long it took, up to now; 0 for what takes no time. */
+  /** The duration of the operation that ended at this event, or 0 if it was instantaneous. */
   readonly tookUs: Micros;
 }
 
-/** One event of the run, as the machine would log it that it happened on. */
+/** A simulation event, attributed to the node on which it occurred. */
 export interface NodeEvent {
   readonly event: AuroraEvent;
   readonly node: string;
   readonly lines: readonly EventDescription[];
-  /** The message from another machine that arrived with it; null when none did. */
+  /** The message from another node that triggered the event, or null if there was none. */
   readonly received: AuroraEnvelope | null;
-  /** Messages to other machines that left in consequence, those that get lost included. */
+  /** The messages that the event sent to other nodes, including any that are later lost. */
   readonly sent: readonly AuroraEnvelope[];
 }
 
 /**
- * What there is to tell of a run to somebody who watches its machines, from a time on: every report of a rule,
- * and every message between two of them. `writer` is who writes as the first of the events begins.
+ * Yields the events from `fromUs` onward that belong in a per-node trace: those that emit a note,
+ * or that send or receive a message between nodes. `writer` is the instance that is the writer at
+ * the first of `events`.
  */
 export function* toNodeEvents(
   events: Iterable<AuroraEvent>,
@@ -63,10 +67,13 @@ export function* toNodeEvents(
   }
 }
 
-/** Whoever intervenes; what is done from there has no sender among the machines. */
+/** The sender of the user's interventions. It is not a node. */
 const OUTSIDE = 'outside';
 
-/** Each note has its sentence, in order; before them there may be one about the message. */
+/**
+ * Adds each note's duration to its description. There is one description per note, in order,
+ * optionally preceded by one for the message.
+ */
 function withDurations(
   descriptions: readonly NarrationLine[],
   notes: AuroraEvent['notes'],

@@ -1,4 +1,7 @@
-/** Numbers of fields, and of what some of them say, as Perfetto publishes them in `protos/perfetto/trace`. */
+/**
+ * Protobuf field numbers and enum values, as published in the protos/perfetto/trace directory of
+ * Perfetto's repository.
+ */
 export const TRACE_FIELD = { packet: 1 };
 export const PACKET_FIELD = { timestamp: 8, sequence: 10, trackEvent: 11, trackDescriptor: 60 };
 export const TRACK_DESCRIPTOR_FIELD = {

@@ -2,19 +2,22 @@ import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import type { EventDescription, NodeEvent } from './node-events.ts';
 
-/** What a track shows: a line of the story, as long as it took. */
+/** One line of an event's description, as an interval on a node's track. */
 export interface TrackSlice {
   readonly node: string;
   readonly line: EventDescription;
   readonly fromNs: number;
-  /** The same as `fromNs` for what takes no time. */
+  /** Equal to `fromNs` for an instant event. */
   readonly toNs: number;
-  /** The message that arrived with it, and those that left, by their numbers. */
+  /**
+   * The `order` of the message received at this slice, or null. `sentIds` lists the messages sent
+   * from it.
+   */
   readonly receivedId: number | null;
   readonly sentIds: readonly number[];
 }
 
-/** A figure from now on. */
+/** A counter's value from `atNs` until its next sample. */
 export interface CounterSample {
   readonly node: string;
   readonly name: string;
@@ -25,7 +28,7 @@ export interface CounterSample {
 
 const NS_PER_US = 1_000;
 
-/** The marks of a run, in the order of its events. */
+/** Converts node events into track slices, in event order. */
 export function toTrackSlices(events: readonly NodeEvent[]): readonly TrackSlice[] {
   let us: Micros = -1;
   let ns = 0;
@@ -35,7 +38,8 @@ export function toTrackSlices(events: readonly NodeEvent[]): readonly TrackSlice
     const sliceLines = received === null ? lines : ensureInstantLine(lines);
     const arrival = sliceLines.findIndex(({ tookUs }) => tookUs === 0);
     return sliceLines.map((line, i): TrackSlice => {
-      // What happens within one microsecond stands a nanosecond apart, so that its order is seen.
+      // Space instant events within the same microsecond 1 ns apart, so that their order is
+      // visible.
       const offsetNs = line.tookUs > 0 ? 0 : Math.min(ns++, NS_PER_US - 1);
       const toNs = timeUs * NS_PER_US + offsetNs;
       return {
@@ -50,14 +54,17 @@ export function toTrackSlices(events: readonly NodeEvent[]): readonly TrackSlice
   });
 }
 
-/** An arrow leads to the beginning of a mark, so no message can arrive with one that began long before. */
+/**
+ * Prepends an instant line if every line has a duration. Perfetto draws a flow arrow to the start
+ * of a slice, so an arrow to a longer slice would show the message arriving too early.
+ */
 function ensureInstantLine(lines: readonly EventDescription[]): readonly EventDescription[] {
   const [first] = lines;
   if (first === undefined || lines.some(({ tookUs }) => tookUs === 0)) return lines;
   return [{ ...first, tookUs: 0 }, ...lines];
 }
 
-/** How far the durable point is behind the newest record, and each replica behind the writer. */
+/** Returns counter samples for the number of records above the VDL and for each replica's lag. */
 export function toLagSamples(events: readonly NodeEvent[]): readonly CounterSample[] {
   const lags = new Map<string, DurableLagTracker>();
   return events.flatMap(({ event: { timeUs, notes }, node }) =>
@@ -65,7 +72,8 @@ export function toLagSamples(events: readonly NodeEvent[]): readonly CounterSamp
       const base = { node, atNs: timeUs * NS_PER_US };
       if (note.type === 'read-view')
         return [{ ...base, name: 'replica lag', unit: 'µs', value: note.lagUs }];
-      // A writer that was replaced goes on for a while, with a count of its own.
+      // Track each node separately, because a replaced writer keeps running for a while with its
+      // own LSNs.
       const lag = lags.get(node) ?? new DurableLagTracker();
       lags.set(node, lag);
       const value = lag.update(note);
@@ -76,7 +84,10 @@ export function toLagSamples(events: readonly NodeEvent[]): readonly CounterSamp
   );
 }
 
-/** Records above the VDL. A stretch of time may begin between the two notes that it takes to know. */
+/**
+ * Tracks the number of records above the VDL. A trace can start mid-run, so `update` returns null
+ * until it has seen both the latest LSN and the VDL.
+ */
 class DurableLagTracker {
   #latestLsn: number | null = null;
   #vdl: number | null = null;

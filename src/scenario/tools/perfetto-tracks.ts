@@ -12,15 +12,18 @@ interface Track {
   readonly uuid: number;
   readonly node: string;
   readonly name: string;
-  /** What its figures count; null for a track of events. */
+  /** The counter's unit, or null for an event track. */
   readonly unit: string | null;
 }
 
-/** The tracks of a trace, as they come to be needed. */
+/** Creates the tracks of a trace on demand and assigns their UUIDs. */
 export class TrackRegistry {
   readonly #tracks = new Map<string, Track>();
 
-  /** The track of a machine's events. What overlaps there needs several, and those are drawn as one. */
+  /**
+   * Returns the UUID of one lane of a node's event track. Overlapping slices need separate lanes,
+   * which Perfetto displays as one track.
+   */
   eventTrack(node: string, lane: number): number {
     return this.#getOrCreate(`${node} ${lane}`, { node, name: node, unit: null });
   }
@@ -39,7 +42,7 @@ export class TrackRegistry {
     return entry.uuid;
   }
 
-  /** Describes all of them, by groups; `description` says which run they show. */
+  /** Writes the descriptors of all tracks and their groups. `description` identifies the run. */
   write(out: ProtobufWriter, description: string): void {
     const tracks = [...this.#tracks.values()].toSorted((a, b) => compareNodeNames(a.node, b.node));
     const groups = [...new Set(tracks.map(({ node }) => trackGroupName(node)))];

@@ -15,7 +15,9 @@ import {
 const traceOf = (runner: DemonstrationRunner): DecodedPerfettoTrace =>
   decodePerfettoTrace(buildPerfettoTrace(nodeEventsOf(runner), runner.run, SAMPLE_LINK));
 
-/** What begins and ends, with how long it took. Fails where two overlap on one track. */
+/**
+ * Pairs begin and end events into slices with durations. Fails if two slices overlap on one track.
+ */
 function slicesOf({
   events,
 }: DecodedPerfettoTrace): readonly (DecodedTrackEvent & { readonly tookNs: number })[] {
@@ -79,7 +81,8 @@ describe('a trace for Perfetto', () => {
       );
       const arrows = trace.events.flatMap(({ track, type, atNs, terminatingFlows }) =>
         terminatingFlows.map((flow) => {
-          // Perfetto draws an arrow to the beginning of what it leads to.
+          // Perfetto draws a flow arrow to the start of its target, so the target must be an
+          // instant event.
           expect(type).toBe('instant');
           expect(sent.get(flow)?.atNs).toBeLessThan(atNs);
           return `${flow} at ${Math.floor(atNs / 1_000)} on ${nameOf.get(track)}`;

@@ -11,19 +11,20 @@ import { type TrackSlice, toLagSamples, toTrackSlices } from './perfetto-slices.
 import { TrackRegistry } from './perfetto-tracks.ts';
 import { ProtobufWriter } from './protobuf.ts';
 
-/** One entry of a track. */
+/** An event on a Perfetto track, before serialization. */
 interface TrackEvent {
   readonly atNs: number;
   readonly type: number;
   readonly track: number;
-  /** What is shown, where something begins. */
+  /** The slice to display. Set only for begin and instant events. */
   readonly slice?: TrackSlice;
   readonly value?: number;
 }
 
 /**
- * A trace for ui.perfetto.dev, in the format that it documents for whoever has times of their own: a track for
- * each machine, with what took time, what was reported, and an arrow for each message.
+ * Builds a trace for ui.perfetto.dev in Perfetto's protobuf format for synthetic track events. Each
+ * node gets a track, with slices for timed operations, instant events for other notes, and a flow
+ * arrow for each message.
  */
 export function buildPerfettoTrace(
   events: readonly NodeEvent[],
@@ -32,7 +33,7 @@ export function buildPerfettoTrace(
 ): Uint8Array<ArrayBuffer> {
   const tracks = new TrackRegistry();
   const entries = [...sliceEvents(toTrackSlices(events), tracks), ...counterEvents(events, tracks)];
-  // What ends makes room for what begins at the same moment.
+  // At equal timestamps, sort end events first so that the lane is free for the next slice.
   const isEnd = ({ type }: TrackEvent): number => Number(type === TRACK_EVENT_TYPE.end);
   entries.sort((a, b) => a.atNs - b.atNs || isEnd(b) - isEnd(a));
   const out = new ProtobufWriter();
@@ -41,7 +42,10 @@ export function buildPerfettoTrace(
   return out.bytes;
 }
 
-/** Slices of one track may not overlap: those that would get a track of their own. */
+/**
+ * Converts slices to track events. Slices on one track must not overlap, so each takes the node's
+ * first free lane.
+ */
 function sliceEvents(slices: readonly TrackSlice[], tracks: TrackRegistry): readonly TrackEvent[] {
   const busyUntil = new Map<string, number[]>();
   const sorted = slices.toSorted((a, b) => a.fromNs - b.fromNs);
@@ -73,7 +77,7 @@ const counterEvents = (
     return { atNs, type: TRACK_EVENT_TYPE.counter, track, value };
   });
 
-/** All packets of one writer have the same number, whichever it is. */
+/** An arbitrary ID. Perfetto requires only that all packets from one producer share it. */
 const PACKET_SEQUENCE_ID = 1;
 
 const writeTrackEvent = (

@@ -2,22 +2,27 @@ const WIRE_VARINT = 0;
 const WIRE_FIXED64 = 1;
 const WIRE_LENGTH_DELIMITED = 2;
 
-/** Room for the length of a message within another, which is known only after it. */
+/**
+ * The bytes reserved for a nested message's length, which is known only after the message is
+ * written.
+ */
 const LENGTH_BYTES = 4;
 
 const utf8 = new TextEncoder();
 
-/** Writes protocol buffers, as much of them as a trace needs. Fields go by their published numbers. */
+/** A minimal protobuf encoder that supports the field types used in a Perfetto trace. */
 export class ProtobufWriter {
   #bytes = new Uint8Array(1_024);
   #length = 0;
 
-  /** What was written. */
+  /** Returns a copy of the bytes written so far. */
   get bytes(): Uint8Array<ArrayBuffer> {
     return this.#bytes.slice(0, this.#length);
   }
 
-  /** A whole number from 0, of any of the integer types; true is 1. */
+  /**
+   * Writes a non-negative integer as a varint. This also encodes enums and booleans (true is 1).
+   */
   uint(field: number, value: number): void {
     this.#varint(field * 8 + WIRE_VARINT);
     this.#varint(value);
@@ -48,7 +53,8 @@ export class ProtobufWriter {
     this.#length = start;
     write();
     const size = this.#length - start;
-    // A varint may be longer than it has to be, so nothing has to move.
+    // Pad the length varint to the reserved size. Protobuf allows this, and it avoids moving the
+    // message.
     for (let i = 0; i < LENGTH_BYTES; i++) {
       const continuationBit = i < LENGTH_BYTES - 1 ? 0x80 : 0;
       this.#bytes[start - LENGTH_BYTES + i] = ((size >>> (7 * i)) & 0x7f) | continuationBit;

@@ -14,7 +14,7 @@ interface LogEntry {
   readonly simEvent: AuroraEvent;
 }
 
-/** The events of a log, found with the pattern in its first line as ShiViz finds them. */
+/** Parses a log as ShiViz does, using the regular expression on its first line. */
 function parseLog(log: string, { events }: DemonstrationRunner): readonly LogEntry[] {
   const [pattern = '', delimiter, ...lines] = log.trimEnd().split('\n');
   expect(delimiter).toBe('');
@@ -29,7 +29,10 @@ function parseLog(log: string, { events }: DemonstrationRunner): readonly LogEnt
   });
 }
 
-/** Before each event: the earlier ones of its machine, the one that sent what arrived, and all before those. */
+/**
+ * Returns the indexes of each event's causal past: earlier events on its node, the event that sent
+ * its message, and their causal pasts.
+ */
 function causalPasts(entries: readonly LogEntry[]): readonly (readonly number[])[] {
   const pasts: (readonly number[])[] = [];
   const newest = new Map<string, number>();
@@ -46,7 +49,10 @@ function causalPasts(entries: readonly LogEntry[]): readonly (readonly number[])
   return pasts;
 }
 
-/** Events whose clock says that they happened before another: it has heard of as many of their machine. */
+/**
+ * Returns the indexes of the events that happened before the given one, according to their vector
+ * clocks.
+ */
 const predecessorsByClock = (
   entries: readonly LogEntry[],
   { clock }: LogEntry,

@@ -3,15 +3,18 @@ import type { Run } from '../run.ts';
 import { toSingleLine } from '../sequence/mermaid-escape.ts';
 import type { NodeEvent } from './node-events.ts';
 
-/** How ShiViz finds its way in the log. In the first line of a file it is used without being asked for. */
+/**
+ * The regular expression that ShiViz parses log lines with. ShiViz uses it automatically when it is
+ * the first line of the file.
+ */
 const SHIVIZ_LINE_PATTERN = '(?<host>\\S+) (?<clock>{\\S+}) (?<time>\\S+) (?<event>.+)';
 
-/** What each machine has heard of, in numbers of events: itself, and of all others through messages. */
+/** Maps each node to the number of its events that are in the causal past of the clock's owner. */
 type VectorClock = ReadonlyMap<string, number>;
 
 /**
- * A log with vector clocks, for ShiViz: its pattern, a line that is empty because there is one run, and each
- * event. A machine that restarts keeps its clock.
+ * Builds a ShiViz log with vector clocks: the parsing pattern, an empty delimiter line (there is
+ * only one execution), a header, and one line per event. A node keeps its clock across restarts.
  */
 export function buildShivizLog(events: readonly NodeEvent[], run: Run, link: string): string {
   const { scenario, seed } = run;
@@ -26,7 +29,7 @@ export function buildShivizLog(events: readonly NodeEvent[], run: Run, link: str
 
 function formatLogLines(events: readonly NodeEvent[]): readonly string[] {
   const nodeClocks = new Map<string, VectorClock>();
-  /** What the sender knew, by the number of the message: it travels with it. */
+  /** The sender's clock at the time of sending, keyed by the message's `order`. */
   const messageClocks = new Map<number, VectorClock>();
   return events.map(({ event, node, lines, received, sent }) => {
     const local = nodeClocks.get(node) ?? new Map<string, number>();

@@ -1,12 +1,15 @@
-/** Protocol buffers read as anybody would who has only the description of the format. */
+/**
+ * A decoded protobuf field. This decoder follows the wire format specification and shares no code
+ * with the encoder under test.
+ */
 
 interface ProtobufField {
   readonly fieldNumber: number;
-  /** A number, or the bytes of a text or message. */
+  /** An integer, or the bytes of a string or nested message. */
   readonly value: bigint | Uint8Array;
 }
 
-/** The fields of a message, in order. Throws where there is none. */
+/** Decodes a message's fields in order. Throws if the bytes are not a valid message. */
 export function decodeProtobufFields(bytes: Uint8Array): readonly ProtobufField[] {
   const fields: ProtobufField[] = [];
   let offset = 0;
@@ -38,7 +41,7 @@ export function decodeProtobufFields(bytes: Uint8Array): readonly ProtobufField[
   return fields;
 }
 
-/** A message whose fields are asked for by number. */
+/** A decoded protobuf message, with accessors by field number. */
 class ProtobufMessage {
   readonly #fields: readonly ProtobufField[];
 
@@ -90,7 +93,10 @@ export interface DecodedPerfettoTrace {
 
 const EVENT_TYPES: readonly DecodedTrackEvent['type'][] = ['begin', 'end', 'instant', 'counter'];
 
-/** A Perfetto trace, by the numbers in its `trace_packet.proto`, `track_event.proto` and `track_descriptor.proto`. */
+/**
+ * Decodes a Perfetto trace, using the field numbers from Perfetto's trace_packet.proto,
+ * track_event.proto and track_descriptor.proto.
+ */
 export function decodePerfettoTrace(bytes: Uint8Array): DecodedPerfettoTrace {
   const packets = new ProtobufMessage(bytes).messages(1);
   const tracks = packets.flatMap((packet) =>

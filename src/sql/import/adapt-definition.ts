@@ -1,10 +1,13 @@
 import { TYPE_LIMITS } from '../../sim/database/statements/column-type.ts';
 import { maskQuotesAndComments } from '../text/split-sql.ts';
 
-/** Words of a definition, what stands for them, and the sentence that says so. */
+/**
+ * A rule that rewrites part of a table definition: the pattern, its replacement, and an optional
+ * warning for the user.
+ */
 type RewriteRule = readonly [pattern: RegExp, replacement: string, warning?: string];
 
-/** After a column's name. */
+/** Builds a rule that replaces the type after a column's name if it matches `types`. */
 const typeConversionRule = (types: string, replacement: string): RewriteRule => [
   new RegExp(`(?<=^\\S+ )(${types})\\b(?: ?\\([^)]*\\))?`, 'i'),
   replacement,
@@ -16,7 +19,10 @@ const ROW_ID_WARNING =
   'A row_id key was added to each table that has no single-column primary key.';
 const COLLATION_WARNING = 'Text comparisons are case- and accent-insensitive.';
 
-/** Parts of a table that go whole. A dump has its foreign keys unchecked while it is read; here they stay so. */
+/**
+ * Rules that remove a whole constraint or index. A dump disables foreign key checks while it loads,
+ * and Redoscope never enforces them.
+ */
 const REMOVAL_RULES: readonly RewriteRule[] = [
   [/^(?:constraint (?:\S+ )?)?foreign key[ (].*/i, '', 'Foreign keys were skipped.'],
   [/^(?:constraint (?:\S+ )?)?(?:unique|check)[ (].*/i, '', NOT_ENFORCED_WARNING],
@@ -52,7 +58,9 @@ const ENGINE_RULE: RewriteRule = [
 ];
 const COMPOSITE_PRIMARY_KEY = /^(?:constraint (?:\S+ )?)?primary key[^(]*\([^)]*,.*/i;
 
-/** What stands in quotes is never taken for words. */
+/**
+ * Applies a rule to its first match outside quotes and comments, and records the rule's warning.
+ */
 function applyRule(
   text: string,
   [pattern, replacement, warning]: RewriteRule,
@@ -64,7 +72,10 @@ function applyRule(
   return text.slice(0, match.index) + replacement + text.slice(match.index + match[0].length);
 }
 
-/** What stands for a key where no single column is one. */
+/**
+ * Adds a primary key if the table has none: the AUTO_INCREMENT column if there is one, and
+ * otherwise a new `row_id` column.
+ */
 function ensurePrimaryKey(parts: readonly string[], warnings: Set<string>): readonly string[] {
   const findPart = (pattern: RegExp) =>
     parts.findIndex((part) => pattern.test(maskQuotesAndComments(part)));
@@ -73,17 +84,23 @@ function ensurePrimaryKey(parts: readonly string[], warnings: Set<string>): read
   if (autoIncrementIndex >= 0)
     return parts.with(autoIncrementIndex, `${parts[autoIncrementIndex]} PRIMARY KEY`);
   warnings.add(ROW_ID_WARNING);
-  // Last, where rows that name no columns leave it out.
+  // Add the column last, so that an INSERT without a column list can omit it.
   return [...parts, 'row_id INT AUTO_INCREMENT PRIMARY KEY'];
 }
 
-/** What stands in a table's brackets, and after them. */
+/**
+ * The SQL text of a table definition: the items inside the parentheses, and the table options after
+ * them.
+ */
 export interface TableDefinitionSql {
   readonly parts: readonly string[];
   readonly options: string;
 }
 
-/** What follows a table's name, with the nearest that there is here for what there is not; `warnings` hears of each. */
+/**
+ * Returns the part of CREATE TABLE that follows the table name, with unsupported features removed
+ * or replaced by the closest supported ones. Adds messages about the changes to `warnings`.
+ */
 export function adaptTableDefinition(
   { parts, options }: TableDefinitionSql,
   warnings: Set<string>,

@@ -3,11 +3,14 @@ import { type ImportPlan, planImport } from './tables.ts';
 
 const quoteIdentifier = (name: string): string => `\`${name.replaceAll('`', '')}\``;
 
-/** A zero in front is part of a code, not of a number. */
+/**
+ * Values with leading zeros do not match, because they are usually codes, and converting them would
+ * drop the zeros.
+ */
 const INTEGER = /^(?:0|-?[1-9]\d{0,14})$/;
 const DECIMAL = /^-?(?:0|[1-9]\d{0,8})(?:\.(\d{1,6}))?$/;
 
-/** The narrowest type that loses no digit or letter of any cell. */
+/** Returns the narrowest column type that can hold every cell without loss. */
 function inferColumnType(cells: readonly string[]): string {
   const nonEmpty = cells.filter((cell) => cell !== '');
   if (nonEmpty.length > 0 && nonEmpty.every((cell) => INTEGER.test(cell))) return 'BIGINT';
@@ -18,7 +21,7 @@ function inferColumnType(cells: readonly string[]): string {
   return nonEmpty.every((cell) => cell.length <= 255) ? 'VARCHAR(255)' : 'TEXT';
 }
 
-/** Heads as names, of which no two are the same. */
+/** Converts CSV headers to unique, non-empty column names. */
 function uniqueColumnNames(headers: readonly string[]): readonly string[] {
   const names: string[] = [];
   for (const [i, header] of headers.entries()) {
@@ -29,7 +32,10 @@ function uniqueColumnNames(headers: readonly string[]): readonly string[] {
   return names;
 }
 
-/** A sheet as one table, whose first row names its columns. Its first column is the key if it can be; else rows are numbered. */
+/**
+ * Plans the import of CSV rows as one table. The first row holds the column names. The first column
+ * becomes the primary key if its values are unique integers; otherwise a `row_id` column is added.
+ */
 export function importCsvRows(
   name: string,
   csvRows: readonly (readonly string[])[],

@@ -7,7 +7,10 @@ import {
 import { adaptTableDefinition, type TableDefinitionSql } from './adapt-definition.ts';
 import { type ImportPlan, planImport, type SourceTable } from './tables.ts';
 
-/** Triggers and procedures, whose semicolons end nothing. */
+/**
+ * Matches the DELIMITER blocks that define triggers and procedures, in which a semicolon does not
+ * end the statement.
+ */
 const ROUTINES = /^DELIMITER +(?!;\s*$)\S+.*?(?:^DELIMITER +;\s*$|(?!.))/gims;
 const NAME = '(?:(?:`[^`]+`|[\\w$]+)\\.)?(`[^`]+`|[\\w$]+)';
 const CREATE = new RegExp(`^create table (?:if not exists )?${NAME} ?\\(`, 'i');
@@ -19,7 +22,10 @@ const INSERT = new RegExp(
   'i',
 );
 const USE = new RegExp(`^use ${NAME}$`, 'i');
-/** The tables go into one database, and each statement commits. */
+/**
+ * Statements that are skipped without a warning, because all tables are imported into one database
+ * and every statement commits automatically.
+ */
 const IGNORED_STATEMENT =
   /^(?:use |(?:create|drop) (?:database|schema) |drop |set |lock |commit$|begin$|start transaction)/i;
 
@@ -28,12 +34,12 @@ const leadingIdentifier = (part: string): string =>
   stripBackticks(/^(?:`[^`]+`|\S+)/.exec(part)?.[0]).toLowerCase();
 
 interface DumpTable {
-  /** Null where another file has made it. */
+  /** Null if the dump only inserts into this table and does not create it. */
   definition: TableDefinitionSql | null;
   readonly rows: SourceTable['rows'][0][];
 }
 
-/** What has been read of a dump so far. */
+/** The tables and warnings collected so far while reading a dump. */
 interface DumpState {
   readonly tables: Map<string, DumpTable>;
   readonly warnings: Set<string>;
@@ -54,7 +60,10 @@ function handleCreateTable(
   tables.set(name, { definition, rows: [] });
 }
 
-/** A definition with a key more, or another column in place of one; null where a clause does neither. */
+/**
+ * Applies an ALTER TABLE clause that adds a key or modifies a column. Returns the new definition,
+ * or null for any other clause.
+ */
 function applyAlterClause(
   { parts, options }: TableDefinitionSql,
   clause: string,
@@ -67,7 +76,10 @@ function applyAlterClause(
   return column && at >= 0 ? { parts: parts.with(at, column), options } : null;
 }
 
-/** phpMyAdmin adds keys and counters after the rows. */
+/**
+ * Merges an ALTER TABLE statement into the table's definition. Dumps from phpMyAdmin add keys and
+ * AUTO_INCREMENT this way, after the rows.
+ */
 function handleAlterTable(
   { tables, warnings }: DumpState,
   { 0: head, 1: rawName, input }: RegExpExecArray,
@@ -105,7 +117,7 @@ function handleInsert({ tables }: DumpState, match: RegExpExecArray): void {
   for (const row of splitAtTopLevelCommas(input.slice(head.length))) table.rows.push([into, row]);
 }
 
-/** The tables of a file as mysqldump writes them. */
+/** Plans the import of a SQL file in mysqldump format. */
 export async function importSqlDump(text: string): Promise<ImportPlan> {
   const rest = text.replace(ROUTINES, '');
   const warnings = new Set(rest === text ? [] : ['Triggers and procedures were skipped.']);

@@ -1,38 +1,51 @@
+/**
+ * Converts a file that the user imports into SQL scripts that the simulation can run.
+ *
+ * `csv.ts` and `dump.ts` read a CSV file or a SQL dump into `SourceTable` values, and
+ * `adapt-definition.ts` rewrites unsupported parts of a table definition. `planImport` validates
+ * the SQL, applies the row limit, and batches the statements into an `ImportPlan`.
+ */
 import { formatCount, formatNumber } from '../../text/format.ts';
 import { MAX_STATEMENTS, parseSql } from '../parse-sql.ts';
 
-/** A table of somebody's file, in SQL. */
+/** A table from an imported file, as SQL text. */
 export interface SourceTable {
   readonly name: string;
-  /** Null where another file has made it. */
+  /** The CREATE TABLE statement, or null if the file only inserts into an existing table. */
   readonly create: string | null;
-  /** Each row in its brackets, and what stands before it: `INSERT INTO t VALUES`. */
+  /**
+   * The rows, each as a statement prefix (`INSERT INTO t VALUES`) and a parenthesized list of
+   * values.
+   */
   readonly rows: readonly (readonly [into: string, row: string])[];
 }
 
-/** What of a file goes into the volume. */
+/** The SQL scripts that import a file, and warnings about what could not be imported. */
 export interface ImportPlan {
-  /** The first that it uses. */
+  /** The database named in the file's first USE statement, if any. */
   readonly database?: string;
   readonly tables: readonly {
     readonly name: string;
-    /** False where another file has made it. */
+    /** False if the file only inserts into an existing table. */
     readonly hasCreate: boolean;
     readonly rows: number;
-    /** Texts to be run one after another, as if they were typed. */
+    /** SQL scripts to run in order, as if the user had typed them. */
     readonly scripts: readonly string[];
   }[];
-  /** A sentence for each thing that does not. */
+  /** Messages about the parts of the file that were skipped or changed. */
   readonly warnings: readonly string[];
 }
 
-/** What the usual volume has room for, at eight rows a page. */
+/** The number of rows that fit in the default volume, at eight rows per page. */
 export const MAX_IMPORT_ROWS = 600;
-/** A transaction has to fit into the undo pages. */
+/** INSERT statements are kept small because each transaction must fit in the undo pages. */
 const ROWS_PER_INSERT = 8;
 const MAX_SCRIPT_LENGTH = 3_900;
 
-/** Parts joined as long as the whole stays short enough, and of so many at most. */
+/**
+ * Joins consecutive parts into batches of at most `maxParts` parts and `maxLength` characters. A
+ * part longer than `maxLength` gets a batch of its own.
+ */
 function joinInBatches(
   parts: readonly string[],
   separator: string,
@@ -49,7 +62,10 @@ function joinInBatches(
   return batches.map((each) => each.join(separator));
 }
 
-/** Rows keep their order, which AUTO_INCREMENT counts by. */
+/**
+ * Builds multi-row INSERT statements. Row order is preserved because it determines the
+ * AUTO_INCREMENT values.
+ */
 function buildInserts({ rows }: SourceTable): readonly string[] {
   const runs: { readonly into: string; readonly values: string[] }[] = [];
   for (const [into, row] of rows) {
@@ -81,7 +97,10 @@ function rowLimitMessage(count: number, remainingRows: number): string {
   return `Skipped this table, which has ${formatCount(count, 'row')}. The limit is ${MAX_IMPORT_ROWS} rows per file${usedText}.`;
 }
 
-/** Takes each table that fits, whole, in the order of the file. */
+/**
+ * Plans the import of the tables in file order. A table that is invalid or exceeds the remaining
+ * row limit is skipped entirely, with a warning.
+ */
 export async function planImport(
   sourceTables: readonly SourceTable[],
   warnings: readonly string[] = [],

@@ -9,7 +9,10 @@ import { runAndGetLastOutcome, runSqlTexts } from './run-sql.testkit.ts';
 const ADD = 'ALTER TABLE orders ADD n INT NOT NULL DEFAULT 7';
 const FIRST = 'SELECT * FROM orders WHERE id = 1000';
 
-/** Two sessions; each gives the answer to the last of its statements. */
+/**
+ * Opens two sessions. `one` and `two` run SQL in their session and return the outcome of the last
+ * statement.
+ */
 function openTwoSessions() {
   const world = new DatabaseHarness().open(1, 2);
   const of =

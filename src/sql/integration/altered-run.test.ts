@@ -30,7 +30,8 @@ it.each([
 ] as const)(
   'a column added under load is at replicas, outlives the writer, and is restored as of %d ms (engine %d)',
   (toMs, engine, restored) => {
-    // From engine 7 on, the ALTER would end a transaction that has already read the table.
+    // In engine 7 and later, the ALTER would abort a replica transaction that has already read the
+    // table.
     const opening: Statement[] =
       engine === 6 ? [{ kind: 'begin' }, FIRST] : [FIRST, { kind: 'begin', snapshot: true }];
     const cluster = new TestCluster(
@@ -52,7 +53,8 @@ it.each([
       if (message.type === 'REPLY' && to.startsWith('you') && message.result?.kind === 'rows')
         results.push(message.result);
     });
-    // Only reads of the workload that are running when the ALTER arrives may fail.
+    // The only statements allowed to fail are workload reads that are running when the ALTER
+    // arrives.
     const failed = cluster.runTo(239).notesOf('statement-failed');
     expect(failed.map(({ atUs }) => atUs)).toEqual(
       cluster.notesOf('ddl-disconnect').map(({ atUs }) => atUs),

@@ -7,10 +7,13 @@ import { parseSql } from '../parse-sql.ts';
 
 type Rows = readonly (readonly Value[])[];
 
-/** So many rows that the table has several leaves. */
+/** Enough rows for the table to span several leaf pages. */
 const MAX_ROWS = 30;
 const number = fc.integer({ min: -3, max: 9 });
-/** In SQLite's order without case as in ours; it ranks signs otherwise. */
+/**
+ * Names that sort the same under SQLite's NOCASE collation and ours. The two collations order
+ * punctuation differently.
+ */
 const NAMES = ['a', 'A', 'ab', 'Ab', 'abc', 'b', 'B', 'ba', 'a b', 'a%b', '5', ''];
 const name = fc.constantFrom(...NAMES);
 const row = fc.tuple(
@@ -49,7 +52,7 @@ const predicate = fc.oneof(
   joinTokens('n IS', not, fc.constantFrom('TRUE', 'FALSE')),
   fc.constantFrom('n', 'NOT n', '1 = 1', 'FALSE', 'n <=> NULL'),
 );
-/** Brackets only here and there: which word binds first is a part of the question. */
+/** Only some subexpressions get parentheses, so that operator precedence is tested too. */
 const { condition } = fc.letrec<{ condition: string }>((tie) => ({
   condition: fc.oneof(
     { maxDepth: 4, depthSize: 'medium' },
@@ -94,16 +97,22 @@ const change = fc.tuple(
   fc.oneof(fc.constant(''), dmlLimit),
 );
 
-/** SQLite has no LIMIT here: it chooses the same rows, where ours go by the key, by a subquery. */
+/**
+ * Rewrites an UPDATE or DELETE for SQLite, which does not support LIMIT in these statements. A
+ * subquery selects the same rows, ordered by primary key by default.
+ */
 const toSqliteDml = (verb: string, where: string, limitClause: string): string => {
   const inOrder = limitClause.startsWith('LIMIT') ? `ORDER BY id ${limitClause}` : limitClause;
   return `${verb} WHERE id IN (SELECT id FROM stock WHERE ${where} ${inOrder})`;
 };
 
-/** What differs between the two in words alone. */
+/** Translates MySQL's `<=>` to SQLite's equivalent, IS. */
 const toSqliteQuery = (sql: string): string => sql.replaceAll('<=>', 'IS');
 
-/** Where several names are equal, either may stand for them; SQLite's average has more digits. */
+/**
+ * Normalizes results for comparison. Text is lowercased because either database may return any of
+ * several names that compare equal. Numbers are rounded because SQLite's AVG has more digits.
+ */
 const normalizeRows = (rows: Rows): Rows =>
   rows.map((values) =>
     values.map((value) => {
@@ -163,7 +172,7 @@ it('answers as SQLite does, whatever is asked of whatever rows', { timeout: 60_0
 
 const addedColumnType = fc.constantFrom('INT', 'INT DEFAULT -2', 'BIGINT NOT NULL DEFAULT 7');
 const key = fc.integer({ min: 1, max: 60 });
-/** NEW stands for the column that was added last. */
+/** NEW is a placeholder for the most recently added column. */
 const write = fc.oneof(
   joinTokens('UPDATE stock SET NEW = NEW + 1 WHERE id <', key),
   joinTokens('UPDATE stock SET n =', number, 'WHERE NEW = 7 AND id >', key),
@@ -211,7 +220,10 @@ const smallKey = fc.integer({ min: 1, max: 12 });
 const rowValues = fc
   .array(joinTokens('(', smallKey, ',', number, ',', number, ')'), { minLength: 1, maxLength: 3 })
   .map((all) => all.join());
-/** No assignment reads what one to its left has set: there the two differ. */
+/**
+ * No assignment reads a column set earlier in the same statement, because MySQL and SQLite differ
+ * in that case.
+ */
 const assignment = fc.constantFrom('a = a + b', 'b = (a - b) * 2', 'a = 3, b = b - 1', 'a = -a');
 const step = fc.oneof(
   joinTokens(fc.constantFrom('INSERT', 'INSERT IGNORE', 'REPLACE'), 'INTO t VALUES', rowValues),
@@ -231,7 +243,10 @@ const toSqliteUpsert = (sql: string): string =>
     .replace('ON DUPLICATE KEY UPDATE', 'ON CONFLICT DO UPDATE SET')
     .replace('VALUES(a)', 'excluded.a');
 
-/** SQLite keeps several savepoints of one name, and MySQL the last. */
+/**
+ * True if no savepoint name is set twice. SQLite keeps every savepoint with the same name, whereas
+ * MySQL keeps only the latest.
+ */
 const setsEachOnce = (steps: readonly string[]): boolean =>
   ['p', 'q'].every((name) => steps.filter((each) => each === `SAVEPOINT ${name}`).length <= 1);
 

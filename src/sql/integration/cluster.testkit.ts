@@ -16,7 +16,11 @@ export type ScriptStep = readonly [
   endpoint?: string,
 ];
 
-/** A quiet cluster with every rule looking on, in which people type. `replies` is what they hear, and `replyTimesMs` when. */
+/**
+ * Creates an idle cluster, with invariant checking, that runs the given SQL and acts. As the
+ * cluster runs, `replies` collects the replies to the console sessions and `replyTimesMs` their
+ * arrival times.
+ */
 export async function createScriptedCluster(
   steps: readonly ScriptStep[],
   overrides: ConfigOverrides = {},

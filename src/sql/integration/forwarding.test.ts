@@ -31,7 +31,10 @@ const partition = (from: string, to: string, on = true): Act => ({
 });
 const DROP: Act = { op: 'drop-next', target: 'R1' };
 
-/** Session 101 at R1, which has read once, plays the steps; `replies` is what clients hear from then on. */
+/**
+ * Runs the steps after session 101 on R1 has done one read and set its consistency level. Returns
+ * the client replies, without those two setup replies.
+ */
 async function runSteps(
   level: string,
   steps: readonly Step[],

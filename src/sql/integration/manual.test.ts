@@ -5,7 +5,8 @@ import { createBaselineTimeline } from '../../sim/mysql/baseline.testkit.ts';
 import { parseSql } from '../parse-sql.ts';
 import { createScriptedCluster } from './cluster.testkit.ts';
 
-// What no single answer of a server shows. The sentences are those of the MySQL Reference Manual.
+// Tests of MySQL behavior that a single recorded reply cannot show. The quotations are from the
+// MySQL Reference Manual.
 
 const set = (item: string, id = 1_000) => `UPDATE orders SET item = '${item}' WHERE id = ${id}`;
 

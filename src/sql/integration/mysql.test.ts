@@ -15,7 +15,10 @@ import { attachChecker } from '../../verify/attach-checker.testkit.ts';
 import { parseSql } from '../parse-sql.ts';
 import { formatAffectedRows, runOnRealMysql } from './mysql.testkit.ts';
 
-/** Each statement after `> `, and below it what MySQL 8.0.33 answered. */
+/**
+ * A transcript recorded on MySQL 8.0.33. Each statement follows `> `, with its result on the next
+ * lines.
+ */
 const RECORDED = readFileSync(new URL('mysql.txt', import.meta.url), 'utf8');
 const STATEMENTS = RECORDED.match(/(?<=^> ).*/gm) ?? [];
 
@@ -36,7 +39,10 @@ function textOf(statement: string, reply: QueryReply | undefined): string {
   return result.rows.map((row) => row.map(cell).join('\t')).join('\n') || 'no rows';
 }
 
-/** What a cluster answers, with every rule looking on. */
+/**
+ * Runs the statements on a simulated cluster, with invariant checking, and returns the formatted
+ * results.
+ */
 async function simulatedResults(): Promise<readonly string[]> {
   const parseResults = await Promise.all(STATEMENTS.map(parseSql));
   for (const [i, parsed] of parseResults.entries()) {
@@ -60,7 +66,7 @@ async function simulatedResults(): Promise<readonly string[]> {
 
 it('answers as a MySQL server did', async () => {
   expect(transcript(await simulatedResults())).toBe(RECORDED);
-  // MYSQL="mysql -u root" asks a server again.
+  // Set MYSQL="mysql -u root" to also check the transcript against a real server.
   const client = process.env['MYSQL'];
   if (client) expect(transcript(runOnRealMysql(client, STATEMENTS))).toBe(RECORDED);
 });

@@ -1,13 +1,19 @@
 import { spawnSync } from 'node:child_process';
 
-/** Of an upsert MySQL counts a row twice that it changed; here it is one row. */
+/**
+ * Formats an affected-row count. For REPLACE and upserts it reports only whether any row changed,
+ * because MySQL counts a changed row twice and Redoscope counts it once.
+ */
 export const formatAffectedRows = (statement: string, rows: number): string =>
   /^replace |on duplicate key/i.test(statement) ? `changed: ${rows > 0}` : `changed: ${rows}`;
 
 const SETUP_SQL =
   'SET NAMES utf8mb4; CREATE DATABASE redoscope_trial COLLATE utf8mb4_0900_ai_ci; USE redoscope_trial;';
 
-/** What a real server answers to each statement. `client` is its command with the options that reach it. */
+/**
+ * Runs the statements on a real MySQL server and returns each result. `client` is the client
+ * command, including its connection options.
+ */
 export function runOnRealMysql(client: string, statements: readonly string[]): readonly string[] {
   const [command = '', ...options] = client.split(' ');
   const queries = statements.map((each) => `${each}; SELECT CONCAT('@@', ROW_COUNT());`);

@@ -3,13 +3,16 @@ import { expect, it } from 'vitest';
 import { parseSql } from '../parse-sql.ts';
 import { createScriptedCluster } from './cluster.testkit.ts';
 
-/** Texts in the manner of tutorials, dumps, chats and terminals, written for this test. */
+/**
+ * Samples in the style of tutorials, dumps, chat messages and terminal sessions, written for this
+ * test.
+ */
 const PASTES = readFileSync(new URL('pastes.txt', import.meta.url), 'utf8')
   .trimEnd()
   .split('\n----\n');
 const ACCOUNTS = `CREATE TABLE acc (id INT PRIMARY KEY, name VARCHAR(20), balance DECIMAL(9,2));
   INSERT INTO acc VALUES (1, 'ann', 100), (2, 'bob', 50)`;
-/** What says where reading stopped, and not why. */
+/** Matches generic error messages that do not explain the cause. */
 const GENERIC_ERROR =
   /Syntax error near|ends unexpectedly|could not be parsed|too complex to parse|not a known statement|This kind of/;
 

@@ -14,7 +14,10 @@ const partition = (from: string, to: string, on = true): Act => ({
   on,
 });
 
-/** R1's lag and timestamp, in whole seconds, as `endpoint` reports them at each of `atSeconds`. */
+/**
+ * Returns R1's lag and timestamp, in whole seconds, as `endpoint` reports them at each time in
+ * `atSeconds`.
+ */
 async function statusAt(
   endpoint: string,
   steps: readonly ScriptStep[],

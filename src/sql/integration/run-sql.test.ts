@@ -2,8 +2,8 @@ import { expect, it } from 'vitest';
 import { parseSql } from '../parse-sql.ts';
 
 /**
- * Statements as people type them, from tutorials, course exercises and what programs send. Each is taken,
- * or refused by the name of what is missing.
+ * Typical statements from tutorials, course exercises and generated code. The parser must accept
+ * these, and must reject each statement in `REJECTED` with a message that names the problem.
  */
 const ACCEPTED: readonly string[] = [
   'SELECT * FROM orders WHERE id = 1000 FOR UPDATE',

@@ -7,7 +7,10 @@ import { parseSql } from '../parse-sql.ts';
 
 export type StatementOutcome = readonly (readonly Value[])[] | string;
 
-/** What people type one after another, and what each statement is answered. */
+/**
+ * Runs the SQL texts in order and returns each statement's outcome. Also checks that each statement
+ * parses back unchanged after printing.
+ */
 export async function runSqlTexts(
   world: DatabaseHarness,
   texts: readonly string[],

@@ -1,19 +1,27 @@
 import { hasUnclosedQuote, replaceWithSpaces } from './split-sql.ts';
 
-/** Only around the whole: within a text it is part of that. */
+/**
+ * Matches a Markdown code fence at the start or end of the text. A fence elsewhere may be part of a
+ * string literal.
+ */
 const CODE_FENCE = /^\s*```(?:[\w-]*(?=[ \t]*\r?\n))?|```\s*$/g;
 const PROMPT = /^[ \t]*(?:(?:mysql|sqlite|SQL|(?:MariaDB|MySQL) \[[^\]\n]*\])>|\w+=[#>](?= ))/;
 const CONTINUATION_PROMPT = /^[ \t]*(?:(?:[-'"`]|\.\.\.)>|\w+[-(][#>](?= ))/;
-/** Fences on lines of their own, with prose before them. */
+/**
+ * Matches Markdown code blocks whose fences are on their own lines, possibly surrounded by prose.
+ */
 const FENCED_BLOCKS = /^[ \t]*```[\w-]*[ \t]*\r?\n(.*?)^[ \t]*```/gms;
-/** What stands before each line in a mail, or in a listing. */
+/** Per-line prefixes to strip: email quote markers and line numbers. */
 const LINE_PREFIXES = [/^[ \t]*>/, /^[ \t]*\d+[.:]?(?=\s|$)/];
 
-/** Of a chat's answer only what stands in fences. */
+/**
+ * Returns only the code from Markdown text, such as a chat message. Text without code markup is
+ * returned unchanged.
+ */
 function extractFencedCode(text: string): string {
   const blocks = [...text.matchAll(FENCED_BLOCKS)].map(([, block = '']) => block);
   const [before = ''] = text.split('```', 1);
-  // In prose a quote between letters opens nothing.
+  // An apostrophe between letters, as in prose, is not counted as an opening quote.
   const isInSql =
     /\/\*|;\s*$/m.test(before) || hasUnclosedQuote(before.replace(/(?<=\p{L})'(?=\p{L})/gu, ''));
   const isSingleBlock = blocks.length === 1 && /^\s*```.*```\s*$/s.test(text);
@@ -29,7 +37,10 @@ function stripLinePrefixes(text: string): string {
   return prefix ? lines.map((line) => line.replace(prefix, replaceWithSpaces)).join('\n') : text;
 }
 
-/** Of a terminal's text only what was typed there: its answers are left out. */
+/**
+ * Extracts the typed input from a terminal transcript, dropping the prompts and the server's
+ * output.
+ */
 function extractPromptInput(text: string): string {
   const lines = text.split('\n');
   if (!PROMPT.test(lines.find((line) => line.trim() !== '') ?? '')) return text;
@@ -38,13 +49,14 @@ function extractPromptInput(text: string): string {
     .map((line) => {
       const prompt = (PROMPT.exec(line) ?? CONTINUATION_PROMPT.exec(line))?.[0];
       if (prompt === undefined && !isUnterminated) return '';
-      // Some leave the arrows out of what they quote.
+      // Some transcripts omit the continuation prompt, so keep lines until the statement is
+      // terminated.
       isUnterminated = !/(?:;|\\[gG])\s*$/.test(line);
       return replaceWithSpaces(prompt ?? '') + line.slice(prompt?.length ?? 0);
     })
     .join('\n');
 }
 
-/** A text without what chats, mail, listings and terminals put around SQL. */
+/** Strips the code fences, line prefixes and terminal prompts around pasted SQL. */
 export const extractPastedSql = (text: string): string =>
   extractPromptInput(stripLinePrefixes(extractFencedCode(text)));

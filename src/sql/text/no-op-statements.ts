@@ -4,17 +4,20 @@ const IGNORED_SETTINGS =
   'foreign_key_checks|unique_checks|sql_notes|sql_log_bin|character_set_\\w+|collation_connection|gtid_purged';
 const SCOPE = '(?:session |global |@@(?:session\\.|global\\.)?)?';
 
-/** What dumps and drivers set around their data. Here it is so anyway, or there is nothing that it would be about. */
+/**
+ * Matches the settings that dumps and drivers commonly assign. They can be ignored because they
+ * match Redoscope's behavior or control a feature that it lacks.
+ */
 const NO_OP_ASSIGNMENT = new RegExp(
   `^(?:${[
     '(?:names|character set|charset) .+',
     `${SCOPE}autocommit ?= ?(?:1|on|true)`,
     `${SCOPE}sql_safe_updates ?= ?(?:0|off|false)`,
     `${SCOPE}time_zone ?= ?(?:['"](?:\\+0?0:00|utc)['"]|@\\w+)`,
-    // Some modes change what a text means.
+    // SQL modes that change how statements are interpreted cannot be ignored.
     `${SCOPE}sql_mode ?=(?!.*(?:ansi|pipes|backslash|precedence|pad_char)).+`,
     `${SCOPE}(?:${IGNORED_SETTINGS}) ?=.+`,
-    // What keeps such a setting, to put it back in the end.
+    // Dumps save a setting in a user variable so that they can restore it at the end.
     '@\\w+ ?= ?@@.+',
   ].join('|')})$`,
   'i',
@@ -24,7 +27,11 @@ const isNoOpSet = (sql: string): boolean =>
   /^set /i.test(sql) &&
   splitAtTopLevelCommas(sql.slice('set '.length)).every((each) => NO_OP_ASSIGNMENT.test(each));
 
-/** Whether a statement among these asks for nothing. Tables that the same text locks and unlocks keep nobody out for long. */
+/**
+ * True if the statement can be skipped. `all` is the script that contains it. LOCK TABLES is
+ * skipped only if the script also has UNLOCK TABLES, because the lock would then be held only
+ * briefly.
+ */
 export const isNoOpStatement = (
   { normalized }: StatementText,
   all: readonly StatementText[],

@@ -2,9 +2,19 @@ import { expandExponent } from '../../sim/database/statements/arithmetic.ts';
 import { extractPastedSql } from './extract-sql.ts';
 import { replaceWithSpaces } from './split-sql.ts';
 
-/** What word processors, chats, web pages and terminals do to SQL, taken back. Lines and columns stay where they can. */
+/**
+ * Undoes the changes that word processors, chat apps, web pages and terminals make to pasted SQL,
+ * preserving line and column numbers where possible.
+ *
+ * The other files in this folder also work on raw SQL text. `extract-sql.ts` strips surrounding
+ * markup, `split-sql.ts` splits statements, and `no-op-statements.ts` detects those that can be
+ * skipped. `syntax-hints.ts` and `other-dialects.ts` explain parse errors.
+ */
 
-/** Signs as typesetters, web pages and keyboards for Chinese have them. */
+/**
+ * ASCII equivalents of typographic symbols, HTML entities and the full-width punctuation of Chinese
+ * keyboards.
+ */
 const SYMBOL_REPLACEMENTS: Readonly<Record<string, string>> = {
   ...{ '≥': '>=', '≤': '<=', '≠': '!=', '–': '-', '−': '-', '—': '--', '×': '*' },
   ...{ '&gt;': '>', '&lt;': '<', '&nbsp;': ' ', '；': ';', '，': ',', '（': '(', '）': ')' },
@@ -15,15 +25,16 @@ const DOUBLE_QUOTED = String.raw`"(?:[^"\\]|\\.|"")*"`;
 const STRING_LITERAL = `(?:${SINGLE_QUOTED}|${DOUBLE_QUOTED})`;
 const TOKEN_PATTERN = new RegExp(
   [
-    // Texts in a row are one.
+    // MySQL concatenates adjacent string literals.
     String.raw`(?<texts>${STRING_LITERAL}(?:\s+${STRING_LITERAL})*)`,
     String.raw`\x60[^\x60]*\x60|--(?=\s|$)[^\n]*|#[^\n]*|/\*.*?\*/`,
-    // Before a letter a curl is an apostrophe.
+    // A curly quote followed by a letter is an apostrophe, not a closing quote.
     String.raw`[‘’‚](?<single>(?:[^‘’']|[’'](?=\p{L}))*)[‘’']`,
     '[“”„](?<double>[^“”"]*)[“”"]',
-    // What names a text's character set, and numbers with an exponent.
+    // Character set introducers before a string, and numbers with an exponent.
     String.raw`(?<![\w$])(?:(?<charset>[nN]|_(?:utf8(?:mb[34])?|binary) ?)(?=')|(?<float>(?:\d+\.?\d*|\.\d+)[eE][+-]?\d{1,3})\b)`,
-    // The parser takes these for a comment, and MySQL for minus minus.
+    // The parser treats `--` in these positions as a comment, but MySQL treats it as two minus
+    // signs.
     String.raw`(?<minus>(?<=[\w)])--|--(?=[\d(.]))`,
     `(?<sign>${Object.keys(SYMBOL_REPLACEMENTS).join('|')})`,
     String.raw`(?<end>\\[gG])`,
@@ -39,7 +50,7 @@ type TokenGroups = Partial<
   >
 >;
 
-/** What stands in a text's quotes, as it would in single ones. */
+/** Returns the contents of a string literal, escaped for use inside single quotes. */
 const toSingleQuotedBody = (text: string): string =>
   text.startsWith("'")
     ? text.slice(1, -1)
@@ -48,7 +59,8 @@ const toSingleQuotedBody = (text: string): string =>
 function mergeAdjacentStrings(texts: string): string {
   const literals = texts.match(new RegExp(STRING_LITERAL, 'gs')) ?? [];
   const text = literals.length === 1 ? texts : `'${literals.map(toSingleQuotedBody).join('')}'`;
-  // The parser knows two escapes that MySQL has not.
+  // The parser supports the u and f backslash escapes, but MySQL does not, so remove their
+  // backslashes.
   return text.replace(/\\(.)/gs, (all, letter) => (/[uf]/.test(letter) ? letter : all));
 }
 
@@ -58,7 +70,8 @@ function normalizeToken(part: string, groups: TokenGroups): string {
   if (single !== undefined) return `'${single.replaceAll("'", "''")}'`;
   if (double !== undefined) return `"${double}"`;
   if (charset !== undefined) return replaceWithSpaces(charset);
-  // What is too large for a whole number stays text by its fraction.
+  // A value too large for a safe integer gets a ".0" suffix, so that it is kept as a decimal
+  // string.
   if (float !== undefined) return expandExponent(float).replace(/^\d{16,}$/, '$&.0');
   if (minus !== undefined) return '- -';
   if (sign !== undefined) return SYMBOL_REPLACEMENTS[sign] ?? sign;
@@ -66,7 +79,10 @@ function normalizeToken(part: string, groups: TokenGroups): string {
   return space === undefined ? part : ' ';
 }
 
-/** A text as it would have been typed. What stands in straight quotes stays as it is. */
+/**
+ * Converts pasted SQL to the plain form that a user would type. Text inside straight quotes keeps
+ * its value.
+ */
 export const normalizePastedSql = (text: string): string =>
   extractPastedSql(text).replace(TOKEN_PATTERN, (part, ...rest) =>
     normalizeToken(part, rest.at(-1) as TokenGroups),

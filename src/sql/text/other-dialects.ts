@@ -2,7 +2,10 @@ import { maskQuotesAndComments } from './split-sql.ts';
 
 const [SQL_SERVER, POSTGRES, ORACLE, SQLITE] = ['SQL Server', 'PostgreSQL', 'Oracle', 'SQLite'];
 
-/** Words that MySQL does not have either: how they are found, what they are called, whose they are, and what MySQL has. */
+/**
+ * Syntax from other databases that MySQL does not support. Each entry has a pattern, the feature's
+ * name, the database it comes from, and the MySQL alternative.
+ */
 const OTHER_DIALECT_SYNTAX: readonly (readonly [
   RegExp,
   name: string,
@@ -72,7 +75,10 @@ const OTHER_DIALECT_SYNTAX: readonly (readonly [
   ],
 ];
 
-/** What a text that could not be read has of another database's SQL, in a sentence; null for nothing. */
+/**
+ * Returns a hint if the text, which failed to parse, uses another database's syntax. Returns null
+ * otherwise.
+ */
 export function findOtherDialectHint(text: string): string | null {
   const mask = maskQuotesAndComments(text);
   const [, name, system, suggestion] =

@@ -3,24 +3,30 @@ const TOKEN =
 
 const isComment = (token: string): boolean => /^(--(\s|$)|#|\/\*)/.test(token);
 
-/** Whether a quote is opened that nothing closes. */
+/** True if the text has an opening quote without a closing one. */
 export const hasUnclosedQuote = (text: string): boolean =>
   (text.match(TOKEN) ?? []).some((token) => /^['"`]$/.test(token));
 
-/** Spaces in place of a text, so that what follows keeps its line and column. */
+/**
+ * Replaces every character except newlines with a space, so that the following text keeps its line
+ * and column.
+ */
 export const replaceWithSpaces = (text: string): string => text.replace(/[^\n]/g, ' ');
 
-/** A text of the same length in which comments and what is quoted cannot be taken for words or signs. */
+/**
+ * Returns a string of the same length with comments replaced by spaces and quoted text by
+ * backticks, so that patterns cannot match inside them.
+ */
 export const maskQuotesAndComments = (text: string): string =>
   text.replace(TOKEN, (token) => {
     if (isComment(token)) return replaceWithSpaces(token);
     return /^['"`]/.test(token) ? '`'.repeat(token.length) : token;
   });
 
-/** A stretch of a text. */
+/** A range of character offsets. `to` is exclusive. */
 export type TextSpan = readonly [from: number, to: number];
 
-/** Commas inside brackets separate nothing. */
+/** Splits a span of masked text at the commas that are outside parentheses. */
 export function commaSeparatedSpans(mask: string, [from, to]: TextSpan): readonly TextSpan[] {
   const spans: TextSpan[] = [];
   let [start, depth] = [from, 0];
@@ -39,15 +45,21 @@ export const splitAtTopLevelCommas = (list: string): readonly string[] =>
     list.slice(...span).trim(),
   );
 
-/** One statement of a text. */
+/** One statement of a SQL script. */
 export interface StatementText {
-  /** With spaces for all that stands before it, so that problems are found at their places. */
+  /**
+   * The statement's source, with the preceding text replaced by spaces so that error positions
+   * match the script.
+   */
   readonly text: string;
-  /** Its words alone, with one space between two. */
+  /** The statement with comments removed and whitespace collapsed to single spaces. */
   readonly normalized: string;
 }
 
-/** The statements of a text, which semicolons separate. */
+/**
+ * Splits a script into statements at the semicolons outside quotes and comments. Empty statements
+ * are dropped.
+ */
 export function splitStatements(text: string): readonly StatementText[] {
   const pieces: StatementText[] = [];
   let [start, at] = [0, 0];
@@ -68,7 +80,8 @@ const createStatementText = (
   to: number,
   normalized: string,
 ): StatementText => ({
-  // Of a dump's thousands only the words are read.
+  // Computed lazily, because a dump has thousands of statements and the importer reads only
+  // `normalized`.
   get text() {
     return replaceWithSpaces(text.slice(0, from)) + text.slice(from, to);
   },
@@ -77,7 +90,7 @@ const createStatementText = (
 
 const isQuoted = (token: string): boolean => /^['"`]/.test(token);
 
-/** With one space where there are several, but in quotes. */
+/** Joins tokens, collapsing each run of whitespace outside quotes to a single space. */
 const joinNormalized = (tokens: readonly string[]): string =>
   tokens
     .map((token, i) => {

@@ -11,8 +11,8 @@ const NON_COLUMN_KEYWORDS = 'constraint|primary|foreign|unique|key|index|check|f
 const COLUMN_DEFINITION_START = String.raw`^\s*create\s+table\b[^(]*(?:\(|\(.*?,)\s*`;
 
 /**
- * Why the parser may have stopped: slips, what belongs to a program or a manual, and what MySQL has that the parser has
- * not. `$1` stands for what the brackets found.
+ * Likely causes of a parse error: typos, text copied from a program or manual, and MySQL syntax
+ * that the parser lacks. In a hint, `$1` is replaced by the pattern's first capture group.
  */
 const SYNTAX_HINTS: readonly (readonly [pattern: RegExp, hint: string])[] = [
   [
@@ -81,14 +81,17 @@ const SYNTAX_HINTS: readonly (readonly [pattern: RegExp, hint: string])[] = [
   ],
 ];
 
-/** A line that begins a statement, where the one before has not ended. */
+/** Matches a line that starts a new statement although the previous statement has no semicolon. */
 const MISSING_SEMICOLON =
   /\S(?<!\b(?:key|for|on|explain)|\()\s*\n\s*(select|insert|update|delete|create|drop|commit|rollback|show)\b.*$/i;
 
 const countOccurrences = (text: string, character: string): number =>
   text.split(character).length - 1;
 
-/** Why the statement around an offset cannot be read; null where nothing that is known is wrong with it. */
+/**
+ * Returns the likely cause of a parse error in the statement that contains `offset`, or null if no
+ * known cause matches.
+ */
 export function findSyntaxHint(text: string, offset: number): string | null {
   if (hasUnclosedQuote(text))
     return "A closing quote is missing. To put a quote inside a string, double it: 'it''s'.";
@@ -104,7 +107,8 @@ export function findSyntaxHint(text: string, offset: number): string | null {
   );
   if (next) return `A semicolon is missing before ${next[1]}: end each statement with one.`;
   const unclosedParens = countOccurrences(statement, '(') - countOccurrences(statement, ')');
-  // With more words ahead, something else has stopped it.
+  // Report unbalanced parentheses only if parsing stopped at a closing parenthesis or the end of
+  // the statement. Otherwise the error has another cause.
   if (unclosedParens === 0 || !/^\s*(?:[;)]|$)/.test(mask.slice(offset))) return null;
   return unclosedParens > 0
     ? 'A closing parenthesis is missing.'

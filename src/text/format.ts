@@ -1,8 +1,9 @@
 /**
- * Plurals, lists and numbers in user-facing text.
+ * Formats plurals, lists and numbers in user-facing text.
  *
- * The locale is fixed, so a run reads the same on every machine. Formatters are created on first use and skipped for
- * small whole numbers, because the first one loads locale data and would delay the first picture.
+ * The locale is fixed, so a run produces the same text on every machine. The `Intl` formatters are
+ * created on first use and bypassed for small integers, because creating the first one loads locale
+ * data and would delay the first render.
  */
 const LOCALE = 'en-US';
 
@@ -13,7 +14,10 @@ const listFormats = new Map<Intl.ListFormatType, Intl.ListFormat>();
 const isSmallWholeNumber = (value: number): boolean =>
   Number.isInteger(value) && value >= 0 && value < 1_000;
 
-/** A quantity with thousands separators: `1,042`. LSNs and page numbers are identifiers, and are not formatted. */
+/**
+ * Formats a quantity with thousands separators, such as "1,042". Do not use it for LSNs or page
+ * numbers, which are identifiers.
+ */
 export function formatNumber(value: number, options?: Intl.NumberFormatOptions): string {
   if (!options && isSmallWholeNumber(value)) return `${value}`;
   const key = JSON.stringify(options ?? {});
@@ -22,27 +26,36 @@ export function formatNumber(value: number, options?: Intl.NumberFormatOptions):
   return format.format(value);
 }
 
-/** The form of a noun or verb that agrees with `count`: `plural(2, 'node')`, `plural(1, 'is', 'are')`. */
+/**
+ * Returns the form of a noun or verb that agrees with `count`, as in `plural(2, 'node')` or
+ * `plural(1, 'is', 'are')`.
+ */
 export function plural(count: number, one: string, other = `${one}s`): string {
   if (isSmallWholeNumber(count)) return count === 1 ? one : other;
   pluralRules ??= new Intl.PluralRules(LOCALE);
   return pluralRules.select(count) === 'one' ? one : other;
 }
 
-/** `1 record`, `1,042 records`. */
+/** Formats a count in digits with its noun: "1 record", "1,042 records". */
 export const formatCount = (count: number, one: string, other?: string): string =>
   `${formatNumber(count)} ${plural(count, one, other)}`;
 
 const NUMBER_WORDS = 'no one two three four five six seven eight nine'.split(' ');
 
-/** A number as it is written in prose: `no`, `one` to `nine`, then digits. */
+/**
+ * Formats a number for prose: "no" for zero, "one" to "nine" as words, and larger numbers as
+ * digits.
+ */
 export const spellNumber = (count: number): string => NUMBER_WORDS[count] ?? formatNumber(count);
 
-/** `no nodes`, `one node`, `six nodes`, `12 nodes`. */
+/** Formats a count for prose with its noun: "no nodes", "one node", "12 nodes". */
 export const spellCount = (count: number, one: string, other?: string): string =>
   `${spellNumber(count)} ${plural(count, one, other)}`;
 
-/** `A1 and B1`, `A1, B1, and C2`; with `disjunction`, `A1 or B1`. */
+/**
+ * Joins items into a list: "A1 and B1" or "A1, B1, and C2". With type `disjunction`, the result is
+ * "A1 or B1".
+ */
 export function formatList(
   items: Iterable<string>,
   type: Intl.ListFormatType = 'conjunction',

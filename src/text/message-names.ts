@@ -1,4 +1,7 @@
-/** Display names of messages and timers. A message is named by a noun, a timer by what is due. */
+/**
+ * Display names of messages and timers, by type. A message's name is a noun, and a timer's name
+ * describes the work that is due.
+ */
 const MESSAGE_DISPLAY_NAMES: Readonly<Record<string, string>> = {
   WRITE: 'redo batch',
   ACK: 'ack',
@@ -121,6 +124,9 @@ const MESSAGE_DISPLAY_NAMES: Readonly<Record<string, string>> = {
   READ_ONCE: 'read a row',
 };
 
-/** A type without an entry is readable as it is: `HEALTH_CHECK` is "health check". */
+/**
+ * Returns the display name of a message or timer type. An unlisted type is converted to lowercase
+ * words, so `HEALTH_CHECK` becomes "health check".
+ */
 export const messageDisplayName = (type: string): string =>
   MESSAGE_DISPLAY_NAMES[type] ?? type.toLowerCase().replaceAll('_', ' ');

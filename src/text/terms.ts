@@ -1,6 +1,7 @@
 /**
- * Finds glossary terms in captions. Captions stay plain strings, because they are also exported, announced and
- * returned by the API; only the code that displays one marks its terms.
+ * Finds glossary terms in captions. Captions remain plain strings because they are also exported,
+ * announced to screen readers and returned by the API. Terms are marked only when a caption is
+ * displayed.
  */
 
 /** How each term is spelled in a caption, by glossary key. The first match wins, so longer phrases come first. */

@@ -1,6 +1,6 @@
 /**
- * What is asked of the laboratory, in short: `rules?of=4/6,2/3&node=20`. It stands in links, in files and on the command
- * line beside a run. What is left out is as usual.
+ * A Lab experiment and its settings, written as `rules?of=4/6,2/3&node=20` in links, in scenario
+ * files and on the command line. Omitted settings take their default values.
  */
 export interface ExperimentQuery {
   readonly experiment: string;

@@ -4,7 +4,9 @@ import { ExperimentRunner } from './experiment-runner.ts';
 
 const JOB_COUNT = 1_000;
 
-/** Writes down which parts came, in which order. */
+/**
+ * An experiment whose result is the list of job numbers, in the order in which they were merged.
+ */
 const listExperiment: Experiment<string, number[], number[]> = {
   id: 'list',
   jobCount: () => JOB_COUNT,
@@ -25,7 +27,7 @@ interface FakeThread extends WorkerThread {
   isTerminated: boolean;
 }
 
-/** Threads that answer when they are told to. */
+/** Creates fake worker threads that respond only when the test calls `respond`. */
 function createFakeThreads(maxThreads = 1) {
   let nowMs = 0;
   const spawned: FakeThread[] = [];
@@ -58,7 +60,7 @@ describe('a study', () => {
     const progress: number[] = [];
     runner.subscribe(() => progress.push(runner.state().completedCount));
     runner.start('all');
-    // The last thread is the quickest.
+    // The last thread responds most often, so batches arrive out of order.
     for (let i = 0; runner.state().isRunning; i++)
       respond(spawned[i % 3 === 0 ? (i / 3) % count : count - 1]!);
     expect(runner.state()).toMatchObject({

@@ -7,28 +7,43 @@ import {
   type WorkerThread,
 } from './experiment.ts';
 
-/** What has come is told after so much work of one thread, more or less. */
+/**
+ * Batches are sized to take about this long, which determines how often each thread reports
+ * progress.
+ */
 const TARGET_BATCH_MS = 250;
-/** Nobody knows yet how long a part takes. */
+/**
+ * The maximum size of a thread's first batch, which is dispatched before the duration of a job has
+ * been measured.
+ */
 const INITIAL_BATCH_SIZE = 4;
 const WORKER_FAILED_MESSAGE = 'This could not be computed because a worker thread failed.';
 
-/** How far a study is, and what it has found. */
+/** The progress of an experiment and its result so far. */
 export interface ExperimentState<Setup, Result> {
   readonly isRunning: boolean;
-  /** What is asked, or was; null before anybody asked. */
+  /**
+   * The setup of the current or most recent experiment. Null before the first start and after a
+   * reset.
+   */
   readonly setup: Setup | null;
-  /** Null before the first parts have come. */
+  /** Null until the first batch has been merged. */
   readonly result: Result | null;
-  /** Parts that the result is made of: from the first on, without a gap. */
+  /**
+   * The number of jobs merged into `result`. These jobs are always consecutive, starting from job
+   * 1.
+   */
   readonly completedCount: number;
   readonly totalCount: number;
-  /** Wall time so far, and what is left of it as far as can be told. */
+  /**
+   * The wall-clock time since the start. `remainingMs` is extrapolated from it, and is null if
+   * there is no estimate.
+   */
   readonly elapsedMs: number;
   readonly remainingMs: number | null;
-  /** Why it could not be done; null when it could. */
+  /** The error message if the experiment failed; otherwise null. */
   readonly error: string | null;
-  /** Set when the problem is a run that stopped making progress. */
+  /** Set if the experiment failed because a run stopped making progress. */
   readonly stall?: StallReport;
 }
 
@@ -43,7 +58,9 @@ const INITIAL_STATE: ExperimentState<never, never> = {
   error: null,
 };
 
-/** Carries an experiment out to its end. `tell` hears how far it is. */
+/**
+ * Runs an experiment and resolves with its final state. Calls `onProgress` on every state change.
+ */
 export function runExperiment<Setup, Batch, Result>(
   experiment: Experiment<Setup, Batch, Result>,
   setup: Setup,
@@ -61,7 +78,10 @@ export function runExperiment<Setup, Batch, Result>(
   });
 }
 
-/** Carries out one experiment at a time on all threads, and tells what has come of it so far. */
+/**
+ * Runs one experiment at a time on a pool of worker threads, and notifies subscribers of its
+ * progress.
+ */
 export class ExperimentRunner<Setup, Batch, Result> {
   readonly #experiment: Experiment<Setup, Batch, Result>;
   readonly #threads: ThreadProvider;
@@ -81,14 +101,20 @@ export class ExperimentRunner<Setup, Batch, Result> {
     return () => this.#listeners.delete(listener);
   };
 
-  /** Begins, in place of whatever was there, or goes on from it. */
+  /**
+   * Starts the experiment, canceling any that is in progress. Reuses the previous result if the
+   * experiment's `canResume` allows it.
+   */
   start(setup: Setup): void {
     this.#terminateWorkers();
     const { now, maxThreads } = this.#threads;
     const experiment = this.#experiment;
     const totalCount = experiment.jobCount(setup);
     const startMs = now();
-    /** Batches that came before those with smaller numbers, by their first part. */
+    /**
+     * Batches that are waiting for earlier batches before they can be merged, keyed by their first
+     * job number.
+     */
     const outOfOrder = new Map<number, { readonly batch: Batch; readonly to: number }>();
     const resumed = this.#resumePoint(setup);
     let result = resumed.result ?? experiment.initialResult(setup);
@@ -150,7 +176,7 @@ export class ExperimentRunner<Setup, Batch, Result> {
     }
     this.#setState({ ...INITIAL_STATE, isRunning: true, setup, totalCount, ...resumed });
     try {
-      // Where there are few parts, each thread gets some.
+      // If there are few jobs, use smaller batches so that every thread gets some.
       const firstBatchSize = Math.min(
         INITIAL_BATCH_SIZE,
         Math.ceil(totalCount / (INITIAL_BATCH_SIZE * maxThreads)),
@@ -162,20 +188,23 @@ export class ExperimentRunner<Setup, Batch, Result> {
     }
   }
 
-  /** What is known of it from before. */
+  /**
+   * Returns the previous result and its job count if they are valid for `setup`, and an empty
+   * result otherwise.
+   */
   #resumePoint(setup: Setup): { readonly result: Result | null; readonly completedCount: number } {
     const { setup: previous, result, completedCount } = this.#state;
     const canResume = previous !== null && (this.#experiment.canResume?.(previous, setup) ?? false);
     return canResume ? { result, completedCount } : { result: null, completedCount: 0 };
   }
 
-  /** Ends it where it is: what has come stays. */
+  /** Stops the experiment and keeps the partial result. */
   stop(): void {
     this.#terminateWorkers();
     this.#setState({ ...this.#state, isRunning: false, remainingMs: null });
   }
 
-  /** Ends it, and forgets what has come. */
+  /** Stops the experiment and discards the result. */
   reset(): void {
     this.#terminateWorkers();
     this.#setState(INITIAL_STATE);
@@ -188,7 +217,10 @@ export class ExperimentRunner<Setup, Batch, Result> {
     return thread;
   }
 
-  /** What was asked stays, so that whoever looks for an answer does not ask the same again at once. */
+  /**
+   * Stops with an error. Keeps `setup`, so that a caller that starts the experiment whenever the
+   * setup differs does not retry in a loop.
+   */
   #fail(stall?: StallReport): void {
     this.#terminateWorkers();
     this.#setState({

@@ -1,27 +1,43 @@
+/**
+ * The Lab's experiments, each of which answers a question by aggregating many simulation runs. This
+ * file defines the `Experiment` interface and the protocol for worker threads.
+ * `experiment-runner.ts` distributes batches of jobs to the threads and merges their results,
+ * `experiments.ts` executes a batch inside a thread, and `experiment-query.ts` parses the settings
+ * used in links and on the command line. Most subfolders implement one experiment; `checks` holds
+ * the independent calculations that their results are compared with.
+ */
 import type { StallReport } from '../../scenario/links/stall-link.ts';
 
 /**
- * A question that many runs answer together. It is divided into parts, which are numbered from 1 and can be carried out
- * anywhere, in any order. What came of them is put together in the order of their numbers: the answer is the same for
- * any number of threads, in the browser and in Node.
+ * A computation that is split into jobs, numbered from 1, which can run on any thread and in any
+ * order. Their results are merged in job order, so the final result is the same for any number of
+ * threads, in the browser and in Node.
  */
 export interface Experiment<Setup, Batch, Result> {
   readonly id: string;
-  /** How many parts there are. */
   jobCount(setup: Setup): number;
-  /** Carries out the parts from one to another, both included. Setup and batch are plain data: they travel. */
+  /**
+   * Runs jobs `from` through `to`, inclusive. The setup and the batch must be serializable, because
+   * they are passed between threads.
+   */
   runBatch(setup: Setup, from: number, to: number): Batch;
-  /** What is known before anything has come. */
+  /** Returns the result before any batch has been merged. */
   initialResult(setup: Setup): Result;
-  /** What is known with the next parts. It may not matter how many came at once. */
+  /**
+   * Returns `result` with the next batch added. The final result must not depend on how jobs were
+   * grouped into batches.
+   */
   merge(result: Result, batch: Batch): Result;
-  /** Whether what came of one setup counts for the other as well: then only the parts that are missing are played. */
+  /**
+   * True if the result for `previous` is also valid for `setup`, so that only the missing jobs need
+   * to run.
+   */
   canResume?(previous: Setup, setup: Setup): boolean;
-  /** Whether the parts that are left can add nothing. */
+  /** True if the remaining jobs cannot change the result. */
   canStopEarly?(result: Result): boolean;
 }
 
-/** Some parts of an experiment, as a thread is asked for them. */
+/** A message that requests jobs `from` through `to` of an experiment from a worker thread. */
 export interface BatchRequest {
   readonly experiment: string;
   readonly setup: unknown;
@@ -29,7 +45,7 @@ export interface BatchRequest {
   readonly to: number;
 }
 
-/** What is needed of a thread. */
+/** The subset of the `Worker` interface that the runner uses. */
 export interface WorkerThread {
   onmessage: ((event: { readonly data: unknown }) => void) | null;
   onerror: ((event: unknown) => void) | null;
@@ -37,17 +53,20 @@ export interface WorkerThread {
   terminate(): void;
 }
 
-/** Where experiments are carried out. */
+/** Supplies the threads and the clock that experiments run with. */
 export interface ThreadProvider {
-  /** Begins a thread; throws when there can be none. */
+  /** Starts a worker thread. Throws if threads are unavailable. */
   spawn(): WorkerThread;
-  /** How many may run at once. */
+  /** The maximum number of threads to run at once. */
   readonly maxThreads: number;
-  /** The wall clock, in milliseconds. */
+  /** Returns the wall-clock time in milliseconds. */
   now(): number;
 }
 
-/** What a thread returns in place of a batch when one of its runs stopped making progress. */
+/**
+ * The response that a worker thread sends instead of a batch when one of its runs stopped making
+ * progress.
+ */
 export interface StalledBatch {
   readonly stall: StallReport;
 }

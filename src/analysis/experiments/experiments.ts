@@ -9,7 +9,7 @@ import { QUORUM_RULES_EXPERIMENT } from './rules/rules-experiment.ts';
 import { MULTI_SEED_EXPERIMENT } from './seeds/seed-runs.ts';
 import { THROUGHPUT_EXPERIMENT } from './throughput/throughput-experiment.ts';
 
-/** Every experiment that a thread can be asked for. */
+/** Every experiment that a worker thread can run. */
 const EXPERIMENTS: readonly Pick<Experiment<never, unknown, unknown>, 'id' | 'runBatch'>[] = [
   MULTI_SEED_EXPERIMENT,
   QUORUM_RULES_EXPERIMENT,
@@ -21,7 +21,9 @@ const EXPERIMENTS: readonly Pick<Experiment<never, unknown, unknown>, 'id' | 'ru
   THROUGHPUT_EXPERIMENT,
 ];
 
-/** What a thread does all day. */
+/**
+ * Runs one batch inside a worker thread. Returns a `StalledBatch` if a run stops making progress.
+ */
 export function runExperimentBatch({ experiment: id, setup, from, to }: BatchRequest): unknown {
   const experiment = EXPERIMENTS.find((each) => each.id === id);
   if (experiment === undefined) throw new Error(`there is no experiment "${id}"`);

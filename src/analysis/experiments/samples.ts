@@ -1,5 +1,8 @@
-/** What comes of many parts is kept in so many samples: their differences tell how sure it is. */
+/**
+ * Job results are aggregated into this many independent samples, whose variance gives the
+ * confidence interval.
+ */
 export const SAMPLE_COUNT = 20;
 
-/** Student's t for 95 % and as many samples as there are, less one. */
+/** Student's t for a 95% confidence interval with `SAMPLE_COUNT` − 1 degrees of freedom. */
 export const STUDENT_T_95 = 2.093;

@@ -9,7 +9,7 @@ import { QUORUM_RULES } from './rules/quorum-rule.ts';
 import { MAX_COMPARED_RULES, NUMERIC_SETTING_RANGES } from './rules/rules-settings.ts';
 import { THROUGHPUT_EXPERIMENT } from './throughput/throughput-experiment.ts';
 
-/** What a setting would have to be; null where its value is that. */
+/** Returns a description of the allowed values if `value` is invalid, or null if it is valid. */
 type SettingValidator = (value: string) => string | null;
 
 const oneOf =
@@ -63,7 +63,10 @@ const VALIDATORS_BY_EXPERIMENT = new Map<string, Readonly<Record<string, Setting
   ),
 ]);
 
-/** A sentence for each part of what is asked that the laboratory cannot take as it stands. */
+/**
+ * Returns an error message for each invalid part of an experiment query. The list is empty if the
+ * query is valid.
+ */
 export function validateExperimentQuery(text: string): readonly string[] {
   const { experiment, settings } = parseExperimentQuery(text);
   const validators = VALIDATORS_BY_EXPERIMENT.get(experiment);

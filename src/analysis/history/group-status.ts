@@ -4,22 +4,30 @@ import { isNodeReachable } from '../../status/components/nodes.ts';
 import { canGroupServeReads } from '../../status/components/segment-lag.ts';
 import type { WriteLifecycle } from './write-lifecycle.ts';
 
-/** How a protection group stands, as far as a write to it is concerned. */
+/** The quorum status of a protection group, including the progress of the latest write. */
 export interface GroupQuorumStatus {
-  /** Copies that could answer now, and those that count. */
+  /** The number of reachable segments, out of the `copies` that count toward the quorum. */
   readonly reachable: number;
   readonly copies: number;
   readonly writeQuorum: number;
-  /** So many have to tell a new writer what is safe. */
+  /** The number of segments that a new writer must contact to determine what is durable. */
   readonly readQuorum: number;
-  /** One of them has all that is safe: it makes any page. */
+  /**
+   * True if a reachable segment has every durable record of the group, so it can serve any page.
+   */
   readonly readsOk: boolean;
   readonly writesOk: boolean;
-  /** The newest write stands still: too few copies have it, or will have it by themselves. */
+  /**
+   * True if the latest write cannot reach its quorum, because too few segments have it or are about
+   * to receive it.
+   */
   readonly isWriteStalled: boolean;
 }
 
-/** Copies that have answered, have the write, or are about to have it. */
+/**
+ * Counts the segments that have acknowledged the write, plus the reachable ones that have stored it
+ * or are about to receive it.
+ */
 const countExpectedAcks = ({ hosts }: ClusterView, { slots }: QuorumMeterView): number =>
   slots.filter(({ host, state }) =>
     state === 'sent' || state === 'stored'

@@ -7,7 +7,10 @@ import { Kernel } from '../../sim/engine/kernel/kernel.ts';
 import { millis } from '../../sim/engine/time.ts';
 import { LogHistory } from './log-history.ts';
 
-/** A run up to a moment, with what its log has to say. */
+/**
+ * Simulates the default run until `untilMs`, and returns its log history and the final cluster
+ * view.
+ */
 function simulateUntil(untilMs: number, interventions: readonly Intervention[] = []) {
   const { config } = DEFAULT_RUN.scenario;
   const world = new Kernel(createAuroraModel(config), 1, interventions);

@@ -1,3 +1,10 @@
+/**
+ * Histories reconstruct what happened in a run from its simulation events, for display in the
+ * views. They only read events and never affect the simulation. This file tracks each redo record
+ * from its creation until it is durable (SIGMOD'17 §4.1). `write-lifecycle.ts` and
+ * `page-read-lifecycle.ts` follow one write or page read through its stages. The subfolders do the
+ * same for commits, messages, metrics and the storage fleet.
+ */
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { AuroraNote, NoteOf } from '../../sim/aurora/notes/notes.ts';
 import type { GroupId, LogRecord } from '../../sim/aurora/volume/record.ts';
@@ -5,36 +12,42 @@ import { parseSegmentId, type SegmentId } from '../../sim/aurora/volume/topology
 import type { Lsn, PageNo, TxnId } from '../../sim/database/ids.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 
-/** How a record came to a copy: from the writer, from a peer, or as part of base pages. */
+/**
+ * How a record reached a segment: from the writer, from a peer by gossip, or already applied in
+ * base pages copied from a peer.
+ */
 export type RecordDeliveryPath = 'write' | 'gossip' | 'base page';
 
-/** One record of the log, and what has become of it so far. */
+/** A redo record and its progress so far. */
 export interface RedoRecordHistory {
   readonly lsn: Lsn;
   readonly group: GroupId;
-  /** The record before it in its group. */
+  /** The LSN of the previous record in the same protection group. */
   readonly prevSegmentLsn: Lsn;
   readonly mtr: number;
   readonly txn: TxnId;
   readonly page: PageNo;
   readonly kind: LogRecord['kind'];
-  /** The last record of its mini-transaction. */
+  /** True if this is the last record of its mini-transaction (a CPL). */
   readonly cpl: boolean;
   readonly issuedUs: Micros;
-  /** When it left for the segments; null while it waits in the boxcar. */
+  /** When the record was sent to the segments. Null while it is still waiting to be batched. */
   readonly sentUs: Micros | null;
   readonly stored: ReadonlyMap<
     SegmentId,
     { readonly atUs: Micros; readonly via: RecordDeliveryPath }
   >;
   readonly acked: ReadonlyMap<SegmentId, Micros>;
-  /** Copies that have folded it into a page version. */
+  /** The segments that have coalesced the record into a page version. */
   readonly coalesced: ReadonlySet<SegmentId>;
-  /** When a write quorum of its group had it. */
+  /** When the record reached a write quorum in its group, or null if it has not yet. */
   readonly durableUs: Micros | null;
-  /** When everything before it was durable in every group, too. */
+  /**
+   * When the VDL reached the record, meaning that all earlier records were durable in every group.
+   * Null until then.
+   */
   readonly volumeDurableUs: Micros | null;
-  /** Cancelled by a recovery. */
+  /** True if a crash recovery annulled the record. */
   readonly annulled: boolean;
 }
 
@@ -49,14 +62,17 @@ type MutableEntry = {
       : RedoRecordHistory[K];
 };
 
-/** Older ones are let go of. */
+/** The number of records to retain. The oldest are evicted once there are twice as many. */
 const MAX_ENTRIES = 2_000;
 
-/** The newest records of the log and what happened to each: who has it, since when, and how it came there. */
+/**
+ * Tracks the most recent redo records: which segments store each one, since when, and how it
+ * reached them.
+ */
 export class LogHistory {
   #entries: MutableEntry[] = [];
 
-  /** Oldest first. */
+  /** The retained records, oldest first. */
   get entries(): readonly RedoRecordHistory[] {
     return this.#entries;
   }
@@ -136,7 +152,8 @@ export class LogHistory {
     for (let i = this.#lowerBound(scl + 1) - 1; i >= 0; i--) {
       const entry = this.#entries[i];
       if (entry === undefined || entry.group !== group) continue;
-      // SCL is without gaps: whatever lies below was acknowledged before.
+      // An SCL covers all earlier records, so this segment has already acknowledged every entry
+      // before this one.
       if (entry.acked.has(segment)) return;
       entry.acked.set(segment, atUs);
     }
@@ -155,7 +172,7 @@ export class LogHistory {
     return this.#entries.slice(this.#lowerBound(first), this.#lowerBound(last + 1));
   }
 
-  /** The index of the first entry at or above an LSN. */
+  /** Returns the index of the first entry whose LSN is at least `lsn`. */
   #lowerBound(lsn: Lsn): number {
     let low = 0;
     let high = this.#entries.length;

@@ -2,7 +2,10 @@ import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import { advancePageReadLifecycle, type PageReadLifecycle } from './page-read-lifecycle.ts';
 import { advanceWriteLifecycle, type WriteLifecycle } from './write-lifecycle.ts';
 
-/** Ends a step where the newest write passes its next station, or where the next one begins. */
+/**
+ * Returns a stop condition for stepping, which becomes true when the latest write reaches its next
+ * stage or a new write starts.
+ */
 export function stopAtNextWriteStage(
   initial: WriteLifecycle | null,
 ): (event: AuroraEvent) => boolean {
@@ -14,7 +17,7 @@ export function stopAtNextWriteStage(
   };
 }
 
-/** The same for a page that was asked for. */
+/** Like `stopAtNextWriteStage`, but for the latest page read. */
 export function stopAtNextPageReadStage(
   initial: PageReadLifecycle | null,
 ): (event: AuroraEvent) => boolean {

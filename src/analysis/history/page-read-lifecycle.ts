@@ -5,25 +5,30 @@ import type { Key, Lsn, PageNo, Row } from '../../sim/database/ids.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import type { Position } from '../../sim/engine/time.ts';
 
-/** What a page passes that is asked for, in order. */
+/** The stages of a page read, in order. */
 export const PAGE_READ_STAGES = ['asked', 'base', 'built', 'returned'] as const;
 
-/** A page that an instance did not have, from the question to the page in its memory. */
+/**
+ * The progress of a page read, from an instance's cache miss until the page is in its buffer cache.
+ */
 export interface PageReadLifecycle {
   readonly page: PageNo;
   readonly instance: ActorId;
   readonly segment: SegmentId;
   readonly rows: readonly Row[];
-  /** How many records it takes; null until the copy has looked. */
+  /**
+   * The number of redo records to apply to the base page. Null until the segment has loaded the
+   * base page.
+   */
   readonly recordCount: number | null;
-  /** Which record wrote a row last, of those that were applied. */
+  /** For each row that an applied record changed, the LSN of the last such record. */
   readonly lsnByKey: ReadonlyMap<Key, Lsn>;
   readonly stages: readonly Position[];
 }
 
 const toPosition = ({ timeUs, n }: Position): Position => ({ timeUs, n });
 
-/** The rows that one record left otherwise than it found them. */
+/** Returns the rows that a record inserted or modified. */
 const changedRows = (before: readonly Row[], after: readonly Row[]): readonly Row[] =>
   after.filter((row) => !before.includes(row));
 
@@ -40,7 +45,10 @@ const belongsToRead = (
   note.page === page &&
   note.instance === instance;
 
-/** A question for a page begins a tale of its own; a second copy that is asked for speed tells nothing new. */
+/**
+ * Starts a new lifecycle if the note is a page request. A hedged request repeats an existing read
+ * on a second segment, so it is ignored.
+ */
 function startLifecycle(note: AuroraNote, at: Position): PageReadLifecycle | null {
   if (note.type !== 'page-requested' || note.hedged) return null;
   const { page, instance, segment } = note;
@@ -58,7 +66,8 @@ function applyNote(
     case 'page-base': {
       const { segment, rows, records } = note;
       const recordCount = records.length;
-      // Without later records the old page is the page.
+      // With no records to apply, the base page is already the final page, so the `built` stage is
+      // reached at once.
       const built = recordCount > 0 ? stages : [...stages, toPosition(at)];
       return { ...lifecycle, segment, rows, recordCount, stages: built };
     }
@@ -77,7 +86,10 @@ function applyNote(
   }
 }
 
-/** The newest page asked for, after one more event; null before the first. */
+/**
+ * Returns the lifecycle of the latest page read after applying `event`. Returns null until the
+ * first read.
+ */
 export const advancePageReadLifecycle = (
   lifecycle: PageReadLifecycle | null,
   event: AuroraEvent,

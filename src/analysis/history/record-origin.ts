@@ -3,7 +3,7 @@ import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import type { SegmentId } from '../../sim/aurora/volume/topology.ts';
 import type { Lsn, SessionId } from '../../sim/database/ids.ts';
 
-/** How a copy came by a record: from the writer, or from another copy that it asked. */
+/** Where a segment got a record from: the writer, or a peer segment through gossip. */
 export type RecordSource = { readonly from: 'writer' } | { readonly from: SegmentId };
 
 const notesOf = ({ notes }: AuroraEvent): readonly AuroraNote[] => notes;
@@ -21,7 +21,10 @@ const queryTextOf = ({ envelope }: AuroraEvent, session: SessionId): string | nu
   return query.session === session ? query.text : null;
 };
 
-/** Looks through events, the newest first, for the statement that a record was written for. */
+/**
+ * Searches `events`, which must be ordered newest first, for the text of the statement that
+ * produced the record at `lsn`.
+ */
 export function findStatementForRecord(events: Iterable<AuroraEvent>, lsn: Lsn): string | null {
   let session: SessionId | null = null;
   for (const event of events) {
@@ -41,7 +44,10 @@ function recordSourcesIn(note: AuroraNote, segment: SegmentId, lsn: Lsn): readon
   return [{ from: note.type === 'persisted' ? 'writer' : note.peer }];
 }
 
-/** Looks through events, the newest first, for how a copy came by a record. */
+/**
+ * Searches `events`, which must be ordered newest first, for the source from which `segment`
+ * received the record at `lsn`.
+ */
 export function findRecordSource(
   events: Iterable<AuroraEvent>,
   segment: SegmentId,

@@ -5,24 +5,27 @@ import type { Lsn, SessionId } from '../../sim/database/ids.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import type { Micros, Position } from '../../sim/engine/time.ts';
 
-/** What one write passes, in order. */
+/** The stages of a write, in order. */
 export const WRITE_STAGES = ['asked', 'sent', 'stored', 'durable', 'answered'] as const;
 
-/** One write, from the statement that asks for it to the answer that its client hears. */
+/** The progress of one write, from the client's statement until the client receives the reply. */
 export interface WriteLifecycle {
   readonly session: SessionId;
   readonly text: string;
-  /** When its client sent the statement. */
+  /** When the client sent the statement. */
   readonly sinceUs: Micros;
-  /** Its records, oldest first. */
+  /** The LSNs of the write's redo records, oldest first. */
   readonly records: readonly Lsn[];
-  /** The record that makes it lasting; null until it is written. */
+  /** The LSN of the commit record. Null until the commit is queued. */
   readonly commitLsn: Lsn | null;
-  /** The newest record that was sent since the write was asked for; it may leave before its commit is queued. */
+  /**
+   * The highest LSN sent to storage since the write started. It is tracked separately because the
+   * commit record may be sent before the commit is queued.
+   */
   readonly sentLsn: Lsn;
-  /** The first copy that had it on disk. */
+  /** The first storage node that persisted the commit record. */
   readonly storedBy: string | null;
-  /** Where it passed each station, in order. */
+  /** The position at which the write reached each of the `WRITE_STAGES` so far. */
   readonly stages: readonly Position[];
 }
 
@@ -49,7 +52,7 @@ function startLifecycle({ envelope, ...at }: AuroraEvent): WriteLifecycle | null
 
 const toPosition = ({ timeUs, n }: Position): Position => ({ timeUs, n });
 
-/** Whether a note takes a write past the station that comes next. */
+/** True if `note` advances the write to its next stage. */
 function reachesNextStage(
   { commitLsn, sentLsn, stages }: WriteLifecycle,
   note: AuroraNote,
@@ -67,7 +70,9 @@ function reachesNextStage(
   }
 }
 
-/** What is known of its records after one more note. */
+/**
+ * Updates the write's LSNs (its records, its commit record and the highest one sent) from a note.
+ */
 function trackRecords(lifecycle: WriteLifecycle, note: AuroraNote): WriteLifecycle {
   if (note.type === 'batch-sent') return { ...lifecycle, sentLsn: note.last };
   if (!('session' in note) || note.session !== lifecycle.session) return lifecycle;
@@ -89,7 +94,10 @@ const isClientReply = ({ session, stages }: WriteLifecycle, { envelope }: Aurora
   envelope.type === 'REPLY' &&
   envelope.message.session === session;
 
-/** The newest write after one more event; null before the first. */
+/**
+ * Returns the lifecycle of the latest write after applying `event`. Returns null until the first
+ * write.
+ */
 export function advanceWriteLifecycle(
   lifecycle: WriteLifecycle | null,
   event: AuroraEvent,

@@ -48,7 +48,10 @@ const FAULT_GENERATORS: readonly f.FaultGenerator[] = [
   ],
 ];
 
-/** How long anything may take in so small a cluster: a new instance, a new copy. */
+/**
+ * The longest that any operation may take in these small clusters, including creating an instance
+ * or repairing a segment.
+ */
 const PROGRESS_TIMEOUT_US = millis(8_000);
 const POLL_INTERVAL_US = millis(50);
 const MAX_ROUNDS = 60;
@@ -65,7 +68,10 @@ const formatStatus = (status: ClusterStatus | null): string =>
     ? `${status.headline} [${status.action?.label ?? '-'}]${status.isWaiting ? ' …' : ''}${status.blocksWrites ? ' !' : ''}`
     : 'all is well';
 
-/** How a cluster stands, as far as somebody sees it who waits. */
+/**
+ * Summarizes the cluster state that a waiting user can see, so that changes can be detected by
+ * comparing strings.
+ */
 const clusterFingerprint = ({ hosts, instances, groups, clients }: ClusterView): string =>
   JSON.stringify([
     clients.map(({ endpoint }) => endpoint),
@@ -79,7 +85,10 @@ const clusterFingerprint = ({ hosts, instances, groups, clients }: ClusterView):
     groups.map(({ places, segments }) => [places, segments.map(({ state }) => state)]),
   ]);
 
-/** A cluster, and what was done and said in it. */
+/**
+ * A cluster for testing status messages, with a transcript of the acts applied and the statuses
+ * reported.
+ */
 export class StatusTestCluster {
   readonly transcript: string[] = [];
   readonly config: ClusterConfig;
@@ -113,7 +122,10 @@ export class StatusTestCluster {
     this.transcript.push(`${this.#world.position.timeUs} ${message}`);
   }
 
-  /** Whether a write that is asked for now is answered, or it is said later why not. */
+  /**
+   * True if a write submitted now either commits or leads to a status that reports blocked writes,
+   * within the timeout.
+   */
   commitsOrReportsBlock(): boolean {
     const at = this.#world.position;
     const fork = this.#world.fork([{ at, act: { op: 'write', count: 1 } }]) as World;
@@ -125,7 +137,7 @@ export class StatusTestCluster {
     return false;
   }
 
-  /** Whether time alone changes how the cluster stands. */
+  /** True if the cluster's visible state changes within the timeout without any intervention. */
   changesOverTime(): boolean {
     const before = clusterFingerprint(buildClusterView(this.#world));
     const fork = this.#world.fork([]) as World;
@@ -138,7 +150,7 @@ export class StatusTestCluster {
   }
 }
 
-/** A small cluster that got into trouble by chance. */
+/** Creates a small cluster with a random configuration and applies random faults to it. */
 export function createRandomlyFaultedCluster(seed: number): StatusTestCluster {
   const rng = new SeededRng(seed);
   const quorumModel = rng.pick(['4/6', '4/6', '4/6', '3/4', '2/3', 'full-tail', '6/6'] as const);
@@ -157,7 +169,10 @@ export function createRandomlyFaultedCluster(seed: number): StatusTestCluster {
   return cluster;
 }
 
-/** What is wrong with what is said now; null when it is right. */
+/**
+ * Checks a status against the cluster's actual behavior. Returns a description of the mismatch, or
+ * null if the status is accurate.
+ */
 function findStatusError(cluster: StatusTestCluster, status: ClusterStatus | null): string | null {
   if (status?.isWaiting && !cluster.changesOverTime()) return 'time does not help';
   if (!status?.blocksWrites) return cluster.commitsOrReportsBlock() ? null : 'writes do not go on';
@@ -165,7 +180,10 @@ function findStatusError(cluster: StatusTestCluster, status: ClusterStatus | nul
   return status.isWaiting || status.action || isRestored ? null : 'nothing is proposed';
 }
 
-/** Does what the sentence says until writes go on again; what was wrong with it, or null. */
+/**
+ * Follows each status's suggested action until writes resume. Returns a description of the first
+ * misleading status, or null if there was none.
+ */
 export function findMisleadingAdvice(cluster: StatusTestCluster): string | null {
   for (let round = 0; round <= MAX_ROUNDS; round++) {
     const status = cluster.status();

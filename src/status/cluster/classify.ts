@@ -1,7 +1,8 @@
 /**
- * Classifies the state of the writer and of storage. The workbench's status line (`describeClusterStatus`) and the landing
- * page's captions both start from these states, and each adds its own detail and wording. This file is part of the
- * first script, so it contains no text.
+ * Classifies the state of the writer and of storage. The workbench's status line
+ * (`describeClusterStatus`) and the landing page's captions both start from these states, and each
+ * adds its own detail and wording. This file is part of the initial bundle, so it contains no
+ * display text.
  */
 import type { ClusterView, GroupView, InstanceView } from '../../sim/aurora/view/view.ts';
 import {
@@ -25,13 +26,14 @@ export function classifyWriter(view: ClusterView): WriterStatus {
   return { state: 'unavailable', instance };
 }
 
-/** Storage nodes that come back just now. */
+/** Returns the IDs of the storage nodes that are restarting. */
 export const restartingHostIds = ({ hosts }: ClusterView): readonly string[] =>
   hosts.filter(isNodeRestarting).map(({ id }) => id);
 
 /**
- * A restart takes precedence over a lost quorum, because it may restore the quorum. A caller that also accounts for
- * cut links between the writer and storage passes its own `hasQuorum`.
+ * Classifies the health of a protection group's storage. A restarting node takes precedence over a
+ * lost quorum, because the restart may restore the quorum. A caller that also accounts for
+ * partitions between the writer and storage passes its own `hasQuorum`.
  */
 export function classifyStorage(
   view: ClusterView,

@@ -7,7 +7,7 @@ import {
   StatusTestCluster,
 } from './advice-fuzzer.testkit.ts';
 
-/** Seeds that each found a sentence that was wrong. */
+/** Regression seeds: each of these once produced an incorrect status. */
 const REGRESSION_SEEDS = [
   ...[15, 19, 38, 44, 51, 55, 71, 149, 223, 257, 262, 431, 641, 680, 846, 913, 968, 972],
   ...[1_031, 1_141, 1_267, 1_281, 1_580, 1_744, 1_814, 10_028, 10_094],

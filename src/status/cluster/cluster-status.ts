@@ -1,3 +1,12 @@
+/**
+ * Derives the status line from a `ClusterView`: a headline, a detail, whether writes are blocked,
+ * and a suggested action (`ClusterStatus`).
+ *
+ * Each `describe-` file covers one area, such as the writer, storage or undo, and
+ * `describeClusterStatus` picks the most important result. `reachability.ts` computes how far each
+ * protection group is from a quorum. `remedy.ts`, `repair.ts` and `suggested-actions.ts` choose the
+ * action that would restore it.
+ */
 import type { FailureDetectionConfig } from '../../sim/aurora/settings/config.ts';
 import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
 import { minHealthyGroup } from '../components/groups.ts';
@@ -12,7 +21,10 @@ import { describeWriterStatus } from './describe-writer.ts';
 import { groupQuorumShortfall } from './reachability.ts';
 import type { ClusterStatus } from './status-types.ts';
 
-/** Of all that is true of a cluster, what everybody waits for; null while nothing is amiss. */
+/**
+ * Returns the cluster's most important current status, giving priority to anything that blocks
+ * writes. Returns null if there is nothing to report.
+ */
 export function describeClusterStatus(
   view: ClusterView,
   detection: FailureDetectionConfig,
@@ -36,7 +48,7 @@ export function describeClusterStatus(
     describeStorageStatus(context) ??
     describeFailoverReadiness(view);
   if (status?.blocksWrites) return status;
-  // What is amiss goes before a patch that is over and done.
+  // A current problem takes priority over the notice of a completed patch.
   const patch = status && writer?.patch?.phase === 'done' ? null : describePatchStatus(writer);
   return describeClientReconnect(view) ?? patch ?? status;
 }

@@ -2,7 +2,10 @@ import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { currentWriter, isActiveWriter } from '../components/nodes.ts';
 import type { ClusterStatus } from './status-types.ts';
 
-/** A new writer is there, and nobody who writes has found it yet; null otherwise. */
+/**
+ * Returns a status if a failover has produced a new writer but no application client has
+ * reconnected to it. Returns null otherwise.
+ */
 export function describeClientReconnect(view: ClusterView): ClusterStatus | null {
   const { clients, control } = view;
   const writer = currentWriter(view);

@@ -9,7 +9,10 @@ import { isControlPlaneUp } from '../components/services.ts';
 import type { ClusterStatus } from './status-types.ts';
 import { RESTART_CONTROL_PLANE_ACTION, suggestRestart } from './suggested-actions.ts';
 
-/** Writer and copies are well, but whoever would step in for them is not; null while all are. */
+/**
+ * Returns a status if the writer and storage are healthy but the control plane is down, an instance
+ * is restarting, or the last replica is down. Returns null otherwise.
+ */
 export function describeFailoverReadiness(view: ClusterView): ClusterStatus | null {
   const { instances } = view;
   const base = { blocksWrites: false, isWaiting: false } as const;
@@ -36,7 +39,8 @@ export function describeFailoverReadiness(view: ClusterView): ClusterStatus | nu
   const downInstance = instances.find(isDownOrDestroyed);
   if (!downInstance || runningReplicas(view).length > 0) return null;
   const detail = 'A failover would have to create a new instance, which takes longer.';
-  // Whoever wrote once is one among others.
+  // Label the instance by its ID, because the default label calls W "the writer" even after it has
+  // lost that role.
   const action = { ...suggestRestart(downInstance.id), label: `Restart ${downInstance.id}` };
   return { ...base, headline: 'Writes continue. No read replica is left.', detail, action };
 }

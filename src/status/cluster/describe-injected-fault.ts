@@ -8,7 +8,10 @@ const FAULT_LABELS = {
   'disk-congestion': 'disk congestion',
 } as const;
 
-/** A fault that a query has asked for, and that ends by itself; null where there is none, or writes wait for another. */
+/**
+ * Describes a temporary fault injected with ALTER SYSTEM SIMULATE. Returns null if there is none,
+ * or if a different problem is blocking writes.
+ */
 export function describeInjectedFault({
   view,
   writer,

@@ -3,13 +3,16 @@ import { capitalize, spellCount, spellNumber } from '../../text/format.ts';
 import { lastWrittenGroupId } from '../components/groups.ts';
 import { spellOrdinal } from '../components/ordinals.ts';
 
-/** A copy that somebody looks at, and which it was to answer for the newest change. */
+/**
+ * The storage node that the user has selected, and the position of its ack among the acks for the
+ * latest write (1 for the first).
+ */
 export interface SelectedNodeAck {
   readonly host: string;
   readonly ackRank: number;
 }
 
-/** The answers so far, or that of the copy which is looked at. */
+/** Describes the selected node's ack or, if no node is selected, the number of acks so far. */
 const describeAcks = (acked: number, selected: SelectedNodeAck | null): string =>
   selected
     ? `${selected.host} sent the ${spellOrdinal(selected.ackRank)} ack.`
@@ -23,7 +26,7 @@ function describePendingWrite(
   if (acked === 0)
     return `The latest redo record is on its way to ${spellCount(copies, 'storage node')}.`;
   const missing = needed - acked;
-  // While a copy changes, two quorums have to be complete.
+  // During a membership change, a write needs a quorum in both the old and the new membership.
   if (missing <= 0)
     return `${describeAcks(acked, selected)} The new membership also needs a quorum.`;
   const shortfallText = `The write quorum needs ${spellNumber(missing)} more.`;
@@ -48,7 +51,7 @@ function describeDurableWrite(
     : `${describeAcks(acked, null)} The write quorum is ${spellNumber(needed)}.`;
 }
 
-/** How far the newest write has come. */
+/** Describes the progress of the latest write toward its write quorum. */
 export function describeLatestWrite(
   view: ClusterView,
   selected: SelectedNodeAck | null = null,
@@ -57,7 +60,8 @@ export function describeLatestWrite(
   if (!group?.meter) return 'Nothing has been written yet.';
   const { meter, copies } = group;
   if (!meter.durable) return describePendingWrite(meter, copies, selected);
-  // Another group’s part of the log may lie before it.
+  // The VCL can still be behind if an earlier record in another protection group has not reached
+  // its quorum.
   return view.volume.vcl < meter.lsn
     ? 'The latest redo record has its quorum, but an earlier one does not.'
     : describeDurableWrite(meter, copies, selected);

@@ -3,7 +3,7 @@ import { capitalize, spellCount } from '../../text/format.ts';
 import type { ClusterStatus } from './status-types.ts';
 import { instanceDisplayName } from './suggested-actions.ts';
 
-/** How a writer's patch stands; null without one. */
+/** Describes the progress of the writer's patch, or returns null if there is no patch. */
 export function describePatchStatus(writer: InstanceView | undefined): ClusterStatus | null {
   if (!writer?.patch) return null;
   const { id, patch } = writer;

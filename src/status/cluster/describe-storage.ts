@@ -7,7 +7,7 @@ import { findRemedy, findRemedyOrBackup } from './remedy.ts';
 import { countRecordsNotBackedUp, repairProgressPercent } from './repair.ts';
 import type { ClusterStatus, StatusContext } from './status-types.ts';
 
-/** Longer than a commit takes that waits for nothing but its answers. */
+/** A commit that has waited this long is delayed by more than the normal ack latency. */
 const SLOW_COMMIT_THRESHOLD_US = 5_000;
 
 export const formatMoreSegments = (count: number): string => spellCount(count, 'more segment');
@@ -15,7 +15,10 @@ export const formatMoreSegments = (count: number): string => spellCount(count, '
 export const describeAvailableSegments = ({ healthy, copies }: GroupView): string =>
   `${healthy} of ${copies} segments ${plural(healthy, 'is', 'are')} available.`;
 
-/** Which group, where others are better off. */
+/**
+ * Returns a suffix that names the protection group, or an empty string if all groups are equally
+ * healthy.
+ */
 export const formatGroupSuffix = ({ groups }: ClusterView, { id, healthy }: GroupView): string =>
   groups.every((each) => each.healthy === healthy) ? '' : ` in PG ${id}`;
 
@@ -35,7 +38,7 @@ function describeStorageRestart(names: readonly string[], blocksWrites: boolean)
 export const describeRepairProgress = (percent: number): string =>
   `Repair is rebuilding a segment: ${percent}% copied.`;
 
-/** Too few copies answer for a write. */
+/** Describes a protection group that has too few available segments for a write quorum. */
 function describeLostWriteQuorum(context: StatusContext): ClusterStatus {
   const { view, group, quorumShortfall } = context;
   const { healthy } = group;
@@ -69,7 +72,10 @@ function describeLostWriteQuorum(context: StatusContext): ClusterStatus {
   return { ...base, headline, detail: progressText };
 }
 
-/** Enough copies answer, but some of them lack what others have, and confirm no write before. */
+/**
+ * Returns a status if enough segments are reachable but commits are waiting for some of them to
+ * catch up. Returns null otherwise.
+ */
 function describeLaggingSegments(context: StatusContext): ClusterStatus | null {
   const { view, writer } = context;
   const hasSlowCommit = writer?.waitingCommits.some(
@@ -89,7 +95,10 @@ function describeLaggingSegments(context: StatusContext): ClusterStatus | null {
   };
 }
 
-/** Copies are away or on their way back; null while all of them answer. */
+/**
+ * Describes storage that is restarting, degraded, catching up or without a quorum. Returns null if
+ * storage is healthy.
+ */
 export function describeStorageStatus(context: StatusContext): ClusterStatus | null {
   const { view, group, quorumShortfall, writer } = context;
   const state = classifyStorage(view, group, quorumShortfall === 0);

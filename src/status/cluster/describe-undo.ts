@@ -9,7 +9,10 @@ const UNDO_AT_LIMIT_STATUS: ClusterStatus = {
   isWaiting: false,
 };
 
-/** Undo is at its limit or, before engine 7, full while purge waits for a silent replica; null otherwise. */
+/**
+ * Returns a status if undo has reached its size limit or, before engine 7, is full because purge is
+ * waiting for an unresponsive replica. Returns null otherwise.
+ */
 export function describeUndoStall({
   view,
   writer,

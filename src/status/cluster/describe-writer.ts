@@ -47,7 +47,10 @@ const FAILOVER_ACTION: SuggestedAction = {
 
 const capitalizedName = (id: string): string => capitalize(instanceDisplayName(id));
 
-/** Whether somebody has yet to answer who can, or the next step needs no more than have. */
+/**
+ * True if recovery can advance without intervention: its current phase does not need more segments
+ * than are reachable, or a reachable segment has not replied yet.
+ */
 function canRecoveryProgress({ view }: StatusContext, instance: InstanceView): boolean {
   const { recovery } = instance;
   if (!recovery || recovery.phase === 'claiming') return true;
@@ -65,7 +68,9 @@ function canRecoveryProgress({ view }: StatusContext, instance: InstanceView): b
   });
 }
 
-/** Somebody opens the volume. */
+/**
+ * Describes an instance that is recovering the volume, including anything that blocks the recovery.
+ */
 function describeRecovery(context: StatusContext, instance: InstanceView): ClusterStatus {
   const { view, group, quorumShortfall, detection } = context;
   const subject = capitalizedName(instance.id);
@@ -77,7 +82,8 @@ function describeRecovery(context: StatusContext, instance: InstanceView): Clust
       suggestReconnect(instance.id),
     );
   if (quorumShortfall === 0) {
-    // Copies that lack something have it from each other.
+    // Lagging segments fetch missing records from their peers, so a partition between storage nodes
+    // can stall recovery.
     const reconnectAction = view.hosts.some(({ cutFrom }) => cutFrom.length > 0)
       ? suggestReconnectLinks(view)
       : null;
@@ -110,7 +116,8 @@ function describeRecovery(context: StatusContext, instance: InstanceView): Clust
   }
   const percent = repairProgressPercent(view, group);
   const cause = percent === null ? 'no write quorum' : 'repair is in progress';
-  // Short enough for two lines on a phone, also while a membership change combines several quorums.
+  // Keep the headline short enough for two lines on a phone, even when a membership change combines
+  // several quorums.
   const reason =
     quorumShortfall === 1 && 'k' in group.write
       ? `it needs a ${spellOrdinal(group.write.k)} segment`
@@ -123,7 +130,10 @@ function describeRecovery(context: StatusContext, instance: InstanceView): Clust
   return blockedStatus(headline, detail, willProgress, action);
 }
 
-/** What makes an instance serve that is to write, or whoever else is dead; null where another has to be asked. */
+/**
+ * Suggests how to make the candidate writer available again or, if the candidate is running, how to
+ * restart another instance that is down. Returns null if there is no such instance.
+ */
 function suggestInstanceRestore(
   view: ClusterView,
   candidate: InstanceView | undefined,
@@ -136,7 +146,10 @@ function suggestInstanceRestore(
   return az ? suggestZoneRestart(az) : suggestRestart(downInstance.id);
 }
 
-/** No instance is alive, and the control plane cannot create one, because the zone for that is unavailable. */
+/**
+ * Returns a status if there is no instance to promote and the control plane cannot create one
+ * because the writer's zone is unavailable. Returns null otherwise.
+ */
 function describeBlockedFailover(
   view: ClusterView,
   candidate: InstanceView | undefined,
@@ -157,7 +170,7 @@ function describeBlockedFailover(
   );
 }
 
-/** Nobody writes, and nobody opens the volume yet. */
+/** Describes a cluster that has no writer and in which no instance has started recovery. */
 function describeMissingWriter(context: StatusContext): ClusterStatus {
   const { view, detection, quorumShortfall } = context;
   const { control, endpoint } = view;
@@ -183,7 +196,8 @@ function describeMissingWriter(context: StatusContext): ClusterStatus {
       `No writer: ${failoverTarget.id} will be promoted.`,
       `Failover starts after ${formatCount(seconds, 'second')} without a heartbeat, in case the network is just slow.`,
       true,
-      // It could not open with too few copies.
+      // If storage lacks a quorum, suggest restoring it, because the promoted instance could not
+      // open the volume.
       storageAction,
     );
   const detail = 'Storage still has every committed write.';
@@ -195,13 +209,19 @@ function describeMissingWriter(context: StatusContext): ClusterStatus {
   );
 }
 
-/** Whether an instance that restarts has all it needs to open the volume again. */
+/**
+ * True if a restarting instance can reopen the volume: storage has a quorum, the instance is not
+ * partitioned, and no failover is in progress.
+ */
 const canReopenVolume = (
   { view, quorumShortfall }: StatusContext,
   { isolated }: InstanceView,
 ): boolean => quorumShortfall === 0 && !isolated && !view.control.failover;
 
-/** Somebody opens the volume, or will; null while there is a writer. */
+/**
+ * Describes why the cluster has no usable writer, and what it is waiting for. Returns null if a
+ * writer is available.
+ */
 export function describeWriterStatus(context: StatusContext): ClusterStatus | null {
   const { view } = context;
   const { control, endpoint } = view;

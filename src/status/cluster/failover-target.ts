@@ -6,7 +6,10 @@ import {
   isNodeReachable,
 } from '../components/nodes.ts';
 
-/** The instance that a failover would promote now. `lostZone`: if that zone went down as well. */
+/**
+ * Returns the instance that a failover would promote now. If `lostZone` is given, assumes that this
+ * zone is also down.
+ */
 export function findFailoverTarget(
   view: ClusterView,
   lostZone: string | null = null,
@@ -24,11 +27,14 @@ export function findFailoverTarget(
     );
 }
 
-/** Why nobody takes over at once. */
+/** Explains why a failover does not start immediately. */
 export const FAILOVER_DELAY_TEXT =
   'Failover starts after a few seconds without heartbeats, in case the network is just slow.';
 
-/** Somebody will take over from a writer that nobody hears, once that has lasted. */
+/**
+ * True if the writer is unreachable and another instance can be promoted once the failure is
+ * detected.
+ */
 export function isFailoverPending(view: ClusterView): boolean {
   const writer = currentWriter(view);
   return writer !== undefined && !isNodeReachable(writer) && findFailoverTarget(view) !== undefined;

@@ -8,14 +8,16 @@ import type { Quorum } from '../../sim/aurora/volume/quorum.ts';
 import { findHostView, isDownOrDestroyed, isNodeReachable } from '../components/nodes.ts';
 import { isSegmentBehind } from '../components/segment-lag.ts';
 
-/** So many more members a quorum takes, at least. */
+/** Returns a lower bound on the number of additional members needed to satisfy the quorum. */
 function countMissingMembers(quorum: Quorum, has: (member: string) => boolean): number {
   if ('k' in quorum) return Math.max(0, quorum.k - quorum.of.filter(has).length);
   if ('and' in quorum) return Math.max(...quorum.and.map((part) => countMissingMembers(part, has)));
   return Math.min(...quorum.or.map((part) => countMissingMembers(part, has)));
 }
 
-/** Machines that hear nothing of somebody, or of which nothing is heard there. */
+/**
+ * Returns the IDs of the storage nodes that are partitioned from the instance in either direction.
+ */
 export const hostsPartitionedFrom = (
   { hosts }: ClusterView,
   { id, cutFrom: peers }: InstanceView,
@@ -24,14 +26,19 @@ export const hostsPartitionedFrom = (
     .filter((host) => host.cutFrom.includes(id) || peers.includes(host.id))
     .map((host) => host.id);
 
-/** Whether its machine has it still: it is there again with the machine. */
+/**
+ * True if the segment's data still exists on its storage node, even if that node is currently down.
+ */
 export const isSegmentDataIntact = (view: ClusterView, { state, host }: SegmentView): boolean => {
   const node = findHostView(view, host);
   if (!node || node.state === 'lost' || state === 'absent' || state === 'retired') return false;
   return state !== 'down' || isDownOrDestroyed(node) || node.state === 'restarting';
 };
 
-/** Copies of a group that answer somebody; `restoredHosts`: were these machines whole again. */
+/**
+ * Returns the segments of a group that the instance can reach. The storage nodes in `restoredHosts`
+ * are assumed to be reachable again.
+ */
 export function reachableSegments(
   view: ClusterView,
   { segments }: GroupView,
@@ -49,7 +56,10 @@ export function reachableSegments(
   });
 }
 
-/** How many more copies a group needs for whoever writes, or is about to. */
+/**
+ * Returns how many more segments the instance must reach to have both a write quorum and a read
+ * quorum in the group.
+ */
 export function groupQuorumShortfall(
   view: ClusterView,
   group: GroupView,
@@ -66,7 +76,10 @@ export function groupQuorumShortfall(
   );
 }
 
-/** Machines that a write waits for, although they answer: they lack records, and confirm none before they have them. */
+/**
+ * Returns the storage nodes that are reachable but still block writes, because their segments are
+ * missing records and cannot count toward the write quorum until they catch up.
+ */
 export function laggingHostsBlockingWrites(
   view: ClusterView,
   group: GroupView,
@@ -78,7 +91,10 @@ export function laggingHostsBlockingWrites(
   return hasWriteQuorum ? [] : segments.filter(isSegmentBehind).map(({ host }) => host);
 }
 
-/** Whether somebody can learn from a group all that it has promised. */
+/**
+ * True if the instance can reach a read quorum of the group, which together holds every committed
+ * write.
+ */
 export function canReachReadQuorum(
   view: ClusterView,
   group: GroupView,
@@ -88,7 +104,7 @@ export function canReachReadQuorum(
   return countMissingMembers(group.read, (member) => members.includes(member)) === 0;
 }
 
-/** How many of the copies that count do not answer. */
+/** Returns the number of the group's current members that the instance cannot reach. */
 export function countUnreachableSegments(
   view: ClusterView,
   group: GroupView,

@@ -10,7 +10,10 @@ import {
 import type { ClusterStatus, StatusContext } from './status-types.ts';
 import { RESTART_CONTROL_PLANE_ACTION, suggestSegmentRestore } from './suggested-actions.ts';
 
-/** Something comes by itself: machines start, readers find the writer, copies are filled. */
+/**
+ * True if the cluster is already recovering without intervention: a node is restarting, a replica
+ * is attaching, or a segment is being repaired.
+ */
 function isSelfHealing(view: ClusterView): boolean {
   const { hosts, instances, groups } = view;
   if (hosts.some(isNodeRestarting)) return true;
@@ -32,10 +35,13 @@ function isSelfHealing(view: ClusterView): boolean {
 
 type Remedy = Pick<ClusterStatus, 'action' | 'isWaiting'>;
 
-/** What brings a group the copies that are away, and whether they come by themselves. */
+/**
+ * Returns the action that would restore the group's unavailable segments, and whether waiting alone
+ * would help.
+ */
 export function findRemedy({ view, group, writer, detection }: StatusContext): Remedy {
   const [action, isWaiting] = [suggestSegmentRestore(view, writer), isSelfHealing(view)];
-  // Too few know what was promised: nobody else can be told.
+  // Replacing a segment requires a read quorum, so do not suggest it without one.
   if (action || isWaiting || !group.readsOk) return { action, isWaiting };
   const [lost] = replaceableSegments(view, group);
   if (!lost && repairProgressPercent(view, group) === null)
@@ -44,7 +50,10 @@ export function findRemedy({ view, group, writer, detection }: StatusContext): R
   return { action: lost ? suggestSegmentReplacement(lost) : null, isWaiting: detection.on };
 }
 
-/** The same where nobody is answered before that: what is lost for good is left in the backup. */
+/**
+ * Like `findRemedy`, but for when writes are blocked. If neither an action nor waiting would help,
+ * suggests restoring from the backup.
+ */
 export function findRemedyOrBackup(context: StatusContext): Remedy {
   const { action, isWaiting } = findRemedy(context);
   return { action: action ?? (isWaiting ? null : suggestBackupRestore(context.view)), isWaiting };

@@ -3,7 +3,10 @@ import { findHostView, isNodeReachable, isUp } from '../components/nodes.ts';
 import { isSegmentDataIntact } from './reachability.ts';
 import type { SuggestedAction } from './suggested-actions.ts';
 
-/** Machines of its zone that could carry a new copy in the place of one. */
+/**
+ * True if the segment's zone has a running storage node that hosts no segment of this group and so
+ * could host a replacement.
+ */
 const hasSpareHost = (
   { hosts }: ClusterView,
   { segments }: GroupView,
@@ -13,7 +16,10 @@ const hasSpareHost = (
     (host) => host.az === az && isUp(host) && !segments.some((segment) => segment.host === host.id),
   );
 
-/** Copies that nobody has any more, and that another machine could have anew. */
+/**
+ * Returns the group's segments whose data is lost, that are not already being replaced, and for
+ * which a spare storage node exists.
+ */
 export const replaceableSegments = (view: ClusterView, group: GroupView): readonly SegmentView[] =>
   group.segments.filter(
     (segment) =>
@@ -30,7 +36,10 @@ export const suggestSegmentReplacement = ({ id, host }: SegmentView): SuggestedA
   target: host,
 });
 
-/** How full the fullest new copy of a group is whose machine hears those that have it; null without one. */
+/**
+ * Returns the progress of the group's most advanced repair, in percent, or null if there is none.
+ * Repairs on unreachable or partitioned nodes are ignored.
+ */
 export function repairProgressPercent(view: ClusterView, { places }: GroupView): number | null {
   const partitionedIds = [...view.hosts, ...view.instances].flatMap(({ cutFrom }) => cutFrom);
   const percents = places.flatMap(({ replacement }) => {
@@ -41,12 +50,18 @@ export function repairProgressPercent(view: ClusterView, { places }: GroupView):
   return percents.length > 0 ? Math.max(...percents) : null;
 }
 
-/** Records that only copies have: a restored volume is without them. */
+/**
+ * Returns the number of the group's redo records that are not in the backup yet, and that a
+ * restored volume would lack.
+ */
 export function countRecordsNotBackedUp({ segments, tail }: GroupView): number {
   return Math.max(0, tail - Math.max(...segments.map(({ backedUpTo }) => backedUpTo)));
 }
 
-/** A new volume of what the backup has; null where there is none, or one was made. */
+/**
+ * Suggests restoring a new volume from the backup. Returns null if there is no backup or a volume
+ * has already been restored.
+ */
 export const suggestBackupRestore = ({ store, restored }: ClusterView): SuggestedAction | null =>
   store && !restored
     ? {

@@ -2,26 +2,32 @@ import type { FailureDetectionConfig } from '../../sim/aurora/settings/config.ts
 import type { ClusterView, GroupView, InstanceView } from '../../sim/aurora/view/view.ts';
 import type { SuggestedAction } from './suggested-actions.ts';
 
-/** What a cluster does and waits for, in one sentence, and what ends the wait. */
+/**
+ * A summary of what the cluster is doing or waiting for, with an action that would resolve the
+ * problem.
+ */
 export interface ClusterStatus {
   readonly headline: string;
-  /** One line more, for whoever has the room. */
+  /** A second line of explanation, shown if there is space. */
   readonly detail: string;
-  /** What somebody can do about it; null where nothing is amiss, or nothing helps. */
+  /** The action suggested to the user, or null if none is needed or none would help. */
   readonly action: SuggestedAction | null;
-  /** Nobody is answered who writes, until something changes. */
+  /** True if writes cannot complete in the current state. */
   readonly blocksWrites: boolean;
-  /** Time alone changes how the cluster stands. */
+  /** True if the state will change over time without any user action. */
   readonly isWaiting: boolean;
 }
 
-/** What a situation is made of. */
+/** The inputs shared by the functions that describe the cluster's status. */
 export interface StatusContext {
   readonly view: ClusterView;
   readonly detection: FailureDetectionConfig;
-  /** Who needs the copies: the writer, or whoever opens the volume. */
+  /** The writer, or the instance that is recovering the volume. */
   readonly writer: InstanceView | undefined;
-  /** The protection group that is worst off, and how many more copies it needs. */
+  /**
+   * The protection group to describe, normally the least healthy one. `quorumShortfall` is the
+   * number of additional segments that it needs for a quorum.
+   */
   readonly group: GroupView;
   readonly quorumShortfall: number;
 }

@@ -9,20 +9,26 @@ import {
   hostsPartitionedFrom,
 } from './reachability.ts';
 
-/** What a reader can do to end a wait: what it is called, the act, and where its sign of power is. */
+/**
+ * An action that the user can take to resolve a problem. `target` is the ID of the component whose
+ * power button performs it.
+ */
 export interface SuggestedAction {
   readonly label: string;
   readonly act: Act;
   readonly target: string;
 }
 
-/** A deed, and the storage nodes that it would bring back. */
+/** An action, and the storage nodes that it would make reachable again. */
 interface RestoreOption {
   readonly action: SuggestedAction;
   readonly restoredHosts: readonly string[];
 }
 
-/** Whom a sentence is about: the first writer by what it does. */
+/**
+ * Returns an instance's name for use in a sentence: "the writer" for the initial writer, and
+ * otherwise its ID.
+ */
 export const instanceDisplayName = (id: string): string => (id === 'W' ? 'the writer' : id);
 
 export const suggestRestart = (target: string): SuggestedAction => ({
@@ -43,7 +49,10 @@ export const suggestZoneRestart = (az: Az): SuggestedAction => ({
   target: az,
 });
 
-/** Whole zones that are dead or cut off: their machines come back together. */
+/**
+ * Returns an option for each zone that is down or partitioned. Each option restores all of the
+ * zone's storage nodes.
+ */
 function zoneRestoreOptions(view: ClusterView): readonly RestoreOption[] {
   return view.zones.flatMap((zone): readonly RestoreOption[] => {
     const { az } = zone;
@@ -56,7 +65,7 @@ function zoneRestoreOptions(view: ClusterView): readonly RestoreOption[] {
   });
 }
 
-/** Every link that carries nothing although both ends are well. */
+/** Suggests healing every partitioned link between nodes. */
 export function suggestReconnectLinks({ hosts, instances }: ClusterView): SuggestedAction {
   const cut = [...hosts, ...instances].filter((node) => node.cutFrom.length > 0);
   const endpoints = [...new Set(cut.flatMap(({ id, cutFrom: peers }) => [id, ...peers]))];
@@ -75,7 +84,10 @@ function linkRestoreOptions(
   return restoredHosts.length > 0 ? [{ action: suggestReconnectLinks(view), restoredHosts }] : [];
 }
 
-/** All that could bring copies back, single machines first. */
+/**
+ * Returns every action that could make segments reachable again, starting with those that restore a
+ * single node.
+ */
 function allRestoreOptions(
   view: ClusterView,
   writer: InstanceView | undefined,
@@ -92,7 +104,10 @@ function allRestoreOptions(
   return [...hostOptions, ...linkRestoreOptions(view, writer), ...zones];
 }
 
-/** Whom to bring back first, so that the fewest copies are missing; null where nobody can be. */
+/**
+ * Suggests the restart or reconnection that most reduces the quorum shortfall. Returns null if no
+ * such action helps.
+ */
 export function suggestSegmentRestore(
   view: ClusterView,
   writer?: InstanceView,
@@ -103,7 +118,7 @@ export function suggestSegmentRestore(
     sum((group) => groupQuorumShortfall(view, group, writer, restoredHosts));
   const totalUnreachable = (restoredHosts: readonly string[]): number =>
     sum((group) => countUnreachableSegments(view, group, writer, restoredHosts));
-  // Nobody waits: then whoever is away comes back all the same.
+  // If every group has a quorum, suggest the first action that restores any unreachable segment.
   const countMissing = totalShortfall([]) > 0 ? totalShortfall : totalUnreachable;
   let [best, fewest]: [SuggestedAction | null, number] = [null, countMissing([])];
   for (const { action, restoredHosts } of allRestoreOptions(view, writer)) {

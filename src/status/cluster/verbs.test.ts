@@ -17,7 +17,7 @@ import { describeClusterStatus } from './cluster-status.ts';
 const KILL = ['Kill', 'killed'] as const;
 const RESTART = ['Restart', 'restarted'] as const;
 
-/** The verb of a fault or of its reversal, as a command and as a past participle. */
+/** Returns the verb for a fault or its reversal, as a command and as a past participle. */
 function verbOf(act: Act): readonly [command: string, past: string] | null {
   switch (act.op) {
     case 'crash':
@@ -50,7 +50,7 @@ const viewAfter = (...acts: readonly Act[]): ClusterView =>
     ).runTo(2).kernel,
   );
 
-/** Every action that the menus or the caption offer, with its labels. */
+/** Returns every action that the menus or the status line offer, with its labels. */
 function offeredIn(view: ClusterView): readonly { act: Act; labels: readonly string[] }[] {
   const actions = ACTION_PROVIDERS.flatMap((offer) =>
     ['A1', 'W', 'A'].map((id) => offer.action(view, id)),

@@ -1,4 +1,12 @@
-/** A sign beside the words: each is drawn by its name. */
+/**
+ * The status of a single component: a name, an icon, a tone and a label that every screen shares.
+ *
+ * `nodes.ts`, `segments.ts`, `zones.ts` and `services.ts` each define a table of statuses with
+ * `defineStatusTable`, and a function that picks the most important one from a `ClusterView`.
+ * `groups.ts` summarizes the health of protection groups.
+ */
+
+/** The name of the icon drawn beside a status label. */
 type StatusIcon =
   | 'cross'
   | 'ban'
@@ -11,10 +19,10 @@ type StatusIcon =
   | 'question'
   | 'warning';
 
-/** How a thing stands: of all that is true of it, what counts most. */
+/** The status of a component. If several statuses apply, this is the most important one. */
 export interface ComponentStatus<Name extends string = string> {
   readonly name: Name;
-  /** null for what is as it should be. */
+  /** Null for a healthy component. */
   readonly icon: StatusIcon | null;
   readonly tone: 'well' | 'warn' | 'fail';
   /** The status label, which is the same on every screen. */
@@ -27,7 +35,7 @@ type StatusDefinition = readonly [
   expert: string,
 ];
 
-/** Builds a table of conditions, keyed by name. */
+/** Builds a table of statuses, keyed by name. */
 export function defineStatusTable<Name extends string>(
   definitions: Readonly<Record<Name, StatusDefinition>>,
 ): { readonly [N in Name]: ComponentStatus<N> } {

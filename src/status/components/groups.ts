@@ -2,7 +2,10 @@ import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import { isActiveWriter } from './nodes.ts';
 
-/** What a group's health means for writes now. A group with a write quorum still needs a writer. */
+/**
+ * Describes what a protection group's health means for writes. Even with a write quorum, writes
+ * continue only if there is a writer.
+ */
 export function groupStatusText(view: ClusterView, { readsOk, writesOk }: GroupView): string {
   if (writesOk)
     return view.instances.some(isActiveWriter)
@@ -13,11 +16,17 @@ export function groupStatusText(view: ClusterView, { readsOk, writesOk }: GroupV
 
 type GroupHealth = Pick<GroupView, 'readsOk' | 'writesOk' | 'healthy'>;
 
-/** The less, the worse: the read quorum counts most, then the write quorum, then copies. */
+/**
+ * Scores a group's health, where lower is worse. The read quorum has the most weight, then the
+ * write quorum, then the number of healthy segments.
+ */
 export const groupHealthScore = ({ readsOk, writesOk, healthy }: GroupHealth): number =>
   (readsOk ? 200 : 0) + (writesOk ? 100 : 0) + healthy;
 
-/** The protection group that is worst off: the volume is as healthy as that one. The first of equals. */
+/**
+ * Returns the least healthy protection group, which determines the health of the whole volume. Ties
+ * go to the first group.
+ */
 export function minHealthyGroup(view: ClusterView): GroupView | null {
   let worst: GroupView | null = null;
   for (const group of view.groups) {
@@ -26,7 +35,10 @@ export function minHealthyGroup(view: ClusterView): GroupView | null {
   return worst;
 }
 
-/** The group of the newest record that has been sent; null before the first. */
+/**
+ * Returns the protection group of the most recently sent redo record, or null if none has been
+ * sent.
+ */
 export function lastWrittenGroupId(view: ClusterView): GroupId | null {
   let newest: { readonly id: GroupId; readonly lsn: number } | null = null;
   for (const { id, meter } of view.groups)

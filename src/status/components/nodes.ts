@@ -7,7 +7,6 @@ import type {
 } from '../../sim/aurora/view/view.ts';
 import { defineStatusTable } from './component-status.ts';
 
-/** A storage node or an instance. */
 export type NodeOrInstanceView = HostView | InstanceView;
 
 const NODE_STATUSES = defineStatusTable({
@@ -42,12 +41,15 @@ export const findNodeOrInstance = (
   id: string | null,
 ): NodeOrInstanceView | undefined => findHostView(view, id) ?? findInstanceView(view, id);
 
-/** What is known of any machine, and what only of a storage node or an instance. */
+/**
+ * The fields that determine a status. The optional ones exist only on storage nodes or only on
+ * instances.
+ */
 type NodeStatusFields = Pick<NodeOrInstanceView, 'state' | 'isolated' | 'cutFrom' | 'simulated'> &
   Partial<Pick<HostView, 'patching' | 'slow' | 'dropNext'>> &
   Partial<Pick<InstanceView, 'role' | 'isNew'>>;
 
-/** The first that is true of a machine is how it stands. */
+/** The status rules in priority order. The first rule that matches determines a node's status. */
 const STATUS_RULES: readonly (readonly [
   condition: NodeStatus,
   matches: (node: NodeStatusFields, isBehind: boolean) => boolean,
@@ -58,7 +60,7 @@ const STATUS_RULES: readonly (readonly [
   [NODE_STATUSES.starting, ({ isNew }) => isNew === true],
   [NODE_STATUSES.restarting, ({ state }) => state === 'restarting'],
   [NODE_STATUSES.fenced, ({ state }) => state === 'fenced'],
-  // Replaced, but storage has not rejected it yet.
+  // A zombie is a writer that has been replaced but that storage has not fenced yet.
   [{ ...NODE_STATUSES.fenced, label: 'zombie' }, ({ role }) => role === 'zombie'],
   [NODE_STATUSES.isolated, ({ isolated }) => isolated],
   [NODE_STATUSES.failing, ({ simulated }) => simulated?.endsWith('failure') ?? false],
@@ -71,49 +73,63 @@ const STATUS_RULES: readonly (readonly [
   [NODE_STATUSES['drops next'], ({ dropNext }) => dropNext === true],
 ];
 
-/** How a machine stands; `isBehind`: a copy on it lacks records. */
+/**
+ * Returns the status of a storage node or instance. `isBehind` is true if a segment on the node is
+ * missing records.
+ */
 export const nodeStatus = (node: NodeOrInstanceView, isBehind = false): NodeStatus =>
   STATUS_RULES.find(([, matches]) => matches(node, isBehind))?.[0] ?? NODE_STATUSES.well;
 
-/** What is seen of a machine or of a copy on it, or noted of a machine or a zone. */
+/**
+ * Any value with a `state` field: the view of a node, instance or segment, or a note about a node,
+ * instance or zone.
+ */
 export type WithNodeState = Pick<
   NodeOrInstanceView | SegmentView | NoteOf<'node' | 'instance' | 'zone'>,
   'state'
 >;
 
-/** Without power: nothing runs on it, and nothing will by itself. */
+/** True if the component is down or destroyed. It will not restart without intervention. */
 export const isDownOrDestroyed = ({ state }: WithNodeState): boolean =>
   state === 'down' || state === 'lost';
 
-/** On its way back after it had no power. */
+/** True if the node is restarting after being down. */
 export const isNodeRestarting = ({ state }: Pick<NodeOrInstanceView, 'state'>): boolean =>
   state === 'restarting';
 
-/** On its way to serve, by itself: it starts, or opens the volume, or learns where that stands. */
+/**
+ * True if the node will become available without intervention: it is restarting, recovering the
+ * volume, or attaching as a replica.
+ */
 export const isComingOnline = ({ state }: Pick<NodeOrInstanceView, 'state'>): boolean =>
   state === 'restarting' || state === 'recovering' || state === 'attaching';
 
-/** It runs, as far as it knows itself. */
+/** True if the component is running, even if it is partitioned. */
 export const isUp = ({ state }: WithNodeState): boolean => state === 'up' || state === 'open';
 
-/** It runs, and whoever asks it hears an answer. */
+/** True if the node is running and not isolated from the network. */
 export const isNodeReachable = (node: Pick<NodeOrInstanceView, 'state' | 'isolated'>): boolean =>
   isUp(node) && !node.isolated;
 
-/** Who writes now; clients hear of a new one a little later. */
+/**
+ * Returns the running writer or, if there is none, the instance that the cluster endpoint points
+ * to. After a failover, the endpoint changes slightly later than the writer.
+ */
 export const currentWriter = (view: ClusterView): InstanceView | undefined =>
   view.instances.find((each) => each.role === 'writer' && isUp(each)) ??
   findInstanceView(view, view.endpoint.writer);
 
-/** Whether an instance serves those who write, as far as it is up to that. */
+/** True if the instance is the writer and is reachable. */
 export const isActiveWriter = (instance: InstanceView): boolean =>
   isNodeReachable(instance) && instance.role === 'writer';
 
-/** Replicas that serve reads. */
 export const runningReplicas = ({ instances }: ClusterView): readonly InstanceView[] =>
   instances.filter((each) => each.role === 'replica' && isUp(each));
 
-/** Who opens the volume just now: of several, the one that was asked last. */
+/**
+ * Returns the instance that is recovering the volume. If there are several, returns the one with
+ * the highest epoch.
+ */
 export const findRecoveringInstance = ({ instances }: ClusterView): InstanceView | undefined =>
   instances
     .filter(({ state }) => state === 'recovering')

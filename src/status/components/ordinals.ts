@@ -1,4 +1,4 @@
 const ORDINALS = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth'] as const;
 
-/** The place of a small number in a row, as a word. */
+/** Returns an ordinal as a word from "first" to "sixth", and in digits above that. */
 export const spellOrdinal = (rank: number): string => ORDINALS[rank - 1] ?? `${rank}th`;

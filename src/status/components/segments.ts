@@ -3,7 +3,7 @@ import { type ComponentStatus, defineStatusTable } from './component-status.ts';
 import { findHostView, type NodeOrInstanceView, type NodeStatus, nodeStatus } from './nodes.ts';
 import { laggingSegments } from './segment-lag.ts';
 
-/** The first that is true of a copy is how it stands. */
+/** The statuses of a segment, in priority order. The first one that applies is shown. */
 export const SEGMENT_STATUSES = defineStatusTable({
   replaced: ['ban', 'well', 'replaced'],
   down: ['cross', 'fail', 'down'],
@@ -33,11 +33,14 @@ export function segmentStatus(
   return state === 'catching up' ? SEGMENT_STATUSES['catching up'] : SEGMENT_STATUSES.well;
 }
 
-/** Whether a copy is out of reach because its machine is. */
+/**
+ * True if the status means that the segment is unreachable because its storage node is down or
+ * partitioned.
+ */
 export const isDownOrPartitioned = ({ name }: ComponentStatus): boolean =>
   name === 'down' || name === 'isolated';
 
-/** How a machine stands, with the copies on it. */
+/** Returns a node's status, taking into account whether any of its segments is catching up. */
 export const nodeStatusWithSegments = (view: ClusterView, node: NodeOrInstanceView): NodeStatus =>
   nodeStatus(
     node,

@@ -12,7 +12,10 @@ export type ServiceStatus = (typeof SERVICE_STATUSES)[keyof typeof SERVICE_STATU
 export const isControlPlaneUp = ({ control }: ClusterView): boolean =>
   control.state === 'available';
 
-/** How control plane, object store or restored volume stand; null for one that is not there. */
+/**
+ * Returns the status of the control plane, the S3 object store or the restored volume, or null if
+ * that service does not exist.
+ */
 export function serviceStatus(view: ClusterView, id: string): ServiceStatus | null {
   if (id === 'control')
     return isControlPlaneUp(view) ? SERVICE_STATUSES.well : SERVICE_STATUSES.down;

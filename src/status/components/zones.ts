@@ -2,7 +2,7 @@ import type { ClusterView, HostView, ZoneView } from '../../sim/aurora/view/view
 import { defineStatusTable } from './component-status.ts';
 import { isDownOrDestroyed } from './nodes.ts';
 
-/** The first that is true of a zone is how it stands. */
+/** The statuses of a zone, in priority order. The first one that applies is shown. */
 const ZONE_STATUSES = defineStatusTable({
   down: ['cross', 'fail', 'down'],
   restarting: ['catching', 'warn', 'restarting'],
@@ -19,7 +19,7 @@ export const findZoneView = ({ zones }: ClusterView, az: string | null): ZoneVie
 export const hostsInZone = ({ hosts }: ClusterView, az: string): readonly HostView[] =>
   hosts.filter((host) => host.az === az);
 
-/** How a zone stands: as all of its storage nodes do. */
+/** Returns a zone's status, derived from the states of its storage nodes. */
 export function zoneStatus(view: ClusterView, { az, state }: ZoneView): ZoneStatus {
   const zoneHosts = hostsInZone(view, az);
   if (state === 'down')
@@ -29,15 +29,18 @@ export function zoneStatus(view: ClusterView, { az, state }: ZoneView): ZoneStat
   return state === 'up' ? ZONE_STATUSES.well : ZONE_STATUSES[state];
 }
 
-/** Whether none of its storage nodes runs. */
+/** True if none of the zone's storage nodes is running. */
 export const isZoneDown = (view: ClusterView, az: string): boolean =>
   findZoneView(view, az)?.state === 'down';
 
-/** The zones of which that is true. */
+/** Returns the zones in which no storage node is running. */
 export const downZoneIds = ({ zones }: ClusterView): readonly ZoneView['az'][] =>
   zones.filter(({ state }) => state === 'down').map(({ az }) => az);
 
-/** The zone of an instance, if an outage there keeps the instance from starting. */
+/**
+ * Returns the instance's zone if an outage there prevents the instance from starting, and null
+ * otherwise.
+ */
 export function findOutageZone(
   { instances, zones }: ClusterView,
   id: string,

@@ -14,7 +14,7 @@ import {
 import { MUTATIONS_BY_IMPACT } from './impact.ts';
 import { SHRINK_FAILURES_EXPERIMENT } from './shrink-failures.ts';
 
-/** Searches in batches of some parts, as threads do. */
+/** Runs the search to completion in batches of `batchSize` seeds, as worker threads would. */
 function runSearch(rule: MutationName, batchSize: number): ViolationSearchResult {
   let search = FIND_VIOLATIONS_EXPERIMENT.initialResult({ rule });
   for (let from = 1; !FIND_VIOLATIONS_EXPERIMENT.canStopEarly?.(search); from += batchSize)

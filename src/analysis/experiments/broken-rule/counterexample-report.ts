@@ -7,7 +7,7 @@ export const BROKEN_RULE_CROSS_CHECK: CrossCheck = {
   says: 'This experiment produces a run, not a number, so there is no calculation to compare it with. The invariant checker verifies the same actions twice: with the rule broken, and with it in place.',
 };
 
-/** The story of a broken rule as plain data, for files and other programs. */
+/** Converts a counterexample to plain data for export to files and other programs. */
 export const buildCounterexampleReport = ({ broken, violation, lines, link }: Counterexample) => ({
   harm: describeViolationImpact(violation.invariant, violation.title),
   invariant: violation.invariant,

@@ -13,34 +13,40 @@ import {
   narrateRun,
 } from './narrated-run.ts';
 
-/** In which run it happened: with the rule broken, with it in place, or in both alike. */
+/**
+ * The run in which a step occurs: the run with the rule broken, the control run with the rule in
+ * place (`'whole'`), or both.
+ */
 type RunVariant = 'broken' | 'whole' | 'both';
 
-/** One sentence of the story, and where it can be seen. */
+/** One sentence of a counterexample's narrative, with the run and position that it describes. */
 export interface CounterexampleStep {
   readonly side: RunVariant;
   readonly kind: 'act' | 'event' | 'loss' | 'kept';
   readonly at: Position;
   readonly says: string;
-  /** Two or three words, for a flag; only acts have them. */
+  /** A label of two or three words for the timeline marker. Null unless the step is an act. */
   readonly flag: string | null;
   readonly isFault: boolean;
 }
 
-/** The same acts with a rule broken and with it in place. */
+/**
+ * A run that violates an invariant because a protocol rule is broken, paired with a control run of
+ * the same acts with the rule in place.
+ */
 export interface Counterexample {
   readonly broken: Run;
   readonly whole: Run;
   readonly violation: Violation;
-  /** In order of time. */
+  /** The steps in chronological order. */
   readonly lines: readonly CounterexampleStep[];
-  /** When the two first differ. */
+  /** The time at which the two runs first diverge. */
   readonly partedUs: Micros;
-  /** The link to the moment at which it shows, without the page's address. */
+  /** A link to the moment of the violation, without the base URL. */
   readonly link: string;
 }
 
-/** Events that are told of each run beside its acts. */
+/** The maximum number of key events to include for each `RunVariant`, in addition to the acts. */
 const MAX_KEY_EVENTS = 3;
 
 export function buildCounterexample(failure: FuzzFailure): Counterexample {
@@ -96,13 +102,13 @@ const outcomeStep = (
   isFault: side === 'broken',
 });
 
-/** What the checker has to say of the same acts with the rule in place. */
+/** Describes the invariant checker's result for the control run, in which the rule is in place. */
 function describeControlOutcome({ commits, violations: [violation] }: ScheduleOutcome): string {
   if (violation) return violation.says;
   return `${capitalize(spellCount(commits, 'transaction'))} committed, and every invariant holds.`;
 }
 
-/** What a story turns on, whatever was lost. */
+/** Kinds of key event that are relevant to any counterexample, whichever invariant was violated. */
 const DECISIVE_EVENT_KINDS: readonly NarratedKeyEvent['beat'][] = [
   'commit-returned',
   'recovery',
@@ -115,7 +121,10 @@ const DECISIVE_EVENT_KINDS: readonly NarratedKeyEvent['beat'][] = [
   'quorum',
 ];
 
-/** The beats that have most to do with what was lost, in either run or in both. */
+/**
+ * Returns steps for the key events most relevant to the violation, chosen separately among the
+ * events common to both runs and those unique to each.
+ */
 function keyEventSteps(
   broken: NarratedRun,
   control: NarratedRun,
@@ -151,7 +160,10 @@ function keyEventSteps(
   ];
 }
 
-/** One of each kind, the last; those about the same records, pages or machines first. */
+/**
+ * Returns up to `MAX_KEY_EVENTS` events with the highest relevance scores, at most one of each
+ * kind. Among events of the same kind and score, the latest wins.
+ */
 function selectMostRelevant(
   keyEvents: readonly NarratedKeyEvent[],
   evidence: Evidence,

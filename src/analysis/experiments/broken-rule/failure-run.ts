@@ -3,14 +3,17 @@ import { DEFAULT_RUN } from '../../../scenario/presets.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { FuzzFailure } from '../../../verify/fuzz/shrink.ts';
 
-/** A link keeps no more of what a run says of itself; whole rows may stand in a violation. */
+/**
+ * The maximum length of a scenario description in a link. A violation message can be longer,
+ * because it may quote entire rows.
+ */
 const MAX_DESCRIPTION_LENGTH = 160;
 const MAX_TITLE_LENGTH = 60;
 
 const failureTitle = ({ violation: { invariant, title } }: FuzzFailure): string =>
   `${invariant}: ${title}`;
 
-/** The run that a failure is, as something that can be opened. */
+/** Converts a fuzzer failure to a run that the app can open. */
 export function failureToRun(failure: FuzzFailure): Run {
   const { config, seed, interventions, endUs } = failure.schedule;
   const { id } = DEFAULT_RUN.scenario;
@@ -19,7 +22,7 @@ export function failureToRun(failure: FuzzFailure): Run {
   return { scenario: { id, title, says, config, lengthUs: endUs }, seed, interventions };
 }
 
-/** The link of a failure, at the moment that shows it. */
+/** Returns a link that opens the failing run at the moment of the violation. */
 export function encodeFailureLink(failure: FuzzFailure): string {
   const title = failureTitle(failure).slice(0, MAX_TITLE_LENGTH);
   const { at } = failure.violation;

@@ -1,3 +1,10 @@
+/**
+ * The broken-rule experiment shows why a protocol rule is needed by disabling it (a mutation) and
+ * finding a run that then violates an invariant. This file is the first phase, which fuzzes seeds
+ * until a few of them fail. `shrink-failures.ts` minimizes those failures and picks the shortest.
+ * `counterexample.ts` narrates it beside a control run with the rule in place, and `impact.ts`
+ * describes the consequence for clients.
+ */
 import type { StallReport } from '../../../scenario/links/stall-link.ts';
 import {
   ENGINE_VERSION,
@@ -14,14 +21,14 @@ import { STALL_VIOLATION_ID } from '../../../verify/stall-violation.ts';
 import type { Experiment } from '../experiment.ts';
 import { encodeFailureLink } from './failure-run.ts';
 
-/** A rule that is looked at while it is broken. */
+/** Selects the protocol rule to break. */
 export interface BrokenRuleSetup {
   readonly rule: MutationName;
-  /** That of the run on the page; without it today's. */
+  /** The engine version of the run that is open in the app. Defaults to the current version. */
   readonly engine?: EngineVersion;
 }
 
-/** What came of one seed. */
+/** The result of fuzzing one seed. */
 interface SeedOutcome {
   readonly seed: number;
   readonly events: number;
@@ -34,26 +41,33 @@ export interface ViolationSearchResult {
   readonly events: number;
   /** The first seeds that failed, in order. */
   readonly failed: readonly number[];
-  /** Events up to the end of the first of them. */
+  /** The total number of events simulated up to the end of the first failing run. */
   readonly eventsToFirstFailure: number;
   /** The first seed that was skipped because its run stopped making progress. */
   readonly stall?: StallReport;
 }
 
 const MAX_SEEDS = 100_000;
-/** Then it is given up. */
+/** The search gives up after simulating this many events in total. */
 const MAX_EVENTS = 5_000_000;
-/** So many failures are wanted, for the shortest of them, unless they take longer than the first did. */
+/**
+ * The number of failures to collect, so that the shortest can be chosen. The search stops sooner if
+ * finding the others takes more events than finding the first did.
+ */
 const TARGET_FAILURE_COUNT = 3;
 
-/** What a seed plays while a rule is broken, until an invariant fails that counts for this rule. */
+/**
+ * Returns the fuzz schedule for `seed` with `rule` broken. The run ends when an invariant that this
+ * rule protects is violated.
+ */
 export function scheduleWithBrokenRule(
   rule: MutationName,
   seed: number,
   engine = ENGINE_VERSION,
 ): FuzzSchedule {
   const profile = fuzzTargetForMutation(rule);
-  // Earlier engines fail with every rule in place: those before 4 in storage, those before 7 in typed sessions.
+  // Older engine versions fail even with every rule in place: before version 4 in storage, and
+  // before version 7 in interactive SQL sessions.
   const minEngine = USER_SESSION_PROFILES.some(({ id }) => id === profile.faults) ? 7 : 4;
   return scheduleForSeed(
     { ...profile, mutations: [rule], engine: supportedEngineVersion(Math.max(minEngine, engine)) },
@@ -70,7 +84,7 @@ const isSearchComplete = ({
   events >= MAX_EVENTS ||
   (failed.length > 0 && events >= 2 * eventsToFirstFailure);
 
-/** Looks for seeds that show what a rule is for. Each part is a seed. */
+/** Searches for seeds that violate an invariant when the rule is broken. Each job is one seed. */
 export const FIND_VIOLATIONS_EXPERIMENT: Experiment<
   BrokenRuleSetup,
   readonly SeedOutcome[],
@@ -84,7 +98,8 @@ export const FIND_VIOLATIONS_EXPERIMENT: Experiment<
     for (let seed = from; seed <= to && failed < TARGET_FAILURE_COUNT; seed++) {
       const schedule = scheduleWithBrokenRule(rule, seed, engine);
       const { events, violations } = runSchedule(schedule);
-      // A stall is a bug in the simulator, not a lesson about the rule: report it and keep searching.
+      // A stall is a bug in the simulator and not an effect of the broken rule, so report it and
+      // keep searching.
       const violation = violations.find(({ invariant }) => invariant === STALL_VIOLATION_ID);
       const stall = violation && {
         message: violation.says,
@@ -101,7 +116,10 @@ export const FIND_VIOLATIONS_EXPERIMENT: Experiment<
   canStopEarly: isSearchComplete,
 };
 
-/** Seeds that came along after there was enough do not count: so it does not matter how many come at once. */
+/**
+ * Adds one seed to the search result. Seeds that arrive after the search is complete are ignored,
+ * so the result does not depend on the batch size.
+ */
 function addSeedOutcome(
   search: ViolationSearchResult,
   outcome: SeedOutcome,

@@ -4,11 +4,11 @@ import {
 } from '../../../sim/aurora/settings/mutation-list.ts';
 import { fuzzTargetForMutation } from '../../../verify/fuzz/mutation-targets.ts';
 
-/** What comes of a broken invariant, by what a client has of it. */
+/** A group of invariants whose violations have a similar effect on clients. */
 interface ImpactCategory {
-  /** What broken rules do that lead to it, as a heading. */
+  /** The heading under which the UI lists the broken rules that have this effect. */
   readonly title: string;
-  /** What happened, by invariant. */
+  /** A plain-language description of each violation, keyed by invariant ID. */
   readonly descriptions: Readonly<Record<string, string>>;
 }
 
@@ -51,13 +51,16 @@ const IMPACT_CATEGORIES: readonly ImpactCategory[] = [
   },
 ];
 
-/** What it means that an invariant does not hold; as it is called where nobody has put it otherwise. */
+/**
+ * Returns a plain-language description of an invariant violation, falling back to the invariant's
+ * title.
+ */
 export const describeViolationImpact = (invariant: string, title: string): string =>
   IMPACT_CATEGORIES.map(({ descriptions }) => descriptions[invariant]).find(
     (description) => description !== undefined,
   ) ?? `Invariant violated: ${title}.`;
 
-/** Every rule that can be broken, by what comes of that. */
+/** Every protocol rule that can be broken, grouped by the effect on clients. */
 export const MUTATIONS_BY_IMPACT: readonly {
   readonly title: string;
   readonly rules: readonly ProtocolMutation[];

@@ -14,26 +14,34 @@ import { groupOf } from '../../../sim/database/pages/layout.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
 import type { Micros, Position } from '../../../sim/engine/time.ts';
 
-/** Something worth stopping at, in the product's own words. */
+/** The narration of a key event, such as a commit or a failover, with its position in the run. */
 export interface NarratedKeyEvent extends NarrationLine {
   readonly at: Position;
 }
 
-/** What an event was, to be compared with that of another run. */
+/**
+ * A summary of a simulation event, used to compare it with the corresponding event of another run.
+ */
 interface EventFingerprint {
   readonly atUs: Micros;
   readonly fingerprint: string;
 }
 
-/** A run as it is told. */
+/** The narration of a run, plus the data needed to compare it with another run. */
 export interface NarratedRun {
   readonly keyEvents: readonly NarratedKeyEvent[];
   readonly events: readonly EventFingerprint[];
-  /** Who was the writer from when on. */
+  /**
+   * Each instance that acted as the writer and the time at which it took over, in chronological
+   * order.
+   */
   readonly writers: readonly { readonly fromUs: Micros; readonly id: ActorId }[];
 }
 
-/** Plays a run and tells its beats, those that come several times for one step forward left out. */
+/**
+ * Simulates a run until `untilUs` and narrates its key events. Omits minor events, which repeat
+ * several times for a single step of progress.
+ */
 export function narrateRun(run: Run, untilUs: Micros): NarratedRun {
   const { config } = run.scenario;
   const hostOf = (segment: SegmentId): HostId => hostOfSegment(config.hostsPerZone, segment);
@@ -59,7 +67,7 @@ export function narrateRun(run: Run, untilUs: Micros): NarratedRun {
   return { keyEvents, events, writers };
 }
 
-/** Whoever has the volume open for writing from this event on. */
+/** Returns the instance that opened the volume for writing in this event, or null if none did. */
 function newWriterIn({ notes }: AuroraEvent): ActorId | null {
   const all = notes;
   return all.find((note) => note.type === 'volume-opened')?.instance ?? null;
@@ -68,7 +76,10 @@ function newWriterIn({ notes }: AuroraEvent): ActorId | null {
 const fingerprintOf = ({ envelope, notes, sent }: AuroraEvent): string =>
   JSON.stringify([envelope.to, envelope.type, notes, sent.map(({ to, type }) => [to, type])]);
 
-/** When two runs first differ; null when they do not, as far as they were played. */
+/**
+ * Returns the time of the first event at which two runs differ, or null if `b` matches all of the
+ * events of `a`.
+ */
 export function findDivergenceUs(a: NarratedRun, b: NarratedRun): Micros | null {
   const index = a.events.findIndex(({ atUs, fingerprint }, i) => {
     const other = b.events[i];

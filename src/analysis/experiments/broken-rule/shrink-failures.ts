@@ -5,11 +5,14 @@ import { buildCounterexample, type Counterexample } from './counterexample.ts';
 import { type BrokenRuleSetup, scheduleWithBrokenRule } from './find-violations.ts';
 
 export interface ShrinkFailuresSetup extends BrokenRuleSetup {
-  /** Seeds that failed. */
+  /** The failing seeds that the search found. */
   readonly seeds: readonly number[];
 }
 
-/** Makes failures smaller, each by itself, and tells the shortest. Each part is a seed that failed. */
+/**
+ * Shrinks each failure independently and returns the shortest counterexample. Each job is one
+ * failing seed.
+ */
 export const SHRINK_FAILURES_EXPERIMENT: Experiment<
   ShrinkFailuresSetup,
   readonly Counterexample[],
@@ -31,7 +34,7 @@ export const SHRINK_FAILURES_EXPERIMENT: Experiment<
     ),
 };
 
-/** Fewest acts, then fewest events. */
+/** True if `a` has fewer acts than `b`, or the same number of acts and fewer events. */
 function isShorter(a: Counterexample, b: Counterexample): boolean {
   const extraActs = a.broken.interventions.length - b.broken.interventions.length;
   return extraActs < 0 || (extraActs === 0 && a.violation.count < b.violation.count);

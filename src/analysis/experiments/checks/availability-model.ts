@@ -1,22 +1,30 @@
 import { HOP_DELAYS } from './latency-model.ts';
 
 /**
- * How much of the time writes are possible, by counting copies: no messages, epochs or timers, and dice of its own. A
- * missing copy is replaced as soon as it is noticed, its group has a read quorum and its zone a free node.
+ * The parameters of a Monte Carlo model of write availability. The model only counts reachable
+ * segments: it has no messages, epochs or timers, and uses its own random number generator. A
+ * missing segment is replaced as soon as the failure is detected, its group has a read quorum and
+ * its zone has a free node.
  */
 export interface AvailabilityModelParams {
   readonly rule: keyof typeof QUORUM_RULES;
   readonly groups: number;
   readonly hostsPerZone: number;
   readonly durationMs: number;
-  /** Each fails once in so long; 0 for never. */
+  /**
+   * The mean time between failures of each node. Zero means that nodes never fail; the same applies
+   * to `zoneMtbfMs`.
+   */
   readonly nodeMtbfMs: number;
   readonly zoneMtbfMs: number;
   readonly losesDisk: boolean;
   readonly writesPerSecond: number;
 }
 
-/** Places 0 and 1 are in the first zone, and so on. With tails, the even ones are full. */
+/**
+ * Slots 0 and 1 are in the first zone, 2 and 3 in the second, and so on. Under `'full-tail'`, the
+ * even slots hold the full segments.
+ */
 const ALL_SLOTS = [0, 1, 2, 3, 4, 5];
 const QUORUM_RULES = {
   '4/6': { slots: ALL_SLOTS, write: 4 },
@@ -30,11 +38,14 @@ const QUORUM_RULES = {
 const DOWN_MS = 500;
 const RESTART_MS = 50;
 const DETECTION_MS = 10;
-/** The bytes, and a trip for each of 16 parts, for the order, for the log and for the new membership. */
+/**
+ * The time to replace a segment: 8 ms of data transfer plus 19 round trips (one for each of 16
+ * chunks, and one each for the repair request, the log and the membership change).
+ */
 const SEGMENT_COPY_MS = 8 + (19 * HOP_DELAYS.crossZoneRtt.meanUs) / 1_000;
 const NEVER = Number.POSITIVE_INFINITY;
 
-/** Between 0 and 1, without either. */
+/** Returns a random number strictly between 0 and 1. */
 type Rng = () => number;
 
 interface StorageNode {
@@ -50,7 +61,7 @@ interface Segment {
   repair: { readonly node: StorageNode; readonly doneMs: number } | null;
 }
 
-/** One run. */
+/** Simulates one run of the model. */
 class AvailabilityModel {
   readonly #params: AvailabilityModelParams;
   readonly #rng: Rng;
@@ -142,7 +153,8 @@ class AvailabilityModel {
       segment.repair = null;
       return;
     }
-    // A lost machine is reported; one that is only down is missed when its group is written to.
+    // A destroyed node is reported immediately. A node that is merely down is detected on the next
+    // write to its group.
     const idleMs = (1_000 * this.#params.groups) / this.#params.writesPerSecond;
     segment.detectedMs ??=
       DETECTION_MS + (segment.isDestroyed ? this.#nowMs : this.#sampleNextMs(idleMs));
@@ -160,7 +172,10 @@ class AvailabilityModel {
   }
 }
 
-/** The mean of so many runs, and by how much one run usually differs from it. */
+/**
+ * Returns the mean and the standard deviation, over `runs` runs, of the fraction of time in which
+ * writes are possible.
+ */
 export function estimateWriteAvailability(params: AvailabilityModelParams, runs: number) {
   let state = 20_170_514;
   const rng: Rng = () => {

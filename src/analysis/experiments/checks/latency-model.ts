@@ -1,15 +1,15 @@
 /**
- * Arithmetic with lengths of time that vary, for calculations that check the simulation. It imports nothing: the hops
- * are written down once more, from `docs/model.md`.
+ * Arithmetic on random delays, for the calculations that cross-check the simulation. To stay
+ * independent, this file imports nothing and repeats the hop latencies from `docs/model.md`.
  */
 
-/** A log-normal length of time. */
+/** A log-normally distributed delay. */
 export interface LogNormalDelay {
   readonly meanUs: number;
   readonly variance: number;
 }
 
-/** The chance that something is over after so long. */
+/** Returns the probability that a delay is at most `us` microseconds. */
 type DelayCdf = (us: number) => number;
 
 const Z99 = 2.326;
@@ -20,7 +20,7 @@ function fitLogNormal(medianUs: number, p99Us: number): LogNormalDelay {
   return { meanUs, variance: meanUs ** 2 * Math.expm1(logVariance) };
 }
 
-/** So many of them, one after another. */
+/** Returns the sum of `count` independent, identically distributed delays. */
 export const repeatDelay = (
   count: number,
   { meanUs, variance }: LogNormalDelay,
@@ -29,13 +29,13 @@ export const repeatDelay = (
   variance: count * variance,
 });
 
-/** One, then the other: taken to be log-normal again. */
+/** Returns the sum of two independent delays, approximated as another log-normal. */
 export const sumDelays = (a: LogNormalDelay, b: LogNormalDelay): LogNormalDelay => ({
   meanUs: a.meanUs + b.meanUs,
   variance: a.variance + b.variance,
 });
 
-/** Trips are there and back. */
+/** The delay of each kind of hop. The network entries are round-trip times. */
 export const HOP_DELAYS = {
   build: fitLogNormal(50, 150),
   sameZoneRtt: repeatDelay(2, fitLogNormal(120, 350)),
@@ -51,12 +51,15 @@ export function delayCdf({ meanUs, variance }: LogNormalDelay): DelayCdf {
   const logVariance = Math.log1p(variance / meanUs ** 2);
   return (us) => {
     const z = (Math.log(us / meanUs) + logVariance / 2) / Math.sqrt(logVariance);
-    // The normal distribution, to three digits.
+    // A logistic approximation of the normal CDF, accurate to three digits.
     return 1 / (1 + Math.exp(-1.5976 * z - 0.070566 * z ** 3));
   };
 }
 
-/** Four of six, where the two in the same zone are the quickest: two of the four that are far. */
+/**
+ * Returns the CDF of the time to reach a write quorum (4 of 6). Assumes that the two segments in
+ * the writer's zone acknowledge first, so the quorum needs two of the four cross-zone acks.
+ */
 export function writeQuorumCdf(crossZone: LogNormalDelay): DelayCdf {
   const cdf = delayCdf(crossZone);
   return (us) => 1 - (1 - cdf(us)) ** 4 - 4 * cdf(us) * (1 - cdf(us)) ** 3;
@@ -64,7 +67,7 @@ export function writeQuorumCdf(crossZone: LogNormalDelay): DelayCdf {
 
 const INTEGRATION_STEP_US = 10;
 
-/** How long the slowest of so many takes on average. */
+/** Returns the expected maximum of `count` independent delays with the given CDF. */
 export function expectedMaxDelayUs(count: number, cdf: DelayCdf): number {
   let sumUs = 0;
   for (let us = INTEGRATION_STEP_US / 2, survival = 1; survival > 1e-5; us += INTEGRATION_STEP_US) {

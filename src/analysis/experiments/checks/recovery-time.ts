@@ -9,29 +9,36 @@ import {
 
 const UNDO_PAGES_PER_GROUP = 3;
 
-/** Six exchanges in a row, each as long as its slowest answer. The log does not come into it. */
+/**
+ * Estimates Aurora's crash recovery time as six sequential exchanges, each as long as its slowest
+ * response. The length of the redo log has no effect.
+ */
 export function estimateAuroraRecoveryUs(groups: number, hostsPerZone: number): number {
   const { crossZoneRtt, sameZoneRtt, pageRead } = HOP_DELAYS;
   const epochAndRangeUs = 2 * crossZoneRtt.meanUs;
   const pollUs = expectedMaxDelayUs(4 * groups, delayCdf(crossZoneRtt));
   const truncateUs = expectedMaxDelayUs(groups, writeQuorumCdf(crossZoneRtt));
   const catalogUs = sameZoneRtt.meanUs + pageRead.meanUs;
-  // Of a group's two copies in the writer's zone the first is asked, and a disk reads one page at a time.
+  // The writer reads from the first of each group's two segments in its zone, and a disk serves one
+  // page at a time.
   const disks = Math.min(groups, hostsPerZone / 2);
   const queue = repeatDelay((UNDO_PAGES_PER_GROUP * groups) / disks, pageRead);
   const undoUs = expectedMaxDelayUs(disks, delayCdf(sumDelays(sameZoneRtt, queue)));
   return epochAndRangeUs + pollUs + truncateUs + catalogUs + undoUs;
 }
 
-/** Of a volume that does 30,000 a second. */
+/** The time per I/O on a volume with 30,000 IOPS. */
 const IO_US = 1e6 / 30_000;
-/** The load changes 120 rows, six to a page. */
+/** The workload updates 120 rows, stored six to a page. */
 const LEAF_PAGES = 20;
-/** Undo, the change itself, and the commit. */
+/** One redo record each for the undo entry, the row change and the commit. */
 const RECORDS_PER_TRANSACTION = 3;
 const REPLAY_BATCH_RECORDS = 64;
 
-/** Read the log, apply each record to its page, read undo, and write back what has changed. */
+/**
+ * Estimates MySQL's crash recovery time: it reads the log, applies each record to its page, reads
+ * the undo pages and flushes the dirty pages.
+ */
 export function estimateMysqlRecoveryUs(groups: number, transactions: number): number {
   const { blockVolume, applyRecord } = HOP_DELAYS;
   const mirrored = repeatDelay(2, blockVolume);
@@ -39,7 +46,7 @@ export function estimateMysqlRecoveryUs(groups: number, transactions: number): n
   const dirtyPages = LEAF_PAGES + Math.min(LEAF_PAGES, UNDO_PAGES_PER_GROUP * groups);
   const readUs = (pages: number): number =>
     Math.max(pages * IO_US, expectedMaxDelayUs(pages, delayCdf(blockVolume)));
-  // Each run of records waits for the pages that no run before it has touched.
+  // Each batch of records waits only for the pages that no earlier batch has read.
   const untouchedFraction =
     (1 - 1 / LEAF_PAGES) ** (REPLAY_BATCH_RECORDS / RECORDS_PER_TRANSACTION);
   let pagesUs = 0;
@@ -47,7 +54,7 @@ export function estimateMysqlRecoveryUs(groups: number, transactions: number): n
     pagesUs += readUs(unread * (1 - untouchedFraction));
   const logAndCatalogUs = 2 * blockVolume.meanUs;
   const undoUs = readUs(UNDO_PAGES_PER_GROUP * groups - (dirtyPages - LEAF_PAGES));
-  // The double-write, each page in its place, the checkpoint.
+  // The flush consists of the doublewrite, an in-place write of each page, and the checkpoint.
   const writeUs =
     2 * mirrored.meanUs + dirtyPages * IO_US + expectedMaxDelayUs(dirtyPages, delayCdf(mirrored));
   return logAndCatalogUs + pagesUs + records * applyRecord.meanUs + undoUs + writeUs;

@@ -1,11 +1,14 @@
 import { expectedMaxDelayUs, HOP_DELAYS, sumDelays, writeQuorumCdf } from './latency-model.ts';
 
-/** Statements a second on the 32 vCPUs of an r3.8xlarge (SIGMOD'17 §6.1.1). */
+/** Statements per second on the 32 vCPUs of an r3.8xlarge (SIGMOD'17 §6.1.1). */
 export const R3_8XLARGE_BENCHMARK = { vcpus: 32, reads: 600_000, writes: 121_000 } as const;
 /** From SIGMOD'17 Table 1. */
 const BATCHES_PER_SECOND = 2_408;
 
-/** Statements a second that processors allow, and clients who each wait for an answer before they ask again. */
+/**
+ * Returns two upper bounds on statements per second: one from CPU capacity, and one from
+ * closed-loop clients that each wait for a response before sending the next statement.
+ */
 export function throughputBounds(load: 'reads' | 'writes', vcpus: number, connections: number) {
   const { clientRtt, build, crossZoneRtt, persist } = HOP_DELAYS;
   const meanBatchWaitUs = 1e6 / BATCHES_PER_SECOND / 2;

@@ -1,22 +1,22 @@
 import { formatNumber } from '../../../text/format.ts';
 import type { CrossCheck } from '../checks/cross-check.ts';
 
-/** A figure of SIGMOD'17. */
+/** A value from the SIGMOD'17 paper. */
 export interface PublishedValue {
   readonly value: number;
-  /** The paper has no number for it: it follows from what its text says. */
+  /** True if the value is derived from the paper's text rather than stated in it. */
   readonly isDerived: boolean;
 }
 
 export interface CurvePoint {
   readonly x: number;
-  /** The mean of all seeds, the least and the most. */
+  /** The mean over all seeds. `min` and `max` give the range. */
   readonly simulated: number;
   readonly least: number;
   readonly most: number;
   readonly calculated: number;
   readonly published: PublishedValue | null;
-  /** What makes it so much. */
+  /** An explanation of the value, shown to the user. */
   readonly why: string;
 }
 
@@ -25,7 +25,7 @@ export interface Curve {
   readonly points: readonly CurvePoint[];
 }
 
-/** How a figure changes with one setting. */
+/** The result of a sweep: how a metric changes with one setting. */
 export interface CurvesReport {
   /** The result in one sentence. */
   readonly answer: string;
@@ -34,11 +34,10 @@ export interface CurvesReport {
   /** The inputs and assumptions. */
   readonly basis: string;
   readonly check: CrossCheck;
-  /** What is counted along the bottom, and what upwards. */
   /** Units as they appear in exported column headings, which must not change. */
   readonly xUnit: string;
   readonly yUnit: string;
-  /** The same units as they are displayed. */
+  /** The axis units as they are displayed in the UI. */
   readonly xLabel: string;
   readonly yLabel: string;
   readonly scale: 'linear' | 'log';
@@ -64,7 +63,10 @@ export function curveEndpoints({ name, points }: Curve): readonly [CurvePoint, C
   return [first, last];
 }
 
-/** Judges by the point that is furthest from its calculation. */
+/**
+ * Compares simulated points with their calculated values. The verdict depends on the point with the
+ * largest relative error.
+ */
 export function crossCheckCurves(
   curves: readonly Curve[],
   methodText: string,

@@ -2,7 +2,10 @@ import { parseExperimentQuery } from '../experiment-query.ts';
 import type { CurvesReport } from './curves-report.ts';
 import type { SweepExperiment } from './sweep.ts';
 
-/** The answer to settings as they stand in a link, without threads. */
+/**
+ * Runs a sweep on the current thread and returns its report. `settings` uses the query syntax of
+ * links, such as `seeds=1`.
+ */
 export function runSweep(sweep: SweepExperiment, settings: string): CurvesReport {
   const params = sweep.parseSettings(parseExperimentQuery(`?${settings}`).settings);
   const report = sweep.report(params, sweep.runBatch(params, 1, sweep.jobCount(params)));

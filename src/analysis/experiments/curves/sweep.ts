@@ -1,14 +1,20 @@
+/**
+ * A sweep is an experiment that measures one metric at several values of one setting, repeating
+ * each measurement on several seeds. `defineSweep` builds an `Experiment` from the points, a
+ * measurement function and a report function. `curves-report.ts` defines the report, which puts
+ * each simulated point beside a calculated value and, where there is one, the value from SIGMOD'17.
+ */
 import type { Experiment } from '../experiment.ts';
 import type { CurvesReport } from './curves-report.ts';
 
 type SettingValues = readonly [string, ...string[]];
 
-/** Each setting with its values as they stand in a link, the usual one first. */
+/** The allowed values of each setting, as written in a link. The first value is the default. */
 type SweepChoices = Readonly<Record<string, SettingValues>> & { readonly seeds: SettingValues };
 
 export type SweepParams<C extends SweepChoices> = { readonly [Name in keyof C]: C[Name][number] };
 
-/** What was measured at one point, seed by seed. */
+/** The measurements at one point of a sweep, one per seed. */
 export interface PointMeasurements<Measured> {
   readonly x: number;
   readonly runs: readonly Measured[];
@@ -25,13 +31,19 @@ interface SweepDefinition<C extends SweepChoices, Measured> {
 type SweepSettings = Readonly<Record<string, string>>;
 export type SweepMeasurements = readonly { readonly x: number; readonly measured: unknown }[];
 
-/** An experiment that measures the same at a few values of one setting. Each part is one point on one seed. */
+/**
+ * An experiment that takes the same measurement at several values of one setting. Each job is one
+ * point on one seed.
+ */
 export interface SweepExperiment
   extends Experiment<SweepSettings, SweepMeasurements, SweepMeasurements> {
   readonly choices: SweepChoices;
-  /** Settings of a link. What is no value of theirs is as usual. */
+  /**
+   * Parses the settings of an experiment query. Missing or invalid values fall back to their
+   * defaults.
+   */
   parseSettings(settings: ReadonlyMap<string, string>): SweepSettings;
-  /** Null until each point has been measured. */
+  /** Returns null until every point has at least one measurement. */
   report(params: SweepSettings, runs: SweepMeasurements): CurvesReport | null;
 }
 
@@ -52,7 +64,8 @@ export function defineSweep<C extends SweepChoices, Measured>(
         ]),
       ),
     jobCount,
-    // All points on one seed before any on the next: the first answer comes soon.
+    // Measure all points on one seed before moving to the next seed, so that the first report is
+    // available early.
     runBatch: (params: SweepParams<C>, from, to) =>
       Array.from({ length: Number(params.seeds) }, (_, i) => i + 1)
         .flatMap((seed) => definition.points(params).map((x) => ({ x, seed })))

@@ -1,9 +1,9 @@
 /**
- * A small fleet without any short cut: every state that its zones and every copy of every group can be in, each by
- * itself. Shares no code with the chain.
+ * A brute-force reference solution for a small fleet, which enumerates every combined state of its
+ * zones and segments. It shares no code with the Markov chain that it checks.
  */
 interface SmallFleet {
-  /** Zone of each copy of a group. */
+  /** The zone of each segment in a group. */
   readonly zoneOf: readonly number[];
   readonly write: number;
   readonly groups: number;
@@ -19,7 +19,10 @@ interface AnnualRates {
 const totalProbability = (distribution: Float64Array): number =>
   distribution.reduce((sum, probability) => sum + probability, 0);
 
-/** How often a year something more is lost in a small fleet, how often it comes to it, and the chance within a year. */
+/**
+ * Returns the number of losses per year (`timesPerYear`), the reciprocal of the mean time to the
+ * first loss (`perYear`), and the probability of a loss within one year (`chance`).
+ */
 export function solveByEnumeration(
   { zoneOf, write, groups }: SmallFleet,
   loss: 'writes' | 'reads' | 'data',
@@ -73,7 +76,7 @@ export function solveByEnumeration(
     }
     return next;
   };
-  // Long enough to forget how it began.
+  // Iterate long enough to converge to the stationary distribution.
   let distribution = new Float64Array(size);
   distribution[0] = 1;
   const minRepairRate = Math.min(rates.zoneBackPerYear, rates.repairPerYear);
@@ -88,7 +91,8 @@ export function solveByEnumeration(
       row.map(([to, rate]) => (isNewLoss(from, to) ? distribution[from]! * rate : 0)),
     )
     .reduce((sum, rate) => sum + rate, 0);
-  // A year in parts, each of so many steps, each at a moment of its own (uniformisation).
+  // Compute the survival probability by uniformization, splitting the year into intervals with a
+  // Poisson-distributed number of steps each.
   const isHealthy = Array.from({ length: size }, (_, state) => !lostIn(state).includes(true));
   const parts = Math.ceil(maxRate / 100);
   let surviving = new Float64Array(size);
@@ -104,7 +108,8 @@ export function solveByEnumeration(
     surviving = after;
   }
   const chance = 1 - totalProbability(surviving);
-  // The mean time until it comes to it. In the end the rest shrinks by the same part in each step.
+  // Compute the mean time to the first loss. The survival probability eventually decays by a
+  // constant factor per step, so its tail is summed as a geometric series.
   let rest = new Float64Array(size);
   rest[0] = 1;
   let years = 0;

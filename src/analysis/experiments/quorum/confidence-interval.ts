@@ -10,17 +10,23 @@ import { type LossKind, mapLossKinds } from './group-model.ts';
 import type { QuorumSamples } from './quorum-experiment.ts';
 import { emptyObservations, type GroupObservations, mergeObservations } from './simulation.ts';
 
-/** How often a year it comes to a loss, by simulation: the true number lies between these 95 times in 100. */
+/** A simulated loss rate per year, with its 95% confidence interval. */
 export interface ConfidenceInterval {
   readonly value: number;
   readonly low: number;
   readonly high: number;
 }
 
-/** Samples that differ by more have seen too little to be trusted even with that. */
+/**
+ * An estimate with a larger relative margin rests on too few observations for even its interval to
+ * be trusted.
+ */
 const MAX_RELATIVE_ERROR = 0.5;
 
-/** How often a fleet loses what, as simulated; null for what was not seen often enough. */
+/**
+ * Returns the fleet's simulated annual rate for each kind of loss, or null for a kind that was
+ * observed too rarely.
+ */
 export function lossRateConfidenceIntervals(
   rule: QuorumRuleId,
   samples: QuorumSamples,
@@ -36,7 +42,7 @@ export function lossRateConfidenceIntervals(
     if (observations.length < SAMPLE_COUNT || observations.some(({ years }) => years === 0))
       return null;
     const value = perYear(all);
-    // How much it would change without one of the samples (jackknife).
+    // Estimate the standard error by leaving out one sample at a time (jackknife).
     const estimates = leaveOneOut.map(perYear);
     const mean = estimates.reduce((sum, estimate) => sum + estimate, 0) / SAMPLE_COUNT;
     const squares = estimates.reduce(
@@ -50,7 +56,7 @@ export function lossRateConfidenceIntervals(
   });
 }
 
-/** All samples together, and all but each. */
+/** Returns the sum of all samples, and for each sample the sum of all the others. */
 function jackknifeSums(
   rule: QuorumRuleId,
   observations: readonly GroupObservations[],

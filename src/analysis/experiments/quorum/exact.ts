@@ -12,15 +12,21 @@ import { type LossKind, mapLossKinds } from './group-model.ts';
 import { type FailureMarkovChain, markovChainForRule } from './markov-chain.ts';
 import { stationaryDistribution, type TransitionRateMatrix } from './stationary.ts';
 
-/** What a fleet has to expect of one loss. */
+/** A fleet's risk of one kind of loss. */
 export interface LossRisk extends LossFrequency {
-  /** How often a year it comes to it. What follows before all is well again counts with it. */
+  /**
+   * The annual rate of first losses. Further losses that occur before the fleet has fully recovered
+   * are not counted separately.
+   */
   readonly perYear: number;
-  /** That it happens within a year at all. */
+  /** The probability of at least one loss within a year. */
   readonly chance: number;
 }
 
-/** What a fleet has to expect under a rule, from the Markov chain of its groups. */
+/**
+ * Calculates a fleet's risk of each kind of loss under a quorum rule, from the Markov chain of one
+ * protection group.
+ */
 export function calculateLossRisks(
   rule: QuorumRuleId,
   failures: MeanFailureTimes,

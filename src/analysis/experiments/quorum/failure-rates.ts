@@ -1,19 +1,22 @@
 import { type Micros, seconds } from '../../../sim/engine/time.ts';
 
-/** What fails, and how long it takes to come back. Each length of time is a mean of exponential ones. */
+/** The mean times to failure and to recovery. Each time is exponentially distributed. */
 export interface MeanFailureTimes {
-  /** Between two failures of one node that destroy the copy of a group on it. */
+  /** The mean time between failures of one node. A failure destroys the segment on that node. */
   readonly nodeEveryUs: Micros;
-  /** Between two failures of one zone. Its copies are out of reach, and keep what they have. */
+  /**
+   * The mean time between outages of one zone. An outage makes the zone's segments unreachable but
+   * preserves their data.
+   */
   readonly zoneEveryUs: Micros;
   readonly zoneDownUs: Micros;
-  /** Until a destroyed copy is there again, on another node. */
+  /** The mean time to rebuild a destroyed segment on another node. */
   readonly repairUs: Micros;
 }
 
 export const YEAR_US = seconds(365.25 * 24 * 3600);
 
-/** The same as rates, each for one node, zone or copy. */
+/** `MeanFailureTimes` expressed as annual rates per node, zone or segment. */
 export interface AnnualFailureRates {
   readonly nodePerYear: number;
   readonly zonePerYear: number;

@@ -1,27 +1,37 @@
 import type { AnnualFailureRates } from './failure-rates.ts';
 import { stationaryDistribution, type TransitionRateMatrix } from './stationary.ts';
 
-/** What is known of one group while so many of its zones are down, from none on. */
+/**
+ * Loss statistics of one protection group while a given number of zones is down. Arrays of these
+ * are indexed by that number.
+ */
 export interface GroupLossExposure {
-  /** Share of all time that it is so, with nothing lost. */
+  /** The fraction of total time with this many zones down and no loss. */
   readonly well: number;
-  /** How often a year a node then fails, and something is lost by it. */
+  /** The number of losses per year caused by a node failure while this many zones are down. */
   readonly byNodePerYear: number;
-  /** How often a year another zone then fails, and something is lost by it. */
+  /**
+   * The number of losses per year caused by another zone failing while this many zones are down.
+   */
   readonly byZonePerYear: number;
-  /** Share of all time that it is so, and something is lost. */
+  /** The fraction of total time with this many zones down and the loss in effect. */
   readonly lost: number;
 }
 
-/** Every single loss. */
+/** The frequency and duration of losses, counting each one even if it overlaps an earlier loss. */
 export interface LossFrequency {
-  /** How many times a year something more is lost. Groups that one zone takes at once count once. */
+  /**
+   * The number of losses per year. A zone outage that affects many groups at once counts as one
+   * loss.
+   */
   readonly timesPerYear: number;
-  /** For how long a group that is struck has lost it, about. */
+  /** The approximate duration of a loss for an affected group. */
   readonly lastsYears: number;
 }
 
-/** Counts every loss of a fleet whose groups are like this one. */
+/**
+ * Scales the exposures of one group to the loss frequency of a fleet of `groups` identical groups.
+ */
 export function fleetLossFrequency(
   exposures: readonly GroupLossExposure[],
   rates: AnnualFailureRates,
@@ -31,7 +41,8 @@ export function fleetLossFrequency(
   const distribution = zonesDownDistribution(zones, rates);
   let timesPerYear = 0;
   let lostYears = 0;
-  // Those that the last zone took, and those that a node takes now, are lost with so many zones down.
+  // Each iteration counts the losses that begin with `down` zones down: those caused by the latest
+  // zone failure (carried over from the previous iteration) and those caused by a node failure.
   let fleetLossRate = 0;
   let groupLossRate = 0;
   for (const [down, { lost, byNodePerYear, byZonePerYear }] of exposures.entries()) {
@@ -47,11 +58,12 @@ export function fleetLossFrequency(
 }
 
 /**
- * What a fleet goes through until something is lost in it: from so many zones down to so many, a year. The last state
- * is the loss, and nothing leads away from it.
+ * Builds the annual transition rates of the fleet's Markov chain. State i has i zones down and no
+ * loss; the last state is the loss, and is absorbing.
  *
- * Groups share their zones; while the same number of zones is down, each goes its own way. That they also share for how
- * long it has been so is neglected. Losses that long outages bring in numbers are spread out by it, so it errs towards too often.
+ * The groups share their zones, and are treated as independent given the number of zones that are
+ * down. This ignores that they also share the duration of an outage, so losses that would cluster
+ * in long outages are spread out, and the result errs toward too many losses.
  */
 export function buildFleetRateMatrix(
   exposures: readonly GroupLossExposure[],
@@ -72,7 +84,10 @@ export function buildFleetRateMatrix(
   return [...matrix, new Float64Array(lossState + 1)];
 }
 
-/** How often a year it would come to a loss if all were well again at once. */
+/**
+ * Returns the annual loss rate, assuming that the fleet becomes fully healthy immediately after
+ * each loss.
+ */
 export function firstLossRatePerYear(matrix: TransitionRateMatrix): number {
   const losses = matrix.slice(0, -1).map((row) => row.at(-1) ?? 0);
   const distribution = stationaryDistribution(
@@ -85,11 +100,11 @@ export function firstLossRatePerYear(matrix: TransitionRateMatrix): number {
   return losses.reduce((sum, loss, down) => sum + loss * (distribution[down] ?? 0), 0);
 }
 
-/** A part of a whole that may be nothing, and is not to exceed it by rounding or by chance. */
+/** Divides, but returns 0 if the numerator is 0, even when the denominator is also 0. */
 const safeDivide = (numerator: number, denominator: number): number =>
   numerator === 0 ? 0 : numerator / denominator;
 
-/** How much of the time so many zones are down. */
+/** Returns the fraction of time for which 0, 1, 2, … zones are down. */
 function zonesDownDistribution(
   zones: number,
   { zonePerYear, zoneBackPerYear }: AnnualFailureRates,
@@ -107,7 +122,10 @@ const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b
 
 const probabilityOfEither = (a: number, b: number): number => a + b * (1 - a);
 
-/** The chance that something of this chance happens to one of so many. Small ones keep their digits. */
+/**
+ * Returns the probability that at least one of `count` independent events occurs. Unlike 1 − (1 −
+ * p)^n, this keeps its precision for tiny probabilities.
+ */
 function probabilityOfAny(count: number, probability: number): number {
   let result = 0;
   let power = Math.min(1, probability);
@@ -118,12 +136,13 @@ function probabilityOfAny(count: number, probability: number): number {
   return result;
 }
 
-/** Steps in which nothing happens but for one time in a thousand million. */
+/** The maximum probability of any transition within the initial time step. */
 const MAX_STEP_PROBABILITY = 1e-9;
 
 /**
- * The chance to have come from all being well to a loss within a year: the step of a moment, doubled until it is
- * a year. What stays is what does not go, so that nothing small is ever a difference.
+ * Returns the probability that a healthy fleet suffers a loss within one year. Starts from the
+ * transition matrix of a tiny time step and squares it until the step is a year long. The diagonal
+ * is derived from the other entries, so that no small probability is computed by subtraction.
  */
 export function lossProbabilityWithinYear(matrix: TransitionRateMatrix): number {
   const rows = matrix.map((row) => [...row]);
@@ -133,7 +152,7 @@ export function lossProbabilityWithinYear(matrix: TransitionRateMatrix): number 
   for (; maxRate * years > MAX_STEP_PROBABILITY; years /= 2) doublings++;
   let step = rows.map((row) => row.map((rate) => rate * years));
   for (; doublings > 0; doublings--) step = squareTransitionMatrix(step);
-  // Rounding may lead a little above.
+  // Rounding errors can push the result slightly above 1.
   return Math.min(1, step[0]?.at(-1) ?? 0);
 }
 

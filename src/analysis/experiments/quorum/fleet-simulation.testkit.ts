@@ -10,8 +10,8 @@ import {
 } from './group-model.ts';
 
 /**
- * A whole fleet, year by year and event by event, with nothing forced and nothing left out: slow, and sure where
- * something happens often enough. Returns how many times something was lost in each year.
+ * Simulates a whole fleet event by event, without failure biasing or approximations, and returns
+ * the number of losses in each year. This is slow, but reliable when losses are frequent enough.
  */
 export function simulateFleetYears(
   rule: QuorumRuleId,
@@ -36,7 +36,7 @@ class FleetSimulation {
   readonly #loss: LossKind;
   readonly #groups: number;
   #down = 0;
-  /** Only groups that lack a copy. */
+  /** Maps a group's index to the bitmask of its destroyed segments. Intact groups have no entry. */
   readonly #damaged = new Map<number, number>();
   #lossCount = 0;
 

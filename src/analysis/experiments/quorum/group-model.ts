@@ -10,9 +10,11 @@ import { AZS, azOfSlot, type Slot } from '../../../sim/aurora/volume/topology.ts
 import type { QuorumRuleId } from '../rules/quorum-rule.ts';
 
 /**
- * What a group can lose. Writes stop where the copies that answer are no write quorum, reads where they are no read
- * quorum: then nothing can be recovered or repaired either. Data is lost where the copies that are left, those of
- * unreachable zones among them, are no read quorum: a write that only just had its quorum may be on none of them.
+ * The kinds of loss that a protection group can suffer.
+ * - `writes`: the reachable segments do not form a write quorum.
+ * - `reads`: they do not form a read quorum, so recovery and repair are also impossible.
+ * - `data`: the surviving segments, including those in unreachable zones, do not form a read
+ *   quorum, so a write that barely reached its quorum may be on none of them.
  */
 export const LOSS_KINDS = ['writes', 'reads', 'data'] as const;
 export type LossKind = (typeof LOSS_KINDS)[number];
@@ -26,18 +28,24 @@ export const mapLossKinds = <T>(
 });
 
 interface ModelSegment {
-  /** Its zone, from 0. */
+  /** The zero-based index of the segment's zone. */
   readonly zone: number;
   readonly kind: SegmentKind;
 }
 
-/** A group under a rule. Sets of copies and of zones are numbers with a bit for each. */
+/**
+ * A protection group under a quorum rule. Sets of segments and of zones are represented as
+ * bitmasks.
+ */
 export interface ProtectionGroupModel {
   readonly segments: readonly ModelSegment[];
   readonly zones: number;
-  /** The copies in any of these zones. */
+  /** Returns the bitmask of the segments in the given zones. */
   segmentsInZones(zones: number): number;
-  /** Whether something is lost while these zones are down and these copies destroyed. */
+  /**
+   * True if the group suffers `loss` while the given zones are down and the given segments are
+   * destroyed.
+   */
   isLost(loss: LossKind, downZones: number, destroyed: number): boolean;
 }
 
@@ -68,7 +76,10 @@ function buildGroupModel(rule: QuorumRuleId): ProtectionGroupModel {
   const { members, write, read } = quorumsOf(rule);
   const segments = members.map(({ slot, kind }) => ({ zone: AZS.indexOf(azOfSlot(slot)), kind }));
   const zones = new Set(segments.map(({ zone }) => zone)).size;
-  /** By the copies that do not answer: they are asked for millions of times. */
+  /**
+   * Precomputes whether the quorum is lost for each bitmask of unreachable segments, because the
+   * simulation looks this up millions of times.
+   */
   const quorumLossTable = (quorum: Quorum<number>): readonly boolean[] =>
     Array.from(
       { length: 1 << segments.length },
@@ -93,7 +104,6 @@ function buildGroupModel(rule: QuorumRuleId): ProtectionGroupModel {
 
 export const hasBit = (mask: number, bit: number): boolean => ((mask >> bit) & 1) === 1;
 
-/** How many a set has. */
 export function countBits(mask: number): number {
   let size = 0;
   for (let left = mask; left !== 0; left &= left - 1) size++;
@@ -108,7 +118,10 @@ export function groupModelForRule(rule: QuorumRuleId): ProtectionGroupModel {
   return group;
 }
 
-/** How many nodes more are enough, at worst, to lose something while so many zones are down; null for never. */
+/**
+ * Returns the minimum number of node failures that can cause `loss` while `zonesDown` zones are
+ * down, or null if no number can.
+ */
 export function minNodeFailuresForLoss(
   rule: QuorumRuleId,
   loss: LossKind,

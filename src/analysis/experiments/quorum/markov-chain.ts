@@ -9,7 +9,10 @@ import {
   type ProtectionGroupModel,
 } from './group-model.ts';
 
-/** A state of one group and its zones, for all those that differ only in which zone is which. */
+/**
+ * A state of one protection group and its zones. States that differ only by a permutation of the
+ * zones are merged into one.
+ */
 interface ChainState {
   readonly zonesDown: number;
   readonly lost: Readonly<Record<LossKind, boolean>>;
@@ -19,33 +22,39 @@ interface Transition {
   readonly from: number;
   readonly to: number;
   readonly rate: keyof AnnualFailureRates;
-  /** How many nodes, zones or copies would take it there. */
+  /**
+   * The number of nodes, zones or segments that can trigger this transition. It multiplies the
+   * rate.
+   */
   readonly multiplicity: number;
 }
 
-/** The first state is the one where everything is well. */
+/** The continuous-time Markov chain of one protection group. State 0 is the fully healthy state. */
 export interface FailureMarkovChain {
   readonly zones: number;
   readonly states: readonly ChainState[];
   readonly transitions: readonly Transition[];
 }
 
-/** Zones that are down, and copies that are destroyed. */
+/** Bitmasks of the zones that are down and the segments that are destroyed. */
 interface FailureState {
   readonly down: number;
   readonly destroyed: number;
 }
 
 /**
- * A copy is rebuilt from a read quorum, in a zone that is up. Where data is lost the backup takes the quorum's place,
- * so that there is a next time.
+ * True if the group has a read quorum to rebuild segments from. After data loss, a backup is
+ * assumed to replace the quorum, so that the chain can return to the healthy state.
  */
 const canRebuild = (group: ProtectionGroupModel, { down, destroyed }: FailureState): boolean =>
   !group.isLost('reads', down, destroyed) || group.isLost('data', down, destroyed);
 
 type Successor = readonly [keyof AnnualFailureRates, FailureState];
 
-/** Everything that can happen next, one node, zone or copy at a time. */
+/**
+ * Returns every state reachable by the failure or recovery of one zone or segment, with the name of
+ * the rate that applies.
+ */
 function successorsOf(group: ProtectionGroupModel, state: FailureState): readonly Successor[] {
   const { down, destroyed } = state;
   const isRebuildable = canRebuild(group, state);
@@ -61,7 +70,7 @@ function successorsOf(group: ProtectionGroupModel, state: FailureState): readonl
   return [...zones, ...segments];
 }
 
-/** The same for states that are alike: what each zone has, whichever zone it is. */
+/** Returns a key that is equal for states that differ only by a permutation of the zones. */
 function canonicalKey(group: ProtectionGroupModel, { down, destroyed }: FailureState): string {
   const zones = Array.from({ length: group.zones }, (_, zone) => {
     const destroyedKinds = group.segments.flatMap((segment, i) =>
@@ -86,7 +95,8 @@ function buildChain(group: ProtectionGroupModel): FailureMarkovChain {
   };
   indexOf({ down: 0, destroyed: 0 });
   const transitions: Transition[] = [];
-  // It grows while it is gone through.
+  // This is a breadth-first search: `indexOf` appends newly found states to the array during the
+  // iteration.
   for (const [from, reached] of failureStates.entries()) {
     const merged = new Map<string, Transition>();
     for (const [rate, state] of successorsOf(group, reached)) {
@@ -110,7 +120,10 @@ function buildChain(group: ProtectionGroupModel): FailureMarkovChain {
 
 const chainCache = new Map<QuorumRuleId, FailureMarkovChain>();
 
-/** The Markov chain of one group under a rule. Rates are given to it later: it is the same for all. */
+/**
+ * Returns the cached Markov chain of one group under a rule. Transitions refer to rates by name, so
+ * one chain serves all failure rates.
+ */
 export function markovChainForRule(rule: QuorumRuleId): FailureMarkovChain {
   const chain = chainCache.get(rule) ?? buildChain(groupModelForRule(rule));
   chainCache.set(rule, chain);

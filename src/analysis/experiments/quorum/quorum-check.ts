@@ -1,7 +1,10 @@
 import type { CrossCheck } from '../checks/cross-check.ts';
 import type { QuorumRuleRisks } from './quorum-report.ts';
 
-/** An error bar misses one time in twenty by chance, and one of twice its length hardly ever. */
+/**
+ * Compares the Markov chain's loss rates with the simulated ones. A 95% interval misses one time in
+ * twenty by chance, so the verdict allows twice the margin.
+ */
 export function crossCheckLossRates(rules: readonly Pick<QuorumRuleRisks, 'risks'>[]): CrossCheck {
   const estimates = rules.flatMap(({ risks }) => Object.values(risks));
   const bars = estimates.flatMap(({ perYear, simulated }) =>

@@ -1,3 +1,11 @@
+/**
+ * Estimates how often a fleet of protection groups loses writes, reads or data under each quorum
+ * rule, given random node and zone failures (SIGMOD'17 §2). `group-model.ts` defines what counts as
+ * a loss. The rates for one group are computed in two ways: exactly, from a Markov chain
+ * (`markov-chain.ts`, `exact.ts`), and by a Monte Carlo simulation (`simulation.ts`), which this
+ * experiment runs on worker threads. `fleet-risk.ts` scales one group to a fleet, and
+ * `quorum-check.ts` compares the two results.
+ */
 import type { Experiment } from '../experiment.ts';
 import { QUORUM_RULES, type QuorumRuleId } from '../rules/quorum-rule.ts';
 import { SAMPLE_COUNT } from '../samples.ts';
@@ -9,14 +17,20 @@ import {
   simulateGroupFailures,
 } from './simulation.ts';
 
-/** What was seen of one group under each rule. */
+/** The simulated observations of one group under each quorum rule. */
 type QuorumSample = Readonly<Record<QuorumRuleId, GroupObservations>>;
 
-/** Each is a small experiment of its own, so that it can be said how sure figures are. */
+/**
+ * Independent samples, which are kept separate so that confidence intervals can be computed from
+ * their variance.
+ */
 export type QuorumSamples = readonly QuorumSample[];
 
 const JOB_COUNT = 200;
-/** From all being well until all is well again, in each part and under each rule. */
+/**
+ * The number of cycles that each job simulates per rule. A cycle starts in the healthy state and
+ * ends on returning to it.
+ */
 const CYCLES_PER_JOB = 500;
 
 const createSample = (observe: (rule: QuorumRuleId) => GroupObservations): QuorumSample =>
@@ -25,7 +39,10 @@ const createSample = (observe: (rule: QuorumRuleId) => GroupObservations): Quoru
     GroupObservations
   >;
 
-/** Groups whose nodes and zones fail, to see how often a quorum is lost. */
+/**
+ * Simulates node and zone failures in a protection group to estimate how often each rule loses its
+ * quorum.
+ */
 export const QUORUM_EXPERIMENT: Experiment<
   MeanFailureTimes,
   readonly (readonly [job: number, QuorumSample])[],
@@ -41,7 +58,7 @@ export const QUORUM_EXPERIMENT: Experiment<
     ]);
   },
   initialResult: () => Array.from({ length: SAMPLE_COUNT }, () => createSample(emptyObservations)),
-  // One part after the other: sums of fractions depend on their order.
+  // Add one job at a time, because floating-point sums depend on the order of addition.
   merge: (samples, batch) =>
     batch.reduce(
       (merged, [job, observed]) =>

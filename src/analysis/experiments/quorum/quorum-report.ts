@@ -5,7 +5,10 @@ import type { MeanFailureTimes } from './failure-rates.ts';
 import { type LossKind, mapLossKinds } from './group-model.ts';
 import type { QuorumSamples } from './quorum-experiment.ts';
 
-/** What a rule risks, computed, and simulated as far as that has come. */
+/**
+ * The loss risks of one quorum rule: the calculated values, plus the simulated estimates that are
+ * available so far.
+ */
 export interface QuorumRuleRisks {
   readonly rule: QuorumRuleId;
   readonly risks: Readonly<
@@ -13,7 +16,7 @@ export interface QuorumRuleRisks {
   >;
 }
 
-/** What every rule risks in a fleet of so many groups. */
+/** Returns the loss risks of every quorum rule for a fleet of `groups` protection groups. */
 export function buildQuorumReport(
   failures: MeanFailureTimes,
   groups: number,

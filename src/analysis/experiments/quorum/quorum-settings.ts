@@ -1,11 +1,11 @@
 import { type Micros, seconds } from '../../../sim/engine/time.ts';
 import type { MeanFailureTimes } from './failure-rates.ts';
 
-/** Lengths of time as they stand in a link: `10s`, `6h`, `3y`. */
+/** The units of durations in links, as in `10s`, `6h` or `3y`. */
 const SECONDS_PER_UNIT = { s: 1, min: 60, h: 3_600, d: 86_400, y: 31_557_600 } as const;
 export type DurationUnit = keyof typeof SECONDS_PER_UNIT;
 
-/** What can be asked: every setting has a few values, each a few times the one before. The second is the usual one. */
+/** For each setting, its allowed values (each a few times the previous one) and its default. */
 export const QUORUM_SETTING_CHOICES = {
   node: [['30d', '90d', '180d', '1y', '2y', '5y', '10y', '30y'], '1y'],
   zone: [['30d', '90d', '1y', '3y', '10y', '30y', '100y', '1000y'], '10y'],
@@ -16,10 +16,13 @@ export const QUORUM_SETTING_CHOICES = {
 
 export type QuorumSettingName = keyof typeof QUORUM_SETTING_CHOICES;
 
-/** What is asked, as it stands in a link. */
+/** The experiment's settings, as written in a link. */
 export type QuorumExperimentParams = Readonly<Record<QuorumSettingName, string>>;
 
-/** Settings of a link. What is no value of theirs is as usual. */
+/**
+ * Parses the settings of an experiment query. Missing or invalid values fall back to their
+ * defaults.
+ */
 export function parseQuorumParams(settings: ReadonlyMap<string, string>): QuorumExperimentParams {
   const value = (name: QuorumSettingName): string => {
     const [choices, defaultValue] = QUORUM_SETTING_CHOICES[name];
@@ -34,7 +37,7 @@ export function parseQuorumParams(settings: ReadonlyMap<string, string>): Quorum
   };
 }
 
-/** `6h` as six hours. */
+/** Splits a duration such as `6h` into its count and unit. */
 export function parseDuration(text: string): {
   readonly count: number;
   readonly unit: DurationUnit;

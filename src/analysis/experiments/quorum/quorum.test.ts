@@ -24,7 +24,7 @@ const failures = (
   repairUs,
 });
 
-/** As the page begins. */
+/** The Lab's default settings. */
 const DEFAULT_FAILURES = failures(1, 10, HOUR_US, seconds(10));
 
 describe('a quorum', () => {
@@ -47,7 +47,8 @@ describe('a quorum', () => {
   it('of 2 of 3 is gone after a zone and a node, where 4 of 6 goes on (SIGMOD’17 §2.1)', () => {
     const reads = (rule: QuorumRuleId) =>
       calculateLossRisks(rule, DEFAULT_FAILURES, 6_400).reads.perYear;
-    // A zone is down for an hour three times in ten years, and each of 12,800 nodes is enough then.
+    // A one-hour zone outage occurs three times in ten years, and a failure of any of the other
+    // 12,800 nodes during it breaks a quorum.
     const nodes = (12_800 * HOUR_US) / YEAR_US;
     expect(reads('2/3')).toBeCloseTo((0.3 * nodes) / (1 + nodes), 1);
     expect(reads('4/6')).toBeLessThan(reads('2/3') / 10_000);
@@ -79,7 +80,8 @@ describe('the Markov chain', () => {
         const exact = solveByEnumeration({ zoneOf, write, groups }, loss, toAnnualRates(slow));
         const frequencyError = risks[loss].timesPerYear / exact.timesPerYear - 1;
         expect(Math.abs(frequencyError)).toBeLessThan(groups === 1 ? 1e-9 : 0.001);
-        // These forget how long a zone has been down: that only matters where days are long.
+        // These two values ignore how long a zone has been down, which matters only for outages
+        // that last days, as they do here.
         for (const metric of ['perYear', 'chance'] as const) {
           const relativeError = risks[loss][metric] / exact[metric] - 1;
           expect(relativeError).toBeGreaterThan(-1e-9);
@@ -137,7 +139,7 @@ describe('the simulation', () => {
       });
     });
     expect(estimates.length).toBeGreaterThan(12);
-    // One in twenty may lie outside, and none far.
+    // About one exact value in twenty may fall outside its 95% interval, but none by much.
     const outside = estimates.filter(({ low, high, truth: exact }) => exact < low || exact > high);
     expect(outside.length).toBeLessThan(4);
     for (const { value, high, truth: exact } of estimates)

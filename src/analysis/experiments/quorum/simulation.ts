@@ -11,11 +11,17 @@ import {
   type ProtectionGroupModel,
 } from './group-model.ts';
 
-/** What was seen of one group: weighted sums, so that many can be added. */
+/**
+ * Statistics from simulating one group. They are weighted sums, so the observations of several jobs
+ * can be added together.
+ */
 export interface GroupObservations {
-  /** How many years were simulated. */
+  /** The simulated time in years, weighted by the likelihood ratio. */
   readonly years: number;
-  /** By loss, and by how many zones were down: how many years, and how many times. */
+  /**
+   * Time totals in years and loss counts, indexed by kind of loss and then by the number of zones
+   * down. They have not yet been divided by `years`.
+   */
   readonly exposures: Readonly<Record<LossKind, readonly GroupLossExposure[]>>;
 }
 
@@ -44,9 +50,11 @@ const addExposures = (a: GroupLossExposure, b: GroupLossExposure): GroupLossExpo
 });
 
 /**
- * Plays one group event by event, from all being well until all is well again, so many times. Knows nothing of the
- * chain. Failures are forced, and what is seen then counts for as much less as it was made likelier (balanced failure
- * biasing). Between two events passes the mean time: no logarithm is needed, and every machine finds the same bits.
+ * Simulates `cycles` cycles of one group, each from the healthy state back to the healthy state,
+ * independently of the Markov chain. Failures are made more likely than they really are, and each
+ * observation is weighted by the likelihood ratio to compensate (balanced failure biasing). Time
+ * advances by the mean holding time, which needs no logarithm, so results are bit-identical on
+ * every platform.
  */
 export function simulateGroupFailures(
   rule: QuorumRuleId,
@@ -64,13 +72,19 @@ export function simulateGroupFailures(
   return simulation.observations;
 }
 
-/** Where fewer of the next events than this would be failures, so many are made to be. */
+/**
+ * If the next event is a failure with less than this probability, the probability is raised to
+ * `BIASED_FAILURE_PROBABILITY`.
+ */
 const BIAS_THRESHOLD = 0.25;
 const BIASED_FAILURE_PROBABILITY = 0.5;
 
 type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 
-/** What can happen next to zones and copies, in one direction. */
+/**
+ * The zones and segments (as bitmasks) that can fail next, or those that can recover next, with
+ * their total rate.
+ */
 interface EnabledTransitions {
   readonly zones: number;
   readonly segments: number;
@@ -97,7 +111,10 @@ class GroupSimulation {
   readonly #allZones: number;
   readonly #allSegments: number;
   #draws = 0;
-  /** How much likelier than it is played all this would be. */
+  /**
+   * The likelihood ratio of the current cycle: its true probability divided by its probability
+   * under biased sampling.
+   */
   #weight = 1;
   #down = 0;
   #destroyed = 0;
@@ -135,7 +152,7 @@ class GroupSimulation {
     this.#advanceTime(1 / perYear);
 
     const probability = failing.perYear / perYear;
-    // Once the worst has happened there is nothing more to be forced.
+    // Once data is lost, there is no worse state to bias toward.
     const isBiased = !isDataLost && probability < BIAS_THRESHOLD;
     if (this.#sampleBiased(probability, isBiased ? BIASED_FAILURE_PROBABILITY : probability)) {
       this.#toggle(failing, !isDataLost && (isBiased || probability === 1));
@@ -143,7 +160,10 @@ class GroupSimulation {
     } else this.#toggle(recovering, false);
   }
 
-  /** One of them fails, or comes back; when forced, zones as often as nodes. */
+  /**
+   * Fails or recovers one randomly chosen zone or segment. When biased, every candidate is equally
+   * likely, regardless of its rate.
+   */
   #toggle({ zones, segments, zoneProbability }: EnabledTransitions, isBiased: boolean): void {
     const uniformProbability = countBits(zones) / (countBits(zones) + countBits(segments));
     if (this.#sampleBiased(zoneProbability, isBiased ? uniformProbability : zoneProbability))
@@ -160,7 +180,10 @@ class GroupSimulation {
     }
   }
 
-  /** Counts what has been lost since a moment ago. */
+  /**
+   * Records the losses that the latest transition caused. `down` and `destroyed` describe the state
+   * before it.
+   */
   #recordLosses(down: number, destroyed: number): void {
     const cause = this.#down === down ? 'byNodePerYear' : 'byZonePerYear';
     for (const loss of LOSS_KINDS)
@@ -186,7 +209,10 @@ class GroupSimulation {
     return randomAt(this.#key, this.#draws++) / 2 ** 32;
   }
 
-  /** Whether something of this chance happens, played as if it had another. */
+  /**
+   * Samples an event with `biasedProbability`, and adjusts the weight to correct for its true
+   * `probability`.
+   */
   #sampleBiased(probability: number, biasedProbability: number): boolean {
     const occurs = this.#random() < biasedProbability;
     this.#weight *= occurs

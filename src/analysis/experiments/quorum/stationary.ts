@@ -1,9 +1,10 @@
-/** From each state to each, so many times a year. */
+/** Transition rates per year, indexed as `matrix[from][to]`. */
 export type TransitionRateMatrix = readonly Float64Array[];
 
 /**
- * The share of time that is spent in each state, by the elimination of Grassmann, Taksar and Heyman. It never
- * subtracts, so a share of 1e-30 has as many true digits as one of a half. The flows are used up.
+ * Returns the long-run fraction of time spent in each state, using Grassmann-Taksar-Heyman
+ * elimination. The algorithm never subtracts, so a probability of 1e-30 is as precise as one of
+ * 0.5. Overwrites `matrix`.
  */
 export function stationaryDistribution(matrix: TransitionRateMatrix): readonly number[] {
   for (let last = matrix.length - 1; last > 0; last--) eliminateState(matrix, last);
@@ -16,14 +17,16 @@ export function stationaryDistribution(matrix: TransitionRateMatrix): readonly n
   return weights.map((weight) => weight / total);
 }
 
-/** Leads what flows into the last state on to where it flows from there. */
+/**
+ * Eliminates state `last` by redistributing its incoming rates over the states that it leads to.
+ */
 function eliminateState(matrix: TransitionRateMatrix, last: number): void {
   const outRates = matrix[last]?.subarray(0, last) ?? new Float64Array();
   const totalOutRate = outRates.reduce((sum, flow) => sum + flow, 0);
   for (const flow of matrix.slice(0, last)) {
     const inRate = (flow[last] ?? 0) / totalOutRate;
     flow[last] = inRate;
-    // The innermost of three loops: an iterator would take most of the time.
+    // This is the innermost of three loops, where an iterator would dominate the running time.
     if (inRate > 0)
       for (let to = 0; to < last; to++) flow[to] = (flow[to] ?? 0) + inRate * (outRates[to] ?? 0);
   }

@@ -1,3 +1,9 @@
+/**
+ * Compares the crash recovery time of Aurora and mirrored MySQL (SIGMOD'17 §4.3). MySQL replays its
+ * redo log from the last checkpoint, whereas Aurora replays nothing, because its storage nodes
+ * apply redo continuously. This file defines the sweep and its report. `recovery-run.ts` simulates
+ * one crash on each system, and `checks/recovery-time.ts` calculates the expected times.
+ */
 import { formatNumber } from '../../../text/format.ts';
 import { estimateAuroraRecoveryUs, estimateMysqlRecoveryUs } from '../checks/recovery-time.ts';
 import {
@@ -25,7 +31,7 @@ const CHOICES = {
 } as const;
 type RecoveryParams = SweepParams<typeof CHOICES>;
 
-/** While one grows, the other stays at its first. */
+/** The points of the two sweeps. While one of them varies, the other stays at its first value. */
 const TRANSACTION_COUNTS = [100, 1_000, 2_000, 4_000] as const;
 const GROUP_COUNTS = [4, 100, 200, 400] as const;
 
@@ -72,7 +78,7 @@ const CAVEATS_TEXT =
   'The time per hop and per replayed record is an estimate, so compare the shapes of the curves, not the milliseconds. Failure detection and restart time are not included. The published recovery time is generally under 10 s (SIGMOD’17 §4.3).';
 const CALCULATION_TEXT =
   'The calculation adds up single hops: for Aurora, six round trips that each wait for the slowest response; for MySQL, every redo record and page. It ignores that Aurora retries a slow read on a second segment, which helps when there are few storage nodes.';
-/** A few seeds may all be lucky. */
+/** The tolerance is wide because the mean of only a few seeds is noisy. */
 const TOLERANCE_PERCENT = 30;
 
 function buildReport(params: RecoveryParams, points: RecoveryPoints): CurvesReport {
@@ -95,7 +101,9 @@ function buildReport(params: RecoveryParams, points: RecoveryPoints): CurvesRepo
   };
 }
 
-/** How long a writer takes to open again after a crash, as the log or the volume grows. */
+/**
+ * Measures how long the writer takes to reopen after a crash, as the redo log or the volume grows.
+ */
 export const RECOVERY_EXPERIMENT = defineSweep({
   id: 'recovery',
   choices: CHOICES,

@@ -16,37 +16,48 @@ import { type Micros, millis, seconds } from '../../../sim/engine/time.ts';
 import { createBaselineModel } from '../../../sim/mysql/baseline.ts';
 import type { BaselineKernel } from '../../../sim/mysql/view.ts';
 
-/** Transactions a second until the crash, each changing one row: few enough for both systems to keep up. */
+/**
+ * The rate of single-row transactions before the crash. It is low enough for both systems to keep
+ * up.
+ */
 export const WRITES_PER_SECOND = 400;
 const DOWNTIME_US = millis(10);
-/** A recovery that takes longer is a fault. */
+/** A recovery that takes longer than this is treated as an error. */
 const RECOVERY_TIMEOUT_US = seconds(10);
 
-/** A writer that dies under load, and starts again with an empty cache. */
+/**
+ * The parameters of a run in which the writer crashes under load and restarts with an empty cache.
+ */
 export interface CrashSetup {
   readonly groups: number;
   readonly hostsPerZone: number;
-  /** Asked for until then. */
+  /** The number of transactions submitted before the crash. */
   readonly transactions: number;
   readonly seed: number;
 }
 
-/** From when the instance runs again until it is open. */
+/** Measurements of one recovery, from the instance's restart until the database is open. */
 export interface RecoveryMeasurement {
   readonly tookUs: Micros;
-  /** Log records that it replayed. */
+  /** The number of redo records replayed. */
   readonly records: number;
-  /** Pages that it read. */
+  /** The number of pages read. */
   readonly pages: number;
 }
 
 const crashTimeUs = ({ transactions }: CrashSetup): Micros =>
   Math.round(seconds(transactions) / WRITES_PER_SECOND);
 
-/** As many as fill a leaf of a new volume, whose pages go to the groups in turn. */
+/**
+ * The number of rows that fill one leaf page of a new volume. Pages are assigned to groups
+ * round-robin.
+ */
 const ROWS_PER_GROUP = 6;
 
-/** The usual table, long enough to reach into every group: an empty group has no undo to read, and would flatter. */
+/**
+ * Returns the default table with enough rows to reach every group. An empty group has no undo pages
+ * to read, which would make recovery look faster than it is.
+ */
 function volumeSpanningGroups(groups: number): VolumeSpec {
   const { first, step, count } = DEFAULT_KEYS;
   const length = Math.max(count, ROWS_PER_GROUP * groups);
@@ -70,7 +81,7 @@ function createCrashRun(crash: CrashSetup): Run {
     volume: volumeSpanningGroups(groups),
     replicas: 0,
     connections: 16,
-    // All that the load touches: a full cache would force a checkpoint upon MySQL.
+    // Large enough for the whole working set, because a full cache would force MySQL to checkpoint.
     cachePages: 256,
     workload: {
       on: true,
@@ -111,7 +122,10 @@ export function measureAuroraRecovery(crash: CrashSetup): RecoveryMeasurement {
   throw new Error(`Aurora did not open again after ${JSON.stringify(crash)}`);
 }
 
-/** MySQL has room for all of the log, and its last checkpoint is where the run begins. */
+/**
+ * Measures MySQL's recovery with checkpoints disabled and a log large enough for the whole run, so
+ * that it replays every record.
+ */
 export function measureMysqlRecovery(crash: CrashSetup): RecoveryMeasurement {
   const run = createCrashRun(crash);
   const untilUs = crashTimeUs(crash) + RECOVERY_TIMEOUT_US;

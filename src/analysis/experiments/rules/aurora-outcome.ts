@@ -13,7 +13,10 @@ import {
 } from '../../history/timeline/volume-status.ts';
 import { type CommitLatency, commitDeadlineUs, type RunOutcome, UptimeTracker } from './outcome.ts';
 
-/** Plays a run on Aurora's storage and counts what its clients had of it in the stretch from 0. */
+/**
+ * Simulates a run on Aurora and measures commit latency, availability and lost commits from time 0
+ * to `untilUs`.
+ */
 export function measureAuroraOutcome(run: Run, untilUs: Micros): RunOutcome {
   const world = createWorld(run);
   const { config } = run.scenario;
@@ -42,28 +45,28 @@ export function measureAuroraOutcome(run: Run, untilUs: Micros): RunOutcome {
   };
 }
 
-/** A commit that a client waits for. */
+/** A commit that has been queued but not yet acknowledged to the client. */
 interface PendingCommit {
   readonly queuedUs: Micros;
   readonly writer: ActorId;
 }
 
-/** What clients asked for and were told. */
+/** Tracks the commits that clients submit and the acknowledgments that they receive. */
 class ClientCommitTracker {
   readonly #untilUs: Micros;
   readonly #groups = new Map<Lsn, GroupId>();
   readonly #pending = new Map<Lsn, PendingCommit>();
   readonly #commits: CommitLatency[] = [];
-  /** Commits that a client was told of. */
+  /** The LSNs of the commits that were acknowledged to a client. */
   #ackedLsns: Lsn[] = [];
-  /** Of them, those that a recovery did not find. */
+  /** The number of acknowledged commits that a later recovery annulled. */
   #annulledCount = 0;
 
   constructor(untilUs: Micros) {
     this.#untilUs = untilUs;
   }
 
-  /** Everybody who asked within the stretch has an answer. */
+  /** True if no commit queued by `untilUs` is still pending. */
   get isDrained(): boolean {
     const [oldest] = this.#pending.values();
     return oldest === undefined || oldest.queuedUs > this.#untilUs;
@@ -98,7 +101,10 @@ class ClientCommitTracker {
     }
   }
 
-  /** Whoever waited for this writer has lost the connection: that is no wait for the storage. */
+  /**
+   * Discards the commits pending on a writer that has crashed or been fenced. Their clients have
+   * lost the connection, so they are not waiting for storage.
+   */
   #dropPending(instance: ActorId): void {
     for (const [lsn, { writer }] of this.#pending)
       if (writer === instance) this.#pending.delete(lsn);

@@ -16,7 +16,10 @@ import {
 import type { BaselineKernel } from '../../../sim/mysql/view.ts';
 import { type CommitLatency, commitDeadlineUs, type RunOutcome, UptimeTracker } from './outcome.ts';
 
-/** The same run on MySQL and mirrored volumes. Nothing there is ever lost for good, so no write is. */
+/**
+ * Like `measureAuroraOutcome`, but for mirrored MySQL. That model never destroys a volume, so no
+ * commit is ever lost.
+ */
 export function measureMysqlOutcome(run: Run, untilUs: Micros): RunOutcome {
   const model = createBaselineModel(toMysqlConfig(run.scenario.config));
   const world: BaselineKernel = new Kernel(model, run.seed, mysqlInterventions(run));
@@ -64,7 +67,7 @@ const activeInstances = (world: BaselineKernel): readonly (readonly [Zone, Mysql
     return actor?.snapshot.value === 'open' && mysql ? [[zone, mysql] as const] : [];
   });
 
-/** Since when those wait who asked within the stretch. */
+/** Returns the queue times of the pending commits that were queued by `untilUs`. */
 const pendingCommitTimes = (world: BaselineKernel, untilUs: Micros): readonly Micros[] =>
   activeInstances(world).flatMap(([, { commits, group }]) =>
     [...commits, ...(group?.commits ?? [])]
@@ -72,7 +75,10 @@ const pendingCommitTimes = (world: BaselineKernel, untilUs: Micros): readonly Mi
       .filter((sinceUs) => sinceUs <= untilUs),
   );
 
-/** A write needs both volumes of the active zone and, unless the standby was given up, all of the other one. */
+/**
+ * Returns whether MySQL can write and read. A write needs the active zone's volume and its mirror.
+ * While the standby is in sync, it also needs the standby instance and both of its volumes.
+ */
 function mysqlAvailability(world: BaselineKernel): {
   readonly writes: boolean;
   readonly reads: boolean;
@@ -80,7 +86,7 @@ function mysqlAvailability(world: BaselineKernel): {
   const isUp = (id: string): boolean => world.actor(id)?.snapshot.value !== 'down';
   const hasBothVolumes = (zone: Zone): boolean => isUp(VOLUME_IDS[zone]) && isUp(MIRROR_IDS[zone]);
   const [active] = activeInstances(world);
-  // Before the first event nobody has been heard of, and all is well.
+  // No actor exists before the first event, and the system counts as available then.
   if (active === undefined) {
     const isBeforeStart = world.actor(INSTANCE_IDS.A) === undefined;
     return { writes: isBeforeStart, reads: isBeforeStart };

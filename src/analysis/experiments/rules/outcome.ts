@@ -1,35 +1,44 @@
 import type { Micros } from '../../../sim/engine/time.ts';
 
-/** A commit of a run. */
+/** When a commit was queued, and how long it waited for its acknowledgment. */
 export interface CommitLatency {
   readonly queuedUs: Micros;
-  /** Null when it was not answered by the time that the run was given up. */
+  /** Null if the commit was still unacknowledged when the run ended. */
   readonly waitedUs: Micros | null;
 }
 
-/** What came of one run under one rule. */
+/** The measurements of one run under one quorum rule, over a window from time 0 to `untilUs`. */
 export interface RunOutcome {
-  /** Those that began to wait within the stretch. */
+  /** The commits that were queued within the window. */
   readonly commits: readonly CommitLatency[];
-  /** How long of the stretch writes were possible. */
+  /** The total time in the window during which writes were possible. */
   readonly writableUs: Micros;
-  /** When they first were not; null if they always were. */
+  /** The time at which writes first became impossible, or null if they never did. */
   readonly firstOutageUs: Micros | null;
-  /** How long enough copies answered to read all that is durable, even for somebody who begins anew. */
+  /**
+   * The total time in the window during which a read quorum was reachable, so that even a newly
+   * started instance could read all durable data.
+   */
   readonly readableUs: Micros;
-  /** Commits that a client was told of and that no copy has any more. */
+  /** The number of acknowledged commits that no segment holds anymore. */
   readonly lost: number;
 }
 
-/** Whoever waits when the stretch ends is waited for as long again. */
+/**
+ * Returns how long to keep simulating for commits that are pending at `untilUs`: until twice that
+ * time.
+ */
 export const commitDeadlineUs = (untilUs: Micros): Micros => 2 * untilUs;
 
-/** Adds up how long something was the case within a stretch that begins at 0, when it is. */
+/**
+ * Accumulates the time during which a condition holds, from time 0 to `untilUs`. The condition is
+ * initially true.
+ */
 export class UptimeTracker {
   readonly #untilUs: Micros;
   #sinceUs: Micros | null = 0;
   #totalUs: Micros = 0;
-  /** When it first ceased to be the case within the stretch. */
+  /** The first time within the window at which the condition became false, or null. */
   firstOutageUs: Micros | null = null;
 
   constructor(untilUs: Micros) {
@@ -43,7 +52,7 @@ export class UptimeTracker {
     this.#sinceUs = isUp ? nowUs : null;
   }
 
-  /** Up to the end of the stretch. */
+  /** Closes the window at `untilUs` and returns the total uptime. */
   totalUs(): Micros {
     this.set(false, this.#untilUs);
     return this.#totalUs;

@@ -6,15 +6,18 @@ import {
   UNACKED_COMMIT_BUCKET,
 } from './rules-experiment.ts';
 
-/** One commit that stands for as many as each of the others. */
+/** A sampled commit that represents one percent of all commits. */
 export interface PercentileDot extends SampledCommit {
-  /** So many of a hundred commits waited less. */
+  /** The percentage of commits that had a lower latency. */
   readonly percentile: number;
 }
 
 const DOT_COUNT = 100;
 
-/** A hundred commits that wait as long as the parts of all do, the shortest first. */
+/**
+ * Returns an example commit for each of the 100 latency percentiles, in ascending order.
+ * Unacknowledged commits come last.
+ */
 export function latencyPercentileDots({
   samples,
   examples,

@@ -2,17 +2,17 @@ import type { QuorumModelName } from '../../../sim/aurora/settings/config.ts';
 import { slotsOfModel } from '../../../sim/aurora/volume/quorum-model.ts';
 import type { Slot } from '../../../sim/aurora/volume/topology.ts';
 
-/** Which copies have to answer before a write counts; or another system altogether. */
+/** Identifies a quorum configuration to compare, or mirrored MySQL. */
 export type QuorumRuleId = QuorumModelName | 'mysql';
 
 interface QuorumRule {
   readonly id: QuorumRuleId;
   readonly name: string;
-  /** Where its copies are, and which have to answer. */
+  /** Where the rule places its segments, and which of them must acknowledge a write. */
   readonly description: string;
 }
 
-/** Every rule that can be compared, Aurora's first. */
+/** Every rule that can be compared, starting with Aurora's. */
 export const QUORUM_RULES: readonly QuorumRule[] = [
   {
     id: '4/6',
@@ -43,7 +43,10 @@ export const QUORUM_RULES: readonly QuorumRule[] = [
   },
 ];
 
-/** The places of a group that have a copy under a rule; none where there are no groups. */
+/**
+ * Returns the slots of a protection group that hold a segment under a rule. Returns none for MySQL,
+ * which has no protection groups.
+ */
 export const slotsForRule = (id: QuorumRuleId): readonly Slot[] =>
   id === 'mysql' ? [] : slotsOfModel(id);
 

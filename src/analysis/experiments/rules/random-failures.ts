@@ -5,38 +5,47 @@ import { AZS, hostIds, zoneOfHost } from '../../../sim/aurora/volume/topology.ts
 import type { Micros } from '../../../sim/engine/time.ts';
 import { SeededRng } from '../../../verify/fuzz/seeded-rng.ts';
 
-/** How often storage fails by itself, and for how long. */
+/** How often storage fails at random, and for how long. */
 export interface RandomFailureConfig {
-  /** One node fails once in so much time that it is up; null for never. */
+  /** The mean uptime of a node between failures, or null if nodes never fail. */
   readonly nodeMtbfUs: Micros | null;
-  /** All storage of a zone does. */
+  /**
+   * The mean uptime between failures of all storage nodes in a zone at once, or null if zones never
+   * fail.
+   */
   readonly zoneMtbfUs: Micros | null;
-  /** Then it comes back. */
+  /** How long a failed node or zone stays down. */
   readonly downtimeUs: Micros;
-  /** A node that fails has lost its disk: it comes back empty, and its segments are copied to others. */
+  /**
+   * If true, a failed node loses its disk: it restarts empty, and its segments are rebuilt on other
+   * nodes.
+   */
   readonly losesDisk: boolean;
 }
 
-/** Links of older engines keep their answers. */
+/**
+ * False for older engine versions, which keep the slower repair rounds so that their links still
+ * give the same results.
+ */
 export const supportsFastRepairRounds = ({ engine }: ClusterConfig): boolean =>
   engineHasRule(engine, 'repair waits for no round');
 
-/** Where failures come as often as here, they are noticed and repaired as quickly. */
+/** Speeds up failure detection and repair to match the experiment's exaggerated failure rates. */
 export const withFastRepair = (config: ClusterConfig): ClusterConfig => ({
   ...config,
   segmentBytes: 10_000_000,
-  // A hundredth, like the time to notice.
+  // One hundredth of the default, the same factor as for the detection time.
   repairRoundUs: supportsFastRepairRounds(config) ? 2_000 : config.repairRoundUs,
   detection: { ...config.detection, segmentUs: 10_000 },
 });
 
-/** Failures begin in steps of this length, with the same chance in each. */
+/** Failures are drawn in time steps of this length, with the same probability in each step. */
 const STEP_US: Micros = 1_000;
 const PROBABILITY_SCALE = 0x1_0000_0000;
 
 type OutageInterval = readonly [fromUs: Micros, toUs: Micros];
 
-/** When something fails that comes back each time. */
+/** Generates the outages of one node or zone up to `untilUs`. Each lasts `downUs`. */
 function generateOutages(
   rng: SeededRng,
   mtbfUs: Micros | null,
@@ -55,7 +64,7 @@ function generateOutages(
   return outages;
 }
 
-/** Outages that touch, as one. */
+/** Merges overlapping or adjacent outages. */
 function mergeOutages(outages: readonly OutageInterval[]): readonly OutageInterval[] {
   const merged: OutageInterval[] = [];
   for (const [fromUs, toUs] of outages.toSorted(([a], [b]) => a - b)) {
@@ -67,8 +76,9 @@ function mergeOutages(outages: readonly OutageInterval[]): readonly OutageInterv
 }
 
 /**
- * What fails by itself in a run of a seed: the same nodes at the same times whatever the rule. Instances do not fail,
- * because then writes stop under every rule.
+ * Generates the random storage failures for a seed. The same nodes fail at the same times under
+ * every quorum rule. Database instances never fail, because that would stop writes regardless of
+ * the rule.
  */
 export function generateRandomFailures(
   { nodeMtbfUs, zoneMtbfUs, downtimeUs, losesDisk }: RandomFailureConfig,
@@ -88,7 +98,7 @@ export function generateRandomFailures(
         { at: { timeUs: fromUs, n: 0 }, act: { op: 'crash', target } },
         { at: { timeUs: toUs, n: 0 }, act: { op: 'restore', target } },
       ]),
-      // A zone that is out keeps its disks.
+      // Only node failures destroy disks; zone outages do not.
       ...(losesDisk ? nodeOutages : []).map(
         ([fromUs]): Intervention => ({ at: { timeUs: fromUs, n: 0 }, act: { op: 'lose', target } }),
       ),

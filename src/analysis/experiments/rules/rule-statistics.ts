@@ -3,24 +3,30 @@ import { histogramEntries, totalCount } from '../../history/metrics/histogram.ts
 import { STUDENT_T_95 } from '../samples.ts';
 import { mergeSamples, type QuorumRuleResult, type RuleSample } from './rules-experiment.ts';
 
-/** A figure, and what it lies between 95 times in 100. */
+/** An estimate with its 95% confidence interval. */
 export interface IntervalEstimate {
-  /** Null for longer than anybody waited, and where nobody asked. */
+  /**
+   * Null if there were no commits, or if the quantile falls among commits that were never
+   * acknowledged.
+   */
   readonly value: number | null;
   readonly low: number | null;
   readonly high: number | null;
 }
 
-/** What clients had under one rule. */
+/** Commit latency, availability and data loss under one quorum rule, over all runs. */
 export interface RuleStatistics {
   readonly runs: number;
   readonly commits: number;
   readonly p50Us: IntervalEstimate;
   readonly p99Us: IntervalEstimate;
   readonly p999Us: IntervalEstimate;
-  /** Parts of the time. */
+  /** The fraction of time during which writes were possible. */
   readonly writable: IntervalEstimate;
-  /** The same in each sample: rules are compared on the same seeds. */
+  /**
+   * The writable fraction of each sample. All rules use the same seeds, so these allow a paired
+   * comparison.
+   */
   readonly writableIn: readonly number[];
   readonly readable: IntervalEstimate;
   readonly lost: number;
@@ -29,7 +35,7 @@ export interface RuleStatistics {
 
 const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);
 
-/** Of a sum whose parts differ from what was expected by so much each. */
+/** Returns the standard error of a sum, given each term's difference from its expected value. */
 const standardErrorOfSum = (differences: readonly number[]): number => {
   const squares = sum(differences.map((difference) => difference * difference));
   return Math.sqrt((squares * differences.length) / (differences.length - 1));
@@ -39,7 +45,10 @@ const countCommits = ({ waits, unanswered }: RuleSample): number => totalCount(w
 
 type HistogramEntries = ReturnType<typeof histogramEntries>;
 
-/** The value below which so much of all lies; null where that was never answered. */
+/**
+ * Returns the latency at `rank` in ascending order, or null if that rank falls among the
+ * unacknowledged commits.
+ */
 function quantile(values: HistogramEntries, rank: number): number | null {
   let below = 0;
   const found = values.find(([, count]) => {
@@ -50,8 +59,9 @@ function quantile(values: HistogramEntries, rank: number): number | null {
 }
 
 /**
- * A quantile of waits. Commits of one run resemble each other, so its interval comes from how the samples differ
- * (Woodruff's method), and is at least as wide as if each commit had been a run of its own.
+ * Estimates a quantile of commit latency. Commits within a run are correlated, so the interval is
+ * derived from the variance between samples (Woodruff's method). It is never narrower than it would
+ * be for independent commits.
  */
 function estimateLatencyQuantile(
   samples: readonly RuleSample[],
@@ -80,7 +90,9 @@ function estimateLatencyQuantile(
   };
 }
 
-/** A part of the time that is known from each run. */
+/**
+ * Estimates the mean fraction of a run that `durationOf` measures, with its confidence interval.
+ */
 function estimateTimeFraction(
   samples: readonly RuleSample[],
   untilUs: Micros,
@@ -94,12 +106,15 @@ function estimateTimeFraction(
         samples.map((sample) => durationOf(sample) / untilUs - value * sample.runs),
       )) /
     runs;
-  // What happened in none of many runs may still happen in three of as many.
+  // Rule of three: an event seen in none of n runs may still have a probability of up to 3/n.
   const low = value === 1 ? 1 - Math.min(1, 3 / runs) : Math.max(0, value - margin);
   return { value, low, high: Math.min(1, value + margin) };
 }
 
-/** Whether writes were possible longer under one rule than under another, and not by chance. */
+/**
+ * True if the write availability of two rules differs significantly, by a paired t-test at the 95%
+ * level.
+ */
 export function availabilityDiffersSignificantly(a: RuleStatistics, b: RuleStatistics): boolean {
   const differences = a.writableIn.map((fraction, i) => fraction - (b.writableIn[i] ?? 0));
   const total = sum(differences);
@@ -110,7 +125,7 @@ export function availabilityDiffersSignificantly(a: RuleStatistics, b: RuleStati
   );
 }
 
-/** What was counted, in figures; null before a few runs have come. */
+/** Summarizes the results of one rule. Returns null until every sample has at least one run. */
 export function computeRuleStatistics(
   { samples }: QuorumRuleResult,
   untilUs: Micros,

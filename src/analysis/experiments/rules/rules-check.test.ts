@@ -21,7 +21,7 @@ function runAndCrossCheck(engine: EngineVersion, settings: string) {
   };
 }
 
-// Under 6 of 6 every moment that a repair waits is one without writes.
+// Under 6 of 6, any delay in a repair shows up directly as time without writes.
 const FREQUENT_FAILURES = 'of=6/6&node=3000&ms=1000';
 
 it('no timer keeps writes from being possible as long as counting copies says', () => {

@@ -7,12 +7,18 @@ import { computeRuleStatistics } from './rule-statistics.ts';
 import type { ResultsByRule } from './rules-experiment.ts';
 import { type RulesExperimentSetup, runConditionsFor } from './rules-settings.ts';
 
-/** The count has fewer runs where each has more failures and things to look at. */
+/**
+ * The availability model uses fewer runs when each run has more failures, segments and nodes, to
+ * stay within `MODEL_WORK_BUDGET`.
+ */
 const MAX_MODEL_RUNS = 2_000;
 const MIN_MODEL_RUNS = 100;
 const MODEL_WORK_BUDGET = 800_000;
 
-/** Of the time without writes: the count knows neither which node is chosen, nor that two places change at most. */
+/**
+ * The allowed error, relative to the time without writes. The model ignores how a replacement node
+ * is chosen, and that at most two slots of a group can change at once.
+ */
 const RELATIVE_TOLERANCE = 0.25;
 
 function modelRunCount(setup: RulesExperimentSetup): number {
@@ -59,13 +65,19 @@ function estimateForRule(setup: RulesExperimentSetup, rule: QuorumRuleId) {
 
 type AvailabilityEstimates = readonly ReturnType<typeof estimateForRule>[];
 
-/** What is to be expected under each rule; nothing where that cannot be counted. */
+/**
+ * Returns the availability model's estimate for each rule, or an empty list if the model does not
+ * cover the setup.
+ */
 export const estimateAvailabilityByRule = (setup: RulesExperimentSetup): AvailabilityEstimates =>
   unsupportedReason(setup) === null
     ? setup.asked.rules.map((rule) => estimateForRule(setup, rule))
     : [];
 
-/** The same on a thread: it takes longer than a frame. */
+/**
+ * Runs `estimateAvailabilityByRule` on a worker thread, because it takes longer than an animation
+ * frame.
+ */
 export const AVAILABILITY_ESTIMATE_EXPERIMENT: Experiment<
   RulesExperimentSetup,
   AvailabilityEstimates,
@@ -80,7 +92,7 @@ export const AVAILABILITY_ESTIMATE_EXPERIMENT: Experiment<
 
 const formatPercent = (fraction: number): string => `${(100 * fraction).toFixed(1)}%`;
 
-/** Holds what was simulated against what was counted. */
+/** Compares the simulated write availability with the availability model's estimates. */
 export function crossCheckAvailability(
   setup: RulesExperimentSetup,
   result: ResultsByRule,
@@ -97,7 +109,8 @@ export function crossCheckAvailability(
     const statistics = ruleResult && computeRuleStatistics(ruleResult, untilUs);
     if (!statistics) return [];
     const simulated = statistics.writable.value ?? 0;
-    // Three standard errors, and one run that stands still: rare trouble is far from normally distributed.
+    // Allow three standard errors plus one entire run without writes, because rare outages are far
+    // from normally distributed.
     const samplingError =
       3 * deviation * Math.sqrt(1 / statistics.runs + 1 / runs) + 1 / statistics.runs;
     const tolerance = samplingError + RELATIVE_TOLERANCE * Math.min(mean, 1 - mean);

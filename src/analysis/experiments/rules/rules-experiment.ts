@@ -1,3 +1,11 @@
+/**
+ * Compares quorum rules (4 of 6, 2 of 3, mirrored MySQL and others; see SIGMOD'17 §2.1) by
+ * simulating the same workload and failures under each rule, on many seeds. `random-failures.ts`
+ * generates a seed's failures, and `aurora-outcome.ts` and `mysql-outcome.ts` measure one run. This
+ * file aggregates those outcomes into samples, from which `rule-statistics.ts` derives latency and
+ * availability with confidence intervals. `rules-check.ts` compares the availability with an
+ * independent model.
+ */
 import { runWithStallLink } from '../../../scenario/links/stall-link.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
@@ -22,25 +30,27 @@ import {
   runConditionsFor,
 } from './rules-settings.ts';
 
-/** A commit of some run, to be looked at. */
+/** An example commit, identified by its seed and queue time so that the user can open its run. */
 export interface SampledCommit {
   readonly seed: number;
   readonly queuedUs: Micros;
-  /** Null when it was never answered. */
+  /** Null if the commit was never acknowledged. */
   readonly waitedUs: Micros | null;
 }
 
-/** A run that was without writes for some time, or lost some. */
+/** A run in which writes were unavailable for some time, or in which commits were lost. */
 export interface WriteOutage {
   readonly seed: number;
-  /** When writes first stopped; the end of the run where they never did. */
+  /** The time at which writes first stopped, or the end of the run if they never did. */
   readonly fromUs: Micros;
-  /** All of its time without writes. */
+  /** The run's total time without writes. */
   readonly lengthUs: Micros;
   readonly lost: number;
 }
 
-/** What some runs did, so that it can be said how sure figures are. */
+/**
+ * Totals over a subset of the runs. The variance between samples gives the confidence intervals.
+ */
 export interface RuleSample {
   readonly runs: number;
   readonly waits: Histogram;
@@ -48,15 +58,18 @@ export interface RuleSample {
   readonly writableUs: Micros;
   readonly readableUs: Micros;
   readonly lost: number;
-  /** Runs in which an answered commit was lost. */
+  /** The number of runs that lost an acknowledged commit. */
   readonly lossy: number;
 }
 
-/** What all runs did under one rule. */
+/** The aggregated results of all runs under one rule. */
 export interface QuorumRuleResult {
-  /** Seed by seed in turn: each is a small experiment of its own. */
+  /** Independent samples, to which seeds are assigned round-robin. */
   readonly samples: readonly RuleSample[];
-  /** The first commit of each length; those never answered under −1. */
+  /**
+   * The first commit seen in each latency bucket. Unacknowledged commits use
+   * `UNACKED_COMMIT_BUCKET`.
+   */
   readonly examples: ReadonlyMap<number, SampledCommit>;
   readonly worst: SampledCommit | null;
   readonly standstills: readonly WriteOutage[];
@@ -83,7 +96,10 @@ const emptyResult = (): QuorumRuleResult => ({
   standstills: [],
 });
 
-/** The run that a rule is judged by on a seed: opened on the page, it does the same. */
+/**
+ * Returns the run that is simulated for a rule and seed. Opening it in the app reproduces the same
+ * events.
+ */
 export function createRunForRule(
   { run, untilUs, failures }: RunConditions,
   rule: QuorumRuleId,
@@ -101,7 +117,10 @@ export function createRunForRule(
   };
 }
 
-/** Two nodes in a zone stand for its volume and the mirror of that: others would make them fail too often. */
+/**
+ * True if the act targets one of the first two nodes of a zone, which represent MySQL's volume and
+ * its mirror. Including the other nodes would make the volumes fail too often.
+ */
 const targetsMysqlVolume = ({ act }: Intervention): boolean =>
   'target' in act && Number(act.target?.slice(1)) <= 2;
 
@@ -117,7 +136,10 @@ const slowerCommit = (a: SampledCommit | null, b: SampledCommit | null): Sampled
   return (latencyB ?? 0) > (latencyA ?? 0) ? b : a;
 };
 
-/** Whoever came first stays the example. */
+/**
+ * Adds one run's outcome to a rule's result. A latency bucket keeps the first example commit that
+ * it received.
+ */
 function addOutcome(
   result: QuorumRuleResult,
   outcome: RunOutcome,
@@ -176,7 +198,10 @@ const mergeResults = (a: QuorumRuleResult, b: QuorumRuleResult): QuorumRuleResul
   standstills: [...a.standstills, ...b.standstills],
 });
 
-/** What clients would have had of the same load under other rules. */
+/**
+ * Measures commit latency, availability and data loss for the same workload under each selected
+ * rule. Each job is one seed.
+ */
 export const QUORUM_RULES_EXPERIMENT: Experiment<
   RulesExperimentSetup,
   ResultsByRule,

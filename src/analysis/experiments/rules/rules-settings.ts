@@ -3,33 +3,35 @@ import { type Micros, millis } from '../../../sim/engine/time.ts';
 import { findQuorumRule, type QuorumRuleId } from './quorum-rule.ts';
 import { type RandomFailureConfig, withFastRepair } from './random-failures.ts';
 
-/** More than these are not told apart at a glance. */
+/** More rules than this are hard to distinguish in one chart. */
 export const MAX_COMPARED_RULES = 4;
 
 export const MAX_RUNS = 100_000;
 
-/** The least, the usual and the most of each setting. */
+/** The minimum, default and maximum of each numeric setting. */
 export const NUMERIC_SETTING_RANGES = {
   runs: [20, 1_000, MAX_RUNS],
-  /** Length of a run, in simulated milliseconds. */
+  /** The length of a run, in simulated milliseconds. */
   ms: [10, 2_000, 10_000],
-  /** Transactions a second. */
+  /** Transactions per second. */
   load: [1, 40, 1_000],
-  /** One node fails once in so many milliseconds; 0 for never. A zone likewise. */
+  /**
+   * `node` and `zone` are the mean time between failures of one node or zone, in milliseconds. Zero
+   * disables those failures.
+   */
   node: [0, 10_000, 1e9],
   zone: [0, 0, 1e9],
 } as const satisfies Record<string, readonly [number, number, number]>;
 
 type NumericSettingName = keyof typeof NUMERIC_SETTING_RANGES;
 
-/** Storage nodes in each zone. */
 const MIN_HOSTS_PER_ZONE = 4;
-/** What failed comes back after so long. */
+/** How long a failed node or zone stays down. */
 const DOWNTIME_US = millis(500);
-/** After what was done last, a run is looked at for so much longer. */
+/** How long to keep measuring after the last intervention, when replaying the user's own faults. */
 const SETTLE_TIME_US = millis(200);
 
-/** What is asked, as the page shows it and links carry it. */
+/** The experiment's settings, as shown in the Lab and stored in links. */
 export interface RulesExperimentParams {
   readonly rules: readonly QuorumRuleId[];
   readonly runs: number;
@@ -37,13 +39,19 @@ export interface RulesExperimentParams {
   readonly load: number;
   readonly node: number;
   readonly zone: number;
-  /** A node that fails loses its disk. */
+  /** If true, a failed node loses its disk. */
   readonly losesDisk: boolean;
-  /** Only what was done in the run fails, and its load stays as it is. */
+  /**
+   * If true, the experiment uses the run's own interventions and workload instead of random
+   * failures.
+   */
   readonly byHand: boolean;
 }
 
-/** Settings as they stand in a link. What makes no sense is as usual. */
+/**
+ * Parses the settings of an experiment query. Invalid values fall back to their defaults, and
+ * numbers are clamped to their ranges.
+ */
 export function parseRulesParams(settings: ReadonlyMap<string, string>): RulesExperimentParams {
   const number = (name: NumericSettingName): number => {
     const [min, defaultValue, max] = NUMERIC_SETTING_RANGES[name];
@@ -65,22 +73,21 @@ export function parseRulesParams(settings: ReadonlyMap<string, string>): RulesEx
   };
 }
 
-/** Whether two ask the same, but for how often it is tried. */
 export const isSameExceptRunCount = (a: RulesExperimentParams, b: RulesExperimentParams): boolean =>
   JSON.stringify({ ...a, runs: 0 }) === JSON.stringify({ ...b, runs: 0 });
 
-/** A run, and what is asked about it. */
+/** The run that the experiment is based on, and the experiment's settings. */
 export interface RulesExperimentSetup {
   readonly run: Run;
   readonly asked: RulesExperimentParams;
 }
 
-/** How every run of the experiment is played. */
+/** The conditions shared by every run of the experiment. */
 export interface RunConditions {
   readonly run: Run;
-  /** So much of each is looked at. */
+  /** Each run is measured from time 0 to this time. */
   readonly untilUs: Micros;
-  /** What fails by itself; null where only that fails which the run says. */
+  /** The random failures to inject, or null to use only the run's own interventions. */
   readonly failures: RandomFailureConfig | null;
 }
 
@@ -91,7 +98,7 @@ export function runConditionsFor({ run, asked: params }: RulesExperimentSetup): 
     return { run, untilUs: lastUs + SETTLE_TIME_US, failures: null };
   }
   const workload = { ...scenario.config.workload, on: true, perSecond: params.load };
-  // Under every rule a lost copy has nodes to go to.
+  // Provide enough spare nodes for a lost segment to be replaced under every rule.
   const hostsPerZone = Math.max(MIN_HOSTS_PER_ZONE, scenario.config.hostsPerZone);
   const config = withFastRepair({ ...scenario.config, workload, hostsPerZone });
   const toMtbfUs = (ms: number): Micros | null => (ms === 0 ? null : millis(ms));

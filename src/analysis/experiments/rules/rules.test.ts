@@ -31,7 +31,7 @@ const runWithActs = (...acts: readonly (readonly [ms: number, act: Act])[]): Run
 const crashes = (...hosts: readonly string[]) =>
   hosts.map((target) => [20, { op: 'crash', target }] as const);
 
-/** Parts of 100 ms in which writes and reads were possible. */
+/** Returns the fractions of the first 100 ms in which writes and reads were possible. */
 function availability(run: Run, rule: QuorumRuleId) {
   const setup = { run, asked: settings('fails=by-hand') };
   const outcome = rule === 'mysql' ? measureMysqlOutcome : measureAuroraOutcome;
@@ -45,7 +45,7 @@ function availability(run: Run, rule: QuorumRuleId) {
 }
 
 describe('a rule', () => {
-  // Group 0 lies on A1 A2, B1 B2, C1 C2; groups 1 and 3 on the others.
+  // Group 0 is on A1, A2, B1, B2, C1 and C2; groups 1 and 3 are on the other nodes.
   it.each([
     ['4/6', ['A1', 'A2', 'B1'], [0.2, 1]],
     ['4/6', ['A1', 'A2'], [1, 1]],
@@ -90,7 +90,8 @@ describe('failures at random', () => {
     ).flat().length;
 
   it('come as often as they should, and each is mended', () => {
-    // Twelve nodes that are up for 500 ms and down for 50, for 200 seconds.
+    // Twelve nodes, each up for 500 ms on average and then down for 50 ms, over 200 one-second
+    // runs.
     expect(countCrashes(rates) / (12 * 200 * (1_000 / 550))).toBeCloseTo(1, 1);
     const acts = generateRandomFailures(rates, 4, 7, millis(1_000)).map(({ act }) => act.op);
     expect(acts.filter((op) => op === 'restore')).toHaveLength(
@@ -100,7 +101,10 @@ describe('failures at random', () => {
 });
 
 describe('an estimate', () => {
-  /** Commits of one run are alike; half of all wait less than 1,000. */
+  /**
+   * Returns synthetic results whose commit latencies are correlated within each run, with a true
+   * median of 1,000.
+   */
   function syntheticResult(seed: number): QuorumRuleResult {
     const rng = new SeededRng(seed);
     const samples = Array.from({ length: 20 }, () => {
@@ -125,7 +129,7 @@ describe('an estimate', () => {
       statistics.filter(({ [name]: { low, high } }) => low! <= truth && truth <= high!).length / 4;
     expect(coveragePercent('writable', 0.5)).toBeGreaterThan(92);
     expect(coveragePercent('writable', 0.5)).toBeLessThan(98);
-    // Values are known to one part in sixty, which widens it a little.
+    // Histogram buckets have a resolution of about 1/60, which widens this interval slightly.
     expect(coveragePercent('p50Us', 1_000)).toBeGreaterThan(92);
   });
 

@@ -1,3 +1,8 @@
+/**
+ * Replays one run, with the same configuration and interventions, on many seeds. The Metrics view
+ * uses the merged latency histograms to show how much of a result depends on the seed. The
+ * histograms are collected by `LatencyCollector` in `analysis/history/metrics`.
+ */
 import { withStallLink } from '../../../scenario/links/stall-link.ts';
 import type { Run } from '../../../scenario/run.ts';
 import { createAuroraModel } from '../../../sim/aurora/aurora.ts';
@@ -16,27 +21,29 @@ import {
 } from '../../history/metrics/latency-histograms.ts';
 import type { Experiment } from '../experiment.ts';
 
-/** So many, from the first on: whoever asks again gets the same. */
+/** The experiment always uses seeds 1 to this number, so repeating it gives the same result. */
 export const MAX_SEEDS = 1_000;
 
-/** One run, and the stretch of it that is counted. */
+/** The run to replay, and the interval of it to measure. */
 export interface MultiSeedSetup {
   readonly run: Run;
   readonly slices: TimeSlices;
 }
 
-/** What some seeds came to. */
+/** Measurements accumulated over a range of seeds. */
 export interface MultiSeedResult {
   readonly spread: LatencyHistograms;
-  /** Commits that were not answered when their run ended. */
+  /** The number of commits still unacknowledged when their run ended. */
   readonly waiting: number;
-  /** By time of an act: in how many seeds there was nothing for it to do. */
+  /**
+   * Maps the time of each refused act to the number of seeds on which its target had nothing to do.
+   */
   readonly refused: ReadonlyMap<Micros, number>;
-  /** Seeds whose run contradicted itself. Nothing of them is counted from there on. */
+  /** The number of seeds whose run threw an error. Events after the error are not counted. */
   readonly broken: number;
 }
 
-/** What one run does on many seeds. */
+/** Replays one run on many seeds. Each job is one seed. */
 export const MULTI_SEED_EXPERIMENT: Experiment<MultiSeedSetup, MultiSeedResult, MultiSeedResult> = {
   id: 'seeds',
   jobCount: () => MAX_SEEDS,
@@ -48,7 +55,7 @@ export const MULTI_SEED_EXPERIMENT: Experiment<MultiSeedSetup, MultiSeedResult, 
     broken: 0,
   }),
   merge: ({ spread, ...accumulated }, batch) => {
-    // It is large, and added to in place.
+    // The histograms are large, so merge them in place.
     mergeLatencyHistograms(spread, batch.spread);
     const refused = new Map(accumulated.refused);
     for (const [timeUs, seeds] of batch.refused)
@@ -58,14 +65,14 @@ export const MULTI_SEED_EXPERIMENT: Experiment<MultiSeedSetup, MultiSeedResult, 
   },
 };
 
-/** Carries a run out on the seeds from one to another, both included. */
+/** Simulates the run on seeds `from` through `to`, inclusive. */
 function runSeeds({ run, slices }: MultiSeedSetup, from: number, to: number): MultiSeedResult {
   const { scenario, interventions } = run;
   const model = createAuroraModel(scenario.config);
   const spread = emptyLatencyHistograms(slices);
   const refused = new Map<Micros, number>();
   const untilUs = simulationEndUs(slices);
-  // What is done after the stretch is no part of it.
+  // Ignore interventions after the end of the measured interval.
   const acts = interventions.filter(({ at }) => at.timeUs <= slices.toUs);
   let waiting = 0;
   let broken = 0;
@@ -97,9 +104,12 @@ function runUntil(
   }
 }
 
-/** Whether those to whom acts are addressed had something to do. */
+/**
+ * Detects acts that none of their target actors accepted, such as crashing a node that is already
+ * down.
+ */
 class RefusedActTracker {
-  /** By time of the act. */
+  /** Maps the time of each act to whether any target accepted it. */
   readonly #accepted = new Map<Micros, boolean>();
   #lastActUs: Micros | null = null;
 

@@ -1,3 +1,10 @@
+/**
+ * Measures Aurora's read or write throughput as the instance size or the number of connections
+ * grows, and plots it beside the results in SIGMOD'17 §6.1. The CPU cost of a statement is
+ * calibrated to the paper, so agreement with it is an input rather than a finding.
+ * `throughput-run.ts` simulates one point, and `checks/throughput-bounds.ts` calculates its
+ * expected bounds.
+ */
 import { R3_8XLARGE_BENCHMARK, throughputBounds } from '../checks/throughput-bounds.ts';
 import {
   type Curve,
@@ -19,18 +26,21 @@ import {
 const CHOICES = {
   over: ['size', 'connections'],
   load: ['writes', 'reads'],
-  /** While the size grows. */
+  /** The fixed number of connections when the sweep varies the instance size. */
   connections: ['500', '50', '5000'],
-  /** A run is thousands of statements: seeds hardly differ. */
+  /**
+   * One seed is the default because a run has thousands of statements, so results barely vary
+   * between seeds.
+   */
   seeds: ['1', '3', '10'],
 } as const;
 type ThroughputParams = SweepParams<typeof CHOICES>;
 
-/** r3.large to r3.8xlarge. */
+/** The vCPU counts of the instance sizes from r3.large to r3.8xlarge. */
 const VCPU_COUNTS = [2, 4, 8, 16, 32];
-/** Those of the paper, and one between them to show the bend. */
+/** The paper's connection counts, plus 200 to show where the curve bends. */
 const CONNECTION_COUNTS = [50, 200, 500, 5_000];
-/** Writes a second by connections (SIGMOD'17 Table 3). */
+/** Writes per second by number of connections (SIGMOD'17 Table 3). */
 const TABLE_3: Readonly<Record<number, number>> = { 50: 40_000, 500: 71_000, 5000: 110_000 };
 
 const benchmarkSetupAt = (
@@ -42,7 +52,10 @@ const benchmarkSetupAt = (
   connections: over === 'size' ? Number(connections) : x,
 });
 
-/** Of figures 6 and 7 the text has numbers for the largest size only, and says that they double with each. */
+/**
+ * Returns the paper's value at a point, or null if it has none. For Figures 6 and 7, the text gives
+ * a number only for the largest instance and says that throughput doubles with each size.
+ */
 function publishedValueAt({ over, load }: ThroughputParams, x: number): PublishedValue | null {
   const fraction = x / R3_8XLARGE_BENCHMARK.vcpus;
   if (over === 'size')
@@ -51,13 +64,16 @@ function publishedValueAt({ over, load }: ThroughputParams, x: number): Publishe
   return value === undefined ? null : { value, isDerived: false };
 }
 
-/** Queues form before a bound is reached. */
+/** Queuing keeps the simulated throughput somewhat below the calculated bounds. */
 const TOLERANCE_PERCENT = 15;
 
-/** These values appear in the JSON report. */
+/** The resource that limits throughput. These values appear in the JSON report. */
 type Bottleneck = 'processors' | 'waiting clients' | 'neither processors nor clients alone';
 
-/** A bound explains only what comes near it. */
+/**
+ * Returns the lower bound as the bottleneck, but only if the measured throughput is within the
+ * tolerance of it.
+ */
 function findBottleneck(
   perSecond: number,
   bounds: ReturnType<typeof throughputBounds>,
@@ -129,7 +145,7 @@ function buildReport(
   };
 }
 
-/** How many statements an instance answers, as it grows or more clients ask. */
+/** Measures statements per second as the instance size or the number of connections grows. */
 export const THROUGHPUT_EXPERIMENT = defineSweep({
   id: 'throughput',
   choices: CHOICES,

@@ -11,7 +11,10 @@ import { assert } from '../../../sim/engine/assert.ts';
 import { Kernel } from '../../../sim/engine/kernel/kernel.ts';
 import { seconds } from '../../../sim/engine/time.ts';
 
-/** One instance, and clients that each ask for one row again as soon as they have an answer. */
+/**
+ * A benchmark of one instance with closed-loop clients: each sends its next single-row statement as
+ * soon as it receives a reply.
+ */
 export interface ThroughputSetup {
   readonly vcpus: number;
   readonly connections: number;
@@ -20,14 +23,15 @@ export interface ThroughputSetup {
 }
 
 export interface ThroughputMeasurement {
-  /** Statements answered; each is a transaction. */
+  /** Statements completed per second. Each statement is one transaction. */
   readonly perSecond: number;
   readonly iosPerTransaction: number;
 }
 
 /**
- * As in SIGMOD'17 §6.1.1: 1 GB, which is one group and fits in the cache. Undo and the allocation limit are small in
- * other runs so that they can be seen to fill; here they would be all that is measured.
+ * Follows SIGMOD'17 §6.1.1: 1 GB of data, which is one protection group and fits in the cache.
+ * Other runs keep the undo space and the LSN allocation limit small so that users can watch them
+ * fill. Here they are raised so that they do not become the bottleneck.
  */
 const BENCHMARK_CONFIG: ClusterConfig = {
   ...IDLE_CONFIG,
@@ -39,7 +43,7 @@ const BENCHMARK_CONFIG: ClusterConfig = {
   allocationLimit: 10_000_000,
 };
 
-/** Answers before the count begins, and answers that are counted. */
+/** The number of replies to skip before measuring starts. */
 const WARM_UP_REPLIES = 500;
 const MEASURED_REPLIES = 3_000;
 
@@ -52,7 +56,10 @@ function benchmarkStatement(load: ThroughputSetup['load'], n: number): Statement
     : { kind: 'update', table, set: [{ column: 'item', value: `item ${n}` }], where };
 }
 
-/** Each has more to ask than its share, so that none is idle before the count ends. */
+/**
+ * Gives each client twice its share of the statements, so that no client goes idle before the
+ * measurement ends.
+ */
 function clientInterventions({ connections, load }: ThroughputSetup): readonly Intervention[] {
   const length = Math.ceil((2 * (WARM_UP_REPLIES + MEASURED_REPLIES)) / connections);
   return Array.from({ length: connections }, (_, client) => ({
@@ -69,7 +76,10 @@ function clientInterventions({ connections, load }: ThroughputSetup): readonly I
   }));
 }
 
-/** Plays until so many more answers have left the instance, or a few more where they leave together. */
+/**
+ * Simulates until the instance has sent at least `minReplies` more replies, and returns the
+ * throughput over that period.
+ */
 function runUntilReplies(kernel: Kernel<AuroraSystem>, minReplies: number): ThroughputMeasurement {
   const fromUs = kernel.position.timeUs;
   let replies = 0;

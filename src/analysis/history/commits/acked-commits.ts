@@ -4,32 +4,44 @@ import { recordBytes } from '../../../sim/aurora/volume/record-bytes.ts';
 import type { Micros, Position } from '../../../sim/engine/time.ts';
 import { type CommitLifecycle, CommitTracker } from './commit-tracker.ts';
 
-/** What was sent since the run began, or since its account does. */
+/** Cumulative message counts since the first event that was read. */
 export interface MessageTraffic {
-  /** Boxcars of redo to segments, what these answer, and the stream to replicas. */
+  /**
+   * The number of redo batches sent to segments. `acks` counts their acknowledgments, and `streams`
+   * the log stream messages to replicas.
+   */
   readonly writes: number;
   readonly acks: number;
   readonly streams: number;
-  /** Everything else: gossip, pages, what keeps the cluster together. */
+  /** All other messages, such as gossip, page reads and control traffic. */
   readonly other: number;
-  /** Of redo, each copy counted. */
+  /** The bytes of redo sent to segments, counting each copy. */
   readonly bytes: number;
 }
 
-/** A commit whose client was answered; acknowledgements that come later still join the others. */
+/**
+ * A commit that has been acknowledged to its client. Segment acks that arrive later are still
+ * appended to `acks`.
+ */
 export interface AckedCommit extends CommitLifecycle {
   readonly returned: Position;
   readonly waitedUs: Micros;
-  /** All that had been sent when it was answered. */
+  /** The cumulative traffic at the time the commit was acknowledged. */
   readonly sent: MessageTraffic;
-  /** Boxcars and what gossip brought that segments had on disk by then, each copy counted. */
+  /**
+   * The cumulative number of redo batches and gossip fills that segments had persisted by then,
+   * counting each copy.
+   */
   readonly stored: number;
 }
 
-/** Older ones are let go of. */
+/** The number of commits to retain. The oldest are evicted once there are twice as many. */
 const MAX_COMMITS = 1_000;
 
-/** Commits whose clients were answered, and what had been sent by then: the newest thousand or so. */
+/**
+ * Records the most recent acknowledged commits (at least `MAX_COMMITS`), each with the cumulative
+ * traffic at that time.
+ */
 export class AckedCommitHistory {
   readonly #tracker = new CommitTracker();
   #all: AckedCommit[] = [];
@@ -37,11 +49,11 @@ export class AckedCommitHistory {
   #stored = 0;
   #sent: MessageTraffic = { writes: 0, acks: 0, streams: 0, other: 0, bytes: 0 };
 
-  /** In the order of their answers. */
+  /** The retained commits, in the order in which they were acknowledged. */
   get all(): readonly AckedCommit[] {
     return this.#all;
   }
-  /** Since when there are all of them; 0 while none has been let go of. */
+  /** The time from which the history is complete. Zero until a commit has been evicted. */
   get fromUs(): Micros {
     return this.#fromUs;
   }
@@ -74,10 +86,10 @@ const COUNTER_BY_MESSAGE_TYPE: Readonly<Record<string, 'writes' | 'acks' | 'stre
   STREAM: 'streams',
 };
 
-/** What had been sent before, and what is sent now. */
+/** Returns `before` with the messages in `sent` added. */
 function addTraffic(before: MessageTraffic, sent: readonly AuroraEnvelope[]): MessageTraffic {
   const after = { ...before };
-  // The copies of one boxcar share its records: they are weighed once.
+  // All copies of a batch share one array of records, so compute its size only once.
   let lastRecords: readonly LogRecord[] | null = null;
   let batchBytes = 0;
   for (const { type, message } of sent) {

@@ -5,13 +5,16 @@ import { LogHistory, type RedoRecordHistory } from '../log-history.ts';
 import { type AckedCommit, AckedCommitHistory } from './acked-commits.ts';
 import { SubmissionTracker } from './submission-tracker.ts';
 
-/** A database that opened again after a crash. */
+/** A crash recovery that ended with the database open again. */
 export interface CompletedRecovery {
   readonly atUs: Micros;
   readonly tookUs: Micros;
 }
 
-/** Commits of the cluster, with the work they belong to: for setting another system beside it. */
+/**
+ * Records Aurora's commits under keys that identify the submitted work, so that each can be matched
+ * with the same commit on mirrored MySQL.
+ */
 export class AuroraCommitHistory {
   readonly #commits = new AckedCommitHistory();
   readonly #log = new LogHistory();
@@ -20,11 +23,17 @@ export class AuroraCommitHistory {
   #recoveries: readonly CompletedRecovery[] = [];
   #startedMidRun: boolean | null = null;
 
-  /** Those that were answered, in that order: the newest thousand or so. */
+  /**
+   * The most recent acknowledged commits (at least 1,000), in the order in which they were
+   * acknowledged.
+   */
   get all(): readonly AckedCommit[] {
     return this.#commits.all;
   }
-  /** Whether they are all there were: none came before what was read, or has been let go of. */
+  /**
+   * True if `all` has every commit of the run: reading began at the first event, and nothing has
+   * been evicted.
+   */
   get isComplete(): boolean {
     return this.#startedMidRun !== true && this.#commits.fromUs === 0;
   }
@@ -32,12 +41,15 @@ export class AuroraCommitHistory {
     return this.#recoveries;
   }
 
-  /** What a transaction is called on either system; null when no client asked for it. */
+  /**
+   * Returns the key that identifies a transaction on both systems, or null if no client submitted
+   * it.
+   */
   keyOf(txn: TxnId): string | null {
     return this.#keys.get(txn) ?? null;
   }
 
-  /** What became of a record, as long as it is kept. */
+  /** Returns the history of the record at `lsn`, or null if it is not retained. */
   recordOf(lsn: Lsn): RedoRecordHistory | null {
     return this.#log.entries.findLast((entry) => entry.lsn === lsn) ?? null;
   }
@@ -63,5 +75,5 @@ export class AuroraCommitHistory {
   }
 }
 
-/** More than commits are kept. */
+/** Larger than the number of retained commits, so that their keys are still available. */
 const MAX_KEYS = 4_000;

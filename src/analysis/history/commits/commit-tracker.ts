@@ -1,3 +1,10 @@
+/**
+ * Reconstructs commits from simulation events. In Aurora, a commit is queued until the VDL reaches
+ * its commit record, and is then acknowledged to the client (SIGMOD'17 §4.2.2). This file tracks
+ * each commit through those steps, and `acked-commits.ts` adds the message traffic.
+ * `aurora-commits.ts` and `mysql-commits.ts` hold the two sides of the comparison with mirrored
+ * MySQL, matched by the keys from `submission-tracker.ts`.
+ */
 import type { AuroraNote, NoteOf } from '../../../sim/aurora/notes/notes.ts';
 import type { GroupId } from '../../../sim/aurora/volume/record.ts';
 import {
@@ -10,38 +17,47 @@ import type { ActorId } from '../../../sim/engine/effect.ts';
 import type { Micros, Position } from '../../../sim/engine/time.ts';
 import { isDownOrDestroyed } from '../../../status/components/nodes.ts';
 
-/** That the writer heard that a copy has a commit's record. */
+/** A segment's acknowledgment of a commit record, as received by the writer. */
 export interface CommitAck {
   readonly segment: SegmentId;
   /** The segment's letter within its group. */
   readonly member: string;
   readonly host: HostId;
   readonly atUs: Micros;
-  /** It is the one that completed the write quorum. */
+  /** True if this ack completed the write quorum. */
   readonly completesQuorum: boolean;
 }
 
-/** A transaction's commit, from the closing of its last mini-transaction to its client's answer. */
+/**
+ * The progress of a commit, from the close of the transaction's last mini-transaction to the
+ * acknowledgment to the client.
+ */
 export interface CommitLifecycle {
   readonly txn: TxnId;
-  /** Its commit record, the last one it wrote. */
+  /** The LSN of the commit record, which is the transaction's last record. */
   readonly lsn: Lsn;
-  /** Null when the record was written before there are accounts. */
+  /**
+   * The commit record's protection group. Null if the record was written before the tracker started
+   * reading events.
+   */
   readonly group: GroupId | null;
   readonly instance: ActorId;
   readonly closedUs: Micros;
-  /** When it began to wait, and with which event. */
+  /** When the commit was queued. `queuedN` is the sequence number of that event. */
   readonly queuedUs: Micros;
   readonly queuedN: number;
-  /** In order of arrival; those that come after the answer, too. */
+  /**
+   * The segment acks in order of arrival, including those that arrive after the client was
+   * acknowledged.
+   */
   readonly acks: readonly CommitAck[];
-  /** When its record's group had a write quorum. */
+  /** When the commit record reached a write quorum in its group. */
   readonly quorumUs: Micros | null;
-  /** When the durable point passed it. */
+  /** When the VDL reached the commit record. */
   readonly durableUs: Micros | null;
-  /** When its client was answered. */
+  /** When the commit was acknowledged to the client. */
   readonly returned: Position | null;
-  /** When its writer went away first. */
+  /** When the writer crashed or was fenced, if that happened while the commit was pending. */
   readonly interruptedUs: Micros | null;
 }
 
@@ -49,29 +65,41 @@ type MutableCommit = { -readonly [K in keyof CommitLifecycle]: CommitLifecycle[K
   acks: CommitAck[];
 };
 
-/** Older ones are let go of, some at a time. */
+/**
+ * The number of commits to retain. The oldest are evicted in bulk once the list is `TRIM_FACTOR`
+ * times this long.
+ */
 const MAX_COMMITS = 1_000;
 const TRIM_FACTOR = 1.25;
 const MAX_RECORDS = 4_000;
-/** Of each group: acknowledgements of older ones are not waited for any longer. */
+/**
+ * The maximum number of commits per group for which outstanding acks are tracked. The oldest is
+ * dropped first.
+ */
 const MAX_AWAITING_ACKS = 128;
 
-/** Commits and what each waits for. */
+/**
+ * Tracks each commit through its acks, its write quorum and the VDL, until the client is
+ * acknowledged.
+ */
 export class CommitTracker {
   #all: MutableCommit[] = [];
-  /** Neither answered nor broken. */
+  /** Commits that have been neither acknowledged nor interrupted, by LSN. */
   readonly #pending = new Map<Lsn, MutableCommit>();
-  /** By group, in order: those that not every member has acknowledged. */
+  /** For each group, the commits that some segment has not yet acknowledged, in LSN order. */
   readonly #awaitingAcks = new Map<GroupId, MutableCommit[]>();
-  /** Where newest records belong and when their mini-transaction closed. */
+  /** The group of each recent record, and the time at which its mini-transaction closed. */
   readonly #closedRecords = new Map<Lsn, { readonly group: GroupId; readonly atUs: Micros }>();
 
-  /** In the order in which they began to wait. */
+  /** The retained commits, in the order in which they were queued. */
   get all(): readonly CommitLifecycle[] {
     return this.#all;
   }
 
-  /** Reads what an event told at an actor. Answers with the commit that it answered, if any. */
+  /**
+   * Processes a note emitted by `actor`. Returns the commit if the note acknowledges one to its
+   * client, and null otherwise.
+   */
   read(note: AuroraNote, actor: ActorId, at: Position, count: number): CommitLifecycle | null {
     switch (note.type) {
       case 'mtr-closed':
@@ -159,7 +187,10 @@ export class CommitTracker {
     if (remaining.length < awaiting.length) this.#awaitingAcks.set(group, remaining);
   }
 
-  /** The group has the commit record: an acknowledgement that has come just now completed the quorum. */
+  /**
+   * Marks the commits up to the new PGCL as having a quorum. An ack that arrived at this same
+   * instant is the one that completed it.
+   */
   #onPgclAdvanced({ group, to }: NoteOf<'pgcl'>, atUs: Micros): void {
     for (const commit of this.#awaitingAcks.get(group) ?? []) {
       if (commit.lsn > to) break;

@@ -46,7 +46,7 @@ function readBothHistories(run: Run, untilUs: number) {
   return { aurora, mysql };
 }
 
-/** What clients were given, and when. */
+/** Returns one line for each submission to a client, with its time and statements. */
 const submissionsIn = (events: Iterable<AuroraEvent | BaselineEvent>): readonly string[] =>
   [...events].flatMap(({ envelope, timeUs }) =>
     envelope.type === 'SUBMIT'
@@ -97,7 +97,8 @@ describe('the same work on both systems', () => {
       expect(mysql.findByKey(commit.key!)).toBe(commit);
       expect(commit.text).toMatch(/^(UPDATE|INSERT|DELETE)/);
     }
-    // It falls behind, and numbers its transactions as it begins them.
+    // MySQL falls behind and numbers transactions as it starts them, so its transaction IDs differ
+    // from Aurora's.
     expect(mysql.all.length).toBeLessThan(aurora.all.length);
     expect(mysql.all.some(({ key, txn }) => keys.get(key) !== txn)).toBe(true);
   });
@@ -140,7 +141,10 @@ describe('the same work on both systems', () => {
 });
 
 describe('what was not read', () => {
-  /** Commits of the first 300 ms, and those of the same without its first events. */
+  /**
+   * Reads the first 300 ms into two histories: one from the start, and one that skips the first 100
+   * events.
+   */
   function readFullAndPartial<S extends SystemTypes, R extends { read(event: SimEvent<S>): void }>(
     timeline: Timeline<S>,
     createHistory: () => R,

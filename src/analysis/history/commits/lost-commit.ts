@@ -2,8 +2,9 @@ import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
 
 /**
- * Looks through events, the newest first, for a change that a client was told is committed and that the last
- * recovery did not find: its number, or null when nothing is lost or it is too long ago to be known.
+ * Searches `events`, which must be ordered newest first, for an acknowledged commit that the most
+ * recent recovery did not find. Returns its LSN, or null if no commit was lost or the events do not
+ * go back far enough.
  */
 export function findLostCommitLsn(events: Iterable<AuroraEvent>): Lsn | null {
   let recoveredVdl: Lsn | null = null;

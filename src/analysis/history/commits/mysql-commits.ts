@@ -8,44 +8,53 @@ import { SubmissionTracker } from './submission-tracker.ts';
 
 export type { WriteHop } from '../../../sim/mysql/notes.ts';
 
-/** One write that a commit waits for, step by step: each begins where the one before ends. */
+/**
+ * A block write that a commit waits for, as a sequence of hops. Each hop starts when the previous
+ * one ends.
+ */
 export interface CommitPathWrite {
   readonly block: BlockKind;
   readonly hops: readonly WriteHop[];
 }
 
-/** What was written so far, pages included. */
+/** Cumulative write totals, including page writes. */
 export interface CumulativeWrites {
-  /** By the instance, to its own volume. */
+  /** The I/Os that the instance issued to its own volume. */
   readonly ios: number;
-  /** By all four volumes, each to its disk. */
+  /** The I/Os that all four volumes persisted to disk. */
   readonly storedIos: number;
   readonly bytes: number;
 }
 
-/** A commit of the mirrored database. */
+/** An acknowledged commit on mirrored MySQL. */
 export interface MysqlCommit {
   readonly txn: TxnId;
-  /** What the work is called on either system; null when no client asked for it. */
+  /** Identifies the same transaction on both systems. Null if no client submitted it. */
   readonly key: string | null;
-  /** The statement that committed. */
+  /** The text of the statement that committed the transaction. */
   readonly text: string;
   readonly queuedUs: Micros;
-  /** When the group it was written in began: before, it waits for the group ahead. */
+  /**
+   * When this commit's group commit started. Until then, it was waiting for the previous group to
+   * finish.
+   */
   readonly groupStartUs: Micros;
   readonly returnedUs: Micros;
   readonly waitedUs: Micros;
-  /** In the order of time. */
+  /** The block writes that the commit waited for, in chronological order. */
   readonly path: readonly CommitPathWrite[];
   readonly written: CumulativeWrites;
 }
 
-/** A client waits for these; pages, their double-write and checkpoints are written behind. */
+/**
+ * The block kinds that a commit waits for. Pages, doublewrites and checkpoints are written in the
+ * background.
+ */
 const COMMIT_PATH_BLOCK_KINDS: readonly BlockKind[] = ['redo', 'metadata', 'binlog'];
 
 const MAX_COMMITS = 1_000;
 
-/** Commits of the mirrored database, and what each waited for. */
+/** Records mirrored MySQL's commits and the writes that each one waited for. */
 export class MysqlCommitHistory {
   readonly #submissions = new SubmissionTracker();
   readonly #texts = new Map<SessionId, string>();
@@ -58,11 +67,16 @@ export class MysqlCommitHistory {
   #groupStartUs: Micros = 0;
   #path: readonly CommitPathWrite[] = [];
 
-  /** In the order they were answered: the newest thousand or so. */
+  /**
+   * The most recent commits (at least `MAX_COMMITS`), in the order in which they were acknowledged.
+   */
   get all(): readonly MysqlCommit[] {
     return this.#all;
   }
-  /** Whether they are all there were: none came before what was read, or has been let go of. */
+  /**
+   * True if `all` has every commit of the run: reading began at the first event, and nothing has
+   * been evicted.
+   */
   get isComplete(): boolean {
     return this.#startedMidRun !== true && !this.#hasEvicted;
   }

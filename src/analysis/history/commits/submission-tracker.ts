@@ -7,7 +7,7 @@ import type { ActorId } from '../../../sim/engine/effect.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import type { BaselineEvent } from '../../../sim/mysql/baseline-event.ts';
 
-/** What a client was given to do at once. */
+/** A list of statements submitted to a client in one `SUBMIT` message. */
 interface Submission {
   readonly key: string;
   readonly statements: readonly Statement[];
@@ -15,7 +15,9 @@ interface Submission {
 
 type SessionStatement = Pick<QueryMessage, 'session' | 'statement'>;
 
-/** The statement a connection was sent last, by the place it has in all that its client was given. */
+/**
+ * The statement most recently sent on a session, identified by its submission and its index there.
+ */
 interface InFlightStatement {
   readonly submission: Submission;
   readonly index: number;
@@ -25,8 +27,9 @@ const isSameStatement = (a: Statement | undefined, b: Statement): boolean =>
   a === b || JSON.stringify(a) === JSON.stringify(b);
 
 /**
- * Tells what each connection is at, by what its client was given and when: on two systems under the same load
- * this names the same work, whatever number either database gives to its transaction.
+ * Assigns each session's current statement a key based on the client and the time of submission.
+ * Under the same workload, the key identifies the same statement on Aurora and on MySQL, even
+ * though their transaction IDs differ.
  */
 export class SubmissionTracker {
   readonly #queued = new Map<string, Submission[]>();
@@ -38,14 +41,18 @@ export class SubmissionTracker {
   read({ envelope, accepted, timeUs, sent, notes }: AuroraEvent | BaselineEvent): void {
     if (envelope.type === 'SUBMIT' && accepted)
       this.#onSubmit(envelope.to, envelope.message.statements, timeUs);
-    // What a patched writer hands to itself was asked before.
+    // Skip queries that the writer resends to itself after being patched, because they were already
+    // tracked when the client sent them.
     for (const each of sent)
       if (each.type === 'QUERY' && each.from !== each.to)
         this.#onQuerySent(each.from, each.message);
     for (const note of notes) if (note.type === 'statement') this.#onStatementStarted(note);
   }
 
-  /** The name of what an instance does for a connection, or has done last; null when nobody knows who asked. */
+  /**
+   * Returns the key of the statement that a session is executing or last executed, or null if its
+   * submission is unknown.
+   */
   keyOf(session: SessionId | null): string | null {
     return session === null ? null : (this.#keyBySession.get(session) ?? null);
   }
@@ -64,7 +71,10 @@ export class SubmissionTracker {
     this.#queued.set(to, queue);
   }
 
-  /** A statement leaves: the next of what is under way, the first of something later, or the same again. */
+  /**
+   * Matches a sent statement to its submission. It is either the next statement of the current
+   * submission, the first of a queued one, or a retry.
+   */
   #onQuerySent(from: ActorId, { session, statement }: SessionStatement): void {
     const current = this.#inFlight.get(session);
     if (current && isSameStatement(current.submission.statements[current.index + 1], statement)) {
@@ -72,7 +82,7 @@ export class SubmissionTracker {
       return;
     }
     const queue = this.#queued.get(from) ?? [];
-    // What stands before it was dropped, or went with a connection that broke.
+    // Any submissions queued before the match were dropped, or were lost with a broken connection.
     const index = queue.findIndex(({ statements }) => isSameStatement(statements[0], statement));
     const isRetry =
       current && isSameStatement(current.submission.statements[current.index], statement);

@@ -29,20 +29,26 @@ import {
 } from './fleet.ts';
 import type { RepairProgress, SegmentRepairState } from './repair-progress.ts';
 
-/** Segments that a host carries at scale (our choice: none is published). 64 groups then fit the run's 12 hosts. */
+/**
+ * The number of segments per host in an extrapolated fleet. No figure is published; we chose this
+ * one so that 64 groups fill the run's 12 hosts.
+ */
 export const SEGMENTS_PER_HOST = 32;
 
-/** Hosts in each zone at that size: no fewer than the run has. */
+/**
+ * Returns the number of hosts per zone needed for `groups` groups, but never fewer than the run
+ * has.
+ */
 export const hostsPerZoneAtScale = (groups: number, liveHostsPerZone: number): number =>
   Math.max(2, liveHostsPerZone, Math.ceil((2 * groups) / SEGMENTS_PER_HOST));
 
-/** Why the run's rules cannot be laid out; null when they can. */
+/** Returns the reason why the run cannot be extrapolated to a larger fleet, or null if it can. */
 export const extrapolationProblem = ({ volume }: ClusterView): string | null =>
   slotsOfModel(volume.model).length === SLOTS_PER_GROUP
     ? null
     : `This scenario has ${spellCount(slotsOfModel(volume.model).length, 'segment')} per protection group instead of six.`;
 
-/** The hosts that each size is laid on, which hardly ever changes. */
+/** Caches the host placement for each fleet size, because the size rarely changes. */
 const placementCache = new Map<string, Uint16Array>();
 
 function cachedHostPairs(groups: number, perZone: number): Uint16Array {
@@ -55,9 +61,10 @@ function cachedHostPairs(groups: number, perZone: number): Uint16Array {
 }
 
 /**
- * A volume of so many groups by the rules of the run: each group placed as the control plane places a new
- * one, the same quorum. Hosts and zones that are away in the run are away here, by zone and number. As large a share
- * of their copies is mended as in the run, the first groups first.
+ * Extrapolates the run to a volume of `groups` protection groups, using the control plane's
+ * placement rule and the run's quorum. Hosts and zones that are unavailable in the run are
+ * unavailable here too, matched by name. The same fraction of their segments is shown as repaired
+ * as in the run, starting with the lowest-numbered groups.
  */
 export function extrapolateFleet(
   view: ClusterView,
@@ -97,7 +104,9 @@ const STATUS_CODE_AFTER_REPAIR: Readonly<Partial<Record<SegmentRepairState, numb
   'catching up': slotStatusCode(SLOT_STATUSES['catching up']),
 };
 
-/** Gives each copy the fate that the run has at the same share of its node's copies, or of its zone's. */
+/**
+ * Assigns repair states to the segments of each host or zone in the same proportions as in the run.
+ */
 function applyRepairProgress(
   { groupCount, hostIndexes, statusCodes }: ReturnType<typeof allocateFleetArrays>,
   hosts: readonly ExtrapolatedHost[],
@@ -120,7 +129,10 @@ function applyRepairProgress(
   }
 }
 
-/** A node of the same zone that answers and has no other copy of the group. */
+/**
+ * Returns the index of a reachable host in the same zone that holds no other segment of the group,
+ * if there is one.
+ */
 function pickReplacementHost(
   hosts: readonly ExtrapolatedHost[],
   hostIndex: number,
@@ -138,7 +150,10 @@ const EXCLUDED_STATUS_CODE = slotStatusCode(SLOT_STATUSES['not counted']);
 
 type ExtrapolatedHost = FleetHost & { readonly status: SlotStatus };
 
-/** As the run's own host of that name stands, or else its zone. */
+/**
+ * Returns the status of the run's host of the same name, or the status of its zone if the run has
+ * no such host.
+ */
 function extrapolateHostStatus(
   host: HostView | undefined,
   isZoneDown: boolean,
@@ -171,7 +186,10 @@ function extrapolateHosts(
   );
 }
 
-/** For each set of places that answer, as bits: how many hold, and whether they are quorums. */
+/**
+ * Builds lookup tables, indexed by the bitmask of reachable slots, of the number of healthy
+ * segments and of whether they form a write quorum and a read quorum.
+ */
 function buildQuorumTables(view: ClusterView) {
   const excluded = (view.groups[0]?.places ?? [])
     .filter(({ struck }) => struck)

@@ -18,7 +18,7 @@ import {
 import { VOLUME_SIZE_PRESETS } from './fleet-scales.ts';
 import { computeRepairProgress } from './repair-progress.ts';
 
-/** A quiet cluster in which these things were done, some time later. */
+/** Applies `acts` to an idle cluster and returns its view at `untilUs`. */
 function runWith(acts: readonly Act[] = [], untilUs: number = millis(50)) {
   const interventions = acts.map(
     (act, i): Intervention => ({ at: { timeUs: millis(5 + i), n: 0 }, act }),
@@ -28,7 +28,10 @@ function runWith(acts: readonly Act[] = [], untilUs: number = millis(50)) {
   return buildClusterView(world);
 }
 
-/** The same count made the slow way, by asking every place of every group. */
+/**
+ * A brute-force version of the histogram from `computeHostLossImpact`, which inspects every slot of
+ * every group.
+ */
 function bruteForceHistogram(
   fleet: StorageFleet,
   isLost: (host: FleetHost) => boolean,
@@ -154,7 +157,10 @@ describe('the fleet at scale', () => {
 });
 
 describe('healing at scale', () => {
-  /** Every fleet that a loaded cluster goes through: its own, and one of 1,024 groups. */
+  /**
+   * Simulates a cluster under load and, at successive times, yields its own fleet and an
+   * extrapolation to 1,024 groups.
+   */
   function* fleetsOf(acts: readonly (readonly [ms: number, Act])[], untilMs: number) {
     const interventions = acts.map(
       ([ms, act]): Intervention => ({ at: { timeUs: millis(ms), n: 0 }, act }),

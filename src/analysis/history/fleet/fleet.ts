@@ -1,3 +1,10 @@
+/**
+ * A `StorageFleet` describes how a volume's protection groups are placed on storage hosts, and the
+ * health of each segment (SIGMOD'17 §2.2). `fleetFromView` builds one from the simulated cluster.
+ * `extrapolate-fleet.ts` builds a much larger one with the same placement rule, copying the run's
+ * failures and its repair progress from `repair-progress.ts`. `page-owners.ts` determines which
+ * table each page of a group belongs to.
+ */
 import type { ClusterView, GroupView } from '../../../sim/aurora/view/view.ts';
 import type { QuorumSlotView } from '../../../sim/aurora/volume/control-views.ts';
 import type { Az, HostId, Slot } from '../../../sim/aurora/volume/topology.ts';
@@ -11,7 +18,10 @@ import {
 } from '../../../status/components/segments.ts';
 import type { GroupPages } from './page-owners.ts';
 
-/** How a place of a group stands: as the copy in it does, unless the place itself counts for nothing. */
+/**
+ * The possible statuses of a slot (one of a group's six positions): the status of its segment, or
+ * that it is empty or excluded from the quorum.
+ */
 export const SLOT_STATUSES = {
   ...defineStatusTable({
     none: [null, 'well', 'no segment'],
@@ -25,13 +35,13 @@ const STATUS_BY_CODE: readonly SlotStatus[] = Object.values(SLOT_STATUSES);
 export interface FleetHost {
   readonly id: HostId;
   readonly az: Az;
-  /** Why it does not answer, in a word or two; null for one that does. */
+  /** A short label that says why the host is unreachable. Null if it is reachable. */
   readonly downReason: string | null;
   readonly isRestarting: boolean;
   readonly segments: number;
 }
 
-/** One place of one group, with all that is known of it. */
+/** One slot of a protection group, with its host and status. */
 export interface FleetSegment {
   readonly slot: Slot;
   readonly host: FleetHost;
@@ -39,46 +49,52 @@ export interface FleetSegment {
 }
 
 /**
- * A volume as places on hosts: the run's own, or one laid out by its rules. Numbers stand in typed arrays
- * because a volume of 128 TiB has 78,648 places.
+ * The placement and health of a volume's segments, either simulated or extrapolated. The data is
+ * held in typed arrays because a 128 TiB volume has 78,648 segments.
  */
 export interface StorageFleet {
-  /** Laid out by rule, not simulated. */
+  /** True if the fleet was extrapolated from the run rather than simulated. */
   readonly extrapolated: boolean;
   readonly groupCount: number;
   readonly hosts: readonly FleetHost[];
-  /** Six for each group, in slot order: indices into `hosts`. */
+  /** The index into `hosts` of each segment: six entries per group, in slot order. */
   readonly hostIndexes: Uint16Array;
-  /** Six for each group: how each place stands, by `slotStatusCode`; 0 where there is none. */
+  /** The `slotStatusCode` of each slot: six entries per group. An empty slot is 0. */
   readonly statusCodes: Uint8Array;
-  /** For each group: the places that count and whose copy could answer now. */
+  /** For each group, the number of reachable segments that count toward the quorum. */
   readonly healthyCounts: Uint8Array;
-  /** For each group: 1 when a write quorum, and a read quorum, could answer now. */
+  /** For each group, 1 if a write quorum is reachable. `readsOk` is the same for a read quorum. */
   readonly writesOk: Uint8Array;
   readonly readsOk: Uint8Array;
-  /** For each group: the places whose copy answers, as bits. */
+  /** For each group, a bitmask of the slots whose segment is reachable. */
   readonly reachableMasks: Uint8Array;
-  /** For each group: the places whose copy catches up or is being filled, as bits. */
+  /** For each group, a bitmask of the slots whose segment is catching up or being rebuilt. */
   readonly repairingMasks: Uint8Array;
-  /** For each group: an index into `HEALTH_LEVELS`. */
+  /** For each group, an index into `HEALTH_LEVELS`. */
   readonly health: Uint8Array;
-  /** The copy in a place, 0 to 5, of a group; null where the model has none. */
+  /**
+   * Returns the segment in slot `k` (0 to 5) of a group, or null if the quorum model leaves that
+   * slot empty.
+   */
   segmentAt(group: number, k: number): FleetSegment | null;
-  /** What the run tells of a group; null where it is laid out by rule. */
+  /** Returns the simulated state of a group, or null if the fleet is extrapolated. */
   groupView(group: number): GroupView | null;
-  /** Whose the pages of a group are; null where that is not known. */
+  /** Returns the group's pages by owner, or null if the owners are unknown. */
   pages(group: number): GroupPages | null;
 }
 
 export const SLOTS_PER_GROUP = SLOTS.length;
 
-/** How a group fares, the worst first. `short`: two copies or more are missing, and writes still go on. */
+/**
+ * The health levels of a group, worst first: no read quorum, no write quorum, two or more segments
+ * missing but still writable, one segment missing, and none missing.
+ */
 const HEALTH_LEVELS = ['at risk', 'waits', 'short', 'one short', 'whole'] as const;
 type GroupHealth = (typeof HEALTH_LEVELS)[number];
 
 type FleetData = Omit<StorageFleet, 'health' | 'reachableMasks' | 'repairingMasks' | 'segmentAt'>;
 
-/** A fleet of what was filled in. */
+/** Creates a fleet from populated arrays, deriving each group's health level and slot masks. */
 export function createFleet(data: FleetData): StorageFleet {
   const health = Uint8Array.from(data.healthyCounts, (_, g) =>
     HEALTH_LEVELS.indexOf(healthOf(data, g)),
@@ -102,7 +118,9 @@ const REACHABLE_STATUSES: readonly SlotStatus['name'][] = [
   'suspected',
   'damaged',
 ];
-/** By the numbers in `states`: 1 where a copy counts for its place now. */
+/**
+ * For each status code, 1 if a segment with that status is reachable and counts toward the quorum.
+ */
 const IS_REACHABLE_BY_CODE = STATUS_BY_CODE.map(({ name }) =>
   REACHABLE_STATUSES.includes(name) ? 1 : 0,
 );
@@ -110,7 +128,7 @@ const IS_REPAIRING_BY_CODE = STATUS_BY_CODE.map(({ name }) =>
   name === 'catching up' || name === 'filling' ? 1 : 0,
 );
 
-/** The places of a group whose copy answers, as bits. */
+/** Returns a bitmask of the group's slots whose segment is reachable. */
 export const reachableSlotMask = (states: Uint8Array, group: number): number =>
   slotMask(states, group, IS_REACHABLE_BY_CODE);
 
@@ -148,7 +166,7 @@ function segmentAt(fleet: FleetData, group: number, k: number): FleetSegment | n
   return { slot, host, status };
 }
 
-/** An empty fleet of so many groups, to be filled in. */
+/** Allocates the zero-filled arrays for a fleet of `groupCount` groups. */
 export function allocateFleetArrays(groupCount: number) {
   return {
     groupCount,
@@ -162,7 +180,10 @@ export function allocateFleetArrays(groupCount: number) {
 
 export const slotStatusCode = (status: SlotStatus): number => STATUS_BY_CODE.indexOf(status);
 
-/** The run's own volume; with whose its pages are, where that is known. */
+/**
+ * Builds the fleet of the simulated cluster. `pages` optionally supplies the page owners of each
+ * group.
+ */
 export function fleetFromView(
   view: ClusterView,
   pages: (group: number) => GroupPages | null = () => null,
@@ -193,7 +214,10 @@ export function fleetFromView(
   return createFleet({ ...arrays, extrapolated: false, hosts, groupView, pages });
 }
 
-/** Whose copy stands for a place: the member's, or its successor's where the member is gone. */
+/**
+ * Returns the host and status to show for a slot: those of its current segment, or of the
+ * replacement if the current one is down or partitioned.
+ */
 function slotHostAndStatus(
   view: ClusterView,
   group: GroupView,
@@ -208,18 +232,21 @@ function slotHostAndStatus(
   return { host: replacement.host, status: replacement.hydrated ? well : filling };
 }
 
-/** How many groups have how many copies left: index 0 to 6. */
+/** The number of groups with each count of healthy segments, indexed from 0 to 6. */
 export type GroupCountsByCopiesLeft = readonly number[];
 
 export interface HostLossImpact {
   readonly histogram: GroupCountsByCopiesLeft;
-  /** The least that any group has left. */
+  /** The smallest number of healthy segments left in any group. */
   readonly minCopies: number;
-  /** Places that the lost hosts hold. */
+  /** The number of segments on the lost hosts. */
   readonly segments: number;
 }
 
-/** What would be left of every group, were these hosts gone as well. */
+/**
+ * Computes how many healthy segments each group would have left if the hosts matching `isLost` also
+ * failed.
+ */
 export function computeHostLossImpact(
   fleet: StorageFleet,
   isLost: (host: FleetHost) => boolean,
@@ -239,6 +266,5 @@ export function computeHostLossImpact(
   return { histogram, segments, minCopies: histogram.findIndex((count) => count > 0) };
 }
 
-/** Hosts of a zone, in order. */
 export const hostsInZone = (fleet: StorageFleet, az: Az): readonly FleetHost[] =>
   fleet.hosts.filter((host) => host.az === az);

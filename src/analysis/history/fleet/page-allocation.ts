@@ -10,8 +10,8 @@ const ALLOCATION_DELTA_KINDS = [
 ] as const;
 
 /**
- * The changes that say whose a page is: a table gets its root, a page of a tree gets children, and pages of
- * a dropped table are free again.
+ * The page changes that affect page ownership: assigning a table's root page, adding children to a
+ * B-tree page, and freeing the pages of a dropped table.
  */
 export type PageAllocationDelta = Extract<
   PageDelta,
@@ -21,7 +21,10 @@ export type PageAllocationDelta = Extract<
 export const isPageAllocationDelta = (delta: PageDelta): delta is PageAllocationDelta =>
   ALLOCATION_DELTA_KINDS.some((kind) => kind === delta.kind);
 
-/** Whether an event gave pages to somebody, or took back what a lost writer had given. */
+/**
+ * True if an event allocates or frees pages, or records a truncation range that may annul a crashed
+ * writer's allocations.
+ */
 export const changesPageOwnership = ({ notes }: AuroraEvent): boolean =>
   notes.some(
     (note) =>

@@ -21,7 +21,7 @@ import { parseSql } from '../../../sql/parse-sql.ts';
 import { changesPageOwnership } from './page-allocation.ts';
 import { PageOwnerIndex } from './page-owners.ts';
 
-/** More than a run begins with: the volume may grow. */
+/** More groups than a run starts with, because the volume may grow. */
 const GROUPS = 8;
 
 const START = bootstrapVolume(IDLE_CONFIG.volume, IDLE_CONFIG);
@@ -39,7 +39,10 @@ async function sql(timeMs: number, text: string): Promise<Intervention> {
 const rows = (from: number, count: number): string =>
   Array.from({ length: count }, (_, i) => `(${from + i}, 'n${from + i}')`).join(', ');
 
-/** A second database, with a table of ninety rows and one of ten, while the first grows as well. */
+/**
+ * Creates a second database with tables of 90 and 10 rows, while also inserting into the first
+ * database.
+ */
 const secondDatabase = (): Promise<readonly Intervention[]> =>
   Promise.all([
     sql(5, 'CREATE DATABASE crm'),
@@ -65,7 +68,7 @@ function simulateUntil(untilMs: number, interventions: readonly Intervention[]) 
 const notesOf = (events: readonly AuroraEvent[]): readonly AuroraNote[] =>
   events.flatMap(({ notes }) => notes);
 
-/** Every page as all records that were not cancelled make it. */
+/** Returns every page after applying all redo records that were not annulled. */
 function pagesAfter(events: readonly AuroraEvent[]): ReadonlyMap<PageNo, Page> {
   const notes = notesOf(events);
   const pages = new Map(START.pages.map((page) => [page.no, page]));
@@ -78,7 +81,10 @@ function pagesAfter(events: readonly AuroraEvent[]): ReadonlyMap<PageNo, Page> {
   return pages;
 }
 
-/** Whose each page of a tree is, by walking all trees; and which pages the maps call taken. */
+/**
+ * Computes the expected owners independently: the table of each page by walking every B-tree, and
+ * the allocated pages from the space maps.
+ */
 function walkTrees(events: readonly AuroraEvent[]) {
   const pages = pagesAfter(events);
   const owners = new Map<PageNo, string>();
@@ -147,7 +153,7 @@ describe('whose pages are', () => {
         .reduce((sum, { count }) => sum + count, 0);
     expect(pagesOf('crm')).toBeGreaterThan(12);
     expect(pagesOf('shop')).toBeGreaterThan(17);
-    // No database has a group of its own.
+    // Databases share the groups; none has a group to itself.
     for (const { databases } of groups.slice(0, IDLE_CONFIG.groups))
       expect(databases.map(({ database, index }) => [database, index])).toEqual([
         ['shop', 0],

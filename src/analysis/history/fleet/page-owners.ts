@@ -10,14 +10,17 @@ import { catalogBodyOf, type Page } from '../../../sim/database/pages/page.ts';
 import type { InitialVolume } from '../../../sim/database/volume.ts';
 import { isPageAllocationDelta, type PageAllocationDelta } from './page-allocation.ts';
 
-/** A table, by the name of its database and its own. */
+/** The table that owns a page. */
 export interface TablePageOwner {
   readonly kind: 'table';
   readonly database: string;
   readonly table: string;
 }
 
-/** Whose a page is: a table's, or the engine's own. */
+/**
+ * The owner of a page: a table, or one of the engine's own structures (the catalog, a space map or
+ * the undo log).
+ */
 export type PageOwner = TablePageOwner | { readonly kind: 'catalogue' | 'map' | 'undo' };
 
 interface TablePages {
@@ -27,18 +30,21 @@ interface TablePages {
 
 export interface DatabasePages {
   readonly database: string;
-  /** Its number among the databases that have pages, the oldest first: the same in every group. */
+  /**
+   * The database's position among all databases that own pages, oldest first. It is the same in
+   * every group.
+   */
   readonly index: number;
-  /** Of all its tables here. */
+  /** The number of pages that the database's tables have in this group. */
   readonly count: number;
   readonly tables: readonly TablePages[];
 }
 
-/** The pages of one protection group, by whose they are; each page stands in one list. */
+/** The pages of one protection group, grouped by owner. Each page appears in exactly one list. */
 export interface GroupPages {
   readonly first: PageNo;
   readonly size: number;
-  /** Only those with pages here. */
+  /** The databases that have pages in this group. */
   readonly databases: readonly DatabasePages[];
   readonly undo: readonly PageNo[];
   readonly catalogue: readonly PageNo[];
@@ -51,26 +57,26 @@ interface PageLayout {
 }
 
 /**
- * Whose every page of a volume is at a moment. Storage knows pages and their records and nothing of
- * databases, so this is read as the writer's engine would: from the catalogue and the trees that the volume
- * began with, and from the records that have changed them since. Pages of a dropped table are its own until
- * they are given back.
+ * Maps each page of a volume to its owner at one point in time. Storage has no notion of databases
+ * or tables, so ownership is derived as the database engine would derive it: from the initial
+ * catalog and B-trees, plus the redo records that have changed them. A dropped table still owns its
+ * pages until they are freed.
  */
 export class PageOwnerIndex {
   readonly #owners: ReadonlyMap<PageNo, TablePageOwner>;
   readonly #databaseNames: readonly string[];
   readonly #pagesPerGroup: number;
 
-  /** `events`: those that `changesPageOwnership` picks, from the run's beginning up to the moment, in order. */
+  /** `events` must be all events so far that satisfy `changesPageOwnership`, in order. */
   constructor(start: InitialVolume, { pagesPerGroup }: PageLayout, events: readonly AuroraEvent[]) {
     this.#owners = replayOwnership(start, events);
     this.#databaseNames = [...new Set([...this.#owners.values()].map(({ database }) => database))];
     this.#pagesPerGroup = pagesPerGroup;
   }
 
-  /** Null for a page that is free. */
+  /** Returns the owner of a page, or null if the page is free. */
   ownerOf(page: PageNo): PageOwner | null {
-    // Every group begins with the map of its free pages and its undo pages.
+    // Every group starts with its space map page, followed by its undo pages.
     const offset = page % this.#pagesPerGroup;
     if (offset === 0) return { kind: 'map' };
     if (offset <= UNDO_PAGES_PER_GROUP) return { kind: 'undo' };
@@ -115,7 +121,8 @@ type OwnerMap = Map<PageNo, TablePageOwner>;
 function replayOwnership({ pages }: InitialVolume, events: readonly AuroraEvent[]): OwnerMap {
   const owners = initialOwners(pages);
   const notes = events.flatMap((event) => event.notes);
-  // Whoever opens a volume goes on above what it cancels: a record in such a range never came to be.
+  // Recovery annuls a range of LSNs and resumes above it, so records in that range never took
+  // effect.
   const ranges = notes.filter((note) => note.type === 'range-recorded');
   const isAnnulled = ({ lsn }: LogRecord): boolean =>
     ranges.some(({ above, upTo }) => lsn > above && lsn <= upTo);
@@ -127,7 +134,7 @@ function replayOwnership({ pages }: InitialVolume, events: readonly AuroraEvent[
   return owners;
 }
 
-/** The trees that the catalogue leads to. */
+/** Finds the owners of the initial pages by walking the B-tree of each table in the catalog. */
 function initialOwners(pages: readonly Page[]): OwnerMap {
   const images = new Map(pages.map((page) => [page.no, page]));
   const catalog = images.get(CATALOG_PAGE);
@@ -146,8 +153,8 @@ function initialOwners(pages: readonly Page[]): OwnerMap {
 }
 
 /**
- * A split gives the new page to its parent, in the same mini-transaction as it fills it: children belong
- * to whom their parent belongs to.
+ * Applies one allocation change to `owners`. A child page inherits its parent's owner, which works
+ * because a split links the new page to its parent in the same mini-transaction that fills it.
  */
 function applyAllocation(owners: OwnerMap, page: PageNo, delta: PageAllocationDelta): void {
   if (delta.kind === 'free-pages') {

@@ -4,14 +4,20 @@ import { AZS, type Az, type HostId, hostOfSegment } from '../../../sim/aurora/vo
 import { isNodeReachable } from '../../../status/components/nodes.ts';
 import { segmentStatus } from '../../../status/components/segments.ts';
 
-/** What has become of a copy, the furthest first. `moved`: a complete one on another node stands for it. */
+/**
+ * The repair states of a segment, from most to least advanced. `moved` means that a complete
+ * replacement exists on another node.
+ */
 const REPAIR_STATES = ['well', 'moved', 'catching up', 'filling', 'away'] as const;
 export type SegmentRepairState = (typeof REPAIR_STATES)[number];
 
-/** How far the run has come in mending its copies: what a larger volume takes its shares from. */
+/**
+ * The repair states of the run's segments, by host and by zone. An extrapolated fleet shows the
+ * same proportions.
+ */
 export interface RepairProgress {
   readonly hosts: Readonly<Record<HostId, readonly SegmentRepairState[]>>;
-  /** Of those that were away as a whole, and are back. */
+  /** Contains only zones that went down as a whole and have since been restored. */
   readonly zones: Readonly<Partial<Record<Az, readonly SegmentRepairState[]>>>;
 }
 
@@ -30,7 +36,7 @@ function repairStateOf(
 const sortByProgress = (states: readonly SegmentRepairState[]): readonly SegmentRepairState[] =>
   states.toSorted((a, b) => REPAIR_STATES.indexOf(a) - REPAIR_STATES.indexOf(b));
 
-/** Whether the last that was done to a zone's storage was done to all of it. */
+/** True if the most recent act on a zone or one of its nodes targeted the whole zone. */
 function wasLastActZoneWide(az: Az, interventions: readonly Intervention[]): boolean {
   const last = interventions.findLast(({ act }) =>
     'az' in act ? act.az === az : 'target' in act && act.target?.startsWith(az),
@@ -38,16 +44,18 @@ function wasLastActZoneWide(az: Az, interventions: readonly Intervention[]): boo
   return last !== undefined && 'az' in last.act;
 }
 
-/** `interventions`: what was done to the run up to this view. */
+/**
+ * Computes the repair progress in `view`. `interventions` must be those applied up to that point.
+ */
 export function computeRepairProgress(
   view: ClusterView,
   interventions: readonly Intervention[],
 ): RepairProgress {
-  // What is still on its way to a place has none of its own.
+  // Exclude replacement segments, which do not have a slot of their own yet.
   const memberSegments = view.groups.flatMap(({ segments, places }) =>
     segments.filter(({ id }) => !places.some(({ replacement }) => replacement?.segment === id)),
   );
-  // Where the places began whose copies are on another node by now.
+  // The original host of each slot whose segment has since moved to another node.
   const vacatedHosts = view.groups.flatMap(({ id, places, segments }) =>
     places.flatMap(({ slot, member }) => {
       const originalHost = hostOfSegment(view.hosts.length / AZS.length, `${id}/${slot}`);

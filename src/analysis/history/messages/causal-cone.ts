@@ -2,19 +2,22 @@ import type { ActorId } from '../../../sim/engine/effect.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import type { ActorLocalEvent, SentMessage } from './message.ts';
 
-/** What could have affected something: of every actor its past up to an event, and messages that carried it. */
+/**
+ * The causal past of an event: the earlier events and messages that could have affected it
+ * (Lamport's happened-before relation).
+ */
 export interface CausalCone {
-  /** Number of the last event of each actor that belongs to it. */
+  /** For each actor in the cone, the sequence number of its last event that is part of the cone. */
   readonly lastEvent: ReadonlyMap<ActorId, number>;
-  /** When that was. */
+  /** The time of each event in `lastEvent`. */
   readonly lastEventUs: ReadonlyMap<ActorId, Micros>;
-  /** Orders of the messages in it. */
+  /** The `order` of each message in the cone. */
   readonly messages: ReadonlySet<number>;
 }
 
 /**
- * The causal cone of an event of an actor: everything before it in the same place, and whatever senders of
- * messages received had done before they sent them.
+ * Returns the causal cone of an event: the actor's earlier events, the messages that it had
+ * received, and recursively everything that their senders did before sending them.
  */
 export function causalConeOfEvent(
   messages: readonly SentMessage[],
@@ -23,7 +26,8 @@ export function causalConeOfEvent(
   const lastEvent = new Map<ActorId, number>([[actor, n]]);
   const lastEventUs = new Map<ActorId, Micros>([[actor, atUs]]);
   const included = new Set<number>();
-  // Latest arrival first: whatever can still bring a place into the cone has been looked at by then.
+  // Process the latest arrivals first, so that one pass suffices: any message that could add an
+  // actor to the cone is seen before the messages that actor received.
   const arrived = messages
     .filter(({ arrivedN }) => arrivedN !== null && arrivedN <= n)
     .sort((a, b) => arrivalEventNumber(b) - arrivalEventNumber(a));
@@ -39,7 +43,7 @@ export function causalConeOfEvent(
 const arrivalEventNumber = ({ arrivedN }: SentMessage): number =>
   arrivedN ?? Number.POSITIVE_INFINITY;
 
-/** The cone of a message: of its arrival, or of its sending when it did not arrive. */
+/** Returns the causal cone of a message's arrival, or of its sending if it has not arrived. */
 export function causalConeOfMessage(
   messages: readonly SentMessage[],
   message: SentMessage,

@@ -13,7 +13,7 @@ import type { NetworkDistance } from './message.ts';
 
 const CLIENT_ID_PATTERN = /^(?:app|you)\d/;
 
-/** The zone that an actor's name tells; null for services and clients. */
+/** Returns the zone implied by an actor's ID, or null for services and clients. */
 function zoneOf(id: ActorId): Az | null {
   if (isInstanceId(id)) return zoneOfInstance(id);
   if (!/^\d+\//.test(id)) return null;
@@ -23,7 +23,7 @@ function zoneOf(id: ActorId): Az | null {
   return slot === undefined ? null : azOfSlot(slot);
 }
 
-/** How far apart two actors are. */
+/** Classifies the network path between two actors. */
 export function networkDistance(from: ActorId, to: ActorId): NetworkDistance {
   if (CLIENT_ID_PATTERN.test(from) || CLIENT_ID_PATTERN.test(to)) return 'to a client';
   const fromZone = zoneOf(from);

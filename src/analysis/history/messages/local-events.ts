@@ -41,7 +41,10 @@ const NODE_STATES: Readonly<Record<NoteOf<'node'>['state'], string>> = {
   lost: 'destroyed',
 };
 
-/** What a note tells that happened at one actor; null for what only messages show, or nobody needs to see. */
+/**
+ * Describes a note as an event local to one actor. Returns null if the note is already visible as a
+ * message, or is not worth showing.
+ */
 export function describeLocalEvent(note: AuroraNote, actor: ActorId): LocalEventDescription | null {
   return (
     describeStorageNote(note) ??

@@ -1,18 +1,20 @@
 import type { Micros } from '../../../sim/engine/time.ts';
 import type { SentMessage } from './message.ts';
 
-/** So many times the median of its like, and a message is slow. */
+/**
+ * A message is slow if it takes more than this multiple of the median for its kind and distance.
+ */
 const SLOW_FACTOR = 3;
-/** Of fewer, nothing can be said about what is usual. */
+/** With fewer samples than this, the median is not meaningful. */
 const MIN_SAMPLES = 8;
-/** The newest of a sort: what was usual long ago says nothing about now. */
+/** Only recent samples of each class are kept, so that the median reflects current conditions. */
 const MAX_SAMPLES = 400;
 
 type MessageClass = Pick<SentMessage, 'kind' | 'distance'>;
 
 const classKey = ({ kind, distance }: MessageClass): string => `${kind} ${distance}`;
 
-/** What messages of a kind usually take over a distance. */
+/** Tracks the median delay of messages for each combination of kind and network distance. */
 export class MedianDelayTracker {
   readonly #samples = new Map<string, Micros[]>();
   readonly #medians = new Map<string, Micros | null>();
@@ -26,11 +28,15 @@ export class MedianDelayTracker {
     }
     samples.push(tookUs);
     if (samples.length > 2 * MAX_SAMPLES) samples.splice(0, MAX_SAMPLES);
-    // A median moves little with every message: it is looked up anew now and then.
+    // One sample barely moves the median of a large set, so invalidate the cached value only every
+    // 64 samples.
     if (samples.length < 64 || samples.length % 64 === 0) this.#medians.delete(key);
   }
 
-  /** Null while too few of its kind were seen. */
+  /**
+   * Returns the median delay for the message's kind and distance, or null if there are fewer than
+   * `MIN_SAMPLES` samples.
+   */
   medianUs(message: MessageClass): Micros | null {
     const key = classKey(message);
     const cached = this.#medians.get(key);

@@ -1,3 +1,10 @@
+/**
+ * The data behind the space-time diagram, which draws one lane per actor and an arrow for each
+ * message. `MessageHistory` reads simulation events and records `SentMessage` and `ActorLocalEvent`
+ * entries (see `message.ts`). `local-events.ts` turns notes into local events, `causal-cone.ts`
+ * finds what could have caused an event, `median-delay.ts` flags slow messages, and
+ * `message-patterns.ts` searches for patterns such as a quorum write.
+ */
 import type { AuroraEnvelope, AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import { LOST_MESSAGE_TRAVEL_PERMILLE } from '../../../sim/aurora/cluster/network.ts';
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
@@ -15,45 +22,54 @@ import type { ActorLocalEvent, NodeOutage, SentMessage } from './message.ts';
 
 type MutableMessage = { -readonly [K in keyof SentMessage]: SentMessage[K] };
 
-/** Older ones are let go of. */
+/** Limits on the number of entries retained. The oldest are evicted first. */
 const MAX_MESSAGES = 3_000;
 const MAX_EVENTS = 6_000;
 const MAX_OUTAGES = 200;
 const MAX_RECORDS = 4_000;
 const MAX_ACTIVE_PERIODS = 2_000;
-/** They are let go of some at a time. */
+/** A list is trimmed in bulk once it exceeds its limit by this factor. */
 const TRIM_FACTOR = 1.25;
-/** Of longer ones only the two ends count as something happening: in between there is nothing to see. */
+/**
+ * For a message that takes longer than this, only its sending and arrival count as activity,
+ * because there is nothing to show in between.
+ */
 const LONG_TRANSIT_US = 5_000;
 
-/** A stretch of time in which something happens. */
+/** An interval of simulated time that contains activity. */
 export interface ActivePeriod {
   readonly fromUs: Micros;
   readonly toUs: Micros;
 }
 
-/** Who told whom what and when, and what everybody did in between: the newest part of a run. */
+/**
+ * Records the messages between actors and each actor's local events, for the most recent part of a
+ * run.
+ */
 export class MessageHistory {
   #messages: MutableMessage[] = [];
   #events: ActorLocalEvent[] = [];
   #outages: NodeOutage[] = [];
   #activePeriods: ActivePeriod[] = [];
   #count = 0;
-  /** The longest that any message has taken. */
+  /** The longest transit time of any message so far. */
   #maxTransitUs = 0;
   readonly #inFlight = new Map<number, MutableMessage>();
   readonly #commits = new CommitTracker();
   readonly #delays = new MedianDelayTracker();
-  /** A picture asks with every frame, and the past does not change. */
+  /**
+   * Caches causal cones, because the diagram requests them on every frame and past events do not
+   * change.
+   */
   readonly #cones = new WeakMap<ActorLocalEvent | SentMessage, CausalCone>();
-  /** Whose records are whose: an acknowledgement names LSNs only. */
+  /** Maps LSNs to transactions, because an ack carries only LSNs. */
   readonly #txnByLsn = new Map<number, TxnId>();
 
-  /** In order of sending. */
+  /** The retained messages, in the order in which they were sent. */
   get messages(): readonly SentMessage[] {
     return this.#messages;
   }
-  /** In order of happening. */
+  /** The retained local events, in chronological order. */
   get events(): readonly ActorLocalEvent[] {
     return this.#events;
   }
@@ -63,28 +79,36 @@ export class MessageHistory {
   get outages(): readonly NodeOutage[] {
     return this.#outages;
   }
-  /** When anything happened or was under way, heartbeats left out: stretches that do not touch, in order. */
+  /**
+   * The periods with a local event or a message in flight, ignoring heartbeats. They are disjoint
+   * and in chronological order.
+   */
   get activePeriods(): readonly ActivePeriod[] {
     return this.#activePeriods;
   }
-  /** Changes whenever there is more. */
+  /** The sequence number of the last event read, which callers can use to detect changes. */
   get count(): number {
     return this.#count;
   }
 
-  /** Those that are under way at any moment of a stretch of time, in order of sending. */
+  /**
+   * Returns the messages that are in flight at any time in the interval, in the order in which they
+   * were sent.
+   */
   inFlightBetween(fromUs: Micros, toUs: Micros): readonly SentMessage[] {
     const all = this.#messages;
     const first = all.findLastIndex(({ sentUs }) => sentUs < fromUs - this.#maxTransitUs) + 1;
     return all.slice(first).filter(({ sentUs, dueUs }) => sentUs <= toUs && dueUs >= fromUs);
   }
 
-  /** Whether it takes more than three times as long as others of its kind over such a distance. */
+  /** True if the message takes more than three times the median for its kind and distance. */
   isSlow(message: SentMessage): boolean {
     return this.#delays.isSlow(message);
   }
 
-  /** What could have affected a deed, or a message. */
+  /**
+   * Returns the causal cone of a local event or a message: everything that could have affected it.
+   */
   causalConeOf(mark: ActorLocalEvent | SentMessage): CausalCone {
     const cone =
       this.#cones.get(mark) ??
@@ -112,7 +136,7 @@ export class MessageHistory {
 
   #onSent(envelope: AuroraEnvelope, n: number): void {
     const kind = flightKindOf(envelope.type);
-    // What takes no time stays within a host.
+    // Skip messages with zero delay, which stay within one host.
     if (kind === undefined || envelope.atUs === envelope.sentUs) return;
     const { order, from, to, sentUs, atUs, lost } = envelope;
     const content = messageContent(envelope.message, from);
@@ -139,7 +163,10 @@ export class MessageHistory {
     this.#inFlight.set(order, message);
   }
 
-  /** What begins later than all before can only go on with the last stretch, or begin another. */
+  /**
+   * Marks an interval as active. Start times never decrease, so the interval either extends the
+   * last period or starts a new one.
+   */
   #markActive(fromUs: Micros, toUs: Micros): void {
     const last = this.#activePeriods.at(-1);
     if (last !== undefined && fromUs <= last.toUs) {
@@ -151,7 +178,10 @@ export class MessageHistory {
       this.#activePeriods = this.#activePeriods.slice(-MAX_ACTIVE_PERIODS);
   }
 
-  /** The transactions of a message that does not name them itself; null for the others. */
+  /**
+   * Returns the transactions of a reply or an ack, which `messageContent` does not provide. Returns
+   * null for other messages.
+   */
   #txnsOf({ message }: AuroraEnvelope): readonly TxnId[] | null {
     if (message.type === 'REPLY') {
       const { commit } = message;

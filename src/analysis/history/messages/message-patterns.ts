@@ -1,7 +1,7 @@
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { AuroraNote, NoteOf } from '../../../sim/aurora/notes/notes.ts';
 
-/** Patterns that are worth finding again. */
+/** The protocol patterns that the user can search for in the space-time diagram. */
 export const MESSAGE_PATTERNS = [
   'Quorum write',
   'Gap repair',
@@ -15,7 +15,7 @@ type PatternEndNote = NoteOf<
   'commit-returned' | 'gossip-filled' | 'page-admitted' | 'volume-opened' | 'failover'
 >;
 
-/** The note that completes a pattern, if an event does. */
+/** Returns the event's note that completes `pattern`, or null if it has none. */
 export function findPatternEndNote(
   pattern: MessagePattern,
   { notes }: AuroraEvent,
@@ -42,13 +42,16 @@ function matchPatternEnd(pattern: MessagePattern, note: AuroraNote): PatternEndN
   }
 }
 
-/** Events of a run by number, as far as they are kept. */
+/** Access by sequence number to the events of a run that are still cached. */
 export interface CachedEventSource {
   cachedRange(): { readonly from: number; readonly to: number };
   eventAt(count: number): AuroraEvent | null;
 }
 
-/** The nearest event after (1) or before (−1) the one of a number that completes a pattern. */
+/**
+ * Returns the nearest cached event after (`direction` 1) or before (−1) event number `count` that
+ * completes `pattern`, or null.
+ */
 export function findNextPatternEvent(
   events: CachedEventSource,
   pattern: MessagePattern,

@@ -3,22 +3,27 @@ import type { Lsn, PageNo } from '../../../sim/database/ids.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 
-/** How far apart two ends of a message are, as far as delays go. */
+/**
+ * The class of network path between a sender and a receiver, which determines the typical delay.
+ */
 export type NetworkDistance = 'same zone' | 'across zones' | 'to a client' | 'to a service';
 
-/** One message from sending to its end. `N` counts events of the run: what has the lower one came first. */
+/**
+ * A message, from its sending until its arrival or loss. `sentN` and `arrivedN` are the sequence
+ * numbers of the corresponding events in the run.
+ */
 export interface SentMessage extends Omit<FlightView, 'id' | 'fromHost' | 'toHost'> {
-  /** Its order among everything sent: unique in the run. */
+  /** The message's position in sending order, which is unique within the run. */
   readonly order: number;
   readonly sentN: number;
-  /** Null while it is on its way, and for ever when it is lost. */
+  /** Null while the message is in flight, and permanently if it is lost. */
   readonly arrivedN: number | null;
-  /** It arrived, and its receiver was in no state to take it. */
+  /** True if the message arrived but the receiver was in a state that does not accept it. */
   readonly ignored: boolean;
   readonly distance: NetworkDistance;
 }
 
-/** What an actor does by itself, as far as it is worth a mark on its lane. */
+/** The kinds of local event that are marked on an actor's lane in the space-time diagram. */
 export type LocalEventKind =
   | 'persist'
   | 'gap'
@@ -47,28 +52,31 @@ export type LocalEventKind =
   | 'down'
   | 'up';
 
-/** Something that happened at one actor. */
+/** An event that takes place within one actor, as opposed to a message between two. */
 export interface ActorLocalEvent {
   readonly id: string;
   readonly n: number;
   readonly atUs: Micros;
-  /** The actor, or a host. */
+  /** The ID of the actor or host at which the event took place. */
   readonly actor: ActorId;
   readonly action: LocalEventKind;
   readonly lsn: Lsn | null;
   readonly page: PageNo | null;
-  /** Of what ends a wait: how long that was. */
+  /** For an event that ends a wait, the duration of that wait. */
   readonly waitedUs?: Micros;
-  /** For a recovery or a failover: a word or two that name this step. */
+  /** For a recovery or failover, a short label for the current step. */
   readonly step?: string;
-  /** The same as a sentence without its subject. */
+  /**
+   * A description of the event, written to follow the actor's name, such as "queues the commit at
+   * LSN 1009".
+   */
   readonly text: string;
 }
 
-/** A host or an instance being down. */
+/** A period during which a host or an instance was down. */
 export interface NodeOutage {
   readonly id: ActorId;
   readonly fromUs: Micros;
-  /** Null while it lasts. */
+  /** Null if the outage is ongoing. */
   readonly toUs: Micros | null;
 }

@@ -7,7 +7,10 @@ import { Kernel } from '../../../sim/engine/kernel/kernel.ts';
 import { millis } from '../../../sim/engine/time.ts';
 import { MessageHistory } from './message-history.ts';
 
-/** A run up to a moment, with its events and what was said in it. */
+/**
+ * Simulates the default run until `untilMs`, and returns its message history, its events and the
+ * final cluster view.
+ */
 export function recordRun(untilMs: number, interventions: readonly Intervention[] = [], seed = 1) {
   const world = new Kernel(createAuroraModel(DEFAULT_RUN.scenario.config), seed, interventions);
   const history = new MessageHistory();

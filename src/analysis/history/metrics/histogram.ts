@@ -1,44 +1,52 @@
-/** How many values fell into each bucket. Plain data: it travels between threads, and two can be added. */
+/**
+ * Maps each bucket index to the number of values in it. A histogram is plain data, so it can be
+ * passed between threads and merged.
+ */
 export type Histogram = Map<number, number>;
 
-/** Buckets in each doubling: a value is known to one part in as many, or exactly where it is smaller. */
+/**
+ * The number of buckets per power of two. A bucket is at most 1/32 as wide as its values, and
+ * values below 64 are stored exactly.
+ */
 const BUCKETS_PER_DOUBLING = 32;
 const PRECISION_BITS = 5;
 const VALUE_LIMIT = 2 ** 31;
 
-/** The bucket of a whole number from 0. */
+/** Returns the bucket for a non-negative integer. */
 export function bucketIndex(value: number): number {
   const clamped = Math.min(value, VALUE_LIMIT - 1);
   const shift = Math.max(0, 31 - Math.clz32(clamped) - PRECISION_BITS);
   return shift * BUCKETS_PER_DOUBLING + (clamped >>> shift);
 }
 
-/** The middle of a bucket. */
 function bucketMidpoint(bucket: number): number {
   const shift = Math.max(0, Math.floor(bucket / BUCKETS_PER_DOUBLING) - 1);
   const lowerBound = (bucket - shift * BUCKETS_PER_DOUBLING) * (1 << shift);
   return lowerBound + ((1 << shift) - 1) / 2;
 }
 
-/** Counts a whole number from 0. */
+/** Adds one value, which must be a non-negative integer. */
 export function addToHistogram(histogram: Histogram, value: number): void {
   const bucket = bucketIndex(value);
   histogram.set(bucket, (histogram.get(bucket) ?? 0) + 1);
 }
 
-/** Adds what was counted elsewhere. */
+/** Adds the counts of `source` to `histogram` in place. */
 export function mergeHistogram(histogram: Histogram, source: Histogram): void {
   for (const [bucket, count] of source) histogram.set(bucket, (histogram.get(bucket) ?? 0) + count);
 }
 
-/** How many values were counted. */
+/** Returns the number of values in the histogram. */
 export function totalCount(histogram: Histogram): number {
   let total = 0;
   for (const count of histogram.values()) total += count;
   return total;
 }
 
-/** What was counted, the least first, each value to one part in sixty. */
+/**
+ * Returns the midpoint and count of each bucket in ascending order. A midpoint is within 1/60 of
+ * the values that it represents.
+ */
 export const histogramEntries = (
   histogram: Histogram,
 ): readonly (readonly [value: number, count: number])[] =>
@@ -46,7 +54,10 @@ export const histogramEntries = (
     .toSorted(([a], [b]) => a - b)
     .map(([bucket, count]) => [bucketMidpoint(bucket), count]);
 
-/** The values below which these parts of all values lie, to one part in sixty; null when there are none. */
+/**
+ * Returns the quantile at each of `levels` (0 to 1), with a relative error of at most 1/60. Returns
+ * null if the histogram is empty.
+ */
 export function histogramQuantiles(
   histogram: Histogram,
   levels: readonly number[],

@@ -3,7 +3,9 @@ import type { Micros, Position } from '../../../sim/engine/time.ts';
 import { type CommitLifecycle, CommitTracker } from '../commits/commit-tracker.ts';
 import { addToHistogram, type Histogram, mergeHistogram } from './histogram.ts';
 
-/** A stretch of simulated time in slices of one length: what happens in one slice is counted together. */
+/**
+ * An interval of simulated time, divided into equal slices. Measurements are aggregated per slice.
+ */
 export interface TimeSlices {
   readonly fromUs: Micros;
   readonly toUs: Micros;
@@ -12,10 +14,13 @@ export interface TimeSlices {
 
 const MAX_SLICES = 40;
 const MAX_ACKS = 6;
-/** Copies that are late answer within this time, as a rule: nothing else is counted after the stretch. */
+/**
+ * How long to keep simulating after the interval ends, so that late acks are counted. They usually
+ * arrive within this time.
+ */
 const LATE_ACK_GRACE_US: Micros = 5_000;
 
-/** A stretch cut into slices. */
+/** Divides an interval into at most `MAX_SLICES` slices. */
 export const createTimeSlices = (fromUs: Micros, toUs: Micros): TimeSlices => {
   const sliceUs = Math.max(1, Math.ceil((toUs - fromUs) / MAX_SLICES));
   return { fromUs, toUs, sliceUs };
@@ -24,19 +29,24 @@ export const createTimeSlices = (fromUs: Micros, toUs: Micros): TimeSlices => {
 const sliceCount = ({ fromUs, toUs, sliceUs }: TimeSlices): number =>
   Math.max(1, Math.ceil((toUs - fromUs) / sliceUs));
 
-/** What many runs did, by slice of time; lengths of time in microseconds. */
+/**
+ * Latency histograms aggregated over many runs, with one histogram per time slice. Values are in
+ * microseconds.
+ */
 export interface LatencyHistograms {
-  /** Waiting of the commits answered in each slice. */
+  /** The latency of the commits acknowledged in each slice. */
   readonly waits: readonly Histogram[];
-  /** Of the commits that began to wait in each slice: when their first acknowledgement came, their second … */
+  /**
+   * `acks[i][slice]` holds the time until ack number i + 1 arrived, for the commits queued in that
+   * slice.
+   */
   readonly acks: readonly (readonly Histogram[])[];
-  /** When they had their write quorum. */
+  /** The time until the write quorum was reached, for the commits queued in each slice. */
   readonly quorums: readonly Histogram[];
-  /** How late replicas moved their read points. */
+  /** The replica lag, sampled each time a replica advanced its read point. */
   readonly lags: readonly Histogram[];
 }
 
-/** Nothing counted yet. */
 export function emptyLatencyHistograms(slices: TimeSlices): LatencyHistograms {
   const emptySeries = (): Histogram[] =>
     Array.from({ length: sliceCount(slices) }, () => new Map());
@@ -44,7 +54,7 @@ export function emptyLatencyHistograms(slices: TimeSlices): LatencyHistograms {
   return { waits: emptySeries(), acks, quorums: emptySeries(), lags: emptySeries() };
 }
 
-/** Adds what other runs did in the same slices. */
+/** Adds the counts of `other` to `latencies` in place. Both must use the same time slices. */
 export function mergeLatencyHistograms(
   latencies: LatencyHistograms,
   other: LatencyHistograms,
@@ -61,10 +71,13 @@ export function mergeLatencyHistograms(
   });
 }
 
-/** How long a run is played to be counted whole. */
+/**
+ * Returns the time until which a run must be simulated to measure the whole interval, including
+ * late acks.
+ */
 export const simulationEndUs = ({ toUs }: TimeSlices): Micros => toUs + LATE_ACK_GRACE_US;
 
-/** Counts what one run does, event by event, into what others did. */
+/** Reads the events of one run and adds its latencies to histograms shared with other runs. */
 export class LatencyCollector {
   readonly #slices: TimeSlices;
   readonly #histograms: LatencyHistograms;
@@ -87,7 +100,10 @@ export class LatencyCollector {
     }
   }
 
-  /** After the last event. How many commits began to wait in the stretch and were not answered, nor broken off. */
+  /**
+   * Records the ack and quorum latencies; call it after the last event. Returns the number of
+   * commits queued by the end of the interval that were neither acknowledged nor interrupted.
+   */
   finish(): number {
     for (const { queuedUs, quorumUs, acks } of this.#ackedCommits) {
       acks.forEach(({ atUs }, i) => {

@@ -2,41 +2,44 @@ import type { Micros } from '../../../sim/engine/time.ts';
 import { type Histogram, histogramQuantiles, mergeHistogram, totalCount } from './histogram.ts';
 import type { LatencyHistograms, TimeSlices } from './latency-histograms.ts';
 
-/** What most values of one kind lie between, in microseconds. */
+/** The percentiles of a latency distribution, in microseconds. */
 export interface LatencyPercentiles {
   readonly p5Us: Micros;
   readonly p50Us: Micros;
   readonly p95Us: Micros;
   readonly p99Us: Micros;
-  /** Of so many values. */
+  /** The number of values measured. */
   readonly count: number;
 }
 
-/** The same of one slice of time. */
+/** The percentiles of one time slice. */
 export interface PercentileBand extends LatencyPercentiles {
   readonly fromUs: Micros;
   readonly toUs: Micros;
 }
 
-/** One kind of value: over time, and of the whole stretch; null when there was none. */
+/**
+ * The percentiles of one metric per time slice (`bands`) and over the whole interval (`all`, which
+ * is null if there are no values).
+ */
 interface MetricSummary {
   readonly bands: readonly PercentileBand[];
   readonly all: LatencyPercentiles | null;
 }
 
-/** What many runs did between two moments, in figures. */
+/** Latency percentiles over many runs, for one interval of simulated time. */
 export interface LatencySummary {
   readonly waits: MetricSummary;
   readonly quorums: MetricSummary;
   readonly lags: MetricSummary;
-  /** The first acknowledgement, the second …, of the whole stretch. */
+  /** The time until the first ack, the second ack and so on, over the whole interval. */
   readonly acks: readonly LatencyPercentiles[];
 }
 
-/** Fewer values than this say nothing about five per cent of them. */
+/** A slice with fewer values than this cannot support a 5th or 95th percentile, and is omitted. */
 const MIN_BAND_SAMPLES = 20;
 
-/** Puts what was counted into figures. */
+/** Converts latency histograms to percentiles. */
 export function summarizeLatencies(
   latencies: LatencyHistograms,
   slices: TimeSlices,

@@ -3,44 +3,47 @@ import type { Lsn } from '../../../sim/database/ids.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
 import type { Micros, Position } from '../../../sim/engine/time.ts';
 
-/** How far everything has come, from a moment on. */
+/**
+ * The volume's consistency points and the replicas' read points, valid from `at` until the next
+ * sample.
+ */
 export interface LsnProgressSample {
   readonly at: Position;
-  /** The newest LSN given out. */
+  /** The highest LSN allocated. */
   readonly allocated: Lsn;
   readonly vcl: Lsn;
   readonly vdl: Lsn;
-  /** Where new read views of each replica stand. */
+  /** The LSN at which each replica opens new read views. */
   readonly readPoints: ReadonlyMap<ActorId, Lsn>;
 }
 
-/** That a replica moved its read point, and how late. */
+/** A replica's lag at the moment it advanced its read point. */
 export interface ReplicaLagSample {
   readonly at: Position;
   readonly replica: ActorId;
   readonly lagUs: Micros;
 }
 
-/** Older ones are let go of. */
+/** The number of samples to retain. The oldest are evicted once there are twice as many. */
 const MAX_SAMPLES = 8_000;
 
-/** What was given out, what of it is durable, and how far replicas show it. */
+/** Records the allocated LSN, the VCL, the VDL and the replicas' read points over time. */
 export class LsnProgressHistory {
   #samples: LsnProgressSample[] = [];
   #lags: ReplicaLagSample[] = [];
   #fromUs: Micros = 0;
 
-  /** Since when there are all of them. */
+  /** The time from which the history is complete. Zero until a sample has been evicted. */
   get fromUs(): Micros {
     return this.#fromUs;
   }
 
-  /** One for each event that moved something, oldest first. */
+  /** One sample for each event that changed a value, oldest first. */
   get samples(): readonly LsnProgressSample[] {
     return this.#samples;
   }
 
-  /** Oldest first, replicas mixed. */
+  /** The lag samples of all replicas, oldest first. */
   get lags(): readonly ReplicaLagSample[] {
     return this.#lags;
   }
@@ -82,7 +85,8 @@ export class LsnProgressHistory {
     if (this.#samples.length <= 2 * MAX_SAMPLES) return;
     this.#samples = this.#samples.slice(-MAX_SAMPLES);
     this.#fromUs = this.#samples[0]?.at.timeUs ?? 0;
-    // Every lag comes with a move, so there are fewer of them.
+    // Every lag sample comes with a progress sample, so trimming both together also bounds this
+    // list.
     this.#lags = this.#lags.filter(({ at }) => at.timeUs >= this.#fromUs);
   }
 }

@@ -9,7 +9,10 @@ import { MetricsHistory } from './metrics-history.ts';
 
 const { config } = DEFAULT_RUN.scenario;
 
-/** A run up to a moment and what was measured of it; `onInstant` is asked every so often. */
+/**
+ * Simulates the default run until `untilMs`, and returns its metrics and the final cluster view.
+ * Calls `onInstant` after the last event of each simulated instant.
+ */
 function simulateUntil(
   untilMs: number,
   interventions: readonly Intervention[] = [],
@@ -41,7 +44,8 @@ describe('what is measured of commits', () => {
       expect(atUs).toEqual(atUs.toSorted((a, b) => a - b));
       expect(new Set(acks.map(({ segment }) => segment)).size).toBe(acks.length);
       expect(returned.timeUs).toBe(queuedUs + waitedUs);
-      // A commit is durable with the fourth copy, and answered then or when all before it is durable.
+      // The fourth ack completes the quorum. The client is acknowledged then, or later if earlier
+      // records are not yet durable.
       expect(quorumUs).toBe(atUs[3]);
       expect(returned.timeUs).toBeGreaterThanOrEqual(quorumUs!);
     }

@@ -1,3 +1,9 @@
+/**
+ * The time series behind the Metrics view. `MetricsHistory` reads the events of one run and
+ * combines its commits, its LSN progress (`lsn-history.ts`) and its segment health
+ * (`segment-health-history.ts`). For statistics over many seeds, `latency-histograms.ts` collects
+ * mergeable histograms (`histogram.ts`), and `latency-summary.ts` converts them to percentiles.
+ */
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { ClusterConfig } from '../../../sim/aurora/settings/config.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
@@ -14,11 +20,14 @@ import {
 } from './lsn-history.ts';
 import { SegmentHealthHistory, type SegmentHealthSample } from './segment-health-history.ts';
 
-/** What the charts are drawn from. */
+/** The time series from which the metrics charts are drawn. */
 export interface RunMetrics {
-  /** Since when everything is known: the run's beginning, or what is left of its accounts. */
+  /**
+   * The time from which all series are complete. It is later than 0 if reading started mid-run or
+   * old entries were evicted.
+   */
   readonly fromUs: Micros;
-  /** In the order of their answers. */
+  /** The commits in the order in which they were acknowledged. */
   readonly commits: readonly AckedCommit[];
   readonly lsnProgress: readonly LsnProgressSample[];
   readonly lags: readonly ReplicaLagSample[];
@@ -26,7 +35,10 @@ export interface RunMetrics {
   readonly sent: MessageTraffic;
 }
 
-/** What can be measured of a run, event by event. It keeps the newest thousand commits or so. */
+/**
+ * Builds a run's metrics from its events. Retains only recent data, including at least the last
+ * 1,000 commits.
+ */
 export class MetricsHistory implements RunMetrics {
   readonly #commits = new AckedCommitHistory();
   readonly #lsnProgress = new LsnProgressHistory();
@@ -69,7 +81,10 @@ export class MetricsHistory implements RunMetrics {
     }
   }
 
-  /** For a history that began in the middle of a run: how things stand at the last event it read. */
+  /**
+   * If the history started mid-run, initializes the segment health from `view`, which must be the
+   * state after the last event read. Later calls do nothing.
+   */
   syncWithView(view: ClusterView, at: Position): void {
     if (!this.#startedMidRun) return;
     this.#startedMidRun = false;

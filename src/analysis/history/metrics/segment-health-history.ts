@@ -14,12 +14,15 @@ import {
 import type { Position } from '../../../sim/engine/time.ts';
 import { isUp } from '../../../status/components/nodes.ts';
 
-/** From a moment on: how many copies of the worst group could acknowledge or answer. */
+/**
+ * The number of healthy segments in the group that has the fewest, valid from `at` until the next
+ * sample.
+ */
 export interface SegmentHealthSample {
   readonly at: Position;
   readonly group: GroupId;
   readonly healthy: number;
-  /** Places that count. */
+  /** The number of slots that count toward the quorum. */
   readonly copies: number;
 }
 
@@ -27,22 +30,27 @@ interface SlotState {
   readonly slot: Slot;
   member: SegmentId;
   replacement: SegmentId | null;
-  /** The replacement counts as well. */
+  /** True once the replacement is fully hydrated, so that it counts for the slot as well. */
   isHydrated: boolean;
 }
 
 type ClusterTopology = Pick<ClusterConfig, 'hostsPerZone' | 'groups' | 'quorumModel' | 'mutations'>;
 
-/** Changes are few; older ones are let go of. */
+/**
+ * The number of samples to retain. Samples are recorded only on changes, so a small limit suffices.
+ */
 const MAX_SAMPLES = 1_000;
 
-/** How many copies of each group are well, told by what happens to their hosts and who takes their place. */
+/**
+ * Tracks the number of healthy segments in the worst group over time, based on node failures and
+ * membership changes.
+ */
 export class SegmentHealthHistory {
   readonly #topology: ClusterTopology;
   readonly #groups = new Map<GroupId, SlotState[]>();
   readonly #down = new Set<HostId>();
   readonly #isolated = new Set<HostId>();
-  /** Copies that went with a disk. */
+  /** Segments that were destroyed along with their disk. */
   readonly #lost = new Set<SegmentId>();
   #failing: ReadonlySet<string> = new Set();
   readonly #excludedZones = new Set<Az>();
@@ -53,7 +61,7 @@ export class SegmentHealthHistory {
     for (let group = 0; group < topology.groups; group++) this.#addGroup(group);
   }
 
-  /** Only changes, oldest first. */
+  /** One sample for each change, oldest first. */
   get samples(): readonly SegmentHealthSample[] {
     return this.#samples;
   }
@@ -62,7 +70,10 @@ export class SegmentHealthHistory {
     if (this.#applyNote(note)) this.#recordSample(at);
   }
 
-  /** Where accounts begin late: what is so now, and nothing is claimed about before unless it leads here. */
+  /**
+   * Corrects a history that started mid-run. If the latest sample disagrees with `view`, adopts the
+   * view's state and discards the earlier samples.
+   */
   syncWithView({ groups, hosts }: ClusterView, at: Position): void {
     const worst = groups.toSorted((a, b) => a.healthy - b.healthy)[0];
     const last = this.#samples.at(-1);
@@ -84,7 +95,7 @@ export class SegmentHealthHistory {
     );
   }
 
-  /** Whether a note could change what is well. */
+  /** Applies a note to the tracked state. Returns true if segment health may have changed. */
   #applyNote(note: AuroraNote): boolean {
     switch (note.type) {
       case 'node':

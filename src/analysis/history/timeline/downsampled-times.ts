@@ -1,32 +1,32 @@
 import type { Micros } from '../../../sim/engine/time.ts';
 
-/** So many can be told apart on any screen. */
+/** The default number of timestamps to keep. No screen has the resolution to show more. */
 const DEFAULT_CAPACITY = 16_384;
 
 /**
- * Times in order, however many: when there are too many every other one is let go of, and each that is left
- * stands for twice as many.
+ * An ordered list of timestamps with bounded size. When the list is full, every other entry is
+ * dropped, and each remaining entry represents twice as many timestamps.
  */
 export class DownsampledTimestamps {
   readonly #capacity: number;
   #times: Micros[] = [];
   #stride = 1;
-  /** Those since the last one kept. */
+  /** The number of timestamps added since the last one that was retained. */
   #skipped = 0;
 
   constructor(capacity = DEFAULT_CAPACITY) {
     this.#capacity = capacity;
   }
 
-  /** Those kept. */
+  /** The retained timestamps, in ascending order. */
   get times(): readonly Micros[] {
     return this.#times;
   }
-  /** How many each of them stands for. */
+  /** The number of added timestamps that each retained timestamp represents. */
   get stride(): number {
     return this.#stride;
   }
-  /** How many there were, those let go of included. */
+  /** The total number of timestamps added, including those that were dropped. */
   get count(): number {
     return this.#times.length * this.#stride + this.#skipped;
   }
@@ -41,7 +41,7 @@ export class DownsampledTimestamps {
     this.#stride *= 2;
   }
 
-  /** Lets go of those from a time on. */
+  /** Removes the timestamps at or after `fromUs`. */
   truncateFrom(fromUs: Micros): void {
     const keepCount = this.#times.findIndex((timeUs) => timeUs >= fromUs);
     if (keepCount < 0) return;

@@ -22,7 +22,9 @@ const CONFIG = { ...IDLE_CONFIG, ...FAST_FAILURE_DETECTION };
 const script = (...acts: readonly (readonly [ms: number, act: Act])[]): readonly Intervention[] =>
   acts.map(([ms, act]) => ({ at: { timeUs: millis(ms), n: 0 }, act }));
 
-/** Every event of a run, with a look at the cluster after it. */
+/**
+ * Runs a simulation and yields each event, with a function that builds the current cluster view.
+ */
 function* simulate(
   interventions: readonly Intervention[],
   untilMs: number,
@@ -41,7 +43,10 @@ function buildHistory(interventions: readonly Intervention[], untilMs: number): 
   return history;
 }
 
-/** How far writes can go, and the copies of the worst group, as the view has them. */
+/**
+ * Returns the write availability and the lowest healthy segment count of any group, as reported by
+ * the view.
+ */
 function availabilityInView({ groups }: ClusterView): readonly [string, number] {
   const readable = groups.every(({ readsOk }) => readsOk);
   const writable = groups.every(({ writesOk }) => writesOk);

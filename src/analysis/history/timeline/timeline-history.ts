@@ -1,3 +1,12 @@
+/**
+ * Collects the data that the timeline displays for a run: commits, key events, incidents, epochs,
+ * and availability.
+ *
+ * `TimelineHistory` reads the run's events in order and keeps a summary of bounded size.
+ * `downsampled-times.ts` stores the timestamps of commits and key events, and `spans.ts` stores
+ * outages, recoveries, and failovers. `volume-status.ts` tracks which segments are reachable and
+ * derives read and write availability from the quorums.
+ */
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import { keyEventKindOf } from '../../../sim/aurora/narration/key-events.ts';
 import type { AuroraNote, NoteOf } from '../../../sim/aurora/notes/notes.ts';
@@ -17,41 +26,47 @@ import {
   volumeStatusFromView,
 } from './volume-status.ts';
 
-/** `node` and `zone` are down; `recovery` and `failover` are under way. */
+/**
+ * A `machine` or `zone` incident is an outage. A `recovery` or `failover` incident is an operation
+ * in progress.
+ */
 export type IncidentKind = 'machine' | 'zone' | 'recovery' | 'failover';
-/** A stretch of the timeline during which something was down or under way. */
+/** The interval of an outage, a recovery, or a failover. */
 export type IncidentSpan = TimeSpan<IncidentKind>;
 
-/** From a moment on. */
+/** The volume's availability from `fromUs` until the next change. */
 export interface AvailabilityChange extends VolumeAvailability {
   readonly fromUs: Micros;
 }
 
-/** A volume epoch, from the moment its writer had the volume open. */
+/** Marks the time at which a writer opened the volume with a new epoch. */
 export interface VolumeEpochMarker {
   readonly epoch: number;
   readonly atUs: Micros;
   readonly writer: string;
 }
 
-/** A stretch of the run of which nothing was read: its accounts were gone before anybody looked. */
+/** An interval for which there is no timeline data, because its events or entries were evicted. */
 export interface HistoryGap {
   readonly fromUs: Micros;
   readonly toUs: Micros;
 }
 
-/** What the timeline is painted from. */
+/** The data needed to render the timeline. */
 export interface TimelineData {
   readonly commits: DownsampledTimestamps;
   readonly keyEvents: DownsampledTimestamps;
   readonly incidents: readonly IncidentSpan[];
-  /** In order; the first from the beginning on. */
+  /** Availability changes in time order. The first entry is at time zero. */
   readonly availability: readonly AvailabilityChange[];
   readonly epochs: readonly VolumeEpochMarker[];
   readonly gaps: readonly HistoryGap[];
 }
 
-/** Changes are few; older ones are let go of. */
+/**
+ * The maximum number of availability changes, and of epochs, to keep. Both are rare, and the oldest
+ * are dropped first.
+ */
 const MAX_ENTRIES = 2_000;
 
 interface StatusChange extends AvailabilityChange {
@@ -59,8 +74,8 @@ interface StatusChange extends AvailabilityChange {
 }
 
 /**
- * What a run's timeline shows, event by event. What a change of the past leaves as it was is kept: `truncateFrom`
- * goes back to how things stood at the fork.
+ * Builds the timeline data incrementally from a run's events. When the user forks the run at an
+ * earlier time, `truncateFrom` discards only the data from that time on.
  */
 export class TimelineHistory implements TimelineData {
   readonly commits = new DownsampledTimestamps();
@@ -97,7 +112,10 @@ export class TimelineHistory implements TimelineData {
     this.#updateStatus(event);
   }
 
-  /** Events of a stretch are gone: what they did is not guessed, and what they led to is looked at. */
+  /**
+   * Records an interval whose events are no longer available. The history makes no guess about the
+   * interval itself, and reads the state at its end from the view `after`.
+   */
   skipGap(gap: HistoryGap, after: ClusterView): void {
     this.#gaps = [...this.#gaps, gap];
     const status = volumeStatusFromView(after, this.#topology);
@@ -114,7 +132,7 @@ export class TimelineHistory implements TimelineData {
     this.#epochs = this.#epochs.filter(({ atUs }) => atUs < fromUs);
     this.#gaps = this.#gaps.filter((gap) => gap.fromUs < fromUs);
     const retained = this.#changes.filter((change) => change.fromUs < fromUs);
-    // The first is how every run begins.
+    // Always keep the first entry, because every run starts with the same status.
     this.#changes = retained.length > 0 ? retained : this.#changes.slice(0, 1);
   }
 
@@ -125,7 +143,7 @@ export class TimelineHistory implements TimelineData {
     if (status === last.status) return;
     const fromUs = event.timeUs;
     const change = { fromUs, status, ...computeAvailability(status, this.#topology) };
-    // What comes about within one microsecond is one change.
+    // Merge changes that occur in the same microsecond into one entry.
     if (last.fromUs === fromUs && this.#changes.length > 1) this.#changes.pop();
     this.#changes.push(change);
     if (this.#changes.length > MAX_ENTRIES) this.#evictOldest();

@@ -35,31 +35,36 @@ import {
 import type { ActorId } from '../../../sim/engine/effect.ts';
 import { isUp } from '../../../status/components/nodes.ts';
 
-/** What of a cluster's configuration decides who has to answer. */
+/** The cluster settings that determine the members and quorums of each protection group. */
 export type ClusterTopology = Pick<
   ClusterConfig,
   'hostsPerZone' | 'groups' | 'quorumModel' | 'mutations' | 'replicas'
 >;
 
-/** Who could answer at a moment, as far as events tell. Never changed: another moment is another one. */
+/**
+ * An immutable snapshot of which segments and instances can respond, derived from the run's events.
+ */
 export interface VolumeStatus {
   readonly memberships: ReadonlyMap<GroupId, Membership>;
-  /** Copies that are down, absent or no longer members. */
+  /** Segments that are down, absent, or retired from their group. */
   readonly gone: ReadonlySet<SegmentId>;
   readonly isolated: ReadonlySet<HostId>;
-  /** Copies whose failure is simulated. */
+  /** Segments with a simulated disk failure. */
   readonly failing: ReadonlySet<ActorId>;
-  /** Groups whose writer told that too few copies answer, for whatever reason. */
+  /** Groups for which the writer has reported a lost write quorum, whatever the cause. */
   readonly stuck: ReadonlySet<GroupId>;
-  /** Whoever has the volume open for writing; null while nobody does. */
+  /** The instance that has the volume open for writing, or null if there is none. */
   readonly writer: ActorId | null;
-  /** Instances that answer readers. */
+  /** Instances that can serve reads. */
   readonly serving: ReadonlySet<ActorId>;
-  /** The zone that the volume is leaving or has left. */
+  /**
+   * The zone that is being removed, or has been removed, from the volume's quorums. Null if there
+   * is none.
+   */
   readonly excludedZone: Az | null;
 }
 
-/** A cluster as every run begins. */
+/** Returns the status at the start of a run, when all segments and instances are healthy. */
 export function initialVolumeStatus(topology: ClusterTopology): VolumeStatus {
   const groups = Array.from({ length: topology.groups }, (_, group) => group);
   const replicas = Array.from({ length: topology.replicas }, (_, index) => replicaId(index));
@@ -75,7 +80,10 @@ export function initialVolumeStatus(topology: ClusterTopology): VolumeStatus {
   };
 }
 
-/** A cluster as it is seen to stand; which model groups are on their way to cannot be seen. */
+/**
+ * Derives the status from a cluster view. Pending quorum model changes are omitted, because the
+ * view does not expose them.
+ */
 export function volumeStatusFromView(view: ClusterView, topology: ClusterTopology): VolumeStatus {
   const { groups, hosts, instances, control } = view;
   const segments = groups.flatMap((group) => group.segments);
@@ -120,7 +128,10 @@ function membershipFromView(
   };
 }
 
-/** The standing after an event; the same object when the event changes nothing of it. */
+/**
+ * Returns the status after an event. Returns the same object if the event does not affect the
+ * status.
+ */
 export function volumeStatusAfterEvent(
   before: VolumeStatus,
   { envelope, notes }: AuroraEvent,
@@ -179,7 +190,7 @@ function applyInstanceNote(before: VolumeStatus, note: AuroraNote): VolumeStatus
     case 'recovery':
       return withoutInstance(before, note.instance);
     case 'epoch-raised':
-      // Whoever wrote in the epoch before is refused from now on.
+      // Storage rejects the previous epoch's writer from this point on.
       return { ...before, writer: null };
     case 'volume-opened':
       return {
@@ -236,7 +247,7 @@ function applyHydration(
   );
 }
 
-/** The next membership, by the same steps that the control plane takes. */
+/** Applies a membership change, using the same transition functions as the control plane. */
 function applyMembershipStep(
   membership: Membership | undefined,
   { step, subject, instead }: NoteOf<'membership'>,
@@ -276,22 +287,28 @@ function applyReplacementStep(
 }
 
 /**
- * What can be done: `yes`, it `waits` for something that may come back, or it is `lost`: writes without even
- * a read quorum, so that nobody can say what is durable; reads of a group of which no copy answers.
+ * The availability of reads or writes:
+ * - `yes`: they can proceed.
+ * - `waits`: they are blocked until a failed component recovers.
+ * - `lost`: for writes, a group has no read quorum, so the durable point cannot be determined. For
+ *   reads, a group has no reachable full segment.
  */
 export type AvailabilityLevel = 'yes' | 'waits' | 'lost';
 
-/** Availability at a moment: of the whole volume, which is as well as its worst group. */
+/** The availability of the whole volume, which is that of its least available group. */
 export interface VolumeAvailability {
   readonly writes: AvailabilityLevel;
   readonly reads: AvailabilityLevel;
-  /** The group that decides, with the copies of it that could answer; null when no group stands out. */
+  /** The group with the fewest reachable segments, or null if every segment is reachable. */
   readonly worst: {
     readonly group: GroupId;
     readonly healthy: number;
     readonly copies: number;
   } | null;
-  /** Why writes wait when all copies are well. */
+  /**
+   * Why writes are blocked even if all segments are healthy: there is no writer, or the writer gets
+   * too few acks. Null otherwise.
+   */
   readonly stallReason: 'no writer' | 'not heard' | null;
 }
 
@@ -299,7 +316,7 @@ const SEVERITY: Readonly<Record<AvailabilityLevel, number>> = { yes: 0, waits: 1
 const worseLevel = (a: AvailabilityLevel, b: AvailabilityLevel): AvailabilityLevel =>
   SEVERITY[a] >= SEVERITY[b] ? a : b;
 
-/** What could be written and read at a moment. */
+/** Computes the volume's read and write availability from its status. */
 export function computeAvailability(
   status: VolumeStatus,
   { hostsPerZone }: ClusterTopology,

@@ -7,7 +7,10 @@ import {
 
 const PREFERS_DARK = matchMedia('(prefers-color-scheme: dark)');
 
-/** What the page wears now: `theme.js` and the settings write it on the root element. */
+/**
+ * Returns the active theme, from the attributes that `theme.js` and the settings put on the root
+ * element.
+ */
 export function currentTheme(): Theme {
   const { theme, palette } = document.documentElement.dataset;
   const dark = theme === 'system' || theme === undefined ? PREFERS_DARK.matches : theme === 'dark';
@@ -15,7 +18,7 @@ export function currentTheme(): Theme {
   return composeTheme(dark ? 'dark' : 'light', name);
 }
 
-/** Calls whenever it may wear something else, until the signal is given. */
+/** Calls `onChange` whenever the theme may have changed, until `signal` is aborted. */
 export function watchTheme(onChange: () => void, signal: AbortSignal): void {
   const observer = new MutationObserver(onChange);
   observer.observe(document.documentElement, { attributeFilter: ['data-theme', 'data-palette'] });

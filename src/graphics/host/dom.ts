@@ -1,4 +1,4 @@
-/** Outlines on a 24-unit square, like the icons of the workbench. */
+/** Outline icons on a 24 × 24 grid, matching the workbench's icons. */
 const ICON_PATHS = {
   share:
     'M18 8a3 3 0 1 0 0-6a3 3 0 0 0 0 6M6 15a3 3 0 1 0 0-6a3 3 0 0 0 0 6M18 22a3 3 0 1 0 0-6a3 3 0 0 0 0 6M8.6 13.5l6.8 4M15.4 6.5l-6.8 4',
@@ -34,7 +34,10 @@ export const createIcon = (name: DomIconName): SVGSVGElement =>
 
 type Content = Node | string;
 
-/** An element of a class, with what is in it. Text stays text. */
+/**
+ * Creates an element with a class and children. Strings become text nodes and are never parsed as
+ * HTML.
+ */
 export function createElement<K extends keyof HTMLElementTagNameMap>(
   tag: K,
   className: string | undefined,
@@ -46,7 +49,7 @@ export function createElement<K extends keyof HTMLElementTagNameMap>(
   return node;
 }
 
-/** A button that does something, with an icon, a word or both. */
+/** Creates a button with a click handler. The content can be an icon, text or both. */
 export function createButton(
   className: string | undefined,
   onClick: () => void,

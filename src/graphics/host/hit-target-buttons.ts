@@ -4,22 +4,28 @@ import { createButton, createElement } from './dom.ts';
 import styles from './picture.module.css';
 
 export interface HitTargetHandlers<S extends HitTarget> {
-  /** Does what pressing it does; what cannot be done now does not come here. */
+  /** Called when an enabled target is clicked. */
   activate(hitTarget: S): void;
-  /** Opens everything that can be done to a thing. */
+  /** Opens the action menu for an entity. */
   openMenu(entity: EntityRef): void;
 }
 
-/** The buttons over a picture: for fingers, keyboards, voices and screen readers alike. */
+/**
+ * Overlays a diagram with one HTML button per hit target, so that it works with touch, keyboard,
+ * voice control and screen readers.
+ */
 export class HitTargetButtons<S extends HitTarget> {
   readonly root = createElement('div', styles['buttons']);
   readonly #handlers: HitTargetHandlers<S>;
   readonly #buttons = new Map<string, HTMLButtonElement>();
-  /** Why what was pressed cannot be done now, beside it. */
+  /** Shows why the clicked target is disabled. */
   readonly #reasonTooltip = createElement('p', styles['reason']);
   #rejectedId = '';
   #targets: readonly S[] = [];
-  /** Somebody has turned to the picture. */
+  /**
+   * True once the user has moved the pointer over the diagram or focused one of its buttons.
+   * Deferred buttons are created only then.
+   */
   #hasInteracted = false;
 
   constructor(container: HTMLElement, handlers: HitTargetHandlers<S>) {
@@ -44,7 +50,8 @@ export class HitTargetButtons<S extends HitTarget> {
       this.#render();
     };
     container.addEventListener('pointermove', onFirstInteraction, { once: true });
-    // A press on the picture focuses what is around it: a button that came then would take its click away.
+    // Listen on `root`, not the container. Pressing the diagram focuses the container, and a button
+    // created at that moment would swallow the click.
     root.addEventListener('focusin', onFirstInteraction, { once: true });
   }
 
@@ -52,7 +59,7 @@ export class HitTargetButtons<S extends HitTarget> {
     return this.#targets.find(({ id }) => this.#buttons.get(id) === target);
   }
 
-  /** Arrow keys go on to the nearest button that way. */
+  /** Moves the focus to the nearest button in the arrow key's direction. */
   #moveFocus(event: KeyboardEvent): void {
     const { key, target, altKey, ctrlKey, metaKey, shiftKey } = event;
     const from = this.#targetOf(target);
@@ -67,7 +74,7 @@ export class HitTargetButtons<S extends HitTarget> {
     if (!this.#rejectedId) this.#handlers.activate(hitTarget);
   }
 
-  /** Tells why something cannot be done, for as long as that is so. */
+  /** Shows why the target is disabled. Hides the tooltip if the target is enabled or absent. */
   #showDisabledReason(hitTarget?: S): void {
     const reason = hitTarget?.action?.reason ?? '';
     this.#rejectedId = reason && (hitTarget?.id ?? '');
@@ -78,7 +85,7 @@ export class HitTargetButtons<S extends HitTarget> {
   }
 
   show(targets: readonly S[]): void {
-    // Even to hide what is hidden has the page's styles computed anew.
+    // Skip no-op updates, because even setting `hidden` again forces a style recalculation.
     if (targets === this.#targets || targets.length + this.#targets.length === 0) return;
     this.#targets = targets;
     this.#render();

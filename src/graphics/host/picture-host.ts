@@ -1,3 +1,11 @@
+/**
+ * Displays a diagram in the DOM, without React. A `Picture` is plain data: a scene to paint, hit
+ * targets and a text description.
+ *
+ * `PictureHost` paints the scene on a `CanvasSurface` and tracks the container's size, the theme
+ * and font loading. `HitTargetButtons` overlays an accessible button on each hit target. The other
+ * files provide theme detection, the error alert, glossary markup and small DOM helpers.
+ */
 import type { CameraTransform } from '../render/camera.ts';
 import { type CanvasSurface, createCanvasSurface } from '../render/surface.ts';
 import type { DisplayItem, Scene } from '../scene/drawing/display-list.ts';
@@ -14,17 +22,17 @@ import { HitTargetButtons, type HitTargetHandlers } from './hit-target-buttons.t
 import styles from './picture.module.css';
 import { createRenderErrorAlert } from './render-error.ts';
 
-/** Makes the picture of a moment. */
+/** Builds the picture of one simulated instant for a viewport. */
 export type DrawPicture<S extends HitTarget> = (viewport: Viewport) => Picture<S>;
 
 interface PictureHostHandlers<S extends HitTarget> extends HitTargetHandlers<S> {
-  /** There is other room, other colours or other letters: the picture has to be shown anew. */
+  /** Called when the size, theme or fonts change. The owner should call `show` again. */
   onInvalidate(): void;
 }
 
 /**
- * Puts pictures into a container: the drawing, and over it a button for everything that can be pressed. One that cannot
- * be drawn is told in its place, and nothing else suffers from it.
+ * Renders pictures into a container, as a canvas with a button over each hit target. If drawing
+ * throws, it shows an error in place of the picture and the rest of the page keeps working.
  */
 export class PictureHost<S extends HitTarget> {
   readonly drawing = createElement('div', styles['drawing']);
@@ -36,11 +44,14 @@ export class PictureHost<S extends HitTarget> {
   #camera: CameraTransform = { k: 1, x: 0, y: 0 };
   #draw: DrawPicture<S> | null = null;
   #picture: Picture<S> | null = null;
-  /** The canvas shows something else than what the next picture tells its differences from. */
+  /**
+   * True if the canvas does not match the previous picture, so the next paint must ignore `dirty`
+   * and repaint everything.
+   */
   #isStale = true;
   #isCovered = false;
   #errorAlert: HTMLElement | null = null;
-  /** The same as long as nothing about it changes. */
+  /** The current viewport. The object is replaced only when the size, theme or fonts change. */
   viewport: Viewport = {
     widthPx: 0,
     heightPx: 0,
@@ -74,12 +85,12 @@ export class PictureHost<S extends HitTarget> {
     });
   }
 
-  /** What it is painted on, from the first picture on. */
+  /** The canvas surface, or null before the first paint. */
   get surface(): CanvasSurface | null {
     return this.#surface;
   }
 
-  /** Takes the picture off the page for good. */
+  /** Removes the host's elements and listeners. */
   destroy(): void {
     this.#abort.abort();
     this.#resizeObserver.disconnect();
@@ -92,11 +103,14 @@ export class PictureHost<S extends HitTarget> {
     this.#isStale = true;
   }
 
-  /** Takes the room there is, and the colours that the page wears; false where both are as they were. */
+  /**
+   * Updates the viewport from the element's size and the current theme. Returns false if neither
+   * changed.
+   */
   #syncViewport(): boolean {
     const { viewport, drawing } = this;
     const theme = currentTheme();
-    // What is away for a while keeps its size.
+    // A hidden element reports a size of zero, so keep the previous size.
     const widthPx = drawing.clientWidth || viewport.widthPx;
     const heightPx = drawing.clientHeight || viewport.heightPx;
     if (widthPx === viewport.widthPx && heightPx === viewport.heightPx && theme === viewport.theme)
@@ -106,7 +120,10 @@ export class PictureHost<S extends HitTarget> {
     return true;
   }
 
-  /** Made with the first picture: a browser that has none to give is told like any other fault. */
+  /**
+   * Creates the surface on first use, so that missing canvas support is reported like any other
+   * drawing error.
+   */
   #ensureSurface(): CanvasSurface {
     if (!this.#surface) {
       this.#surface = createCanvasSurface(this.drawing);
@@ -115,7 +132,7 @@ export class PictureHost<S extends HitTarget> {
     return this.#surface;
   }
 
-  /** Shows a moment. What could not be drawn at one may be drawn at the next. */
+  /** Draws a picture. A successful draw removes the error alert from an earlier failure. */
   show(draw: DrawPicture<S>): void {
     this.#draw = draw;
     try {
@@ -128,7 +145,7 @@ export class PictureHost<S extends HitTarget> {
   }
 
   #paint(picture: Picture<S>): void {
-    // What can be heard and pressed does not depend on what can be drawn.
+    // Update the description and buttons first, so that they work even if painting fails.
     if (picture.description !== this.#picture?.description)
       this.drawing.ariaLabel = picture.description ?? '';
     this.#buttons.show(picture.hitTargets);
@@ -144,14 +161,14 @@ export class PictureHost<S extends HitTarget> {
     this.#isStale = false;
   }
 
-  /** Something lies over the drawing: what nobody sees is not painted until it is gone. */
+  /** Suspends painting while other content covers the canvas, and repaints when it is uncovered. */
   setCovered(on: boolean): void {
     this.#isCovered = on;
     if (!on && this.#draw) this.show(this.#draw);
   }
 
   #showError(error: unknown): void {
-    // Half a picture may have left anything behind.
+    // A failed paint can leave the canvas in any state, so discard the surface.
     this.#surface?.destroy();
     this.#surface = null;
     this.#isStale = true;
@@ -161,21 +178,21 @@ export class PictureHost<S extends HitTarget> {
     this.drawing.after(this.#errorAlert);
   }
 
-  /** Looks at drawing and buttons through a camera from now on. */
+  /** Applies a camera transform to both the canvas and the buttons. */
   setCamera(transform: CameraTransform): void {
     this.#camera = transform;
     this.#surface?.setCamera(transform);
     this.#buttons.root.style.transform = `translate(${transform.x}px,${transform.y}px) scale(${transform.k})`;
   }
 
-  /** The picture shown last once more, in any colours. */
+  /** Rebuilds the most recent scene in the given theme. Returns null if nothing has been shown. */
   snapshot(theme: Theme): Scene | null {
-    // What is remembered of it is not what is on the canvas any more.
+    // Drawing updates the scene builder's cache, which then differs from the canvas.
     this.#isStale = true;
     return this.#draw?.({ ...this.viewport, theme }).scene ?? null;
   }
 
-  /** Everything drawn last, bottom first. */
+  /** Returns the items of the most recent picture, in paint order. */
   displayList(): readonly DisplayItem[] {
     if (!this.#picture) return [];
     const { ground, actors, front } = this.#picture.scene;

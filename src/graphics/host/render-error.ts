@@ -1,7 +1,7 @@
 import { createButton, createElement } from './dom.ts';
 import styles from './picture.module.css';
 
-/** Stands in place of a picture that could not be drawn. */
+/** Creates the alert that replaces a picture that could not be drawn. */
 export function createRenderErrorAlert(onRetry: () => void): HTMLElement {
   const notice = createElement(
     'div',

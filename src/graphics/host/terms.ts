@@ -1,14 +1,20 @@
 import { type CaptionTerm, splitAtTerms } from '../../text/terms.ts';
 import { createElement } from './dom.ts';
 
-/** Not a `<button>`, which cannot wrap across lines. The definition popover listens for `data-term`. */
+/**
+ * Uses a span, because a `<button>` cannot wrap across lines. The definition popover finds terms by
+ * `data-term`.
+ */
 function createTermElement(term: CaptionTerm, text: string): HTMLElement {
   const span = createElement('span', undefined, text);
   Object.assign(span, { role: 'button', tabIndex: 0 }).dataset['term'] = term;
   return span;
 }
 
-/** Text as nodes, with its glossary terms marked. Share `seen` between the lines of one caption. */
+/**
+ * Splits text into strings and clickable glossary terms. Share `seen` between the lines of a
+ * caption to mark each term only once.
+ */
 export const markGlossaryTerms = (
   text: string,
   seen?: Set<CaptionTerm>,

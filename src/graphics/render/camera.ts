@@ -1,7 +1,7 @@
 import { select } from 'd3-selection';
 import { type ZoomBehavior, zoom, zoomIdentity } from 'd3-zoom';
 
-/** Scene to screen: `screen = k · scene + (x, y)`, in CSS pixels. */
+/** Maps scene coordinates to the screen, in CSS pixels: `screen = k · scene + (x, y)`. */
 export interface CameraTransform {
   readonly k: number;
   readonly x: number;
@@ -17,23 +17,23 @@ interface Area {
 
 export interface Camera {
   readonly transform: CameraTransform;
-  /** One step closer: to a point of the scene, unless somebody has moved that out of sight. */
+  /** Zooms in one step, and centers on the scene point `to` if it is currently visible. */
   zoomIn(to?: { readonly x: number; readonly y: number }): void;
   zoomOut(): void;
   fit(): void;
-  /** Brings an area of the scene to the middle, as large as the limit allows. */
+  /** Centers an area of the scene and zooms in on it, up to the maximum zoom. */
   zoomTo(area: Area): void;
   destroy(): void;
 }
 
 const MAX_ZOOM = 4;
 const ZOOM_STEP = 1.5;
-/** Room left around an area that is brought close. */
+/** The fraction of the viewport that `zoomTo` fills, leaving a margin. */
 const ZOOM_FILL_RATIO = 0.8;
 
 /**
- * Which gestures move the camera. At fit none does but those that ask for zoom: a bare wheel and one
- * finger belong to the page.
+ * True if the camera should handle the event. When not zoomed in, it handles only Ctrl+wheel,
+ * Cmd+wheel and pinch, so that the wheel and one-finger drags scroll the page.
  */
 export function isZoomGesture(event: Event, zoomed: boolean): boolean {
   if (event.type === 'wheel') {
@@ -46,7 +46,9 @@ export function isZoomGesture(event: Event, zoomed: boolean): boolean {
   return event.type !== 'dblclick' && zoomed && (event as MouseEvent).button === 0;
 }
 
-/** A camera over an element. `onChange` is told of every move; it comes `max` times closer at most. */
+/**
+ * Adds pan and zoom to an element, up to a zoom factor of `max`. Calls `onChange` after every move.
+ */
 export function createCamera(
   element: HTMLElement,
   onChange: (transform: CameraTransform) => void,
@@ -60,14 +62,14 @@ export function createCamera(
   ];
   const behavior: ZoomBehavior<HTMLElement, unknown> = zoom<HTMLElement, unknown>()
     .scaleExtent([1, max])
-    // The page is built without d3's transitions: a second tap cuts.
+    // The bundle omits D3's transitions, so a double tap must zoom without animation.
     .duration(0)
     .extent(extent)
     .translateExtent(extent)
     .filter((event: Event) => isZoomGesture(event, transform.k > 1))
     .on('zoom', ({ transform: { k, x, y } }: { readonly transform: CameraTransform }) => {
       transform = { k, x, y };
-      // A browser decides who scrolls when the finger lands, so it has to know beforehand.
+      // The browser reads `touch-action` when a touch starts, so it must be set in advance.
       element.style.touchAction = k > 1 ? 'none' : 'pan-x pan-y';
       onChange(transform);
     });

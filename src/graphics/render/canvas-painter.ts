@@ -15,7 +15,7 @@ import type {
 import type { SpriteCache } from './sprites.ts';
 import { TRAIL_TAPERS, taperedOutline } from './taper.ts';
 
-/** Of a canvas on the page, or of one that is not. */
+/** The 2D context of a regular or offscreen canvas. */
 export type CanvasContext = CanvasRenderingContext2D | OffscreenCanvasRenderingContext2D;
 
 const NO_DASH: number[] = [];
@@ -25,14 +25,14 @@ const pathCache = new Map<string, Path2D>();
 function cachedPath(d: string): Path2D {
   const cached = pathCache.get(d);
   if (cached) return cached;
-  // Paths differ by size of stage; a window dragged for long makes many.
+  // Paths depend on the viewport size, so resizing the window would grow the cache without bound.
   if (pathCache.size > 600) pathCache.clear();
   const path = new Path2D(d);
   pathCache.set(d, path);
   return path;
 }
 
-/** Sets a stroke and says whether there is one. */
+/** Applies the stroke style to the context. Returns false if the item has no stroke. */
 function applyStrokeStyle(context: CanvasContext, { stroke, width, dash }: PaintStyle): boolean {
   if (!stroke) return false;
   context.strokeStyle = stroke;
@@ -143,7 +143,7 @@ function paintHatch(context: CanvasContext, item: HatchItem): void {
   context.roundRect(x, y, w, h, item.r);
   context.clip();
   context.beginPath();
-  // Anchored to the stage, so that hatches side by side run on.
+  // Align the lines to the scene's origin, so that adjacent hatched areas join seamlessly.
   const step = pitch * Math.SQRT2;
   for (let at = Math.floor((x + y) / step) * step; at < x + w + y + h; at += step) {
     context.moveTo(at - y, y);
@@ -154,10 +154,13 @@ function paintHatch(context: CanvasContext, item: HatchItem): void {
   context.restore();
 }
 
-/** Tiles are put together up to this size. */
+/** The size up to which pattern tiles are combined into one larger tile. */
 const MAX_TILE_PX = 96;
 
-/** How many tiles side by side come closest to a whole number of pixels. */
+/**
+ * Returns the number of tiles of width `px` whose total width is closest to a whole number of
+ * pixels.
+ */
 function pixelAlignedTileCount(px: number): number {
   const roundingError = (count: number): number =>
     Math.abs(count * px - Math.round(count * px)) / count;
@@ -167,7 +170,10 @@ function pixelAlignedTileCount(px: number): number {
   return best;
 }
 
-/** Lays tiles pixel by pixel: stretching them would take several times as long, and blur them. */
+/**
+ * Fills an area with a pattern aligned to device pixels. Scaling the tiles would be several times
+ * slower and would blur them.
+ */
 function paintPattern(
   context: CanvasContext,
   { x, y, w, h, at, tileW, tileH, parts }: PatternItem,
@@ -240,7 +246,7 @@ function paintItem(context: CanvasContext, item: DisplayItem, sprites: SpriteCac
   }
 }
 
-/** Paints a display list in order, in the context's present transform. */
+/** Paints a display list in order, using the context's current transform. */
 export function paintItems(
   context: CanvasContext,
   items: readonly DisplayItem[],
@@ -251,7 +257,7 @@ export function paintItems(
   context.textBaseline = 'alphabetic';
   let font = '';
   for (const item of items) {
-    // Even the same font is looked up anew whenever it is set.
+    // Setting `context.font` triggers a font lookup even if the value is unchanged.
     if (item.kind === 'text' && item.font !== font) {
       font = item.font;
       context.font = font;

@@ -1,17 +1,16 @@
 import type { CanvasSurface } from './surface.ts';
 
-/** What was there goes as what is there now comes. */
 const FADE_MS = 120;
 
 export interface CrossFade {
-  /** What the surface shows now goes away above whatever it is painted with next. */
+  /** Fades out the surface's current image over the next one. Call it before repainting. */
   start(surface: CanvasSurface): void;
   destroy(): void;
 }
 
-/** Fades between two pictures without a single frame of ours: the browser does it by itself. */
+/** Creates a cross-fade that uses the Web Animations API, so it needs no repaints. */
 export function createCrossFade(): CrossFade {
-  // One for all fades: to make a canvas costs more than to paint it.
+  // Reuse one canvas for all fades, because creating a canvas costs more than painting it.
   let snapshot: HTMLCanvasElement | null = null;
   let animation: Animation | null = null;
   const end = (): void => {

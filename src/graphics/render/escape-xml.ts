@@ -1,7 +1,10 @@
-/** What XML takes in no form: control characters, and halves of characters. */
+/**
+ * Matches characters that XML forbids even when escaped, such as control characters and unpaired
+ * surrogates.
+ */
 const INVALID_XML_CHARS = /[^\t\n\r\x20-\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/gu;
 
-/** A text as it stands in markup, between tags or in quotes. */
+/** Escapes text for use as XML content or in a double-quoted attribute. */
 export const escapeXml = (text: string): string =>
   text
     .replace(INVALID_XML_CHARS, '\ufffd')

@@ -8,7 +8,7 @@ import type {
 import { type CanvasContext, paintItems } from './canvas-painter.ts';
 import { createSpriteCache } from './sprites.ts';
 
-/** A canvas and what paints on it. */
+/** A canvas and its 2D context. */
 export interface CanvasBuffer<Canvas = HTMLCanvasElement | OffscreenCanvas> {
   readonly canvas: Canvas;
   readonly context: CanvasContext;
@@ -22,7 +22,7 @@ export function createCanvasBuffer<Canvas extends HTMLCanvasElement | OffscreenC
   return { canvas, context };
 }
 
-/** Gives a sheet a size, which empties it; false where it has that size. */
+/** Resizes the canvas, which clears it. Returns false and does nothing if the size is unchanged. */
 export function resizeCanvasBuffer(
   { canvas }: CanvasBuffer,
   width: number,
@@ -34,27 +34,33 @@ export function resizeCanvasBuffer(
   return true;
 }
 
-/** Everything, pixel by pixel. */
+/** Copies one buffer onto another without scaling. */
 function blit(from: CanvasBuffer, { context }: CanvasBuffer): void {
   context.resetTransform();
   context.drawImage(from.canvas, 0, 0);
 }
 
 /**
- * Paints the layers of a scene on one screen. What stands still is kept on sheets behind it, so that a frame in which
- * things only move is a copy and what moves: of canvases one above another the browser hands each to the display at
- * every frame. A sheet takes memory when it is first needed.
+ * Composites a scene's layers onto one visible canvas. The static layers are cached offscreen, so
+ * an animation frame costs one copy plus the `front` layer. Stacked canvases would be slower,
+ * because the browser sends each to the display on every frame. A cache is allocated on first use.
  */
 export class LayerCompositor {
   readonly #screen: CanvasBuffer;
   readonly #sprites = createSpriteCache();
-  /** Ground and actors. Off the page, since a canvas that could be on it costs five times as much to copy. */
+  /**
+   * Caches the `ground` and `actors` layers. It is an `OffscreenCanvas` because copying from a DOM
+   * canvas takes five times as long.
+   */
   readonly #staticCache = createCanvasBuffer(new OffscreenCanvas(1, 1));
-  /** The ground alone, to lay patches on; pictures without patches have none. */
+  /**
+   * Caches the `ground` layer alone, as the base for patches. It is unused if the scene never has
+   * patches.
+   */
   readonly #backgroundCache = createCanvasBuffer(new OffscreenCanvas(1, 1));
   #isStaticCached = false;
   #isBackgroundCached = false;
-  /** Where the scene lies on the screen. */
+  /** Maps scene coordinates to canvas pixels. */
   transform = new DOMMatrix();
 
   constructor(screen: CanvasBuffer) {
@@ -73,14 +79,18 @@ export class LayerCompositor {
     if (front || !scene.scrollArea) this.#paintItems(this.#screen, scene.front);
   }
 
-  /** Whoever moves the camera has all of it painted at every frame: nothing is worth keeping yet. */
+  /**
+   * Paints the static layers directly to the screen. Caching them would be wasted work, because a
+   * moving camera invalidates them on every frame.
+   */
   #paintUncached(scene: Scene, isFullRepaint: boolean): void {
     this.#isStaticCached = false;
     this.#isBackgroundCached = false;
     if (scene.scrollArea) {
-      // The ground shows between the front and what scrolls.
+      // The background is visible between the `front` layer and the scroll area.
       if (isFullRepaint) this.#paintBackground(this.#screen, scene);
-      // Also where all is painted: lines that are cut come out a shade different.
+      // Clip on full repaints too, because clipped and unclipped lines render in slightly different
+      // shades.
       this.#clip(this.#screen, scene.scrollArea);
     }
     this.#paintBackground(this.#screen, scene);
@@ -88,7 +98,10 @@ export class LayerCompositor {
     this.#screen.context.restore();
   }
 
-  /** Until the sheet's context is restored. To whole pixels: an edge within one would let through what was there. */
+  /**
+   * Clips to a rectangle until the caller restores the context. The edges are rounded to whole
+   * pixels, because old content would show through a fractional edge.
+   */
   #clip({ context }: CanvasBuffer, { x, y, w, h }: Rect): void {
     const { a: scale, e, f } = this.transform;
     const [left, top] = [Math.round(e + x * scale), Math.round(f + y * scale)];
@@ -99,7 +112,10 @@ export class LayerCompositor {
     context.clip();
   }
 
-  /** The same picture on another canvas: to paint it again costs a tenth of copying the screen. */
+  /**
+   * Paints the scene on another canvas. Repainting costs a tenth as much as copying the visible
+   * canvas.
+   */
   paintTo(scene: Scene, canvas: HTMLCanvasElement): void {
     const buffer = createCanvasBuffer(canvas);
     this.#paintBackground(buffer, scene);
@@ -112,7 +128,9 @@ export class LayerCompositor {
     paintItems(context, items, this.#sprites);
   }
 
-  /** Begins a sheet of the screen's size. */
+  /**
+   * Resizes the buffer to match the screen, and paints the background color and the `ground` layer.
+   */
   #paintBackground(buffer: CanvasBuffer, scene: Scene): void {
     const { width, height } = this.#screen.canvas;
     const { context } = buffer;
@@ -143,7 +161,7 @@ export class LayerCompositor {
     }
   }
 
-  /** Calls when the browser gives back what it took of any sheet. */
+  /** Calls the listener when the browser restores the lost context of any of the canvases. */
   onContextRestored(listener: () => void, signal: AbortSignal): void {
     for (const { canvas } of [this.#screen, this.#staticCache, this.#backgroundCache])
       canvas.addEventListener('contextrestored', listener, { signal });

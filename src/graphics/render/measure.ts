@@ -1,15 +1,18 @@
 import type { MeasureText } from '../scene/drawing/display-list.ts';
 
-/** More texts than this are not remembered: most would never be asked for again. */
+/** The cache is cleared when it exceeds this size, since most entries are never reused. */
 const MAX_CACHED_WIDTHS = 4_000;
 
 interface TextMeasurer {
   readonly measure: MeasureText;
-  /** What was measured with a font that had not arrived yet is measured again. */
+  /** Call after a font loads, to discard widths that were measured with a fallback font. */
   clearCache(): void;
 }
 
-/** Widths of texts, remembered: the same names and figures are measured at every event. */
+/**
+ * Creates a text measurer that caches widths, because the same labels and numbers are measured
+ * after every event.
+ */
 export function createTextMeasurer(): TextMeasurer {
   const context = document.createElement('canvas').getContext('2d');
   if (!context) throw new Error('This browser cannot measure text.');

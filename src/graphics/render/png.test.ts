@@ -2,7 +2,7 @@ import { crc32 } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
 import { addPngTextChunks } from './png.ts';
 
-/** The smallest PNG there is: one transparent pixel. */
+/** A minimal PNG with a single pixel. */
 const PIXEL = new Uint8Array(
   Buffer.from(
     'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==',
@@ -16,7 +16,7 @@ function chunksOf(png: Uint8Array): readonly { type: string; body: string; sound
   for (let at = 8; at < bytes.length; ) {
     const length = bytes.readUInt32BE(at);
     const end = at + 8 + length;
-    // The platform's own check sum, where it has one.
+    // Verify against Node's own CRC-32 implementation.
     const sound = crc32(bytes.subarray(at + 4, end)) === bytes.readUInt32BE(end);
     const body = bytes.subarray(at + 8, end).toString('utf8');
     chunks.push({ type: bytes.toString('latin1', at + 4, at + 8), body, sound });

@@ -2,7 +2,10 @@ import type { ExportFigure } from '../scene/drawing/export-figure.ts';
 import { paintItems } from './canvas-painter.ts';
 import { createSpriteCache } from './sprites.ts';
 
-/** Display lists, each at its place, as a PNG of so many pixels to one, with words in it about itself. */
+/**
+ * Renders a figure as a PNG with `scale` image pixels per scene unit, and embeds `metadata` as text
+ * chunks.
+ */
 export async function renderPng(
   { width, height, background, parts }: ExportFigure,
   scale: number,
@@ -33,10 +36,16 @@ export async function renderPng(
   return new Blob([bytes], { type: 'image/png' });
 }
 
-/** Signature and the header chunk, whose length never differs: what comes next may be a text. */
+/**
+ * The length of the PNG signature plus the fixed-size IHDR chunk. Text chunks are inserted after
+ * them.
+ */
 const PNG_HEADER_BYTES = 8 + 25;
 
-/** A PNG with texts about itself (`tEXt` chunks, or `iTXt` where letters ask for it). */
+/**
+ * Returns a copy of the PNG with added text chunks: `tEXt` for printable ASCII, and `iTXt` for
+ * anything else.
+ */
 export function addPngTextChunks(
   png: Uint8Array<ArrayBuffer>,
   texts: Readonly<Record<string, string>>,
@@ -58,7 +67,7 @@ function encodeTextChunk(keyword: string, text: string): Uint8Array {
   const isAscii = /^[\x20-\x7e]*$/.test(text);
   const body = isAscii
     ? encoder.encode(`tEXt${keyword}\0${text}`)
-    : // Not compressed, of no language, with no other keyword.
+    : // Uncompressed, with an empty language tag and translated keyword.
       encoder.encode(`iTXt${keyword}\0\0\0\0\0${text}`);
   const chunk = new Uint8Array(body.length + 8);
   const view = new DataView(chunk.buffer);
@@ -68,7 +77,9 @@ function encodeTextChunk(keyword: string, text: string): Uint8Array {
   return chunk;
 }
 
-/** The check sum of PNG (ISO 3309), bit by bit: texts are short. */
+/**
+ * Computes the PNG checksum (CRC-32, ISO 3309). The inputs are short, so no lookup table is needed.
+ */
 function crc32(bytes: Uint8Array): number {
   let crc = 0xffffffff;
   for (const byte of bytes) {

@@ -1,4 +1,7 @@
-/** Soft lights, drawn once each: a radial gradient per frame and glyph would cost far more. */
+/**
+ * Caches one glow sprite per color. Creating a radial gradient for every glyph on every frame would
+ * be much slower.
+ */
 export interface SpriteCache {
   glow(color: string): CanvasImageSource;
 }
@@ -13,7 +16,8 @@ function drawGlow(color: string): HTMLCanvasElement {
   if (!context) return canvas;
   const half = SPRITE_SIZE_PX / 2;
   const gradient = context.createRadialGradient(half, half, 0, half, half, half);
-  // Close to an inverse square: a bright heart and a long faint skirt, without a visible rim.
+  // These stops approximate an inverse-square falloff, which gives a bright center and no visible
+  // edge.
   for (const [offset, opacity] of [
     [0, 0.85],
     [0.18, 0.5],
@@ -28,13 +32,13 @@ function drawGlow(color: string): HTMLCanvasElement {
   return canvas;
 }
 
-/** Colours of the palette are `#rrggbb`; the last two digits of eight are the opacity. */
+/** Appends an alpha byte to a color, which must have the form `#rrggbb`. */
 const withOpacity = (color: string, opacity: number): string =>
   `${color}${Math.round(opacity * 255)
     .toString(16)
     .padStart(2, '0')}`;
 
-/** Sprites of one page; colours are few, so none is ever thrown away. */
+/** Creates a sprite cache. It never evicts, because there are only a few colors. */
 export function createSpriteCache(): SpriteCache {
   const cache = new Map<string, HTMLCanvasElement>();
   return {

@@ -1,3 +1,11 @@
+/**
+ * Turns scenes into pixels or markup. A `Scene` is plain data with three display lists: `ground`
+ * (the background), `actors` (nodes and instances) and `front` (animated items).
+ *
+ * `CanvasSurface` is the on-screen entry point. Its `LayerCompositor` caches the static layers and
+ * repaints only what changed, using `canvas-painter.ts`. `svg-painter.ts` and `png.ts` export the
+ * same display lists as files, and `camera.ts` adds pan and zoom.
+ */
 import type { DirtyLayers, Scene } from '../scene/drawing/display-list.ts';
 import type { CameraTransform } from './camera.ts';
 import {
@@ -9,28 +17,31 @@ import {
 import { createTextMeasurer } from './measure.ts';
 
 export interface CanvasSurface {
-  /** Whoever moves it into another container goes on with the pixels that are there. */
+  /** The visible canvas. It keeps its pixels if it is moved to another container. */
   readonly canvas: HTMLCanvasElement;
-  /** Paints a scene; with `dirty`, only those layers of it differ from the last one. */
+  /**
+   * Paints a scene. If `dirty` is given, only those layers are assumed to have changed since the
+   * last paint.
+   */
   paint(scene: Scene, dirty?: DirtyLayers): void;
   /**
-   * Takes a size in CSS pixels (and the screen's present density), and repaints where it is another.
-   * `cssScale`: how much larger than its own size the page shows it.
+   * Sets the size in CSS pixels, and repaints if the size or the device pixel ratio changed.
+   * `cssScale` is the factor by which CSS scales the canvas on the page.
    */
   resize(widthPx: number, heightPx: number, cssScale?: number): void;
-  /** Looks at the scene through a camera from now on, and repaints. */
+  /** Sets the camera transform and repaints. */
   setCamera(transform: CameraTransform): void;
-  /** Paints what is shown on another canvas, too. */
+  /** Paints the current scene on another canvas. */
   paintTo(canvas: HTMLCanvasElement): void;
-  /** Width of a text, for `renderClusterScene`. */
+  /** Returns the width of a text in a CSS font, in pixels. */
   measure(text: string, font: string): number;
-  /** Forgets measured widths and repaints: call when a font has arrived. */
+  /** Clears the cached text widths and repaints. Call it after a font loads. */
   fontsChanged(): void;
   destroy(): void;
 }
 
 const ALL_DIRTY: DirtyLayers = { ground: true, actors: true, front: true };
-/** More pixels than this a side cost more than they show. */
+/** A higher device pixel ratio costs more to paint without a visible gain. */
 const MAX_PIXEL_RATIO = 3;
 
 function createScreenBuffer(container: HTMLElement): CanvasBuffer<HTMLCanvasElement> {
@@ -49,7 +60,10 @@ function createScreenBuffer(container: HTMLElement): CanvasBuffer<HTMLCanvasElem
   return screen;
 }
 
-/** A canvas that fills a container. A lost context is repainted when the browser gives it back. */
+/**
+ * Creates a canvas that fills the container. It repaints automatically when a lost context is
+ * restored.
+ */
 export function createCanvasSurface(container: HTMLElement): CanvasSurface {
   const screen = createScreenBuffer(container);
   const layers = new LayerCompositor(screen);

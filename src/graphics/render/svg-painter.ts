@@ -74,7 +74,7 @@ function pathSvg(item: PathItem): string {
     ...opacityAttribute(item),
   });
   if (!item.clip) return path;
-  // A picture inside the picture shows nothing outside of itself.
+  // A nested `<svg>` element clips its content to its own bounds.
   const { x, y, w, h } = item.clip;
   return xmlElement('svg', { x, y, width: w, height: h, viewBox: [x, y, w, h].join(' ') }, path);
 }
@@ -144,7 +144,7 @@ function textSvg(item: TextItem): string {
       y: item.y,
       fill: item.fill,
       style: `font:${item.font};white-space:pre`,
-      // The width it was laid out with, whatever fonts the reader has.
+      // Force the width used in layout, because the viewer may have different fonts.
       textLength: item.w,
       lengthAdjust: 'spacingAndGlyphs',
       'text-anchor': TEXT_ANCHORS[item.align],
@@ -154,7 +154,7 @@ function textSvg(item: TextItem): string {
   );
 }
 
-/** Gradients of glows, one a colour, fades and patterns, each once: what shapes refer to by name. */
+/** Collects the gradients and patterns for an SVG's `<defs>`, and gives each distinct one an ID. */
 export class SvgDefinitions {
   readonly #glows = new Map<string, string>();
   readonly #fades = new Map<string, string>();
@@ -165,13 +165,13 @@ export class SvgDefinitions {
     this.#prefix = prefix;
   }
 
-  /** The name of a tile that fills an area by being repeated. */
+  /** Returns the ID of a pattern that repeats `markup` as a tile. */
   pattern(tile: Attributes, markup: string): string {
     const content = xmlElement('pattern', { ...tile, patternUnits: 'userSpaceOnUse' }, markup);
     return internId(this.#patterns, content, `${this.#prefix}p`);
   }
 
-  /** The name of a fill that turns from one colour into another. */
+  /** Returns the ID of a linear gradient between two colors. */
   fade(from: string, to: string): string {
     const stops = [from, to].map((color, offset) =>
       xmlElement('stop', { offset, 'stop-color': color }),
@@ -208,7 +208,7 @@ export class SvgDefinitions {
   }
 }
 
-/** The name that something has, or is given now. */
+/** Returns the ID for `key`, assigning the next one if the key is new. */
 function internId(ids: Map<string, string>, key: string, prefix: string): string {
   const id = ids.get(key) ?? `${prefix}${ids.size + 1}`;
   ids.set(key, id);
@@ -248,26 +248,33 @@ function itemSvg(item: DisplayItem, definitions: SvgDefinitions): string {
   }
 }
 
-/** What a picture says of itself to programs, and to people who do not see it. */
+/**
+ * Metadata and embedding options for an SVG. The title and description provide its accessible text.
+ */
 interface SvgOptions {
   readonly title?: string;
   readonly description?: string;
-  /** Where it came from. */
+  /** The URL from which the image was exported. */
   readonly source?: string;
-  /** Begins its names, which tells them from those of other pictures in one document. */
+  /**
+   * A prefix for generated IDs, which keeps them unique when one document contains several SVGs.
+   */
   readonly prefix?: string;
-  /** What it has in common with the others of one document, which has their definitions. */
+  /**
+   * Content shared with other SVGs in the same document. If set, the caller must emit the
+   * definitions.
+   */
   readonly shared?: SharedSvgContent;
 }
 
-/** Pictures of one document have definitions together, and what several of them show the same. */
+/** Lets the SVGs in one document share their definitions and identical fragments. */
 export interface SharedSvgContent {
   readonly definitions: SvgDefinitions;
-  /** Stands for all items of one thing on the stage. */
+  /** Takes the markup for one entity's items, and returns the markup to emit in its place. */
   addFragment(markup: string): string;
 }
 
-/** Display lists, each at its place, as one standalone SVG picture. */
+/** Renders a figure, which is a set of positioned display lists, as a standalone SVG. */
 export function renderFigureSvg(
   figure: ExportFigure,
   { title, description, source, prefix = '', shared }: SvgOptions = {},
@@ -304,7 +311,9 @@ export function renderFigureSvg(
   );
 }
 
-/** Items of one thing, one after another, are one part. */
+/**
+ * Renders each series of consecutive items that belong to the same entity as one shared fragment.
+ */
 function sharedFragmentsSvg(items: readonly DisplayItem[], shared: SharedSvgContent): string {
   let body = '';
   let markup = '';
@@ -318,11 +327,14 @@ function sharedFragmentsSvg(items: readonly DisplayItem[], shared: SharedSvgCont
   return body;
 }
 
-/** As Dublin Core, which drawing programs show among a document's properties. */
+/**
+ * Formats the source as Dublin Core metadata, which drawing programs show in the document's
+ * properties.
+ */
 const sourceXml = (source: string): string =>
   xmlElement('dc:source', { 'xmlns:dc': 'http://purl.org/dc/elements/1.1/' }, escapeXml(source));
 
-/** A display list as a standalone SVG picture. */
+/** Renders a scene as a standalone SVG. */
 export function renderSceneSvg(
   { width, height, background, ...scene }: Scene,
   options: Pick<SvgOptions, 'title' | 'prefix' | 'shared'> = {},

@@ -1,8 +1,9 @@
 const numberAt = (list: readonly number[], k: number): number => list[k] ?? 0;
 
 /**
- * The outline of a trail: full width at its head, a point at its end. `lengthRatio` (0–1) of its length is
- * taken, so that a short bright taper can lie on a long faint one.
+ * Returns the outline of a trail that tapers from `width` at its head to a point. Only the first
+ * `lengthRatio` (0 to 1) of the path is used, so that a short, bright taper can be drawn over a
+ * long, faint one.
  */
 export function taperedOutline(
   points: readonly number[],
@@ -29,7 +30,7 @@ export function taperedOutline(
   return [...left, ...right];
 }
 
-/** A trail is two tapers, one upon the other: how much of its length, and how strong. */
+/** The two overlaid tapers that form a message trail. */
 export const TRAIL_TAPERS = [
   { lengthRatio: 1, opacity: 0.34 },
   { lengthRatio: 0.55, opacity: 0.5 },

@@ -41,7 +41,7 @@ const allItems = ({ ground, actors, front }: Scene): readonly DisplayItem[] => [
 const texts = (items: readonly DisplayItem[]): readonly TextItem[] =>
   items.filter((item) => item.kind === 'text');
 
-/** The letters' own box: capitals and figures, without line spacing. */
+/** Returns the bounding box of capital letters and digits, without line spacing. */
 function boxOf({ x, y, w, size, align }: TextItem): Rect {
   const left = align === 'left' ? x : align === 'right' ? x - w : x - w / 2;
   return rect(left, y - size * 0.72, w, size * 0.72);
@@ -61,7 +61,7 @@ describe.each(frameCases)('$name', ({ frame, size }) => {
   });
 
   it('sets no text upon another', () => {
-    // A drama covers what lies behind it.
+    // Ignore text that is covered by an overlay panel (role `drama`).
     const covers = scene.front.filter(
       (item) => item.kind === 'rect' && item.role === 'drama' && item.id.endsWith('.ground'),
     );

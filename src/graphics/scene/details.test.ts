@@ -1,4 +1,7 @@
-/** The smaller parts: what changed, rulers, hits, ribbons, a rebuild in time. */
+/**
+ * Tests for change highlights, log tracks, hit testing, message bundling and the page rebuild
+ * animation.
+ */
 import { describe, expect, it } from 'vitest';
 import { highlightOpacity } from './cluster/change-highlights.ts';
 import { featuredRebuild, renderClusterScene } from './cluster/cluster-scene.ts';

@@ -1,4 +1,4 @@
-/** Colour is never the only difference between two states or two kinds. */
+/** Checks that color is never the only difference between two states or two kinds of message. */
 import { describe, expect, it } from 'vitest';
 import type { FlightKind, HostView, QuorumMeterView } from '../../sim/aurora/view/view.ts';
 import { renderClusterScene } from './cluster/cluster-scene.ts';
@@ -18,7 +18,9 @@ const layout = layoutCluster(
   { coarsePointer: false, focusGroup: 0 },
 );
 
-/** An item without its colours: where there is a fill or a stroke is form, which one is colour. */
+/**
+ * Serializes an item without its colors. It records only whether the item has a fill and a stroke.
+ */
 function shapeKey(item: DisplayItem): string {
   return JSON.stringify(item, (key, value) => {
     if (key === 'fill' || key === 'stroke') return value ? 'inked' : undefined;

@@ -1,4 +1,7 @@
-/** What goes wrong, and what is done about it, can be told without colour and is where one looks for it. */
+/**
+ * Checks that failures and repairs are drawn in the expected place and are recognizable without
+ * color.
+ */
 import { describe, expect, it } from 'vitest';
 import type { ClusterView, HostView, SegmentView } from '../../sim/aurora/view/view.ts';
 import type { FailoverPhase, RecoveryPhase } from '../../sim/aurora/volume/control-views.ts';
@@ -34,7 +37,7 @@ function draw(view: ClusterView, options: DisplayOptions = DEFAULT_DISPLAY_OPTIO
   return renderClusterScene(view, view.timeUs, layout, options, estimateTextWidth);
 }
 
-/** Items of one owner without colours, so that only form is left. */
+/** Serializes an entity's items without their colors, so that only shapes are compared. */
 function shapeKeysOf(items: readonly DisplayItem[], owner: string): string {
   const shapeKey = (item: DisplayItem): string =>
     JSON.stringify(item, (key, value) => {

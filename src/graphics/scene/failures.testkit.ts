@@ -1,4 +1,4 @@
-/** Moments in which something is being repaired, opened anew, grown, backed up or restored. */
+/** Cluster view fixtures for recovery, failover, membership changes, backup and restore. */
 
 import type { ClusterView, GroupView, InstanceView } from '../../sim/aurora/view/view.ts';
 import type {
@@ -57,7 +57,9 @@ const recoveryState = (
   range: phase === 'polling' ? null : TRUNCATION_RANGE,
 });
 
-/** The writer came back after a crash and asks a read quorum of every group. */
+/**
+ * Returns a view in which the restarted writer is polling a read quorum of every protection group.
+ */
 export function recoveringView(): ClusterView {
   const view = withInstance(idleClusterView(), 'W', {
     state: 'recovering',
@@ -96,7 +98,7 @@ const failoverState = (patch: Partial<FailoverView>): FailoverView => ({
   ...patch,
 });
 
-/** The old writer is gone; R1 truncates the log and will be the writer. */
+/** Returns a view in which the old writer is down and R1 is truncating the log to take over. */
 export function promotingView(): ClusterView {
   const dead = withInstance(idleClusterView(), 'W', { state: 'down', role: 'replica', cache: [] });
   const view = withInstance(dead, 'R1', {
@@ -129,7 +131,10 @@ export function promotingView(): ClusterView {
   };
 }
 
-/** R1 writes in epoch 4; the old writer still thinks that it is one, and two transactions are being undone. */
+/**
+ * Returns a view in which R1 is the writer in epoch 4 and is rolling back two transactions, while
+ * the old writer still acts as a writer.
+ */
 export function zombieWriterView(): ClusterView {
   const old = withInstance(idleClusterView(), 'W', {
     role: 'zombie',
@@ -180,7 +185,10 @@ export function zombieWriterView(): ClusterView {
   };
 }
 
-/** F is suspected and G is being filled on C3; in group 1, E fails too and H comes in. */
+/**
+ * Returns a view in which segment F is suspect and its replacement G is hydrating on C3. In PG 1, E
+ * has also failed and H is replacing it.
+ */
 export function membershipChangeView(): ClusterView {
   const view = idleClusterView();
   const newSegment = (
@@ -291,7 +299,10 @@ export function membershipChangeView(): ClusterView {
   };
 }
 
-/** Full and tail copies, a damaged page, a zone given up, a backup behind, and no control plane. */
+/**
+ * Returns a view with full and tail segments, a corrupt page, a 3/4 quorum without AZ C, a lagging
+ * backup and an unavailable control plane.
+ */
 export function mixedFaultsView(): ClusterView {
   const view = idleClusterView();
   const first = withGroup(view, 0, (group) => ({

@@ -1,4 +1,7 @@
-/** Hand-made moments of a cluster: 12 hosts, 4 groups of six segments, a writer and two replicas. */
+/**
+ * Synthetic cluster views for tests. The default has 12 storage nodes, 4 protection groups of six
+ * segments, a writer and two replicas.
+ */
 
 import type {
   ClusterView,
@@ -25,7 +28,10 @@ export interface ClusterShape {
 
 export const DEFAULT_CLUSTER_SHAPE: ClusterShape = { hostsPerZone: 4, replicas: 2, groups: 4 };
 
-/** Where a group's slot lives: two neighbours in its zone, the next two for the next group. */
+/**
+ * Returns the storage node for a protection group's slot. Each group uses two adjacent nodes per
+ * AZ, and the next group uses the next two.
+ */
 export function hostOfSlot(group: number, slot: Slot, { hostsPerZone }: ClusterShape): string {
   const second = SLOTS.indexOf(slot) % 2;
   return `${azOfSlot(slot)}${((group * 2 + second) % hostsPerZone) + 1}`;
@@ -39,7 +45,7 @@ export function makeSegmentView(
   shape: ClusterShape,
   missingRecords = 0,
 ): SegmentView {
-  // Groups take turns in the log: each has every record whose number it gets.
+  // LSNs are volume-wide, so each protection group gets only some of them.
   const newest = group === 0 ? LATEST_LSN : LATEST_LSN - 3 - group;
   const groupLsns = Array.from({ length: 14 }, (_, k) => newest - (13 - k) * (group === 0 ? 1 : 3));
   const storedLsns = groupLsns.slice(0, groupLsns.length - missingRecords).slice(-12);
@@ -177,7 +183,7 @@ function makeHostViews(shape: ClusterShape, groups: readonly GroupView[]): reado
   );
 }
 
-/** A cluster in which nothing moves. */
+/** Returns a healthy cluster with no messages in flight. */
 export function idleClusterView(shape: ClusterShape = DEFAULT_CLUSTER_SHAPE): ClusterView {
   const groups = Array.from({ length: shape.groups }, (_, id) => makeGroupView(id, shape));
   const replicas = Array.from({ length: shape.replicas }, (_, k) =>
@@ -231,7 +237,7 @@ export function idleClusterView(shape: ClusterShape = DEFAULT_CLUSTER_SHAPE): Cl
   };
 }
 
-/** A message with what a test does not care about filled in. */
+/** Returns an in-flight message, with defaults for the fields that the test omits. */
 export function makeFlightView(
   patch: Partial<FlightView> & Pick<FlightView, 'id' | 'kind' | 'from' | 'to'>,
 ): FlightView {

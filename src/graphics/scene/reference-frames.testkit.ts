@@ -1,4 +1,7 @@
-/** The plates everything else is judged by, and two for a close look: all states, and a crowd. */
+/**
+ * The reference frames for the cluster diagram's tests: fixed cluster views with their display
+ * options.
+ */
 
 import type {
   ClusterView,
@@ -34,7 +37,10 @@ import { allStatesView, largeClusterView } from './states.testkit.ts';
 interface SlotProgress {
   readonly slot: Slot;
   readonly state: 'acked' | 'stored' | 'sent' | 'down';
-  /** Message in flight: its kind, and the share of its way at the view's time. */
+  /**
+   * The message in flight for this slot: its kind, and the fraction of its route covered at the
+   * view's time.
+   */
   readonly inFlight: readonly ['redo' | 'ack', number] | null;
 }
 
@@ -48,7 +54,7 @@ function inFlightMessages(
   return slots.flatMap(({ slot, inFlight }, k) => {
     if (!inFlight) return [];
     const [kind, fraction] = inFlight;
-    // All six leave together; what differs is how long each takes.
+    // All six redo messages are sent at the same time and differ only in latency.
     const sentUs =
       kind === 'redo' ? SENT_US : Math.round(view.timeUs - fraction * HOP_US[azOfSlot(slot)]);
     const hop =
@@ -72,7 +78,7 @@ function inFlightMessages(
   });
 }
 
-/** Group 0 with a record (1040–1042) under way: who has it, who has said so. */
+/** Adds an in-progress write of LSNs 1040 to 1042 to PG 0, with each segment in the given state. */
 function withRecord(view: ClusterView, slots: readonly SlotProgress[]): ClusterView {
   const acked = slots.filter(({ state }) => state === 'acked').length;
   const groups = view.groups.map((each): GroupView => {
@@ -112,7 +118,7 @@ function withRecord(view: ClusterView, slots: readonly SlotProgress[]): ClusterV
 
 const WAITING_COMMITS = [{ txn: 17, lsn: LATEST_LSN, sinceUs: 12_400 }];
 
-/** Plate 1: a full write crossing the air, three acknowledgements home, the fourth about to land. */
+/** Frame 1: a write in progress, with three acks received and the fourth about to arrive. */
 export function firstWriteView(): ClusterView {
   const view = withRecord(idleClusterView(), [
     { slot: 'a', state: 'acked', inFlight: null },
@@ -178,7 +184,7 @@ const destinationOf = (slot: Slot) => {
   return { to: id, toHost: hostOfSlot(0, slot, DEFAULT_CLUSTER_SHAPE) };
 };
 
-/** What is in the air while zone C is gone: a commit on its way back, the next record on its way out. */
+/** Returns the messages in flight while AZ C is down: a commit reply and the next redo record. */
 function flightsWithZoneDown(): readonly FlightView[] {
   const next = { kind: 'redo', from: 'W', first: 1043, last: 1043, sentUs: 12_480 } as const;
   const dead = { lost: 'the host is down', dueUs: 12_866 };
@@ -200,7 +206,7 @@ function flightsWithZoneDown(): readonly FlightView[] {
   ];
 }
 
-/** Plate 2: zone C is gone, four acknowledgements still make a quorum, commits return. */
+/** Frame 2: AZ C is down, but four acks still form a write quorum and commits succeed. */
 function zoneDownView(): ClusterView {
   const slots = [...'abcdef'].map((slot, k) => ({
     slot: slot as Slot,
@@ -237,7 +243,10 @@ const makeRow = (key: number, item: string) => ({
   deleted: false,
 });
 
-/** Plate 3: R1 lacks page 7; B2 builds it from an old version and the records since. */
+/**
+ * Frame 3: R1 misses page 7 in its cache, and B2 reconstructs it from an older version and the
+ * later redo records.
+ */
 export function pageRebuildView(): ClusterView {
   const view = idleClusterView();
   const rebuild: PageRebuildView = {
@@ -317,7 +326,7 @@ export const stillFrame = (name: string, view: ClusterView): ReferenceFrame => (
   look: DEFAULT_DISPLAY_OPTIONS,
 });
 
-/** All plates by name; the first three are the ones to get right. */
+/** Returns all reference frames. The first three are the most important. */
 export function referenceFrames(): readonly ReferenceFrame[] {
   const first = firstWriteView();
   const zoneOutage = zoneDownView();

@@ -3,7 +3,10 @@ import type { DisplayItem, Scene } from './drawing/display-list.ts';
 import type { Theme } from './theme/palettes.ts';
 import { type SceneColors, sceneColors } from './theme/scene-colors.ts';
 
-/** So much of a shape as shows that it has changed. Commas and spaces are equivalent in path data. */
+/**
+ * Returns a short hash of a shape, which is enough to detect a change. Commas and spaces are
+ * equivalent in path data.
+ */
 const hashShape = (shape: string): string =>
   ` #${createHash('sha1')
     .update(
@@ -15,7 +18,7 @@ const hashShape = (shape: string): string =>
 const themeOf = ({ background }: Scene): Theme =>
   sceneColors('dark').stage === background ? 'dark' : 'light';
 
-/** Colours by the names that they have in a theme: `fill/stroke`. */
+/** Formats an item's colors as `fill/stroke`, using their names in the theme. */
 function formatColors(item: DisplayItem, colors: SceneColors): string {
   const colorName = (color: string): string =>
     Object.entries(colors).find(([, value]) => value === color)?.[0] ?? color;
@@ -30,7 +33,7 @@ function shapeDigest(item: DisplayItem): string {
   return 'points' in item && item.points.length > 4 ? hashShape(item.points.join(' ')) : '';
 }
 
-/** One line an item: enough to see any change, little enough to read. */
+/** Formats an item as one readable line that still reveals changes. */
 function formatItem(item: DisplayItem, colors: SceneColors): string {
   const { kind, id, role } = item;
   const position = 'points' in item ? item.points.slice(0, 4) : [item.x, item.y];
@@ -47,11 +50,14 @@ const LAYERS = ['ground', 'actors', 'front'] as const;
 const formatLayer = (scene: Scene, layer: (typeof LAYERS)[number]): readonly string[] =>
   scene[layer].map((item) => formatItem(item, sceneColors(themeOf(scene))));
 
-/** A scene as text, layer by layer: what snapshots keep. */
+/** Serializes a scene layer by layer, for snapshot tests. */
 export const serializeScene = (scene: Scene): string =>
   LAYERS.flatMap((layer) => [`— ${layer}`, ...formatLayer(scene, layer)]).join('\n');
 
-/** The lines of a scene that another does not have, and the names of what only the other has. */
+/**
+ * Returns the serialized items that are new or changed in `to`, and the IDs of those removed from
+ * `from`.
+ */
 export const diffScenes = (from: Scene, to: Scene): string =>
   LAYERS.flatMap((layer) => {
     const before = new Set(formatLayer(from, layer));
@@ -64,7 +70,10 @@ export const diffScenes = (from: Scene, to: Scene): string =>
     ];
   }).join('\n');
 
-/** Items that a dark picture and a light one do not share, but for the colours of their names and how strong they are. */
+/**
+ * Returns the IDs of items that differ between the dark and light scenes in more than theme colors
+ * and opacity.
+ */
 export function findThemeMismatches(dark: Scene, light: Scene): readonly string[] {
   const [a, b] = [sceneColors('dark'), sceneColors('light')];
   const names = Object.keys(a) as (keyof SceneColors)[];

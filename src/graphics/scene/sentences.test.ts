@@ -24,7 +24,7 @@ const FAULT_SCENARIOS = [
   ],
 ];
 
-/** Every seed meets one kind of trouble, and is stopped at a moment of its own. */
+/** One run per seed, each with one of the fault scenarios and a different end time. */
 const RUNS = range(1, 61).map((seed) =>
   recordRun(40 + seed * 0.73, FAULT_SCENARIOS[seed % FAULT_SCENARIOS.length], seed),
 );

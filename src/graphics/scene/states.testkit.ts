@@ -1,4 +1,6 @@
-/** Two moments for a close look: every state and every kind of message at once, and a crowd. */
+/**
+ * Two stress fixtures: one with every node state and message kind, and one with a large cluster.
+ */
 import type { ClusterView, HostView } from '../../sim/aurora/view/view.ts';
 import {
   DEFAULT_CLUSTER_SHAPE,
@@ -15,7 +17,7 @@ const HOST_FAULTS: Readonly<Record<string, Partial<HostView>>> = {
   A3: { dropNext: true },
 };
 
-/** Every state of a node and every kind of message at once. */
+/** Returns a view that contains every storage node state and every kind of message. */
 export function allStatesView(): ClusterView {
   const view = idleClusterView();
   const kinds = [
@@ -59,6 +61,6 @@ export function allStatesView(): ClusterView {
   };
 }
 
-/** Eight hosts a zone and fifteen replicas. */
+/** Returns a cluster with eight storage nodes per AZ and fifteen replicas. */
 export const largeClusterView = (): ClusterView =>
   idleClusterView({ hostsPerZone: 8, replicas: 15, groups: 12 });

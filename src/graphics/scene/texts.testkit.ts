@@ -3,7 +3,7 @@ import { overlaps } from './drawing/geometry.ts';
 import type { PictureSize, Viewport } from './drawing/picture.ts';
 import { estimateTextWidth } from './measure.testkit.ts';
 
-/** What a view's picture has of screens of 1440 × 900, 1280 × 720 and 390 × 844. */
+/** The size of a view's diagram on screens of 1440 × 900, 1280 × 720 and 390 × 844 pixels. */
 export const VIEWPORT_SIZES = [
   { widthPx: 1_016, heightPx: 560 },
   { widthPx: 856, heightPx: 390 },
@@ -31,7 +31,7 @@ const textBounds = ({ x, y, w, size, align }: TextItem) => ({
   h: size * 0.72,
 });
 
-/** Texts that lie over each other, or reach out of the picture. */
+/** Returns the texts that overlap each other or extend outside the scene. */
 export function findIllegibleTexts(scene: Scene): readonly string[] {
   const texts = sceneTextItems(scene).map((item) => ({ ...textBounds(item), text: item.text }));
   return texts.flatMap((a, i) => [

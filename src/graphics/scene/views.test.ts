@@ -18,7 +18,7 @@ import { testViewport, VIEWPORT_SIZES } from './texts.testkit.ts';
 
 const SIZES = [VIEWPORT_SIZES[0], VIEWPORT_SIZES[2]] as const;
 
-/** A node down and a record lost, in the middle of a write. */
+/** Crashes a storage node and drops a redo message during a write. */
 const FAULTS: readonly Intervention[] = [
   { at: { timeUs: millis(6), n: 0 }, act: { op: 'crash', target: 'C1' } },
   { at: { timeUs: millis(8), n: 0 }, act: { op: 'drop-next', target: '1/d' } },

@@ -34,7 +34,10 @@ const MACHINES = [
   restoredVolumeMachine,
 ];
 
-/** A chart as it stands in each of its states; where regions lie in one, they are at their beginnings. */
+/**
+ * Returns one chart view for each state of the machine. Nested and parallel regions are in their
+ * initial states.
+ */
 function viewsOfAllStates(machine: (typeof MACHINES)[number]): readonly ChartView[] {
   const { chart } = chartView({ machine, value: {} });
   const initialPaths = (state: ChartState): readonly string[] => [
@@ -61,7 +64,7 @@ interface Rect {
   readonly h: number;
 }
 
-/** Where words stand: heads, the events that leave a state, and those that do not. */
+/** Returns the bounds of all text: state names, internal events and transition labels. */
 const textBoundsOf = ({ boxes, labels }: ChartLayout): readonly Rect[] => [
   ...boxes.map(({ name, x, y, w }) => ({
     name,

@@ -1,3 +1,11 @@
+/**
+ * Lays out an actor's XState machine as a statechart diagram for the inspector.
+ *
+ * `tree.ts` selects the states and transitions to show. `layoutChart` measures that tree bottom-up
+ * and places it top-down: child states are stacked vertically, and parallel regions sit side by
+ * side. Arrows run in vertical lanes, in the gutters to the left and right of the states. Text
+ * widths are estimated from character counts, so the layout needs no DOM.
+ */
 import type { ChartView } from '../../../sim/aurora/view/view-chart.ts';
 import {
   buildStateTree,
@@ -9,7 +17,7 @@ import {
 
 export type { ChartDetail, TakenTransition } from './tree.ts';
 
-/** A rectangle with what is written in its head. */
+/** The positioned rectangle of one state, with its name and internal events. */
 export interface StateBox
   extends Pick<StateTreeNode, 'path' | 'name' | 'isActive' | 'initial' | 'hiddenCount'> {
   readonly x: number;
@@ -24,7 +32,10 @@ export interface StateBox
   }[];
 }
 
-/** The words from which an arrow starts: where they begin, and the middle of their first line. */
+/**
+ * The event label at the start of an arrow. `x` is its left edge, and `y` is the middle of its
+ * first line.
+ */
 interface TransitionLabel extends TransitionGroup {
   readonly x: number;
   readonly y: number;
@@ -32,13 +43,15 @@ interface TransitionLabel extends TransitionGroup {
   readonly isActive: boolean;
 }
 
-/** From one state's edge through the gutter beside it to another's. */
+/**
+ * A transition arrow, routed from the source state's edge through a gutter to the target's edge.
+ */
 export interface ChartArrow extends TransitionGroup {
   readonly points: readonly (readonly [x: number, y: number])[];
   readonly isActive: boolean;
 }
 
-/** A chart with everything in its place; the same chart in the same states, the same places. */
+/** The positions of a statechart's states, labels and arrows. The layout is deterministic. */
 export interface ChartLayout {
   readonly widthPx: number;
   readonly heightPx: number;
@@ -47,23 +60,23 @@ export interface ChartLayout {
   readonly arrows: readonly ChartArrow[];
 }
 
-/** The line of a state's name, in CSS pixels. */
+/** The height of the line that holds a state's name, in CSS pixels. */
 export const STATE_HEADER_HEIGHT_PX = 28;
-/** A line of words under the head, and the room above and below those of one arrow. */
+/** The height of one line of event text. `TRANSITION_PADDING_PX` is added once per transition. */
 export const STATE_LINE_HEIGHT_PX = 16;
 const TRANSITION_PADDING_PX = 4;
 const PADDING_PX = 5;
 const GAP_PX = 6;
 const LANE_WIDTH_PX = 8;
-/** Between a box and the first lane beside it, so that an arrow's head has room. */
+/** The space between a state and the nearest lane, which leaves room for the arrowhead. */
 const ARROWHEAD_CLEARANCE_PX = 8;
-/** A character of the names, and of the events in their narrower type. */
+/** Estimated character widths, for state names and for event names. */
 const NAME_CHAR_WIDTH_PX = 7.2;
 const EVENT_CHAR_WIDTH_PX = 7.25;
 
 type Side = TransitionGroup['side'];
 
-/** One lane of a gutter: arrows to one state share it. */
+/** A vertical lane in a gutter. Arrows to the same state share a lane. */
 interface Lane {
   readonly side: Side;
   readonly to: string;
@@ -75,11 +88,14 @@ interface MeasuredState {
   readonly w: number;
   readonly h: number;
   readonly children: readonly MeasuredState[];
-  /** Arrows between its children run here. */
+  /** The lanes for arrows between this state's children. */
   readonly lanes: readonly Lane[];
 }
 
-/** Lays a chart out: states below each other, parallel regions side by side, arrows in gutters beside them. */
+/**
+ * Lays out a statechart, with states stacked vertically, parallel regions side by side, and arrows
+ * in the side gutters.
+ */
 export function layoutChart(
   view: ChartView,
   detail: ChartDetail,
@@ -114,7 +130,7 @@ const collectTransitions = ({
   ...children.flatMap(collectTransitions),
 ];
 
-/** A state that is drawn: the one meant, or the one that hides it. */
+/** Returns `path` if that state is visible, or else its nearest visible ancestor. */
 function nearestVisibleState(path: string, visiblePaths: ReadonlySet<string>): string {
   let visible = path;
   while (!visiblePaths.has(visible))
@@ -125,7 +141,10 @@ function nearestVisibleState(path: string, visiblePaths: ReadonlySet<string>): s
 const isWithin = (path: string, outer: string): boolean =>
   outer === '' || path === outer || path.startsWith(`${outer}.`);
 
-/** The innermost state that holds both ends of an arrow: its arrow runs there. */
+/**
+ * Returns the innermost state that contains both ends of an arrow. The arrow is routed in that
+ * state's gutter.
+ */
 function commonAncestor(from: string, to: string): string {
   let common = from;
   while (common === from || !isWithin(to, common)) {
@@ -156,7 +175,7 @@ function measureState(node: StateTreeNode, transitions: readonly TransitionGroup
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
 
-/** Of a state itself, without those inside it. */
+/** Returns the height of a state's name and event lines, excluding its children. */
 function headerHeight({ path, transitions, internalEvents }: StateTreeNode): number {
   if (path === '') return 1;
   const lines =
@@ -190,11 +209,14 @@ const gutterWidth = (lanes: readonly Lane[], side: Side): number => {
     : ARROWHEAD_CLEARANCE_PX + (Math.max(...indexes) + 1) * LANE_WIDTH_PX;
 };
 
-/** Which child of a state something lies in, by number. */
+/** Returns the index of the child that is or contains `path`, or -1. */
 const childIndex = ({ children }: StateTreeNode, path: string): number =>
   children.findIndex((child) => isWithin(path, child.path));
 
-/** Lanes for the arrows between a state's children: short ones nearest, so that they cross the fewest. */
+/**
+ * Assigns lanes to the arrows between a state's children. Shorter arrows get the inner lanes, which
+ * minimizes crossings.
+ */
 function assignLanes(
   node: StateTreeNode,
   transitions: readonly TransitionGroup[],
@@ -220,7 +242,7 @@ function assignLanes(
   });
 }
 
-/** Where the lanes of a state begin, beside its children. */
+/** A state's lanes, and the x coordinates at which its left and right gutters meet its children. */
 interface Gutter {
   readonly lanes: readonly Lane[];
   readonly left: number;
@@ -251,7 +273,10 @@ class LayoutBuilder {
     }
   }
 
-  /** Regions share what is left over, and are as high as the highest. */
+  /**
+   * Places parallel regions side by side. They share the spare width equally and all take the
+   * height of the tallest.
+   */
   #placeHorizontally(children: readonly MeasuredState[], at: ContentBounds): void {
     const requiredWidth = sum(children.map(({ w }) => w)) + GAP_PX * (children.length - 1);
     const extraWidth =
@@ -328,7 +353,7 @@ function routeArrow(
 
 const CORNER_RADIUS_PX = 6;
 
-/** An arrow as a path with rounded corners. */
+/** Returns SVG path data for an arrow with rounded corners. */
 export function roundedArrowPath({ points }: Pick<ChartArrow, 'points'>): string {
   const [a, b, c, d] = points;
   if (!a || !b || !c || !d) return '';

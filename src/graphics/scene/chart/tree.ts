@@ -6,21 +6,27 @@ import type {
 import { messageDisplayName } from '../../../text/message-names.ts';
 import { stateLabel } from './state-label.ts';
 
-/** What is drawn of a chart: all of it, or, where there is little room, where it stands and where it can go. */
+/**
+ * How much of a statechart to draw: all of it (`whole`), or, to save space, only the contents and
+ * transitions of the active states (`here`).
+ */
 export type ChartDetail = 'whole' | 'here';
 
-/** Transitions of one state to one other, which are one arrow. */
+/** All transitions from one state to another, which are drawn as a single arrow. */
 export interface TransitionGroup {
   readonly from: string;
   readonly to: string;
   readonly events: readonly string[];
-  /** The events in words, in lines. */
+  /** The events' display names, wrapped into lines. */
   readonly lines: readonly string[];
-  /** It leaves to the right when it leads further down, to the left when it leads up. */
+  /**
+   * The side on which the arrow leaves. In the full chart, arrows that lead upward use the left;
+   * all others use the right.
+   */
   readonly side: 'left' | 'right';
 }
 
-/** A state with what is drawn inside it. */
+/** A state with its visible children and transitions. */
 export interface StateTreeNode {
   readonly path: string;
   readonly name: string;
@@ -28,26 +34,32 @@ export interface StateTreeNode {
   readonly isActive: boolean;
   readonly initial: boolean;
   readonly children: readonly StateTreeNode[];
-  /** States inside that are not drawn. */
+  /** The number of descendant states that are collapsed. */
   readonly hiddenCount: number;
   readonly transitions: readonly TransitionGroup[];
-  /** Events that leave the state as it is, in lines; told only where all is drawn. */
+  /**
+   * The events that do not change the state, wrapped into lines. Empty unless the whole chart is
+   * drawn.
+   */
   readonly internalEvents: readonly string[];
 }
 
-/** Characters of a line of events: those that leave a state, and those that do not. */
+/** The maximum length of a line in a transition label, in characters. */
 const TRANSITION_LINE_CHARS = 24;
-/** Regions stand side by side: there is less room in them. */
+/** Parallel regions are laid out side by side, so their lines must be shorter. */
 const REGION_LINE_CHARS = 8;
 const INTERNAL_EVENT_LINE_CHARS = 40;
 
-/** The transition by which an actor came where it is. */
+/** The transition by which an actor entered its current state. */
 export interface TakenTransition {
   readonly from: string;
   readonly to: string;
 }
 
-/** What of a chart is drawn, before anything has a place: in any case what was just taken. */
+/**
+ * Selects the states and transitions to draw, before layout. The `taken` transition is included
+ * even if its source state is inactive.
+ */
 export function buildStateTree(
   { chart, active }: ChartView,
   detail: ChartDetail,
@@ -112,13 +124,13 @@ function groupTransitions(
   }));
 }
 
-/** Breaks a name that is too long for one line at its last space that fits. */
+/** Splits a name that is too long for one line at the last space that fits. */
 function wrapName(name: string, length: number): readonly string[] {
   const at = name.length > length ? name.lastIndexOf(' ', length) : -1;
   return at === -1 ? [name] : [name.slice(0, at), name.slice(at + 1)];
 }
 
-/** Events in words, broken into lines. */
+/** Joins the events' display names and wraps them at `length` characters. */
 function formatEventLines(events: readonly string[], length: number): readonly string[] {
   const lines: string[] = [];
   for (const name of new Set(events.map(messageDisplayName))) {

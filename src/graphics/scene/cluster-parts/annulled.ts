@@ -3,13 +3,13 @@ import type { Rect } from '../drawing/display-list.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { Lsn } from '../drawing/view-types.ts';
 
-/** Whether a record was cancelled by a recovery. */
+/** True if the LSN lies in a range that recovery annulled. */
 export const isInAnnulledRange = ({ above, upTo }: TruncationRangeView, lsn: Lsn): boolean =>
   above < lsn && lsn <= upTo;
 
 /**
- * Numbers that never come back: a hatched block between two posts. One who has not heard of it yet has
- * the block's outline only, around what it still holds.
+ * Draws an annulled LSN range as a hatched block. A segment that has not yet received the
+ * truncation gets only a dashed outline, around the records it still holds.
  */
 export function drawAnnulledRange(
   pen: Pen,

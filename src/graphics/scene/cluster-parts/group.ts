@@ -1,3 +1,12 @@
+/**
+ * Draws a protection group as a hexagon with one sector per segment, showing the progress of a
+ * write or a recovery toward its quorum (SIGMOD'17 §2.1). `quorum-sets.ts` evaluates the quorum.
+ *
+ * The other files in this folder draw the remaining parts of the cluster scene: database instances
+ * (`instance.ts`), storage nodes (`storage-node.ts`), and each segment's log and status
+ * (`segment-track.ts`, `segment-badge.ts`). Each draws part of a `ClusterView` with a `Pen`, at a
+ * position that the layout has already computed.
+ */
 import type { ClusterView, GroupView, SegmentView } from '../../../sim/aurora/view/view.ts';
 import type { RecoveryView } from '../../../sim/aurora/volume/control-views.ts';
 import { findRecoveringInstance } from '../../../status/components/nodes.ts';
@@ -29,7 +38,9 @@ const SECTOR_STYLES: Readonly<Record<MemberSector['state'], SegmentAppearance>> 
   struck: 'empty',
 };
 
-/** Middles and size of two or four hexagons that share the place of one. */
+/**
+ * Returns the centers and radii of two or four small hexagons that fit inside the given hexagon.
+ */
 function layoutSubHexagons(count: number, { x, y, r }: HexagonLayout): readonly HexagonLayout[] {
   const [across, small] = count === 2 ? [0.4, 0.38] : [0.34, 0.3];
   const rows = count === 2 ? [-0.06] : [-0.34, 0.34];
@@ -41,10 +52,13 @@ function layoutSubHexagons(count: number, { x, y, r }: HexagonLayout): readonly 
 const MEMBER_LETTER_MIN_RADIUS_PX = 30;
 const COUNT_MIN_RADIUS_PX = 28;
 const CAPTION_MIN_RADIUS_PX = 84;
-/** From this radius, "of 4 acks" fits between the sectors. */
+/** The minimum radius at which the caption "of 4 acks" fits between the sectors. */
 const UNIT_MIN_RADIUS_PX = 100;
 
-/** Where a place changes hands the old member is dashed and the new one dotted, each with its letter beside it. */
+/**
+ * Outlines the sectors of members that are being replaced: dashed for the old member, dotted for
+ * the new one. Each gets its letter if the hexagon is large enough.
+ */
 function drawMembershipChanges(
   pen: Pen,
   { x, y, r }: HexagonLayout,
@@ -69,7 +83,10 @@ function drawMembershipChanges(
   }
 }
 
-/** A number alone is larger; the smallest hexagons have no room for one. */
+/**
+ * Fits the center label to the hexagon: hides the number if the hexagon is too small, and enlarges
+ * it if there is no caption.
+ */
 function fitCenterLabel(label: HexagonCenterLabel, { r }: HexagonLayout): HexagonCenterLabel {
   if (r < COUNT_MIN_RADIUS_PX) return { ...label, value: '' };
   return label.caption === undefined ? { ...label, valuePx: Math.round(r * 0.58) } : label;
@@ -93,7 +110,9 @@ function drawQuorumSet(
   drawMembershipChanges(pen, place, quorumSet);
 }
 
-/** How many have answered, of how many that have to. */
+/**
+ * Returns the center label: the number of acks, captioned with the number needed or with "durable".
+ */
 function ackCountLabel(
   { writesOk }: GroupView,
   { acked, needed, hasQuorum }: QuorumSetStatus,
@@ -111,7 +130,7 @@ function ackCountLabel(
   };
 }
 
-/** A group to which nothing was written yet: what there is of it. */
+/** Draws a protection group that has no writes yet, labeled with its number of healthy segments. */
 function drawIdleGroup(
   pen: Pen,
   view: ClusterView,
@@ -133,15 +152,19 @@ function drawIdleGroup(
   );
 }
 
-/** What the hexagon tells: who has answered a recovery, or who has the newest record; nothing before the first. */
+/**
+ * Returns the quorum sets to draw: those of the recovery in progress, or else those of the group's
+ * latest record. Empty before the first write.
+ */
 function displayedQuorumSets(group: GroupView, recovery: RecoveryView | null) {
   if (recovery) return recoveryQuorumSets(group, recovery);
   return group.meter ? writeQuorumSets(group, group.meter) : [];
 }
 
 /**
- * The group at hand: who has its newest record, or has answered whoever opens the volume. While members change
- * there is one hexagon for each set that has to agree.
+ * Draws the focused protection group as a hexagon that shows which segments have the latest record
+ * or, during recovery, which have responded. During a membership change, each quorum set gets its
+ * own small hexagon.
  */
 export function drawFocusedGroup(
   pen: Pen,
@@ -182,7 +205,10 @@ export function drawFocusedGroup(
   }
 }
 
-/** All the sets together, and how they are joined. */
+/**
+ * Draws the outer hexagon around several quorum sets, and the operator ("and" or "or") that joins
+ * them.
+ */
 function drawQuorumSetsOutline(
   pen: Pen,
   { x, y, r }: HexagonLayout,
@@ -194,7 +220,7 @@ function drawQuorumSetsOutline(
     stroke: colors.lineStrong,
     width: 1.25,
   });
-  // Four of them leave no room for words.
+  // Four small hexagons leave no space for the operator label.
   if (quorumSets.length > 2) return;
   const joiner = quorumSets[1]?.operator ?? '';
   pen.text('joiner', joiner, x, y + r * 0.62, {
@@ -204,7 +230,10 @@ function drawQuorumSetsOutline(
   });
 }
 
-/** A group among the others: full the one at hand, dashed and crossed one that cannot be written. */
+/**
+ * Draws a protection group as a small hexagon: filled if it is focused, with a dashed border if it
+ * cannot accept writes.
+ */
 export function drawSmallGroup(
   pen: Pen,
   { id, x, y, r }: GroupHexagonLayout,
@@ -221,7 +250,7 @@ export function drawSmallGroup(
   });
 }
 
-/** How many groups found no room beside the others. */
+/** Draws "+N" for the protection groups that do not fit. */
 export function drawHiddenGroupCount(
   pen: Pen,
   places: readonly GroupHexagonLayout[],

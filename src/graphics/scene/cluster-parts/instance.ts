@@ -20,18 +20,24 @@ const RECOVERY_PHASE_LABELS: Readonly<Record<RecoveryPhase, string>> = {
   opening: 'opening the volume',
 };
 
-/** What is told of an instance beside its name. */
+/** The status text shown next to an instance. */
 interface StatusLine {
   readonly icon: IconName | null;
-  /** Longest first. */
+  /** Alternative wordings, longest first. The first that fits is drawn. */
   readonly variants: readonly string[];
   readonly tone: 'quiet' | 'warn' | 'fail';
 }
 
-/** A read view that is so many records behind is no statement that is about to end. */
+/**
+ * A read view more than this many LSNs behind the read point is a long-running snapshot, not a
+ * statement that is about to finish.
+ */
 const OLD_READ_VIEW_LSNS = 100;
 
-/** How far a replica is behind; a phone has no room for what is as it should be. */
+/**
+ * Returns a warning if the replica holds an old snapshot, or else its lag. Narrow layouts omit the
+ * lag to save space.
+ */
 function lagStatusLine(
   { lagUs, readPoint, oldestReadView }: InstanceView,
   narrow: boolean,
@@ -47,17 +53,22 @@ function lagStatusLine(
   return { icon: null, variants: [`lag ${lag}`, lag], tone: 'quiet' };
 }
 
-/** Whoever took over says so; the first writer is called that. */
+/**
+ * Returns the lag for a replica, or "writer" for a promoted replica. The original writer needs no
+ * status line because it is already named "Writer".
+ */
 function healthyStatusLine(instance: InstanceView, narrow: boolean): StatusLine | null {
   if (instance.role === 'replica') return lagStatusLine(instance, narrow);
   return instance.id === 'W' ? null : { icon: null, variants: ['writer'], tone: 'quiet' };
 }
 
-/** What is wrong with an instance or going on with it, the gravest first, else how far it is behind. */
+/**
+ * Returns the instance's most severe problem or ongoing activity, or else its healthy status line.
+ */
 function instanceStatusLine(instance: InstanceView, narrow: boolean): StatusLine | null {
   const { refusedBy, epoch, recovery, stalled, undoLeft } = instance;
   const status = nodeStatus(instance);
-  // Without power is what it looks like.
+  // An instance that is down is drawn hatched, so it needs no status text.
   if (status.name === 'down') return null;
   if (status.icon) {
     const { icon, label, tone } = status;
@@ -112,11 +123,16 @@ function drawStatusLine(
   pen.text('state', text, left + iconWidth, baseline, { face, fill });
 }
 
-/** What a stranger calls an instance: the one that writes, until another does. */
+/**
+ * Returns "Writer" for the original writer while it holds that role, and the instance ID otherwise.
+ */
 const displayName = ({ id, role }: InstanceView): string =>
   id === 'W' && role === 'writer' ? 'Writer' : id;
 
-/** Its name as large as the capsule allows, or its id where that is still too much. */
+/**
+ * Returns the display name and the largest font size at which it fits the instance's box. Falls
+ * back to the ID if that size would be too small to read.
+ */
 function fitName(pen: Pen, { rect: box, powerButton }: InstanceLayout, instance: InstanceView) {
   const name = displayName(instance);
   const preferredPx = clamp(Math.round(box.h * 0.43), MIN_FONT_PX, 20);
@@ -128,7 +144,10 @@ function fitName(pen: Pen, { rect: box, powerButton }: InstanceLayout, instance:
 
 const MIN_FONT_PX = 13;
 
-/** An instance: heavy whoever leads, three quarters closed while it opens the volume, hatched without power. */
+/**
+ * Draws an instance and its status line. The outline is heavy for the writer and three-quarters
+ * closed during recovery. An instance that is down is hatched.
+ */
 export function drawInstanceWithStatus(
   pen: Pen,
   place: InstanceLayout,
@@ -156,7 +175,7 @@ export function drawInstanceWithStatus(
   });
 }
 
-/** Instances that found no room, as a pile with their number. */
+/** Draws the instances that do not fit as a stack labeled with their count. */
 export function drawInstanceStack(pen: Pen, { az, rect: box, hidden }: InstanceStackLayout): void {
   const { colors } = pen;
   pen.withOwner(`more:${az}`, 1, () => {

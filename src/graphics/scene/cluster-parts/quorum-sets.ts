@@ -4,30 +4,39 @@ import { isDownOrDestroyed } from '../../../status/components/nodes.ts';
 
 type MeterState = QuorumMeterView['slots'][number]['state'];
 
-/** One member's sector: what it has of the record, and whether its place changes hands. */
+/**
+ * One member's sector of the quorum hexagon: its ack state, and its role in any membership change.
+ */
 export interface MemberSector {
   readonly slot: QuorumMeterView['slots'][number]['slot'];
   readonly member: string;
-  /** Struck: its zone was given up, and its place counts no more. */
+  /**
+   * `struck` means that the member's AZ was dropped from the quorum, so its slot does not count.
+   */
   readonly state: MeterState | 'struck';
   readonly role: 'settled' | 'old' | 'new';
 }
 
-/** One part of a quorum expression, as the hexagon that has to be sealed. */
+/**
+ * The state of one top-level operand of a quorum expression. Each operand is drawn as one hexagon.
+ */
 export interface QuorumSetStatus {
-  /** How it is joined to the one before. */
+  /** The operator that joins this set to the previous one, or null for the first set. */
   readonly operator: 'and' | 'or' | null;
   readonly members: readonly string[];
   readonly sectors: readonly MemberSector[];
   readonly acked: number;
-  /** So many have to say so; null where the part is an expression itself. */
+  /** The number of acks required, or null if the operand is itself a compound expression. */
   readonly needed: number | null;
   readonly hasQuorum: boolean;
 }
 
 type QuorumExpression = GroupView['write'];
 
-/** The outermost parts of an expression, in reading order. */
+/**
+ * Returns the top-level operands of a quorum expression in order, each with the operator that
+ * precedes it.
+ */
 function topLevelOperands(
   quorum: QuorumExpression,
 ): readonly (readonly [QuorumSetStatus['operator'], QuorumExpression])[] {
@@ -37,7 +46,7 @@ function topLevelOperands(
   return operands.map((operand, k) => [k === 0 ? null : operator, operand] as const);
 }
 
-/** Whether these members satisfy an expression. */
+/** True if the members that have acknowledged satisfy the quorum expression. */
 function isSatisfied(quorum: QuorumExpression, ackedMembers: ReadonlySet<string>): boolean {
   if ('k' in quorum)
     return quorum.of.filter((member) => ackedMembers.has(member)).length >= quorum.k;
@@ -51,7 +60,10 @@ function membersIn(quorum: QuorumExpression): readonly string[] {
   return [...new Set(('and' in quorum ? quorum.and : quorum.or).flatMap(membersIn))];
 }
 
-/** Which part a member takes in a change of its place. */
+/**
+ * Returns whether the member is a replacement (`new`), is being replaced (`old`), or neither
+ * (`settled`).
+ */
 function replacementRoleOf({ places }: GroupView, member: string): MemberSector['role'] {
   if (places.some(({ replacement }) => replacement?.member === member)) return 'new';
   const place = places.find((place) => place.member === member);
@@ -68,7 +80,8 @@ function evaluateQuorumSets(
   const ackedMembers = new Set(
     ackStates.filter(({ state }) => state === 'acked').map(({ member }) => member),
   );
-  // Who had answered and has no power any more: what it made safe stays so, but it counts no longer.
+  // A member that acknowledged and then went down is left out of the displayed count. It still
+  // counts for `hasQuorum`, because the record stays durable.
   const downMembers = new Set(group.segments.filter(isDownOrDestroyed).map(({ member }) => member));
   const currentState = ({ member, state }: MemberAckState): MeterState =>
     state === 'acked' && downMembers.has(member) ? 'down' : state;
@@ -99,7 +112,7 @@ function evaluateQuorumSets(
   });
 }
 
-/** The group at hand: the focused one, or the one written last. */
+/** Returns the focused protection group, or the most recently written one if `focus` is `all`. */
 export function focusedGroup(view: ClusterView, focus: number | 'all'): GroupView | null {
   if (focus !== 'all') return view.groups[focus] ?? null;
   return view.groups.reduce<GroupView | null>(
@@ -108,13 +121,16 @@ export function focusedGroup(view: ClusterView, focus: number | 'all'): GroupVie
   );
 }
 
-/** The newest record's write quorum, part by part. */
+/** Returns the state of each write quorum set for the group's latest record. */
 export const writeQuorumSets = (
   group: GroupView,
   meter: QuorumMeterView,
 ): readonly QuorumSetStatus[] => evaluateQuorumSets(group, group.write, meter.slots);
 
-/** Who has answered the present question of a recovery, against the quorum that it needs. */
+/**
+ * Returns the state of each quorum set for the current recovery phase. Polling needs a read quorum,
+ * and the other phases need a write quorum.
+ */
 export function recoveryQuorumSets(
   group: GroupView,
   recovery: RecoveryView,

@@ -4,7 +4,10 @@ import { drawIcon } from '../drawing/icons.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { canvasFonts } from '../theme/fonts.ts';
 
-/** How a copy stands, in as few words as there are; its sign says the rest. */
+/**
+ * Returns the short text beside the status icon: the hydration percentage, the damaged page, or an
+ * empty string.
+ */
 function badgeText({ percent, damage, state }: SegmentView): string {
   const [damaged] = damage;
   if (state === 'hydrating' && percent !== null) return `${percent}%`;
@@ -14,8 +17,9 @@ function badgeText({ percent, damage, state }: SegmentView): string {
 const ICON_PX = 13;
 
 /**
- * What is wrong with a copy or going on with it, at the end of its ruler, and whether it has pages where some have
- * not. Returns the width it took. Its machine says for itself that it is away.
+ * Draws a segment's status at the right end of its log track, plus "F" or "T" if the volume has
+ * full and tail segments. Returns the width used. Down and partitioned states are left to the
+ * storage node's own badge.
  */
 export function drawSegmentBadge(
   pen: Pen,

@@ -8,16 +8,25 @@ import type { Lsn } from '../drawing/view-types.ts';
 import { drawRecordTick } from '../landing/node-card.ts';
 import { drawAnnulledRange, isInAnnulledRange } from './annulled.ts';
 
-/** Places on a ruler of this length: the last is left free for what comes next. */
+/**
+ * Returns the number of tick positions on a track of width `w`. The last position is left free for
+ * the next record.
+ */
 const tickCapacity = (w: number): number => (w < 60 ? 8 : 12);
 
-/** The newest records of a group that any copy is known to hold, oldest first, and the group's tail. */
+/**
+ * Returns the group's latest `count` LSNs, oldest first. They are taken from the group's tail and
+ * the records that its segments hold.
+ */
 export const recentGroupLsns = (group: GroupView, count: number): readonly Lsn[] =>
   knownLsns(group).slice(-count);
 
 const lsnCache = new WeakMap<GroupView, readonly Lsn[]>();
 
-/** Worked out once for six rulers, so that a glance along them shows who is behind. */
+/**
+ * Returns the sorted LSNs that the group's segments report, cached per group. All six tracks use
+ * the same list, so their ticks line up and a lagging segment stands out.
+ */
 function knownLsns(group: GroupView): readonly Lsn[] {
   const cached = lsnCache.get(group);
   if (cached) return cached;
@@ -31,7 +40,10 @@ function knownLsns(group: GroupView): readonly Lsn[] {
   return sorted;
 }
 
-/** Up to here a group is at rest: a quorum has said so, and every copy that answers has it. */
+/**
+ * Returns the highest LSN that has reached a write quorum and that every reachable, complete
+ * segment holds.
+ */
 export function groupSettledLsn(view: ClusterView, { pgcl, segments }: GroupView): Lsn {
   const reachable = segments.filter(({ state, host }) => {
     const node = findHostView(view, host);
@@ -42,7 +54,10 @@ export function groupSettledLsn(view: ClusterView, { pgcl, segments }: GroupView
 
 type RecordPresence = 'solid' | 'ahead' | 'missing';
 
-/** What a segment has of one record: in its unbroken chain, beyond a gap, or not at all. */
+/**
+ * Returns `solid` if the record is at or below the segment's SCL, `ahead` if the segment holds it
+ * beyond a gap, and `missing` otherwise.
+ */
 export function recordPresence(segment: SegmentView, lsn: Lsn): RecordPresence {
   if (lsn <= segment.scl) return 'solid';
   return segment.ahead.some(({ first, last }) => first <= lsn && lsn <= last) ? 'ahead' : 'missing';
@@ -52,7 +67,10 @@ interface Tick {
   readonly lsn: Lsn;
   readonly x: number;
   readonly presence: RecordPresence;
-  /** Missing although something later is held: a hole that a peer will have to fill. */
+  /**
+   * True if the record is missing but the segment holds a later one. A peer will have to fill the
+   * gap.
+   */
   readonly isGap: boolean;
 }
 
@@ -80,7 +98,7 @@ export function layoutTrackTicks(
   });
 }
 
-/** A hole in the chain: a notch that points at the place. */
+/** Marks a gap in the log with a V-shaped notch. */
 function drawGap(pen: Pen, x: number, base: number, h: number): void {
   pen.poly(`gap-${x}`, 'mark', [x - 3.5, base - h, x, base - 2, x + 3.5, base - h], {
     stroke: pen.colors.failText,
@@ -91,7 +109,10 @@ function drawGap(pen: Pen, x: number, base: number, h: number): void {
 const hasAnnulledRange = ({ ranges }: SegmentView, { epoch }: TruncationRangeView): boolean =>
   ranges.some((range) => range.epoch === epoch);
 
-/** A cancelled record is a tick only where it still lies: at a segment that has not heard of it. */
+/**
+ * True if the tick should be hidden because its record was annulled. The tick stays on a segment
+ * that holds the record and has not yet received the truncation.
+ */
 const isAnnulled = (
   { lsn, presence }: Tick,
   segment: SegmentView,
@@ -102,7 +123,10 @@ const isAnnulled = (
       isInAnnulledRange(range, lsn) && (presence === 'missing' || hasAnnulledRange(segment, range)),
   );
 
-/** The cancelled numbers, between the last record kept and the first one issued after them. */
+/**
+ * Draws an annulled range between the last retained record and the first record issued after the
+ * range.
+ */
 function drawRangeOnTrack(
   pen: Pen,
   range: TruncationRangeView,
@@ -125,13 +149,16 @@ function drawRangeOnTrack(
 
 interface TrackState {
   readonly ranges: readonly TruncationRangeView[];
-  /** What lies above it stands out. */
+  /** Records above this LSN are highlighted. */
   readonly settledLsn: Lsn;
-  /** Its machine has no power: what is drawn lies on the disk. */
+  /** True if the storage node is down. The track then shows the records on its disk. */
   readonly isDown: boolean;
 }
 
-/** Upright strokes, and at one that takes a change back a barb that points back. */
+/**
+ * Returns the line coordinates of the ticks: a vertical stroke for each record, plus a
+ * left-pointing barb if the record undoes a change.
+ */
 const tickStrokes = (
   ticks: readonly Tick[],
   { undoes }: SegmentView,
@@ -144,8 +171,9 @@ const tickStrokes = (
   ]);
 
 /**
- * The log of a copy, earlier to later: a tick for each of the group's newest records that it has, and a bar for
- * each that not everybody has yet, green once the writer knows of it. A notch is a hole.
+ * Draws a segment's log from left to right, with a tick for each of the group's recent records that
+ * the segment holds. Records above the settled LSN are taller bars, which turn green once the
+ * writer has received the ack. A notch marks a gap.
  */
 export function drawSegmentTrack(
   pen: Pen,
@@ -175,7 +203,10 @@ export function drawSegmentTrack(
     drawRangeOnTrack(pen, range, allTicks, segment, rect(x, base - h, w, h));
 }
 
-/** Where the ruler of a copy is drawn in its place on a node: its foot is the line, its height that of a bar. */
+/**
+ * Returns the bounds of the log track within a segment's rectangle. The bottom edge is the
+ * baseline, and the height is that of a record bar.
+ */
 export function segmentTrackRect(place: Rect, pad: number): Rect {
   const h = clamp(place.h * 0.53, 7, 19);
   return rect(

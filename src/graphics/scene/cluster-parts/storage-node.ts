@@ -30,24 +30,24 @@ import {
   segmentTrackRect,
 } from './segment-track.ts';
 
-/** What has no copy of the group at hand steps back. */
+/** The opacity of nodes and segments outside the focused protection group. */
 const UNFOCUSED_OPACITY = 0.6;
 const SMALL_NODE_WIDTH_PX = 88;
 const ICON_PX = 13;
 
-/** Everything a node needs to be drawn, found once for all of them. */
+/** Inputs shared by all storage nodes, computed once before the nodes are drawn. */
 export interface NodeDrawContext {
   readonly view: ClusterView;
   readonly options: DisplayOptions;
   readonly segments: ReadonlyMap<string, SegmentView>;
-  /** What the logs of a group have in common. */
+  /** Returns the state shared by the log tracks of a group. Memoized. */
   readonly logStateOf: (group: GroupView) => GroupLogState;
 }
 
 interface GroupLogState {
-  /** Up to here it is at rest. */
+  /** Records up to this LSN are not highlighted. See `groupSettledLsn`. */
   readonly settledLsn: Lsn;
-  /** The same as long as the same records are shown of it. */
+  /** A cache key that changes when the displayed LSNs or the settled LSN change. */
   readonly key: string;
 }
 
@@ -64,13 +64,12 @@ export const createNodeDrawContext = (
   options,
   segments: new Map(view.groups.flatMap((g) => g.segments).map((s) => [s.id, s] as const)),
   logStateOf: memoizeByGroup((group) => {
-    // Without a writer nobody waits for a copy to have what is new.
+    // With no writer running, no record is waiting for an ack, so none is highlighted.
     const settledLsn = isWriterUp(view) ? groupSettledLsn(view, group) : Number.POSITIVE_INFINITY;
     return { settledLsn, key: `${recentGroupLsns(group, 11).join()} ${settledLsn}` };
   }),
 });
 
-/** A function that answers for each group once. */
 function memoizeByGroup(
   compute: (group: GroupView) => GroupLogState,
 ): NodeDrawContext['logStateOf'] {
@@ -85,7 +84,10 @@ function memoizeByGroup(
 const inFocus = (focus: DisplayOptions['focusGroup'], group: number): boolean =>
   focus === 'all' || focus === group;
 
-/** How a node stands, where that needs more than its look: in words, or by its sign where they find no room. */
+/**
+ * Draws a node's status as an icon and a label, or as only one of the two if space is short. A node
+ * that is down gets no badge, because its frame already shows that.
+ */
 function drawStatusBadge(
   pen: Pen,
   { name, icon, tone, label }: NodeStatus,
@@ -125,11 +127,11 @@ function drawSegment(
   });
 }
 
-/** What is true of a node now, found once for its parts. */
+/** A node's current state, computed once for the functions that draw its parts. */
 interface NodeDisplayState {
   readonly status: NodeStatus;
   readonly isDown: boolean;
-  /** It has a copy of the group at hand. */
+  /** True if the node holds a segment of the focused protection group. */
   readonly isFocused: boolean;
 }
 
@@ -138,7 +140,10 @@ const nameColor = (
   { failText, text, muted }: SceneColors,
 ): string => (isDown ? failText : isFocused ? text : muted);
 
-/** Its name, and how it stands: below where a single ruler leaves the room, else beside. */
+/**
+ * Draws the node's name and status. The status goes below the name if the node is large and shows
+ * at most one track, and beside it otherwise.
+ */
 function drawName(pen: Pen, place: HostLayout, displayState: NodeDisplayState): void {
   const { id, rect: box, powerButton, visibleSegments, segments } = place;
   const hiddenCount = segments.length - visibleSegments.length;
@@ -164,7 +169,7 @@ function drawName(pen: Pen, place: HostLayout, displayState: NodeDisplayState): 
 
 const paddingOf = ({ rect: box }: HostLayout): number => (box.w < SMALL_NODE_WIDTH_PX ? 7 : 14);
 
-/** A storage node: its name, its power, and the logs of its copies. */
+/** Draws a storage node: its name, its power button, and the log track of each visible segment. */
 export function drawStorageNode(
   pen: Pen,
   place: HostLayout,
@@ -199,8 +204,8 @@ export function drawStorageNode(
 }
 
 /**
- * Everything of a view that the picture of a node depends on: while these are the very same values,
- * so is the picture.
+ * Returns the values that a node's drawing depends on. The drawing can be reused as long as they
+ * are all identical.
  */
 export function nodeRenderDependencies(
   place: HostLayout,

@@ -6,11 +6,14 @@ import type { Micros } from '../drawing/view-types.ts';
 import { type ClusterLayout, findWriterLayout } from '../layout/layout-types.ts';
 import { segmentWireRoute } from '../messages/routes.ts';
 
-/** How much of the light of the last event is left: it fades in simulated time, and stays while that stands. */
+/**
+ * Returns the opacity of the last event's highlight. It fades in simulated time, so it stays
+ * visible while playback is paused.
+ */
 export const highlightOpacity = (view: ClusterView, shownUs: Micros, fadeUs: Micros): number =>
   Math.max(0, 1 - Math.max(0, shownUs - view.timeUs) / Math.max(1, fadeUs));
 
-/** The way an acknowledgement came stays lit after it has landed. */
+/** Highlights the wire on which a segment's ack has just arrived. */
 function highlightAckWire(pen: Pen, view: ClusterView, layout: ClusterLayout, id: string): void {
   const writer = findWriterLayout(layout);
   const segment = view.groups.flatMap(({ segments }) => segments).find((s) => s.id === id);
@@ -20,7 +23,10 @@ function highlightAckWire(pen: Pen, view: ClusterView, layout: ClusterLayout, id
   pen.withOwner(id, 1, () => pen.poly('lit-wire', 'light', samples, stroke));
 }
 
-/** A node, by its own name or that of its only copy; of several, the copy's place in it. */
+/**
+ * Returns the outline and corner radius for a node or segment ID. A segment uses its node's outline
+ * unless the node shows several segments.
+ */
 function nodeOutline({ hosts, segments }: ClusterLayout, id: string) {
   const segment = segments.get(id as never);
   const node =
@@ -47,7 +53,7 @@ function highlightChange(pen: Pen, view: ClusterView, layout: ClusterLayout, id:
   }
 }
 
-/** What the last event changed, lit for a breath. */
+/** Briefly highlights the entities that the last event changed. */
 export function drawChangeHighlights(
   pen: Pen,
   view: ClusterView,

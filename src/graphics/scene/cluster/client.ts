@@ -8,7 +8,9 @@ import {
   type InstanceLayout,
 } from '../layout/layout-types.ts';
 
-/** Whether clients get no answer for longer than a write takes. */
+/**
+ * True if a client is waiting and the writer is unreachable, is stalled or lacks a write quorum.
+ */
 function areClientsBlocked(view: ClusterView, writer: InstanceLayout | undefined): boolean {
   if (view.clients.every(({ waitingSinceUs }) => waitingSinceUs === null)) return false;
   const instance = findInstanceView(view, writer?.id ?? null);
@@ -16,7 +18,10 @@ function areClientsBlocked(view: ClusterView, writer: InstanceLayout | undefined
   return view.groups.some(({ writesOk }) => !writesOk);
 }
 
-/** Who asks, above whoever answers: an open ring while it waits; and below, what the group hangs by. */
+/**
+ * Draws the client above the writer, as an open ring while it is blocked. Also draws the lines from
+ * the client to the writer and from the writer to the protection group's hexagon.
+ */
 export function drawClient(pen: Pen, view: ClusterView, layout: ClusterLayout): void {
   const { colors } = pen;
   const { client, hexagon } = layout;

@@ -1,6 +1,12 @@
 /**
- * The cluster as a picture: a pure function of a view, a time and a way of looking. Ground and actors
- * follow the view; only the front follows the time between two events.
+ * Builds the cluster diagram as a pure function of a `ClusterView`, the displayed time, a layout
+ * and display options.
+ *
+ * The scene has three layers. `ground` holds the Availability Zones and wires (`zones.ts`,
+ * `wires.ts`), and `actors` holds the instances, storage nodes and protection groups
+ * (`drawables.ts`). Both change only with the view or the options. `front` holds messages and
+ * highlights, and is animated between events. `createClusterSceneBuilder` caches the first two
+ * layers across frames.
  */
 import type { ClusterView, PageRebuildView } from '../../../sim/aurora/view/view.ts';
 import type {
@@ -45,7 +51,10 @@ function backgroundItems(
   return dimUnhighlightedItems(pen.items, highlightedOwners(view, options), options, pen.colors);
 }
 
-/** The actors one by one: what an event changes is mostly one of them. */
+/**
+ * Draws each actor as a separate chunk and reuses unchanged chunks, because most events change only
+ * one actor.
+ */
 function actorChunks(
   view: ClusterView,
   layout: ClusterLayout,
@@ -56,7 +65,8 @@ function actorChunks(
   const colors = sceneColors(options.theme);
   const highlighted = highlightedOwners(view, options);
   return clusterDrawables(view, layout, options).map(({ node, box, inputs, draw }, k) => {
-    // What is dimmed follows from messages too, which are no input of anything.
+    // Dimming also depends on in-flight messages, which `inputs` does not cover, so chunks cannot
+    // be reused while anything is highlighted.
     const dependencies = highlighted ? null : inputs;
     const reused = dependencies && reuseIfUnchanged(previous[k], node, dependencies);
     if (reused) return reused;
@@ -73,7 +83,10 @@ function actorChunks(
 const flattenChunks = (chunks: readonly NodeDrawing[]): DisplayList =>
   chunks.flatMap(({ items }) => items);
 
-/** The rebuild to show: the followed one, else the one that began last. One at a time. */
+/**
+ * Returns the one page rebuild to show: that of the followed read, or else the most recently
+ * started.
+ */
 export function featuredRebuild(
   view: ClusterView,
   options: DisplayOptions,
@@ -117,7 +130,10 @@ const sceneBase = (layout: ClusterLayout, options: DisplayOptions) => ({
   background: sceneColors(options.theme).stage,
 });
 
-/** The whole picture of a moment. `measure` gives the width of a text in a CSS font. */
+/**
+ * Builds the complete scene for one instant, without caching. `measure` returns the width of a text
+ * in a CSS font.
+ */
 export function renderClusterScene(
   view: ClusterView,
   shownUs: Micros,
@@ -133,7 +149,10 @@ export function renderClusterScene(
   };
 }
 
-/** Which layers differ from the frame before; `patches` when it is only parts of the actors. */
+/**
+ * The layers that changed since the previous frame. `patches` is set if only parts of the `actors`
+ * layer need repainting.
+ */
 export interface LayerChanges extends Readonly<Record<LayerName, boolean>> {
   readonly patches: readonly PaintPatch[] | null;
 }
@@ -148,13 +167,13 @@ interface FrameCache {
   readonly layout: ClusterLayout;
   readonly options: DisplayOptions;
   readonly ground: DisplayList;
-  /** What the ground was drawn from. */
+  /** Identifies the inputs from which `ground` was drawn. */
   readonly backgroundKey: string;
   readonly chunks: readonly NodeDrawing[];
   readonly actors: DisplayList;
 }
 
-/** The layers below the front, taken over from the frame before as far as they are the same. */
+/** Updates the `ground` and `actors` layers, reusing the unchanged parts of the previous frame. */
 function updateCachedLayers(
   view: ClusterView,
   layout: ClusterLayout,
@@ -209,8 +228,9 @@ function updateCachedLayers(
 }
 
 /**
- * The same picture frame by frame: between two events only the front is made anew, and at an event
- * only what it changed is to be painted. `clearCache` when fonts have arrived.
+ * Creates an incremental version of `renderClusterScene`. Between events it rebuilds only the
+ * `front` layer, and after an event it reports which parts need repainting. Call `clearCache` after
+ * fonts load.
  */
 export function createClusterSceneBuilder(measure: MeasureText) {
   let last: FrameCache | null = null;
@@ -237,7 +257,9 @@ export function createClusterSceneBuilder(measure: MeasureText) {
 const hasSameSelection = (a: DisplayOptions, b: DisplayOptions): boolean =>
   a.selection === b.selection && a.hover === b.hover;
 
-/** Whether two ways of looking give the same ground and actors, but for what is pointed at. */
+/**
+ * True if both options produce the same `ground` and `actors` layers, ignoring selection and hover.
+ */
 function hasSameOptions(a: DisplayOptions, b: DisplayOptions): boolean {
   return (
     a === b ||

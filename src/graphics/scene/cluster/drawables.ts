@@ -20,25 +20,28 @@ import { drawClient } from './client.ts';
 import { drawSelectionOutlines } from './selection.ts';
 import { drawService } from './services.ts';
 
-/** One thing on the stage, that is painted again by itself. */
+/** An element of the diagram that can be repainted independently. */
 interface Drawable {
   readonly node: string;
   readonly box: Rect;
-  /** All that it is drawn from, where that is known. */
+  /** The values that the drawing depends on, or null if it must always be redrawn. */
   readonly inputs: readonly unknown[] | null;
   readonly draw: (pen: Pen) => void;
 }
 
-/** The frames around what is selected: nothing dims them. */
+/** The ID of the drawable for selection outlines, which are never dimmed. */
 export const SELECTION_DRAWABLE_ID = 'frames';
 
-/** Room for the words beside a client. */
+/** The width reserved for the writer's status text, next to the client. */
 const STATUS_WIDTH_PX = 340;
 
-/** Room for the number of groups that are not shown. */
+/** The space reserved for the count of protection groups that are not shown. */
 const HIDDEN_COUNT_PX = 60;
 
-/** A capsule with its words, which stand below it, or beside the client. */
+/**
+ * Returns the bounds of an instance and its status text. The text is below a replica, and next to
+ * the client for the writer.
+ */
 function instanceBounds(
   { rect: box, statusBox, isWriter }: InstanceLayout,
   { client }: ClusterLayout,
@@ -112,7 +115,10 @@ function nodeDrawables(
   });
 }
 
-/** Everything on the stage, from the client down, and last what frames it. */
+/**
+ * Returns the elements of the `actors` layer in paint order, from the client down to the storage
+ * nodes. The selection outlines come last.
+ */
 export function clusterDrawables(
   view: ClusterView,
   layout: ClusterLayout,

@@ -3,10 +3,12 @@ import type { DisplayItem, Point, Scene } from '../drawing/display-list.ts';
 import { center, rect } from '../drawing/geometry.ts';
 import type { EntityRef, HitTarget } from '../drawing/picture.ts';
 
-/** How far from its middle a message can still be pointed at. */
+/** The maximum distance from a message's center that counts as a hit. */
 const HIT_RADIUS_PX = 14;
 
-/** Where the glyph of a message is; null for its tail and label. */
+/**
+ * Returns the center of a message's glyph, or null for any other item, such as its trail or label.
+ */
 function glyphPosition(item: DisplayItem): Point | null {
   if (item.role !== 'flight') return null;
   switch (item.kind) {
@@ -22,13 +24,15 @@ function glyphPosition(item: DisplayItem): Point | null {
   }
 }
 
-/** What a message is about: the page it is after, or its newest record. */
+/** Returns the entity that a message refers to: its page, or else its last redo record. */
 function entityOfFlight({ page, last }: FlightView): EntityRef | null {
   if (page !== null) return { kind: 'page', id: String(page) };
   return last === null ? null : { kind: 'record', id: String(last) };
 }
 
-/** The message nearest to a point of the stage, if one is near enough to be meant. */
+/**
+ * Returns the message nearest to a point in the scene, or null if none is within `HIT_RADIUS_PX`.
+ */
 export function hitTestMessage(
   scene: Scene,
   view: ClusterView,

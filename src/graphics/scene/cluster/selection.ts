@@ -11,7 +11,6 @@ import { segmentWireRoute } from '../messages/routes.ts';
 
 type SelectionRef = NonNullable<DisplayOptions['selection']>;
 
-/** The outline of a thing: its box, and how round that is. */
 type Outline = readonly [box: Rect, radius: number];
 
 const NODE_RADIUS_PX = 10;
@@ -26,7 +25,10 @@ const instanceOutlines = (layout: ClusterLayout, id: string): readonly Outline[]
   return place ? [[place.rect, place.rect.h / 2]] : [];
 };
 
-/** A copy that shares its node has a place of its own; all others are shown by their node. */
+/**
+ * Outlines a segment's own rectangle if its node shows several segments, and the whole node
+ * otherwise.
+ */
 function segmentOutlines(view: ClusterView, layout: ClusterLayout, id: string): readonly Outline[] {
   const host = view.hosts.find(({ segments }) => segments.includes(id as never));
   const place = layout.segments.get(id as never);
@@ -37,7 +39,10 @@ function segmentOutlines(view: ClusterView, layout: ClusterLayout, id: string): 
 const groupOutlines = (view: ClusterView, layout: ClusterLayout, group: GroupView | undefined) =>
   (group?.segments ?? []).flatMap(({ id }) => segmentOutlines(view, layout, id));
 
-/** The outlines of what is pointed at; a page has one for each copy of its group and for all who have it. */
+/**
+ * Returns the outlines for an entity. A page outlines every segment of its protection group and
+ * every instance that caches it.
+ */
 function entityOutlines(
   view: ClusterView,
   layout: ClusterLayout,
@@ -79,7 +84,10 @@ function entityOutlines(
   }
 }
 
-/** Where a node's copy is in the group at hand, and its wire there. */
+/**
+ * Highlights the wire and hexagon sector of the selected node or segment in the focused protection
+ * group.
+ */
 function drawSelectedSector(
   pen: Pen,
   view: ClusterView,
@@ -101,7 +109,7 @@ function drawSelectedSector(
   pen.path('selected-sector', 'mark', d, [x, y, 1], { stroke: pen.colors.selected, width: 3.5 });
 }
 
-/** Frames what is selected and, finer, what is hovered. */
+/** Outlines the selected entity and, with a thinner line, the hovered one. */
 export function drawSelectionOutlines(
   pen: Pen,
   view: ClusterView,

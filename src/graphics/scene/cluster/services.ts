@@ -6,7 +6,7 @@ import type { ServiceLayout } from '../layout/layout-types.ts';
 import { serviceStatusLabel } from '../layout/service-status-label.ts';
 import { canvasFonts } from '../theme/fonts.ts';
 
-/** What each is called while it has nothing to tell, and its icon. */
+/** Each service's icon, and the label to show when it has no status. */
 const SERVICES: Readonly<Record<string, readonly [name: string, icon: CustomIcon]>> = {
   control: [
     'control plane',
@@ -27,7 +27,10 @@ const SERVICES: Readonly<Record<string, readonly [name: string, icon: CustomIcon
 
 const ICON_PX = 16;
 
-/** What stands beside the cluster, in its words while it has something to tell. */
+/**
+ * Draws the badge of a service outside the cluster, such as the control plane or S3, with its
+ * status if it has one.
+ */
 export function drawService(pen: Pen, view: ClusterView, place: ServiceLayout): void {
   pen.withOwner(place.id, 1, () => drawServiceBadge(pen, view, place));
 }
@@ -45,7 +48,7 @@ function drawServiceBadge(pen: Pen, view: ClusterView, { id, rect: box }: Servic
   const y = center(box).y;
   const textStyle = { face: 'dense', fill, align: 'right' } as const;
   const w = (text ? pen.measure(text, canvasFonts.dense.font) + 6 : 0) + ICON_PX + 12;
-  // The hatching of a zone that is gone runs around it.
+  // An opaque background keeps the badge legible over the hatching of a failed Availability Zone.
   const background = rect(text ? end + 6 - w : center(box).x - w / 2, y - 15, w, 30);
   pen.rect('ground', 'band', background, 0, { fill: colors.band });
   const textWidth = text ? pen.text('state', text, end, y + 5, textStyle) + 6 : 0;

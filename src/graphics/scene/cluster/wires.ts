@@ -11,11 +11,14 @@ import type { Pen } from '../drawing/pen.ts';
 import { type ClusterLayout, findWriterLayout } from '../layout/layout-types.ts';
 import { messageRoute, segmentWireRoute } from '../messages/routes.ts';
 
-/** Who has answered whoever opens the volume. */
+/** Returns the segments that have responded to the instance's recovery requests. */
 const recoveryResponders = ({ recovery }: InstanceView): ReadonlySet<string> =>
   new Set(recovery?.groups.flatMap(({ answered }) => answered));
 
-/** From the group at hand to each of its copies: green who has answered a recovery, dotted who cannot. */
+/**
+ * Draws a wire from the focused protection group to each of its segments. A wire is green if the
+ * segment has responded during recovery, and dotted if its node is down.
+ */
 function drawSegmentWires(
   pen: Pen,
   view: ClusterView,
@@ -39,7 +42,10 @@ function drawSegmentWires(
   }
 }
 
-/** Where records will fly: from the group at hand to its copies, and from whoever writes to those who read. */
+/**
+ * Draws the routes that redo records take: from the focused protection group to its segments, and
+ * from the writer to the replicas.
+ */
 export function drawWires(
   pen: Pen,
   view: ClusterView,

@@ -12,7 +12,7 @@ import { drawWires } from './wires.ts';
 const HATCH_PX = 17;
 const ICON_PX = 13;
 
-/** A zone: a column down to the foot. One that is gone is hatched, but for its name. */
+/** Draws an Availability Zone's column. A failed zone is hatched, except behind its name. */
 function drawBand(pen: Pen, { band, header }: ZoneLayout, isDown: boolean): void {
   const { colors } = pen;
   pen.rect('band', 'band', band, 0, { fill: colors.band });
@@ -22,7 +22,7 @@ function drawBand(pen: Pen, { band, header }: ZoneLayout, isDown: boolean): void
   pen.rect('name-ground', 'band', background, 0, { fill: colors.band });
 }
 
-/** Its name and its sign of power, and how it stands where that needs words. */
+/** Draws an Availability Zone's name, its power button and, if needed, its status. */
 function drawZoneHeader(
   pen: Pen,
   place: ZoneLayout,
@@ -45,12 +45,16 @@ function drawZoneHeader(
   const power = { x: right(header) - header.h / 2, y: y - 5 };
   drawPowerButton(pen, power, narrow ? 15 : 17, isDown);
   if (options.awaited === az) drawPowerButtonHighlight(pen, power, 17);
-  // Its nodes say which of them are.
+  // A zone that is fully or partly down needs no status label, because its nodes show which of them
+  // are down.
   if (!isDown && status.name !== 'partly down')
     drawZoneStatus(pen, place, status, narrow ? end + 9 : right(header), y);
 }
 
-/** A phone has room for the sign alone, between name and power. */
+/**
+ * Draws a zone's status icon and label. A narrow layout has room only for the icon, between the
+ * name and the power button.
+ */
 function drawZoneStatus(
   pen: Pen,
   { band, header }: ZoneLayout,
@@ -65,10 +69,10 @@ function drawZoneStatus(
   pen.text('state', label, x + 10, y, { face: 'dense', fill, maxWidth: right(band) - x - 18 });
 }
 
-/** Steps of one shade each, so that none is seen. */
+/** The number of strips in the fade, which is enough to avoid visible banding. */
 const FADE_STEPS = 12;
 
-/** The zones run out at the foot. */
+/** Fades the zone columns into the background below the storage nodes. */
 function drawFade(pen: Pen, { viewport, hosts }: ClusterLayout): void {
   const { widthPx, heightPx } = viewport;
   const top = Math.max(0, ...[...hosts.values()].map((host) => bottom(host.rect))) + 8;
@@ -81,7 +85,10 @@ function drawFade(pen: Pen, { viewport, hosts }: ClusterLayout): void {
   }
 }
 
-/** The ground: zones, names and wires. It changes with the state of zones and nodes, not with time. */
+/**
+ * Draws the `ground` layer: the Availability Zones, their headers and the wires. It depends on the
+ * state of zones and nodes, but not on time.
+ */
 export function drawClusterBackground(
   pen: Pen,
   view: ClusterView,
@@ -100,7 +107,10 @@ export function drawClusterBackground(
   drawWires(pen, view, layout, options);
 }
 
-/** All that the ground depends on: while this is the same, so is the ground. */
+/**
+ * Returns a key for the state that the `ground` layer depends on. The layer can be reused while the
+ * key is unchanged.
+ */
 export function backgroundCacheKey(view: ClusterView, options: DisplayOptions): string {
   const { zones, hosts, instances } = view;
   const group = focusedGroup(view, options.focusGroup);

@@ -3,22 +3,28 @@ import type { Rect } from '../drawing/display-list.ts';
 import type { Micros } from '../drawing/view-types.ts';
 import type { CommitWaterfall, WaterfallBar } from './waterfall.ts';
 
-/** A round trip above the clock, or a hop below it: the rectangle that it fills, and what it is made of. */
+/**
+ * An arc that represents an Aurora round trip (above the time axis) or a MySQL hop (below it), with
+ * its bounding box and the bars it covers.
+ */
 export interface LatencyArc extends Rect {
   readonly bars: readonly WaterfallBar[];
-  /** The commit was answered before it ended. */
+  /** True if the arc ends after the write quorum was reached, so the commit did not wait for it. */
   readonly isLate: boolean;
   readonly d: string;
 }
 
-/** Where arcs stand: on the clock at `y`, the widest so high; below it where that is negative. */
+/**
+ * The time axis that arcs rest on, at `y`. `heightPx` is the height of the widest arc, and a
+ * negative value puts the arcs below the axis.
+ */
 interface ArcBaseline {
   readonly y: number;
   readonly heightPx: number;
   xOf(us: Micros): number;
 }
 
-/** On Aurora an arc for each copy that has answered, there and back. */
+/** Returns one round-trip arc for each Aurora segment that has acknowledged. */
 export const roundTripArcs = (
   waterfall: CommitWaterfall,
   baseline: ArcBaseline,
@@ -31,7 +37,7 @@ export const roundTripArcs = (
     baseline,
   );
 
-/** On MySQL one for each hop. */
+/** Returns one arc for each hop of a MySQL commit. */
 export const hopArcs = (waterfall: CommitWaterfall, baseline: ArcBaseline): readonly LatencyArc[] =>
   buildArcs(
     transferBars(waterfall).map((bar) => [bar]),
@@ -42,7 +48,10 @@ export const hopArcs = (waterfall: CommitWaterfall, baseline: ArcBaseline): read
 const transferBars = ({ bars }: CommitWaterfall): readonly WaterfallBar[] =>
   bars.filter(({ kind }) => kind !== 'wait');
 
-/** Only widths are times. Heights grow more slowly, so that a short arc is still seen beside a long one. */
+/**
+ * Builds one arc per group of bars. Width is proportional to duration. Height follows the square
+ * root of duration, so that a short arc stays visible beside a long one.
+ */
 function buildArcs(
   barGroups: readonly (readonly WaterfallBar[])[],
   endUs: Micros,

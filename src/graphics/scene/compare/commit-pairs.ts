@@ -6,7 +6,7 @@ import type {
 } from '../../../analysis/history/commits/mysql-commits.ts';
 import type { Micros, TxnId } from '../drawing/view-types.ts';
 
-/** What was committed on either system. */
+/** The commit histories of Aurora and mirrored MySQL. */
 export interface CommitHistories {
   readonly aurora: Pick<
     AuroraCommitHistory,
@@ -15,7 +15,7 @@ export interface CommitHistories {
   readonly mysql: Pick<MysqlCommitHistory, 'all' | 'isComplete' | 'findByKey' | 'recoveries'>;
 }
 
-/** The same transaction on both systems: Aurora has answered it, MySQL perhaps not yet. */
+/** The same transaction on both systems. `mysql` is null if MySQL has not committed it yet. */
 export interface CommitPair {
   readonly aurora: AckedCommit;
   readonly mysql: MysqlCommit | null;
@@ -27,7 +27,9 @@ interface CompletedCommitPair extends CommitPair {
 
 const returnTimeUs = ({ returned }: AckedCommit): Micros => returned.timeUs;
 
-/** Every transaction that both have answered by now, in the order of the later answers. */
+/**
+ * Returns the transactions that both systems have committed by `nowUs`, in MySQL's commit order.
+ */
 export function commitPairsUpTo(
   { aurora, mysql }: CommitHistories,
   nowUs: Micros,
@@ -42,7 +44,10 @@ export function commitPairsUpTo(
   return pairs;
 }
 
-/** The transaction asked for, or else the latest that both have answered. */
+/**
+ * Returns the selected transaction if Aurora has committed it, or else the latest one that both
+ * systems have committed.
+ */
 export function commitPairAt(
   histories: CommitHistories,
   nowUs: Micros,

@@ -5,23 +5,32 @@ import type { MysqlCommit } from '../../../analysis/history/commits/mysql-commit
 import type { Micros } from '../drawing/view-types.ts';
 import type { CommitHistories } from './commit-pairs.ts';
 
-/** What one system's commits cost up to a moment; null for what nothing is known of yet. */
+/**
+ * The cost and latency of one system's commits up to a given time. I/Os and bytes are averages per
+ * commit. A field is null if there is no data for it yet.
+ */
 export interface CommitStats {
   readonly commits: number;
-  /** Older ones of either system are gone: both are counted from the same moment on. */
+  /**
+   * True if either history has dropped older commits. `commits` is then counted from the same start
+   * time on both systems.
+   */
   readonly isPartial: boolean;
-  /** Writes that leave the database instance: on Aurora one for each copy, as the paper counts them. */
+  /**
+   * Writes that leave the database instance. On Aurora, each of the six copies counts as one, as in
+   * the paper.
+   */
   readonly ios: number | null;
-  /** Writes to disk of all copies: six segments, or four volumes. */
+  /** Disk writes across all copies: six segments on Aurora, four volumes on MySQL. */
   readonly storedIos: number | null;
   readonly bytes: number | null;
   readonly p50Us: Micros | null;
   readonly p99Us: Micros | null;
-  /** How long the latest recovery took. */
+  /** The duration of the latest recovery. */
   readonly recoveryUs: Micros | null;
 }
 
-/** A commit as both kinds have it. */
+/** A commit in a form common to both systems. `ios`, `storedIos` and `bytes` are running totals. */
 interface CommitSample {
   readonly queuedUs: Micros;
   readonly waitedUs: Micros;
@@ -51,7 +60,10 @@ const samplesUpTo = ({ aurora, mysql }: CommitHistories, nowUs: Micros) => ({
 const latencyQuantile = (samples: readonly CommitSample[], p: number): Micros | null =>
   quantile(samples, p, ({ waitedUs }) => waitedUs) ?? null;
 
-/** For each of the commits; where older ones are gone, what was written for those is left out. */
+/**
+ * Returns the average per commit of a running total. If older commits were dropped from the
+ * history, their share of the total is excluded.
+ */
 function averagePerCommit(
   samples: readonly CommitSample[],
   isComplete: boolean,
@@ -83,13 +95,17 @@ function computeStats(
   };
 }
 
-/** Both systems over the run so far, or over what is kept of it. */
+/**
+ * Returns the commit statistics of both systems up to `nowUs`, over the commits that their
+ * histories retain.
+ */
 export function commitStatsAt(
   histories: CommitHistories,
   nowUs: Micros,
 ): Readonly<Record<'aurora' | 'mysql', CommitStats>> {
   const samples = samplesUpTo(histories, nowUs);
-  // The quicker system loses its older commits sooner: counted over all that is kept, it would seem the slower.
+  // The faster system drops its old commits sooner, so counting all retained commits would make it
+  // look slower. Count both from the same start time.
   const partial = (['aurora', 'mysql'] as const).filter((side) => !histories[side].isComplete);
   const fromUs = Math.max(0, ...partial.map((side) => samples[side][0]?.queuedUs ?? 0));
   const statsFor = (side: 'aurora' | 'mysql'): CommitStats => ({
@@ -100,13 +116,19 @@ export function commitStatsAt(
   return { aurora: statsFor('aurora'), mysql: statsFor('mysql') };
 }
 
-/** The median commit before something was done and since; null where none began to wait. */
+/**
+ * The median commit latency before and after an intervention. A value is null if no commit started
+ * in that period.
+ */
 export interface MedianLatencyChange {
   readonly beforeUs: Micros | null;
   readonly afterUs: Micros | null;
 }
 
-/** What changed on both systems when something was done, up to a moment. */
+/**
+ * Returns each system's median commit latency before and after `interventionUs`, using commits up
+ * to `nowUs`.
+ */
 export function latencyChangesAt(
   histories: CommitHistories,
   interventionUs: Micros,

@@ -41,7 +41,7 @@ function readTo<S extends SystemTypes>(
   for (let count = 1; count <= timeline.count; count++) history.read(timeline.eventAt(count)!);
 }
 
-// Both systems at a moment are the same however often they are asked for.
+// The simulation is deterministic, so results can be cached by time and acts.
 const momentCache = new Map<string, ReturnType<typeof simulateBoth>>();
 
 function momentAt(ms: number, acts: readonly (readonly [ms: number, act: Act])[] = []) {
@@ -51,7 +51,10 @@ function momentAt(ms: number, acts: readonly (readonly [ms: number, act: Act])[]
   return found;
 }
 
-/** Both systems at a moment, with the waterfalls of the latest transaction that both have answered. */
+/**
+ * Simulates both systems up to `ms`, and builds the waterfalls of the latest transaction that both
+ * have committed.
+ */
 function simulateBoth(ms: number, acts: readonly (readonly [ms: number, act: Act])[]) {
   const run = runOf(acts);
   const [aurora, mysql] = [new AuroraCommitHistory(), new MysqlCommitHistory()];
@@ -137,7 +140,7 @@ describe('the same transaction on both systems', () => {
   });
 });
 
-/** The same with older commits gone. */
+/** Returns the history without its oldest 20 commits. */
 const withoutOldestCommits = (mysql: MysqlCommitHistory): CommitHistories['mysql'] => ({
   all: mysql.all.slice(20),
   isComplete: false,
@@ -150,7 +153,7 @@ describe('what both cost', () => {
     const { both, nowUs } = momentAt(500);
     const { aurora, mysql } = commitStatsAt(both, nowUs);
     expect(aurora.ios).toBeCloseTo(6, 0);
-    // The last boxcars are still on their way to two of the six.
+    // The last boxcars are still in flight to two of the six segments.
     expect(aurora.storedIos).toBeCloseTo(6, 0);
     expect(aurora.storedIos).toBeLessThanOrEqual(aurora.ios!);
     expect(mysql.storedIos! / mysql.ios!).toBeCloseTo(4, 1);
@@ -158,12 +161,13 @@ describe('what both cost', () => {
     expect(mysql.p50Us!).toBeGreaterThan(5 * aurora.p50Us!);
     expect(aurora.p99Us!).toBeGreaterThan(aurora.p50Us!);
     expect(aurora.recoveryUs).toBeNull();
-    // What has been written, over all that was answered: also where many commits share a write.
+    // The average is total I/Os divided by total commits, which also holds when many commits share
+    // a write.
     expect(mysql.ios).toBe(both.mysql.all.at(-1)!.written.ios / both.mysql.all.length);
     const later = { aurora: both.aurora, mysql: withoutOldestCommits(both.mysql) };
     expect(commitStatsAt(later, nowUs).mysql.ios! / mysql.ios!).toBeCloseTo(1, 0);
     expect([mysql.isPartial, commitStatsAt(later, nowUs).mysql.isPartial]).toEqual([false, true]);
-    // Both are counted over the stretch that is kept of the one that has less.
+    // Both systems are counted over the period that the shorter history covers.
     const since = later.mysql.all[0]!.queuedUs;
     expect(commitStatsAt(later, nowUs).aurora.commits).toBe(
       both.aurora.all.filter(({ queuedUs }) => queuedUs >= since).length,

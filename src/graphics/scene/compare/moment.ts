@@ -4,37 +4,39 @@ import { isActiveWriter } from '../../../status/components/nodes.ts';
 import type { TxnId } from '../drawing/view-types.ts';
 import type { CommitWaterfall } from './waterfall.ts';
 
-/** The two systems. */
 export type ComparedSystem = 'aurora' | 'mysql';
 
-/** The stretch of a wait that arrow keys have come to. */
+/** The waterfall bar that has keyboard focus. */
 export interface WaterfallCursor {
   readonly side: ComparedSystem;
   readonly bar: number;
 }
 
-/** The transaction whose waits are drawn. */
+/** The transaction being compared, with its commit waterfall on each system. */
 export interface ComparedTransaction {
   readonly txn: TxnId;
-  /** What MySQL numbers it; null while it has not been answered there. */
+  /** The transaction's ID on MySQL, or null if MySQL has not committed it yet. */
   readonly mysqlTxn: TxnId | null;
   readonly text: string;
   readonly aurora: CommitWaterfall;
   readonly mysql: CommitWaterfall | null;
 }
 
-/** What is compared at one moment. */
+/** The state of the comparison at one simulated instant. */
 export interface ComparisonMoment {
-  /** Null while that is not known. */
+  /** Whether writes have stopped on each system, or null if that is unknown. */
   readonly stopped: Readonly<Record<ComparedSystem, boolean | null>>;
-  /** The other system has not been computed this far yet. */
+  /** True if the MySQL simulation has not caught up to this instant yet. */
   readonly isBehind: boolean;
   readonly transaction: ComparedTransaction | null;
-  /** Why none is shown. */
+  /** The text to show when there is no transaction. */
   readonly emptyText: string;
 }
 
-/** Who cannot answer a write until something changes. Of MySQL nothing is known without its view. */
+/**
+ * Returns whether each system is currently unable to commit writes. The result for MySQL is null if
+ * its view is not available.
+ */
 export const findStoppedSystems = (
   aurora: ClusterView,
   mysql: BaselineView | null,
@@ -43,7 +45,6 @@ export const findStoppedSystems = (
   mysql: mysql?.isStopped ?? null,
 });
 
-/** What the comparison says first. */
 export function comparisonHeadline({ stopped, transaction, emptyText }: ComparisonMoment): string {
   if (stopped.aurora && stopped.mysql) return 'Writes have stopped on both systems.';
   if (stopped.mysql) return 'Writes have stopped on MySQL, but continue on Aurora.';

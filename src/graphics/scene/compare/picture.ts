@@ -1,3 +1,11 @@
+/**
+ * Compares one commit on Aurora with the same commit on mirrored MySQL (SIGMOD'17 §3.1 and §3.2).
+ *
+ * `commit-pairs.ts` matches transactions across the two simulations, and `waterfall.ts` splits each
+ * commit's latency into bars. A `ComparisonMoment` holds both waterfalls. `arcs.ts` turns the bars
+ * into arcs, which this file draws on a shared time axis. `commit-stats.ts` computes I/Os and
+ * latency over the whole run.
+ */
 import { max } from 'd3-array';
 import { clamp, overlaps, rect } from '../drawing/geometry.ts';
 import { createSceneLayers, NARROW_VIEWPORT_PX } from '../drawing/layers.ts';
@@ -21,7 +29,7 @@ export interface ComparisonPicture extends Picture {
   readonly description: string;
 }
 
-/** The clock that both systems stand on. */
+/** The time axis shared by both systems. */
 interface TimeAxis extends Viewport {
   readonly y: number;
   readonly lengthUs: Micros;
@@ -32,7 +40,10 @@ interface TimeAxis extends Viewport {
 const MIN_AXIS_US = 2_000;
 const IDENTITY_TRANSFORM = [0, 0, 1] as const;
 
-/** One write on one clock: above it Aurora's round trips side by side, below it MySQL's hops in a row. */
+/**
+ * Builds the picture of one commit on a shared time axis, with Aurora's parallel round trips above
+ * the axis and MySQL's sequential hops below it.
+ */
 export function buildComparisonPicture(
   moment: ComparisonMoment,
   cursor: WaterfallCursor | null,
@@ -44,7 +55,8 @@ export function buildComparisonPicture(
   const narrow = widthPx < NARROW_VIEWPORT_PX;
   const edgePx = narrow ? 16 : 48;
   const bars = [...(transaction?.aurora.bars ?? []), ...(transaction?.mysql?.bars ?? [])];
-  // Without MySQL's answer, Aurora's keeps about the room that it has beside one.
+  // Until MySQL commits, stretch the axis so that Aurora's arcs are about as wide as they will be
+  // next to MySQL's.
   const lengthUs = Math.max(
     MIN_AXIS_US,
     (max(bars, ({ toUs }) => toUs) ?? 0) * (transaction?.mysql ? 1 : 4),
@@ -164,7 +176,10 @@ function drawTimeAxis(
   }
 }
 
-/** When each has answered; before MySQL's hops, how long it waited for its turn. */
+/**
+ * Marks the time at which each system committed, and the time that the MySQL commit spent queued
+ * before its first hop.
+ */
 function drawCommitMarkers(
   pen: Pen,
   { transaction, stopped }: ComparisonMoment,
@@ -217,7 +232,7 @@ const SYSTEM_NAMES: Readonly<Record<ComparedSystem, string>> = {
 const latencyLabel = (waterfall: CommitWaterfall | null | undefined, isStopped: boolean): string =>
   isStopped ? 'stopped' : waterfall ? formatLatency(waterfall.waitedUs) : '…';
 
-/** How long the write took, as large as there is room. */
+/** Draws a system's commit latency and name, in a font size that scales with the viewport. */
 function drawLatencyLabel(
   pen: Pen,
   side: ComparedSystem,

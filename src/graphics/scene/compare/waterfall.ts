@@ -9,32 +9,35 @@ import type { SegmentView } from '../../../sim/aurora/view/view.ts';
 import type { Micros } from '../drawing/view-types.ts';
 import { formatLatency } from '../metrics/axis-format.ts';
 
-/** A stretch of a commit's wait, in time since the commit began to wait. */
+/** One interval of a commit's latency. Times are relative to when the commit was queued. */
 export interface WaterfallBar {
   readonly id: string;
-  /** The copy that it goes to or comes from; on a chain, which step it is. */
+  /** On Aurora, the index of the segment. On MySQL, the index of the step in the mirror chain. */
   readonly lane: number;
   readonly fromUs: Micros;
   readonly toUs: Micros;
-  /** Redo and binary log are drawn apart; `back` is an answer; `wait` is time in which nothing moves. */
+  /**
+   * `redo`, `binlog` and `metadata` are the kinds of data written, `back` is an ack, and `wait` is
+   * time spent waiting with no transfer.
+   */
   readonly kind: 'redo' | 'binlog' | 'metadata' | 'back' | 'wait';
-  /** With it the writer has heard from a copy. */
+  /** True if the bar ends when the writer receives a segment's ack. */
   readonly isAck?: boolean;
-  /** The commit would have been answered earlier had this been shorter. */
+  /** True if the bar is on the critical path: shortening it would have made the commit faster. */
   readonly critical: boolean;
   readonly description: string;
 }
 
-/** What one commit waited for. */
+/** The breakdown of one commit's latency. */
 export interface CommitWaterfall {
-  /** The places of the copies whose answers made the write quorum. */
+  /** The slots of the segments whose acks formed the write quorum. */
   readonly quorumSlots: readonly string[];
   readonly bars: readonly WaterfallBar[];
-  /** From waiting to answered. */
+  /** The time from when the commit was queued until it was acknowledged. */
   readonly waitedUs: Micros;
-  /** Messages on the critical path: each follows the one before. */
+  /** The number of sequential messages on the critical path. */
   readonly hops: number;
-  /** When the write quorum was complete, and how many copies that took; null on a chain of mirrors. */
+  /** When the write quorum was reached and how many acks that took. Null on mirrored MySQL. */
   readonly quorum: { readonly atUs: Micros; readonly copies: number } | null;
 }
 
@@ -46,11 +49,17 @@ const ROUND_TRIP_HOPS = 2;
 interface SegmentAck {
   readonly id: string;
   readonly host: string;
-  /** When the writer heard of it; null when it has not. */
+  /**
+   * When the writer received the ack, relative to when the commit was queued. Null if there is no
+   * ack.
+   */
   readonly ackUs: Micros | null;
 }
 
-/** The group's members now, and, of those gone since, the ones that answered. */
+/**
+ * Returns the ack times of the group's current segments, followed by those of former members that
+ * acknowledged this commit.
+ */
 function segmentAcks(
   { acks, queuedUs }: AckedCommit,
   segments: readonly SegmentView[],
@@ -65,7 +74,10 @@ function segmentAcks(
   });
 }
 
-/** The fan-out of a commit on Aurora: six copies side by side, as far as they have come by now. */
+/**
+ * Builds the waterfall of an Aurora commit, with one lane per segment. Includes only the transfers
+ * that have finished by `nowUs`.
+ */
 export function auroraWaterfall(
   commit: AckedCommit,
   record: RedoRecordHistory | null,
@@ -101,7 +113,8 @@ export function auroraWaterfall(
       description: `Aurora, ${description}: ${formatInterval(fromUs, toUs)}`,
     });
     if (arrivedUs === null) return [];
-    // Under load a record is let go of before its commit is: then one bar stands for both ways.
+    // Under load, the history evicts a record before its commit. The disk write time is then
+    // unknown, so one bar covers the whole round trip.
     const end = storedUs === null ? 'acknowledged' : 'written to disk';
     const sent = bar(
       'there',
@@ -132,7 +145,10 @@ export function auroraWaterfall(
   };
 }
 
-/** Durable in its own group, and waiting for records before it in others. */
+/**
+ * Returns a bar for the time that a commit, already durable in its own protection group, waits for
+ * earlier records in other groups.
+ */
 const earlierRecordsWait = (lane: number, fromUs: Micros, toUs: Micros): readonly WaterfallBar[] =>
   toUs <= fromUs
     ? []
@@ -165,7 +181,10 @@ const STEP_DESCRIPTIONS: Readonly<Record<WriteHop['step'], string>> = {
   ack: 'acknowledged by the standby',
 };
 
-/** The chain of a commit on mirrored MySQL: every step begins where the one before ends. */
+/**
+ * Builds the waterfall of a mirrored MySQL commit, in which each step starts when the previous one
+ * ends.
+ */
 export function mirroredWaterfall(commit: MysqlCommit): CommitWaterfall {
   const { queuedUs, groupStartUs, path, waitedUs } = commit;
   const bars = path.flatMap((write) => write.hops.map((hop) => hopBar(write, hop, queuedUs)));

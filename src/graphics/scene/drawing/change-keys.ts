@@ -1,6 +1,6 @@
 import type { AuroraNote } from '../../../sim/aurora/notes/notes.ts';
 
-/** The instance or host that a note is about, if it is about one. */
+/** Returns the ID of the instance, host or AZ that a note concerns, or null if there is none. */
 function actorOf(note: AuroraNote): string | null {
   switch (note.type) {
     case 'stream-received':
@@ -27,6 +27,9 @@ function changeKeyOf(note: AuroraNote): string | null {
   return actorOf(note) ?? ('segment' in note ? note.segment : null);
 }
 
-/** What an event changed, in the words of `Look.changed`: what is lit for a breath. */
+/**
+ * Returns the keys of the entities that an event changed, for `DisplayOptions.changed`. These
+ * entities are highlighted briefly.
+ */
 export const changeKeysOf = (notes: readonly AuroraNote[]): ReadonlySet<string> =>
   new Set(notes.flatMap((note) => changeKeyOf(note) ?? []));

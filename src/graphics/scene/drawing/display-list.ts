@@ -1,6 +1,10 @@
 /**
- * What a scene is made of. Plain data in CSS pixels: the canvas, the SVG export, hit-testing and the
- * tests read the same list, and none of them knows what a segment is.
+ * The display list: a `Scene` is three layers of drawing primitives (`DisplayItem`), stored as
+ * plain data in CSS pixels. The canvas painter, the SVG export, hit testing and the tests all read
+ * the same list, and none of them depends on Aurora concepts.
+ *
+ * The rest of this folder helps to build scenes. A `Pen` appends items to a layer, a `Picture` adds
+ * hit targets to a scene, and the other files provide shared geometry, glyphs, labels and legends.
  */
 
 export interface Point {
@@ -13,7 +17,7 @@ export interface Rect extends Point {
   readonly h: number;
 }
 
-/** What an item stands for: tests and hit-testing read this, painters do not. */
+/** The meaning of an item. Tests and hit testing use the role, and painters ignore it. */
 export type ItemRole =
   | 'band'
   | 'frame'
@@ -39,7 +43,10 @@ interface BaseItem {
   /** Unique within its layer. */
   readonly id: string;
   readonly role: ItemRole;
-  /** The thing it belongs to: a host, an instance, a segment, a zone. What is followed keeps its light. */
+  /**
+   * The ID of the item's owner: a host, instance, segment or AZ. While the user follows a
+   * transaction or a read, items whose owner is not involved are dimmed.
+   */
   readonly of?: string;
   readonly alpha?: number;
 }
@@ -64,32 +71,40 @@ export interface CircleItem extends BaseItem, PaintStyle, Point {
   readonly r: number;
 }
 
-/** An SVG path, placed at `x`, `y` and scaled. Worth its parsing when the same `d` is drawn often. */
+/**
+ * An SVG path, translated to `x`, `y` and scaled. Parsing has a cost, so this is best for a `d`
+ * that is drawn repeatedly.
+ */
 export interface PathItem extends BaseItem, PaintStyle, Point {
   readonly kind: 'path';
   readonly d: string;
   readonly scale: number;
-  /** Nothing of it is drawn outside of this, in the coordinates of the scene. */
+  /** The clip rectangle, in scene coordinates. */
   readonly clip?: Rect;
 }
 
-/** Separate strokes, four numbers each: the ticks of a ruler in one go. */
+/**
+ * A batch of separate lines, such as the ticks of a ruler. `points` holds x1, y1, x2, y2 for each
+ * line.
+ */
 export interface LinesItem extends BaseItem, StrokeStyle {
   readonly kind: 'lines';
   readonly points: readonly number[];
 }
 
-/** One stroke (or filled shape) through points, two numbers each. */
+/** A polyline or polygon. `points` holds x, y for each vertex. */
 export interface PolyItem extends BaseItem, PaintStyle {
   readonly kind: 'poly';
   readonly points: readonly number[];
   readonly closed?: boolean;
   readonly dashOffset?: number;
-  /** What its fill turns into, from left to right; then it has no outline. */
+  /**
+   * If set, the fill is a left-to-right gradient that ends in this color, and no outline is drawn.
+   */
   readonly fade?: string;
 }
 
-/** A trail from its head backwards, thinning and fading to nothing. */
+/** A trail that thins and fades out. `points` starts at the head. */
 export interface TrailItem extends BaseItem {
   readonly kind: 'tail';
   readonly points: readonly number[];
@@ -97,14 +112,14 @@ export interface TrailItem extends BaseItem {
   readonly width: number;
 }
 
-/** Soft light, drawn as a pre-rendered sprite. */
+/** A soft glow, drawn as a pre-rendered sprite. */
 export interface GlowItem extends BaseItem, Point {
   readonly kind: 'glow';
   readonly r: number;
   readonly fill: string;
 }
 
-/** Diagonal strokes inside a rectangle. */
+/** A rectangle filled with diagonal hatching. */
 export interface HatchItem extends BaseItem, Rect {
   readonly kind: 'hatch';
   readonly r: number;
@@ -114,8 +129,8 @@ export interface HatchItem extends BaseItem, Rect {
 }
 
 /**
- * One tile of a drawing, repeated over a rectangle from `at`: many thousand alike marks in one go. The tile's
- * parts are SVG paths in its own pixels.
+ * A tile repeated over a rectangle, starting from `at`, so that one item can draw thousands of
+ * identical marks. `parts` are SVG paths in tile coordinates.
  */
 export interface PatternItem extends BaseItem, Rect {
   readonly kind: 'weave';
@@ -125,7 +140,10 @@ export interface PatternItem extends BaseItem, Rect {
   readonly parts: readonly (PaintStyle & { readonly d: string })[];
 }
 
-/** `y` is the baseline; `w` the measured width, so that boxes can be compared without a canvas. */
+/**
+ * A line of text. `y` is the baseline. `w` is the measured width, so that text bounds can be
+ * compared without a canvas.
+ */
 export interface TextItem extends BaseItem, Point {
   readonly kind: 'text';
   readonly text: string;
@@ -148,7 +166,10 @@ export type DisplayItem =
   | PatternItem
   | TextItem;
 
-/** Three layers, bottom first. Only `front` depends on the time shown. */
+/**
+ * A display list in three layers, from bottom to top: `ground`, `actors` and `front`. Only `front`
+ * depends on the displayed time.
+ */
 export interface Scene {
   readonly width: number;
   readonly height: number;
@@ -156,22 +177,28 @@ export interface Scene {
   readonly ground: readonly DisplayItem[];
   readonly actors: readonly DisplayItem[];
   readonly front: readonly DisplayItem[];
-  /** Where ground and actors move with every frame, if the front stands beside that. */
+  /**
+   * The area in which `ground` and `actors` scroll on every frame. Painting is clipped to it, so
+   * the `front` items outside it need no repaint.
+   */
   readonly scrollArea?: Rect;
 }
 
 export type LayerName = 'ground' | 'actors' | 'front';
 
-/** A part of the actors to be painted again. */
+/** A region of the `actors` layer to repaint, and the items in it. */
 export interface PaintPatch {
   readonly area: Rect;
   readonly items: readonly DisplayItem[];
 }
 
-/** Which layers of a scene differ from what was painted last; `patches` when only parts of the actors do. */
+/**
+ * Flags the layers that changed since the last paint. `patches` is set if only parts of the
+ * `actors` layer changed.
+ */
 export interface DirtyLayers extends Readonly<Record<LayerName, boolean>> {
   readonly patches?: readonly PaintPatch[] | null;
 }
 
-/** Width in CSS pixels of a text in a CSS font. */
+/** Returns the width of `text` in CSS pixels, given a CSS font. */
 export type MeasureText = (text: string, font: string) => number;

@@ -2,7 +2,10 @@ import type { Theme } from '../theme/palettes.ts';
 import type { LabelDensity } from './labels.ts';
 import type { TxnId } from './view-types.ts';
 
-/** 0 every glyph · 1 bundles · 2 a ribbon per edge · 3 lit edges, nothing moves. */
+/**
+ * How messages are drawn: 0 as individual glyphs, 1 as bundles, 2 as one ribbon per edge, and 3 as
+ * highlighted edges with no motion.
+ */
 export type DetailLevel = 0 | 1 | 2 | 3;
 
 interface SelectionRef {
@@ -10,27 +13,30 @@ interface SelectionRef {
   readonly id: string;
 }
 
-/** How a cluster is looked at. Never part of a run. */
+/** Options that control how a cluster is drawn. They are never part of a run. */
 export interface DisplayOptions {
   readonly theme: Theme;
   readonly selection: SelectionRef | null;
   readonly hover: SelectionRef | null;
   readonly focusGroup: number | 'all';
   readonly followedTxn: TxnId | null;
-  /** The machine or zone that everybody waits for. */
+  /**
+   * The ID of the node, instance or AZ that must be restored before writes can resume. Its power
+   * button is highlighted.
+   */
   readonly awaited: string | null;
-  /** A page read that is followed: all but its path is dimmed. */
+  /** The page read that the user is following. Everything outside its path is dimmed. */
   readonly followedRead: { readonly instance: string; readonly page: number } | null;
-  /** What the last event changed, as `changeKeysOf` names it. */
+  /** The keys of the entities that the last event changed. See `changeKeysOf`. */
   readonly changed: ReadonlySet<string>;
-  /** How long, in simulated time, a change stays lit. */
+  /** How long a change stays highlighted, in simulated time. */
   readonly highlightUs: number;
   readonly lod: DetailLevel;
   readonly reducedMotion: boolean;
-  /** `prefers-contrast: more`: dim to 70 % instead of 45 %. */
+  /** True under `prefers-contrast: more`. Dimmed items then have 70% opacity instead of 45%. */
   readonly moreContrast: boolean;
   readonly labels: LabelDensity;
-  /** How far the dashes of ribbons have run, in pixels of wall time. */
+  /** The dash offset of ribbons, in pixels. It advances with wall-clock time. */
   readonly dashOffsetPx: number;
 }
 
@@ -53,14 +59,17 @@ export const DEFAULT_DISPLAY_OPTIONS: DisplayOptions = {
 
 const MAX_GLYPHS = 60;
 const MAX_BUNDLED_MESSAGES = 400;
-/** Shorter hops cannot be followed by eye; shorter than a frame they cannot even be seen. */
+/**
+ * The eye cannot follow a glyph through a shorter hop. A hop shorter than one frame is not visible
+ * at all.
+ */
 const MIN_GLYPH_HOP_MS = 120;
 const FRAME_MS = 16;
 const HYSTERESIS_FACTOR = 1.2;
 
 /**
- * The level of detail for so many messages in flight, whose typical hop lasts `hopMs` on screen.
- * A finer level than `previous` is taken only with a fifth to spare, so that it does not flicker.
+ * Returns the level of detail for `inFlight` messages whose typical hop lasts `hopMs` on screen. To
+ * avoid flicker, switching to a finer level than `previous` requires a 20% margin.
  */
 export function chooseDetailLevel(
   inFlight: number,

@@ -5,34 +5,34 @@ import type { DisplayItem, MeasureText, PaintStyle, Rect, Scene } from './displa
 import { LEGEND_SYMBOL_SIZE, type LegendEntry } from './legend.ts';
 import { Pen } from './pen.ts';
 
-/** One line of a legend: a mark, if it has one, its name and what it means. */
+/** One row of a legend: an optional symbol, a name and a description. */
 export interface LegendRow {
-  /** A shape of sixteen units a side. */
+  /** An SVG path in a 16 × 16 box. */
   readonly symbol: (PaintStyle & { readonly d: string }) | null;
-  /** What draws the mark as its view does. */
+  /** Draws the symbol as it appears in its view. */
   readonly draw?: LegendEntry['draw'];
   readonly name: string;
   readonly description: string;
 }
 
-/** Everything a picture has to say about itself once it is alone in the world. */
+/** The text that makes an exported picture understandable outside the app. */
 export interface FigureText {
   readonly title: string;
   /** How to read the picture. */
   readonly caption: string;
-  /** Scenario, simulated time, seed: one after another. */
+  /** Short facts shown in one line, such as the scenario, simulated time and seed. */
   readonly facts: readonly string[];
   readonly link: string;
   readonly legend: readonly LegendRow[];
 }
 
-/** A picture with its words around it: display lists, each at its place. */
+/** A picture with its header and footer, as a set of positioned display lists. */
 export interface ExportFigure {
   readonly width: number;
   readonly height: number;
-  /** Null for none: whatever it is laid upon shows through. */
+  /** The background color, or null for a transparent figure. */
   readonly background: string | null;
-  /** Nothing of a part is drawn outside of it. */
+  /** Each part's items are clipped to its rectangle. */
   readonly parts: readonly (Rect & { readonly items: readonly DisplayItem[] })[];
 }
 
@@ -41,17 +41,23 @@ const GAP_PX = 12;
 const COLUMN_GAP_PX = 24;
 const MIN_COLUMN_WIDTH_PX = 240;
 const SYMBOL_SIZE_PX = 16;
-/** Long links are whole in what the file says of itself; under the picture this much of them stands. */
+/**
+ * The link below the picture is truncated after this many lines. The file's metadata holds the full
+ * link.
+ */
 const MAX_LINK_LINES = 4;
 
 interface TextBlock {
   readonly pen: Pen;
   readonly width: number;
-  /** Where the next line begins. */
+  /** The top of the next line. */
   y: number;
 }
 
-/** Puts a picture between its title and its legend. */
+/**
+ * Lays out a picture for export, with the title, caption and facts above it and the legend and link
+ * below it.
+ */
 export function buildExportFigure(
   picture: Scene,
   text: FigureText,
@@ -126,7 +132,7 @@ interface LineStyle {
   readonly maxWidth?: number;
 }
 
-/** Writes a text over as many lines as it takes. */
+/** Draws text, wrapping it onto as many lines as needed. */
 function writeParagraph(block: TextBlock, text: string, style: LineStyle): void {
   const maxWidth = style.maxWidth ?? block.width;
   const lines = wrapText(text, canvasFonts[style.face].font, maxWidth, block.pen.measure);
@@ -143,7 +149,7 @@ function writeLine(
   block.y += lineHeight;
 }
 
-/** In as many columns as there is room for, each as high as the others or a row higher. */
+/** Draws the legend in as many columns as fit the width, filling one column after another. */
 function drawLegend(block: TextBlock, legend: readonly LegendRow[]): void {
   const { pen, width } = block;
   const columns = Math.max(
@@ -185,7 +191,9 @@ function drawLegendRow(block: TextBlock, row: LegendRow, x: number, maxWidth: nu
   block.y += 6;
 }
 
-/** A text in lines of no more than so many pixels, broken between words. */
+/**
+ * Breaks text at spaces into lines of at most `maxWidth` pixels. A longer word gets its own line.
+ */
 export function wrapText(
   text: string,
   font: string,
@@ -202,7 +210,7 @@ export function wrapText(
   return lines;
 }
 
-/** A text without words, cut wherever a line is full. Its font has letters of one width. */
+/** Breaks text into lines of equal length, ignoring word boundaries. Assumes a monospace font. */
 function wrapMonospace(
   text: string,
   font: string,

@@ -5,7 +5,7 @@ import type { Point, Rect } from './display-list.ts';
 
 export const rect = (x: number, y: number, w: number, h: number): Rect => ({ x, y, w, h });
 
-/** The same rectangle with every side moved inwards. */
+/** Returns the rectangle with its sides moved inward by `dx` and `dy`. */
 export const insetRect = ({ x, y, w, h }: Rect, dx: number, dy = dx): Rect => ({
   x: x + dx,
   y: y + dy,

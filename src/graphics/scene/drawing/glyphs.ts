@@ -4,7 +4,10 @@ import { rect } from './geometry.ts';
 import { hexagonPath } from './hexagon.ts';
 import type { Pen } from './pen.ts';
 
-/** What tells the kinds apart without colour: a shape, filled or hollow, on a line of some style. */
+/**
+ * The appearance of one kind of message. Shape, fill and line style distinguish the kinds without
+ * relying on color.
+ */
 export interface GlyphStyle {
   readonly shape:
     | 'square'
@@ -22,7 +25,7 @@ export interface GlyphStyle {
   readonly filled: boolean;
   readonly line: 'solid' | 'thin' | 'dotted';
   readonly color: 'redo' | 'ack' | 'page' | 'gossip' | 'fail' | 'plain';
-  /** Half its size in pixels. */
+  /** Half the glyph's width, in pixels. */
   readonly radiusPx: number;
 }
 
@@ -53,7 +56,7 @@ interface GlyphColors {
   readonly foreground: string;
 }
 
-/** Fill, outline and text of a family of messages. */
+/** Resolves a glyph's color name to theme colors. */
 export function glyphColors(colors: SceneColors, color: GlyphStyle['color']): GlyphColors {
   switch (color) {
     case 'redo':
@@ -105,7 +108,9 @@ const PAGE_PATH = 'M-4 -6H2L5 -3V6H-4ZM2 -6V-3H5';
 const TRIANGLE_PATH = 'M-4.2 -3.6H4.2L0 5Z';
 const CHECK_PATH = 'M-2.6 0.2 -0.8 2.2 2.8 -2';
 
-/** Redo that takes a change back: the square has become a tag that points back where it came from. */
+/**
+ * Draws the glyph for redo that undoes a change: a left-pointing tag instead of the usual square.
+ */
 function drawUndoGlyph(
   pen: Pen,
   { filled, color }: GlyphStyle,
@@ -120,13 +125,13 @@ function drawUndoGlyph(
 }
 
 interface GlyphOptions {
-  /** Times its usual size. */
+  /** The size relative to the default. */
   readonly scale?: number;
-  /** What it carries takes changes back. */
+  /** True if the message carries records that undo changes. */
   readonly isUndo?: boolean;
 }
 
-/** Draws a kind's shape centred on a point. */
+/** Draws the glyph for a kind of message, centered on a point. */
 export function drawGlyph(
   pen: Pen,
   kind: FlightKind,
@@ -207,7 +212,7 @@ export function drawGlyph(
   }
 }
 
-/** The end of a lost message. */
+/** Draws a cross where a message was lost. */
 export function drawLostMessageMark(pen: Pen, x: number, y: number, alpha: number): void {
   const s = 5.5;
   pen.lines(

@@ -2,37 +2,39 @@ import type { Point } from './display-list.ts';
 import { polar, polygonPath, radians } from './geometry.ts';
 
 /**
- * Six copies, two in each of three zones: a hexagon of six sectors in three pairs. Zones lie as on
- * the stage: A (slots a b) at the left, B (c d) at the bottom, C (e f) at the right.
+ * The slots of a protection group, drawn as the six sectors of a hexagon with one pair per AZ. The
+ * pairs match the cluster layout: AZ A (slots a, b) is on the left, B (c, d) at the bottom, and C
+ * (e, f) on the right.
  */
 const SLOT_ORDER = 'abcdef';
 
-/** Where each sector looks, in degrees clockwise from the top. */
+/** The direction that each sector faces, in degrees clockwise from the top. */
 const SECTOR_ANGLES = [330, 270, 210, 150, 90, 30] as const;
 
 export interface HexagonShape {
-  /** From the middle to a corner. */
+  /** The distance from the center to a corner. */
   readonly r: number;
-  /** Share of `r` left open in the middle, for a count. */
+  /** The fraction of `r` left empty in the center, to make space for a count. */
   readonly hole: number;
-  /** Distance between the sectors of a pair, and between pairs. */
+  /** The gap between the two sectors of an AZ. `pairGap` is the gap between AZs. */
   readonly gap: number;
   readonly pairGap: number;
 }
 
 const LOGO_SHAPE: HexagonShape = { r: 30, hole: 0, gap: 2.4, pairGap: 4.4 };
 
-/** Whether the border between two neighbouring sectors (slots k, k+1) parts two zones. */
+/** True if slots `k` and `k + 1` are in different AZs. */
 const separatesZones = (k: number): boolean => k % 2 === 1;
 
 /**
- * The corners of one sector around (0, 0), starting inside: a triangle, or a trapezium when the
- * middle is open.
+ * Returns the corners of a sector of a hexagon centered on (0, 0), inner corners first. The sector
+ * is a triangle, or a trapezoid if the hexagon has a hole.
  */
 export function sectorCorners(slot: string, shape: HexagonShape): readonly Point[] {
   const k = Math.max(0, SLOT_ORDER.indexOf(slot));
   const facing = SECTOR_ANGLES[k] ?? 0;
-  // Slots run counter-clockwise, so the border to the slot before lies clockwise of this sector.
+  // Slots run counterclockwise, so the edge shared with the previous slot is on this sector's
+  // clockwise side.
   const before = (separatesZones((k + 5) % 6) ? shape.pairGap : shape.gap) / 2;
   const after = (separatesZones(k) ? shape.pairGap : shape.gap) / 2;
   const clockwise = sectorEdge(facing + 30, shape, before, -1);
@@ -42,16 +44,19 @@ export function sectorCorners(slot: string, shape: HexagonShape): readonly Point
   return [clockwise.inner, counter.inner, counter.outer, clockwise.outer];
 }
 
-/** Where a sector's border, moved inwards by `distance`, meets the outer and the inner hexagon. `side` 1 is clockwise. */
+/**
+ * Shifts a sector's radial edge sideways by `distance`, and returns the points where it meets the
+ * outer and inner hexagons. A `side` of 1 shifts it clockwise.
+ */
 function sectorEdge(degrees: number, shape: HexagonShape, distance: number, side: number) {
   const offset = polar(degrees + 90 * side, distance);
-  // Along the border the hexagon's side is met earlier by by·tan 30° once it is moved aside.
+  // The shifted edge reaches the hexagon's side sooner, by `distance` × tan 30°.
   const shortening = distance * Math.tan(radians(30));
   const at = (r: number): Point => polar(degrees, Math.max(0, r - shortening), offset);
   return { offset, outer: at(shape.r), inner: at(shape.r * shape.hole) };
 }
 
-/** Where the two moved borders of a sector cross, near the middle. */
+/** Returns the point near the center where a sector's two shifted edges intersect. */
 function intersectEdges(facing: number, a: Point, b: Point, alongA: number, alongB: number): Point {
   const u = polar(alongA, 1);
   const v = polar(alongB, 1);
@@ -63,7 +68,7 @@ function intersectEdges(facing: number, a: Point, b: Point, alongA: number, alon
 
 const sectorPathCache = new Map<string, string>();
 
-/** SVG path data of one sector around (0, 0). */
+/** Returns the SVG path data of one sector of a hexagon centered on (0, 0). */
 export function sectorPath(slot: string, shape: HexagonShape): string {
   const key = `${slot}/${shape.r}/${shape.hole}/${shape.gap}/${shape.pairGap}`;
   const cached = sectorPathCache.get(key);
@@ -73,26 +78,28 @@ export function sectorPath(slot: string, shape: HexagonShape): string {
   return path;
 }
 
-/** The corners of the outline around `origin` or (0, 0), clockwise from the top. */
+/** Returns the corners of a hexagon centered on `origin` or (0, 0), clockwise from the top. */
 export const hexagonCorners = (r: number, origin?: Point): readonly Point[] =>
   [0, 60, 120, 180, 240, 300].map((degrees) => polar(degrees, r, origin));
 
 const outlines = new Map<number, string>();
 
-/** SVG path data of the closed outline. Cached, because the commit wave needs it in every frame. */
+/**
+ * Returns the SVG path data of a hexagon's outline. Cached, because the commit animation needs it
+ * on every frame.
+ */
 export function hexagonPath(r: number): string {
   const path = outlines.get(r) ?? polygonPath(hexagonCorners(r));
   outlines.set(r, path);
   return path;
 }
 
-/** The two corners of the outline beside a sector. */
+/** Returns the two hexagon corners at the ends of a sector's outer side. */
 export function sectorSide(slot: string, r: number): readonly [Point, Point] {
   const facing = SECTOR_ANGLES[Math.max(0, SLOT_ORDER.indexOf(slot))] ?? 0;
   return [polar(facing - 30, r), polar(facing + 30, r)];
 }
 
-/** The middle of a sector. */
 export function sectorCenter(slot: string, { r, hole }: HexagonShape): Point {
   const facing = SECTOR_ANGLES[Math.max(0, SLOT_ORDER.indexOf(slot))] ?? 0;
   return polar(
@@ -102,13 +109,13 @@ export function sectorCenter(slot: string, { r, hole }: HexagonShape): Point {
 }
 
 export interface LogoPaths {
-  /** Place for `<svg viewBox>`. */
+  /** The value for the SVG `viewBox` attribute. */
   readonly viewBox: string;
   readonly lit: readonly string[];
   readonly unlit: readonly string[];
 }
 
-/** The mark: the sectors of slots that hold something, and of those that do not. */
+/** Returns the logo's sector paths, split into the slots listed in `lit` and the rest. */
 export function hexagonLogoPaths(lit: readonly string[]): LogoPaths {
   const path = (slot: string): string => sectorPath(slot, LOGO_SHAPE);
   const slots = [...SLOT_ORDER];

@@ -5,17 +5,23 @@ import type { DisplayOptions } from './display-options.ts';
 
 const DIM_ALPHA = 0.45;
 const HIGH_CONTRAST_DIM_ALPHA = 0.7;
-/** Wires that lead elsewhere and a dial that nobody reads are hardly there. */
+/** Wires and quorum hexagons outside the followed path are dimmed more than other items. */
 const FAINT_ROLES: readonly ItemRole[] = ['edge', 'sector', 'seal'];
 const FAINT_ALPHA_FACTOR = 0.5;
-/** Figures and marks that are to be had elsewhere. */
+/**
+ * Items with these roles are hidden instead of dimmed, because their information is available
+ * elsewhere.
+ */
 const HIDDEN_ROLES: readonly ItemRole[] = ['detail', 'pip', 'slot'];
 
-/** How strong everything is that is not followed. */
+/** Returns the opacity of items outside the followed transaction or read. */
 export const dimAlpha = (options: DisplayOptions): number =>
   options.moreContrast ? HIGH_CONTRAST_DIM_ALPHA : DIM_ALPHA;
 
-/** What stays lit while a page read is followed: the reader, the rack and the segment that builds. */
+/**
+ * Returns the owners to highlight for a followed page read: the instance, the segment that
+ * reconstructs the page, its storage node, and the endpoints of the read's messages.
+ */
 function ownersOnReadPath(
   view: ClusterView,
   read: NonNullable<DisplayOptions['followedRead']>,
@@ -30,7 +36,10 @@ function ownersOnReadPath(
   return owners;
 }
 
-/** What stays lit while a transaction is followed: the writer, its groups' copies and its messages' ends. */
+/**
+ * Returns the owners to highlight for a followed transaction: the clients, the writer, the segments
+ * and nodes of the groups it writes, and the endpoints of its messages.
+ */
 function ownersOnTransactionPath(view: ClusterView, txn: number): ReadonlySet<string> {
   const writers = view.instances.filter(({ role }) => role === 'writer').map(({ id }) => id);
   const owners = new Set<string>(['clients', 'commits', ...writers]);
@@ -54,7 +63,9 @@ const belongsToRead = (
 ): boolean =>
   flight.page === read.page && (flight.from === read.instance || flight.to === read.instance);
 
-/** Owners that keep their light; null when nothing is followed and all do. */
+/**
+ * Returns the owners to highlight, or null if the user is not following a transaction or a read.
+ */
 export function highlightedOwners(
   view: ClusterView,
   options: DisplayOptions,
@@ -63,7 +74,10 @@ export function highlightedOwners(
   return options.followedTxn === null ? null : ownersOnTransactionPath(view, options.followedTxn);
 }
 
-/** Background traffic that is folded into counters unless its end is what one looks at. */
+/**
+ * True for background messages that are counted instead of drawn: backups, and heartbeats at
+ * coarser detail levels. They are still drawn if their sender or receiver is selected.
+ */
 export function isHiddenTraffic(
   { kind, from, to }: FlightView,
   { selection, lod }: DisplayOptions,
@@ -72,26 +86,26 @@ export function isHiddenTraffic(
   return kind === 'backup' || (kind === 'heartbeat' && lod > 0);
 }
 
-/** Messages that are never the subject by themselves: drawn faint. */
+/** True for routine background messages, which are drawn faint. */
 export const isBackgroundTraffic = ({ kind }: FlightView): boolean =>
   kind === 'heartbeat' || kind === 'backup' || kind === 'feedback';
 
-/** Whether a message belongs to what is followed. */
+/** True if the message belongs to the followed read or transaction, or if nothing is followed. */
 export function isFlightHighlighted(flight: FlightView, options: DisplayOptions): boolean {
   if (options.followedRead) return belongsToRead(flight, options.followedRead);
   return options.followedTxn === null || flight.txns.includes(options.followedTxn);
 }
 
 function dimItem(item: DisplayItem, alpha: number, colors: SceneColors): DisplayItem {
-  // Names stay legible.
+  // Text gets a fainter color instead of a lower opacity, so that it stays legible.
   if (item.kind === 'text') return { ...item, fill: colors.faint };
   const factor = FAINT_ROLES.includes(item.role) ? alpha * FAINT_ALPHA_FACTOR : alpha;
   return { ...item, alpha: (item.alpha ?? 1) * factor };
 }
 
 /**
- * Dims everything whose owner is not lit; figures and pips, which are to be had elsewhere, go. Zones
- * keep their light: they are the ground one stands on.
+ * Dims the items whose owner is not highlighted, and removes those with a role in `HIDDEN_ROLES`.
+ * AZ bands are the background, so they are never dimmed.
  */
 export function dimUnhighlightedItems(
   items: readonly DisplayItem[],

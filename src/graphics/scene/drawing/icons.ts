@@ -1,6 +1,6 @@
 import type { Pen } from './pen.ts';
 
-/** Outlines on a 24-unit square, drawn with one stroke like the icons of the interface. */
+/** Icon outlines in a 24 × 24 box, stroked in the same style as the UI's icons. */
 export const ICON_PATHS = {
   power: 'M12 3v9M18.4 6.6a9 9 0 1 1-12.8 0',
   cross: 'M6 6 18 18M18 6 6 18',
@@ -18,10 +18,10 @@ export const ICON_PATHS = {
 } as const;
 
 export type IconName = keyof typeof ICON_PATHS;
-/** An icon that only one kind of thing has: its name, and its outline. */
+/** An icon that is not in `ICON_PATHS`, given as its name and SVG path data. */
 export type CustomIcon = readonly [name: string, d: string];
 
-/** Draws an icon of `size` pixels centred on a point. */
+/** Draws an icon of `size` pixels centered on a point. */
 export function drawIcon(
   pen: Pen,
   icon: IconName | CustomIcon,

@@ -6,16 +6,16 @@ export interface LabelRequest {
   readonly id: string;
   readonly text: string;
   readonly fill: string;
-  /** Places it may stand beside, best first. */
+  /** The points that the label may be placed next to, in order of preference. */
   readonly anchors: readonly Point[];
-  /** Free distance from an anchor to the text. */
+  /** The gap between an anchor and the text, in pixels. */
   readonly clearance: number;
   readonly priority: number;
 }
 
 export interface PlacedLabel {
   readonly request: LabelRequest;
-  /** Left end of the baseline. */
+  /** `x` and `y` give the left end of the text's baseline. */
   readonly x: number;
   readonly y: number;
   readonly box: Rect;
@@ -29,7 +29,10 @@ export const MAX_LABELS = 12;
 
 type LabelPlacement = (anchor: Point, w: number, clearance: number) => Point;
 
-/** Right, left, above, below of an anchor, as left ends of a baseline. */
+/**
+ * Candidate positions to the right of, to the left of, above and below an anchor. Each returns the
+ * left end of the baseline.
+ */
 const PLACEMENTS: readonly LabelPlacement[] = [
   ({ x, y }, _, clearance) => ({ x: x + clearance, y: y + 4 }),
   ({ x, y }, w, clearance) => ({ x: x - clearance - w, y: y + 4 }),
@@ -50,22 +53,22 @@ const labelBounds = ({ x, y }: Point, w: number): Rect =>
     ASCENT_PX + DESCENT_PX + 2 * PADDING_PX,
   );
 
-/** How many labels somebody wants: all that have room, or those alone that matter most. */
+/** How many labels to show: all that fit (`usual`), or only the most important (`few`). */
 export const LABEL_DENSITIES = ['usual', 'few'] as const;
 export type LabelDensity = (typeof LABEL_DENSITIES)[number];
 
 interface LabelOptions {
   readonly maxLabels?: number;
-  /** What matters less is left out even where there is room. */
+  /** Labels with a lower priority are omitted even if they fit. */
   readonly minPriority?: number;
-  /** The same text may stand in several places. */
+  /** True to allow several labels with the same text. */
   readonly allowRepeats?: boolean;
 }
 
 /**
- * Places labels by priority: each at the first side of the first anchor where it is whole inside
- * `area` and touches neither an obstacle nor a label placed before. What fits nowhere is left out, and so
- * is what another label says already, unless it may be repeated.
+ * Places labels greedily, highest priority first. Each takes the first candidate position that is
+ * inside `area` and overlaps neither an obstacle nor an earlier label. A label is omitted if it
+ * fits nowhere, or if it repeats an earlier label's text and `allowRepeats` is false.
  */
 export function placeLabels(
   requests: readonly LabelRequest[],

@@ -3,10 +3,10 @@ import type { Scene } from './display-list.ts';
 import { Pen } from './pen.ts';
 import type { Viewport } from './picture.ts';
 
-/** In less room than this a view's picture is a phone's. */
+/** Viewports narrower than this get the phone layout. */
 export const NARROW_VIEWPORT_PX = 560;
 
-/** A pen for each layer of a picture that fills a room, and the scene that they draw. */
+/** Creates a scene that fills the viewport, and a pen for each of its three layers. */
 export function createSceneLayers({ theme, measure, widthPx, heightPx }: Viewport) {
   const colors = sceneColors(theme);
   const [ground, actors, front] = [

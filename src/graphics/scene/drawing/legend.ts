@@ -3,18 +3,18 @@ import { sceneColors } from '../theme/scene-colors.ts';
 import type { MeasureText, Scene } from './display-list.ts';
 import { Pen } from './pen.ts';
 
-/** One mark of a view: drawn by what draws it in the view, and told in words. */
+/** One entry in a view's legend. Its symbol is drawn by the same code that draws it in the view. */
 export interface LegendEntry {
   readonly name: string;
   readonly description: string;
-  /** Draws it around the middle of the small picture. */
+  /** Draws the symbol centered on `center`. */
   draw(pen: Pen, center: { readonly x: number; readonly y: number }): void;
 }
 
-/** The room of one mark, in CSS pixels. */
+/** The size of a legend symbol, in CSS pixels. */
 export const LEGEND_SYMBOL_SIZE = { width: 36, height: 22 } as const;
 
-/** A mark as a picture of its own. */
+/** Builds a small scene that contains only the entry's symbol. */
 export function buildLegendSymbolScene(
   entry: LegendEntry,
   theme: Theme,

@@ -15,7 +15,10 @@ export interface TextStyle {
   readonly face: CanvasFontName | CanvasFont;
   readonly fill: string;
   readonly align?: 'left' | 'center' | 'right';
-  /** Longer texts are cut with an ellipsis; when not even that says anything they are left out. */
+  /**
+   * Longer text is truncated with an ellipsis, or omitted if fewer than two characters would
+   * remain.
+   */
   readonly maxWidth?: number;
   readonly role?: ItemRole;
   readonly alpha?: number;
@@ -24,7 +27,10 @@ export interface TextStyle {
 const ELLIPSIS = '…';
 const MIN_VISIBLE_CHARS = 2;
 
-/** The longest beginning of a text that fits, with an ellipsis; empty when too little would be left. */
+/**
+ * Returns the text if it fits, or else its longest prefix that fits with an ellipsis. Returns an
+ * empty string if fewer than two characters would remain.
+ */
 export function truncateToWidth(
   text: string,
   font: string,
@@ -39,7 +45,10 @@ export function truncateToWidth(
   return '';
 }
 
-/** Collects display items of one layer; `owner` names the thing that is being drawn. */
+/**
+ * Collects the display items of one layer. Each item is tagged with the current `owner`, the ID of
+ * the entity being drawn.
+ */
 export class Pen {
   readonly items: DisplayItem[] = [];
   readonly colors: SceneColors;
@@ -52,7 +61,10 @@ export class Pen {
     this.measure = measure;
   }
 
-  /** Draws for one thing, fainter by `alpha`, then goes on for the one before. */
+  /**
+   * Calls `draw` with the given owner and with the opacity multiplied by `alpha`, then restores
+   * both.
+   */
   withOwner(owner: string, alpha: number, draw: () => void): void {
     const { owner: previousOwner, alpha: opacity } = this;
     this.owner = owner;
@@ -169,7 +181,10 @@ export class Pen {
     this.items.push({ kind: 'weave', ...this.#baseFields(name, role), x, y, w, h, ...tile });
   }
 
-  /** Of several wordings, longest first, the first that has room; the last where none has. */
+  /**
+   * Returns the first alternative that fits in `maxWidth`, or the last if none fits. Pass the
+   * alternatives longest first.
+   */
   pickFittingText(
     alternatives: readonly string[],
     face: CanvasFontName | CanvasFont,
@@ -181,7 +196,7 @@ export class Pen {
     );
   }
 
-  /** Writes a text with its baseline at `y`; returns the width it took, 0 when it was left out. */
+  /** Draws text with its baseline at `y`. Returns the width drawn, or 0 if the text was omitted. */
   text(name: string, text: string, x: number, y: number, style: TextStyle): number {
     const { font, size } = typeof style.face === 'string' ? canvasFonts[style.face] : style.face;
     const visibleText =

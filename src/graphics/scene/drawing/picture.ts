@@ -12,26 +12,35 @@ export type EntityKind =
   | 'zone'
   | 'client'
   | 'page'
-  /** Control plane, object store, restored volume: what stands beside the cluster. */
+  /** A service outside the cluster: the control plane, the object store or a restored volume. */
   | 'service';
 
-/** What a person points at. Ids are text: `B2`, `W`, `0/c`, group `0`, record `1042`, zone `C`. */
+/**
+ * Identifies something that the user can hover over or select. IDs are strings, such as node `B2`,
+ * instance `W`, segment `0/c`, group `0`, record `1042` or zone `C`.
+ */
 export interface EntityRef {
   readonly kind: EntityKind;
   readonly id: string;
 }
 
-/** Something at a place in a picture: it can be pointed at, and pressed. */
+/** A rectangle in a picture that the user can hover over or click. */
 export interface HitTarget extends Rect {
   /** Unique within its picture. */
   readonly id: string;
-  /** What it is, in words; where it can be pressed as a button, what that does. */
+  /** A description of the target or, if it acts as a button, of what clicking it does. */
   readonly name: string;
-  /** What is selected by it; null when it only tells something. */
+  /** The entity that a click selects, or null if the target only shows information. */
   readonly entity: EntityRef | null;
-  /** What pressing it does to the run, or why that cannot be done now; without it, it selects or tells. */
+  /**
+   * The act that a click applies to the run, or the reason that it is disabled. A target without an
+   * action only selects an entity or shows information.
+   */
   readonly action?: Pick<Action, 'act' | 'reason' | 'on'>;
-  /** Its button comes once somebody turns to the picture. */
+  /**
+   * If true, the target's DOM button is not created until the user first interacts with the
+   * picture.
+   */
   readonly isDeferred?: boolean;
 }
 
@@ -40,26 +49,28 @@ export interface PictureSize {
   readonly heightPx: number;
 }
 
-/** What a picture is drawn for. */
+/** The size, theme and text measurement function that a picture is drawn with. */
 export interface Viewport extends PictureSize {
   readonly theme: Theme;
   readonly measure: MeasureText;
 }
 
-/** What is to be seen of a run at a moment: drawn, pointed at, and told. */
+/** A view of a run at one instant: the scene to paint, its hit targets, and a text description. */
 export interface Picture<S extends HitTarget = HitTarget> {
   readonly scene: Scene;
-  /** The layers in which it differs from the picture before it; where it does not say, all do. */
+  /** The layers that changed since the previous picture. If omitted, all layers are repainted. */
   readonly dirty?: DirtyLayers;
-  /** Later ones lie above earlier ones. */
+  /** In stacking order, from bottom to top. */
   readonly hitTargets: readonly S[];
-  /** What those hear who do not see it. */
+  /** A description for screen readers. */
   readonly description?: string;
-  /** What lies at a place where rectangles do not tell: asked before the spots. */
+  /**
+   * A custom hit test for shapes that are not rectangles. It takes precedence over `hitTargets`.
+   */
   hitTest?(px: number, py: number): S | null;
 }
 
-/** The topmost thing at a place. */
+/** Returns the topmost hit target at a point, or null if there is none. */
 export const hitTargetAt = <S extends HitTarget>(
   picture: Picture<S>,
   px: number,

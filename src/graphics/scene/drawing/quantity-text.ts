@@ -2,14 +2,14 @@ import type { Lsn, Micros } from './view-types.ts';
 
 const formatRounded = (value: number): string => String(Number(value.toFixed(value < 10 ? 1 : 0)));
 
-/** A length of time in the unit that reads best: `240 µs`, `3.4 ms`, `12 s`. */
+/** Formats a duration in the most readable unit: `240 µs`, `3.4 ms`, `12 s`. */
 export function formatShortDuration(us: Micros): string {
   if (us < 1_000) return `${Math.round(us)} µs`;
   if (us < 1_000_000) return `${formatRounded(us / 1_000)} ms`;
   return `${formatRounded(us / 1_000_000)} s`;
 }
 
-/** `1042`, or `1040–1042 ×3`. */
+/** Formats an LSN range and its record count: `1042`, or `1040–1042 ×3`. */
 export function formatLsnRange(first: Lsn | null, last: Lsn | null, count: number): string {
   if (first === null || last === null) return count > 1 ? `×${count}` : '';
   if (first === last) return String(last);

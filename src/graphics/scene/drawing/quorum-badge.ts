@@ -2,7 +2,10 @@ import type { Point } from './display-list.ts';
 import { hexagonPath, sectorPath } from './hexagon.ts';
 import type { Pen } from './pen.ts';
 
-/** The small hexagon of a write that is safe: green are the copies whose answers made it so. */
+/**
+ * Draws a small hexagon that marks a durable write. The segments whose acks formed the quorum are
+ * green.
+ */
 export function drawQuorumBadge(
   pen: Pen,
   { x, y }: Point,

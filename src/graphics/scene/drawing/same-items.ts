@@ -2,7 +2,10 @@ import type { DisplayItem } from './display-list.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** Display items are plain data. */
+/**
+ * Compares two values structurally. Display items are plain data, so arrays, objects and primitives
+ * are the only cases.
+ */
 function deepEqual(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   if (Array.isArray(a))
@@ -15,6 +18,6 @@ function deepEqual(a: unknown, b: unknown): boolean {
   );
 }
 
-/** Whether two lists would be painted alike. */
+/** True if two display lists are equal, and so would be painted identically. */
 export const areItemListsEqual: (a: readonly DisplayItem[], b: readonly DisplayItem[]) => boolean =
   deepEqual;

@@ -4,7 +4,7 @@ import { type HexagonShape, sectorCorners } from './hexagon.ts';
 
 const hatchPathCache = new Map<string, string>();
 
-/** Diagonal strokes inside a sector, so far apart. */
+/** Returns the SVG path data of diagonal hatching inside a sector, with lines `pitch` apart. */
 export function sectorHatchPath(slot: string, shape: HexagonShape, pitch: number): string {
   const key = `${slot} ${shape.r} ${shape.hole} ${pitch}`;
   const cached = hatchPathCache.get(key);
@@ -21,7 +21,10 @@ export function sectorHatchPath(slot: string, shape: HexagonShape, pitch: number
   return path;
 }
 
-/** Where the diagonal x + y = at enters and leaves a convex shape. */
+/**
+ * Returns the two points where the diagonal x + y = `at` crosses a convex polygon, or null if it
+ * misses the polygon.
+ */
 export function diagonalIntersections(
   corners: readonly Point[],
   at: number,

@@ -1,4 +1,7 @@
-/** `count` equal whole-pixel spans of `length`, `gap` apart; what rounding leaves goes to the first ones. */
+/**
+ * Splits `length` into `count` whole-pixel spans, `gap` apart. Pixels left over from rounding go to
+ * the first spans.
+ */
 export function splitIntoSpans(
   start: number,
   length: number,

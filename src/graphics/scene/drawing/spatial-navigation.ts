@@ -9,20 +9,22 @@ const ARROW_DIRECTIONS: Readonly<Record<string, readonly [axis: Axis, direction:
   ArrowUp: ['y', -1],
 };
 
-/** Nearer than this along the way of travel is beside, not beyond. */
+/** An item must be at least this far ahead to count as lying in the arrow key's direction. */
 const MIN_ADVANCE_PX = 4;
-/** What lies off to the side is worth this many times its distance. */
+/** A sideways offset counts this many times as much as distance in the arrow key's direction. */
 const CROSS_AXIS_WEIGHT = 2;
 
-/** Whether a key leads from one thing in a picture to another. */
 export const isArrowKey = (key: string): boolean => key in ARROW_DIRECTIONS;
 
-/** How far it is from one rectangle to another by a key; infinite where the other does not lie that way. */
+/**
+ * Returns the weighted distance between two rectangles in an arrow key's direction, or infinity if
+ * `to` does not lie in that direction.
+ */
 function directionalDistance(from: Rect, to: Rect, key: string): number {
   const [axis, direction] = ARROW_DIRECTIONS[key] ?? ['x', 1];
   const [across, side] = axis === 'x' ? (['y', 'h'] as const) : (['x', 'w'] as const);
   const along = (to[axis] - from[axis]) * direction;
-  // Nothing where they overlap.
+  // The sideways gap is zero if the rectangles overlap on that axis.
   const gap = Math.max(
     0,
     from[across] - to[across] - to[side],
@@ -31,7 +33,7 @@ function directionalDistance(from: Rect, to: Rect, key: string): number {
   return along < MIN_ADVANCE_PX ? Number.POSITIVE_INFINITY : along + CROSS_AXIS_WEIGHT * gap;
 }
 
-/** The nearest thing in the direction of an arrow key. */
+/** Returns the nearest item in the direction of an arrow key. */
 export function findNearestInDirection<T>(
   items: readonly T[],
   from: Rect,

@@ -5,7 +5,10 @@ import type {
   TransactionView,
 } from '../../../sim/aurora/view/view.ts';
 
-/** Names for types that the view uses and that live below the layers a scene may import. */
+/**
+ * Aliases for types that are defined in layers that scene code may not import. They are derived
+ * from the view types instead.
+ */
 export type Lsn = GroupView['pgcl'];
 export type TxnId = TransactionView['txn'];
 export type Micros = ClusterView['timeUs'];

@@ -12,10 +12,13 @@ import type { Pen } from '../drawing/pen.ts';
 import type { HitTarget, Picture, Viewport } from '../drawing/picture.ts';
 import { canvasFonts } from '../theme/fonts.ts';
 
-/** A place on one of the tracks, and the sentence it stands for. */
+/** The hit target of one step on a track. */
 export interface StepHitTarget extends HitTarget {
   readonly step: CounterexampleStep;
-  /** The run that it leads to. */
+  /**
+   * The run that a click opens: the one with the rule broken, or the one with the rule in place
+   * (`whole`).
+   */
   readonly run: 'broken' | 'whole';
 }
 
@@ -24,7 +27,10 @@ export interface CounterexamplePicture extends Picture {
 }
 
 const MARGIN_PX = 16;
-/** What only one run does takes so much of an act's room, and the fork so much. */
+/**
+ * The widths of an event that occurs in only one run, and of the fork, relative to the width of an
+ * act.
+ */
 const EVENT_WIDTH_RATIO = 0.4;
 const FORK_WIDTH_RATIO = 0.7;
 const PIN_HEIGHT_PX = 44;
@@ -34,17 +40,20 @@ interface PlacedStep {
   readonly x: number;
 }
 
-/** The way of one run, or of both before they part. */
+/** The horizontal line of one run, or of both runs before they diverge. */
 interface Track {
   readonly run: StepHitTarget['run'];
   readonly y: number;
-  /** The room of an act, and how large its sign is. */
+  /** The width available to one act. `r` is the radius of its marker. */
   readonly stepPx: number;
   readonly r: number;
   readonly widthPx: number;
 }
 
-/** One track that parts where the two runs do: above with the rule in place, below with it broken. */
+/**
+ * Builds a timeline that forks where the two runs diverge. The upper track is the run with the
+ * protocol rule in place, and the lower track is the run with the rule broken.
+ */
 export function buildCounterexamplePicture(
   { lines, partedUs }: Counterexample,
   cursor: string | null,
@@ -107,7 +116,10 @@ export function buildCounterexamplePicture(
   return { scene, hitTargets };
 }
 
-/** The acts, which are alike on both tracks, and what only this one does. */
+/**
+ * Draws the steps after the fork: the acts, which both runs share, and the events that occur only
+ * in this track's run.
+ */
 function drawSteps(
   pen: Pen,
   placedSteps: readonly PlacedStep[],
@@ -121,7 +133,10 @@ function drawSteps(
   ];
 }
 
-/** Where acts crowd, their words stand in two rows. */
+/**
+ * Draws an act's marker and label. If the acts are close together, their labels alternate between
+ * two rows.
+ */
 function drawAct(
   pen: Pen,
   { step, x }: PlacedStep,
@@ -159,7 +174,10 @@ function drawAct(
   return target;
 }
 
-/** The first of a run is where the difference begins: it is told. */
+/**
+ * Draws an event as a pin. Only the first event of a run is labeled, because it is where the runs
+ * start to differ.
+ */
 function drawPin(
   pen: Pen,
   { step, x }: PlacedStep,
@@ -184,7 +202,10 @@ function drawPin(
   return target;
 }
 
-/** A cross where something was lost, and a tick where nothing was. */
+/**
+ * Draws a run's outcome: a cross for the run that lost data, and a check mark for the run that did
+ * not.
+ */
 function drawOutcome(
   pen: Pen,
   { step, x }: PlacedStep,

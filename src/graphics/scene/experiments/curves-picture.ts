@@ -19,11 +19,14 @@ import {
 } from './curves-text.ts';
 
 const MARGIN_PX = 16;
-/** For the key and the unit above the chart, and for figures and unit below it. */
+/**
+ * The space above the chart for the legend and the y-axis label. `FOOTER_PX` is the space below it
+ * for the x-axis ticks and label.
+ */
 const HEADER_PX = 72;
 const FOOTER_PX = 48;
 const DIGIT_WIDTH_PX = 8;
-/** Between the outermost points and the ends of the lines of the grid. */
+/** The horizontal gap between the outermost points and the ends of the grid lines. */
 const INSET_PX = 32;
 const HIT_TARGET_PX = 28;
 const MIN_SEPARATION_PX = 3;
@@ -32,7 +35,7 @@ const MIN_LARGE_HEIGHT_PX = 340;
 interface CurveChart {
   readonly pen: Pen;
   readonly report: CurvesReport;
-  /** There is room for large figures. */
+  /** True if the chart is large enough for value labels in a large font. */
   readonly isLarge: boolean;
   x(value: number): number;
   y(value: number): number;
@@ -40,7 +43,10 @@ interface CurveChart {
 
 const allPoints = ({ curves }: CurvesReport) => curves.flatMap(({ points }) => points);
 
-/** Simulated curves, with published figures as rings; empty until there is a report. */
+/**
+ * Builds a chart of simulated curves, with published values drawn as rings. The chart is empty if
+ * `report` is null.
+ */
 export function buildCurvesPicture(
   report: CurvesReport | null,
   cursor: string | null,
@@ -146,19 +152,23 @@ function drawCurve(
   });
 }
 
-/** Above the mark, unless another curve is there. Of a mark and a ring apart from it, the lower has its figure below. */
+/**
+ * Labels a point's value above its marker, unless another curve's marker is in the way. If the
+ * published value is visibly different, it is labeled too, and the lower of the two has its label
+ * below.
+ */
 function drawValueLabels(
   { pen, report, isLarge, x, y }: CurveChart,
   id: string,
   point: CurvePoint,
 ): void {
   const { simulated, published } = point;
-  // Curves rise to the right: that side of a figure is not free.
+  // Curves rise to the right, so a label above a point is shifted left to stay clear of the line.
   const [belowPx, offsetPx] = isLarge ? [32, 12] : [25, 12];
   const face = isLarge ? 'plate' : 'name';
   const drawValue = (name: string, value: number, isBelow: boolean, fill: string): void => {
     const text = formatCurveValue(value);
-    // The first figure stays clear of the axis labels.
+    // Keep the first point's label clear of the axis labels.
     const minX =
       x(report.curves[0]?.points[0]?.x ?? point.x) -
       INSET_PX +
@@ -183,7 +193,10 @@ function drawValueLabels(
   if (!isCovered) drawValue('text', simulated, paperPx > MIN_SEPARATION_PX, pen.colors.text);
 }
 
-/** Each curve has its shape, and its colour as in Compare. */
+/**
+ * Draws a point's marker. Each curve has its own shape, and the same color as its system has in the
+ * Compare view.
+ */
 function drawMarker(pen: Pen, id: string, index: number, x: number, y: number): void {
   const { ack, redo, redoStroke } = pen.colors;
   if (index === 0) pen.circle(id, 'mark', x, y, 6, { fill: ack });

@@ -11,11 +11,11 @@ export const formatCurveValue = (value: number): string =>
 export const provenanceLabel = ({ isDerived }: PublishedValue): string =>
   isDerived ? 'derived' : 'published';
 
-/** Tells a point from all others. */
+/** Returns a point's unique ID, which is also its readable name. */
 export const curvePointId = ({ xLabel }: CurvesReport, curve: string, { x }: CurvePoint): string =>
   `${curve}, ${formatNumber(x)} ${xLabel}`;
 
-/** All about one point. */
+/** Describes a point: its simulated, calculated and published values, and their explanation. */
 export function describeCurvePoint(report: CurvesReport, curve: string, point: CurvePoint): string {
   const { simulated, calculated, published, why } = point;
   const paper = published
@@ -25,7 +25,7 @@ export function describeCurvePoint(report: CurvesReport, curve: string, point: C
   return `${curvePointId(report, curve, point)}: ${formatCurveValue(simulated)} ${report.yLabel}${kind} (${formatCurveValue(calculated)} calculated${paper}). ${why}.`;
 }
 
-/** The same for a point by its name; null where there is none. */
+/** Describes the point with the given ID, or returns null if there is none. */
 export function describeCurvePointById(report: CurvesReport, id: string | null): string | null {
   for (const { name, points } of report.curves) {
     const point = points.find((each) => curvePointId(report, name, each) === id);

@@ -7,36 +7,48 @@ import type {
 import type { Micros } from '../drawing/view-types.ts';
 import { describePercentileDot, describeWriteOutage, type RuleResult } from './rules-text.ts';
 
-/** A rule with the runs in which it stood still, and the commits that stand for all of its own. */
+/**
+ * The results of one quorum rule, including the runs that had write outages and a percentile sample
+ * of its commits.
+ */
 export interface RuleResultRow extends RuleResult {
   readonly id: string;
-  /** Places of a group that have a copy, by their letters; none for another system. */
+  /** The letters of the slots that hold a segment under this rule. Empty for mirrored MySQL. */
   readonly slots: readonly string[];
   readonly outages: readonly WriteOutage[];
   readonly dots: readonly PercentileDot[];
   readonly worst: SampledCommit | null;
 }
 
-/** What hangs from the top: the time without writes in each run, or how long each of a hundred commits waited. */
+/**
+ * The quantity that the bars show: the write outage of each run (`standstills`), or the commit
+ * latency at each percentile (`waits`).
+ */
 export type DurationMetric = 'standstills' | 'waits';
 
-/** What the verdict speaks of. */
+/** Chooses outages if any rule had one, and latency otherwise, to match the text summary. */
 export const chooseDurationMetric = (rows: readonly RuleResultRow[]): DurationMetric =>
   rows.some(({ outages }) => outages.length > 0) ? 'standstills' : 'waits';
 
 export interface DurationBar {
-  /** From 0 to 1: a run has the same place under every rule. */
+  /** The horizontal position, from 0 to 1. A run has the same position under every rule. */
   readonly position: number;
-  /** Null for a wait without an end. */
+  /** Null for a commit that never completed. */
   readonly lengthUs: Micros | null;
-  /** It ends in a cross: an answered write was lost, or no answer came. */
+  /**
+   * True if an acknowledged write was lost or the commit never completed. The bar then ends in a
+   * cross.
+   */
   readonly isFailure: boolean;
   readonly description: string;
-  /** Where its run is opened. */
+  /** The seed and time at which a click opens the run. */
   readonly example: Pick<SampledCommit, 'seed' | 'queuedUs'>;
 }
 
-/** The icicles of a rule in so many places at most: of runs that share one, the worst. */
+/**
+ * Builds a rule's bars. Outages use at most `maxPositions` positions, and if several runs share a
+ * position, the worst is shown.
+ */
 export function buildDurationBars(
   row: RuleResultRow,
   metric: DurationMetric,

@@ -11,7 +11,7 @@ import { drawQuorumRuleIcon } from './rule-icon.ts';
 
 const AXIS_HEIGHT_PX = 64;
 const HOUR_IN_YEARS = 1 / (24 * 365.25);
-/** What is rarer stands at the end. */
+/** The end of the axis. Rarer losses are clamped to it. */
 const AXIS_MAX_YEARS = 1e13;
 const TICKS: readonly (readonly [years: number, wide: string, narrow: string])[] = [
   [1 / 365.25, '1 day', '1 day'],
@@ -26,23 +26,25 @@ const LANDMARKS = [
   [1.38e10, 'age of the universe'],
 ] as const;
 
-/** Where everything stands. */
 interface RiskChartLayout extends Viewport {
   readonly y: number;
   readonly r: number;
   readonly isNarrow: boolean;
-  /** A rule has room for one line of words only. */
+  /** True if there is space for only one line of text per rule. */
   readonly isCompact: boolean;
   xOf(years: number): number;
 }
 
 interface RiskChartOptions {
   readonly loss: LossKind;
-  /** The rule that keys have gone to. */
+  /** The ID of the rule that has keyboard focus. */
   readonly cursor: string | null;
 }
 
-/** How long it takes until a loss: each rule on a stem above its year, the longer the higher. */
+/**
+ * Builds a chart of the expected time to a loss under each quorum rule. Each rule is drawn on a
+ * stem above its position on a logarithmic axis of years, and safer rules have taller stems.
+ */
 export function buildQuorumRiskPicture(
   rows: readonly RuleRiskRow[],
   { loss, cursor }: RiskChartOptions,
@@ -96,7 +98,10 @@ function drawYearAxis(pen: Pen, { y, widthPx, xOf, isNarrow }: RiskChartLayout):
 
 const isAurora = ({ id }: RuleRiskRow): boolean => id === '4/6';
 
-/** Its foot stands at the computed figure, in a bar for what the simulation leaves open. */
+/**
+ * Draws a rule's stem at the calculated time to loss, with an error bar for the simulation's
+ * confidence interval.
+ */
 function drawStem(
   pen: Pen,
   row: RuleRiskRow,
@@ -118,7 +123,10 @@ function drawStem(
   pen.lines('simulated', 'ruler', bar, { stroke: muted, width: 1.5 });
 }
 
-/** Words stand left of it, where no stem passes, as long as there is room. */
+/**
+ * Draws a rule's icon and labels. The labels go on the left if they fit, because no other stem
+ * passes there.
+ */
 function drawRule(
   pen: Pen,
   row: RuleRiskRow,

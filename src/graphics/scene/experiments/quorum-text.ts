@@ -6,9 +6,12 @@ import type {
 } from '../../../analysis/experiments/quorum/quorum-settings.ts';
 import { formatCount, formatNumber, spellCount } from '../../../text/format.ts';
 
-/** How often a rule loses something in a fleet. */
+/** How often a fleet suffers one kind of loss under a quorum rule. */
 export interface LossRisk {
-  /** How often a year it comes to it; every single loss counted in `timesPerYear`. */
+  /**
+   * Incidents per year. Further losses before the fleet has fully recovered belong to the same
+   * incident, whereas `timesPerYear` counts each of them.
+   */
   readonly perYear: number;
   readonly timesPerYear: number;
   readonly chance: number;
@@ -16,14 +19,14 @@ export interface LossRisk {
   readonly simulated: ConfidenceInterval | null;
 }
 
-/** A rule, and what it risks. */
+/** A quorum rule and its risk for each kind of loss. */
 export interface RuleRiskRow {
   readonly id: string;
   readonly name: string;
-  /** Places of a group that have a copy, by their letters; none for another system. */
+  /** The letters of the slots that hold a segment under this rule. Empty for mirrored MySQL. */
   readonly slots: readonly string[];
   readonly risks: Readonly<Record<LossKind, LossRisk>>;
-  /** How many nodes are enough to lose the read quorum while a zone is down. */
+  /** The number of additional node failures that break the read quorum while one AZ is down. */
   readonly nodesBeyondZone: number | null;
 }
 
@@ -36,7 +39,7 @@ export const LOSS_DESCRIPTIONS: Readonly<Record<LossKind, string>> = {
 const MILLION = 1e6;
 const BILLION = 1e9;
 
-/** An amount with two digits that mean something: `2.3`, `34`, `1,300`, `4.1 million`. */
+/** Formats a number to two significant digits: `2.3`, `34`, `1,300`, `4.1 million`. */
 export function formatApproximate(value: number): string {
   const rounded = Number(value.toPrecision(2));
   if (rounded >= BILLION) return `${formatNumber(rounded / BILLION)} billion`;
@@ -44,11 +47,14 @@ export function formatApproximate(value: number): string {
   return formatNumber(rounded);
 }
 
-/** Above that, nobody can tell the difference. */
+/**
+ * Longer times between losses are not reported exactly, because the difference has no practical
+ * meaning.
+ */
 export const MAX_REPORTED_YEARS = 1e10;
 const DAYS_PER_YEAR = 365.25;
 
-/** `31 times a year`, `once in 2.2 years`. */
+/** Formats a yearly rate: `31 times a year`, `once in 2.2 years`. */
 export const formatFrequency = (perYear: number): string => frequencyLabels(perYear).long;
 
 function frequencyLabels(perYear: number): { readonly long: string; readonly short: string } {
@@ -68,13 +74,16 @@ function frequencyLabels(perYear: number): { readonly long: string; readonly sho
   return { long: `once in ${years}`, short: years };
 }
 
-/** The same beside a mark: `31 a year`, `2.2 years`; nothing for what hardly ever happens. */
+/**
+ * Formats a yearly rate as a short chart label: `31 a year`, `2.2 years`. Returns an empty string
+ * for losses rarer than once in `MAX_REPORTED_YEARS`.
+ */
 export const formatShortFrequency = ({ perYear }: Pick<LossRisk, 'perYear'>): string =>
   frequencyLabels(perYear).short;
 
 const SECONDS_PER_YEAR = 31_557_600;
 
-/** `10 s`, `56 min`, `3.2 days`. */
+/** Formats a duration given in years: `10 s`, `56 min`, `32 days`. */
 export function formatDurationFromYears(years: number): string {
   const seconds = years * SECONDS_PER_YEAR;
   if (seconds < 100) return `${formatApproximate(seconds)} s`;
@@ -83,14 +92,17 @@ export function formatDurationFromYears(years: number): string {
   return `${formatApproximate(seconds / 86_400)} days`;
 }
 
-/** A number of times a year; small ones keep what they are: `0.012`, `2.30e−13`. */
+/**
+ * Formats a number to three significant digits, in exponent notation if it is very small: `0.012`,
+ * `2.30e−13`.
+ */
 export function formatSignificantDigits(value: number): string {
   if (value === 0 || value >= 1e-4) return formatNumber(Number(value.toPrecision(3)));
-  // A line may break after a hyphen, and not after a minus.
+  // Use a minus sign, because a line can break after a hyphen.
   return value.toExponential(2).replace('-', '−');
 }
 
-/** All about one mark of the picture. */
+/** Describes one rule's risk: its calculated frequency and duration, and the simulated interval. */
 export function describeRisk(name: string, loss: LossKind, risk: LossRisk): string {
   const { perYear, lastsYears, simulated } = risk;
   const duration =
@@ -101,7 +113,10 @@ export function describeRisk(name: string, loss: LossKind, risk: LossRisk): stri
   return `${name}: ${LOSS_DESCRIPTIONS[loss]} ${formatFrequency(perYear)}${duration} (calculated).${interval}`;
 }
 
-/** How often a weaker rule comes to a loss, and how the first one fares. */
+/**
+ * Returns a sentence that compares how often a loss occurs under the 2 of 3 rule and under the
+ * first rule in the list.
+ */
 export function summarizeRisks([first, ...others]: readonly RuleRiskRow[], loss: LossKind): string {
   const weak = others.find(({ id }) => id === '2/3');
   if (!first || !weak || weak.nodesBeyondZone === null) return '';
@@ -121,7 +136,7 @@ const UNIT_NAMES: Readonly<Record<DurationUnit, string>> = {
   y: 'year',
 };
 
-/** The value of a setting, in words. */
+/** Formats a setting as a duration or, for node and AZ failures, as a frequency. */
 export function formatSettingValue(
   name: QuorumSettingName,
   { count, unit }: { readonly count: number; readonly unit: DurationUnit },

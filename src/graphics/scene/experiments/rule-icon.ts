@@ -5,7 +5,10 @@ import type { Pen } from '../drawing/pen.ts';
 
 const ICON_SHAPE = { r: 40, hole: 0.42, gap: 3, pairGap: 5 };
 
-/** A rule by the places of a group that have a copy; without any, as MySQL's two pairs of volumes. */
+/**
+ * Draws a quorum rule as a hexagon with its occupied slots filled. If `slots` is empty, draws
+ * mirrored MySQL's two pairs of volumes instead.
+ */
 export function drawQuorumRuleIcon(
   pen: Pen,
   slots: readonly string[],

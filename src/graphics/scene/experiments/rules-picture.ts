@@ -1,3 +1,12 @@
+/**
+ * Charts the write outages and commit latencies that clients see under each quorum rule, using bars
+ * from `duration-bars.ts`.
+ *
+ * This folder has one picture per kind of experiment. `quorum-picture.ts` charts the expected time
+ * to a loss (SIGMOD'17 §2), `curves-picture.ts` compares simulated curves with published values,
+ * and `counterexample-picture.ts` shows what goes wrong when a protocol rule is broken. Each builds
+ * a `Picture` from computed results, and the text files beside them format the descriptions.
+ */
 import { least, max } from 'd3-array';
 import { type ScaleLinear, scaleLinear } from 'd3-scale';
 import { formatCount } from '../../../text/format.ts';
@@ -17,7 +26,7 @@ import {
 import { drawQuorumRuleIcon } from './rule-icon.ts';
 import { formatLatencyEstimate, formatPercentWithMargin } from './rules-text.ts';
 
-/** An icicle, which leads to a moment of a run. */
+/** The hit target of a bar. A click opens the run at the time that the bar represents. */
 export interface DurationBarHitTarget extends HitTarget, Pick<DurationBar, 'example'> {
   readonly rule: string;
 }
@@ -28,7 +37,7 @@ export interface RuleComparisonPicture extends Picture {
 
 interface RuleComparisonOptions {
   readonly metric: DurationMetric;
-  /** The icicle that keys have gone to. */
+  /** The ID of the bar that has keyboard focus. */
   readonly cursor: string | null;
 }
 
@@ -38,10 +47,13 @@ const TOP_PX = 20;
 const FOOTER_PX = 104;
 const NARROW_COLUMN_PX = 220;
 const MIN_BAR_PITCH_PX = 4;
-/** Icicles are thinner than fingertips. */
+/** Bars are too thin to hit with a finger, so a point within this distance counts as a hit. */
 const HIT_RADIUS_PX = 12;
 
-/** A column for each rule, on one scale: what hangs in it is what its clients had to bear. */
+/**
+ * Builds a chart with one column per quorum rule, all on the same scale. Bars hang from the top of
+ * each column, and show the write outages or commit latencies that clients experienced.
+ */
 export function buildRuleComparisonPicture(
   rows: readonly RuleResultRow[],
   options: RuleComparisonOptions,
@@ -93,7 +105,7 @@ export function buildRuleComparisonPicture(
   return { scene, hitTargets, hitTest };
 }
 
-/** From a place to the nearest of a rectangle. */
+/** Returns the distance from a point to a rectangle, or 0 if the point is inside it. */
 const distanceToRect = ({ x, y, w, h }: Rect, px: number, py: number): number =>
   Math.hypot(Math.max(x - px, 0, px - x - w), Math.max(y - py, 0, py - y - h));
 
@@ -142,7 +154,10 @@ function drawDurationBar(
   if (isFocused) pen.circle('read', 'frame', tipX, tipY, 8, { stroke: focus, width: 2 });
 }
 
-/** The rule, and the figure that the verdict has of it. */
+/**
+ * Draws the rule's icon and name, its availability or median latency, and the number of runs that
+ * lost commits.
+ */
 function drawFooter(
   pen: Pen,
   { name, slots, stats }: RuleResultRow,

@@ -7,13 +7,13 @@ import type { WriteOutage } from '../../../analysis/experiments/rules/rules-expe
 import { formatCount, formatList, formatNumber } from '../../../text/format.ts';
 import { formatLatency } from '../metrics/axis-format.ts';
 
-/** A rule by name, and what clients had under it. */
+/** A quorum rule's name and the statistics that clients observed under it. */
 export interface RuleResult {
   readonly name: string;
   readonly stats: RuleStatistics;
 }
 
-/** A part of all as a percentage, with more digits the nearer it is to all of it. */
+/** Formats a fraction as a percentage, with more decimals the closer it is to 100%. */
 function formatPercent(fraction: number): string {
   const missing = (1 - fraction) * 100;
   if (missing === 0) return '100%';
@@ -21,28 +21,34 @@ function formatPercent(fraction: number): string {
   return `${(100 - missing).toFixed(digits)}%`;
 }
 
-/** A part that is not known exactly, to the digit that means something, and how far off it may be: `99.4 ± 0.3%`. */
+/**
+ * Formats an estimated fraction with its margin of error, rounded to the margin's first significant
+ * digit: `99.4 ± 0.3%`.
+ */
 export function formatPercentWithMargin(
   { value, low, high }: IntervalEstimate,
   withRange = true,
 ): string {
   const margin = Math.max((value ?? 0) - (low ?? 0), (high ?? 1) - (value ?? 0)) * 100;
   if (value === null || margin === 0) return formatPercent(value ?? 0);
-  // Nothing has gone wrong so far.
+  // No failure was observed, so the interval has only a lower bound.
   if (value === 1) return withRange && margin >= 0.5 ? `over ${Math.floor(100 - margin)}%` : '100%';
   const digits = Math.min(4, Math.max(0, -Math.floor(Math.log10(margin))));
   const range = withRange ? ` ± ${margin.toFixed(digits)}` : '';
   return `${(value * 100).toFixed(digits)}${range}%`;
 }
 
-/** A length of waiting; where nobody waited to its end, what it is longer than. */
+/**
+ * Formats a latency estimate. If the commits at that percentile never completed, returns a lower
+ * bound or "never".
+ */
 export const formatLatencyEstimate = ({ value, low }: IntervalEstimate): string =>
   value === null ? (low === null ? 'never' : `over ${formatLatency(low)}`) : formatLatency(value);
 
 const formatCommitWait = (us: number | null): string =>
   us === null ? 'never completed' : formatLatency(us);
 
-/** `1.02 ms (1.01 ms to 1.03 ms)`. */
+/** Formats a latency with its confidence interval: `1.02 ms (1.01 ms to 1.03 ms)`. */
 export function formatLatencyWithInterval({ value, low, high }: IntervalEstimate): string {
   if (value === null) return low === null ? 'never completed' : `over ${formatLatency(low)}`;
   return `${formatLatency(value)} (${formatLatency(low ?? value)} to ${high === null ? 'unbounded' : formatLatency(high)})`;
@@ -56,15 +62,19 @@ const formatLossyRuns = ({ lossyRuns, runs }: RuleStatistics): string =>
 
 const writeUnavailability = ({ stats }: RuleResult): number => 1 - (stats.writable.value ?? 0);
 
-/** Two counts that so many runs would hardly give if the rules were alike. */
+/**
+ * True if `a` has more lossy runs than `b` by over two standard deviations, which is unlikely if
+ * the rules are equally safe.
+ */
 const losesSignificantlyMore = (a: RuleStatistics, b: RuleStatistics): boolean =>
   a.lossyRuns - b.lossyRuns > 2 * Math.sqrt(a.lossyRuns + b.lossyRuns);
 
 const NOISE_CAVEAT = 'This could be noise.';
 
 /**
- * What sets the rules apart: answered writes that were lost, else time without writes, else waiting. `differsSignificantly` tells
- * whether the time without writes differs by more than chance.
+ * Summarizes the most important difference between the rules: lost commits, or else write
+ * availability, or else latency. `differsSignificantly` returns whether two rules differ in write
+ * availability by more than chance.
  */
 export function summarizeRuleComparison(
   results: readonly RuleResult[],
@@ -112,7 +122,7 @@ function describeAvailability(best: RuleResult, worst: RuleResult): string {
 export const describeWriteOutage = (name: string, { seed, lengthUs, lost }: WriteOutage): string =>
   `${name}, seed ${formatNumber(seed)}: writes were unavailable for ${formatLatency(lengthUs)}${lost > 0 ? `, ${formatCount(lost, 'acknowledged commit')} lost` : ''} (simulated).`;
 
-/** One commit of a hundred, for whoever points at it. */
+/** Describes the commit at one latency percentile, for display on hover. */
 export const describePercentileDot = (
   name: string,
   { percentile, waitedUs, seed }: PercentileDot,

@@ -25,7 +25,7 @@ import { type FleetDisplayOptions, fleetHexGrid, maxFleetZoom } from './layout.t
 import { formatPageCounts } from './page-owner-text.ts';
 import { DETAILED_HEXAGON, sectorIndexAt } from './shapes.ts';
 
-/** A quiet cluster in which these things were done, some time later. */
+/** Returns the view of an idle cluster at `untilUs`, after applying the acts 1 ms apart. */
 function viewAfter(acts: readonly Act[] = [], untilUs: number = millis(50), groups = 4) {
   const interventions = acts.map(
     (act, i): Intervention => ({ at: { timeUs: millis(5 + i), n: 0 }, act }),
@@ -68,7 +68,7 @@ function boxOf({ x, y, w, size, align }: TextItem): Rect {
   return { x: left, y: y - size * 0.75, w, h: size * 0.95 };
 }
 
-/** Pairs of texts that lie on each other. */
+/** Returns the pairs of text items that overlap. */
 function collisions(items: readonly DisplayItem[]): readonly string[] {
   const texts = items.filter((item): item is TextItem => item.kind === 'text');
   return texts.flatMap((a, i) =>
@@ -79,7 +79,7 @@ function collisions(items: readonly DisplayItem[]): readonly string[] {
   );
 }
 
-/** A camera that brings a group to the middle, so many times closer. */
+/** Returns a camera centered on a group at zoom factor `k`. */
 function cameraOn(fleet: StorageFleet, group: number, k: number) {
   const { x, y } = cellOfGroup(fleetHexGrid(fleet.groupCount, DEFAULT_SIZE), group);
   return { k, x: DEFAULT_SIZE.widthPx / 2 - k * x, y: DEFAULT_SIZE.heightPx / 2 - k * y };
@@ -188,7 +188,7 @@ describe('what a hexagon tells', () => {
 describe('the stripes of a hexagon', () => {
   const pages = { pagesPerGroup: IDLE_CONFIG.pagesPerGroup };
   const start = bootstrapVolume(IDLE_CONFIG.volume, IDLE_CONFIG);
-  /** A second database that has taken the root of a table in each group. */
+  /** The fixture adds a second database, which owns two table pages in each group. */
   const owners = new PageOwnerIndex(start, pages, []);
   const table = (group: number) => [{ table: 'people', pages: [group * 16 + 14, group * 16 + 15] }];
   const crm = (group: number) => ({
@@ -205,7 +205,7 @@ describe('the stripes of a hexagon', () => {
   });
   const size = { widthPx: 700, heightPx: 460 };
 
-  /** Where the stripes of an item stand, each at its page of the group; with the heights that they take. */
+  /** Parses an item's path data into one rectangle per stripe. */
   function stripesOf(items: readonly DisplayItem[], id: string) {
     const item = items.find((each) => each.id === id);
     if (item?.kind !== 'path') throw new Error(`no ${id}`);
@@ -257,7 +257,7 @@ describe('the stripes of a hexagon', () => {
         expect(stripes.length).toBeGreaterThan(0);
         for (const stripe of stripes) {
           expect(texts.filter((text) => overlaps(text, stripe))).toEqual([]);
-          // Within the hole of the hexagon, whose upper sides fall by one in root three.
+          // The stripe must be inside the hexagon's hole, whose upper sides have a slope of 1/√3.
           const side = Math.max(x - stripe.x, stripe.x + stripe.w - x);
           const hole = grid.r * (DETAILED_HEXAGON.r / 100) * DETAILED_HEXAGON.hole;
           expect(y - stripe.y + side / Math.sqrt(3)).toBeLessThan(hole);

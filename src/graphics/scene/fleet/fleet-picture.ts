@@ -1,3 +1,12 @@
+/**
+ * Draws a `StorageFleet`: every protection group of a volume, with the health of its six segments
+ * (SIGMOD'17 §2.2). Groups beyond those that are simulated are extrapolated.
+ *
+ * `layout.ts` fits a hex grid to the viewport and picks a level of detail from the cell radius.
+ * `hexagons.ts` draws large cells individually, `texture.ts` draws thousands of tiny cells with few
+ * items, and `summary.ts` adds a hexagon that summarizes a large fleet. `matrix.ts` draws the
+ * alternative node-by-group view, and `fleet-text.ts` provides the descriptions.
+ */
 import type { StorageFleet } from '../../../analysis/history/fleet/fleet.ts';
 import type { MeasureText } from '../drawing/display-list.ts';
 import { Pen } from '../drawing/pen.ts';
@@ -20,11 +29,14 @@ import { drawFleetTexture } from './texture.ts';
 export interface FleetPicture extends Picture {
   readonly layout: FleetLayout;
   readonly description: string;
-  /** Which group, and which of its places, stands there. */
+  /** Returns the group and slot at a point, or null if there is none. */
   cursorAt(px: number, py: number): FleetCursor | null;
 }
 
-/** The fleet as a honeycomb, as fine as the room allows, or as a matrix of nodes and groups. */
+/**
+ * Builds the picture of the storage fleet, either as a hex grid with as much detail as fits or as a
+ * matrix of nodes and groups.
+ */
 export function buildFleetPicture(
   fleet: StorageFleet,
   options: FleetDisplayOptions,
@@ -60,7 +72,10 @@ export function buildFleetPicture(
   return { scene, hitTargets: [], layout, description: describeFleet(fleet), cursorAt, hitTest };
 }
 
-/** In the picture itself, so that no copy of it goes without. */
+/**
+ * Draws the "extrapolated" label into the scene itself, so that every export of the picture
+ * includes it.
+ */
 function drawExtrapolatedBadge(pen: Pen, { heightPx }: PictureSize): void {
   const { stage, warnText } = pen.colors;
   pen.rect('extrapolated paper', 'label', { x: 0, y: heightPx - 22, w: 108, h: 22 }, 0, {
@@ -78,7 +93,7 @@ function gridCursorAt({ grid, detail }: FleetLayout, px: number, py: number): Fl
   return { group: cell.group, slotIndex };
 }
 
-/** What is told and selected by a place of the picture. */
+/** Returns a hit target that describes and selects the group or segment at the cursor. */
 function cursorHitTarget(
   layout: FleetLayout,
   cursor: FleetCursor,
@@ -101,13 +116,13 @@ function cursorHitTarget(
   };
 }
 
-/** The group and place that a spot of the fleet is for, by its id. */
+/** Parses the ID of a fleet hit target into its group and slot. */
 export function parseFleetCursor(id: string): FleetCursor {
   const [group = '', place = ''] = id.split('/');
   return { group: Number(group), slotIndex: place === '' ? null : Number(place) };
 }
 
-/** What the run knows by that name; null for what is laid out by rule. */
+/** Returns the simulated segment or group at the cursor, or null if the group is extrapolated. */
 export function entityAtCursor(
   fleet: StorageFleet,
   { group, slotIndex }: FleetCursor,

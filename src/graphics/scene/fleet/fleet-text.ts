@@ -10,7 +10,7 @@ import {
 
 import { describePageOwners } from './page-owner-text.ts';
 
-/** Whether writes go on, in words, in the order of `HEALTH_LEVELS`. */
+/** The effect of each health level on reads and writes, in the order of `HEALTH_LEVELS`. */
 const HEALTH_LABELS = [
   'the read quorum is lost',
   'writes are blocked',
@@ -19,7 +19,7 @@ const HEALTH_LABELS = [
   'writes continue',
 ] as const;
 
-/** One group in a sentence: how it fares, whose its pages are, and how far it has come. */
+/** Describes a protection group: its health, the owners of its pages, and its PGCL and epoch. */
 export function describeGroup(fleet: StorageFleet, group: number): string {
   const pages = fleet.pages(group);
   const parts = [
@@ -30,7 +30,7 @@ export function describeGroup(fleet: StorageFleet, group: number): string {
   return `PG ${group}: ${parts.join(' ')}`;
 }
 
-/** How many copies of a group answer and what follows from it. */
+/** Describes how many of a group's segments are available, and what that means for writes. */
 function describeGroupHealth(fleet: StorageFleet, group: number): string {
   const available = fleet.healthyCounts[group] ?? 0;
   const health = HEALTH_LABELS[fleet.health[group] ?? 0];
@@ -50,12 +50,12 @@ function countMembers(fleet: StorageFleet, group: number): number {
     .length;
 }
 
-/** One copy of a group in a sentence. */
+/** Describes a segment's state, followed by its group's health and progress. */
 export function describeSegment(fleet: StorageFleet, group: number, segment: FleetSegment): string {
   return `PG ${group}, segment ${segment.slot} on ${segment.host.id}: ${describeSegmentState(fleet, group, segment)}. ${describeGroupHealth(fleet, group)} ${describeGroupProgress(fleet, group)}`;
 }
 
-/** The state of a copy, and who is on the way to take its place. */
+/** Describes a segment's state and the progress of its replacement, if it has one. */
 export function describeSegmentState(
   fleet: StorageFleet,
   group: number,
@@ -72,13 +72,15 @@ export function describeSegmentState(
 interface LossImpact {
   readonly segments: number;
   readonly minCopies: number;
-  /** How many groups have how many copies left. */
+  /** The number of groups, indexed by how many segments they have left. */
   readonly histogram: readonly number[];
-  /** Why none of them answers already; null while one does. */
+  /**
+   * The reason that the nodes are already unavailable, or null if any of them is still available.
+   */
   readonly downReason: string | null;
 }
 
-/** What the loss of a node, or of several, would leave. */
+/** Describes the effect on the protection groups of losing one or more storage nodes. */
 export function describeNodeLoss(
   name: string,
   { segments, minCopies, histogram, downReason }: LossImpact,
@@ -97,7 +99,10 @@ export function describeNodeLoss(
 const FULL_HEALTH = HEALTH_LABELS.length - 1;
 const descriptionCache = new WeakMap<StorageFleet, string>();
 
-/** What the fleet says first: what is away, and how far harm or healing has come. */
+/**
+ * Returns the fleet's headline: which nodes are unavailable, and how many groups are blocked, being
+ * repaired or degraded.
+ */
 export function describeFleet(fleet: StorageFleet): string {
   const text =
     descriptionCache.get(fleet) ??
@@ -121,7 +126,7 @@ function describeUnavailableNodes({ hosts, extrapolated }: StorageFleet): string
   if (names.length === 0) return '';
 
   const starting = unavailable.filter((host) => host.isRestarting);
-  // Nodes that the run does not have go with their zone.
+  // Extrapolated nodes are not simulated, so they count as restarting if their AZ is restarting.
   const isStarting = unavailable.every(
     (host) =>
       starting.includes(host) ||

@@ -2,26 +2,29 @@ import type { Rect } from '../drawing/display-list.ts';
 
 export const SQRT_3 = Math.sqrt(3);
 
-/** A honeycomb: hexagons standing on a point, in rows, every other one half a cell further. */
+/** A grid of pointy-top hexagons in which every other row is offset by half a cell. */
 export interface HexGrid {
   readonly count: number;
   readonly columns: number;
   readonly rows: number;
-  /** From the middle of a cell to its corner. */
+  /** The distance from a cell's center to a corner. */
   readonly r: number;
-  /** Middle of the first cell. */
+  /** `x` and `y` give the center of the first cell. */
   readonly x: number;
   readonly y: number;
-  /** Which cell each group has, and each cell's group or -1; without it they are numbered row by row. */
+  /**
+   * Maps groups to cells and cells to groups (-1 for an empty cell). If omitted, groups fill the
+   * cells row by row.
+   */
   readonly placement?: {
     readonly cellOfGroup: Int32Array;
     readonly groupOfCell: Int32Array;
-    /** The hexagon in the middle that has none, before any camera. */
+    /** The empty hexagonal area at the center of the grid, before the camera transform. */
     readonly centerHole: { readonly x: number; readonly y: number; readonly r: number };
   };
 }
 
-/** The group in a row and column; -1 for none. */
+/** Returns the group at a row and column, or -1 if there is none. */
 export function groupAtCell(
   { columns, count, placement }: HexGrid,
   row: number,
@@ -36,7 +39,10 @@ const gridWidth = (columns: number, rows: number): number =>
   SQRT_3 * (columns + (rows > 1 ? 0.5 : 0));
 const gridHeight = (rows: number): number => 1.5 * rows + 0.5;
 
-/** The honeycomb of so many cells, as large as the room allows and in its middle. */
+/**
+ * Returns the grid of `count` cells with the largest radius that fits `bounds`, up to `maxR`. The
+ * grid is centered in `bounds`.
+ */
 export function fitHexGrid(count: number, bounds: Rect, maxR: number): HexGrid {
   let best = { columns: 1, rows: count, r: 0 };
   for (let columns = 1; columns <= count; columns++) {
@@ -55,7 +61,7 @@ export function fitHexGrid(count: number, bounds: Rect, maxR: number): HexGrid {
   };
 }
 
-/** The same honeycomb seen through a camera. */
+/** Returns the grid scaled and translated by the camera. */
 export const applyCamera = (
   grid: HexGrid,
   { k, x, y }: { readonly k: number; readonly x: number; readonly y: number },
@@ -77,7 +83,7 @@ export function cellOfGroup(grid: HexGrid, group: number): HexCell {
   return { group, x: cellX(grid, row, cell % grid.columns), y: cellY(grid, row) };
 }
 
-/** Rows and columns of which something lies in a window; the ends are excluded. */
+/** A range of rows and columns. `toRow` and `toColumn` are exclusive. */
 export interface CellRange {
   readonly fromRow: number;
   readonly toRow: number;
@@ -96,7 +102,7 @@ export function visibleCellRange(grid: HexGrid, w: number, h: number): CellRange
   };
 }
 
-/** Cells that are at least partly in a window. */
+/** Returns the cells that are at least partly inside a `w` × `h` viewport. */
 export function visibleCells(grid: HexGrid, w: number, h: number): readonly HexCell[] {
   const { fromRow, toRow, fromColumn, toColumn } = visibleCellRange(grid, w, h);
   const cells: HexCell[] = [];
@@ -108,7 +114,7 @@ export function visibleCells(grid: HexGrid, w: number, h: number): readonly HexC
   return cells;
 }
 
-/** The cell at a place; null between or beside them. */
+/** Returns the cell at a point, or null if there is none. */
 export function cellAtPoint(grid: HexGrid, px: number, py: number): HexCell | null {
   const near = Math.round((py - grid.y) / (1.5 * grid.r));
   let best: HexCell | null = null;

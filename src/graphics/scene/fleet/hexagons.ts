@@ -20,14 +20,17 @@ import {
 } from './shapes.ts';
 import { chooseStripeSize, drawPageStripes } from './stripes.ts';
 
-/** From here on a hexagon has room for its number under the count. */
+/** The minimum radius at which the group number fits under the segment count. */
 const GROUP_NUMBER_MIN_RADIUS = 26;
-/** From here on a whole group's count is worth its room. */
+/** The minimum radius at which fully healthy groups also show their segment count. */
 const ALL_COUNTS_MIN_RADIUS = 20;
-/** From here on points and epoch have room in the middle. */
+/** The minimum radius at which the PGCL and epoch fit in the center. */
 const DETAILS_MIN_RADIUS = 92;
 
-/** Groups one by one: with counts, or with members and figures as well. */
+/**
+ * Draws each visible group as its own hexagon, either compact (with a segment count) or detailed
+ * (with host names too).
+ */
 export function drawGroupHexagons(pen: Pen, layout: FleetLayout): void {
   const { grid, size, detail } = layout;
   for (const cell of visibleCells(grid, size.widthPx, size.heightPx))
@@ -38,7 +41,10 @@ export function drawGroupHexagons(pen: Pen, layout: FleetLayout): void {
     );
 }
 
-/** Sectors that answer are one path, those that do not are another, hatched. */
+/**
+ * Draws a group as a compact hexagon, with one filled path for the reachable segments and one
+ * dashed path for the others.
+ */
 function drawCompactGroup(pen: Pen, layout: FleetLayout, cell: HexCell): void {
   const { fleet, grid, healthColors } = layout;
   const health = fleet.health[cell.group] ?? 0;
@@ -62,7 +68,7 @@ function drawCompactGroup(pen: Pen, layout: FleetLayout, cell: HexCell): void {
     });
 }
 
-/** Copies that catch up, or are being filled. */
+/** Highlights the segments that are catching up or being hydrated. */
 function drawRepairingSectors(
   pen: Pen,
   { fleet, grid }: FleetLayout,
@@ -94,7 +100,10 @@ function drawCount(
   });
 }
 
-/** Closed while writes go on; broken into the sides of those who answer while they wait. */
+/**
+ * Draws a closed outline if the group can accept writes. Otherwise, draws only the sides of the
+ * reachable segments.
+ */
 function drawOutline(pen: Pen, layout: FleetLayout, { group, x, y }: HexCell, mask: number): void {
   const { fleet, grid, healthColors } = layout;
   const transform = [x, y, grid.r / UNIT_RADIUS] as const;
@@ -152,13 +161,16 @@ function drawMember(pen: Pen, layout: FleetLayout, cell: HexCell, segment: Fleet
   drawHostLabel(pen, layout, cell, segment, percent);
 }
 
-/** What stands under a host's name in its sector; empty for a copy at rest. */
+/** Returns the status text under a sector's host name, or an empty string for a healthy segment. */
 function badgeText({ name, icon, label }: SlotStatus, percent: number | null): string {
   if (icon === null) return '';
   return name === 'filling' && percent !== null ? `${percent}%` : label;
 }
 
-/** The host of a sector, and under it what the copy is doing when that is not nothing. */
+/**
+ * Labels a sector with its host's name and, if there is space, the status of a segment that is not
+ * healthy.
+ */
 function drawHostLabel(
   pen: Pen,
   { grid, healthColors, fleet }: FleetLayout,
@@ -193,10 +205,13 @@ function drawHostLabel(
   if (badge) pen.text(`badge ${slot}`, badge, x, y + 13, { face: 'micro', ...style });
 }
 
-/** Width of the narrowest sectors, those at the sides, in radii: longer names are left out everywhere. */
+/**
+ * The width of the narrowest sectors (left and right) as a fraction of the radius. A wider name is
+ * omitted from any sector.
+ */
 const MIN_SECTOR_WIDTH_RATIO = 0.38;
 
-/** Letters do not stand on strokes. */
+/** Draws a solid background behind a label, so that hatching does not obscure it. */
 function drawLabelBackdrop(pen: Pen, slot: string, x: number, y: number, badge: string): void {
   const w = badge ? Math.max(46, pen.measure(badge, canvasFonts.micro.font) + 6) : 26;
   const box = { x: x - w / 2, y: y - 13, w, h: badge ? 31 : 18 };
@@ -208,16 +223,22 @@ const scaledSectorCenter = (slot: string, shape: HexagonShape, scale: number) =>
   return { x: x * scale, y: y * scale };
 };
 
-/** How much of the copy that is to take a place over has arrived. */
+/**
+ * Returns the percentage that the slot's replacement segment has copied, or null if there is no
+ * replacement.
+ */
 function repairPercent({ fleet }: FleetLayout, group: number, slot: string): number | null {
   const place = fleet.groupView(group)?.places.find((each) => each.slot === slot);
   return place?.replacement?.percent ?? null;
 }
 
-/** What is on its way to a copy. */
+/** Returns the fill color of a segment that is catching up or being hydrated. */
 const repairFill = ({ page, stage }: SceneColors): string => mixColors(page, stage, 0.6);
 
-/** Each state differs by fill and by the dashes of its outline; `health` is that of its group. */
+/**
+ * Returns a sector's style. Statuses differ in both fill and dash pattern. `health` is the health
+ * level of the segment's group.
+ */
 export function sectorStyle(
   colors: SceneColors,
   tones: HealthColors,
@@ -250,14 +271,17 @@ export function sectorStyle(
   }
 }
 
-/** What stands where in a middle; the lower, the further from the top. */
+/**
+ * The fonts and positions of the labels in a hexagon's center. Y values are offsets from the
+ * center, positive downward.
+ */
 interface CenterLayout {
   readonly numberY: number;
   readonly numberFace: 'name' | 'micro';
   readonly countY: number;
   readonly countFace: 'countLarge' | 'count' | 'countSmall';
   readonly stripesY: number;
-  /** Whether it has room for how far the group has come. */
+  /** True if there is space for the group's PGCL and epoch. */
   readonly showsDetails: boolean;
 }
 
@@ -277,14 +301,14 @@ const LARGE_CENTER: CenterLayout = {
   stripesY: 0,
   showsDetails: true,
 };
-/** Stripes stand between the two. */
+/** The page stripes go between the group number and the segment count. */
 const LARGE_STRIPED_CENTER: CenterLayout = {
   ...LARGE_CENTER,
   numberY: -28,
   countFace: 'count',
   stripesY: -23,
 };
-/** Stripes stand above both. */
+/** The page stripes go above the segment count and the group number. */
 const SMALL_STRIPED_CENTER: CenterLayout = {
   ...SMALL_CENTER,
   numberY: 17,
@@ -297,7 +321,10 @@ function chooseCenterLayout(r: number, stripes: ReturnType<typeof chooseStripeSi
   return r < DETAILS_MIN_RADIUS ? SMALL_CENTER : LARGE_CENTER;
 }
 
-/** Copies that answer, the group's number, and with enough room how far it is durable. */
+/**
+ * Draws a hexagon's center: the number of available segments, the group number and, if they fit,
+ * the page stripes, PGCL and epoch.
+ */
 function drawCenter(pen: Pen, layout: FleetLayout, cell: HexCell): void {
   const { fleet, grid, healthColors } = layout;
   const { group: at, x } = cell;
@@ -306,7 +333,8 @@ function drawCenter(pen: Pen, layout: FleetLayout, cell: HexCell): void {
   const stripes = pages && chooseStripeSize(grid.r, pages.size);
   const center = chooseCenterLayout(grid.r, stripes);
   const { numberY, numberFace, countY, countFace, showsDetails } = center;
-  // Without figures below, number and count stand in the very middle.
+  // An extrapolated group has no PGCL or epoch to show, so move the number and count down to center
+  // them.
   const y = cell.y + (showsDetails && group === null ? 12 : 0);
   const fill = healthColors.text[fleet.health[at] ?? 0] ?? '';
   const centered = { align: 'center' } as const;

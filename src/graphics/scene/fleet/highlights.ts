@@ -9,7 +9,7 @@ import {
   UNIT_RADIUS,
 } from './shapes.ts';
 
-/** What is pointed at, selected and read, above all hexagons. */
+/** Draws the hover, selection and cursor outlines on top of the hexagons. */
 export function drawFleetHighlights(pen: Pen, layout: FleetLayout): void {
   drawBlastRadius(pen, layout);
   const { selected, cursor } = layout.options;
@@ -20,7 +20,7 @@ export function drawFleetHighlights(pen: Pen, layout: FleetLayout): void {
   if (cursor) drawFocusOutline(pen, layout, 'cursor', cursor);
 }
 
-/** The place of the run's own segment of this name. */
+/** Returns the group and slot of a simulated segment, or null if no segment has that ID. */
 function cursorOfSegment({ fleet }: FleetLayout, id: string): FleetCursor | null {
   const group = Number(id.slice(0, id.indexOf('/')));
   const slotIndex = fleet
@@ -29,7 +29,10 @@ function cursorOfSegment({ fleet }: FleetLayout, id: string): FleetCursor | null
   return slotIndex === undefined || slotIndex < 0 ? null : { group, slotIndex };
 }
 
-/** Every sector that the nodes pointed at carry; where sectors are too small, their groups. */
+/**
+ * Outlines every segment on the highlighted storage nodes. If the sectors are too small to see,
+ * outlines their groups instead.
+ */
 function drawBlastRadius(pen: Pen, layout: FleetLayout): void {
   const { options, detail } = layout;
   if (options.hosts.size === 0) return;
@@ -53,7 +56,7 @@ const SHAPE_BY_DETAIL = {
 } as const;
 const STROKE_WIDTH_BY_DETAIL = { names: 3, count: 2, texture: 1.25 } as const;
 
-/** Places that the nodes pointed at hold, as bits, by group. */
+/** Returns, for each group, a bitmask of the slots that the highlighted storage nodes hold. */
 function hostedSlotMasks({ fleet, options }: FleetLayout): ReadonlyMap<number, number> {
   const isHighlighted = Uint8Array.from(fleet.hosts, ({ id }) => (options.hosts.has(id) ? 1 : 0));
   const masks = new Map<number, number>();

@@ -7,16 +7,15 @@ import { type SceneColors, sceneColors } from '../theme/scene-colors.ts';
 import { applyCamera, fitHexGrid, type HexGrid } from './hex-grid.ts';
 import { fitHexGridAroundHole } from './radial-grid.ts';
 
-/** A group, and one of its places when that is meant. */
+/** A protection group and, unless `slotIndex` is null, one of its slots. */
 export interface FleetCursor {
   readonly group: number;
   readonly slotIndex: number | null;
 }
 
-/** How the fleet is looked at. */
 export interface FleetDisplayOptions {
   readonly theme: Theme;
-  /** `grid`: hexagons. `matrix`: storage nodes down, groups across. */
+  /** `comb` is a grid of hexagons. `matrix` has a row per storage node and a column per group. */
   readonly form: 'comb' | 'matrix';
   readonly camera: { readonly k: number; readonly x: number; readonly y: number };
   readonly cursor: FleetCursor | null;
@@ -25,25 +24,28 @@ export interface FleetDisplayOptions {
   readonly selected: { readonly kind: string; readonly id: string } | null;
 }
 
-/** How much a hexagon tells, by the room that it has. */
+/** The level of detail of a hexagon, which depends on its radius. */
 type CellDetail = 'texture' | 'count' | 'names';
 
 const COUNT_MIN_RADIUS = 15;
 const NAMES_MIN_RADIUS = 48;
-/** Larger is not clearer. */
+/** Larger hexagons would not be any easier to read. */
 const MAX_CELL_RADIUS = 190;
 const MARGIN_PX = 16;
 
 const detailForRadius = (r: number): CellDetail =>
   r < COUNT_MIN_RADIUS ? 'texture' : r < NAMES_MIN_RADIUS ? 'count' : 'names';
 
-/** More groups than anybody counts stand around their sum. */
+/** With more groups than this, the grid is arranged around a large summary hexagon. */
 const SUMMARY_THRESHOLD = 256;
 
-/** The honeycomb asked for last: seating thousands takes longer than a frame. */
+/**
+ * The most recently computed grid. Cached because placing thousands of groups takes longer than a
+ * frame.
+ */
 let cachedGrid: { readonly key: string; readonly grid: HexGrid } | null = null;
 
-/** The honeycomb of a fleet in a room, before any camera. */
+/** Returns the hex grid that fits the fleet into the picture, before the camera transform. */
 export function fleetHexGrid(groupCount: number, { widthPx, heightPx }: PictureSize): HexGrid {
   const key = `${groupCount} ${widthPx} ${heightPx}`;
   const bounds = rect(
@@ -63,7 +65,9 @@ export function fleetHexGrid(groupCount: number, { widthPx, heightPx }: PictureS
   return cachedGrid.grid;
 }
 
-/** How close a camera has to come for members to be named, at most. */
+/**
+ * Returns the maximum zoom factor, which is large enough for the hexagons to show their host names.
+ */
 export const maxFleetZoom = (groupCount: number, size: PictureSize): number =>
   Math.max(2, 110 / Math.max(1, fleetHexGrid(groupCount, size).r));
 
@@ -95,11 +99,14 @@ export function layoutFleet(
   };
 }
 
-/** Fills of sectors that answer, by the health of their group: pale at rest, ink where it lacks a copy, red where it waits. */
+/**
+ * A group's colors by health level: pale if it is healthy, the text color if it lacks a segment,
+ * and red if its writes are blocked.
+ */
 export interface HealthColors {
-  /** In the order of `HEALTH_LEVELS`, the worst first. */
+  /** The fill of reachable sectors. Each array is in the order of `HEALTH_LEVELS`, worst first. */
   readonly fill: readonly string[];
-  /** The same with names upon them. */
+  /** The fill of sectors that are labeled with host names. */
   readonly labeledFill: readonly string[];
   readonly outline: readonly string[];
   readonly text: readonly string[];

@@ -11,12 +11,11 @@ import { healthColorsOf } from './layout.ts';
 import { CLOSED_OUTLINE_PATH, DETAILED_HEXAGON, partialOutlinePath } from './shapes.ts';
 import { drawStripeSample } from './stripes.ts';
 
-/** One sector, large enough to tell its fill and its outline. */
+/** Large enough that a single sector's fill and outline are recognizable. */
 const SECTOR_SCALE = 0.24;
-/** The sector at the side: as wide as it is high. */
+/** The left sector, which is about as wide as it is high. */
 const SAMPLE_SLOT = 'b';
 const HEALTHY = 4;
-/** A group's outline. */
 const OUTLINE_SCALE = 0.1;
 
 const sectorSymbol =
@@ -44,7 +43,6 @@ const sectorSymbol =
       );
   };
 
-/** What the marks of the fleet mean. */
 export const FLEET_LEGEND: readonly LegendEntry[] = [
   {
     name: 'Up to date',

@@ -24,7 +24,10 @@ function layoutMatrix({ fleet, size }: FleetLayout): MatrixGrid {
   };
 }
 
-/** Storage nodes down, groups across: which node carries which place of which group. */
+/**
+ * Draws a matrix with a row per storage node and a column per group, showing which node holds each
+ * segment.
+ */
 export function drawPlacementMatrix(pen: Pen, layout: FleetLayout): void {
   const { fleet, colors } = layout;
   const grid = layoutMatrix(layout);
@@ -49,7 +52,10 @@ export function drawPlacementMatrix(pen: Pen, layout: FleetLayout): void {
   drawMatrixCursor(pen, layout, grid);
 }
 
-/** Every group's number where there is room, else every fourth's or eighth's. */
+/**
+ * Labels the columns with group numbers. If the columns are narrow, labels only every fourth or
+ * eighth.
+ */
 function drawColumnHeaders(
   pen: Pen,
   { fleet, colors }: FleetLayout,
@@ -132,7 +138,10 @@ function drawMatrixCursor(
   pen.rect('cursor', 'frame', box, 3, { stroke: colors.focus, width: 2 });
 }
 
-/** Which place of which group a point of the matrix is; the group alone where its node has none. */
+/**
+ * Returns the group and slot at a point of the matrix. The slot is null if that row's node holds no
+ * segment of the group.
+ */
 export function matrixCursorAt(layout: FleetLayout, px: number, py: number): FleetCursor | null {
   const { fleet } = layout;
   const { columnPx, rowPx, left, top } = layoutMatrix(layout);

@@ -6,7 +6,10 @@ const formatDatabasePageCounts = ({ databases }: GroupPages): string =>
     .map(({ database, count, index }) => `${count} ${database}${sharedStripeNote(index)}`)
     .join(', ') || '0 user';
 
-/** Which stripes are a database's, where another one has the same. */
+/**
+ * Returns a note for a database whose stripe pattern repeats that of an earlier database, or else
+ * an empty string.
+ */
 const sharedStripeNote = (databaseIndex: number): string =>
   databaseIndex < STRIPE_PATTERN_COUNT
     ? ''
@@ -15,10 +18,10 @@ const sharedStripeNote = (databaseIndex: number): string =>
 const countSystemPages = ({ undo, catalogue: catalog, map }: GroupPages): number =>
   undo.length + catalog.length + map.length;
 
-/** How many pages of a group belong to whom: "5 shop, 2 crm, 5 system, 4 free". */
+/** Formats a group's page counts by owner: "5 shop, 2 crm, 5 system, 4 free". */
 export const formatPageCounts = (pages: GroupPages): string =>
   `${formatDatabasePageCounts(pages)}, ${countSystemPages(pages)} system, ${pages.free.length} free`;
 
-/** The same as a sentence, without what is free, and with what storage makes of it. */
+/** Describes a group's page counts by owner in a sentence, leaving out free pages. */
 export const describePageOwners = (pages: GroupPages): string =>
   `Pages: ${formatDatabasePageCounts(pages)}, ${countSystemPages(pages)} system (storage treats them all alike).`;

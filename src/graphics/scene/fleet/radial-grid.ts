@@ -2,14 +2,20 @@ import { range, sort } from 'd3-array';
 import type { Rect } from '../drawing/display-list.ts';
 import { cellX, cellY, fitHexGrid, type HexGrid, SQRT_3 } from './hex-grid.ts';
 
-/** The corner of the hexagon that stands on a point and goes through a place. */
+/**
+ * Returns the radius of the pointy-top hexagon that is centered on the origin and passes through
+ * (`dx`, `dy`).
+ */
 const hexDistance = (dx: number, dy: number): number =>
   Math.max((2 * Math.abs(dx)) / SQRT_3, Math.abs(dy) + Math.abs(dx) / SQRT_3);
 
-/** How much of the room's shorter side the free hexagon in the middle takes. */
+/** The radius of the central hole, as a fraction of the shorter side of the bounds. */
 const HOLE_RATIO = 0.27;
 
-/** A honeycomb around a free hexagon, numbered from the middle outwards. */
+/**
+ * Returns a hex grid with a hexagonal hole at its center. Groups are placed from the center
+ * outward.
+ */
 export function fitHexGridAroundHole(count: number, bounds: Rect): HexGrid {
   const centerHole = {
     x: bounds.x + bounds.w / 2,

@@ -5,26 +5,41 @@ import type { SceneColors } from '../theme/scene-colors.ts';
 
 type PageList = DatabasePages['tables'][number]['pages'];
 
-/** From here on a hexagon has room for a stripe a page between its number and its count. */
+/**
+ * The minimum radius at which one stripe per page fits between the group number and the segment
+ * count.
+ */
 const LARGE_MIN_RADIUS = 104;
-/** From here on there is room above the count, if there are not too many pages. */
+/**
+ * The minimum radius at which the stripes fit above the segment count, provided that there are not
+ * too many pages.
+ */
 const SMALL_MIN_RADIUS = 64;
 /** Narrower stripes would run together. */
 const MIN_STEP_PX = 2;
 const STRIPE_HEIGHT_PX = 7;
-/** Width of all stripes, in radii: what is between the sectors at their height. */
+/**
+ * The width of the row of stripes as a fraction of the radius. This is the space between the
+ * sectors at that height.
+ */
 const WIDTH_RATIOS = { large: 0.68, small: 0.6 } as const;
 
-/** How the stripes of so many pages find room in a hexagon; null where they find none. */
+/**
+ * Returns the stripe size for a hexagon of radius `r` with this many pages, or null if the stripes
+ * do not fit.
+ */
 export function chooseStripeSize(r: number, pages: number): keyof typeof WIDTH_RATIOS | null {
   if (r >= LARGE_MIN_RADIUS) return 'large';
   return r >= SMALL_MIN_RADIUS && (WIDTH_RATIOS.small * r) / pages >= MIN_STEP_PX ? 'small' : null;
 }
 
-/** Part of a stripe's height: from the top, in shares of it. */
+/** A vertical part of a stripe, as fractions of its height measured from the top. */
 type StripeSpan = readonly [from: number, to: number];
 
-/** Each database by the shape of its stripes, in the order in which databases came; the fifth is as the first. */
+/**
+ * The stripe shape of each database, in order of creation. The fifth database reuses the first
+ * shape.
+ */
 const STRIPE_PATTERNS: readonly (readonly StripeSpan[])[] = [
   [[0, 1]],
   [[0.5, 1]],
@@ -34,19 +49,22 @@ const STRIPE_PATTERNS: readonly (readonly StripeSpan[])[] = [
     [0.75, 1],
   ],
 ];
-/** So many databases are told apart by shape; after that the shapes come again. */
+/** The number of databases that get distinct stripe shapes before the shapes repeat. */
 export const STRIPE_PATTERN_COUNT = STRIPE_PATTERNS.length;
 const SYSTEM_PATTERN: readonly StripeSpan[] = [[0.38, 0.62]];
 
-/** Where stripes stand. */
+/** The position of a row of stripes. */
 interface StripeRow {
   readonly x: number;
   readonly y: number;
-  /** From one stripe to the next. */
+  /** The horizontal distance from one stripe to the next. */
   readonly step: number;
 }
 
-/** A stripe for each page of a group, in their order: whose it is by its shape, a gap where it is free. */
+/**
+ * Draws one stripe per page of a group, in page order. The shape identifies the page's owner, and a
+ * free page leaves a gap.
+ */
 export function drawPageStripes(
   pen: Pen,
   pages: GroupPages,
@@ -78,7 +96,10 @@ interface StripeStyle {
   readonly fill: string;
 }
 
-/** Shape first, tone second. */
+/**
+ * Returns a database's stripe style. Databases are distinguished mainly by shape, with color as a
+ * second cue.
+ */
 const databaseStripeStyle = (databaseIndex: number, colors: SceneColors): StripeStyle => ({
   pieces: STRIPE_PATTERNS[databaseIndex % STRIPE_PATTERNS.length] ?? [],
   fill:
@@ -104,7 +125,7 @@ function drawStripeSet(
   if (d.length > 0) pen.path(name, 'state', d.join(''), [x, y, 1], { fill });
 }
 
-/** A few stripes of one database, by its number. */
+/** Draws three sample stripes of a database, or of the system pages, for the legend. */
 export function drawStripeSample(
   pen: Pen,
   databaseIndex: number | 'system',

@@ -7,7 +7,10 @@ import { createCanvasFont } from '../theme/fonts.ts';
 import type { FleetLayout } from './layout.ts';
 import { CLOSED_OUTLINE_PATH, DETAILED_HEXAGON, UNIT_RADIUS } from './shapes.ts';
 
-/** For each of the six places: how many groups have one, in how many it answers, and in how many it heals. */
+/**
+ * For each of the six slots, counts the groups that have a segment there, and how many of those
+ * segments are reachable or being repaired.
+ */
 function countBySlot({ groupCount, statusCodes, reachableMasks, repairingMasks }: StorageFleet) {
   return [0, 1, 2, 3, 4, 5].map((k) => {
     const counts = { total: 0, reachable: 0, repairing: 0 };
@@ -20,10 +23,13 @@ function countBySlot({ groupCount, statusCodes, reachableMasks, repairingMasks }
   });
 }
 
-/** A camera draws the same fleet many times. */
+/** Cached because panning and zooming redraw the same fleet many times. */
 const slotCountCache = new WeakMap<StorageFleet, ReturnType<typeof countBySlot>>();
 
-/** All groups as one large hexagon: a sector is full where it answers everywhere, and dead where it does nowhere. */
+/**
+ * Draws one large hexagon that summarizes all groups. A sector is solid if its slot is reachable in
+ * every group, paler if only in some, and hatched if in none.
+ */
 export function drawFleetSummary(pen: Pen, { fleet, grid, options }: FleetLayout): void {
   if (!grid.placement) return;
   const { colors } = pen;

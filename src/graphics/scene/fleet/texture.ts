@@ -16,8 +16,9 @@ import type { FleetLayout } from './layout.ts';
 import { sectorsPath, TINY_HEXAGON, UNIT_RADIUS } from './shapes.ts';
 
 /**
- * Thousands of groups in few strokes: what most of them look like is one woven area, a bar for each row under
- * a net of seams; only those that differ are drawn one by one.
+ * Draws thousands of groups with few display items. Groups with the most common appearance are
+ * drawn as one bar per row, overlaid with a repeating pattern of cell borders. Only the groups that
+ * differ are drawn individually.
  */
 export function drawFleetTexture(pen: Pen, layout: FleetLayout): void {
   const { grid, size } = layout;
@@ -40,7 +41,10 @@ export function drawFleetTexture(pen: Pen, layout: FleetLayout): void {
   drawBlockedRings(pen, layout, [...rows.values()].flat());
 }
 
-/** A cell of few pixels whose writes wait is easily passed over: each has a ring, as long as they are few. */
+/**
+ * Draws a ring around each group whose writes are blocked, because a tiny cell is easy to miss.
+ * Draws none if there are more than `MAX_RINGS`.
+ */
 function drawBlockedRings(
   pen: Pen,
   { fleet, grid: { r } }: FleetLayout,
@@ -57,17 +61,23 @@ function drawBlockedRings(
 
 const MAX_RINGS = 200;
 
-/** What a group looks like, as one number: its places that answer, and its tone. */
+/**
+ * Packs a group's appearance into one number: the mask of reachable slots, with the color index in
+ * the low three bits.
+ */
 const appearanceKey = ({ fleet }: FleetLayout, group: number): number =>
   (fleet.reachableMasks[group] ?? 0) * 8 +
   (fleet.repairingMasks[group] && fleet.writesOk[group]
     ? REPAIRING_COLOR_INDEX
     : (fleet.health[group] ?? 0));
 
-/** The tone after those of health. */
+/** The color index that follows the five health levels. */
 const REPAIRING_COLOR_INDEX = 5;
 
-/** Groups that have the usual sectors differ in tone alone, which their bar shows. */
+/**
+ * True if two appearances have the same reachable slots. They then differ only in color, which the
+ * row bars show.
+ */
 const hasSameSectors = (appearance: number, common: number): boolean =>
   appearance >> 3 === common >> 3;
 
@@ -83,7 +93,7 @@ function maxCommonAppearance(layout: FleetLayout): number {
   return maxIndex(counts);
 }
 
-/** A bar for each stretch of a row whose groups have one tone. */
+/** Draws one bar for each run of adjacent groups in a row that have the same color. */
 function drawRowBars(pen: Pen, layout: FleetLayout, span: CellRange, common: number): void {
   const { grid } = layout;
   const half = (SQRT_3 * grid.r) / 2;
@@ -100,13 +110,16 @@ function drawRowBars(pen: Pen, layout: FleetLayout, span: CellRange, common: num
       if (appearance < 0) continue;
       while (appearanceAt(row, column) === appearance) column++;
       const [x, y] = [cellX(grid, row, first) - half, cellY(grid, row) - pitch / 2];
-      // The overlap hides the hairline that two edges at broken pixels leave.
+      // Bars overlap by half a pixel to hide the hairline that antialiasing leaves between them.
       const bar = { x, y, w: 2 * half * (column - first), h: pitch + 0.5 };
       pen.rect(`row ${row} ${first}`, 'sector', bar, 0, { fill: barColor(layout, appearance) });
     }
 }
 
-/** What many have in common steps back: in full ink it would flicker, and hide those that differ. */
+/**
+ * Returns a muted color for a row bar. At full strength, a large area would flicker and hide the
+ * groups that differ.
+ */
 function barColor(layout: FleetLayout, appearance: number): string {
   const [color, { wire, stage }] = [appearanceColor(layout, appearance), layout.colors];
   return color === wire
@@ -114,7 +127,10 @@ function barColor(layout: FleetLayout, appearance: number): string {
     : mixColors(color, stage, appearance % 8 === REPAIRING_COLOR_INDEX ? 0.25 : 0.55);
 }
 
-/** The net that makes hexagons of bars, with the sectors of the usual look that are gone left empty. */
+/**
+ * Overlays the bars with a repeating pattern that cuts them into hexagons, and blanks the sectors
+ * that are down in the most common appearance.
+ */
 function drawCellBorders(pen: Pen, { grid, size }: FleetLayout, appearance: number): void {
   const { r } = grid;
   const w = SQRT_3 * r;
@@ -128,7 +144,8 @@ function drawCellBorders(pen: Pen, { grid, size }: FleetLayout, appearance: numb
     'sector',
     { x: 0, y: 0, w: size.widthPx, h: size.heightPx },
     {
-      // What is laid from the middle is nowhere far from its place.
+      // Anchor the pattern at the middle column, to limit how far the tiles can drift from their
+      // cells.
       at: { x: cellX(grid, 0, Math.floor(grid.columns / 2)) - w / 2, y: grid.y - r },
       tileW: w,
       tileH: 3 * r,
@@ -140,7 +157,10 @@ function drawCellBorders(pen: Pen, { grid, size }: FleetLayout, appearance: numb
   );
 }
 
-/** Sectors of the cells that a tile shows: one whole, and the quarters of four others. */
+/**
+ * Returns the path of the sectors in `mask` for the cells in one pattern tile: one whole cell and
+ * parts of four others.
+ */
 function downSectorsPath(mask: number, r: number, w: number): string {
   const centers = [
     [w / 2, r],
@@ -155,13 +175,16 @@ function downSectorsPath(mask: number, r: number, w: number): string {
     .flatMap(([x, y]) =>
       [0, 1, 2, 3, 4, 5]
         .filter((slot) => ((mask >> slot) & 1) === 1)
-        // Slots run counter-clockwise from the top.
+        // Slots run counterclockwise from the top.
         .map((slot) => sector(slot, { x, y })),
     )
     .join('');
 }
 
-/** Groups of one row that are alike and unlike most: the mark itself, with the sectors that are left. */
+/**
+ * Draws the groups in one row that share an uncommon appearance, as hexagons with only their
+ * reachable sectors.
+ */
 function drawOutlierCells(
   pen: Pen,
   layout: FleetLayout,
@@ -188,10 +211,10 @@ function drawOutlierCells(
 }
 
 const FULL_CELL_PATH = sectorsPath(63, { ...TINY_HEXAGON, r: 99 });
-/** A group of which nobody answers. */
+/** The diamond drawn for a group that has no reachable segment. */
 const ALL_DOWN_PATH = 'M-30 0L0 -30L30 0L0 30Z';
 
-/** Path data of absolute moves and lines, moved sideways. */
+/** Shifts path data horizontally. The path must consist of absolute move and line commands. */
 const translatePathX = (path: string, dx: number): string =>
   dx === 0
     ? path

@@ -4,11 +4,17 @@ import type { LandingMoment } from './landing-moment.ts';
 
 /** The acks that the hexagon shows. Captions and the screen-reader description use the same count. */
 export type AckTally = Omit<QuorumMeterView, 'lsn'> & {
-  /** The last write is durable, but no new one can be: `acked` is the number of nodes that are up. */
+  /**
+   * Set if the last write is durable but the write quorum has since been lost. `acked` then counts
+   * the nodes that are up.
+   */
   readonly countsNodes?: true;
 };
 
-/** The meter follows the last record sent, so it still shows the previous write until a new one leaves the writer. */
+/**
+ * True if the quorum meter still shows the previous write. The meter follows the last record sent,
+ * so it lags until the new write leaves the writer.
+ */
 const isMeterStale = (
   { lsn, durable }: QuorumMeterView,
   { write, stepping }: LandingMoment,
@@ -22,7 +28,8 @@ export function tallyAcks(moment: LandingMoment): AckTally {
   const { meter, healthy, writesOk } = group;
   if (!meter || page || isMeterStale(meter, moment))
     return { slots: [], acked: 0, needed, durable: false };
-  // An ack stays valid after its node fails, but the count must never exceed the nodes that are left.
+  // An ack stays valid after its node fails, but the displayed count must not exceed the number of
+  // healthy nodes.
   if (writesOk) return { ...meter, acked: Math.min(meter.acked, healthy) };
   if (meter.durable) return { ...meter, acked: healthy, durable: false, countsNodes: true };
   const slots = meter.slots.filter(({ host }) => {

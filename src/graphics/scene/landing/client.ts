@@ -7,7 +7,9 @@ import type { LandingLayout } from './layout.ts';
 const CHECK_PATH = 'M-3.6 0.2 -1 2.9 3.8 -2.3';
 const DOT_RADIUS_PX = 8;
 
-/** `UPDATE shop.orders SET …` by its first word and its table. */
+/**
+ * Shortens a statement to its verb and table: `UPDATE shop.orders SET …` becomes `UPDATE orders …`.
+ */
 function abbreviateStatement(statement: string): string {
   const [verb = ''] = statement.split(' ');
   const table = /(?:UPDATE|INTO|FROM)\s+(?:\w+\.)?(\w+)/i.exec(statement)?.[1] ?? '';
@@ -19,7 +21,10 @@ const commitLatencyUs = ({ sinceUs, stages }: WriteLifecycle): number =>
 
 const formatMs = (us: number): string => `${(us / 1_000).toFixed(2)} ms`;
 
-/** What the client knows of its write: that it was asked for, that it waits, that it is there for good. */
+/**
+ * Draws the write's status next to the client: the statement while it runs, "waiting" if it is
+ * stalled, and "committed" once it has finished.
+ */
 function drawWriteStatus(
   pen: Pen,
   write: WriteLifecycle,
@@ -39,7 +44,7 @@ function drawWriteStatus(
     pen.text('news', abbreviateStatement(write.text), x, y, { face: 'figure', fill: colors.muted });
 }
 
-/** The client, and below it the instance that it talks to. */
+/** Draws the client and, below it, the instance that it is connected to. */
 export function drawClient(pen: Pen, moment: LandingMoment, layout: LandingLayout): void {
   const { colors } = pen;
   const { client, writer, narrow, short } = layout;

@@ -2,7 +2,7 @@ import { findHostView, nodeStatus } from '../../../status/components/nodes.ts';
 import { tallyAcks } from './ack-tally.ts';
 import type { LandingMoment } from './landing-moment.ts';
 
-/** What the six plates show, for those who do not see them. */
+/** Describes the storage nodes and the current write or read for screen readers. */
 export function describeLandingScene(moment: LandingMoment, hosts: readonly string[]): string {
   const { view, page } = moment;
   const nodes = hosts.flatMap((id) => {

@@ -10,34 +10,42 @@ import type { LandingDisplayOptions, LandingMoment } from './landing-moment.ts';
 import type { LandingLayout } from './layout.ts';
 import { routeBetweenNodes } from './wires.ts';
 
-/** What is shown between the quorum and a copy; the way back is the same way. */
+/**
+ * The kinds of message that travel from the hexagon to a storage node. Replies use the same wire in
+ * reverse.
+ */
 const OUTBOUND_KINDS: readonly FlightView['kind'][] = ['redo', 'page-request', 'recovery'];
 const INBOUND_KINDS: readonly FlightView['kind'][] = ['ack', 'page', 'refusal', 'recovery-answer'];
 const PEER_KINDS: readonly FlightView['kind'][] = ['gossip', 'gossip-fill', 'hydration'];
 
-/** A trail shows where its message was in this share of a second of the screen. */
+/**
+ * A trail covers the distance that its message traveled in this many seconds of wall-clock time.
+ */
 const TRAIL_SECONDS = 0.26;
 const TRAIL_POINTS = 9;
-/** A wave lasts so much of a second of the screen. */
+/** The duration of the quorum ripple, in seconds of wall-clock time. */
 const RIPPLE_SECONDS = 1.1;
 const rippleScale = interpolateNumber(1, 4.4);
 const rippleAlpha = interpolateNumber(0.7, 0);
 const rippleWidth = interpolateNumber(3.5, 0.5);
 
-/** The ways there are, made once for a layout. */
+/** The routes that messages travel along, computed once per layout. */
 export interface LandingRoutes {
   readonly wires: readonly Route[];
-  /** From the client down to the writer. */
+  /** The route from the client down to the writer. */
   readonly client: Route;
 }
 
-/** A route, and whether it is gone from its end. */
+/** A route and the direction of travel along it. */
 export interface DirectedRoute {
   readonly route: Route;
   readonly isReversed: boolean;
 }
 
-/** By which way a message goes; null for those that this picture leaves out. */
+/**
+ * Returns the route that a message travels along, or null if the landing scene does not show the
+ * message.
+ */
 export function routeForFlight(
   { kind, fromHost, toHost }: FlightView,
   hosts: readonly string[],
@@ -92,7 +100,10 @@ export function flightPosition(
   return pointOnRoute(route, isReversed ? 1 - progress : progress);
 }
 
-/** A message on its way, where it is at this moment. */
+/**
+ * Draws an in-flight message and its trail at the displayed time. A lost message turns into a cross
+ * just before it disappears.
+ */
 export function drawFlight(
   pen: Pen,
   flight: FlightView,
@@ -110,7 +121,10 @@ export function drawFlight(
   });
 }
 
-/** A step shows only its own messages: no writes during a read, and no late acks for the previous write. */
+/**
+ * Returns the messages to draw. A page read hides all other messages, and stepping through a write
+ * hides the redo and acks of earlier writes.
+ */
 export function visibleFlights({
   view,
   page,
@@ -125,7 +139,6 @@ export function visibleFlights({
   );
 }
 
-/** All messages that this picture shows. */
 export function drawVisibleFlights(
   pen: Pen,
   moment: LandingMoment,
@@ -141,13 +154,16 @@ export function drawVisibleFlights(
   }
 }
 
-/** When the newest write became durable; null while it has not. */
+/** Returns when the latest write became durable, or null if there should be no ripple. */
 function durableAtUs({ write, page, group, stepping }: LandingMoment): Micros | null {
-  // A step pauses time, which would freeze the wave across the picture.
+  // Stepping pauses time, which would leave the ripple frozen on screen.
   return page || stepping || !group.writesOk ? null : (write?.stages[3]?.timeUs ?? null);
 }
 
-/** The fourth answer is told to the last row of the room: an outline that grows and fades. */
+/**
+ * Draws a hexagon that expands and fades when a write reaches its quorum, so that the moment is
+ * visible from the back of a lecture hall.
+ */
 export function drawQuorumRipple(
   pen: Pen,
   moment: LandingMoment,

@@ -17,16 +17,16 @@ import type { LandingLayout } from './layout.ts';
 interface InstanceCard {
   readonly id: string;
   readonly name: string;
-  /** Its state, its role or its VDL; may be empty. */
+  /** The secondary label: the instance's status, its role or the VDL. May be empty. */
   readonly detail: string;
   readonly isWriter: boolean;
   readonly isUnreachable: boolean;
   readonly bounds: Rect;
-  /** The width of its text and power icon. */
+  /** The combined width of the text and the power icon. */
   readonly contentPx: number;
 }
 
-/** A lower node has its name and detail on one line. */
+/** A shorter card shows its name and detail on one line. */
 const TWO_LINE_MIN_HEIGHT_PX = 42;
 const ICON_PX = 18;
 const DETAIL_FACE = createCanvasFont('ui', 12, 600);

@@ -4,26 +4,29 @@ import type { ClusterView, GroupView } from '../../../sim/aurora/view/view.ts';
 import type { Lsn, Micros } from '../drawing/view-types.ts';
 import type { Theme } from '../theme/palettes.ts';
 
-/** What the simple stage shows: one protection group, the newest write to it, and a page when one is asked for. */
+/**
+ * The state that the landing scene draws: one protection group, the latest write to it, and the
+ * page read if the user requested one.
+ */
 export interface LandingMoment {
   readonly view: ClusterView;
   readonly group: GroupView;
   readonly write: WriteLifecycle | null;
   readonly page: PageReadLifecycle | null;
-  /** How many copies have to answer for a change. */
+  /** The number of acks in a write quorum. */
   readonly needed: number;
-  /** The newest write stands still: too few copies are left to answer for it. */
+  /** True if the latest write is blocked because too few segments are left for a write quorum. */
   readonly isStalled: boolean;
-  /** The record that somebody wants to know more about. */
+  /** The LSN of the record that the user has selected, or null. */
   readonly selectedLsn: Lsn | null;
-  /** The user is stepping through the write, so the picture also shows its LSNs. */
+  /** True while the user is stepping through the write. The picture then also shows LSNs. */
   readonly stepping?: boolean;
 }
 
 export interface LandingDisplayOptions {
   readonly theme: Theme;
   readonly shownUs: Micros;
-  /** How much simulated time passes in a second of the screen. */
+  /** The playback rate, in simulated microseconds per second of wall-clock time. */
   readonly rateUs: Micros;
   readonly reducedMotion: boolean;
 }

@@ -21,7 +21,9 @@ import { drawPage } from './page.ts';
 const PHONE = [390, 844] as const;
 const SCREEN = [1280, 720] as const;
 
-/** A run as it stands after so many milliseconds, with acts done one after another from 3 ms on. */
+/**
+ * Returns the moment `ms` milliseconds into a run, with the acts applied in order starting at 3 ms.
+ */
 function momentAt(
   ms: number,
   acts: readonly Act[] = [],
@@ -58,7 +60,7 @@ function sceneOf(
 
 const writing = momentAt(3.5);
 
-/** Every way in which a copy can be away. */
+/** One act for each kind of storage node fault. */
 const NODE_FAULTS: readonly Act[] = [
   { op: 'lose', target: 'A1' },
   { op: 'patch', target: 'A2' },

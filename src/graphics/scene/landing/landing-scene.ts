@@ -1,3 +1,12 @@
+/**
+ * Draws the landing page's scene: a client, the writer, and the six storage nodes of one protection
+ * group around a hexagon that counts acks toward the write quorum (SIGMOD'17 §2.1).
+ *
+ * A `LandingMoment` is the state to draw, and a `LandingLayout` gives the positions. This file
+ * assembles the three layers: AZs (`zones.ts`) in the ground layer, the nodes, client and hexagon
+ * (`node-card.ts`, `client.ts`, `quorum.ts`) in the actor layer, and in-flight messages
+ * (`flights.ts`, `tags.ts`) in front.
+ */
 import type { SegmentView } from '../../../sim/aurora/view/view.ts';
 import {
   findHostView,
@@ -23,20 +32,23 @@ import { drawMessageTags, formatWriteLsnRange } from './tags.ts';
 import { buildWireRoutes } from './wires.ts';
 import { drawZones } from './zones.ts';
 
-/** Records that have a place on every plate. */
+/** The maximum number of records shown on a node card. */
 const MAX_RECENT_RECORDS = 12;
 
-/** The member of each place, in slot order. */
+/** Returns the group's segments in slot order. */
 export const segmentsInSlotOrder = ({
   group,
 }: Pick<LandingMoment, 'group'>): readonly SegmentView[] =>
   CARD_SLOTS.flatMap((slot) => group.segments.find((segment) => segment.slot === slot) ?? []);
 
-/** Whose copy stands at each place, in slot order; '' where a rule does with fewer copies. */
+/**
+ * Returns the host ID of each slot, in slot order. The ID is empty if the quorum model leaves the
+ * slot unused.
+ */
 export const hostsInSlotOrder = ({ group }: Pick<LandingMoment, 'group'>): readonly string[] =>
   CARD_SLOTS.map((slot) => group.segments.find((member) => member.slot === slot)?.host ?? '');
 
-/** The plate of a copy. */
+/** Returns the bounds of the card of the node that holds a segment. */
 export function segmentCardRect(
   moment: Pick<LandingMoment, 'group'>,
   { cards }: LandingLayout,
@@ -46,7 +58,7 @@ export function segmentCardRect(
   return member && cards[hostsInSlotOrder(moment).indexOf(member.host)];
 }
 
-/** The newest records that any copy holds, oldest first. */
+/** Returns the latest LSNs that any of the segments holds, oldest first. */
 export function recentLsnsOf(segments: readonly SegmentView[]): readonly Lsn[] {
   const lsns = segments.flatMap(({ recent, ahead }) => [
     ...recent,
@@ -55,7 +67,10 @@ export function recentLsnsOf(segments: readonly SegmentView[]): readonly Lsn[] {
   return [...new Set(lsns)].sort((a, b) => a - b).slice(-MAX_RECENT_RECORDS);
 }
 
-/** One node is labeled as the example of its kind. During a step, the node that stored the write first shows LSNs. */
+/**
+ * Returns the extra labels of the node cards, by host. One node is labeled "storage node" as an
+ * example. While stepping, the node that stored the write first shows its LSNs.
+ */
 function cardLabels(moment: LandingMoment): ReadonlyMap<string | undefined, NodeCardLabel> {
   const { write, stepping } = moment;
   const segments = segmentsInSlotOrder(moment);
@@ -108,7 +123,10 @@ function slotState(
   return slots.find(({ host }) => host === card.name)?.state ?? 'missing';
 }
 
-/** Machines, client and quorum: what an event may change. */
+/**
+ * Draws the nodes, the client and the quorum hexagon. This layer changes only when a simulation
+ * event occurs.
+ */
 export function buildActorLayer(
   moment: LandingMoment,
   layout: LandingLayout,
@@ -142,7 +160,7 @@ export function buildActorLayer(
   return pen.items;
 }
 
-/** The ways that messages take in a picture of this layout. */
+/** Builds the routes that messages take in a layout. */
 export function buildLandingRoutes(layout: LandingLayout): LandingRoutes {
   const { client, writer } = layout;
   const clientRoute = new PathBuilder()
@@ -153,8 +171,8 @@ export function buildLandingRoutes(layout: LandingLayout): LandingRoutes {
 }
 
 /**
- * The simple stage, frame by frame: the ground is made for a layout, plates and quorum for an event, and only
- * what moves for every frame.
+ * Creates a renderer for the landing scene. It caches the ground layer per layout and theme, and
+ * the actor layer per moment, so only the front layer is rebuilt on every frame.
  */
 export function createLandingScene(measure: MeasureText) {
   let groundCache: {
@@ -165,7 +183,10 @@ export function createLandingScene(measure: MeasureText) {
   } | null = null;
   let actorCache: { moment: LandingMoment; actors: readonly DisplayItem[] } | null = null;
   return {
-    /** `pageRenderer`: what draws a page, which is wanted long after the first picture. */
+    /**
+     * Builds one frame. `pageRenderer` is passed in so that it can be loaded lazily, since the
+     * first frames show no page.
+     */
     frame(
       moment: LandingMoment,
       layout: LandingLayout,

@@ -1,38 +1,43 @@
 import type { Point, Rect } from '../drawing/display-list.ts';
 import { clamp } from '../drawing/geometry.ts';
 
-/** Six places, in slot order, around the quorum: zone A at the left, B below, C at the right. */
+/**
+ * The slots of the six node cards, in order around the hexagon: AZ A on the left, B below, and C on
+ * the right.
+ */
 export const CARD_SLOTS = ['a', 'b', 'c', 'd', 'e', 'f'] as const;
 const ZONES = ['A', 'B', 'C'] as const;
-/** The power sign beside a name. */
+/** The size of the power icon next to a label. */
 export const POWER_ICON_PX = 13;
 
 /** The label of an Availability Zone, centered on its point. */
 export interface ZoneLabel extends Point {
   readonly az: (typeof ZONES)[number];
   readonly prefix: 'Availability Zone' | 'AZ';
-  /** Wide enough for the text and its power icon. */
+  /** The label's bounds, wide enough for the text and its power icon. */
   readonly box: Rect;
 }
 
-/** Where everything stands on the simple stage, in CSS pixels. */
+/** The positions of all parts of the landing scene, in CSS pixels. */
 export interface LandingLayout {
   readonly widthPx: number;
   readonly heightPx: number;
-  /** Phones have all copies within a thumb's reach, and fewer words. */
+  /** True on phones, where the nodes are placed within thumb's reach and labels are shorter. */
   readonly narrow: boolean;
-  /** Little height: everything keeps to one line. */
+  /** True if the viewport is so short that labels must fit on one line. */
   readonly short: boolean;
-  /** Middle and radius of the quorum's hexagon. */
+  /** The center of the quorum hexagon. `r` is its radius. */
   readonly center: Point;
   readonly r: number;
-  /** One plate for each copy, in slot order. */
+  /** The bounds of each storage node's card, in slot order. */
   readonly cards: readonly Rect[];
   readonly client: Point;
-  /** The writer's node, between the client and the hexagon. It grows wider for a long label. */
+  /**
+   * The writer's card, between the client and the hexagon. It is drawn wider if its label is long.
+   */
   readonly writer: Rect;
   readonly zones: readonly ZoneLabel[];
-  /** Top of the sentence; the picture ends above it. */
+  /** The top of the caption. The picture ends above it. */
   readonly captionY: number;
 }
 
@@ -42,7 +47,10 @@ const LONG_LABEL_PX = 176;
 const SHORT_LABEL_PX = 68;
 const LABEL_HEIGHT_PX = 24;
 
-/** Where a picture has its parts; middles of the plates are told from the middle of the hexagon, in slot order. */
+/**
+ * The dimensions from which a layout is derived. `cards` holds the card centers relative to the
+ * hexagon's center, in slot order.
+ */
 export interface LandingGeometry {
   readonly cards: readonly (readonly [x: number, y: number])[];
   readonly cardSize: readonly [w: number, h: number];
@@ -52,13 +60,16 @@ export interface LandingGeometry {
   readonly captionY: number;
 }
 
-/** The mirror of the left half is the right half: a b c, then d e f backwards. */
+/** Given the offsets of slots a, b and c, appends their mirror images for slots d, e and f. */
 export const appendMirrored = (left: LandingGeometry['cards']): LandingGeometry['cards'] => [
   ...left,
   ...left.toReversed().map(([x, y]) => [-x, y] as const),
 ];
 
-/** A phone held upright, drawn for 390 × 844. Below 700 px the caption uses smaller type. */
+/**
+ * Returns the geometry for a phone in portrait orientation, designed for 390 × 844. Below a height
+ * of 700 px, the caption uses smaller type.
+ */
 function portraitGeometry(widthPx: number, heightPx: number, extraTextPx: number): LandingGeometry {
   const isSmall = heightPx < 700;
   const belowPx = widthPx > heightPx ? heightPx * 0.4 : isSmall ? 236 : 268;
@@ -81,7 +92,7 @@ function portraitGeometry(widthPx: number, heightPx: number, extraTextPx: number
   };
 }
 
-/** Anything broader, drawn for 1440 × 900. */
+/** Returns the geometry for screens wider than a phone, designed for 1440 × 900. */
 function wideGeometry(widthPx: number, heightPx: number, extraTextPx: number): LandingGeometry {
   const [clientY, marginPx, belowPx] =
     heightPx < SHORT_PX ? [24, 14, 128] : heightPx < 800 ? [68, 24, 168] : [84, 36, 212];
@@ -103,7 +114,10 @@ function wideGeometry(widthPx: number, heightPx: number, extraTextPx: number): L
   };
 }
 
-/** Each label sits between the two nodes of its Availability Zone; there are none if they would not fit. */
+/**
+ * Places each Availability Zone's label between its two nodes. Returns no labels if they would not
+ * fit.
+ */
 function layoutZoneLabels(cards: readonly Rect[], center: Point): readonly ZoneLabel[] {
   const [a1, a2, b1, b2] = cards;
   if (!a1 || !a2 || !b1 || !b2 || a2.y - a1.y - a1.h < LABEL_HEIGHT_PX) return [];
@@ -129,7 +143,10 @@ function writerRect({ centerY, clientY, r }: LandingGeometry, x: number, narrow:
   return { x: x - w / 2, y: Math.round(clientY + gap * (narrow ? 0.5 : 0.55) - h / 2), w, h };
 }
 
-/** Gives everything its place in the room there is, less what words need beyond a sentence. */
+/**
+ * Lays out the landing scene in a viewport. `extraTextPx` reserves additional height for a longer
+ * caption.
+ */
 export function layoutLanding(widthPx: number, heightPx: number, extraTextPx = 0): LandingLayout {
   const narrow = widthPx < NARROW_PX;
   const short = heightPx < SHORT_PX;
@@ -139,7 +156,7 @@ export function layoutLanding(widthPx: number, heightPx: number, extraTextPx = 0
   return layoutFromGeometry(geometry, { widthPx, heightPx, narrow, short });
 }
 
-/** Gives everything its place in a picture of this shape. */
+/** Converts a geometry into absolute positions for a viewport of the given size. */
 export function layoutFromGeometry(
   geometry: LandingGeometry,
   size: Pick<LandingLayout, 'widthPx' | 'heightPx' | 'narrow' | 'short'>,

@@ -8,29 +8,31 @@ import type { Lsn } from '../drawing/view-types.ts';
 import { canvasFonts, createCanvasFont } from '../theme/fonts.ts';
 import type { LandingLayout } from './layout.ts';
 
-/** One copy of the log, as it is drawn. */
+/** The data shown on a storage node's card. */
 export interface NodeCard {
   readonly name: string;
-  /** How its host stands; null for one that answers. Others hold their log, and answer nobody. */
+  /**
+   * The node's status if it is unreachable, or null if it is reachable. An unreachable node still
+   * shows its log.
+   */
   readonly downStatus: NodeStatus | null;
-  /** It has no power. */
   readonly isPoweredOff: boolean;
   readonly segment: SegmentView;
-  /** The newest records of the group: each has its place on every plate. */
+  /** The group's latest LSNs. Each has the same position on every card. */
   readonly recentLsns: readonly Lsn[];
-  /** Of them, those of the newest write. */
+  /** The LSNs of the latest write. */
   readonly writeLsns: readonly Lsn[];
-  /** The writer knows that this copy has the newest write. */
+  /** True if the writer has received this segment's ack for the latest write. */
   readonly acked: boolean;
-  /** The record that somebody wants to know more about. */
+  /** The LSN of the record that the user has selected, or null. */
   readonly selectedLsn: Lsn | null;
   readonly label?: NodeCardLabel | undefined;
 }
 
-/** A line under the node's name: what kind of thing it is, or a position in its log. */
+/** A line under the node's name: either "storage node" or a position in its log. */
 export interface NodeCardLabel {
   readonly kind: 'name' | 'lsn';
-  /** Alternatives, longest first. */
+  /** Alternative wordings, longest first. */
   readonly alternatives: readonly string[];
 }
 
@@ -39,14 +41,14 @@ const hasRecord = ({ scl, ahead }: SegmentView, lsn: Lsn): boolean =>
 
 const cardPadding = ({ w, h }: Rect): number => (w < 110 ? 10 : h < 60 ? 8 : h < 90 ? 11 : 14);
 
-/** Where a plate shows its log. */
+/** Returns the bounds of the log within a card. */
 export function cardLogRect(card: Rect): Rect {
   const pad = cardPadding(card);
   const h = Math.min(28, card.h * 0.4);
   return { x: card.x + pad - 4, y: bottom(card) - h - 2, w: card.w - 2 * pad + 8, h };
 }
 
-/** By how much the plate of a copy is hatched. */
+/** Returns the opacity of a card's hatching, or 0 for no hatching. */
 function hatchOpacity({ downStatus, isPoweredOff }: NodeCard): number {
   if (isPoweredOff) return 0.4;
   return downStatus === null || downStatus.name === 'isolated' ? 0 : 0.16;
@@ -58,7 +60,7 @@ function drawStatus(pen: Pen, { downStatus }: NodeCard, box: Rect, pad: number):
   const y = box.y + pad + (small ? 7 : 8);
   const x = right(box) - pad - (small ? 6 : 8);
   const icon = downStatus?.icon ?? 'power';
-  // The name needs the rest of the line.
+  // Show the status label only if it leaves enough of the line for the node's name.
   const fits =
     downStatus && pen.measure(downStatus.label, canvasFonts.name.font) <= box.w - 2 * pad - 46;
   if (!fits || small) {
@@ -71,7 +73,10 @@ function drawStatus(pen: Pen, { downStatus }: NodeCard, box: Rect, pad: number):
   }
 }
 
-/** Its log: a tick for each of the newest records that it holds, in colour those of the newest write. */
+/**
+ * Draws a tick for each recent record that the segment holds. The latest write's records are drawn
+ * as colored bars.
+ */
 function drawLog(pen: Pen, card: NodeCard, box: Rect, pad: number): void {
   const { colors } = pen;
   const { recentLsns, writeLsns, acked, downStatus, segment, selectedLsn } = card;
@@ -93,7 +98,10 @@ function drawLog(pen: Pen, card: NodeCard, box: Rect, pad: number): void {
       drawRecordTick(pen, lsn, { x, y: base - 1, ...size }, acked, lsn === selectedLsn ? 3 : 1);
 }
 
-/** A change on the ruler of a copy that has it: green once the writer knows. `x` is its middle, `y` its foot. */
+/**
+ * Draws a record as a bar on a segment's log, in green once the writer has received the ack. `x` is
+ * the bar's center and `y` is its bottom.
+ */
 export function drawRecordTick(
   pen: Pen,
   lsn: Lsn,
@@ -107,7 +115,10 @@ export function drawRecordTick(
   pen.rect(`record-${lsn}`, 'pip', bar, 1.5, { fill, stroke, width });
 }
 
-/** The plate of a machine: dashed while it does not answer, hatched without power. */
+/**
+ * Draws a storage node's frame, with a dashed border if it is not `up`. `hatch` is the opacity of
+ * the hatching, or 0 for none.
+ */
 export function drawCardFrame(pen: Pen, box: Rect, up: boolean, hatch: number, alpha = 1): void {
   const { colors } = pen;
   const edge = up
@@ -117,7 +128,10 @@ export function drawCardFrame(pen: Pen, box: Rect, up: boolean, hatch: number, a
   if (hatch > 0) pen.hatch('down', box, 10, colors.fail, hatch);
 }
 
-/** Between the name and the log. A plate too low for a third line has its label outside, away from the hexagon. */
+/**
+ * Positions the label between the name and the log. If the card is too short for a third line, the
+ * label goes outside it, away from the hexagon.
+ */
 function labelPosition(box: Rect, { narrow, center, widthPx }: LandingLayout) {
   const [x, y] = [box.x + cardPadding(box), box.y + box.h / 2 + 4];
   const maxWidth = box.w - 2 * cardPadding(box) + 4;
@@ -145,7 +159,7 @@ function drawLabel(pen: Pen, { label, acked }: NodeCard, box: Rect, layout: Land
   });
 }
 
-/** A storage node with its copy: its name, its power, its log. */
+/** Draws a storage node's card: its name, its status or power icon, and its segment's log. */
 export function drawNodeCard(pen: Pen, card: NodeCard, box: Rect, layout: LandingLayout): void {
   const { colors } = pen;
   const small = box.w < 110;

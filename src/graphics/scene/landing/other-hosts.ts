@@ -4,10 +4,10 @@ import type { Rect } from '../drawing/display-list.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { LandingLayout, ZoneLabel } from './layout.ts';
 
-/** A storage node that has no copy of the group on the stage. */
+/** A storage node that holds no segment of the displayed protection group. */
 interface OtherHost {
   readonly id: string;
-  /** It does not answer; hatched, if it has no power. */
+  /** An unreachable node has a dashed border. A powered-off node is also hatched. */
   readonly isUnreachable: boolean;
   readonly isPoweredOff: boolean;
   readonly box: Rect;
@@ -15,7 +15,10 @@ interface OtherHost {
 
 const GAP_PX = 6;
 
-/** Beside the label of the zone, toward the middle; above the label of B, which is in the middle. */
+/**
+ * Places the `k`th node beside its AZ's label, on the side toward the center. AZ B's label is
+ * already centered, so its nodes go above it.
+ */
 function otherHostRect(
   { az, x, y, box }: ZoneLabel,
   k: number,
@@ -31,7 +34,10 @@ function otherHostRect(
   return { x: left + along, y: box.y - h - GAP_PX * 2, w, h };
 }
 
-/** The nodes of each zone beyond `hosts`, which have copies. */
+/**
+ * Lays out the storage nodes that are not in `hosts`, next to their AZ labels. Short viewports omit
+ * them.
+ */
 export const layoutOtherHosts = (
   { hosts: all }: ClusterView,
   hosts: readonly string[],
@@ -49,7 +55,9 @@ export const layoutOtherHosts = (
         }));
       });
 
-/** Small: they hold other parts of the volume. */
+/**
+ * Draws the other storage nodes as small boxes, because they hold only other parts of the volume.
+ */
 export function drawOtherHosts(
   pen: Pen,
   others: readonly OtherHost[],

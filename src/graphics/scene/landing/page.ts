@@ -6,9 +6,9 @@ import type { Lsn, RebuildRow } from '../drawing/view-types.ts';
 import type { LandingLayout } from './layout.ts';
 
 const FOLD_PX = 20;
-/** Above the sentence the picture fades away. */
+/** The height of the strip above the caption in which the picture fades out. */
 const FADE_PX = 20;
-/** Between a page and the copy that builds it. */
+/** The gap between a page and the card of the node that reconstructs it. */
 const GAP_PX = 10;
 
 interface PageMetrics {
@@ -25,14 +25,17 @@ const overlapArea = (a: Rect, b: Rect): number =>
   Math.max(0, Math.min(right(a), right(b)) - Math.max(a.x, b.x)) *
   Math.max(0, Math.min(bottom(a), bottom(b)) - Math.max(a.y, b.y));
 
-/** What a page should leave in sight. */
+/** Returns the areas that a page should avoid covering. */
 function obstacles({ cards, center, r, client, writer, zones }: LandingLayout): readonly Rect[] {
   const labelBox = ({ x, y }: Point): Rect => ({ x: x - 60, y: y - 12, w: 120, h: 24 });
   const quorum = { x: center.x - r, y: center.y - r, w: 2 * r, h: 2 * r };
   return [...cards, quorum, writer, labelBox(client), ...zones.map(({ box }) => box)];
 }
 
-/** Beside the copy that builds it, where it hides least. */
+/**
+ * Places a page near the card of the node that reconstructs it, in the position that covers the
+ * least of the scene.
+ */
 export function pageRect(layout: LandingLayout, card: Rect, rows: number): Rect {
   const { w, headerHeight, rowHeight } = pageMetrics(layout);
   const h = headerHeight + Math.max(3, rows) * rowHeight + 8;
@@ -67,7 +70,7 @@ export function pageRect(layout: LandingLayout, card: Rect, rows: number): Rect 
   );
 }
 
-/** Where each row stands on its page. */
+/** Returns the bounds of each row of a page. */
 export function rowRects(layout: LandingLayout, { x, y, w }: Rect, rows: number): readonly Rect[] {
   const { headerHeight, rowHeight } = pageMetrics(layout);
   return Array.from({ length: rows }, (_, k) => ({
@@ -92,7 +95,7 @@ function drawPageFrame(pen: Pen, { page, stages }: PageReadLifecycle, { x, y, w,
   pen.text('title', `page ${page}`, x + 12, y + 19, { face: 'name', fill: colors.pageText });
 }
 
-/** A page with its rows: in colour those that records wrote which the page has taken in. */
+/** Draws a page and its rows, highlighting the rows that the applied redo records wrote. */
 export function drawPage(
   pen: Pen,
   lifecycle: PageReadLifecycle,

@@ -12,16 +12,18 @@ import type { LandingLayout } from './layout.ts';
 
 type SlotState = QuorumMeterView['slots'][number]['state'] | 'read';
 
-/** One place in the quorum. */
+/** One sector of the quorum hexagon. */
 export interface QuorumSlot {
   readonly slot: string;
   readonly name: string;
   readonly state: SlotState;
-  /** It counts, even if it died afterwards. */
+  /** True if the segment's ack counts toward the quorum, even if its node has since failed. */
   readonly acked: boolean;
 }
 
-/** What an answer is worth, from the outline of what is expected to the full colour of what has come. */
+/**
+ * Returns a sector's style. The sector is only outlined until its ack arrives, and is then filled.
+ */
 function slotStyle(state: SlotState, colors: SceneColors): PaintStyle {
   switch (state) {
     case 'acked':
@@ -53,7 +55,10 @@ const unitFace = (r: number): CanvasFontName =>
 
 const holeRatio = (r: number): number => (r < 64 ? 0.66 : r < 120 ? 0.54 : 0.5);
 
-/** The quorum: a sector for each copy that faces it, and how many have answered in the middle. */
+/**
+ * Draws the quorum hexagon, with one sector facing each storage node and the ack count in the
+ * center.
+ */
 export function drawQuorumHexagon(
   pen: Pen,
   layout: LandingLayout,

@@ -8,11 +8,11 @@ import { flightPosition, type LandingRoutes, routeForFlight, visibleFlights } fr
 import type { LandingDisplayOptions, LandingMoment } from './landing-moment.ts';
 import type { LandingLayout } from './layout.ts';
 
-/** From the center of a mark to the edge of its tag. */
+/** The distance from the center of a message's glyph to the edge of its tag. */
 const GAP_PX = 15;
 const DIRECTION_COUNT = 24;
 
-/** `1007–1009`, or `1007` for a single record. */
+/** Formats a write's LSN range: `1007–1009`, or `1007` for a single record. */
 export const formatWriteLsnRange = ({ records, commitLsn }: WriteLifecycle): string =>
   [...new Set([records[0] ?? commitLsn, commitLsn])].join('–');
 
@@ -24,11 +24,17 @@ function isFree(box: Rect, layout: LandingLayout, occupied: readonly Rect[]): bo
   return isOnScreen && Math.hypot(dx, dy) > r && !occupied.some((each) => overlaps(each, box));
 }
 
-/** Above a mark, in radians clockwise. The wires below the hexagon are steep, so there a tag would cover the trail. */
+/**
+ * Returns the preferred direction of a tag from its message, in radians clockwise from the top.
+ * Tags go above, except on the steep wires below the hexagon, where that would cover the trail.
+ */
 const preferredAngle = ({ x, y }: Point, { center, r }: LandingLayout): number =>
   y > center.y + r / 2 ? (Math.sign(x - center.x) * Math.PI) / 2 : 0;
 
-/** Places around a mark, the preferred one first. Small steps let a tag slide around obstacles instead of jumping. */
+/**
+ * Returns candidate positions for a tag around a message, starting with the preferred one. Small
+ * angular steps let a tag slide around obstacles instead of jumping.
+ */
 const candidateRects = (
   mark: Point,
   layout: LandingLayout,
@@ -44,7 +50,10 @@ const candidateRects = (
     return { x: mark.x + offsetX - w / 2, y: mark.y + offsetY - h / 2, w, h };
   });
 
-/** Names one redo record and one ack in flight. A tag stays with the oldest mark that has room for it. */
+/**
+ * Labels one in-flight redo record and one ack. Each tag goes on the oldest message of its kind
+ * that has free space next to it.
+ */
 export function drawMessageTags(
   pen: Pen,
   moment: LandingMoment,

@@ -3,15 +3,18 @@ import { center as middle, pointBetween, polar } from '../drawing/geometry.ts';
 import { PathBuilder, type Route } from '../messages/route.ts';
 import type { LandingLayout } from './layout.ts';
 
-/** Where each sector of the hexagon looks, in slot order, in degrees clockwise from the top. */
+/** The direction that each sector faces, in slot order, in degrees clockwise from the top. */
 const SECTOR_ANGLES = [330, 270, 210, 150, 90, 30] as const;
 const APOTHEM = Math.cos(Math.PI / 6);
-/** Between the hexagon and the end of a wire. */
+/** The gap between the hexagon and the start of a wire. */
 const GAP_PX = 10;
-/** How far a wire keeps to the way that its sector looks, as a share of its length. */
+/**
+ * How far a wire's control point lies in the direction that its sector faces, as a fraction of the
+ * distance to the card.
+ */
 const BEND_RATIO = 0.55;
 
-/** Where the line from a point to the middle of a plate meets its edge. */
+/** Returns the point where the line from `from` to the card's center crosses the card's edge. */
 function edgeIntersection(card: Rect, from: Point): Point {
   const to = middle(card);
   const [dx, dy] = [from.x - to.x, from.y - to.y];
@@ -22,7 +25,10 @@ function edgeIntersection(card: Rect, from: Point): Point {
   return pointBetween(to, from, fraction);
 }
 
-/** One even bend: a tracer's curves have two points that pull. */
+/**
+ * Returns a quadratic Bézier route. `PathBuilder` draws only cubic curves, so the control point is
+ * converted into two.
+ */
 function quadraticRoute(from: Point, control: Point, to: Point): Route {
   const towards = (end: Point): Point => pointBetween(end, control, 2 / 3);
   return new PathBuilder()
@@ -31,14 +37,14 @@ function quadraticRoute(from: Point, control: Point, to: Point): Route {
     .toRoute();
 }
 
-/** The way from the quorum to each plate, in slot order. */
+/** Builds the route from the hexagon to each node card, in slot order. */
 export function buildWireRoutes({ cards, center, r }: LandingLayout): readonly Route[] {
   return cards.map((card, k) => {
     const facing = SECTOR_ANGLES[k] ?? 0;
     const from = polar(facing, r * APOTHEM + GAP_PX, center);
     const to = middle(card);
     const distanceTo = ({ x, y }: Point): number => Math.hypot(x - from.x, y - from.y);
-    // On a phone the plate is so close that the bend would otherwise lie inside it.
+    // On a phone, the card is so close that the control point would otherwise fall inside it.
     const bend = Math.min(
       distanceTo(to) * BEND_RATIO,
       distanceTo(edgeIntersection(card, from)) * 0.9,
@@ -48,7 +54,7 @@ export function buildWireRoutes({ cards, center, r }: LandingLayout): readonly R
   });
 }
 
-/** Between two copies, around the quorum. */
+/** Returns a route between two storage nodes that curves around the hexagon. */
 export function routeBetweenNodes(
   { cards, center, r }: LandingLayout,
   from: number,
@@ -58,7 +64,7 @@ export function routeBetweenNodes(
   if (!a || !b) return new PathBuilder().lineTo(center.x, center.y).toRoute();
   const [mx, my] = [(a.x + b.x) / 2 - center.x, (a.y + b.y) / 2 - center.y];
   const off = Math.hypot(mx, my);
-  // Opposite each other: below the quorum.
+  // If the nodes are directly opposite each other, pass below the hexagon.
   const direction = off < 1 ? { x: 0, y: 1 } : { x: mx / off, y: my / off };
   const radius = Math.max(off, r * 1.7);
   const control = { x: center.x + direction.x * radius, y: center.y + direction.y * radius };

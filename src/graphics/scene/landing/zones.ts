@@ -5,17 +5,23 @@ import type { Pen } from '../drawing/pen.ts';
 import { canvasFonts } from '../theme/fonts.ts';
 import { type LandingLayout, POWER_ICON_PX, type ZoneLabel } from './layout.ts';
 
-/** Further than any screen reaches. */
+/** A distance that reaches past the edge of any screen. */
 const FAR_PX = 4_000;
-/** Each zone lies between two corners of the hexagon, in degrees clockwise from the top. */
+/**
+ * The angular range of each AZ, in degrees clockwise from the top. Each range runs between two
+ * corners of the hexagon.
+ */
 const ZONE_ANGLES = { A: [240, 360], B: [120, 240], C: [0, 120] } as const;
 
-/** One zone: a third of the plane around the middle, without half of the gap to each neighbour. */
+/**
+ * Returns an AZ's background polygon: a 120° wedge around the origin, inset to leave a gap between
+ * neighboring AZs.
+ */
 export function zonePolygon(az: keyof typeof ZONE_ANGLES, narrow: boolean): readonly Point[] {
   const [from, to] = ZONE_ANGLES[az];
   const gap = narrow ? 2.5 : 4;
   const middle = (from + to) / 2;
-  // Both borders moved inwards meet here.
+  // The two inset edges meet at this point.
   const apex = polar(middle, gap / Math.sin(Math.PI / 3));
   const farCorner = (degrees: number, side: number): Point =>
     polar(degrees, FAR_PX, polar(degrees + 90 * side, gap));
@@ -29,7 +35,10 @@ export const zoneLabelWidth = ({ az, prefix }: ZoneLabel, measure: MeasureText):
   POWER_ICON_PX +
   9;
 
-/** Three Availability Zones: the gaps of the hexagon run on to the edges of the screen. */
+/**
+ * Draws the three Availability Zones and their labels. The gaps between them continue the hexagon's
+ * gaps to the edges of the screen.
+ */
 export function drawZones(
   pen: Pen,
   { center, narrow, zones }: Pick<LandingLayout, 'center' | 'narrow' | 'zones' | 'short'>,

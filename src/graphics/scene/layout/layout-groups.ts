@@ -7,18 +7,27 @@ import type {
   ZoneLayout,
 } from './layout-types.ts';
 
-/** In two rows beside the large hexagon, where no wire passes; a phone has one row to count them by. */
+/**
+ * The small group hexagons form up to two rows beside the large one, clear of the wires. Touch
+ * layouts use one compact row instead.
+ */
 const MAX_COLUMNS = 6;
 const COMPACT_ROW = { pitch: 11, r: 4.5, maxCount: 6 } as const;
 const HEXAGON_GAP_PX = 14;
 
-/** The groups that are shown: all, or those around the group at hand. */
+/**
+ * Returns the IDs of the groups to show: all of them, or a window of `maxCount` around the focused
+ * group.
+ */
 function visibleGroupIds(count: number, maxCount: number, focusId: number): readonly number[] {
   const first = clamp(focusId - Math.floor(maxCount / 2), 0, Math.max(0, count - maxCount));
   return Array.from({ length: Math.min(count, maxCount) }, (_, k) => first + k);
 }
 
-/** Whether fingers go from one group to the next on the large hexagon: small ones are too close. */
+/**
+ * True if tapping the large hexagon cycles through the groups, because the small hexagons are too
+ * close together to tap.
+ */
 export const cyclesGroupsOnTap = (
   metrics: LayoutMetrics,
   { coarsePointer }: LayoutOptions,
@@ -54,7 +63,7 @@ export function layoutGroups(
   return visibleIds.map((id, k) => {
     const [col, row] = [k % cols, Math.floor(k / cols)];
     const position = side > 0 ? col : cols - 1 - col;
-    // Two rows stand as in a honeycomb.
+    // Offset the second row by half a cell, as in a honeycomb.
     const shift = cols < visibleIds.length ? (row * MOUSE_TARGET_PX) / 2 : 0;
     const offsetY = cols < visibleIds.length ? (row - 0.5) * MOUSE_TARGET_PX : 0;
     return {

@@ -7,13 +7,13 @@ import type { ClusterLayout, GridHitTarget, LayoutOptions } from './layout-types
 
 type LayoutWithoutTargets = Omit<ClusterLayout, 'hitTargets'>;
 
-/** What a finger needs, or a mouse. */
+/** Returns the minimum size of a hit target for touch or mouse input. */
 export const minTargetSizePx = (
   metrics: LayoutMetrics,
   { coarsePointer }: LayoutOptions,
 ): number => (coarsePointer || metrics.narrow ? TOUCH_TARGET_PX : MOUSE_TARGET_PX);
 
-/** The same box, or a larger one around its middle. */
+/** Expands a box around its center to at least `minSizePx` in each dimension. */
 export function expandToMinSize(box: Rect, minSizePx: number): Rect {
   const { x, y } = center(box);
   const [w, h] = [Math.max(box.w, minSizePx), Math.max(box.h, minSizePx)];
@@ -75,7 +75,10 @@ function groupTargets(
   );
 }
 
-/** Nodes; where one has several copies, each with its own log to press, if that is high enough. */
+/**
+ * Returns a hit target for each storage node. If a node shows several segments, each that is tall
+ * enough also gets its own target.
+ */
 function hostTargets(
   { zones, hosts }: LayoutWithoutTargets,
   metrics: LayoutMetrics,
@@ -99,7 +102,10 @@ function hostTargets(
   });
 }
 
-/** Everything that can be pressed, in grid order: client, services, zones, instances, groups, nodes row by row. */
+/**
+ * Returns all hit targets in grid order: the client, services, AZs, instances, groups, and then
+ * nodes row by row.
+ */
 export function buildClusterHitTargets(
   layout: LayoutWithoutTargets,
   client: Rect,

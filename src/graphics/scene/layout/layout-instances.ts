@@ -4,12 +4,12 @@ import { bottom, rect, right } from '../drawing/geometry.ts';
 import { type LayoutMetrics, TOUCH_TARGET_PX } from './layout-metrics.ts';
 import type { ClusterTopology, InstanceLayout, InstanceStackLayout } from './layout-types.ts';
 
-/** A capsule with its name alone, and the narrowest that has its sign of power, too. */
+/** The minimum width of an instance that shows only its name. */
 const NAME_ONLY_WIDTH_PX = 56;
 const POWER_BUTTON_MIN_WIDTH_PX = 84;
-/** Beside the lead. */
+/** The width of an instance that shares the writer's AZ. */
 const WRITER_NEIGHBOR_WIDTH_PX = 68;
-/** Below an instance stands one line of words. */
+/** The height of the status line below an instance. */
 const STATUS_LINE_PX = 24;
 
 interface ZoneInstancesLayout {
@@ -24,7 +24,7 @@ const idsFrom = (zoneInstances: ZoneInstances, count: number): readonly string[]
 
 const instanceGapPx = ({ narrow }: LayoutMetrics): number => (narrow ? 4 : 8);
 
-/** An instance in a box of the row. */
+/** Lays out an instance's power button and status line for the given box. */
 function layoutInstance(
   id: string,
   az: Az,
@@ -49,7 +49,10 @@ function layoutInstance(
 const rowRect = (x: number, w: number, metrics: LayoutMetrics): Rect =>
   rect(Math.round(x), Math.round(metrics.rowY - metrics.capsule / 2), w, metrics.capsule);
 
-/** The lead in the middle of its zone, and whatever else is there at its outer side. */
+/**
+ * Centers the writer in its AZ, and places the AZ's other instances beside it, toward the outside
+ * of the cluster.
+ */
 function layoutAroundWriter(
   az: Az,
   band: Rect,
@@ -63,7 +66,8 @@ function layoutAroundWriter(
   const availablePx = band.w - 2 * metrics.pad;
   const neighborWidth = metrics.narrow ? TOUCH_TARGET_PX : WRITER_NEIGHBOR_WIDTH_PX;
   const isAlone = second === undefined;
-  // A phone's column has room for both only if the lead gives way.
+  // On a phone, both fit only if the writer moves off center, so reserve space on one side instead
+  // of two.
   const reservedPx = isAlone ? 0 : (metrics.narrow ? 1 : 2) * (neighborWidth + gap);
   const w = Math.min(metrics.lead, availablePx - reservedPx);
   const outer = isLast ? 1 : -1;
@@ -84,7 +88,10 @@ function layoutAroundWriter(
   };
 }
 
-/** Side by side around the middle of their zone, smaller the more they are; the last may be a pile. */
+/**
+ * Centers an AZ's instances in a row, narrowing them as needed. If they do not all fit, the last
+ * position holds a stack of the rest.
+ */
 function layoutInRow(
   az: Az,
   band: Rect,
@@ -115,7 +122,10 @@ function layoutInRow(
   };
 }
 
-/** A zone's instances in one row. What is selected is never in the pile. */
+/**
+ * Lays out an AZ's instances in one row. The writer and then the selected instance come first, so
+ * they are the last to be hidden in a stack.
+ */
 export function layoutInstances(
   az: Az,
   band: Rect,

@@ -1,29 +1,37 @@
 import { clamp } from '../drawing/geometry.ts';
 import type { ClusterTopology, LayoutSize } from './layout-types.ts';
 
-/** The least size of what a finger presses, and of what a mouse does. */
+/**
+ * The minimum size of a hit target for touch input. `MOUSE_TARGET_PX` is the minimum for a mouse.
+ */
 export const TOUCH_TARGET_PX = 44;
 export const MOUSE_TARGET_PX = 24;
 
-/** The distances of each size of stage, from its top down. */
+/** The dimensions of each class of viewport, in pixels, listed from the top of the scene down. */
 const SIZE_PRESETS = {
   phone: {
     zoneGap: 5,
     pad: 4,
     gap: 4,
     tray: 6,
-    /** Middle of the instances' row, their height, and widths of the lead and of others. */
+    /**
+     * `rowY` is the center of the instance row and `capsule` its height. `lead` is the writer's
+     * width, and `other` is a replica's.
+     */
     rowY: 106,
     capsule: 38,
     lead: 112,
     other: 84,
-    /** From the row to the top of the hexagon, and how large that is. */
+    /**
+     * `drop` is the distance from the instance row to the top of the hexagon, and `r` is the
+     * hexagon's radius.
+     */
     drop: 30,
     r: 50,
-    /** From an instance up to its client. */
+    /** The distance from the top of the writer up to its client. */
     client: 21,
     node: 104,
-    /** Where there are several rows of them. */
+    /** The height of a node if there are several rows of nodes. `node` applies to a single row. */
     nodes: 66,
     foot: 30,
   },
@@ -79,7 +87,7 @@ const SIZE_PRESETS = {
 
 type SizePresetName = keyof typeof SIZE_PRESETS;
 
-/** Every distance of a layout, decided once from the viewport and the numbers of things. */
+/** All dimensions of a layout, computed once from the viewport size and the number of nodes. */
 export interface LayoutMetrics
   extends Readonly<Record<keyof (typeof SIZE_PRESETS)['tall'], number>> {
   readonly narrow: boolean;
@@ -93,14 +101,14 @@ export interface LayoutMetrics
 const NARROW_WIDTH_PX = 600;
 const FLAT_HEIGHT_PX = 300;
 const TALL_HEIGHT_PX = 600;
-/** With less height a phone's nodes have no room for their sign of power. */
+/** Below this height, the storage nodes on a phone have no space for a power button. */
 const COMPACT_HEIGHT_PX = 420;
-/** Between the hexagon and the nodes messages have to be seen. */
+/** The minimum gap between the hexagon and the nodes, so that messages in flight are visible. */
 const MIN_MESSAGE_GAP_PX = 56;
 const COMPACT_MESSAGE_GAP_PX = 28;
 const COMPACT_NODE_PX = 48;
 const MIN_HEXAGON_RADIUS_PX = 18;
-/** There everything stands closer. */
+/** Tighter spacing for phones shorter than `COMPACT_HEIGHT_PX`. */
 const COMPACT_OVERRIDES = { foot: 14, drop: 24 } as const;
 
 function chooseSizePreset({ widthPx, heightPx }: LayoutSize): SizePresetName {
@@ -109,7 +117,10 @@ function chooseSizePreset({ widthPx, heightPx }: LayoutSize): SizePresetName {
   return heightPx < TALL_HEIGHT_PX ? 'low' : 'tall';
 }
 
-/** Two nodes side by side, as a group has its copies, and more only where rows would be too low. */
+/**
+ * Returns the grid for an AZ's nodes. Prefers two columns, matching a group's two segments per AZ,
+ * and adds columns only if the rows would be too short.
+ */
 function chooseNodeGrid(count: number, width: number, height: number, gap: number, rowGap: number) {
   const maxCols = Math.max(1, Math.floor((width + gap) / (TOUCH_TARGET_PX + gap)));
   const rowsIn = (cols: number): number => Math.ceil(count / cols);
@@ -118,7 +129,6 @@ function chooseNodeGrid(count: number, width: number, height: number, gap: numbe
   return { cols: Math.max(1, cols), rows: Math.max(1, rowsIn(Math.max(1, cols))) };
 }
 
-/** What stands in the fullest zone. */
 function maxNodesPerZone({ zones, hosts }: ClusterTopology): number {
   return Math.max(1, ...zones.map((az) => hosts.filter((host) => host.az === az).length));
 }
@@ -145,7 +155,8 @@ export function computeLayoutMetrics(
     size.gap,
     rowGap,
   );
-  // Above a phone's sheet the group keeps its number, whatever stands below it.
+  // When a panel leaves little height on a phone, shrink the nodes so that the hexagon stays large
+  // enough to show its count.
   const nodes = isCompact && rows > 1 ? COMPACT_NODE_PX : size.nodes;
   const ideal = rows > 1 || isCompact ? nodes : size.node;
   const node = clamp(

@@ -7,12 +7,18 @@ import type { ClusterTopology, HostLayout, LayoutOptions, SegmentLayout } from '
 
 type Host = ClusterTopology['hosts'][number];
 
-/** A node's name takes so much of its height; a ruler takes at least, and at most, so much. */
+/**
+ * The height reserved for a node's name. `TRACK_HEIGHT_PX` bounds the height of each log track
+ * below it.
+ */
 const NAME_HEIGHT_PX = { narrow: 26, wide: 28 } as const;
 const POWER_BUTTON_GAP_PX = 8;
 const TRACK_HEIGHT_PX = { min: 16, max: 36 } as const;
 
-/** The copies that are shown: all, or the selected one's and the group's at hand first. */
+/**
+ * Returns the segments to show. If they do not all fit, prefers the selected segment and then the
+ * focused group's.
+ */
 function visibleSegments(
   segments: readonly SegmentId[],
   capacity: number,
@@ -25,7 +31,7 @@ function visibleSegments(
   return segments.filter((id) => visibleIds.has(id));
 }
 
-/** One ruler below the other, down to the foot of the node. */
+/** Stacks the segments' log tracks vertically, aligned to the bottom of the area. */
 function layoutSegments(
   { segments }: Host,
   area: Rect,
@@ -38,11 +44,17 @@ function layoutSegments(
   return visible.map((id, k) => ({ id, rect: rect(area.x, top + k * h, area.w, h) }));
 }
 
-/** A single ruler stands a little higher than the last of several. */
+/**
+ * Returns the padding below a node's log tracks. A single track gets more padding than a stack of
+ * them.
+ */
 const bottomPadding = ({ segments }: Host, { node }: LayoutMetrics): number =>
   segments.length > 1 ? Math.min(4, Math.max(0, node - 80)) : Math.max(0, (node - 60) / 4);
 
-/** The sign of power: at the top right, or on a phone below the ruler, where that leaves the room. */
+/**
+ * Returns the bounds of a node's power button: at the top right, or along the bottom of a narrow
+ * node. Null if a narrow node is also too short for one.
+ */
 function powerButtonRect(box: Rect): Rect | null {
   if (!isSmall(box))
     return rect(
@@ -58,7 +70,10 @@ function powerButtonRect(box: Rect): Rect | null {
 
 const isSmall = ({ w }: Rect): boolean => w < 2 * TOUCH_TARGET_PX;
 
-/** Between its name and its foot. */
+/**
+ * Returns the area for a node's log tracks, between its name and its bottom padding or power
+ * button.
+ */
 function trackArea(host: Host, box: Rect, power: Rect | null, metrics: LayoutMetrics): Rect {
   const top = box.y + NAME_HEIGHT_PX[isSmall(box) ? 'narrow' : 'wide'];
   const bottomY =
@@ -68,7 +83,10 @@ function trackArea(host: Host, box: Rect, power: Rect | null, metrics: LayoutMet
   return rect(box.x, top, box.w, Math.max(0, bottomY - top));
 }
 
-/** Where wires come in: from above, or into the side that looks to the gap they run down. */
+/**
+ * Returns where wires enter a node: at the top in the first row, and otherwise at the side facing
+ * the gap between columns.
+ */
 function wireEntry(box: Rect, row: number, side: 1 | -1, gap: number) {
   if (row === 0)
     return { wireEntry: { x: Math.round(box.x + box.w / 2), y: box.y }, wireGapX: null };

@@ -6,8 +6,8 @@ import type { ClusterTopology, ServiceLayout, ZoneLayout } from './layout-types.
 const GAP_PX = 8;
 
 /**
- * What stands beside the cluster is at the top right while it has something to tell: one in each zone from the
- * last to the first, beside the zone's name. A phone has room for signs only, in the row of the client.
+ * Lays out the services that have a status to report or are selected. Each takes the top right of
+ * one AZ, from the last AZ to the first. On a phone, they are icons in the client's row.
  */
 export function layoutServices(
   services: ClusterTopology['services'],

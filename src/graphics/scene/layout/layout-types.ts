@@ -5,11 +5,17 @@ import type { Point, Rect } from '../drawing/display-list.ts';
 import type { EntityRef, HitTarget } from '../drawing/picture.ts';
 import { servicesWithStatusLabel } from './service-status-label.ts';
 
-/** What has to be placed. Taken from a view, and equal for two views of the same cluster. */
+/**
+ * The parts of a cluster that determine its layout. Two views of a cluster with the same structure
+ * have equal topologies.
+ */
 export interface ClusterTopology {
-  /** Whoever writes or opens the volume: the group at hand hangs from it. */
+  /**
+   * The instance that is recovering the volume, or else the writer. The focused group's hexagon is
+   * drawn below it.
+   */
   readonly writerId: string | null;
-  /** What stands beside the cluster: all there is, and what has something to tell. */
+  /** The services outside the cluster. `hasStatus` is true if a service has a status to report. */
   readonly services: readonly { readonly id: string; readonly hasStatus: boolean }[];
   readonly zones: readonly Az[];
   readonly instances: readonly { readonly id: string; readonly az: Az }[];
@@ -19,7 +25,7 @@ export interface ClusterTopology {
     readonly segments: readonly SegmentId[];
   }[];
   readonly groups: number;
-  /** The places of copies that came later: their own letters do not say them. */
+  /** The slot of each replacement segment, which cannot be derived from its member letter. */
   readonly replacementSlots: Readonly<Record<SegmentId, Slot>>;
 }
 
@@ -29,30 +35,36 @@ export interface LayoutSize {
 }
 
 export interface LayoutOptions {
-  /** A finger needs 44 px where a mouse needs 24. */
+  /** True for touch input, which needs 44 px targets instead of 24 px. */
   readonly coarsePointer: boolean;
-  /** Its copies are shown even where a node has more of them than fit. */
+  /** The group whose segments take priority when a node holds more segments than fit. */
   readonly focusGroup: number | 'all';
-  /** What is selected is always in sight. */
+  /** The ID of the selected entity, which takes priority when not everything fits. */
   readonly selected?: string | null;
 }
 
 export interface ZoneLayout {
   readonly az: Az;
   readonly band: Rect;
-  /** Its name and its sign of power. */
+  /** The bounds of the AZ's name and power button. */
   readonly header: Rect;
 }
 
 export interface InstanceLayout {
   readonly id: string;
   readonly az: Az;
-  /** The group at hand hangs from it. */
+  /**
+   * True for the writer, or for the instance that is recovering the volume. The focused group's
+   * hexagon is drawn below it.
+   */
   readonly isWriter: boolean;
   readonly rect: Rect;
-  /** A small capsule has no room for it. */
+  /** Null if the instance is too narrow for a power button. */
   readonly powerButton: Rect | null;
-  /** Where its words stand, below it; the lead's stand beside its client. */
+  /**
+   * The bounds of the status line below the instance. The writer's status is drawn beside its
+   * client instead.
+   */
   readonly statusBox: Rect;
 }
 
@@ -62,7 +74,7 @@ export interface InstanceStackLayout {
   readonly hidden: readonly string[];
 }
 
-/** The log of one copy, on its node. */
+/** The bounds of one segment's log track within its node. */
 export interface SegmentLayout {
   readonly id: SegmentId;
   readonly rect: Rect;
@@ -74,49 +86,61 @@ export interface HostLayout {
   readonly rect: Rect;
   readonly powerButton: Rect | null;
   readonly segments: readonly SegmentId[];
-  /** Those of them that have room for their log. */
+  /** The segments whose log tracks fit on the node. */
   readonly visibleSegments: readonly SegmentLayout[];
-  /** Column and row in its zone. */
+  /** The node's column and row within its AZ. */
   readonly col: number;
   readonly row: number;
-  /** Where wires come in: from above, or out of the gap beside it. */
+  /**
+   * The point where wires enter the node: at its top, or at the side facing the gap between
+   * columns.
+   */
   readonly wireEntry: Point;
-  /** The x of the gap that wires to lower rows run down; null in the first row. */
+  /**
+   * The x coordinate of the gap through which wires reach the lower rows. Null for a node in the
+   * first row.
+   */
   readonly wireGapX: number | null;
 }
 
-/** The control plane, the object store, a restored volume. */
+/** The bounds of a service: the control plane, the object store or a restored volume. */
 export interface ServiceLayout {
   readonly id: string;
   readonly rect: Rect;
 }
 
-/** The hexagon of the group at hand, by its middle and a corner. */
+/** The center and radius of a protection group's hexagon. */
 export interface HexagonLayout extends Point {
   readonly r: number;
 }
 
-/** A small hexagon for each group. */
+/** One of the small hexagons that represent the volume's protection groups. */
 export interface GroupHexagonLayout extends HexagonLayout {
   readonly id: number;
 }
 
-/** A spot with its place in the grid of buttons. Its name tells how it stands, and so comes with the moment. */
+/**
+ * A hit target and its position in the grid of buttons. It has no `name`, because the name
+ * describes the current state and is added later.
+ */
 export interface GridHitTarget extends Omit<HitTarget, 'name'> {
   readonly entity: EntityRef;
   readonly powerButton: Rect | null;
-  /** Copies that it stands for: those without a spot of their own. */
+  /** The node's segments that have no hit target of their own. */
   readonly segments?: readonly SegmentId[];
-  /** Place in the grid: zones in row 0, instances below, then groups, then hosts. */
+  /**
+   * The grid row: -1 for the client and services, 0 for AZs, 1 for instances, 2 for groups, and 3
+   * onward for nodes.
+   */
   readonly row: number;
   readonly col: number;
 }
 
 export interface ClusterLayout {
   readonly viewport: LayoutSize;
-  /** Three columns of a phone: shorter words, no names in the hexagon. */
+  /** True on phones, where labels are shorter and the hexagon shows no node names. */
   readonly narrow: boolean;
-  /** Whoever asks the lead, above it. */
+  /** The client's dot, above the writer. */
   readonly client: Point & { readonly r: number };
   readonly services: readonly ServiceLayout[];
   readonly zones: readonly ZoneLayout[];
@@ -127,21 +151,23 @@ export interface ClusterLayout {
   readonly hosts: ReadonlyMap<HostId, HostLayout>;
   readonly segments: ReadonlyMap<SegmentId, SegmentLayout>;
   readonly replacementSlots: ClusterTopology['replacementSlots'];
-  /** Top of the nodes: what flies stays above. */
+  /** The top of the storage nodes. Messages in flight stay above it. */
   readonly nodesY: number;
-  /** Where a page is rebuilt, by zone; one area across the stage when a column is too narrow. */
+  /**
+   * The area in each AZ in which a page reconstruction is drawn. In a narrow layout, each area
+   * spans the full width.
+   */
   readonly rebuildAreas: ReadonlyMap<Az, Rect>;
-  /** What can be pressed, in grid order. */
+  /** All hit targets, in grid order. */
   readonly hitTargets: readonly GridHitTarget[];
 }
 
-/** Whoever the group at hand hangs from. */
 export const findWriterLayout = ({
   instances,
 }: Pick<ClusterLayout, 'instances'>): InstanceLayout | undefined =>
   [...instances.values()].find(({ isWriter }) => isWriter);
 
-/** The part of a view that decides where things stand. */
+/** Extracts the parts of a view that determine the layout. */
 export function clusterTopologyOf(view: ClusterView): ClusterTopology {
   const withStatus = servicesWithStatusLabel(view);
   const ids = [

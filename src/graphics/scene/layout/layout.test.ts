@@ -23,14 +23,14 @@ function layoutOf(size: readonly [number, number], hostsPerZone: number, replica
   return layoutCluster(clusterTopologyOf(view), { widthPx, heightPx }, options);
 }
 
-/** On the lowest stages more than four nodes a zone have no room. */
+/** Generates random layouts. The shortest viewports have space for at most four nodes per AZ. */
 const anyLayout = fc
   .tuple(fc.constantFrom(...SIZES), fc.constantFrom(2, 3, 4, 6, 8), fc.integer({ min: 0, max: 15 }))
   .map(([size, hosts, replicas]) =>
     layoutOf(size, size[1] < 500 ? Math.min(4, hosts) : hosts, replicas),
   );
 
-/** What stands on the stage side by side, by name. */
+/** Returns the name and bounds of each element that must not overlap another. */
 function namedBoxes(layout: ClusterLayout): readonly (readonly [string, Rect])[] {
   const { x, y, r } = layout.hexagon;
   return [
@@ -45,7 +45,7 @@ function namedBoxes(layout: ClusterLayout): readonly (readonly [string, Rect])[]
 const pairs = <T>(list: readonly T[]): readonly (readonly [T, T])[] =>
   list.flatMap((a, k) => list.slice(k + 1).map((b) => [a, b] as const));
 
-/** Holds a property of many layouts; what it returns are the offences, in words. */
+/** Asserts that `findViolations` returns no violations for any generated layout. */
 const expectNoViolations = (findViolations: (layout: ClusterLayout) => readonly string[]): void =>
   fc.assert(
     fc.property(anyLayout, (layout) => {

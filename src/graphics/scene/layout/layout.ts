@@ -1,3 +1,11 @@
+/**
+ * Computes the position of everything in the cluster scene, without drawing anything.
+ *
+ * `layoutCluster` takes a `ClusterTopology` (the structure of a cluster, without its changing
+ * state) and a viewport size, and returns a `ClusterLayout` in CSS pixels. `layout-metrics.ts`
+ * chooses the dimensions for the viewport, the files beside it place the instances, nodes, groups
+ * and services, and `layout-hit-targets.ts` derives the clickable areas.
+ */
 import type { Az } from '../../../sim/aurora/volume/topology.ts';
 import type { Rect } from '../drawing/display-list.ts';
 import { clamp, insetRect, rect, right } from '../drawing/geometry.ts';
@@ -19,7 +27,7 @@ import type {
   ZoneLayout,
 } from './layout-types.ts';
 
-/** A zone's name and its sign of power, at its top left. */
+/** The width of an AZ's name at its top left. The power button is added to this. */
 const ZONE_HEADER_WIDTH_PX = { narrow: 52, wide: 62 } as const;
 
 function layoutZone(
@@ -34,10 +42,10 @@ function layoutZone(
   return { az, band: rect(x, 0, metrics.zoneWidth, heightPx), header };
 }
 
-/** Wires go around the outer side of the hexagon, and need so much room there. */
+/** The space that the wires need to pass around the outer side of the hexagon. */
 const WIRE_CLEARANCE_PX = 34;
 
-/** The group at hand, below whoever it hangs from. */
+/** Places the focused group's hexagon below the writer. */
 function layoutHexagon(
   writer: InstanceLayout | undefined,
   zones: readonly ZoneLayout[],
@@ -54,14 +62,17 @@ function layoutHexagon(
   };
 }
 
-/** Above whoever answers, a little aside of what hangs below. */
+/** Places the client above the writer, slightly left of its center. */
 const layoutClient = ({ x, y, w }: Rect, metrics: LayoutMetrics): ClusterLayout['client'] => ({
   x: Math.round(x + w / 2 - metrics.r * 0.2),
   y: y - metrics.client,
   r: metrics.narrow ? 5 : 7,
 });
 
-/** A page is rebuilt below the group, or from the instances down where that is too low. */
+/**
+ * Returns each AZ's area for drawing a page reconstruction. It starts below the hexagon or, if that
+ * leaves too little height, just below the instances.
+ */
 function layoutRebuildAreas(
   zones: readonly ZoneLayout[],
   { y, r }: HexagonLayout,
@@ -85,8 +96,9 @@ function layoutRebuildAreas(
 const MIN_REBUILD_HEIGHT_PX = 120;
 
 /**
- * Places a cluster in a viewport: three zones as columns, whoever writes with its client above and the group
- * at hand below, and the nodes at the foot. The same input gives the same layout.
+ * Lays out a cluster in a viewport. The three AZs are columns, with the instances at the top and
+ * the storage nodes at the bottom. The writer has its client above it and the focused group below
+ * it. The result depends only on the arguments.
  */
 export function layoutCluster(
   topology: ClusterTopology,

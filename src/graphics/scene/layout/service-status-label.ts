@@ -3,7 +3,9 @@ import type { FailoverPhase } from '../../../sim/aurora/volume/control-views.ts'
 import { isControlPlaneUp, serviceStatus } from '../../../status/components/services.ts';
 import { formatShortDuration } from '../drawing/quantity-text.ts';
 
-/** What a service has to tell: longest first, the first that fits is written. */
+/**
+ * A service's status text. `variants` are ordered longest first, and the first that fits is drawn.
+ */
 export interface ServiceStatusLabel {
   readonly variants: readonly string[];
   readonly tone: 'busy' | 'fail';
@@ -16,7 +18,9 @@ const FAILOVER_LABELS: Readonly<Record<FailoverPhase, string>> = {
   reconnecting: 'updating the endpoint',
 };
 
-/** What the control plane is changing, the most urgent first. */
+/**
+ * Returns the label variants for the control plane's most urgent activity, or null if it is idle.
+ */
 function controlActivityLabels({ control, groups }: ClusterView): readonly string[] | null {
   const { failover, growing, patching, withoutZone } = control;
   if (failover?.isBlocked) return ['failover blocked: no instance', 'failover blocked', 'blocked'];
@@ -43,7 +47,7 @@ function controlPlaneLabel(view: ClusterView): ServiceStatusLabel | null {
   return variants && { variants, tone: 'busy' };
 }
 
-/** A backup that is younger than this is as it should be, and says nothing. */
+/** A backup lag of up to this length is normal and is not reported. */
 const NORMAL_BACKUP_LAG_US = 3_000_000;
 
 function backupLagLabel({ store, timeUs }: ClusterView): ServiceStatusLabel | null {
@@ -70,7 +74,7 @@ const LABEL_BY_SERVICE = {
   restored: restoredVolumeLabel,
 } as const;
 
-/** Null while all is as it should be. */
+/** Returns a service's status label, or null if it has nothing to report. */
 export const serviceStatusLabel = (view: ClusterView, id: string): ServiceStatusLabel | null =>
   id in LABEL_BY_SERVICE ? LABEL_BY_SERVICE[id as keyof typeof LABEL_BY_SERVICE](view) : null;
 

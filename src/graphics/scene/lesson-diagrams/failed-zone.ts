@@ -5,7 +5,7 @@ import { zonePolygon } from '../landing/zones.ts';
 
 const HATCH_PITCH_PX = 17;
 
-/** A whole zone without power: its third is dark, and hatched below the line of the client. */
+/** Draws an AZ that is down: its wedge is darkened, and hatched below the client's row. */
 export function drawFailedZone(pen: Pen, layout: LandingLayout, az: ZoneLabel['az']): void {
   const { colors } = pen;
   const { center, client, narrow, widthPx, heightPx } = layout;

@@ -1,3 +1,12 @@
+/**
+ * Draws a protection group with its writer, replicas and clients.
+ *
+ * This folder holds the parts from which the lesson questions compose their pictures: a group's
+ * hexagon (`segments.ts`), the inside of a storage node (`storage-node-layout.ts`, `log-ruler.ts`,
+ * `page-rows.ts`) and a whole volume (`volume.ts`). Positions are given in fixed design
+ * coordinates, which a `QuestionViewport` scales to the screen. `transition.ts` animates from one
+ * diagram to the next.
+ */
 import type {
   ClusterView,
   FlightView,
@@ -28,29 +37,34 @@ import {
 } from './segments.ts';
 import { writerWireRoutes } from './writer-wires.ts';
 
-/** A group that hangs from whoever writes, the other instances beside it, and clients above. */
+/**
+ * The layout of a diagram that shows a protection group below the writer, with the other instances
+ * beside the writer and the clients above it.
+ */
 export interface GroupDiagramLayout {
   readonly hexagon: Hexagon;
-  /** Whoever the group hangs from, and the others, each with its place. */
+  /** The instances and their bounds, starting with the writer. */
   readonly instances: readonly { readonly instance: InstanceView; readonly box: Rect }[];
-  /** The ways from the first seat to the copies, in slot order. */
+  /** The routes from the writer to the segments, in slot order. */
   readonly wires: readonly Route[];
   readonly clientsY: number;
 }
 
-/** Whoever opens the volume has it from the first step; until somebody does, it is still the old writer's. */
+/**
+ * Returns the instance that owns the volume. A recovering instance owns it from the start of
+ * recovery, and the old writer until then.
+ */
 const volumeOwner = (view: ClusterView): InstanceView | undefined =>
   findRecoveringInstance(view) ?? currentWriter(view);
 
-/** Middle and radius of the hexagon, as it was drawn. */
+/** The hexagon's vertical center and radius, in design coordinates. */
 interface HexagonDesign {
   readonly cy: number;
   readonly r: number;
-  /** Where the other instances stand on phones. */
+  /** The vertical position of the other instances on phones. */
   readonly replicasY?: number;
 }
 
-/** Gives everything its place. */
 export function layoutGroupDiagram(
   view: ClusterView,
   viewport: QuestionViewport,
@@ -85,7 +99,10 @@ export function layoutGroupDiagram(
   return { hexagon, instances, wires, clientsY: toScreen(0, narrow ? 88 : 102).y };
 }
 
-/** Where its parts stand, for whoever moves between pictures. */
+/**
+ * Returns the bounds of the group, its segments and the instances, for animating transitions
+ * between diagrams.
+ */
 export const groupDiagramBoxes = (
   { hexagon, instances }: GroupDiagramLayout,
   sectors: readonly SegmentSector[],
@@ -95,7 +112,7 @@ export const groupDiagramBoxes = (
   ...Object.fromEntries(instances.map(({ instance, box }) => [instance.id, box])),
 });
 
-/** Zones lie around the group. */
+/** Draws the AZ backgrounds around the group's hexagon. */
 export function drawZoneBackground(
   pen: Pen,
   { hexagon }: GroupDiagramLayout,
@@ -135,23 +152,25 @@ function drawClients(
   pen.text('clients', label, x - spacing - r - 10, y + 5, textStyle);
 }
 
-/** The label of an instance. The original writer is named by its role, so its label changes after a failover. */
+/**
+ * Returns an instance's label. The original writer is named by its role, so its label changes after
+ * a failover.
+ */
 export function instanceLabel({ id }: Pick<InstanceView, 'id'>, isWriter: boolean): string {
   if (id !== 'W') return id;
   return isWriter ? 'Writer' : 'Old writer';
 }
 
-/** What is to be seen of a group and its instances. */
 interface GroupDiagramContent {
   readonly sectors: readonly SegmentSector[];
   readonly centerLabel: HexagonCenterLabel;
-  /** All that can be switched off has the sign of it. */
+  /** True to draw a power icon on every instance and segment. */
   readonly showPower?: boolean;
-  /** The only client is the reader. */
+  /** True to draw a single unlabeled client, which represents the user. */
   readonly singleClient?: boolean;
 }
 
-/** Instances, clients, strings and copies as they are at one moment. */
+/** Draws the instances, clients, wires and segments, and returns the pen's items. */
 export function drawGroupDiagram(
   pen: Pen,
   group: GroupDiagramLayout,
@@ -196,7 +215,9 @@ const FROM_STORAGE_KINDS: readonly FlightView['kind'][] = [
   'recovery-answer',
 ];
 
-/** By which string a message goes; null for those that are not shown. */
+/**
+ * Returns the wire that a message travels along, or null if the diagram does not show the message.
+ */
 function flightRouteOf(
   { kind, fromHost, toHost, from, to }: FlightView,
   { wires, instances: [owner] }: GroupDiagramLayout,
@@ -208,7 +229,7 @@ function flightRouteOf(
   return route && (isToStorage || isFromStorage) ? { route, isReversed: isFromStorage } : null;
 }
 
-/** What travels between whoever writes and the copies. */
+/** Draws the messages in flight between the writer and the segments. */
 export function drawGroupFlights(
   pen: Pen,
   view: ClusterView,
@@ -223,6 +244,6 @@ export function drawGroupFlights(
   }
 }
 
-/** Who has each of the six places, in slot order. */
+/** Returns the host IDs of the group's six segments, in slot order. */
 export const groupHostIds = ({ segments }: GroupView): readonly string[] =>
   segments.slice(0, 6).map(({ host }) => host);

@@ -4,19 +4,25 @@ import { type HexGrid, hexRadiusThrough } from './hex-grid.ts';
 import type { QuestionViewport } from './question-viewport.ts';
 import type { Hexagon } from './segments.ts';
 
-/** Fingers need so much from one group to the next. */
+/** The spacing between groups that touch input needs. */
 const TOUCH_SPACING_PX = 44;
-/** Closer together where there are many groups. */
+/** The spacing is multiplied by this factor until all groups fit. */
 const SPACING_SHRINK_FACTOR = 0.85;
 const MIN_SPACING_PX = 2;
 
-/** A place on a hexagon that stands on a point: so many sides clockwise from its top. */
+/**
+ * Returns the point on a pointy-top hexagon that is `sides` side lengths clockwise from its top
+ * corner.
+ */
 function pointOnHexagon(origin: Point, r: number, sides: number): Point {
   const degrees = 60 * Math.floor(sides);
   return pointBetween(polar(degrees, r, origin), polar(degrees + 60, r, origin), sides % 1);
 }
 
-/** Places so far apart, on one hexagon around the other, as far as the room goes. */
+/**
+ * Returns positions about `spacingPx` apart on concentric hexagonal rings. Adds rings until there
+ * are at least `maxCount` positions or the viewport is full.
+ */
 function positionsWithSpacing(
   spacingPx: number,
   grid: HexGrid,
@@ -36,7 +42,7 @@ function positionsWithSpacing(
     r += (spacingPx * 2) / Math.sqrt(3)
   ) {
     const perSide = Math.max(1, Math.round(r / spacingPx));
-    // The first is on the right, the others follow clockwise.
+    // Each ring starts on the right and proceeds clockwise.
     const first = perSide + Math.floor(perSide / 2);
     for (let i = first; i < first + 6 * perSide; i++) {
       const { x, y } = pointOnHexagon(large, r, i / perSide);
@@ -47,7 +53,10 @@ function positionsWithSpacing(
   return positions;
 }
 
-/** Where so many groups stand around the large one: as large as fingers need while there is room. */
+/**
+ * Places `count` groups around the large hexagon. They are large enough to tap if they fit, and
+ * smaller otherwise.
+ */
 export function layoutGroupHexagons(
   grid: HexGrid,
   viewport: QuestionViewport,

@@ -1,14 +1,20 @@
 import type { Point } from '../drawing/display-list.ts';
 import { SQRT_3 } from '../fleet/hex-grid.ts';
 
-/** Hexagons side by side, from the first to the last: in widths, from the middle of the picture. */
+/**
+ * A row of adjacent hexagons. `from` and `to` are the centers of the first and last, in hexagon
+ * widths from the center of the picture.
+ */
 export interface HexRow {
   readonly y: number;
   readonly from: number;
   readonly to: number;
 }
 
-/** Steps of half a width along the hexagons above (`direction` -1) or below a row, both ends left out. */
+/**
+ * Returns the zigzag along the top (`direction` -1) or bottom of a row of hexagons, in steps of
+ * half a width and without its end points.
+ */
 function zigzagPoints(
   from: number,
   to: number,
@@ -23,7 +29,7 @@ function zigzagPoints(
   }));
 }
 
-/** One outline around all hexagons of some rows, along their sides. */
+/** Returns the outline of the given rows of hexagons, as x, y pairs. */
 export function hexRowsOutline(
   rows: readonly HexRow[],
   centerX: number,

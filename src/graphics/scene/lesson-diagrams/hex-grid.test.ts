@@ -9,7 +9,7 @@ const VIEWPORTS = [
   createQuestionViewport(390, 844),
 ];
 
-/** Two numbers a corner. */
+/** Returns the area of a polygon given as x, y pairs. */
 function polygonArea(points: readonly number[]): number {
   const at = (i: number): number => points[i % points.length] ?? 0;
   let sum = 0;
@@ -23,7 +23,7 @@ describe('a honeycomb around a large hexagon', () => {
       const { area, unusedAreas, gap, r } = layoutHexGrid(viewport, count);
       const usedArea = unusedAreas.reduce((sum, { w, h }) => sum - w * h, area.w * area.h);
       const rows = Math.round(area.h / (1.5 * r));
-      // Every other row is half a hexagon further, and is cut there.
+      // Every other row is offset by half a cell, so its end cells are cut off.
       const cut = rows / 2;
       const cell = 1.5 * Math.sqrt(3) * r * r;
       expect(Math.abs((usedArea - polygonArea(gap)) / cell - count)).toBeLessThan(cut + 1);

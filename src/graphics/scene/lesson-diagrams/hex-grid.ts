@@ -5,27 +5,32 @@ import { type HexRow, hexRowsOutline } from './hex-grid-outline.ts';
 import type { QuestionViewport } from './question-viewport.ts';
 import type { Hexagon } from './segments.ts';
 
-/** How far the small hexagons stay away from the large one, in its radii. */
+/**
+ * The radius of the clear area around the large hexagon, as a multiple of the large hexagon's
+ * radius.
+ */
 const CLEARANCE_RATIO = 1.34;
-/** And from the head of the page. */
+/** The margin between the grid and the page header. */
 const MARGIN_PX = 8;
 
-/** So many small hexagons around a large one. */
+/** A grid of `count` small hexagons around a large one. */
 export interface HexGrid {
   readonly large: Hexagon;
-  /** Nothing else stands in this hexagon around it, by its corner. */
+  /** The radius of the hexagonal area around the large hexagon that is kept clear. */
   readonly clearR: number;
-  /** From the middle of a small one to its corner. */
+  /** The radius of a small hexagon, from its center to a corner. */
   readonly r: number;
   readonly count: number;
-  /** What their rows cover, and what of the last one is left over, on both sides. */
+  /** The bounds of all rows. `unusedAreas` are the empty parts at both ends of the last row. */
   readonly area: Rect;
   readonly unusedAreas: readonly Rect[];
-  /** The outline of those left out next to the large one. */
+  /** The outline of the cells that are omitted around the large hexagon, as x, y pairs. */
   readonly gap: readonly number[];
 }
 
-/** Rows of hexagons, and of those that are left out of them. */
+/**
+ * The rows of a grid. `gap` holds the cells that are omitted from them around the large hexagon.
+ */
 interface Cells {
   readonly rows: readonly HexRow[];
   readonly gap: readonly HexRow[];
@@ -36,18 +41,24 @@ const countRowCells = (rows: readonly HexRow[]): number =>
 
 const cellCount = ({ rows, gap }: Cells): number => countRowCells(rows) - countRowCells(gap);
 
-/** The hexagon that stands on a point and goes through a place, by its corner. */
+/**
+ * Returns the radius of the pointy-top hexagon that is centered on the origin and passes through
+ * (`dx`, `dy`).
+ */
 export const hexRadiusThrough = (dx: number, dy: number): number =>
   Math.max((2 * Math.abs(dx)) / SQRT_3, Math.abs(dy) + Math.abs(dx) / SQRT_3);
 
-/** One row as wide as it may be; the nth from the middle, every other one half a width further. */
+/**
+ * Returns the `n`th row from the center, extending at most `halfPx` to each side. Odd rows are
+ * offset by half a width.
+ */
 function rowWithin(large: Hexagon, r: number, n: number, halfPx: number): HexRow {
   const shift = (n % 2 === 0 ? 0 : 1) / 2;
   const to = Math.floor(halfPx / (SQRT_3 * r) - shift) + shift;
   return { y: large.y + 1.5 * r * n, from: -to, to };
 }
 
-/** Hexagons of one size that fill the room, whatever their number. */
+/** Returns all the cells of radius `r` that fit in the viewport. */
 function fillViewport(
   { top, captionY, widthPx }: QuestionViewport,
   large: Hexagon,
@@ -62,12 +73,15 @@ function fillViewport(
     const row = rowWithin(large, r, n, halfPx);
     return row.to < 0 ? [] : [row];
   });
-  // Those at the sides may be cut by the edge of the screen.
+  // The outermost cells of a row may be cut off by the edge of the screen.
   const rows = numbers.map((n) => rowWithin(large, r, n, widthPx / 2 + r / 2));
   return { rows, gap };
 }
 
-/** Leaves out what is too much: at the end, where the picture fades. */
+/**
+ * Removes the cells in excess of `count`. They are taken from the bottom rows, where the picture
+ * fades out.
+ */
 function trimToCount(cells: Cells, count: number): readonly HexRow[] {
   let excess = cellCount(cells) - count;
   const rows = cells.rows.toReversed().flatMap((row) => {
@@ -80,7 +94,7 @@ function trimToCount(cells: Cells, count: number): readonly HexRow[] {
   return rows.reverse();
 }
 
-/** What rows cover, cut straight between one and the next. */
+/** Returns the bounds of the rows. The top and bottom edges run halfway between adjacent rows. */
 function rowsBounds(rows: readonly HexRow[], centerX: number, r: number): Rect {
   const [first, last] = [rows[0], rows.at(-1)];
   if (!first || !last) return { x: 0, y: 0, w: 0, h: 0 };
@@ -94,7 +108,10 @@ function rowsBounds(rows: readonly HexRow[], centerX: number, r: number): Rect {
 const BISECTION_STEPS = 20;
 const gridCache = new WeakMap<QuestionViewport, HexGrid>();
 
-/** As many small hexagons around a large one, as large as the room allows. */
+/**
+ * Returns a grid of `count` small hexagons around a large one, using bisection to find the largest
+ * cell size that fits.
+ */
 export function layoutHexGrid(viewport: QuestionViewport, count: number): HexGrid {
   const cached = gridCache.get(viewport);
   if (cached?.count === count) return cached;

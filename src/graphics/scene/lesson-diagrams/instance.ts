@@ -5,26 +5,28 @@ import type { Pen } from '../drawing/pen.ts';
 import { createCanvasFont } from '../theme/fonts.ts';
 import type { SceneColors } from '../theme/scene-colors.ts';
 
-/** An instance of the database, as the questions show it. */
+/** How a database instance is drawn. */
 export interface InstanceAppearance {
   readonly name: string;
-  /** All changes go through it. */
   readonly isWriter: boolean;
   readonly dead: boolean;
-  /** It waits for the fourth answer before it opens: three quarters closed. */
+  /**
+   * True while the instance is recovering. Its outline is three-quarters closed, as if waiting for
+   * a fourth reply.
+   */
   readonly isRecovering?: boolean;
-  /** It says that it can be switched off and on. */
+  /** True to draw a power icon. */
   readonly showPower?: boolean;
-  /** The size of its name; it grows with the capsule where that is not said. */
+  /** The font size of the name. By default, it scales with the instance's height. */
   readonly fontPx?: number;
-  /** What hung from it is cut when it dies. */
+  /** True (the default) to draw cut wires below a dead instance. */
   readonly hasWires?: boolean;
 }
 
-/** Its six strings hang down when it dies, each so far. */
+/** The lengths of the six cut wires that hang below a dead instance. */
 const CUT_WIRE_LENGTHS_PX = [46, 84, 62, 108, 72, 94] as const;
 
-/** What is left of the ways to its copies. */
+/** Draws the stubs of a dead instance's wires to its segments. */
 function drawCutWires(pen: Pen, box: Rect, scale: number): void {
   const { colors } = pen;
   const y = bottom(box) + 1;
@@ -51,7 +53,10 @@ function outlineStyle(
   return { stroke: text, width: 2, dash: [0.75 * perimeter, 0.25 * perimeter] };
 }
 
-/** A capsule: the writer has a heavy outline, a dead one is hatched, and its strings are cut. */
+/**
+ * Draws an instance as a capsule. The writer has a heavy outline, and a dead instance is hatched
+ * and has its wires cut.
+ */
 export function drawInstance(pen: Pen, box: Rect, appearance: InstanceAppearance): void {
   const { colors } = pen;
   const { name, dead, showPower = false, hasWires = true } = appearance;

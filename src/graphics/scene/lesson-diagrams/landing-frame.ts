@@ -2,10 +2,13 @@ import type { DisplayItem, Rect } from '../drawing/display-list.ts';
 import { hexagonRect } from './segments.ts';
 import type { DiagramFrame } from './transition.ts';
 
-/** Half the height of the hexagon stands at the beginning of its outline. */
+/** Matches the first point of a hexagon's path, its top corner, and captures the radius. */
 const HEXAGON_TOP_PATTERN = /^M0,-([\d.]+)/;
 
-/** Where plates and quorum stand on the first stage, for whoever moves on from there. */
+/**
+ * Recovers the bounds of the cards and the hexagon from the landing scene's items, for the
+ * transition to a lesson diagram.
+ */
 export function landingDiagramFrame(items: readonly DisplayItem[]): DiagramFrame {
   const boxes: Record<string, Rect> = {};
   for (const item of items) {

@@ -3,16 +3,19 @@ import type { Pen } from '../drawing/pen.ts';
 import type { Lsn } from '../drawing/view-types.ts';
 import { createCanvasFont } from '../theme/fonts.ts';
 
-/** The log of one copy: earlier to later, a tick for each record. */
+/** The layout of one segment's log, drawn from left to right with a tick for each record. */
 export interface LogRuler {
   readonly y: number;
   readonly left: number;
   readonly right: number;
-  /** Between two records. */
+  /** The distance between two records, in pixels. */
   readonly step: number;
-  /** The record at the left end, by its place in the log. */
+  /** The log index of the record at the left end. */
   readonly first: number;
-  /** So many it has in a row; what is `afterGap` lies behind a gap. */
+  /**
+   * The number of contiguous records that the segment holds. `afterGap` is the number that it holds
+   * beyond a gap.
+   */
   readonly records: number;
   readonly afterGap: number;
   readonly scale: number;
@@ -20,18 +23,21 @@ export interface LogRuler {
 
 interface LogRulerOptions
   extends Pick<LogRuler, 'y' | 'left' | 'right' | 'records' | 'afterGap' | 'scale'> {
-  /** The earliest record that has to be seen. */
+  /** The log index of the earliest record that must be visible. */
   readonly firstVisible: number;
-  /** So many records stand well apart. */
+  /** The number of records that fit without zooming out. */
   readonly capacity: number;
 }
 
-/** Left free for what comes next. */
+/** The number of positions left free for future records. */
 const SPARE_SLOTS = 2;
-/** Ticks that are closer are left out. */
+/** If ticks would be closer than this, some are skipped. */
 const MIN_TICK_GAP_PX = 5;
 
-/** A ruler that reaches back far enough; it grows in leaps, so that it seldom moves. */
+/**
+ * Lays out a ruler that reaches back to `firstVisible`. It zooms out in discrete steps, so that the
+ * ticks rarely move.
+ */
 export function layoutLogRuler({ firstVisible, capacity, ...log }: LogRulerOptions): LogRuler {
   const end = log.records + log.afterGap + SPARE_SLOTS;
   const widthPx = log.right - log.left;
@@ -40,11 +46,11 @@ export function layoutLogRuler({ firstVisible, capacity, ...log }: LogRulerOptio
   return { ...log, first, step: widthPx / (capacity * 2 ** (zoomSteps / 4)) };
 }
 
-/** Where a record is. */
+/** Returns the x coordinate of the record at log index `at`. */
 export const rulerRecordX = ({ left, first, step }: LogRuler, at: number): number =>
   left + (at - first + 0.5) * step;
 
-/** How large a change stands on its ruler. */
+/** Returns the size of a highlighted record's bar. */
 export const recordBarSize = ({
   step,
   scale,
@@ -78,7 +84,10 @@ export function drawLogRuler(pen: Pen, ruler: LogRuler): void {
   pen.text('log', 'redo log', right - 10, y - recordBarSize(ruler).h - 6, textStyle);
 }
 
-/** Changes that matter here, with their numbers as far as there is room. Unused ones are hollow. */
+/**
+ * Draws the given records as bars, labeled with their LSNs where the labels fit. Unused records are
+ * hollow.
+ */
 export function drawRulerRecords(
   pen: Pen,
   ruler: LogRuler,
@@ -100,7 +109,7 @@ export function drawRulerRecords(
         stroke: colors.redoStroke,
         width: 1.5,
       });
-      // The first label says what the numbers are.
+      // Only the first label has the "LSN" prefix.
       const label = nextLabelX === 0 ? `LSN ${lsn}` : String(lsn);
       const half = pen.measure(label, face.font) / 2;
       const centered = x - half + pen.measure(String(lsn), face.font) / 2;

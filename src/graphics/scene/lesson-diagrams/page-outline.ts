@@ -2,10 +2,10 @@ import type { Rect, StrokeStyle } from '../drawing/display-list.ts';
 import { right } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 
-/** How far its folded corner reaches down. */
+/** Returns the size of a page's folded corner. */
 export const pageFoldSize = ({ w }: Rect): number => 6 + w * 0.145;
 
-/** A page: a sheet with a folded corner, blue where nobody says otherwise. */
+/** Draws a page as a sheet with a folded corner. The outline is blue by default. */
 export function drawPageOutline(pen: Pen, box: Rect, outline?: StrokeStyle): void {
   const { colors } = pen;
   const { x, y, w, h } = box;

@@ -4,13 +4,15 @@ import type { Pen } from '../drawing/pen.ts';
 import { createCanvasFont } from '../theme/fonts.ts';
 import { drawPageOutline, pageFoldSize } from './page-outline.ts';
 
-/** One row of a page. */
 export interface PageRowDisplay {
   readonly key: string;
   readonly text: string;
-  /** What stood there on the old page. */
+  /**
+   * The row's text in the old version of the page, shown struck through. Null if there is none to
+   * show.
+   */
   readonly oldText: string | null;
-  /** A change wrote it. */
+  /** True if a redo record wrote the row. */
   readonly isNew: boolean;
   readonly isDeleted: boolean;
 }
@@ -18,11 +20,17 @@ export interface PageRowDisplay {
 export interface PageDisplay {
   readonly title: string;
   readonly lines: readonly PageRowDisplay[];
-  /** As it lies on the disk, or made for somebody who asked. */
+  /**
+   * `stored` is the version on disk, `asked` is a page that has been requested, and `made` is a
+   * reconstructed page.
+   */
   readonly state: 'stored' | 'asked' | 'made';
 }
 
-/** Blue once somebody asks for it, and whole once it is made. */
+/**
+ * Returns a page's outline style: gray if stored, dashed blue once requested, and solid blue once
+ * reconstructed.
+ */
 export function pageOutlineStroke(
   { colors }: Pen,
   state: PageDisplay['state'],
@@ -33,17 +41,17 @@ export function pageOutlineStroke(
   return { stroke: colors.pageStroke, width: Math.max(2, 2.75 * scale), ...dash };
 }
 
-/** Letters get no smaller. */
+/** Rows cannot be shorter, because their font has a minimum size. */
 const MIN_ROW_HEIGHT_PX = 14;
 const MAX_ROWS = 8;
 
 const headerHeight = (box: Rect): number => Math.max(pageFoldSize(box), box.h * 0.165);
 
-/** So many rows can be read there. */
+/** Returns the number of rows that fit legibly on a page of this size. */
 export const maxVisibleRows = (box: Rect): number =>
   Math.min(MAX_ROWS, Math.floor((box.h * 0.96 - headerHeight(box)) / MIN_ROW_HEIGHT_PX));
 
-/** Where the rows of a page are. */
+/** Returns the bounds of each row of a page. */
 export function pageRowRects(box: Rect, count: number): readonly Rect[] {
   const { x, y, w, h } = box;
   const head = headerHeight(box);
@@ -51,10 +59,9 @@ export function pageRowRects(box: Rect, count: number): readonly Rect[] {
   return Array.from({ length: count }, (_, i) => ({ x, y: y + head + i * pitch, w, h: pitch }));
 }
 
-/** The part of a row that a change fills: half its height. */
+/** Returns half the height of the highlight on a changed row. */
 export const rowHighlightHalfHeight = ({ h }: Rect): number => h * 0.38;
 
-/** A page with its rows. */
 export function drawPageWithRows(pen: Pen, box: Rect, { title, lines, state }: PageDisplay): void {
   const { colors } = pen;
   const scale = box.w / 380;

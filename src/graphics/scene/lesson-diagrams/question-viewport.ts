@@ -1,27 +1,30 @@
 import type { Point, Rect } from '../drawing/display-list.ts';
 
-/** Where pictures of the questions are drawn, in CSS pixels. */
+/** The area in which a lesson question's picture is drawn, in CSS pixels. */
 export interface QuestionViewport {
   readonly widthPx: number;
   readonly heightPx: number;
-  /** A phone held upright: pictures have their own order there. */
+  /** True on a phone in portrait orientation, for which pictures have a separate design. */
   readonly narrow: boolean;
-  /** The picture is drawn for this much room and magnified so many times; letters keep their size. */
+  /** The factor from design coordinates to screen pixels. It does not apply to font sizes. */
   readonly scale: number;
-  /** Where a point of the picture as it was drawn lies: 1440 wide, from 72 down to 628; on phones 390, from 60 to 480. */
+  /**
+   * Converts design coordinates to screen coordinates. The design is 1440 wide with y from 72 to
+   * 628, or on phones 390 wide with y from 60 to 480.
+   */
   toScreen(x: number, y: number): Point;
-  /** The picture may begin there. */
+  /** The top of the area available to the picture. */
   readonly top: number;
-  /** Words begin there. */
+  /** The top of the caption. */
   readonly captionY: number;
 }
 
 const NARROW_WIDTH_PX = 600;
 const SHORT_HEIGHT_PX = 800;
-/** Larger than drawn only up to here: a picture on a large screen keeps its lines together. */
+/** The maximum magnification, so that a picture does not spread out too far on a large screen. */
 const MAX_SCALE = 1.4;
 
-/** In a lecture hall the sentence takes so much of the height. */
+/** The fraction of the height that the caption takes in presentation mode. */
 const PRESENTATION_CAPTION_RATIO = 0.24;
 
 interface DesignBounds {
@@ -33,7 +36,10 @@ interface DesignBounds {
 const WIDE_DESIGN: DesignBounds = { w: 1_440, top: 72, bottom: 628 };
 const PHONE_DESIGN: DesignBounds = { w: 390, top: 60, bottom: 480 };
 
-/** Where words stand: below the picture, as one large sentence for the last row, or beside it. */
+/**
+ * Where the caption goes: below the picture, below it in large type for a lecture hall, or beside
+ * it.
+ */
 export type CaptionPlacement = 'below' | 'hall' | 'beside';
 
 export function createQuestionViewport(
@@ -58,7 +64,7 @@ export function createQuestionViewport(
     MAX_SCALE,
   );
   const left = (widthPx - design.w * scale) / 2;
-  // A picture that is bounded by its width stands in the middle of its height.
+  // If the width limits the scale, center the picture vertically.
   const offsetY = top + (captionY - 6 - top - (design.bottom - design.top) * scale) / 2;
   return {
     widthPx,
@@ -71,11 +77,11 @@ export function createQuestionViewport(
   };
 }
 
-/** Where the only client stands in a cluster of one's own: what is typed stands above. */
+/** Returns the y coordinate of the client in the sandbox, where the SQL input is shown above it. */
 export const singleClientY = ({ narrow, toScreen }: QuestionViewport): number =>
   toScreen(0, narrow ? 124 : 128).y;
 
-/** A box around a middle. */
+/** Returns a `w` × `h` rectangle centered on a point. */
 export const centeredRect = ({ x, y }: Point, w: number, h: number): Rect => ({
   x: x - w / 2,
   y: y - h / 2,

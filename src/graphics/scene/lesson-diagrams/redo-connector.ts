@@ -4,27 +4,30 @@ import type { Pen } from '../drawing/pen.ts';
 import { PathBuilder } from '../messages/route.ts';
 import { bandOutline } from './ribbon.ts';
 
-/** A record of the log, and the row that it changed. */
+/** The ends of a connector: a record in the log, and the row that it changed. */
 export interface RedoConnectorEnds {
-  /** The top of the record. */
+  /** The top of the record's bar. */
   readonly from: Point;
-  /** The middle of the row. */
+  /** The vertical center of the row. */
   readonly rowY: number;
 }
 
-/** The way of a change from the log to its row. */
+/** A band that connects a redo record to the row that it changed. */
 export interface RedoConnector extends RedoConnectorEnds {
-  /** Where it comes to the row: at the left end of it (−1), or at the right one. */
+  /** The end of the row at which the connector arrives: -1 for left, 1 for right. */
   readonly side: -1 | 1;
-  /** Where it passes by the page. */
+  /** The x coordinate at which the connector runs up alongside the page. */
   readonly laneX: number;
 }
 
-/** It passes by the page at least so far away: a share of its width. */
+/** The minimum distance between a connector and the page, as a fraction of the page's width. */
 const LANE_OFFSET_RATIO = 0.14;
 const LANE_GAP_RATIO = 0.09;
 
-/** The ways of all changes of a page: those from below it go where they cross fewer others, and beside each other. */
+/**
+ * Routes the connectors of a page. A connector that starts below the page takes the side with fewer
+ * crossings, and gets its own lane.
+ */
 export function layoutRedoConnectors(
   ends: readonly RedoConnectorEnds[],
   pageBox: Rect,
@@ -53,13 +56,13 @@ export function layoutRedoConnectors(
   });
 }
 
-/** How wide it is: half of the record's width, and half of what it fills of the row. */
+/** A connector's half-width at the record and at the row. */
 export interface RedoConnectorSize {
   readonly halfRecord: number;
   readonly halfRow: number;
 }
 
-/** Towards its end it is so much paler, in so many steps. */
+/** The connector fades toward the row. The gradient is built from this many translucent layers. */
 const GRADIENT_STEPS = 14;
 const BASE_OPACITY = 0.34;
 const STEP_OPACITY = 0.02;
@@ -67,7 +70,7 @@ const STEP_OPACITY = 0.02;
 const reversePoints = (points: readonly number[]): readonly number[] =>
   points.map((_, i) => points[points.length - 1 - (i ^ 1)] ?? 0);
 
-/** Its right edge and its left one, from the record to the row. */
+/** Returns the connector's right and left edges, each running from the record to the row. */
 function connectorEdges(
   connector: RedoConnector,
   pageBox: Rect,
@@ -91,7 +94,9 @@ function connectorEdges(
   ] as const;
 }
 
-/** Draws it as far as it has come, from 0 to 1. */
+/**
+ * Draws a connector from its record toward its row. `progress` is the fraction drawn, from 0 to 1.
+ */
 export function drawRedoConnector(
   pen: Pen,
   connector: RedoConnector,

@@ -5,18 +5,24 @@ import { drawGlyph } from '../drawing/glyphs.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { PathBuilder, pointOnRoute, type Route } from '../messages/route.ts';
 
-/** A side of something: its middle, and whither it looks, in degrees clockwise from the top. */
+/**
+ * The end of a ribbon: the midpoint of a shape's side, and the direction that the side faces, in
+ * degrees clockwise from the top.
+ */
 export interface RibbonEndpoint extends Point {
   readonly angleDeg: number;
 }
 
-/** How far a ribbon goes straight on before it turns: a share of its way, and at least so much. */
+/**
+ * The distance from each end of a ribbon to its control point, as a fraction of the distance
+ * between the ends.
+ */
 const CONTROL_DISTANCE_RATIO = 0.42;
 
 const ribbonWidth = interpolateNumber(0.3, 1);
 const pageScale = interpolateNumber(0.75, 1.25);
 
-/** From one side to another: it leaves and comes at right angles. */
+/** Returns a curved route that leaves one side and meets the other at right angles. */
 export function ribbonRoute(from: RibbonEndpoint, to: RibbonEndpoint, minPx: number): Route {
   const controlDistance = Math.max(
     minPx,
@@ -33,7 +39,10 @@ export function ribbonRoute(from: RibbonEndpoint, to: RibbonEndpoint, minPx: num
     .toRoute();
 }
 
-/** The outline of a band along points, two numbers each; `halfWidthAt`: half its width at a share of them. */
+/**
+ * Returns the outline of a band along a polyline of x, y pairs. `halfWidthAt` returns the band's
+ * half-width at a fraction of the way along it.
+ */
 export function bandOutline(
   points: readonly number[],
   halfWidthAt: (fraction: number) => number,
@@ -53,7 +62,7 @@ export function bandOutline(
   return [...forwardEdge, ...returnEdge];
 }
 
-/** Content on its way: it widens to where it goes. */
+/** Draws a data transfer as a ribbon that widens toward its destination. */
 export function drawRibbon(pen: Pen, { samples }: Route, widthPx: number): void {
   const band = bandOutline(samples, (fraction) => (widthPx / 2) * ribbonWidth(fraction));
   pen.withOwner(pen.owner, 0.5, () =>
@@ -61,7 +70,10 @@ export function drawRibbon(pen: Pen, { samples }: Route, widthPx: number): void 
   );
 }
 
-/** Sheets on a ribbon, evenly apart; `phase`: how far each has come to the place of the next, from 0 to 1. */
+/**
+ * Draws `count` evenly spaced pages along a route. As `phase` goes from 0 to 1, each page moves to
+ * the position of the next.
+ */
 export function drawPagesAlongRoute(
   pen: Pen,
   route: Route,
@@ -74,7 +86,7 @@ export function drawPagesAlongRoute(
   for (let i = 0; i < count; i++) {
     const fraction = (i + phase) / count;
     const { x, y } = pointOnRoute(route, fraction);
-    // It comes out of one thing, and goes into another.
+    // Fade each page in at the source and out at the destination.
     const opacity = Math.min(1, 8 * fraction, 8 * (1 - fraction));
     pen.withOwner(`${pen.owner}.${i}`, opacity, () =>
       drawGlyph(pen, 'page', x, y, { scale: scale * pageScale(fraction) }),

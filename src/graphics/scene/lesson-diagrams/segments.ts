@@ -15,12 +15,15 @@ import { sectorHatchPath } from '../drawing/sector-hatch.ts';
 import { createCanvasFont } from '../theme/fonts.ts';
 import type { SceneColors } from '../theme/scene-colors.ts';
 
-/** Where a group of six copies stands: a hexagon, by its middle and a corner. */
+/** The center and radius of a protection group's hexagon. */
 export interface Hexagon extends Point {
   readonly r: number;
 }
 
-/** What a copy is at this moment; a number is the share of it that has arrived. */
+/**
+ * How a segment's sector is drawn (see `segmentStyle`). A number from 0 to 1 is the fraction of the
+ * segment that has been copied.
+ */
 export type SegmentAppearance =
   | 'safe'
   | 'stored'
@@ -35,15 +38,21 @@ export type SegmentAppearance =
   | number;
 
 export interface SegmentSector {
-  /** Whose its marks are; its machine's where that is not drawn as well. */
+  /**
+   * The owner ID for the sector's display items. Defaults to `host`, so set it if the storage node
+   * is drawn too.
+   */
   readonly id?: string;
   readonly slot: string;
-  /** The machine that it is on. */
+  /** The ID of the storage node that holds the segment. */
   readonly host: string;
   readonly appearance: SegmentAppearance;
 }
 
-/** The six copies of a group; those without power look dead, whatever they would look like. */
+/**
+ * Returns the sectors of a group's six segments. A segment whose node is down is `dead`, regardless
+ * of `appearanceOf`.
+ */
 export const segmentSectorsOf = (
   { view, group }: { readonly view: ClusterView; readonly group: GroupView },
   appearanceOf: (segment: SegmentView) => SegmentAppearance = () => 'rest',
@@ -58,22 +67,22 @@ export const segmentSectorsOf = (
     };
   });
 
-/** The number that answers the question, and what it counts. */
+/** The number in the center of a hexagon, and a caption that says what it counts. */
 export interface HexagonCenterLabel {
   readonly value: string;
   readonly caption?: string;
-  /** The size of the number; it grows with the hexagon where that is not said. */
+  /** The font size of the number. By default, it scales with the hexagon. */
   readonly valuePx?: number;
-  /** Four have answered. */
+  /** True if a quorum has been reached, which turns the label and outline green. */
   readonly hasQuorum?: boolean;
-  /** Each copy shows that it can be switched off and on. */
+  /** True to draw a power icon in each sector. */
   readonly showPower?: boolean;
 }
 
-/** Below this a sector has no room for a name. */
+/** Below this radius, the sectors are too small for node names. */
 const MIN_LABELED_RADIUS_PX = 84;
 
-/** How a copy is filled and outlined. */
+/** Returns the fill and outline of a segment's sector. */
 export function segmentStyle(appearance: SegmentAppearance, colors: SceneColors): PaintStyle {
   if (typeof appearance === 'number')
     return { fill: colors.surface, stroke: colors.pageStroke, width: 2 };
@@ -93,7 +102,7 @@ export function segmentStyle(appearance: SegmentAppearance, colors: SceneColors)
 }
 
 function labelColor(appearance: SegmentAppearance, colors: SceneColors): string {
-  // What has arrived lies beneath the name from then on.
+  // Above 75%, the filled part of the sector lies behind the label.
   if (typeof appearance === 'number') return appearance > 0.75 ? colors.onPage : colors.text;
   switch (appearance) {
     case 'safe':
@@ -111,7 +120,7 @@ function labelColor(appearance: SegmentAppearance, colors: SceneColors): string 
   }
 }
 
-/** How the six copies part a hexagon of this size. */
+/** Returns the sector geometry for a hexagon of radius `r`. */
 export const hexagonShapeFor = (r: number): HexagonShape => ({
   r: r * 0.94,
   hole: 0.5,
@@ -119,13 +128,13 @@ export const hexagonShapeFor = (r: number): HexagonShape => ({
   pairGap: Math.max(3, r * 0.081),
 });
 
-/** The part of a sector that has arrived, from the inside out. */
+/** Returns the shape of a sector that is filled to `fraction` from the inside out. */
 function partialShape(shape: HexagonShape, fraction: number): HexagonShape {
   const r = shape.r * interpolateNumber(shape.hole, 1)(fraction);
   return { ...shape, r, hole: (shape.r * shape.hole) / r };
 }
 
-/** One copy in its place. */
+/** Draws one segment's sector, labeled with its node's name if the hexagon is large enough. */
 export function drawSegmentSector(
   pen: Pen,
   { x, y, r }: Hexagon,
@@ -162,7 +171,10 @@ export function drawSegmentSector(
   if (showPower) drawIcon(pen, 'power', x + at.x, y + at.y + size * 0.75, size, fill);
 }
 
-/** Six copies, each in its place: zone A at the left, B below, C at the right; in the middle the number that answers. */
+/**
+ * Draws a protection group as a hexagon of six sectors around a center label. AZ A is on the left,
+ * B at the bottom, and C on the right.
+ */
 export function drawGroupHexagon(
   pen: Pen,
   hexagon: Hexagon,
@@ -183,7 +195,8 @@ export function drawGroupHexagon(
   const fill = hasQuorum ? colors.ackText : colors.text;
   const size = valuePx ?? Math.round(r * (/%|.../.test(value) ? 0.29 : 0.46));
   const captionPx = Math.max(13, Math.round(r * 0.115));
-  // The word has a least size: in a small hexagon both stand higher, so that it keeps off the copies.
+  // The caption has a minimum font size, so in a small hexagon move both lines up to keep the
+  // caption clear of the sectors.
   const offsetY = caption === undefined ? size * 0.36 : size * 0.2 - (captionPx - r * 0.115) * 1.2;
   pen.text('count', value, x, y + offsetY, {
     face: createCanvasFont('ui', size, 700),
@@ -198,7 +211,7 @@ export function drawGroupHexagon(
   });
 }
 
-/** The box around one copy. */
+/** Returns the bounding box of one segment's sector. */
 export function segmentSectorRect({ x, y, r }: Hexagon, slot: string): Rect {
   const corners = sectorCorners(slot, hexagonShapeFor(r));
   const [xs, ys] = [corners.map((corner) => corner.x), corners.map((corner) => corner.y)];
@@ -206,7 +219,7 @@ export function segmentSectorRect({ x, y, r }: Hexagon, slot: string): Rect {
   return { x: x + left, y: y + top, w: Math.max(...xs) - left, h: Math.max(...ys) - top };
 }
 
-/** Where all six are. */
+/** Returns the bounding box of a hexagon. */
 export const hexagonRect = ({ x, y, r }: Hexagon): Rect => ({
   x: x - r * 0.866,
   y: y - r,

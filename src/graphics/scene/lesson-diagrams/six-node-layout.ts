@@ -3,7 +3,7 @@ import { appendMirrored, type LandingLayout, layoutFromGeometry } from '../landi
 import type { QuestionViewport } from './question-viewport.ts';
 import { hexagonRect } from './segments.ts';
 
-/** Middles of the plates at the left, from the middle of the hexagon. */
+/** The centers of the three left-hand node cards, relative to the hexagon's center. */
 const WIDE_CARD_OFFSETS = [
   [-300, -170],
   [-484, 0],
@@ -15,10 +15,15 @@ const PHONE_CARD_OFFSETS = [
   [-92, 146],
 ] as const;
 
-/** In a low window the plates go further apart than everything else, up to so much. */
+/**
+ * In a short window, the cards spread horizontally by up to this multiple of the picture's scale.
+ */
 const MAX_SPREAD_RATIO = 1.3;
 
-/** The six machines of the first stage, moved up to make room for the words. */
+/**
+ * Lays out the six storage nodes as on the landing page, but higher up to leave space for the
+ * lesson's caption.
+ */
 export function layoutSixNodes(viewport: QuestionViewport): LandingLayout {
   const { narrow, scale, toScreen, widthPx, heightPx, captionY } = viewport;
   const scaleX = narrow ? scale : Math.min(widthPx / 1_440, MAX_SPREAD_RATIO * scale);
@@ -38,7 +43,10 @@ export function layoutSixNodes(viewport: QuestionViewport): LandingLayout {
   return layoutFromGeometry(shape, { widthPx, heightPx, narrow, short: false });
 }
 
-/** Where its parts stand, for whoever moves between pictures; `hosts` in slot order. */
+/**
+ * Returns the bounds of the writer, the group and the nodes, for animating transitions between
+ * diagrams. `hosts` must be in slot order.
+ */
 export function sixNodeBoxes(
   { cards, center, r, writer: writerBox }: LandingLayout,
   hosts: readonly string[],

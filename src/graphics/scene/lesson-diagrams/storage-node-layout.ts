@@ -5,24 +5,27 @@ import { createCanvasFont } from '../theme/fonts.ts';
 import { centeredRect, type QuestionViewport } from './question-viewport.ts';
 import type { Hexagon } from './segments.ts';
 
-/** Where the parts of one copy stand: the machine is the frame, its log lies below, its pages above. */
+/**
+ * The layout of the inside of a storage node. The node is the frame, with its segment's pages above
+ * and its log below.
+ */
 export interface StorageNodeLayout {
   readonly frame: Rect;
   readonly radius: number;
-  /** The machine's name, by which it is killed. */
+  /** The bounds of the node's name, which the user clicks to kill the node. */
   readonly name: Rect;
-  /** Which of the six it is. */
+  /** A small hexagon that shows which of the six segments this is. */
   readonly group: Hexagon;
-  /** One page. */
+  /** The bounds of the page when a single page is shown. */
   readonly pageBox: Rect;
-  /** All of them. */
+  /** The bounds of the area that shows all of the segment's pages. */
   readonly pages: Rect;
-  /** The box of the instance that requests the page. */
+  /** The bounds of the instance that requests the page, or null if there is none. */
   readonly requester: Rect | null;
   readonly logY: number;
 }
 
-/** As it was drawn: 1440 wide, and 390 on phones. */
+/** Positions in design coordinates, for a width of 1440. `PHONE_DESIGN` is for a width of 390. */
 const WIDE_DESIGN = {
   ...{ edge: 32, top: 84, log: 546, radius: 22 },
   name: { x: 48, y: 26, size: 44 },
@@ -37,13 +40,22 @@ const PHONE_DESIGN = {
   sheet: { x: 195, y: 84, w: 200, h: 268 },
   pages: { x: 195, y: 128, w: 344, h: 256 },
 };
-/** Letters, what has them, and the small hexagon get no smaller. */
+/**
+ * The minimum sizes of the name's font, the small hexagon's radius and the page's width, which keep
+ * them legible.
+ */
 const MIN_SIZE_PX = { name: 22, group: 20, sheet: 168 };
-/** Below the log stand its numbers, and above it its changes. */
+/**
+ * The space below the log for LSN labels. `RECORD_BARS_PX` is the space above it for the record
+ * bars.
+ */
 const LSN_LABELS_PX = 58;
 const RECORD_BARS_PX = 32;
 
-/** On a phone the reader takes the top right corner, and the small hexagon moves below the name. */
+/**
+ * Lays out the inside of a storage node. On a phone, the requesting instance takes the top right
+ * corner, so the small hexagon moves below the name.
+ */
 export function layoutStorageNode(
   viewport: QuestionViewport,
   hasRequester: boolean,
@@ -83,7 +95,7 @@ export function layoutStorageNode(
   };
 }
 
-/** The machine around its copy. */
+/** Draws the storage node's frame and the background around it. */
 export function drawStorageNodeFrame(
   pen: Pen,
   { frame, radius, name }: StorageNodeLayout,
@@ -100,7 +112,7 @@ export function drawStorageNodeFrame(
   pen.text('kind', 'storage node', name.x, name.y + name.h + 20, textStyle);
 }
 
-/** Its name, and that it can be switched off and on. */
+/** Draws the node's name and power icon, and hatches the frame if the node is down. */
 export function drawStorageNodeName(
   pen: Pen,
   { frame, radius, name }: StorageNodeLayout,

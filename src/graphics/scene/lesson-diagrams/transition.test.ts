@@ -25,7 +25,7 @@ const groupFrame = frameOf({ group: box(100, 100, 200), B1: box(120, 120, 20) })
 const nodeFrame = frameOf({ group: box(900, 0, 40), B1: box(0, 0, 800) });
 
 describe('between two pictures', () => {
-  /** Where a thing of the old picture is at a share of the way. */
+  /** Returns the bounds of an entity from the old diagram at the given progress. */
   const at = (progress: number, of: string): Rect => {
     const found = transitionLayers(groupFrame, nodeFrame, progress).find(({ items }) =>
       items.some((i) => i.of === of),

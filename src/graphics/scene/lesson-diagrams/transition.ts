@@ -2,13 +2,13 @@ import { easeSinInOut } from 'd3-ease';
 import type { DisplayItem, Point, Rect } from '../drawing/display-list.ts';
 import { center, clamp, contains, pointBetween } from '../drawing/geometry.ts';
 
-/** What can be seen, and where things are in it that may be seen elsewhere, too. */
+/** A diagram's display items, and the bounds of the entities that other diagrams may also show. */
 export interface DiagramFrame {
   readonly items: readonly DisplayItem[];
   readonly boxes: Readonly<Record<string, Rect>>;
 }
 
-/** Items drawn alike, and how: `screen = k · item + (x, y)`, with so much strength. */
+/** A batch of items that share an opacity and a transform: `screen = scale · item + (x, y)`. */
 export interface TransitionLayer {
   readonly items: readonly DisplayItem[];
   readonly scale: number;
@@ -19,7 +19,10 @@ export interface TransitionLayer {
 
 const sizeOf = ({ w, h }: Rect): number => Math.sqrt(Math.max(1, w * h));
 
-/** From one place to another: the middle goes straight, the size grows evenly. */
+/**
+ * Returns the transform that maps `source` to a box between `from` and `to`. The center is
+ * interpolated linearly, and the size geometrically.
+ */
 function interpolateTransform(
   source: Rect,
   from: Rect,
@@ -33,7 +36,10 @@ function interpolateTransform(
   return { scale, x: x - middle.x * scale, y: y - middle.y * scale };
 }
 
-/** The largest thing that both show is what the camera moves around; null where they share nothing. */
+/**
+ * Returns the ID of the largest entity in both diagrams, which the camera follows. Null if they
+ * share no entity.
+ */
 function findAnchor(from: DiagramFrame, to: DiagramFrame): string | null {
   const shared = Object.keys(from.boxes).filter((name) => name in to.boxes);
   const sizeIn = ({ boxes }: DiagramFrame, name: string): number => {
@@ -47,7 +53,10 @@ function findAnchor(from: DiagramFrame, to: DiagramFrame): string | null {
   );
 }
 
-/** One picture on its way: what both show goes to its new place, all else with the camera. */
+/**
+ * Splits one diagram into transformed layers. Each shared entity moves to its own new position, and
+ * all other items move with the camera's anchor.
+ */
 function layersOf(
   frame: DiagramFrame,
   from: DiagramFrame,
@@ -79,7 +88,10 @@ function layersOf(
 
 const ease = (progress: number): number => easeSinInOut(clamp(progress, 0, 1));
 
-/** What lies between two pictures, bottom first: the old one goes as the new one comes, around what both show. */
+/**
+ * Returns the layers of a transition at `progress`, bottom first. The old diagram fades out and the
+ * new one fades in, aligned on the entities that they share.
+ */
 export const transitionLayers = (
   from: DiagramFrame,
   to: DiagramFrame,
@@ -89,10 +101,10 @@ export const transitionLayers = (
   ...layersOf(to, from, to, progress, ease((progress - 0.15) / 0.5)),
 ];
 
-/** Less is no way to go. */
+/** A smaller change is not worth animating. */
 const MIN_MOVE_PX = 8;
 
-/** Whether anything that both pictures show stands elsewhere in the later one, or there is nothing in common. */
+/** True if any shared entity has moved or changed size, or if the diagrams share no entity. */
 export function hasLayoutMoved(before: DiagramFrame['boxes'], now: DiagramFrame['boxes']): boolean {
   const shared = Object.entries(now).filter(([name]) => name in before);
   return (
@@ -105,7 +117,7 @@ export function hasLayoutMoved(before: DiagramFrame['boxes'], now: DiagramFrame[
   );
 }
 
-/** The smallest thing at a place that other pictures show as well; null where there is none. */
+/** Returns the ID of the smallest entity at a point, or null if there is none. */
 export function entityIdAt(frame: DiagramFrame | null, at: Point): string | null {
   const hits = Object.entries(frame?.boxes ?? {}).filter(([, box]) => contains(box, at));
   const [smallest] = hits.sort(([, a], [, b]) => a.w * a.h - b.w * b.h);

@@ -18,27 +18,29 @@ import {
   segmentStyle,
 } from './segments.ts';
 
-/** One group of the run, and where it stands. */
+/** A protection group and its hexagon. */
 interface PlacedGroup {
   readonly group: GroupView;
   readonly hexagon: Hexagon;
 }
 
-/** A volume: one of its groups large, the others around it, and room for those to come. */
+/**
+ * The layout of a volume: one group drawn large, the others around it, and a grid that shows the
+ * capacity for more.
+ */
 export interface VolumeLayout {
   readonly grid: HexGrid;
   readonly large: PlacedGroup;
   readonly others: readonly PlacedGroup[];
-  /** Where the next group will be. */
+  /** The position of the next group to be added. */
   readonly next: Hexagon | undefined;
 }
 
-/** What there is to be shown of it. */
 export interface VolumeLayoutInput {
   readonly view: ClusterView;
-  /** The group that is held large. */
+  /** The group to draw large. */
   readonly large: GroupView;
-  /** So many groups there may be. */
+  /** The maximum number of groups in a volume. */
   readonly maxGroups: number;
 }
 
@@ -60,15 +62,15 @@ export function layoutVolume(
   };
 }
 
-/** How much of its place a small hexagon takes. */
+/** The radius of a small hexagon, as a fraction of its cell's radius. */
 const CELL_FILL_RATIO = 0.8;
 
-/** Room for groups: thousands of hexagons in one woven area. */
+/** Draws the volume's capacity as thousands of empty hexagons, using a single repeating pattern. */
 export function drawVolumeCapacity(pen: Pen, { grid }: VolumeLayout): void {
   const { large, r, area, unusedAreas, gap } = grid;
   const background = { fill: pen.colors.stage };
   const [tileW, tileH] = [SQRT_3 * r, 3 * r];
-  // A tile has one whole hexagon, and the quarters of four others.
+  // A tile contains one whole hexagon and parts of four others.
   const centers = [0, 1].flatMap((x) => [-0.5, 2.5].map((y) => [x * tileW, y * r] as const));
   const d = [[tileW / 2, r] as const, ...centers]
     .map(([x, y]) => polygonPath(hexagonCorners(r * CELL_FILL_RATIO, { x, y }), 3))
@@ -81,13 +83,19 @@ export function drawVolumeCapacity(pen: Pen, { grid }: VolumeLayout): void {
   pen.poly('gap', 'band', gap, background, true);
 }
 
-/** Smaller ones show no copies. */
+/** Smaller hexagons are drawn without sectors. */
 const MIN_SECTORS_RADIUS_PX = 11;
 
-/** Whether all pages of a group are taken, or it has been added last, to be filled. */
+/**
+ * `full` if all of a group's pages are allocated, `change` if it is the newly added group, and
+ * `rest` otherwise.
+ */
 export type GroupAppearance = Extract<SegmentAppearance, 'full' | 'change' | 'rest'>;
 
-/** A group beside the large one; too small for its copies, it is red where writes wait. */
+/**
+ * Draws one of the groups around the large one. If it is too small for sectors, it is a solid
+ * hexagon, in red if its writes are blocked.
+ */
 function drawSmallGroup(
   pen: Pen,
   { group, hexagon }: PlacedGroup,
@@ -132,14 +140,17 @@ const ALL_SEGMENTS_MASK = 63;
 const clearCell = (pen: Pen, { x, y, r }: Hexagon): void =>
   pen.path('place', 'band', hexagonPath(r * 1.2), [x, y, 1], { fill: pen.colors.stage });
 
-/** Six machines are asked to carry one more group. */
+/** Draws a dotted outline for a group that is being added to the volume. */
 function drawPendingGroup(pen: Pen, at: Hexagon): void {
   const stroke = { stroke: pen.colors.redoStroke, width: 1.75, dash: [1, 4] };
   clearCell(pen, at);
   pen.path('coming', 'seal', hexagonPath(at.r * 0.95), [at.x, at.y, 1], stroke);
 }
 
-/** The groups that there are; `appearances`: how each is, by its number. */
+/**
+ * Draws the volume's existing groups, and any group being added. `appearances` is indexed by group
+ * ID.
+ */
 export function drawVolumeGroups(
   pen: Pen,
   { large, others, next }: VolumeLayout,
@@ -156,7 +167,10 @@ export function drawVolumeGroups(
   if (view.control.growing && next) drawPendingGroup(pen, next);
 }
 
-/** Where everything is, for whoever moves between pictures. */
+/**
+ * Returns the bounds of the groups and of the large group's segments, for animating transitions
+ * between diagrams.
+ */
 export const volumeBoxes = (
   { large, others }: VolumeLayout,
   view: ClusterView,

@@ -3,11 +3,14 @@ import { polar } from '../drawing/geometry.ts';
 import { PathBuilder, type Route } from '../messages/route.ts';
 import type { Hexagon } from './segments.ts';
 
-/** Where each copy looks, in slot order, in degrees clockwise from the top. */
+/** The direction that each sector faces, in slot order, in degrees clockwise from the top. */
 const SECTOR_ANGLES_DEG = [330, 270, 210, 150, 90, 30] as const;
 const HEX_APOTHEM_RATIO = 0.866;
 
-/** How the string to a copy bows, from the nearest pair to the farthest: where it leaves, and both its pulls. */
+/**
+ * The Bézier curve of each mirrored pair of wires, from the nearest pair to the farthest: the start
+ * offset, and the offsets of the two control points.
+ */
 const WIRE_CURVES = [
   { startDx: 9, first: [0, 40], last: [-6, -52] },
   { startDx: 25, first: [120, 8], last: [92, 0] },
@@ -15,7 +18,7 @@ const WIRE_CURVES = [
 ] as const;
 const CURVE_BY_SLOT = [0, 1, 2, 2, 1, 0] as const;
 
-/** The ways from whoever writes, above the hexagon, to its six copies, in slot order. */
+/** Returns the routes from the writer, above the hexagon, to the six segments, in slot order. */
 export function writerWireRoutes(hexagon: Hexagon, from: Point, scale: number): readonly Route[] {
   return SECTOR_ANGLES_DEG.map((degrees, i) => {
     const side = i < 3 ? -1 : 1;

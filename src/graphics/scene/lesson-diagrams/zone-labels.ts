@@ -6,17 +6,20 @@ import type { LandingLayout } from '../landing/layout.ts';
 import { canvasFonts } from '../theme/fonts.ts';
 import { centeredRect, type QuestionViewport } from './question-viewport.ts';
 
-/** The name and its sign of power take so much. */
+/** The size of an AZ's label, including its power icon. */
 const [WIDTH_PX, HEIGHT_PX] = [68, 32];
 
 /** The box of each Availability Zone's label, by its letter. */
 export type ZoneLabelBoxes = Readonly<Record<string, Rect>>;
 
-/** Beside the group, each in its own third. */
+/**
+ * The center of each AZ's label in design coordinates, beside the hexagon and inside that AZ's
+ * wedge.
+ */
 const WIDE_POSITIONS = { A: [246, 414], B: [720, 578], C: [1_194, 414] } as const;
 const NARROW_POSITIONS = { A: [40, 380], B: [195, 448], C: [350, 380] } as const;
 
-/** Labels around a hexagon that stands alone. */
+/** Returns the label bounds for a diagram that shows a hexagon without node cards. */
 export const zoneLabelsAroundHexagon = ({ narrow, toScreen }: QuestionViewport): ZoneLabelBoxes =>
   Object.fromEntries(
     Object.entries(narrow ? NARROW_POSITIONS : WIDE_POSITIONS).map(([az, [x, y]]) => [
@@ -25,7 +28,10 @@ export const zoneLabelsAroundHexagon = ({ narrow, toScreen }: QuestionViewport):
     ]),
   );
 
-/** Labels between the two storage nodes of each Availability Zone, if there is room for them there. */
+/**
+ * Returns label bounds between the two storage nodes of each Availability Zone, or around the
+ * hexagon if they do not fit there.
+ */
 export const zoneLabelsBetweenNodes = (
   { zones }: LandingLayout,
   viewport: QuestionViewport,
@@ -34,7 +40,7 @@ export const zoneLabelsBetweenNodes = (
     ? zoneLabelsAroundHexagon(viewport)
     : Object.fromEntries(zones.map((zone) => [zone.az, centeredRect(zone, WIDTH_PX, HEIGHT_PX)]));
 
-/** The names of the zones, each with the sign of power. */
+/** Draws each AZ's name and power icon. */
 export function drawZoneLabels(pen: Pen, zones: readonly ZoneView[], boxes: ZoneLabelBoxes): void {
   const { colors } = pen;
   for (const { az, state } of zones) {

@@ -3,10 +3,10 @@ import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 
 type Lsn = RedoRecordHistory['lsn'];
 
-/** What stands in one column of the log. */
+/** The content of one column of the log view. */
 export type LogColumn =
   | { readonly kind: 'record'; readonly entry: RedoRecordHistory }
-  /** Records of other groups, folded into one column. */
+  /** Consecutive records of other groups, collapsed into one column. */
   | {
       readonly kind: 'others';
       readonly count: number;
@@ -14,12 +14,12 @@ export type LogColumn =
       readonly last: Lsn;
       readonly groups: readonly number[];
     }
-  /** LSNs that a recovery cancelled and that were never given to a record. */
+  /** LSNs that recovery annulled and that were never assigned to a record. */
   | { readonly kind: 'cancelled'; readonly first: Lsn; readonly last: Lsn };
 
 /**
- * The columns for the records of one group, or of all, in the order of LSNs. A recovery leaves a hole in
- * them: its bounds stand in one column.
+ * Builds the columns for the records of one group, or of all groups, in LSN order. The unused LSNs
+ * of each annulled range share a single column.
  */
 export function buildLogColumns(
   entries: readonly RedoRecordHistory[],

@@ -19,14 +19,17 @@ import {
 import { recordCellState } from './rows.ts';
 import type { LogTrack } from './tracks.ts';
 
-/** Records in a row that a copy lacks, by where they would stand. */
+/**
+ * A run of consecutive records that a segment is missing, and the x range where they would be
+ * drawn.
+ */
 interface Gap {
   readonly fromX: number;
   toX: number;
   count: number;
 }
 
-/** For each column in the picture, whether every copy has answered for it. */
+/** Returns, for each visible column, whether every segment has acknowledged its record. */
 export const columnsAckedByAll = ({ columns, from, to, tracks }: LogLayout): readonly boolean[] =>
   columns.slice(from, to).map(
     (column) =>
@@ -37,13 +40,13 @@ export const columnsAckedByAll = ({ columns, from, to, tracks }: LogLayout): rea
       }),
   );
 
-/** Where the sign of power of a dead copy stands. */
+/** Returns the center of the power button on the track of a segment that is down. */
 export const powerButtonCenter = (layout: LogLayout, row: number): Point => ({
   x: layout.right - 12,
   y: trackBaselineY(layout, row) - Math.min(24, layout.rowPx * 0.4),
 });
 
-/** One ruler: its name, its records, and where it breaks off. */
+/** Draws one track: its name, records and gaps, and its segment's status. */
 export function drawLogTrack(
   pen: Pen,
   layout: LogLayout,
@@ -102,7 +105,7 @@ function drawLabeledGap(pen: Pen, gap: Gap, y: number, labelY: number): void {
   pen.text(`missing ${fromX}`, text, (fromX + toX) / 2, labelY, textStyle);
 }
 
-/** How a copy stands that is not well, behind its last record. */
+/** Labels an unhealthy segment with its status, after its last record. */
 function drawSegmentStatus(
   pen: Pen,
   layout: LogLayout,
@@ -112,7 +115,7 @@ function drawSegmentStatus(
   const status = segmentStatus(layout.view, segment);
   const face = layout.narrow ? 'name' : 'clientName';
   const w = pen.measure(status.label, canvasFonts[face].font);
-  // The label steps past the VDL line rather than lying across it.
+  // If the label would cross the VDL line, move it to the right of the line.
   const vdlX = layout.durable && lsnRightEdgeX(layout, layout.durable.lsn);
   const left = vdlX !== null && vdlX > x && vdlX < x + w + 6 ? vdlX + 12 : x;
   if (status.icon === null || left + w > layout.right - 28) return;
@@ -120,7 +123,7 @@ function drawSegmentStatus(
   pen.text('condition', status.label, left, y, { face, fill });
 }
 
-/** Draws what a ruler has; tells what it lacks, and where its last record ends. */
+/** Draws a track's records. Returns its gaps and the x coordinate where its last record ends. */
 function drawRecords(
   pen: Pen,
   layout: LogLayout,

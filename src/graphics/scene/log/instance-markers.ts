@@ -8,12 +8,15 @@ import type { HitTarget } from '../drawing/picture.ts';
 import { canvasFonts } from '../theme/fonts.ts';
 import { type LogLayout, lsnRightEdgeX } from './log-layout.ts';
 
-/** Instances that have come equally far, as one capsule above the rulers. */
+/**
+ * A capsule above the tracks that marks the log position of the writer, or of the replicas that are
+ * at the same position.
+ */
 export interface InstanceMarker extends Rect {
   readonly ids: readonly string[];
   readonly text: string;
   readonly isWriter: boolean;
-  /** Where it stands on the rulers. */
+  /** The x coordinate of the marked LSN on the tracks. */
   readonly lsnX: number;
 }
 
@@ -21,7 +24,10 @@ const GAP_PX = 6;
 const markerFont = ({ narrow, top }: LogLayout) =>
   narrow || top < 56 ? canvasFonts.name : canvasFonts.clientName;
 
-/** From right to left, each as near to its place as the one before allows; what finds no room is left out. */
+/**
+ * Places the markers from right to left, each as close to its LSN as the previous marker allows.
+ * Markers that do not fit are omitted.
+ */
 export function layoutInstanceMarkers(
   layout: LogLayout,
   { measure }: Pen,
@@ -58,12 +64,12 @@ export function layoutInstanceMarkers(
     markers.push({ ...each, lsnX, ...rect(x, Math.max(2, (top - h) * 0.4), w, h) });
     freeX = x - GAP_PX;
   }
-  // At the beginning of a log there is room to the right only.
+  // At the start of the log, markers can overflow the left edge, so shift them all to the right.
   const shift = Math.max(0, -freeX);
   return markers.map((marker) => ({ ...marker, x: marker.x + shift }));
 }
 
-/** How far the writer has written and each replica reads. */
+/** Draws the markers for the writer's latest LSN and the replicas' read points. */
 export function drawInstanceMarkers(
   pen: Pen,
   layout: LogLayout,

@@ -13,7 +13,6 @@ const barSwatch =
   (pen, { x, y }) =>
     drawRecordBar(pen, 'bar', style, rect(x - 4, y - 9, 8, 18));
 
-/** What the marks of the log mean. */
 export const LOG_LEGEND: readonly LegendEntry[] = [
   {
     name: 'Stored',

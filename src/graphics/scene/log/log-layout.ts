@@ -8,53 +8,58 @@ import type { Lsn } from '../drawing/view-types.ts';
 import { buildLogColumns, type LogColumn } from './columns.ts';
 import { buildLogTracks, type LogTrack, segmentsCompleteTo } from './tracks.ts';
 
-/** How the log is looked at. */
 export interface LogDisplayOptions {
   readonly group: number | 'all';
-  /** The record selected, and the one pointed at; null for none. */
+  /** The LSNs of the selected record and the hovered record, or null if there is none. */
   readonly selected: number | null;
   readonly hovered: number | null;
-  /** Null lets the picture choose. */
+  /** The column width, or null to use the default for the viewport. */
   readonly columnPx: number | null;
-  /** How many of the newest columns lie off to the right. */
+  /** The scroll position, as the number of latest columns hidden past the right edge. */
   readonly scrollColumns: number;
   readonly cursor: { readonly row: number; readonly column: number } | null;
 }
 
 export const MIN_COLUMN_PX = 6;
 export const MAX_COLUMN_PX = 40;
-/** Below this, capsules and figures take less room. */
+/** Below this height, the instance markers and LSN labels get less space. */
 const COMPACT_HEIGHT_PX = 340;
-/** LSNs that nobody was given take the room of so many records. */
+/** The width of an annulled range of unused LSNs, in record columns. */
 const ANNULLED_RANGE_COLUMNS = 3;
 const ZONE_GAP_PX = 8;
 
-/** Where everything of the log stands. */
+/** The layout of the log view, along with the data that it shows. */
 export interface LogLayout extends PictureSize {
   readonly view: ClusterView;
   readonly options: LogDisplayOptions;
   readonly groups: readonly GroupView[];
   readonly tracks: readonly LogTrack[];
-  /** All columns, oldest first, and which of them are in the picture. */
+  /** All columns, oldest first. Those from `from` up to but excluding `to` are visible. */
   readonly columns: readonly LogColumn[];
   readonly from: number;
   readonly to: number;
   readonly columnPx: number;
   readonly narrow: boolean;
-  /** The ends of the rulers, and of the zones that they lie in. */
+  /**
+   * `left` and `right` are the ends of the tracks, and `top` and `bottom` are the edges of the AZ
+   * bands.
+   */
   readonly left: number;
   readonly right: number;
   readonly top: number;
   readonly bottom: number;
   readonly rowPx: number;
-  /** What is safe, and who has all of that in each group; null while a new writer has to find out. */
+  /**
+   * The VDL and, for each group, the segments that are complete up to it. Null while recovery has
+   * not yet determined the VDL.
+   */
   readonly durable: {
     readonly lsn: Lsn;
     readonly completeSegments: readonly (readonly SegmentView[])[];
   } | null;
-  /** Where a column begins. */
+  /** Returns the left edge of a column. */
   xOf(column: number): number;
-  /** Where the room of a ruler begins. */
+  /** Returns the top of a track's row. */
   yOf(row: number): number;
 }
 
@@ -72,7 +77,7 @@ export function planLogLayout(
   const columnPx = options.columnPx ?? (narrow ? 16 : 24);
   const widthOf = (index: number): number =>
     columnPx * (columns[index]?.kind === 'cancelled' ? ANNULLED_RANGE_COLUMNS : 1);
-  // The newest record leaves room for a sign of power.
+  // Leave space for a power button after the latest record.
   const { from, to, xs } = fitColumns(
     columns.length,
     options.scrollColumns,
@@ -95,7 +100,10 @@ export function planLogLayout(
   };
 }
 
-/** The columns that fit, up to so many before the newest, and where each begins. */
+/**
+ * Returns the range of columns that fit, ending `scrollColumns` before the latest, and the x offset
+ * of each.
+ */
 function fitColumns(
   count: number,
   scrollColumns: number,
@@ -116,7 +124,10 @@ function fitColumns(
 const lastLsnOf = (column: LogColumn): Lsn =>
   column.kind === 'record' ? column.entry.lsn : column.last;
 
-/** The right edge of the last column at or below an LSN; null where that lies beyond the picture's end. */
+/**
+ * Returns the right edge of the last column at or below an LSN, or null if that column is scrolled
+ * off to the right.
+ */
 export function lsnRightEdgeX({ columns, from, to, xOf }: LogLayout, lsn: Lsn): number | null {
   const next = columns[to];
   if (next && lastLsnOf(next) <= lsn) return null;
@@ -127,6 +138,6 @@ export function lsnRightEdgeX({ columns, from, to, xOf }: LogLayout, lsn: Lsn): 
   return xOf(from);
 }
 
-/** The line of a ruler: its records stand on it. */
+/** Returns the y coordinate of the line on which a track's records stand. */
 export const trackBaselineY = ({ yOf, rowPx }: LogLayout, row: number): number =>
   Math.round(yOf(row) + rowPx * 0.82) + 0.5;

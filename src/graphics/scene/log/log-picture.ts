@@ -1,3 +1,12 @@
+/**
+ * The log view: a grid with a column per redo record and a track per segment, which shows where
+ * each record is stored and how the VDL advances (SIGMOD'17 §4.1).
+ *
+ * `columns.ts` and `tracks.ts` build the two axes, and `log-layout.ts` fits them into the viewport
+ * as a `LogLayout`. `draw-track.ts` draws each segment's records and gaps, `lsn-markers.ts` the
+ * VDL, VCL and PGCL, and `instance-markers.ts` the positions of the writer and replicas. `rows.ts`
+ * classifies each record's state at a segment, for both the picture and its table.
+ */
 import { groups as groupedBy } from 'd3-array';
 import type { RedoRecordHistory } from '../../../analysis/history/log-history.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
@@ -23,7 +32,7 @@ export interface LogPicture extends Picture {
   readonly description: string;
 }
 
-/** What is safe, as a line across the rulers of all copies. */
+/** Builds the log view, with one track per segment and a vertical line across them at the VDL. */
 export function renderLogPicture(
   view: ClusterView,
   entries: readonly RedoRecordHistory[],
@@ -68,7 +77,8 @@ function drawAnnulledRanges(pen: Pen, layout: LogLayout, markers: readonly Insta
     pen.hatch(`annulled hatch ${label}`, box, 0, colors.fail, 0.3, 12);
     const w = pen.measure(label, canvasFonts.figure.font);
     const middle = box.x + box.w / 2;
-    // The readers stand where it ends: its name gives way to them.
+    // The instance markers tend to be at the end of the range, so shift the label left to avoid
+    // them.
     const x = [middle, middle - w / 2, middle - w, middle - 2 * w].find(
       (at) => at > w / 2 && !occupied.some((other) => overlaps(other, rect(at - w / 2, 0, w, 1))),
     );
@@ -101,7 +111,7 @@ function drawCursor(pen: Pen, layout: LogLayout): void {
   pen.rect('cursor', 'frame', box, 4, { stroke: colors.focus, width: 2 });
 }
 
-/** Rulers without a record on them: what would come here. */
+/** If there are no records, draws a message that says which writes will appear here. */
 function drawEmptyState(pen: Pen, { columns, groups, left, right, yOf, rowPx }: LogLayout): void {
   if (columns.some(({ kind }) => kind === 'record')) return;
   const [group] = groups.length === 1 ? groups : [];
@@ -129,7 +139,7 @@ function recordTargets(layout: LogLayout): readonly HitTarget[] {
     const id = String(column.entry.lsn);
     return {
       id: `record ${id}`,
-      // Only what is pointed at is ever asked.
+      // Computed lazily, because only the hovered record's name is ever read.
       get name() {
         return describeRecord(column.entry, layout);
       },
@@ -141,7 +151,10 @@ function recordTargets(layout: LogLayout): readonly HitTarget[] {
 
 const TOUCH_TARGET_PX = 44;
 
-/** The name of a ruler selects its copy; the sign of power of a dead one brings its machine back. */
+/**
+ * Returns the tracks' hit targets. Clicking a track's name selects its segment, and clicking the
+ * power button of a segment that is down restarts its node.
+ */
 const trackTargets = (layout: LogLayout): readonly HitTarget[] =>
   layout.tracks.flatMap(({ segment }, row): readonly HitTarget[] => {
     if (!segment) return [];

@@ -7,7 +7,7 @@ import { formatLsnRange } from '../drawing/quantity-text.ts';
 import type { LogLayout } from './log-layout.ts';
 import { describeRecordOnSegment, recordCellState } from './rows.ts';
 
-/** What the log says first: how far it is safe, and who has all of that. */
+/** Returns the log view's headline: the VDL, and how many segments are complete up to it. */
 export function describeDurableLsn({ durable, groups, view, options }: LogLayout): string {
   if (groups.length === 0) return `PG ${options.group} does not exist yet.`;
   if (durable === null) {
@@ -22,7 +22,7 @@ export function describeDurableLsn({ durable, groups, view, options }: LogLayout
   return `The durable LSN (VDL) is ${durable.lsn}. ${subject} ${plural(count, 'is', 'are')} complete up to it.`;
 }
 
-/** A record and who has it, in a sentence. */
+/** Describes a record: how many segments store it, and whether it is durable. */
 export function describeRecord(entry: RedoRecordHistory, { view }: LogLayout): string {
   const { lsn, group, page, cpl, volumeDurableUs, durableUs, annulled } = entry;
   const prefix = `Redo record ${lsn}, PG ${group}, page ${page}${cpl ? ', end of its mini-transaction' : ''}`;
@@ -40,7 +40,7 @@ export function describeRecord(entry: RedoRecordHistory, { view }: LogLayout): s
   return `${prefix}: stored on ${holders.length} of ${segments.length} segments, ${durable}.`;
 }
 
-/** What stands under the cursor, in words. */
+/** Describes the cell under the keyboard cursor. */
 export function describeLogCursor(layout: LogLayout, row: number, column: number): string {
   const current = layout.columns[column];
   if (current === undefined) return '';

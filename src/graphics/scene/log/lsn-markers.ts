@@ -8,14 +8,14 @@ import { drawConsistencyPoint } from './record-bars.ts';
 
 const VDL_FONT = createCanvasFont('mono', 15, 650);
 
-/** Something written below the rulers. */
+/** A label on the axis below the tracks. */
 interface AxisLabel extends Pick<TextStyle, 'fill'> {
   readonly x: number;
   readonly text: string;
   readonly isVdl?: boolean;
 }
 
-/** The line across all rulers up to which everything is safe, and the numbers below them. */
+/** Draws the VDL, VCL and PGCL lines across the tracks, and the LSN labels below them. */
 export function drawLsnMarkers(pen: Pen, layout: LogLayout): void {
   const { colors } = pen;
   const { durable, top, bottom, groups, view } = layout;
@@ -25,7 +25,7 @@ export function drawLsnMarkers(pen: Pen, layout: LogLayout): void {
     drawVdlLine(pen, layout, vdlX);
     labels.push({ x: vdlX, text: `VDL ${durable.lsn}`, fill: colors.ackText, isVdl: true });
   }
-  // The points that lead up to it show where they are ahead of it.
+  // The VCL and PGCL are drawn only if they are ahead of the VDL.
   const [only] = groups.length === 1 ? groups : [];
   const completeLsns = [
     ['VCL', view.volume.vcl],
@@ -65,7 +65,10 @@ function drawVdlLine(pen: Pen, layout: LogLayout, x: number): void {
   });
 }
 
-/** Marks consistency points; names the record that is selected, and the first and last in the picture. */
+/**
+ * Draws the consistency points. Returns labels for the selected record and for the last and first
+ * visible records.
+ */
 function recordAxisLabels(pen: Pen, layout: LogLayout): readonly AxisLabel[] {
   const { columns, from, to, xOf, columnPx, bottom, options } = layout;
   const records = columns
@@ -87,7 +90,7 @@ function recordAxisLabels(pen: Pen, layout: LogLayout): readonly AxisLabel[] {
   );
 }
 
-/** In their order, as far as they have room. */
+/** Draws the labels in order of priority, skipping any that would overlap an earlier one. */
 function drawAxisLabels(
   pen: Pen,
   { bottom, heightPx, widthPx }: LogLayout,
@@ -113,7 +116,7 @@ const isAnnulled = (
   return lsn > above && lsn <= upTo;
 };
 
-/** What recoveries have annulled, across all rulers: where each range is, and what it is called. */
+/** Returns the bounds and label of each visible annulled range. A range spans all tracks. */
 export function annulledRangeRects(
   layout: LogLayout,
 ): readonly (Rect & { readonly label: string })[] {

@@ -4,7 +4,10 @@ import type { Rect } from '../drawing/display-list.ts';
 import type { Pen } from '../drawing/pen.ts';
 import { recordCellState } from './rows.ts';
 
-/** How a record stands on a copy's ruler. */
+/**
+ * How a record is drawn on a segment's track. `answered` means that this segment has acknowledged
+ * it, and `everywhere` that all segments have.
+ */
 export type RecordBarStyle =
   | 'everywhere'
   | 'answered'
@@ -14,7 +17,10 @@ export type RecordBarStyle =
   | 'gap'
   | 'none';
 
-/** `isAckedByAll`: every copy of its group has answered for it. */
+/**
+ * Returns a record's style on one segment. `isAckedByAll` is true if every segment of its group has
+ * acknowledged it.
+ */
 export function recordBarStyle(
   segment: SegmentView,
   entry: RedoRecordHistory,
@@ -29,13 +35,15 @@ export function recordBarStyle(
   return isAckedByAll ? 'everywhere' : 'answered';
 }
 
-/** What every copy has is a tick, half as high as a bar. */
+/**
+ * Returns the coordinates of the half-height tick that marks a record acknowledged by every
+ * segment.
+ */
 export const tickLineCoords = ({ x, y, w, h }: Rect): readonly number[] => {
   const middle = Math.round(x + w / 2) + 0.5;
   return [middle, y + h / 2, middle, y + h];
 };
 
-/** A record on a ruler. */
 export function drawRecordBar(pen: Pen, name: string, style: RecordBarStyle, box: Rect): void {
   const { colors } = pen;
   const r = Math.min(2.5, box.w / 3);
@@ -57,19 +65,19 @@ export function drawRecordBar(pen: Pen, name: string, style: RecordBarStyle, box
   }
 }
 
-/** Where a ruler breaks off, and where it goes on. */
+/** Draws a vertical mark at each end of a gap in a track. */
 export function drawGapMarker(pen: Pen, name: string, fromX: number, toX: number, y: number): void {
   const ends = [fromX, toX].flatMap((x) => [x, y - 8, x, y + 5]);
   pen.lines(name, 'mark', ends, { stroke: pen.colors.failStroke, width: 2.5 });
 }
 
-/** Above a record that a peer has given. */
+/** Draws the diamond above a record that was received through gossip. */
 export function drawGossipMarker(pen: Pen, name: string, x: number, y: number): void {
   const diamond = [x, y - 4, x + 4, y, x, y + 4, x - 4, y];
   pen.poly(name, 'mark', diamond, { fill: pen.colors.gossip }, true);
 }
 
-/** Below the last record of a mini-transaction. */
+/** Draws the diamond below the last record of a mini-transaction. */
 export function drawConsistencyPoint(pen: Pen, name: string, x: number, y: number): void {
   const diamond = [x, y - 3, x + 3, y, x, y + 3, x - 3, y];
   pen.poly(name, 'mark', diamond, { fill: pen.colors.lineStrong }, true);

@@ -1,13 +1,13 @@
 import type { RedoRecordHistory } from '../../../analysis/history/log-history.ts';
 import type { ClusterView, SegmentView } from '../../../sim/aurora/view/view.ts';
 
-/** What the table of the log tells of each record. */
+/** A row of the log table, which shows each record's state at the writer or at one segment. */
 export type LogTableRow = { readonly name: string; readonly detail: string } & (
   | { readonly kind: 'writer' }
   | { readonly kind: 'copy'; readonly segment: SegmentView }
 );
 
-/** The writer, and the copies of the groups shown. */
+/** Returns a row for the writer, followed by a row for each segment of the displayed groups. */
 export const logTableRows = (
   { groups }: ClusterView,
   group: number | 'all',
@@ -23,7 +23,10 @@ export const logTableRows = (
     ),
 ];
 
-/** Whether a copy has a record, and what is missing when it has not. */
+/**
+ * The state of a record at one segment. `elsewhere` means that it belongs to another group, and
+ * `waits` that it has not been sent yet.
+ */
 export type RecordCellState =
   | 'elsewhere'
   | 'annulled'
@@ -54,7 +57,9 @@ const CELL_STATE_LABELS: Readonly<Record<RecordCellState, string>> = {
   waits: 'not sent yet',
 };
 
-/** How a record stands at a copy, in words. */
+/**
+ * Describes a record's state at a segment, including its source if it did not come from the writer.
+ */
 export function describeRecordOnSegment(segment: SegmentView, entry: RedoRecordHistory): string {
   const source = entry.stored.get(segment.id)?.via;
   const sourceText =
@@ -66,7 +71,7 @@ export function describeRecordOnSegment(segment: SegmentView, entry: RedoRecordH
   return `${CELL_STATE_LABELS[recordCellState(segment, entry)]}${sourceText}`;
 }
 
-/** One cell in words. */
+/** Describes a record's state in one row of the log table. */
 export function describeLogCell(row: LogTableRow, entry: RedoRecordHistory): string {
   if (row.kind === 'copy') return describeRecordOnSegment(row.segment, entry);
   return entry.sentUs === null ? 'waiting in a batch' : 'sent';

@@ -2,17 +2,20 @@ import type { RedoRecordHistory } from '../../../analysis/history/log-history.ts
 import type { GroupView, SegmentView } from '../../../sim/aurora/view/view.ts';
 import type { Lsn } from '../drawing/view-types.ts';
 
-/** One copy's log; of several groups, that of the copies in the same place of each. */
+/**
+ * One row of the log view. It shows one segment or, if several groups are displayed, the segments
+ * in the same slot of each group.
+ */
 export interface LogTrack {
   readonly name: string;
   readonly az: string;
-  /** The copy, where it is one. */
+  /** The track's segment, or null if the track combines several groups. */
   readonly segment: SegmentView | null;
-  /** Who keeps the records of a group on it. */
+  /** Returns the segment that holds a group's records on this track. */
   segmentOf(group: number): SegmentView | undefined;
 }
 
-/** The rulers of one group, or of all, zone by zone. */
+/** Builds the tracks for one group or for all groups, ordered by slot and therefore by AZ. */
 export function buildLogTracks(groups: readonly GroupView[]): readonly LogTrack[] {
   const [first] = groups;
   const segments = (first?.segments ?? []).toSorted((a, b) => (a.slot < b.slot ? -1 : 1));
@@ -32,7 +35,7 @@ export function buildLogTracks(groups: readonly GroupView[]): readonly LogTrack[
   }));
 }
 
-/** For each group, its copies that have all of its records up to an LSN. */
+/** Returns, for each group, the segments that hold all of the group's records up to an LSN. */
 export function segmentsCompleteTo(
   lsn: Lsn,
   groups: readonly GroupView[],
@@ -42,7 +45,8 @@ export function segmentsCompleteTo(
   for (let i = entries.length - 1; i >= 0 && last.size < groups.length; i--) {
     const entry = entries[i];
     if (!entry || entry.annulled || last.has(entry.group)) continue;
-    // The one that is asked for may be older than all that are kept.
+    // The group's last record at or below `lsn` may have been evicted from `entries`, so use the
+    // next record's backlink.
     const groupLsn = entry.lsn > lsn ? entry.prevSegmentLsn : entry.lsn;
     if (groupLsn <= lsn && (groups.length > 1 || entry.group === groups[0]?.id))
       last.set(entry.group, groupLsn);

@@ -12,7 +12,10 @@ import type { SceneColors } from '../theme/scene-colors.ts';
 import type { FlightBundle } from './flights.ts';
 import { pointOnRoute } from './route.ts';
 
-/** Kinds in the order in which they lose their labels, last first; the others never have one. */
+/**
+ * Base label priority of each message kind. When space is short, lower priorities are dropped
+ * first.
+ */
 const LABEL_PRIORITY: Partial<Record<FlightView['kind'], number>> = {
   page: 46,
   'page-request': 44,
@@ -28,9 +31,15 @@ const LABEL_PRIORITY: Partial<Record<FlightView['kind'], number>> = {
   gossip: 12,
 };
 
-/** What is lost or pointed at comes to this much; a kind alone never does. */
+/**
+ * Only messages that are lost, selected or hovered reach this priority. No base priority is this
+ * high.
+ */
 const IMPORTANT_PRIORITY = 60;
-/** Writes and their answers say what they are by their shape; other kinds come to this much. */
+/**
+ * The default minimum priority for a label. Routine traffic, such as redo and acks, ranks below it
+ * because its glyph is enough.
+ */
 const UNCOMMON_KIND_PRIORITY = 34;
 
 const MAX_ANCHORS = 3;
@@ -40,7 +49,7 @@ const labelTextOf = ({ kind, label, first, last, count }: FlightView): string =>
     ? `rejected${label ? `: ${label}` : ''}`
     : label || formatLsnRange(first, last, count);
 
-/** Messages sent together, with the same content, share one label. */
+/** Messages sent together with the same content have the same key, so they share one label. */
 const bundleKey = ({ kind, from, to, first, last, sentUs, id }: FlightView): string =>
   kind === 'redo' || kind === 'stream'
     ? `${kind}|${from}|${first}|${last}|${sentUs}`
@@ -63,7 +72,8 @@ function labelPriority(flight: FlightView, display: DisplayOptions): number {
     matchesEntity(flight, display.hover) ? 200 : 0,
     flight.lost === null ? 0 : 60,
   ];
-  // Newer before older, but never across ranks.
+  // Send time breaks ties in favor of newer messages. It is scaled below 1 so that it never
+  // outweighs a rank.
   return boosts.reduce((sum, step) => sum + step, rank) + (flight.sentUs % 1e9) / 1e10;
 }
 
@@ -93,7 +103,7 @@ function labelRequestFor(
 
 const obstacleCache = new WeakMap<ClusterLayout, readonly Rect[]>();
 
-/** What a label may never cover, whatever flies. */
+/** Returns the fixed parts of the layout that a label must not cover. Cached per layout. */
 function staticObstacles(layout: ClusterLayout): readonly Rect[] {
   const cached = obstacleCache.get(layout);
   if (cached) return cached;
@@ -111,13 +121,16 @@ function staticObstacles(layout: ClusterLayout): readonly Rect[] {
   return obstacles;
 }
 
-/** Where a message just was: its tail should not run through a label. */
+/** Returns a small box on the message's tail, so that no label is placed across the tail. */
 function tailBox({ route, at, fraction }: FlightBundle): Rect {
   const tailEnd = pointOnRoute(route, fraction - Math.min(0.5, 44 / Math.max(1, route.length)));
   return rect((at.x + tailEnd.x) / 2 - 5, (at.y + tailEnd.y) / 2 - 4, 10, 8);
 }
 
-/** Names what flies: one label a bundle, none over another or over a node, the rest left out. */
+/**
+ * Labels the messages in flight. Labels never overlap each other or a node; those that do not fit
+ * are dropped.
+ */
 export function drawFlightLabels(
   pen: Pen,
   bundles: readonly FlightBundle[],

@@ -41,7 +41,7 @@ describe('a message in flight', () => {
         const { route } = at(0);
         const a = at(k / 10).at;
         const b = at((k + 1) / 10).at;
-        // A chord is never longer than its arc, and hardly shorter on curves as calm as these.
+        // A chord is never longer than its arc, so it is bounded by a tenth of the route.
         const chord = Math.hypot(b.x - a.x, b.y - a.y);
         expect(chord).toBeLessThanOrEqual(route.length / 10 + 1);
       }),
@@ -89,7 +89,7 @@ describe('a message in flight', () => {
   });
 });
 
-/** Whether two ways cross anywhere. */
+/** True if two polylines intersect. */
 function polylinesCross(a: readonly number[], b: readonly number[]): boolean {
   const side = (k: number, x: number, y: number, polyline: readonly number[]): number =>
     (polyline[k + 2]! - polyline[k]!) * (y - polyline[k + 1]!) -

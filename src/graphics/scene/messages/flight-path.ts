@@ -6,23 +6,28 @@ import { flightPathFraction, flightTimeFraction } from './flight-progress.ts';
 import { pointOnRoute, type Route } from './route.ts';
 import { messageRoute } from './routes.ts';
 
-/** A message's trail shows where it was over this much simulated time, so it reverses truly. */
+/**
+ * The simulated time that a message's tail covers. The tail is computed from time alone, so it is
+ * also correct in reverse playback.
+ */
 const TAIL_US = 130;
 const TAIL_POINTS = 9;
-/** When a lost message's cross begins to show, as a share of its time. */
+/**
+ * The fraction of a lost message's flight time at which the cross that marks the loss starts to
+ * fade in.
+ */
 const LOSS_FADE_START = 0.82;
 
 export interface FlightPosition {
   readonly flight: FlightView;
   readonly route: Route;
-  /** Share of the route that lies behind it. */
+  /** The fraction of the route traveled so far, from 0 to 1. */
   readonly fraction: number;
   readonly at: Point;
-  /** 0 while all is well, 1 when a lost message is gone. */
+  /** Rises from 0 to 1 as a lost message fades out. Always 0 for a message that is delivered. */
   readonly lossProgress: number;
 }
 
-/** Where a message is at a moment. */
 export function flightPositionAt(
   flight: FlightView,
   layout: ClusterLayout,
@@ -41,7 +46,10 @@ export function flightPositionAt(
   };
 }
 
-/** Where it was a moment ago: points from its head back, two numbers each. */
+/**
+ * Returns the points of a message's tail as a flat list of x, y pairs, from its current position
+ * backward.
+ */
 export function trailPoints({ flight, route }: FlightPosition, atUs: Micros): readonly number[] {
   const points: number[] = [];
   for (let k = 0; k < TAIL_POINTS; k++) {

@@ -1,3 +1,13 @@
+/**
+ * Draws the messages in flight in the cluster view. A message's position depends only on the layout
+ * and the simulated time, so playback can pause, seek and reverse.
+ *
+ * `routes.ts` and `segment-wires.ts` compute the `Route` between two endpoints, and
+ * `flight-path.ts` places a message on it. This file draws one glyph per message (detail level 0)
+ * or per bundle of nearby messages (level 1). At levels 2 and 3, `streams.ts` draws the total
+ * traffic of each edge instead. Other files in this folder draw labels, segment hydration and page
+ * reconstruction.
+ */
 import type { ClusterView, FlightView } from '../../../sim/aurora/view/view.ts';
 import type { DisplayOptions } from '../drawing/display-options.ts';
 import { drawGlyph, drawLostMessageMark, glyphColors, MESSAGE_GLYPHS } from '../drawing/glyphs.ts';
@@ -14,15 +24,24 @@ import { type FlightPosition, flightPositionAt, trailPoints } from './flight-pat
 import { flightTimeFraction } from './flight-progress.ts';
 import { hasVisibleEndpoints } from './routes.ts';
 
-/** One or more messages of a kind so close on one way that they are drawn as one. */
+/**
+ * One or more messages of the same kind that are close together on a route and are drawn as one
+ * glyph.
+ */
 export interface FlightBundle extends FlightPosition {
   readonly count: number;
 }
 
-/** Messages of a kind on one edge closer than this share of the way make one bundle. */
+/**
+ * Routes are divided into buckets of this fraction of their length. Messages of one kind in the
+ * same bucket form a bundle.
+ */
 const BUNDLE_FRACTION = 0.08;
 
-/** At level 0 every message is its own bundle; above, those that would cover each other are one. */
+/**
+ * Merges messages that would overlap into bundles. At detail level 0, every message is its own
+ * bundle.
+ */
 export function bundleFlights(
   flights: readonly FlightView[],
   layout: ClusterLayout,
@@ -47,7 +66,10 @@ export function bundleFlights(
   }));
 }
 
-/** What flies along wires that are drawn already: records and answers of the group at hand, and the log stream. */
+/**
+ * The message kinds that travel along the wires between the writer and its segments. Those wires
+ * are already drawn for the focused group.
+ */
 const WIRED_KINDS: readonly FlightView['kind'][] = ['redo', 'ack', 'recovery', 'recovery-answer'];
 
 function hasWire({ kind, group, lost }: FlightView, focus: DisplayOptions['focusGroup']): boolean {
@@ -69,7 +91,7 @@ function drawRoute(
     pen.poly('way', 'edge', route.samples, { stroke: pen.colors.wire, width: 1 });
 }
 
-/** Marks are as large as on the first stage, and smaller on a phone. */
+/** Glyphs are the same size as on the landing page, and smaller on narrow screens. */
 const GLYPH_SCALE = { narrow: 1.2, wide: 1.5 } as const;
 const TAIL_PX = 6;
 
@@ -98,7 +120,10 @@ function drawBundle(pen: Pen, bundle: FlightBundle, shownUs: Micros, scale: numb
   if (lossProgress > 0) drawLostMessageMark(pen, at.x, at.y, lossProgress);
 }
 
-/** Behind the other messages fly those of the background; acknowledgements are never covered. */
+/**
+ * Back to front. Background traffic is drawn first, and acks near the end so that other traffic
+ * does not cover them.
+ */
 const DRAW_ORDER: readonly FlightView['kind'][] = [
   'heartbeat',
   'backup',
@@ -119,7 +144,9 @@ const DRAW_ORDER: readonly FlightView['kind'][] = [
   'reply',
 ];
 
-/** Draws the messages in flight and returns what it drew, for labels. */
+/**
+ * Draws the messages in flight and returns the drawn bundles, so that the caller can label them.
+ */
 export function drawFlights(
   pen: Pen,
   view: ClusterView,

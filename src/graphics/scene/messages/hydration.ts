@@ -6,7 +6,7 @@ import type { ClusterLayout } from '../layout/layout-types.ts';
 import { pointOnRoute } from './route.ts';
 import { messageRoute } from './routes.ts';
 
-/** Percent that one pair of sheets stands for on its way: a copy comes in sixteen parts. */
+/** A segment is copied in 16 chunks. The hydration glyph travels its route once per chunk. */
 const CHUNK_PERCENT = 100 / 16;
 
 interface ActiveHydration {
@@ -17,7 +17,7 @@ interface ActiveHydration {
 
 const hydrationCache = new WeakMap<ClusterView, readonly ActiveHydration[]>();
 
-/** New copies that are being filled, found once for an event. */
+/** Returns the replacement segments that are being hydrated. Cached per view. */
 function activeHydrations(view: ClusterView): readonly ActiveHydration[] {
   const cached = hydrationCache.get(view);
   if (cached) return cached;
@@ -33,8 +33,8 @@ function activeHydrations(view: ClusterView): readonly ActiveHydration[] {
 }
 
 /**
- * What fills a new copy comes all the time while it is filled: a dotted line from its source, with
- * sheets whose place follows from how much is here.
+ * Draws a dotted line from each hydration source to its replacement segment, with a glyph whose
+ * position is derived from the percentage copied.
  */
 export function drawHydration(
   pen: Pen,

@@ -2,21 +2,24 @@ import type { DisplayItem, PaintPatch, Rect } from '../drawing/display-list.ts';
 import { insetRect, overlaps } from '../drawing/geometry.ts';
 import { areItemListsEqual } from '../drawing/same-items.ts';
 
-/** What is drawn for one node of the stage, and the area it may touch. */
+/** The display items of one node in the cluster view, and the area that they may paint. */
 export interface NodeDrawing {
   readonly node: string;
   readonly area: Rect;
   readonly items: readonly DisplayItem[];
-  /** What it was drawn from, when that is known: the same inputs give the same items. */
+  /**
+   * The values that the items were computed from, or null if they are not tracked. The same inputs
+   * produce the same items.
+   */
   readonly inputs: readonly unknown[] | null;
 }
 
-/** Ports, tabs and frames reach this far out of their node. */
+/** Ports, tabs and frames extend up to this far outside a node's box. */
 const OVERFLOW_PX = 13;
 
 export const nodePaintArea = (box: Rect): Rect => insetRect(box, -OVERFLOW_PX);
 
-/** The parcel of before, if it was drawn from the same inputs. */
+/** Returns the previous drawing if it was computed from the same inputs, or null otherwise. */
 export function reuseIfUnchanged(
   previous: NodeDrawing | undefined,
   node: string,
@@ -27,8 +30,9 @@ export function reuseIfUnchanged(
 }
 
 /**
- * The patches that turn one picture into the next; null when the nodes are not the same ones. A patch
- * holds everything that reaches into its area, so that neighbours are not cut.
+ * Returns the patches that repaint the changed nodes, or null if the list of nodes itself has
+ * changed. A patch includes every drawing that overlaps its area, so that repainting does not erase
+ * part of a neighbor.
  */
 export function diffNodeDrawings(
   before: readonly NodeDrawing[],

@@ -1,11 +1,11 @@
 import type { PageRebuildView } from '../../../sim/aurora/view/view.ts';
 import type { Micros } from '../drawing/view-types.ts';
 
-/** Where a rebuild stands at a moment, as shares of its two motions. */
+/** The state of the page reconstruction animation at one instant. */
 export interface RebuildAnimation {
-  /** How far the old version has slid out of its rack. */
+  /** How far the base version of the page has slid out of its storage node, from 0 to 1. */
   readonly slideProgress: number;
-  /** How far the next record has come down onto the page. */
+  /** How far the next redo record has moved onto the page, from 0 to 1. */
   readonly applyProgress: number;
   readonly isComplete: boolean;
 }
@@ -14,8 +14,9 @@ const elapsedFraction = (from: Micros, to: Micros, at: Micros): number =>
   to <= from ? 1 : Math.max(0, Math.min(1, (at - from) / (to - from)));
 
 /**
- * A step's length is taken as the least it can have been: the time since the start, shared by the
- * steps so far and the reading of the base. A record may rest before it moves, but it never jumps.
+ * Returns the state of the animation at `shownUs`. The view does not say when the current step
+ * began, so the step's duration is a low estimate based on the elapsed time. A record may therefore
+ * pause before it moves, but it never jumps.
  */
 export function rebuildAnimationAt(rebuild: PageRebuildView, shownUs: Micros): RebuildAnimation {
   const { phase, startedUs, nextUs, left, done, hit } = rebuild;

@@ -5,16 +5,19 @@ import type { ClusterLayout } from '../layout/layout-types.ts';
 import { PathBuilder, type Route } from './route.ts';
 import { instancePort, routeIntoHost } from './routes.ts';
 
-/** Where the parts of a rebuild stand. */
+/** The positions of the parts of the page reconstruction animation. */
 export interface RebuildLayout {
   readonly area: Rect;
   readonly page: Rect;
   readonly stack: Rect;
-  /** The x at which a record has settled. */
+  /** The x coordinate at which a redo record lands on the page. */
   readonly recordEndX: number;
-  /** How far down in its rack the old version starts. */
+  /** The vertical distance that the base page slides as it emerges from the storage node. */
   readonly slidePx: number;
-  /** From the reader to the page, and from the page to its rack. */
+  /**
+   * The route from the reading instance to the page. `toHost` continues from the page to the
+   * storage node.
+   */
   readonly fromInstance: Route;
   readonly toHost: Route;
 }
@@ -30,7 +33,10 @@ interface RebuildBoxes {
   readonly stack: Rect;
 }
 
-/** Within the zone's own air: the page over its host's inlet, the records on the roomier side. */
+/**
+ * Lays out the reconstruction in the free area of its zone. The page goes above the node's wire
+ * entry, and the records go on the side with more space.
+ */
 function layoutInZone(zoneArea: Rect, inletX: number): RebuildBoxes {
   const h = Math.min(zoneArea.h, MAX_HEIGHT_PX);
   const area = rect(zoneArea.x, zoneArea.y + Math.round((zoneArea.h - h) / 2), zoneArea.w, h);
@@ -45,7 +51,10 @@ function layoutInZone(zoneArea: Rect, inletX: number): RebuildBoxes {
   return { area, page, stack };
 }
 
-/** Followed, when all else is dark: as much of the air as it likes, wherever the host is. */
+/**
+ * Lays out the reconstruction for a read that the user is following. Everything else is dimmed, so
+ * the layout may extend beyond the zone.
+ */
 function layoutAcrossStage(zoneArea: Rect, inletX: number, stage: Rect): RebuildBoxes {
   const h = Math.min(zoneArea.h + 6, MAX_HEIGHT_PX);
   const y = zoneArea.y + Math.round((zoneArea.h - h) / 2);
@@ -63,7 +72,10 @@ function layoutAcrossStage(zoneArea: Rect, inletX: number, stage: Rect): Rebuild
   return { area, page, stack };
 }
 
-/** The page stands over the place where its host takes messages, between the reader and its rack. */
+/**
+ * Places the page between the reading instance and the storage node, above the node's wire entry.
+ * Returns null if the node is not in the layout.
+ */
 export function layoutPageRebuild(
   layout: ClusterLayout,
   rebuild: PageRebuildView,

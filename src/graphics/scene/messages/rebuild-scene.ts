@@ -13,7 +13,9 @@ const FOLD_PX = 13;
 
 type PendingRecord = PageRebuildView['left'][number];
 
-/** A sheet with its corner folded. */
+/**
+ * Draws a page with a folded corner. The outline is dashed until the reconstruction is complete.
+ */
 function drawPageOutline(pen: Pen, { x, y, w, h }: Rect, animation: RebuildAnimation): void {
   const { colors } = pen;
   const fold = [x + w - FOLD_PX, y];
@@ -42,7 +44,7 @@ const rowText = ({ key, values }: RebuildRow): string =>
 const modifiesRow = (record: PendingRecord | undefined, { key }: RebuildRow): boolean =>
   record?.rowKey === key;
 
-/** As many rows as fit, the one touched last among them. */
+/** Returns up to `maxRows` rows, including the row that the last applied record modified. */
 function visibleRows(
   rebuild: PageRebuildView,
   maxRows: number,
@@ -78,7 +80,10 @@ function drawRows(pen: Pen, rebuild: PageRebuildView, box: Rect, pitch: number):
   });
 }
 
-/** The page's number of records so far, as a ruler along its foot. */
+/**
+ * Draws one tick per redo record along the bottom of the page: solid if the record has been
+ * applied, dashed if not.
+ */
 function drawProgress(pen: Pen, rebuild: PageRebuildView, x: number, y: number, w: number): void {
   const { colors } = pen;
   const total = rebuild.done.length + rebuild.left.length;
@@ -94,7 +99,10 @@ function drawProgress(pen: Pen, rebuild: PageRebuildView, x: number, y: number, 
   pen.lines('to-apply', 'drama', left, { stroke: colors.ghost, width: 1, dash: [1, 2] });
 }
 
-/** Lines of a page by its height: never fewer than three of them. */
+/**
+ * The row spacing for each minimum page height, in pixels. Shorter pages use tighter spacing so
+ * that three rows still fit.
+ */
 const ROW_PITCHES = [
   { from: 110, pitch: 17 },
   { from: 84, pitch: 14 },
@@ -135,7 +143,10 @@ function drawPage(
   drawProgress(pen, rebuild, inner.x, footerY, inner.w);
 }
 
-/** One record waiting for its turn, or on its way down. Its words are shown whole or not at all. */
+/**
+ * Draws a redo record that is queued or moving onto the page. Its description is omitted if it does
+ * not fit in full.
+ */
 function drawRecord(
   pen: Pen,
   record: PendingRecord,
@@ -162,7 +173,7 @@ function drawRecord(
   });
 }
 
-/** The end: what the page is now, and for whom. */
+/** Draws the final status of the page and the read point that it was reconstructed for. */
 function drawOutcome(pen: Pen, rebuild: PageRebuildView, box: Rect): void {
   const { colors } = pen;
   const status = pen.pickFittingText(
@@ -197,7 +208,7 @@ function drawPendingRecords(
   const overflow = rebuild.left.length - capacity;
   const shown = rebuild.left.slice(0, overflow > 0 ? capacity - 1 : capacity);
   const { applyProgress } = animation;
-  // The others move up only when the one that leaves is past their words.
+  // The queued records move up only after the departing record has cleared their text.
   const rise = Math.max(0, (applyProgress - 0.8) / 0.2);
   shown.forEach((record, k) => {
     const y = box.y + 14 + (k - (k > 0 ? rise : 0)) * pitch;
@@ -205,7 +216,7 @@ function drawPendingRecords(
       drawRecord(pen, record, { x: box.x, y }, box.w, 1);
       return;
     }
-    // The next one leaves the stack and settles on the page.
+    // The first record moves from the queue onto the page.
     const x = interpolateNumber(box.x, recordEndX)(applyProgress);
     pen.glow(`glow-${record.lsn}`, x + 4.5, y - 4.5, 22, colors.redo, 0.8);
     drawRecord(pen, record, { x, y }, applyProgress < 0.25 ? box.w : 0, 1);
@@ -221,8 +232,9 @@ function drawPendingRecords(
 }
 
 /**
- * A page coming back from redo, beside the rack it happens on: the old version slides out, records
- * settle onto it in LSN order, its number climbs, its rows change, it turns solid. Returns its area.
+ * Draws a storage node reconstructing a page from redo. The base version slides out of the node,
+ * and records are applied in LSN order, updating the page's LSN and rows. Returns the area covered,
+ * or null if the node is not in the layout.
  */
 export function drawPageRebuild(
   pen: Pen,
@@ -248,7 +260,7 @@ export function drawPageRebuild(
   return rebuildLayout.area;
 }
 
-/** The one bright thing while a read is followed. */
+/** Draws a glow behind the page while the user is following the read. */
 function drawHalo(pen: Pen, page: Rect, followed: boolean): void {
   if (!followed) return;
   const { x, y } = center(page);
@@ -256,7 +268,7 @@ function drawHalo(pen: Pen, page: Rect, followed: boolean): void {
   pen.glow('halo', x, y, Math.min(page.w, page.h * 1.2), pen.colors.page, opacity);
 }
 
-/** The way from the reader through the page to its rack, lit while everything else is dimmed. */
+/** Highlights the route from the reading instance through the page to the storage node. */
 function drawReadRoute(pen: Pen, { fromInstance, toHost }: RebuildLayout): void {
   const stroke = { stroke: pen.colors.pageStroke, width: 2 };
   pen.poly('way-above', 'edge', fromInstance.samples, stroke);

@@ -1,8 +1,11 @@
 import type { Point } from '../drawing/display-list.ts';
 
-/** A path cut into equal lengths, so that a share of it is found without searching. */
+/**
+ * A path sampled at equal distances, so that the point at any fraction of its length is found in
+ * constant time.
+ */
 export interface Route {
-  /** Two numbers a sample. */
+  /** A flat list of x, y pairs. */
   readonly samples: readonly number[];
   readonly length: number;
 }
@@ -12,8 +15,8 @@ const CURVE_STEPS = 24;
 const CORNER_STEPS = 6;
 
 /**
- * Draws a path as points: straight runs, curves and rounded corners. D3 emits Bézier curves but cannot evaluate them,
- * and a moving message needs its position on the curve.
+ * Builds a polyline from straight lines, curves and rounded corners. D3 can emit Bézier curves but
+ * cannot evaluate them, and a moving message needs its position on the curve.
  */
 export class PathBuilder {
   readonly points: number[] = [];
@@ -21,7 +24,9 @@ export class PathBuilder {
   #x = 0;
   #y = 0;
 
-  /** `resolution`: so many times as many points, for ways across the whole screen. */
+  /**
+   * `resolution` multiplies the number of sample points. Raise it for routes that span the screen.
+   */
   constructor(resolution = 1) {
     this.#resolution = resolution;
   }
@@ -33,7 +38,7 @@ export class PathBuilder {
     return this;
   }
 
-  /** A cubic Bézier curve. */
+  /** Appends a cubic Bézier curve. */
   curveTo(c1: Point, c2: Point, x: number, y: number): this {
     const x0 = this.#x;
     const y0 = this.#y;
@@ -53,7 +58,7 @@ export class PathBuilder {
     return this;
   }
 
-  /** Turns at a corner towards an end, rounded by `r`. */
+  /** Appends a line to (x, y) by way of the corner `at`, which is rounded with radius `r`. */
   cornerTo(at: Point, x: number, y: number, r: number): this {
     const before = Math.hypot(at.x - this.#x, at.y - this.#y);
     const after = Math.hypot(x - at.x, y - at.y);
@@ -79,10 +84,10 @@ export class PathBuilder {
   }
 }
 
-/** The number at an index that is known to exist. */
+/** Indexes the list without an `undefined` result. Callers must pass a valid index. */
 const numberAt = (list: readonly number[], k: number): number => list[k] ?? 0;
 
-/** Distance travelled at each point of a polyline. */
+/** Returns the distance along a polyline to each of its points. */
 function cumulativeDistances(points: readonly number[]): readonly number[] {
   let total = 0;
   const result = [0];
@@ -95,7 +100,7 @@ function cumulativeDistances(points: readonly number[]): readonly number[] {
   return result;
 }
 
-/** Cuts a polyline into equal lengths. */
+/** Resamples a polyline into `count` pieces of equal length. */
 function resampleEvenly(points: readonly number[], count: number): Route {
   const along = cumulativeDistances(points);
   const length = numberAt(along, along.length - 1);
@@ -113,11 +118,12 @@ function resampleEvenly(points: readonly number[], count: number): Route {
   return { samples, length };
 }
 
-// Runs for every point of every trail in every frame, where `interpolateNumber` would allocate a closure per call.
+// This runs for every tail point in every frame. D3's `interpolateNumber` would allocate a closure
+// per call.
 const lerpAt = (list: readonly number[], a: number, b: number, t: number): number =>
   numberAt(list, a) + (numberAt(list, b) - numberAt(list, a)) * t;
 
-/** The point at a share (0–1) of the way. */
+/** Returns the point at a fraction (0 to 1) of the route's length. */
 export function pointOnRoute({ samples }: Route, fraction: number): Point {
   const count = samples.length / 2 - 1;
   const at = Math.max(0, Math.min(1, fraction)) * count;
@@ -126,7 +132,6 @@ export function pointOnRoute({ samples }: Route, fraction: number): Point {
   return { x: lerpAt(samples, 2 * k, 2 * k + 2, t), y: lerpAt(samples, 2 * k + 1, 2 * k + 3, t) };
 }
 
-/** The same way back. */
 export function reverseRoute({ samples, length }: Route): Route {
   const reversed: number[] = [];
   for (let k = samples.length - 2; k >= 0; k -= 2)

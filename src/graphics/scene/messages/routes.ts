@@ -6,7 +6,7 @@ import { type ClusterLayout, findWriterLayout, type HostLayout } from '../layout
 import { PathBuilder, type Route, reverseRoute } from './route.ts';
 import { buildSegmentWire, HEX_APOTHEM_RATIO, type HexagonPosition } from './segment-wires.ts';
 
-/** The ends of a message, as a flight names them. */
+/** The sender and receiver of a message, and their hosts. */
 export type MessageEndpoints = Pick<FlightView, 'from' | 'to' | 'fromHost' | 'toHost'>;
 
 const slotOf = ({ replacementSlots }: ClusterLayout, segment: string): Slot =>
@@ -23,25 +23,33 @@ function hexagonPositionOf(layout: ClusterLayout): HexagonPosition {
   };
 }
 
-/** Where an instance or a service stands; a hidden replica speaks from its pile. */
+/**
+ * Returns the box of an instance or a service. For a replica that is collapsed into a stack,
+ * returns the stack's box.
+ */
 function boxOf({ instances, stacks, services }: ClusterLayout, id: string) {
   const stack = stacks.find(({ hidden }) => hidden.includes(id));
   return (instances.get(id) ?? stack ?? services.find((service) => service.id === id))?.rect;
 }
 
-/** Whether there is a way for a message: what stands beside the cluster may be out of sight. */
+/**
+ * True if both ends of a message can be drawn. Services such as S3 may be absent from the layout.
+ */
 export const hasVisibleEndpoints = (
   layout: ClusterLayout,
   { to, from, toHost, fromHost }: MessageEndpoints,
 ): boolean => {
   const isPlaced = (id: string, host: string): boolean =>
     layout.hosts.has(host) || boxOf(layout, id) !== undefined;
-  // Whoever else there is, is a client, and hears from instances only.
+  // Any ID that is neither in the layout nor a service is treated as a client.
   const isClient = (id: string): boolean => !['control', 'S3', 'restored'].includes(id);
   return (isPlaced(from, fromHost) || isClient(from)) && (isPlaced(to, toHost) || isClient(to));
 };
 
-/** Where a wire leaves the air for a node: its top, or the gap that leads down beside it. */
+/**
+ * Returns the point where a wire's curve ends: the top of the node, or the top of the gap that
+ * leads down beside the node.
+ */
 const hostEntryPoint = ({ nodesY }: ClusterLayout, { wireGapX, wireEntry }: HostLayout): Point =>
   wireGapX === null ? { x: wireEntry.x, y: wireEntry.y - 2 } : { x: wireGapX, y: nodesY - 6 };
 
@@ -50,7 +58,10 @@ const extendToInlet = (path: PathBuilder, { wireGapX, wireEntry }: HostLayout): 
     ? path
     : path.cornerTo({ x: wireGapX, y: wireEntry.y }, wireEntry.x, wireEntry.y, 8);
 
-/** From a point above the nodes into one. The farther it goes the higher it flies. */
+/**
+ * Returns a route from a point above the storage nodes into `host`. The greater the horizontal
+ * distance, the higher the curve runs.
+ */
 export function routeIntoHost(layout: ClusterLayout, start: Point, host: HostLayout): Route {
   const entry = hostEntryPoint(layout, host);
   const dy = entry.y - start.y;
@@ -62,13 +73,16 @@ export function routeIntoHost(layout: ClusterLayout, start: Point, host: HostLay
   return extendToInlet(path, host).toRoute();
 }
 
-/** Where an instance asks for pages, and hears of them. */
+/** Returns the point where routes to storage leave an instance: the bottom center of its box. */
 export function instancePort(layout: ClusterLayout, instance: string): Point {
   const box = boxOf(layout, instance);
   return box ? { x: box.x + box.w / 2, y: bottom(box) } : layout.client;
 }
 
-/** Whoever leads speaks to copies through the hexagon; all others for themselves. */
+/**
+ * The writer's routes to segments start at the protection group's hexagon. Routes from any other
+ * sender start at its own box.
+ */
 function routeToSegment(
   layout: ClusterLayout,
   from: string,
@@ -87,7 +101,7 @@ function routeToSegment(
   return extendToInlet(wire, host).toRoute();
 }
 
-/** Node to node, in an arch over them. */
+/** Returns a route between two storage nodes that arches above the row of nodes. */
 function routeBetweenHosts(layout: ClusterLayout, a: HostLayout, b: HostLayout): Route {
   const [up, down] = [hostEntryPoint(layout, a), hostEntryPoint(layout, b)];
   const path = new PathBuilder().lineTo(a.wireEntry.x, a.wireEntry.y);
@@ -101,16 +115,19 @@ function routeBetweenHosts(layout: ClusterLayout, a: HostLayout, b: HostLayout):
 const isService = ({ services }: ClusterLayout, id: string): boolean =>
   services.some((each) => each.id === id);
 
-/** Between the control plane and an instance. */
+/** Returns a straight route from an instance to a service, such as the control plane. */
 function routeToService(layout: ClusterLayout, instance: string, service: string): Route {
   const [a, b] = [boxOf(layout, instance), boxOf(layout, service)];
   const start = a ? { x: center(a).x, y: a.y } : layout.client;
-  // Below its words: what arrives crosses no letters.
+  // The route ends at the bottom of the service's box, so that messages do not cross its text.
   const end = b ? { x: center(b).x, y: bottom(b) } : start;
   return new PathBuilder().lineTo(start.x, start.y).lineTo(end.x, end.y).toRoute();
 }
 
-/** Instance to instance: straight to a neighbour, and over whoever stands between. */
+/**
+ * Returns a route between two instances: a straight line if they are adjacent, otherwise an arch
+ * over the instances in between.
+ */
 function routeBetweenInstances(layout: ClusterLayout, from: string, to: string): Route {
   const [a, b] = [boxOf(layout, from), boxOf(layout, to)];
   if (!a || !b) return new PathBuilder().lineTo(layout.client.x, layout.client.y).toRoute();
@@ -137,7 +154,9 @@ function routeBetweenInstances(layout: ClusterLayout, from: string, to: string):
     .toRoute();
 }
 
-/** From the client down to whoever it asks; to others it goes over the row. */
+/**
+ * Returns a route from the client: straight down to the writer, or a curve to any other instance.
+ */
 function routeFromClient(layout: ClusterLayout, instance: string): Route {
   const { client } = layout;
   const box = boxOf(layout, instance);
@@ -167,7 +186,10 @@ function buildRoute(
 
 const routeCache = new WeakMap<ClusterLayout, Map<string, Route>>();
 
-/** The fixed way of a message. Worked out once for a layout, since every frame asks again. */
+/**
+ * Returns the route between two endpoints. Routes are cached per layout because they are needed on
+ * every frame.
+ */
 export function messageRoute(layout: ClusterLayout, endpoints: MessageEndpoints): Route {
   let routes = routeCache.get(layout);
   if (!routes) {
@@ -182,7 +204,10 @@ export function messageRoute(layout: ClusterLayout, endpoints: MessageEndpoints)
   return route;
 }
 
-/** The way from an instance to one copy, at rest: what the flights go along. */
+/**
+ * Returns the route of the wire from an instance to a segment. Messages between the two follow the
+ * same route.
+ */
 export const segmentWireRoute = (
   layout: ClusterLayout,
   instance: string,

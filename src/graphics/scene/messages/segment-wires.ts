@@ -5,14 +5,18 @@ import type { HexagonLayout } from '../layout/layout-types.ts';
 import { PathBuilder } from './route.ts';
 
 const SLOT_ORDER = 'abcdef';
-/** Where each sector looks, in slot order, in degrees clockwise from the top. */
+/**
+ * The direction that each sector of the hexagon faces, in slot order, in degrees clockwise from the
+ * top.
+ */
 const SECTOR_ANGLES_DEG = [330, 270, 210, 150, 90, 30] as const;
 export const HEX_APOTHEM_RATIO = 0.866;
 const GAP_PX = 8;
 
 /**
- * How a wire leaves a sector and comes down to its node, for a hexagon above the first of the three zones: the
- * first two go around its outer side and beneath it, the last two over everything else.
+ * The shape of the wire from a hexagon sector down to its storage node. For a hexagon above the
+ * first zone, the first two wires pass around its outer side and beneath it, and the last two pass
+ * above all the others.
  */
 type WireShape = 'around' | 'beneath' | 'near' | 'next' | 'far' | 'farthest' | 'down';
 const SIDE_ZONE_SHAPES: readonly WireShape[] = [
@@ -33,8 +37,9 @@ const MIDDLE_ZONE_SHAPES: readonly WireShape[] = [
 ];
 
 /**
- * Both pulls of a curve: where the first is, told from the start, and how far above the end the last is. x grows
- * away from the side. The shares were searched for: with them no wires cross at any size of stage.
+ * Returns the offsets of a wire's two Bézier control points: the first point's x and y relative to
+ * the start, and the second point's height above the end. Positive x points away from the hexagon's
+ * outer side. The coefficients were found by a search, so that no wires cross at any viewport size.
  */
 function controlOffsets(
   shape: WireShape,
@@ -45,7 +50,8 @@ function controlOffsets(
 ): readonly [x: number, y: number, last: number] {
   switch (shape) {
     case 'around':
-      // A third of the way along, the curve is as far aside as it gets: there both pulls weigh 0.444 and 0.282.
+      // The curve is farthest to the side about a third of the way along. There, its x offset is
+      // roughly 0.444 times that of the first control point plus 0.282 times `dx`.
       return [
         (-clearance - 0.282 * dx) / 0.444,
         -8 * unit,
@@ -66,16 +72,22 @@ function controlOffsets(
   }
 }
 
-/** Where the hexagon stands among the zones, and how much room it has at its outer side. */
+/** The zone that the hexagon is above, and the free space on its outer side. */
 export interface HexagonPosition {
   readonly zone: 'first' | 'middle' | 'last';
   readonly marginPx: number;
 }
 
-/** Wires that go around the hexagon keep so far from it, or use two thirds of the room. */
+/**
+ * The distance that a wire keeps from the hexagon when passing around it. It is capped at about two
+ * thirds of the available margin.
+ */
 const CLEARANCE_PX = 50;
 
-/** The way from a copy's sector to where its node takes messages. Ways of one group never cross. */
+/**
+ * Builds the wire from a segment's sector of the hexagon to its storage node. The wires of one
+ * protection group never cross.
+ */
 export function buildSegmentWire(
   { x, y, r }: HexagonLayout,
   { zone, marginPx }: HexagonPosition,

@@ -14,7 +14,10 @@ interface EdgeTraffic {
   records: number;
 }
 
-/** Messages in flight by kind and edge. */
+/**
+ * Counts the messages and records in flight for each combination of message kind, sender and
+ * receiver.
+ */
 export function groupFlightsByEdge(flights: readonly FlightView[]): readonly EdgeTraffic[] {
   const edges = new Map<string, EdgeTraffic>();
   for (const flight of flights) {
@@ -28,7 +31,10 @@ export function groupFlightsByEdge(flights: readonly FlightView[]): readonly Edg
   return [...edges.values()];
 }
 
-/** A ribbon per edge, as wide as what flows along it; its dashes run with the wall clock. */
+/**
+ * Draws an edge as a dashed ribbon whose width grows with the records in flight. The dashes move
+ * with wall-clock time.
+ */
 function drawRibbon(
   pen: Pen,
   edge: EdgeTraffic,
@@ -53,7 +59,7 @@ function drawRibbon(
   });
 }
 
-/** A lit edge with an arrow at its end and its count: the still picture of a message. */
+/** Draws an edge without animation, as a highlighted line with an arrowhead and a message count. */
 function drawStaticArrow(pen: Pen, edge: EdgeTraffic, layout: ClusterLayout): void {
   const { flight, messages } = edge;
   const glyph = MESSAGE_GLYPHS[flight.kind];
@@ -80,7 +86,10 @@ function drawStaticArrow(pen: Pen, edge: EdgeTraffic, layout: ClusterLayout): vo
   });
 }
 
-/** Levels 2 and 3: what flows along each edge, without single messages. */
+/**
+ * Draws the total traffic on each edge instead of individual messages. Used at detail levels 2 and
+ * 3.
+ */
 export function drawEdgeTraffic(
   pen: Pen,
   view: ClusterView,

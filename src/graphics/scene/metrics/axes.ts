@@ -9,16 +9,15 @@ export type LinearScale = ScaleLinear<number, number>;
 const TICK_SPACING_PX = 140;
 const LABEL_HEIGHT_PX = 15;
 
-/** Time across the area of a chart. */
+/** Returns a scale that maps the time range onto the width of a chart's plot area. */
 export const createTimeScale = ({ fromUs, toUs }: TimeRange, { x, w }: Rect): LinearScale =>
   scaleLinear([fromUs, toUs], [x, x + Math.max(1, w)]);
 
-/** Room between two panels. */
 const PANEL_GAP_PX = 18;
-/** How much of the height the upper of two panels has. */
+/** The fraction of the height given to the upper panel of a two-panel chart. */
 const UPPER_PANEL_SHARE = 0.6;
 
-/** The value axis of each panel, one above the other. */
+/** Returns the y scale of each panel. Panels are stacked from top to bottom. */
 export function createValueScales(
   panels: readonly PlotPanel[],
   { y, h }: Rect,
@@ -34,7 +33,10 @@ interface Tick {
   readonly text: string;
 }
 
-/** The ticks of a value axis that there is room for; the last one has the unit where that is short. */
+/**
+ * Returns the ticks of a value axis, or only the first and last if space is tight. A short unit is
+ * appended to the last label.
+ */
 export function valueTicks({ ticks, unit }: PlotPanel, y: LinearScale): readonly Tick[] {
   const digits = decimalsForTicks(ticks);
   const unitSuffix = unit.length <= 2 ? ` ${unit}`.trimEnd() : '';
@@ -47,13 +49,12 @@ export function valueTicks({ ticks, unit }: PlotPanel, y: LinearScale): readonly
   }));
 }
 
-/** As many decimals as tell neighbours apart. */
+/** Returns the number of decimal places needed to distinguish adjacent ticks. */
 function decimalsForTicks(ticks: readonly number[]): number {
   const [first = 0, second = 1] = ticks;
   return Math.max(0, Math.ceil(-Math.log10(Math.abs(second - first) || 1) - 1e-9));
 }
 
-/** The ticks of the axis of time. */
 export function timeTicks(x: LinearScale): readonly Tick[] {
   const [left = 0, right = 1] = x.range();
   const ticks = x.ticks(Math.max(2, Math.floor((right - left) / TICK_SPACING_PX)));
@@ -61,20 +62,23 @@ export function timeTicks(x: LinearScale): readonly Tick[] {
   return ticks.map((value, i) => ({ value, text: texts[i] ?? '' }));
 }
 
-/** What stands beside a line, and at which height. */
+/** The label of a series or reference line, and its y coordinate. */
 interface Label {
   readonly text: string;
   readonly y: number;
 }
 
-/** What lines and guides are called, at their ends, pushed apart where they would lie upon each other. */
+/**
+ * Places a label at the right end of each series and reference line, moving labels apart where they
+ * would overlap.
+ */
 export function layoutSeriesLabels(panel: PlotPanel, y: LinearScale): readonly Label[] {
   const [bottom = 0, top = 0] = y.range();
   const preferred = [
     ...panel.guides.map(({ value, label }) => ({ text: label, y: y(value) })),
     ...panel.marks.flatMap((mark) => endLabelOf(mark, y)),
   ]
-    // Where there is no room for all, they keep the order of what they name.
+    // Sort before clamping, so that labels pushed to an edge stay in the same order as their lines.
     .toSorted((a, b) => a.y - b.y)
     .map((label) => ({ ...label, y: Math.max(top + 2, Math.min(bottom - 5, label.y)) }));
   return spreadLabels(preferred, bottom - 5);

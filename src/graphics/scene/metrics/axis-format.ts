@@ -2,17 +2,17 @@ import { max, range } from 'd3-array';
 
 export const usToMs = (us: number): number => us / 1_000;
 
-/** A figure with about three digits. */
+/** Formats a number with about three significant digits. */
 export function formatThreeDigits(value: number): string {
   const size = Math.abs(value);
   return value.toFixed(size < 9.995 ? 2 : size < 99.95 ? 1 : 0);
 }
 
-/** A length of time: `0.93 ms`, `12.4 ms`, `1.28 s`. */
+/** Formats a duration, such as `0.93 ms`, `12.4 ms` or `1.28 s`. */
 export const formatLatency = (us: number): string =>
   us < 999_500 ? `${formatThreeDigits(us / 1_000)} ms` : `${formatThreeDigits(us / 1_000_000)} s`;
 
-/** An amount of bytes: `840 B`, `2.31 kB`. */
+/** Formats a size, such as `840 B` or `2.31 kB`. */
 export const formatByteSize = (bytes: number): string =>
   bytes < 1_000 ? `${Math.round(bytes)} B` : `${formatThreeDigits(bytes / 1_000)} kB`;
 
@@ -21,13 +21,19 @@ interface Axis {
   readonly ticks: readonly number[];
 }
 
-/** The least round step of which no more than so many fit into a length. */
+/**
+ * Returns the smallest round step (1, 2 or 5 times a power of ten) that divides `length` into at
+ * most `maxTicks` intervals.
+ */
 export function niceTickStep(length: number, maxTicks: number): number {
   const unit = 10 ** Math.floor(Math.log10(Math.max(length, 1e-6) / maxTicks));
   return unit * ([1, 2, 5].find((each) => length / (each * unit) <= maxTicks) ?? 10);
 }
 
-/** An axis from nothing to a round number at or above the highest of some values. */
+/**
+ * Returns an axis from zero to a round number that is at least `minTop` and at least the largest
+ * value.
+ */
 export function axisFromZero(values: Iterable<number>, minTop: number, maxTicks: number): Axis {
   const highest = Math.max(minTop, max(values) ?? 0);
   const step = niceTickStep(highest, maxTicks);
@@ -35,7 +41,7 @@ export function axisFromZero(values: Iterable<number>, minTop: number, maxTicks:
   return { domain: [0, count * step], ticks: range(count + 1).map((i) => i * step) };
 }
 
-/** Moments of an axis of time, in one unit, which the last of them names: `20`, `40`, `60 ms`. */
+/** Formats time ticks in a common unit, which only the last label shows: `20`, `40`, `60 ms`. */
 export function formatTimeTicks(times: readonly number[]): readonly string[] {
   const last = times.at(-1) ?? 0;
   const [unitUs, unit] = last >= 1_000_000 ? [1_000_000, 's'] : [1_000, 'ms'];

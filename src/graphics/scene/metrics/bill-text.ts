@@ -3,16 +3,19 @@ import { formatNumber } from '../../../text/format.ts';
 
 const USD_FORMAT = { style: 'currency', currency: 'USD' } as const;
 
-/** An amount of money in a table, to the cent so that a column adds up: `$1,042.00`. */
+/** Formats dollars to the cent, so that a table column adds up: `$1,042.00`. */
 export const formatExactDollars = (amount: number): string => formatNumber(amount, USD_FORMAT);
 
-/** The same in a sentence: `$0`, `$0.42`, `$1,042`. */
+/**
+ * Formats dollars for use in a sentence, with cents only for amounts under $100: `$0`, `$0.42`,
+ * `$1,042`.
+ */
 export const formatRoundedDollars = (amount: number): string =>
   amount > 0 && amount < 99.995
     ? formatExactDollars(amount)
     : formatNumber(amount, { ...USD_FORMAT, maximumFractionDigits: 0 });
 
-/** Which configuration costs less, and how much either does. */
+/** Returns a sentence that compares the monthly costs of Aurora Standard and I/O-Optimized. */
 export function describeCostComparison({ standard, optimized }: MonthlyCost): string {
   const [standardText, optimizedText] = [
     formatRoundedDollars(standard),
@@ -26,7 +29,7 @@ export function describeCostComparison({ standard, optimized }: MonthlyCost): st
     : `I/O-Optimized is cheaper for this load: ${optimizedText} versus ${standardText} ${period}`;
 }
 
-/** The lines of a bill, in order: what each counts, and in which unit. */
+/** The line items of a bill, in display order. */
 export const BILL_LINE_ITEMS: readonly (readonly [BillCategory, name: string, unit: string])[] = [
   ['writes', 'Write I/Os', 'I/Os'],
   ['reads', 'Read I/Os', 'I/Os'],

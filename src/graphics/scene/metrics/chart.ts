@@ -16,10 +16,14 @@ import { barWidthPx, markSvgPath } from './paths.ts';
 import type { Plot, PlotPanel, PlotPoint } from './plot.ts';
 import type { TimeRange } from './time-range.ts';
 
-/** A chart in its place. */
+/** A plot with its position, size and scales. */
 export interface ChartLayout extends Rect {
   readonly plot: Plot;
-  /** `small`: its figure and its marks alone. `large`: the sentence below the picture is its finding. */
+  /**
+   * A `small` chart shows only its key metric and marks, without axis labels. A `titled` chart adds
+   * axes and has its summary as a title. A `large` chart omits that title, because the caption
+   * below the picture shows the summary.
+   */
   readonly size: 'small' | 'titled' | 'large';
   readonly timeScale: LinearScale;
   readonly valueScales: readonly LinearScale[];
@@ -27,7 +31,10 @@ export interface ChartLayout extends Rect {
 
 const PADDING_PX = 16;
 const LINE_HEIGHT_PX = 18;
-/** Letters stand on a line: their middle is that much higher. */
+/**
+ * Added to the y coordinate of text to center it vertically, because text is positioned by its
+ * baseline.
+ */
 const BASELINE_OFFSET_PX = 4;
 
 export function layoutChart(
@@ -190,7 +197,7 @@ function drawMarks(
   const [bottom = 0, top = 0] = y.range();
   const clip = rect(left - 4, top - 5, right - left + 8, bottom - top + 6);
   for (const [i, mark] of marks.entries()) {
-    // In a small chart a line needs no dots on it.
+    // Small charts omit the dots on a line.
     const isHidden = size === 'small' && mark.kind === 'dots' && mark.series !== 'commit';
     if (isHidden || mark.points.length === 0) continue;
     const placement = { id: `${pen.owner}.mark ${i}`, of: pen.owner, x: 0, y: 0, scale: 1, clip };
@@ -214,7 +221,8 @@ function drawAnnotations(
   y: LinearScale,
 ): void {
   const occupied: Rect[] = [];
-  // Said once, it is understood of all that look the same.
+  // Show repeated annotations only once. The user can recognize the other occurrences by their
+  // shape.
   const unique = annotations.filter(
     ({ text }, i) => annotations.findIndex((note) => note.text === text) === i,
   );
@@ -236,10 +244,12 @@ function drawAnnotations(
   }
 }
 
-/** What stands at the present moment itself is not dimmed. */
+/**
+ * Dimming starts this far after the current time, so that marks at the current time stay bright.
+ */
 const NOW_MARGIN_PX = 4;
 
-/** The present moment, and what comes after it dimmed. */
+/** Draws a vertical line at the current time and dims the part of the chart after it. */
 function drawNowLine(
   pen: Pen,
   { timeScale, valueScales }: ChartLayout,
@@ -269,21 +279,27 @@ function drawNowLine(
     );
 }
 
-/** What is read in a chart: one of its points, at a time that may lie after it where values hold. */
+/**
+ * The data point that the user is inspecting. In a stepwise plot, `timeUs` may be later than the
+ * point's own time.
+ */
 export interface ChartReadout {
   readonly plotId: Plot['id'];
   readonly point: PlotPoint;
   readonly timeUs: number;
 }
 
-/** The last point at or before a moment; the first where there is none. */
+/** Returns the index of the last point at or before `timeUs`, or 0 if there is none. */
 export const pointIndexAtTime = ({ points }: Plot, timeUs: number): number =>
   Math.max(
     0,
     points.findLastIndex((point) => point.timeUs <= timeUs),
   );
 
-/** Where values hold, what held there; else the nearest point, across before up and down. */
+/**
+ * Returns the readout for a pointer position. A stepwise plot uses the value in effect at that
+ * time. Other plots use the nearest point, with horizontal distance weighted more than vertical.
+ */
 export function chartReadoutAt(
   { plot, timeScale, valueScales: [y] }: ChartLayout,
   range: TimeRange,
@@ -301,7 +317,7 @@ export function chartReadoutAt(
   return point ? { plotId: plot.id, point, timeUs: plot.isStepwise ? timeUs : point.timeUs } : null;
 }
 
-/** A ring around a point. */
+/** Draws a ring around a data point. */
 export function drawPointHighlight(
   pen: Pen,
   name: string,

@@ -5,10 +5,10 @@ import { axisFromZero, formatLatency, usToMs } from './axis-format.ts';
 import type { Plot, PlotMark } from './plot.ts';
 import { downsampleByMax, samplesInRange, type TimeRange } from './time-range.ts';
 
-/** What Aurora's replicas usually stay under. */
+/** Aurora's replica lag is usually below this value. */
 const TYPICAL_MAX_LAG_MS = 100;
 
-/** How late each replica shows what is durable. */
+/** Plots the lag of each read replica over time. */
 export function replicaLagPlot(metrics: RunMetrics, range: TimeRange, nowUs: number): Plot {
   const inRange = samplesInRange(metrics.lags, range).filter(({ at }) => at.timeUs >= range.fromUs);
   const replicas = [...new Set(inRange.map(({ replica }) => replica))].toSorted();

@@ -9,15 +9,18 @@ import type { PendingCommit } from './latency.ts';
 import type { Plot, PlotMark, TimeValuePoint } from './plot.ts';
 import { commitsInRange, downsampleByMax, type TimeRange } from './time-range.ts';
 
-/** An answer that came when its commit had returned. */
+/** An ack that arrived after its commit had already returned to the client. */
 interface LateAck extends Pick<CommitAck, 'host' | 'atUs'> {
   readonly queuedUs: Micros;
 }
 
-/** A wait is long from so many times the usual one on, and never below the least. */
+/** A latency counts as slow if it exceeds both this multiple of the median and `MIN_SLOW_US`. */
 const SLOW_FACTOR = 3;
 const MIN_SLOW_US = 4_000;
-/** The answers of one stalled copy end within this. */
+/**
+ * Acks from one node that arrive within this interval of each other are treated as the burst that
+ * ends a stall.
+ */
 const STALL_BURST_US = 2_000;
 const MAX_STALLS = 12;
 
@@ -28,7 +31,10 @@ const lateAcksOf = ({ acks, returned, queuedUs }: AckedCommit): readonly LateAck
     .filter(({ atUs }) => atUs > returned.timeUs)
     .map(({ host, atUs }) => ({ host, atUs, queuedUs }));
 
-/** Commits below, and on the same scale above them the answers that they did not wait for. */
+/**
+ * Plots commit latencies and, on the same scale, the latencies of the acks that the commits did not
+ * wait for.
+ */
 export function lateAcksPlot(
   metrics: RunMetrics,
   range: TimeRange,
@@ -95,7 +101,10 @@ export function lateAcksPlot(
 
 const ackPoint = (ack: LateAck): TimeValuePoint => [ack.queuedUs, usToMs(ackLatencyUs(ack))];
 
-/** Whoever asks a stalled copy later waits less for it: its answers lie on a slope. */
+/**
+ * Returns the triangle that shades a stall. All acks arrive when the stall ends, so later writes
+ * wait less and their latencies form a downward slope.
+ */
 const stallArea = (first: LateAck): PlotMark => ({
   kind: 'area',
   series: 'stall',
@@ -107,7 +116,10 @@ const stallArea = (first: LateAck): PlotMark => ({
   ],
 });
 
-/** The first answer of each stall, the longest first: it took long, and others of its node came with it. */
+/**
+ * Returns the first ack of each stall, longest stall first. A stall is detected as a slow ack that
+ * begins a burst of acks from the same node.
+ */
 function findStalls(late: readonly LateAck[], slowUs: Micros): readonly LateAck[] {
   const firsts = groups(late, ({ host }) => host).flatMap(([, hostAcks]) =>
     hostAcks.filter((ack, i) => {

@@ -6,9 +6,9 @@ import { axisFromZero, formatLatency, formatThreeDigits, usToMs } from './axis-f
 import type { Plot, PlotSeriesKind, TimeValuePoint } from './plot.ts';
 import { commitsInRange, downsampleByMax, type TimeRange } from './time-range.ts';
 
-/** Commits that the lines look back upon. */
+/** The number of most recent commits over which the percentiles are computed. */
 const WINDOW_COMMITS = 100;
-/** The lines turn at most so often. */
+/** The approximate maximum number of points on each percentile line. */
 const MAX_LINE_POINTS = 80;
 
 const PERCENTILE_LINES: readonly {
@@ -21,13 +21,13 @@ const PERCENTILE_LINES: readonly {
   { quantile: 0.99, label: 'p99', ink: 'highest' },
 ];
 
-/** A commit that is not answered yet. */
+/** A commit that has not returned to the client yet. */
 export interface PendingCommit {
   readonly txn: number;
   readonly sinceUs: number;
 }
 
-/** How long each commit waited, and how long most of the last hundred did. */
+/** Plots the latency of each commit, with rolling median, p95 and p99 lines. */
 export function commitLatencyPlot(
   metrics: RunMetrics,
   range: TimeRange,
@@ -103,7 +103,10 @@ const quantiles = (commits: readonly AckedCommit[]): readonly number[] => {
   return PERCENTILE_LINES.map(({ quantile }) => usToMs(quantileSorted(latencies, quantile) ?? 0));
 };
 
-/** Waiting is worth telling once it takes longer than it ever should. */
+/**
+ * The summary reports pending commits once the oldest has waited longer than this multiple of the
+ * p99 latency.
+ */
 const SLOW_FACTOR = 3;
 
 function summarize(
@@ -121,7 +124,10 @@ function summarize(
   return `Commit latency: median ${formatThreeDigits(medianMs)} ms, p99 ${formatThreeDigits(p99Ms)} ms`;
 }
 
-/** The three figures at moments spread over what is shown, each over the commits before it. */
+/**
+ * Returns the median, p95 and p99 at regularly sampled commits in the range, each computed over the
+ * last `WINDOW_COMMITS` commits.
+ */
 function rollingPercentiles(all: readonly AckedCommit[], inRange: readonly AckedCommit[]) {
   const first = inRange[0] ? all.indexOf(inRange[0]) : 0;
   const stride = Math.max(1, Math.ceil(inRange.length / MAX_LINE_POINTS));

@@ -13,7 +13,7 @@ import type {
 } from './plot.ts';
 import { downsampleByMax, samplesInRange, type TimeRange } from './time-range.ts';
 
-/** What was given out, what of it is durable, and where replicas read. */
+/** Plots the latest LSN, the VCL, the VDL and each replica's read point over time. */
 export function lsnProgressPlot(metrics: RunMetrics, timeRange: TimeRange, nowUs: number): Plot {
   const inRange = samplesInRange(metrics.lsnProgress, timeRange);
   const sampled = downsampleByMax(inRange, inFlightCount);
@@ -47,7 +47,10 @@ export function lsnProgressPlot(metrics: RunMetrics, timeRange: TimeRange, nowUs
   };
 }
 
-/** How far allocated, VCL, VDL and every read point have come. */
+/**
+ * Builds the upper panel, which has a line for the latest LSN, the VCL, the VDL and each read
+ * point.
+ */
 function lsnPanel(samples: readonly LsnProgressSample[], timeRange: TimeRange): PlotPanel {
   const lowest = min(
     samples.flatMap(({ allocated, vcl, vdl, readPoints }) => [
@@ -99,7 +102,10 @@ function lsnPanel(samples: readonly LsnProgressSample[], timeRange: TimeRange): 
   };
 }
 
-/** The same difference by itself: beside a thousand LSNs, three in flight cannot be seen. */
+/**
+ * Builds the lower panel, which shows the latest LSN minus the VDL. A gap of a few records is
+ * invisible on an axis that spans a thousand LSNs.
+ */
 function inFlightPanel(samples: readonly LsnProgressSample[], timeRange: TimeRange): PlotPanel {
   return {
     unit: '',
@@ -120,7 +126,10 @@ function inFlightPanel(samples: readonly LsnProgressSample[], timeRange: TimeRan
 const inFlightCount = ({ allocated, vdl }: LsnProgressSample): number =>
   allocated > 0 && vdl > 0 ? Math.max(0, allocated - vdl) : 0;
 
-/** Values as they hold from the range's beginning to its last sample. */
+/**
+ * Returns a line point for each sample that has a value. A sample from before the range is moved to
+ * the start of the range.
+ */
 function linePoints(
   samples: readonly LsnProgressSample[],
   { fromUs }: TimeRange,
@@ -132,7 +141,10 @@ function linePoints(
   });
 }
 
-/** What lies between two values, once both are known. */
+/**
+ * Returns the points of an area between two values, skipping samples in which the latest LSN or the
+ * VDL is not known yet.
+ */
 const areaPoints = (
   samples: readonly LsnProgressSample[],
   { fromUs }: TimeRange,
@@ -143,7 +155,10 @@ const areaPoints = (
     .filter(({ allocated, vdl }) => allocated > 0 && vdl > 0)
     .map((sample) => [Math.max(fromUs, sample.at.timeUs), lowOf(sample), highOf(sample)]);
 
-/** LSNs are names: round ones are marked, and the axis ends where the values do. */
+/**
+ * Returns an axis that fits the given LSNs, with ticks at round numbers. LSNs are identifiers
+ * rather than amounts, so the axis need not start at zero.
+ */
 function lsnAxis(from: number, to: number) {
   const step = Math.max(1, niceTickStep(to - from, 3));
   const first = Math.ceil(from / step);

@@ -45,7 +45,7 @@ const SERIES_STYLES: SeriesStyles = {
   'seeds median': (colors) => lineStyle(colors.gossipText, 1.5),
 };
 
-/** Fill and stroke of a mark. */
+/** Returns the fill and stroke of a mark. Dense marks get thinner strokes. */
 export function plotMarkStyle(mark: PlotMark, barPx: number, colors: SceneColors): PaintStyle {
   const style = SERIES_STYLES[mark.series](colors);
   const dense = isDenseMark(mark, barPx);

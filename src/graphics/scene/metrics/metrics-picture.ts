@@ -1,3 +1,12 @@
+/**
+ * Renders the metrics view: time-series charts of a run's latency, LSN progress, replica lag,
+ * segment health and traffic.
+ *
+ * `plots.ts` turns the recorded `RunMetrics` within a `TimeRange` into `Plot` values, with one
+ * builder file per chart. A `Plot` is plain data, without pixels or colors. `seeds.ts` can overlay
+ * percentiles from runs with other seeds. `chart.ts` lays out and draws one plot, and this file
+ * arranges the charts and handles hit testing.
+ */
 import { wrapText } from '../drawing/export-figure.ts';
 import { clamp, contains, rect } from '../drawing/geometry.ts';
 import { createSceneLayers } from '../drawing/layers.ts';
@@ -19,20 +28,25 @@ export interface MetricsChartData {
   readonly plots: readonly Plot[];
   readonly range: TimeRange;
   readonly nowUs: number;
-  /** What the run would cost, in a sentence below a sheet of charts, and where its prices come from. */
+  /**
+   * The text below the chart grid: a sentence about the run's cost (`finding`) and the source of
+   * the prices (`origin`).
+   */
   readonly bill?: { readonly finding: string; readonly origin: string };
 }
 
-/** How the charts are looked at. */
 export interface MetricsDisplayOptions {
-  /** The chart that is large, or all alike. */
+  /** The chart to enlarge, or `all` for a grid of equally sized charts. */
   readonly expanded: Plot['id'] | 'all';
   readonly readout: ChartReadout | null;
-  /** The transaction that is selected. */
+  /** The ID of the selected transaction, or null if there is none. */
   readonly selected: number | null;
 }
 
-/** A point of a chart that is read; of a small chart, none: a press opens that. */
+/**
+ * The chart under the pointer, with the data point to show. `readout` is null for a small chart,
+ * which a click expands instead.
+ */
 export interface ChartHitTarget extends HitTarget {
   readonly plotId: Plot['id'];
   readonly readout: ChartReadout | null;
@@ -40,11 +54,16 @@ export interface ChartHitTarget extends HitTarget {
 
 const NO_SELECTION = { readout: null, selected: null } as const;
 const GAP_PX = 8;
-/** Beside the large chart, as far as they are not that one. */
+/**
+ * The candidates for the two small charts, in order of preference. The expanded chart is skipped.
+ */
 const SMALL_CHART_IDS: readonly Plot['id'][] = ['copies', 'lag', 'answers'];
 const COMPACT_HEIGHT_PX = 300;
 
-/** One chart large and two small below it; or all of them. */
+/**
+ * Renders the expanded chart with two small charts below it, or a grid of all charts if none is
+ * expanded.
+ */
 export function renderMetricsPicture(
   data: MetricsChartData,
   options: MetricsDisplayOptions,
@@ -77,7 +96,7 @@ const COLUMN_WIDTH_PX = 320;
 const MIN_CHART_HEIGHT_PX = 170;
 const BILL_LINE_PX = 18;
 
-/** The lines below a sheet of charts, wrapped to its width. */
+/** Returns the bill's text, wrapped to the width of the viewport. */
 function billLines({ bill }: MetricsChartData, { widthPx, measure }: Viewport) {
   if (!bill) return [];
   const linesOf = (paragraph: string, face: 'name' | 'dense') =>
@@ -88,7 +107,10 @@ function billLines({ bill }: MetricsChartData, { widthPx, measure }: Viewport) {
   return [...linesOf(bill.finding, 'name'), ...linesOf(bill.origin, 'dense')];
 }
 
-/** Every chart with its finding. On paper it is as high as they need; on the screen they shrink, and lose their axes. */
+/**
+ * Renders all charts in a grid. Without `options` (for export), the picture grows as tall as the
+ * charts need. With `options` (on screen), the charts shrink to fit and may lose their axes.
+ */
 export function renderChartGrid(
   data: MetricsChartData,
   viewport: Viewport,

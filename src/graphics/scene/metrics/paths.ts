@@ -4,15 +4,15 @@ import type { PlotMark, PlotPanel, TimeIntervalPoint, TimeValuePoint } from './p
 
 type Scale = ScaleLinear<number, number>;
 
-/** Dots and bars that are many are drawn finer. */
+/** Dots and stems are drawn smaller when a mark has more points than this. */
 const DENSE_POINT_COUNT = 120;
 const THIN_BAR_PX = 3;
 
-/** Whether a mark has so many points, or so narrow bars, that it is drawn finer. */
+/** True if a mark has so many points, or such narrow bars, that it needs thinner strokes. */
 export const isDenseMark = ({ kind, points }: PlotMark, barPx: number): boolean =>
   kind === 'dots' || kind === 'stems' ? points.length > DENSE_POINT_COUNT : barPx < THIN_BAR_PX;
 
-/** A mark as an SVG path, against the axes. Round line ends make dots of lines without length. */
+/** Returns the SVG path data for a mark, using the given scales. */
 export function markSvgPath(mark: PlotMark, x: Scale, y: Scale, barPx: number): string {
   switch (mark.kind) {
     case 'line': {
@@ -31,7 +31,7 @@ export function markSvgPath(mark: PlotMark, x: Scale, y: Scale, barPx: number): 
       return path.curve(mark.stepped ? curveStepAfter : curveLinear)(mark.points) ?? '';
     }
     case 'dots':
-      // A line without length, round at its ends, is a dot.
+      // A zero-length line with round caps renders as a dot.
       return mark.points
         .map(([timeUs, value]) => `M${formatPx(x(timeUs))} ${formatPx(y(value))}h0`)
         .join('');
@@ -67,7 +67,10 @@ export function markSvgPath(mark: PlotMark, x: Scale, y: Scale, barPx: number): 
   }
 }
 
-/** A part of a bar, a hair's breadth short of the next one where it is tall enough for that. */
+/**
+ * Returns the path of one section of a stacked bar. If the section is tall enough, a 1-pixel gap
+ * separates it from the next.
+ */
 function barPath([timeUs, from, to]: TimeIntervalPoint, x: Scale, y: Scale, barPx: number): string {
   const height = y(from) - y(to);
   const gap = height > 3 ? 1 : 0;
@@ -77,7 +80,10 @@ function barPath([timeUs, from, to]: TimeIntervalPoint, x: Scale, y: Scale, barP
 
 const formatPx = (value: number): string => value.toFixed(1);
 
-/** As wide as bars can be that stand so close, within what looks like a bar. */
+/**
+ * Returns a bar width proportional to the average spacing between bars, clamped to between 1.5 and
+ * 9 pixels.
+ */
 export function barWidthPx(panels: readonly PlotPanel[], x: Scale): number {
   const times = panels.flatMap(({ marks }) =>
     marks.flatMap((mark) => (mark.kind === 'caps' ? mark.points.map(([timeUs]) => x(timeUs)) : [])),

@@ -1,14 +1,16 @@
 import type { LsnProgressSample } from '../../../analysis/history/metrics/lsn-history.ts';
 
-/** A place in the run that a point of a chart stands for. */
+/** The position in the run that a data point corresponds to. */
 type RunPosition = LsnProgressSample['at'];
 
-/** Time in microseconds, and a value in the unit of the panel. */
+/** A time in microseconds and a value in the panel's unit. */
 export type TimeValuePoint = readonly [timeUs: number, value: number];
-/** Time in microseconds, and a stretch of values. */
+/** A time in microseconds and a range of values. */
 export type TimeIntervalPoint = readonly [timeUs: number, from: number, to: number];
 
-/** What a mark means: how it looks is the painter's affair. */
+/**
+ * The quantity that a mark represents. `mark-styles.ts` maps each kind to a color and a line style.
+ */
 export type PlotSeriesKind =
   | 'commit'
   | 'waiting'
@@ -35,7 +37,10 @@ export type PlotSeriesKind =
   | 'seeds'
   | 'seeds median';
 
-/** One way of drawing values. `label` stands where the mark ends. */
+/**
+ * A data series and the shape that it is drawn with. `label` is shown at the right end of the
+ * series.
+ */
 export type PlotMark =
   | {
       readonly kind: 'line';
@@ -52,7 +57,7 @@ export type PlotMark =
       readonly stepped: boolean;
     }
   | {
-      /** A stem stands on the axis, and has a dot on top. */
+      /** A stem is a vertical line from the axis with a dot on top. */
       readonly kind: 'dots' | 'rings' | 'stems';
       readonly series: PlotSeriesKind;
       readonly label: null;
@@ -64,14 +69,14 @@ export type PlotMark =
       readonly label: string | null;
       readonly points: readonly TimeIntervalPoint[];
     }
-  /** Heavy ends of bars. */
+  /** Thick horizontal lines drawn across bars. */
   | {
       readonly kind: 'caps';
       readonly series: PlotSeriesKind;
       readonly label: string | null;
       readonly points: readonly TimeValuePoint[];
     }
-  /** Signs at the edge for bars that go on beyond it. */
+  /** Arrowheads at the top edge that mark bars too tall for the axis. */
   | {
       readonly kind: 'cuts';
       readonly series: PlotSeriesKind;
@@ -79,54 +84,59 @@ export type PlotMark =
       readonly points: readonly TimeValuePoint[];
     };
 
-/** A value that matters, whatever is measured. */
+/** A horizontal line at a fixed value, such as the write quorum size. */
 interface ReferenceLine {
   readonly value: number;
   readonly label: string;
 }
 
-/** One value axis and what is drawn against it. */
+/** A value axis and the marks drawn against it. */
 export interface PlotPanel {
   readonly unit: string;
   readonly domain: readonly [from: number, to: number];
   readonly ticks: readonly number[];
   readonly guides: readonly ReferenceLine[];
   readonly marks: readonly PlotMark[];
-  /** Words beside single points, the most telling first. */
+  /** Text labels for individual points, most important first. */
   readonly annotations?: readonly { readonly at: TimeValuePoint; readonly text: string }[];
 }
 
-/** Something in a chart that can be read out and gone to. */
+/** A data point that the user can inspect and seek to. */
 export interface PlotPoint {
-  /** Where it stands. */
   readonly timeUs: number;
-  /** What it stands at in the first panel. */
+  /** The point's value on the axis of the first panel. */
   readonly value: number;
   readonly at: RunPosition;
-  /** Whose commit it is; null where it is nobody's. */
+  /** The transaction whose commit this point represents, or null if the point is not a commit. */
   readonly txn: number | null;
   readonly description: string;
 }
 
+/** The data and text of one chart, independent of its size and colors. */
 export interface Plot {
   readonly id: 'answers' | 'latency' | 'fan' | 'frontier' | 'lag' | 'copies' | 'traffic';
   readonly name: string;
-  /** What it shows, in words and figures. */
+  /** A sentence that states the chart's main result. */
   readonly summary: string;
-  /** The one figure that stands for it, and what that is. */
+  /** The chart's headline number and its label. */
   readonly keyMetric: {
     readonly label: string;
-    /** Replaces the label in a chart too narrow for it. */
+    /** Replaces `label` if the chart is too narrow for it. */
     readonly shortLabel?: string;
     readonly value: string;
   };
-  /** The same of other seeds, where these are shown. */
+  /**
+   * A summary of the same metric across other seeds. Present only when those results are overlaid.
+   */
   readonly seedSummary?: string;
-  /** What its marks mean. */
+  /** Text that explains the chart's marks. */
   readonly legend: string;
-  /** What was measured holds until the next point; otherwise it belongs to its point alone. */
+  /**
+   * True if each value stays in effect until the next point. False if the points are independent
+   * measurements.
+   */
   readonly isStepwise: boolean;
-  /** One above the other. */
+  /** The panels, from top to bottom. */
   readonly panels: readonly PlotPanel[];
   readonly points: readonly PlotPoint[];
 }

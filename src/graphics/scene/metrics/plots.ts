@@ -9,14 +9,17 @@ import { type QuorumSizes, segmentHealthPlot } from './segment-health.ts';
 import type { TimeRange } from './time-range.ts';
 import { trafficPlot } from './traffic.ts';
 
-/** The present moment, as the charts need it. */
+/** The current time and the cluster state that the plots need. */
 export interface PlotContext {
   readonly nowUs: number;
   readonly quorums: QuorumSizes;
   readonly pendingCommits: readonly PendingCommit[];
 }
 
-/** The charts of a stretch of time, in reading order. What they find is true of the present moment. */
+/**
+ * Builds all plots for a time range, in display order. Their summaries describe the run as of
+ * `nowUs`.
+ */
 export const buildMetricsPlots = (
   metrics: RunMetrics,
   range: TimeRange,

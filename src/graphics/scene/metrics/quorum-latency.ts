@@ -7,12 +7,15 @@ import { axisFromZero, formatLatency, formatThreeDigits, usToMs } from './axis-f
 import type { Plot, TimeIntervalPoint } from './plot.ts';
 import { commitsInRange, downsampleByMax, type TimeRange } from './time-range.ts';
 
-/** A commit whose record has its write quorum. */
+/** A commit whose commit record has reached a write quorum. */
 type QuorumCommit = AckedCommit & { readonly quorumUs: number };
 
 const hasQuorum = (commit: AckedCommit): commit is QuorumCommit => commit.quorumUs !== null;
 
-/** How long every copy took for each commit: those up to the write quorum decide, the rest only follow. */
+/**
+ * Plots the arrival time of every ack of each commit, distinguishing the acks that formed the write
+ * quorum from later ones.
+ */
 export function quorumLatencyPlot(metrics: RunMetrics, range: TimeRange, nowUs: number): Plot {
   const inRange = commitsInRange(metrics.commits, range)
     .filter(hasQuorum)
@@ -85,7 +88,6 @@ const countsTowardQuorum =
   ({ atUs }: CommitAck): boolean =>
     atUs <= quorumUs;
 
-/** How long after it began to wait, in milliseconds. */
 const msSinceQueued = ({ queuedUs }: AckedCommit, atUs: Micros): number => usToMs(atUs - queuedUs);
 
 const quorumMs = (commit: QuorumCommit): number => msSinceQueued(commit, commit.quorumUs);
@@ -95,7 +97,10 @@ const lastAckMs = (commit: QuorumCommit): number => {
   return last ? msSinceQueued(commit, last.atUs) : 0;
 };
 
-/** The parts of a bar between acknowledgements: those before the quorum, or those after it. */
+/**
+ * Returns the sections of a commit's bar, one per ack: either those up to the write quorum or those
+ * after it.
+ */
 function barSections(commit: QuorumCommit, beforeQuorum: boolean): readonly TimeIntervalPoint[] {
   const ends = [0, ...commit.acks.map(({ atUs }) => msSinceQueued(commit, atUs))];
   const toQuorumMs = quorumMs(commit);
@@ -104,7 +109,10 @@ function barSections(commit: QuorumCommit, beforeQuorum: boolean): readonly Time
     .map(([from, to]) => [commit.queuedUs, from, to]);
 }
 
-/** How high the chart reaches: a copy that was away for long must not make all others small. */
+/**
+ * Returns the top of the axis. It is capped relative to the quorum latencies, so that one very late
+ * ack does not flatten all other bars.
+ */
 function axisMaxMs(commits: readonly QuorumCommit[]): number {
   const quorumTimes = commits.map(quorumMs);
   const capMs = Math.max(3 * (quantile(quorumTimes, 0.9) ?? 0), 1.3 * Math.max(0, ...quorumTimes));

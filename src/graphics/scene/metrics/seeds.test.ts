@@ -19,7 +19,7 @@ const band = (fromUs: number, p50Us: number): PercentileBand => ({
 const bandedMetric = (...bands: readonly PercentileBand[]) => ({ bands, all: bands[0] ?? null });
 
 const summary: LatencySummary = {
-  // Nothing was answered between 20 and 40.
+  // No commit returned between 20 and 40 µs.
   waits: bandedMetric(band(0, 1_000), band(10, 1_100), band(40, 9_000)),
   quorums: bandedMetric(band(0, 900)),
   lags: bandedMetric(),

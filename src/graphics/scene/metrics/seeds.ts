@@ -7,17 +7,19 @@ import { formatCount } from '../../../text/format.ts';
 import { axisFromZero, formatLatency, formatThreeDigits, usToMs } from './axis-format.ts';
 import type { Plot, PlotMark, PlotPanel, TimeIntervalPoint, TimeValuePoint } from './plot.ts';
 
-/** What other seeds of the same run did. */
+/** Latency statistics from repeating the run with other seeds. */
 export interface MultiSeedResults {
   readonly summary: LatencySummary;
-  /** How many. */
+  /** The number of seeds. */
   readonly count: number;
 }
 
-/** The scale of a chart grows no more than so many times to show what other seeds did. */
+/** The maximum factor by which a value axis is enlarged to fit the results of other seeds. */
 const MAX_AXIS_GROWTH = 3;
 
-/** The charts with what other seeds did laid upon those that show lengths of time. */
+/**
+ * Returns the plots with percentile bands from other seeds overlaid on the latency and lag charts.
+ */
 export const overlaySeedBands = (
   plots: readonly Plot[],
   seeds: MultiSeedResults,
@@ -55,13 +57,16 @@ function overlayPanel(panel: PlotPanel, bands: readonly PercentileBand[]): PlotP
   return { ...panel, ...axis, marks: [...parts.map(bandArea), ...panel.marks, ...lines] };
 }
 
-/** Slices that follow upon each other; where there was too little to show, nothing is drawn. */
+/**
+ * Splits the time slices into consecutive series. Slices with too few samples are absent, and
+ * nothing is drawn across those gaps.
+ */
 function splitAtGaps(bands: readonly PercentileBand[]): readonly (readonly PercentileBand[])[] {
   const starts = bands.flatMap(({ fromUs }, i) => (fromUs === bands[i - 1]?.toUs ? [] : [i]));
   return starts.map((from, i) => bands.slice(from, starts[i + 1]));
 }
 
-/** Each slice is a step as wide as itself. */
+/** Returns the area between p5 and p95, with one flat step per time slice. */
 const bandArea = (bands: readonly PercentileBand[]): PlotMark => ({
   kind: 'area',
   series: 'seeds',
@@ -103,10 +108,10 @@ function summarize(id: Plot['id'], { summary, count }: MultiSeedResults): string
 
 type Row = readonly (string | number)[];
 
-/** Heads of the rows below. */
+/** The column headers for `seedTableRows`. */
 export const SEED_TABLE_HEADERS = ['Metric', 'p5', 'Median', 'p95', 'p99', 'Samples'] as const;
 
-/** What other seeds did, as rows of a table, in milliseconds. */
+/** Returns one table row of percentiles per metric, in milliseconds. */
 export function seedTableRows({ summary }: MultiSeedResults): readonly Row[] {
   const { waits, quorums, acks, lags } = summary;
   return [

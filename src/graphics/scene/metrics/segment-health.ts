@@ -3,13 +3,13 @@ import type { SegmentHealthSample } from '../../../analysis/history/metrics/segm
 import type { Plot, TimeValuePoint } from './plot.ts';
 import { samplesInRange, type TimeRange } from './time-range.ts';
 
-/** How many copies a write, and a recovery, needs. */
+/** The number of segments in a write quorum and in a read quorum. */
 export interface QuorumSizes {
   readonly write: number;
   readonly read: number;
 }
 
-/** How many copies of the group that is worst off are well. */
+/** Plots the number of healthy segments in the protection group that has the fewest. */
 export function segmentHealthPlot(
   metrics: RunMetrics,
   range: TimeRange,

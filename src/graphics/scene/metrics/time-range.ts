@@ -1,35 +1,44 @@
 import { bisector } from 'd3-array';
 import type { RunMetrics } from '../../../analysis/history/metrics/metrics-history.ts';
 
-/** The stretch of time that all charts show. */
+/** The range of simulated time that all charts show. */
 export interface TimeRange {
   readonly fromUs: number;
   readonly toUs: number;
-  /** What holds at the end is known to hold until then. */
+  /** The end of the data within the range. Stepwise series extend their last value to this time. */
   readonly dataEndUs: number;
 }
 
-/** How long a stretch is to be; `auto` takes one in which single commits can be told apart. */
+/**
+ * The length of a time range, in microseconds. `auto` picks a length at which individual commits
+ * are distinguishable, and `all` covers the whole run.
+ */
 export type TimeRangeLength = number | 'auto' | 'all';
 
-/** Lengths on offer, in microseconds. */
+/** The range lengths that the user can choose from. */
 export const RANGE_LENGTHS_US = [
   20_000, 50_000, 100_000, 200_000, 500_000, 1_000_000, 2_000_000, 5_000_000, 10_000_000,
 ] as const;
 
-/** So many commits fill a chart in which each still has a bar of its own. */
+/**
+ * The number of commits that an automatic range aims to show. At this count, each commit still has
+ * a distinct bar.
+ */
 const AUTO_RANGE_COMMITS = 32;
 const MIN_RANGE_US = 5_000;
-/** What stays free after the newest moment. */
+/** The fraction of the range that is left empty after the latest simulated time. */
 const END_PADDING_SHARE = 0.04;
 
 interface PlaybackTimes {
   readonly nowUs: number;
-  /** The furthest moment computed. */
+  /** The latest time that has been simulated. */
   readonly edgeUs: number;
 }
 
-/** The range that ends at the edge, or that has the present moment in its middle when that lies further back. */
+/**
+ * Returns the range that ends at the latest simulated time. If the current time is before that
+ * range, returns a range centered on the current time instead.
+ */
 export function computeTimeRange(
   metrics: RunMetrics,
   times: PlaybackTimes,
@@ -48,7 +57,10 @@ export function computeTimeRange(
   return { fromUs: toUs - lengthUs, toUs, dataEndUs: Math.min(edgeUs, toUs) };
 }
 
-/** The shortest span with enough commits before the present moment; all there is when none has. */
+/**
+ * Returns the shortest preset length that covers the last `AUTO_RANGE_COMMITS` commits, or `all` if
+ * no preset is long enough.
+ */
 function autoLengthUs(
   { commits, fromUs }: RunMetrics,
   { nowUs, edgeUs }: PlaybackTimes,
@@ -67,11 +79,11 @@ const sampleTimeBisector = bisector(
   (sample: { readonly at: { readonly timeUs: number } }) => sample.at.timeUs,
 );
 
-/** How many commits had been answered at a moment. */
+/** Returns the number of commits that had returned by `timeUs`. */
 const countCommitsUpTo = (commits: RunMetrics['commits'], timeUs: number): number =>
   returnTimeBisector.right(commits, timeUs);
 
-/** Commits answered within a range. */
+/** Returns the commits that returned within the range. */
 export const commitsInRange = (
   commits: RunMetrics['commits'],
   range: TimeRange,
@@ -81,7 +93,10 @@ export const commitsInRange = (
     returnTimeBisector.right(commits, range.toUs),
   );
 
-/** Samples within a range, and the one before: what held when the range began. */
+/**
+ * Returns the samples within the range, plus the preceding sample, which gives the value at the
+ * start of the range.
+ */
 export function samplesInRange<S extends { readonly at: { readonly timeUs: number } }>(
   samples: readonly S[],
   { fromUs, toUs }: TimeRange,
@@ -90,10 +105,13 @@ export function samplesInRange<S extends { readonly at: { readonly timeUs: numbe
   return samples.slice(first, sampleTimeBisector.right(samples, toUs));
 }
 
-/** More than this no chart draws of anything. */
+/** The maximum number of samples per series after downsampling. */
 const MAX_POINTS = 300;
 
-/** At most so many, spread evenly: of each run of neighbours the one with the highest value. */
+/**
+ * Reduces the samples to at most `MAX_POINTS` by splitting them into equal buckets and keeping the
+ * highest of each.
+ */
 export function downsampleByMax<S>(
   samples: readonly S[],
   heightOf: (each: S) => number,

@@ -7,15 +7,18 @@ import { axisFromZero, formatByteSize, formatThreeDigits } from './axis-format.t
 import type { Plot, TimeIntervalPoint } from './plot.ts';
 import { commitsInRange, downsampleByMax, type TimeRange } from './time-range.ts';
 
-/** Commits that a figure is the average of. */
+/** The number of commits over which traffic is averaged. */
 const WINDOW_COMMITS = 20;
 
-/** What one commit cost, on the average of the last few. */
+/** The traffic per commit, averaged over the window that ends at `commit`. */
 export interface TrafficPerCommit extends MessageTraffic {
   readonly commit: AckedCommit;
 }
 
-/** What was sent for each of some commits: writes, answers and the stream, and the redo in them. */
+/**
+ * Plots the messages sent per commit (writes, acks and the replicas' redo stream) and the bytes of
+ * redo per commit.
+ */
 export function trafficPlot(metrics: RunMetrics, range: TimeRange, nowUs: number): Plot {
   const { commits } = metrics;
   const costs = downsampleByMax(
@@ -93,7 +96,10 @@ const returnTimeUs = ({ returned }: AckedCommit): number => returned.timeUs;
 export const messageCount = ({ writes, acks, streams }: MessageTraffic): number =>
   writes + acks + streams;
 
-/** What each commit cost, averaged over it and those before it. */
+/**
+ * Returns, for each commit in `inRange`, the average traffic of the last `WINDOW_COMMITS` commits
+ * up to and including it.
+ */
 export function averageTrafficPerCommit(
   all: readonly AckedCommit[],
   inRange: readonly AckedCommit[],

@@ -7,9 +7,12 @@ import type { Lane } from './lanes.ts';
 import { describeLocalEvent, describeMessage } from './message-text.ts';
 import type { SpacetimeLayout } from './spacetime-types.ts';
 
-/** Something on a lane that the cursor can stand on: an end of a message, or a deed. */
+/**
+ * A place on a lane where the keyboard cursor can stop: the send or arrival of a message, or a
+ * local event.
+ */
 export interface CursorStop {
-  /** `m` and the order of a message, or `e` and the name of an event. */
+  /** `m` followed by a message's `order`, or `e` followed by an event's `id`. */
   readonly markId: string;
   readonly lane: string;
   readonly n: number;
@@ -18,11 +21,11 @@ export interface CursorStop {
   readonly event: ActorLocalEvent | null;
 }
 
-/** A lane by its name, or by that of somebody who stands on it. */
+/** Finds a lane by its ID or by the ID of one of its actors. */
 export const findLane = ({ lanes }: SpacetimeLayout, name: string): Lane | null =>
   lanes.all.find(({ id }) => id === name) ?? lanes.forActor(name);
 
-/** All that can be read on a lane, in order, seen or not. */
+/** Returns all cursor stops on a lane in event order, including those scrolled out of view. */
 export function cursorStopsOnLane(layout: SpacetimeLayout, lane: string): readonly CursorStop[] {
   const { history, lanes } = layout;
   const stops = history.messages.flatMap((message) => messageStopsOnLane(layout, message, lane));
@@ -39,7 +42,10 @@ export function cursorStopsOnLane(layout: SpacetimeLayout, lane: string): readon
   return stops.sort((a, b) => a.n - b.n);
 }
 
-/** The ends of a message that lie on a lane. */
+/**
+ * Returns the stop for a message's send or arrival if it is on the lane, or an empty list
+ * otherwise.
+ */
 function messageStopsOnLane(
   { lanes, options }: Pick<SpacetimeLayout, 'lanes' | 'options'>,
   message: SentMessage,
@@ -55,7 +61,7 @@ function messageStopsOnLane(
   return hasArrived ? [{ ...stop, n: arrivedN, atUs: dueUs }] : [];
 }
 
-/** What stands there, in a sentence. */
+/** Returns a sentence that describes the message or event at a cursor stop. */
 export function describeCursorStop(
   { view, options, history }: SpacetimeLayout,
   { message, event }: CursorStop,
@@ -64,13 +70,13 @@ export function describeCursorStop(
   return event ? describeLocalEvent(view, event) : '';
 }
 
-/** What is selected by it. */
+/** Returns the entity to select when the user activates a cursor stop. */
 export function cursorStopEntity({ message, event }: CursorStop): HitTarget['entity'] {
   if (message) return entityOfMessage(message);
   return event ? entityOfEvent(event) : null;
 }
 
-/** Draws a ring where the cursor stands. */
+/** Draws a ring at the keyboard cursor's position. */
 export function drawLaneCursor(pen: Pen, layout: SpacetimeLayout): void {
   const { cursor } = layout.options;
   const lane = cursor && findLane(layout, cursor.lane);
@@ -81,7 +87,7 @@ export function drawLaneCursor(pen: Pen, layout: SpacetimeLayout): void {
     pen.circle('cursor', 'frame', x, lane.y, 11, { stroke: pen.colors.focus, width: 2 });
 }
 
-/** When what the cursor stands on happened on its lane; null where it is not in the picture. */
+/** Returns the time of the cursor's mark on its lane, or null if the mark is not visible. */
 function cursorTimeUs(
   layout: SpacetimeLayout,
   { lane, markId }: { readonly lane: string; readonly markId: string },

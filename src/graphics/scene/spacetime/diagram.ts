@@ -1,3 +1,13 @@
+/**
+ * Renders a run as a space-time (Lamport) diagram. Time runs to the right, each instance or segment
+ * has a horizontal lane, and each message is a slanted line between two lanes. Local events, such
+ * as disk writes, are marks on a lane. One commit, the followed write, is drawn in color. Marks
+ * outside the causal cone of that commit or of the selection (everything that could have affected
+ * it) are dimmed.
+ *
+ * `spacetime-layout.ts` computes a `SpacetimeLayout` from the message history, using `lanes.ts`,
+ * `time-axis.ts` and `followed-write.ts`. The other files draw, hit-test or describe that layout.
+ */
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { rect } from '../drawing/geometry.ts';
 import { createSceneLayers } from '../drawing/layers.ts';
@@ -24,7 +34,7 @@ export interface SpacetimeDiagram extends Picture {
   readonly description: string;
 }
 
-/** A run as a space-time diagram: who down, when across, every message a slanted line. */
+/** Lays out and draws the diagram, and returns it with its caption and hit test. */
 export function renderSpacetimeDiagram(
   view: ClusterView,
   history: SpacetimeHistory,

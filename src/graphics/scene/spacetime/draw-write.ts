@@ -7,7 +7,10 @@ import { drawQuorumBadge } from '../drawing/quorum-badge.ts';
 import { type MessageLine, messageLineOf } from './message-lines.ts';
 import type { FollowedWrite, SegmentRoundTrip, SpacetimeLayout } from './spacetime-types.ts';
 
-/** How much of a sail's colour shows: four lie upon each other. */
+/**
+ * The opacity of one round trip's shaded area. It is low because the four areas of a write quorum
+ * overlap.
+ */
 const ROUND_TRIP_OPACITY = 0.13;
 
 function lineUnlessLost(layout: SpacetimeLayout, message: SentMessage | null): MessageLine | null {
@@ -19,7 +22,10 @@ function lineUnlessLost(layout: SpacetimeLayout, message: SentMessage | null): M
     : null;
 }
 
-/** A sail for each round trip that counted: what it covers, the write has waited for. */
+/**
+ * Shades the area between the redo message and the ack of each round trip that counted toward the
+ * write quorum.
+ */
 export function drawRoundTripAreas(pen: Pen, layout: SpacetimeLayout): void {
   for (const { redo, ack, role } of layout.write?.roundTrips ?? []) {
     const [outbound, inbound] = [lineUnlessLost(layout, redo), lineUnlessLost(layout, ack)];
@@ -44,7 +50,10 @@ export function drawRoundTripAreas(pen: Pen, layout: SpacetimeLayout): void {
 
 const ROLE_DRAW_ORDER: readonly SegmentRoundTrip['role'][] = ['late', 'open', 'counted', 'decides'];
 
-/** The write that is followed, in colour: from its client to every copy, and back. */
+/**
+ * Draws the followed write in color: the client's query, the round trip to each segment, and the
+ * reply.
+ */
 export function drawFollowedWrite(pen: Pen, layout: SpacetimeLayout): void {
   const { write } = layout;
   if (!write) return;
@@ -102,7 +111,9 @@ function drawRoundTrip(
   );
 }
 
-/** The client who asks and is answered, and between them the moment that made the write safe. */
+/**
+ * Draws the client's query and reply, and a quorum badge at the time when the write became durable.
+ */
 function drawClientAndCommit(
   pen: Pen,
   layout: SpacetimeLayout,
@@ -137,7 +148,7 @@ function drawClientAndCommit(
   drawQuorumBadge(pen, { x: layout.xOf(durableUs), y }, size * 4.2, counted);
 }
 
-/** The time for which a replica kept a read waiting. */
+/** Draws a bar over the interval for which a replica delayed a read. */
 function drawDelayedRead(pen: Pen, fromX: number, toX: number, y: number): void {
   const box = rect(fromX, y - 4, Math.max(2, toX - fromX), 8);
   pen.rect(

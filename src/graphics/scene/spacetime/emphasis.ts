@@ -7,7 +7,10 @@ import type { FlightKind } from '../../../sim/aurora/view/view.ts';
 import type { EntityRef } from '../drawing/picture.ts';
 import type { SpacetimeLayout, VisibleMessage } from './spacetime-types.ts';
 
-/** What could not have affected what the picture is about. */
+/**
+ * The opacity of marks outside the causal cone, which could not have affected the highlighted write
+ * or event.
+ */
 const OUTSIDE_CONE_OPACITY = 0.4;
 
 const ROUTINE_EVENT_KINDS: ReadonlySet<LocalEventKind> = new Set<LocalEventKind>([
@@ -23,23 +26,26 @@ const ROUTINE_MESSAGE_KINDS: readonly FlightKind[] = [
   'feedback',
 ];
 
-/** Every write brings it about: it has no colour, unless it belongs to the write that is followed. */
+/**
+ * True for the messages and events that every write produces. They are drawn in gray unless they
+ * belong to the followed write.
+ */
 export const isRoutineMark = (mark: ActorLocalEvent | SentMessage): boolean =>
   'action' in mark
     ? ROUTINE_EVENT_KINDS.has(mark.action)
     : ROUTINE_MESSAGE_KINDS.includes(mark.kind) && mark.lost === null;
 
-/** How strongly a message is drawn. */
+/** Returns a message's opacity, which is reduced if the message is outside the causal cone. */
 export const messageOpacity = ({ cone }: SpacetimeLayout, { message }: VisibleMessage): number =>
   cone === null || cone.messages.has(message.order) ? 1 : OUTSIDE_CONE_OPACITY;
 
-/** How strongly something that happened at one place is drawn. */
+/** Returns a local event's opacity, which is reduced if the event is outside the causal cone. */
 export const eventOpacity = ({ cone }: SpacetimeLayout, { n, actor }: ActorLocalEvent): number =>
   cone === null || n <= (cone.lastEvent.get(actor) ?? -1) ? 1 : OUTSIDE_CONE_OPACITY;
 
 type VisibleMarks = Pick<SpacetimeLayout, 'messages' | 'events'>;
 
-/** A mark by its name, if it is in the picture. */
+/** Returns the visible message or event with the given mark ID, or null if there is none. */
 export function findMarkById(
   { messages, events }: VisibleMarks,
   markId: string | null,
@@ -49,7 +55,10 @@ export function findMarkById(
   return message ?? events.find(({ event }) => `e${event.id}` === markId)?.event ?? null;
 }
 
-/** The last in the picture that a thing has done or had, else that has come to it or carried it. */
+/**
+ * Returns the last visible event that involves the entity. If there is none, returns the last
+ * visible message that was sent to the entity or carried it.
+ */
 export function findLastMarkForEntity(
   { messages, events }: VisibleMarks,
   entity: EntityRef | null,

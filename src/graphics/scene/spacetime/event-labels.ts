@@ -29,5 +29,4 @@ const EVENT_LABELS: Readonly<Record<LocalEventKind, string>> = {
   up: 'up',
 };
 
-/** The name of a kind of event in the diagram. */
 export const eventKindLabel = (kind: LocalEventKind): string => EVENT_LABELS[kind];

@@ -13,18 +13,21 @@ import { eventKindLabel } from './event-labels.ts';
 import type { Lane } from './lanes.ts';
 import type { SpacetimeLayout, VisibleEvent } from './spacetime-types.ts';
 
-/** Deeds of one kind in a row at one place. */
+/** Consecutive local events of the same kind on one lane. */
 export interface EventStreak {
   readonly kind: LocalEventKind;
   readonly lane: Lane;
-  /** At least one, in order. */
+  /** The events in order. Never empty. */
   readonly events: readonly ActorLocalEvent[];
 }
 
-/** From so many on, a run is one pill. */
+/** A streak with at least this many events is drawn as a single pill-shaped label. */
 export const MIN_PILL_EVENTS = 3;
 
-/** The deeds of each lane in runs of the same kind with no message of that lane and no other deed between. */
+/**
+ * Groups each lane's events into streaks. A streak ends at an event of another kind, or when the
+ * lane sends or receives a message.
+ */
 export function groupEventStreaks({
   events,
   messages,
@@ -48,11 +51,16 @@ export function groupEventStreaks({
   return streaks;
 }
 
-/** Whether a message was sent or received after one event and before or with another. */
+/**
+ * True if the sorted `ordinals` contain an event number greater than `after` and at most `upTo`.
+ */
 const hasMessageBetween = (ordinals: readonly number[], after: number, upTo: number): boolean =>
   (ordinals[bisectRight(ordinals, after)] ?? Number.POSITIVE_INFINITY) <= upTo;
 
-/** The numbers of the events in which a message left or reached each lane, in order. */
+/**
+ * Returns, for each lane, the sorted numbers of the simulation events in which the lane sent or
+ * received a message.
+ */
 function messageOrdinalsByLane(
   messages: SpacetimeLayout['messages'],
 ): ReadonlyMap<string, readonly number[]> {
@@ -73,7 +81,7 @@ function messageOrdinalsByLane(
 
 type Shape = 'dot' | 'ring' | 'tick' | 'bar' | 'cross' | 'notch' | 'diamond' | 'square';
 
-/** A shape for every deed: what is rare and weighty is large. */
+/** The shape and color of each kind of event. Rare, important events have the larger shapes. */
 const EVENT_SHAPES: Readonly<
   Record<LocalEventKind, readonly [Shape, 'redo' | 'ack' | 'page' | 'gossip' | 'fail' | 'plain']>
 > = {
@@ -122,13 +130,16 @@ function eventColor(colors: SceneColors, kind: LocalEventKind): string {
   }
 }
 
-/** A run that stands as one pill, and the room that it takes. */
+/** A streak that is drawn as a pill, and the pill's bounds. */
 export interface StreakPill {
   readonly streak: EventStreak;
   readonly box: Rect;
 }
 
-/** Draws every run; returns those that became pills. What every write brings about is a notch in its lane. */
+/**
+ * Draws all visible local events and returns the streaks that were drawn as pills. Routine events
+ * are drawn as small notches on their lanes.
+ */
 export function drawEventMarks(pen: Pen, layout: SpacetimeLayout): readonly StreakPill[] {
   const pills: StreakPill[] = [];
   const notches = layout.events.flatMap(({ event, lane: { y } }) => {
@@ -154,7 +165,10 @@ export function drawEventMarks(pen: Pen, layout: SpacetimeLayout): readonly Stre
 
 const PILL_HEIGHT_PX = 20;
 
-/** One pill above the lane, with a bar over the time of the run; null where another one stands. */
+/**
+ * Draws a bar over the streak's duration and a pill above it, and returns the pill's bounds. If the
+ * pill would overlap another, draws nothing and returns null.
+ */
 function drawPill(
   pen: Pen,
   { xOf }: SpacetimeLayout,
@@ -178,7 +192,7 @@ function drawPill(
 const drawEventMark = (pen: Pen, { xOf }: SpacetimeLayout, { event, lane }: VisibleEvent): void =>
   drawEventShape(pen, `mark ${event.id}`, event.action, xOf(event.atUs), lane.y);
 
-/** The mark of a deed, centred on a point. */
+/** Draws the shape for a kind of event, centered on (x, y). */
 function drawEventShape(pen: Pen, name: string, kind: LocalEventKind, x: number, y: number): void {
   const stroke = eventColor(pen.colors, kind);
   const line = { stroke, width: 1.5 };

@@ -6,16 +6,19 @@ import type { StreakPill } from './event-marks.ts';
 import { describeEventStreak, formatTimestampMs } from './message-text.ts';
 import type { SpacetimeLayout } from './spacetime-types.ts';
 
-/** How a run of deeds is called. */
+/** A streak is identified by the ID of its first event. */
 const streakIdOf = ({ streak }: StreakPill): string => streak.events[0]?.id ?? '';
 
 const PILL_ID_PREFIX = 'pill ';
 
-/** The run that a spot unfolds; null when it is no pill. */
+/** Returns the ID of the streak that a hit target expands, or null if the target is not a pill. */
 export const streakIdOfTarget = ({ id }: HitTarget): string | null =>
   id.startsWith(PILL_ID_PREFIX) ? id.slice(PILL_ID_PREFIX.length) : null;
 
-/** The pill at a place: pressing it tells its deeds one by one. */
+/**
+ * Returns the hit target of the pill at a point, or null if there is none. Clicking a pill expands
+ * or collapses its list of events.
+ */
 export function hitTestPills(
   layout: SpacetimeLayout,
   pills: readonly StreakPill[],
@@ -34,7 +37,7 @@ const MAX_ROWS = 8;
 const ROW_PX = 17;
 const PAD_PX = 9;
 
-/** The deeds of the opened run on a card beside its pill, oldest first. */
+/** Draws a card next to the expanded pill that lists its events, oldest first. */
 export function drawExpandedPill(
   pen: Pen,
   layout: SpacetimeLayout,

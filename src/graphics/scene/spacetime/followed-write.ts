@@ -10,8 +10,9 @@ import type {
 } from './spacetime-types.ts';
 
 /**
- * The commit that the picture is about: the one chosen; none where something else is; else the newest that is seen
- * from its beginning to its safety, else the newest of which anything is seen.
+ * Chooses the commit to highlight. If a visible mark is selected, returns the commit that matches
+ * the selection, or null if none does. Otherwise returns the newest commit that is visible from its
+ * start until it is durable, or failing that, the newest partly visible commit.
  */
 export function chooseCommitToFollow(
   commits: readonly CommitLifecycle[],
@@ -42,7 +43,10 @@ export function chooseCommitToFollow(
 
 const sendTimeBisector = bisector((message: SentMessage) => message.sentUs);
 
-/** The messages by which a commit's record went to each copy and was answered. */
+/**
+ * Finds the messages of a commit: the redo message and ack for each segment, and the client's query
+ * and reply.
+ */
 export function traceFollowedWrite(
   commit: CommitLifecycle,
   messages: readonly SentMessage[],
@@ -86,7 +90,7 @@ function quorumRoleOf(
   if (quorumUs === null) return receivedAck ? 'counted' : 'open';
   if (!receivedAck || receivedAck.atUs > quorumUs) return 'late';
   if (receivedAck.completesQuorum) return 'decides';
-  // Two may come in one microsecond.
+  // Two acks can arrive in the same microsecond, so compare their order rather than their times.
   const deciding = acks.findIndex(({ completesQuorum }) => completesQuorum);
   return deciding >= 0 && acks.indexOf(receivedAck) > deciding ? 'late' : 'counted';
 }

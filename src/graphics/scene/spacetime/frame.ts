@@ -9,7 +9,7 @@ import type { Lane } from './lanes.ts';
 import type { SpacetimeLayout } from './spacetime-types.ts';
 import { axisIntervalsBetween, axisStartUs, timeAxisTicks } from './time-axis.ts';
 
-/** Zones, lanes, and what was down. */
+/** Draws the zone bands, the lanes and the outages. */
 export function drawLaneBackground(pen: Pen, layout: SpacetimeLayout): void {
   const { colors } = pen;
   const { lanes, widthPx, leftPx, bottomPx, history } = layout;
@@ -34,11 +34,14 @@ function drawZoneBands(pen: Pen, { lanes }: SpacetimeLayout, name: string, w: nu
     pen.rect(`${name} ${zone}`, 'band', rect(0, y, w, h), 0, { fill: pen.colors.band });
 }
 
-/** Until when anything on a lane could have affected what the picture is about; undefined when nothing could. */
+/**
+ * Returns the time of the lane's last event in the causal cone, or undefined if the lane has no
+ * event in the cone.
+ */
 const causalPastEndUs = ({ cone }: SpacetimeLayout, { actors }: Lane): number | undefined =>
   max(actors, (actor) => cone?.lastEventUs.get(actor));
 
-/** A lane ends at the present, and is in ink as far as it could matter. */
+/** Draws a lane up to the current time. The part inside the causal cone is drawn bold. */
 function drawLane(pen: Pen, layout: SpacetimeLayout, lane: Lane): void {
   const { id, y, kind } = lane;
   const { leftPx, widthPx, options, xOf } = layout;
@@ -66,7 +69,10 @@ function drawOutage(pen: Pen, layout: SpacetimeLayout, { id, fromUs, toUs }: Nod
   pen.lines(`${name} line`, 'state', [x, lane.y, x + w, lane.y], dashed);
 }
 
-/** What is down now, though nothing that is kept tells since when. */
+/**
+ * Returns outages for nodes that are down but have no ongoing outage in the retained history. They
+ * are drawn from the start of the axis.
+ */
 function unrecordedOutages({ view, history, axis }: SpacetimeLayout): readonly NodeOutage[] {
   const recorded = new Set(history.outages.flatMap(({ id, toUs }) => (toUs === null ? id : [])));
   const down = [...view.hosts, ...view.instances].filter(
@@ -76,7 +82,9 @@ function unrecordedOutages({ view, history, axis }: SpacetimeLayout): readonly N
   return down.map(({ id }) => ({ id, fromUs, toUs: null }));
 }
 
-/** Where idle time is cut out. */
+/**
+ * Returns the visible intervals of collapsed idle time, each with the x coordinate of its center.
+ */
 const visibleCollapsedIntervals = ({ axis, scrollPx, widthPx, leftPx }: SpacetimeLayout) =>
   axisIntervalsBetween(axis, scrollPx, scrollPx + widthPx - leftPx)
     .filter(({ collapsed }) => collapsed)
@@ -86,10 +94,13 @@ const visibleCollapsedIntervals = ({ axis, scrollPx, widthPx, leftPx }: Spacetim
     }))
     .filter(({ x }) => x > leftPx + 3 && x < widthPx);
 
-/** Whose lanes these are, above whatever has scrolled away. */
+/**
+ * Draws the lane names in an opaque left margin, which covers any content that has scrolled under
+ * it.
+ */
 export function drawLaneNames(pen: Pen, layout: SpacetimeLayout): void {
   const { lanes, leftPx, heightPx } = layout;
-  // No pixel is shared with what scrolls.
+  // The margin stops short of the scrolling area, so that the two share no pixels.
   const w = leftPx - 3;
   pen.rect('margin', 'frame', rect(0, 0, w, heightPx), 0, { fill: pen.colors.stage });
   drawZoneBands(pen, layout, 'margin', w);
@@ -113,7 +124,7 @@ function drawLaneName(pen: Pen, layout: SpacetimeLayout, lane: Lane): void {
 
 const TICK_SPACING_PX = 160;
 
-/** The time below the lanes. */
+/** Draws the time ticks below the lanes, and the duration of each collapsed idle interval. */
 export function drawTimeAxis(pen: Pen, layout: SpacetimeLayout): void {
   const { colors } = pen;
   const { axis, scrollPx, widthPx, leftPx, bottomPx, narrow, xOf } = layout;

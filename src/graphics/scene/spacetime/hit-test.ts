@@ -8,7 +8,10 @@ import type { SpacetimeLayout } from './spacetime-types.ts';
 
 type TargetEntity = HitTarget['entity'];
 
-/** What a message is about: the page it is after, its newest record, or whom it comes from. */
+/**
+ * Returns the entity that a message selects: its page, or else its last redo record, or else its
+ * sender.
+ */
 export function entityOfMessage({ page, last, kind, from }: SentMessage): TargetEntity {
   if (page !== null) return { kind: 'page', id: String(page) };
   const refersToRecords = kind !== 'recovery' && kind !== 'gossip';
@@ -30,7 +33,7 @@ function entityOfActor(actor: string): TargetEntity {
   return /^[ABC]\d+$/.test(actor) ? { kind: 'node', id: actor } : null;
 }
 
-/** The names of the lanes. */
+/** Returns a hit target for each lane name in the left margin. */
 export const laneHitTargets = ({ lanes, view, leftPx }: SpacetimeLayout): readonly HitTarget[] =>
   lanes.all
     .filter(({ kind }) => kind !== 'clients')
@@ -46,7 +49,10 @@ export const laneHitTargets = ({ lanes, view, leftPx }: SpacetimeLayout): readon
 
 const HIT_RADIUS_PX = 6;
 
-/** What lies at a place: a mark on a lane, else the nearest line. */
+/**
+ * Returns the hit target at a point: an event mark if there is one, otherwise the nearest message
+ * line within the hit radius.
+ */
 export const hitTestDiagram = (
   layout: SpacetimeLayout,
   px: number,
@@ -100,7 +106,7 @@ function messageHitTarget(
   };
 }
 
-/** How far a point is from a line between two others. */
+/** Returns the distance from a point to a line segment. */
 function distanceToLinePx({ x0, y0, x1, y1 }: MessageLine, px: number, py: number): number {
   const [dx, dy] = [x1 - x0, y1 - y0];
   const along = ((px - x0) * dx + (py - y0) * dy) / Math.max(1, dx * dx + dy * dy);

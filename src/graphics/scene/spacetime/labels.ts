@@ -13,12 +13,18 @@ import { messageLineOf } from './message-lines.ts';
 import type { SpacetimeLayout, VisibleMessage } from './spacetime-types.ts';
 
 const MAX_LABELS = 8;
-/** From here on: what is lost or slow, goes down or changes hands. */
+/**
+ * Labels at or above this priority are shown even in `few` mode. They include lost and slow
+ * messages, outages and failovers.
+ */
 const IMPORTANT_PRIORITY = 7;
-/** What is selected or pointed at comes before all else. */
+/** Added to the priority of highlighted marks so that their labels are placed first. */
 const SELECTED_PRIORITY_BOOST = 20;
 
-/** Words beside the marks that matter most, wherever they cover nothing. */
+/**
+ * Labels the highest-priority marks, placing each label where it covers no other label, pill or
+ * message glyph.
+ */
 export function drawMarkLabels(pen: Pen, layout: SpacetimeLayout, occupied: readonly Rect[]): void {
   const { bottomPx, widthPx, leftPx } = layout;
   const area = rect(leftPx, 0, widthPx - leftPx, bottomPx);
@@ -41,14 +47,14 @@ export function drawMarkLabels(pen: Pen, layout: SpacetimeLayout, occupied: read
 
 const HEAD_HALF_PX = 5;
 
-/** Glyphs at the heads of messages: nothing may stand over them. */
+/** Returns the bounds of the glyphs at the heads of messages, which labels must not cover. */
 const messageHeadRects = (layout: SpacetimeLayout): readonly Rect[] =>
   layout.messages.map((visible) => {
     const { x1, y1 } = messageLineOf(layout, visible);
     return rect(x1 - HEAD_HALF_PX, y1 - HEAD_HALF_PX, 2 * HEAD_HALF_PX, 2 * HEAD_HALF_PX);
   });
 
-/** Deeds that have a word, and how much it matters. */
+/** The label priority of each kind of event. Kinds that are not listed get no label. */
 const LABEL_PRIORITIES: Partial<Readonly<Record<LocalEventKind, number>>> = {
   down: 10,
   open: 10,
@@ -80,7 +86,10 @@ function* eventLabelRequests({ colors }: Pen, layout: SpacetimeLayout): Generato
   }
 }
 
-/** One word or two: of what has steps, which one. */
+/**
+ * Returns a short label for an event. For a recovery or a failover, the label names the current
+ * step.
+ */
 function shortEventText({ action, step, page, text }: ActorLocalEvent): string {
   switch (action) {
     case 'read held':
@@ -100,13 +109,16 @@ function* messageLabelRequests(pen: Pen, layout: SpacetimeLayout): Generator<Lab
     const request = lostOrSlowLabelRequest(pen, layout, visible);
     if (!request) continue;
     const opacity = messageOpacity(layout, visible);
-    // What steps back keeps its words, but they step back as well.
+    // A dimmed message keeps its label, but the label is dimmed too.
     if (opacity < 1) yield { ...request, fill: pen.colors.faint };
     else yield isHighlighted(layout, opacity) ? withBoostedPriority(request) : request;
   }
 }
 
-/** Whether it stands out because something is selected or pointed at. */
+/**
+ * True if the mark is inside a causal cone. Only such marks keep full opacity while a cone is
+ * shown.
+ */
 const isHighlighted = ({ cone }: SpacetimeLayout, opacity: number): boolean =>
   opacity === 1 && cone !== null;
 
@@ -115,7 +127,7 @@ const withBoostedPriority = (request: LabelRequest): LabelRequest => ({
   priority: request.priority + SELECTED_PRIORITY_BOOST,
 });
 
-/** Whatever is lost or slow says so. */
+/** Returns a label request for a lost or slow message, or null for any other message. */
 function lostOrSlowLabelRequest(
   { colors }: Pen,
   layout: SpacetimeLayout,

@@ -6,10 +6,14 @@ import type { HitTarget } from '../drawing/picture.ts';
 export interface Lane {
   readonly id: string;
   readonly name: string;
-  /** What is said of it after its name. */
+  /**
+   * Text appended to the lane's name in its hit target's description, such as the instance's role.
+   */
   readonly nameSuffix: string;
   readonly kind: 'clients' | 'instance' | 'member' | 'others';
-  /** The zone whose band it lies in; null outside the bands. */
+  /**
+   * The Availability Zone whose band contains the lane. Null for the `clients` and `others` lanes.
+   */
   readonly zone: string | null;
   readonly entity: HitTarget['entity'];
   readonly actors: readonly string[];
@@ -25,26 +29,31 @@ interface ZoneBand {
 export interface LaneLayout {
   readonly all: readonly Lane[];
   readonly bands: readonly ZoneBand[];
-  /** The lane that all others lie around. */
+  /** The ID of the writer's lane, around which the other lanes are arranged. */
   readonly writerId: string;
-  /** Distance from one to the next. */
+  /** The vertical distance between adjacent lanes. */
   readonly stepPx: number;
-  /** The lane of an actor or a host; null for who stands on none. */
+  /** Returns the lane of an actor or host, or null if the actor has no lane. */
   forActor(actor: string): Lane | null;
 }
 
 type UnplacedLane = Omit<Lane, 'y'>;
 
-/** Replicas beyond these stand with the others. */
+/**
+ * The maximum number of replicas with their own lanes. Further replicas share the `others` lane.
+ */
 const MAX_REPLICAS = 4;
 const ZONE_GAP_PX = 8;
-/** The lane of the others, and the clients' distance from the writer, in steps. */
+/**
+ * The height of the `others` lane and the offset of the `clients` lane from the writer's lane, as
+ * multiples of the lane spacing.
+ */
 const OTHERS_LANE_STEPS = 0.6;
 const CLIENTS_OFFSET_STEPS = 0.58;
 
 /**
- * The hexagon unrolled around whoever writes: the copies of its own zone on either side, another zone above and one
- * below, replicas outermost in theirs.
+ * Arranges the lanes around the writer. The segments in the writer's zone lie on either side of it,
+ * with one zone above and one below. Replicas take the outermost lanes of their zones.
  */
 export function layoutLanes(
   view: ClusterView,

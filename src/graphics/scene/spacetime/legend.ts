@@ -11,7 +11,6 @@ const messageSwatch =
     drawGlyph(pen, kind, x + 10, y + 4, { scale: 0.8 });
   };
 
-/** What the marks of the space-time diagram mean. */
 export const SPACETIME_LEGEND: readonly LegendEntry[] = [
   {
     name: 'Redo records',

@@ -4,7 +4,10 @@ import type { Pen } from '../drawing/pen.ts';
 import { isRoutineMark, messageOpacity } from './emphasis.ts';
 import type { SpacetimeLayout, VisibleMessage } from './spacetime-types.ts';
 
-/** A message in the picture: from where it was sent to where it has come. */
+/**
+ * The line of a message, from its send point to its end point. While the message is in flight, the
+ * line ends at the current time.
+ */
 export interface MessageLine {
   readonly x0: number;
   readonly y0: number;
@@ -27,7 +30,10 @@ export function messageLineOf(
   return { x0, y0: from.y, x1: nowX, y1: from.y + (endY - from.y) * progress, state: 'under way' };
 }
 
-/** Every message but those of the write that is followed: routine ones without colour, a few strokes for all. */
+/**
+ * Draws all messages except those of the followed write. Routine messages are gray and are batched
+ * into three display items.
+ */
 export function drawMessageLines(pen: Pen, layout: SpacetimeLayout): void {
   const { write, cone, selectedMark, options } = layout;
   const writeMessages = [
@@ -68,11 +74,14 @@ export function drawMessageLines(pen: Pen, layout: SpacetimeLayout): void {
     );
 }
 
-/** What goes to replicas, and to the copies of other groups, steps back furthest. */
+/**
+ * Returns `aside`, the faintest style, for the replicas' redo stream and for traffic to or from the
+ * `others` lane.
+ */
 const strokeGroupOf = ({ message, from, to }: VisibleMessage): 'plain' | 'aside' =>
   message.kind === 'stream' || from.kind === 'others' || to.kind === 'others' ? 'aside' : 'plain';
 
-/** A message in its colour, with the shape of its kind at the head. */
+/** Draws a message in the color of its kind, with the kind's glyph at the head of the line. */
 function drawMessage(pen: Pen, layout: SpacetimeLayout, visible: VisibleMessage): void {
   const { message } = visible;
   const { x0, y0, x1, y1, state } = messageLineOf(layout, visible);

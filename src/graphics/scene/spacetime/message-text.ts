@@ -36,7 +36,7 @@ const SERVICE_NAMES: Readonly<Record<string, string>> = {
   restored: 'the restored volume',
 };
 
-/** An actor as it is called on screen: `PG 0 segment c on B2`, `R1`, `app1`. */
+/** Returns an actor's display name, such as `PG 0 segment c on B2`, `R1` or `app1`. */
 export function actorDisplayName({ groups, instances }: Actors, actor: string): string {
   if (actor === 'W' && instances.some(({ id, role }) => id === actor && role === 'writer'))
     return 'the writer';
@@ -51,13 +51,17 @@ const recordsText = (first: number | null, last: number | null, count: number): 
     ? formatCount(count, 'record')
     : `LSN ${formatLsnRange(first, last, count)}`;
 
-/** What a message carries, in words; empty when that says nothing. */
+/**
+ * Returns a short description of a message's payload, or an empty string if there is nothing useful
+ * to show.
+ */
 export function describePayload({ kind, first, last, count, page, label }: SentMessage): string {
   if (page !== null)
     return `page ${page}${kind === 'page' && last !== null ? ` as of LSN ${last}` : ''}`;
 
   if (count > 0) return recordsText(first, last, count);
-  // An ack for a batch names that batch, which can lie beyond a gap and so above the SCL.
+  // Only an ack without records is described by its SCL. An ack for a batch was handled above,
+  // because the batch can lie beyond a gap and thus above the SCL.
   if (kind === 'ack' || kind === 'gossip') return `SCL ${last}`;
   if (kind === 'stream') return 'VDL update only';
   return kind === 'query' || kind === 'reply' || kind === 'feedback' ? '' : label;
@@ -76,10 +80,9 @@ export function deliveryStatusOf(
   return slow ? 'slow' : 'arrived';
 }
 
-/** A moment in milliseconds. */
 export const formatTimestampMs = (us: Micros): string => `${(us / 1_000).toFixed(3)} ms`;
 
-/** A message in a sentence. */
+/** Returns a sentence that gives a message's payload, sender, receiver, send time and outcome. */
 export function describeMessage(
   view: Actors,
   message: SentMessage,
@@ -101,11 +104,11 @@ export function describeMessage(
   return `${subject} from ${route}: sent at ${formatTimestampMs(sentUs)}, ${outcome}.`;
 }
 
-/** What somebody did, in a sentence. */
+/** Returns a sentence that gives an event's time, actor and action. */
 export const describeLocalEvent = (view: Actors, { actor, text, atUs }: ActorLocalEvent): string =>
   `At ${formatTimestampMs(atUs)}, ${actorDisplayName(view, actor)} ${text}.`;
 
-/** A run of deeds of one kind. */
+/** Describes a streak by its event count, its duration and its last event. */
 export function describeEventStreak(view: Actors, events: readonly ActorLocalEvent[]): string {
   const [first] = events;
   const last = events.at(-1);

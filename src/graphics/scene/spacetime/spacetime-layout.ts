@@ -17,12 +17,17 @@ import type {
 } from './spacetime-types.ts';
 import { buildTimeAxis } from './time-axis.ts';
 
-/** What is seen at once when nobody has chosen a scale: a write from its statement to its last answer. */
+/**
+ * The time span visible at the default zoom. It fits one write, from the statement to the last ack.
+ */
 const DEFAULT_WINDOW_MS = 2.5;
 export const MIN_PX_PER_MS = 0.5;
 export const MAX_PX_PER_MS = 4_000;
 const TIME_AXIS_HEIGHT_PX = 40;
-/** Free behind the present moment, for what has just arrived. */
+/**
+ * The empty space to the right of the current time, so that marks at the current time are not
+ * clipped.
+ */
 const END_PADDING_PX = 40;
 
 export function planSpacetimeLayout(
@@ -70,7 +75,10 @@ export function planSpacetimeLayout(
   };
 }
 
-/** A picture is drawn with every frame, and its view changes with events only. */
+/**
+ * Lanes are cached per view, because the diagram is drawn on every frame but the view changes only
+ * on a simulation event.
+ */
 const laneCache = new WeakMap<ClusterView, { readonly key: string; readonly lanes: LaneLayout }>();
 
 function cachedLanes(
@@ -86,7 +94,7 @@ function cachedLanes(
   return lanes;
 }
 
-/** A breath before the first thing that is kept. */
+/** Returns the start of the axis: 100 µs before the first activity in the retained history. */
 const historyStartUs = ({ activePeriods }: SpacetimeHistory): Micros =>
   Math.max(0, (activePeriods[0]?.fromUs ?? 0) - 100);
 
@@ -119,7 +127,8 @@ function visibleEvents(
     const event = events[i];
     if (event === undefined || event.atUs > toUs) break;
     const lane = lanes.forActor(event.actor);
-    // What others do by themselves would only crowd their one lane, but for what concerns everybody.
+    // Local events would crowd the shared `others` lane, so it shows only failovers, which affect
+    // the whole cluster.
     if (lane && (lane.kind !== 'others' || event.action === 'failover'))
       visible.push({ event, lane });
   }

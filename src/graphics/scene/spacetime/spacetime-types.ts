@@ -9,7 +9,7 @@ import type { Micros } from '../drawing/view-types.ts';
 import type { Lane, LaneLayout } from './lanes.ts';
 import type { TimeAxis } from './time-axis.ts';
 
-/** What was said and done: what the picture is made of. */
+/** The parts of the message history that the diagram uses. */
 export type SpacetimeHistory = Pick<
   MessageHistory,
   | 'messages'
@@ -22,36 +22,44 @@ export type SpacetimeHistory = Pick<
   | 'causalConeOf'
 >;
 
-/** How the diagram is looked at. */
 export interface SpacetimeDisplayOptions {
   readonly labels: LabelDensity;
   readonly group: number | 'all';
-  /** What is pointed at elsewhere on the page, else what is selected. */
+  /** The entity hovered elsewhere on the page, or else the selected entity. */
   readonly selected: EntityRef | null;
-  /** The mark under the pointer: `m` and the order of a message, or `e` and the name of an event. */
+  /**
+   * The ID of the mark under the pointer: `m` followed by a message's `order`, or `e` followed by
+   * an event's `id`.
+   */
   readonly hoveredMarkId: string | null;
   readonly cursor: { readonly lane: string; readonly markId: string } | null;
-  /** Null lets the picture choose: a write is seen whole. */
+  /** The zoom level. Null selects the default, at which one write fits in the viewport. */
   readonly pxPerMs: number | null;
-  /** Idle time is cut short. */
+  /** If true, long idle periods are compressed on the time axis. */
   readonly collapseIdle: boolean;
-  /** The moment at the right edge; null follows the present. */
+  /** The time at the right edge of the diagram, or null to follow the current time. */
   readonly endUs: Micros | null;
   readonly nowUs: Micros;
-  /** The run of deeds that is told one by one, by the name of its first; null for none. */
+  /**
+   * The streak whose events are listed on a card, identified by its first event's ID. Null if no
+   * streak is expanded.
+   */
   readonly expandedStreak: string | null;
 }
 
-/** A commit record's way to one copy, and that of its answer. */
+/** The redo message that carries a commit record to one segment, and that segment's ack. */
 export interface SegmentRoundTrip {
   readonly redo: SentMessage | null;
   readonly ack: SentMessage | null;
   readonly slot: string;
-  /** `late`: the write quorum was complete without it. */
+  /**
+   * The ack's part in the write quorum. It is still awaited (`open`), counted toward the quorum
+   * (`counted`), completed the quorum (`decides`), or was not needed (`late`).
+   */
   readonly role: 'open' | 'counted' | 'decides' | 'late';
 }
 
-/** The write that the picture is about. */
+/** The commit that the diagram highlights, with its messages. */
 export interface FollowedWrite {
   readonly commit: CommitLifecycle;
   readonly roundTrips: readonly SegmentRoundTrip[];
@@ -59,29 +67,35 @@ export interface FollowedWrite {
   readonly reply: SentMessage | null;
 }
 
-/** Where everything in the diagram stands, and what of it can be seen. */
+/** The geometry of the diagram, and the messages and events that are visible in it. */
 export interface SpacetimeLayout extends PictureSize {
   readonly view: ClusterView;
   readonly history: SpacetimeHistory;
   readonly options: SpacetimeDisplayOptions;
   readonly lanes: LaneLayout;
   readonly axis: TimeAxis;
-  /** Where lanes begin, and below which there is only time. */
+  /**
+   * The x coordinate at which the lanes begin. `bottomPx` is the y coordinate at which the time
+   * axis begins.
+   */
   readonly leftPx: number;
   readonly bottomPx: number;
   readonly narrow: boolean;
-  /** How much of the axis lies left of the picture. */
+  /** The length of the time axis that is scrolled out of view to the left. */
   readonly scrollPx: number;
-  /** The last moment in the picture. */
+  /** The latest visible time. */
   readonly toUs: Micros;
   readonly messages: readonly VisibleMessage[];
   readonly events: readonly VisibleEvent[];
   readonly write: FollowedWrite | null;
-  /** What the cursor stands on, or else what is selected. */
+  /** The mark at the keyboard cursor, or else the last visible mark of the selected entity. */
   readonly selectedMark: ActorLocalEvent | SentMessage | null;
-  /** What could have affected what is pointed at, chosen, or the write: it is in ink. */
+  /**
+   * Everything that could have affected the hovered mark, the selected mark or the followed write.
+   * Marks outside the cone are dimmed.
+   */
   readonly cone: CausalCone | null;
-  /** Where a moment stands in the picture. */
+  /** Returns the x coordinate of a simulated time. */
   xOf(us: Micros): number;
 }
 

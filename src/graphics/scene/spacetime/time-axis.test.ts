@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { axisIntervalsBetween, buildTimeAxis, timeAxisTicks } from './time-axis.ts';
 
-/** Stretches in which something happens, in order and apart. */
+/** Generates sorted, disjoint periods of activity. */
 const anyActivePeriods = fc
   .array(fc.tuple(fc.integer({ min: 1, max: 20_000 }), fc.integer({ min: 0, max: 4_000 })), {
     maxLength: 20,

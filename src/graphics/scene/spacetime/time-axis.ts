@@ -1,23 +1,28 @@
 import { bisector, tickStep } from 'd3-array';
 import type { Micros } from '../drawing/view-types.ts';
 
-/** A stretch of time in which something happens. */
 interface TimeSpan {
   readonly fromUs: Micros;
   readonly toUs: Micros;
 }
 
-/** A part of the axis, with the same scale from one end to the other. */
+/** A part of the axis with a constant scale. */
 export interface AxisInterval extends TimeSpan {
   readonly fromPx: number;
   readonly toPx: number;
-  /** Idle time that was cut short. */
+  /** True if the interval is idle time that is drawn compressed. */
   readonly collapsed: boolean;
 }
 
-/** Time running to the right. Both ways never turn back: later is always further. */
+/**
+ * A piecewise linear mapping between simulated time and pixels. It is strictly increasing, so
+ * `pxOf` and `usAt` are inverses.
+ */
 export interface TimeAxis {
-  /** Those that nothing can change any more, as far as `stableCount` counts, and behind them the newest. */
+  /**
+   * Intervals that can no longer change. The array is shared with a cache, so only its first
+   * `stableCount` entries belong to this axis. `tail` holds the intervals after them.
+   */
   readonly stable: readonly AxisInterval[];
   readonly stableCount: number;
   readonly tail: readonly AxisInterval[];
@@ -27,35 +32,42 @@ export interface TimeAxis {
   usAt(px: number): Micros;
 }
 
-/** Kept free of cutting before and after whatever happens. */
+/** The time before and after each period of activity that is never collapsed. */
 const ACTIVITY_PADDING_US = 60;
-/** Idle time up to this long is shown as it is; longer, it shrinks slowly to the least. */
+/**
+ * Idle periods up to this width are drawn to scale. Longer ones shrink gradually to
+ * `MIN_COLLAPSED_PX`.
+ */
 const UNCOLLAPSED_IDLE_PX = 56;
 const MIN_COLLAPSED_PX = 30;
 const SHRINK_RATE = 0.25;
 
-/** How much room idle time gets: continuous in `px`, so that nothing jumps while it lasts. */
+/**
+ * Returns the drawn width of an idle period whose full width is `px`. The function is continuous,
+ * so the axis does not jump as the period grows.
+ */
 const collapsedWidthPx = (px: number): number =>
   px <= UNCOLLAPSED_IDLE_PX
     ? px
     : Math.max(MIN_COLLAPSED_PX, UNCOLLAPSED_IDLE_PX - (px - UNCOLLAPSED_IDLE_PX) * SHRINK_RATE);
 
-/** Where an axis is being built: what was added, and where the next stretch begins. */
+/** An axis under construction: the intervals so far, and the start of the next one. */
 interface AxisBuilder {
   readonly intervals: AxisInterval[];
   startUs: Micros;
   startPx: number;
 }
 
-/** What of an axis is built for good. */
+/** The leading part of an axis, which later activity cannot change. */
 interface StablePrefix extends AxisBuilder {
   readonly fromUs: Micros;
   readonly pxPerUs: number;
-  /** Stirs that are in it. */
+  /** The number of active periods that the prefix includes. */
   periodCount: number;
 }
 
-// A picture is drawn with every frame, of a run of thousands of stretches of which the last one changes.
+// The axis is rebuilt on every frame. A run has thousands of periods but only the last one changes,
+// so the earlier intervals are cached.
 const prefixCache = new WeakMap<readonly TimeSpan[], StablePrefix>();
 
 function stablePrefixFor(
@@ -71,7 +83,8 @@ function stablePrefixFor(
       ? cached
       : { fromUs, pxPerUs, periodCount: 0, intervals: [], startUs: fromUs, startPx: 0 };
   prefixCache.set(periods, base);
-  // The last one may still grow, and what ends after the axis is cut off at its end.
+  // The prefix excludes the last period, which may still grow, and any period that extends past the
+  // end of the axis.
   for (; base.periodCount < periods.length - 1; base.periodCount++) {
     const period = periods[base.periodCount];
     if (period === undefined || period.toUs + ACTIVITY_PADDING_US > toUs) break;
@@ -106,7 +119,10 @@ function appendActivePeriod(
   appendInterval(builder, Math.min(endUs, toUs + ACTIVITY_PADDING_US), false, pxPerUs);
 }
 
-/** The axis from one moment to another. With `collapseIdle`, stretches in which nothing happens are cut short. */
+/**
+ * Builds the axis for a time span. With `collapseIdle`, the idle time between the active `periods`
+ * is compressed.
+ */
 export function buildTimeAxis(
   periods: readonly TimeSpan[],
   span: TimeSpan,
@@ -127,7 +143,7 @@ export function buildTimeAxis(
   appendInterval(rest, toUs, collapseIdle, pxPerUs);
   const tail = rest.intervals;
   const lengthPx = rest.startPx;
-  // The axis goes on for what is under way.
+  // Extend the axis at full scale past its end, for messages that are still in flight.
   const beyond: AxisInterval = {
     fromUs: toUs,
     toUs: toUs + 1,
@@ -164,13 +180,16 @@ export function buildTimeAxis(
 type AxisIntervals = Pick<TimeAxis, 'stable' | 'stableCount' | 'tail'>;
 type Bisect = (all: readonly AxisInterval[], value: number, lo?: number, hi?: number) => number;
 
-/** Every stretch by its place from the beginning. */
+/** Returns the interval at an index, treating `stable` and `tail` as one list. */
 const intervalAtIndex = (
   { stable, stableCount, tail }: AxisIntervals,
   index: number,
 ): AxisInterval | undefined => (index < stableCount ? stable[index] : tail[index - stableCount]);
 
-/** How many stretches begin at or before a value, by time or by place. */
+/**
+ * Returns the number of intervals that start at or before `value`, which is a time or a pixel
+ * position depending on `bisect`.
+ */
 function countIntervalsUpTo(
   { stable, stableCount, tail }: AxisIntervals,
   bisect: Bisect,
@@ -187,11 +206,12 @@ const findInterval = (
 ): AxisInterval | undefined =>
   intervalAtIndex(intervals, Math.max(0, countIntervalsUpTo(intervals, bisect, value) - 1));
 
-// A scale of d3 would build a function for each of thousands of stretches with every picture.
+// The axis uses binary search because a D3 scale would create a function for each of thousands of
+// intervals on every frame.
 const timeBisector = bisector((interval: AxisInterval) => interval.fromUs);
 const pxBisector = bisector((interval: AxisInterval) => interval.fromPx);
 
-/** The parts of the axis that lie between two places of it. */
+/** Returns the intervals that overlap a pixel range. */
 export function axisIntervalsBetween(
   axis: TimeAxis,
   fromPx: number,
@@ -204,10 +224,12 @@ export function axisIntervalsBetween(
   ).flatMap((interval) => interval ?? []);
 }
 
-/** When the axis begins. */
 export const axisStartUs = (axis: TimeAxis): Micros => intervalAtIndex(axis, 0)?.fromUs ?? 0;
 
-/** Round moments between two places of the axis, about so far apart, and none where time is cut. */
+/**
+ * Returns round tick times within a pixel range, about `spacingPx` apart. Collapsed intervals get
+ * no ticks.
+ */
 export function timeAxisTicks(
   axis: TimeAxis,
   fromPx: number,

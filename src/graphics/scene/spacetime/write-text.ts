@@ -7,7 +7,10 @@ import { isRoutineMark } from './emphasis.ts';
 import { actorDisplayName, messageKindLabel } from './message-text.ts';
 import type { FollowedWrite, SpacetimeLayout } from './spacetime-types.ts';
 
-/** What the diagram says first: of its write, else of what is chosen, else of the last thing out of the ordinary. */
+/**
+ * Returns the diagram's caption. It describes the followed write, or else the selected mark, or
+ * else the last visible event that is not routine.
+ */
 export function spacetimeCaption(layout: SpacetimeLayout): string {
   const { write, selectedMark, events, messages, history } = layout;
   if (write) return describeWrite(write);
@@ -48,13 +51,17 @@ function describeWrite({ commit, roundTrips }: FollowedWrite): string {
   return `The ${spellOrdinal(count)} ack completed the write quorum.${describeRemainingAcks({ commit, roundTrips }, count)}`;
 }
 
-/** What became of the answers that were not among so many. */
+/**
+ * Returns a sentence about the acks that were not among the `count` acks of the write quorum, or an
+ * empty string if there are none.
+ */
 function describeRemainingAcks(
   { commit, roundTrips }: Pick<FollowedWrite, 'commit' | 'roundTrips'>,
   count: number,
 ): string {
   const late = roundTrips.filter(({ role }) => role === 'late');
-  // A copy with a gap answers too, but not for this record.
+  // A segment with a gap can ack before the quorum is reached, but its ack does not count for this
+  // record.
   const early = late.filter(({ ack }) => ack?.lost === null && ack.dueUs < (commit.quorumUs ?? 0));
   if (early.length > 0)
     return ` ${capitalize(formatAckCount(early.length))} did not count because of a gap.`;
@@ -64,7 +71,10 @@ function describeRemainingAcks(
   return ` The other ${spellNumber(late.length)} ${plural(late.length, 'is', 'are')} not needed.`;
 }
 
-/** Where the time of a safe write went, along the trip that decided; together it is the whole wait. */
+/**
+ * Splits a durable write's latency into phases along the round trip that completed the quorum. The
+ * phases add up to the total latency.
+ */
 export function commitLatencyBreakdown({
   commit,
   roundTrips,
@@ -81,7 +91,6 @@ export function commitLatencyBreakdown({
   return parts.filter(([, us]) => us > 0);
 }
 
-/** How a write stands, in a few words. */
 export function writeStatusLabel({ commit }: FollowedWrite): string {
   const { durableUs, interruptedUs, closedUs } = commit;
   if (durableUs !== null) return `durable after ${formatShortDuration(durableUs - closedUs)}`;

@@ -1,9 +1,12 @@
-/** Colour arithmetic for tests: WCAG 2 contrast, CIEDE2000, and simulated colour vision. */
+/**
+ * Color math for tests: WCAG 2 contrast ratios, CIEDE2000 differences and simulated color vision
+ * deficiencies.
+ */
 
 type Triple = readonly [number, number, number];
 type Matrix = readonly [Triple, Triple, Triple];
 
-/** Machado, Oliveira and Fernandes 2009, severity 1, in linear RGB. */
+/** Simulation matrices for linear RGB, from Machado, Oliveira and Fernandes 2009, at severity 1. */
 const COLOR_VISION_MATRICES = {
   normal: [
     [1, 0, 0],
@@ -69,13 +72,18 @@ const radians = (degrees: number): number => (degrees * Math.PI) / 180;
 const hueOf = (b: number, a: number): number =>
   a === 0 && b === 0 ? 0 : ((Math.atan2(b, a) * 180) / Math.PI + 360) % 360;
 
-/** The signed turn from one hue to another, and the hue midway, the short way round. */
+/**
+ * Returns the signed difference and the mean of two hue angles, both taken along the shorter arc.
+ */
 function hueDeltaAndMean(h1: number, h2: number): readonly [hueDelta: number, mean: number] {
   const hueDelta = ((h2 - h1 + 540) % 360) - 180;
   return [hueDelta, (h1 + hueDelta / 2 + 360) % 360];
 }
 
-/** CIEDE2000 (Sharma, Wu and Dalal 2005) between two colours as somebody with this vision sees them. */
+/**
+ * Returns the CIEDE2000 difference (Sharma, Wu and Dalal 2005) between two colors as seen with the
+ * given type of color vision.
+ */
 export function colorDifference(first: string, second: string, vision: ColorVisionType): number {
   const [l1, a1, b1] = toLab(first, vision);
   const [l2, a2, b2] = toLab(second, vision);

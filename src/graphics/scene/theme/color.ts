@@ -8,8 +8,8 @@ const parseChannel = (color: string, offset: number): number =>
 const toHexByte = (value: number): string => value.toString(16).padStart(2, '0');
 
 /**
- * A colour between two, both as `#rrggbb`: `ratio` 0 gives the first, 1 the second. It interpolates
- * each channel, because `interpolateRgb` would add d3-color to the first script.
+ * Blends two `#rrggbb` colors: a `ratio` of 0 returns `from`, and 1 returns `to`. Each channel is
+ * interpolated separately, because D3's RGB interpolator would add d3-color to the initial bundle.
  */
 export function mixColors(from: string, to: string, ratio: number): string {
   const parts = CHANNEL_OFFSETS.map((offset) =>

@@ -5,7 +5,7 @@ export interface CanvasFont {
   readonly size: number;
 }
 
-/** Letters of any size: pictures that grow with their room have letters that do. */
+/** Creates a font of any size, for pictures whose text scales with the viewport. */
 export function createCanvasFont(
   family: keyof typeof fontFamilies,
   size: number,
@@ -14,7 +14,10 @@ export function createCanvasFont(
   return { font: `${weight} ${size}px ${fontFamilies[family]}`, size };
 }
 
-/** The type of the stage. Micro is for figures that are also to be had elsewhere, and for nothing else. */
+/**
+ * The fonts used on the canvas. The `micro` fonts are only for numbers that the user can also read
+ * elsewhere.
+ */
 export const canvasFonts = {
   micro: createCanvasFont('ui', 11, 500),
   microMono: createCanvasFont('mono', 11, 500),

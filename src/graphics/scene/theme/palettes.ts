@@ -6,15 +6,18 @@ import {
   type ThemedColor,
 } from './tokens.ts';
 
-/** The palettes there are, the usual one first. */
+/** The available palettes, with the default first. */
 export const PALETTE_NAMES = ['aurora', 'okabe-ito', 'tol', 'monochrome'] as const;
 export type PaletteName = (typeof PALETTE_NAMES)[number];
 type AlternatePaletteName = Exclude<PaletteName, 'aurora'>;
 
-/** Brightness and palette as one word, so that looks can be compared: `dark` is Aurora's, `dark tol` is not. */
+/**
+ * A color scheme and a palette in one string, so that themes can be compared with `===`. For
+ * example, `dark` uses the default palette and `dark tol` uses Tol's.
+ */
 export type Theme = ColorScheme | `${ColorScheme} ${AlternatePaletteName}`;
 
-/** What a palette is called. */
+/** The display name of each palette. */
 export const paletteTitles: Readonly<Record<PaletteName, string>> = {
   aurora: 'Aurora',
   'okabe-ito': 'Okabe–Ito',
@@ -30,8 +33,9 @@ const NEAR_BLACK = '#08121F';
 const WHITE = '#FFFFFF';
 
 /**
- * What each palette has otherwise than Aurora. Marks are the published colours; outlines and words are
- * those colours darkened or lightened until they can be seen and read on every ground.
+ * The colors in which each palette differs from the default. Fills use the published colors.
+ * Strokes and text use those colors darkened or lightened to have enough contrast on every
+ * background.
  */
 export const paletteOverrides: Readonly<
   Record<AlternatePaletteName, Readonly<Partial<Record<ColorName, ThemedColor>>>>
@@ -80,7 +84,8 @@ export const paletteOverrides: Readonly<
     onFail: lightDark(NEAR_BLACK, NEAR_BLACK),
     destructive: lightDark('#A74753', '#F28C99'),
   },
-  // What matters most stands out most. Kinds and states differ by shape and pattern in every palette.
+  // The most important colors have the highest contrast. No information is lost, because kinds and
+  // states also differ in shape and pattern.
   monochrome: {
     selected: lightDark('#000000', '#FFFFFF'),
     focus: lightDark('#000000', '#FFFFFF'),
@@ -110,10 +115,12 @@ export const paletteOverrides: Readonly<
 const parseTheme = (theme: Theme) =>
   theme.split(' ') as [ColorScheme, AlternatePaletteName | undefined];
 
-/** Whether a theme is drawn on a dark ground. */
 export const isDarkTheme = (theme: Theme): boolean => parseTheme(theme)[0] === 'dark';
 
-/** The colours of one theme, for painters that cannot resolve `light-dark()`. */
+/**
+ * Returns a theme's concrete colors, for renderers that cannot resolve the CSS `light-dark()`
+ * function.
+ */
 export function resolveThemeColors(theme: Theme): ThemeColors {
   const [scheme, name] = parseTheme(theme);
   const all = name === undefined ? colorTokens : { ...colorTokens, ...paletteOverrides[name] };

@@ -2,10 +2,12 @@ import { mixColors as mix } from './color.ts';
 import { isDarkTheme, resolveThemeColors, type Theme } from './palettes.ts';
 import type { ThemeColors } from './tokens.ts';
 
-/** The palette and the in-between tones that only the stage needs. */
+/** The theme's colors, plus blended shades that only canvas scenes use. */
 export interface SceneColors extends ThemeColors {
   readonly dark: boolean;
-  /** A zone: a breath away from the stage. */
+  /**
+   * The background of an Availability Zone, which differs only slightly from the canvas background.
+   */
   readonly band: string;
   readonly bandDown: string;
   readonly node: string;
@@ -37,7 +39,7 @@ function computeSceneColors(theme: Theme): SceneColors {
 
 const colorCache = new Map<Theme, SceneColors>();
 
-/** The same object for the same theme, so that it can be compared by identity. */
+/** Returns a theme's scene colors. The result is cached, so callers can compare it by identity. */
 export function sceneColors(theme: Theme): SceneColors {
   const cached = colorCache.get(theme);
   if (cached) return cached;

@@ -1,7 +1,12 @@
 /**
- * Every visual constant of the product, once. The canvas reads these values; the custom
- * properties in `web/workbench/tokens.css` are generated from them, and a test holds the two equal. A canvas cannot resolve
- * `light-dark()`, a style sheet cannot read TypeScript, and a virtual module of the bundler could not be searched.
+ * Design tokens: the single source of colors, typography, spacing and motion. `palettes.ts`
+ * overrides colors for the alternate palettes, and `scene-colors.ts` and `fonts.ts` derive the
+ * values that the canvas uses.
+ *
+ * The CSS custom properties in `web/workbench/tokens.css` are generated from these values, and a
+ * test checks that they match. Both forms are needed because a canvas cannot resolve `light-dark()`
+ * and a style sheet cannot import TypeScript. The CSS is a real file because a bundler's virtual
+ * module could not be searched.
  */
 
 export type ThemedColor = { readonly light: string; readonly dark: string };
@@ -9,7 +14,10 @@ export type ColorScheme = keyof ThemedColor;
 
 const sameInBothSchemes = (value: string): ThemedColor => ({ light: value, dark: value });
 
-/** `x` is a mark's fill, `xStroke` its outline, `xText` the same hue for words, `onX` ink upon it. */
+/**
+ * Color names follow a pattern: `redo` is a mark's fill, `redoStroke` its outline, `redoText` the
+ * same hue for text, and `onRedo` the color of text drawn on the fill.
+ */
 export const colorTokens = {
   bg: { light: '#F6F7FA', dark: '#0E1320' },
   stage: { light: '#FBFCFE', dark: '#0B101B' },
@@ -28,7 +36,8 @@ export const colorTokens = {
   onPrimary: { light: '#FFFFFF', dark: '#08121F' },
   destructive: { light: '#851810', dark: '#FF9C8C' },
   onDestructive: { light: '#FFFFFF', dark: '#1A0B08' },
-  // One amber in both themes: an amber dark enough for white paper is brown, so its stroke contrasts.
+  // Both schemes use the same amber, because an amber dark enough for a white background looks
+  // brown. The stroke provides the contrast instead.
   redo: sameInBothSchemes('#FFB224'),
   redoStroke: { light: '#7F4E00', dark: '#FFB224' },
   redoText: { light: '#7F4E00', dark: '#FFC555' },
@@ -40,7 +49,10 @@ export const colorTokens = {
   page: { light: '#0A7CF0', dark: '#4F95FF' },
   pageStroke: { light: '#0658B0', dark: '#4F95FF' },
   pageText: { light: '#0658B0', dark: '#8ABBFF' },
-  /** Stands on `pageStroke`: white on the light page fill would be too weak. */
+  /**
+   * Used on `pageStroke` rather than `page`, because white has too little contrast on the light
+   * scheme's `page` color.
+   */
   onPage: { light: '#FFFFFF', dark: '#08121F' },
   gossip: { light: '#870099', dark: '#B0699A' },
   gossipStroke: { light: '#870099', dark: '#B0699A' },
@@ -57,7 +69,7 @@ export const colorTokens = {
 export type ColorName = keyof typeof colorTokens;
 export type ThemeColors = Readonly<Record<ColorName, string>>;
 
-/** The five kinds of thing that travel across the stage; no two may be confused. */
+/** The five colors used for messages. Every pair must be easy to distinguish. */
 export const messageColorNames = ['redo', 'ack', 'page', 'gossip', 'fail'] as const;
 
 export const fontFamilies = {
@@ -72,7 +84,10 @@ interface TypeStyle {
   readonly weight: number;
 }
 
-/** Sizes in CSS pixels at the browser's default; the style sheet has them in rem. */
+/**
+ * Sizes are in CSS pixels at the browser's default font size. The style sheet expresses them in
+ * rem.
+ */
 export const typeScale = {
   caption: { family: 'ui', size: 13, line: 16, weight: 500 },
   dense: { family: 'ui', size: 13, line: 18, weight: 450 },
@@ -84,14 +99,17 @@ export const typeScale = {
   clock: { family: 'mono', size: 16, line: 20, weight: 500 },
 } as const satisfies Record<string, TypeStyle>;
 
-/** The only distances there are, in CSS pixels. */
+/** The allowed spacing values, in CSS pixels. */
 export const spacingScale = [2, 4, 8, 12, 16, 24, 32, 48, 64] as const;
 
 export const borderRadii = { chip: 4, control: 6, panel: 10, pill: 999 } as const;
 
 export const borderWidths = { hairline: 1, node: 1.25, strong: 2, focus: 3 } as const;
 
-/** Durations of interface motion in milliseconds; what moves in simulated time never eases. */
+/**
+ * Durations of UI transitions, in milliseconds. Easing is never applied to motion that follows
+ * simulated time.
+ */
 export const motionTokens = {
   tick: 80,
   hover: 150,
@@ -113,12 +131,12 @@ export const zIndexes = {
 } as const;
 
 /**
- * Smallest widths of the medium and large arrangements, in CSS pixels.
+ * The minimum widths of the medium and large layouts, in CSS pixels.
  * @public
  */
 export const breakpoints = { md: 768, lg: 1280 } as const;
 
 export const iconSizes = { small: 16, large: 20, stroke: 1.75 } as const;
 
-/** The pattern of what is down, drawn in `fail` with an outline. */
+/** The hatching that marks a component as down. It is drawn in the `fail` color with an outline. */
 export const hatchPattern = { degrees: 45, pitch: 6, width: 1.5, opacity: 0.45 } as const;

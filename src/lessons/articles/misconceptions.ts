@@ -3,19 +3,22 @@ import type { MisconceptionVerdict, QualifiedStepId } from './verdict.ts';
 
 /** A common misconception about Aurora, and its correction. */
 export interface Misconception {
-  /** By this number chapters refer to it: never changed. */
+  /** Chapters refer to the misconception by this number, so it must not change. */
   readonly id: string;
   /** The misconception, as a sentence that stands alone. It is shown in quotation marks. */
   readonly claim: string;
   readonly verdict: MisconceptionVerdict;
   readonly correction: string;
-  /** Which paper or page, section and date. */
+  /** The citation: the paper or web page, with its section and date. */
   readonly source: string;
-  /** Where the run shows it. */
+  /** The story step that demonstrates the correction. */
   readonly shownIn: QualifiedStepId;
 }
 
-/** Everything the story puts right, in the order in which one meets it when reading about writes. */
+/**
+ * All misconceptions that the story corrects, in the order in which a reader studying Aurora's
+ * write path would encounter them.
+ */
 export const MISCONCEPTIONS: readonly Misconception[] = [
   {
     id: '1',

@@ -1,7 +1,7 @@
 import type { Chapter } from '../steps/step.ts';
 
-/** Where the puzzles stand among the chapters. */
+/** The ID that positions the puzzles among the chapters. */
 export const PUZZLES_CHAPTER_ID = 's15';
 
-/** The number that a chapter has for its readers; 15 is that of the puzzles. */
+/** Returns the chapter number shown to the reader, such as 5 for `s05`. */
 export const chapterNumberOf = ({ id }: Pick<Chapter, 'id'>): number => Number(id.slice(1));

@@ -1,3 +1,11 @@
+/**
+ * The chapters of the story, a guided tour of Aurora, with one file per chapter.
+ *
+ * A `Chapter` is plain data: an opening run and a list of steps. Each step has text, an action, an
+ * `until` condition that ends it, and `claims` that tests check against the simulation. Chapters 0
+ * to 14 explain how Aurora works. Chapters 16 to 19 each enable a protocol mutation, to show how a
+ * literal reading of the SIGMOD 2017 and 2018 papers violates an invariant.
+ */
 import type { Chapter } from '../steps/step.ts';
 import { KILL_A_NODE_CHAPTER } from './s00-kill-a-node.ts';
 import { TWO_TIERS_CHAPTER } from './s01-two-tiers.ts';
@@ -19,7 +27,7 @@ import { PGCL_DEFINITION_CHAPTER } from './s17-pgcl-definition.ts';
 import { FENCE_BEFORE_RECOVERY_CHAPTER } from './s18-fence-before-recovery.ts';
 import { HYDRATE_BEFORE_COUNTING_CHAPTER } from './s19-hydrate-before-counting.ts';
 
-/** The story, in order. */
+/** All chapters, in reading order. */
 export const CHAPTERS: readonly Chapter[] = [
   KILL_A_NODE_CHAPTER,
   TWO_TIERS_CHAPTER,

@@ -13,16 +13,17 @@ import { type SimulatedStep, simulateChapter } from '../steps/simulate-chapter.t
 import { VOLUME_GROWTH_CHAPTER } from './s13-volume-growth.ts';
 import { MYSQL_COMPARISON_CHAPTER } from './s14-mysql-comparison.ts';
 
-/** What chapters claim of things that the steps' own conditions cannot ask about. */
+/** Tests the claims in chapter text that step conditions cannot express. */
 
-/** A walked step by its name. */
 const stepOf = (simulatedSteps: readonly SimulatedStep[], id: string): SimulatedStep =>
   simulatedSteps.find(({ step }) => step.id === id)!;
 
 describe('whose pages are where, in the chapter on growing', () => {
   const simulatedSteps = simulateChapter(VOLUME_GROWTH_CHAPTER);
 
-  /** The databases with pages in each group, at the end of a step. */
+  /**
+   * Returns, for each protection group, the databases that have pages in it at the end of a step.
+   */
   function databasesAfter(id: string): readonly (readonly string[])[] {
     const { end, view } = stepOf(simulatedSteps, id);
     const { config } = end.run.scenario;
@@ -66,7 +67,7 @@ describe('what MySQL does, in the chapter that compares', () => {
   const simulatedSteps = simulateChapter(MYSQL_COMPARISON_CHAPTER);
   const emitted = mysqlNotes(simulatedSteps.at(-1)!);
 
-  /** What MySQL told during a step. */
+  /** Returns the notes of one type that the MySQL model emitted during a step. */
   function notesDuring<T extends BaselineNoteType>(
     id: string,
     type: T,
@@ -130,7 +131,7 @@ describe('what MySQL does, in the chapter that compares', () => {
   it('without the zone of its standby it answers nobody', () => {
     const { start } = stepOf(simulatedSteps, 'zone');
     expect(emitted.some(({ note }) => note.type === 'zone' && note.state === 'down')).toBe(true);
-    // What the standby had confirmed before is still answered.
+    // Allow 50 ms for commits that the standby acknowledged before the failure.
     const late = emitted.filter(
       ({ atUs, note }) => note.type === 'commit-returned' && atUs > start.at.timeUs + 50_000,
     );
@@ -143,7 +144,7 @@ interface TimedNote<N> {
   readonly note: N;
 }
 
-/** Everything MySQL tells until the end of a step. */
+/** Returns every note that the MySQL model emits up to the end of a step. */
 function mysqlNotes({ end }: SimulatedStep): readonly TimedNote<BaselineNote>[] {
   const timeline = openMysqlTimeline(end.run);
   const emitted: TimedNote<BaselineNote>[] = [];
@@ -168,7 +169,7 @@ function auroraNotes(
   return emitted;
 }
 
-/** How long each commit of Aurora waited during a step. */
+/** Returns the latency of each Aurora commit during a step, in microseconds. */
 const auroraCommitLatencies = ({ start, end }: SimulatedStep): readonly number[] =>
   auroraNotes(end.run, start.at.timeUs, end.at.timeUs).flatMap((note) =>
     note.type === 'commit-returned' ? [note.waitedUs] : [],

@@ -1,7 +1,10 @@
 import { expect, it } from 'vitest';
 import { CHAPTERS } from './chapters.ts';
 
-/** Words for places on the page, and the view that has them; null where not every screen shows them beside a step. */
+/**
+ * Phrases that refer to parts of the UI, each with the view that contains that part. Null marks
+ * parts that are not visible next to a step on every screen size.
+ */
 const UI_REFERENCES: readonly (readonly [pattern: RegExp, view: string | null])[] = [
   [/\blog view|above the columns/i, 'log'],
   [/space-time view|slanted line/i, 'spacetime'],

@@ -17,7 +17,8 @@ export const KILL_A_NODE_CHAPTER: Chapter = {
       view: 'cluster',
       focus: ['node:B2'],
       action: { label: 'Kill node B2', acts: [{ op: 'crash', target: 'B2' }], autoplay: true },
-      // Of its segments the last to hear of it: what is counted of each group agrees with the picture.
+      // Wait until both of the node's segments are down, so that each group's count of healthy
+      // segments matches the picture.
       until: { noted: { type: 'segment-state', state: 'down' }, times: 2 },
       hint: 'Click a storage node (or select it with the arrow keys and Enter), then press X.',
       outcome:

@@ -2,10 +2,13 @@ import { insertOrder, insertOrders } from '../setup/lesson-acts.ts';
 import { idleClusterOpening } from '../setup/openings.ts';
 import type { Chapter } from '../steps/step.ts';
 
-/** Upkeep comes round several times a second, so that one can wait for it. */
+/**
+ * Backups and scrubbing run at least twice per simulated second, so that the reader does not wait
+ * long for them.
+ */
 const FREQUENT_MAINTENANCE = { backupEveryUs: 200_000, scrubEveryUs: 500_000 };
 
-/** Ten rows for one page. */
+/** Ten rows that land on the same page. */
 const TEN_ORDERS = Array.from({ length: 10 }, (_, i) => [20 + i, 'mug'] as const);
 
 export const STORAGE_NODE_CHAPTER: Chapter = {

@@ -12,7 +12,7 @@ import type { Chapter } from '../steps/step.ts';
 const COMMIT_RETURNED = { type: 'commit-returned' } as const;
 const PAGE_REQUESTED = { type: 'page-requested' } as const;
 const PAGE_ADMITTED = { type: 'page-admitted' } as const;
-/** The leaf with the orders 1960 to 2010. */
+/** The leaf page that holds orders 1960 to 2010. */
 const UNCACHED_PAGE = 25;
 const PAGE_ANSWERED = { type: 'page-answered', page: UNCACHED_PAGE } as const;
 const PAGE_BASE = { type: 'page-base', page: UNCACHED_PAGE } as const;
@@ -21,7 +21,10 @@ const PAGE_EVICTED = { type: 'evicted', page: UNCACHED_PAGE } as const;
 
 const OPENING = idleClusterOpening({ ...NO_FAILURE_DETECTION, cachePages: 16, replicas: 0 });
 
-/** The leaf with the orders up to 1050, which the cache begins with. */
+/**
+ * The leaf page that holds the orders up to 1050. It is in the buffer cache at the start of the
+ * run.
+ */
 const UPDATED_PAGE = 20;
 const UPDATED_PAGE_EVICTED = { type: 'evicted', page: UPDATED_PAGE } as const;
 const UPDATED_PAGE_ANSWERED = { type: 'page-answered', page: UPDATED_PAGE } as const;

@@ -12,7 +12,10 @@ const R1_RECORD_APPLIED = { type: 'replica-applied', replica: 'R1' } as const;
 const R1_RECORD_SKIPPED = { type: 'replica-skipped', replica: 'R1' } as const;
 const R1_PAGE_ADMITTED = { type: 'page-admitted', instance: 'R1' } as const;
 const R1_PAGE_REQUESTED = { type: 'page-requested', instance: 'R1' } as const;
-/** The leaf with the orders 1960 to 2010: in no small cache at the beginning. */
+/**
+ * The leaf page that holds orders 1960 to 2010. With the small caches of this chapter, no instance
+ * starts with it cached.
+ */
 const UNCACHED_PAGE = 25;
 
 export const REPLICAS_CHAPTER: Chapter = {

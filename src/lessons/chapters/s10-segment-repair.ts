@@ -3,7 +3,7 @@ import { insertOrder } from '../setup/lesson-acts.ts';
 import { idleClusterOpening } from '../setup/openings.ts';
 import type { Chapter } from '../steps/step.ts';
 
-/** One group, and in each zone a third node for a copy that needs another place. */
+/** One protection group, with a spare third node in each zone to host a replacement segment. */
 const ONE_GROUP_CONFIG = {
   groups: 1,
   maxGroups: 1,

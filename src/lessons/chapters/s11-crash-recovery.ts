@@ -10,7 +10,10 @@ import { insertOrder } from '../setup/lesson-acts.ts';
 import { idleClusterOpening } from '../setup/openings.ts';
 import type { Chapter } from '../steps/step.ts';
 
-/** The six nodes of group 0 hear nothing of the writer, or hear it again. */
+/**
+ * Returns an act that starts or ends a partition from the writer to the six nodes of protection
+ * group 0.
+ */
 const partitionWriterFromGroup0 = (on: boolean): Act => ({
   op: 'partition',
   from: ['W'],

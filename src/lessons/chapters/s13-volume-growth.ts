@@ -9,10 +9,10 @@ import type { Chapter } from '../steps/step.ts';
 
 const { databases } = THREE_DATABASE_VOLUME;
 
-/** A small volume, so that one can fill it. */
+/** A volume small enough for the reader to fill. */
 const SMALL_VOLUME_CONFIG = { groups: 2, pagesPerGroup: 12, maxGroups: 16, cachePages: 48 };
 
-/** The third database, its table, and its first rows. */
+/** Returns the acts that create the third database, its table and its first rows. */
 const createBankDatabase = (): readonly Act[] => [
   sqlAct(
     userSessionId(4),

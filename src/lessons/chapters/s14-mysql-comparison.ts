@@ -4,7 +4,7 @@ import { insertOrder } from '../setup/lesson-acts.ts';
 import { idleClusterOpening } from '../setup/openings.ts';
 import type { Chapter } from '../steps/step.ts';
 
-/** Long enough for the other system to answer as well. */
+/** How long the step continues after Aurora commits, so that MySQL has time to commit too. */
 const MYSQL_COMMIT_WAIT_US = 40_000;
 
 export const MYSQL_COMPARISON_CHAPTER: Chapter = {

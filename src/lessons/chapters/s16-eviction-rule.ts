@@ -11,10 +11,13 @@ import { crashAllActs, selectOrder } from '../setup/lesson-acts.ts';
 import { openingWithTimedActs } from '../setup/openings.ts';
 import type { Chapter } from '../steps/step.ts';
 
-/** Order 1000 is on it. */
+/** The page that holds order 1000. */
 const UPDATED_PAGE = 6;
 
-/** A full cache, and three of six copies down, so that nothing new becomes durable. */
+/**
+ * An opening with a full buffer cache and three of the six segments down, so that no new write can
+ * become durable.
+ */
 const fullCacheOpening = (mutations: readonly MutationName[]) =>
   openingWithTimedActs(
     {

@@ -8,12 +8,17 @@ import { openingWithTimedActs } from '../setup/openings.ts';
 import type { Chapter } from '../steps/step.ts';
 
 const HOSTS_PER_ZONE = 4;
-/** The figure's record 104. */
+/** The LSN in this run of the record numbered 104 in Figure 3 of SIGMOD 2018. */
 const FIGURE_RECORD_104_LSN = 1005;
-/** By then the first five records of the figure were sent; the others come later. */
+/**
+ * The demo script sends the figure's first five records before this time, and the rest after it.
+ */
 const FIRST_FIVE_RECORDS_SENT_MS = 14;
 
-/** Figure 3 up to its record 104, with nodes that cannot gossip: the holes stay as they are drawn. */
+/**
+ * An opening that reproduces Figure 3 up to record 104. The nodes are partitioned from each other,
+ * so that gossip cannot fill the figure's gaps.
+ */
 function figure3Opening(mutations: readonly MutationName[]): PositionedRun {
   const script = WRITE_DEMO_SCRIPTS.find(({ id }) => id === 'figure-3');
   const hosts = hostIds(HOSTS_PER_ZONE);
@@ -26,7 +31,9 @@ function figure3Opening(mutations: readonly MutationName[]): PositionedRun {
   );
 }
 
-/** The writer and half of group 2 go down; the writer comes back. */
+/**
+ * Crashes the writer and three of the six nodes of protection group 2, then restarts the writer.
+ */
 const crashAndRestartWriter = [
   ...crashAllActs(['W', 'A1', 'A2', 'C2']),
   { op: 'restore', target: 'W' } as const,

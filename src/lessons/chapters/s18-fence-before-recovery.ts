@@ -4,7 +4,10 @@ import { insertOrder } from '../setup/lesson-acts.ts';
 import { openingWithTimedActs } from '../setup/openings.ts';
 import type { Chapter } from '../steps/step.ts';
 
-/** One group and one replica, slow enough that somebody can act between two of its messages. */
+/**
+ * An opening with one protection group and one replica. The replica is slowed down so that the
+ * reader can act between the steps of its recovery.
+ */
 const slowReplicaOpening = (mutations: readonly MutationName[]) =>
   openingWithTimedActs(
     {

@@ -4,12 +4,18 @@ import { crashAllActs, insertOrder, partitionActs } from '../setup/lesson-acts.t
 import { openingWithTimedActs, type TimedActs } from '../setup/openings.ts';
 import type { Chapter } from '../steps/step.ts';
 
-/** Two sides of a network: the writer with four of six copies, and two copies with a spare node. */
+/**
+ * The two sides of the partition. The writer's side has four of the six segments. The isolated side
+ * has the other two and a spare node.
+ */
 const WRITER_SIDE = ['W', 'A1', 'A2', 'B1', 'C2'];
 const ISOLATED_SIDE = ['B2', 'C1', 'C3'];
 const NEW_SEGMENT = '0/g@C3';
 
-/** One group on two of three nodes a zone; a copy is made in less than 100 ms. */
+/**
+ * An opening with one protection group, a spare node in each zone, and the network partitioned.
+ * Copying a segment takes less than 100 ms.
+ */
 const partitionedOpening = (
   mutations: readonly MutationName[],
   extraActs: TimedActs = [],
@@ -34,7 +40,7 @@ const partitionedOpening = (
 
 const replaceSegment = { op: 'replace', target: '0/f', reason: 'suspected' } as const;
 
-/** The left side loses its power, the network is whole again, and the writer starts. */
+/** Crashes everything on the writer's side, ends the partition and restarts the writer. */
 const crashWriterSideAndRecover = [
   ...crashAllActs(WRITER_SIDE),
   ...partitionActs(WRITER_SIDE, ISOLATED_SIDE, false),

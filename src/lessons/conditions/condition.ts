@@ -1,17 +1,21 @@
 /**
- * Conditions are data, so that tests walk every step, the page watches it, and a link opens it. Functions could not be
- * printed or compared; conditions on the page's elements would break with the interface.
+ * Conditions describe what a story step or puzzle waits for and what it claims about the run. A
+ * `StateCondition` tests the cluster at one instant (see `state-condition.ts`). A `StoryCondition`
+ * can also count notes, the structured log entries that the simulation emits (see `watch.ts`).
+ *
+ * Conditions are plain data, so tests, the UI and links can all use the same steps. Functions could
+ * not be printed or compared, and conditions on DOM elements would break whenever the UI changed.
  */
 
 import type { NoteOf, NoteType } from '../../sim/aurora/notes/notes.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 
-/** A number that is this one or greater. */
+/** Matches any number greater than or equal to `atLeast`. */
 export interface LowerBound {
   readonly atLeast: number;
 }
 
-/** Fields of a note that a pattern may ask for: those that are one word or number. */
+/** A pattern can match only those fields of a note that have one of these types. */
 type Primitive = string | number | boolean | null;
 type PatternFields<T extends NoteType> = {
   readonly [K in keyof NoteOf<T>]?: NoteOf<T>[K] extends number
@@ -21,27 +25,40 @@ type PatternFields<T extends NoteType> = {
       : never;
 };
 
-/** A fact that the account of the run tells, with some of its fields given. */
+/**
+ * Matches the notes of one type whose fields have the given values. Omitted fields match anything.
+ */
 export type NotePattern = { [T in NoteType]: { readonly type: T } & PatternFields<T> }[NoteType];
 
-/** What can be asked of one moment of a run. Groups, segments and instances go by their names on screen. */
+/**
+ * A predicate on the state of the cluster at one instant. Groups, segments and instances are
+ * identified by the IDs shown on screen.
+ */
 export type StateCondition =
   | { readonly check: 'clock'; readonly atLeastUs: Micros }
   | { readonly check: 'commits'; readonly atLeast: number }
   | { readonly check: 'writes'; readonly group: number; readonly are: 'possible' | 'waiting' }
   | { readonly check: 'reads'; readonly group: number; readonly are: 'possible' | 'waiting' }
-  /** Whether nothing of a crash is left to be undone at an instance. */
+  /** True if the instance has no undo work left from crash recovery. */
   | { readonly check: 'undone'; readonly instance: string }
-  /** Whether a writer is being replaced, from its first missed heartbeat to the last client. */
+  /**
+   * Tests whether a failover is in progress, from the writer's first missed heartbeat until the
+   * last client has reconnected.
+   */
   | { readonly check: 'failover'; readonly inProgress: boolean }
-  /** How many lists of members a write has to satisfy: two while one is being replaced. */
+  /**
+   * Tests the number of memberships in which a write needs a quorum. There are two while a segment
+   * is being replaced.
+   */
   | { readonly check: 'write sets'; readonly group: number; readonly count: number }
   | { readonly check: 'healthy'; readonly group: number; readonly copies: number }
   | { readonly check: 'node'; readonly id: string; readonly is: 'up' | 'down' | 'lost' | 'slow' }
   | { readonly check: 'instance'; readonly id: string; readonly is: InstanceRoleOrState }
   | { readonly check: 'groups'; readonly atLeast: number }
   | { readonly check: 'epoch'; readonly atLeast: number }
-  /** Transactions that have written and wait for nothing but more statements. */
+  /**
+   * Tests the number of transactions that have written and are waiting for their next statement.
+   */
   | { readonly check: 'open transactions'; readonly atLeast: number }
   | { readonly check: 'gap'; readonly segment: string; readonly open: boolean }
   | {
@@ -51,15 +68,15 @@ export type StateCondition =
       readonly is: boolean;
     }
   | { readonly check: 'lag'; readonly instance: string; readonly atLeastUs: Micros }
-  /** Every group has so many copies in every zone. */
+  /** True if every protection group has exactly this many segments in each zone. */
   | { readonly check: 'spread'; readonly copies: number }
-  /** It has heard of everything that is durable. */
+  /** True if the instance's read point has reached the VDL. */
   | { readonly check: 'caught-up'; readonly instance: string }
-  /** Commits that the writer has not answered yet. */
+  /** Tests the number of commits that have not returned to their clients yet. */
   | { readonly check: 'waiting'; readonly atLeast: number }
-  /** Some commit has waited for so long, and waits. */
+  /** True if a pending commit has been waiting for at least this long. */
   | { readonly check: 'commit-waits'; readonly atLeastUs: Micros }
-  /** A copy has all that any copy of its group has, without a hole. */
+  /** True if the segment has every record that any segment of its group has, with no gaps. */
   | { readonly check: 'complete'; readonly segment: string }
   | { readonly check: 'slow-nodes'; readonly atLeast: number };
 
@@ -73,32 +90,44 @@ type InstanceRoleOrState =
   | 'zombie';
 
 /**
- * What a step waits for, as data. `noted` counts from where the step began, the others look at the
- * present moment. `selected` is about the page, never about the run.
+ * A condition that a step waits for or claims. Conditions on notes consider only the notes emitted
+ * since the step began, and state conditions test the current instant. `selected` tests the UI
+ * rather than the run.
  */
 export type StoryCondition =
   | StateCondition
   | { readonly noted: NotePattern; readonly times?: number }
-  /** Of the durations that notes tell, the one at this rank, from 0 to 1, is so long at most. */
+  /**
+   * True if the given quantile (0 to 1) of a duration field of the matching notes is at most
+   * `atMostUs`.
+   */
   | {
       readonly quantile: number;
       readonly of: NotePattern;
       readonly field: string;
       readonly atMostUs: Micros;
     }
-  /** So much time went by since it was told first. */
+  /** True once `elapsedUs` has passed since the first matching note. */
   | { readonly since: NotePattern; readonly elapsedUs: Micros }
-  /** Of a thousand facts met, at most so many are of the narrower pattern: a percentile, as a count. */
+  /**
+   * True if at most `maxPermille` notes match `subset` for every thousand that match `among`. This
+   * expresses a percentile limit as a count.
+   */
   | { readonly subset: NotePattern; readonly among: NotePattern; readonly maxPermille: number }
-  /** An invariant that the checker found broken. */
+  /** True if the checker has reported a violation of the invariant with this ID. */
   | { readonly violated: string }
-  /** As many different things of these kinds were selected since the step began. */
+  /**
+   * True if the user has selected at least `distinct` different entities of these kinds since the
+   * step began.
+   */
   | { readonly selected: readonly string[]; readonly distinct: number }
   | { readonly all: readonly StoryCondition[] }
   | { readonly any: readonly StoryCondition[] }
   | { readonly not: StoryCondition };
 
-/** Whether a condition is about what the checker finds. */
+/**
+ * True if the condition refers to an invariant violation, so evaluating it requires the checker.
+ */
 export function needsChecker(condition: StoryCondition): boolean {
   if ('violated' in condition) return true;
   if ('all' in condition) return condition.all.some(needsChecker);
@@ -106,7 +135,7 @@ export function needsChecker(condition: StoryCondition): boolean {
   return 'not' in condition && needsChecker(condition.not);
 }
 
-/** Every pattern that a condition counts. */
+/** Returns all note patterns in a condition, including those of nested conditions. */
 export function notePatternsOf(condition: StoryCondition): readonly NotePattern[] {
   if ('noted' in condition) return [condition.noted];
   if ('quantile' in condition) return [condition.of];

@@ -13,7 +13,10 @@ const world = createWorld({
 });
 const before = buildClusterView(world);
 
-/** What is to be seen right after the first event that tells this. */
+/**
+ * Steps the simulation until an event emits a note of the given type, and returns the view after
+ * that event.
+ */
 function viewAfterNote(type: string): ClusterView {
   for (;;) {
     const event = world.step();

@@ -2,7 +2,10 @@ import type { ClusterView, GroupView, InstanceView } from '../../sim/aurora/view
 import type { Micros } from '../../sim/engine/time.ts';
 import type { StateCondition } from './condition.ts';
 
-/** The answer to a question about one moment. What is asked about something that is not there is false. */
+/**
+ * Evaluates a state condition against a view. A condition on a group, segment, node or instance
+ * that does not exist is false.
+ */
 export function evaluateStateCondition(condition: StateCondition, view: ClusterView): boolean {
   switch (condition.check) {
     case 'clock':
@@ -52,7 +55,10 @@ export function evaluateStateCondition(condition: StateCondition, view: ClusterV
   }
 }
 
-/** How many lists of members a write has to satisfy: more than one while they change. */
+/**
+ * Returns the number of memberships in which a write needs a quorum. There is more than one during
+ * a membership change.
+ */
 const countWriteSets = (group: GroupView | undefined): number | undefined =>
   group && ('and' in group.write ? group.write.and.length : 1);
 

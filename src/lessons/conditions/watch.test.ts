@@ -15,7 +15,7 @@ const view = buildClusterView(createWorld(idleClusterOpening().run));
 const emptyContext = { selected: [], violated: [] };
 const returned = { type: 'commit-returned' } as const;
 
-/** Only what is reported matters to a watch. */
+/** Returns a stub event that contains only one commit note. */
 const commitEvent = (waitedUs: number): AuroraEvent =>
   ({
     notes: [{ ...returned, txn: 1, lsn: 1, session: null, waitedUs }],

@@ -11,34 +11,37 @@ import {
 } from './condition.ts';
 import { evaluateStateCondition } from './state-condition.ts';
 
-/** Ranks are taken of so many at most. */
+/** The maximum number of notes kept per pattern for computing quantiles. */
 const MAX_RECENT_NOTES = 1_000;
 
-/** What is known about the page and the checker while somebody is at a step. */
+/** The state of the UI and of the invariant checker during the current step. */
 export interface ConditionContext {
-  /** Kind and name of what was selected since the step began, each once: `node:B2`. */
+  /**
+   * The distinct entities that the user has selected since the step began, each as a kind and an
+   * ID, such as `node:B2`.
+   */
   readonly selected: readonly string[];
-  /** Invariants found broken in the run as it is shown. */
+  /** The IDs of the invariants violated in the displayed run. */
   readonly violated: readonly string[];
 }
 
-/** How often a pattern was met, and by what the first and the last time. */
+/** The notes that have matched a pattern so far: their count, and the first and last of them. */
 export interface PatternMatches {
   readonly pattern: NotePattern;
   readonly count: number;
   readonly first: AuroraNote | null;
   readonly last: AuroraNote | null;
-  /** The latest of them, as many as ranks are taken of. */
+  /** The most recent matches, up to `MAX_RECENT_NOTES`. */
   readonly recent: AppendLog<AuroraNote>;
-  /** When the first and the last were told; 0 before. */
+  /** The times of the first and last match. Both are 0 until a note matches. */
   readonly firstUs: Micros;
   readonly lastUs: Micros;
 }
 
-/** What was met of several patterns since the step began. */
+/** The matches of each watched pattern since the step began. */
 export type PatternWatch = readonly PatternMatches[];
 
-/** Begins to watch for patterns, with nothing seen yet. */
+/** Creates a watch for the given patterns, with no matches yet. */
 export const createPatternWatch = (patterns: readonly NotePattern[]): PatternWatch =>
   patterns.map((pattern) => ({
     pattern,
@@ -50,7 +53,7 @@ export const createPatternWatch = (patterns: readonly NotePattern[]): PatternWat
     recent: AppendLog.empty(),
   }));
 
-/** The watch after one more event; the same one when the event meets none of its patterns. */
+/** Returns the watch updated with an event's notes. Returns the same object if no note matches. */
 export function advancePatternWatch(
   watch: PatternWatch,
   { notes, timeUs }: AuroraEvent,
@@ -79,7 +82,10 @@ const recordMatch = (
   recent: recent.drop(recent.length + 1 - MAX_RECENT_NOTES).push(note),
 });
 
-/** Whether a note says what a pattern asks for: every field that the pattern gives is the same, or enough. */
+/**
+ * True if every field of the pattern matches the note, either by equality or by meeting a
+ * `LowerBound`.
+ */
 export function matchesPattern(note: AuroraNote, pattern: NotePattern): boolean {
   if (note.type !== pattern.type) return false;
   const fields: Readonly<Record<string, unknown>> = { ...note };
@@ -94,13 +100,19 @@ function matchesField(
   return typeof value === 'number' && value >= expected.atLeast;
 }
 
-/** A moment, or how to look at it: that takes long, and few conditions have to. */
+/**
+ * A view, or a function that builds it on demand. Building a view is expensive, and few conditions
+ * need one.
+ */
 type ViewOrGetter = ClusterView | (() => ClusterView);
 
 const resolveView = (view: ViewOrGetter): ClusterView =>
   typeof view === 'function' ? view() : view;
 
-/** Whether a condition holds at this moment. Its patterns have to be among those watched. */
+/**
+ * True if the condition currently holds. `watch` must include the condition's own pattern objects,
+ * which are looked up by identity.
+ */
 export function evaluateCondition(
   condition: StoryCondition,
   watch: PatternWatch,
@@ -137,7 +149,10 @@ function isQuantileWithinLimit(
   return value !== undefined && value <= condition.atMostUs;
 }
 
-/** Of the numbers in a field of the latest such notes, the one at a rank from 0 to 1; by nearest rank. */
+/**
+ * Returns a quantile (0 to 1) of a numeric field over the recent matches, using the nearest-rank
+ * method. Returns undefined if there are no values.
+ */
 export function noteFieldQuantile(
   { recent }: PatternMatches,
   field: string,
@@ -150,11 +165,11 @@ export function noteFieldQuantile(
   return values.sort((a, b) => a - b)[Math.max(0, Math.ceil(quantile * values.length) - 1)];
 }
 
-/** What a note says under the name of a field. */
+/** Returns the value of a note's field, given the field's name. */
 export const getNoteField = (note: AuroraNote, field: string): unknown =>
   new Map<string, unknown>(Object.entries(note)).get(field);
 
-/** How long ago the pattern was met first; less than nothing when it was not. */
+/** Returns the time since the pattern first matched, or -1 if it has not matched. */
 function elapsedSinceFirstMatchUs(
   watch: PatternWatch,
   since: NotePattern,
@@ -167,7 +182,7 @@ function elapsedSinceFirstMatchUs(
 const countSelected = (kinds: readonly string[], { selected }: ConditionContext): number =>
   selected.filter((name) => kinds.includes(name.slice(0, name.indexOf(':')))).length;
 
-/** All that has to be watched for some conditions. */
+/** Returns the patterns that must be watched to evaluate the conditions. */
 export const collectNotePatterns = (
   conditions: readonly StoryCondition[],
 ): readonly NotePattern[] => conditions.flatMap(notePatternsOf);

@@ -77,7 +77,8 @@ describe.each(LINKED)('the chapter that question "%s" links to', (_, chapter) =>
     for (const { intro, outcome } of chapter.steps) {
       const explained = [...glossaryTermsUsedIn(intro), ...glossaryTermsUsedIn(outcome)];
       const used = splitAtTerms(plain(`${intro} ${outcome}`)).flatMap(({ term }) => term ?? []);
-      // "Membership epoch" and "geometry epoch" have their own entries.
+      // "Membership epoch" and "geometry epoch" have their own entries, so they also count as
+      // explaining "epoch".
       const isExplained = (term: string): boolean => explained.some((key) => key.endsWith(term));
       expect(used.filter((term) => !isExplained(term))).toEqual([]);
     }

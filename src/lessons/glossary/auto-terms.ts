@@ -2,7 +2,10 @@ import { splitAtTerms } from '../../text/terms.ts';
 import { GLOSSARY, type GlossaryEntry, type TermKey } from './glossary.ts';
 import { type ProseToken, parseProse } from './prose.ts';
 
-/** Spellings that neither a glossary entry's name nor the captions' spellings cover. */
+/**
+ * Additional spellings of terms, beyond the names in the glossary entries and the spellings that
+ * captions recognize.
+ */
 const OTHER_SPELLINGS: Partial<Record<TermKey, RegExp>> = {
   replica: /replica/,
   'read point': /read view/,
@@ -32,7 +35,10 @@ interface TermMatch {
   readonly end: number;
 }
 
-/** Every glossary term in plain text, from left to right. Where two overlap, the longer one comes first. */
+/**
+ * Returns all matches of glossary terms in plain text, from left to right. Of two matches that
+ * start at the same place, the longer comes first.
+ */
 function findTermMatches(text: string): readonly TermMatch[] {
   const matches: TermMatch[] = TERM_PATTERNS.flatMap(({ key, pattern }) =>
     [...text.matchAll(pattern)].map(({ 0: found, index }) => ({
@@ -49,13 +55,17 @@ function findTermMatches(text: string): readonly TermMatch[] {
   return matches.toSorted((a, b) => a.start - b.start || b.end - a.end);
 }
 
-/** Splits plain text at the first use of each term that is not in `seen`, and adds those terms to it. */
+/**
+ * Tokenizes plain text, marking the first use of each term that is not in `seen`. Adds the marked
+ * terms to `seen`.
+ */
 function markTerms(text: string, seen: Set<string>): readonly ProseToken[] {
   const pieces: ProseToken[] = [];
   let copiedEnd = 0;
   let matchedEnd = 0;
   for (const { term, start, end } of findTermMatches(text)) {
-    // Skips "page" in "page version", even if the longer term is left unmarked.
+    // Skip a match inside a longer one, such as "page" in "page version", even if the longer term
+    // is left unmarked.
     if (start < matchedEnd) continue;
     matchedEnd = end;
     if (seen.has(term)) continue;
@@ -73,8 +83,9 @@ const termKeysOf = (pieces: readonly ProseToken[]): readonly string[] =>
   pieces.flatMap((piece) => (piece.kind === 'term' ? [piece.term] : []));
 
 /**
- * Like `parseProse`, but also marks the first use of each glossary term that the author left unmarked, so a step can
- * be read without the ones before it. Terms that `precedingText`, a text shown above this one, explains are not marked again.
+ * Like `parseProse`, but also marks the first use of each glossary term that the author left
+ * unmarked, so that a step can be read without the earlier steps. Terms used in `precedingText`,
+ * which is shown above this text, are not marked again.
  */
 export function parseProseWithAutoTerms(text: string, precedingText = ''): readonly ProseToken[] {
   const pieces = parseProse(text);
@@ -85,6 +96,6 @@ export function parseProseWithAutoTerms(text: string, precedingText = ''): reado
   return pieces.flatMap((piece) => (piece.kind === 'text' ? markTerms(piece.text, seen) : [piece]));
 }
 
-/** The glossary terms that a text uses, marked or not. */
+/** Returns the glossary terms that a text uses, whether or not the author marked them. */
 export const glossaryTermsUsedIn = (text: string): readonly string[] =>
   termKeysOf(parseProseWithAutoTerms(text));

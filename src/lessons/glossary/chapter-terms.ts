@@ -5,7 +5,10 @@ import { markedTermsIn, stepTexts } from './step-texts.ts';
 
 const chapterTexts = ({ steps }: Chapter): readonly string[] => steps.flatMap(stepTexts);
 
-/** The terms that a chapter uses and an earlier chapter introduces, in the order of their introduction. */
+/**
+ * Returns the terms that a chapter uses and that an earlier chapter introduces, in order of
+ * introduction.
+ */
 export function prerequisiteTerms(
   chapter: Chapter,
   chapters: readonly Chapter[],

@@ -1,16 +1,16 @@
 export interface SourceCitation {
   readonly label: string;
-  /** Absent where the source is Redoscope itself. */
+  /** Absent if the source is Redoscope itself. */
   readonly url?: string;
 }
 
 export interface GlossaryEntry {
   readonly term: string;
   readonly acronym?: string;
-  /** The definition: two sentences that can be read without any other entry. */
+  /** Two sentences that can be understood without reading any other entry. */
   readonly definition: string;
   readonly source: SourceCitation;
-  /** The address, within the app, of a run that shows it. */
+  /** An in-app link to a run that demonstrates the term. */
   readonly demoLink: `#${string}`;
 }
 

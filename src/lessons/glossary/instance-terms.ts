@@ -1,6 +1,6 @@
 import { citeSigmod2017, citeSigmod2018, citeUserGuide, type GlossaryEntry } from './entry.ts';
 
-/** Database instances, failover, and what MySQL does differently. */
+/** Glossary entries for database instances, failover and the comparison with MySQL. */
 export const INSTANCE_TERMS = {
   writer: {
     term: 'Writer',

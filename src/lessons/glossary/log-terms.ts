@@ -1,6 +1,6 @@
 import { citeSigmod2017, citeSigmod2018, type GlossaryEntry } from './entry.ts';
 
-/** The redo log, quorums and consistency points. */
+/** Glossary entries for the redo log, quorums and consistency points. */
 export const LOG_TERMS = {
   'redo record': {
     term: 'Redo record',

@@ -1,6 +1,6 @@
 import type { GlossaryEntry } from './entry.ts';
 
-/** What Redoscope measures and checks. */
+/** Glossary entries for Redoscope's metrics and checks. */
 export const MEASUREMENT_TERMS = {
   p50: {
     term: 'Median',

@@ -1,18 +1,24 @@
-/** A piece of a sentence: plain words, a word of the glossary, or something the run tells. */
+/**
+ * A piece of lesson text: plain text, a glossary term, or a placeholder (`figure`) for a value from
+ * the run.
+ */
 export type ProseToken =
   | { readonly kind: 'text'; readonly text: string }
   | {
       readonly kind: 'term';
       readonly text: string;
       readonly term: string;
-      /** Found by `parseProseWithAutoTerms`, not marked by the author. */
+      /** True if `parseProseWithAutoTerms` marked the term, rather than the author. */
       readonly automatic?: true;
     }
   | { readonly kind: 'figure'; readonly name: string };
 
 const MARKUP_PATTERN = /\[\[([^\]|]+)(?:\|([^\]]+))?\]\]|\{([a-zA-Z]+)\}/g;
 
-/** The pieces of a text in which [[word]] or [[words|term]] are of the glossary and {name} is a figure. */
+/**
+ * Tokenizes lesson text. [[term]] and [[label|term]] mark glossary terms, and {name} is a
+ * placeholder for a value from the run.
+ */
 export function parseProse(text: string): readonly ProseToken[] {
   const tokens: ProseToken[] = [];
   let end = 0;
@@ -27,12 +33,15 @@ export function parseProse(text: string): readonly ProseToken[] {
   return tokens;
 }
 
-/** The text as it is read, with figures in place; `…` where the run has not told one yet. */
+/**
+ * Returns the text without markup and with its placeholders filled in. A placeholder that has no
+ * value yet becomes `…`.
+ */
 export const proseToPlainText = (text: string, figures: ReadonlyMap<string, string>): string =>
   parseProse(text)
     .map((token) => (token.kind === 'figure' ? (figures.get(token.name) ?? '…') : token.text))
     .join('');
 
-/** How many words somebody reads. */
+/** Counts the words of a text as displayed, without markup. */
 export const wordCount = (text: string): number =>
   proseToPlainText(text, new Map()).split(/\s+/).filter(Boolean).length;

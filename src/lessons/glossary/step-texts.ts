@@ -1,7 +1,7 @@
 import type { StoryStep } from '../steps/step.ts';
 import { parseProse } from './prose.ts';
 
-/** The texts of a step in reading order, without its title. */
+/** Returns the texts of a step in reading order, without its title. */
 export const stepTexts = ({
   intro,
   outcome,
@@ -17,6 +17,6 @@ export const stepTexts = ({
   outcome,
 ];
 
-/** The glossary terms that a text marks explicitly. */
+/** Returns the glossary terms that the author marked explicitly in a text. */
 export const markedTermsIn = (text: string): readonly string[] =>
   parseProse(text).flatMap((piece) => (piece.kind === 'term' ? [piece.term] : []));

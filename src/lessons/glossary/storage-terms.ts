@@ -1,6 +1,6 @@
 import { citeSigmod2017, citeSigmod2018, citeUserGuide, type GlossaryEntry } from './entry.ts';
 
-/** The storage tier. */
+/** Glossary entries for the storage tier. */
 export const STORAGE_TERMS = {
   node: {
     term: 'Storage node',

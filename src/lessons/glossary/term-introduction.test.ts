@@ -11,17 +11,23 @@ const TERMS = Object.keys(GLOSSARY) as readonly TermKey[];
 const STEPS = CHAPTERS.flatMap(({ steps }) => steps);
 const MARKED = new Set(STEPS.flatMap(stepTexts).flatMap(markedTermsIn));
 
-/** The words by which a step marks a term. */
+/** Returns the labels with which a step marks a term. */
 const labelsFor = (term: TermKey, step: StoryStep): readonly string[] =>
   stepTexts(step)
     .flatMap(parseProse)
     .flatMap((piece) => (piece.kind === 'term' && piece.term === term ? [piece.text] : []));
 
-/** Finds any of these words by itself, or as more than one. */
+/**
+ * Returns a regular expression that matches any of the words as a whole word, in the singular or
+ * plural.
+ */
 const wholeWordPattern = (words: readonly string[], flags: string): RegExp =>
   new RegExp(`(?<![\\w-])(?:${words.map(escapeRegExp).join('|')})s?(?![\\w-])`, flags);
 
-/** What a text says beside the words it marks: those are of the terms they are marked as. */
+/**
+ * Returns the text with marked terms and placeholders removed. A marked word refers to its own
+ * term, so it cannot be an early use of another.
+ */
 const unmarked = (text: string): string =>
   parseProse(text)
     .map((piece) => (piece.kind === 'text' ? piece.text : '…'))
@@ -32,7 +38,10 @@ interface Passage {
   readonly text: string;
 }
 
-/** Everything that is read before a step. A heading may name what its own chapter will explain. */
+/**
+ * Returns all text that precedes a step in the story. The current chapter's headings are excluded,
+ * because they may name terms that the chapter goes on to explain.
+ */
 function passagesBefore(chapter: Chapter, step: StoryStep): readonly Passage[] {
   const all = CHAPTERS.slice(0, CHAPTERS.indexOf(chapter) + 1).flatMap((each) => [
     ...(each === chapter ? [] : toPassages(each.id, [each.title, each.question])),
@@ -52,7 +61,7 @@ const toPassages = (where: string, texts: readonly string[]): readonly Passage[]
 
 const LAST_STEP = { chapter: CHAPTERS.at(-1)!, step: CHAPTERS.at(-1)!.steps.at(-1)! };
 
-/** Where a term is said before it is introduced. */
+/** Returns the passages that use a term before the step that introduces it. */
 function usesBeforeIntroduction(term: TermKey): readonly Passage[] {
   const introduced = findTermIntroduction(term);
   const { acronym }: GlossaryEntry = GLOSSARY[term];

@@ -8,7 +8,7 @@ interface TermIntroduction {
   readonly step: StoryStep;
 }
 
-/** The first step of the story that marks a word of the glossary; null for a word that the story does without. */
+/** Returns the first step of the story that marks a term, or null if no step marks it. */
 export function findTermIntroduction(term: TermKey): TermIntroduction | null {
   for (const chapter of CHAPTERS) {
     const step = chapter.steps.find((each) =>

@@ -5,11 +5,11 @@ interface SourceLink {
 
 /** How Aurora differs from another system. None of these systems is simulated. */
 export interface SystemComparison {
-  /** Its anchor in `papers.html`. */
+  /** The comparison's anchor in `papers.html`. */
   readonly id: string;
   readonly title: string;
   readonly text: string;
-  /** Sources for the other system. What the text says of Aurora comes from the two papers. */
+  /** Sources for the other system. Statements about Aurora come from the two Aurora papers. */
   readonly sources: readonly SourceLink[];
 }
 

@@ -1,6 +1,11 @@
 /**
- * The guide to the papers: every section, figure and table that Redoscope can run, with the address of its run.
- * `papers.html` is generated from it, and Search lists its rows.
+ * The guide to the two Aurora papers: every section, figure, and table that Redoscope can simulate,
+ * with a link to the run that shows it. `papers.html` is generated from the guide, and the app's
+ * search lists its rows.
+ *
+ * `sigmod-2017.ts` and `sigmod-2018.ts` list each paper's claims (`PaperClaim`), and this file adds
+ * an anchor and a link to each. `scripts.ts` holds the runs that no preset covers, and
+ * `comparisons.ts` compares Aurora with other systems.
  */
 
 import { DEFAULT_LINK, encodeLink } from '../../scenario/links/link.ts';
@@ -12,10 +17,10 @@ import { SIGMOD_2017_CLAIMS } from './sigmod-2017.ts';
 import { SIGMOD_2018_CLAIMS } from './sigmod-2018.ts';
 
 export interface PaperGuideRow extends PaperClaim {
-  /** Its anchor in `papers.html`. */
+  /** The row's anchor in `papers.html`. */
   readonly id: string;
   readonly paper: PaperYear;
-  /** The app's address for its run, such as `#q=mysql`. */
+  /** The URL fragment that opens the row's run in the app, such as `#q=mysql`. */
   readonly fragment: string;
 }
 
@@ -38,7 +43,8 @@ const buildGuideRows = (
     ...claim,
     id: sectionAnchor(paper, claim.section) + (claim.name ? `-${claim.name}` : ''),
     paper,
-    // Compressing a link takes time, and Search needs only the one that the user picks.
+    // Computed on demand, because compressing a link is slow and search needs only the link that
+    // the user picks.
     get fragment() {
       return urlFragmentFor(claim.target);
     },

@@ -1,7 +1,7 @@
 import type { PositionedRun } from '../../scenario/preset-run.ts';
 import type { QualifiedStepId } from '../articles/verdict.ts';
 
-/** What a row of the guide opens in the app. */
+/** The screen that a guide row opens: a question, a story step, a lab experiment, or a scenario. */
 export type GuideLinkTarget =
   | { readonly question: string }
   | { readonly step: QualifiedStepId }
@@ -11,13 +11,19 @@ export type GuideLinkTarget =
       /** The id of a preset, or a run that only the guide uses. */
       readonly scenario: string | PositionedRun;
       readonly view?: 'log' | 'spacetime' | 'fleet' | 'metrics' | 'compare';
-      /** Simulated milliseconds per second, where the default speed would take minutes to make the point. */
+      /**
+       * Playback speed in simulated milliseconds per second. Set it if the run would take minutes
+       * at the default speed.
+       */
       readonly speedMs?: number;
-      /** Stays paused, because the opening moment is the result. */
+      /** Opens the run paused, because its starting position already shows the result. */
       readonly paused?: true;
     };
 
-/** The small picture beside a row. The first twelve are those of the questions. */
+/**
+ * The name of the icon beside a guide row. The first twelve icons are shared with the twelve
+ * questions.
+ */
 export type GuideGlyphName =
   | ('copies' | 'write' | 'page' | 'reader' | 'writer' | 'zone')
   | ('repair' | 'growth' | 'row' | 'mysql' | 'odds' | 'three')
@@ -26,11 +32,11 @@ export type GuideGlyphName =
 
 /** A claim of one paper, and the run that shows it. */
 export interface PaperClaim {
-  /** As numbered in the paper: `3.2`. */
+  /** The section number in the paper, such as `3.2`. */
   readonly section: string;
-  /** Ends the anchor of each row after the first of its section. */
+  /** A suffix that makes the row's anchor unique. Omitted for the first row of a section. */
   readonly name?: string;
-  /** The figures and tables that the run reproduces: `Table 1`. */
+  /** The figures and tables that the run reproduces, such as `Table 1`. */
   readonly exhibits?: readonly string[];
   readonly claim: string;
   /** How the run differs from the paper. */

@@ -15,6 +15,6 @@ export const PAPERS = {
 
 export type PaperYear = keyof typeof PAPERS;
 
-/** The anchor of a section's first row in `papers.html`, such as `sigmod17-3-2`. */
+/** Returns the anchor of a section's first row in `papers.html`, such as "sigmod17-3-2". */
 export const sectionAnchor = (paper: PaperYear, section: string): string =>
   `sigmod${paper % 100}-${section.replaceAll('.', '-')}`;

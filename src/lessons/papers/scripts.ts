@@ -13,7 +13,10 @@ import {
 import type { PositionedRun } from '../../scenario/preset-run.ts';
 import { seconds } from '../../sim/engine/time.ts';
 
-/** Runs for sections that no preset covers. Their links carry the whole script. */
+/**
+ * Builds a run for a paper section that no preset covers. A link to such a run encodes the whole
+ * script.
+ */
 function runFromScript(script: DemonstrationScript): PositionedRun {
   const { at, ...run } = buildDemonstration(IDLE_CONFIG, script);
   return { run, at };

@@ -14,35 +14,43 @@ import {
 } from '../conditions/watch.ts';
 import { isClientAct, matchesActFilter, type Puzzle, type PuzzleRule } from './puzzle.ts';
 
-/** A rule that did not hold, and when. */
+/** A broken puzzle rule, and the position in the run at which it was broken. */
 interface RuleViolation {
   readonly message: string;
-  /** Null where the run is not one of the puzzle at all. */
+  /** The rule's id, or null if the run does not start from the puzzle's setup. */
   readonly rule: string | null;
   readonly at: Position;
 }
 
-/** What a run makes of a puzzle up to some moment: one of both at most is told. */
+/**
+ * The result of judging a run. At most one field is non-null; both are null while the puzzle is
+ * undecided.
+ */
 export interface PuzzleVerdict {
-  /** When the goal was reached; null while it is not. */
+  /** The position at which the goal was reached, or null if it was not reached. */
   readonly solvedAt: Position | null;
   readonly violation: RuleViolation | null;
 }
 
 type Incremental<T> = Generator<void, T, void>;
 
-/** A puzzle is judged by the run alone: nobody looks on, and nothing is selected. */
+/**
+ * A verdict depends only on the run, so conditions are evaluated with an empty selection and no
+ * invariant violations.
+ */
 const EMPTY_CONTEXT: ConditionContext = { selected: [], violated: [] };
 
-/** What happens is met event by event; the moment is looked at so often, because a look takes longer. */
+/**
+ * The simulated time between evaluations of the goal and rules. Every event's notes are matched,
+ * but a full evaluation builds a cluster view, which is too slow to do for every event.
+ */
 const CHECK_INTERVAL_US = 5_000;
 
-/** Events between two yields. */
 const EVENTS_PER_YIELD = 32;
 
 /**
- * What a run up to a moment makes of a puzzle: whatever comes first, the goal or a broken rule. Carries the run
- * out, which may take seconds, and yields after every few events.
+ * Simulates `run` until `upTo` and returns a verdict for whichever comes first: reaching the goal
+ * or breaking a rule. This can take seconds, so the generator yields every few events.
  */
 export function* judgePuzzleRun(
   puzzle: Puzzle,
@@ -63,7 +71,10 @@ export function* judgePuzzleRun(
   );
 }
 
-/** What the run comes to by itself up to a moment; null while nothing is decided. */
+/**
+ * Simulates `run` until `upTo`, checking the goal and the `never` rules. Returns null if the goal
+ * is not reached and none of those rules is broken.
+ */
 function* simulateUntilVerdict(
   puzzle: Puzzle,
   run: Run,
@@ -111,7 +122,10 @@ const createViolation = ({ id, message }: PuzzleRule, at: Position): RuleViolati
   at,
 });
 
-/** Whether a run has the cluster of the puzzle, and what was done to it before it opens. */
+/**
+ * True if `run` has the puzzle's seed, cluster settings, and setup acts, and no other act precedes
+ * the puzzle's start.
+ */
 export function startsFromPuzzleSetup({ opening }: Puzzle, run: Run): boolean {
   const { length } = opening.run.interventions;
   const setupOf = ({ seed, scenario, interventions }: Run) => ({
@@ -120,12 +134,15 @@ export function startsFromPuzzleSetup({ opening }: Puzzle, run: Run): boolean {
     interventions: interventions.slice(0, length),
   });
   const userActs = run.interventions.slice(length);
-  // A page that stands there with nothing on at that moment stands before all that could be.
+  // Compare only the time, so that an act applied at the instant the puzzle starts counts as coming
+  // after the setup.
   const isAfterSetup = userActs.every(({ at }) => opening.at.timeUs <= at.timeUs);
   return isAfterSetup && deepEqual(setupOf(opening.run), setupOf(run));
 }
 
-/** The first act that a rule does not allow. */
+/**
+ * Returns the violation for the user's earliest act that breaks a rule, or null if there is none.
+ */
 function findFirstForbiddenAct(
   { opening, rules }: Puzzle,
   { interventions }: Run,

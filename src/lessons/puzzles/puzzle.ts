@@ -1,48 +1,69 @@
+/**
+ * Puzzles challenge the user to reach a goal, such as stalling all commits, without breaking a set
+ * of rules. A `Puzzle` is plain data: an opening run, a goal condition, `PuzzleRule` constraints,
+ * hints, and a reference solution.
+ *
+ * `puzzles.ts` defines the puzzles. `judge.ts` replays a run and returns a `PuzzleVerdict`. The
+ * verdict depends only on the run, so a solution shared as a link is judged the same way
+ * everywhere.
+ */
 import type { PositionedRun } from '../../scenario/preset-run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { isInstanceId, isReplicaId } from '../../sim/aurora/volume/topology.ts';
 import type { StoryCondition } from '../conditions/condition.ts';
 import type { TimedActs } from '../setup/openings.ts';
 
-/** What an act is done to. A tear in the network is done to everybody at its edges. */
+/**
+ * The kind of component that an act targets. A network partition targets every component on either
+ * side.
+ */
 type TargetKind = 'node' | 'instance' | 'replica';
 
-/** Some of the acts that there are: of these kinds, and, where it says so, done to something of this kind. */
+/** Selects acts by operation and, optionally, by the kind of target. */
 export interface ActFilter {
   readonly ops: readonly Act['op'][];
   readonly targetKind?: TargetKind;
 }
 
-/** What may not be. Each has a sentence for whoever breaks it. */
+/** A constraint on how a puzzle may be solved. `message` is shown to the user who breaks it. */
 export type PuzzleRule = { readonly id: string; readonly message: string } & (
   | { readonly never: StoryCondition }
-  /** Other acts than these are not allowed; reading and writing rows always are. */
+  /**
+   * Forbids every act that matches none of these filters. Client reads and writes are always
+   * allowed.
+   */
   | { readonly only: readonly ActFilter[] }
   | { readonly atMost: number; readonly of: readonly ActFilter[] }
 );
 
-/** Something to bring about by one's own means, which the run alone can tell to be done. */
+/**
+ * A challenge in which the user must bring the cluster to a goal state. The run alone determines
+ * whether it is solved.
+ */
 export interface Puzzle {
-  /** Part of links: never changed. */
+  /** Appears in links, so it must never change. */
   readonly id: string;
   readonly title: string;
-  /** What is to be brought about, in words. */
+  /** The goal as shown to the user. `solvedWhen` is the condition that is actually checked. */
   readonly goal: string;
   readonly opening: PositionedRun;
   readonly solvedWhen: StoryCondition;
   readonly rules: readonly PuzzleRule[];
-  /** Each says more than the one before. */
+  /** Three hints, each more revealing than the last. */
   readonly hints: readonly [string, string, string];
-  /** One way to do it: acts and when, in milliseconds. */
+  /** One valid solution: acts with their times in milliseconds. */
   readonly solution: TimedActs;
-  /** Ways that look right; with the rule that each breaks, or null where it leads nowhere. */
+  /**
+   * Plausible attempts that fail. `violates` is the id of the rule that an attempt breaks, or null
+   * if it merely misses the goal.
+   */
   readonly nearMisses: readonly { readonly acts: TimedActs; readonly violates: string | null }[];
 }
 
-/** Whether an act is one of these. */
 export function matchesActFilter(act: Act, { ops, targetKind }: ActFilter): boolean {
   if (!ops.includes(act.op)) return false;
-  // A zone is everybody's.
+  // An act on a whole AZ matches every target kind, because an AZ contains both storage nodes and
+  // instances.
   return (
     targetKind === undefined ||
     'az' in act ||
@@ -50,7 +71,9 @@ export function matchesActFilter(act: Act, { ops, targetKind }: ActFilter): bool
   );
 }
 
-/** What everybody may do at any time: it breaks nothing. */
+/**
+ * True for a client read or write. These acts inject no fault, so `only` rules always allow them.
+ */
 export const isClientAct = ({ op }: Act): boolean =>
   op === 'sql' || op === 'write' || op === 'read';
 

@@ -8,7 +8,7 @@ import { judgePuzzleRun, type PuzzleVerdict } from './judge.ts';
 import type { Puzzle } from './puzzle.ts';
 import { PUZZLES } from './puzzles.ts';
 
-/** Longer than any solution takes. */
+/** The position up to which runs are judged. Every solution finishes before it. */
 const END = endOfInstant(millis(1_500));
 
 function judge(puzzle: Puzzle, run: Run, upTo = END): PuzzleVerdict {
@@ -16,7 +16,7 @@ function judge(puzzle: Puzzle, run: Run, upTo = END): PuzzleVerdict {
   for (let next = judging.next(); ; next = judging.next()) if (next.done) return next.value;
 }
 
-/** The run of a puzzle in which somebody did these. */
+/** Returns the puzzle's initial run with the user's `acts` appended. */
 function runWithActs({ opening: { run } }: Puzzle, acts: TimedActs): Run {
   const userInterventions = acts.map(([ms, act]) => ({
     at: endOfInstant(Math.round(millis(ms))),

@@ -11,10 +11,10 @@ import { crashAllActs, insertOrder, partitionActs } from '../setup/lesson-acts.t
 import { openingWithTimedActs, type TimedActs } from '../setup/openings.ts';
 import type { Puzzle } from './puzzle.ts';
 
-/** Every act by which something gets through or does not. */
+/** The operations of all acts that affect the network. */
 const NETWORK_OPS = Object.keys(NETWORK_ACTS) as readonly Act['op'][];
 
-/** One group on a few nodes, and nothing that happens unasked. */
+/** A small cluster with one protection group and no failure detection, backups, or scrubbing. */
 const SINGLE_GROUP_CONFIG = {
   ...NO_FAILURE_DETECTION,
   replicas: 0,
@@ -247,7 +247,6 @@ const TWO_SLOW_NODES: Puzzle = {
   ],
 };
 
-/** All nodes but those of zone C. */
 const NODES_OUTSIDE_ZONE_C = ['A1', 'A2', 'B1', 'B2'];
 
 const CATCH_UP_WITHOUT_WRITER: Puzzle = {
@@ -304,7 +303,7 @@ const CATCH_UP_WITHOUT_WRITER: Puzzle = {
   ],
 };
 
-/** The puzzles, in the order in which they are offered. */
+/** All puzzles, in display order. */
 export const PUZZLES: readonly Puzzle[] = [
   STOP_COMMITS,
   RECOVER_FROM_AZ_PLUS_ONE,

@@ -7,7 +7,10 @@ import { capitalize, formatList } from '../../text/format.ts';
 
 export const nodeDisplayName = (id: string): string => (id === 'W' ? 'the writer' : id);
 
-/** For screen readers: the state of each node or instance that is not responding, then the rest in one list. */
+/**
+ * Returns a summary for screen readers: the status of each unreachable node or instance, then a
+ * list of those that are running.
+ */
 export function describeNodeStatuses(nodes: readonly NodeOrInstanceView[]): string {
   const isReplaced = nodes.some(
     (each) => 'role' in each && each.role === 'writer' && each.id !== 'W',

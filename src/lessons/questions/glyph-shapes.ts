@@ -1,12 +1,18 @@
 import { hexagonPath, sectorPath } from '../../graphics/scene/drawing/hexagon.ts';
 import type { QuestionName } from './names.ts';
 
-/** What a part of a small picture is: the colours and strokes that the large ones have. */
+/**
+ * The style of one part of an icon. The styles use the same colors and strokes as the full-size
+ * pictures.
+ */
 export type GlyphStyle = 'line' | 'full' | 'dead' | 'empty' | 'change' | 'trips' | 'page';
 type GlyphPart = readonly [style: GlyphStyle, path: string, transform?: string];
 
 interface GlyphShape {
-  /** Where it begins: it is drawn around (0, 0), from -40 to 40. */
+  /**
+   * The x coordinate of the icon's left edge. Icons are centered on (0, 0) in a view box from -40
+   * to 40.
+   */
   readonly left: number;
   readonly parts: readonly GlyphPart[];
 }
@@ -17,7 +23,7 @@ export const segmentSectorsPath = (slots: string, r = 31): string =>
 export const rectPath = (x: number, y: number, w: number, h: number): string =>
   `M${x} ${y}h${w}v${h}h${-w}z`;
 
-/** Where the six small squares lie that travel, and what the groups of a volume that grows are. */
+/** The centers of the six squares that represent redo records in the `write` icon. */
 const REDO_MARKER_POSITIONS = [
   [-13.5, -23.5],
   [13.5, -23.5],
@@ -36,7 +42,7 @@ const HEX_GRID_CELLS: readonly (readonly [GlyphStyle, offset: string])[] = [
   ['line', '-10.2 -17.8'],
 ];
 
-/** One small picture for each question, of the same shapes as its large one. */
+/** An icon for each question, built from the same shapes as the question's full-size picture. */
 export const QUESTION_GLYPHS: Readonly<Record<QuestionName, GlyphShape>> = {
   copies: {
     left: -27,

@@ -3,7 +3,10 @@ import type { HitTarget } from '../../graphics/scene/drawing/picture.ts';
 
 const GROUP_KEY_PREFIX = 'group:';
 
-/** Every group of a picture can be looked into: its place has the name that the camera goes by. */
+/**
+ * Returns a zoom-in hit target for each protection group in `boxes`. A target's id is its box key,
+ * which the zoom transition also uses.
+ */
 export const groupHitTargets = (boxes: Readonly<Record<string, Rect>>): readonly HitTarget[] =>
   Object.entries(boxes).flatMap(([name, rect]) => {
     if (!name.startsWith(GROUP_KEY_PREFIX)) return [];

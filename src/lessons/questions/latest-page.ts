@@ -5,14 +5,17 @@ import { applyDelta } from '../../sim/database/pages/delta.ts';
 import type { Page } from '../../sim/database/pages/page.ts';
 import type { QuestionMoment } from './question.ts';
 
-/** The group that a page belongs to: its number tells. */
+/** Returns the protection group whose page range contains page `no`. */
 export const groupOfPage = (
   { view }: Pick<QuestionMoment, 'view'>,
   no: number,
 ): GroupView | undefined =>
   view.groups.find(({ firstPage, lastPage }) => no >= firstPage && no <= lastPage);
 
-/** A page as the copy would make it that has most of the log. */
+/**
+ * Reconstructs page `no` from the full segment with the highest SCL. Returns undefined if there is
+ * no such segment.
+ */
 export function reconstructLatestPage(
   moment: Pick<QuestionMoment, 'view'>,
   world: World,

@@ -6,15 +6,18 @@ import type { QuestionViewport } from '../../graphics/scene/lesson-diagrams/ques
 import { sceneColors } from '../../graphics/scene/theme/scene-colors.ts';
 import type { QuestionMoment, QuestionPicture, QuestionRenderer } from './question.ts';
 
-/** The parts of a picture, each made only when what it depends on has changed. */
+/**
+ * The callbacks that produce a layered picture. `drawFront` runs on every frame; the others run
+ * only when the moment, viewport, or theme changes.
+ */
 interface LayerCallbacks<Layout> {
-  /** Where everything stands at this moment. */
+  /** Computes the layout that is passed to the other callbacks. */
   layout(moment: QuestionMoment, viewport: QuestionViewport): Layout;
-  /** What stays as long as nothing moves to another place. */
+  /** Draws the background layer, which changes only when the layout does. */
   drawGround(pen: Pen, layout: Layout, viewport: QuestionViewport): void;
-  /** What an event may change. */
+  /** Draws the middle layer, which any simulation event may change. */
   drawActors(pen: Pen, layout: Layout, moment: QuestionMoment, viewport: QuestionViewport): void;
-  /** What moves with time. */
+  /** Draws the top layer, which is animated between events. */
   drawFront(pen: Pen, layout: Layout, moment: QuestionMoment, display: LandingDisplayOptions): void;
   hitTargets(
     layout: Layout,
@@ -22,7 +25,7 @@ interface LayerCallbacks<Layout> {
     viewport: QuestionViewport,
   ): readonly HitTarget[];
   boxes(layout: Layout, moment: QuestionMoment): Readonly<Record<string, Rect>>;
-  /** For those who do not see it. */
+  /** Returns a description of the picture for screen readers. */
   describe(moment: QuestionMoment, layout: Layout): string;
 }
 
@@ -36,7 +39,10 @@ interface CachedLayers<Layout>
   readonly actors: readonly DisplayItem[];
 }
 
-/** Draws a picture in three layers, bottom first. */
+/**
+ * Creates a renderer that draws a picture in three layers (`ground`, `actors`, and `front`) and
+ * caches the lower two.
+ */
 export function createLayeredRenderer<Layout>(
   measure: MeasureText,
   callbacks: LayerCallbacks<Layout>,
@@ -60,7 +66,7 @@ export function createLayeredRenderer<Layout>(
       viewport,
       theme,
       layout,
-      // Most events leave it as it was, and what is the same object is not painted again.
+      // Most events leave the background unchanged. Reusing the cached array prevents a repaint.
       ground:
         cached && isSameDisplay && isDeepEqual(cached.ground, ground.items)
           ? cached.ground
@@ -100,7 +106,7 @@ export function createLayeredRenderer<Layout>(
   };
 }
 
-/** What is the same object is not looked into. */
+/** Compares two values structurally, skipping any parts that are identical by reference. */
 function isDeepEqual(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   if (typeof a !== 'object' || typeof b !== 'object' || !a || !b) return false;

@@ -3,7 +3,7 @@ import type { Question } from './question.ts';
 
 export { pauseConditionForAct } from './outcome.ts';
 
-/** Each is loaded when it is asked for, or a moment before. */
+/** Each question is imported on demand, when it is opened or prefetched. */
 const QUESTION_LOADERS: Partial<Record<QuestionScreenName, () => Promise<Question>>> = {
   reader: async () => (await import('./reader/reader.ts')).replicaLagQuestion,
   own: async () => (await import('./own/own.ts')).sandboxQuestion,
@@ -19,6 +19,9 @@ const QUESTION_LOADERS: Partial<Record<QuestionScreenName, () => Promise<Questio
   repair: async () => (await import('./repair/repair.ts')).segmentRepairQuestion,
 };
 
-/** The question of this name; null for what is drawn elsewhere. */
+/**
+ * Loads the question called `name`. Returns null for screens that are implemented elsewhere
+ * (`copies` and `answers`).
+ */
 export const loadQuestion = async (name: QuestionScreenName): Promise<Question | null> =>
   (await QUESTION_LOADERS[name]?.()) ?? null;

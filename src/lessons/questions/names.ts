@@ -1,4 +1,4 @@
-/** The twelve questions in their order, by their names in the address. */
+/** The names of the twelve questions as they appear in URLs, in display order. */
 const QUESTION_NAMES = [
   ...(['copies', 'write', 'page', 'reader', 'writer', 'zone'] as const),
   ...(['repair', 'growth', 'row', 'mysql', 'odds', 'three'] as const),
@@ -6,23 +6,28 @@ const QUESTION_NAMES = [
 
 export type QuestionName = (typeof QUESTION_NAMES)[number];
 
-/** What stands where a question stands: after the last come all answers on one card, and a cluster to try things on. */
+/**
+ * A screen in the question sequence: one of the twelve questions, the summary of all answers
+ * (`answers`), or the sandbox (`own`).
+ */
 export type QuestionScreenName = QuestionName | 'answers' | 'own';
 
-/** In the order in which they follow each other. */
 const SCREEN_ORDER: readonly QuestionScreenName[] = [...QUESTION_NAMES, 'answers', 'own'];
 
-/** The number of a question, from 1; null for what is none. */
+/** Returns the question's 1-based number, or null if the screen is not a question. */
 export function questionNumber(name: QuestionScreenName): number | null {
   const number = SCREEN_ORDER.indexOf(name) + 1;
   return number > QUESTION_NAMES.length ? null : number;
 }
 
-/** The stop with this name, or the question with this number. */
+/** Parses a screen name or a question number. Returns null if `text` is neither. */
 export const parseQuestionScreenName = (text: unknown): QuestionScreenName | null =>
   SCREEN_ORDER.find((name) => name === text || `${questionNumber(name) ?? ''}` === text) ?? null;
 
-/** The one that follows, or comes before; null at the ends. */
+/**
+ * Returns the next screen if `direction` is 1, or the previous one if it is -1. Returns null at
+ * either end of the sequence.
+ */
 export const adjacentQuestionScreen = (
   name: QuestionScreenName,
   direction: 1 | -1,

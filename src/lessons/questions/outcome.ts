@@ -6,10 +6,16 @@ import { currentWriter, isNodeReachable } from '../../status/components/nodes.ts
 import { isVolumeOpenedEvent, UNTIL_NEW_WRITER, untilCommits } from './pause-conditions.ts';
 import type { PauseCondition } from './question.ts';
 
-/** A machine takes 50 ms to start, and sometimes much longer until somebody tells it what it missed. */
+/**
+ * Playback timing for a restart. A node boots in 50 ms, but it can take much longer to receive the
+ * records that it missed.
+ */
 export const RESTART_TIMING = { timeoutUs: millis(500), rateUs: 100_000 } as const;
 
-/** What was switched on works again: of a zone, both copies. */
+/**
+ * Pauses after `count` components have recovered, meaning that a segment is complete or the writer
+ * has opened the volume. Restarting an AZ waits for both of its segments.
+ */
 function untilRestarted(count: number): PauseCondition {
   let remaining = count;
   return {
@@ -25,7 +31,9 @@ function untilRestarted(count: number): PauseCondition {
   };
 }
 
-/** Whether an act silences the writer, and another can take over. */
+/**
+ * True if `act` kills the writer and a failover target can still reach at least four storage nodes.
+ */
 function triggersFailover(view: ClusterView, act: Act): boolean {
   const writer = currentWriter(view);
   if (!writer || !isNodeReachable(writer)) return false;
@@ -48,11 +56,14 @@ const UNTIL_FAILOVER_DONE: PauseCondition = {
   },
 };
 
-/** What shows what came of an act, whatever it is, where it is done to this `view`; `rateUs`: the pace of the question. */
+/**
+ * Returns a condition that pauses playback once the effect of applying `act` to `view` is visible.
+ * `rateUs` is the question's playback rate.
+ */
 export function pauseConditionForAct(view: ClusterView, act: Act, rateUs: number): PauseCondition {
   if (act.op === 'restore-zone') return untilRestarted(2);
   if (act.op === 'restore') return untilRestarted(1);
   if (triggersFailover(view, act)) return UNTIL_FAILOVER_DONE;
-  // At most four seconds of the screen.
+  // Wait for the next commit, but for at most four seconds of real time.
   return untilCommits(1, Math.min(2_000, 4 * rateUs));
 }

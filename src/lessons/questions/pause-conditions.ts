@@ -7,7 +7,7 @@ import { findNewWriter } from '../../sim/aurora/narration/writer-change.ts';
 import { type Micros, seconds } from '../../sim/engine/time.ts';
 import type { PauseCondition } from './question.ts';
 
-/** So many commits are answered. */
+/** Pauses after `count` commits have been acknowledged to clients. */
 export function untilCommits(count: number, timeoutUs: Micros): PauseCondition {
   let remaining = count;
   return {
@@ -20,8 +20,8 @@ export function untilCommits(count: number, timeoutUs: Micros): PauseCondition {
 }
 
 /**
- * Somebody begins to take over from a writer that has been silent for some seconds. Others are busy meanwhile: only a
- * pace of its own makes that short.
+ * Pauses when a failover begins. Detecting a failed writer takes several simulated seconds, so this
+ * condition sets a much faster playback rate.
  */
 export const UNTIL_NEW_WRITER: PauseCondition = {
   matches: (event) => findNewWriter(event) !== null,
@@ -32,7 +32,10 @@ export const UNTIL_NEW_WRITER: PauseCondition = {
 export const isVolumeOpenedEvent: PauseCondition['matches'] = ({ notes }) =>
   notes.some(({ type }) => type === 'volume-opened');
 
-/** A write passes a station: the one at hand, or the next that is asked for. */
+/**
+ * Pauses once the latest write has reached `stage`. `initial` is the write in progress, or null to
+ * wait for the next one.
+ */
 export function untilWriteStage(
   stage: (typeof WRITE_STAGES)[number],
   initial: WriteLifecycle | null,

@@ -6,7 +6,7 @@ import { currentWriter, findHostView, findInstanceView } from '../../status/comp
 import { findZoneView } from '../../status/components/zones.ts';
 import { nodeDisplayName } from './describe-nodes.ts';
 
-/** Fingers need so much. */
+/** The minimum width and height of a target that a finger can tap reliably. */
 const MIN_TOUCH_TARGET_PX = 44;
 
 const expandToTouchSize = ({ x, y, w, h }: Rect): Rect => {
@@ -17,7 +17,10 @@ const expandToTouchSize = ({ x, y, w, h }: Rect): Rect => {
   return { x: x - dx, y: y - dy, w: w + 2 * dx, h: h + 2 * dy };
 };
 
-/** What has power; null for all else that has a place. */
+/**
+ * Returns whether `id` is an AZ, an instance, or a storage node. Returns null for anything else,
+ * which cannot be killed.
+ */
 function killableKindOf(view: ClusterView, id: string): EntityKind | null {
   if (findZoneView(view, id)) return 'zone';
   if (findInstanceView(view, id)) return 'instance';
@@ -29,7 +32,7 @@ function entityLabel(view: ClusterView, kind: EntityKind, id: string): string {
   return id === 'W' && currentWriter(view)?.id !== id ? 'the old writer' : nodeDisplayName(id);
 }
 
-/** Everything in a picture that has power can be killed and brought back where it stands. */
+/** Returns a hit target that kills or restarts each AZ, instance, and storage node in `boxes`. */
 export const powerHitTargets = (
   view: ClusterView,
   boxes: Readonly<Record<string, Rect>>,

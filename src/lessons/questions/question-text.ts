@@ -5,11 +5,11 @@ interface QuestionSummary {
   readonly name: QuestionName;
   readonly question: string;
   readonly answer: string;
-  /** The chapter of the story that has more about it. */
+  /** The id of the story chapter that covers the topic in depth. */
   readonly chapter?: string;
 }
 
-/** The twelve questions in their order: what is asked, and the answer to keep. */
+/** The twelve questions in display order, each with its short answer. */
 export const QUESTION_SUMMARIES: readonly QuestionSummary[] = [
   {
     name: 'copies',
@@ -88,7 +88,7 @@ const EXTRA_SCREEN_TITLES = { answers: 'All 12 answers', own: 'Try your own' } a
 const findSummary = (name: QuestionScreenName): QuestionSummary | undefined =>
   QUESTION_SUMMARIES.find((each) => each.name === name);
 
-/** What leads there. */
+/** Returns the title used to label links to a screen. */
 export const questionScreenTitle = (name: QuestionScreenName): string =>
   name === 'answers' || name === 'own'
     ? EXTRA_SCREEN_TITLES[name]

@@ -1,3 +1,13 @@
+/**
+ * The model behind the twelve introductory questions, such as "What does a write send?". A
+ * `Question` supplies a run to open, a caption for each moment of that run, and a renderer. A
+ * caption can offer a `QuestionAction`, which applies acts and then plays the run until a
+ * `PauseCondition` is met.
+ *
+ * Each question lives in its own subfolder and is imported on demand by `load.ts`. `names.ts` and
+ * `question-text.ts` hold the order, titles, and short answers. The other files in this folder are
+ * shared captions, acts, and renderers.
+ */
 import type { PageReadLifecycle } from '../../analysis/history/page-read-lifecycle.ts';
 import type { WriteLifecycle } from '../../analysis/history/write-lifecycle.ts';
 import type { MeasureText, Rect } from '../../graphics/scene/drawing/display-list.ts';
@@ -13,36 +23,39 @@ import type { World } from '../../sim/aurora/view/view-actors.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 
-/** How far time runs by itself. */
+/** Specifies when automatic playback pauses. */
 export interface PauseCondition {
-  /** Hears every event from now on, in order; true for the one at which time stands again. */
+  /** Called with each new event, in order. Returns true to pause at that event. */
   readonly matches: (event: AuroraEvent) => boolean;
-  /** It stands again after so much simulated time in any case. */
+  /** Playback pauses after this much simulated time even if no event matches. */
   readonly timeoutUs: Micros;
-  /** It goes on for so long after that: what was sent is on its way then. */
+  /**
+   * How long playback continues after the match, so that messages sent by the event are visible in
+   * flight.
+   */
   readonly lingerUs?: Micros;
-  /** How much simulated time passes in a second of the screen, if not as much as the question opened with. */
+  /** Playback rate in simulated microseconds per real second. Defaults to the question's rate. */
   readonly rateUs?: Micros;
-  /** What it then goes on to, at a pace of its own. */
+  /** A condition to play to after this one, with its own playback rate. */
   readonly next?: PauseCondition;
 }
 
-/** A run, and where a question begins in it. */
+/** The run that a question opens, with its starting position and playback rate. */
 export interface QuestionOpening extends RunOpening {
   readonly rateUs: Micros;
-  /** What is to be seen before anybody does anything; without it time stands. */
+  /** If set, the run plays automatically until this condition is met. Otherwise it opens paused. */
   readonly until?: PauseCondition;
 }
 
 /** The action behind a question's button. It applies acts, opens another run, or only advances time. */
 export interface QuestionAction extends LessonAction {
-  /** Back from a closer look, or one from farther away, to the question itself. */
+  /** Returns from a zoomed-in or zoomed-out view to the question's own picture. */
   readonly resetsZoom?: true;
   readonly opensRun?: QuestionOpening;
   readonly until?: PauseCondition;
 }
 
-/** Something to set or to type. */
+/** A slider or text field shown with a caption. */
 export type QuestionInput =
   | {
       readonly kind: 'slider';
@@ -53,63 +66,75 @@ export type QuestionInput =
   | {
       readonly kind: 'text';
       readonly label: string;
-      /** What stands there before anybody types. */
+      /** The sample text shown before the user types. */
       readonly example: string;
-      /** What is done with what was typed. */
+      /** Returns the action to run for the text that the user typed. */
       actionFor(input: string): QuestionAction;
     };
 
-/** What is true of a moment, as the question sees it. */
+/** The text and controls that a question shows for one moment of its run. */
 export interface QuestionCaption {
-  /** One sentence, said large. */
+  /** One sentence, shown in large type. */
   readonly headline: string;
-  /** One line of why. */
+  /** One line of explanation, shown below the headline. */
   readonly detail: string;
   readonly action?: QuestionAction;
   readonly inputs?: readonly QuestionInput[];
-  /** What its figures rest on, and where they were published: one press away. */
+  /** The assumptions and sources behind the caption's numbers, shown on request. */
   readonly assumptions?: string;
-  /** Whoever has seen this has the answer: the way on is open. */
+  /**
+   * True if this caption answers the question. The question is then marked as seen, and the next
+   * button is highlighted.
+   */
   readonly isAnswered?: boolean;
-  /** Time alone helps: something will happen by itself. */
+  /** True if the cluster will make progress by itself once time advances. */
   readonly isWaiting?: boolean;
 }
 
-/** Everything that is read of one moment of a run. */
+/** The state of a run at one simulated instant, as passed to captions and renderers. */
 export interface QuestionMoment {
   readonly run: Run;
   readonly view: ClusterView;
-  /** The protection group written to last. */
+  /** The most recently written protection group. */
   readonly group: GroupView;
   readonly write: WriteLifecycle | null;
   readonly page: PageReadLifecycle | null;
-  /** A committed change that whoever writes now did not find. */
+  /**
+   * The LSN of a committed write that the current writer's recovery did not find, or null if no
+   * commit was lost.
+   */
   readonly lostCommitLsn: Lsn | null;
-  /** Where each slider stands. */
+  /** The selected step index of each slider. */
   readonly sliderSteps: readonly number[];
-  /** What has happened, the newest first. */
+  /** Iterates over past simulation events, newest first. */
   eventsNewestFirst(): Iterable<AuroraEvent>;
-  /** Reads of the present what the view does not tell. */
+  /** Calls `read` with the current simulation state, for data that `view` does not include. */
   inspect<T>(read: (world: World) => T): T;
 }
 
-/** A picture, and where in it things are that other pictures show as well: the camera moves around them. */
+/**
+ * A picture with the bounding boxes of its entities, by key. Transitions use the boxes to animate
+ * entities that two pictures share.
+ */
 export interface QuestionPicture extends Picture {
   readonly boxes: Readonly<Record<string, Rect>>;
 }
 
-/** Draws moments; layers that stay the same object are not painted again. */
+/** Renders one moment. A layer that is returned as the same object as before is not repainted. */
 export type QuestionRenderer = (
   moment: QuestionMoment,
   viewport: QuestionViewport,
   display: LandingDisplayOptions,
 ) => QuestionPicture;
 
-/** One question: a run, what to do in it, what is true then, and how that looks. */
+/** A question's run, captions, and picture. */
 export interface Question {
-  /** Null goes on in the run at hand. `run`: of several runs that it may begin with, the one that this came of. */
+  /**
+   * Returns the run to open, or null to stay in the current run. If a question has several
+   * openings, `run` selects the one that it started from.
+   */
   opening(run?: Run): QuestionOpening | null;
-  /** Null where the question has nothing of its own to say: then what is true of any cluster is said. */
+  /** Returns the caption for `moment`, or null to fall back to the generic cluster caption. */
   caption(moment: QuestionMoment): QuestionCaption | null;
   createRenderer(measure: MeasureText): QuestionRenderer;
 }

@@ -28,13 +28,15 @@ import { createLayeredRenderer } from './layered-renderer.ts';
 import { powerHitTargets } from './power-hit-targets.ts';
 import type { QuestionMoment, QuestionRenderer } from './question.ts';
 
-/** Where time has hurried, tails are no longer than at this pace. */
+/**
+ * Caps the playback rate used to size message trails, so that they stay short during fast-forward.
+ */
 const MAX_TRAIL_RATE_US = 700;
 
-/** The part of its way on which a question lies upon its client. */
+/** A query is hidden for this first fraction of its path, where it would overlap its client. */
 const QUERY_HIDDEN_FRACTION = 0.2;
 
-/** A moment as six plates show it. */
+/** Converts a question's moment to the form that the landing page's six-node picture draws. */
 export function toLandingMoment({ view, group, write }: QuestionMoment): LandingMoment {
   const { writeQuorum, isWriteStalled } = groupQuorumStatus(view, group, write);
   return {
@@ -48,16 +50,19 @@ export function toLandingMoment({ view, group, write }: QuestionMoment): Landing
   };
 }
 
-/** What one question shows besides, and otherwise. */
+/** Hooks that let a question extend or override parts of the six-node picture. */
 interface SixNodeOptions {
   mapMoment?(moment: QuestionMoment): LandingMoment;
   draw?(pen: Pen, moment: LandingMoment, layout: LandingLayout): void;
   boxes?(layout: LandingLayout): Readonly<Record<string, Rect>>;
-  /** What the tags of messages in flight must not cover. */
+  /** Returns the areas that the labels of in-flight messages must not cover. */
   obstacles?(layout: LandingLayout): readonly Rect[];
 }
 
-/** The six machines of the first stage around their quorum; a zone without power is dark. */
+/**
+ * Creates a renderer for the landing page's picture of six storage nodes around their quorum.
+ * Failed AZs are darkened.
+ */
 export function createSixNodeRenderer(
   measure: MeasureText,
   options: SixNodeOptions = {},
@@ -93,7 +98,8 @@ export function createSixNodeRenderer(
     },
     drawFront: (pen, { layout, routes, landingMoment }, { view }, display) => {
       const rateUs = Math.min(display.rateUs, MAX_TRAIL_RATE_US);
-      // Copies ask each other all the time: that is another story. What a client asks comes out from under it.
+      // Hide gossip, which is constant and irrelevant here, and hide each query until it has moved
+      // clear of its client.
       const flights = view.flights.filter(
         (flight) =>
           flight.kind !== 'gossip' &&

@@ -1,7 +1,10 @@
 import { describeClusterStatus } from '../../status/cluster/cluster-status.ts';
 import type { QuestionCaption, QuestionMoment } from './question.ts';
 
-/** What everybody waits for, whatever the question; null while nothing is amiss. */
+/**
+ * Returns a caption that explains what the cluster is waiting for, or null if the cluster is
+ * healthy. Any question can use it.
+ */
 export function clusterStatusCaption({ view, group, run }: QuestionMoment): QuestionCaption | null {
   const status = describeClusterStatus(view, run.scenario.config.detection, group);
   if (!status) return null;

@@ -8,12 +8,15 @@ import { printStatement } from '../../sim/database/statements/print-statement.ts
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 
-/** So many events back a change is looked for. */
+/** The maximum number of past events to search for updated rows. */
 const MAX_LOOKBACK_EVENTS = 5_000;
 
 type UpdateStatement = Extract<Statement, { readonly kind: 'update' }>;
 
-/** A row that was changed lately, on a page that a replica does not have: to read it there, a copy has to build the page. */
+/**
+ * A recently updated row on a page that a replica has not cached. Reading it on that replica makes
+ * a segment reconstruct the page.
+ */
 export interface UncachedRow {
   readonly page: PageNo;
   readonly replica: ActorId;
@@ -21,13 +24,13 @@ export interface UncachedRow {
   readonly readAct: Act;
 }
 
-/** The page that a row is in which a change has put there. */
+/** Returns the page to which an MTR wrote a row, or null if `note` reports no such write. */
 const writtenRowPage = (note: AuroraNote): number | null =>
   note.type === 'mtr-closed'
     ? (note.records.find(({ delta }) => delta.kind === 'put-row')?.page ?? null)
     : null;
 
-/** The newest first. `eventsNewestFirst`: what happened, the newest first. */
+/** Yields recently updated rows whose pages `replica` has not cached, newest first. */
 export function* findUncachedRows(
   replica: InstanceView,
   eventsNewestFirst: Iterable<AuroraEvent>,

@@ -24,10 +24,16 @@ import type { QuestionMoment, QuestionRenderer } from './question.ts';
 const latestLimit = VOLUME_SIZE_LIMITS.at(-1);
 if (!latestLimit) throw new Error('there is no published volume limit');
 
-/** The current published limit. The picture draws one cell for each protection group that it allows. */
+/**
+ * The latest published volume size limit. The picture draws one cell for each protection group that
+ * the limit allows.
+ */
 export const CURRENT_VOLUME_LIMIT: VolumeSizeLimit = latestLimit;
 
-/** How each group is: its first page says which of its pages are taken. */
+/**
+ * Returns the appearance of each protection group. A group is full if the space map on its first
+ * page has no free pages.
+ */
 const groupAppearances = (moment: QuestionMoment): readonly GroupAppearance[] =>
   moment.inspect((world) => {
     const { view, run } = moment;
@@ -35,20 +41,20 @@ const groupAppearances = (moment: QuestionMoment): readonly GroupAppearance[] =>
     return view.groups.map(({ id, firstPage }) => {
       const body = reconstructLatestPage(moment, world, firstPage)?.body;
       if (body?.kind === 'space' && countFreePages(layout, body.used) === 0) return 'full';
-      // The one that was added last is being filled.
+      // Highlight the most recently added group, which is the one being filled.
       return id >= layout.groups && id === view.groups.length - 1 ? 'change' : 'rest';
     });
   });
 
-/** Machines lie above the group that they carry. */
+/** Storage node targets come last so that they lie on top of their protection group's target. */
 function volumeHitTargets(volume: VolumeLayout, { view }: QuestionMoment): readonly HitTarget[] {
   const boxes = volumeBoxes(volume, view);
   return [...groupHitTargets(boxes), ...powerHitTargets(view, boxes)];
 }
 
 /**
- * The whole volume of any run: the group that `focusGroupOf` picks as large as in other pictures, the others around it, and
- * the room that is left.
+ * Creates a renderer for the whole volume. The protection group that `focusGroupOf` picks is drawn
+ * at full size, surrounded by the other groups and the remaining capacity.
  */
 export const createVolumeRenderer = (
   measure: MeasureText,

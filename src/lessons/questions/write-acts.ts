@@ -8,7 +8,7 @@ import { millis } from '../../sim/engine/time.ts';
 import { untilCommits } from './pause-conditions.ts';
 import type { PauseCondition } from './question.ts';
 
-/** A row that every volume of the questions has. */
+/** The primary key of a row that exists in the questions' sample `orders` table. */
 const SAMPLE_ROW_ID = 1_000;
 const ORDERS_TABLE = { database: 'shop', table: 'orders' } as const;
 
@@ -17,16 +17,18 @@ const consoleSqlAct = (endpoint: ActorId, ...statements: readonly Statement[]): 
   session: FIRST_CONSOLE_SESSION,
   endpoint,
   statements,
-  // Each of several is shown as it is written.
+  // An act with several statements gets empty text, which keeps it out of the console history.
   text: statements.length > 1 ? '' : statements.map(printStatement).join(''),
 });
 
-/** Changes a row through one instance, and shows how it is committed. */
+/**
+ * Returns an action that updates the sample row on `endpoint` and plays until the update commits.
+ */
 export function updateRowAction(
   endpoint: ActorId,
   { interventions }: Run,
 ): { acts: [Act]; until: PauseCondition } {
-  // The same item once more would write nothing.
+  // Use a different value each time, because an update that changes nothing writes no redo records.
   const priorStatements = interventions.filter(({ act }) => act.op === 'sql').length;
   const item = priorStatements === 0 ? 'tea' : `tea ${priorStatements + 1}`;
   const act = consoleSqlAct(endpoint, {
@@ -46,11 +48,14 @@ const insertStatement = (firstId: number, items: readonly string[]): Statement =
   onDuplicate: [],
 });
 
-/** Puts new rows into the same table, one number after another. */
+/**
+ * Returns an act that inserts one `orders` row per item, with consecutive ids starting at
+ * `firstId`.
+ */
 export const insertRowsAct = (endpoint: ActorId, firstId: number, items: readonly string[]): Act =>
   consoleSqlAct(endpoint, insertStatement(firstId, items));
 
-/** Puts many into it, so many at a time. */
+/** Returns an act that runs `statementCount` INSERT statements of `rowsPerStatement` rows each. */
 export function bulkInsertAct(
   endpoint: ActorId,
   firstId: number,

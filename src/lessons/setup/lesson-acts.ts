@@ -11,18 +11,18 @@ import type { Act } from '../../sim/aurora/intervention.ts';
 import type { WhereCondition } from '../../sim/database/statements/select.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
 
-/** The reader's own connection: the first console. */
+/** The session of the user's first SQL console. */
 export const USER_SESSION = userSessionId(1);
 
-/** A row for the table of orders, on the reader's own connection. */
+/** Inserts one order on the user's session. */
 export const insertOrder = (id: number, item: string): Act =>
   sqlAct(USER_SESSION, 'cluster', insertOrderStatement(id, item));
 
-/** Several rows, each in a transaction of its own, one after the other. */
+/** Inserts several orders in sequence, each in its own transaction. */
 export const insertOrders = (orders: readonly (readonly [id: number, item: string])[]): Act =>
   sqlAct(USER_SESSION, 'cluster', ...orders.map(([id, item]) => insertOrderStatement(id, item)));
 
-/** Several rows in one transaction. */
+/** Inserts several orders in one transaction. */
 export const insertOrdersInTransaction = (
   orders: readonly (readonly [id: number, item: string])[],
 ): Act =>
@@ -34,19 +34,24 @@ export const insertOrdersInTransaction = (
     COMMIT,
   );
 
-/** Another item for an order that is there, on a second connection of the reader. */
+/** Changes the item of an existing order, on the user's second session. */
 export const updateOrder = (id: number, item: string): Act =>
   sqlAct(userSessionId(2), 'cluster', updateOrderStatement(id, item));
 
-/** One order, read at an instance, on a third connection of the reader. */
+/** Reads one order from the given instance, on the user's third session. */
 export const readOneOrder = (id: number, instance: string): Act =>
   sqlAct(userSessionId(3), instance, selectOrder(id));
 
-/** A range of orders, read at an instance: enough of them fill a small cache. */
+/**
+ * Reads a range of orders from the given instance. A large enough range fills a small buffer cache.
+ */
 export const readOrderRange = (from: number, to: number, instance: string): Act =>
   sqlAct(userSessionId(3), instance, selectOrderRange(from, to));
 
-/** Changes an order, reads others until its page is evicted, and reads it again: all on one connection. */
+/**
+ * Updates an order, reads other orders until its page is evicted, then reads the order again, all
+ * on one session.
+ */
 export const updateEvictAndReread = (id: number, item: string, from: number, to: number): Act =>
   sqlAct(
     userSessionId(4),
@@ -56,7 +61,7 @@ export const updateEvictAndReread = (id: number, item: string, from: number, to:
     selectOrder(id),
   );
 
-/** One order, by its number. */
+/** Returns a SELECT of one order by its ID. */
 export const selectOrder = (id: number): Statement =>
   selectOrdersWhere([{ column: 'id', is: '=', value: id }]);
 
@@ -74,21 +79,24 @@ const selectOrdersWhere = (where: readonly WhereCondition[]): Statement => ({
   limit: null,
 });
 
-/** The application writes and reads at a steady rate. */
+/** Sets the workload to a steady rate of reads and writes. */
 export const steadyLoadAct = (perSecond: number): Act => ({
   op: 'workload',
   workload: steadyWorkload(perSecond),
 });
 
-/** The next message to each of these is lost on its way. */
+/** Drops the next message sent to each target. */
 export const dropNextMessageTo = (...targets: readonly string[]): readonly Act[] =>
   targets.map((target) => ({ op: 'drop-next', target }));
 
-/** Nodes or instances that go down together. */
+/** Crashes several storage nodes or instances at the same time. */
 export const crashAllActs = (targets: readonly string[]): readonly Act[] =>
   targets.map((target) => ({ op: 'crash', target }));
 
-/** Two sides that hear nothing of each other, or hear each other again. */
+/**
+ * Partitions two sets of nodes from each other in both directions, or heals that partition if `on`
+ * is false.
+ */
 export const partitionActs = (
   sideA: readonly string[],
   sideB: readonly string[],

@@ -1,3 +1,8 @@
+/**
+ * Helpers that build the opening of a lesson: a run, and the position in it where the lesson starts
+ * (`PositionedRun`). An opening can include earlier acts, so that the lesson starts with a fault or
+ * a write already in progress. `lesson-acts.ts` builds the SQL and fault acts that lessons use.
+ */
 import { withActs } from '../../scenario/acts/lesson-action.ts';
 import { BASE_CONFIG, IDLE_CONFIG } from '../../scenario/demonstrations/base-config.ts';
 import type { PositionedRun } from '../../scenario/preset-run.ts';
@@ -5,7 +10,7 @@ import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import { endOfInstant, millis, START_POSITION } from '../../sim/engine/time.ts';
 
-/** A cluster at rest: nothing happens until somebody does something. */
+/** Opens a cluster with no workload. It stays idle until an act is applied. */
 export const idleClusterOpening = (
   overrides: Partial<ClusterConfig> = {},
   seed = 1,
@@ -24,7 +29,7 @@ export const idleClusterOpening = (
   at: START_POSITION,
 });
 
-/** A cluster at work: one small write after another, with some of them on their way. */
+/** Opens a cluster 20 ms into a steady stream of small writes, some of which are in flight. */
 export const busyClusterOpening = (seed = 1): PositionedRun => ({
   run: {
     scenario: {
@@ -40,7 +45,10 @@ export const busyClusterOpening = (seed = 1): PositionedRun => ({
   at: { timeUs: millis(20), n: 0 },
 });
 
-/** An opening some time later, after something was done in it at its beginning. */
+/**
+ * Applies `acts` at an opening's position, and returns a new opening `ms` milliseconds into the
+ * run.
+ */
 export const openingAfterActs = (
   { run, at }: PositionedRun,
   acts: readonly Act[],
@@ -50,10 +58,10 @@ export const openingAfterActs = (
   at: endOfInstant(millis(ms)),
 });
 
-/** Something done to a cluster, and when, in milliseconds. */
+/** A list of acts, each with its time in simulated milliseconds. */
 export type TimedActs = readonly (readonly [ms: number, act: Act])[];
 
-/** A quiet cluster to which something was done before the moment at which it opens. */
+/** Applies timed acts to an idle cluster, and opens the run at `atMs`. */
 export function openingWithTimedActs(
   overrides: Partial<ClusterConfig>,
   acts: TimedActs,

@@ -15,7 +15,7 @@ import { resolvePlaceholders } from './placeholders.ts';
 import { type SimulatedStep, simulateChapter } from './simulate-chapter.ts';
 import type { Chapter, StoryStep } from './step.ts';
 
-/** A step that does something to a quiet cluster, as it goes. */
+/** Simulates a single step on an idle cluster and returns the result. */
 function simulateSingleStep(
   changes: Pick<StoryStep, 'action' | 'until'> & Partial<StoryStep>,
 ): SimulatedStep {

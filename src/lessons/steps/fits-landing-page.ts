@@ -1,11 +1,11 @@
 import type { StoryStep } from './step.ts';
 
-/** Not there, or not to be looked at there. */
+/** Matches the entities that the landing page does not draw or cannot inspect. */
 const WORKBENCH_ONLY_ENTITY = /^(instance:R|page|record|segment)/;
 
 /**
- * Whether the first stage has all that a step is about. It shows one group and whoever writes, and a press on a machine
- * kills it: nothing can be selected there.
+ * True if the landing page can show everything that a step needs. That page shows only one
+ * protection group and the writer. It has no selection, because clicking a node there kills it.
  */
 export const stepFitsLandingPage = ({ view, focus, action }: StoryStep): boolean =>
   view === 'cluster' &&

@@ -9,13 +9,16 @@ import {
 } from '../conditions/watch.ts';
 import type { StoryStep, TextPlaceholder } from './step.ts';
 
-/** What has to be watched for the figures of a step. */
+/** Returns the note patterns that must be watched to fill in a step's placeholders. */
 export const placeholderPatterns = ({ placeholders = {} }: StoryStep): readonly NotePattern[] =>
   Object.values(placeholders).flatMap((placeholder) =>
     'from' in placeholder ? [placeholder.from, placeholder.to] : [placeholder.of],
   );
 
-/** What the run tells for each `{name}` of a step; a name without a value when nothing told it yet. */
+/**
+ * Returns the text for each `{name}` placeholder of a step. Placeholders that the run has no value
+ * for yet are omitted.
+ */
 export function resolvePlaceholders(
   { placeholders = {} }: StoryStep,
   watch: PatternWatch,
@@ -58,6 +61,6 @@ const formatDurationBetween = (
   to: PatternMatches | undefined,
 ): string | null => (from?.first && to?.last ? formatDuration(to.lastUs - from.firstUs) : null);
 
-/** Names such as LSNs have no separators; quantities have. */
+/** Formats quantities with thousands separators, and identifiers such as LSNs without them. */
 const formatPlaceholderNumber = (value: number, placeholder: TextPlaceholder): string =>
   'as' in placeholder && placeholder.as === 'name' ? `${value}` : formatNumber(value);

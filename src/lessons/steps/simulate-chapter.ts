@@ -17,32 +17,32 @@ import { placeholderPatterns } from './placeholders.ts';
 import type { Chapter, StoryStep } from './step.ts';
 import { runWithStepActs, type StoryStepRange } from './step-range.ts';
 
-/** More events than any step needs. */
+/** A safety limit, well above the number of events that any step needs. */
 const MAX_EVENTS_PER_STEP = 200_000;
 
-/** A step as it goes when nobody does anything but what the step asks for. */
+/** The result of a step when the user performs only the step's own action. */
 export interface SimulatedStep extends StoryStepRange {
   readonly step: StoryStep;
   readonly watch: PatternWatch;
   readonly view: ClusterView;
-  /** Invariants found broken by then. */
+  /** The IDs of the invariants violated by the end of the step. */
   readonly violated: readonly string[];
-  /** False when the condition never came true. */
+  /** False if the step's `until` condition never became true. */
   readonly done: boolean;
 }
 
-/** Looks on at a run, event by event: what finds broken rules, for the steps that wait for one. */
+/** Checks invariants after each event, for steps that wait for a violation. */
 export interface InvariantObserver {
   see(event: AuroraEvent, world: World): void;
   readonly violated: readonly string[];
 }
 
-/** Makes an onlooker for a run that begins. */
+/** Creates an observer for a run that is about to start. */
 export type InvariantObserverFactory = (world: World) => InvariantObserver;
 
 const NO_OBSERVER: InvariantObserverFactory = () => ({ see: () => undefined, violated: [] });
 
-/** Walks a chapter as "Show me" does. */
+/** Simulates every step of a chapter in order, as if the user clicked "Show me" on each. */
 export function simulateChapter(
   chapter: Chapter,
   createObserver: InvariantObserverFactory = NO_OBSERVER,
@@ -57,7 +57,7 @@ export function simulateChapter(
   return results;
 }
 
-/** All that has to be watched while somebody is at a step. */
+/** Creates a watch for every note pattern in a step's stop condition, claims and placeholders. */
 export const createStepWatch = (step: StoryStep): PatternWatch =>
   createPatternWatch([
     ...collectNotePatterns([step.until, ...step.claims]),

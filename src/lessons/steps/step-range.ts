@@ -6,16 +6,25 @@ import ENDS from './ends.json' with { type: 'json' };
 import type { Chapter, StoryStep } from './step.ts';
 import { formatStepRef } from './step-ref.ts';
 
-/** Where a step begins, and where its condition comes true, when nobody does anything but what the steps ask for. */
+/**
+ * Where a step starts and where its condition becomes true, if the user performs only the steps'
+ * own actions.
+ */
 export interface StoryStepRange {
   readonly start: PositionedRun;
   readonly end: PositionedRun;
 }
 
-/** When each step comes true, as tests find it by walking the story: that takes a page too long. */
+/**
+ * The position at which each step's condition becomes true. Tests precompute these by simulating
+ * the chapters, which would be too slow in the browser.
+ */
 const STEP_END_POSITIONS: Readonly<Record<string, Position>> = ENDS;
 
-/** The way of the step of that number; null when there is none. */
+/**
+ * Returns the range of the step at `stepIndex`, or null if the step does not exist or has no
+ * recorded end.
+ */
 export function stepRangeOf(chapter: Chapter, stepIndex: number): StoryStepRange | null {
   if (!chapter.steps[stepIndex]) return null;
   let range: StoryStepRange | null = null;
@@ -28,7 +37,10 @@ export function stepRangeOf(chapter: Chapter, stepIndex: number): StoryStepRange
   return range;
 }
 
-/** The run with what a step does, done where it begins; what was to come after that is not done any more. */
+/**
+ * Returns the run with the step's acts applied at the step's start. If the step has acts, any later
+ * interventions are discarded.
+ */
 export function runWithStepActs({ run, at }: PositionedRun, { action }: StoryStep): Run {
   if (!action.acts?.length) return run;
   const past = { ...run, interventions: interventionsUpTo(run, at) };

@@ -1,17 +1,20 @@
-/** A step of the story, and the chapter it is of. */
+/** Identifies a step by its chapter ID and step ID. */
 export interface StoryStepRef {
   readonly chapter: string;
-  /** '' for the first of the chapter. */
+  /** An empty string means the chapter's first step. */
   readonly step: string;
 }
 
-/** The step that a text such as `s05.count`, or `s05`, names; null for anything else. Links and settings hold such texts. */
+/**
+ * Parses a step reference such as `s05.count` or `s05`, as stored in links and settings. Returns
+ * null for any other input.
+ */
 export function parseStepRef(text: unknown): StoryStepRef | null {
   if (typeof text !== 'string') return null;
   const [, chapter, step = ''] = /^(s\d\d)(?:\.([a-z0-9-]{1,40}))?$/.exec(text) ?? [];
   return chapter === undefined ? null : { chapter, step };
 }
 
-/** The text that names a step. */
+/** Formats a step reference. This is the inverse of `parseStepRef`. */
 export const formatStepRef = ({ chapter, step }: StoryStepRef): string =>
   step ? `${chapter}.${step}` : chapter;

@@ -1,14 +1,28 @@
+/**
+ * The data model of the guided story. A `Chapter` answers one question in a sequence of steps. Each
+ * `StoryStep` applies an action to a run, plays until a condition holds, and explains the outcome
+ * using values from that run.
+ *
+ * `simulate-chapter.ts` runs a chapter headlessly, `step-range.ts` looks up where each step starts
+ * and ends, `placeholders.ts` fills in the values, and `step-ref.ts` identifies steps in links.
+ */
 import type { LessonAction } from '../../scenario/acts/lesson-action.ts';
 import type { PositionedRun } from '../../scenario/preset-run.ts';
 import type { NotePattern, StoryCondition } from '../conditions/condition.ts';
 
-/** The views of the page, as a step asks for them. */
+/** The workbench views that a step can display. */
 type StoryView = 'cluster' | 'log' | 'spacetime' | 'fleet' | 'metrics' | 'compare';
 
-/** Something in the picture of the cluster, as links name it: `node:B2`, `group:0`, `instance:R1`. */
+/**
+ * Identifies an entity in the cluster picture, in the format used by links: `node:B2`, `group:0`,
+ * `instance:R1`.
+ */
 type EntityKey = `${'node' | 'instance' | 'segment' | 'group' | 'zone'}:${string}`;
 
-/** One choice is right; what is said of the others tells why somebody could think so. */
+/**
+ * A multiple-choice question with one correct choice. The feedback for a wrong choice explains why
+ * it might seem right.
+ */
 export interface PredictionQuiz {
   readonly question: string;
   readonly choices: readonly {
@@ -18,68 +32,78 @@ export interface PredictionQuiz {
   }[];
 }
 
-/** What a step asks the user to do. "Show me" does it for them. */
+/**
+ * The action that a step asks the user to perform. The "Show me" button performs it automatically.
+ */
 interface StepAction extends LessonAction {
-  /** What is selected, or shown, for a step about looking. */
+  /** The entities to select or show, for a step that asks the user to inspect something. */
   readonly selects?: readonly (EntityKey | `record:${string}`)[];
-  /** Whether the run plays on until the condition holds; otherwise it stands. */
+  /** If true, the run plays until the step's condition holds. Otherwise it stays paused. */
   readonly autoplay: boolean;
 }
 
-/** Something the run tells, put into a sentence where `{name}` stands. */
+/** A value taken from the run and substituted for `{name}` in a step's text. */
 export type TextPlaceholder =
   | { readonly of: NotePattern; readonly count: true }
-  /** How long it took from the first of one fact to the last of another. */
+  /** The time from the first note that matches `from` to the last note that matches `to`. */
   | { readonly from: NotePattern; readonly to: NotePattern }
   | {
       readonly of: NotePattern;
-      /** A field of the first or the last such note since the step began. */
+      /**
+       * Whether to read `field` from the first or the last matching note since the step began.
+       * Defaults to the last.
+       */
       readonly which?: 'first' | 'last';
       readonly field: string;
       readonly as: 'duration' | 'number' | 'name';
     }
-  /** Of the durations that such notes tell, the one at this rank, from 0 to 1: 0.5 is the median. */
+  /**
+   * A quantile of the durations in `field` across the matching notes. `rank` is from 0 to 1, so 0.5
+   * is the median.
+   */
   | { readonly of: NotePattern; readonly rank: number; readonly field: string };
 
 /**
- * One thing to understand. Prose marks words of the glossary as [[word]] or [[words|term]], and figures
- * of the run as {name}.
+ * One step of a chapter, which teaches one idea. Its text marks glossary terms as [[word]] or
+ * [[words|term]], and values from the run as {name}.
  */
 export interface StoryStep {
-  /** Unique in its chapter, in lower case. Part of links: never changed. */
+  /** A lowercase ID, unique within the chapter. It appears in links, so it must never change. */
   readonly id: string;
   readonly title: string;
-  /** At most 75 words. */
+  /** The text shown before the action. At most 75 words. */
   readonly intro: string;
   readonly view: StoryView;
-  /** What the step is about: pointed out on the stage. */
+  /** The entities to highlight in the picture during this step. */
   readonly focus: readonly EntityKey[];
-  /** Where it starts; otherwise where the step before ended. */
+  /** Where the step starts. Defaults to where the previous step ended. */
   readonly opening?: PositionedRun;
   readonly prediction?: PredictionQuiz;
   readonly action: StepAction;
   readonly until: StoryCondition;
-  /** Said when the reader has been at it for a while. */
+  /** Shown if the user has not completed the step after a while. */
   readonly hint: string;
-  /** What has happened, once it has. At most 75 words. */
+  /** The explanation shown once the step is complete. At most 75 words. */
   readonly outcome: string;
   readonly placeholders?: Readonly<Record<string, TextPlaceholder>>;
-  /** What the words above claim of the run, each of which tests hold at the end of the step. */
+  /**
+   * The claims that the step's text makes about the run. Tests check that each one holds at the end
+   * of the step.
+   */
   readonly claims: readonly StoryCondition[];
-  /** For who presents it. */
   readonly presenterNotes: string;
 }
 
-/** A question, and the steps that answer it in runs which follow one another. */
+/** A question, and the sequence of steps that answers it. */
 export interface Chapter {
-  /** `s05`: part of links, never changed. */
+  /** An ID such as `s05`. It appears in links, so it must never change. */
   readonly id: string;
   readonly title: string;
   readonly minutes: number;
-  /** The question the chapter answers. */
+  /** The question that the chapter answers. */
   readonly question: string;
   readonly opening: PositionedRun;
   readonly steps: readonly [StoryStep, ...StoryStep[]];
-  /** Numbers of corrections that it shows. */
+  /** The IDs of the entries in `MISCONCEPTIONS` that the chapter corrects. */
   readonly corrections: readonly string[];
 }

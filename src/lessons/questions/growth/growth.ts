@@ -21,13 +21,13 @@ import type {
 import { CURRENT_VOLUME_LIMIT, createVolumeRenderer } from '../volume-picture.ts';
 import { bulkInsertAct } from '../write-acts.ts';
 
-/** A group of so few pages is filled while one looks. */
+/** Protection groups are tiny here so that the user can watch one fill up. */
 const PAGES_PER_GROUP = 8;
-/** The first group has no room for more. */
+/** The number of rows that fills the first protection group. */
 const INITIAL_ROWS = 12;
-/** Enough for about ten groups: so many statements, each of so many rows. */
+/** Inserts enough rows to fill about ten protection groups. `rows` is per statement. */
 const LARGE_INSERT = { statements: 10, rows: 24 } as const;
-/** More than the last page has room for. */
+/** Inserts just enough rows to overflow the last page. */
 const SMALL_INSERT = { statements: 1, rows: 4 } as const;
 const GROUP_GB = 10;
 
@@ -38,7 +38,7 @@ const initialVolume = {
   })),
 };
 
-/** One group, filled to its last page, and nobody who writes. */
+/** Opens an idle cluster with a single, completely full protection group. */
 const opening = (): QuestionOpening => ({
   run: {
     scenario: {
@@ -58,7 +58,10 @@ const opening = (): QuestionOpening => ({
   rateUs: 1_800,
 });
 
-/** Writes rows until all of them are safe; `rateUs`: so that it takes some seconds. */
+/**
+ * Returns an action that inserts rows and plays until all of them commit. `rateUs` overrides the
+ * playback rate, so that a large insert takes only a few seconds to watch.
+ */
 function insertRowsAction(
   { run }: QuestionMoment,
   writer: string,
@@ -66,17 +69,17 @@ function insertRowsAction(
   rateUs?: number,
 ): Omit<QuestionAction, 'label'> {
   const firstId = 5_000 + 300 * run.interventions.length;
-  // The writer knows it is safe, and its answer is on the way to the client.
+  // The commit event occurs on the writer, so keep playing briefly while the reply travels to the
+  // client.
   const untilCommitted = { ...untilCommits(statements, millis(200)), lingerUs: 700 };
   const until = rateUs === undefined ? untilCommitted : { ...untilCommitted, rateUs };
   return { acts: [bulkInsertAct(writer, firstId, statements, rows)], until };
 }
 
-/** A group is founded when all of its machines are there. */
 const isGroupCreatedEvent = ({ notes }: AuroraEvent): boolean =>
   notes.some(({ type }) => type === 'group-founded');
 
-/** Rows are being written. */
+/** Returns the caption shown while an insert is in progress. */
 function growingCaption({ view, run }: QuestionMoment): QuestionCaption {
   const downHost = view.hosts.find(isDownOrDestroyed);
   const growsOnQuorum = engineHasRule(run.scenario.config.engine, 'a write quorum founds a group');
@@ -142,7 +145,10 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
   };
 }
 
-/** How does the volume grow? */
+/**
+ * Question 8: "How does the volume grow?" The user inserts rows into a full volume and watches
+ * Aurora add protection groups (SIGMOD'17 §2.2).
+ */
 export const growthQuestion: Question = {
   opening,
   caption,

@@ -1,3 +1,11 @@
+/**
+ * Question 10: why Aurora commits faster than mirrored MySQL (SIGMOD'17 §3.1 and §3.2). The same
+ * update runs on both systems, first normally and then with one slow disk.
+ *
+ * `race.ts` simulates both commits ahead of playback and returns their timings as a `CommitRace`.
+ * `picture.ts` draws them on the shared axis from `time-axis.ts`. This file defines the run and the
+ * captions.
+ */
 import { withActs } from '../../../scenario/acts/lesson-action.ts';
 import { PUBLISHED_IO_RESULTS } from '../../../scenario/comparison/compare.ts';
 import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
@@ -20,12 +28,15 @@ import {
 } from './race.ts';
 
 const RATE_US = 2_000;
-/** With a slow disk it takes MySQL so much longer. */
+/**
+ * The playback rate for the race with a slow disk. It is higher because MySQL's commit takes much
+ * longer then.
+ */
 const SLOW_RATE_US = 8_000;
-/** One that both systems have: the first disk of the second zone. */
+/** The storage node to slow down. Both systems have it: it is the first disk in the second AZ. */
 const SLOW_NODE_ID = 'B1';
 
-/** Nobody writes but the reader; others read meanwhile. */
+/** Opens a cluster with a read-only background workload, so the only writes are the user's. */
 const opening = (): QuestionOpening => ({
   run: {
     scenario: {
@@ -48,7 +59,10 @@ const opening = (): QuestionOpening => ({
   rateUs: RATE_US,
 });
 
-/** Writes a row on both, and waits for the slower one. */
+/**
+ * Returns an action that updates a row on both systems and plays until MySQL, the slower one, has
+ * committed.
+ */
 function raceWriteAction(
   moment: QuestionMoment,
   label: string,
@@ -66,7 +80,7 @@ function raceWriteAction(
     acts,
     until: {
       matches: ({ timeUs: nowUs }) => {
-        // The first that is heard of is the act itself.
+        // The first event is the act itself, so its time is when the update was submitted.
         appliedUs ??= nowUs;
         const race = commitRaceFor(nextRun, { at, act });
         return race !== null && nowUs > appliedUs + race.startDelayUs + race.mysql.waitedUs;
@@ -138,5 +152,4 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
   return resultCaption(race, moment, isSlow);
 }
 
-/** Why is Aurora faster than mirrored MySQL? */
 export const mysqlQuestion: Question = { opening, caption, createRenderer: createMysqlRenderer };

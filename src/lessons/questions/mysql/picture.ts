@@ -22,18 +22,20 @@ import {
 
 interface RaceLayout {
   readonly axis: RaceTimeAxis;
-  /** Null before anybody writes. */
+  /** Null until the user writes a row. */
   readonly race: CommitRace | null;
-  /** When the clock began. */
+  /** The simulated time that corresponds to zero on the axis. */
   readonly startUs: number;
 }
 
-/** Before anybody writes, all steps are drawn alike: nobody knows how long they take. */
+/**
+ * The length of the time axis before the first write. No latencies are known yet, so all hops are
+ * drawn the same size.
+ */
 const PLACEHOLDER_AXIS_US = 7_500;
 const MYSQL_HOP_COUNT = 12;
-/** A race that is longer has fewer marks. */
+/** An axis longer than this gets a tick every 10 ms instead of every 1 ms. */
 const COARSE_TICKS_ABOVE_US = 15_000;
-/** Four of six answers are enough. */
 const WRITE_QUORUM = 4;
 
 const HOP_LABELS: Readonly<Record<MysqlCommitHop['step'], string>> = {
@@ -45,12 +47,14 @@ const HOP_LABELS: Readonly<Record<MysqlCommitHop['step'], string>> = {
   ack: 'ack',
 };
 
-/** How a way looks. */
 interface ArcStyle {
   readonly stroke: StrokeStyle;
-  /** What it encloses when it is over. */
+  /** The fill of the area between the arc and the axis, drawn once the arc is complete. */
   readonly area?: { readonly fill: string; readonly alpha: number };
-  /** It is an answer all the way. */
+  /**
+   * True if the whole arc represents an ack, so its moving marker is drawn as an ack instead of a
+   * redo record.
+   */
   readonly isAck?: boolean;
 }
 
@@ -67,7 +71,7 @@ function layoutRace(moment: QuestionMoment, viewport: QuestionViewport): RaceLay
   };
 }
 
-/** The line of time, with its milliseconds once somebody writes. */
+/** Draws the time axis. Millisecond ticks are added only once there is a race to show. */
 function drawTimeAxis(
   pen: Pen,
   { axis, race }: RaceLayout,
@@ -83,7 +87,7 @@ function drawTimeAxis(
   const xs = Array.from({ length: count }, (_, i) => axis.xAt((i + 1) * stepUs));
   const ticks = xs.flatMap((x) => [x, y, x, y - 7]);
   pen.lines('ticks', 'ruler', ticks, { stroke: colors.text, width: 1.75 });
-  // One of them says what they are: past the ways above.
+  // Label only one tick, about two thirds along the axis, where it is clear of Aurora's arcs.
   const labeledTick = Math.max(1, Math.round(count * 0.66));
   const face = createCanvasFont('ui', Math.max(13, labelFontPx - 2), 500);
   const textStyle = { face, fill: colors.muted, align: 'center' } as const;
@@ -96,7 +100,10 @@ function drawTimeAxis(
   );
 }
 
-/** A way as far as it has been gone, and who is on it. */
+/**
+ * Draws the part of `arc` completed by `nowUs`, with a message marker at its tip while it is
+ * unfinished.
+ */
 function drawArc(
   pen: Pen,
   axis: RaceTimeAxis,
@@ -117,7 +124,10 @@ function drawArc(
   drawGlyph(pen, isAck ? 'ack' : 'redo', x, y, { scale: 1.5 });
 }
 
-/** The six ways of Aurora; what came after the fourth answer made no difference. */
+/**
+ * Draws Aurora's six parallel round trips. Those after the fourth ack are dashed, because the
+ * commit does not wait for them.
+ */
 function drawAuroraRoundTrips(pen: Pen, { axis, race }: RaceLayout, nowUs: number): void {
   const { colors } = pen;
   for (const [i, { host, ackUs }] of (race?.aurora.trips ?? []).entries()) {
@@ -134,7 +144,7 @@ function drawAuroraRoundTrips(pen: Pen, { axis, race }: RaceLayout, nowUs: numbe
   }
 }
 
-/** The chain of MySQL: each step begins where the one before has ended. */
+/** Draws MySQL's sequential hops, each starting where the previous one ends. */
 function drawMysqlHops(pen: Pen, { axis, race }: RaceLayout, nowUs: number): void {
   const { colors } = pen;
   for (const { block, step, fromUs, toUs } of race?.mysql.steps ?? []) {
@@ -152,7 +162,10 @@ function drawMysqlHops(pen: Pen, { axis, race }: RaceLayout, nowUs: number): voi
   }
 }
 
-/** What both logs need is said once: on phones in a line, for ways are too short there. */
+/**
+ * Labels the binlog's hops with one bracket, since they repeat the redo log's hops. On narrow
+ * screens the arcs are too short to label, so one line of text describes both logs.
+ */
 function drawBinlogBracket(pen: Pen, axis: RaceTimeAxis, fromUs: number, toUs: number): void {
   const { colors } = pen;
   const { axisY, maxDepthPx, labelFontPx, narrow, startX } = axis;
@@ -178,7 +191,7 @@ function drawBinlogBracket(pen: Pen, axis: RaceTimeAxis, fromUs: number, toUs: n
   });
 }
 
-/** The name of a step, where its way has room for it; all of them are said once. */
+/** Labels a hop if its arc is wide enough for the text. Narrow screens get no hop labels. */
 function drawHopLabel(
   pen: Pen,
   axis: RaceTimeAxis,
@@ -196,7 +209,7 @@ function drawHopLabel(
   });
 }
 
-/** What has to be asked, before anybody knows how long that takes. */
+/** Draws dashed arcs that preview both systems' steps before any latency is known. */
 function drawPlaceholderArcs(pen: Pen, { axis }: RaceLayout): void {
   const { colors } = pen;
   const hopUs = PLACEHOLDER_AXIS_US / MYSQL_HOP_COUNT;
@@ -224,7 +237,7 @@ function drawPlaceholderArcs(pen: Pen, { axis }: RaceLayout): void {
   drawBinlogBracket(pen, axis, PLACEHOLDER_AXIS_US / 2, PLACEHOLDER_AXIS_US);
 }
 
-/** Whose time it is, and how long it has been running, or took. */
+/** Draws a system's name and its commit latency so far. If `us` is null, draws only the name. */
 function drawLatencyLabel(
   pen: Pen,
   axis: RaceTimeAxis,
@@ -249,7 +262,10 @@ function drawLatencyLabel(
   });
 }
 
-/** The four copies that had answered when Aurora did. */
+/**
+ * Once Aurora has committed, draws a small hexagon that highlights the four segments in the write
+ * quorum.
+ */
 function drawQuorumMarker(
   pen: Pen,
   layout: RaceLayout,
@@ -269,7 +285,7 @@ function drawQuorumMarker(
   drawGroupHexagon(pen, quorumMarkerHexagon(layout), sectors, { value: '', hasQuorum: true });
 }
 
-/** It stands on the clock where the fourth answer came. */
+/** Places the quorum marker on the time axis at Aurora's fourth ack. */
 const quorumMarkerHexagon = ({ axis, race }: RaceLayout): Hexagon => ({
   x: axis.xAt(race?.aurora.waitedUs ?? 0),
   y: axis.axisY - axis.markerRadius - 2,
@@ -285,7 +301,10 @@ function describeRace(moment: QuestionMoment): string {
   return `The same write on one timeline. Aurora makes six parallel round trips and gets its fourth ack after ${ms(aurora.waitedUs)}. MySQL makes ${mysql.steps.length} sequential hops, which take ${ms(mysql.waitedUs)}.`;
 }
 
-/** One clock, two ways: side by side above it, one after another below. */
+/**
+ * Creates the renderer for the commit race. Aurora's parallel round trips are drawn above a shared
+ * time axis, and MySQL's sequential hops below it.
+ */
 export const createMysqlRenderer = (measure: MeasureText): QuestionRenderer =>
   createLayeredRenderer<RaceLayout>(measure, {
     layout: layoutRace,

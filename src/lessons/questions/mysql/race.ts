@@ -14,38 +14,43 @@ import type { Timeline } from '../../../sim/engine/timeline.ts';
 import type { BlockKind } from '../../../sim/mysql/blocks.ts';
 import type { QuestionMoment } from '../question.ts';
 
-/** An answer that comes later is not waited for. */
+/**
+ * The maximum time to simulate after the write. A commit that takes longer counts as not completed.
+ */
 const MAX_RACE_US = millis(200);
 const LATE_ACK_TIMEOUT_US = millis(25);
 
-/** One copy's way there and back. */
+/** The round trip from the writer to one segment and back. */
 interface RoundTrip {
   readonly host: string;
   readonly ackUs: Micros;
 }
 
-/** One step of the chain: the next begins when it ends. */
+/** One hop in MySQL's sequential commit path. */
 export interface MysqlCommitHop extends WriteHop {
-  /** Which of its logs it belongs to. */
+  /** The log that the hop writes: the redo log or the binlog. */
   readonly block: BlockKind;
 }
 
-/** The same write on both systems; each time counts from when it began to wait for the disks there. */
+/**
+ * The timings of the same write on Aurora and on mirrored MySQL. Each system's times are relative
+ * to when its commit began waiting for storage.
+ */
 export interface CommitRace {
-  /** The clock begins so long after the act. */
+  /** The delay from the act until Aurora's commit is queued, which is time zero of the race. */
   readonly startDelayUs: Micros;
   readonly aurora: { readonly trips: readonly RoundTrip[]; readonly waitedUs: Micros };
   readonly mysql: { readonly steps: readonly MysqlCommitHop[]; readonly waitedUs: Micros };
 }
 
-/** A race at its place in the run. */
+/** A race, the SQL intervention that triggered it, and its start time in the run. */
 export interface StartedCommitRace {
   readonly race: CommitRace;
   readonly write: Intervention;
   readonly startUs: Micros;
 }
 
-/** Everything that happens from the act on, until enough is known. */
+/** Steps `timeline` forward and yields each event, stopping `MAX_RACE_US` after `fromUs`. */
 function* eventsUntilTimeout<S extends SystemTypes>(
   timeline: Timeline<S>,
   fromUs: Micros,
@@ -82,7 +87,10 @@ function simulateMysqlCommit(run: Run, fromUs: Micros) {
   return null;
 }
 
-/** The write that an act asks for, run on both systems; null where either does not answer it. */
+/**
+ * Simulates the write submitted at `fromUs` on both systems. Returns null if either system fails to
+ * commit it in time.
+ */
 function simulateRace(run: Run, fromUs: Micros): CommitRace | null {
   const [aurora, mysql] = [simulateAuroraCommit(run, fromUs), simulateMysqlCommit(run, fromUs)];
   if (!aurora || !mysql) return null;
@@ -107,10 +115,13 @@ function simulateRace(run: Run, fromUs: Micros): CommitRace | null {
   };
 }
 
-/** Whoever asks again for the same act has it at once. */
+/** Caches the race for each act, because computing one runs two simulations. */
 const raceCache = new WeakMap<Act, CommitRace | null>();
 
-/** What an act of a run makes both write. */
+/**
+ * Returns the race for the write in the given intervention, or null if either system fails to
+ * commit it. Later interventions in `run` are ignored.
+ */
 export function commitRaceFor(run: Run, { at, act }: Intervention): CommitRace | null {
   const cached = raceCache.get(act);
   if (cached !== undefined) return cached;
@@ -120,11 +131,14 @@ export function commitRaceFor(run: Run, { at, act }: Intervention): CommitRace |
   return race;
 }
 
-/** The newest write that somebody has asked for by now. */
+/** Returns the most recent SQL intervention at or before the current time. */
 export const latestSqlIntervention = ({ run, view }: QuestionMoment): Intervention | undefined =>
   run.interventions.findLast(({ at, act }) => act.op === 'sql' && at.timeUs <= view.timeUs);
 
-/** The same on both systems; null where nobody wrote, or nobody answers. */
+/**
+ * Returns the race for the most recent write, or null if there is no write or either system fails
+ * to commit it.
+ */
 export function currentCommitRace(moment: QuestionMoment): StartedCommitRace | null {
   const write = latestSqlIntervention(moment);
   const race = write ? commitRaceFor(moment.run, write) : null;

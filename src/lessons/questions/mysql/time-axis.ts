@@ -3,23 +3,26 @@ import { interpolateNumber, quantize } from 'd3-interpolate';
 import type { Point } from '../../../graphics/scene/drawing/display-list.ts';
 import type { QuestionViewport } from '../../../graphics/scene/lesson-diagrams/question-viewport.ts';
 
-/** One clock for both ways: above it what goes side by side, below it what goes one after another. */
+/** The geometry of the race's shared time axis. Aurora's arcs go above it and MySQL's below it. */
 export interface RaceTimeAxis {
   readonly scale: number;
   readonly narrow: boolean;
   readonly axisY: number;
   readonly startX: number;
   readonly endX: number;
-  /** How high and how deep a way may swing. */
+  /** The maximum height of an arc above the axis. `maxDepthPx` is the same limit below the axis. */
   readonly maxHeightPx: number;
   readonly maxDepthPx: number;
-  /** Where figures end, above and below. */
+  /**
+   * The baseline of Aurora's latency label, above the axis. `mysqlY` is the baseline of MySQL's,
+   * below it.
+   */
   readonly auroraY: number;
   readonly mysqlY: number;
   readonly latencyFontPx: number;
   readonly labelFontPx: number;
   readonly markerRadius: number;
-  /** So many microseconds are as long as the clock. */
+  /** The time span that the axis covers. */
   readonly lengthUs: number;
   /** Maps microseconds to an x coordinate. */
   xAt(us: number): number;
@@ -72,12 +75,13 @@ export function layoutRaceTimeAxis(
     labelFontPx: Math.max(13, Math.round(design.labelFont * scale)),
     markerRadius: Math.max(15, design.marker * scale),
     lengthUs,
-    // d3-scale would put this question over its size limit.
+    // Interpolate directly, because importing d3-scale would exceed this question's bundle size
+    // limit.
     xAt: (us) => interpolateX(us / lengthUs),
   };
 }
 
-/** A way through time that swings up or down from the clock and comes back to it. */
+/** A time interval, drawn as an arc above or below the axis. */
 export interface LatencyArc {
   readonly fromUs: number;
   readonly toUs: number;
@@ -92,7 +96,10 @@ function arcOffsetPx(axis: RaceTimeAxis, { fromUs, toUs, side }: LatencyArc): nu
     : Math.min(maxDepthPx, 22 * scale + w * 0.5);
 }
 
-/** Where somebody is on their way at a time: right above or below it. */
+/**
+ * Returns the point on `arc` directly above or below time `us`. The time is clamped to the arc's
+ * interval.
+ */
 export function pointOnArc(axis: RaceTimeAxis, arc: LatencyArc, us: number): Point {
   const fraction = Math.min(1, Math.max(0, (us - arc.fromUs) / (arc.toUs - arc.fromUs)));
   const x = axis.xAt(interpolateNumber(arc.fromUs, arc.toUs)(fraction));
@@ -101,11 +108,11 @@ export function pointOnArc(axis: RaceTimeAxis, arc: LatencyArc, us: number): Poi
 
 const ARC_SAMPLES = 28;
 
-/** The way so far: all numbers of its points. */
+/** Returns the part of `arc` up to time `us`, as a flat list of x and y coordinates. */
 export function arcPointsUpTo(axis: RaceTimeAxis, arc: LatencyArc, us: number): readonly number[] {
   const { fromUs, toUs } = arc;
   const fraction = Math.min(1, Math.max(0, (us - fromUs) / (toUs - fromUs)));
-  // Even steps of the angle: the ends are the steepest.
+  // Sample at equal angles instead of equal times, so that the steep ends of the arc stay smooth.
   const angleFraction = Math.acos(1 - 2 * fraction) / Math.PI;
   const timeAt = interpolateNumber(fromUs, toUs);
   return quantize((t) => {

@@ -1,3 +1,11 @@
+/**
+ * Question 11: how likely data loss is with three copies and with six (SIGMOD'17 §2.1 and §2.2).
+ * The loss rates are computed from failure rates that the user sets with sliders; they are not
+ * measured in a run.
+ *
+ * `risks.ts` maps the sliders to the lab's quorum calculation, `picture.ts` plots the results on a
+ * logarithmic axis of years, and this file defines the captions.
+ */
 import {
   formatApproximate,
   formatFrequency,
@@ -17,7 +25,10 @@ import {
 
 const GROUP_TB = 0.01;
 
-/** Nothing has to happen in it: what it tells is how many copies there are. */
+/**
+ * Opens a run that serves only to record the quorum model, and so the number of copies. This
+ * question's numbers are computed, not simulated.
+ */
 const openingWithQuorum = (quorumModel: '2/3' | '4/6'): QuestionOpening => ({
   run: {
     scenario: { ...SIX_COPIES_PRESET, config: { ...SIX_COPIES_PRESET.config, quorumModel } },
@@ -28,7 +39,10 @@ const openingWithQuorum = (quorumModel: '2/3' | '4/6'): QuestionOpening => ({
   rateUs: 1_000,
 });
 
-/** What the figures rest on, beside what can be chosen. */
+/**
+ * Describes the assumptions behind the loss rates, other than the failure rates that the sliders
+ * set.
+ */
 function describeAssumptions(sliderSteps: readonly number[]): string {
   const { groups, down, repair } = quorumParamsFromSliders(sliderSteps);
   return [
@@ -39,7 +53,10 @@ function describeAssumptions(sliderSteps: readonly number[]): string {
   ].join(' ');
 }
 
-/** How many times safer six copies are, at least: one digit means something. */
+/**
+ * Formats how many times safer six copies are than three. Rounds down to one significant digit,
+ * because the estimate is no more precise than that.
+ */
 function formatSafetyFactor(sliderSteps: readonly number[]): string {
   const { three, six } = annualLossRatesFor(sliderSteps);
   const factor = Math.min(1 / six, MAX_REPORTED_YEARS) * three;
@@ -70,7 +87,6 @@ function caption(moment: QuestionMoment): QuestionCaption {
   };
 }
 
-/** How likely is data loss? */
 export const oddsQuestion: Question = {
   opening: () => openingWithQuorum('2/3'),
   caption,

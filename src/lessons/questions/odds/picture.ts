@@ -21,7 +21,10 @@ import { createLayeredRenderer } from '../layered-renderer.ts';
 import type { QuestionMoment, QuestionRenderer } from '../question.ts';
 import { annualLossRatesFor } from './risks.ts';
 
-/** Larger ones name their copies, and these are nobody's in particular. */
+/**
+ * Just below the radius at which a hexagon labels its segments. These segments are generic and have
+ * no node names.
+ */
 const MAX_HEXAGON_RADIUS_PX = 83;
 const LANDMARKS: readonly (readonly [years: number, name: string])[] = [
   [1, '1 year'],
@@ -29,16 +32,19 @@ const LANDMARKS: readonly (readonly [years: number, name: string])[] = [
   [66e6, 'last dinosaurs'],
   [4.5e9, 'age of Earth'],
 ];
-/** The ruler has a stroke for each ten times longer, from a tenth of a year on. */
+/** The axis has a tick at each power of ten years, starting at 0.1 years. */
 const TICK_EXPONENTS = [-1, 0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11];
 
-/** So many copies, and when they are expected to lose something. */
+/**
+ * A marker on the axis at the expected time to data loss for one quorum model (three copies or
+ * six).
+ */
 interface RiskMarker {
   readonly name: string;
   readonly sectors: readonly SegmentSector[];
   readonly perYear: number;
   readonly hexagon: Hexagon;
-  /** Where on the ruler. */
+  /** The point where the marker's stem meets the axis. */
   readonly axisPoint: Point;
 }
 
@@ -46,11 +52,11 @@ interface OddsLayout {
   readonly markers: readonly RiskMarker[];
   readonly ruler: Rect;
   readonly scale: number;
-  /** Where on the ruler so many years are. */
+  /** Maps years to an x coordinate on the logarithmic axis. */
   x(years: number): number;
 }
 
-/** All six places are taken; with three copies, each zone has one. */
+/** True if the run uses six copies. The 2-of-3 quorum model uses three, one per AZ. */
 export const hasSixCopies = ({ run }: Pick<QuestionMoment, 'run'>): boolean =>
   run.scenario.config.quorumModel !== '2/3';
 
@@ -60,12 +66,13 @@ const sectorsForSlots = (name: string, slots: string): readonly SegmentSector[] 
 function layoutOdds(moment: QuestionMoment, viewport: QuestionViewport): OddsLayout {
   const { narrow, scale, toScreen, widthPx } = viewport;
   const [from, decade, y, top] = narrow ? [34, 31.5, 372, 216] : [150, 112, 508, 286];
-  // `scaleLog` would load d3-array, which is bundled with the workbench's panels.
+  // Interpolate directly, because `scaleLog` would load d3-array, which is bundled with the
+  // workbench's panels.
   const decadeX = interpolateNumber(toScreen(from, 0).x, toScreen(from + decade, 0).x);
   const x = (years: number): number => decadeX(Math.log10(years));
   const r = Math.min(MAX_HEXAGON_RADIUS_PX, (narrow ? 52 : 100) * scale);
   const createMarker = (name: string, slots: string, perYear: number): RiskMarker => {
-    // What is rarer than the ruler is long stands just beyond its last name.
+    // An expected time that is off the scale is pinned just beyond the last landmark.
     const axisX = x(Math.min(1 / perYear, 1.4 * MAX_REPORTED_YEARS));
     const hexagon = { x: clamp(axisX, r + 16, widthPx - r - 16), y: toScreen(0, top).y, r };
     return {
@@ -100,7 +107,7 @@ function drawYearAxis(
   for (const [years, name] of LANDMARKS) {
     const at = x(years);
     const half = pen.measure(name, face.font) / 2;
-    // Where there is little room, a name goes without the next one.
+    // Skip a label that would overlap the previous one.
     if (at - half < end) continue;
     end = at + half + size / 2;
     pen.lines(name, 'ruler', [at, y + 3, at, y + 11], { stroke: colors.muted, width: 1.5 });
@@ -112,10 +119,15 @@ function drawYearAxis(
   }
 }
 
-/** Closer than this, one stroke cannot be told from the next: from there on each stands for many. */
+/**
+ * The minimum spacing at which loss ticks are distinguishable. Where losses are denser, one tick
+ * represents many.
+ */
 const MIN_TICK_GAP_PX = 3;
 
-/** Each loss under the weaker rule until the stronger one has its first. */
+/**
+ * Draws a tick for each loss expected with three copies before the first loss expected with six.
+ */
 function drawLossTicks(pen: Pen, { markers: [three, six], x, scale }: OddsLayout): void {
   if (!three || !six) return;
   const { y } = three.axisPoint;
@@ -152,7 +164,10 @@ function splitInTwoLines(text: string): readonly string[] {
   return at === undefined ? [text] : [text.slice(0, at), text.slice(at + 1)];
 }
 
-/** When the first loss is to be expected, above the copies; a long one takes two lines where there is little room. */
+/**
+ * Draws the expected time to data loss above each marker. On narrow screens, a long label wraps
+ * onto two lines.
+ */
 function drawYearLabels(
   pen: Pen,
   { markers, scale }: OddsLayout,
@@ -196,7 +211,10 @@ function describeOdds(moment: QuestionMoment): string {
   );
 }
 
-/** Years on a ruler, and where on it each number of copies is expected to lose something. */
+/**
+ * Creates the renderer for a logarithmic axis of years, with markers at the expected time to data
+ * loss for three copies and for six.
+ */
 export const createOddsRenderer = (measure: MeasureText): QuestionRenderer =>
   createLayeredRenderer(measure, {
     layout: layoutOdds,

@@ -5,19 +5,23 @@ const HOURS_PER_YEAR = 365.25 * 24;
 const REPAIRS_PER_YEAR = HOURS_PER_YEAR * 360;
 const GROUPS = 6_400;
 
-/** What the sliders say, in years. */
+/**
+ * The mean time between node failures at each slider step, in years. The next list is the same for
+ * AZs.
+ */
 const NODE_MTBF_YEARS = [30 / 365.25, 90 / 365.25, 180 / 365.25, 1, 2, 5, 10, 30];
 const ZONE_MTBF_YEARS = [30 / 365.25, 90 / 365.25, 1, 3, 10, 30, 100, 1_000];
 
-/** Whether each zone is down, and how many copies it lacks. */
+/** For each AZ, whether it is down and how many of its segments are lost. */
 type State = readonly (readonly [down: boolean, lost: number])[];
 
 const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);
 const isHealthy = (state: State): boolean => state.every(([down, lost]) => !down && lost === 0);
 
 /**
- * How often a year data is lost somewhere, with so many copies in each of three zones: of all that can go wrong when
- * all is well, what leads to a loss before all is well again. Shares no code with the laboratory.
+ * Computes the expected data losses per year with `copiesPerZone` copies in each of three AZs.
+ * Sums, over each failure of a healthy group, its rate times the probability that data is lost
+ * before the group is healthy again. Shares no code with the lab's calculation.
  */
 function lossesPerYear(
   copiesPerZone: number,
@@ -33,7 +37,7 @@ function lossesPerYear(
     return state.flatMap(([down, lost], zone) => [
       [state.with(zone, [!down, lost]), down ? HOURS_PER_YEAR : 1 / zoneMtbfYears] as const,
       [state.with(zone, [down, lost + 1]), (copiesPerZone - lost) / nodeMtbfYears] as const,
-      // A copy is made anew of a read quorum, where its zone is up.
+      // A lost segment is repaired only if its AZ is up and a read quorum is reachable.
       [
         state.with(zone, [down, lost - 1]),
         down || reachable < readQuorum ? 0 : lost * REPAIRS_PER_YEAR,
@@ -51,7 +55,7 @@ function lossesPerYear(
   const transitionTable = degradedStates.map(
     (state) => [state.join(), transitionsFrom(state).filter(([, rate]) => rate > 0)] as const,
   );
-  // Each round follows one step more.
+  // Solve by iteration: each round extends the paths considered by one transition.
   for (let round = 0; round < 100; round++) {
     for (const [name, transitions] of transitionTable) {
       const totalRate = sum(transitions.map(([, rate]) => rate));

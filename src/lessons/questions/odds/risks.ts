@@ -10,19 +10,22 @@ import {
 import { formatSettingValue } from '../../../graphics/scene/experiments/quorum-text.ts';
 import type { QuestionInput } from '../question.ts';
 
-/** How often a year data is lost with three copies, and with six. */
+/** The expected number of data losses per year, with three copies and with six. */
 export interface AnnualLossRates {
   readonly three: number;
   readonly six: number;
 }
 
-/** What can be chosen, in the order of the sliders. */
+/** The label and quorum experiment setting of each slider, in display order. */
 const SLIDERS: readonly (readonly [label: string, setting: 'node' | 'zone'])[] = [
   ['Each node fails', 'node'],
   ['Each AZ fails', 'zone'],
 ];
 
-/** All that the laboratory is asked; what nobody can choose here is as usual there. */
+/**
+ * Converts slider positions to parameters for the lab's quorum experiment. Settings without a
+ * slider keep their defaults.
+ */
 export function quorumParamsFromSliders(sliderSteps: readonly number[]): QuorumExperimentParams {
   const settings = SLIDERS.flatMap(([, name], i) => {
     const step = QUORUM_SETTING_CHOICES[name][0][sliderSteps[i] ?? -1];
@@ -31,7 +34,7 @@ export function quorumParamsFromSliders(sliderSteps: readonly number[]): QuorumE
   return parseQuorumParams(new Map(settings));
 }
 
-/** A setting in words. */
+/** Formats a setting's duration for display. */
 export const formatRiskSetting = (name: QuorumSettingName, value: string): string =>
   formatSettingValue(name, parseDuration(value));
 
@@ -50,7 +53,10 @@ export function failureRateSliders(sliderSteps: readonly number[]): readonly Que
 
 const lossRateCache = new Map<string, AnnualLossRates>();
 
-/** Computed once for each place of the sliders: it takes a good part of a frame. */
+/**
+ * Returns the loss rates for the given slider positions. Results are cached, because computing them
+ * takes much of a frame.
+ */
 export function annualLossRatesFor(sliderSteps: readonly number[]): AnnualLossRates {
   const params = quorumParamsFromSliders(sliderSteps);
   const key = `${params.node} ${params.zone}`;

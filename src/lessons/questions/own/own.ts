@@ -5,7 +5,10 @@ import type { Question, QuestionCaption, QuestionMoment, QuestionOpening } from 
 import { clusterStatusCaption } from '../status-caption.ts';
 import { createSandboxRenderer } from './picture.ts';
 
-/** Nothing happens by itself: all that comes is the reader's own doing. */
+/**
+ * Opens a cluster with two replicas and no background workload, so all activity comes from the
+ * user.
+ */
 const opening = (): QuestionOpening => {
   const { config } = SIX_COPIES_PRESET;
   const workload = { ...config.workload, on: false };
@@ -20,7 +23,10 @@ const opening = (): QuestionOpening => {
   };
 };
 
-/** What everybody waits for, or that nobody waits. */
+/**
+ * Returns a caption that explains what the cluster is waiting for. If the cluster is healthy, the
+ * caption says so and shows `idleDetail`.
+ */
 export function clusterCaption(moment: QuestionMoment, idleDetail: string): QuestionCaption {
   const writer = currentWriter(moment.view)?.id;
   const writerName = writer === 'W' ? 'The writer' : writer;
@@ -28,7 +34,10 @@ export function clusterCaption(moment: QuestionMoment, idleDetail: string): Ques
   return clusterStatusCaption(moment) ?? { headline, detail: idleDetail, isWaiting: false };
 }
 
-/** A cluster of one's own: whatever is typed or killed, the sentence says what everybody waits for. */
+/**
+ * The "Try your own" screen: a sandbox in which the user runs SQL and kills components while the
+ * caption reports the cluster's status.
+ */
 export const sandboxQuestion: Question = {
   opening,
   caption: (moment) =>

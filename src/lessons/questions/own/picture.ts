@@ -26,7 +26,10 @@ import { createLayeredRenderer } from '../layered-renderer.ts';
 import { powerHitTargets } from '../power-hit-targets.ts';
 import type { QuestionMoment, QuestionRenderer } from '../question.ts';
 
-/** Who has answered: to whoever opens the volume, else for the newest change. */
+/**
+ * Returns a segment's appearance. During recovery it shows whether the segment has replied to the
+ * recovering instance; otherwise it shows the progress of the latest write.
+ */
 function segmentAppearance(
   { view, group }: QuestionMoment,
   { id, host }: SegmentView,
@@ -73,7 +76,10 @@ function centerLabelOf(moment: QuestionMoment): HexagonCenterLabel {
 const describeSandbox = ({ view, group }: QuestionMoment): string =>
   `${group.healthy} of ${group.copies} segments are available. ${describeNodeStatuses([...view.instances, ...view.hosts])}`;
 
-/** The same six copies as everywhere, and a sign of power on all that can be switched off. */
+/**
+ * Creates the sandbox renderer: the standard six-segment diagram, with a power icon on every
+ * component that can be killed.
+ */
 export const createSandboxRenderer = (measure: MeasureText): QuestionRenderer =>
   createLayeredRenderer(measure, {
     layout: ({ view }, viewport) => ({
@@ -103,7 +109,8 @@ export const createSandboxRenderer = (measure: MeasureText): QuestionRenderer =>
         ...zoneLabelsAroundHexagon(viewport),
         ...groupDiagramBoxes(group, currentSectors(moment)),
       };
-      // All of it is there to be switched off: nobody has to turn to the picture first.
+      // Killing components is the point of the sandbox, so create the buttons immediately instead
+      // of on first interaction.
       return powerHitTargets(moment.view, boxes).map((target) => ({
         ...target,
         isDeferred: false,

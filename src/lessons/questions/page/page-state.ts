@@ -14,26 +14,31 @@ import type { QuestionMoment } from '../question.ts';
 import type { SegmentFocus } from '../segment/segment-picture.ts';
 import { findUncachedRows, type UncachedRow } from '../uncached-rows.ts';
 
-/** A row to read, and how many changes its page has to take in. */
+/**
+ * A row for the user to read next, and the number of redo records that must be applied to its page.
+ */
 export interface NextPageRead {
   readonly row: UncachedRow;
   readonly changes: number;
 }
 
-/** What the question is about at a moment. */
+/** The state of the page question, derived from one moment of the run. */
 export interface PageQuestionState {
-  /** The page that was read last; null before the reader has read any. */
+  /** The page read caused by the user's last query, or null if there is none. */
   readonly lastRead: PageReadLifecycle | null;
-  /** What to read next: of all rows on pages that the replica lacks, one whose page has changed most. */
+  /**
+   * The suggested next read: among the pages that the replica has not cached, a row on the page
+   * with the most changed rows.
+   */
   readonly nextRead: NextPageRead | null;
   readonly focus: SegmentFocus;
-  /** The page that is shown; null where all are. */
+  /** The page being shown, or null if all of the segment's pages are shown. */
   readonly page: SegmentPageView | null;
 }
 
 const stateCache = new WeakMap<QuestionMoment, PageQuestionState>();
 
-/** The same for the same moment. */
+/** Returns the question's state for `moment`, computing it only once per moment. */
 export function getPageQuestionState(moment: QuestionMoment): PageQuestionState {
   const state = stateCache.get(moment) ?? computeState(moment);
   stateCache.set(moment, state);
@@ -53,7 +58,10 @@ const focusedPage = (
 ): SegmentPageView | null =>
   page === null ? null : inspect((world) => segmentContentsView(world, segment).page(page));
 
-/** What came of the reader's own last read: the writer fetches pages, too. */
+/**
+ * Returns the page read caused by the user's last query. Reads by other instances are ignored,
+ * because the writer also fetches pages.
+ */
 function findLastRead({ run, view, eventsNewestFirst }: QuestionMoment): PageReadLifecycle | null {
   const lastQuery = run.interventions.findLast(
     ({ act, at }) => act.op === 'sql' && at.timeUs <= view.timeUs,
@@ -71,7 +79,7 @@ function findLastRead({ run, view, eventsNewestFirst }: QuestionMoment): PageRea
   }, null);
 }
 
-/** So many rows are older on the page than in the log. */
+/** Counts the rows that have redo records not yet applied to the page. */
 const countPendingRows = ({ laterRecords, materialized }: SegmentPageView): number =>
   new Set(
     laterRecords.flatMap(({ lsn, delta }) =>
@@ -79,7 +87,7 @@ const countPendingRows = ({ laterRecords, materialized }: SegmentPageView): numb
     ),
   ).size;
 
-/** A replica that serves reads, or else one that will. */
+/** Returns a running replica if there is one, or else any replica. */
 const pickReplica = (view: ClusterView): InstanceView | undefined =>
   runningReplicas(view)[0] ?? view.instances.find(({ role }) => role === 'replica');
 
@@ -88,7 +96,7 @@ function findNextRead(moment: QuestionMoment): NextPageRead | null {
   const replica = pickReplica(view);
   const segment = replica && inspect((world) => nearestSegment(world, replica.id, group.id));
   if (!replica || !segment) return null;
-  // The row that was changed last stands for its page.
+  // Keep only the most recently updated row of each page.
   const rows = new Map(
     [...findUncachedRows(replica, eventsNewestFirst())].reverse().map((row) => [row.page, row]),
   );

@@ -1,3 +1,11 @@
+/**
+ * Question 3: where pages come from (SIGMOD'17 §3.2 and §4.2.3). The user reads a row that a
+ * replica has not cached, and one storage node reconstructs the page by applying redo records to an
+ * older version.
+ *
+ * `page-state.ts` chooses the row to read and the segment to show. This file defines the run, the
+ * playback rates, and the captions. The picture comes from the `segment` folder.
+ */
 import {
   PAGE_READ_STAGES,
   type PageReadLifecycle,
@@ -30,10 +38,13 @@ import { createSegmentRenderer } from '../segment/segment-picture.ts';
 import type { UncachedRow } from '../uncached-rows.ts';
 import { getPageQuestionState, type NextPageRead, type PageQuestionState } from './page-state.ts';
 
-/** So many stations a page has passed that is built. */
+/** The number of stages that a page read has completed once its page is reconstructed. */
 const STAGE_COUNT_WHEN_BUILT = PAGE_READ_STAGES.indexOf('built') + 1;
 
-/** A page that no replica has was changed three times of late, and the next write is some milliseconds away. */
+/**
+ * At the opening position of this run, a page that no replica has cached has three recent redo
+ * records, and the next write is several milliseconds away.
+ */
 const initialRun: Run = {
   scenario: {
     ...SIX_COPIES_PRESET,
@@ -52,7 +63,10 @@ const opening = (): QuestionOpening => ({
   rateUs: 300,
 });
 
-/** Something becomes of the page that somebody asked for; others ask for pages, too. */
+/**
+ * Returns a predicate that matches notes of `type` for this page and replica only, because other
+ * page reads can run concurrently.
+ */
 const matchPageNote =
   (
     { page, replica }: UncachedRow,
@@ -61,12 +75,21 @@ const matchPageNote =
   ({ notes }: AuroraEvent): boolean =>
     notes.some((note) => note.type === type && note.page === page && note.instance === replica);
 
-/** A second of the screen shows so much: messages take some tenths of a millisecond, a record some microseconds. */
+/**
+ * The playback rate for each phase of a read, in simulated microseconds per second. A message takes
+ * tenths of a millisecond, while applying a record takes microseconds.
+ */
 const PLAYBACK_RATE_US = { query: 1_000, request: 300, timeout: 1_000, response: 250 };
-/** However many changes there are, the page is built in two seconds or so. */
+/**
+ * Returns a playback rate at which reconstructing the page takes about two seconds, however many
+ * records there are.
+ */
 const rebuildRateUs = (changes: number): Micros => 4 + 3 * changes;
 
-/** `isNodeDown`: whoever is asked first does not answer, and another is asked after a while. */
+/**
+ * Plays a page read until the replica caches the page, with a separate rate for each phase. If
+ * `isNodeDown` is true, the first request times out and is retried on another node.
+ */
 const untilPageDelivered = (
   { row, changes }: NextPageRead,
   isNodeDown: boolean,
@@ -91,7 +114,10 @@ const untilPageDelivered = (
   },
 });
 
-/** What is left to read; nothing where a replica has every page that was changed lately. */
+/**
+ * Returns the action for the next read, or no action if the replica has cached every recently
+ * changed page.
+ */
 function nextReadAction(
   { nextRead, lastRead }: PageQuestionState,
   isNodeDown: boolean,
@@ -111,7 +137,7 @@ function nextReadAction(
   };
 }
 
-/** Whoever reads is gone, or not back yet; null while it serves. */
+/** Returns the caption for a replica that is down or restarting, or null if it is up. */
 function replicaDownCaption(replica: InstanceView): QuestionCaption | null {
   if (isUp(replica)) return null;
   const { id } = replica;
@@ -131,7 +157,10 @@ function replicaDownCaption(replica: InstanceView): QuestionCaption | null {
   };
 }
 
-/** How many other copies could build the page: they run, and have all of its changes. */
+/**
+ * Counts the other segments that could reconstruct the page: reachable full segments that have all
+ * of its redo records.
+ */
 const countOtherServingSegments = (
   { view, group }: QuestionMoment,
   { focus, page }: PageQuestionState,
@@ -147,7 +176,7 @@ const describeOtherSegments = (count: number): string =>
     ? 'No other storage node can reconstruct this page right now.'
     : `${capitalize(spellCount(count, 'other storage node'))} can reconstruct the same page from the same redo records.`;
 
-/** A page is asked for, and not there yet. */
+/** Returns the caption for a page that has been requested but not yet reconstructed. */
 function pendingReadCaption(
   { instance, recordCount }: PageReadLifecycle,
   host: string,
@@ -163,7 +192,10 @@ function pendingReadCaption(
       };
 }
 
-/** The copy that is shown has no power; what is read meanwhile has to come from another. */
+/**
+ * Returns the caption shown when the displayed storage node is down, so that reads must go to
+ * another node.
+ */
 function nodeDownCaption(
   { id, state }: HostView,
   others: number,
@@ -176,7 +208,7 @@ function nodeDownCaption(
     : { headline: `${id} is down. Its log and pages are still on disk.`, detail };
 }
 
-/** Nobody has read anything yet. */
+/** Returns the caption shown before the user's first read. */
 function beforeReadCaption({ page, focus }: PageQuestionState, host: string): QuestionCaption {
   const count = page?.laterRecords.length ?? 0;
   const cacheMissText = `Read replica ${focus.requesterId} has not cached this page, so it must ask a storage node.`;
@@ -189,8 +221,8 @@ function beforeReadCaption({ page, focus }: PageQuestionState, host: string): Qu
 }
 
 /**
- * Counts only what the picture shows. Several records may change one row, and the node may have folded some of them
- * into its stored page since the read.
+ * Describes the applied records, giving counts only if they match the picture. Several records may
+ * change one row, and the node may have coalesced some of them into its stored page since the read.
  */
 function describeAppliedRecords(records: number, page: SegmentPageView | null): string {
   const { lines = [], changes = [] } = page ? describePageContents(page, false, ROWS_PER_PAGE) : {};
@@ -219,7 +251,10 @@ const afterReadCaption = (
         detail: `There were no newer redo records to apply. ${SINGLE_NODE_READ_TEXT}`,
       };
 
-/** What the copy that is shown has, or makes. */
+/**
+ * Returns the caption for the displayed segment, according to its node's status and the progress of
+ * the read.
+ */
 function segmentCaption(
   moment: QuestionMoment,
   state: PageQuestionState,
@@ -251,7 +286,6 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
   return replicaDownCaption(replica) ?? segmentCaption(moment, state, node);
 }
 
-/** Where do pages come from? */
 export const pageQuestion: Question = {
   opening,
   caption,

@@ -7,39 +7,39 @@ import type { Micros } from '../../../sim/engine/time.ts';
 import { currentWriter } from '../../../status/components/nodes.ts';
 import type { QuestionMoment } from '../question.ts';
 
-/** The log is shown so far back. */
+/** How far back the history of commits and replica advances goes. */
 const HISTORY_WINDOW_US = 16_000;
-/** What is usual is seen from so many of the reader's steps. */
+/** The typical lag is the median over this many recent read point advances. */
 const LAG_SAMPLE_COUNT = 5;
-/** A reader that catches up is seen to do so for this long. */
+/** The simulated duration of the animation that moves the replica to its new position. */
 const CATCH_UP_ANIMATION_US = 200;
 
-/** A change that was committed, and how long its client waited for that. */
+/** A commit and the latency that its client saw. */
 export interface CommitSample {
   readonly lsn: Lsn;
   readonly atUs: Micros;
   readonly waitedUs: Micros;
 }
 
-/** The reader shows more than before: how late, as it measured. */
+/** One advance of the replica's read point, with the lag that the replica measured at that time. */
 interface ReadPointAdvance {
   readonly from: Lsn;
   readonly atUs: Micros;
   readonly lagUs: Micros;
 }
 
-/** The log of late, and how a reader follows it; the newest first. */
+/** Recent commits and the replica's recent read point advances, both newest first. */
 export interface ReplicaLagHistory {
   readonly replica: InstanceView;
   readonly commits: readonly CommitSample[];
   readonly advances: readonly ReadPointAdvance[];
 }
 
-/** Whoever does not write: it follows. */
+/** Returns the first instance that is not the current writer. */
 const findReplica = ({ view }: QuestionMoment): InstanceView | undefined =>
   view.instances.find((each) => each !== currentWriter(view));
 
-/** Reads how the reader has followed of late; null where nobody reads. */
+/** Builds the lag history from recent events. Returns null if the cluster has no replica. */
 export function replicaLagHistory(moment: QuestionMoment): ReplicaLagHistory | null {
   const replica = findReplica(moment);
   if (!replica) return null;
@@ -61,30 +61,39 @@ export function replicaLagHistory(moment: QuestionMoment): ReplicaLagHistory | n
 
 export const formatUsAsMs = (us: Micros): string => `${(us / 1_000).toFixed(1)} ms`;
 
-/** The one in the middle; 0 where there is none. */
+/** Returns the median, or 0 if there are no samples. */
 export const medianUs = (samples: readonly Micros[]): Micros =>
   samples.toSorted((a, b) => a - b)[Math.floor(samples.length / 2)] ?? 0;
 
-/** Where nothing was written of late, what it measured last. */
+/**
+ * Returns the median of the most recent lag samples, or the replica's last measured lag if there
+ * are none.
+ */
 const typicalLagUs = (advances: readonly ReadPointAdvance[], { lagUs }: InstanceView): Micros =>
   advances.length === 0
     ? lagUs
     : medianUs(advances.slice(0, LAG_SAMPLE_COUNT).map((advance) => advance.lagUs));
 
-/** How long ago the oldest change was committed that is above a point. */
+/** Returns the age of the oldest commit with an LSN greater than `above`, or 0 if there is none. */
 function oldestUnappliedAgeUs({ commits }: ReplicaLagHistory, above: Lsn, nowUs: number): number {
   const oldest = commits.findLast(({ lsn, atUs }) => lsn > above && atUs <= nowUs);
   return oldest ? nowUs - oldest.atUs : 0;
 }
 
-/** How far behind the writer the reader is: as late as it usually is, or as old as what it misses. */
+/**
+ * Returns the replica lag: the typical recent lag or the age of the oldest unapplied commit,
+ * whichever is greater.
+ */
 export const replicaLagUs = (history: ReplicaLagHistory, nowUs: number): number =>
   Math.max(
     typicalLagUs(history.advances, history.replica),
     oldestUnappliedAgeUs(history, history.replica.readPoint, nowUs),
   );
 
-/** The same for the eye: what it misses carries it away, and it needs a moment to step forward again. */
+/**
+ * Returns `replicaLagUs` smoothed for drawing. After each read point advance, the value eases to
+ * the new lag instead of jumping.
+ */
 export function animatedReplicaLagUs(history: ReplicaLagHistory, nowUs: number): number {
   const [last, ...earlier] = history.advances;
   const currentLagUs = replicaLagUs(history, nowUs);

@@ -6,27 +6,34 @@ import {
 import type { Hexagon } from '../../../graphics/scene/lesson-diagrams/segments.ts';
 import { PathBuilder, type Route } from '../../../graphics/scene/messages/route.ts';
 
-/** Where the log lies, with those who stand on it above and the six copies below. */
+/**
+ * The geometry of the replica lag picture: a horizontal redo log, with the instances above it and
+ * the six segments below it.
+ */
 export interface ReplicaLagLayout {
   readonly hexagon: Hexagon;
   readonly rulerY: number;
   readonly instanceY: number;
   readonly instanceH: number;
   readonly instanceW: { readonly writes: number; readonly reads: number };
-  /** Whoever writes stands at the end of the log. */
+  /** The x coordinate of the end of the log, where the writer is drawn. */
   readonly endX: number;
-  /** Everybody's way leads there: all have the same six copies. */
+  /** The point where every instance's path enters the shared storage. */
   readonly storageEntry: Point;
-  /** So many pixels are a millisecond. */
   readonly pxPerMs: number;
-  /** Nobody stands nearer to the end: there is somebody. */
+  /**
+   * The minimum distance from the replica to the end of the log, which keeps the replica from
+   * overlapping the writer.
+   */
   readonly minGapPx: number;
-  /** Nobody stands further from the end: the log is drawn smaller instead. */
+  /**
+   * The maximum distance from the replica to the end of the log. For a larger lag, the log is
+   * scaled down to fit.
+   */
   readonly maxGapPx: number;
-  /** How large words are, and the figure that answers. */
   readonly labelFontPx: number;
   readonly lagFontPx: number;
-  /** A change on the log. */
+  /** The size of the bar that marks a commit on the log. */
   readonly commitBar: { readonly w: number; readonly h: number };
 }
 
@@ -81,18 +88,21 @@ export function layoutReplicaLag({ narrow, scale, toScreen }: QuestionViewport):
   };
 }
 
-/** So many pixels are a microsecond when somebody stands so far behind. */
+/**
+ * Returns the log's scale in pixels per microsecond, reduced if necessary so that a lag of `lagUs`
+ * fits within `maxGapPx`.
+ */
 export const pxPerUs = ({ pxPerMs, maxGapPx }: ReplicaLagLayout, lagUs: number): number =>
   Math.min(pxPerMs / 1_000, maxGapPx / Math.max(1, lagUs));
 
-/** An instance above its place on the log. */
+/** Returns the box of an instance centered at `x`, above the log. */
 export const instanceBoxAt = (
   layout: ReplicaLagLayout,
   x: number,
   role: 'writes' | 'reads',
 ): Rect => centeredRect({ x, y: layout.instanceY }, layout.instanceW[role], layout.instanceH);
 
-/** From an instance down through the log to the copies. */
+/** Returns the route from the instance at `x` down across the log to storage. */
 export function routeToStorage(
   { instanceY, instanceH, rulerY, storageEntry }: ReplicaLagLayout,
   x: number,

@@ -36,9 +36,9 @@ import {
   routeToStorage,
 } from './layout.ts';
 
-/** Trails show where things were at this pace. */
+/** Caps the playback rate used to size message trails. */
 const MAX_TRAIL_RATE_US = 500;
-/** In a smaller hexagon there is no room for words. */
+/** A hexagon smaller than this has no room for a caption below its count. */
 const MIN_LABELED_RADIUS_PX = 90;
 
 interface ReplicaLagScene {
@@ -48,7 +48,10 @@ interface ReplicaLagScene {
   readonly widthPx: number;
 }
 
-/** How the log lies at one moment: it passes beneath those who stand on it. */
+/**
+ * The log's scale and the replica's position at one instant. The log scrolls left beneath the
+ * instances.
+ */
 interface LogScrollState {
   readonly nowUs: number;
   readonly usToPx: number;
@@ -87,7 +90,7 @@ function entityBoxes(
   };
 }
 
-/** The line from an instance to the copies, and what it does with them. */
+/** Draws the line from an instance to storage, labeled "writes" or "reads". */
 function drawStorageLink(
   pen: Pen,
   layout: ReplicaLagLayout,
@@ -109,7 +112,7 @@ function drawStorageLink(
   });
 }
 
-/** What never moves: whoever writes, and the copies that all share. */
+/** Draws the parts that never move: the writer and the shared storage. */
 function drawActors(pen: Pen, { layout, writer }: ReplicaLagScene, moment: QuestionMoment): void {
   if (writer) {
     if (!isDownOrDestroyed(writer)) drawStorageLink(pen, layout, layout.endX, 'writes');
@@ -129,7 +132,10 @@ function drawActors(pen: Pen, { layout, writer }: ReplicaLagScene, moment: Quest
   pen.text('log', 'redo log', layout.endX + 14, layout.rulerY + 20, textStyle);
 }
 
-/** The log: what the reader does not show yet stands out. */
+/**
+ * Draws the log with a tick for each commit. Commits above the replica's read point are highlighted
+ * as bars.
+ */
 function drawLog(pen: Pen, scene: ReplicaLagScene, { nowUs, usToPx }: LogScrollState): void {
   const { colors } = pen;
   const { layout, history, widthPx } = scene;
@@ -153,7 +159,7 @@ function drawLog(pen: Pen, scene: ReplicaLagScene, { nowUs, usToPx }: LogScrollS
   pen.lines('known', 'ruler', appliedTicks, { stroke: colors.muted, width: 1.5 });
 }
 
-/** How far it is from one to the other. */
+/** Draws a double-headed arrow between the replica and the writer, labeled with the replica lag. */
 function drawLagArrow(
   pen: Pen,
   layout: ReplicaLagLayout,
@@ -200,7 +206,10 @@ function drawLagArrow(
 const TO_STORAGE_KINDS: readonly FlightView['kind'][] = ['redo', 'page-request'];
 const FROM_STORAGE_KINDS: readonly FlightView['kind'][] = ['ack', 'page'];
 
-/** By which way a message goes; null for those that are not shown. */
+/**
+ * Returns the route along which a message is drawn, or null if the picture does not show that
+ * message.
+ */
 function flightRouteOf(
   { kind, from, to }: FlightView,
   scene: ReplicaLagScene,
@@ -229,7 +238,7 @@ function flightRouteOf(
     : { route: routeToStorage(layout, x), isReversed: FROM_STORAGE_KINDS.includes(kind) };
 }
 
-/** The one that reads, where it stands now. */
+/** Draws the replica at its current position, with its links to storage and to the writer. */
 function drawReplica(
   pen: Pen,
   scene: ReplicaLagScene,
@@ -260,7 +269,7 @@ function drawFront(
   const scroll = logScrollAt(scene, display.shownUs);
   drawLog(pen, scene, scroll);
   if (scene.history) drawReplica(pen, scene, scroll, scene.history);
-  // Where time runs fast, a trail would be as long as the way.
+  // Cap the rate, because at high playback speeds a message's trail would cover its whole route.
   const cappedDisplay = { ...display, rateUs: Math.min(display.rateUs, MAX_TRAIL_RATE_US) };
   for (const flight of view.flights) {
     const route = flightRouteOf(flight, scene, scroll.replicaX);
@@ -278,7 +287,10 @@ const drawBackground = (
 ): void =>
   pen.rect('band', 'band', { x: 0, y: 0, w: widthPx, h: heightPx }, 0, { fill: pen.colors.band });
 
-/** Whoever reads stands on the writer's log, and it passes beneath them. */
+/**
+ * Creates the replica lag renderer. The replica is drawn behind the writer on a scrolling redo log,
+ * at a distance that shows its lag.
+ */
 export const createReplicaLagRenderer = (measure: MeasureText): QuestionRenderer =>
   createLayeredRenderer<ReplicaLagScene>(measure, {
     layout: (moment, viewport) => ({

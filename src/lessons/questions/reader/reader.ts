@@ -1,3 +1,10 @@
+/**
+ * Question 4: how far behind read replicas are (SIGMOD'17 §4.2.4). The user slows down a replica
+ * and sees its lag grow while commit latency stays the same.
+ *
+ * `lag-history.ts` derives the lag from recent events. `layout.ts` and `picture.ts` draw the
+ * replica trailing the writer on the redo log. This file defines the run and the captions.
+ */
 import { PUBLISHED_REPLICA_LAG_TEXT } from '../../../scenario/published.ts';
 import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import type { Intervention } from '../../../sim/aurora/intervention.ts';
@@ -28,13 +35,19 @@ import {
 import { createReplicaLagRenderer } from './picture.ts';
 
 const RATE_US = 500;
-/** A reader that falls behind takes longer to be seen. */
+/**
+ * The playback rate while the replica falls behind or catches up, which would take too long to
+ * watch at the normal rate.
+ */
 const FAST_RATE_US = 2_000;
-/** Further behind than a reader that nothing is wrong with. */
+/** A healthy replica's lag stays below this threshold. */
 const HIGH_LAG_US = 3_000;
 const LOW_LAG_US = 1_000;
 
-/** Two changes in a millisecond, and half as many reads, from pages that not all fit in a cache. */
+/**
+ * Opens a cluster with about two writes and one read per millisecond, on more pages than fit in the
+ * buffer cache.
+ */
 const opening = (): QuestionOpening => ({
   run: {
     scenario: {
@@ -59,7 +72,10 @@ const opening = (): QuestionOpening => ({
   until: { matches: () => false, timeoutUs: 1_800 },
 });
 
-/** The reader shows a change that is so late, or so little late. */
+/**
+ * Pauses after replica `id` has advanced its read point `times` times with a lag that satisfies
+ * `matchesLag`.
+ */
 const untilReplicaAdvances = (
   id: string,
   matchesLag: (lagUs: number) => boolean,
@@ -94,23 +110,28 @@ const restoreSpeedAction = (id: string): QuestionAction => ({
   until: untilCaughtUp(id),
 });
 
-/** When somebody last changed how fast a machine is. */
+/**
+ * Returns the most recent `slow` or `restore` intervention on `id`. Either one can change its
+ * speed.
+ */
 const lastSpeedChange = ({ run, view }: QuestionMoment, id: string): Intervention | undefined =>
   run.interventions.findLast(
     ({ at, act }) =>
       at.timeUs <= view.timeUs && (act.op === 'slow' || act.op === 'restore') && act.target === id,
   );
 
-/** What takes no longer than so many times as before takes as long. */
+/** Commit latency counts as unchanged if it is below this multiple of its earlier value. */
 const UNCHANGED_LATENCY_RATIO = 1.3;
 
-/** Half of all writes wait so long, or less. */
 const medianCommitLatencyUs = (recentCommits: readonly CommitSample[]): number =>
   medianUs(recentCommits.map(({ waitedUs }) => waitedUs));
 const formatMedianLatency = (recentCommits: readonly CommitSample[]): string =>
   formatUsAsMs(medianCommitLatencyUs(recentCommits));
 
-/** It is ten times slower than usual: so is whoever asks it, and nobody else. */
+/**
+ * Returns the caption for a replica that has been running ten times slower than usual since
+ * `sinceUs`. The slowdown affects only that replica's queries, not commits.
+ */
 function slowReplicaCaption(
   { replica, commits }: ReplicaLagHistory,
   sinceUs: number,
@@ -203,7 +224,6 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
   };
 }
 
-/** How far behind are read replicas? */
 export const replicaLagQuestion: Question = {
   opening,
   caption,

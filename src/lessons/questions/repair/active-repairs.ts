@@ -2,20 +2,25 @@ import type { ClusterView, GroupView, HostView } from '../../../sim/aurora/view/
 import type { QuorumSlotView, ReplacementView } from '../../../sim/aurora/volume/control-views.ts';
 import { findHostView, isDownOrDestroyed } from '../../../status/components/nodes.ts';
 
-/** A copy that is made on another machine, and the one that it is to stand in for. */
+/**
+ * A repair in progress: a new segment is being filled on a spare node to replace an existing one.
+ */
 export interface ActiveRepair {
   readonly slot: QuorumSlotView['slot'];
-  /** The machine that was not heard of. */
+  /** The unresponsive storage node whose segment is being replaced. */
   readonly oldHost: string;
   readonly replacement: ReplacementView;
-  /** The machine that fills it; null before the first and after the last part. */
+  /**
+   * The storage node that the data is being copied from. Null before the first part is copied and
+   * after the last.
+   */
   readonly source: string | null;
 }
 
 const hostOfSegment = ({ segments }: GroupView, segment: string | null): string | null =>
   segments.find(({ id }) => id === segment)?.host ?? null;
 
-/** The new copies on their way, in the order of their places. */
+/** Returns the group's repairs in progress, in slot order. */
 export const activeRepairsOf = (group: GroupView): readonly ActiveRepair[] =>
   group.places.flatMap(({ slot, segment, replacement }) =>
     replacement
@@ -30,14 +35,14 @@ export const activeRepairsOf = (group: GroupView): readonly ActiveRepair[] =>
       : [],
   );
 
-/** Machines of the group that are dead, in the order of their places. */
+/** Returns the group's storage nodes that are down or destroyed, in slot order. */
 export const downHostsInGroup = (view: ClusterView, group: GroupView): readonly HostView[] =>
   group.places.flatMap(({ segment }) => {
     const host = findHostView(view, hostOfSegment(group, segment));
     return host && isDownOrDestroyed(host) ? [host] : [];
   });
 
-/** Machines that have no copy of the group. */
+/** Returns the storage nodes that hold no segment of the group. */
 export const spareHostsFor = (
   { hosts }: ClusterView,
   { segments }: GroupView,

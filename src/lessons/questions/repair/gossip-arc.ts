@@ -9,13 +9,16 @@ import { createCanvasFont } from '../../../graphics/scene/theme/fonts.ts';
 const ARC_STEPS = 32;
 const ARROWHEAD_PX = 8;
 
-/** The direction of a slot's outer side, in radians clockwise from the top. */
+/** Returns the direction of a slot's outer side, in radians clockwise from the top. */
 function slotAngle(slot: string): number {
   const [a, b] = sectorSide(slot, 1);
   return Math.atan2(a.x + b.x, -(a.y + b.y));
 }
 
-/** A labeled arrow from one segment to another. It passes above the hexagon, because a spare node stands below. */
+/**
+ * Draws a "gossip" arrow from one slot to another. The arrow passes above the hexagon, because a
+ * spare node is drawn below it.
+ */
 export function drawGossipArc(pen: Pen, { x, y, r }: Hexagon, from: string, to: string): void {
   const { colors } = pen;
   const [start, end] = [slotAngle(from), slotAngle(to)];
@@ -34,7 +37,8 @@ export function drawGossipArc(pen: Pen, { x, y, r }: Hexagon, from: string, to: 
   const flatten = (all: readonly (Point | undefined)[]): readonly number[] =>
     all.flatMap((point) => (point ? [point.x, point.y] : []));
   const stroke = { stroke: colors.redoStroke, width: 2 };
-  // The spare nodes at the sides leave no room for a label there.
+  // Move the label toward the top if it would fall beside the hexagon, where the spare nodes are
+  // drawn.
   const middle = (start + end) / 2;
   const isAtSide = Math.abs(Math.cos(middle)) < 0.1;
   const label = pointAt(

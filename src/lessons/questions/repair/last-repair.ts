@@ -4,13 +4,19 @@ import type { SegmentId } from '../../../sim/aurora/volume/topology.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import type { QuestionMoment } from '../question.ts';
 
-/** How the newest member of the group got its data. All names are those of storage nodes. */
+/**
+ * Describes how the group's newest segment got its data. `host`, `sources`, and `gossipPeer` are
+ * storage node ids.
+ */
 export interface CompletedRepair {
   readonly host: string;
-  /** The peers that it copied the segment from. */
+  /** The peers that the segment was copied from. */
   readonly sources: readonly string[];
   readonly durationUs: Micros;
-  /** The peer that sent it the redo records written during the copy. */
+  /**
+   * The peer that supplied the redo records written during the copy, or null if no gossip was
+   * needed.
+   */
   readonly gossipPeer: string | null;
 }
 
@@ -21,7 +27,10 @@ const REPAIR_NOTE_TYPES: readonly AuroraNote['type'][] = [
   'hydrated',
 ];
 
-/** The notes about one segment since its node was chosen, oldest first. Empty if they are no longer all kept. */
+/**
+ * Returns the repair notes for `segment` since its node was chosen, oldest first. Returns an empty
+ * array if the event history does not reach back that far.
+ */
 function repairNotesFor(segment: SegmentId, { eventsNewestFirst }: QuestionMoment) {
   const found: { readonly note: AuroraNote; readonly timeUs: Micros }[] = [];
   for (const { timeUs, notes } of eventsNewestFirst()) {
@@ -68,7 +77,10 @@ export const newestReplacementSegment = ({ group }: QuestionMoment) =>
 
 const repairCache = new WeakMap<QuestionMoment, CompletedRepair | null>();
 
-/** Null unless a repair has finished and all six nodes are up, or if its events are no longer kept. */
+/**
+ * Returns the most recent completed repair. Returns null if there is none, if the group does not
+ * have exactly six healthy segments, or if the repair's events have been discarded.
+ */
 export function lastCompletedRepair(moment: QuestionMoment): CompletedRepair | null {
   const { segments, healthy, copies } = moment.group;
   const newest = newestReplacementSegment(moment);

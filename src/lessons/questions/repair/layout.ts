@@ -14,18 +14,21 @@ import type { HostView } from '../../../sim/aurora/view/view.ts';
 import type { QuestionMoment } from '../question.ts';
 import { activeRepairsOf, spareHostsFor } from './active-repairs.ts';
 
-/** Where everything stands: one set of six, or two of which the second has a copy that is being made. */
+/**
+ * The geometry of the repair picture. It shows one set of six segments, or the old and new sets
+ * during a membership change.
+ */
 export interface RepairLayout {
   readonly oldSet: Hexagon;
   readonly newSet: Hexagon | null;
-  /** From the copy that fills to the one that is filled. */
+  /** The route from the source segment to the new segment, or null if no data is being copied. */
   readonly ribbon: Route | null;
-  /** Machines without a copy, while there is one set. */
+  /** The storage nodes that hold no segment of the group. Empty while two sets are shown. */
   readonly spares: readonly { readonly host: HostView; readonly box: Rect }[];
   readonly scale: number;
 }
 
-/** The middle of a copy's outer side. */
+/** Returns the midpoint and direction of the outer side of a slot's sector. */
 function sectorSideAt({ x, y, r }: Hexagon, slot: string): RibbonEndpoint {
   const [a, b] = sectorSide(slot, r);
   const [dx, dy] = [(a.x + b.x) / 2, (a.y + b.y) / 2];
@@ -37,7 +40,7 @@ const SPARE_POSITIONS = {
   narrow: { A: [32, 238], B: [195, 400], C: [358, 238] },
 } as const;
 
-/** One set in the middle, and around it who else could have a copy. */
+/** Lays out one set of six segments in the center, with the spare nodes around it. */
 function layoutSingleSet(
   { view, group }: QuestionMoment,
   { narrow, scale, toScreen }: QuestionViewport,
@@ -60,7 +63,10 @@ function layoutSingleSet(
   return { oldSet, newSet: null, ribbon: null, spares, scale };
 }
 
-/** Side by side, so that the place of the new copy looks to the set that fills it. */
+/**
+ * Lays out the repair picture. During a repair, the two sets are placed so that the new segment's
+ * slot faces the old set, which supplies its data.
+ */
 export function layoutRepair(moment: QuestionMoment, viewport: QuestionViewport): RepairLayout {
   const { group } = moment;
   const [first] = activeRepairsOf(group);

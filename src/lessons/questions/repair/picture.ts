@@ -22,10 +22,14 @@ import { drawGossipArc } from './gossip-arc.ts';
 import { lastCompletedRepair } from './last-repair.ts';
 import { layoutRepair, type RepairLayout } from './layout.ts';
 
-/** How long a sheet takes to where the next one was. */
+/**
+ * The simulated time that a page icon takes to move along the ribbon to the next icon's position.
+ */
 const PAGE_ANIMATION_PERIOD_US = 2_000_000;
 
-/** The six that will count. */
+/**
+ * Returns the sectors of the new membership set, in which each replacement shows its copy progress.
+ */
 function newSetSectors(moment: QuestionMoment): readonly SegmentSector[] {
   const repairs = activeRepairsOf(moment.group);
   return segmentSectorsOf(moment).map((sector) => {
@@ -37,7 +41,6 @@ function newSetSectors(moment: QuestionMoment): readonly SegmentSector[] {
   });
 }
 
-/** Machines that have no copy. */
 function drawSpareNodes(pen: Pen, { spares }: RepairLayout): void {
   const { colors } = pen;
   for (const { host, box } of spares) {
@@ -146,7 +149,10 @@ function drawCopyStream(
   );
 }
 
-/** Two sets of six, which differ in one; a copy that they share fills it. */
+/**
+ * Creates the repair renderer. During a repair it shows the old and new membership sets, with data
+ * flowing from a segment in both sets to the new segment.
+ */
 export const createRepairRenderer = (measure: MeasureText): QuestionRenderer =>
   createLayeredRenderer(measure, {
     layout: layoutRepair,

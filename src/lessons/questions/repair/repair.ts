@@ -1,3 +1,12 @@
+/**
+ * Question 7: how a lost segment is repaired (SIGMOD'17 §2.2, SIGMOD'18 §4.1). The user kills a
+ * storage node and watches a membership change copy its segment to a spare node while writes
+ * continue.
+ *
+ * `active-repairs.ts` and `last-repair.ts` extract the current and completed repairs from a moment.
+ * `layout.ts`, `picture.ts`, and `gossip-arc.ts` draw them. This file defines the run and the
+ * captions.
+ */
 import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { NoteOf } from '../../../sim/aurora/notes/notes.ts';
@@ -31,14 +40,23 @@ import {
 } from './last-repair.ts';
 import { createRepairRenderer } from './picture.ts';
 
-/** Slow enough to see a machine missed for a while, fast enough for ten gigabytes. */
+/**
+ * The playback rate: slow enough to show the failure detection delay, and fast enough to copy 10 GB
+ * in a few seconds.
+ */
 const RATE_US = seconds(2.4);
-/** A copy comes in sixteen parts: with so many of them it is told who brings them. */
+/**
+ * A segment is copied in 16 parts. Playback pauses at this part so that the caption can name the
+ * source node.
+ */
 const PAUSE_AT_COPY_PART = 10;
 
 const { config } = SIX_COPIES_PRESET;
 
-/** A third machine in each zone, and few writes: what is to be seen here takes seconds. */
+/**
+ * Opens a cluster with a spare node in each AZ. The workload is light, because a repair spans
+ * several simulated seconds.
+ */
 const opening = (): QuestionOpening => ({
   run: {
     scenario: {
@@ -62,7 +80,10 @@ const untilPartlyCopied: PauseCondition = {
   timeoutUs: seconds(20),
 };
 
-/** The group has one set of six again, with the new copy or with the old one after all, and the writer has heard of it. */
+/**
+ * Pauses when the membership change completes (`forward`) or is reversed (`back`), after a short
+ * delay for the update to reach the writer.
+ */
 const untilMembershipSettles = (step: NoteOf<'membership'>['step']): PauseCondition => ({
   matches: ({ notes }) => notes.some((note) => note.type === 'membership' && note.step === step),
   lingerUs: millis(50),
@@ -71,7 +92,10 @@ const untilMembershipSettles = (step: NoteOf<'membership'>['step']): PauseCondit
 
 const crashAct = (target: string): Act => ({ op: 'crash', target });
 
-/** Nobody takes the place of a dead machine yet. */
+/**
+ * Returns the caption for a node that is down but not yet being replaced, or null if no node is
+ * down.
+ */
 function unresponsiveNodeCaption(
   dead: readonly HostView[],
   { view, group }: QuestionMoment,
@@ -92,7 +116,6 @@ function unresponsiveNodeCaption(
   };
 }
 
-/** A new copy is on its way. */
 function activeRepairCaption(
   { oldHost, replacement, source }: ActiveRepair,
   { view }: QuestionMoment,
@@ -152,7 +175,7 @@ function completedRepairCaption({
   };
 }
 
-/** Six copies, and nobody is missed. */
+/** Returns the caption shown when no node of the group is down and no repair is in progress. */
 function healthyGroupCaption(moment: QuestionMoment): QuestionCaption {
   const { view, group, run } = moment;
   const repair = lastCompletedRepair(moment);
@@ -210,7 +233,6 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
         healthyGroupCaption(moment));
 }
 
-/** How is a lost segment repaired? */
 export const segmentRepairQuestion: Question = {
   opening,
   caption,

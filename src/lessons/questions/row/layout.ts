@@ -7,15 +7,18 @@ import {
 import type { Hexagon } from '../../../graphics/scene/lesson-diagrams/segments.ts';
 import type { GroupView } from '../../../sim/aurora/view/view.ts';
 
-/** From a page to its group, and on to the machines of that group: from left to right, on phones downwards. */
+/**
+ * The geometry of the row picture: the page, the volume's protection groups, and the six nodes of
+ * the row's group. They run left to right, or top to bottom on phones.
+ */
 export interface RowLocationLayout {
   readonly pageBox: Rect;
-  /** The groups of the volume, in their order. */
+  /** One small hexagon per protection group, in volume order. */
   readonly groupCells: readonly Hexagon[];
   readonly zoomedGroup: Hexagon;
 }
 
-/** As they were drawn: 1440 wide, and 390 on phones. */
+/** Coordinates for a design width of 1440 px. `PHONE_DESIGN` uses a width of 390 px. */
 const WIDE_DESIGN = {
   pageBox: { x: 270, y: 344, w: 320, h: 356 },
   groupCells: { x: 720, y: 344, r: 40, maxSpan: 500 },
@@ -34,7 +37,8 @@ export function layoutRowLocation(
 ): RowLocationLayout {
   const { narrow, scale, toScreen } = viewport;
   const { pageBox, groupCells, zoomedGroup } = narrow ? PHONE_DESIGN : WIDE_DESIGN;
-  // Side by side they are as far apart as they are wide, one below another they interlock.
+  // The spacing in radii. In a row (on phones), hexagons are a full width apart; in a column, they
+  // interlock.
   const step = narrow ? 2 * APOTHEM : 1.5;
   const r = Math.min(groupCells.r, groupCells.maxSpan / (step * groups.length + 0.5));
   const hexagons = groups.map((_, i) => {
@@ -52,7 +56,10 @@ export function layoutRowLocation(
   };
 }
 
-/** What leads from the page to its group, and from there to the machines: two corners here, two there. */
+/**
+ * Returns two quadrilateral beams: one from the page to its group's cell, and one from that cell to
+ * the enlarged group.
+ */
 export function zoomBeamPolygons(
   { pageBox, zoomedGroup }: RowLocationLayout,
   cell: Hexagon,

@@ -41,7 +41,10 @@ function pageLinesOf({ leaf, key }: RowLocation): readonly PageRowDisplay[] {
   }));
 }
 
-/** How far the row has come to each copy of its group. */
+/**
+ * Returns the group's sectors, each showing whether its segment has the row, has a redo record in
+ * flight, or is still waiting.
+ */
 function sectorsAt(
   { view }: QuestionMoment,
   { group, holders }: RowLocation,
@@ -56,7 +59,7 @@ function sectorsAt(
   });
 }
 
-/** Nobody knows yet. */
+/** The sectors drawn before a row is inserted, when its protection group is not yet known. */
 const PLACEHOLDER_SECTORS: readonly SegmentSector[] = [...'abcdef'].map((slot) => ({
   slot,
   host: '',
@@ -142,7 +145,10 @@ function describePicture(moment: QuestionMoment): string {
   return `Page ${row.leaf.no} holds ${formatList(rowTexts)}. It belongs to protection group ${row.group.id}. ${hosts ? `Stored on ${hosts}.` : 'No storage node has your row yet.'}`;
 }
 
-/** The whole way from a row down to its machines in one picture. */
+/**
+ * Creates the renderer that traces a row to its page, its protection group, and that group's
+ * storage nodes.
+ */
 export const createRowLocationRenderer = (measure: MeasureText): QuestionRenderer =>
   createLayeredRenderer<RowScene>(measure, {
     layout: (moment, viewport) => ({

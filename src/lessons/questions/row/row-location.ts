@@ -8,16 +8,16 @@ import { findHostView, isDownOrDestroyed } from '../../../status/components/node
 import { groupOfPage, reconstructLatestPage } from '../latest-page.ts';
 import type { QuestionMoment } from '../question.ts';
 
-/** A row, on the page where it is, in the group of that page. */
+/** The leaf page and protection group that hold a row. */
 export interface RowLocation {
   readonly key: number;
   readonly leaf: LeafPage;
   readonly group: GroupView;
-  /** The copies that have all of the page. */
+  /** The segments on running nodes that have every redo record of the page. */
   readonly holders: readonly SegmentView[];
 }
 
-/** The number of the row that was asked for last; null while none was. */
+/** Returns the primary key of the user's most recent INSERT, or null if there has been none. */
 function lastInsertedKey({ run, view }: QuestionMoment): number | null {
   const keys = run.interventions.flatMap(({ at, act }) => {
     if (at.timeUs > view.timeUs || act.op !== 'sql') return [];
@@ -28,7 +28,10 @@ function lastInsertedKey({ run, view }: QuestionMoment): number | null {
   return keys.at(-1) ?? null;
 }
 
-/** The row that was put there last, as whoever writes finds it; null until it is there. */
+/**
+ * Finds the most recently inserted row by searching the B+tree as the writer sees it. Returns null
+ * until the row is on a page.
+ */
 export function locateLastInsertedRow(moment: QuestionMoment): RowLocation | null {
   const key = lastInsertedKey(moment);
   if (key === null) return null;

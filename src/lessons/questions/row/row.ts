@@ -1,3 +1,11 @@
+/**
+ * Question 9: where a row is stored. The user inserts a word and sees the page, protection group,
+ * and six storage nodes that hold it.
+ *
+ * `word-keys.ts` maps words to primary keys in alphabetical order, and `row-location.ts` finds the
+ * row in the B+tree. `layout.ts` and `picture.ts` draw the result. This file defines the run and
+ * the captions.
+ */
 import '../../../scenario/load-all-modules.ts';
 import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import { DEFAULT_VOLUME } from '../../../sim/database/volume.ts';
@@ -35,7 +43,7 @@ const volume = {
   })),
 };
 
-/** Some pages in each of several groups, and nobody who writes. */
+/** Opens an idle cluster whose table spans several small protection groups. */
 const opening = (): QuestionOpening => {
   const { config } = SIX_COPIES_PRESET;
   return {
@@ -59,10 +67,10 @@ const opening = (): QuestionOpening => {
   };
 };
 
-/** What stands there before anybody types: each would go elsewhere. */
+/** Sample words for the text field, chosen so that each is stored in a different place. */
 const EXAMPLE_WORDS = ['tea', 'moon', 'bicycle', 'giraffe', 'yogurt'] as const;
 
-/** Puts what was typed into the table, as it is. */
+/** Returns the text field and the action that insert the user's text, unmodified, as a new row. */
 function insertControls(
   { run }: QuestionMoment,
   writer: string,
@@ -79,14 +87,14 @@ function insertControls(
   return { action: actionFor(example), inputs: [field] };
 }
 
-/** Where the row is, once it is safe there. */
+/** Returns the caption that gives the row's location once the row is durable. */
 function rowLocationCaption(
   { leaf, group, holders }: RowLocation,
   { view }: QuestionMoment,
 ): QuestionCaption {
   const nodes = spellCount(holders.length, 'storage node');
   const downHost = view.hosts.find((host) => isDownOrDestroyed(host));
-  // A number stays beside what it counts.
+  // A non-breaking space keeps "page" and its number on one line.
   const [pageText, groupText] = [`page\u00a0${leaf.no}`, `protection group ${group.id}`];
   const headline = `On ${pageText}, in ${groupText}, on ${nodes}.`;
   const detail = downHost
@@ -125,7 +133,6 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
   };
 }
 
-/** Where is my row? */
 export const rowLocationQuestion: Question = {
   opening,
   caption,

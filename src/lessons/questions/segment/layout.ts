@@ -38,23 +38,23 @@ import type { QuestionMoment } from '../question.ts';
 import { ROWS_PER_PAGE } from './page-grid.ts';
 import { describePageContents, type PageChange, type PageDescription } from './page-lines.ts';
 
-/** Which copy is shown, and what of it. */
+/** Selects the segment and the page that the picture shows. */
 export interface SegmentFocus {
   readonly segment: SegmentId;
-  /** One page with its rows; null for all of them. */
+  /** The page to show with its rows, or null to show a grid of all pages. */
   readonly page: PageNo | null;
-  /** Whoever reads that page, if that matters. */
+  /** The instance that reads the page, if the picture should include it. */
   readonly requesterId?: ActorId;
 }
 
-/** One copy, and where everything of it stands. */
+/** The geometry of the segment picture and the data that it displays. */
 export interface SegmentPictureLayout extends StorageNodeLayout {
   readonly focus: SegmentFocus;
   readonly groupView: GroupView;
   readonly segment: SegmentView;
   readonly contents: SegmentContentsView;
   readonly ruler: LogRuler;
-  /** The page that is looked at, or all. */
+  /** The focused page, or all of the segment's pages if none is focused. */
   readonly visiblePages: readonly PageDescription[];
   readonly rebuild: PageRebuildView | null;
   readonly requesterView: InstanceView | null;
@@ -105,7 +105,10 @@ export function layoutSegmentPicture(
   };
 }
 
-/** Draws changes of the page on their way to their rows. */
+/**
+ * Draws a connector from each redo record on the log ruler to the row that it changes, for the
+ * records that `isDrawn` accepts. `progress` (0 to 1) animates the connectors.
+ */
 export function drawRedoConnectors(
   pen: Pen,
   { ruler, pageBox, visiblePages: [page], contents }: SegmentPictureLayout,

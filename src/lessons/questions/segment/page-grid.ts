@@ -7,10 +7,10 @@ import { createCanvasFont } from '../../../graphics/scene/theme/fonts.ts';
 import type { PageNo } from '../../../sim/database/ids.ts';
 import type { PageDescription } from './page-lines.ts';
 
-/** What a page is called among the places of a picture. */
+/** Returns the key of a page's bounding box in a picture's `boxes`. */
 export const pageBoxKey = (no: PageNo): string => `page ${no}`;
 
-/** All pages of a copy, in rows of as many as leave them largest. */
+/** Lays out pages in a grid, choosing the number of columns that makes them largest. */
 export function layoutPageGrid(
   pages: readonly PageNo[],
   { x, y, w, h }: Rect,
@@ -28,14 +28,17 @@ export function layoutPageGrid(
   return Object.fromEntries(boxes);
 }
 
-/** Above the first row there is room for the number. */
+/** The height reserved for the page number, above the first row. */
 const HEADER_PX = 22;
-/** A smaller one has no room for it beside its folded corner. */
+/** A page narrower than this has no room for its number beside the folded corner. */
 const MIN_NUMBERED_WIDTH_PX = 34;
-/** As many as a leaf has. */
+/** The maximum number of rows in a leaf page. */
 export const ROWS_PER_PAGE = 8;
 
-/** Each with its number and a line for each row; in colour what the log has newer. */
+/**
+ * Draws each page as a thumbnail with its number and one line per row. Rows with newer redo records
+ * in the log are highlighted.
+ */
 export function drawPageGrid(
   pen: Pen,
   pages: readonly PageDescription[],

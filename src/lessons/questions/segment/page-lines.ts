@@ -9,24 +9,30 @@ import { pageIndexesInBitmap } from '../../../sim/database/pages/layout.ts';
 import type { Page } from '../../../sim/database/pages/page.ts';
 import { plural } from '../../../text/format.ts';
 
-/** A record of a page, and the line that it wrote; null where nothing of that is to be seen. */
+/**
+ * A redo record for a page. `line` is the index of the line that it changed, or null if that line
+ * is not displayed.
+ */
 export interface PageChange {
   readonly lsn: Lsn;
   readonly line: number | null;
-  /** It is on the page that was made; until then the log alone has it. */
+  /**
+   * True if the record has been applied to the reconstructed page, and false while it is only in
+   * the log.
+   */
   readonly isApplied: boolean;
 }
 
-/** A page in words, and which change wrote what. */
+/** A page's contents as lines of text, with the redo records that changed them. */
 export interface PageDescription extends PageDisplay {
   readonly no: PageNo;
-  /** It belongs to a table, and no other part of the database. */
+  /** True for a leaf page, which holds table rows. */
   readonly hasRows: boolean;
   readonly changes: readonly PageChange[];
 }
 
 interface PageEntry {
-  /** The same line has the same one before and after a change. */
+  /** Identifies the line across versions of the page. */
   readonly id: string;
   readonly key: string;
   readonly text: string;
@@ -39,7 +45,7 @@ const rowText = ({ key, values }: Row): string =>
     .map((value) => value ?? '·')
     .join(' ');
 
-/** What a page keeps, line by line. */
+/** Converts a page's contents to display lines. */
 function pageEntries({ body }: Page): readonly PageEntry[] {
   const line = (id: string, key: string, text: string, isDeleted = false): PageEntry => ({
     ...{ id, key, text, isDeleted },
@@ -89,7 +95,10 @@ const TITLE_SUFFIX_BY_KIND: Readonly<Record<Page['body']['kind'], string>> = {
 const isSameEntry = (a: PageEntry | undefined, b: PageEntry): boolean =>
   a !== undefined && a.text === b.text && a.isDeleted === b.isDeleted;
 
-/** The line that each record wrote, in order; of several, the first. */
+/**
+ * Returns, for each redo record after the stored page, the id of the first line that it changes, or
+ * null if it changes none.
+ */
 function entryIdsByRecord({ stored, laterRecords }: SegmentPageView): readonly (string | null)[] {
   let page = stored;
   return laterRecords.map(({ lsn, delta }) => {
@@ -100,7 +109,9 @@ function entryIdsByRecord({ stored, laterRecords }: SegmentPageView): readonly (
   });
 }
 
-/** Where not all have room, those that changed, and else the last. */
+/**
+ * Selects at most `maxLines` lines, preferring changed lines and then the last lines of the page.
+ */
 function selectVisibleEntries(
   lines: readonly PageEntry[],
   writtenIds: readonly (string | null)[],
@@ -113,7 +124,7 @@ function selectVisibleEntries(
   return lines.filter((line, i) => rank(line, i) >= (ranks[maxLines - 1] ?? 0));
 }
 
-/** A page as it is to be read, with `maxLines` lines. */
+/** Describes a page for display, in at most `maxLines` lines. */
 export function describePageContents(
   page: SegmentPageView,
   isRequested: boolean,

@@ -9,7 +9,7 @@ import { isDownOrDestroyed } from '../../../status/components/nodes.ts';
 import type { QuestionMoment } from '../question.ts';
 import { drawRedoConnectors, type SegmentPictureLayout } from './layout.ts';
 
-/** From whoever asks to the page. */
+/** Returns the route from the requesting instance to the page. */
 function requestRoute({ pageBox, requester, frame }: SegmentPictureLayout): Route {
   const x = requester ? center(requester).x : right(pageBox) + pageBox.w * 0.1;
   const end = { x: right(pageBox) - pageBox.w * 0.06, y: pageBox.y + pageBox.h * 0.09 };
@@ -20,7 +20,7 @@ function requestRoute({ pageBox, requester, frame }: SegmentPictureLayout): Rout
     .toRoute();
 }
 
-/** Whoever reads the page, at the door of the machine that has it. */
+/** Draws the instance that requests the page, and its link to the storage node. */
 export function drawRequester(pen: Pen, layout: SegmentPictureLayout): void {
   const { requesterView, requester } = layout;
   if (!requesterView || !requester) return;
@@ -39,7 +39,7 @@ export function drawRequester(pen: Pen, layout: SegmentPictureLayout): void {
   });
 }
 
-/** The next change, as far as it has come to its row. */
+/** Animates the connector from the next unapplied redo record to its row. */
 function drawNextRedoConnector(
   pen: Pen,
   layout: SegmentPictureLayout,
@@ -53,7 +53,10 @@ function drawNextRedoConnector(
     drawRedoConnectors(pen, layout, (change) => change === next, applyProgress);
 }
 
-/** The next change on its way to its row, the question for the page, and the page on its way to whoever asked. */
+/**
+ * Draws the moving parts of a page read: the request, the redo record being applied, and the
+ * response.
+ */
 export function drawPageReadAnimation(
   pen: Pen,
   layout: SegmentPictureLayout,

@@ -1,3 +1,12 @@
+/**
+ * The picture of one segment, used by the page question and the zoomed-in views. The segment's redo
+ * log is drawn as a ruler. Above it is either one page being reconstructed or a grid of all pages,
+ * as selected by a `SegmentFocus`. Records newer than the stored page are marked on the ruler, and
+ * applied records are connected to the rows that they changed.
+ *
+ * `layout.ts` computes the geometry, `page-lines.ts` converts pages to text, `page-grid.ts` draws
+ * the grid, and `requester.ts` draws the instance that reads the page.
+ */
 import type { MeasureText, Rect } from '../../../graphics/scene/drawing/display-list.ts';
 import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
 import {
@@ -34,7 +43,10 @@ import { drawPageReadAnimation, drawRequester } from './requester.ts';
 
 export type { SegmentFocus } from './layout.ts';
 
-/** One page as it is made of the old one and of the log. */
+/**
+ * Draws the focused page with connectors from its applied redo records. Once the page is
+ * reconstructed, an outline of the stored version appears behind it.
+ */
 function drawReconstructedPage(pen: Pen, layout: SegmentPictureLayout): void {
   const { visiblePages, pageBox } = layout;
   for (const page of visiblePages) {
@@ -53,7 +65,10 @@ function drawReconstructedPage(pen: Pen, layout: SegmentPictureLayout): void {
   }
 }
 
-/** Which of the six it is, and how the others are. */
+/**
+ * Returns the sectors of the small group hexagon, which highlights the displayed segment and marks
+ * segments whose nodes are down.
+ */
 const groupSectors = (
   { view }: QuestionMoment,
   { groupView, segment }: SegmentPictureLayout,
@@ -61,7 +76,8 @@ const groupSectors = (
   groupView.segments.slice(0, 6).map(({ id, slot, host }) => {
     const node = findHostView(view, host);
     const isDead = node !== undefined && isDownOrDestroyed(node);
-    // They belong to the group here: the machine with this name is the frame around all.
+    // Identify sectors by slot, because in this picture the node's id refers to the frame around
+    // the whole segment.
     return { slot, host: slot, appearance: isDead ? 'dead' : id === segment.id ? 'page' : 'waits' };
   });
 
@@ -76,7 +92,8 @@ function drawActors(pen: Pen, layout: SegmentPictureLayout, moment: QuestionMome
   drawRequester(pen, layout);
   if (focus.page === null) drawPageGrid(pen, visiblePages, layoutPageGrid(contents.pages, pages));
   else drawReconstructedPage(pen, layout);
-  // Of all pages, those with rows are enough: each change of a row has others that serve it.
+  // The grid view shows only the records of leaf pages, because every row change also writes
+  // supporting records, such as undo.
   const changes = visiblePages.flatMap((page) =>
     focus.page === null && !page.hasRows ? [] : page.changes,
   );
@@ -95,7 +112,10 @@ function drawActors(pen: Pen, layout: SegmentPictureLayout, moment: QuestionMome
   );
 }
 
-/** The reader, as far as it is shown. */
+/**
+ * Returns the requesting instance's bounding box keyed by its id, or an empty object if no instance
+ * is shown.
+ */
 const requesterBox = ({
   requesterView,
   requester,
@@ -133,10 +153,7 @@ function describeSegmentPicture({
   return `${log}. ${pending}${requesterText} Its contents: ${rows.join('; ') || 'empty'}.`;
 }
 
-/**
- * One copy of any group: its log as a ruler, and above it one of its pages as it is made of that log, or all of them.
- * The changes that came after the stored page stand on the ruler; those that were applied lead to their rows.
- */
+/** Creates a renderer for the segment that `focusOf` selects in each moment. */
 export const createSegmentRenderer = (
   measure: MeasureText,
   focusOf: (moment: QuestionMoment) => SegmentFocus,

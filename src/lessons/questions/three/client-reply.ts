@@ -7,7 +7,7 @@ const CLIENT_RADIUS_PX = 9;
 const CHECK_PATH = 'M-4.4 0.2 -1.2 3.6 4.6 -2.8';
 const CROSS_PATH = 'M-3.4 -3.4 3.4 3.4M3.4 -3.4 -3.4 3.4';
 
-/** The color, icon and label of each reply that a client can get. */
+/** The color, icon and label for each reply that a client can receive. */
 const REPLY_STYLES = {
   waits: ['redo', '', 'waiting'],
   committed: ['ack', CHECK_PATH, '“committed”'],
@@ -17,7 +17,10 @@ const REPLY_STYLES = {
 
 export type ClientReplyKind = keyof typeof REPLY_STYLES;
 
-/** A client and what it heard, beside it to the left or to the right. */
+/**
+ * Draws a client as a dot, with its reply as a label on the left (`side` is -1) or on the right
+ * (1).
+ */
 export function drawClientReply(
   pen: Pen,
   { x, y }: Point,

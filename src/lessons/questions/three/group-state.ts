@@ -2,15 +2,17 @@ import type { GroupView, SegmentView } from '../../../sim/aurora/view/view.ts';
 import { findHostView, isNodeReachable } from '../../../status/components/nodes.ts';
 import type { QuestionMoment } from '../question.ts';
 
-/** It holds a change, and was not told that this was taken back. */
+/** True if the segment is complete up to `lsn` and has not annulled that record. */
 const segmentHoldsLsn = ({ scl, ranges }: SegmentView, lsn: number): boolean =>
   scl >= lsn && !ranges.some(({ above, upTo }) => above < lsn && lsn <= upTo);
 
-/** The copies that have the new row. */
+/** Returns the segments that hold the commit record of the new row. */
 export const segmentsHoldingCommit = ({ group, write }: QuestionMoment): readonly SegmentView[] =>
   group.segments.filter((segment) => write?.commitLsn && segmentHoldsLsn(segment, write.commitLsn));
 
-/** The copies that hear an instance, and that it hears. */
+/**
+ * Returns the segments whose storage node is reachable and not partitioned from the given instance.
+ */
 export const segmentsReachableFrom = (
   instanceId: string,
   { view, group }: QuestionMoment,
@@ -20,9 +22,12 @@ export const segmentsReachableFrom = (
     return node && isNodeReachable(node) && !node.cutFrom.includes(instanceId);
   });
 
-/** How many copies have to answer before a change counts as safe. */
+/**
+ * Returns the number of acks in a write quorum, or 0 if the group's write rule is not a simple
+ * k-of-n quorum.
+ */
 export const writeQuorumSizeOf = ({ write }: GroupView): number => ('k' in write ? write.k : 0);
 
-/** Whether machines that run do not hear each other. */
+/** True if any storage node is partitioned from another node or an instance. */
 export const isNetworkPartitioned = ({ view }: QuestionMoment): boolean =>
   view.hosts.some(({ cutFrom }) => cutFrom.length > 0);

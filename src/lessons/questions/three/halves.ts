@@ -18,14 +18,20 @@ import { createCanvasFont } from '../../../graphics/scene/theme/fonts.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { findInstanceView } from '../../../status/components/nodes.ts';
 
-/** One half of a group that is torn in two, below the instance that reaches it. */
+/**
+ * The layout of one half of a partitioned protection group, drawn below the instance that can reach
+ * it.
+ */
 export interface PartitionHalfLayout extends GroupDiagramLayout {
-  /** −1: the left one. */
+  /** -1 for the left half, 1 for the right half. */
   readonly side: 1 | -1;
   readonly slots: string;
 }
 
-/** The tear, from the top to the bottom of a hexagon of 190 px. */
+/**
+ * The jagged line that splits the hexagon, from top to bottom, for a hexagon with a radius of 190
+ * px.
+ */
 const SPLIT_LINE_POINTS = [
   [0, -190],
   [4, -152],
@@ -41,7 +47,11 @@ const SPLIT_LINE_POINTS = [
 const DESIGN_RADIUS_PX = 190;
 const APOTHEM = 0.866;
 
-/** The middle of both, a hexagon's size, how far each half is away, and how large an instance is, and how high it stands. */
+/**
+ * Dimensions for wide screens, in design pixels: the center between the halves (`cx`, `cy`), the
+ * hexagon's radius (`r`), each half's offset from the center (`offsetX`), and an instance's size
+ * (`w`, `h`) and vertical position (`top`).
+ */
 const WIDE_DESIGN = {
   cx: 720,
   cy: 424,
@@ -89,7 +99,7 @@ function layoutPartitionHalf(
   };
 }
 
-/** Where both halves stand. */
+/** Returns the layouts of the left half (with the writer) and the right half (with the replica). */
 export const layoutPartitionHalves = (
   view: ClusterView,
   viewport: QuestionViewport,
@@ -98,7 +108,10 @@ export const layoutPartitionHalves = (
   layoutPartitionHalf(view, viewport, 1),
 ];
 
-/** Copies beside the tear keep clear of it. */
+/**
+ * Returns the shape of a segment's sector, with extra clearance if the sector borders the split
+ * line.
+ */
 function sectorShapeAtSplit(slot: string, r: number) {
   const shape = hexagonShapeFor(r);
   const clearance = 0.12 * r;
@@ -114,7 +127,10 @@ const halfOutline = ({ hexagon: { x, y, r }, side }: PartitionHalfLayout): reado
   ...[r / 2, -r / 2].flatMap((dy) => [x + side * r * APOTHEM, y + dy]),
 ];
 
-/** Half a hexagon with its copies; `count`: how many of them have the row. */
+/**
+ * Draws half a hexagon with its segments. `count` is the number of those segments that hold the
+ * row.
+ */
 export function drawHalfHexagon(
   pen: Pen,
   half: PartitionHalfLayout,
@@ -140,7 +156,10 @@ export function drawHalfHexagon(
   });
 }
 
-/** Where both halves and all in them stand, for whoever moves between pictures. */
+/**
+ * Returns the bounding boxes of both halves and their contents, which are used to animate
+ * transitions between pictures.
+ */
 export function partitionHalfBoxes(
   halves: readonly PartitionHalfLayout[],
   sectors: readonly SegmentSector[],

@@ -36,7 +36,7 @@ import {
   partitionHalfBoxes,
 } from './halves.ts';
 
-/** A group that hangs together, or its two halves. */
+/** Either one intact protection group, or its two halves during a partition. */
 interface PartitionLayout {
   readonly intact: GroupDiagramLayout | null;
   readonly halves: readonly PartitionHalfLayout[];
@@ -47,13 +47,17 @@ const layoutPartition = (moment: QuestionMoment, viewport: QuestionViewport): Pa
     ? { intact: null, halves: layoutPartitionHalves(moment.view, viewport) }
     : { intact: layoutGroupDiagram(moment.view, viewport), halves: [] };
 
-/** Who has the row, and who knows nothing of it. */
+/** Returns the hexagon's sectors, highlighting the segments that hold the new row. */
 function sectorsAt(moment: QuestionMoment): readonly SegmentSector[] {
   const holders = segmentsHoldingCommit(moment);
   return segmentSectorsOf(moment, (segment) => (holders.includes(segment) ? 'safe' : 'empty'));
 }
 
-/** What the client of an instance was told of the row; null for one that is not asked. */
+/**
+ * Returns the reply that an instance's client receives about the row, or null if the instance has
+ * no client. The original writer's client waits for the commit, and a new writer's client reads the
+ * row.
+ */
 function clientReplyAt(id: string, moment: QuestionMoment): ClientReplyKind | null {
   if (id === 'W') return moment.write?.stages.length === 5 ? 'committed' : 'waits';
   if (currentWriter(moment.view)?.id !== id) return null;
@@ -63,7 +67,7 @@ function clientReplyAt(id: string, moment: QuestionMoment): ClientReplyKind | nu
     : 'missing';
 }
 
-/** The client of whoever a group hangs from, and what it heard. */
+/** Draws the client of the diagram's main instance, and the reply that the client received. */
 function drawClient(
   pen: Pen,
   { instances: [owner], clientsY: y }: GroupDiagramLayout,
@@ -83,7 +87,9 @@ function drawClient(
   });
 }
 
-/** One half: the instance that reaches it, its strings, and its copies. */
+/**
+ * Draws one side of the partition: its instance and client, its segments, and the wires to them.
+ */
 function drawPartitionSide(
   pen: Pen,
   half: PartitionHalfLayout,
@@ -108,7 +114,7 @@ function drawPartitionSide(
       drawInstance(pen, box, { name, isWriter, dead, isRecovering }),
     );
   }
-  // On phones what both clients heard stands between them.
+  // On phones, both reply labels point inward, so that they appear between the two clients.
   const clientPlacement = viewport.narrow
     ? ({ side: side < 0 ? 1 : -1, offsetX: 16 * side } as const)
     : { side, offsetX: 0 };
@@ -118,7 +124,7 @@ function drawPartitionSide(
   pen.withOwner('group', 1, () => drawHalfHexagon(pen, half, sideSectors, length));
 }
 
-/** The row that nobody knows any more falls between the halves. */
+/** Draws the lost row falling into the gap between the halves. */
 function drawLostRow(pen: Pen, { toScreen, narrow, scale }: QuestionViewport): void {
   const { colors } = pen;
   const [cx, top, bottom, r] = narrow ? [195, 232, 338, 10] : [720, 286, 452, 19];
@@ -177,7 +183,10 @@ function describePicture(moment: QuestionMoment): string {
   return `${summary}. The new row is on ${formatList(holders) || 'none of them'}.`;
 }
 
-/** A group that is torn in two: those who have a row, and those who never heard of it. */
+/**
+ * Creates the renderer for this question. During the partition it splits the protection group in
+ * two, and shows which segments hold the new row.
+ */
 export const quorumOfThreePicture = (measure: MeasureText): QuestionRenderer =>
   createLayeredRenderer(measure, {
     layout: layoutPartition,

@@ -1,3 +1,12 @@
+/**
+ * Shows why the write quorum must overlap every read quorum (SIGMOD'17 §2.1). The run commits a row
+ * on three nodes during a network partition. The user then kills the writer, and the new writer
+ * recovers from the other three nodes and loses the row. The user can repeat the run with a write
+ * quorum of four.
+ *
+ * This file defines the run and its captions. `picture.ts` draws it, using `halves.ts` and
+ * `client-reply.ts`.
+ */
 import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import type { Act, Intervention } from '../../../sim/aurora/intervention.ts';
 import { endOfInstant, millis, seconds } from '../../../sim/engine/time.ts';
@@ -28,7 +37,10 @@ import {
 import { quorumOfThreePicture } from './picture.ts';
 
 const RATE_US = 500;
-/** Two halves that hear nothing of each other: the writer with three copies, and a replica with the other three. */
+/**
+ * The two sides of the partition: the writer with three storage nodes, and a replica with the other
+ * three.
+ */
 const PARTITION_SIDES = [
   ['W', 'A1', 'A2', 'B1'],
   ['R1', 'B2', 'C1', 'C2'],
@@ -50,7 +62,11 @@ const partitionActs = (on: boolean): readonly Act[] => {
 const interventionsAt = (timeUs: number, acts: readonly Act[]): readonly Intervention[] =>
   acts.map((act) => ({ at: endOfInstant(timeUs), act }));
 
-/** One row is written while the network is torn: three answers are enough, or four are needed and it is whole again later. */
+/**
+ * Returns a run that inserts one row during a network partition. With a write quorum of three, the
+ * row commits during the partition. With four, the commit has to wait, so the run also ends the
+ * partition.
+ */
 const openingWithQuorum = (writeQuorum: 3 | 4): QuestionOpening => ({
   run: {
     scenario: {
@@ -82,7 +98,10 @@ const untilVolumeOpens: PauseCondition = {
   timeoutUs: millis(120),
   rateUs: millis(60),
 };
-/** Some seconds pass before a replica asks the copies; what they answer is to be seen. */
+/**
+ * Skips the seconds before the replica starts recovery, then slows down so that the user can watch
+ * the segments reply.
+ */
 const untilFailoverCompletes: PauseCondition = {
   ...UNTIL_NEW_WRITER,
   next: {
@@ -94,14 +113,14 @@ const untilFailoverCompletes: PauseCondition = {
   },
 };
 
-/** Joins both halves, and shows what comes of it. */
+/** Returns an action that ends the partition and plays until the given condition holds. */
 const reconnectAction = (until: PauseCondition): QuestionAction => ({
   label: 'Reconnect the network',
   acts: [{ op: 'partition', from: PARTITION_SIDES.flat(), to: PARTITION_SIDES.flat(), on: false }],
   until,
 });
 
-/** Its client heard that the row is safe, and nobody has taken over yet. */
+/** The caption for when the client has received its commit and no failover has happened yet. */
 function committedCaption(moment: QuestionMoment): QuestionCaption {
   const action = { ...killWriter, until: untilFailoverCompletes };
   const writeQuorum = writeQuorumSizeOf(moment.group);
@@ -119,7 +138,10 @@ function committedCaption(moment: QuestionMoment): QuestionCaption {
   };
 }
 
-/** Somebody needs more answers than there can be, or has to wait for them. */
+/**
+ * The caption that compares the number of storage nodes an instance can reach with the write
+ * quorum. Offers to end the partition if the instance would otherwise wait forever.
+ */
 function reachabilityCaption(
   name: string,
   id: string,
@@ -145,7 +167,7 @@ function reachabilityCaption(
   };
 }
 
-/** Another has opened the volume. */
+/** The caption for when a new writer has opened the volume. */
 function afterFailoverCaption(
   newWriter: string,
   { lostCommitLsn, write, group }: QuestionMoment,
@@ -205,7 +227,7 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
   );
 }
 
-/** Why not a write quorum of three? */
+/** The question "Why not a write quorum of three?" */
 export const quorumOfThreeQuestion: Question = {
   opening: (run) => openingWithQuorum(run?.scenario.config.mutations.length === 0 ? 4 : 3),
   caption,

@@ -10,17 +10,23 @@ import type { QuestionMoment, QuestionRenderer } from '../question.ts';
 import { createSixNodeRenderer, toLandingMoment } from '../six-node-picture.ts';
 import { latestUserWrite } from './user-write.ts';
 
-/** Until somebody writes, nothing is counted. */
+/**
+ * Converts a moment for the landing page's renderer, showing only the user's write. The ack counter
+ * stays hidden until the user writes.
+ */
 function userWriteMoment(moment: QuestionMoment): LandingMoment {
   const write = latestUserWrite(moment);
   const group = write ? moment.group : { ...moment.group, meter: null };
   return { ...toLandingMoment({ ...moment, write, group }), stepping: write !== null };
 }
 
-/** A low writer grows to this width when it shows the VDL beside its name. */
+/** The width that a short writer box grows to when it shows the VDL next to its name. */
 const MAX_WRITER_WIDTH_PX = 172;
 
-/** The page stays beside the writer. On a phone there is room only below its right end. */
+/**
+ * Returns the page's bounding box. The page is drawn next to the writer, except on phones, where
+ * the only free space is below the writer's right end.
+ */
 function pageBoxOf({ writer, narrow }: LandingLayout): Rect {
   const h = narrow ? 30 : writer.h;
   const size = { w: h * 0.78, h };
@@ -33,7 +39,7 @@ function pageBoxOf({ writer, narrow }: LandingLayout): Rect {
       };
 }
 
-/** In colour the row that is changed. */
+/** Draws the page in the writer's buffer cache, highlighting the row that the write changes. */
 function drawCachedPage(pen: Pen, { write }: LandingMoment, layout: LandingLayout): void {
   const { colors } = pen;
   const box = pageBoxOf(layout);
@@ -57,7 +63,10 @@ function drawCachedPage(pen: Pen, { write }: LandingMoment, layout: LandingLayou
 const PAGE_LABEL_PX = 52;
 const CLIENT_TEXT_SIZE = { w: 380, h: 24 };
 
-/** The page with its label, and the line of text around the client. */
+/**
+ * Returns the areas that other labels must avoid: the page with its label, and the line of text
+ * around the client.
+ */
 function labelObstacles(layout: LandingLayout): readonly Rect[] {
   const pageBox = pageBoxOf(layout);
   return [
@@ -66,7 +75,10 @@ function labelObstacles(layout: LandingLayout): readonly Rect[] {
   ];
 }
 
-/** One write among six machines, and the page that it leaves where it is. */
+/**
+ * Creates the renderer for this question: one write going to six storage nodes, while the page
+ * stays on the writer.
+ */
 export const writePathPicture = (measure: MeasureText): QuestionRenderer =>
   createSixNodeRenderer(measure, {
     mapMoment: userWriteMoment,

@@ -2,6 +2,6 @@ import type { WriteLifecycle } from '../../../analysis/history/write-lifecycle.t
 import { FIRST_CONSOLE_SESSION } from '../../../sim/database/statements/connections.ts';
 import type { QuestionMoment } from '../question.ts';
 
-/** What the reader has written last; null while somebody else has. */
+/** Returns the latest write if the user issued it, or null if it came from another session. */
 export const latestUserWrite = ({ write }: QuestionMoment): WriteLifecycle | null =>
   write?.session === FIRST_CONSOLE_SESSION ? write : null;

@@ -1,3 +1,10 @@
+/**
+ * Shows that a write sends redo records and never pages (SIGMOD'17 §3.2). The user updates one row,
+ * then steps through the stages of that write (`WRITE_STAGES`), from the query to the commit.
+ *
+ * This file defines the run and one caption per stage. `picture.ts` adds the cached page to the
+ * landing page's picture.
+ */
 import { groupQuorumStatus } from '../../../analysis/history/group-status.ts';
 import type { WRITE_STAGES, WriteLifecycle } from '../../../analysis/history/write-lifecycle.ts';
 import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
@@ -17,16 +24,20 @@ import { updateRowAction } from '../write-acts.ts';
 import { writePathPicture } from './picture.ts';
 import { latestUserWrite } from './user-write.ts';
 
-/** Slow enough to see where each message goes. */
+/** Simulated microseconds per second of playback. This is slow enough to follow each message. */
 const RATE_US = 250;
 const { config } = SIX_COPIES_PRESET;
 
-/** One write is over, and others are far apart: the reader's own is alone. */
+/**
+ * Opens just after a background write has finished. Background writes are rare in this run, so the
+ * user's write is the only one in flight.
+ */
 const opening = (): QuestionOpening => ({
   run: {
     scenario: {
       ...SIX_COPIES_PRESET,
-      // Its page is at hand: nothing but the change has to travel.
+      // The cache is large enough to hold the row's page, so the update needs no page read and only
+      // redo crosses the network.
       config: { ...config, cachePages: 40, workload: { ...config.workload, perSecond: 10 } },
     },
     seed: 114,
@@ -36,7 +47,7 @@ const opening = (): QuestionOpening => ({
   rateUs: RATE_US,
 });
 
-/** What the writer sent for a write, to each copy. */
+/** Returns the number of redo bytes that the writer sent to each storage node for this write. */
 function bytesSentPerNode(
   { records: [first = 0] }: WriteLifecycle,
   { eventsNewestFirst }: QuestionMoment,
@@ -51,13 +62,16 @@ function bytesSentPerNode(
   return bytes;
 }
 
-/** The change is sent, and on its way to every copy. */
+/**
+ * Pauses shortly after the writer sends the redo records, while they are still in flight to the
+ * storage nodes.
+ */
 const untilRedoSent = (write: WriteLifecycle | null): PauseCondition => ({
   ...untilWriteStage('sent', write, millis(1)),
   lingerUs: 55,
 });
 
-/** Nothing has been written yet. */
+/** The caption shown before the user has written anything. */
 function beforeWriteCaption({ run, view, group }: QuestionMoment, writer: string): QuestionCaption {
   const { reachable, copies, writeQuorum } = groupQuorumStatus(view, group, null);
   const action = {
@@ -88,7 +102,7 @@ const nextStepAction = (
   until: { ...untilWriteStage(stage, write, millis(2)), lingerUs },
 });
 
-/** Where the reader's write is. */
+/** The caption for the stage that the user's write has reached. */
 function writeStageCaption(write: WriteLifecycle, moment: QuestionMoment): QuestionCaption {
   const { writeQuorum, copies } = groupQuorumStatus(moment.view, moment.group, write);
   switch (write.stages.length) {
@@ -141,5 +155,5 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
     : beforeWriteCaption(moment, writer.id);
 }
 
-/** What does a write send? */
+/** The question "What does a write send?" */
 export const writePathQuestion: Question = { opening, caption, createRenderer: writePathPicture };

@@ -30,7 +30,10 @@ import { powerHitTargets } from '../power-hit-targets.ts';
 import type { QuestionMoment, QuestionRenderer } from '../question.ts';
 import { segmentsReportedToRecovery } from './recovery-progress.ts';
 
-/** Those who told the one that takes over where the log ends have a say; the others are as they were. */
+/**
+ * Returns the hexagon's sectors, highlighting the segments that have reported the end of their log
+ * to the recovering instance.
+ */
 function sectorsAt(moment: QuestionMoment): readonly SegmentSector[] {
   const responders = segmentsReportedToRecovery(moment);
   return segmentSectorsOf(moment, ({ id }) => (responders.includes(id) ? 'safe' : 'rest'));
@@ -52,7 +55,7 @@ function centerLabelOf(moment: QuestionMoment): HexagonCenterLabel {
   return { value: lostCommitLsn === null ? '0' : '1', caption: 'lost' };
 }
 
-/** Labels each read replica, and each present or former writer with its epoch. */
+/** Labels each read replica with its role, and each current or former writer with its epoch. */
 function drawRoleLabels(
   pen: Pen,
   { instances }: GroupDiagramLayout,
@@ -88,10 +91,16 @@ function drawRoleLabels(
 const describePicture = ({ view }: QuestionMoment): string =>
   `A writer and its read replicas above the six storage nodes that they share. ${describeNodeStatuses(view.instances)}`;
 
-/** The replicas stand higher than usual, so that their labels clear the writer's. */
+/**
+ * On phones, the replicas are placed higher than usual so that their labels do not overlap the
+ * writer's.
+ */
 const PHONE_DESIGN = { cy: 352, r: 92, replicasY: 118 };
 
-/** The group hangs from whoever writes: when that dies, its strings are cut, and another takes up the same six. */
+/**
+ * Creates the renderer for this question. Wires connect the writer to the six segments. They
+ * disappear when the writer crashes, and the new writer then connects to the same six.
+ */
 export const failoverPicture = (measure: MeasureText): QuestionRenderer =>
   createLayeredRenderer(measure, {
     layout: ({ view }, viewport) =>

@@ -2,7 +2,10 @@ import type { Micros } from '../../../sim/engine/time.ts';
 import { findRecoveringInstance } from '../../../status/components/nodes.ts';
 import type { QuestionMoment } from '../question.ts';
 
-/** The segments that have reported where their log ends to the instance that is recovering. */
+/**
+ * Returns the IDs of the segments that have reported the end of their log to the recovering
+ * instance.
+ */
 export function segmentsReportedToRecovery({
   view,
   group,
@@ -19,7 +22,10 @@ export function segmentsReportedToRecovery({
   return segments;
 }
 
-/** From the crash of the original writer until `successor` opened the volume. Null if there was no such failover. */
+/**
+ * Returns the time from the original writer's crash until `successor` opened the volume, or null if
+ * there was no such failover.
+ */
 export function failoverDurationUs(
   { run, eventsNewestFirst }: QuestionMoment,
   successor: string,
@@ -31,7 +37,7 @@ export function failoverDurationUs(
       ({ at, act }) => act.op === 'crash' && at.timeUs < timeUs,
     );
     const [crash] = crashes;
-    // After several crashes, the pause is not that of one failover.
+    // With several crashes, the elapsed time would not measure a single failover.
     return crash && crashes.length === 1 ? timeUs - crash.at.timeUs : null;
   }
   return null;

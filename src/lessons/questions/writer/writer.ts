@@ -1,3 +1,11 @@
+/**
+ * Shows a failover. The user kills the writer, and a replica finds the VCL from a read quorum,
+ * raises the epoch to fence the old writer, and continues on the same storage nodes (SIGMOD'17
+ * §4.3).
+ *
+ * This file defines the run and its captions. `picture.ts` draws it, and `recovery-progress.ts`
+ * derives the progress of recovery from the run's events.
+ */
 import { SIX_COPIES_PRESET } from '../../../scenario/six-copies.ts';
 import type { InstanceView } from '../../../sim/aurora/view/view.ts';
 import { millis, seconds } from '../../../sim/engine/time.ts';
@@ -26,7 +34,7 @@ import { failoverDurationUs } from './recovery-progress.ts';
 
 const RATE_US = 500;
 
-/** Two replicas: one takes over, and one goes on reading. */
+/** Opens a cluster with two replicas: one to be promoted, and one that keeps serving reads. */
 const opening = (): QuestionOpening => ({
   run: {
     scenario: { ...SIX_COPIES_PRESET, config: { ...SIX_COPIES_PRESET.config, replicas: 2 } },
@@ -38,14 +46,14 @@ const opening = (): QuestionOpening => ({
   until: untilCommits(1, millis(4)),
 });
 
-/** Stops where the new writer has computed the VCL, so that the user can read about it. */
+/** Pauses once the new writer has computed the VCL, so that the user can read the caption. */
 const untilVclFound: PauseCondition = {
   matches: ({ notes }) => notes.some(({ type }) => type === 'recovery-points'),
   timeoutUs: seconds(30),
   rateUs: 2 * RATE_US,
 };
 
-/** The writer lives, and is the one that the run began with. */
+/** The caption shown while the original writer is still running. */
 function healthyWriterCaption({ view }: QuestionMoment): QuestionCaption {
   const replicas = runningReplicas(view).map(({ id }) => id);
   return {
@@ -79,7 +87,7 @@ function recoveryCaption({ id, recovery }: InstanceView): QuestionCaption {
   };
 }
 
-/** Another writes now. */
+/** The caption shown after a replica has been promoted to writer. */
 function afterFailoverCaption(
   { id, epoch }: InstanceView,
   moment: QuestionMoment,
@@ -132,5 +140,5 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
   return writer.id === 'W' ? healthyWriterCaption(moment) : afterFailoverCaption(writer, moment);
 }
 
-/** What if the writer crashes? */
+/** The question "What if the writer crashes?" */
 export const writerCrashQuestion: Question = { opening, caption, createRenderer: failoverPicture };

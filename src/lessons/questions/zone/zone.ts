@@ -1,3 +1,8 @@
+/**
+ * Shows the AZ+1 failure model (SIGMOD'17 §2.1). The user kills an Availability Zone, and writes
+ * continue. After one more node fails, writes stop but reads continue. Restarting a node lets the
+ * waiting write commit.
+ */
 import {
   type GroupQuorumStatus,
   groupQuorumStatus,
@@ -33,7 +38,7 @@ import { createSixNodeRenderer } from '../six-node-picture.ts';
 const RATE_US = 700;
 const { config } = SIX_COPIES_PRESET;
 
-/** One write follows upon the other: whatever happens is felt at once. */
+/** Opens a run with back-to-back writes, so that the effect of a fault is visible immediately. */
 const opening = (): QuestionOpening => ({
   run: {
     scenario: {
@@ -47,7 +52,7 @@ const opening = (): QuestionOpening => ({
   rateUs: RATE_US,
 });
 
-/** A write has every answer but one. */
+/** Pauses when a newly sent write is one ack short of its quorum. */
 function untilOneAckShort(): PauseCondition {
   let isSent = false;
   return {
@@ -67,7 +72,10 @@ const killZoneAction = (): QuestionAction => ({
   until: untilWriteStage('answered', null, millis(3)),
 });
 
-/** Reads more than the writer keeps in its memory: a copy has to send a page. */
+/**
+ * Returns an action that reads the whole table. The table does not fit in the writer's buffer
+ * cache, so a storage node has to serve a page.
+ */
 function readAllRowsAction(endpoint: string): QuestionAction {
   const statement: Statement = {
     kind: 'select',
@@ -88,13 +96,16 @@ function readAllRowsAction(endpoint: string): QuestionAction {
   };
 }
 
-/** What was done up to this moment, the newest last. */
+/** Returns the interventions applied up to this moment, oldest first. */
 const pastInterventions = ({ run, view }: QuestionMoment) =>
   run.interventions.filter(({ at }) => at.timeUs <= view.timeUs);
 
 const isCrashAct = ({ op }: Act): boolean => op === 'crash' || op === 'crash-zone';
 
-/** Brings back the one that everybody waits for. */
+/**
+ * Returns the caption's action for restarting the node that the stalled write is waiting for, if
+ * there is one.
+ */
 function restartNodeControls({ view, write }: QuestionMoment): Pick<QuestionCaption, 'action'> {
   const suggestion = suggestSegmentRestore(view);
   if (!suggestion) return {};
@@ -105,7 +116,7 @@ function restartNodeControls({ view, write }: QuestionMoment): Pick<QuestionCapt
   return { action: { label: suggestion.label, acts: [suggestion.act], until } };
 }
 
-/** Too few are left to write, by one. */
+/** The caption for when the group is one node short of a write quorum. */
 function writeQuorumLostCaption(
   moment: QuestionMoment,
   { reachable, writeQuorum }: GroupQuorumStatus,
@@ -137,7 +148,7 @@ function writeQuorumLostCaption(
   };
 }
 
-/** One of the dead is back, and enough are left again. */
+/** The caption for when a node has restarted and the write quorum is restored. */
 function nodeRestartedCaption(
   { write, lostCommitLsn }: QuestionMoment,
   host: string,
@@ -156,7 +167,7 @@ function nodeRestartedCaption(
   };
 }
 
-/** Enough are left, and a whole zone is gone. */
+/** The caption for when an Availability Zone is down but a write quorum remains. */
 function zoneDownCaption(
   moment: QuestionMoment,
   { reachable, writeQuorum }: GroupQuorumStatus,
@@ -209,7 +220,7 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
   };
 }
 
-/** What if an Availability Zone fails? */
+/** The question "What if an Availability Zone fails?" */
 export const zoneFailureQuestion: Question = {
   opening,
   caption,

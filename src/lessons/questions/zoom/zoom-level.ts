@@ -7,7 +7,7 @@ import { findHostView, isNodeReachable } from '../../../status/components/nodes.
 import type { QuestionScreenName } from '../names.ts';
 import type { QuestionMoment } from '../question.ts';
 
-/** What fills the stage, from the whole volume down to one page with its rows. */
+/** What the picture shows, from the whole volume down to one page and its rows. */
 export type ZoomLevel =
   | { readonly kind: 'volume' }
   | { readonly kind: 'group'; readonly group: GroupId }
@@ -22,7 +22,10 @@ const allSegments = ({ view }: QuestionMoment): readonly SegmentView[] =>
 export const groupByIdOrCurrent = ({ view, group }: QuestionMoment, id: GroupId): GroupView =>
   view.groups.find((each) => each.id === id) ?? group;
 
-/** The copy on a machine, or the first that answers. */
+/**
+ * Returns the group's segment on `host`. Falls back to the first segment that can serve pages, then
+ * to the first segment.
+ */
 function pickSegment(
   moment: QuestionMoment,
   group: GroupView,
@@ -36,7 +39,7 @@ function pickSegment(
   return segments.find((each) => each.host === host) ?? segments.find(canServePages) ?? segments[0];
 }
 
-/** How high a question itself looks. */
+/** Returns the zoom level that corresponds to a question's own picture. */
 export function initialZoomLevel(name: QuestionScreenName, moment: QuestionMoment): ZoomLevel {
   if (VOLUME_LEVEL_QUESTIONS.includes(name)) return { kind: 'volume' };
   const { group } = moment;
@@ -44,7 +47,10 @@ export function initialZoomLevel(name: QuestionScreenName, moment: QuestionMomen
   return segment ? { kind: 'copy', segment: segment.id } : { kind: 'group', group: group.id };
 }
 
-/** The page with most changes since it was stored; null in a copy that keeps the log alone. */
+/**
+ * Returns the page with the most redo records newer than its stored version, or null if the segment
+ * stores no pages.
+ */
 const busiestPage = (moment: QuestionMoment, segment: SegmentId): PageNo | null =>
   moment.inspect((world) => {
     const contents = segmentContentsView(world, segment);
@@ -57,13 +63,16 @@ const busiestPage = (moment: QuestionMoment, segment: SegmentId): PageNo | null 
     );
   });
 
-/** The number in a name such as `group:3`. */
+/** Returns the number at the end of a key such as `group:3`, or null if there is none. */
 const trailingNumber = (name: string | null): number | null => {
   const digits = /\d+$/.exec(name ?? '')?.[0];
   return digits === undefined ? null : Number(digits);
 };
 
-/** Down to the thing of this name, or to what is nearest; null where there is nothing smaller. */
+/**
+ * Returns the next level in, focused on `entityKey` if given and on a default entity otherwise.
+ * Returns null if there is nothing to zoom into.
+ */
 export function zoomLevelBelow(
   level: ZoomLevel,
   moment: QuestionMoment,
@@ -90,7 +99,7 @@ export function zoomLevelBelow(
   }
 }
 
-/** Up again; null from the whole volume. */
+/** Returns the next level out, or null at the volume level. */
 export function zoomLevelAbove(level: ZoomLevel, moment: QuestionMoment): ZoomLevel | null {
   switch (level.kind) {
     case 'page':

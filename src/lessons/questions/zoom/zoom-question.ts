@@ -1,3 +1,8 @@
+/**
+ * Lets the user zoom any question's run through four levels: volume, protection group, segment and
+ * page. Each level is presented as a `Question` with its own caption and renderer, but without a
+ * run of its own. `zoom-level.ts` defines the levels and how to move between them.
+ */
 import type { MeasureText } from '../../../graphics/scene/drawing/display-list.ts';
 import { spellCount } from '../../../text/format.ts';
 import { clusterCaption, sandboxQuestion } from '../own/own.ts';
@@ -40,7 +45,7 @@ function zoomCaption(level: ZoomLevel, moment: QuestionMoment): QuestionCaption 
   }
 }
 
-/** The same moment, looked at for another group. */
+/** Returns the same moment with the given protection group as its current group. */
 const withGroup = (id: number, moment: QuestionMoment): QuestionMoment => {
   const group = groupByIdOrCurrent(moment, id);
   return group === moment.group ? moment : { ...moment, group };
@@ -66,7 +71,7 @@ function createZoomRenderer(level: ZoomLevel, measure: MeasureText): QuestionRen
   }
 }
 
-/** Any run, looked at from some height. */
+/** Returns a question that shows the current run at the given zoom level. */
 export const questionForZoomLevel = (level: ZoomLevel): Question => ({
   opening: () => null,
   caption: (moment) => {

@@ -88,7 +88,8 @@ describe('who the writer is', () => {
     const sentences = () => app.store.getState().summary.eventRows.map(({ sentence }) => sentence);
     expect(app.player.view().endpoint.writer).toBe('R1');
     expect(sentences().some((sentence) => sentence.startsWith('Writer R1 '))).toBe(true);
-    // Of what happened long before there is only what changed the cluster, by the names of that time.
+    // Older events are listed only if they changed the cluster, and they use the names that applied
+    // at the time.
     const [firstR1Index] = sentences().flatMap((sentence, i) =>
       sentence.startsWith('Writer R1 ') ? i : [],
     );

@@ -6,7 +6,7 @@ import type { ParseSql } from './replies/sql-runner.ts';
 import type { ViewTab } from './store/views.ts';
 import type { UrlAdapter } from './url/address-bar.ts';
 
-/** An address bar and a clipboard of our own. */
+/** An in-memory address bar and clipboard. */
 class FakeAddressBar implements UrlAdapter {
   hash = '';
   run: unknown;
@@ -14,7 +14,7 @@ class FakeAddressBar implements UrlAdapter {
   readonly copied: string[] = [];
   hasClipboard = true;
   readonly pushedViews: ViewTab[] = [];
-  /** The addresses of runs that Back leads to. */
+  /** The URL fragments of earlier runs that the browser's Back button would return to. */
   readonly previousRunFragments: string[] = [];
   goBackTo = (_view: ViewTab): void => {};
   #listeners: ((fragment: string) => void)[] = [];
@@ -45,10 +45,10 @@ class FakeAddressBar implements UrlAdapter {
     if (this.hasClipboard) this.copied.push(text);
     return this.hasClipboard;
   }
-  /** What a person does who edits the address. */
+  /** Simulates the user editing the URL fragment. */
   type(hash: string, beforeHashChange = (): void => {}): void {
     this.hash = hash;
-    // A browser tells of it a moment later, in a task of its own.
+    // A browser fires `hashchange` in a later task, so other code can run first.
     beforeHashChange();
     for (const listener of this.#listeners) listener(hash);
   }
@@ -64,16 +64,19 @@ interface TestApp {
 }
 
 interface TestAppOptions {
-  /** What the browser has kept beside the address. */
+  /** The run stored in the browser's history entry. */
   readonly historyState?: unknown;
   readonly hash?: string;
   readonly reducedMotion?: boolean;
   readonly parse?: ParseSql;
-  /** What somebody does who is quicker than the rest of the page. */
+  /** Called before `start`, to simulate a user who acts before the page has finished loading. */
   readonly beforeStart?: (app: AppServices) => void;
 }
 
-/** The whole app over the real engine, in Node: loaded, and paused at its beginning. */
+/**
+ * Creates the complete app with the real engine in Node, fully loaded and paused at the start of
+ * the run.
+ */
 export async function createPausedTestApp(options: TestAppOptions = {}): Promise<TestApp> {
   const test = await createTestApp(options);
   test.app.player.pause();
@@ -81,7 +84,7 @@ export async function createPausedTestApp(options: TestAppOptions = {}): Promise
   return test;
 }
 
-/** The same as a visitor finds it: playing, if it plays. */
+/** Creates and starts the complete app. As on a real visit, playback may start automatically. */
 export async function createTestApp({
   hash = '',
   historyState: run,
@@ -117,7 +120,8 @@ export async function createTestApp({
   app.onAnnouncement((sentence) => announcements.push(sentence));
   beforeStart?.(app);
   await app.start();
-  // It is fetched behind the page's back, and no test may be over before it is there.
+  // The app loads this module in the background. Wait for it, so that the import cannot outlive the
+  // test.
   await import('./selectors/run-checker.ts');
   return { app, api: app.api.api, frames, address: addressBar, announcements, focused };
 }

@@ -1,3 +1,12 @@
+/**
+ * Assembles the application layer, which sits between the simulation engine and the UI.
+ *
+ * `createApp` connects the player (`player/`), which advances the run, to the store (`store/`),
+ * which holds the UI state. The feeds (`feeds/`) copy data from the player into the store, and the
+ * commands (`commands/`) implement user actions. It also sets up URL syncing, the SQL runner, the
+ * story, the questions, and the `window.redoscope` API. The browser is accessed through `Platform`,
+ * so tests can run the whole app in Node.
+ */
 import { describeActWithTime } from '../scenario/acts/acts.ts';
 import { DEFAULT_RUN, PRESETS } from '../scenario/presets.ts';
 import type { AuroraEvent } from '../sim/aurora/aurora-event.ts';
@@ -34,23 +43,23 @@ import { StoryLoader } from './story/story-loader.ts';
 import type { UrlAdapter } from './url/address-bar.ts';
 import { LinkSync } from './url/link-sync.ts';
 
-/** What the app needs of the world around it; a browser, or a test. */
+/** The services that the app needs from its environment, which is either a browser or a test. */
 export interface Platform {
   readonly frames: FrameScheduler;
   readonly addressBar: UrlAdapter;
   readonly storage: () => KeyValueStorage | null;
-  /** What the system asks for; the setting may overrule it. */
+  /** Returns the system's reduced-motion preference. The user's motion setting can override it. */
   readonly reducedMotion: () => boolean;
   readonly focus: Pick<PageShell, 'focusRegion' | 'focusFilter' | 'focusedEntity'>;
   readonly page: Pick<PageShell, 'print' | 'reload'>;
-  /** Reads SQL in place of the parser that is loaded with the first statement. */
+  /** Overrides the default SQL parser, which is loaded lazily when the first statement runs. */
   readonly parse?: ParseSql;
-  /** Where the console API goes: the window. */
+  /** The object on which the console API is installed. In a browser, this is `window`. */
   readonly target: { redoscope?: ConsoleApi };
   readonly version: string;
 }
 
-/** Everything behind the page, made once. */
+/** The services behind the UI, created once per page load. */
 export interface AppServices {
   readonly playing: PlayerHandle;
   readonly player: RunPlayer;
@@ -58,22 +67,28 @@ export interface AppServices {
   readonly commands: readonly Command[];
   readonly links: LinkSync;
   readonly sqlRunner: SqlRunner;
-  /** Says what an act would do before it is done. */
+  /** Previews the effect of an action before the user applies it. */
   readonly actionPreview: ActPreviewer;
-  /** The story, once somebody asks for it. */
+  /** Loads the story (the guided tutorial) on first use. */
   readonly story: StoryLoader;
   readonly questions: QuestionController;
   readonly api: ConsoleApiHandle;
-  /** What the timeline is painted from. */
+  /** Supplies the data needed to render the timeline. */
   readonly timelineFeed: TimelineDataFeed;
-  /** Frames whose figures `frameStats()` reports: for whoever else draws. */
+  /**
+   * The frame scheduler that all rendering code should use, so that its frames are counted in
+   * `frameStats()`.
+   */
   readonly frames: FrameScheduler;
-  /** Calls back with each sentence for the status region; returns what stops it. */
+  /** Subscribes to screen reader announcements. Returns a function that unsubscribes. */
   onAnnouncement(listener: (sentence: string) => void): () => void;
-  /** A sentence for the status region. */
+  /** Sends a sentence to the page's status region, for screen readers. */
   announce(sentence: string): void;
   reducedMotion(): boolean;
-  /** Opens what the address says. Comes true when links and words are there, which the first picture does without. */
+  /**
+   * Opens the link in the URL, if any. Resolves once the link decoder and the event narration have
+   * loaded. The first paint needs neither.
+   */
   start(): Promise<void>;
 }
 
@@ -88,7 +103,7 @@ const NOTHING_PENDING_MESSAGES: Readonly<Record<Grain, string>> = {
   commit: 'No commit is pending. Send a write first.',
 };
 
-/** Sentences for screen readers, from whoever has one to whoever shows it. */
+/** Passes screen reader announcements from their producers to the components that render them. */
 class AnnouncementBus {
   readonly #listeners = new Set<(sentence: string) => void>();
   readonly announce = (sentence: string): void => {
@@ -100,14 +115,14 @@ class AnnouncementBus {
   };
 }
 
-/** Whether stretches are left out in which nothing worth telling happens. */
+/** True if playback should skip idle time between key events. */
 function isGuided(store: AppStore, player: RunPlayer): boolean {
   const { settings, isLanding, story } = store.getState();
   const isShortened = isLanding && !needsManualRecovery(player.view());
   return settings.pace === 'guided' || story !== null || isShortened;
 }
 
-/** Creates the store, with the subscriptions that react to its own changes. */
+/** Creates the store and the subscriptions that react to its changes. */
 function createWiredStore(platform: Platform): AppStore {
   const store = createAppStore(createSettingsStorage(platform.storage));
   openWorkbenchWhenNeeded(store);
@@ -116,7 +131,9 @@ function createWiredStore(platform: Platform): AppStore {
   return store;
 }
 
-/** Puts the parts together, around a run that may be playing already. */
+/**
+ * Creates and connects the app's services. The caller may pass a player that is already running.
+ */
 export function createApp(
   platform: Platform,
   playing = createPlayer(platform.frames, DEFAULT_RUN, DEFAULT_PLAYER_HOOKS),
@@ -171,7 +188,8 @@ export function createApp(
   feed.onRefresh(() => focusLatestWriteGroup(player, store));
   feed.onRefresh(() => hideStaleDescription(player, store));
   feed.onRefresh(createAnnouncer({ player, store, frames, feed, say: announce }));
-  // What came of a step is more than the event that it came with, and the last word is what is heard.
+  // Refresh the story last. A screen reader speaks the latest announcement, and a story step's
+  // outcome matters more than the event that completed the step.
   feed.onRefresh(() => story.refresh());
   let resolveLoaded = (): void => {};
   const loaded = new Promise<void>((resolve) => {
@@ -205,13 +223,14 @@ export function createApp(
     start: async () => {
       autoplayUnlessLinked(platform.addressBar, { player, store, reducedMotion });
       await loadDeferredModules(platform.addressBar, { links, feed, track: timelineFeed });
-      // The page answers on the way to a far moment; scripts wait for its end.
+      // If the link requires a long seek, the UI stays usable during it, but the console API's
+      // `ready` waits until it ends.
       void player.settled().then(resolveLoaded);
     },
   };
 }
 
-/** Without a link, all tools open cold: playing. */
+/** Starts playback if the workbench was opened without a link, unless reduced motion is on. */
 function autoplayUnlessLinked(
   addressBar: UrlAdapter,
   { player, store, reducedMotion }: Pick<AppServices, 'player' | 'store' | 'reducedMotion'>,
@@ -220,7 +239,7 @@ function autoplayUnlessLinked(
   if (!reducedMotion()) player.play();
 }
 
-/** Brings what can come a moment later, and opens the link that the page was opened by. */
+/** Loads the modules that the first paint does not need, then opens the link in the URL, if any. */
 async function loadDeferredModules(
   addressBar: UrlAdapter,
   { links, feed, track }: { links: LinkSync; feed: SummaryFeed; track: TimelineDataFeed },
@@ -232,7 +251,8 @@ async function loadDeferredModules(
       import('../sim/aurora/narration/narrate.ts'),
       import('./selectors/timeline-data-reader.ts'),
     ]);
-  // From then on the address tells what was done meanwhile, which is no link to be opened.
+  // Read the fragment first. After `links.start`, the URL reflects the user's actions so far and
+  // must not be opened as a link.
   const fragment = addressBar.fragment();
   links.start({ ...codec, parseFleetLinkOptions });
   track.setReader(new TimelineDataReader());
@@ -240,7 +260,10 @@ async function loadDeferredModules(
   feed.setNarrator(narrateEvent);
 }
 
-/** The checker carries the run out a second time: nobody has to wait for it to begin. */
+/**
+ * Starts the invariant checker once the app is ready. The checker simulates the run a second time,
+ * so it must not delay startup.
+ */
 async function startCheckerWhenReady(
   { api }: ConsoleApiHandle,
   checker: BackgroundChecker,
@@ -266,7 +289,10 @@ function buildPausePredicate(
 
 type EventPredicate = ((event: AuroraEvent) => boolean) | null;
 
-/** Each looks at every event: it keeps count of what it saw. */
+/**
+ * Combines predicates with a logical OR. It does not short-circuit, because the predicates are
+ * stateful and must see every event.
+ */
 function anyOf(...predicates: readonly EventPredicate[]): EventPredicate {
   const active = predicates.filter((predicate) => predicate !== null);
   if (active.length === 0) return null;
@@ -281,7 +307,10 @@ interface AnnouncerDeps {
   say(sentence: string): void;
 }
 
-/** Says what the announcer finds worth saying, at each refresh of the summary. */
+/**
+ * Returns a callback for each summary refresh that sends the next screen reader announcement, if
+ * there is one.
+ */
 function createAnnouncer({ player, store, frames, feed, say }: AnnouncerDeps): () => void {
   const currentInput = (): AnnouncerInput => {
     const caption = feed.narrator.currentRow(player);

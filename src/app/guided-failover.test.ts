@@ -2,7 +2,10 @@ import { expect, it } from 'vitest';
 import { IDLE_CONFIG } from '../scenario/demonstrations/base-config.ts';
 import { createPausedTestApp } from './app.testkit.ts';
 
-/** Half a minute from the crash of the writer until clients are back at the next one. */
+/**
+ * With the slow failure detection below, clients reach the new writer about 30 seconds after the
+ * crash.
+ */
 const { detection } = IDLE_CONFIG;
 const SLOW_DETECTION_CONFIG = {
   ...IDLE_CONFIG,
@@ -27,7 +30,7 @@ it('guided pace shows a failover of half a minute in less than fifteen seconds',
   }
   expect(frames.nowMs - startMs).toBeLessThan(15_000);
   expect(skipped.size).toBeGreaterThan(5);
-  // The clock tells the true time, and the run is the same as if all of it had been shown.
+  // Skipping idle time changes neither the simulated clock nor the outcome of the run.
   expect(player.shownUs()).toBeGreaterThan(29_000_000);
   const { timeUs, n } = player.position();
   const hash = player.hash();

@@ -1,7 +1,10 @@
 import type { FrameScheduler } from '../clock/frame-scheduler.ts';
 import type { KeyValueStorage } from '../store/storage.ts';
 
-/** Here and in `browser-url.ts` the store touches the browser: thin, and without decisions. */
+/**
+ * The browser's `FrameScheduler`. This file and `browser-url.ts` are thin wrappers around browser
+ * APIs and contain no application logic.
+ */
 
 export const browserFrameScheduler: FrameScheduler = {
   now: () => performance.now(),
@@ -18,17 +21,20 @@ export const browserFrameScheduler: FrameScheduler = {
   },
 };
 
-/** A fragment of ours, even if damaged, and if its "#" was escaped on the way: "#top" is somebody else's. */
+/**
+ * Matches a Redoscope URL fragment, even if it is corrupted or its "#" was percent-encoded. Does
+ * not match unrelated fragments such as "#top".
+ */
 export const APP_FRAGMENT_PATTERN =
   /(#|%23)(?=\W*(v\d|v$|(ch|q|t|play|simple)\W)|.*(%|\.[djz]\.)).*/is;
 
-/** What the address asks for; empty where it asks for nothing. */
+/** Returns the Redoscope fragment of the current URL, or an empty string if there is none. */
 export const currentUrlFragment = (): string => APP_FRAGMENT_PATTERN.exec(location.href)?.[0] ?? '';
 
-/** A run that plays may never leave the browser idle: then it is soon enough. */
+/** The longest wait for an idle callback. During playback, the browser may never become idle. */
 const IDLE_TIMEOUT_MS = 3_000;
 
-/** Calls back when the browser has nothing else to do; returns what takes that back. */
+/** Runs the callback when the browser is idle. Returns a function that cancels it. */
 export function whenIdle(callback: () => void): () => void {
   if (!('requestIdleCallback' in window))
     return browserFrameScheduler.after(IDLE_TIMEOUT_MS, callback);
@@ -36,11 +42,14 @@ export function whenIdle(callback: () => void): () => void {
   return () => cancelIdleCallback(request);
 }
 
-/** Asking for the storage may throw: the caller is prepared for it. */
+/** Returns `localStorage`. Accessing it can throw, and the caller must handle that. */
 export const browserStorage = (): KeyValueStorage | null => localStorage;
 
 const reducedMotionQuery = matchMedia('(prefers-reduced-motion: reduce)');
-/** Asked for several times a frame, and each time the browser would look at its styles. */
+/**
+ * Cached because it is read several times per frame, and reading the media query each time would
+ * make the browser recompute styles.
+ */
 let isReduced = reducedMotionQuery.matches;
 reducedMotionQuery.addEventListener('change', ({ matches }) => {
   isReduced = matches;

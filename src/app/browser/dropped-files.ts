@@ -1,4 +1,7 @@
-/** Hands over a file that is dropped anywhere on the page: the browser would show it in place of the page. */
+/**
+ * Calls the listener with any file dropped on the page, and prevents the browser from navigating to
+ * that file.
+ */
 export function onDroppedFile(listener: (file: File) => void): void {
   const onDrag = (event: DragEvent): void => {
     if (!event.dataTransfer?.types.includes('Files')) return;

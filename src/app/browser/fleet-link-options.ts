@@ -6,7 +6,10 @@ import {
   type FleetViewSettings,
 } from '../store/ui-state.ts';
 
-/** How a link wants the fleet to be looked at, and one sentence for each wish that cannot be met. */
+/**
+ * Parses the Fleet view settings of a link. Each invalid setting falls back to its default and adds
+ * a warning to `adjustments`.
+ */
 export function parseFleetLinkOptions(ui: LinkUiSettings): {
   readonly options: FleetViewSettings;
   readonly adjustments: readonly string[];

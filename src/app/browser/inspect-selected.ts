@@ -1,7 +1,10 @@
 import type { AppStore } from '../store/app-store.ts';
 import { activePanel } from '../store/settings.ts';
 
-/** What is selected shows in its panel, unless somebody reads the story, which selects things to speak of them. */
+/**
+ * Opens the Inspect panel when the selection changes. The Story panel is not replaced, because the
+ * story itself selects the items it describes.
+ */
 export function openInspectorOnSelect(store: AppStore): void {
   store.subscribe((state, previous) => {
     const { selection, isLanding, story, showPanel } = state;

@@ -1,6 +1,6 @@
 import type { AppState, AppStore } from '../store/app-store.ts';
 
-/** What only the workbench shows, and how each stands while nothing of it is asked for. */
+/** The default values of the state fields that only the workbench can display. */
 const WORKBENCH_DEFAULTS = {
   tab: 'cluster',
   asTable: false,
@@ -14,7 +14,10 @@ const WORKBENCH_KEYS = Object.keys(
   WORKBENCH_DEFAULTS,
 ) as readonly (keyof typeof WORKBENCH_DEFAULTS)[];
 
-/** Whoever asks on the simple stage for something that it does not show gets the workbench, with that in it. */
+/**
+ * Switches from the landing page to the workbench when the user requests something that only the
+ * workbench can display.
+ */
 export function openWorkbenchWhenNeeded(store: AppStore): void {
   store.subscribe((state, previous) => {
     if (!state.isLanding || !previous.isLanding) return;

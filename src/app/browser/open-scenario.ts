@@ -3,8 +3,8 @@ import type { RunPlayer } from '../run/run-player.ts';
 import type { AppStore } from '../store/app-store.ts';
 
 /**
- * Begins a scenario anew: a demonstration with its own seed and script where it opens, any other with the
- * present seed. A name that nothing has changes nothing.
+ * Opens a preset scenario as a new run. A scripted preset uses its own seed and start position, and
+ * any other preset keeps the current seed. Does nothing if the ID is unknown.
  */
 export function openScenario(player: RunPlayer, store: AppStore, id: string): void {
   const opening = findPresetRun(id);

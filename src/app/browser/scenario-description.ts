@@ -7,12 +7,16 @@ import type { Position } from '../../sim/engine/time.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import type { AppStore } from '../store/app-store.ts';
 
-/** The scenarios that the page opens with. Reloading one must not add anything to the default screen. */
+/**
+ * The scenarios that the page opens by default. Reloading one of them must not add a description to
+ * the default screen.
+ */
 const DEFAULT_SCENARIO_IDS: readonly string[] = [DEFAULT_RUN.scenario.id, SIX_COPIES_PRESET.id];
 
 /**
- * Shows the description of a scenario that was opened from a link or a file. A custom description is always shown,
- * and a built-in one only at time zero or where its script opens. Story steps, questions and the Lab have their own text.
+ * Shows the description of a scenario that was opened from a link or a file. A custom description
+ * is always shown. A built-in description is shown only at time zero or at the preset's start
+ * position. Story steps, questions, and the Lab have their own text and show no description.
  */
 export function showScenarioDescription(
   store: AppStore,
@@ -30,7 +34,7 @@ export function showScenarioDescription(
   store.getState().setDescribedScenario(!hasOwnText && (isCustom || isStart) ? scenario : null);
 }
 
-/** Hides the description once the run uses another scenario or other settings. */
+/** Hides the description when the run switches to another scenario or its settings change. */
 export function hideStaleDescription(player: RunPlayer, store: AppStore): void {
   const { describedScenario, setDescribedScenario } = store.getState();
   if (describedScenario !== null && describedScenario !== player.run().scenario)

@@ -3,13 +3,19 @@ import type { AppStore } from '../store/app-store.ts';
 const STORAGE_BLOCKED_MESSAGE =
   'This setting lasts only until you close the page, because browser storage is full or blocked.';
 
-/** What somebody sets on purpose. The rest is kept by the way, and nobody misses it. */
+/**
+ * The settings that the user chooses explicitly. Other settings are saved implicitly, so losing
+ * them needs no warning.
+ */
 const USER_PREFERENCE_KEYS = [
   ...(['theme', 'palette', 'labels', 'motion', 'timeScale'] as const),
   ...(['singleKeys', 'verbosity', 'pace', 'prices'] as const),
 ];
 
-/** Says once that how somebody wants the page cannot be kept. */
+/**
+ * Shows a one-time warning when the user changes a preference that cannot be saved to browser
+ * storage.
+ */
 export function warnWhenSettingsNotSaved(store: AppStore): void {
   const unsubscribe = store.subscribe(
     ({ settings, storageBlocked, toast }, { settings: previous }) => {

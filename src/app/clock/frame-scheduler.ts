@@ -1,13 +1,16 @@
-/** Wall time as the page has it: frames, one-off timers and visibility. Tests drive it by hand. */
+/**
+ * Provides wall-clock time, animation frames, timers, and page visibility. Tests use a fake that
+ * they advance manually.
+ */
 export interface FrameScheduler {
-  /** Milliseconds of the wall clock, from any origin. */
+  /** Returns the wall-clock time in milliseconds, from an arbitrary origin. */
   now(): number;
-  /** Calls back once before the next paint. */
+  /** Schedules the callback to run once before the next paint. Returns an ID for `cancel`. */
   request(callback: (nowMs: number) => void): number;
   cancel(request: number): void;
-  /** Calls back once after `ms`; returns what cancels it. */
+  /** Runs the callback once after `ms` milliseconds. Returns a function that cancels the timer. */
   after(ms: number, callback: () => void): () => void;
   isVisible(): boolean;
-  /** Tells of every change of visibility; returns what stops it. */
+  /** Subscribes to changes in page visibility. Returns a function that unsubscribes. */
   onVisibilityChange(listener: () => void): () => void;
 }

@@ -1,18 +1,18 @@
 import type { FrameScheduler } from './frame-scheduler.ts';
 
-/** Frames remembered: ten seconds of them. */
+/** The number of frame durations to keep: ten seconds at 60 frames per second. */
 const MAX_SAMPLES = 600;
 
 export interface FrameReport {
-  /** Frames drawn since the page opened. */
+  /** The number of frames rendered since the page was opened. */
   readonly frames: number;
-  /** Script time of the last frames, in milliseconds. */
+  /** The median script time of recent frames, in milliseconds. */
   readonly p50Ms: number;
   readonly p95Ms: number;
   readonly requestedWhilePaused: number;
 }
 
-/** Counts frames and the script time each takes. */
+/** Counts animation frames and measures the script time of each. */
 export class FrameStats {
   #frames = 0;
   #requestedWhilePaused = 0;
@@ -40,7 +40,10 @@ export class FrameStats {
   }
 }
 
-/** The same frames, with every request and every callback accounted for. */
+/**
+ * Wraps a scheduler so that every frame request and the duration of every frame callback are
+ * recorded in `stats`.
+ */
 export function withFrameStats(
   frames: FrameScheduler,
   stats: FrameStats,

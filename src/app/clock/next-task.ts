@@ -1,6 +1,7 @@
 /**
- * Comes true in a task of its own. A loop of things that are waited for would otherwise be one single task, in which the
- * page never gets to show anything and React takes it for an endless update. A timer would be held back out of sight.
+ * Resolves in a new event loop task. Without this, a loop of awaited calls would run as a single
+ * task, so the page could not paint and React would report an infinite update loop. It uses a
+ * `MessageChannel` because browsers throttle timers in background tabs.
  */
 export const nextTask = (): Promise<void> =>
   new Promise((resolve) => {

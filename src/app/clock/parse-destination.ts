@@ -10,7 +10,10 @@ const US_PER_UNIT: Readonly<Record<string, Micros>> = {
 const DURATION_PATTERN = /^(\d{1,9}(?:\.\d{1,6})?)\s*(µs|us|ms|s|min)$/;
 const CLOCK_PATTERN = /^(\d{1,4}):([0-5]?\d(?:\.\d{1,3})?)$/;
 
-/** A moment as people write one: `12.85 ms`, `350us`, `1.2 s`, `01:31.2`. Null for anything else. */
+/**
+ * Parses a time such as `12.85 ms`, `350us`, `1.2 s`, or `01:31.2` into microseconds. Returns null
+ * if the text is not a time.
+ */
 export function parseTimeUs(text: string): Micros | null {
   const normalized = text.trim().toLowerCase();
   const clock = CLOCK_PATTERN.exec(normalized);
@@ -20,7 +23,7 @@ export function parseTimeUs(text: string): Micros | null {
   return amount === undefined || factor === undefined ? null : Math.round(Number(amount) * factor);
 }
 
-/** The number of a record as people write one: `1042`, `#1042`, `LSN 1042`. Null for anything else. */
+/** Parses an LSN such as "1042", "#1042", or "LSN 1042". Returns null if the text is not an LSN. */
 export function parseLsn(text: string): number | null {
   const [, digits] = /^(?:#|lsn\s*)?(\d{1,12})$/i.exec(text.trim()) ?? [];
   return digits === undefined ? null : Number(digits);
@@ -28,7 +31,10 @@ export function parseLsn(text: string): number | null {
 
 const KIND_BY_KEYWORD = { transaction: 'transaction', txn: 'transaction', page: 'page' } as const;
 
-/** A transaction or page as people write one: `transaction 20`, `txn 20`, `page 7`. Null for anything else. */
+/**
+ * Parses a reference such as `transaction 20`, `txn 20`, or `page 7`. Returns null for any other
+ * text.
+ */
 export function parseTxnOrPageRef(
   text: string,
 ): { readonly kind: 'transaction' | 'page'; readonly id: string } | null {

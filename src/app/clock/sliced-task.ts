@@ -1,15 +1,18 @@
-/** Time that work may take of one frame, so that a frame stays a frame. */
+/**
+ * The default time budget for computation in one frame, chosen so that the frame can still render
+ * on time.
+ */
 export const TIME_SLICE_MS = 8;
 
-/** Events computed between two looks at the wall clock. */
+/** The number of events to simulate between checks of the wall clock. */
 export const EVENTS_PER_CLOCK_CHECK = 128;
 
-/** The share of a frame that is being used up. */
+/** Tracks a wall-clock deadline for the computation in one frame. */
 export class TimeSlice {
   readonly #now: () => number;
   #deadlineMs = 0;
 
-  /** `now`: the wall clock, in milliseconds. */
+  /** `now` returns the wall-clock time in milliseconds. */
   constructor(now: () => number) {
     this.#now = now;
   }
@@ -24,12 +27,13 @@ export class TimeSlice {
 }
 
 /**
- * Work that may be too long for one frame: it yields whenever the slice is used up, and leaves
- * everything in order at each yield, because it may never be gone on with.
+ * A generator for work that may take longer than one frame. It yields whenever its time slice
+ * expires. It must leave all state consistent at each yield, because the caller may never resume
+ * it.
  */
 export type SlicedTask<T = void> = Generator<void, T, void>;
 
-/** Does all of it at once. */
+/** Runs a sliced task synchronously and returns its result. */
 export function runToCompletion<T>(task: SlicedTask<T>): T {
   let step = task.next();
   while (!step.done) step = task.next();

@@ -8,7 +8,10 @@ import { isPausedOrAwaiting, playUntilReply } from '../replies/play-until-reply.
 import type { RunPlayer } from '../run/run-player.ts';
 import type { AppStore, EntityRef } from '../store/app-store.ts';
 
-/** The machine that a selection stands for: a segment is its node; a zone or a record is none. */
+/**
+ * Returns the ID of the selected node or instance. A selected segment resolves to its storage node.
+ * Returns null for any other selection.
+ */
 export function selectedNodeOrInstance(
   selection: EntityRef | null,
   view: ClusterView,
@@ -31,19 +34,28 @@ const findHost = (view: ClusterView, id: ActorId | null): HostView | undefined =
 const findInstance = (view: ClusterView, id: ActorId | null): InstanceView | undefined =>
   view.instances.find((instance) => instance.id === id);
 
-/** The Availability Zone that a selection is, or lies in. */
+/**
+ * Returns the selected Availability Zone, or the zone that contains the selected item. Returns null
+ * if there is none.
+ */
 export function selectedZone(selection: EntityRef | null, view: ClusterView): Az | null {
   if (selection?.kind === 'zone') return AZS.find((az) => az === selection.id) ?? null;
   const actorId = selectedNodeOrInstance(selection, view);
   return findHost(view, actorId)?.az ?? findInstance(view, actorId)?.az ?? null;
 }
 
-/** What an act brings about arrives within its own microsecond: while time stands, that passes. */
+/**
+ * If the player is paused, processes the remaining events of the current microsecond, so that the
+ * immediate effects of an action become visible.
+ */
 export function flushImmediateEvents(player: RunPlayer): void {
   if (player.state() === 'paused') player.seek(endOfInstant(player.position().timeUs));
 }
 
-/** Does an act and says so in a toast that offers to take it back. */
+/**
+ * Applies an action and shows a toast that offers to undo it. If the action is rejected, the toast
+ * gives the reason.
+ */
 export function performActWithToast(player: RunPlayer, store: AppStore, act: Act): void {
   const { toast } = store.getState();
   const [branchBefore, run] = [player.branches()[0], player.run()];
@@ -66,7 +78,9 @@ export function performActWithToast(player: RunPlayer, store: AppStore, act: Act
   } else toast(message, { action: 'undo' });
 }
 
-/** Closes a console session; as when any connection ends, a transaction that is open on it is rolled back. */
+/**
+ * Closes a SQL console session. As with any closed connection, its open transaction is rolled back.
+ */
 export function closeSqlSession(player: RunPlayer, store: AppStore, session: SessionId): void {
   const { sessions, closeSession } = store.getState();
   const closing = sessions.find(({ id }) => id === session);
@@ -84,6 +98,6 @@ export function closeSqlSession(player: RunPlayer, store: AppStore, session: Ses
       text: 'ROLLBACK',
     });
   }
-  // Last: what is asked in a session brings it back.
+  // Close the session last, because submitting the ROLLBACK would reopen it.
   closeSession(session);
 }

@@ -1,2 +1,2 @@
-/** For commands that can always be done. */
+/** The `enabled` function for commands that are always available. */
 export const alwaysEnabled = (): true => true;

@@ -7,7 +7,7 @@ import { createPausedTestApp } from '../app.testkit.ts';
 import { submitSqlDraft } from '../replies/play-until-reply.ts';
 import { closeSqlSession, performActWithToast } from './acts.ts';
 
-/** A volume at rest, a moment after its beginning. */
+/** Creates a paused app, 1 ms into a run. The cluster has no workload unless `quiet` is false. */
 async function setUp({ reduced: reducedMotion = false, quiet = true } = {}) {
   const { app, frames, api } = await createPausedTestApp({ reducedMotion });
   const { player, store } = app;
@@ -22,7 +22,7 @@ async function setUp({ reduced: reducedMotion = false, quiet = true } = {}) {
   };
   const outcomes = (): readonly string[] =>
     store.getState().sessions.flatMap(({ history }) => history.map(({ outcome }) => outcome.kind));
-  /** As long as anybody would wait. */
+  /** Advances the wall clock until playback stops, for at most 30 seconds. */
   const playUntilPaused = (): void => {
     for (let ms = 0; ms < 30_000 && player.isPlaying(); ms += 100) frames.advance(100);
   };
@@ -209,7 +209,7 @@ it('a statement that finds no writer waits for one, and has the answer of that',
   await run('SELECT * FROM orders WHERE id = 1010');
   playUntilPaused();
   expect([player.state(), outcomes()]).toEqual(['paused', ['waiting']]);
-  // After one immediate retry, and long before the next.
+  // Playback stops after one immediate retry, long before the next retry is due.
   expect(player.position().timeUs).toBeLessThan(10_000);
   expect(toasts().at(-1)).toMatch(/The writer is not responding/);
   act({ op: 'restore', target: 'W' });

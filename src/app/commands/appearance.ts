@@ -4,7 +4,7 @@ import type { Command, CommandContext } from './command.ts';
 
 const THEMES = ['system', 'light', 'dark'] as const;
 
-/** How pictures and page look, whatever they show. */
+/** Returns the commands that change the theme, the message labels, and the color palette. */
 export function appearanceCommands({ store }: CommandContext): readonly Command[] {
   return [
     {

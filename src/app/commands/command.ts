@@ -6,53 +6,60 @@ import type { StoryLoader } from '../story/story-loader.ts';
 export type CommandGroup = 'Time' | 'Workload' | 'Fault' | 'Inspect' | 'Story' | 'Copy' | 'Page';
 
 /**
- * One thing a person can do, known once: keys, menus and the help dialog all read this registry.
- * Keys are written as the help dialog prints them: `K`, `Shift+X`, `Ctrl+Z`, `.`, `Space`.
+ * An action that the user can invoke. Keyboard shortcuts, menus, and the help dialog all use the
+ * same command definitions. Keys are written as the help dialog shows them: `K`, `Shift+X`,
+ * `Ctrl+Z`, `.`, `Space`.
  */
 export interface Command {
   readonly id: string;
   readonly group: CommandGroup;
-  /** What it would do now: "Crash B2", "Play". */
+  /** Returns the label for the current state, such as "Kill B2" or "Play". */
   title(): string;
-  /** Keys that count anywhere but where one types, in menus and in dialogs. */
+  /** Shortcuts that work everywhere except in text fields, menus, and dialogs. */
   readonly keys: readonly string[];
-  /** What people call it who do not know its name. */
+  /** Extra search terms for users who do not know the command's title. */
   readonly keywords?: readonly string[] | undefined;
-  /** Keys that count only while no widget has a use for them: focus on the stage or nowhere. */
+  /**
+   * Shortcuts that work only when focus is on the main diagram or on no element, because a focused
+   * widget may need these keys.
+   */
   readonly stageKeys?: readonly string[];
-  /** Keys that count only while the timeline has focus. */
+  /** Shortcuts that work only while the timeline has focus. */
   readonly timelineKeys?: readonly string[];
-  /** Whether holding the key down does it again and again. */
+  /** If set, holding down the key repeats the command. */
   readonly repeats?: true;
-  /** True, or a sentence saying why not. */
+  /** Returns true if the command can run, or else a sentence that explains why it cannot. */
   enabled(): true | string;
-  /** For toggles: whether it is on. */
+  /** For a toggle command, returns true if the toggle is on. */
   isPressed?(): boolean;
-  /** What it would do to the run now; null when nothing. Left out where it never does anything to it. */
+  /**
+   * Returns the act that the command would currently apply to the run, or null if there is none.
+   * Omitted for commands that never change the run.
+   */
   act?(): Act | null;
-  /** Does it, or says in a toast why not. */
+  /** Runs the command. If the command is disabled, shows the reason in a toast instead. */
   run(): void | Promise<void>;
 }
 
-/** What commands need of the page and cannot do themselves. */
+/** Operations that the UI provides to commands, which have no access to the DOM. */
 export interface PageShell {
   /** Moves keyboard focus to the next (1) or previous (-1) region of the page. */
   focusRegion(direction: 1 | -1): void;
-  /** Puts the caret into the Events filter. */
+  /** Moves keyboard focus to the filter field of the Events panel. */
   focusFilter(): void;
-  /** What keyboard focus is on, of all that can be selected; null when it is elsewhere. */
+  /** Returns the selectable entity that has keyboard focus, or null if focus is elsewhere. */
   focusedEntity(): EntityRef | null;
-  /** Says a sentence through the page's status region at once. */
+  /** Sends a message to screen readers immediately, through the page's status region. */
   announce(message: string): void;
-  /** Prints the present moment as a page of its own. */
+  /** Prints the current state of the simulation. */
   print(): void;
-  /** Loads the page anew, at the address it has. */
+  /** Reloads the page at its current URL. */
   reload(): void;
-  /** Copies the link of the present moment; tells the person what came of it. */
+  /** Copies a link to the current position in the run, and reports the result to the user. */
   copyLink(): Promise<void>;
 }
 
-/** What every command works on. */
+/** The dependencies shared by all commands. */
 export interface CommandContext {
   readonly player: RunPlayer;
   readonly store: AppStore;

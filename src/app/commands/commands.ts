@@ -1,3 +1,11 @@
+/**
+ * The command registry: the actions that the user can invoke from the keyboard, the menus, or the
+ * search dialog.
+ *
+ * `command.ts` defines the `Command` interface. Most other files in this folder build one group of
+ * commands, which `createCommands` combines into a single list. `keyboard.ts` maps key presses to
+ * commands, and `acts.ts` has the helpers for commands that change the run, such as killing a node.
+ */
 import type { AppStore } from '../store/app-store.ts';
 import { appearanceCommands } from './appearance.ts';
 import type { Command, CommandContext } from './command.ts';
@@ -11,7 +19,7 @@ import { storyCommands } from './story.ts';
 import { timeCommands } from './time.ts';
 import { workloadCommands } from './workload.ts';
 
-/** Every command there is, in the order of the help dialog. */
+/** Creates all commands, in the order in which the help dialog lists them. */
 export function createCommands(context: CommandContext): readonly Command[] {
   const all = [
     ...timeCommands(context),
@@ -28,7 +36,10 @@ export function createCommands(context: CommandContext): readonly Command[] {
   return all.map((command) => withEnabledCheck(command, context.store));
 }
 
-/** A command that cannot be done now says why instead, however it was reached. */
+/**
+ * Wraps a command so that invoking it while it is disabled shows the reason in a toast instead of
+ * running it.
+ */
 const withEnabledCheck = (command: Command, store: AppStore): Command => ({
   ...command,
   run: () => {

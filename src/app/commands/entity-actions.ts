@@ -2,7 +2,10 @@ import { ACTION_PROVIDERS } from '../../scenario/acts/acts.ts';
 import { performActWithToast, selectedNodeOrInstance, selectedZone } from './acts.ts';
 import type { Command, CommandContext } from './command.ts';
 
-/** What is offered with a key, as commands that act on whatever is selected. */
+/**
+ * Creates a command for each action in the group that has a keyboard shortcut. Each command targets
+ * the current selection.
+ */
 export const entityActionCommands = (
   { player, store }: CommandContext,
   group: 'Workload' | 'Fault',
@@ -11,7 +14,7 @@ export const entityActionCommands = (
     if (provider.keys === undefined || provider.group !== group) return [];
     const { id, keys, synonyms, targets } = provider;
     const targetOf = targets.includes('zone') ? selectedZone : selectedNodeOrInstance;
-    // What it would do depends on the moment, so it is asked for each time.
+    // The action depends on the cluster state and the selection, so it is recomputed on every call.
     const action = () =>
       provider.action(player.view(), targetOf(store.getState().selection, player.view()));
     return {

@@ -5,11 +5,16 @@ import { alwaysEnabled } from './always-enabled.ts';
 import type { Command, CommandContext } from './command.ts';
 import { entityActionCommands } from './entity-actions.ts';
 
-/** Breaking things and healing them, and taking it back. */
+/**
+ * Returns the commands that inject and clear faults, along with undo, redo, and branch switching.
+ */
 export function faultCommands(context: CommandContext): readonly Command[] {
   const actionCommands = entityActionCommands(context, 'Fault');
   const killMode = killModeCommand(context);
-  /** X crashes or restores the selection, a zone as a whole; with nothing selected it is kill mode. */
+  /**
+   * Picks the command for the X key: it kills or restarts the selected node, instance, or zone.
+   * With no selection, it toggles kill mode.
+   */
   const resolveCommand = (): Command => {
     const { selection } = context.store.getState();
     const id = selection?.kind === 'zone' ? 'crash-zone' : 'crash';

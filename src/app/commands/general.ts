@@ -4,7 +4,7 @@ import type { DialogName } from '../store/app-store.ts';
 import { alwaysEnabled } from './always-enabled.ts';
 import type { Command, CommandContext, CommandGroup } from './command.ts';
 
-/** Dialogs, links, status, and ways around the page. */
+/** Returns the commands for dialogs, sharing, status announcements, and keyboard focus. */
 export function generalCommands(context: CommandContext): readonly Command[] {
   const { shell, store } = context;
   return [

@@ -9,7 +9,10 @@ import { zoomCommands } from './zoom.ts';
 
 const GROUP_KEYS = [1, 2, 3, 4, 5, 6, 7, 8, 9] as const;
 
-/** What is looked at: selection, groups, panels. */
+/**
+ * Returns the commands that control what is displayed: views, zoom, selection, protection groups,
+ * and panels.
+ */
 export function inspectCommands(context: CommandContext): readonly Command[] {
   const { store } = context;
   return [
@@ -77,7 +80,7 @@ function focusGroupCommand({ player, store }: CommandContext, digit: number): Co
   };
 }
 
-/** Actions for what keyboard focus is on, else for the selection. */
+/** Opens the action menu for the focused item, or for the selection if no item has focus. */
 function menuCommand({ shell, store }: CommandContext): Command {
   const subject = (): EntityRef | null => shell.focusedEntity() ?? store.getState().selection;
   return {
@@ -92,7 +95,10 @@ function menuCommand({ shell, store }: CommandContext): Command {
   };
 }
 
-/** Leads the eye along one write: the transaction selected, else the newest; or along none when it does already. */
+/**
+ * Toggles following a single write through the cluster. It follows the selected transaction, or the
+ * latest one if none is selected.
+ */
 function followWriteCommand({ store }: CommandContext): Command {
   const txnToFollow = (): TxnId | null => {
     const { selection, summary } = store.getState();
@@ -118,7 +124,10 @@ function followWriteCommand({ store }: CommandContext): Command {
   };
 }
 
-/** One layer at a time: menu, dialog, legend, kill mode, followed write, selection. */
+/**
+ * Each press of Escape dismisses one layer, in this order: menu, dialog, legend, kill mode,
+ * followed write, selection.
+ */
 const escapeCommand = ({ store }: CommandContext): Command => ({
   id: 'escape',
   group: 'Inspect',

@@ -135,9 +135,9 @@ describe('the keyboard', () => {
 
   it('goes by place for letters where the layout types no Latin ones, by sign for symbols', async () => {
     expect(commandIdFor(press('ч', { code: 'KeyX' }))).toBe('crash');
-    // AZERTY: the key in Q's place types A, which means nothing here.
+    // On AZERTY, the physical Q key types A, which has no binding.
     expect(commandIdFor(press('a', { code: 'KeyQ' }))).toBeNull();
-    // German: brackets and braces need AltGr, which reports itself as Control and Alt.
+    // On a German layout, brackets and braces need AltGr, which is reported as Control plus Alt.
     const altGraph = { altGraph: true, ctrlKey: true, altKey: true };
     expect(commandIdFor(press(']', { code: 'Digit9', ...altGraph }))).toBe('next-beat');
     expect(commandIdFor(press('}', { code: 'Digit0', ...altGraph }))).toBe('next-commit');

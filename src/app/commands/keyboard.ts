@@ -1,6 +1,6 @@
 import type { Command } from './command.ts';
 
-/** The parts of a keyboard event that decide what a key means. */
+/** The fields of a keyboard event that are used to match shortcuts. */
 export interface KeyPress {
   readonly key: string;
   readonly code: string;
@@ -9,19 +9,19 @@ export interface KeyPress {
   readonly altKey: boolean;
   readonly shiftKey: boolean;
   readonly repeat: boolean;
-  /** True while an input method composes: the key belongs to the text. */
+  /** True while an input method is composing text. Such key presses are never shortcuts. */
   readonly isComposing: boolean;
-  /** AltGr, with which some layouts type `[ ] { } \`. */
+  /** True if AltGr is held. Some layouts need it to type `[ ] { } \`. */
   readonly altGraph: boolean;
 }
 
-/** Where keyboard focus is, as far as shortcuts care. */
+/** The kind of element that has keyboard focus, which determines the active shortcuts. */
 export type FocusContext = 'text' | 'menu or dialog' | 'timeline' | 'widget' | 'stage';
 
 export interface ShortcutOptions {
-  /** Bare keys are on: WCAG 2.1.4 asks for a way to switch them off. */
+  /** True if single-key shortcuts are enabled. WCAG 2.1.4 requires a way to turn them off. */
   readonly singleKeys: boolean;
-  /** On Apple systems Command takes Control's place. */
+  /** True on Apple systems, where shortcuts use Command instead of Control. */
   readonly isApple: boolean;
 }
 
@@ -46,7 +46,10 @@ function parseChord(keys: string): Chord {
 
 const UNICODE_LETTER = /^\p{L}$/u;
 
-/** The letter a key stands for: what it types, or its place where the layout types no Latin letter. */
+/**
+ * Returns the typed character in uppercase. For a non-Latin letter, returns the Latin letter of the
+ * physical key instead.
+ */
 function letterOf({ key, code }: KeyPress): string {
   const typed = key.toUpperCase();
   return !LETTER.test(typed) && UNICODE_LETTER.test(typed) ? code.replace(/^Key/, '') : typed;
@@ -54,7 +57,10 @@ function letterOf({ key, code }: KeyPress): string {
 
 const keyName = ({ key }: KeyPress): string => (key === ' ' ? 'Space' : key);
 
-/** Shift+1 types another sign on every layout, so digits also go by their place on the keyboard. */
+/**
+ * Returns the digit of a key press. Falls back to the physical key, because Shift plus a digit
+ * types different characters on different layouts.
+ */
 const digitOf = ({ key, code }: KeyPress): string =>
   DIGIT.test(key) ? key : code.replace(/^Digit/, '');
 
@@ -62,30 +68,35 @@ function matchesKey(press: KeyPress, { key, shift }: Chord): boolean {
   if (LETTER.test(key)) return press.shiftKey === shift && letterOf(press) === key;
   if (DIGIT.test(key)) return press.shiftKey === shift && digitOf(press) === key;
   if (NAMED_KEY.test(key)) return press.shiftKey === shift && keyName(press) === key;
-  // A symbol is what it types: whether that takes Shift or AltGr is the layout's affair.
+  // Match symbols by character only, because whether they need Shift or AltGr depends on the
+  // layout.
   return press.key === key;
 }
 
-/** Whether a key press is the chord written as in the help dialog. */
+/** True if the key press matches `keys`, a shortcut written like `Ctrl+Shift+Z`. */
 function matchesChord(press: KeyPress, keys: string, apple: boolean): boolean {
   const chord = parseChord(keys);
   const primaryModifier = apple ? press.metaKey : press.ctrlKey;
   const otherModifier = apple ? press.ctrlKey : press.metaKey;
-  // AltGr reports itself as Control and Alt on some systems.
+  // Some systems report AltGr as Control plus Alt.
   const modifiersMatch =
     press.altGraph || (!press.altKey && primaryModifier === chord.ctrl && !otherModifier);
   return modifiersMatch && matchesKey(press, chord);
 }
 
-/** Keys that do not write anything and so stay on when single keys are off. */
+/**
+ * True if the shortcut is disabled when single-key shortcuts are off. Ctrl chords, F2, F6, and
+ * Escape type no character, so they stay enabled.
+ */
 const isSingleKeyShortcut = (keys: string): boolean =>
   !/^(?:Ctrl\+|(?:Shift\+)?F6$|F2$|Escape$)/.test(keys);
 
-/** The keys of a command that count where focus is. */
+/** Returns the command's shortcuts that are active in the given focus context. */
 function activeShortcuts(command: Command, focus: FocusContext): readonly string[] {
   switch (focus) {
     case 'text':
-      // Undo belongs to the text; looking for something else to do, and moving on, do not.
+      // A text field needs most keys, including Ctrl+Z. Only the shortcuts for search and for
+      // moving focus stay active.
       return command.keys.filter((keys) => keys.endsWith('F6') || keys === 'Ctrl+K');
     case 'menu or dialog':
       return [];
@@ -98,7 +109,7 @@ function activeShortcuts(command: Command, focus: FocusContext): readonly string
   }
 }
 
-/** The command that a key press means, if any. */
+/** Returns the command bound to a key press, or null if there is none. */
 export function findCommandForKey(
   press: KeyPress,
   focus: FocusContext,

@@ -3,7 +3,7 @@ import type { Act } from '../../sim/aurora/intervention.ts';
 import { createPausedTestApp } from '../app.testkit.ts';
 import type { FakeFrames } from '../player/player.testkit.ts';
 
-/** Lets time pass on screen, and whoever waits for the end of something go on. */
+/** Advances the fake clock, then lets pending promise callbacks run. */
 async function advanceAndFlush(frames: FakeFrames, ms: number): Promise<void> {
   frames.advance(ms);
   await new Promise((resolve) => setTimeout(resolve));
@@ -36,7 +36,7 @@ describe('a page from the log', () => {
       await advanceAndFlush(frames, 1_000);
     }
     await finished;
-    // The page is built in microseconds, and travels for hundreds of them.
+    // Reconstructing the page takes a few microseconds, but each network hop takes hundreds.
     expect([...rates]).toEqual([100, 5]);
     expect([player.state(), player.rateUs()]).toEqual(['paused', 1_000]);
     expect(latestNotes()).toContainEqual(

@@ -12,21 +12,25 @@ type PageNote = Extract<AuroraNote, { readonly type: `page-${string}` }>;
 type PageRequestedNote = Extract<AuroraNote, { readonly type: 'page-requested' }>;
 
 /**
- * What becomes of the question, and how fast time runs until then: messages take some tenths of a millisecond,
- * and each record that is put into the page a few microseconds.
+ * The stages of a page read, each with the note that ends it and its playback rate. The middle
+ * stage is slower because applying a redo record takes a few microseconds, while a message takes a
+ * few hundred.
  */
 const PLAYBACK_STAGES: readonly (readonly [until: PageNote['type'], rateUs: Micros])[] = [
   ['page-base', 100],
   ['page-answered', 5],
   ['page-admitted', 100],
 ];
-/** A page that nobody brings is not waited for longer. */
+/** The maximum simulated time to wait for each stage, in case the page never arrives. */
 const STAGE_TIMEOUT_US = 5_000;
 
 const findPageRequest = ({ notes }: AuroraEvent): PageRequestedNote | undefined =>
   notes.find((note) => note.type === 'page-requested');
 
-/** True, or why no page has to be built. */
+/**
+ * Returns true if a replica has a modified page to fetch from storage, or else the reason why the
+ * command is disabled.
+ */
 function checkUncachedPage(player: RunPlayer): true | string {
   if (findRowUncachedOnReplica(player)) return true;
   return runningReplicas(player.view()).length > 0
@@ -34,7 +38,10 @@ function checkUncachedPage(player: RunPlayer): true | string {
     : 'No read replica is available.';
 }
 
-/** Plays until something has come. False when it has not, or somebody did something else meanwhile. */
+/**
+ * Plays until an event matches the predicate. Resolves to false on timeout or if the user
+ * interrupts playback.
+ */
 function playUntil(
   player: RunPlayer,
   predicate: (event: AuroraEvent) => boolean,
@@ -55,7 +62,7 @@ function playUntil(
   });
 }
 
-/** Goes to where a page is asked for, and plays slowly from there until it has come. */
+/** Jumps to the next page request, then plays slowly until the page arrives. */
 async function playPageReconstruction(player: RunPlayer): Promise<void> {
   player.stepTo((event) => findPageRequest(event) !== undefined);
   if (!(await player.settled())) return;
@@ -65,7 +72,7 @@ async function playPageReconstruction(player: RunPlayer): Promise<void> {
   if (!request) return;
   const originalRateUs = player.rateUs();
   let appliedRateUs = originalRateUs;
-  // Whoever chooses another speed meanwhile keeps it.
+  // If the user changes the speed during playback, stop overriding it.
   const setRate = (rateUs: Micros): void => {
     if (player.rateUs() !== appliedRateUs) return;
     player.setRate(rateUs);
@@ -80,7 +87,9 @@ async function playPageReconstruction(player: RunPlayer): Promise<void> {
   setRate(originalRateUs);
 }
 
-/** Reads at a replica what its memory lacks, and shows how a storage node builds the page. */
+/**
+ * Reads a row that is not in a replica's cache, to show how a storage node reconstructs the page.
+ */
 export const pageReconstructionCommand = ({ player, store }: CommandContext): Command => ({
   id: 'page-from-log',
   group: 'Workload',

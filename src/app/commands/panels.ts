@@ -10,7 +10,10 @@ const PANEL_TITLES: Readonly<Record<PanelName, readonly [title: string, ...other
   story: ['Story', 'questions', 'chapters'],
 };
 
-/** The panels beside the picture: each opens, and all are put away by one key, which brings back the last. */
+/**
+ * Returns a command to open each side panel, and a toggle that closes the open panel or reopens the
+ * last one.
+ */
 export function panelCommands({ store }: CommandContext): readonly Command[] {
   let last: PanelName = 'inspect';
   const currentPanel = (): PanelName | null => activePanel(store.getState());

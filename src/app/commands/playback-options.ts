@@ -4,7 +4,9 @@ import type { AppStore } from '../store/app-store.ts';
 import { alwaysEnabled } from './always-enabled.ts';
 import type { Command, CommandContext } from './command.ts';
 
-/** How time is played and laid out: pace, scale, loop, and the ways a run has gone. */
+/**
+ * Returns the commands for skipping idle time, the timeline scale, looping, and the run history.
+ */
 export function playbackOptionCommands({ player, store }: CommandContext): readonly Command[] {
   return [
     skipIdleCommand(store),
@@ -51,10 +53,13 @@ function timeScaleCommand(store: AppStore): Command {
   };
 }
 
-/** A new loop is a fifth of the run, this at least. */
+/** A new loop covers one fifth of the run, but at least twice this duration. */
 const MIN_LOOP_HALF_WIDTH_US = 1_000;
 
-/** Around a moment, within what has been computed. */
+/**
+ * Returns a loop range centered on `shownUs`, shifted if necessary to fit between time zero and
+ * `edgeUs`, the furthest time reached.
+ */
 function loopAround(shownUs: number, edgeUs: number): LoopRange {
   const halfWidthUs = Math.max(MIN_LOOP_HALF_WIDTH_US, edgeUs / 10);
   const toUs = Math.min(shownUs + halfWidthUs, Math.max(edgeUs, 2 * halfWidthUs));
@@ -94,7 +99,7 @@ function loopCommands(player: RunPlayer): readonly Command[] {
   ];
 }
 
-/** The other end stays where it is, unless that would be before this one. */
+/** Moves the start of the loop. The end moves only if it would no longer come after the start. */
 const withLoopStart = (fromUs: number, { toUs }: LoopRange): LoopRange => ({
   fromUs,
   toUs: toUs > fromUs ? toUs : fromUs + MIN_LOOP_HALF_WIDTH_US,

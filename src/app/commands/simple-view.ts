@@ -1,7 +1,10 @@
 import { alwaysEnabled } from './always-enabled.ts';
 import type { Command, CommandContext } from './command.ts';
 
-/** From the simple stage to all tools and back; the next visit opens with what was chosen last. */
+/**
+ * Toggles between the landing page ("simple view") and the workbench, and saves the choice for the
+ * next visit.
+ */
 export const toggleSimpleViewCommand = ({ store }: CommandContext): Command => ({
   id: 'simple',
   group: 'Page',

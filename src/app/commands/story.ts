@@ -1,7 +1,10 @@
 import { alwaysEnabled } from './always-enabled.ts';
 import type { Command, CommandContext } from './command.ts';
 
-/** The ways through the story; a presenter's remote sends the same keys. */
+/**
+ * Returns the commands that navigate the story. They use Page Up and Page Down, the keys that a
+ * presentation remote sends.
+ */
 export function storyCommands({ store, story }: CommandContext): readonly Command[] {
   const requireOpenChapter = (): true | string =>
     store.getState().story !== null || 'Open a chapter of the story first.';
@@ -20,7 +23,8 @@ export function storyCommands({ store, story }: CommandContext): readonly Comman
       group: 'Story',
       title: () => 'Next step of the story',
       keys: [],
-      // Whatever scrolls keeps them for itself; in the story's own text they turn the page.
+      // This is not a global shortcut, because scrollable widgets need the key. The story panel
+      // handles the key itself.
       stageKeys: ['PageDown'],
       enabled: requireOpenChapter,
       run: () => story.navigate('next'),
@@ -55,7 +59,7 @@ export function storyCommands({ store, story }: CommandContext): readonly Comman
       run: () => {
         const { presenting, story: step, setPresenting, setLanding } = store.getState();
         setPresenting(!presenting);
-        // A step has notes, which the workbench shows.
+        // If a story step is open, stay on the workbench, which shows the step's speaker notes.
         if (!presenting && step === null) setLanding(true);
       },
     },

@@ -12,7 +12,7 @@ import { PAUSE_REASONS, type PauseReason } from '../store/event-filter.ts';
 import { alwaysEnabled } from './always-enabled.ts';
 import type { Command, CommandContext } from './command.ts';
 
-/** Play, pause, step and speed. */
+/** Returns the commands for play, pause, stepping, seeking, speed, and breakpoints. */
 export function timeCommands({ player, store }: CommandContext): readonly Command[] {
   return [
     {
@@ -36,11 +36,17 @@ export function timeCommands({ player, store }: CommandContext): readonly Comman
   ];
 }
 
-/** The cluster's state does not show a failover or a new instance until the control plane's message arrives. */
+/**
+ * True if a control plane message is in flight. The cluster's state does not show a failover or a
+ * new instance until that message arrives.
+ */
 const hasControlMessageInFlight = (player: RunPlayer): boolean =>
   player.view().flights.some(({ kind, lost }) => kind === 'order' && lost === null);
 
-/** What ends a wait, else the next answer. */
+/**
+ * Skips to the event that ends the current wait, such as a failover step or a SQL reply. If there
+ * is no wait, skips to the next commit.
+ */
 const skipCommand = (player: RunPlayer, store: AppStore): Command => ({
   id: 'skip',
   group: 'Time',
@@ -56,9 +62,10 @@ const skipCommand = (player: RunPlayer, store: AppStore): Command => ({
     return hasPendingWork || 'No events are pending. Send a write or a read first.';
   },
   run: () => {
-    // What comes next is what is told, no longer what was done.
+    // Dismiss the undo toast, so that the user's attention moves from the last action to its
+    // consequences.
     store.getState().dismissActions();
-    // Whoever has typed something waits for its answer, and not for those of others.
+    // If the user submitted SQL, skip to its reply rather than to another client's commit.
     const isConsoleWaiting = (): boolean =>
       player.view().clients.some((client) => client.kind === 'console' && isAwaitingReply(client));
     const awaits = (): boolean => store.getState().summary.status.awaits || isConsoleWaiting();
@@ -196,7 +203,7 @@ const speedCommands = (player: RunPlayer): readonly Command[] => [
   },
 ];
 
-/** What each breakpoint is called, after "Pause on". */
+/** The label of each breakpoint, phrased to follow "Pause on". */
 export const PAUSE_REASON_LABELS: Readonly<Record<PauseReason, string>> = {
   'fourth ack': 'the ack that completes a write quorum',
   commit: 'a commit',
@@ -206,7 +213,7 @@ export const PAUSE_REASON_LABELS: Readonly<Record<PauseReason, string>> = {
   filter: 'an event that matches the filter',
 };
 
-/** Moments at which playing stops by itself, like breakpoints: `pause-on-fourth-ack` and so on. */
+/** Returns a toggle command for each breakpoint, with IDs such as `pause-on-fourth-ack`. */
 const pauseOnCommands = (store: AppStore): readonly Command[] =>
   PAUSE_REASONS.map((reason) => ({
     id: `pause-on-${reason.replace(' ', '-')}`,

@@ -3,7 +3,7 @@ import { performActWithToast } from './acts.ts';
 import type { Command, CommandContext } from './command.ts';
 import { entityActionCommands } from './entity-actions.ts';
 
-/** Reads and writes of the built-in workload. */
+/** Returns the commands that send reads and writes and that toggle the steady workload. */
 export function workloadCommands(context: CommandContext): readonly Command[] {
   const { player, store } = context;
   return [

@@ -1,7 +1,7 @@
 import type { Zoomable } from '../store/ui-state.ts';
 import type { Command, CommandContext } from './command.ts';
 
-/** Looking at the picture more closely, whichever it is. */
+/** Returns the commands that zoom the visible view. */
 export function zoomCommands({ store }: CommandContext): readonly Command[] {
   const zoomable = (): Zoomable | null => store.getState().zoomable;
   const enabled = (): true | string => zoomable() !== null || 'This view cannot be zoomed.';

@@ -1,3 +1,12 @@
+/**
+ * Implements `window.redoscope`, the API that lets scripts and the developer console control the
+ * page.
+ *
+ * Commands, such as `seek` and `intervene`, return promises that resolve once the change has taken
+ * effect. Queries, such as `state` and `events`, return JSON copies synchronously.
+ * `console-arguments.ts` validates simple arguments, and the lazily loaded `console-runs.ts`
+ * validates runs and acts. `query-events.ts` and `console-events.ts` implement `events()`.
+ */
 import type { Run } from '../../scenario/run.ts';
 import { type Position, START_POSITION } from '../../sim/engine/time.ts';
 import type { FrameReport, FrameStats } from '../clock/frame-stats.ts';
@@ -17,7 +26,7 @@ import { type EventRow, jsonClone } from './console-events.ts';
 import type { InterventionRequest } from './console-runs.ts';
 import { queryEvents } from './query-events.ts';
 
-/** `window.redoscope`: the page for scripts, documented in docs/console.md. */
+/** The scripting API at `window.redoscope`, documented in docs/console.md. */
 export interface ConsoleApi {
   readonly ready: Promise<void>;
   readonly version: string;
@@ -46,17 +55,25 @@ export interface ConsoleApiDeps {
   readonly links: Pick<LinkSync, 'currentLink'>;
   readonly stats: FrameStats;
   readonly version: string;
-  /** What comes after the first picture is there. */
+  /**
+   * Resolves when the modules deferred until after the first paint have loaded and the initial seek
+   * has finished.
+   */
   readonly loaded: Promise<unknown>;
   verdict(): CheckerVerdict;
 }
 
-/** What the page hands over once it has drawn for the first time. */
+/** The console API, with the hooks that the UI calls to complete its setup. */
 export interface ConsoleApiHandle {
   readonly api: ConsoleApi;
-  /** Supplies what the canvas shows: the stage is made after the console. */
+  /**
+   * Sets the source for `displayList()`. It is supplied late because the canvas is created after
+   * the API.
+   */
   setDisplayList(list: () => readonly unknown[]): void;
-  /** The first picture is drawn: `ready` comes true when everything else is there, too. */
+  /**
+   * Signals the first paint. `ready` resolves once this has been called and loading has finished.
+   */
   setReady(): void;
 }
 
@@ -77,9 +94,12 @@ function snapshotState({ player, verdict }: ConsoleApiDeps): object {
   });
 }
 
-/** Commands: what they change is current when their promise resolves; bad arguments reject it. */
+/**
+ * Creates the API methods that change state. Each promise resolves after the change has taken
+ * effect, and rejects on invalid arguments.
+ */
 export function createConsoleCommands({ player }: Pick<ConsoleApiDeps, 'player'>) {
-  /** True when nobody asked for something else on the way. */
+  /** Waits for any seek in progress. Resolves to false if another request interrupted it. */
   const waitUntilSettled = async (): Promise<boolean> => {
     const completed = await player.settled();
     await nextTask();
@@ -125,7 +145,10 @@ export function createConsoleCommands({ player }: Pick<ConsoleApiDeps, 'player'>
   };
 }
 
-/** Does an act at its moment, and says what. */
+/**
+ * Seeks to the intervention's position, if it has one, and applies its act. Returns a description
+ * of the act.
+ */
 export async function executeIntervention(
   player: RunPlayer,
   { act, at }: InterventionRequest,
@@ -141,12 +164,15 @@ export async function executeIntervention(
 const SEEK_INTERRUPTED_MESSAGE =
   'The action was not applied, because another request interrupted the seek to its time.';
 
-/** Questions: answered at once, in plain data that nothing changes afterwards. */
+/**
+ * Creates the read-only API methods. They are synchronous and return plain data that does not
+ * change as the run advances.
+ */
 function createConsoleQueries(deps: ConsoleApiDeps) {
   const { player, links, stats, verdict } = deps;
   return {
     run: () => jsonClone(player.run()),
-    // Whole, so that `seek` takes it.
+    // Round down, because `seek` accepts only integers.
     time: () => Math.floor(player.shownUs()),
     position: () => player.position(),
     state: () => snapshotState(deps),
@@ -160,7 +186,10 @@ function createConsoleQueries(deps: ConsoleApiDeps) {
   };
 }
 
-/** Puts the API where scripts look for it. What stands there already, for those who came early, becomes it. */
+/**
+ * Installs the API as `target.redoscope`. An existing placeholder object is extended in place, so
+ * references that scripts obtained earlier stay valid.
+ */
 export function installConsoleApi(
   target: { redoscope?: ConsoleApi },
   deps: ConsoleApiDeps,

@@ -4,11 +4,12 @@ import { err, ok, type Result } from '../../sim/engine/result.ts';
 import { endOfInstant, type Position } from '../../sim/engine/time.ts';
 
 /**
- * What people type into the developer console is checked like anything else from outside; by hand,
- * since it answers at once and what checks links and files comes after the first picture.
+ * Validates console API arguments, which are untrusted input. The checks are written out here
+ * because queries are synchronous, and the validator for links and files is not loaded until after
+ * the first paint.
  */
 
-/** A value that was good, or an error whose message is the sentence. */
+/** Returns the value of a successful result, or throws its error message as a `TypeError`. */
 export function unwrapOrThrow<T>(result: Result<T>): T {
   if (!result.ok) throw new TypeError(result.problem);
   return result.value;
@@ -20,7 +21,10 @@ const isIntegerAtLeast = (value: unknown, min: number): value is number =>
 const hasOnlyFields = (input: object, fields: readonly string[]): boolean =>
   Object.keys(input).every((key) => fields.includes(key));
 
-/** A moment: microseconds, after every event of that microsecond, or an exact position. */
+/**
+ * Parses an exact position or a time in microseconds. A time resolves to the position after the
+ * last event of that microsecond.
+ */
 export function parsePositionArg(at: unknown): Result<Position> {
   if (isIntegerAtLeast(at, 0)) return ok(endOfInstant(at));
   if (isRecord(at) && hasOnlyFields(at, ['timeUs', 'n'])) {
@@ -56,9 +60,12 @@ export function parseRateArg(rate: unknown): Result<number> {
 export interface CheckedEventQuery {
   readonly from: Position | null;
   readonly to: Position | null;
-  /** Type of message or timer, as `WRITE`; or of a note, as `commit-returned`. */
+  /**
+   * Matches a message or timer type, such as `WRITE`, or a note type, such as `commit-returned`.
+   * Null matches all types.
+   */
   readonly type: string | null;
-  /** An actor that sent or received it. */
+  /** Matches events that this actor sent or received. Null matches all actors. */
   readonly actor: string | null;
   readonly limit: number;
 }
@@ -89,7 +96,10 @@ export function parseEventQuery(input: unknown = {}): Result<CheckedEventQuery> 
 const isStringOrNull = (value: unknown): value is string | null =>
   value === null || typeof value === 'string';
 
-/** As a beginning, a time alone means before every event of that microsecond. */
+/**
+ * Parses the start of a range. Here a time resolves to the position before the first event of that
+ * microsecond.
+ */
 function parseStartPosition(from: unknown): Result<Position> {
   const position = parsePositionArg(from);
   return position.ok && typeof from === 'number' ? ok({ timeUs: from, n: 0 }) : position;

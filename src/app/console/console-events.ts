@@ -2,7 +2,7 @@ import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { QueryResult } from '../../sim/database/statements/statement.ts';
 import type { CheckedEventQuery } from './console-arguments.ts';
 
-/** One event as `events()` gives it: plain data. */
+/** One simulation event as plain data, as returned by `events()`. */
 export interface EventRow {
   readonly count: number;
   readonly timeUs: number;
@@ -14,14 +14,14 @@ export interface EventRow {
   readonly timer: string | null;
   readonly lost: string | null;
   readonly accepted: boolean;
-  /** What was reported, each with its own fields. */
+  /** The structured log entries that the event produced. Their fields depend on `type`. */
   readonly notes: readonly { readonly type: string; readonly [field: string]: unknown }[];
-  /** What a statement answered, where this is its answer. */
+  /** The statement's result if this event is a reply to a SQL statement, otherwise null. */
   readonly result: QueryResult | null;
   readonly sent: number;
 }
 
-/** A copy of its own, which nothing changes afterwards. */
+/** Returns a deep copy made by a JSON round trip. */
 export const jsonClone = <T>(value: T): T => JSON.parse(JSON.stringify(value)) as T;
 
 export function toEventRow({ envelope, ...event }: AuroraEvent): EventRow {

@@ -15,13 +15,16 @@ import { err, ok, type Result } from '../../sim/engine/result.ts';
 import { endOfInstant, type Position } from '../../sim/engine/time.ts';
 import { parsePositionArg } from './console-arguments.ts';
 
-/** Runs and acts as people give them to the developer console. Loaded when the first one is given. */
+/** Parses the runs and acts passed to the console API. This module is loaded on first use. */
 
-/** A run opened by preset, link, file or value; with the moment a link names. */
+/**
+ * A run parsed from a preset ID, link, file, or object. `at` is the position to open it at, or null
+ * if the source has none.
+ */
 export interface ParsedRunSource {
   readonly run: Run;
   readonly at: Position | null;
-  /** What could not be taken as it was, one sentence each. */
+  /** Warnings about input that had to be adjusted, one sentence each. */
   readonly remarks: readonly string[];
 }
 
@@ -44,7 +47,10 @@ function parseRunFile(text: string): Result<ParsedRunSource> {
   return ok({ run, at, remarks: collectLoadWarnings(adjusted, madeWith) });
 }
 
-/** A value as data of its own; null for what is none, like an object that has itself in it. */
+/**
+ * Returns a deep JSON copy of the value, or null if it cannot be serialized, for example because it
+ * is circular.
+ */
 function tryJsonClone(value: unknown): unknown {
   try {
     return JSON.parse(JSON.stringify(value) ?? 'null');
@@ -53,7 +59,10 @@ function tryJsonClone(value: unknown): unknown {
   }
 }
 
-/** The text of a scenario file, or of a page with one in it, whatever an editor has put before it. */
+/**
+ * Matches the start of a JSON scenario file or of an HTML page that embeds one, ignoring leading
+ * whitespace and a byte order mark.
+ */
 const FILE_START_PATTERN = /^\s*(?:\{|<!doctype)/i;
 
 function parseRunText(text: string): Result<ParsedRunSource> {
@@ -61,7 +70,8 @@ function parseRunText(text: string): Result<ParsedRunSource> {
   if (opening) return ok({ ...opening, remarks: [] });
   if (FILE_START_PATTERN.test(text)) {
     const file = parseRunFile(text.trimStart());
-    // A link may stand in data of somebody else's.
+    // Text that is not a valid scenario file may still contain a link, for example inside unrelated
+    // JSON.
     if (file.ok || findLinkInText(text) === '') return file;
   }
   if (!text.includes('#') && findLinkInText(text) === '') {
@@ -74,7 +84,7 @@ function parseRunText(text: string): Result<ParsedRunSource> {
   return ok({ run, at, remarks: collectLoadWarnings(link.value.adjusted, link.value.madeWith) });
 }
 
-/** A run as `run()` gives it, or parts of one, as a description to be checked. */
+/** Converts the result of `run()`, or a subset of its fields, to a `RawRun` for validation. */
 function toRawRun(source: { readonly [key: string]: unknown }): Result<RawRun> {
   const { scenario, seed = DEFAULT_RUN.seed, interventions = [] } = source;
   if (typeof seed !== 'number') return err(`The seed ${quoteValue(seed)} is not a number.`);
@@ -96,7 +106,10 @@ function toRawRun(source: { readonly [key: string]: unknown }): Result<RawRun> {
   });
 }
 
-/** A configuration that says no engine although it is whole is what `run()` gave when there was no choice of them. */
+/**
+ * Separates the engine version from the rest of a configuration. A complete configuration without a
+ * version is treated as engine 2, because `run()` in that release did not include the version.
+ */
 function splitEngineVersion(config: unknown): Pick<RawRun, 'engineVersion' | 'changes'> {
   if (!isRecord(config)) return { engineVersion: ENGINE_VERSION, changes: config ?? {} };
   const { engine, ...changes } = config;
@@ -124,7 +137,9 @@ function toRawIntervention(input: unknown): Result<RawRun['interventions'][numbe
   return position.ok ? ok({ at: position.value, act: input['act'] }) : position;
 }
 
-/** One act, or an intervention with its place, for the run at hand. */
+/**
+ * Parses a bare act or an `{at, act}` intervention, and validates it against the run's scenario.
+ */
 export function parseInterventionArg(input: unknown, run: Run): Result<InterventionRequest> {
   const json = tryJsonClone(input);
   const intervention = isRecord(json) && 'act' in json ? json : { act: json };

@@ -4,7 +4,10 @@ import type { RunPlayer } from '../run/run-player.ts';
 import type { CheckedEventQuery } from './console-arguments.ts';
 import { type EventRow, matchesEventQuery, toEventRow } from './console-events.ts';
 
-/** The events that somebody wants, oldest first: one at a time, since all of a long run would fill the memory. */
+/**
+ * Yields the events that match the query, oldest first. It is a generator because all events of a
+ * long run might not fit in memory.
+ */
 export function* queryEvents(player: RunPlayer, query: CheckedEventQuery): Generator<EventRow> {
   let remaining = query.limit;
   for (

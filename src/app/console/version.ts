@@ -1,2 +1,2 @@
-/** The page's version, as its console tells it. */
+/** The app version, exposed as `redoscope.version`. */
 export const APP_VERSION = '0.1.0';

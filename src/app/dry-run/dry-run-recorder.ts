@@ -14,42 +14,51 @@ import { laggingSegments } from '../../status/components/segment-lag.ts';
 import { isControlPlaneUp } from '../../status/components/services.ts';
 import type { RunFork } from '../run/run-timeline.ts';
 
-/** How one group stands. */
+/** The health of one protection group at the time of a sample. */
 export interface GroupHealthSample {
   readonly id: GroupId;
   readonly healthy: number;
   readonly copies: number;
   readonly writesOk: boolean;
   readonly readsOk: boolean;
-  /** Which copies make a write durable, as text. */
+  /** The write quorum as display text, such as "4/6 of abcdef". */
   readonly writeText: string;
-  /** The same quorum without the names of its members, to compare its shape. */
+  /** The write quorum without its member names, used to compare the structure of two quorums. */
   readonly writeShape: string;
-  /** Who holds its places. */
+  /** The IDs of the member segments, separated by spaces. */
   readonly members: string;
 }
 
-/** What a dry run looks at of one moment. */
+/** A snapshot of cluster health at one point in a dry run. */
 export interface DryRunSample {
-  /** Since the moment from which it was played. */
+  /** The simulated time since the start of the dry run. */
   readonly afterUs: Micros;
   readonly groups: readonly GroupHealthSample[];
-  /** Who has the volume open for writing and can be reached; null while nobody is. */
+  /** The ID of the reachable writer, or null if there is none. */
   readonly writer: string | null;
-  /** Copies that are to take somebody's place, and when the last of them will be filled, as far as is known. */
+  /**
+   * The number of replacement segments and the time at which the last one should be hydrated (null
+   * if unknown). The field is null if no repair is in progress.
+   */
   readonly repair: { readonly count: number; readonly doneAfterUs: Micros | null } | null;
-  /** Something that was begun is not over yet; copying is told apart, for its end can be known before. */
+  /**
+   * True if an operation such as a failover or restart is in progress. Segment repair is tracked
+   * separately, because its end time can be predicted.
+   */
   readonly busy: boolean;
-  /** Replicas that serve reads. */
+  /** The number of replicas that can serve reads. */
   readonly openReplicaCount: number;
-  /** Machines that are gone, slow or cut off. */
+  /** The number of storage nodes that are down, slow, or partitioned. */
   readonly impairedHosts: number;
   readonly impairedInstances: number;
   readonly controlUp: boolean;
   readonly restored: boolean;
 }
 
-/** After these, a cluster may stand otherwise than before. */
+/**
+ * The note types that can indicate a change in cluster health. The recorder takes a sample after
+ * each event that emits one.
+ */
 const STATUS_CHANGE_NOTES: ReadonlySet<string> = new Set<NoteType>([
   ...(['node', 'instance', 'zone', 'partition', 'control', 'segment-state', 'patch'] as const),
   'writer-patch',
@@ -66,10 +75,10 @@ const STATUS_CHANGE_NOTES: ReadonlySet<string> = new Set<NoteType>([
   ...(['read-quorum-lost', 'read-quorum-regained'] as const),
 ]);
 
-/** A run played on from a moment, and what became of it. */
+/** Simulates a fork of the run and records its health samples and commits. */
 export class DryRunRecorder {
   readonly samples: DryRunSample[] = [];
-  /** When commits were answered, and how long they had waited for durability. */
+  /** The time at which each commit returned, and how long it waited to become durable. */
   readonly commits: { readonly afterUs: Micros; readonly waitedUs: Micros }[] = [];
   readonly #fork: RunFork;
   readonly #fromUs: Micros;
@@ -85,7 +94,10 @@ export class DryRunRecorder {
     return this.#fork.position.timeUs - this.#fromUs;
   }
 
-  /** Since the beginning; null when nothing will ever happen again. */
+  /**
+   * Returns the time of the next event relative to the start of the dry run, or null if no events
+   * are pending.
+   */
   nextAfterUs(): Micros | null {
     const next = this.#fork.nextUs();
     return next === null ? null : next - this.#fromUs;
@@ -151,13 +163,13 @@ function sampleCluster(view: ClusterView, afterUs: Micros): DryRunSample {
   };
 }
 
-/** It does not run, or not as it should, or is not heard by all. */
+/** True if the node or instance is unreachable, partitioned from any peer, or slow. */
 const isImpaired = (nodeOrInstance: NodeOrInstanceView): boolean =>
   !isNodeReachable(nodeOrInstance) ||
   nodeOrInstance.cutFrom.length > 0 ||
   ('slow' in nodeOrInstance && nodeOrInstance.slow);
 
-/** Whoever takes writes: it is open, it is heard, and nobody has opened the volume since. */
+/** Returns the ID of the running, reachable writer, or null if there is none. */
 const reachableWriter = ({ instances }: ClusterView): string | null =>
   instances.find((each) => each.role === 'writer' && isNodeReachable(each))?.id ?? null;
 
@@ -184,7 +196,7 @@ const hasOperationInProgress = ({
   restored,
 }: ClusterView): boolean =>
   endpoint.moving ||
-  // Clients that still look for the writer hold nothing up.
+  // Once only client reconnection remains, the failover counts as complete.
   (control.failover !== null && control.failover.phase !== 'reconnecting') ||
   control.growing !== null ||
   control.patching.length > 0 ||

@@ -4,22 +4,34 @@ import { groupHealthScore } from '../../status/components/groups.ts';
 import { formatCount, formatList, formatNumber, spellCount } from '../../text/format.ts';
 import type { DryRunRecorder, DryRunSample, GroupHealthSample } from './dry-run-recorder.ts';
 
-/** Sentences at most: what is read in a moment, before one does it. */
+/** Keeps the preview short enough to read at a glance. */
 const MAX_SENTENCES = 2;
 
-/** Commits of this stretch are compared: those of its first part were under way already. */
+/**
+ * Commits in this initial period are left out of the comparison, because they were already in
+ * flight before the action.
+ */
 const WARMUP_US = 20_000;
 
-/** Two runs from one moment: with the act, and without it. `isFinal`: neither is played any further. */
+/**
+ * Two simulations from the same starting point, one with the action and one without. `isFinal` is
+ * true once both have finished.
+ */
 export interface DryRunComparison {
   readonly withAct: DryRunRecorder;
   readonly baseline: DryRunRecorder;
   readonly isFinal: boolean;
-  /** Both were played so far at least. */
+  /**
+   * The period over which commits are compared. In a final comparison, both simulations have
+   * covered it.
+   */
   readonly windowUs: Micros;
 }
 
-/** What an act would do, in one or two sentences; none as long as nothing can be told. */
+/**
+ * Describes the effect of an action in at most two sentences. Returns an empty list if no effect is
+ * known yet.
+ */
 export function describeDryRun(comparison: DryRunComparison): readonly string[] {
   const found = [
     describeSegmentImpact,
@@ -34,7 +46,10 @@ export function describeDryRun(comparison: DryRunComparison): readonly string[] 
 const initialSample = ({ baseline }: DryRunComparison): DryRunSample =>
   baseline.samples[0] ?? baseline.last;
 
-/** Of the groups that would be worse off for a while, or better off at the end, the worst. */
+/**
+ * Describes the least healthy of the groups that the action would degrade. If it degrades none,
+ * describes the groups that it would heal. Returns null if there are neither.
+ */
 function describeSegmentImpact(comparison: DryRunComparison): string | null {
   const { groups } = initialSample(comparison);
   const lowest = groups.map((before) => worstSampleOfGroup(comparison.withAct, before));
@@ -63,7 +78,10 @@ function describeSegmentImpact(comparison: DryRunComparison): string | null {
   return `${segmentCountText(comparison, improved, worst)} again${after}: ${writeImpactText(comparison, worst)}.`;
 }
 
-/** Until when it would have so few, where all that it had before came back. */
+/**
+ * Returns " for <duration>" if the group regains its original health during the dry run, or else an
+ * empty string.
+ */
 function degradedDurationText(comparison: DryRunComparison, { id }: GroupHealthSample): string {
   const before = initialSample(comparison).groups.find((group) => group.id === id);
   if (!before) return '';
@@ -78,7 +96,7 @@ function degradedDurationText(comparison: DryRunComparison, { id }: GroupHealthS
 const minHealthyGroup = (groups: readonly GroupHealthSample[]): GroupHealthSample =>
   groups.reduce((a, b) => (groupHealthScore(b) < groupHealthScore(a) ? b : a));
 
-/** A group as it stands when it stands worst. */
+/** Returns the group's least healthy sample, or `before` if no sample is worse. */
 function worstSampleOfGroup(
   { samples }: DryRunRecorder,
   before: GroupHealthSample,
@@ -101,7 +119,7 @@ const isAtLeastAsHealthy = (sample: DryRunSample, to: GroupHealthSample): boolea
   return now !== undefined && groupHealthScore(now) >= groupHealthScore(to);
 };
 
-/** It would come so far down without the act as well. */
+/** True if the group would degrade at least this far even without the action. */
 const degradesInBaseline = ({ baseline }: DryRunComparison, low: GroupHealthSample): boolean =>
   groupHealthScore(worstSampleOfGroup(baseline, findGroupSample(baseline.last, low) ?? low)) <=
   groupHealthScore(low);
@@ -126,7 +144,10 @@ function segmentCountText(
   return `${subject} would have ${worst.healthy} of ${worst.copies} segments`;
 }
 
-/** "PG 0", "PG 0 and PG 2", "PG 0 and 4 other PGs", "Every protection group". */
+/**
+ * Names a set of groups: "PG 0", "PG 0 and PG 2", "PG 0 and 4 other PGs", or "Every protection
+ * group".
+ */
 function groupsText(groups: readonly GroupHealthSample[], totalGroups: number): string {
   const [first] = groups;
   if (groups.length === totalGroups && totalGroups > 1) return 'Every protection group';
@@ -148,14 +169,16 @@ function writeImpactText(comparison: DryRunComparison, worst: GroupHealthSample)
 const acceptsWrites = ({ groups, writer }: DryRunSample): boolean =>
   writer !== null && groups.every(({ writesOk }) => writesOk);
 
-/** How long they would wait, when an end of it was seen. */
+/**
+ * Returns " for <duration>" if blocked writes resume during the dry run, or else an empty string.
+ */
 function blockedDurationText({ withAct }: DryRunComparison): string {
   const startIndex = withAct.samples.findIndex((sample) => !acceptsWrites(sample));
   const end = withAct.samples.find((sample, i) => i > startIndex && acceptsWrites(sample));
   return startIndex < 0 || end === undefined ? '' : ` for ${formatShortDuration(end.afterUs)}`;
 }
 
-/** A stretch in which nobody takes writes: its beginning, and its end if that was seen. */
+/** A period with no writer. `end` is null if the period did not end during the dry run. */
 interface WriterOutage {
   readonly start: DryRunSample;
   readonly end: DryRunSample | null;
@@ -190,7 +213,10 @@ function describeWriterImpact(comparison: DryRunComparison): string | null {
   return `${subject} ${verb} after ${formatShortDuration(next.afterUs)}${writerOutageText(outage, next)}.`;
 }
 
-/** Writes wait from the beginning, or, where the old writer goes on for a while, only while it is replaced. */
+/**
+ * Describes how long writes would be blocked: for the whole failover, or only for its last part if
+ * the old writer keeps working at first.
+ */
 function writerOutageText(outage: WriterOutage | null, next: DryRunSample): string {
   if (outage === null) return '';
   const waitUs = next.afterUs - outage.start.afterUs;
@@ -199,7 +225,7 @@ function writerOutageText(outage: WriterOutage | null, next: DryRunSample): stri
     : `; writes would be blocked for the last ${formatShortDuration(waitUs)}`;
 }
 
-/** The same would be the writer at about the same time. */
+/** True if the same instance would be the writer at about the same time even without the action. */
 const becomesWriterInBaseline = (
   { samples }: DryRunRecorder,
   { writer, afterUs }: DryRunSample,
@@ -233,13 +259,16 @@ function repairEndText(comparison: DryRunComparison, startIndex: number): string
   return plannedUs === null ? '' : ` and should finish after ${formatShortDuration(plannedUs)}`;
 }
 
-/** The old members hold their places, as if nothing had been begun. */
+/** True if every group has the same members as at the start of the dry run. */
 const isMembershipUnchanged = (comparison: DryRunComparison, { groups }: DryRunSample): boolean =>
   groups.every(
     (group) => findGroupSample(initialSample(comparison), group)?.members === group.members,
   );
 
-/** What becomes of the volume and of who looks after it. */
+/**
+ * Describes a change in volume size, write quorum, control plane availability, replica count, or
+ * restore state. Returns null if there is none.
+ */
 function describeClusterChange(comparison: DryRunComparison): string | null {
   const before = initialSample(comparison);
   const { last, samples } = comparison.withAct;
@@ -264,7 +293,10 @@ function describeClusterChange(comparison: DryRunComparison): string | null {
   return null;
 }
 
-/** How many commits, and how long they wait: said where it differs, or where nothing else does. */
+/**
+ * Describes the effect on commit count or median commit latency. Small differences are reported
+ * only if `isOnlySentence` is true.
+ */
 function describeCommitImpact(
   { withAct, baseline, windowUs }: DryRunComparison,
   isOnlySentence: boolean,
@@ -289,7 +321,7 @@ function describeCommitImpact(
     : null;
 }
 
-/** As events tell it, without zeros after the point. */
+/** Formats a duration as the event list does, but omits a fractional part that is zero. */
 const formatShortDuration = (us: Micros): string => formatDuration(us).replace(/\.0+ /, ' ');
 
 const differsSignificantly = (aUs: Micros, bUs: Micros): boolean => Math.abs(aUs - bUs) > bUs / 4;

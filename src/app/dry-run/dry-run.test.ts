@@ -8,7 +8,10 @@ import { createPausedTestApp } from '../app.testkit.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { type ActPreview, dryRunAct } from './dry-run.ts';
 
-/** A calm run, some way on: seconds of it are soon played. */
+/**
+ * Creates a player 200 ms into a run with a light workload, so that seconds of simulated time are
+ * quick to compute.
+ */
 async function createLightLoadPlayer(preset = 'first-write', perSecond = 20): Promise<RunPlayer> {
   const { app } = await createPausedTestApp();
   const [first] = PRESETS;
@@ -25,7 +28,7 @@ async function advance(player: RunPlayer, us: number): Promise<void> {
   await player.settled();
 }
 
-/** Everything told on the way, the end last. */
+/** Runs a dry run to completion and returns every preview that it emitted, in order. */
 function collectPreviews(player: RunPlayer, act: Act): readonly ActPreview[] {
   const all: ActPreview[] = [];
   const task = dryRunAct(player, act, {

@@ -1,3 +1,11 @@
+/**
+ * Predicts the effect of an action, such as killing a node, before the user applies it.
+ *
+ * `dryRunAct` forks the run twice, once with the action and once without, and simulates the forks
+ * in time slices. `dry-run-recorder.ts` samples cluster health and commits in each fork.
+ * `dry-run-text.ts` compares the two recordings and describes the difference in one or two
+ * sentences.
+ */
 import type { Run } from '../../scenario/run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { Micros } from '../../sim/engine/time.ts';
@@ -6,33 +14,48 @@ import type { RunPlayer } from '../run/run-player.ts';
 import { DryRunRecorder, type DryRunSample } from './dry-run-recorder.ts';
 import { describeDryRun } from './dry-run-text.ts';
 
-/** What would come of an act, as far as it was played. */
+/** The predicted effect of an action, based on the dry run so far. */
 export interface ActPreview {
-  /** The first is there at once; what follows later is told by the others. */
+  /**
+   * Sentences that describe the effect. Immediate effects appear in the first preview, and delayed
+   * effects are added in later previews.
+   */
   readonly sentences: readonly string[];
-  /** How far the run was played on. */
+  /** The simulated time that the dry run has covered. */
   readonly simulatedUs: Micros;
-  /** Played as far as it will be. */
+  /** True if the dry run has finished and this preview is final. */
   readonly done: boolean;
 }
 
-/** No further than this: the longest an act takes is a new instance in the writer's place and its recovery. */
+/**
+ * The maximum simulated time for a dry run. It covers the slowest case: creating a new writer
+ * instance and running recovery on it.
+ */
 const MAX_LOOKAHEAD_US = 180_000_000;
-/** A second of computing or so, in small pieces, on an ordinary machine. */
+/**
+ * The maximum number of events per fork, which is about one second of CPU time on a typical
+ * computer.
+ */
 const MAX_EVENTS = 200_000;
-/** A copy that was not given up within this time goes on as it is planned. */
+/**
+ * How long to simulate a segment repair. If the repair is not canceled by then, it is assumed to
+ * finish on schedule.
+ */
 const REPAIR_OBSERVATION_US = 500_000;
-/** Both runs are played at least so far, and their commits compared; further where commits are few. */
+/**
+ * The minimum window over which the commits of the two forks are compared. The window is extended
+ * if there are few commits.
+ */
 const MIN_WINDOW_US = 100_000;
 const MAX_WINDOW_US = 1_000_000;
 const MIN_COMPARED_COMMITS = 20;
-/** Events between two looks at the wall clock. */
+/** The number of events to simulate between checks of the wall clock. */
 const CHUNK_SIZE = 32;
 
 /**
- * Plays on from the present moment with an act done, and beside it without, until what the act brings
- * about is over. Nothing of the run itself changes. Calls back with what is known so far; yields whenever
- * `shouldYield` says so.
+ * Simulates the run from its current position with and without `act`, until the effects of the act
+ * have settled. The run itself is not modified. Calls `onPreview` with intermediate results and the
+ * final result, and yields when `shouldYield` returns true.
  */
 export function* dryRunAct(
   player: Pick<RunPlayer, 'fork' | 'run'>,
@@ -48,7 +71,7 @@ export function* dryRunAct(
     done: isFinal,
   });
   const delays = detectionDelaysOf(player.run());
-  // What an act does at once, it does within its own microsecond.
+  // The immediate effects of an act occur in the same microsecond as the act.
   yield* simulateUntil(withAct, shouldYield, () => withAct.nextAfterUs() !== 0);
   withAct.takeSample();
   onPreview(buildPreview(false));
@@ -69,7 +92,7 @@ export function* dryRunAct(
   onPreview(buildPreview(true));
 }
 
-/** How long failures may go unnoticed in this scenario. */
+/** The maximum time that the scenario takes to detect a failed storage node or instance. */
 interface DetectionDelays {
   readonly hostUs: Micros;
   readonly instanceUs: Micros;
@@ -78,20 +101,27 @@ interface DetectionDelays {
 function detectionDelaysOf({ scenario }: Run): DetectionDelays {
   const { on, heartbeatUs, instanceUs, segmentUs } = scenario.config.detection;
   if (!on) return { hostUs: MIN_WINDOW_US, instanceUs: MIN_WINDOW_US };
-  // Silence is looked for now and then, so that it is found later than it counts.
+  // Failure detection runs periodically, so it can notice a failure some time after the timeout has
+  // expired.
   return { hostUs: 2 * segmentUs + heartbeatUs, instanceUs: instanceUs + heartbeatUs };
 }
 
-/** Nothing is going on that would change the cluster without any act. */
+/**
+ * True if there is no operation, repair, or fault that could change the cluster without a new
+ * action.
+ */
 const isQuiescent = ({ busy, repair, impairedHosts, impairedInstances }: DryRunSample): boolean =>
   !busy && repair === null && impairedHosts === 0 && impairedInstances === 0;
 
-/** Enough to compare: commits, or time without them. */
+/** True if the baseline has enough commits to compare, or has reached the maximum window. */
 const hasEnoughToCompare = (baseline: DryRunRecorder): boolean =>
   hasReached(baseline, MAX_WINDOW_US) ||
   (baseline.commits.length >= MIN_COMPARED_COMMITS && baseline.afterUs >= MIN_WINDOW_US);
 
-/** A stretch that can be told in a few digits; the longest where hardly anything is written. */
+/**
+ * Returns the window for comparing commits, rounded up to a multiple of 100 ms for display. Returns
+ * the maximum window if there are few commits.
+ */
 const comparisonWindowUs = ({ commits, afterUs }: DryRunRecorder): Micros =>
   commits.length < MIN_COMPARED_COMMITS
     ? MAX_WINDOW_US
@@ -114,14 +144,20 @@ function isDryRunComplete(
   return hasReached(withAct, last.busy ? MAX_LOOKAHEAD_US : Math.max(detectionUs, repairUs));
 }
 
-/** How long copying has to be looked at; it need not be waited for when its end is known. */
+/**
+ * Returns the time up to which a repair must be simulated. If its end time is already known, the
+ * dry run does not need to reach it.
+ */
 function repairObservationUs({ samples, last }: DryRunRecorder): Micros {
   if (last.repair === null) return 0;
   const startUs = samples.find(({ repair }) => repair !== null)?.afterUs ?? 0;
   return last.repair.doneAfterUs === null ? MAX_LOOKAHEAD_US : startUs + REPAIR_OBSERVATION_US;
 }
 
-/** Whether a run has come so far, or as far as it is played at all. */
+/**
+ * True if the fork has been simulated up to `afterUs`, has no more events, or has hit the time or
+ * event limit.
+ */
 function hasReached(recorder: DryRunRecorder, afterUs: Micros): boolean {
   const next = recorder.nextAfterUs();
   return (

@@ -1,9 +1,15 @@
 import type { AppStore } from '../store/app-store.ts';
 
-/** How each question was left: whoever comes back to one finds its settings and its answer as they were. */
+/**
+ * The last query of each experiment, saved so that returning to an experiment restores its settings
+ * and results.
+ */
 const savedQueriesByStore = new WeakMap<AppStore, Map<string, string>>();
 
-/** Asks the laboratory another question. */
+/**
+ * Switches the Lab to another experiment, restoring that experiment's previous settings if it has
+ * any.
+ */
 export function switchExperiment(store: AppStore, experimentId: string): void {
   const { labQuery, setLabQuery } = store.getState();
   const savedQueries = savedQueriesByStore.get(store) ?? new Map<string, string>();

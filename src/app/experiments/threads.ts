@@ -1,6 +1,6 @@
 import type { ThreadProvider, WorkerThread } from '../../analysis/experiments/experiment.ts';
 
-/** The browser's threads: one core is left to the page. */
+/** Provides Web Workers for experiments, leaving one core free for the UI. */
 export const browserWorkerThreads = (): ThreadProvider => ({
   spawn: () =>
     new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' }) as WorkerThread,

@@ -11,7 +11,10 @@ async function setUp() {
   await import('../dry-run/dry-run.ts');
   const { actionPreview, store, player } = app;
   const preview = () => store.getState().preview;
-  /** Lets so many pieces be done. */
+  /**
+   * Advances the fake clock past the debounce delay `rounds` times, letting promises settle after
+   * each round.
+   */
   const advance = async (rounds: number): Promise<void> => {
     for (let i = 0; i < rounds; i++) {
       frames.advance(160);
@@ -145,7 +148,7 @@ it('asking changes neither the run, nor its history, nor the address', async () 
     player,
     address,
   } = await setUp();
-  // The address bar follows a moment later.
+  // The URL is updated after a delay, so wait for it to settle.
   await advance(80);
   const before = [player.run(), player.hash(), player.canUndo(), player.edge(), address.hash];
   previewer.request(REQUEST);

@@ -8,31 +8,37 @@ import type { ActPreview, dryRunAct } from '../dry-run/dry-run.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import type { AppStore } from '../store/app-store.ts';
 
-/** Long enough to pass over a control on the way to another. */
+/**
+ * The delay before a preview starts, so that moving the pointer across a control does not trigger
+ * one.
+ */
 const DEBOUNCE_MS = 150;
-/** Answers kept of one moment. */
+/** The maximum number of previews cached for one position in the run. */
 const MAX_CACHED_PREVIEWS = 64;
-/** A piece may take so much of a frame that plays; else all that a frame has. */
+/**
+ * The time budget per slice during playback. When playback is stopped, a slice gets the full
+ * `TIME_SLICE_MS`.
+ */
 const PLAYING_BUDGET_MS = 2;
 
 interface PreviewerDeps {
   readonly player: RunPlayer;
   readonly store: AppStore;
   readonly frames: FrameScheduler;
-  /** Says a sentence to those who listen. */
+  /** Sends a message to screen readers. */
   announce(message: string): void;
 }
 
-/** A question that somebody has by pointing at a control, or by going to it. */
+/** A request for a preview, made when the user hovers over or focuses a control. */
 interface PreviewRequest {
-  /** Tells one control from another. */
+  /** The ID of the control that made the request. */
   readonly requesterId: string;
   readonly act: Act;
-  /** Whether the answer is said as well as shown. */
+  /** If true, the preview is also announced to screen readers. */
   readonly shouldAnnounce: boolean;
 }
 
-/** The moment of a run for which answers hold. */
+/** The run, position, and cluster health for which the cached previews were computed. */
 interface PreviewBasis {
   readonly run: Run;
   readonly at: Position;
@@ -40,10 +46,12 @@ interface PreviewBasis {
 }
 
 /**
- * Answers what an act would do, before it is done, by playing a fork of the run a little at a time: reasoning
- * ("four of six are left") would be wrong about a cluster that is being repaired or has another quorum model. One
- * question at a time; the answer goes to the store. It asks again when the run becomes another one, and
- * while it plays when something breaks or heals.
+ * Previews the effect of an action by simulating a fork of the run in time slices. A static rule
+ * such as "four of six segments remain" would be wrong during a repair or under another quorum
+ * model.
+ *
+ * One request is active at a time, and its result is written to the store. The preview is
+ * recomputed when the run changes and, during playback, when the cluster's health changes.
  */
 export class ActPreviewer {
   readonly #deps: PreviewerDeps;
@@ -52,7 +60,7 @@ export class ActPreviewer {
   #request: PreviewRequest | null = null;
   #basis: PreviewBasis | null = null;
   #cancelTimer: (() => void) | null = null;
-  /** What comes later is a question's beginning. */
+  /** True while the pending timer is the debounce delay rather than the next slice of a dry run. */
   #isDebouncing = false;
   #dryRun: typeof dryRunAct | null = null;
 
@@ -70,7 +78,7 @@ export class ActPreviewer {
     this.#scheduleStart();
   }
 
-  /** The question is no longer there; that of another control stays. */
+  /** Cancels the active request if it belongs to the given control. */
   cancel(requesterId: string): void {
     if (this.#request?.requesterId !== requesterId) return;
     this.#request = null;
@@ -90,11 +98,12 @@ export class ActPreviewer {
     this.#cancelTimer = this.#deps.frames.after(DEBOUNCE_MS, () => void this.#start());
   }
 
-  /** After every change of the run: whether what was asked would now be another question. */
+  /** Restarts the preview if a change in the player has made it stale. */
   #onPlayerChange(): void {
     if (this.#request === null || this.#basis === null) return;
     if (this.#isBasisValid(this.#basis)) return;
-    // While time runs every frame is a change, and would put the answer off again.
+    // During playback, the player changes on every frame. Resetting the debounce timer each time
+    // would postpone the preview forever.
     if (!this.#isDebouncing || this.#deps.player.state() !== 'playing') this.#scheduleStart();
   }
 
@@ -112,10 +121,10 @@ export class ActPreviewer {
     try {
       this.#dryRun ??= (await import('../dry-run/dry-run.ts')).dryRunAct;
     } catch {
-      // Without its code nothing can be foretold; whatever is pointed at still does what it says.
+      // If the module fails to load, skip the preview. The control itself still works.
       return;
     }
-    // The code may have been a while on its way.
+    // The request may have been canceled or replaced while the module was loading.
     if (request === null || request !== this.#request) return;
     const { player } = this.#deps;
     const basis = this.#basis;
@@ -134,7 +143,7 @@ export class ActPreviewer {
   }
 
   #createTask(run: typeof dryRunAct, act: Act, key: string): SlicedTask {
-    // What was answered for the moment before stays until there is something better.
+    // If a previous preview is showing, keep it until the new preview is final.
     const before = this.#deps.store.getState().preview?.result ?? null;
     const onPreview = (preview: ActPreview): void => {
       if (!preview.done) {
@@ -152,7 +161,7 @@ export class ActPreviewer {
     this.#cache.set(key, preview);
   }
 
-  /** One piece, and the next in a task of its own. */
+  /** Runs one slice of the task and schedules the next slice with a zero-delay timer. */
   #runSlice(task: SlicedTask): void {
     const { player } = this.#deps;
     this.#slice.start(player.state() === 'playing' ? PLAYING_BUDGET_MS : TIME_SLICE_MS);
@@ -174,7 +183,10 @@ export class ActPreviewer {
 
 const sameAct = (a: Act, b: Act): boolean => a === b || JSON.stringify(a) === JSON.stringify(b);
 
-/** Whatever makes another answer likely while time runs on, one thing after another. */
+/**
+ * Returns a flat list of the health values whose change is likely to invalidate a preview during
+ * playback.
+ */
 const healthFingerprint = ({
   groups,
   hosts,

@@ -30,7 +30,7 @@ const inputAt = (nowMs: number, overrides: Partial<AnnouncerInput> = {}): Announ
   ...overrides,
 });
 
-/** What is said at each of a series of moments. */
+/** Returns the announcement, or null, for each input in a sequence. */
 function announcementsFor(
   inputs: readonly AnnouncerInput[],
   verbosity: AnnouncementVerbosity = 'milestones',

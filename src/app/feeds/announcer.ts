@@ -13,23 +13,26 @@ import {
 } from '../selectors/cluster-text.ts';
 import type { AnnouncementVerbosity } from '../store/app-store.ts';
 
-/** While playing, at most one announcement in this time. */
+/** The minimum interval between announcements during playback. */
 const PLAYING_INTERVAL_MS = 4_000;
-/** Two announcements closer than this interrupt each other in some screen readers. */
+/**
+ * In some screen readers, an announcement interrupts the previous one if it follows within this
+ * interval.
+ */
 const MIN_GAP_MS = 1_500;
 
-/** What the announcer is told of a moment. */
+/** A snapshot of the player, from which the next screen reader announcement is computed. */
 export interface AnnouncerInput {
   readonly nowMs: number;
   readonly state: PlayerState;
   readonly count: number;
   readonly view: ClusterView;
-  /** The sentence of the event that made this position, and whether it is a beat. */
+  /** The description of the most recent event, or an empty string if there is none. */
   readonly sentence: string;
   readonly isKeyEvent: boolean;
 }
 
-/** What it remembers between moments. */
+/** The state that the announcer carries from one update to the next. */
 export interface AnnouncerState {
   readonly lastAnnouncedMs: number;
   readonly commits: number;
@@ -43,7 +46,7 @@ export interface AnnouncerResult {
   readonly message: string | null;
 }
 
-/** The state of the cluster as far as a change of it is worth saying. */
+/** Summarizes cluster health as a string. A change in this string triggers an announcement. */
 function healthSummary(view: ClusterView): string {
   const group = minHealthyGroup(view);
   const down = downComponentNames(view);
@@ -66,7 +69,10 @@ export const initialAnnouncerState = ({
   state,
 });
 
-/** Playing: what has changed since the last announcement, in one breath. */
+/**
+ * Summarizes the commits and health changes since the last announcement. Returns null if there were
+ * none.
+ */
 function playbackAnnouncement(previous: AnnouncerState, { view }: AnnouncerInput): string | null {
   const commits = view.counters.commits - previous.commits;
   const changed = healthSummary(view) !== previous.health;
@@ -79,7 +85,10 @@ function playbackAnnouncement(previous: AnnouncerState, { view }: AnnouncerInput
   ].join('. ');
 }
 
-/** What a group's copies mean is said when it has changed; what all is well means need not be. */
+/**
+ * Describes the least healthy group. The consequence for writes is added only if health has changed
+ * and writes cannot proceed.
+ */
 function healthSentences(view: ClusterView, changed: boolean): readonly string[] {
   const group = minHealthyGroup(view);
   if (!group) return [];
@@ -91,7 +100,10 @@ function healthSentences(view: ClusterView, changed: boolean): readonly string[]
   ];
 }
 
-/** Paused: a step is answered at once, since the person asked for it. */
+/**
+ * Returns the description of the event that the user stepped to, or null if the position is
+ * unchanged or the verbosity excludes the event.
+ */
 function stepAnnouncement(
   previous: AnnouncerState,
   { count, sentence, isKeyEvent }: AnnouncerInput,
@@ -102,14 +114,17 @@ function stepAnnouncement(
   return isKeyEvent || verbosity === 'every step' ? sentence : null;
 }
 
-/** What to say of a moment, if anything, and what to remember. Pure: the wall clock is in the moment. */
+/**
+ * Returns the message to announce, if any, and the next announcer state. The function is pure: the
+ * wall-clock time is part of `input`.
+ */
 export function nextAnnouncement(
   previous: AnnouncerState,
   input: AnnouncerInput,
   verbosity: AnnouncementVerbosity,
 ): AnnouncerResult {
   const { nowMs, state, count } = input;
-  // The sentence of a step, or of a long way, comes when it has arrived.
+  // Wait until a step or seek has finished before announcing it.
   if (state === 'stepping' || state === 'seeking')
     return { nextState: { ...previous, state }, message: null };
   const playing = state === 'playing';
@@ -120,7 +135,7 @@ export function nextAnnouncement(
     ? playbackAnnouncement(previous, input)
     : stepAnnouncement(previous, input, verbosity);
   if (sentence === null) {
-    // After going back in time commits are counted from there.
+    // After a backward seek, count commits from the new position.
     const commits = Math.min(previous.commits, input.view.counters.commits);
     return { nextState: { ...previous, state, count, commits }, message: null };
   }
@@ -134,14 +149,17 @@ export function nextAnnouncement(
 const withPeriod = (sentence: string): string =>
   sentence.endsWith('.') ? sentence : `${sentence}.`;
 
-/** What the status needs beside the cluster itself. */
+/** The playback details that a status announcement includes in addition to the cluster state. */
 export interface PlaybackStatus {
   readonly shownUs: number;
   readonly state: PlayerState;
   readonly workload: WorkloadConfig;
 }
 
-/** The whole state on demand: time, workload, durability, health, what is down, what is waited for. */
+/**
+ * Returns the full status for screen readers: time, workload, durable LSN, health, failed
+ * components, replica lag, and waiting commits.
+ */
 export function statusAnnouncement(
   view: ClusterView,
   { shownUs, state, workload }: PlaybackStatus,

@@ -11,10 +11,13 @@ import type { RunPlayer } from '../run/run-player.ts';
 import { currentWorkload } from '../run/workload.ts';
 import type { EntityRef, StatusSummary } from '../store/app-store.ts';
 
-/** So many events back an answer is looked for. */
+/** The maximum number of past events to search for an ack. */
 const MAX_LOOKBACK_EVENTS = 500;
 
-/** Which it was to answer for a change. */
+/**
+ * Finds the order in which `host` acknowledged `lsn` (1 for the first ack). Returns null if recent
+ * events contain no such ack.
+ */
 function findAckRank(player: RunPlayer, host: string, lsn: Lsn): SelectedNodeAck | null {
   let ackRank: number | null = null;
   for (let count = player.count(); count > player.count() - MAX_LOOKBACK_EVENTS; count--) {
@@ -36,7 +39,10 @@ function selectedNodeAck(player: RunPlayer, selection: EntityRef | null): Select
   return meter && host ? findAckRank(player, host.id, meter.lsn) : null;
 }
 
-/** Whether writes follow each other too closely to be told one by one: then the sentence stands still. */
+/**
+ * True if writes occur too quickly on screen to describe individually. The status then shows a
+ * fixed headline.
+ */
 const isTooFast = (player: RunPlayer): boolean =>
   player.isPlaying() && player.rateUs() > MAX_FOLLOW_RATE_US && currentWorkload(player).on;
 
@@ -50,7 +56,8 @@ function computeStatus(
   if (status) {
     const { headline, action, isWaiting, blocksWrites } = status;
     const hasUnhealthySegments = view.groups.some(({ healthy, copies }) => healthy < copies);
-    // Writes that go on without some copies are worth watching: nobody waits for the others.
+    // If writes continue with some segments unavailable, omit the detail, because nothing is
+    // waiting for those segments.
     const detail = blocksWrites || !hasUnhealthySegments ? status.detail : '';
     return {
       headline,
@@ -67,8 +74,8 @@ function computeStatus(
 }
 
 /**
- * Reads what the workbench says of the present moment: what everybody waits for, else how the newest write fares.
- * The same object until something changes it.
+ * Creates a memoized selector for the workbench's status line. The status describes the cluster's
+ * current problem or operation, or else the progress of the latest write.
  */
 export function createStatusSelector(
   player: RunPlayer,

@@ -5,7 +5,7 @@ it('tells what changed the cluster, however long ago, and what happened of late'
   const { app, api } = await createPausedTestApp();
   await api.open('six-copies');
   for (const target of ['R1', 'W']) await api.intervene({ op: 'crash', target });
-  // Nothing but looks and questions without an answer for a minute: tens of thousands of events.
+  // One minute of health checks and unanswered requests produces tens of thousands of events.
   await api.seek(60_000_000);
   const { eventRows, eventRowsClipped, caption } = app.store.getState().summary;
   expect(eventRowsClipped).toBe(true);

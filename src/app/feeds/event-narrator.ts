@@ -6,21 +6,30 @@ import { groupOf } from '../../sim/database/pages/layout.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import type { EventListRow } from '../store/app-store.ts';
 
-/** Rows offered before and after the present position. */
+/** The number of event list rows to collect before and after the current position. */
 const PAST_ROWS = 120;
 const FUTURE_ROWS = 40;
-/** Events looked through for them: a rare filter does not search the whole run at every refresh. */
+/**
+ * The maximum number of events to scan in each direction, so that a filter with few matches does
+ * not search the whole run on every refresh.
+ */
 const MAX_SCANNED_EVENTS = 2_000;
-/** Rows from before those: of what changed the cluster, which nobody has to search for. */
+/**
+ * The maximum number of older landmark events to list. Landmarks are major cluster changes, and are
+ * stored separately, so they need no scan.
+ */
 const MAX_EARLIER_LANDMARKS = 40;
 
 export interface NarrationWindow {
   readonly rows: readonly EventListRow[];
-  /** True when of older events only those are there that changed how the cluster stands. */
+  /** True if older events were omitted, except for those that changed the cluster's state. */
   readonly clipped: boolean;
 }
 
-/** Who sits where in a scenario's fleet, for sentences. */
+/**
+ * Returns the functions that the narration uses to find a segment's node and a page's protection
+ * group.
+ */
 function placementLookups({ config }: Scenario): Omit<NarrationLookups, 'writer'> {
   return {
     hostOf: (segment) => hostOfSegment(config.hostsPerZone, segment),
@@ -28,23 +37,22 @@ function placementLookups({ config }: Scenario): Omit<NarrationLookups, 'writer'
   };
 }
 
-/** How events are put into words. */
+/** Converts an event to lines of text for the event list. */
 export type NarrateEvent = (
   event: AuroraEvent,
   lookups: NarrationLookups,
 ) => readonly NarrationLine[];
 
-/** What is asked of a player whose run is told. */
 type NarratedPlayer = Pick<RunPlayer, 'run' | 'writerAt'>;
 
-/** Tells events in words, each once. */
+/** Converts events to rows for the event list, and caches the rows of each event. */
 export class EventNarrator {
   readonly #narrate: NarrateEvent;
   readonly #player: NarratedPlayer;
   readonly #lookups: Omit<NarrationLookups, 'writer'>;
   readonly #rowCache = new WeakMap<AuroraEvent, readonly EventListRow[]>();
   readonly #futureRowCache = new WeakMap<EventListRow, EventListRow>();
-  /** What passed the filter of the last window, which is mostly the filter of the next. */
+  /** The rows of each event that match `#filter`. The filter rarely changes between refreshes. */
   #filteredRowCache = new WeakMap<AuroraEvent, readonly EventListRow[]>();
   #filter: ((row: EventListRow) => boolean) | null = null;
 
@@ -70,12 +78,15 @@ export class EventNarrator {
     return rows;
   }
 
-  /** The last row of an event that says something of the given weight; null when none does. */
+  /** Returns the event's last row that matches the predicate, or null if none does. */
   #findLastRow(event: AuroraEvent, predicate: (row: EventListRow) => boolean): EventListRow | null {
     return this.rows(event).findLast(predicate) ?? null;
   }
 
-  /** The last beat at or before the present position. */
+  /**
+   * Returns the row of the last key event at or before the current position, or null if none is
+   * found.
+   */
   lastKeyEventRow(player: RunPlayer): EventListRow | null {
     const { from } = player.cachedRange();
     const minCount = Math.max(from, player.count() - MAX_SCANNED_EVENTS);
@@ -92,7 +103,10 @@ export class EventNarrator {
     return earlier ?? null;
   }
 
-  /** What changed the cluster before an event, as far as it passes. */
+  /**
+   * Returns the rows of the most recent landmarks (major cluster changes) before event number
+   * `before` that match the filter.
+   */
   #earlierLandmarkRows(
     player: RunPlayer,
     before: number,
@@ -105,7 +119,10 @@ export class EventNarrator {
       .flatMap((event) => this.rows(event).filter(filter));
   }
 
-  /** The main row of the event that made the present position; null at the start. */
+  /**
+   * Returns the main row of the most recent event, preferring a key event row. Returns null if
+   * there is none.
+   */
   currentRow(player: RunPlayer): EventListRow | null {
     const event = player.eventAt(player.count());
     if (!event) return null;
@@ -115,7 +132,10 @@ export class EventNarrator {
     );
   }
 
-  /** What the last step back undid: its last beat, or else the last thing there was to tell; null after anything else. */
+  /**
+   * Returns the row of the latest key event that the last backward step undid, or else the latest
+   * undone row of any kind. Returns null if the last operation was not a backward step.
+   */
   undoneRow(player: Pick<RunPlayer, 'steppedBackFrom' | 'count' | 'eventAt'>): EventListRow | null {
     const from = player.steppedBackFrom();
     if (from === null) return null;
@@ -131,7 +151,10 @@ export class EventNarrator {
     return found;
   }
 
-  /** Rows around the present position that pass, oldest first. The same filter is best the same function. */
+  /**
+   * Returns the rows around the current position that match the filter, oldest first. Pass the same
+   * function on each call to reuse the cache.
+   */
   rowsAroundPlayhead(player: RunPlayer, filter: (row: EventListRow) => boolean): NarrationWindow {
     if (filter !== this.#filter) {
       this.#filter = filter;
@@ -155,7 +178,10 @@ export class EventNarrator {
     return { rows: [...earlier, ...past.reverse(), ...future], clipped: count >= 1 };
   }
 
-  /** The same row as one that is still to come: the same object each time, so that it is drawn once. */
+  /**
+   * Returns a copy of the row with `future` set. The copy is cached so that React does not render
+   * the row again.
+   */
   #asFutureRow(row: EventListRow): EventListRow {
     const cached = this.#futureRowCache.get(row);
     if (cached) return cached;

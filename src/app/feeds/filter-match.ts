@@ -5,7 +5,7 @@ import { zoneOfInstance } from '../../sim/aurora/volume/topology.ts';
 import { unreachable } from '../../sim/engine/assert.ts';
 import type { EntityRef, EventFilter, FilterChip } from '../store/app-store.ts';
 
-/** What chips refer to. */
+/** The UI state that the "selection" and "transaction" filter chips match against. */
 export interface EventFilterContext {
   readonly selection: EntityRef | null;
   readonly followedTxn: number | null;
@@ -16,7 +16,10 @@ const FAILURE_KINDS: readonly (KeyEventKind | NarrationGlyph)[] = [
   ...(['fail', 'lost', 'stalled', 'gap-found'] as const),
   ...(['refused', 'fenced', 'block-bad', 'throttled', 'quorum'] as const),
 ];
-/** Who writes, who keeps copies, and what is done about both and about the backup. */
+/**
+ * The key events matched by the "changes" chip: writer changes, membership changes, growth, block
+ * repair, and restores.
+ */
 const CLUSTER_CHANGE_KINDS: readonly KeyEventKind[] = [
   ...(['epoch', 'recovery', 'truncated', 'fenced', 'failover'] as const),
   ...(['membership', 'growth', 'block-bad', 'block-repaired', 'restore'] as const),
@@ -26,7 +29,7 @@ const READ_GLYPHS: readonly NarrationGlyph[] = ['page', 'page-request'];
 const containsLsn = (range: LsnRange, lsn: number): boolean =>
   range.first <= lsn && lsn <= range.last;
 
-/** Whether an account is about what is selected. */
+/** True if the narration line refers to the entity. */
 export function refersToEntity({ refs }: NarrationLine, { kind, id }: EntityRef): boolean {
   switch (kind) {
     case 'node':
@@ -50,7 +53,7 @@ export function refersToEntity({ refs }: NarrationLine, { kind, id }: EntityRef)
       );
     case 'client':
     case 'service':
-      // Accounts name sessions and services in their sentences only.
+      // Narration lines mention clients and services only in their text, not in `refs`.
       return false;
     default:
       return unreachable(kind);
@@ -77,11 +80,11 @@ function matchesChip(line: NarrationLine, chip: FilterChip, context: EventFilter
   }
 }
 
-/** Whether a filter lets everything of its level through. */
+/** True if the filter has no text and no chips, so it restricts only the level. */
 export const isEmptyFilter = ({ text, chips }: EventFilter): boolean =>
   text.trim() === '' && chips.length === 0;
 
-/** A filter as a test of single accounts. */
+/** Returns a predicate that is true for the narration lines that match the filter. */
 export function createFilterPredicate(
   filter: EventFilter,
   context: EventFilterContext,

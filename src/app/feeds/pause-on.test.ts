@@ -2,7 +2,10 @@ import { expect, it } from 'vitest';
 import { createPausedTestApp } from '../app.testkit.ts';
 import type { PauseReason } from '../store/event-filter.ts';
 
-/** Plays until it pauses by itself, and gives the notes and the fate of the event it paused at. */
+/**
+ * Plays until the breakpoint triggers. Returns the note types of the event that triggered it, plus
+ * "lost" if its message was lost.
+ */
 async function notesAtPause(reason: PauseReason, source: object): Promise<readonly string[]> {
   const { app, api, frames } = await createPausedTestApp();
   await api.open(source);

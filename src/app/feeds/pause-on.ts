@@ -5,11 +5,11 @@ import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { unreachable } from '../../sim/engine/assert.ts';
 import type { PauseReason } from '../store/app-store.ts';
 
-/** What the moments to pause at are judged by. */
+/** The state needed to evaluate "Pause on" breakpoints. */
 export interface PauseContext {
-  /** The cluster just after the event in question. */
+  /** Returns the cluster state just after the event being tested. */
   view(): ClusterView;
-  /** Whether an event passes the filter of the Events panel. */
+  /** True if the event matches the filter of the Events panel. */
   passesFilter(event: AuroraEvent): boolean;
 }
 
@@ -18,7 +18,10 @@ const areWritesBlocked = (view: ClusterView): boolean =>
 
 const notesOf = ({ notes }: AuroraEvent): readonly AuroraNote[] => notes;
 
-/** Only these can change how many copies can answer: nothing else is worth the look. */
+/**
+ * True for the notes that can change how many segments are available. Other events do not need a
+ * quorum check.
+ */
 const changesHealth = ({ type }: AuroraNote): boolean =>
   type === 'node' || type === 'zone' || type === 'segment-state';
 
@@ -35,8 +38,9 @@ function isFailure(note: AuroraNote): boolean {
 }
 
 /**
- * A test of events for "pause on…"; null when nothing is asked for. Made anew for every frame, so
- * that a quorum already lost when playing began does not pause it.
+ * Returns a predicate that is true for events that trigger one of the "Pause on" breakpoints, or
+ * null if none is set. The player creates a new predicate for every frame, so a quorum that was
+ * already lost does not pause playback.
  */
 export function createPausePredicate(
   reasons: readonly PauseReason[],

@@ -1,7 +1,10 @@
 import { expect, it } from 'vitest';
 import { createPausedTestApp } from '../app.testkit.ts';
 
-/** Runs texts one after another, each in a session by its tab's number; gives the last answer of each session. */
+/**
+ * Runs each SQL text in order in the session with the given tab number. Returns each session's last
+ * error message or outcome kind.
+ */
 async function runInSessions(
   texts: readonly (readonly [session: number, text: string, at?: string])[],
 ) {

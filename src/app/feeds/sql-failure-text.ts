@@ -3,7 +3,7 @@ import type { QueryReply } from '../../sim/aurora/messages/messages.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 
-/** Where a transaction began: the endpoint that was asked, and who answered there. */
+/** The endpoint on which a transaction began, and the instance that served it. */
 export interface OpenTransaction {
   readonly endpoint: ActorId;
   readonly instance: ActorId;
@@ -11,7 +11,7 @@ export interface OpenTransaction {
 
 const ENDS_TRANSACTION_PATTERN = /^(?:commit|rollback)$|^(?:create|alter|drop|truncate)-/;
 
-/** A session's transaction after an answer. */
+/** Returns the session's open transaction after a reply, or null if there is none. */
 export function openTransactionAfterReply(
   open: OpenTransaction | null,
   statement: Statement | undefined,
@@ -25,7 +25,7 @@ export function openTransactionAfterReply(
 
 interface SqlFailure {
   readonly act: Extract<Act, { readonly op: 'sql' }>;
-  /** The last of them is the failure. */
+  /** The replies received so far. The last reply is the failure. */
   readonly replies: readonly QueryReply[];
   readonly from: ActorId;
   readonly before: OpenTransaction | null;
@@ -44,7 +44,10 @@ function failureCause({ act, from, before }: SqlFailure, reply: QueryReply): str
 const successText = ({ result }: QueryReply): string =>
   result?.kind === 'rows' ? 'A query succeeded.' : (result?.says ?? '');
 
-/** Why a submission failed; of a script also where, what was done before, and what is left open. */
+/**
+ * Explains why a SQL submission failed. For a script, also reports which statement failed, the
+ * earlier results, and whether a transaction is still open.
+ */
 export function describeSqlFailure(failure: SqlFailure): string {
   const { act, replies, after } = failure;
   const [failedNumber, total] = [replies.length, act.statements.length];

@@ -29,22 +29,26 @@ interface Submission {
   readonly waits: ReplicaWait[];
 }
 
-/** One connection as its client knows it. */
+/** The client-side state of one SQL console connection. */
 interface Connection {
   readonly queue: Submission[];
-  /** The instance that the last statement went to. */
+  /** The instance to which the last statement was sent. */
   targetInstance: ActorId | null;
   inTransaction: boolean;
-  /** Where its transaction is open. The client does not know of those that a deadlock or a definition has ended. */
+  /**
+   * The open transaction, or null. Unlike `inTransaction`, this accounts for transactions ended by
+   * a deadlock or a DDL statement.
+   */
   openTxn: OpenTransaction | null;
-  /** Its last answer had to wait for a page. */
+  /** True if the last reply had to wait for a page read from storage. */
   fetched: boolean;
 }
 
 /**
- * Finds the answers to what was submitted on console connections. A connection works in order, one
- * answer for each statement, and gives a submission up at its first failure: so counting tells
- * whose an answer is. What makes the client ask again, as a writer that is down, is no answer.
+ * Matches replies to the SQL submitted on console connections. A connection runs statements in
+ * order, gets one reply per statement, and abandons a submission at its first error, so replies can
+ * be matched by counting. Replies that cause the client to retry, for example because the writer is
+ * down, are not counted.
  */
 export class SqlOutcomeTracker {
   readonly #connections = new Map<ActorId, Connection>();
@@ -66,7 +70,7 @@ export class SqlOutcomeTracker {
     }
   }
 
-  /** What came of a submission; null while it waits. */
+  /** Returns the outcome of a submission, or null if it is still pending. */
   outcome(act: Act): SqlOutcome | null {
     return this.#outcomes.get(act) ?? null;
   }
@@ -86,7 +90,10 @@ export class SqlOutcomeTracker {
     this.#connections.set(client, connection);
   }
 
-  /** Before engine 7, the reply to a deadlock victim does not have `endsTransaction`. */
+  /**
+   * Clears the deadlock victim's open transaction. Before engine 7, the reply to the victim does
+   * not have `endsTransaction`.
+   */
   #onDeadlock(note: AuroraNote): void {
     if (note.type !== 'deadlock') return;
     const connection = this.#connections.get(clientOfSession(note.victim));
@@ -103,7 +110,7 @@ export class SqlOutcomeTracker {
   #onReply(client: ActorId, from: ActorId, reply: QueryReply, timeUs: Micros): void {
     const connection = this.#connections.get(client);
     const submission = connection?.queue[0];
-    // Somebody who was given up may answer late.
+    // Ignore a late reply from an instance that the client is no longer waiting for.
     if (!submission || (from !== connection.targetInstance && from !== client)) return;
     const { act, replies, submittedUs, waits } = submission;
     const { inTransaction, fetched: fetchedPage } = connection;
@@ -143,7 +150,10 @@ export class SqlOutcomeTracker {
   }
 }
 
-/** MySQL accepts a COMMIT outside a transaction. Calling it committed would mislead a user who retries after a lost connection. */
+/**
+ * Rewords the reply to a COMMIT outside a transaction. MySQL accepts such a COMMIT, but reporting
+ * "committed" would mislead a user who retries after a lost connection.
+ */
 function explainNoOpCommit(statement: Statement | undefined, reply: QueryReply): QueryReply {
   if (statement?.kind !== 'commit' || reply.result?.kind !== 'done' || reply.commit !== null)
     return reply;
@@ -164,7 +174,7 @@ function successOutcome(
   return { kind: 'result', tables, response, pages: [] };
 }
 
-/** An answer as a table, with a sentence that says how much of it there is. */
+/** Converts a query result to a table, with a message such as "3 rows". */
 function toResultTable(result: QueryResult, isExplain: boolean): ResultTable {
   if (result.kind === 'done') return { columns: [], rows: [], message: result.says, isExplain };
   const { columns, rows } = result;

@@ -1,3 +1,12 @@
+/**
+ * The feeds derive UI data from the player.
+ *
+ * `SummaryFeed` copies a throttled `PlayerSummary` into the store for React to render. It gets the
+ * event list from `event-narrator.ts` and `filter-match.ts`, and the status line from
+ * `current-status.ts`. The other files in this folder produce screen reader announcements
+ * (`announcer.ts`), action previews (`act-previewer.ts`), breakpoints (`pause-on.ts`), and SQL
+ * console results (`sql-outcome-tracker.ts`).
+ */
 import type { NarrationLine } from '../../sim/aurora/narration/narration-line.ts';
 import type { FrameScheduler } from '../clock/frame-scheduler.ts';
 import { describeEngineFault } from '../player/engine-fault-text.ts';
@@ -8,9 +17,12 @@ import { createStatusSelector } from './current-status.ts';
 import { EventNarrator, type NarrateEvent, type NarrationWindow } from './event-narrator.ts';
 import { createFilterPredicate } from './filter-match.ts';
 
-/** React shows the run at most this often while it plays. */
+/** The minimum interval between summary refreshes during playback. */
 const PERIOD_MS = 100;
-/** The simple stage reads the run itself: there only what is said to screen readers waits for a summary. */
+/**
+ * The refresh interval on the landing page. That page reads the player directly, so only screen
+ * reader announcements depend on the summary.
+ */
 const LANDING_PERIOD_MS = 1_000;
 
 export interface SummaryFeedDeps {
@@ -20,17 +32,20 @@ export interface SummaryFeedDeps {
   verdict(): CheckerVerdict;
 }
 
-/** Copies what React shows of the player into the store: at once when it stands, ten times a second when it moves. */
+/**
+ * Copies the player state that React renders into the store: immediately while paused, and at most
+ * ten times a second during playback.
+ */
 export class SummaryFeed {
   readonly #deps: SummaryFeedDeps;
   readonly #listeners = new Set<() => void>();
   readonly #selectStatus: ReturnType<typeof createStatusSelector>;
-  /** Words come after the first picture. */
+  /** A placeholder until the narration module loads, which happens after the first paint. */
   #narrate: NarrateEvent = () => [];
   #narrator: EventNarrator;
   #scenario: unknown;
   #matchesFilter: (line: NarrationLine) => boolean;
-  /** What is told around the present moment, once somebody asks. */
+  /** Lazily computes the event list rows around the current position. */
   #getWindow: () => NarrationWindow = () => ({ rows: [], clipped: false });
   #lastRefreshMs = Number.NEGATIVE_INFINITY;
 
@@ -56,7 +71,7 @@ export class SummaryFeed {
     this.refresh();
   }
 
-  /** From now on events are told. */
+  /** Installs the narration function once its module has loaded. */
   setNarrator(narrate: NarrateEvent): void {
     this.#narrate = narrate;
     this.#narrator = new EventNarrator(narrate, this.#deps.player);
@@ -67,7 +82,7 @@ export class SummaryFeed {
     return this.#narrator;
   }
 
-  /** Called after each refresh. */
+  /** Registers a listener to call after each refresh. */
   onRefresh(listener: () => void): void {
     this.#listeners.add(listener);
   }
@@ -84,12 +99,13 @@ export class SummaryFeed {
     for (const listener of this.#listeners) listener();
   }
 
-  /** Time passing can wait for its turn; what a person did is shown at once. */
+  /** Refreshes immediately after a user action, and throttles refreshes caused by playback. */
   #onPlayerChange(): void {
     const { player, frames, store } = this.#deps;
     const { isLanding, story, summary } = store.getState();
     const { state, interventions, rateUs } = summary;
-    // What a step of the story waits for is seen as soon as on the workbench.
+    // While a story step is open, use the short interval even on the landing page, so that the
+    // step's completion is detected promptly.
     const periodMs = isLanding && story === null ? LANDING_PERIOD_MS : PERIOD_MS;
     const isUrgent =
       player.state() === 'paused' ||
@@ -124,7 +140,7 @@ export class SummaryFeed {
       status: this.#selectStatus(store.getState().selection),
       fault: engineFaultOf(player),
       ...captions,
-      // Only somebody who looks at events has them put into words.
+      // These are getters so that events are narrated only when a component reads the rows.
       get eventRows() {
         return window().rows;
       },
@@ -135,7 +151,10 @@ export class SummaryFeed {
     };
   }
 
-  /** What is told; on a long way what was told before it: putting all that passes into words would take longer than the way. */
+  /**
+   * Updates the event list source and returns the captions. During a seek, keeps the previous
+   * caption and rows, because narrating every event would take longer than the seek itself.
+   */
   #updateNarration(): Pick<PlayerSummary, 'caption' | 'undoCaption'> {
     const { player, store } = this.#deps;
     if (player.state() === 'seeking')

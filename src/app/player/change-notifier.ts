@@ -1,7 +1,10 @@
-/** Everybody who shows the run: of several things that are done together they hear once. */
+/**
+ * Notifies subscribers when the player changes. Changes made inside `batch` produce a single
+ * notification.
+ */
 export class ChangeNotifier {
   readonly #listeners = new Set<() => void>();
-  /** So many things are done together of which only the last is shown. */
+  /** The nesting depth of `batch` calls. Notifications are deferred while it is above zero. */
   #batchDepth = 0;
   #isPending = false;
 

@@ -14,22 +14,31 @@ import type { RunPlayer } from '../run/run-player.ts';
 import { type TimelineFactory, toRunTimeline } from '../run/run-timeline.ts';
 import { type PlayerDeps, TimelinePlayer } from './player.ts';
 
-/** What a player asks of the page around it. */
+/** The callbacks that the app supplies to the player. */
 export type PlayerHooks = Omit<PlayerDeps, 'open' | 'frames' | 'eventClassifier'>;
 
-/** A run that is played, whatever there is around it. */
+/**
+ * A player with its frame scheduler and statistics. It can run before the rest of the app has been
+ * created.
+ */
 export interface PlayerHandle {
   readonly player: RunPlayer;
-  /** Its frames: for whoever else draws. */
+  /**
+   * The player's frame scheduler. Other rendering code should use it too, so that its frames are
+   * counted in `stats`.
+   */
   readonly frames: FrameScheduler;
   readonly stats: FrameStats;
-  /** Whether pictures should stand still rather than move. */
+  /** True if views should show still frames instead of animating. */
   reducedMotion(): boolean;
-  /** From now on others are asked: the page has grown around it. */
+  /** Replaces the hooks. The app calls this once its other services exist. */
   setHooks(newHooks: PlayerHooks): void;
 }
 
-/** Nobody asks anything of a run that has just been opened, and the words for what is done in it come later. */
+/**
+ * Placeholder hooks for use until the app has loaded. They set no breakpoints and give every action
+ * a generic description.
+ */
 export const DEFAULT_PLAYER_HOOKS: PlayerHooks = {
   scenarios: () => [],
   pausePredicate: () => null,
@@ -46,7 +55,7 @@ const isLandmark = (event: AuroraEvent): boolean =>
 const openAuroraTimeline: TimelineFactory = (run) =>
   toRunTimeline(createTimeline(run, isLandmark), buildClusterView);
 
-/** Opens a run and what plays it. */
+/** Creates a player for the run, backed by the Aurora simulation. */
 export function createPlayer(
   browserFrames: FrameScheduler,
   run: Run,

@@ -1,6 +1,6 @@
 import { StallError } from '../../sim/engine/stall.ts';
 
-/** What the page says about an error that stopped the player. */
+/** Returns the message shown to the user when an error stops the player. */
 export const describeEngineFault = (fault: Error): string =>
   fault instanceof StallError
     ? `${fault.message} The run is paused just before that event. This is a bug in Redoscope.`

@@ -1,21 +1,30 @@
 import type { FrameScheduler } from '../clock/frame-scheduler.ts';
 import { STILL_FRAME_MS } from './playback.ts';
 
-/** What comes next: a picture that moves, one that stands for a while, or a part of a long way that nobody sees. */
+/**
+ * The kind of tick to schedule: an animation frame, a still frame for reduced motion, or one slice
+ * of a long task such as a seek.
+ */
 export type TickKind = 'frame' | 'still' | 'slice';
 
 interface TickHandlers {
-  /** `wallMs`: since the frame before, if there was one. */
+  /**
+   * Handles an animation frame. `wallMs` is the time since the previous frame, or 0 for the first
+   * frame.
+   */
   frame(nowMs: number, wallMs: number): void;
   still(): void;
   slice(): void;
 }
 
-/** Asks the browser for one turn at a time, and for none while nothing moves. */
+/**
+ * Schedules the player's ticks. At most one animation frame or timer is pending at a time, and none
+ * while the player is idle.
+ */
 export class FrameLoop {
   readonly #frames: FrameScheduler;
   readonly #handlers: TickHandlers;
-  /** Cancels what was asked for; null when nothing is. */
+  /** Cancels the pending tick. Null if no tick is pending. */
   #cancel: (() => void) | null = null;
   #lastFrameMs: number | null = null;
 
@@ -33,7 +42,6 @@ export class FrameLoop {
     this.#lastFrameMs = null;
   }
 
-  /** Whatever was asked for is not what is wanted now. */
   cancelPending(): void {
     this.#cancel?.();
     this.#cancel = null;

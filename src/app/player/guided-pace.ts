@@ -1,20 +1,23 @@
 import type { Micros } from '../../sim/engine/time.ts';
 
-/** `steady` never skips; `guided` shortens stretches in which nothing worth telling happens. */
+/** `steady` plays at a constant rate. `guided` skips idle time between key events. */
 export type PaceMode = 'steady' | 'guided';
 
-/** A stretch without a beat is played for so long, then again so long before the beat: 600 ms at most. */
+/**
+ * Guided pace plays an idle period for this long, then skips to `LEAD_IN_MS` before the next key
+ * event. The whole period takes about 600 ms on screen.
+ */
 const IDLE_BEFORE_SKIP_MS = 400;
 const LEAD_IN_MS = 150;
-/** What would take no longer than this is not worth a jump. */
+/** Idle time is skipped only if that saves at least this much wall-clock time. */
 const MIN_SKIP_MS = 100;
 
-/** How long nothing has happened, on the wall clock: tells when it is time to look for what comes next. */
+/** Measures the wall-clock time since the last key event, to decide when to skip ahead. */
 export class IdleTimer {
   #idleMs = 0;
   #hasFired = false;
 
-  /** Something worth telling happened, or another moment is shown. */
+  /** Starts a new idle period, for example after a key event or a seek. */
   reset(): void {
     this.#idleMs = 0;
     this.#hasFired = false;
@@ -24,7 +27,7 @@ export class IdleTimer {
     this.#idleMs += wallMs;
   }
 
-  /** True once in each stretch. */
+  /** Returns true once per idle period, after `IDLE_BEFORE_SKIP_MS` has elapsed. */
   fireIfDue(): boolean {
     if (this.#hasFired || this.#idleMs < IDLE_BEFORE_SKIP_MS) return false;
     this.#hasFired = true;
@@ -32,7 +35,7 @@ export class IdleTimer {
   }
 }
 
-/** The same in simulated time, at a speed. */
+/** Converts `LEAD_IN_MS` and `MIN_SKIP_MS` to simulated time at the given playback rate. */
 export const idleSkipThresholds = (
   rateUs: Micros,
 ): { readonly leadInUs: number; readonly minSkipUs: number } => ({

@@ -4,7 +4,10 @@ import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { crashAct, createToyPlayer, positionAt, toyRun } from './player.testkit.ts';
 
-/** Only commits are worth telling: one every two milliseconds, two seconds at the usual speed. */
+/**
+ * Treats only commits as key events. They occur every 2 ms of simulated time, which is every 2
+ * seconds at the default speed.
+ */
 const isCommit = ({ notes }: AuroraEvent): boolean =>
   notes.some(({ type }) => type === 'commit-returned');
 const sparseKeyEvents = { eventClassifier: { isKeyEvent: isCommit, isCommit } };
@@ -25,7 +28,7 @@ describe('guided pace', () => {
     for (const [i, ms] of commitTimesMs.entries())
       expect(ms - (commitTimesMs[i - 1] ?? 0)).toBeLessThan(650);
     const { fromUs, toUs } = player.skipped()!;
-    // Two seconds, of which 400 ms were shown before and 150 ms after.
+    // Of the 2-second idle period, 400 ms were played before the skip and 150 ms after it.
     expect(toUs - fromUs).toBeGreaterThan(1_300);
     expect(player.shownUs()).toBeGreaterThan(toUs);
   });

@@ -9,7 +9,10 @@ import { DEFAULT_PLAYBACK_RATE, STILL_FRAME_MS, simulatedUsPerFrame } from './pl
 import type { Playhead, StopPredicate } from './playhead.ts';
 import type { EventClassifier } from './step-target.ts';
 
-/** At a higher speed nobody follows beats: as much time passes from picture to picture as in motion. */
+/**
+ * With reduced motion, playback up to this rate steps from one key event to the next. Above it,
+ * each still frame advances by a fixed amount of simulated time.
+ */
 const MAX_KEY_EVENT_RATE_US = 5_000;
 
 interface PlaybackDeps {
@@ -19,18 +22,21 @@ interface PlaybackDeps {
   pausePredicate(): StopPredicate;
   skipsIdleTime(): boolean;
   onNothingAhead(grain: Grain): void;
-  /** Ends playing where it is. */
+  /** Pauses playback at the current position. */
   pause(): void;
 }
 
-/** How time runs while a run is played: how fast, what is skipped of it, where it turns back and where it ends. */
+/**
+ * Controls how simulated time advances during playback: the rate, idle time skipping, looping, and
+ * where playback stops.
+ */
 export class PlaybackController {
   readonly #deps: PlaybackDeps;
   readonly #bounds = new PlaybackBounds();
   readonly #idleTimer = new IdleTimer();
   #rateUs: Micros = DEFAULT_PLAYBACK_RATE;
   #skipped: SkippedRange | null = null;
-  /** What time runs for, by itself; nothing when somebody lets it run. */
+  /** The conditions that `playUntil` is waiting for. Empty during normal playback. */
   #waitConditions: readonly WaitCondition[] = [];
 
   constructor(deps: PlaybackDeps) {
@@ -60,43 +66,57 @@ export class PlaybackController {
     this.#bounds.setLoop(loop);
   }
 
-  /** Another run is shown, from here on. */
+  /** Resets the playback bounds and state for a newly opened run. */
   onRunOpened(run: Run, at: Position, endUs: Micros | null): void {
     this.#bounds.onRunOpened(run, at, endUs);
     this.onScenarioChanged();
   }
 
-  /** Another world is shown: a stretch of the one before means nothing in it. */
+  /**
+   * Clears the loop and other playback state, because time ranges from the previous scenario or
+   * seed no longer apply.
+   */
   onScenarioChanged(): void {
     this.#bounds.setLoop(null);
     this.onJump();
   }
 
-  /** Another moment is shown, to which no time ran on. */
+  /** Clears the skipped range and any wait conditions after a seek or step. */
   onJump(): void {
     this.#skipped = null;
     this.#waitConditions = [];
   }
 
-  /** Time runs until something comes; `keepExisting`: and until all that was waited for already has. */
+  /**
+   * Makes playback stop once `condition` is met. If `keepExisting` is true, the existing conditions
+   * must be met as well.
+   */
   waitFor(condition: WaitCondition, keepExisting: boolean): void {
     this.#idleTimer.reset();
     this.#waitConditions = keepExisting ? [...this.#waitConditions, condition] : [condition];
   }
 
-  /** From where it is played, when that is not here. */
+  /**
+   * Prepares for normal playback. Returns the position to restart from at the end of a loop or
+   * script, or null to play from the current position.
+   */
   start(): Position | null {
     this.#idleTimer.reset();
     this.#waitConditions = [];
     return this.#loopRestartPosition() ?? this.replayPosition();
   }
 
-  /** Where a script begins anew that has just ended; null anywhere else. */
+  /**
+   * Returns the position to replay from if playback is at the end of a scripted run, or else null.
+   */
   replayPosition(): Position | null {
     return this.#bounds.replayPosition(this.#deps.run(), this.#deps.playhead.shownUs);
   }
 
-  /** Lets the time of a frame pass. What leads on from there when that is no frame; null when it is. */
+  /**
+   * Advances simulated time by one frame. Returns a task to run if playback must jump (to restart a
+   * loop or skip idle time), or else null.
+   */
   advanceFrame(wallMs: number): SlicedTask | null {
     const { playhead, skipsIdleTime, pause } = this.#deps;
     this.#idleTimer.advance(wallMs);
@@ -114,7 +134,10 @@ export class PlaybackController {
     return playhead.seek(from);
   }
 
-  /** One still picture of reduced motion: what is waited for, else the next beat. */
+  /**
+   * Advances by one still frame in reduced-motion mode: to the awaited event if there is one, or
+   * else by one key event or a fixed time.
+   */
   advanceStillFrame(): SlicedTask {
     if (this.isWaiting) return this.#seekToAwaitedEvent();
     const from = this.#loopRestartPosition();
@@ -124,7 +147,10 @@ export class PlaybackController {
       : this.#advanceStillToKeyEvent();
   }
 
-  /** Nobody has to sit through every beat on the way to what they wait for. */
+  /**
+   * Jumps straight to the awaited event, so that the user does not have to watch a still frame for
+   * every key event before it.
+   */
   *#seekToAwaitedEvent(): SlicedTask {
     const { playhead, pause } = this.#deps;
     if (yield* playhead.seekUntil(this.#limitUs(), this.#pausePredicate())) pause();
@@ -156,7 +182,10 @@ export class PlaybackController {
     if (!keepPlaying) pause();
   }
 
-  /** Whoever waits for something is not led back before it comes. */
+  /**
+   * Returns the loop start if the loop should restart, or else null. Looping is suspended while
+   * playback is waiting for an event.
+   */
   #loopRestartPosition = (): Position | null =>
     this.isWaiting ? null : this.#bounds.loopRestartPosition(this.#deps.playhead.shownUs);
 
@@ -169,7 +198,10 @@ export class PlaybackController {
     );
   }
 
-  /** Ends playing where waiting has an end, and tells whoever waits. */
+  /**
+   * If the deadlines of all wait conditions have passed, pauses playback, calls each `onTimeout`,
+   * and returns true.
+   */
   #expireWaits(): boolean {
     if (!this.isWaiting || this.#limitUs() > this.#deps.playhead.shownUs) return false;
     const expired = this.#waitConditions;
@@ -179,7 +211,10 @@ export class PlaybackController {
     return true;
   }
 
-  /** What playing stops at: what somebody asked for, and the last thing that it goes on for. */
+  /**
+   * Returns a predicate that stops playback at a breakpoint, or when the last wait condition is
+   * met.
+   */
   #pausePredicate(): StopPredicate {
     const shouldStop = this.#deps.pausePredicate();
     if (!this.isWaiting) return shouldStop;
@@ -189,7 +224,10 @@ export class PlaybackController {
     };
   }
 
-  /** What stops playing; with guided pace, all that happens is looked at. */
+  /**
+   * Returns the stop predicate for one frame. When idle time is being skipped, the predicate also
+   * resets the idle timer on each key event.
+   */
   #frameStopPredicate(): StopPredicate {
     const { skipsIdleTime, eventClassifier } = this.#deps;
     const shouldStop = this.#pausePredicate();
@@ -200,7 +238,7 @@ export class PlaybackController {
     };
   }
 
-  /** Nothing has happened for a while: on to what comes next. */
+  /** Skips ahead to shortly before the next key event. */
   *#skipIdle(): SlicedTask {
     const { playhead, pause } = this.#deps;
     const limits = { ...idleSkipThresholds(this.#rateUs), limitUs: this.#limitUs() };

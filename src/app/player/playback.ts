@@ -1,15 +1,15 @@
 import type { Micros } from '../../sim/engine/time.ts';
 
-/** Speeds offered: simulated microseconds per second of the wall clock. */
+/** The selectable playback rates, in simulated microseconds per wall-clock second. */
 export const PLAYBACK_RATES: readonly Micros[] = [
   100, 500, 1_000, 5_000, 50_000, 1_000_000, 10_000_000, 60_000_000,
 ];
 export const DEFAULT_PLAYBACK_RATE: Micros = 1_000;
 
-/** How long a still picture stands where people want no motion. */
+/** How long each still frame is shown in reduced-motion mode. */
 export const STILL_FRAME_MS = 1_500;
 
-/** The next faster (1) or slower (-1) speed on offer; the same at the end of the row. */
+/** Returns the next faster (1) or slower (-1) playback rate, or `rateUs` if there is none. */
 export function nextPlaybackRate(rateUs: Micros, direction: 1 | -1): Micros {
   const found =
     direction === 1
@@ -18,25 +18,36 @@ export function nextPlaybackRate(rateUs: Micros, direction: 1 | -1): Micros {
   return found ?? rateUs;
 }
 
-/** A frame later than this was no frame but a stall: time does not catch up on it. */
+/**
+ * Longer frames are treated as stalls and clamped to this duration, so playback does not jump ahead
+ * to catch up.
+ */
 const MAX_FRAME_MS = 100;
 const MIN_STEP_MS = 120;
 const MAX_STEP_MS = 900;
 
-/** Simulated time that passes in one frame. */
+/** Returns the simulated time to advance for a frame that took `wallMs`. */
 export const simulatedUsPerFrame = (wallMs: number, rateUs: Micros): number =>
   (Math.min(Math.max(wallMs, 0), MAX_FRAME_MS) * rateUs) / 1_000;
 
-/** How long a step over `spanUs` is shown for. */
+/**
+ * Returns the wall-clock duration of the animation for a step that covers `spanUs` of simulated
+ * time.
+ */
 export const stepAnimationMs = (spanUs: number, rateUs: Micros): number =>
   Math.min(MAX_STEP_MS, Math.max(MIN_STEP_MS, (spanUs / rateUs) * 1_000));
 
-/** Share of the memory that one frame replaces: about half a second at 60 frames a second. */
+/**
+ * The per-frame decay of the slowdown average. It gives a window of about half a second at 60
+ * frames per second.
+ */
 const DECAY_FACTOR = 0.97;
-/** Below this the lag is rounding, not slowness. */
+/** Slowdown ratios below this are treated as rounding noise. */
 const MIN_REPORTED_SLOWDOWN = 1.05;
 
-/** How far the simulation falls behind the speed asked for, over the last moments. */
+/**
+ * Measures how far the simulation falls behind the requested playback rate, as a moving average.
+ */
 export class SlowdownMeter {
   #requestedUs = 0;
   #achievedUs = 0;
@@ -51,10 +62,13 @@ export class SlowdownMeter {
     this.#achievedUs = 0;
   }
 
-  /** 1 when it keeps up, 38 when it runs 38 times slower than asked. */
+  /**
+   * Returns the slowdown factor: 1 if the simulation keeps up, or 38 if it runs 38 times slower
+   * than requested.
+   */
   slowBy(): number {
     if (this.#requestedUs === 0) return 1;
-    // Not one microsecond gained yet: as slow as what was asked.
+    // Avoid dividing by zero when the simulation has not advanced yet.
     const ratio = this.#requestedUs / Math.max(this.#achievedUs, 1);
     return ratio < MIN_REPORTED_SLOWDOWN ? 1 : ratio;
   }

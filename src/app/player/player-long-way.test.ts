@@ -3,7 +3,7 @@ import { STILL_FRAME_MS } from './playback.ts';
 import { crashAct, createToyPlayer, positionAt, toyRun } from './player.testkit.ts';
 
 describe('a long way', () => {
-  /** A machine on which every look at the clock finds the slice used up. */
+  /** Creates a player whose time slice has expired every time it checks the clock. */
   const slowPlayer = (parts = {}) => {
     const test = createToyPlayer(parts);
     test.frames.costMs = 9;
@@ -116,7 +116,7 @@ describe('a long way', () => {
         seen.add(player.position().timeUs).add(player.edge().timeUs);
     });
     expect(player.seekProgress()).toEqual({ toUs: null, fraction: 0 });
-    // A key held down does not begin it anew.
+    // Repeated steps, as from a held key, must not restart the search.
     for (let i = 0; i < 60 && player.state() === 'seeking'; i++) {
       player.step('commit', 1);
       frames.advance(16);

@@ -3,22 +3,23 @@ import { setup } from 'xstate';
 export type PlayerEvent =
   | { readonly type: 'PLAY' }
   | { readonly type: 'PAUSE' }
-  /** A step forward whose interval is to be shown. */
+  /** Starts the animation of a forward step. */
   | { readonly type: 'STEP' }
-  /** The step under way has reached its end. */
+  /** The step animation has finished. */
   | { readonly type: 'ARRIVE' }
-  /** A jump: to another moment, or into another run. */
+  /** The player jumps to another position or another run. */
   | { readonly type: 'JUMP' }
-  /** A jump, or the look for where a step ends, takes longer than a frame. */
+  /** A jump, or the search for a step's target, is taking longer than one time slice. */
   | { readonly type: 'SEEK' }
-  /** What took longer is done. */
+  /** The long jump or search has finished. */
   | { readonly type: 'FOUND' }
   | { readonly type: 'HIDE' }
   | { readonly type: 'SHOW' };
 
 /**
- * What the player does, and whether anybody can see it. The tag `moving` is the whole rule for
- * animation frames: they are asked for in states that carry it while the page is visible, and never else.
+ * The player's state machine, with parallel regions for the playback mode and page visibility.
+ * Animation frames are requested only in states tagged `moving`, and only while the page is
+ * visible.
  */
 export const playerMachine = setup({ types: { events: {} as PlayerEvent } }).createMachine({
   id: 'player',

@@ -155,7 +155,7 @@ describe('stepping back by beats', () => {
     expect(keyframeRestores).toBe(0);
     for (let i = 0; i < 3; i++) forward();
     expect(here()).toEqual(after);
-    // Elsewhere it has to be looked for.
+    // After a seek there is no saved checkpoint, so stepping back must restore a keyframe.
     player.seek(positionAt(4_100));
     player.step('beat', -1);
     expect(keyframeRestores).toBe(2);

@@ -7,7 +7,7 @@ describe('playing', () => {
     const { player, frames } = createToyPlayer();
     player.setRate(1_000);
     player.play();
-    // The first frame only says when time began to run.
+    // The first frame only records the start time.
     frames.advance(16);
     const from = player.shownUs();
     frames.advance(480);

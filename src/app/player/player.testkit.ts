@@ -14,11 +14,11 @@ import type { FrameScheduler } from '../clock/frame-scheduler.ts';
 import { type TimelineFactory, toRunTimeline } from '../run/run-timeline.ts';
 import { type PlayerDeps, TimelinePlayer } from './player.ts';
 
-/** A wall clock moved by hand. Counts every animation frame asked for. */
+/** A frame scheduler whose clock the test advances manually. It counts animation frame requests. */
 export class FakeFrames implements FrameScheduler {
   nowMs = 1_000;
   requestCount = 0;
-  /** What each look at the clock costs: makes the engine slow. */
+  /** The time that each call to `now` adds to the clock. Set it to simulate a slow engine. */
   costMs = 0;
   #visible = true;
   #nextRequestId = 1;
@@ -60,7 +60,10 @@ export class FakeFrames implements FrameScheduler {
     this.#visible = visible;
     for (const listener of this.#listeners) listener();
   }
-  /** Lets wall time pass in frames of `frameMs`. */
+  /**
+   * Advances the clock by `ms` in steps of `frameMs`, running due frames and timers after each
+   * step.
+   */
   advance(ms: number, frameMs = 16): void {
     const end = this.nowMs + ms;
     while (this.nowMs < end) {
@@ -79,7 +82,10 @@ interface TickContext {
   readonly ticks: number;
 }
 
-/** Every 250 µs one event; every fourth is a beat, every eighth a commit. */
+/**
+ * Handles a tick, which occurs every 250 µs. Every fourth tick is a key event, and every eighth is
+ * a commit.
+ */
 const onTick = ({ ticks }: TickContext, _: Delivery): RuleResult<TickContext> => {
   const type = ticks % 8 === 7 ? 'commit-returned' : ticks % 4 === 3 ? 'mtr-closed' : 'received';
   return [
@@ -112,7 +118,7 @@ const toyModel: SystemModel<AuroraSystem> = {
   network: createAuroraModel(DEFAULT_RUN.scenario.config).network,
   initialMessages: [{ to: 'metronome', message: { type: 'TICK' } }],
   actorSpec: () => ({ machine: metronome, input: undefined }),
-  // Echoes arrive with the tick after: two events in one microsecond.
+  // An echo arrives together with the next tick, which puts two events in the same microsecond.
   transmit: (network) => ({ network, delayUs: 250, lost: null, duplicateUs: null }),
   sampleLatency: () => 1,
   applyIntervention: (network, { act }) => ({
@@ -161,7 +167,7 @@ export const toyClusterView = (timeUs: number, events: number): ClusterView => (
   counters: { events, messages: 0, commits: 0, batches: 0, lost: 0 },
 });
 
-/** The toy's timeline, as the player opens it. */
+/** Opens a timeline that runs the toy model. */
 export const openToyTimeline: TimelineFactory = (run) => {
   const timeline = new Timeline(toyModel, run.seed, run.interventions);
   return toRunTimeline(timeline, ({ position, count }) => toyClusterView(position.timeUs, count));
@@ -172,7 +178,7 @@ export const toyRun: Run = { scenario, seed: 7, interventions: [] };
 
 const noteTypes = ({ notes }: AuroraEvent): readonly string[] => notes.map(({ type }) => type);
 
-/** A player over the toy model and a clock moved by hand. */
+/** Creates a player that uses the toy model and a manually advanced clock. */
 export function createToyPlayer(overrides: Partial<PlayerDeps> = {}): {
   readonly player: TimelinePlayer;
   readonly frames: FakeFrames;
@@ -202,5 +208,5 @@ export function createToyPlayer(overrides: Partial<PlayerDeps> = {}): {
 
 export const crashAct = (target: string): Act => ({ op: 'crash', target });
 
-/** A position: by default after everything that happens in its microsecond. */
+/** Returns a position at `timeUs`. By default, it comes after all events of that microsecond. */
 export const positionAt = (timeUs: number, n = Number.MAX_SAFE_INTEGER) => ({ timeUs, n });

@@ -1,3 +1,12 @@
+/**
+ * The player maps wall-clock time to simulated time. It implements play, pause, step, seek, and
+ * undo for a run.
+ *
+ * `TimelinePlayer` is the entry point, and `playerMachine` holds its mode. `Playhead` moves through
+ * the run's timeline, and `PlaybackController` decides how far each frame advances. `FrameLoop`
+ * schedules frames and timers. `TaskRunner` runs long operations, such as seeks, in time slices so
+ * that the page stays responsive. `create-player.ts` connects the player to the Aurora simulation.
+ */
 import { createActor } from 'xstate';
 import { whyActIsNoOp } from '../../scenario/acts/preconditions.ts';
 import { MAX_INTERVENTIONS, type Run, type Scenario } from '../../scenario/run.ts';
@@ -43,7 +52,7 @@ import { Playhead } from './playhead.ts';
 import type { EventClassifier, StepGoal } from './step-target.ts';
 import { TaskRunner } from './task-runner.ts';
 
-/** A long way is shown this often. */
+/** The minimum interval between progress notifications during a long seek. */
 const SEEK_PROGRESS_INTERVAL_MS = 250;
 
 export interface PlayerDeps {
@@ -51,20 +60,22 @@ export interface PlayerDeps {
   readonly frames: FrameScheduler;
   readonly eventClassifier: EventClassifier;
   scenarios(): readonly Scenario[];
-  /** Which events stop playing; null when nobody asked for that. */
+  /**
+   * Returns a predicate for the events that should pause playback, or null if no breakpoint is set.
+   */
   pausePredicate(): ((event: AuroraEvent) => boolean) | null;
   reducedMotion(): boolean;
-  /** Whether stretches in which nothing worth telling happens are shortened. */
+  /** True if playback should skip idle time between key events. */
   skipsIdleTime(): boolean;
-  /** Called whenever a part of a long way has been computed. */
+  /** Called after each time slice of a seek or step. */
   onSliceComputed(): void;
-  /** What was done, in words; `writer` is who was the writer then. */
+  /** Describes an act for the user. `writer` is the instance that was the writer at `atUs`. */
   describeAct(act: Act, atUs: Micros, writer: ActorId): string;
-  /** A step found nothing to go to: of that grain, nothing is on its way. */
+  /** Called when a forward step finds no upcoming event of the requested kind. */
   onNothingAhead(grain: Grain): void;
 }
 
-/** Plays a run: the only owner of the frame loop and of the run's history. */
+/** Plays a run. This class is the sole owner of the frame loop and of the run's undo history. */
 export class TimelinePlayer implements RunPlayer {
   readonly #deps: PlayerDeps;
   readonly #chart = createActor(playerMachine).start();
@@ -77,9 +88,12 @@ export class TimelinePlayer implements RunPlayer {
   #steppedBackFrom: number | null = null;
   #history: RunHistory;
   #fault: Error | null = null;
-  /** The time at which `suspend` paused playback; null once anything else has played or paused it. */
+  /**
+   * The simulated time at which `suspend` paused playback. Reset to null by `play`, `pause`, and
+   * `resume`.
+   */
   #suspendedAtUs: number | null = null;
-  /** When a long way was shown last. */
+  /** The wall-clock time of the last progress notification during a long seek. */
   #lastProgressMs = 0;
 
   constructor(deps: PlayerDeps, run: Run) {
@@ -167,7 +181,7 @@ export class TimelinePlayer implements RunPlayer {
     this.#runGuarded(() => {
       this.#chart.send({ type: 'JUMP' });
       this.#fault = null;
-      // A run that cannot be built throws here, and the old one stays.
+      // This throws if the run cannot be built, which leaves the previous run in place.
       this.#playhead.openRun(run);
       this.#history = createRunHistory(run, lockedActs);
       this.#playback.onRunOpened(run, at, endUs);
@@ -182,7 +196,8 @@ export class TimelinePlayer implements RunPlayer {
   keepPlayingAcross(openRun: () => void): void {
     const keepPlaying = this.#shouldKeepPlaying();
     openRun();
-    // Nothing was turned to where a script still stands at its end.
+    // If the player is still at the end of a script, the callback did not open another run, so do
+    // not start playback.
     if (!keepPlaying || this.#fault !== null || this.isAtScriptEnd()) return;
     this.#runGuarded(() => {
       if (this.#tasks.busy) this.#tasks.playWhenDone();
@@ -190,7 +205,7 @@ export class TimelinePlayer implements RunPlayer {
     });
   }
 
-  /** Whether somebody who turns to another run expects time to run there. */
+  /** True if playback should continue after switching to another run. */
   #shouldKeepPlaying = (): boolean =>
     (this.isPlaying() && !this.isWaiting()) || this.isAtScriptEnd();
 
@@ -206,7 +221,8 @@ export class TimelinePlayer implements RunPlayer {
 
   seekUntil(toUs: Micros, predicate?: (event: AuroraEvent) => boolean): void {
     const breakpoint = this.#deps.pausePredicate();
-    // Each looks at every event: it keeps count of what it saw.
+    // Call both predicates without short-circuiting, because they are stateful and must see every
+    // event.
     const shouldStop = (event: AuroraEvent): boolean =>
       [breakpoint?.(event), predicate?.(event)].includes(true);
     this.#jump(() => this.#playhead.seekUntil(toUs, breakpoint || predicate ? shouldStop : null));
@@ -231,9 +247,9 @@ export class TimelinePlayer implements RunPlayer {
     });
   }
 
-  /** Takes a step from where the one under way, if any, would have ended. */
+  /** Completes any step animation in progress, then calls `step`. */
   #startStep(step: (wasStepping: boolean) => void): void {
-    // A key held down does not make a long look begin anew.
+    // Ignore repeated steps from a held key while the search for a step target is still running.
     if (this.#tasks.isStep) return;
     this.#runGuarded(() => {
       const wasStepping = this.#playhead.isStepping;
@@ -327,14 +343,20 @@ export class TimelinePlayer implements RunPlayer {
     return this.#describeIntervention({ at, act });
   }
 
-  /** What an act brings about arrives within its own microsecond, and time may stand since the last one. */
+  /**
+   * Returns the cluster view after all events at `timeUs`, computed on a fork. While the player is
+   * paused, the immediate effects of the previous act may still be pending.
+   */
   #viewAfterImmediateEvents(timeUs: Micros): ClusterView {
     const fork = this.fork(null);
     while (fork.nextUs() === timeUs) fork.step();
     return fork.view();
   }
 
-  /** What is left is called by what was done, and to whom as they were called then. */
+  /**
+   * Returns what the history needs to save the current run as a branch: the furthest position
+   * reached, and a function that describes acts for the branch title.
+   */
   #branchContext(): Pick<ActContext, 'edge' | 'describe'> {
     return { edge: this.edge(), describe: this.#describeIntervention };
   }
@@ -357,7 +379,9 @@ export class TimelinePlayer implements RunPlayer {
     return this.#applyHistory(switchToBranch(this.#history, branch, this.#branchContext()));
   }
 
-  /** What is waited for may be taken back. */
+  /**
+   * Stops waiting for an event, because a change of history may remove the act that would cause it.
+   */
   #cancelWait(): void {
     if (this.isWaiting()) this.pause();
   }
@@ -384,7 +408,11 @@ export class TimelinePlayer implements RunPlayer {
     else this.#chart.send({ type: 'STEP' });
   }
 
-  /** Puts another run in place of the present one: at the same moment or at `to`; at `from` when it is another world. */
+  /**
+   * Switches to the run in `history`, or returns false if `history` is null. If the scenario and
+   * seed are unchanged, replays to `to`, which defaults to the current position. Otherwise, opens
+   * the run at `from`.
+   */
   #applyHistory(
     history: RunHistory | null,
     from: Position = START_POSITION,
@@ -414,13 +442,16 @@ export class TimelinePlayer implements RunPlayer {
     return true;
   }
 
-  /** Does the first slice of something in place of what is under way; `plays`: time runs on afterwards. */
+  /**
+   * Replaces the current task and runs the new task's first slice. If `plays` is true, playback
+   * continues when the task finishes.
+   */
   #startTask(task: SlicedTask<unknown>, { plays: playsAfter = false, isStep = false } = {}): void {
     this.#tasks.start(task, { playsAfter, isStep });
     this.#runSlice();
   }
 
-  /** Does one slice of what is under way. */
+  /** Runs one time slice of the current task. */
   #runSlice(): void {
     this.#slice.start();
     const { playsAfter } = this.#tasks;
@@ -431,17 +462,20 @@ export class TimelinePlayer implements RunPlayer {
       return;
     }
     this.#chart.send({ type: 'SEEK' });
-    // Whatever frame was asked for, for another purpose, is not the one wanted now.
+    // Cancel any pending animation frame, so that the next slice can be scheduled instead.
     this.#frameLoop.cancelPending();
   }
 
-  /** Ends what is under way where it is. */
+  /** Cancels the current task or step and leaves the playhead at the position it has reached. */
   #cancelTask(): void {
     this.#tasks.cancel();
     this.#playhead.cancel();
   }
 
-  /** Every way in from outside: contradictions of the engine stop the player and not the page. */
+  /**
+   * Runs `work`, then schedules the next tick and notifies subscribers. All entry points use this,
+   * so that an engine error pauses the player instead of crashing the page.
+   */
   #runGuarded(work: () => void, shouldNotify = true): void {
     this.#steppedBackFrom = null;
     try {
@@ -456,11 +490,12 @@ export class TimelinePlayer implements RunPlayer {
     if (shouldNotify || !this.#tasks.busy) this.#notifier.notify();
   }
 
-  /** What is to come: something if, and only if, it moves and somebody can see it. */
+  /** Returns the kind of tick to schedule next, or null if no tick is needed. */
   #nextTickKind(): TickKind | null {
     const chart = this.#chart.getSnapshot();
     const { busy } = this.#tasks;
-    // Somebody waits for a long way to end, whether or not they look.
+    // Playback stops while the page is hidden, but a task continues because a caller may be
+    // awaiting it.
     if (!chart.hasTag('moving') || !(chart.hasTag('seen') || busy)) return null;
     if (busy) return 'slice';
     return this.#deps.reducedMotion() ? 'still' : 'frame';
@@ -476,7 +511,10 @@ export class TimelinePlayer implements RunPlayer {
     if (task !== null) this.#startTask(task, { plays: true });
   }
 
-  /** A slice of a long way: drawing every one of them would take most of the time. */
+  /**
+   * Runs the next slice of a long task. Notifications are throttled, because rendering after every
+   * slice would take most of the time.
+   */
   #nextSlice(): void {
     const nowMs = this.#deps.frames.now();
     const shouldNotify = nowMs - this.#lastProgressMs >= SEEK_PROGRESS_INTERVAL_MS;

@@ -22,16 +22,22 @@ import {
   type StepGoal,
 } from './step-target.ts';
 
-/** A step being shown: shown time moves to the target within a span of wall time. */
+/**
+ * A step animation, which moves the displayed time to `target` over `durationMs` of wall-clock
+ * time.
+ */
 interface StepAnimation {
   readonly target: Position;
   readonly fromUs: number;
   readonly durationMs: number;
-  /** When its first frame was drawn; null before. */
+  /** The wall-clock time of the animation's first frame, or null before that frame. */
   startedMs: number | null;
 }
 
-/** A moment left by a step forward, so that stepping back returns to it at once, and exactly. */
+/**
+ * A checkpoint taken before a forward step, so that stepping back restores the exact state without
+ * recomputation.
+ */
 interface StepOrigin {
   readonly at: Position;
   readonly count: number;
@@ -39,44 +45,53 @@ interface StepOrigin {
   readonly restore: () => void;
 }
 
-/** Steps forward that can be taken back without computing anything. */
+/** The maximum number of forward steps that can be reversed without recomputation. */
 const MAX_STEP_ORIGINS = 64;
 
-/** Whether to stop after an event; null when nobody asked for that. */
+/** Returns true if the player should stop after the event. A null predicate never stops. */
 export type StopPredicate = ((event: AuroraEvent) => boolean) | null;
 
-/** A way that takes longer than a frame: from where to where. */
+/** The start and end of a seek that spans several time slices. */
 interface SeekRange {
   readonly fromUs: Micros;
   readonly toUs: Micros;
 }
 
 interface SkipLimits {
-  /** How long before the beat it ends, so that what leads to it is seen. */
+  /**
+   * How much simulated time before the key event the skip ends, so that the user sees what leads up
+   * to the event.
+   */
   readonly leadInUs: number;
   readonly minSkipUs: number;
-  /** It ends here at the latest. */
+  /** The latest time at which the skip may end. */
   readonly limitUs: number;
 }
 
-/** A stretch that was not shown. */
+/** The range of simulated time that was skipped. */
 interface SkipResult {
   readonly fromUs: number;
   readonly toUs: number;
-  /** An event in it asked to stop there. */
+  /** True if the skip ended early at an event that matched the stop predicate. */
   readonly stopped: boolean;
 }
 
-/** The place in a run and the time shown, which lies between that place and the next event. */
+/**
+ * Tracks the current position in a run and the displayed time, which lies between that position and
+ * the next event.
+ */
 export class Playhead {
   readonly slowdown = new SlowdownMeter();
   readonly #openTimeline: TimelineFactory;
   readonly #grains: EventClassifier;
-  /** What computing may take of one frame; begun by whoever calls. */
+  /** The computation budget for the current frame. The caller starts it. */
   readonly #slice: TimeSlice;
   #timeline: RunTimeline;
   #shownUs = 0;
-  /** The furthest position shown: a step looks ahead, and what it finds is nobody's past yet. */
+  /**
+   * The furthest position displayed so far. Events that a step computes while looking ahead do not
+   * count.
+   */
   #edge: Position = START_POSITION;
   #edgeCount = 0;
   #stepAnimation: StepAnimation | null = null;
@@ -104,7 +119,10 @@ export class Playhead {
   get edgeCount(): number {
     return this.#edgeCount;
   }
-  /** The way under way; null when there is none, or when its end is still being looked for. */
+  /**
+   * The range of the seek in progress. Null if there is no seek, or if its target has not been
+   * found yet.
+   */
   get seekRange(): SeekRange | null {
     return this.#seekRange;
   }
@@ -112,7 +130,7 @@ export class Playhead {
     return this.#stepAnimation !== null;
   }
 
-  /** Where the step under way ends; the time shown when none is. */
+  /** The target time of the step in progress, or the displayed time if there is no such step. */
   get targetUs(): number {
     return this.#stepAnimation?.target.timeUs ?? this.#shownUs;
   }
@@ -138,13 +156,13 @@ export class Playhead {
     return (last && findNewWriter(last)) ?? INITIAL_WRITER_ID;
   }
 
-  /** The landmarks up to the present position. */
+  /** Returns the landmark events (major cluster changes) up to the current position. */
   landmarks(): readonly AuroraEvent[] {
     const { landmarks, count } = this.#timeline;
     return landmarks.filter((event) => event.count <= count);
   }
 
-  /** Another run, at its beginning. */
+  /** Switches to the start of another run. */
   openRun(run: Run): void {
     this.#timeline = this.#openTimeline(run);
     this.#resetCaches();
@@ -157,7 +175,7 @@ export class Playhead {
     yield* this.#advanceInSlices(to);
   }
 
-  /** The same moment under other interventions. */
+  /** Replaces the timeline's interventions with those of `run` and replays to `at`. */
   *replayWithRun(run: Run, at: Position): SlicedTask {
     this.#clearStepAndSeek();
     const shownUs = this.#shownUs;
@@ -165,12 +183,12 @@ export class Playhead {
     this.#resetCaches();
     this.#timeline.restoreKeyframe(at);
     yield* this.#advanceInSlices(at);
-    // Time as shown does not jump because something was done; only an earlier event may cut it short.
+    // Preserve the displayed time across the replay, but never let it pass the next event.
     const next = this.#timeline.nextUs() ?? shownUs;
     this.#shownUs = Math.max(this.#shownUs, Math.min(shownUs, next));
   }
 
-  /** On to a place ahead, showing how far it has come whenever a slice is used up. */
+  /** Advances to `to`. Whenever the time slice expires, records the progress and yields. */
   *#advanceInSlices(to: Position): SlicedTask {
     this.#origins = [];
     const fromUs = this.#timeline.position.timeUs;
@@ -184,7 +202,10 @@ export class Playhead {
     this.#syncShownTime();
   }
 
-  /** Lets time run on by `spanUs`, as far as the slice allows. False when an event asked to stop. */
+  /**
+   * Advances by `spanUs`, or as far as the time slice allows. Returns false if an event matched
+   * `shouldStop`.
+   */
   advanceBy(spanUs: number, shouldStop: StopPredicate): boolean {
     const fromUs = this.#shownUs;
     const toUs = fromUs + spanUs;
@@ -197,8 +218,8 @@ export class Playhead {
   }
 
   /**
-   * Goes on at once to shortly before the next beat, as long as that saves `minSkipUs`. Gives the stretch that
-   * is not shown; null when there is none.
+   * Jumps to shortly before the next key event, if that skips at least `minSkipUs`. Returns the
+   * skipped range, or null if nothing was skipped.
    */
   *skipIdle(
     { leadInUs, minSkipUs, limitUs }: SkipLimits,
@@ -213,7 +234,10 @@ export class Playhead {
     return { fromUs, toUs: this.#shownUs, stopped };
   }
 
-  /** Goes straight to the event that asks to stop, or to a time before it. True when that event has come. */
+  /**
+   * Advances without animation until an event matches `shouldStop` or `toUs` is reached. Returns
+   * true if an event matched.
+   */
   *seekUntil(toUs: number, shouldStop: StopPredicate): SlicedTask<boolean> {
     this.#clearStepAndSeek();
     this.#origins = [];
@@ -230,7 +254,10 @@ export class Playhead {
     return outcome === 'stopped';
   }
 
-  /** Prepares a step forward. False when nothing of the kind is on its way. */
+  /**
+   * Finds the target of a forward step and starts its animation. Returns false if there is no
+   * matching event ahead.
+   */
   *startStep(goal: StepGoal, rateUs: number): SlicedTask<boolean> {
     this.#clearStepAndSeek();
     const target = yield* findNextStepTarget(this.#timeline, this.#grains, goal, this.#slice);
@@ -248,7 +275,7 @@ export class Playhead {
     return true;
   }
 
-  /** Shows one frame of the step under way. True when it has arrived. */
+  /** Advances the step animation by one frame. Returns true when the step has finished. */
   animateStep(nowMs: number): boolean {
     const animation = this.#stepAnimation;
     if (animation === null) return true;
@@ -260,14 +287,15 @@ export class Playhead {
       return true;
     }
     this.#shownUs = fromUs + (target.timeUs - fromUs) * Math.max(progress, 0);
-    // Events that share the target's microsecond wait for the end: it may lie among them.
+    // Hold back the events in the target's microsecond until the animation ends, because the target
+    // may lie between two of them.
     const floorUs = Math.min(Math.floor(this.#shownUs), target.timeUs - 1);
     if (floorUs > this.#timeline.position.timeUs) this.#timeline.seek(endOfInstant(floorUs));
     this.#updateEdge();
     return false;
   }
 
-  /** Completes the step under way at once. */
+  /** Immediately completes the step in progress, if any. */
   finishStep(): void {
     if (this.#stepAnimation === null) return;
     this.#timeline.seek(this.#stepAnimation.target);
@@ -275,7 +303,10 @@ export class Playhead {
     this.#syncShownTime();
   }
 
-  /** The same, event by event. False when one on its way asked to stop there. */
+  /**
+   * Completes the step in progress one event at a time. Returns false if it stopped at an event
+   * that matched `shouldStop`.
+   */
   *finishStepOrStop(shouldStop: StopPredicate): SlicedTask<boolean> {
     const animation = this.#stepAnimation;
     if (animation === null || shouldStop === null) {
@@ -293,17 +324,17 @@ export class Playhead {
     return true;
   }
 
-  /** Leaves what is under way where it is: a step between two events, a way in the middle. */
+  /** Abandons the step or seek in progress and stays at the position reached so far. */
   cancel(): void {
     this.#clearStepAndSeek();
   }
 
-  /** After an error: shows the time that the run actually reached. */
+  /** Resets the displayed time to the position that the run reached before an error. */
   syncAfterFault(): void {
     this.#syncShownTime();
   }
 
-  /** Undoes the last event, or all of them back to one of a coarser grain. */
+  /** Steps back by one event, or to the previous key event or commit, depending on `grain`. */
   *stepBack(grain: Grain): SlicedTask {
     this.#clearStepAndSeek();
     if (grain === 'event') {
@@ -315,7 +346,10 @@ export class Playhead {
     if (!restored) yield* this.seek(to);
   }
 
-  /** Back to where the last step forward began, if that is the place wanted; else that is forgotten. */
+  /**
+   * Pops the checkpoint of the last forward step and restores it if it matches the predicate.
+   * Returns true if it was restored.
+   */
   #restoreOrigin(predicate: (origin: StepOrigin) => boolean): boolean {
     const origin = this.#origins.at(-1);
     this.#origins = this.#origins.slice(0, -1);
@@ -374,7 +408,7 @@ export class Playhead {
     return 'arrived';
   }
 
-  /** After a jump the time shown is the moment jumped to. */
+  /** Sets the displayed time to the time of the current position. */
   #syncShownTime(): void {
     this.#shownUs = this.#timeline.position.timeUs;
     this.#updateEdge();
@@ -386,7 +420,9 @@ export class Playhead {
     this.#edgeCount = this.#timeline.count;
   }
 
-  /** What was seen of the future is nobody's any more. */
+  /**
+   * Discards all state derived from the previous timeline, including the furthest position reached.
+   */
   #resetCaches(): void {
     this.#view = null;
     this.#origins = [];

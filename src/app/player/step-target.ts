@@ -4,16 +4,22 @@ import { EVENTS_PER_CLOCK_CHECK, type SlicedTask, type TimeSlice } from '../cloc
 import type { Grain } from '../run/player-interface.ts';
 import type { RunTimeline } from '../run/run-timeline.ts';
 
-/** Which events end a step, for the grains that skip some. */
+/** Identifies the events at which a step by key event or by commit ends. */
 export interface EventClassifier {
   isKeyEvent(event: AuroraEvent): boolean;
   isCommit(event: AuroraEvent): boolean;
 }
 
-/** Where a step ends: at the next event of a grain, or at one that somebody describes. */
+/**
+ * Where a step ends: at the next event of a given kind, or at the next event that matches a
+ * predicate.
+ */
 export type StepGoal = Grain | ((event: AuroraEvent) => boolean);
 
-/** How far ahead a step looks: further, nothing is on its way that a person would wait for. */
+/**
+ * The maximum number of events that a forward step searches. A target beyond this is too distant to
+ * be useful.
+ */
 const MAX_LOOKAHEAD_EVENTS = 20_000;
 
 const positionOf = ({ timeUs, n }: AuroraEvent): Position => ({ timeUs, n });
@@ -34,8 +40,8 @@ const goalPredicate = (
 };
 
 /**
- * Where a step forward ends; null when nothing of the kind is on its way. Whenever it yields, and at its
- * end, the timeline stands where it was.
+ * Returns the position at which a forward step ends, or null if there is no matching event ahead.
+ * The timeline is restored to its original position before each yield and before returning.
  */
 export function* findNextStepTarget(
   timeline: RunTimeline,
@@ -76,7 +82,10 @@ function* lookAhead(
   return null;
 }
 
-/** Where a step back ends: after the event of that grain before the last one, or at the start. */
+/**
+ * Returns the position at which a backward step ends: just after the latest matching event before
+ * the current one, or the start of the run if there is none.
+ */
 export function* findPreviousStepTarget(
   timeline: RunTimeline,
   classifier: EventClassifier,
@@ -87,7 +96,8 @@ export function* findPreviousStepTarget(
   let oldest: Position = START_POSITION;
   for (let count = timeline.count - 1; count > 0; count--) {
     const event = timeline.eventAt(count);
-    // Older accounts are no longer kept: as far back as is known, rather than all the way.
+    // Older events have been evicted from the cache, so stop at the oldest cached event rather than
+    // at the start of the run.
     if (event === null) return oldest;
     oldest = positionOf(event);
     if (isTarget(event)) return oldest;

@@ -1,14 +1,14 @@
 import type { SlicedTask } from '../clock/sliced-task.ts';
 
 interface TaskOptions {
-  /** Time runs on when it is done. */
+  /** If true, playback continues when the task finishes. */
   readonly playsAfter: boolean;
   readonly isStep: boolean;
 }
 
 const IDLE_OPTIONS: TaskOptions = { playsAfter: false, isStep: false };
 
-/** The one errand that is under way, if any, and whoever waits for its end. */
+/** Runs one sliced task at a time, and notifies waiting callers when it finishes or is canceled. */
 export class TaskRunner {
   #task: SlicedTask<unknown> | null = null;
   #options = IDLE_OPTIONS;
@@ -24,26 +24,28 @@ export class TaskRunner {
     return this.#options.isStep;
   }
 
-  /** Puts an errand in place of the one under way, which is thereby ended. */
+  /** Starts a task, canceling the current one. */
   start(task: SlicedTask<unknown>, options: TaskOptions): void {
     this.cancel();
     this.#task = task;
     this.#options = options;
   }
 
-  /** Time runs on when what is under way is done, whatever was meant before. */
+  /**
+   * Makes playback continue when the current task finishes, overriding the task's original option.
+   */
   playWhenDone(): void {
     this.#options = { ...this.#options, playsAfter: true };
   }
 
-  /** Does one slice. True when that was the last. */
+  /** Runs one slice of the task. Returns true if the task has finished. */
   runSlice(): boolean {
     if (this.#task !== null && !this.#task.next().done) return false;
     this.#settle(true);
     return true;
   }
 
-  /** Ends it where it is. */
+  /** Abandons the current task. Pending `settled` promises resolve to false. */
   cancel(): void {
     this.#settle(false);
   }

@@ -3,7 +3,7 @@ import { withEngine } from '../../scenario/run.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { openTestQuestion } from './question-controller.testkit.ts';
 
-/** Which pages a group has, and which machines keep them. */
+/** Returns each group's page range and segment IDs. */
 const groupLayout = ({ groups }: ClusterView) =>
   groups.map(({ firstPage, lastPage, segments }) => [
     firstPage,

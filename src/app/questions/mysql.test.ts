@@ -23,7 +23,7 @@ describe('why it is faster than mirrored MySQL', () => {
   it.each([97, 1, 2, 3])('says what both systems measured (seed %i)', async (seed) => {
     const { player, caption, runAction } = await openTestQuestion('mysql');
     player.open({ ...player.run(), seed }, player.position());
-    // MySQL may have had to read a page first: its clock begins later.
+    // Allow extra time, because MySQL may have to read a page before its write starts.
     const measured = () => compareWithMysql(player.run(), player.position().timeUs + millis(60));
 
     await runAction();

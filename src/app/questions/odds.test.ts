@@ -17,7 +17,7 @@ it('adds three copies, and takes them back', async () => {
   player.undo();
   playUntilPaused();
   expect(caption().isAnswered).toBeUndefined();
-  // Machines that fail every month.
+  // Set the node failure rate to once a month.
   questions.setSlider(0, 0);
   expect(caption().headline).toBe('With three copies, data is lost 1.8 times a year.');
 });

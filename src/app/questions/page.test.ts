@@ -18,7 +18,7 @@ it('builds a page from the log of one copy when somebody reads a row of it', asy
   expect(ms).toBeGreaterThan(2_000);
   expect(caption()).toMatchObject({ headline: RECONSTRUCTED_HEADLINE, isAnswered: true });
   expect(questions.moment().page).toMatchObject({ segment: '0/c', recordCount: 3 });
-  // Three more of its pages have changed.
+  // Three other pages of the segment also have new redo records.
   for (let pages = 0; pages < 3; pages++) {
     expect(await runAction()).toBeLessThan(5_000);
     expect(caption()).toMatchObject({ headline: RECONSTRUCTED_HEADLINE, isAnswered: true });
@@ -75,7 +75,8 @@ it.each([1, 2, 3, 4, 5, 6])('says what is true of seed %i', async (seed) => {
       return [segmentContentsView(world, base.segment).page(page), six];
     });
     expect(served.laterRecords.length).toBeGreaterThan(0);
-    // It was made here: the others have the same old page and the same changes, and nobody put theirs together.
+    // The page was reconstructed for this read: the other segments hold the same old page and redo
+    // records, but have not applied the records.
     const same = others.filter((other) => other.materialized.lsn === other.stored.lsn);
     expect(same.length).toBeGreaterThanOrEqual(4);
     for (const { stored, laterRecords } of same)

@@ -3,15 +3,21 @@ import type { QuestionScreenName } from '../../lessons/questions/names.ts';
 import type { QuestionCaption } from '../../lessons/questions/question.ts';
 import { createPausedTestApp } from '../app.testkit.ts';
 
-/** Nobody waits longer for anything to happen. */
+/** The wall-clock timeout for playback to pause. */
 const MAX_PLAYBACK_MS = 60_000;
 
-/** Asks a question as the page does, with a clock moved by hand; `reducedMotion`: where nothing moves; `link`: one that tells of it. */
+/**
+ * Opens a question on the landing page of a test app with a fake clock, and plays its opening. If
+ * `link` is given, the question is opened from that URL fragment.
+ */
 export async function openTestQuestion(name: QuestionScreenName, reducedMotion = false, link = '') {
   const { app, frames } = await createPausedTestApp({ reducedMotion, hash: link });
   const { player, store, questions, links } = app;
   store.getState().setLanding(true);
-  /** Lets time run until the page stands still; how long that takes on the screen. */
+  /**
+   * Advances the fake clock until playback pauses. Returns the elapsed wall-clock time in
+   * milliseconds.
+   */
   const playUntilPaused = (): number => {
     const startMs = frames.nowMs;
     while (player.state() !== 'paused') {
@@ -28,14 +34,17 @@ export async function openTestQuestion(name: QuestionScreenName, reducedMotion =
     if (!current) throw new Error('the question has nothing of its own to say');
     return current;
   };
-  /** Does what is proposed, and waits until it has been seen. */
+  /**
+   * Runs the caption's suggested action and plays until paused. Returns the elapsed wall-clock time
+   * in milliseconds.
+   */
   const runAction = async (): Promise<number> => {
     const { action } = caption();
     if (!action) throw new Error('nothing is proposed');
     await questions.runAction(action);
     return playUntilPaused();
   };
-  /** The same page, reloaded now. */
+  /** Simulates a page reload by opening the current link in a new app. */
   const reload = () =>
     openTestQuestion(name, reducedMotion, links.currentLink().replace(/.*#/, '#'));
   return {

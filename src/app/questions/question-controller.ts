@@ -1,3 +1,12 @@
+/**
+ * Runs the landing page's twelve questions: short interactive lessons such as "What if the writer
+ * crashes?"
+ *
+ * The questions are defined in `lessons/questions/` and loaded on demand. `QuestionController`
+ * opens a question's run in the player, computes its caption, and applies the user's actions. After
+ * each action, `QuestionPlayback` plays until the result is visible, using `StopConditionTracker`
+ * to decide when to pause.
+ */
 import type { QuestionScreenName } from '../../lessons/questions/names.ts';
 import type {
   Question,
@@ -30,24 +39,27 @@ interface QuestionControllerDeps {
   reducedMotion(): boolean;
 }
 
-/** A run as it was left. */
+/** The run, position, and playback rate that a question had when the user left it. */
 interface SavedQuestionState extends QuestionOpening {
-  /** Where sliders stood. */
+  /** The positions of the question's sliders. */
   readonly sliderSteps?: readonly number[];
 }
 
 const QUESTION_LOAD_ERROR =
   'This question could not be loaded. Check your connection and try again.';
 
-/** Whether a deed does nothing but let time run. */
+/** True if the action only advances time. */
 const isWaitOnlyAction = ({ acts, opensRun, resetsZoom }: QuestionAction): boolean =>
   !(acts?.length || opensRun || resetsZoom);
 
-/** What leads to the questions is itself loaded with the first. */
+/** Loads a question. The loader module is itself imported on first use. */
 const importQuestion = async (name: QuestionScreenName): Promise<Question | null> =>
   (await import('../../lessons/questions/load.ts')).loadQuestion(name);
 
-/** How many acts a run has from the question that it was begun with: they were there before anybody could do any. */
+/**
+ * Counts the leading interventions of a run that come from the question's own setup rather than
+ * from the user.
+ */
 function countPresetInterventions(run: Run, question: Question | null): number {
   const { interventions } = run;
   const preset = question?.opening(run)?.run.interventions ?? [];
@@ -55,14 +67,14 @@ function countPresetInterventions(run: Run, question: Question | null): number {
   return firstDifference < 0 ? preset.length : firstDifference;
 }
 
-/** The first question has the run of the first visit. */
+/** The first question uses the same run that the landing page shows on a first visit. */
 const LANDING_OPENING: QuestionOpening = {
   run: createLandingRun(),
   at: LANDING_START_POSITION,
   rateUs: LANDING_SIM_US_PER_SECOND,
 };
 
-/** Asks the twelve questions of the run that the page plays. Knows no page. */
+/** Opens questions and drives the player for them. It does not depend on the DOM. */
 export class QuestionController {
   readonly #deps: QuestionControllerDeps;
   readonly #lifecycles: LifecycleTracker;
@@ -75,18 +87,27 @@ export class QuestionController {
     readonly question: Question | null;
     readonly caption: QuestionCaption | null;
   } | null = null;
-  /** A question that is on its way: what stands there stays until then. */
+  /**
+   * The most recent question load, or null before the first. The previous question stays on screen
+   * until it resolves.
+   */
   pendingLoad: Promise<unknown> | null = null;
-  /** How fast time runs in this question, unless something has to be waited for. */
+  /** The question's default playback rate. A pause condition can override it. */
   #baseRateUs: Micros | null = null;
-  /** How many times something was asked. */
+  /** Incremented on every request to open a question, so that superseded loads can be ignored. */
   #latestRequestId = 0;
-  /** Another number whenever a link has brought its own run. */
+  /** Changes whenever a link supplies its own run for a question. */
   linkRequestId = 0;
-  /** Where somebody looks from who has left the question's own picture, and the question that waits. */
+  /**
+   * The current zoom level and the question to return to. Null if the user has not zoomed away from
+   * the question's own view.
+   */
   #zoomState: { readonly level: ZoomLevel; readonly originalQuestion: Question | null } | null =
     null;
-  /** The question that is asked now; null while the first or none is, or while another one comes. */
+  /**
+   * The active question. Null if there is none, if the first question is showing, or while
+   * switching questions.
+   */
   question: Question | null = null;
 
   constructor(deps: QuestionControllerDeps) {
@@ -95,20 +116,24 @@ export class QuestionController {
     this.#playback = new QuestionPlayback(deps, () => this.#baseRateUs);
   }
 
-  /** Calls back whenever another question is asked, or something is chosen in it. */
+  /** Registers a listener for changes to the active question, its sliders, or the zoom level. */
   subscribe(listener: () => void): void {
     this.#listeners.add(listener);
   }
 
-  /** Asks a question where it was left, or, the first time or `restart`, from its beginning. */
+  /**
+   * Opens a question at its saved state. Starts from the beginning if there is no saved state or
+   * `restart` is true.
+   */
   async open(name: QuestionScreenName, restart = false): Promise<void> {
     const { store } = this.#deps;
     const requestId = ++this.#latestRequestId;
     const question = await this.#load(name);
-    // What was asked for last counts, whatever comes last.
+    // Only the latest request applies, regardless of the order in which loads finish.
     if (question === undefined || requestId !== this.#latestRequestId) return;
     const { question: previous, isLanding } = store.getState();
-    // Whoever comes back to the same one has kept it before they went.
+    // Save only when switching questions. If the user is returning to the same question, its state
+    // was saved when they left.
     if (isLanding && previous !== name) this.saveState();
     const saved = restart ? undefined : this.#savedStates.get(name);
     const opening = name === 'copies' ? LANDING_OPENING : question?.opening();
@@ -119,7 +144,10 @@ export class QuestionController {
     if (!saved) await this.#playOpening(opening);
   }
 
-  /** Asks a question on its own stage. Whoever has come from it goes on where they are. */
+  /**
+   * Switches to the landing page and shows a question. If the question's run is already open, it
+   * continues from the current position.
+   */
   async show(name: QuestionScreenName): Promise<void> {
     const { player, store } = this.#deps;
     const question = await this.#load(name);
@@ -131,14 +159,17 @@ export class QuestionController {
     if (!isRunOpen) await this.open(name, isCurrent);
   }
 
-  /** What is to be seen first; the first question plays on until somebody does something. */
+  /**
+   * Plays a question's opening sequence. The first question has no stop condition and plays until
+   * the user acts.
+   */
   async #playOpening(opening: QuestionOpening | null | undefined): Promise<void> {
     const { player, reducedMotion } = this.#deps;
     if (opening?.until) await this.#playback.playUntil(opening.until);
     else if (opening === LANDING_OPENING && !reducedMotion()) player.play();
   }
 
-  /** Remembers the run of the present question, to go on there. */
+  /** Saves the current question's run and position, so that `open` can resume there. */
   saveState(): void {
     const { player, store } = this.#deps;
     const [run, at] = [player.run(), player.position()];
@@ -147,7 +178,7 @@ export class QuestionController {
     this.#savedStates.set(question, { run, at, rateUs, sliderSteps });
   }
 
-  /** Asks a question of the run that is there: a link has brought it. */
+  /** Activates a question for the run that is already open, which was loaded from a link. */
   async adopt(name: QuestionScreenName, sliderSteps: readonly number[] = []): Promise<void> {
     const requestId = ++this.#latestRequestId;
     this.linkRequestId = requestId;
@@ -159,7 +190,7 @@ export class QuestionController {
     this.#activate(name, question, sliderSteps);
   }
 
-  /** Brings a question that is likely to be asked next. */
+  /** Preloads a question that the user is likely to open next. Errors are ignored. */
   async preload(name: QuestionScreenName): Promise<void> {
     await importQuestion(name).catch(() => {});
   }
@@ -180,7 +211,7 @@ export class QuestionController {
     for (const listener of this.#listeners) listener();
   }
 
-  /** Undefined, which is told, when it cannot be had. */
+  /** Loads a question. On failure, shows an error toast and returns undefined. */
   async #load(name: QuestionScreenName): Promise<Question | null | undefined> {
     try {
       const pendingLoad = importQuestion(name);
@@ -200,7 +231,10 @@ export class QuestionController {
     player.open(run, at, null, countPresetInterventions(run, question));
   }
 
-  /** The present moment; the same object until an event changes it. */
+  /**
+   * Returns the simulation state that questions render. The same object is returned until that
+   * state changes.
+   */
   moment(): QuestionMoment {
     const { player } = this.#deps;
     const view = player.view();
@@ -223,11 +257,14 @@ export class QuestionController {
     return this.#moment;
   }
 
-  /** What the question says of the present moment; to let time run is not proposed while it does. */
+  /**
+   * Returns the question's caption for the current state. During playback, an action that only
+   * advances time is omitted.
+   */
   caption(): QuestionCaption | null {
     const moment = this.moment();
     const { question } = this;
-    // Most frames show the moment of the one before.
+    // Cache the caption, because the state is unchanged in most frames.
     if (this.#captionCache?.moment !== moment || this.#captionCache.question !== question) {
       this.#captionCache = { moment, question, caption: question?.caption(moment) ?? null };
     }
@@ -238,7 +275,10 @@ export class QuestionController {
     return rest;
   }
 
-  /** The short address of a question in which nobody has done anything yet. */
+  /**
+   * Returns the short URL fragment for the question, or undefined if the user has modified the
+   * question or left the landing page.
+   */
   shortUrlHash(): string | undefined {
     const { player, store } = this.#deps;
     const { question, isLanding, sliderSteps } = store.getState();
@@ -249,19 +289,18 @@ export class QuestionController {
     return isLanding && isUnmodified ? `#q=${question}` : undefined;
   }
 
-  /** Moves a slider. */
   setSlider(slider: number, step: number): void {
     this.#deps.store.getState().setSliderStep(slider, step);
     this.#moment = null;
     this.#notify();
   }
 
-  /** Does what the question proposes, and lets time run until it has been seen. */
+  /** Runs an action suggested by the question, then plays until its result is visible. */
   async runAction({ acts = [], opensRun, until, resetsZoom }: QuestionAction): Promise<void> {
     const { player } = this.#deps;
     if (resetsZoom) this.#resetZoom();
     if (opensRun?.until) this.#openRun(opensRun, this.question);
-    // Where nothing is played, the run before can be had again as it stood.
+    // With no opening sequence to play, use `replaceRun` so that undo can restore the previous run.
     else if (opensRun) player.replaceRun(opensRun.run, opensRun.at);
     const stopCondition = until ?? opensRun?.until;
     if (!stopCondition) return this.#applyAndPlay(acts);
@@ -269,14 +308,17 @@ export class QuestionController {
     await this.#playback.playUntil(stopCondition);
   }
 
-  /** Does something in the picture: what is proposed, or something else. */
+  /**
+   * Applies an act that the user triggered in the diagram. If it matches the suggested action, runs
+   * that action instead.
+   */
   async act(act: Act): Promise<void> {
     const action = this.caption()?.action;
     if (action && deepEqual(action.acts?.at(-1), act)) return this.runAction(action);
     await this.#applyAndPlay([act]);
   }
 
-  /** Does something, and lets time run until what comes of it has been seen. */
+  /** Applies the acts, then plays until the effect of the last act is visible. */
   async #applyAndPlay(acts: readonly Act[]): Promise<void> {
     const last = acts.at(-1);
     if (!last) return;
@@ -287,7 +329,10 @@ export class QuestionController {
     await this.#playback.playUntil(until);
   }
 
-  /** Looks closer at a thing of this name, or from farther away; the question waits meanwhile. */
+  /**
+   * Zooms in (1) on the named item, or zooms out (-1). A zoom view temporarily replaces the active
+   * question.
+   */
   async zoom(direction: 1 | -1, name: string | null): Promise<void> {
     const { zoomLevelBelow, zoomLevelAbove, initialZoomLevel, questionForZoomLevel } = await import(
       '../../lessons/questions/zoom/zoom-question.ts'
@@ -306,7 +351,7 @@ export class QuestionController {
     this.#notify();
   }
 
-  /** Back to the picture of the question. */
+  /** Leaves the zoom view and restores the original question. */
   #resetZoom(): void {
     if (!this.#zoomState) return;
     this.question = this.#zoomState.originalQuestion;
@@ -314,7 +359,7 @@ export class QuestionController {
     this.#notify();
   }
 
-  /** Goes straight to what happens next by itself. */
+  /** Skips ahead to the next change in cluster status or the next SQL reply. */
   skipToNextEvent = (): Promise<void> =>
     skipToEvent(
       this.#deps.player,
@@ -322,6 +367,9 @@ export class QuestionController {
       () => this.caption()?.isWaiting === true,
     );
 
-  /** Whether time runs at the pace that each of several things takes: nothing of that may be left out. */
+  /**
+   * True while playing a sequence of phases that each set their own rate. Idle time must not be
+   * skipped during such a sequence.
+   */
   isMultiPhasePlayback = (): boolean => this.#playback.isMultiPhase;
 }

@@ -9,14 +9,17 @@ interface QuestionPlaybackDeps {
   reducedMotion(): boolean;
 }
 
-/** Lets time run for what a question waits for. */
+/** Plays the run until a question's pause condition is met. */
 export class QuestionPlayback {
   readonly #deps: QuestionPlaybackDeps;
-  /** How fast time runs in the present question, unless something has to be waited for. */
+  /**
+   * Returns the question's default playback rate, which applies unless the pause condition sets its
+   * own.
+   */
   readonly #baseRateUs: () => Micros | null;
-  /** Keeps the pace of what is waited for no longer. */
+  /** Stops updating the player's rate from the current pause condition. */
   #stopRateSync = (): void => {};
-  /** Time runs at the pace that each of several things takes. */
+  /** True while playing a chain of pause conditions, each of which can set its own rate. */
   isMultiPhase = false;
 
   constructor(deps: QuestionPlaybackDeps, baseRateUs: () => Micros | null) {
@@ -24,12 +27,14 @@ export class QuestionPlayback {
     this.#baseRateUs = baseRateUs;
   }
 
-  /** Plays until something has come; where motion is reduced, shows it at once. */
+  /**
+   * Plays until the condition is met or times out. With reduced motion, jumps there immediately.
+   */
   async playUntil(until: PauseCondition): Promise<void> {
     const { player, reducedMotion } = this.#deps;
-    // A change of the past may take longer than a frame.
+    // An act may have triggered a replay that takes longer than one frame, so wait for it.
     if (player.state() === 'seeking' && !(await player.settled())) return;
-    // Of two things that are waited for at once, the later one has its pace.
+    // If an earlier condition is still pending, the new condition takes control of the rate.
     this.#stopRateSync();
     const tracker = new StopConditionTracker(until, player.position().timeUs);
     const syncRate = (): void => {
@@ -40,14 +45,15 @@ export class QuestionPlayback {
     if (reducedMotion()) {
       player.stepTo((event) => tracker.shouldStopAt(event) || event.timeUs >= tracker.deadlineUs());
       const timeUs = (await player.settled()) ? tracker.deadlineUs() : Number.POSITIVE_INFINITY;
-      // A step ends at an event, which may be long after.
+      // A step always ends at an event, which may be well past the deadline. If so, seek back to
+      // the deadline.
       if (player.position().timeUs > timeUs) player.seek({ timeUs, n: 0 });
       return;
     }
     const matches = (event: AuroraEvent): boolean => tracker.shouldStopAt(event);
     player.playUntil({ matches, deadlineUs: tracker.deadlineUs, onTimeout: () => {} });
     this.isMultiPhase = until.next !== undefined;
-    // The player hears of another pace between two frames.
+    // Apply each phase's rate between frames, when the player notifies its subscribers.
     this.#stopRateSync = player.subscribe(() => {
       if (player.isWaiting()) return syncRate();
       this.isMultiPhase = false;

@@ -5,7 +5,7 @@ import { openTestQuestion } from './question-controller.testkit.ts';
 
 type TestQuestion = Awaited<ReturnType<typeof openTestQuestion>>;
 
-/** Every commit up to now, with its time, the oldest first. */
+/** Returns every commit so far, oldest first. */
 const commitsOf = ({ player }: TestQuestion) =>
   player
     .events()
@@ -15,7 +15,7 @@ const commitsOf = ({ player }: TestQuestion) =>
         .map(({ lsn, waitedUs }) => ({ timeUs, lsn, waitedUs })),
     );
 
-/** How old the oldest committed change is that R1 does not show. */
+/** Returns the age of the oldest commit that is not yet visible on R1, or 0 if R1 is up to date. */
 function replicaLagUs(question: TestQuestion): number {
   const { player } = question;
   const point = findInstanceView(player.view(), 'R1')?.readPoint ?? 0;
@@ -54,7 +54,7 @@ describe('how far behind readers are', () => {
     expect(caption().detail).toContain(`Commits still take ${(since / 1_000).toFixed(1)} ms.`);
 
     expect(await runAction()).toBeLessThan(5_000);
-    // Something that was sent while it was slow may be long in coming.
+    // A message sent while the replica was slow may still be in flight.
     if (caption().headline === 'R1 is catching up.') await runAction();
     expect(caption().headline).toMatch(/^R1 has caught up: replica lag is [01]\.\d ms\.$/);
     expect(replicaLagUs(question)).toBeLessThan(1_500);

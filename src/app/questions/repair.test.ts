@@ -6,7 +6,7 @@ import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
 import { seconds } from '../../sim/engine/time.ts';
 import { openTestQuestion } from './question-controller.testkit.ts';
 
-/** What happened in a run, told by itself: notes with their times. */
+/** Simulates the run independently of the player and returns its notes with their times. */
 function notesOf(run: Run, untilUs: number) {
   const timeline = createTimeline(run);
   const found: { readonly timeUs: number; readonly note: AuroraNote }[] = [];

@@ -4,7 +4,9 @@ import { segmentContentsView } from '../../sim/aurora/view/view-segment-contents
 import { findRowInLeaf } from '../../sim/database/reads/tree.ts';
 import { openTestQuestion } from './question-controller.testkit.ts';
 
-/** Asks the question, and types into its field as somebody does who reads it. */
+/**
+ * Opens the row question, with helpers to type into its text field and to locate the inserted row.
+ */
 async function openRowQuestion() {
   const question = await openTestQuestion('row');
   const { questions, caption, playUntilPaused } = question;

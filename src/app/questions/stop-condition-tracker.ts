@@ -2,7 +2,10 @@ import type { PauseCondition } from '../../lessons/questions/question.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 
-/** Time runs until something has come, and then perhaps for the next thing, at another pace. */
+/**
+ * Tracks progress through a chain of pause conditions. Each condition has its own timeout and can
+ * set its own playback rate.
+ */
 export class StopConditionTracker {
   #condition: PauseCondition;
   #isMet = false;
@@ -13,21 +16,24 @@ export class StopConditionTracker {
     this.#deadlineUs = startUs + until.timeoutUs;
   }
 
-  /** Time stands again then, whatever comes. */
+  /** Returns the simulated time at which playback pauses even if no event matches. */
   deadlineUs = (): Micros => this.#deadlineUs;
 
   get rateUs(): Micros | undefined {
     return this.#condition.rateUs;
   }
 
-  /** Hears every event in order; true for the one at which time stands again. */
+  /**
+   * Returns true if playback should pause at this event. It must be called with every event, in
+   * order.
+   */
   shouldStopAt(event: AuroraEvent): boolean {
     const { matches, next, lingerUs = 0 } = this.#condition;
     if (this.#isMet || !matches(event)) return false;
     if (next) {
       this.#condition = next;
       this.#deadlineUs = event.timeUs + next.timeoutUs;
-      // One event may bring both.
+      // The same event may also satisfy the next condition.
       return this.shouldStopAt(event);
     }
     this.#isMet = true;

@@ -12,7 +12,10 @@ const SELECT_NEW_ROW: Statement = {
   limit: null,
 };
 
-/** How many rows a client gets that asks whoever writes now for the new row. */
+/**
+ * Returns the number of rows that a SELECT for the new row would return from the endpoint at the
+ * current position.
+ */
 function rowsAt(player: RunPlayer, endpoint: string): number | undefined {
   const act = {
     op: 'sql',

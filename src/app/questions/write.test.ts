@@ -6,7 +6,7 @@ type TestQuestion = Awaited<ReturnType<typeof openTestQuestion>>;
 
 const SEEDS = [114, 1, 2, 3, 4, 5];
 
-/** The same question of another run. */
+/** Opens the write question with the given seed. */
 async function openWithSeed(seed: number): Promise<TestQuestion> {
   const question = await openTestQuestion('write');
   const { player } = question;
@@ -14,7 +14,7 @@ async function openWithSeed(seed: number): Promise<TestQuestion> {
   return question;
 }
 
-/** All that the writer has sent to copies since a moment, by kind. */
+/** Returns the notes for all redo batches sent at or after `timeUs`. */
 const sentSince = ({ player }: TestQuestion, timeUs: number) =>
   Array.from({ length: player.count() }, (_, i) => player.eventAt(i + 1)).flatMap((event) =>
     event && event.timeUs >= timeUs ? event.notes.filter(({ type }) => type === 'batch-sent') : [],
@@ -73,7 +73,7 @@ it('says what is left of the copies, and lets a write wait for them', async () =
   await runAction();
   await kill('B1');
   expect(questions.moment().group.meter?.durable).toBe(false);
-  // What is true of any cluster is said instead.
+  // The question has no caption here, so the page falls back to the general cluster status.
   expect(questions.caption()).toBeNull();
 });
 

@@ -1,7 +1,9 @@
 import { expect, it } from 'vitest';
 import { openTestQuestion } from './question-controller.testkit.ts';
 
-/** Another run may answer a read before anybody asks for one. */
+/**
+ * Several seeds are tested, because in some runs a read may complete before the user requests one.
+ */
 const SEEDS = [114, 1, 2, 3, 4, 5];
 
 it.each(SEEDS)(

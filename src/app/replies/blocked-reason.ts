@@ -14,15 +14,15 @@ import { segmentAvailabilityText } from '../selectors/cluster-text.ts';
 import { needsManualRecovery } from '../selectors/manual-recovery.ts';
 import { type SqlSession, sessionNumber } from '../store/sql-sessions.ts';
 
-/** Whether a client has not heard the answer to everything that it was asked. */
+/** True if the client has a statement in progress or queued. */
 export const isAwaitingReply = ({ waitingSinceUs, queued }: ClientView): boolean =>
   waitingSinceUs !== null || queued > 0;
 
-/** Whether a session asks whoever writes, and has not found anybody who does. */
+/** True if the session uses the cluster endpoint and is not connected to an active writer. */
 export function isLookingForWriter(session: SqlSession, view: ClusterView): boolean {
   const client = view.clients.find(({ id }) => id === clientOfSession(session.id));
   const writer = currentWriter(view);
-  // Who has asked nothing yet finds whoever writes at once.
+  // A session has no client until its first statement, which goes straight to the current writer.
   const isEndpointCurrent = client === undefined || client.endpoint === writer?.id;
   return (
     session.endpoint === CLUSTER_ENDPOINT &&
@@ -31,8 +31,8 @@ export function isLookingForWriter(session: SqlSession, view: ClusterView): bool
 }
 
 /**
- * Why a client that waits for an answer will not get one before somebody does something, and what that is; null
- * when it only takes its time.
+ * Returns a message that explains why the client's statement is blocked and what the user can do
+ * about it. Returns null if the statement will complete on its own.
  */
 export function clientBlockedReason(client: ClientView, view: ClusterView): string | null {
   const instance = findServingInstance(client, view);
@@ -41,13 +41,14 @@ export function clientBlockedReason(client: ClientView, view: ClusterView): stri
   if (heldBy !== null) {
     const holder = view.clients.find(({ id }) => id === clientOfSession(heldBy));
     if (!holder) return null;
-    // Who holds the row may wait as well; an application always goes on.
+    // The lock holder may itself be waiting. If it is not, only a console session needs user
+    // action, because an application client always ends its transaction.
     if (isAwaitingReply(holder)) return clientBlockedReason(holder, view);
     return holder.kind === 'console'
       ? `Session ${sessionNumber(heldBy)} holds a row lock that this statement needs. Run COMMIT or ROLLBACK in that session.`
       : null;
   }
-  // A read needs one copy, however many a write would take.
+  // A page read needs only one up-to-date segment, not a write quorum.
   if (instance && session?.state === 'reading a page') return readBlockedReason(instance, view);
   return session?.state === 'running' ? null : writeBlockedReason(instance, view);
 }
@@ -55,7 +56,10 @@ export function clientBlockedReason(client: ClientView, view: ClusterView): stri
 const findClientSession = (instance: InstanceView | undefined, { id }: ClientView) =>
   instance?.sessions.find((each) => each.session === sessionOfClient(id));
 
-/** Whom a client has asked, or the writer if that one has forwarded it. */
+/**
+ * Returns the instance that the client is connected to, or the writer if that instance has
+ * forwarded the statement.
+ */
 function findServingInstance(client: ClientView, view: ClusterView): InstanceView | undefined {
   const instance = findInstanceView(view, client.endpoint);
   return findClientSession(instance, client)?.state === 'waiting for the writer'
@@ -63,12 +67,12 @@ function findServingInstance(client: ClientView, view: ClusterView): InstanceVie
     : instance;
 }
 
-/** Why nobody answers who has to write. */
+/** Explains why a write cannot complete. Returns null if it will complete without user action. */
 function writeBlockedReason(instance: InstanceView | undefined, view: ClusterView): string | null {
   const worst = minHealthyGroup(view);
   if (worst && needsManualRecovery(view))
     return `${segmentAvailabilityText(worst)}, too few for a write quorum. Restart or reconnect a storage node, then resume playback.`;
-  // Who asks at an old address finds the new writer by itself.
+  // A client that is still connected to the old writer reconnects to the new one automatically.
   if (view.instances.some(isActiveWriter)) return null;
   const writer = currentWriter(view);
   if (writer && isComingOnline(writer)) return null;
@@ -77,7 +81,10 @@ function writeBlockedReason(instance: InstanceView | undefined, view: ClusterVie
   return null;
 }
 
-/** Why nobody can make a page that an instance has asked for. */
+/**
+ * Explains why storage cannot serve one of the instance's pending page reads. Returns null if it
+ * can serve them all.
+ */
 function readBlockedReason({ pendingReads }: InstanceView, view: ClusterView): string | null {
   const group = view.groups.find(
     (each) =>

@@ -11,8 +11,8 @@ import type { Statement } from '../../sim/database/statements/statement.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 
 /**
- * The pages that an EXPLAIN of a statement would name, found without asking the cluster anything: none where it
- * looks for no rows.
+ * Returns the pages that EXPLAIN would list for a SELECT or UPDATE, and no pages for other
+ * statements. It inspects the simulation state directly, so the run is not affected.
  */
 export function listPagesVisited(
   player: Pick<RunPlayer, 'view' | 'inspect'>,

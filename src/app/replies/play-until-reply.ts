@@ -7,24 +7,31 @@ import { clientBlockedReason, isAwaitingReply } from './blocked-reason.ts';
 import { expectsReply, ReplyTracker } from './reply-tracker.ts';
 import type { SqlRunner } from './sql-runner.ts';
 
-/** An ordinary answer takes a millisecond or two where messages take their usual time. */
+/**
+ * How long to wait for a reply, in simulated time. At default network latency, a reply takes 1 to 2
+ * ms.
+ */
 const REPLY_TIMEOUT_US = 20_000;
-/** How long one looks at a question that will not be answered by itself. */
+/** The shorter timeout for a statement that cannot complete without user action. */
 const BLOCKED_TIMEOUT_US = 3_000;
 const SLOW_REPLY_MESSAGE =
   'The statement is taking longer than usual. Resume playback to keep waiting.';
 
-/** Whether time stands unless something is waited for: an answer has to be played to. */
+/**
+ * True if playback is paused, or is running only to wait for something. In both cases, the caller
+ * must use `playUntilReply` to get a reply.
+ */
 export const isPausedOrAwaiting = (player: RunPlayer): boolean =>
   !player.isPlaying() || player.isWaiting();
 
 /**
- * Lets time run until an act is answered, if it asks the database anything and has no answer yet; then time
- * stands again. What is not answered is said.
+ * If the act queries the database and has no reply yet, plays until the reply arrives and then
+ * pauses. On timeout, shows a toast with the reason.
  */
 export function playUntilReply(player: RunPlayer, store: AppStore, act: Act): void {
   if (!expectsReply(act)) return;
-  // A change of the past may take longer than a frame, and nothing is heard on the way.
+  // Replaying a changed run can take several frames, and wait conditions are not checked during
+  // that seek.
   if (player.state() !== 'seeking') awaitReply(player, store, act);
   else void player.settled().then((arrived) => arrived && awaitReply(player, store, act));
 }
@@ -35,7 +42,10 @@ interface SqlSubmitDeps {
   readonly sqlRunner: SqlRunner;
 }
 
-/** Runs what was typed into a console session, and lets time run until it is answered where it stood. */
+/**
+ * Runs the text typed into a console session. If playback was paused, plays until the reply
+ * arrives.
+ */
 export async function submitSqlDraft(
   { player, store, sqlRunner }: SqlSubmitDeps,
   session: SessionId,
@@ -44,7 +54,8 @@ export async function submitSqlDraft(
   const last = player.run().interventions.at(-1);
   await sqlRunner.run(session);
   const intervention = player.run().interventions.at(-1);
-  // Whoever began to play meanwhile goes on playing, and what cannot be read asks nothing.
+  // Skip this if the user started playback in the meantime, or if the text did not parse and so
+  // added no intervention.
   if (wasPaused && isPausedOrAwaiting(player) && intervention && intervention !== last)
     playUntilReply(player, store, intervention.act);
 }
@@ -84,7 +95,10 @@ function awaitReply(player: RunPlayer, store: AppStore, act: Act): void {
   });
 }
 
-/** What people asked before may be answered now as well: a COMMIT lets others go on. */
+/**
+ * True if a console client is waiting for a reply and is not blocked. For example, a COMMIT
+ * releases locks, so earlier statements from other sessions can then complete too.
+ */
 const hasOtherPendingReplies = (player: RunPlayer): boolean => {
   const view = player.view();
   return view.clients.some(

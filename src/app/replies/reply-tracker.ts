@@ -4,44 +4,48 @@ import type { SubmitStatementsMessage } from '../../sim/aurora/messages/messages
 import type { ClientView, ClusterView } from '../../sim/aurora/view/view.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 
-/** Acts that ask the database something: whoever does one waits for what comes of it. */
+/** True if the act sends a request to the database. */
 export const expectsReply = ({ op }: Act): boolean =>
   op === 'sql' || op === 'write' || op === 'read';
 
-/** Statements that a client has not heard the answer to. */
+/** Returns the number of the client's statements that are in progress or queued. */
 const pendingStatementCount = ({ waitingSinceUs, queued }: ClientView): number =>
   queued + (waitingSinceUs === null ? 0 : 1);
 
 /**
- * Follows what an act asks, from the act over whoever passes it on to the connections, until each of them has
- * its last answer. Reads every event from the act on.
+ * Tracks an act's request through any forwarding to the clients that submit it, until each client
+ * has received its last reply. The caller must pass every event to `onEvent`, starting with the
+ * act's own.
  */
 export class ReplyTracker {
   readonly #act: Act;
   readonly #view: () => ClusterView;
-  /** Messages under way that carry the question, by their order. */
+  /** The `order` of each in-flight message that carries the request. */
   readonly #requestsInFlight = new Set<number>();
-  /** The connections that were asked, and how many statements others have asked of them since. */
+  /**
+   * Maps each client that received the request to the number of unrelated statements submitted to
+   * it afterward.
+   */
   readonly #waitingClients = new Map<ActorId, number>();
   #lastReplyUs = 0;
 
-  /** `view`: the cluster just after the event that is read. */
+  /** `view` must return the cluster state immediately after the event being passed to `onEvent`. */
   constructor(act: Act, view: () => ClusterView) {
     this.#act = act;
     this.#view = view;
   }
 
-  /** When one of the connections that were asked was answered last; 0 before. */
+  /** The time of the latest reply to a tracked client, or 0 if there has been none. */
   get lastReplyUs(): number {
     return this.#lastReplyUs;
   }
 
-  /** Nothing is left to wait for. */
+  /** True if no request is in flight and no client is waiting for a reply. */
   get isComplete(): boolean {
     return this.#waitingClients.size === 0 && this.#requestsInFlight.size === 0;
   }
 
-  /** Whether a connection still waits for an answer to the act. */
+  /** True if the client is still waiting for a reply to the act. */
   isWaiting = (client: ActorId): boolean => this.#waitingClients.has(client);
 
   onEvent(event: AuroraEvent): void {
@@ -57,7 +61,8 @@ export class ReplyTracker {
 
   #trackForwarding({ envelope, sent }: AuroraEvent): void {
     const { type, message, order, to } = envelope;
-    // What an act asks for is put on its way just before the act itself is accounted for.
+    // The act's request is scheduled immediately before its INTERVENTION envelope, so it has the
+    // preceding `order`.
     if (type === 'INTERVENTION' && message.intervention.act === this.#act)
       this.#requestsInFlight.add(order - 1);
     const carriesRequest = this.#requestsInFlight.delete(order);

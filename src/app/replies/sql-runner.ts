@@ -1,3 +1,12 @@
+/**
+ * Connects the SQL console to the simulation. A typed statement is added to the run as a `sql` act,
+ * and its reply arrives only after simulated time has advanced.
+ *
+ * `SqlRunner` parses the text, submits it and records the outcome in the session's history. If
+ * playback is paused, `play-until-reply.ts` plays until `ReplyTracker` has seen the last reply, and
+ * `blocked-reason.ts` explains why a reply cannot arrive. `explain-pages.ts` lists the pages that a
+ * statement reads.
+ */
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { RESTORED_INSTANCE_ID } from '../../sim/aurora/volume/topology.ts';
 import type { SessionId } from '../../sim/database/ids.ts';
@@ -16,7 +25,7 @@ export type ParseSql = (text: string) => Promise<Result<readonly Statement[]>>;
 export interface SqlRunnerDeps {
   readonly player: RunPlayer;
   readonly store: AppStore;
-  /** Loaded when the first statement is run: most visitors never need the parser. */
+  /** Loads the parser on first use, because most visitors never run SQL. */
   readonly parse: ParseSql;
 }
 
@@ -27,25 +36,34 @@ const PARSER_LOAD_ERROR =
   'The SQL parser could not be loaded. Check your connection and run the statement again.';
 const NO_STATEMENT_ERROR = 'This text contains no SQL statement.';
 
-/** Longer than any text that is taken: all of a refused one goes back into the box. */
+/**
+ * Exceeds the length of any accepted text, so only rejected text is truncated. Rejected text is
+ * restored to the input box in full.
+ */
 const MAX_HISTORY_CHARS = 4_000;
 const truncateForHistory = (text: string): string =>
   text.length > MAX_HISTORY_CHARS ? `${text.slice(0, 200)}…` : text;
 
-/** Runs what people type: text to statements, statements into the run, answers back out of it. */
+/**
+ * Runs SQL typed into the console: parses it, adds it to the run as an act, and copies the replies
+ * into the session history.
+ */
 export class SqlRunner {
   readonly #deps: SqlRunnerDeps;
   readonly #reader = new IncrementalRunReader(() => new SqlOutcomeTracker());
-  /** The act each entry of a history became; undo and redo find their entries again by it. */
+  /** Maps a history entry's ID to its act, so that the entry can be updated after undo and redo. */
   readonly #actsByEntry = new Map<number, Act>();
-  /** Those that have an entry. */
+  /** The acts that already have a history entry. */
   readonly #actsInHistory = new WeakSet<Act>();
 
   constructor(deps: SqlRunnerDeps) {
     this.#deps = deps;
   }
 
-  /** Runs a session's draft. The text goes to the history first, so that it is never lost. */
+  /**
+   * Runs a session's draft. The text is added to the history before parsing, so that it is never
+   * lost.
+   */
   async run(id: SessionId): Promise<void> {
     const { player, store } = this.#deps;
     const state = store.getState();
@@ -80,7 +98,9 @@ export class SqlRunner {
     this.refresh();
   }
 
-  /** Looks for answers; called whenever the run has moved. */
+  /**
+   * Updates the outcome of every history entry. Call it whenever the run or the playhead changes.
+   */
   refresh(): void {
     this.#addExternalStatements();
     const { sessions } = this.#deps.store.getState();
@@ -89,7 +109,10 @@ export class SqlRunner {
     }
   }
 
-  /** What a run came with, as a link brings it, or what others asked in it, stands in its session, too. */
+  /**
+   * Adds history entries for console statements that were not typed here, such as those in a run
+   * opened from a link.
+   */
   #addExternalStatements(): void {
     const { player, store } = this.#deps;
     const now = player.position();
@@ -108,7 +131,8 @@ export class SqlRunner {
         store.getState().addEntry(session, { text, endpoint, at, outcome: WAITING }),
         act,
       );
-      // The level counts at that replica alone: whoever goes on from here has to ask there.
+      // The consistency level applies only on that replica, so later statements must use the same
+      // endpoint.
       if (act.statements.some(({ kind }) => kind === 'set-consistency'))
         store.getState().setEndpoint(session, endpoint);
     }
@@ -123,7 +147,10 @@ export class SqlRunner {
     if (outcome !== previous) store.getState().setEntryOutcome(id, entry, outcome);
   }
 
-  /** An answer once seen stays, also when the person goes back to before it came. */
+  /**
+   * Returns the act's outcome. A known outcome is kept even if the user seeks back to before the
+   * reply.
+   */
   #outcomeOf(act: Act, previous: SqlOutcome): SqlOutcome {
     if (previous !== WAITING && previous !== UNDONE_OUTCOME) return previous;
     const { player } = this.#deps;
@@ -136,7 +163,10 @@ export class SqlRunner {
       : { ...outcome, pages: listPagesVisited(player, act.session, statement) };
   }
 
-  /** What could not be read goes back into the box to be mended, unless more was typed meanwhile. */
+  /**
+   * Puts rejected text back in the input box for correction, unless the user has typed something
+   * else since.
+   */
   #restoreDraft(id: SessionId, text: string): void {
     const { sessions, setDraft } = this.#deps.store.getState();
     if (sessions.find((session) => session.id === id)?.draft === '') setDraft(id, text);

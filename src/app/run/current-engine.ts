@@ -5,7 +5,10 @@ import type { RunPlayer } from './run-player.ts';
 
 export const REPLAY_WITH_CURRENT_ENGINE_LABEL = 'Replay with the current engine';
 
-/** Replays the same seed and interventions up to the same simulated time, so that the difference is in view. */
+/**
+ * Replays the same seed and interventions on the current engine version, up to the same simulated
+ * time, so that the user can see the difference.
+ */
 export function replayWithCurrentEngine(player: RunPlayer): void {
   const wasPlaying = player.isPlaying();
   player.replaceRun(

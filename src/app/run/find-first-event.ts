@@ -1,7 +1,10 @@
 import { comparePositions, type Position } from '../../sim/engine/time.ts';
 import type { RunPlayer } from './run-player.ts';
 
-/** The number of the first event at or after a position. What is kept is looked at first: all else is computed anew. */
+/**
+ * Returns the number of the first event at or after `position`, by binary search. The first probe
+ * is the oldest cached event, because earlier events must be recomputed.
+ */
 export function findFirstEventAtOrAfter(
   player: Pick<RunPlayer, 'cachedRange' | 'eventAt'>,
   position: Position,

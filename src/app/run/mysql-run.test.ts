@@ -42,7 +42,7 @@ const seek = (ms: number): void => {
   frames.advance(2_000);
 };
 
-/** How many commits the other system has, computed afresh to where the player stands. */
+/** Returns MySQL's commit count at the player's current time, computed on a new timeline. */
 function recomputedCommitCount(): number {
   const timeline = openMysqlTimeline(player.run());
   timeline.seek(endOfInstant(player.shownUs()));

@@ -11,10 +11,10 @@ import type { FrameScheduler } from '../clock/frame-scheduler.ts';
 import { hasSameScenarioAndSeed } from './run-history.ts';
 import type { RunPlayer } from './run-player.ts';
 
-/** Time it may take of a frame that plays, and of a moment in which nothing else happens. */
+/** The compute budget per slice during playback. `IDLE_BUDGET_MS` applies otherwise. */
 const PLAYING_BUDGET_MS = 2;
 const IDLE_BUDGET_MS = 6;
-/** Events between two looks at the clock. */
+/** The number of events to simulate between deadline checks. */
 const CHUNK_SIZE = 64;
 
 interface MysqlRunDeps {
@@ -23,8 +23,9 @@ interface MysqlRunDeps {
 }
 
 /**
- * The player's run on the other system, at the time that the player shows: played on, sought back and
- * forked with it, a little at a time and only while somebody watches. It may lie behind, and says so.
+ * Runs the player's scenario and interventions on mirrored MySQL, for comparison with Aurora. It
+ * follows the player's playback, seeks and forks in short time slices, and only while it has
+ * subscribers, so it can lag (see `isCaughtUp`).
  */
 export class MirroredMysqlRun {
   readonly #deps: MysqlRunDeps;
@@ -43,15 +44,15 @@ export class MirroredMysqlRun {
     this.#deps = deps;
   }
 
-  /** What it has committed up to the furthest moment computed. */
+  /** The commits up to the furthest position computed. */
   get commits(): MysqlCommitHistory {
     return this.#commits;
   }
 
-  /** Raised by every move: who has seen this number has seen everything. */
+  /** Returns a counter that increases on every update, for change detection. */
   readonly version = (): number => this.#version;
 
-  /** Whether it stands where the player does. */
+  /** True if this simulation has reached the player's current time. */
   get isCaughtUp(): boolean {
     return this.#isCaughtUp;
   }
@@ -60,14 +61,17 @@ export class MirroredMysqlRun {
     return this.#timeline?.position.timeUs ?? 0;
   }
 
-  /** What may be shown of it; null before anybody watched. */
+  /** Returns the current MySQL state, or null before the first subscription. */
   view(): BaselineView | null {
     if (this.#timeline === null) return null;
     this.#view ??= buildBaselineView(this.#timeline.kernel);
     return this.#view;
   }
 
-  /** Follows the player as long as somebody watches; calls back after every move. Returns what ends that. */
+  /**
+   * Calls the listener after every update, and returns a function that unsubscribes. The first
+   * subscriber starts the simulation.
+   */
   readonly subscribe = (listener: () => void): (() => void) => {
     this.#listeners.add(listener);
     if (this.#unsubscribe === null) {
@@ -107,14 +111,17 @@ export class MirroredMysqlRun {
       this.#readNewEvents(timeline);
     } while (!arrived && frames.now() < deadlineMs);
     this.#isCaughtUp = arrived;
-    // While it plays, the next frame brings it here again.
+    // During playback, the player's next frame calls `#catchUp` again, so no timer is needed.
     if (!arrived && !playing) this.#cancelTimer = frames.after(0, () => this.#catchUp());
     this.#view = null;
     this.#version++;
     for (const listener of this.#listeners) listener();
   }
 
-  /** The timeline of this run: another one for another world, the same one replanned for other acts. */
+  /**
+   * Returns the timeline for `run`. A different scenario or seed needs a new timeline; different
+   * interventions only reschedule the existing one.
+   */
   #syncRun(run: Run): MysqlTimeline {
     const before = this.#run;
     this.#run = run;
@@ -123,7 +130,7 @@ export class MirroredMysqlRun {
       this.#resetCommits(0);
     } else if (before !== run) {
       this.#timeline.setInterventions(mysqlInterventions(run));
-      // What was read of a future that is no more cannot be taken out again.
+      // The commit history cannot drop commits from a discarded future, so it has to be rebuilt.
       if (this.#timeline.edgeCount < this.#readCount)
         this.#resetCommits(this.#timeline.oldestCachedCount - 1);
     }

@@ -1,6 +1,6 @@
 import type { RunPlayer } from './run-player.ts';
 
-/** Has time stand for as long as a moment is looked at; what it returns lets it go on where it ran before. */
+/** Pauses playback and returns a function that resumes it if it was playing before. */
 export function pauseTemporarily(
   player: Pick<RunPlayer, 'isPlaying' | 'pause' | 'play' | 'state'>,
 ): () => void {

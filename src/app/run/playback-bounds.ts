@@ -1,25 +1,32 @@
 import type { Run } from '../../scenario/run.ts';
 import type { Micros, Position } from '../../sim/engine/time.ts';
 
-/** A stretch that is played again and again. */
+/** A range of simulated time that playback repeats. */
 export interface LoopRange {
   readonly fromUs: Micros;
   readonly toUs: Micros;
 }
 
-/** A run that came with a script and ends: where it began to be shown, and where its own length is over. */
+/**
+ * The playback range of a scripted run, which is one opened with predefined interventions: from its
+ * opening position to its end time.
+ */
 interface ScriptedRange {
   readonly run: Run;
   readonly from: Position;
   readonly endUs: Micros;
 }
 
-/** The shortest loop. */
 const MIN_LOOP_US: Micros = 10;
-/** Time shown is a sum of frames: it comes to a moment as near as this. */
+/**
+ * The displayed time is a floating-point sum of frame durations, so comparisons need a tolerance.
+ */
 const TOLERANCE_US = 0.5;
 
-/** The end of a run that came with acts, when all of them lie within its scenario's own length; else null. */
+/**
+ * Returns the range from `at` to the end of the scenario. Returns null if the run has no
+ * interventions, or if any intervention or `at` is at or past that end.
+ */
 function scriptedRangeOf(run: Run, at: Position): ScriptedRange | null {
   const { interventions, scenario } = run;
   const { lengthUs } = scenario;
@@ -28,7 +35,7 @@ function scriptedRangeOf(run: Run, at: Position): ScriptedRange | null {
   return { run, from: at, endUs: lengthUs };
 }
 
-/** Where playing turns back, and where it ends. */
+/** Determines where playback loops back and where a scripted run stops. */
 export class PlaybackBounds {
   #loop: LoopRange | null = null;
   #script: ScriptedRange | null = null;
@@ -37,7 +44,7 @@ export class PlaybackBounds {
     return this.#loop;
   }
 
-  /** Its ends may come in either order. */
+  /** Sets the loop, or clears it with null. The endpoints may be in either order. */
   setLoop(loop: LoopRange | null): void {
     if (loop === null) this.#loop = null;
     else {
@@ -47,12 +54,12 @@ export class PlaybackBounds {
     }
   }
 
-  /** `endUs`: where playing ends, whatever the run says of itself. */
+  /** Records where the new run stops. A non-null `endUs` overrides the scenario's length. */
   onRunOpened(run: Run, at: Position, endUs: Micros | null): void {
     this.#script = endUs === null ? scriptedRangeOf(run, at) : { run, from: at, endUs };
   }
 
-  /** How far playing goes from here before it turns back or ends. */
+  /** Returns the next loop end or script end after `shownUs`, or infinity if there is none. */
   limitUs(run: Run, shownUs: number): number {
     const ends = [this.#loop?.toUs, this.#scriptEndUs(run)];
     return Math.min(
@@ -60,19 +67,25 @@ export class PlaybackBounds {
     );
   }
 
-  /** Where to go on from instead, when the loop has been played; null before. */
+  /** Returns the start of the loop once `shownUs` has reached its end, and null otherwise. */
   loopRestartPosition(shownUs: number): Position | null {
     if (this.#loop === null || shownUs < this.#loop.toUs - TOLERANCE_US) return null;
     return { timeUs: this.#loop.fromUs, n: 0 };
   }
 
-  /** Where a script that has just ended begins anew; null anywhere else. */
+  /**
+   * Returns the position to replay the script from if `shownUs` is at the script's end, and null
+   * otherwise.
+   */
   replayPosition(run: Run, shownUs: number): Position | null {
     const endUs = this.#scriptEndUs(run) ?? Number.NaN;
     return Math.abs(endUs - shownUs) <= TOLERANCE_US ? (this.#script?.from ?? null) : null;
   }
 
-  /** Whoever changes a script has a run of their own, which does not end. */
+  /**
+   * Returns the script's end time. A run that the user has changed is not the scripted run, so it
+   * has no end.
+   */
   #scriptEndUs(run: Run): Micros | undefined {
     return this.#script?.run === run ? this.#script.endUs : undefined;
   }

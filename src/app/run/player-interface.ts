@@ -1,41 +1,62 @@
+/**
+ * Defines how the page controls a run. A run is a scenario, a seed and a list of interventions; the
+ * simulation is deterministic, so seeking, undo and branching all work by replaying it.
+ *
+ * `Player` is the core playback interface. `RunPlayer` in `run-player.ts` extends it for the UI,
+ * and `TimelinePlayer` implements both on top of a `RunTimeline`. `run-history.ts` holds the undo
+ * stack and branches, `playback-bounds.ts` handles loops and scripted endings, and `mysql-run.ts`
+ * mirrors the run on MySQL.
+ */
 import type { Run, Scenario } from '../../scenario/run.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { Micros, Position } from '../../sim/engine/time.ts';
 
+/** How far one step moves: to the adjacent event, key event (`beat`) or commit. */
 export type Grain = 'event' | 'beat' | 'commit';
 export type StepDirection = 1 | -1;
 
-/** What the player is doing, a state of its chart. */
+/** The current state of the player's state machine. */
 export type PlayerState = 'paused' | 'playing' | 'stepping' | 'seeking';
 
 /**
- * The one object that owns a run in the page: time, playback and interventions. React and the console
- * API use it alike. Nothing here renders; a painter reads `view()` by reference in its own frame.
+ * Owns the page's run: simulated time, playback and interventions. Both React and the console API
+ * use it. The player renders nothing; renderers read `view()` in their own animation frames.
  */
 export interface Player {
   run(): Run;
   position(): Position;
-  /** Time as shown: between two events while playing or stepping, never beyond the next event. */
+  /**
+   * The displayed time. While playing or stepping, it can lie between two events, but it never
+   * passes the next event.
+   */
   shownUs(): number;
   /** The furthest position computed so far. */
   edge(): Position;
   state(): PlayerState;
-  /** Simulated microseconds per second of the wall clock. */
+  /** The playback rate, in simulated microseconds per wall-clock second. */
   rateUs(): number;
-  /** Plain data of the current position; the same object until an event changes it. */
+  /**
+   * Returns the cluster state at the current position as plain data. Returns the same object until
+   * an event changes the state.
+   */
   view(): ClusterView;
-  /** Events already computed, oldest first; `from`/`to` inclusive, default everything kept. */
+  /**
+   * Returns computed events from `from` to `to` inclusive, oldest first. The default is every
+   * cached event.
+   */
   events(from?: Position, to?: Position): readonly AuroraEvent[];
-  /** Number of events up to the position. */
+  /** The number of events up to the current position. */
   count(): number;
   hash(): string;
   /**
-   * Goes elsewhere. What is near is there at once; what takes longer than a slice of a frame goes on
-   * frame by frame, in the state `seeking`, and whatever is asked next ends it. The same holds for `step`
-   * and for changes of the past: `settled` tells when. A run that is opened up to `endUs` is played that far, and
-   * then anew from where it was opened, until somebody changes it.
+   * Opens a run at position `at`. If `endUs` is given, playback stops there and next restarts from
+   * `at`, until the user changes the run.
+   *
+   * A nearby position is reached synchronously. A distant one is computed over several frames in
+   * the `seeking` state, and any later command cancels that seek. The same applies to `seek`,
+   * `step` and edits to the run; `settled` resolves when the work ends.
    */
   open(run: Run, at?: Position, endUs?: Micros | null): void;
   seek(to: Position): void;
@@ -43,14 +64,23 @@ export interface Player {
   play(): void;
   pause(): void;
   setRate(rateUs: number): void;
-  /** Applies an act at the present position; events after it are recomputed. Returns its sentence, or why it was not done. */
+  /**
+   * Applies an act at the current position and recomputes later events. Returns a description of
+   * the act, or the reason it was rejected.
+   */
   intervene(act: Act): string;
-  /** Takes back the last intervention (or brings it back), keeping the present time. False when there is none. */
+  /**
+   * Undoes the last intervention without changing the current time; `redo` reapplies it. Both
+   * return false if there is nothing to do.
+   */
   undo(): boolean;
   redo(): boolean;
   canUndo(): boolean;
   canRedo(): boolean;
-  /** Called after every change of state, position or run; at most once per animation frame while playing. */
+  /**
+   * Calls the listener after every change of state, position or run, at most once per animation
+   * frame during playback. Returns a function that unsubscribes.
+   */
   subscribe(listener: () => void): () => void;
   scenarios(): readonly Scenario[];
 }

@@ -6,22 +6,25 @@ import type { RunBranch } from './run-player.ts';
 
 const MAX_BRANCHES = 8;
 
-/** Why no further act can be done in a run that is full: one that nobody could open again is no run to share. */
+/**
+ * The error for a run that has `MAX_INTERVENTIONS` acts. A longer run could not be reopened, so it
+ * could not be shared.
+ */
 export const interventionLimitMessage = (): string =>
   `This run has reached the limit of ${formatCount(MAX_INTERVENTIONS, 'action')}. Undo some, or start a new run.`;
 
-/** A run, and those that had been left by changing their past. */
+/** A run, with the branches that were saved when the user intervened in the past. */
 interface HistoryEntry {
   readonly run: Run;
   readonly branches: readonly RunBranch[];
 }
 
-/** Where the run being played stands, and where undo and redo lead. */
+/** The current run with its undo and redo stacks. */
 export interface RunHistory extends HistoryEntry {
   readonly past: readonly HistoryEntry[];
   readonly future: readonly HistoryEntry[];
   readonly nextBranchId: number;
-  /** So many acts belong to the run itself: they are not taken back. */
+  /** The number of initial acts that are part of the run's setup and cannot be undone. */
   readonly lockedActs: number;
 }
 
@@ -34,15 +37,15 @@ export const createRunHistory = (run: Run, lockedActs: number): RunHistory => ({
   nextBranchId: 1,
 });
 
-/** Where a run is left. */
+/** The information needed to save a run as a branch. */
 interface BranchContext {
-  /** The furthest position anyone has seen. */
+  /** The furthest position computed in the run. */
   readonly edge: Position;
-  /** An act in words. */
+  /** Returns a label for an intervention. */
   readonly describe: (intervention: Intervention) => string;
 }
 
-/** The act by which `run` first departs from `other`, in words. */
+/** Returns a label for the first act in which `run` differs from `other`. */
 function describeDivergence(run: Run, other: Run, describe: BranchContext['describe']): string {
   const firstDifferent = run.interventions.find(
     (intervention, i) => intervention !== other.interventions[i],
@@ -69,16 +72,16 @@ function withBranch(
 
 const toHistoryEntry = ({ run, branches }: HistoryEntry): HistoryEntry => ({ run, branches });
 
-/** Where an act is done. */
+/** The point in the run at which an act is added. */
 export interface ActContext extends BranchContext {
   readonly at: Position;
-  /** How many of the run's interventions lie behind. */
+  /** The number of the run's interventions that have been applied at `at`. */
   readonly applied: number;
 }
 
 /**
- * Adds an act. Those planned after it go: they belong to the future that is being changed, which
- * is kept as a branch when anyone has seen it.
+ * Adds an act and drops the interventions scheduled after it. If the run had already been computed
+ * past that position, the old run is saved as a branch.
  */
 export function appendAct(history: RunHistory, act: Act, context: ActContext): RunHistory {
   const { at, applied, edge } = context;
@@ -89,23 +92,27 @@ export function appendAct(history: RunHistory, act: Act, context: ActContext): R
   return { ...updated, run, past: [...history.past, toHistoryEntry(history)], future: [] };
 }
 
-/** Another run in place of this one, which undo leads back to. */
+/** Replaces the current run. Undo restores the old one. */
 export function replaceRun(history: RunHistory, run: Run): RunHistory {
   const past = [...history.past, toHistoryEntry(history)];
   return { ...history, run, past, future: [], branches: [] };
 }
 
-/** Whether one run is the other with other interventions. */
+/** True if the runs have the same scenario and seed. Their interventions may differ. */
 export const hasSameScenarioAndSeed = (a: Run, b: Run): boolean =>
   a.scenario === b.scenario && a.seed === b.seed;
 
-/** Takes back the last act made here, or, in a run that came with acts, the last of them. */
+/**
+ * Undoes the last change. If the undo stack is empty, removes the last unlocked act that the run
+ * was opened with. Returns null if there is nothing to undo.
+ */
 export function undoHistory(history: RunHistory): RunHistory | null {
   const { run, past, future, branches, lockedActs } = history;
   const { interventions } = run;
   if (past.length === 0 && interventions.length <= lockedActs) return null;
   const shorter = { ...run, interventions: interventions.slice(0, -1) };
-  // A branch that becomes the run again is no longer elsewhere; redo makes it one again.
+  // Restoring the previous entry also removes the branch that the undone act created. Redo brings
+  // the branch back.
   const previous = past.at(-1) ?? { run: shorter, branches };
   return {
     ...history,
@@ -127,7 +134,9 @@ export function redoHistory(history: RunHistory): RunHistory | null {
   };
 }
 
-/** Goes that way as often as asked, or as it goes; null when it does not go at all. */
+/**
+ * Applies an undo or redo step up to `times` times. Returns null if it could not be applied at all.
+ */
 export function repeatHistoryStep(
   step: typeof undoHistory,
   history: RunHistory,
@@ -142,10 +151,10 @@ export function repeatHistoryStep(
   return reached;
 }
 
-/** More are not offered. */
+/** The maximum number of undo or redo steps to list. */
 const MAX_LISTED_STEPS = 20;
 
-/** What undo would take back, one after the other, in words. */
+/** Returns a label for each available undo step, most recent first. */
 export function undoLabels(
   history: RunHistory,
   describe: BranchContext['describe'],
@@ -153,7 +162,7 @@ export function undoLabels(
   return collectLabels(undoHistory, history, (from, to) => describeChange(from, to, describe));
 }
 
-/** What redo would bring back. */
+/** Returns a label for each available redo step, next first. */
 export function redoLabels(
   history: RunHistory,
   describe: BranchContext['describe'],
@@ -180,7 +189,10 @@ const describeChange = (run: Run, before: Run, describe: BranchContext['describe
     ? describeDivergence(run, before, describe)
     : `Start “${run.scenario.title}”`;
 
-/** Changes places with a branch. */
+/**
+ * Makes the branch the current run, and saves the current run as a branch. Returns null if there is
+ * no such branch.
+ */
 export function switchToBranch(
   history: RunHistory,
   id: number,
@@ -194,8 +206,9 @@ export function switchToBranch(
 }
 
 /**
- * The present moment of one run in another with other interventions: an act that was just done is left by
- * its own way in, and one that is due at this very place is entered.
+ * Maps the current position in `before` to the matching position in `after`, which has different
+ * interventions. If the act just applied was removed, returns the position before it. If an act was
+ * added at this position, returns the position after it.
  */
 export function equivalentPosition(
   before: Run,

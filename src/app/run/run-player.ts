@@ -8,116 +8,167 @@ import type { LoopRange } from './playback-bounds.ts';
 import type { Player } from './player-interface.ts';
 import type { RunFork } from './run-timeline.ts';
 
-/** A run left behind when its past was changed: it can be returned to. */
+/** A run that was saved when the user intervened in its past. The user can switch back to it. */
 export interface RunBranch {
   readonly id: number;
   readonly run: Run;
   readonly leftAt: Position;
-  /** Named by the first act in which it differs. */
+  /** A label for the first act in which the branch differs from the run that replaced it. */
   readonly title: string;
 }
 
-/** A long way under way. */
+/** The progress of a seek that takes several frames. */
 export interface SeekProgress {
-  /** Where it leads; null while the end of a step is being looked for. */
+  /** The target time, or null while a step is still searching for its target event. */
   readonly toUs: Micros | null;
-  /** How much of it is done, from 0 to 1. */
+  /** The completed fraction, from 0 to 1. */
   readonly fraction: number;
 }
 
-/** A stretch that guided pace did not show. */
+/** A range of idle simulated time that playback skipped in guided pace mode. */
 export interface SkippedRange {
   readonly fromUs: number;
   readonly toUs: number;
 }
 
-/** Something that time runs for, by itself. */
+/** A condition that `playUntil` waits for, with a timeout. */
 export interface WaitCondition {
-  /** Reads every event in order; true for the one that was waited for. */
+  /** Called with every event in order. Returns true for the event that ends the wait. */
   matches(event: AuroraEvent): boolean;
-  /** The time at which waiting ends. It may change while one waits. */
+  /** The simulated time at which the wait times out. It may change during the wait. */
   deadlineUs(): Micros;
-  /** It has not come. */
+  /** Called if the deadline passes without a match. */
   onTimeout(): void;
 }
 
-/** The player as the page's own parts see it: the contract and what only they need. */
+/** Extends `Player` with the operations that only the page's own UI needs. */
 export interface RunPlayer extends Player {
-  /** The same as in the contract; so many acts belong to the run itself, and undo leaves them. */
+  /**
+   * Like `Player.open`. The first `lockedActs` acts are part of the run's setup and cannot be
+   * undone.
+   */
   open(run: Run, at?: Position, endUs?: Micros | null, lockedActs?: number): void;
-  /** So many acts of the run belong to it: undo leaves them. */
+  /** Prevents the first `lockedActs` acts from being undone. */
   lockActs(lockedActs: number): void;
-  /** Turns to another run. Where time ran, or had come to the end of a script, it runs there, too. */
+  /**
+   * Calls `openRun` to switch runs, then plays the new run if the old one was playing or had
+   * reached the end of its script.
+   */
   keepPlayingAcross(openRun: () => void): void;
-  /** Begins another run in place of this one, at its beginning or `from` a moment, and goes on in it; undo leads back to this one's beginning. */
+  /**
+   * Replaces the current run and starts the new one at `from`, or at its beginning, without
+   * stopping playback. Undo returns to the beginning of the old run.
+   */
   replaceRun(run: Run, from?: Position): void;
-  /** Intervenes, and goes on to all that the act brings about at once: that comes in later events of its microsecond. */
+  /**
+   * Like `intervene`, but also advances to the end of the current microsecond, so that the act's
+   * immediate effects are visible.
+   */
   executeAct(act: Act): string;
-  /** Plays until something has come, and pauses there; whatever else was waited for, for that too. */
+  /**
+   * Plays until the condition matches, then pauses. Conditions that are already pending stay
+   * active.
+   */
   playUntil(condition: WaitCondition): void;
-  /** Whether time runs, or will as soon as a long way is done. */
+  /** True if playback is running, or will run when the current seek ends. */
   isPlaying(): boolean;
-  /** Whether time runs only until something has come. */
+  /** True if playback is running only to wait for a `playUntil` condition. */
   isWaiting(): boolean;
-  /** Pauses without giving up what playback is waiting for. */
+  /** Pauses without canceling pending wait conditions. */
   suspend(): void;
-  /** Undoes `suspend`, unless playback was paused or moved meanwhile. */
+  /**
+   * Resumes after `suspend`, unless playback was paused or the position changed in the meantime.
+   */
   resume(): void;
-  /** Does several things one after the other, of which only what came of them is shown. */
+  /**
+   * Runs `work` and defers notifications until it ends, so that subscribers see only the final
+   * state.
+   */
   batch(work: () => void): void;
-  /** How many times slower than asked the simulation runs; 1 when it keeps up. */
+  /**
+   * The factor by which playback is slower than the requested rate; 1 when the simulation keeps up.
+   */
   slowBy(): number;
-  /** A step forward to an event that somebody describes. */
+  /** Steps forward to the next event that satisfies `isTarget`. */
   stepTo(isTarget: (event: AuroraEvent) => boolean): void;
-  /** Completes a step under way at once, as pressing the key again does. */
+  /** Finishes the current step's animation immediately, as pressing the step key again does. */
   finishStep(): void;
-  /** Goes straight to the event that would stop playing, or to one that `comes` describes, or to a time before it. */
+  /**
+   * Seeks to `toUs`, but stops early at an event that would pause playback or that satisfies
+   * `predicate`.
+   */
   seekUntil(toUs: Micros, predicate?: (event: AuroraEvent) => boolean): void;
-  /** Goes to the furthest position computed. */
+  /** Seeks to the furthest position computed. */
   seekEdge(): void;
-  /** What guided pace skipped last since time began to run; null when nothing was. */
+  /**
+   * The idle range that guided pace mode skipped most recently, or null if it has skipped none
+   * since playback started.
+   */
   skipped(): SkippedRange | null;
-  /** True at the very end of a script: playing begins it anew. */
+  /** True if paused at the end of a scripted run, where `play` restarts the script. */
   isAtScriptEnd(): boolean;
-  /** The stretch that is played again and again; null when none is. */
+  /** The range that playback repeats, or null if no loop is set. */
   loop(): LoopRange | null;
-  /** Ends in either order; null to play on. */
+  /** Sets the loop, or clears it with null. The endpoints may be in either order. */
   setLoop(loop: LoopRange | null): void;
-  /** The number of the event that the last step back undid; null when something else was done since. */
+  /**
+   * The number of the event that the last backward step undid, or null if another command has run
+   * since.
+   */
   steppedBackFrom(): number | null;
-  /** What undo would take back, the newest first, in words. */
+  /** Labels for the available undo steps, most recent first. */
   undoLabels(): readonly string[];
-  /** What redo would bring back, the next first. */
+  /** Labels for the available redo steps, next first. */
   redoLabels(): readonly string[];
-  /** The same as that many times undo, or redo. */
+  /** Undoes up to `times` changes in one operation. `redo` takes the same argument. */
   undo(times?: number): boolean;
   redo(times?: number): boolean;
-  /** How far a long way has come; null when none is under way. */
+  /** The progress of the current multi-frame seek, or null if there is none. */
   seekProgress(): SeekProgress | null;
-  /** Comes true when nothing is under way any more: whether it got there, or was ended by something else. */
+  /**
+   * Resolves when the current seek ends: true if it reached its target, false if it was canceled.
+   */
   settled(): Promise<boolean>;
-  /** Runs left by changing their past, newest first, at most eight. */
+  /**
+   * The runs that were saved when the user intervened in the past, newest first. At most eight are
+   * kept.
+   */
   branches(): readonly RunBranch[];
-  /** Returns to a branch at the moment it was left; the present run becomes a branch. */
+  /**
+   * Switches to a branch, and saves the current run as a branch. Returns false if there is no such
+   * branch.
+   */
   switchToBranch(branch: number): boolean;
-  /** The event with this number, if its account is kept. */
+  /**
+   * Returns the event with this number, or null if the run has not been computed that far. An event
+   * before `cachedRange` is recomputed.
+   */
   eventAt(count: number): AuroraEvent | null;
-  /** The range of events whose accounts are kept: from, to, both included; empty when to < from. */
+  /**
+   * The numbers of the first and last cached events, inclusive. The range is empty if `to` is less
+   * than `from`.
+   */
   cachedRange(): { readonly from: number; readonly to: number };
-  /** Who the writer was at a position that has been computed: whoever opened the volume last. */
+  /**
+   * Returns the writer at an already computed position: the instance that opened the volume most
+   * recently.
+   */
   writerAt(at: Position): ActorId;
   /**
-   * Events up to the present position whose accounts are never let go of, oldest first: those by which
-   * somebody became the writer, and those by which pages came to whom they belong to.
+   * Returns the events up to the current position that changed the writer or the ownership of
+   * pages, oldest first. These events are never evicted from the cache.
    */
   landmarks(): readonly AuroraEvent[];
-  /** Reads of the present moment what its view does not tell. */
+  /** Calls `read` with the current simulation state, for data that `view()` does not expose. */
   inspect<T>(read: (kernel: World) => T): T;
   /**
-   * The present moment once more, with an act done or with nothing done, and nothing that was planned for
-   * later: it can be played on without anybody's run, past or address changing.
+   * Returns an independent copy of the current state, with `act` (if any) scheduled and all later
+   * interventions dropped. Advancing the fork does not affect the run, its history or the URL.
    */
   fork(act: Act | null): RunFork;
-  /** The engine contradicted itself; the run stands where it was noticed. Cleared by going elsewhere. */
+  /**
+   * The internal engine error that stopped the run at the current position, or null. Seeking or
+   * editing the run clears it.
+   */
   fault(): Error | null;
 }

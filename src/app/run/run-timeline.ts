@@ -6,29 +6,35 @@ import type { World } from '../../sim/aurora/view/view-actors.ts';
 import type { Micros, Position } from '../../sim/engine/time.ts';
 import type { Timeline } from '../../sim/engine/timeline.ts';
 
-/** A run that went another way from some moment on, for whoever wants to know what would happen. */
+/** An independent continuation of a run, used to preview what would happen next. */
 export interface RunFork {
   readonly position: Position;
-  /** Time of the next event; null when nothing is due any more. */
+  /** The time of the next event, or null if none is scheduled. */
   nextUs(): Micros | null;
   step(): AuroraEvent | null;
   view(): ClusterView;
 }
 
-/** The engine's own timeline, seen through the Aurora model. */
+/** The engine's generic timeline, extended with access to the Aurora cluster state. */
 export interface RunTimeline extends Omit<Timeline<AuroraSystem>, 'kernel'> {
-  /** Remembers this moment; what it returns comes back to it at once, as long as the past stays the same. */
+  /**
+   * Saves the current state and returns a function that restores it immediately. The function is
+   * valid only while earlier interventions stay unchanged.
+   */
   checkpoint(): () => void;
   view(): ClusterView;
-  /** Reads of the present moment what its view does not tell. */
+  /** Calls `read` with the current simulation state, for data that `view()` does not expose. */
   inspect<T>(read: (world: World) => T): T;
-  /** The same moment with another future. Nothing it does is felt here. */
+  /**
+   * Returns a copy of the current state with different future interventions. Advancing the copy
+   * does not affect this timeline.
+   */
   fork(interventions: readonly Intervention[]): RunFork;
 }
 
 export type TimelineFactory = (run: Run) => RunTimeline;
 
-/** Gives a timeline the ways to see its world. */
+/** Adds the `RunTimeline` methods to an engine timeline, in place. */
 export function toRunTimeline(
   timeline: Timeline<AuroraSystem>,
   view: (world: World) => ClusterView,

@@ -2,7 +2,10 @@ import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { NoteType } from '../../sim/aurora/notes/notes.ts';
 import { FIRST_CONSOLE_SESSION } from '../../sim/database/statements/connections.ts';
 
-/** What somebody waits for who has nothing to do: machines that come back, a new writer, a new copy. */
+/**
+ * The notes that signal a change worth skipping ahead to, such as a restarted node, a new writer or
+ * a repaired segment.
+ */
 const STATUS_CHANGE_NOTES: readonly NoteType[] = [
   ...(['epoch-raised', 'volume-opened', 'instance', 'node', 'zone', 'endpoint'] as const),
   ...(['hydrated', 'write-quorum-regained', 'read-quorum-regained', 'group-founded'] as const),
@@ -10,7 +13,7 @@ const STATUS_CHANGE_NOTES: readonly NoteType[] = [
   'simulated-fault',
 ];
 
-/** Whether an event changes how the cluster stands, or answers a statement that was typed. */
+/** True if the event changes the cluster's status or replies to a console statement. */
 export const isStatusChangeOrConsoleReply = ({ envelope, notes }: AuroraEvent): boolean =>
   notes.some(
     (note) =>
@@ -18,7 +21,7 @@ export const isStatusChangeOrConsoleReply = ({ envelope, notes }: AuroraEvent): 
       (note.type === 'reconnect' && note.state === 'found') ||
       (note.type === 'segment-state' && note.state === 'complete'),
   ) ||
-  // Whoever asks the wrong instance is told so, and asks the next.
+  // Ignore other refusals: the client reached the wrong instance and will retry on another.
   (envelope.type === 'REPLY' &&
     (envelope.message.session ?? 0) >= FIRST_CONSOLE_SESSION &&
     (envelope.message.refused === null || envelope.message.refused === 'read-only'));

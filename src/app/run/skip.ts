@@ -2,12 +2,15 @@ import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import { endOfInstant, millis } from '../../sim/engine/time.ts';
 import type { RunPlayer } from './run-player.ts';
 
-/** After so much time it is asked again whether anything is still to come. Further ahead nothing is looked for. */
+/**
+ * The lengths of the successive seeks. `shouldContinue` is checked after each, and the search ends
+ * after the last.
+ */
 const STRIDES_US = [2, 8, 32, 128, 512, 2_000, 8_000, 50_000].map(millis);
 
 /**
- * Goes straight to the next event that `predicate` describes, and to all that it brings about at once; no further than
- * something is to come.
+ * Seeks to the next event that satisfies `predicate`, including its immediate effects. Gives up
+ * early if `shouldContinue` returns false.
  */
 export async function skipToEvent(
   player: RunPlayer,
@@ -24,6 +27,6 @@ export async function skipToEvent(
     if (!(await player.settled())) return;
     if (hasMatched || player.position().timeUs < toUs || !shouldContinue()) break;
   }
-  // What an event brings about comes in later ones of the same microsecond.
+  // An event's immediate effects are later events in the same microsecond.
   player.seek(endOfInstant(player.position().timeUs));
 }

@@ -2,7 +2,10 @@ import type { WorkloadConfig } from '../../sim/database/workload.ts';
 import { comparePositions } from '../../sim/engine/time.ts';
 import type { Player } from './player-interface.ts';
 
-/** The steady workload as it stands now: the scenario's, or what somebody last set it to. */
+/**
+ * Returns the background workload at the current position: the last one that the user set, or else
+ * the scenario's.
+ */
 export function currentWorkload(player: Pick<Player, 'run' | 'position'>): WorkloadConfig {
   const { scenario, interventions } = player.run();
   const position = player.position();

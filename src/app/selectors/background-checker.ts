@@ -4,12 +4,12 @@ import type { RunPlayer } from '../run/run-player.ts';
 import type { EngineFaultChecker } from './engine-fault-checker.ts';
 import { type CheckerVerdict, EMPTY_VERDICT } from './verdict.ts';
 
-/** Time the checker may take of a frame that plays, and of a moment in which nothing else happens. */
+/** The checker's compute budget per slice during playback. `IDLE_BUDGET_MS` applies otherwise. */
 const PLAYING_BUDGET_MS = 2;
 const IDLE_BUDGET_MS = 6;
-/** Between two such moments. */
+/** The delay between slices while playback is not running. */
 const SLICE_INTERVAL_MS = 12;
-/** After what somebody did: a step has the page for itself, and so has the next one. */
+/** The delay after a user action, so that checking does not slow down a series of steps. */
 const INTERACTION_DELAY_MS = 100;
 
 type CheckerClass = new (run: Run) => EngineFaultChecker;
@@ -17,11 +17,14 @@ type CheckerClass = new (run: Run) => EngineFaultChecker;
 interface CheckerDeps {
   readonly player: RunPlayer;
   readonly frames: FrameScheduler;
-  /** There is something new to show. */
+  /** Called when the verdict changes in a way that the UI displays. */
   onChange(): void;
 }
 
-/** Has the run checked as far as it is shown, a little at a time: it may lie behind, and catches up when there is time. */
+/**
+ * Runs the checker in short time slices, up to the furthest position that the player has computed.
+ * The checker may lag during playback and catches up when the page is idle.
+ */
 export class BackgroundChecker {
   readonly #deps: CheckerDeps;
   #Checker: CheckerClass | null = null;
@@ -35,7 +38,7 @@ export class BackgroundChecker {
     deps.frames.onVisibilityChange(() => this.#schedule());
   }
 
-  /** The checker comes after the first picture. */
+  /** Starts checking. The checker class is loaded lazily, after the first render. */
   setCheckerClass(checker: CheckerClass): void {
     this.#Checker = checker;
     this.#schedule();
@@ -45,7 +48,10 @@ export class BackgroundChecker {
     return this.#verdict;
   }
 
-  /** While it plays, in the frame that plays; otherwise never in the way of what somebody just did. */
+  /**
+   * During playback, checks within the player's frame. Otherwise, delays the check so that it does
+   * not compete with the user's action.
+   */
   #onPlayerChange(): void {
     if (this.#deps.player.state() === 'playing') {
       this.#schedule();
@@ -77,7 +83,7 @@ export class BackgroundChecker {
       player.edge(),
       () => frames.now() >= deadlineMs,
     );
-    // While it plays, the next frame brings it here again.
+    // During playback, the player's next frame starts another slice, so no timer is needed.
     if (!isCaughtUp && !playing) this.#schedule();
     const before = this.#verdict;
     this.#verdict = this.#checker.verdict;

@@ -9,7 +9,7 @@ import { zoneStatus } from '../../status/components/zones.ts';
 export const segmentAvailabilityText = ({ id, healthy, copies }: GroupView): string =>
   `PG ${id} has ${healthy} of ${copies} segments available`;
 
-/** The open replica furthest behind the writer. */
+/** Returns the running replica with the highest lag, or null if none is running. */
 export function slowestReplica(view: ClusterView): InstanceView | null {
   let slowest: InstanceView | null = null;
   for (const instance of runningReplicas(view)) {
@@ -24,7 +24,10 @@ const formatLag = (us: number): string =>
 export const describeReplicaLag = ({ id, lagUs }: InstanceView): string =>
   `Replica lag on ${id} is ${formatLag(lagUs)}`;
 
-/** Everything that is down, zones by name and not by what they hold. */
+/**
+ * Returns the names of all components that are down. A failed Availability Zone is listed once, in
+ * place of its instances and nodes.
+ */
 export function downComponentNames(view: ClusterView): readonly string[] {
   const zones = view.zones
     .filter((zone) => zoneStatus(view, zone).name === 'down')

@@ -5,17 +5,22 @@ import type { Micros } from '../../sim/engine/time.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { IncrementalRunReader } from './run-reader.ts';
 
-/** What a run used up to the present moment, and what a month of that costs. */
+/**
+ * The resources that a run has used up to the playhead, and the monthly cost at that rate of use.
+ */
 export interface CostEstimate {
   readonly usage: UsageMeter;
-  /** How much of the run that is. */
+  /** The length of simulated time that `usage` covers. */
   readonly measuredUs: Micros;
   readonly bill: MonthlyBill;
-  /** Where its prices come from. */
+  /** A description of where the prices come from. */
   readonly priceSource: string;
 }
 
-/** Makes out bills of a player's run, with these prices in place of published ones. */
+/**
+ * Returns a function that estimates the monthly cost of the player's run. Its `priceOverrides`
+ * replace the published prices.
+ */
 export function createCostEstimator(): (
   player: RunPlayer,
   priceOverrides: Readonly<Record<string, number>>,

@@ -6,14 +6,15 @@ import type { InvariantChecker } from '../../verify/checker.ts';
 import { OlderEngineFaultDetector, olderEngineNotice } from '../../verify/older-engine-faults.ts';
 import { type CheckerVerdict, EMPTY_VERDICT } from './verdict.ts';
 
-/** Events between two looks at the wall clock. */
+/** The number of events to simulate between calls to `shouldYield`. */
 const CHUNK_SIZE = 64;
 
 type InvariantObserver = Pick<InvariantChecker, 'observe' | 'invariantCount' | 'violations'>;
 
 /**
- * Replays the run behind the playhead and looks for the known faults of older engines. It starts over if the past
- * changes. The invariant checker is optional, which keeps its code out of embeds and exported pages.
+ * Replays the run in a separate simulation to detect known bugs of older engine versions. It starts
+ * over if the part already checked changes. The invariant checker is optional, which keeps its code
+ * out of embeds and exported pages.
  */
 export class EngineFaultChecker {
   readonly #createChecker: ((kernel: World) => InvariantObserver) | undefined;
@@ -41,11 +42,15 @@ export class EngineFaultChecker {
     };
   }
 
-  /** Looks on from where it was, up to a moment or until `shouldYield` says so. True when it has come there. */
+  /**
+   * Continues checking until it reaches `upTo` or `shouldYield` returns true. Returns true if it
+   * reached `upTo`.
+   */
   checkUpTo(run: Run, upTo: Position, shouldYield: () => boolean): boolean {
     this.#syncRun(run, upTo);
     const isCaughtUp = this.#observeUntil(upTo, shouldYield);
-    // Between the last event and the moment asked for nothing happens that could break a rule.
+    // The state does not change between the last event and `upTo`, so that interval counts as
+    // checked.
     this.#upTo = isCaughtUp ? upTo : this.#kernel.position;
     return isCaughtUp;
   }
@@ -72,7 +77,7 @@ export class EngineFaultChecker {
     this.#run = run;
   }
 
-  /** Whether everything seen so far happens in this run as well. */
+  /** True if the events checked so far are also a prefix of the given run. */
   #isPrefixOf({ scenario, seed, interventions }: Run): boolean {
     const old = this.#run;
     if (scenario !== old.scenario || seed !== old.seed) return false;

@@ -9,16 +9,23 @@ import type { GetPage } from '../../sim/database/reads/read-view.ts';
 import { schemaVersionOf } from '../../sim/database/statements/schema.ts';
 import type { Table } from '../../sim/database/statements/table.ts';
 
-/** How far a leaf has followed its table's ALTERs. */
+/**
+ * The schema version of a B-tree leaf page, which can lag behind its table's after an ALTER TABLE.
+ */
 export interface LeafSchemaVersion {
   readonly page: PageNo;
   readonly table: Table;
   readonly version: number;
-  /** Columns that its rows get only as they are read. */
+  /**
+   * The columns that the page does not store yet. Their values are filled in when rows are read.
+   */
   readonly missingColumns: readonly string[];
 }
 
-/** The leaves of all tables that were ever altered, as the writer has them, or else storage. */
+/**
+ * Returns the schema version of every leaf page in every altered table. Pages come from the
+ * writer's buffer cache, or else from storage.
+ */
 export function leafSchemaVersions(view: ClusterView, kernel: World): readonly LeafSchemaVersion[] {
   const { cache } = getCurrentWriter(kernel).context.db;
   const getPage: GetPage = (pageNo) =>
@@ -31,7 +38,8 @@ export function leafSchemaVersions(view: ClusterView, kernel: World): readonly L
 
 function tableLeafVersions(table: Table, getPage: GetPage): readonly LeafSchemaVersion[] {
   const leaves: LeafSchemaVersion[] = [];
-  // Each page once: copies that are behind may not make a tree together.
+  // The set visits each page only once, because pages from lagging segments may not form a valid
+  // tree.
   const pages = new Set([table.root]);
   for (const page of pages) {
     const body = getPage(page)?.body;

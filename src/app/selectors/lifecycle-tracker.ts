@@ -13,25 +13,31 @@ import type { Lsn } from '../../sim/database/ids.ts';
 import { comparePositions, type Position } from '../../sim/engine/time.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 
-/** The newest write, and the newest page that was asked for. */
+/** The progress of the most recent write and the most recent page read. */
 export interface LatestLifecycles {
   readonly write: WriteLifecycle | null;
   readonly page: PageReadLifecycle | null;
 }
 
-/** So many events back a write is looked for; one that waits may have begun long ago. */
+/** How many events to search backward for a write. A blocked write may have started long ago. */
 const MAX_LOOKBACK_EVENTS = 3_000;
 
-/** Follows a run's writes and pages, event by event where time runs on. */
+/**
+ * Tracks the stages of the latest write and page read. When the playhead moves forward, only the
+ * new events are read.
+ */
 export class LifecycleTracker {
   readonly #player: RunPlayer;
   #run: unknown = null;
   #count = 0;
   #lifecycles: LatestLifecycles = { write: null, page: null };
-  /** Where the writes of late passed their stations, in order. */
+  /** The positions at which recent writes reached a stage, in order. */
   #stagePositions: readonly Position[] = [];
 
-  /** Who became the writer last, in which run, and how far it was looked for what it found. */
+  /**
+   * The event in which the current writer opened the volume. The next three fields cache the search
+   * for its recovery result.
+   */
   #writerOpenEvent: AuroraEvent | undefined;
   #writerOpenRun: unknown = null;
   #scannedCount = 0;
@@ -41,7 +47,10 @@ export class LifecycleTracker {
     this.#player = player;
   }
 
-  /** As of the present position; the same object until an event changes something. */
+  /**
+   * Returns the lifecycles at the playhead. The result is cached until the run or the event count
+   * changes.
+   */
   current(): LatestLifecycles {
     const run = this.#player.run();
     const count = this.#player.count();
@@ -60,14 +69,20 @@ export class LifecycleTracker {
     return this.#lifecycles;
   }
 
-  /** The last station that any write passed before the present position; null when none is known. */
+  /**
+   * Returns the last position before the playhead at which a write reached a stage, or null if none
+   * is known.
+   */
   previousStagePosition(): Position | null {
     this.current();
     const now = this.#player.position();
     return this.#stagePositions.findLast((at) => comparePositions(at, now) < 0) ?? null;
   }
 
-  /** A committed change that whoever writes now did not find; null when nothing is lost. */
+  /**
+   * Returns the LSN of an acknowledged commit that the current writer's recovery did not find, or
+   * null if none was lost.
+   */
   lostCommitLsn(): Lsn | null {
     const player = this.#player;
     const run = player.run();
@@ -78,7 +93,7 @@ export class LifecycleTracker {
       this.#recoveryResult = null;
       this.#scannedCount = openEvent?.count ?? 0;
     }
-    // What it found is known some time after it began to ask.
+    // The recovery result appears in a later event, after the segments have responded.
     const count = player.count();
     while (openEvent && !this.#recoveryResult && this.#scannedCount < count) {
       const notes = player.eventAt(++this.#scannedCount)?.notes;
@@ -93,7 +108,7 @@ export class LifecycleTracker {
       : null;
   }
 
-  /** What has happened, the newest first. */
+  /** Yields events in reverse order, starting at the playhead by default. */
   *eventsNewestFirst(from = this.#player.count()): Iterable<AuroraEvent> {
     for (let count = from; count > 0; count--) {
       const event = this.#player.eventAt(count);

@@ -8,16 +8,21 @@ import { recordLsnComparator, txnStartComparator } from '../tracing/find-record.
 
 type EventSource = Pick<RunPlayer, 'cachedRange' | 'eventAt'>;
 
-/** A moment in the life of a record or of a transaction. */
+/**
+ * A milestone of a write: a record is first sent, a record becomes durable, or a transaction's
+ * commit is acknowledged (`answer`).
+ */
 export type WriteMilestone =
   | { readonly kind: 'sending'; readonly lsn: Lsn }
   | { readonly kind: 'durability'; readonly lsn: Lsn }
   | { readonly kind: 'answer'; readonly txn: TxnId };
 
-/** So many events later it is not looked for any more. */
+/** How many events to search after the record was created or the transaction began. */
 const MAX_LOOKAHEAD_EVENTS = 30_000;
 
-/** When a milestone is reached; null when it is not, as far as the run is computed. */
+/**
+ * Returns the position of a milestone, or null if the computed part of the run does not reach it.
+ */
 export function milestonePosition(player: EventSource, milestone: WriteMilestone): Position | null {
   const startQuery =
     milestone.kind === 'answer'
@@ -25,7 +30,7 @@ export function milestonePosition(player: EventSource, milestone: WriteMilestone
       : recordLsnComparator(milestone.lsn);
   const startEvent = runToCompletion(findEvent(player, startQuery));
   if (typeof startEvent === 'string') return null;
-  // From there on: what was sent twice was sent when it was sent first.
+  // Scan forward, so that a record that was resent reports its first send.
   const last = Math.min(player.cachedRange().to, startEvent.count + MAX_LOOKAHEAD_EVENTS);
   for (let count = startEvent.count; count <= last; count++) {
     const event = player.eventAt(count);

@@ -7,7 +7,7 @@ import { PageOwnersReader } from './page-owners-reader.ts';
 const SQL = `CREATE DATABASE crm; CREATE TABLE crm.people (id BIGINT PRIMARY KEY);
 INSERT INTO crm.people VALUES ${Array.from({ length: 30 }, (_, i) => `(${i})`).join(', ')}`;
 
-/** How many pages each database has in the whole volume. */
+/** Returns the number of pages that each database owns in the volume. */
 function pageCountsByDatabase(
   { player }: AppServices,
   reader: PageOwnersReader,

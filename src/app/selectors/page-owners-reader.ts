@@ -5,7 +5,10 @@ import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import { bootstrapVolume } from '../../sim/database/volume.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 
-/** Whose pages are at the present position; the same object for as long as nobody gets any. */
+/**
+ * Provides the index of page owners at the playhead. The index is cached until page ownership
+ * changes.
+ */
 export class PageOwnersReader {
   #config: ClusterConfig | null = null;
   #last: AuroraEvent | null = null;
@@ -15,7 +18,8 @@ export class PageOwnersReader {
     const { config } = player.run().scenario;
     const events = player.landmarks().filter(changesPageOwnership);
     const last = events.at(-1) ?? null;
-    // Another past has other accounts: the last of them stands for all before it.
+    // Changing the past creates new event objects, so comparing the last event is enough to detect
+    // a change in any of them.
     if (this.#owners === null || config !== this.#config || last !== this.#last) {
       this.#config = config;
       this.#last = last;

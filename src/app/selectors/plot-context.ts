@@ -3,7 +3,10 @@ import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { minQuorumSize } from '../../sim/aurora/volume/quorum.ts';
 import { minHealthyGroup } from '../../status/components/groups.ts';
 
-/** What charts show of a moment: the quorums of the group that is worst off, and the commits that wait. */
+/**
+ * Returns the current values that the charts need: the quorum sizes of the least healthy protection
+ * group, and the pending commits.
+ */
 export function plotContextOf(view: ClusterView | null, nowUs: number): PlotContext {
   const worst = view && minHealthyGroup(view);
   const quorums = {

@@ -2,7 +2,7 @@ import type { Run } from '../../scenario/run.ts';
 import { InvariantChecker } from '../../verify/checker.ts';
 import { EngineFaultChecker } from './engine-fault-checker.ts';
 
-/** Replays the run behind the playhead and checks every invariant. */
+/** Replays the run in a separate simulation and checks every invariant. */
 export class RunInvariantChecker extends EngineFaultChecker {
   constructor(run: Run) {
     super(run, (kernel) => new InvariantChecker(kernel));

@@ -4,7 +4,7 @@ import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import { crashAct, createToyPlayer, positionAt } from '../player/player.testkit.ts';
 import { IncrementalRunReader } from './run-reader.ts';
 
-/** Notes every event that it is given. */
+/** Records the number of every event that it reads. */
 class EventRecorder {
   readonly counts: number[] = [];
   read({ count }: AuroraEvent): void {

@@ -3,7 +3,7 @@ import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { IncrementalRunReader } from './run-reader.ts';
 
-/** A player at an event of a run of which only the newest are kept. */
+/** Returns a fake player positioned at event `count`, whose event cache starts at `firstCached`. */
 function playerAt(count: number, firstCached: number) {
   const run = {};
   const player = {
@@ -15,7 +15,7 @@ function playerAt(count: number, firstCached: number) {
   return player as unknown as RunPlayer;
 }
 
-/** The first and the last event that somebody read. */
+/** Reads up to the playhead and returns the numbers of the first and last events read. */
 function rangeRead(
   reader: IncrementalRunReader<EventRecorder>,
   player: RunPlayer,

@@ -1,18 +1,31 @@
+/**
+ * The files in this folder derive display data from the player's run without changing it: cost
+ * estimates, timeline data, write lifecycles and invariant check results.
+ *
+ * A run can be long, so data that depends on its history is computed incrementally.
+ * `IncrementalRunReader` passes only new events to an `EventConsumer`, and starts over when the run
+ * changes. `BackgroundChecker` instead replays the run in a separate simulation, in short time
+ * slices.
+ */
 import type { Run } from '../../scenario/run.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 
-/** Something that learns from events in order. */
+/** Accumulates state from a run's events, which it receives in order. */
 export interface EventConsumer {
   read(event: AuroraEvent): void;
 }
 
-/** Before what is kept, events are computed anew: no more than these. */
+/**
+ * The number of recent events to read even if they are not cached. It is small because uncached
+ * events must be recomputed.
+ */
 const MIN_LOOKBACK_EVENTS = 1_500;
 
 /**
- * Reads a run, up to the present position or up to the furthest moment computed: on from where it stopped, or
- * anew after a change of the past. Who needs only the newest part says how many events back it may begin.
+ * Passes a run's events to a consumer, up to the playhead or the furthest position computed. Each
+ * call continues where the last one stopped. If the run changed or the end position moved backward,
+ * it starts over with a new consumer, at most `maxLookback` events back.
  */
 export class IncrementalRunReader<R extends EventConsumer> {
   readonly #createConsumer: (run: Run) => R;
@@ -31,8 +44,8 @@ export class IncrementalRunReader<R extends EventConsumer> {
   }
 
   /**
-   * Going back and forth costs nothing, for what lies ahead stays read. Where accounts of what it missed are
-   * gone, it begins anew.
+   * Reads up to the furthest position computed, so moving the playhead within that range costs
+   * nothing. Starts over if unread events have been evicted from the cache.
    */
   readToEdge(player: RunPlayer): R {
     const { from, to } = player.cachedRange();

@@ -1,11 +1,11 @@
 import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
 import type { SeekProgress } from '../run/run-player.ts';
 
-/** What is said of a long way through a run, on every stage. */
+/** The label of the button that cancels a long seek. All views share it. */
 
 export const STOP_SEEK_LABEL = 'Stop here';
 
-/** Screen readers hear of a way that takes longer than this. */
+/** A seek that takes longer than this is announced to screen readers. */
 export const SEEK_ANNOUNCE_DELAY_MS = 1_000;
 
 export const seekProgressText = ({ toUs }: SeekProgress): string =>

@@ -2,7 +2,10 @@ import type { TimelineData } from '../../analysis/history/timeline/timeline-hist
 import type { RunPlayer } from '../run/run-player.ts';
 import type { TimelineDataReader } from './timeline-data-reader.ts';
 
-/** The track of the page's run, kept up with the run from when its code is there. */
+/**
+ * Provides the timeline's data for the current run. The reader is loaded lazily and supplied
+ * through `setReader`.
+ */
 export class TimelineDataFeed {
   readonly #player: RunPlayer;
   #reader: TimelineDataReader | null = null;
@@ -15,7 +18,7 @@ export class TimelineDataFeed {
     this.#reader = reader;
   }
 
-  /** As far as anybody has seen; null before its code is there. */
+  /** Returns the data up to the furthest position computed, or null until the reader has loaded. */
   data(): TimelineData | null {
     return this.#reader?.readToEdge(this.#player) ?? null;
   }

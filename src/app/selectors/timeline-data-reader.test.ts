@@ -63,7 +63,7 @@ it('a long way is read as it is gone; of what nobody read only the end is claime
   expect(gaps).toEqual([{ fromUs: 0, toUs: 2_000_000 }]);
   expect(incidents.map(({ id, fromUs }) => [id, fromUs])).toEqual([['B2', 2_000_000]]);
 
-  // B2 is down since long before: who begins anew where nobody read has to know it.
+  // B2 went down inside the gap. A reader that rewinds into the gap must still report it as down.
   player.seek(positionAt(1_000_000));
   while (player.seekProgress()) frames.advance(16);
   player.intervene({ op: 'crash-zone', az: 'C' });

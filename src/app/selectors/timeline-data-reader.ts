@@ -11,7 +11,10 @@ import {
 } from '../../sim/engine/time.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 
-/** Where two runs part: at the beginning, at the first act that only one of them has, or nowhere. */
+/**
+ * Returns the time at which two runs diverge: 0 if the scenario or seed differs, otherwise the time
+ * of the first differing intervention, or infinity if there is none.
+ */
 export function divergenceTimeUs(one: Run, other: Run): Micros {
   if (one.scenario !== other.scenario || one.seed !== other.seed) return 0;
   const firstDifference = one.interventions.findIndex((act, i) => act !== other.interventions[i]);
@@ -22,22 +25,29 @@ export function divergenceTimeUs(one: Run, other: Run): Micros {
   return positions.toSorted(comparePositions)[0]?.timeUs ?? Number.POSITIVE_INFINITY;
 }
 
-/** As far back as a change at this time leaves something that was read: how things stood in a gap nobody knows. */
+/**
+ * Returns the time to rewind to for a change at `fromUs`. If that time is inside a gap of unread
+ * events, rewinds to the start of the gap, because the cluster state within it is unknown.
+ */
 const rewindTargetUs = (fromUs: Micros, { gaps }: TimelineData): Micros =>
   gaps.find((gap) => gap.fromUs < fromUs && fromUs <= gap.toUs)?.fromUs ?? fromUs;
 
 /**
- * What the timeline is painted from, gathered from events as they come. Only events after the last look are
- * read, so a long history costs nothing; what a change of the past leaves as it was is kept.
+ * Builds the data that the timeline draws from the run's events. Each call reads only new events,
+ * so its cost does not grow with the run's length. When the run changes, data from before the
+ * change is kept.
  */
 export class TimelineDataReader {
   #run: Run | null = null;
   #upTo: Position = START_POSITION;
-  /** The number of the last event read; 0 when that is not known. */
+  /** The number of the last event read, or 0 if it is unknown. */
   #count = 0;
   #history: TimelineHistory | null = null;
 
-  /** The track of a player's run, up to the furthest moment computed as far as accounts of it are at hand. */
+  /**
+   * Returns the timeline data up to the furthest position computed. Events that were evicted before
+   * being read become a gap.
+   */
   readToEdge(player: RunPlayer): TimelineData {
     const run = player.run();
     const history = this.#historyOf(run);
@@ -67,7 +77,8 @@ export class TimelineDataReader {
     const { from, to } = player.cachedRange();
     const oldest = from > Math.max(1, this.#count) ? player.eventAt(from) : null;
     if (oldest && comparePositions(this.#upTo, oldest) < 0) {
-      // How things stand is seen only of the present: until that is the edge, nothing is said.
+      // Skipping a gap needs the cluster state at its end, and `view()` provides that only when the
+      // playhead is at the edge.
       if (comparePositions(player.position(), edge) < 0) return;
       history.skipGap({ fromUs: this.#upTo.timeUs, toUs: edge.timeUs }, player.view());
     } else for (const event of player.events(this.#upTo, edge)) history.read(event);

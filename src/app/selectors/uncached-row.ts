@@ -3,7 +3,10 @@ import { runningReplicas } from '../../status/components/nodes.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import { LifecycleTracker } from './lifecycle-tracker.ts';
 
-/** The row that was changed last of those whose page a replica lacks; none when no replica is up. */
+/**
+ * Returns the most recently changed row whose page is not in the first running replica's buffer
+ * cache, or undefined if there is no such row or replica.
+ */
 export function findRowUncachedOnReplica(player: RunPlayer): UncachedRow | undefined {
   const [replica] = runningReplicas(player.view());
   const [row] = replica

@@ -1,15 +1,18 @@
 import { type Position, START_POSITION } from '../../sim/engine/time.ts';
 import type { Violation } from '../../verify/invariants/invariant.ts';
 
-/** What the checker has to say of the run so far. */
+/** The checker's results for the run so far. */
 export interface CheckerVerdict {
-  /** Invariants that are watched; 0 while the checker has not come yet. */
+  /** The number of invariants being checked; 0 until the checker has loaded. */
   readonly invariantCount: number;
   /** The first violation of each invariant, in the order they were found. */
   readonly violations: readonly Violation[];
-  /** Set once the run has shown a known fault of the older engine that made it. */
+  /**
+   * A message for the user if the run was recorded with an older engine version and has hit one of
+   * its known bugs; otherwise null.
+   */
   readonly olderEngineNotice: string | null;
-  /** How far it has looked: it follows what is shown, and may lie behind. */
+  /** The position up to which the run has been checked. It may lag behind the playhead. */
   readonly upTo: Position;
 }
 

@@ -1,3 +1,11 @@
+/**
+ * The page's UI state, in a single Zustand store. The run itself belongs to the player; the store
+ * holds only a `PlayerSummary` of it for React to render.
+ *
+ * The store is composed of slices, each in its own file with its data and actions: `ui-state.ts`
+ * for the selection and views, `sql-sessions.ts` for the console, `story.ts` for the lessons, and
+ * so on. Only the user's settings are persisted, through `storage.ts`.
+ */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { type ActionPreviewSlice, actionPreviewSlice } from './action-preview.ts';
 import { type ConnectionSlice, connectionSlice } from './connection.ts';
@@ -10,10 +18,7 @@ import { type SummarySlice, summarySlice } from './summary.ts';
 import { type ToastSlice, toastSlice } from './toasts.ts';
 import { type UiSlice, uiSlice } from './ui-state.ts';
 
-/**
- * Everything the page shows that is not the run itself, and the summary React reads of the run.
- * Data and the actions that change it live side by side; nothing here touches the player.
- */
+/** The state and actions of all slices. No action calls the player. */
 export type AppState = UiSlice &
   SettingsSlice &
   ToastSlice &

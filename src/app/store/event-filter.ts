@@ -3,14 +3,14 @@ import type { SliceCreator } from './slice.ts';
 
 export type FilterChip = 'selection' | 'transaction' | 'failures' | 'reads' | 'changes';
 
-/** Which rows the Events panel shows. */
+/** Selects the rows that the Events panel shows. */
 export interface EventFilter {
   readonly level: NarrationLevel;
   readonly text: string;
   readonly chips: readonly FilterChip[];
 }
 
-/** Moments at which playing stops by itself, chosen by the person. */
+/** The kinds of event on which the user can choose to pause playback automatically. */
 export type PauseReason = 'fourth ack' | 'commit' | 'quorum lost' | 'gap' | 'failure' | 'filter';
 export const PAUSE_REASONS: readonly PauseReason[] = [
   'fourth ack',

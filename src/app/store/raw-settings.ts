@@ -1,9 +1,10 @@
-/** Where `localStorage` has the settings. */
+/** The `localStorage` key for the settings. */
 export const SETTINGS_STORAGE_KEY = 'redoscope:settings';
 
 /**
- * The settings as they were stored, unchecked: for whoever needs one or two of them before the first picture. Who has
- * none, or a browser that keeps none, comes for the first time.
+ * Returns the stored settings without validation, for code that needs a field or two before the
+ * first render. If nothing is stored or storage is unavailable, returns the first-visit default,
+ * which selects the landing page.
  */
 export function readRawSettings(getStorage: () => Pick<Storage, 'getItem'> | null): {
   readonly simple?: unknown;
@@ -13,7 +14,7 @@ export function readRawSettings(getStorage: () => Pick<Storage, 'getItem'> | nul
     const text = getStorage()?.getItem(SETTINGS_STORAGE_KEY);
     if (text) return { ...JSON.parse(text) };
   } catch {
-    // Private windows refuse, and what was stored may be damaged.
+    // Storage can throw in private browsing, and the stored JSON may be corrupt.
   }
   return { simple: true };
 }

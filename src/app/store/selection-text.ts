@@ -5,10 +5,10 @@ const ENTITY_KINDS: readonly EntityKind[] = [
   ...(['transaction', 'zone', 'client', 'page', 'service'] as const),
 ];
 
-/** A selection as links and stories write it: `node:B2`. */
+/** Formats a selection as it appears in links and story steps, for example `node:B2`. */
 export const formatSelection = ({ kind, id }: EntityRef): string => `${kind}:${id}`;
 
-/** What such a text says; null for anything else. */
+/** Parses the output of `formatSelection`. Returns null for invalid input. */
 export function parseSelection(text: unknown): EntityRef | null {
   if (typeof text !== 'string') return null;
   const [name, id = ''] = text.split(':', 2);

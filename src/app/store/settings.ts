@@ -8,31 +8,40 @@ import {
   type UserSettings,
 } from './storage.ts';
 
-/** Choices that stay with this browser. */
+/** User preferences, which are persisted in this browser. */
 export interface SettingsSlice {
   readonly settings: UserSettings;
-  /** True when the browser lets nothing be kept: said once, in Settings. */
+  /**
+   * True if the browser does not allow settings to be saved. Only the Settings dialog reports this.
+   */
   readonly storageBlocked: boolean;
   updateSettings(settings: Partial<UserSettings>): void;
-  /** Shows a theme that a link asks for, until a person chooses one: what the person chose before is kept. */
+  /**
+   * Applies the theme from a link without saving it, so the user's stored preference is unchanged.
+   */
   applyLinkTheme(theme: unknown): void;
-  /** What is open beside the picture; undefined until somebody chose, or something led there. */
+  /**
+   * The side panel that is open, or null for none. Undefined means that the saved setting applies.
+   */
   readonly panel: PanelName | null | undefined;
-  /** Shows a panel, or none, for this visit. */
+  /** Opens a panel, or closes it with null, without saving the choice. */
   showPanel(panel: PanelName | null): void;
-  /** Shows a panel, or none, and keeps that for the next visit. */
+  /** Opens a panel, or closes it with null, and saves the choice for the next visit. */
   openPanel(panel: PanelName | null): void;
   setPanelSize(size: number): void;
   resetLayout(): void;
-  /** Remembers that a step of the story came true, by its name. */
+  /** Records that the user completed the named story step. */
   markStepDone(step: string): void;
-  /** Remembers where somebody is in the story. */
+  /** Saves the user's current story step. */
   saveStoryPosition(step: string): void;
-  /** Remembers that somebody has seen the answer to a question. */
+  /** Records that the user has seen the answer to a landing page question. */
   markQuestionSeen(question: QuestionScreenName): void;
 }
 
-/** Settings of which each change is kept by itself: other tabs have changed others meanwhile. */
+/**
+ * Creates the settings slice. Each change is merged into the stored settings, so that it does not
+ * overwrite changes made in other tabs.
+ */
 export const settingsSlice =
   (storage: SettingsStorage): SliceCreator<SettingsSlice> =>
   (set, get) => {
@@ -80,7 +89,7 @@ export const settingsSlice =
     };
   };
 
-/** The panel in sight. */
+/** Returns the side panel that is open, or null for none. */
 export const activePanel = ({
   panel,
   settings,

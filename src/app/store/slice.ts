@@ -1,2 +1,2 @@
-/** One part of the store: made from a way to change it and a way to read it. */
+/** Creates one slice of the store from the store's `set` and `get` functions. */
 export type SliceCreator<S> = (set: (change: Partial<S>) => void, get: () => S) => S;

@@ -8,32 +8,35 @@ import type { ActorId } from '../../sim/engine/effect.ts';
 import type { Micros, Position } from '../../sim/engine/time.ts';
 import type { SliceCreator } from './slice.ts';
 
-/** What one statement answered. */
+/** The result of one SQL statement. */
 export interface ResultTable {
   readonly columns: readonly string[];
   readonly rows: readonly (readonly Value[])[];
-  /** In words: "2 rows", "1 row changed". */
+  /** A summary such as "2 rows" or "1 row changed". */
   readonly message: string;
-  /** It answers an EXPLAIN. */
+  /** True if this is the result of an EXPLAIN. */
   readonly isExplain: boolean;
 }
 
-/** What a statement waited for at a replica that forwards: the writer's answer, or its turn to read. */
+/**
+ * A wait on a replica that uses write forwarding: either for the writer's response, or for
+ * permission to read at the session's consistency level.
+ */
 export type ReplicaWait = NoteOf<'forward-answered' | 'read-admitted'> & {
   readonly kind: Statement['kind'];
 };
 
-/** How an answer came. */
+/** Metadata about the reply to a SQL submission. */
 export interface SqlResponseInfo {
-  /** Who gave it. */
+  /** The actor that sent the reply. */
   readonly from: ActorId;
-  /** How long after it was asked for. */
+  /** The simulated time from submission to reply. */
   readonly latencyUs: Micros;
-  /** A page had to be fetched for it. */
+  /** True if the instance had to read a page from storage. */
   readonly fetchedPage: boolean;
-  /** What was committed before it. */
+  /** The transaction whose commit this reply acknowledges, or null. */
   readonly txn: TxnId | null;
-  /** Only where the session forwards its writes. */
+  /** Present only if the session uses write forwarding. */
   readonly waits?: readonly ReplicaWait[];
 }
 
@@ -43,41 +46,48 @@ export type SqlOutcome =
       readonly kind: 'result';
       readonly tables: readonly ResultTable[];
       readonly response: SqlResponseInfo;
-      /** Where the rows are that a single statement asked for. */
+      /**
+       * The pages that the statement visited to find its rows. Empty if several statements were
+       * submitted together.
+       */
       readonly pages: readonly VisitedPage[];
     }
   | {
       readonly kind: 'problem';
       readonly message: string;
-      /** A replica refused the statement, and supports write forwarding. */
+      /** True if a replica rejected the statement but supports write forwarding. */
       readonly canForward?: true | undefined;
     };
 
-/** One thing typed: kept as it was typed, whatever became of it. */
+/** One console submission, with its original text and its outcome. */
 export interface SqlHistoryEntry {
   readonly id: number;
   readonly text: string;
   readonly endpoint: ActorId;
-  /** Where in the run it was sent. */
+  /** The position in the run at which the text was submitted. */
   readonly at: Position;
   readonly outcome: SqlOutcome;
 }
 
 export interface SqlSession {
   readonly id: SessionId;
-  /** Whom it asks: the endpoint of whoever writes, or one instance. */
+  /**
+   * The cluster endpoint, which resolves to the current writer, or the ID of a specific instance.
+   */
   readonly endpoint: ActorId;
-  /** What stands in the box, not sent yet. */
+  /** The unsent text in the input box. */
   readonly draft: string;
   readonly history: readonly SqlHistoryEntry[];
 }
 
-/** How people call a session, as long as it is there: the first is 1. */
+/**
+ * Returns the session's display number, starting at 1. Closing other sessions does not change it.
+ */
 export const sessionNumber = (id: SessionId): number => id - FIRST_CONSOLE_SESSION + 1;
 
 const MAX_HISTORY_ENTRIES = 200;
 
-/** Database sessions opened by the person at the page. */
+/** The SQL console sessions that the user has opened. */
 export interface SqlSlice {
   readonly sessions: readonly SqlSession[];
   readonly activeSession: SessionId;
@@ -86,7 +96,7 @@ export interface SqlSlice {
   activateSession(id: SessionId): void;
   setEndpoint(id: SessionId, endpoint: ActorId): void;
   setDraft(id: SessionId, draft: string): void;
-  /** Of a session that is not there yet, too. */
+  /** Appends a history entry and returns its ID. Creates the session if it does not exist. */
   addEntry(id: SessionId, entry: Omit<SqlHistoryEntry, 'id'>): number;
   setEntryOutcome(id: SessionId, entry: number, outcome: SqlOutcome): void;
 }
@@ -114,7 +124,7 @@ export const sqlSlice: SliceCreator<SqlSlice> = (set, get) => {
     closeSession: (id) => {
       const sessions = get().sessions.filter((s) => s.id !== id);
       const [first] = sessions;
-      // The console is never without a session to type into.
+      // The last session cannot be closed, because the console always needs one.
       if (!first) return;
       const activeSession = get().activeSession === id ? first.id : get().activeSession;
       set({ sessions, activeSession });

@@ -5,17 +5,17 @@ import { parseStepRef } from '../../lessons/steps/step-ref.ts';
 import type { PaceMode } from '../player/guided-pace.ts';
 import { SETTINGS_STORAGE_KEY } from './raw-settings.ts';
 
-/** The part of `localStorage` that is used; null when the browser refuses to hand it out at all. */
+/** The subset of `localStorage` that the settings use. */
 export interface KeyValueStorage {
   getItem(key: string): string | null;
   setItem(key: string, value: string): void;
 }
 
-/** The panels beside the picture: one at a time. */
+/** The side panels. At most one is open at a time. */
 export const PANEL_NAMES = ['inspect', 'sql', 'events', 'story'] as const;
 export type PanelName = (typeof PANEL_NAMES)[number];
 
-/** Which panel somebody left open, and its share of the page in per cent. */
+/** The side panel that the user left open, and its size as a percentage of the page. */
 interface PanelSettings {
   readonly open: PanelName | null;
   readonly size: number;
@@ -27,7 +27,7 @@ const VERBOSITIES = ['milestones', 'off', 'every step'] as const;
 const PACES: readonly [PaceMode, ...PaceMode[]] = ['steady', 'guided'];
 const TIME_SCALES = ['time', 'beats'] as const;
 const DEFAULT_PANEL_PERCENT = 24.5;
-/** As far as a panel can be made narrow or wide. */
+/** The limits for resizing the side panel, as a percentage of the page. */
 export const PANEL_PERCENT_RANGE = { min: 20, max: 40 } as const;
 
 export type ThemeSetting = (typeof THEMES)[number];
@@ -35,15 +35,15 @@ export const isThemeSetting = (value: unknown): value is ThemeSetting =>
   THEMES.some((each) => each === value);
 export type MotionSetting = (typeof MOTIONS)[number];
 export type AnnouncementVerbosity = (typeof VERBOSITIES)[number];
-/** What is evenly spaced on the timeline. */
+/** Selects what the timeline spaces evenly: simulated time or key events (`beats`). */
 type TimeScaleName = (typeof TIME_SCALES)[number];
 
 export interface UserSettings {
-  /** The page opens with the simple stage, and not with all tools. */
+  /** True if the app opens on the landing page (the "simple view") instead of the workbench. */
   readonly simple: boolean;
   readonly theme: ThemeSetting;
   readonly palette: PaletteName;
-  /** Beside messages in the pictures. */
+  /** How many labels the diagrams draw next to messages. */
   readonly labels: LabelDensity;
   readonly motion: MotionSetting;
   readonly singleKeys: boolean;
@@ -51,21 +51,21 @@ export interface UserSettings {
   readonly pace: PaceMode;
   readonly timeScale: TimeScaleName;
   readonly story: StoryProgress;
-  /** Questions that somebody has seen the answer of. */
+  /** The landing page questions whose answers the user has seen. */
   readonly seen: readonly QuestionScreenName[];
-  /** Prices that were typed in place of published ones, by their names. */
+  /** The user's overrides of the published prices, by price name. */
   readonly prices: Readonly<Record<string, number>>;
   readonly panel: PanelSettings;
 }
 
-/** How far somebody has come in the story: steps by their names, `s05.count`. */
+/** The user's progress in the story. Steps are identified by name, for example `s05.count`. */
 interface StoryProgress {
   readonly done: readonly string[];
-  /** Where the story was left; null before it was begun. */
+  /** The last step that the user visited, or null if the user has not started the story. */
   readonly last: string | null;
 }
 
-/** More steps than the story has. */
+/** Bounds the stored list. The story has fewer steps than this. */
 const MAX_STORED_STEPS = 400;
 
 type UnknownRecord = Readonly<Record<string, unknown>>;
@@ -81,7 +81,10 @@ const parsePanelPercent = (size: unknown): number => {
   return typeof size === 'number' && size >= min && size <= max ? size : DEFAULT_PANEL_PERCENT;
 };
 
-/** `panels`: as pages kept them that had a column on each side, and could fold either. */
+/**
+ * Parses `panel`, or else migrates the legacy `panels` field, which describes a collapsible column
+ * on each side.
+ */
 function parsePanelSettings({ panel, panels }: UnknownRecord): PanelSettings {
   if (panel !== undefined) {
     const { open, size } = toRecord(panel);
@@ -122,15 +125,16 @@ const parseNumberRecord = (value: unknown): Readonly<Record<string, number>> =>
   );
 
 /**
- * Settings from whatever was stored. Each field falls back alone: one damaged value does not cost a
- * person the others. By hand, because these few fields are needed before the first picture and a
- * validation library is not.
+ * Builds valid settings from an arbitrary stored value. Each field falls back to its default
+ * independently, so one corrupt value does not reset the others. The checks are handwritten to
+ * avoid loading a validation library before the first render.
  */
 function sanitizeSettings(value: unknown): UserSettings {
   const fields = toRecord(value);
   const { theme, palette, labels, motion, singleKeys, verbosity, pace, timeScale } = fields;
   return {
-    // Whoever kept settings before there was a choice knows all tools.
+    // Settings that lack this field predate the landing page, so their user already knows the
+    // workbench.
     simple: fields['simple'] === true,
     theme: parseChoice(THEMES, theme),
     palette: parseChoice(PALETTE_NAMES, palette),
@@ -149,11 +153,14 @@ function sanitizeSettings(value: unknown): UserSettings {
 
 export type SettingsUpdater = (settings: UserSettings) => UserSettings;
 
-/** Reads and writes the settings; what cannot be kept is simply not kept. */
+/** Reads and writes the persisted settings. Storage failures never throw. */
 export interface SettingsStorage {
   readonly defaults: UserSettings;
   read(): UserSettings;
-  /** Changes what is kept now, which may be more than this tab knows of. False when that will not survive this page. */
+  /**
+   * Applies `change` to the currently stored settings, which another tab may have modified. Returns
+   * false if they could not be saved.
+   */
   update(change: SettingsUpdater): boolean;
   isBlocked(): boolean;
 }
@@ -169,7 +176,10 @@ function parseSettings(text: string | null): UserSettings {
   }
 }
 
-/** The one place that touches `localStorage`. Asking for it may itself throw, hence the function. */
+/**
+ * Creates the settings storage on top of `localStorage`. It takes a getter because even accessing
+ * `localStorage` can throw.
+ */
 export function createSettingsStorage(getStorage: () => KeyValueStorage | null): SettingsStorage {
   let blocked = false;
   const attempt = <T>(use: (storage: KeyValueStorage) => T, fallback: T): T => {
@@ -181,7 +191,8 @@ export function createSettingsStorage(getStorage: () => KeyValueStorage | null):
         return value;
       }
     } catch {
-      // Private windows and full disks refuse in different ways; all mean "not kept".
+      // Private browsing and a full quota throw different errors. Treat them all as blocked
+      // storage.
     }
     blocked = true;
     return fallback;

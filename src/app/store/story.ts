@@ -1,43 +1,46 @@
 import type { StoryStepRef } from '../../lessons/steps/step-ref.ts';
 import type { SliceCreator } from './slice.ts';
 
-/** The lists of the story, one of which shows while nobody reads a step. */
+/** The tabs of the story index, which is shown while no step is open. */
 export type StoryIndexTab = 'questions' | 'chapters' | 'puzzles' | 'read';
 
-/** A puzzle on the page. */
+/** The puzzle that is currently open. */
 interface ActivePuzzle {
   readonly id: string;
-  /** How many of its hints were asked for. */
+  /** The number of hints that the user has revealed. */
   readonly hintsShown: number;
 }
 
-/** A step on the page, as far as it has come. */
+/** The story step that is currently open, and the user's progress on it. */
 export interface ActiveStoryStep extends StoryStepRef {
-  /** What the step waited for has come true. */
+  /** True once the step's condition has been met. */
   readonly done: boolean;
-  /** The run on the page is not the story's any more: somebody opened another, or took the story's past back. */
+  /** True if the user has opened another run or moved to before the step's start. */
   readonly hasLeftRun: boolean;
-  /** It was brought about without showing the way there, because motion is reduced. */
+  /** True if the step jumped to its outcome without animation because reduced motion is on. */
   readonly skippedAnimation: boolean;
-  /** Whoever is at the step has been at it for a while. */
+  /** True once the user has spent long enough on the step to be offered a hint. */
   readonly showsHint: boolean;
-  /** Which of the choices was taken; null before. */
+  /** The index of the prediction that the user chose, or null if none yet. */
   readonly choice: number | null;
-  /** What the run told for the figures of the text. */
+  /** Values from the run for the placeholders in the step's text. */
   readonly figures: ReadonlyMap<string, string>;
 }
 
 export interface StorySlice {
-  /** Null while nobody reads the story. */
+  /** Null while no step is open. */
   readonly story: ActiveStoryStep | null;
   readonly storyPage: StoryIndexTab;
   /** Null while no puzzle is open. */
   readonly puzzle: ActivePuzzle | null;
-  /** The story plays by itself. */
+  /** True if the story advances automatically. */
   readonly autoplay: boolean;
-  /** Large type and notes for who presents it. */
+  /** True in presentation mode, which shows large text and speaker notes. */
   readonly presenting: boolean;
-  /** Kinds or names of things on the stage that the text points at: `node`, `node:B2`. */
+  /**
+   * The entities that the step's text highlights in the diagram, by kind (`node`) or by kind and ID
+   * (`node:B2`).
+   */
   readonly highlighted: readonly string[];
   setStory(story: ActiveStoryStep | null): void;
   setStoryPage(page: StoryIndexTab): void;

@@ -9,31 +9,34 @@ import type { RunBranch, SeekProgress, SkippedRange } from '../run/run-player.ts
 import { type CheckerVerdict, EMPTY_VERDICT } from '../selectors/verdict.ts';
 import type { SliceCreator } from './slice.ts';
 
-/** One row of the Events panel: an account, and where it belongs. */
+/** One row of the Events panel: a line of narration and its position in the run. */
 export interface EventListRow extends NarrationLine {
-  /** Unique within a run: event number, then row within the event. */
+  /** Unique within a run. Made of the event number and the row's index within that event. */
   readonly key: string;
   readonly position: Position;
   readonly count: number;
-  /** After the present position: computed before, dimmed. */
+  /** True if the event is after the playhead. Such rows are dimmed. */
   readonly future: boolean;
 }
 
-/** A contradiction inside the engine, as the page reports it. */
+/** An internal engine error, formatted for display. */
 export interface EngineFault {
   readonly message: string;
   readonly details: string;
 }
 
-/** What the cluster does and waits for, as the workbench says it. */
+/** The cluster status shown in the workbench. */
 export interface StatusSummary {
   readonly headline: string;
-  /** One line more; empty where what happens is worth more. */
+  /** A second line of text. Empty when a caption of the latest event is more useful. */
   readonly detail: string;
   readonly action: SuggestedAction | null;
-  /** Time alone changes how the cluster stands. */
+  /** True if the status will change without user action as time advances. */
   readonly awaits: boolean;
-  /** The machine or zone that everybody waits for; null while nobody has to. */
+  /**
+   * The node, instance or Availability Zone that must be restored for writes to resume, or null if
+   * there is none.
+   */
   readonly awaited: string | null;
 }
 
@@ -45,20 +48,28 @@ const EMPTY_STATUS: StatusSummary = {
   awaited: null,
 };
 
-/** What React shows of the player: a copy, at most ten times a second while playing. */
+/**
+ * A snapshot of the player's state for React. It is updated at most ten times per second during
+ * playback.
+ */
 export interface PlayerSummary {
   readonly state: PlayerState;
   readonly position: Position;
   readonly shownUs: number;
   readonly edge: Position;
   readonly rateUs: number;
-  /** How many times slower than asked the simulation runs; 1 when it keeps up. */
+  /**
+   * The factor by which playback is slower than the requested rate; 1 when the simulation keeps up.
+   */
   readonly slowBy: number;
-  /** A long way under way, and how far it has come; null mostly. */
+  /** The progress of the current multi-frame seek, or null if there is none. */
   readonly seeking: SeekProgress | null;
-  /** What guided pace skipped last; null when nothing was since time began to run. */
+  /**
+   * The idle range that guided pace mode skipped most recently, or null if it has skipped none
+   * since playback started.
+   */
   readonly skipped: SkippedRange | null;
-  /** At the very end of a script: playing begins it anew. */
+  /** True at the end of a scripted run, where playing restarts the script. */
   readonly replays: boolean;
   readonly loop: LoopRange | null;
   readonly count: number;
@@ -67,19 +78,21 @@ export interface PlayerSummary {
   readonly seed: number;
   readonly interventions: readonly Intervention[];
   readonly branches: readonly RunBranch[];
-  /** What the cluster does and waits for, and what ends the wait. */
   readonly status: StatusSummary;
-  /** What just happened, in a sentence: the last beat at or before the position. */
+  /** A sentence that describes the last key event at or before the playhead. */
   readonly caption: string;
-  /** What the last step back undid, in a sentence; empty after anything else. */
+  /** A sentence that describes what the last backward step undid. Empty after any other command. */
   readonly undoCaption: string;
-  /** The engine contradicted itself: our bug, with what a report needs. */
+  /** An internal engine error, with the details needed for a bug report, or null. */
   readonly fault: EngineFault | null;
-  /** Rows around the position that pass the filter, oldest first. */
+  /** The event rows near the playhead that match the filter, oldest first. */
   readonly eventRows: readonly EventListRow[];
-  /** True when rows older than the window were not searched. */
+  /** True if the search for matching rows stopped before the start of the run. */
   readonly eventRowsClipped: boolean;
-  /** Which rules of the protocol were checked, and which of them this run has broken: in a run without mutations, our bug. */
+  /**
+   * The invariant check results. Unless the run deliberately mutates the protocol, a violation is a
+   * simulator bug.
+   */
   readonly checker: CheckerVerdict;
 }
 

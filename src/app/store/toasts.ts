@@ -1,6 +1,6 @@
 import type { SliceCreator } from './slice.ts';
 
-/** The one action a toast may offer. */
+/** The action that a toast's button performs. A toast has at most one. */
 type ToastAction = 'undo' | 'switch back' | 'save';
 
 export interface Toast {
@@ -8,7 +8,7 @@ export interface Toast {
   readonly text: string;
   readonly tone: 'done' | 'problem';
   readonly action: ToastAction | null;
-  /** Sentences for whoever wants to know more. */
+  /** Additional sentences that explain the message. */
   readonly details: readonly string[];
 }
 
@@ -18,16 +18,25 @@ interface ToastOptions {
   readonly details?: readonly string[];
 }
 
-/** How long a toast stays unless pointed at or focused, in seconds in which the page answered. */
+/**
+ * How long a toast stays visible. Time does not count while the toast is hovered or focused, or
+ * while the page is unresponsive.
+ */
 export const TOAST_DURATION_SECONDS = 6;
 const MAX_TOASTS = 3;
 
-/** Short sentences about what was just done. Who shows them takes them away after `TOAST_DURATION_SECONDS`. */
+/**
+ * Brief notifications. The component that renders a toast dismisses it after
+ * `TOAST_DURATION_SECONDS`.
+ */
 export interface ToastSlice {
   readonly toasts: readonly Toast[];
   toast(text: string, options?: ToastOptions): void;
   dismissToast(id: number): void;
-  /** Takes away toasts whose action no longer fits, as after an undo by key. */
+  /**
+   * Dismisses all toasts that offer an action. Call it when those actions become stale, as after a
+   * keyboard undo.
+   */
   dismissActions(): void;
 }
 
@@ -37,10 +46,12 @@ export const toastSlice: SliceCreator<ToastSlice> = (set, get) => {
     toasts: [],
     toast: (text, { tone = 'done', action = null, details = [] } = {}) => {
       const toast: Toast = { id: nextId++, text, tone, action, details };
-      // Only the newest action can be meant by "Undo"; and who has acted has heard what was the matter before.
+      // A new toast with an action replaces older ones, because "Undo" applies only to the latest
+      // action. It also replaces problem toasts without details, since the user has already reacted
+      // to them.
       const isSuperseded = (t: Toast): boolean =>
         t.action !== null || (t.tone === 'problem' && t.details.length === 0);
-      // What is said again is not said twice.
+      // A repeated message replaces the earlier toast with the same text.
       const others = get().toasts.filter(
         (t) => t.text !== text && (action === null || !isSuperseded(t)),
       );

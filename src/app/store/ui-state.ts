@@ -6,29 +6,32 @@ import type { TxnId } from '../../sim/database/ids.ts';
 import type { SliceCreator } from './slice.ts';
 import type { ViewTab } from './views.ts';
 
-/** A picture that can be looked at more closely; the view in sight offers itself as one. */
+/** The zoom controls of a diagram. The active view registers its own with `setZoomable`. */
 export interface Zoomable {
   zoomIn(): void;
   zoomOut(): void;
-  /** All of it, or as much as it shows by itself. */
+  /** Resets the zoom to fit the whole diagram, or to the diagram's default extent. */
   fit(): void;
-  /** Brings a thing close; again, shows all. False where the picture does not have it. */
+  /**
+   * Zooms in on an entity, or back out if it is already zoomed in on it. Returns false if the
+   * diagram does not contain the entity.
+   */
   zoomTo?(selection: EntityRef): boolean;
 }
 
-/** What can be done next in a view. */
+/** A next action that a view suggests to the user. */
 export interface ViewAction {
   readonly label: string;
   run(): void;
 }
 
-/** What the view in sight has to say first, below its picture. */
+/** The caption that the active view shows below its diagram. */
 interface ViewCaption {
   readonly text: string;
   readonly action: ViewAction | null;
 }
 
-/** Dialogs that exist; one is open at a time. */
+/** The app's dialogs. At most one is open at a time. */
 export type DialogName =
   | 'help'
   | 'settings'
@@ -41,25 +44,30 @@ export type DialogName =
   | 'palette'
   | 'chart';
 
-/** What can be taken away of a run: each has its tab in the dialog that shares. */
+/** The tabs of the Share dialog, one per export format. */
 export type ShareTab = 'link' | 'image' | 'data' | 'video' | 'embed' | 'page';
 
-/** A link that could not be opened: why, and the text as it came. */
+/** A link that could not be opened, with the error message and the link's original text. */
 interface LinkProblem {
   readonly message: string;
   readonly raw: string;
-  /** A newer version of the page could open it. */
+  /** True if the link requires a newer version of the app. */
   readonly needsUpdate: boolean;
 }
 
-/** The run's own volume, or so many groups by its rules. */
+/**
+ * The volume that the Fleet view shows: the run's own (`live`), or a modeled one with this many
+ * protection groups.
+ */
 export type FleetScale = 'live' | number;
 
-/** Hexagons, or storage nodes down and groups across. */
+/**
+ * The Fleet view's layouts: a hex grid (`comb`), or a matrix with storage nodes as rows and
+ * protection groups as columns.
+ */
 export const FLEET_LAYOUT_MODES = ['comb', 'matrix'] as const;
 export type FleetLayoutMode = (typeof FLEET_LAYOUT_MODES)[number];
 
-/** How much of the volume the Fleet shows, and in which form. */
 export interface FleetViewSettings {
   readonly scale: FleetScale;
   readonly form: FleetLayoutMode;
@@ -67,44 +75,55 @@ export interface FleetViewSettings {
 
 export const DEFAULT_FLEET_VIEW_SETTINGS: FleetViewSettings = { scale: 'live', form: 'comb' };
 
-/** What is looked at and how; never part of a run. */
+/**
+ * View state such as the selection, the active tab and open dialogs. None of it affects the run.
+ */
 export interface UiSlice {
-  /** The simple stage is shown in place of all tools. */
+  /** True if the landing page is shown instead of the workbench. */
   readonly isLanding: boolean;
-  /** Which question it asks. */
+  /** The question that the landing page shows. */
   readonly question: QuestionScreenName;
-  /** Where its sliders stand; -1, or nothing, as it began. */
+  /** The step index of each of the question's sliders. A missing entry or -1 means the default. */
   readonly sliderSteps: readonly number[];
   readonly selection: EntityRef | null;
   readonly hover: EntityRef | null;
-  /** What is selected in order to see its statechart, until that is shown. */
+  /** The entity whose statechart has been requested but is not shown yet. */
   readonly chartAsked: EntityRef | null;
   readonly focusGroup: GroupId | 'all';
-  /** A person chose the group in focus; otherwise it is that of the newest write. */
+  /**
+   * True if the user chose the focused protection group. Otherwise, the focus follows the latest
+   * write.
+   */
   readonly focusPinned: boolean;
   readonly followedTxn: TxnId | null;
   readonly tab: ViewTab;
   readonly fleet: FleetViewSettings;
-  /** What the laboratory is asked, as `asked.ts` reads it; '' before anybody asked. */
+  /**
+   * The Lab's experiment and settings, in the format of `parseExperimentQuery`. Empty until one is
+   * chosen.
+   */
   readonly labQuery: string;
-  /** The view is shown as a table of what it draws. */
+  /** True if the view is shown as a data table instead of a diagram. */
   readonly asTable: boolean;
-  /** What the marks of the view mean is told beside it. */
+  /** True if the view's legend is open. */
   readonly legend: boolean;
-  /** What the run would cost is told in full below the charts. */
+  /** True if the full cost breakdown is shown below the charts. */
   readonly billOpen: boolean;
-  /** The picture in sight, when it can be looked at more closely. */
+  /** The zoom controls of the active view, or null if it cannot be zoomed. */
   readonly zoomable: Zoomable | null;
   readonly viewCaption: ViewCaption | null;
-  /** Where the view in sight puts its figures and tools; null while Inspect shows something else. */
+  /**
+   * The element in the Inspect panel where the active view renders its statistics and controls.
+   * Null while that panel shows something else.
+   */
   readonly viewPanel: HTMLElement | null;
-  /** What was selected when somebody turned to the laboratory, which is about other runs. */
+  /** The selection at the time the user opened the Lab, whose experiments use other runs. */
   readonly selectionBeforeLab: EntityRef | null;
   readonly killMode: boolean;
   readonly dialog: DialogName | null;
-  /** What the dialog that shares opens with. */
+  /** The tab on which the Share dialog opens. */
   readonly shareTab: ShareTab;
-  /** The open action menu's subject. */
+  /** The entity whose action menu is open, or null. */
   readonly menu: EntityRef | null;
   readonly linkProblem: LinkProblem | null;
   /** The scenario whose description is shown, until the user dismisses it or the run uses another one. */
@@ -113,12 +132,18 @@ export interface UiSlice {
   setQuestion(question: QuestionScreenName, sliderSteps?: readonly number[]): void;
   setSliderStep(slider: number, step: number): void;
   select(selection: EntityRef | null): void;
-  /** Selects something and asks for its statechart; null once it is shown. */
+  /**
+   * Selects an entity and requests its statechart. Pass null to clear the request once the chart is
+   * shown.
+   */
   requestChart(subject: EntityRef | null): void;
   setHover(hover: EntityRef | null): void;
-  /** Keeps a group in focus; null lets the focus go with the newest write again. */
+  /**
+   * Pins the focus to a protection group. Pass null to make the focus follow the latest write
+   * again.
+   */
   setFocusGroup(group: GroupId | 'all' | null): void;
-  /** Moves the focus, unless a person has chosen one. */
+  /** Moves the focus to a protection group, unless the user has pinned it. */
   autoFocusGroup(group: GroupId): void;
   followTxn(txn: TxnId | null): void;
   setTab(tab: ViewTab): void;
@@ -138,13 +163,13 @@ export interface UiSlice {
   setDescribedScenario(scenario: Scenario | null): void;
 }
 
-/** The cluster is drawn: there are machines to press. */
+/** True if the cluster diagram is shown, so that its nodes can be clicked. */
 export const isClusterDiagramVisible = ({
   tab,
   asTable,
 }: Pick<UiSlice, 'tab' | 'asTable'>): boolean => tab === 'cluster' && !asTable;
 
-/** A click kills: kill mode is on, and there is something to kill in sight. */
+/** True if clicking a node kills it: kill mode is on and the cluster diagram is shown. */
 export const isClickToKillActive = (
   state: Pick<UiSlice, 'tab' | 'asTable' | 'killMode'>,
 ): boolean => state.killMode && isClusterDiagramVisible(state);
@@ -189,7 +214,7 @@ export const uiSlice: SliceCreator<UiSlice> = (set, get) => ({
     if (subject) get().select(subject);
     set({ chartAsked: subject });
   },
-  // Pointer moves are many and mostly stay on one thing: listeners hear only changes.
+  // Most pointer moves stay on the same entity, so notify subscribers only when it changes.
   setHover: (hover) => {
     if (!isSameSelection(hover, get().hover)) set({ hover });
   },
@@ -208,7 +233,7 @@ export const uiSlice: SliceCreator<UiSlice> = (set, get) => ({
   setZoomable: (zoomable) => set({ zoomable }),
   setViewCaption: (viewCaption) => set({ viewCaption }),
   setViewPanel: (viewPanel) => set({ viewPanel }),
-  // Whoever wants to kill by a click needs something to click.
+  // Kill mode needs clickable nodes, so turning it on also shows the cluster diagram.
   setKillMode: (killMode) =>
     set(killMode ? { killMode, tab: 'cluster', asTable: false } : { killMode }),
   openDialog: (dialog) => set({ dialog, shareTab: 'link' }),

@@ -1,4 +1,4 @@
-/** The ways to look at a run, in the order of their tabs and keys. */
+/** The workbench's views, in the order of their tabs and keyboard shortcuts. */
 export const VIEW_TABS = [
   {
     id: 'cluster',

@@ -11,7 +11,7 @@ import { TimeSlice } from '../clock/sliced-task.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import type { AppStore } from '../store/app-store.ts';
 
-/** Half a second of a run is over in ten of the reader's. */
+/** Plays half a second of simulated time in ten seconds of real time. */
 const PUZZLE_SIM_US_PER_SECOND = 50_000;
 
 const SIMULATOR_ERROR_MESSAGE = 'This run stops with a simulator error, so it cannot be checked.';
@@ -21,11 +21,17 @@ interface PuzzleDeps {
   readonly store: AppStore;
 }
 
-/** The name under which a solved puzzle is kept, among the steps that came true: chapter 15 is the puzzles'. */
+/**
+ * Returns the key under which a solved puzzle is stored in the list of completed story steps.
+ * Puzzles use chapter 15.
+ */
 export const puzzleProgressKey = ({ id }: Puzzle): string =>
   formatStepRef({ chapter: PUZZLES_CHAPTER_ID, step: id });
 
-/** Shows a puzzle: a run that is of it already is gone on with, as when a link has brought a solution. */
+/**
+ * Opens a puzzle. If the current run is already an attempt at it, such as a solution opened from a
+ * link, the run is kept.
+ */
 export function openPuzzle(deps: PuzzleDeps, puzzle: Puzzle): void {
   const { player, store } = deps;
   const isOpen = startsFromPuzzleSetup(puzzle, player.run());
@@ -33,7 +39,7 @@ export function openPuzzle(deps: PuzzleDeps, puzzle: Puzzle): void {
   store.getState().setPuzzle({ id: puzzle.id, hintsShown: 0 });
 }
 
-/** Opens the run of a puzzle as it is before anybody has done anything. */
+/** Resets the run and the view to the puzzle's initial state. */
 export function restartPuzzle({ player, store }: PuzzleDeps, { opening }: Puzzle): void {
   const { select, setKillMode, setTab } = store.getState();
   select(null);
@@ -44,8 +50,9 @@ export function restartPuzzle({ player, store }: PuzzleDeps, { opening }: Puzzle
 }
 
 /**
- * Tells what the run on the page makes of a puzzle by now, worked out a little at a time. A solution is kept.
- * Returns what ends it.
+ * Checks whether the run solves the puzzle up to the playhead, and passes the verdict to
+ * `onResult`. The check runs in time slices and marks a solved puzzle as done. Returns a function
+ * that cancels it.
  */
 export function startPuzzleCheck(
   { player, store, frames }: PuzzleDeps & { readonly frames: FrameScheduler },
@@ -71,7 +78,7 @@ export function startPuzzleCheck(
       }
       result = next.value;
     } catch {
-      // The page tells of the fault itself where the run comes to it.
+      // The error itself is reported separately, when playback reaches it.
       result = {
         solvedAt: null,
         violation: { message: SIMULATOR_ERROR_MESSAGE, rule: null, at: player.position() },

@@ -7,29 +7,32 @@ import { comparePositions, endOfInstant, type Position } from '../../sim/engine/
 import { IncrementalRunReader } from '../selectors/run-reader.ts';
 import { StepEventReader } from './step-event-reader.ts';
 
-/** Where a step came true, and what had been done by then. */
+/** The position at which a step's condition was met, and the interventions applied up to then. */
 interface StepCompletion {
   readonly at: Position;
   readonly priorInterventions: readonly Intervention[];
 }
 
-/** Somebody at a step: since when, and how far it has come. */
+/** The user's current attempt at a story step: where it started and its progress so far. */
 export interface StepAttempt {
   readonly chapter: Chapter;
   readonly stepIndex: number;
   readonly step: StoryStep;
   readonly span: StoryStepRange;
-  /** What happened up to here is not the step's. */
+  /** Events at or before this position do not count toward the step. */
   readonly start: Position;
-  /** So many interventions had been made by then. */
+  /** The number of interventions applied up to `start`. */
   readonly priorInterventionCount: number;
   readonly reader: IncrementalRunReader<StepEventReader>;
   readonly inspected: Set<string>;
-  /** Null before it has come true. */
+  /** Null until the step's condition is met. */
   completion: StepCompletion | null;
 }
 
-/** At a step of that number: from where it begins by itself, or on from a moment of a run. Null when there is none. */
+/**
+ * Starts an attempt at a step, either from the given run and position or, if `from` is null, from
+ * the step's scripted start. Returns null if the step does not exist.
+ */
 export function createStepAttempt(
   chapter: Chapter,
   stepIndex: number,
@@ -52,7 +55,10 @@ export function createStepAttempt(
   };
 }
 
-/** What the step asks for and nobody has done since it began: all of it, or nothing. */
+/**
+ * Returns all of the step's acts if any of them has not been applied since the step began.
+ * Otherwise, returns none.
+ */
 export function pendingStepActs(
   { step, priorInterventionCount }: StepAttempt,
   run: Run,
@@ -64,19 +70,21 @@ export function pendingStepActs(
   return acts.every((act) => countIn(applied, act) >= countIn(acts, act)) ? [] : acts;
 }
 
-/** What came true in that run at that moment. */
 export const stepCompletionAt = (run: Run, at: Position): StepCompletion => ({
   at,
   priorInterventions: interventionsUpTo(run, at),
 });
 
-/** Whether everything that had been done by then is in a run still. */
+/** True if the run still contains every intervention that preceded the step's completion. */
 export const isCompletionStillValid = (
   { priorInterventions }: StepCompletion,
   { interventions }: Run,
 ): boolean => priorInterventions.every((each, i) => deepEqual(interventions[i], each));
 
-/** Whether a position lies before an attempt. The end of an instant has no number: nobody in that instant is before it. */
+/**
+ * True if the position is before the attempt's start. A start created by `endOfInstant` is not a
+ * real event position, so positions in the same microsecond do not count as earlier.
+ */
 export const isBeforeAttempt = (position: Position, { start }: StepAttempt): boolean =>
   comparePositions(position, start) < 0 &&
   comparePositions(start, endOfInstant(position.timeUs)) !== 0;

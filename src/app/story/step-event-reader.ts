@@ -4,7 +4,7 @@ import type { StoryStep } from '../../lessons/steps/step.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import { comparePositions, type Position } from '../../sim/engine/time.ts';
 
-/** Reads a run and keeps what a step has to know of the events since it began. */
+/** Matches the events after a step's start against the patterns that the step waits for. */
 export class StepEventReader {
   readonly #start: Position;
   #progress: PatternWatch;

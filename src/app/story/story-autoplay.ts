@@ -2,11 +2,13 @@ import { wordCount } from '../../lessons/glossary/prose.ts';
 import type { FrameScheduler } from '../clock/frame-scheduler.ts';
 import type { AppStore } from '../store/app-store.ts';
 
-/** An unhurried reader takes so long for a word, and so long to look up from one text to the stage. */
+/**
+ * The reading time per word at a relaxed pace. `BASE_READING_MS` adds time to look at the diagram.
+ */
 const READING_MS_PER_WORD = 300;
 const BASE_READING_MS = 2_000;
 
-/** How long a text stays, in milliseconds, before the story goes on by itself. */
+/** Returns how long autoplay shows a text before it advances. */
 export const readingTimeMs = (text: string): number =>
   BASE_READING_MS + READING_MS_PER_WORD * wordCount(text);
 
@@ -15,7 +17,7 @@ interface StoryAutoplayDeps {
   readonly frames: FrameScheduler;
 }
 
-/** Turns the pages for whoever lets the story play by itself: a text stays for as long as it takes to read. */
+/** Advances the story automatically, after showing each text long enough to be read. */
 export class StoryAutoplay {
   readonly #deps: StoryAutoplayDeps;
   #cancelTimer: (() => void) | null = null;
@@ -24,7 +26,7 @@ export class StoryAutoplay {
     this.#deps = deps;
   }
 
-  /** Once the text could be read, goes on, if somebody still watches. */
+  /** Calls `advance` after the text's reading time, if autoplay is still on. */
   scheduleAfterReading(text: string, advance: () => void): void {
     this.stop();
     const { store, frames } = this.#deps;

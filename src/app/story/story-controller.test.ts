@@ -7,7 +7,7 @@ import { readingTimeMs } from './story-autoplay.ts';
 
 const COUNT_STEP = { chapter: 's05', step: 'count' };
 
-/** Waits for what a link has begun: the chapters come in their own time. */
+/** Waits until a link's story step is open. The chapters load asynchronously. */
 async function waitForLinkedStep({
   app,
 }: Awaited<ReturnType<typeof createTestApp>>): Promise<void> {
@@ -194,7 +194,10 @@ it('goes on from where everything came true that a step waits for, when the chec
   expect(app.player.position().timeUs).toBeGreaterThanOrEqual(start.at.timeUs);
 });
 
-/** At a step that waits for one write, and what somebody has done there. */
+/**
+ * Opens a step that waits for one write, and returns helpers to advance time, seek and count the
+ * acts.
+ */
 async function openCountStep() {
   const test = await createPausedTestApp();
   const { app, frames } = test;
@@ -217,7 +220,7 @@ it('does what a step asks for once, however often and by whomever it is asked', 
   app.player.undo();
   wait(100);
   expect(acts()).toBe(0);
-  // Whoever watches may press the button shortly before it would have been pressed for them.
+  // During autoplay, the user may click the button just before the timer would have triggered it.
   app.store.getState().setAutoplay(true);
   wait(readingTimeMs(CHAPTERS.find(({ id }) => id === 's05')!.steps[0].intro) - 1_000);
   app.story.navigate('show');

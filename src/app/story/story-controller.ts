@@ -1,3 +1,12 @@
+/**
+ * Runs the story: guided chapters whose steps play on the page's own run. Each step opens a run at
+ * a known position, suggests acts, and waits for a condition on the events or the cluster state.
+ *
+ * `StoryController` drives the current `StepAttempt`, and `storyMachine` tracks whether that
+ * attempt is waiting, done, or diverged from the step's run. `StoryLoader` loads the controller and
+ * the chapters lazily. `story-autoplay.ts` advances steps on a timer, and `puzzle-session.ts` opens
+ * and checks puzzles.
+ */
 import { createActor } from 'xstate';
 import { needsChecker } from '../../lessons/conditions/condition.ts';
 import {
@@ -36,23 +45,24 @@ import {
 import { StoryAutoplay } from './story-autoplay.ts';
 import { storyMachine } from './story-machine.ts';
 
-/** Whoever has been at a step for so long gets a hint. */
+/** The time on an unfinished step after which a hint is shown. */
 const HINT_DELAY_MS = 20_000;
-/** How a step is shown where motion is reduced. */
 export const ANIMATION_SKIPPED_MESSAGE = 'Skipped the animation because reduced motion is on.';
 
-/** What the story is told with. */
 export interface StoryDeps {
   readonly player: RunPlayer;
   readonly store: AppStore;
   readonly frames: FrameScheduler;
   verdict(): CheckerVerdict;
   reducedMotion(): boolean;
-  /** Says a sentence to those who listen. */
+  /** Announces a sentence to screen readers. */
   announce(sentence: string): void;
 }
 
-/** Leads through the story on the run that the page plays: what a step waits for may be brought about by anybody. */
+/**
+ * Guides the user through the story's steps. A step is completed as soon as its condition holds,
+ * whether the user or the story applied the acts.
+ */
 export class StoryController {
   readonly chapters: readonly Chapter[];
   readonly #deps: StoryDeps;
@@ -71,7 +81,8 @@ export class StoryController {
       this.refresh();
     });
     deps.store.subscribe(({ isLanding }, previous) => {
-      // Words about what is not on the screen help nobody: whoever goes there goes back to their question.
+      // Close a step that refers to views the landing page lacks, so that the user sees the landing
+      // page's question instead.
       if (
         isLanding &&
         !previous.isLanding &&
@@ -85,21 +96,21 @@ export class StoryController {
     });
   }
 
-  /** Opens a step exactly where it begins. False when there is no such step. */
+  /** Opens a step at its scripted start. Returns false if the step does not exist. */
   open(place: StoryStepRef): boolean {
     const found = this.#findStep(place);
     return found !== null && this.#enterStep(found.chapter, found.stepIndex, null);
   }
 
-  /** Opens the very first step. */
+  /** Opens the first step of the first chapter. */
   openFirst(): void {
     const [first] = this.chapters;
     if (first) this.#enterStep(first, 0, null);
   }
 
   /**
-   * Goes on at a step in a run that is open already, as a link brings it: how the run is looked at and whether
-   * it plays is the link's. False when there is no such step.
+   * Resumes a step in the run that a link has already opened, keeping the link's view and playback
+   * state. Returns false if the step does not exist.
    */
   resumeFromLink(place: StoryStepRef): boolean {
     const found = this.#findStep(place);
@@ -111,7 +122,10 @@ export class StoryController {
     return true;
   }
 
-  /** The next step: on from what the reader has made of this one, or from its own beginning. */
+  /**
+   * Opens the next step. If the current step is done and the next has no opening of its own, the
+   * user's run continues. Otherwise, the next step begins at its scripted start.
+   */
   next(): void {
     const attempt = this.#attempt;
     if (!attempt) return;
@@ -123,7 +137,7 @@ export class StoryController {
     else this.#changeChapter(1);
   }
 
-  /** The step before, where it began. */
+  /** Opens the previous step at its scripted start. */
   back(): void {
     if (!this.#attempt) return;
     const { chapter, stepIndex } = this.#attempt;
@@ -131,7 +145,10 @@ export class StoryController {
     else this.#changeChapter(-1);
   }
 
-  /** Takes one of the choices of a prediction. */
+  /**
+   * Records the user's answer to the step's prediction and announces the feedback. Only the first
+   * answer counts.
+   */
   choosePrediction(choice: number): void {
     const { store, announce } = this.#deps;
     const { story, setStory } = store.getState();
@@ -141,14 +158,18 @@ export class StoryController {
     announce(proseToPlainText(chosen.feedback, new Map()));
   }
 
-  /** Does what the step asks for, if nobody has, and lets the run go on until it has come true. */
+  /**
+   * Demonstrates the step: applies its acts, unless they are already applied, and plays until its
+   * condition is met.
+   */
   show(): void {
     const { player } = this.#deps;
     if (this.#state() === 'away') this.restartStep();
     this.#autoplay.stop();
     const attempt = this.#attempt;
     if (!attempt) return;
-    // Where the step begins may be far into the run, and nothing is done on the way.
+    // The seek to the step's start may still be in progress, and the acts must not be applied
+    // before it ends.
     if (player.state() !== 'seeking') this.#performStepAction(attempt);
     else void player.settled().then((isSettled) => isSettled && this.#performStepAction(attempt));
   }
@@ -165,7 +186,10 @@ export class StoryController {
     this.refresh();
   }
 
-  /** As far as the step takes by itself; beat by beat, as time runs with reduced motion, it would take long. */
+  /**
+   * Seeks through the step's scripted duration. With reduced motion, playback moves one key event
+   * at a time, which would take too long.
+   */
   async #skipToStepEnd(attempt: StepAttempt): Promise<void> {
     const { player } = this.#deps;
     this.#updateActiveStep({ skippedAnimation: true });
@@ -174,18 +198,18 @@ export class StoryController {
     if (this.#attempt !== attempt) return;
     if (isSettled) this.refresh();
     if (this.#state() !== 'waiting') return;
-    // The checker looks behind what is shown, and has to come here first.
+    // The invariant checker lags behind the playhead, so wait for it to catch up.
     if (isSettled && needsChecker(attempt.step.until)) return;
     this.#updateActiveStep({ skippedAnimation: false });
     if (isSettled) player.play();
   }
 
-  /** Puts everything back as it was when the step began. */
+  /** Reopens the current step at its scripted start. */
   restartStep(): void {
     if (this.#attempt) this.#enterStep(this.#attempt.chapter, this.#attempt.stepIndex, null);
   }
 
-  /** Leaves the story; the run stays as it is. */
+  /** Closes the story without changing the run. */
   close(): void {
     this.#cancelHint?.();
     this.#autoplay.stop();
@@ -197,7 +221,10 @@ export class StoryController {
     setHighlighted([]);
   }
 
-  /** A test of events: playing stops at the one that makes the step come true. Null when nothing is waited for. */
+  /**
+   * Returns a predicate that is true for the event that completes the step, so that playback pauses
+   * there. Returns null if no step is waiting.
+   */
   createPausePredicate(): ((event: AuroraEvent) => boolean) | null {
     const attempt = this.#attempt;
     if (!attempt || this.#state() !== 'waiting') return null;
@@ -211,7 +238,10 @@ export class StoryController {
     };
   }
 
-  /** Looks at the run as it is now. Called whenever what the page shows of it is renewed. */
+  /**
+   * Reevaluates the current step. If it has just been completed, pauses and announces the outcome.
+   * Called whenever the player summary is updated.
+   */
   refresh(): void {
     const { player } = this.#deps;
     const wasWaiting = this.#state() === 'waiting';
@@ -241,7 +271,10 @@ export class StoryController {
     this.#publishState();
   }
 
-  /** Whoever opens another run means to look at that one. */
+  /**
+   * Marks the step as diverged and stops autoplay, which would otherwise replace the run that the
+   * user chose.
+   */
   #markDiverged(): void {
     if (this.#state() === 'away') return;
     this.#chart.send({ type: 'STRAY' });
@@ -259,7 +292,10 @@ export class StoryController {
     return chapter && stepIndex >= 0 ? { chapter, stepIndex } : null;
   }
 
-  /** Puts a step on the page with its own look: on from `start`, or from where it begins by itself. */
+  /**
+   * Opens a step and applies its view settings. Continues the current run from `start`, or opens
+   * the step's own run if `start` is null.
+   */
   #enterStep(chapter: Chapter, stepIndex: number, start: Position | null): boolean {
     const { player, store } = this.#deps;
     const attempt = createStepAttempt(
@@ -268,12 +304,12 @@ export class StoryController {
       start && { run: player.run(), at: start },
     );
     if (!attempt) return false;
-    // What comes now is not the step's that is left.
+    // Clear the attempt first, so that the changes below do not count toward the previous step.
     this.#attempt = null;
     if (start === null) player.open(attempt.span.start.run, attempt.span.start.at);
     else {
       player.pause();
-      // The run may have gone on since, perhaps past what this step waits for.
+      // The run may have continued since `start`, possibly past the event that this step waits for.
       if (comparePositions(player.position(), start) !== 0) player.seek(start);
     }
     const { select, setFocusGroup, setKillMode, setLanding, setTab } = store.getState();
@@ -289,7 +325,7 @@ export class StoryController {
     return true;
   }
 
-  /** Is at a step from now on, in the run as it is. */
+  /** Makes the attempt the current one, without changing the run. */
   #beginAttempt(attempt: StepAttempt): void {
     const { store, frames } = this.#deps;
     const place = storyLocationOf(attempt);
@@ -311,7 +347,7 @@ export class StoryController {
     saveStoryPosition(formatStepRef(place));
   }
 
-  /** To the first step of the next chapter, or of the one before. */
+  /** Opens the first step of the next chapter, or the last step of the previous chapter. */
   #changeChapter(direction: 1 | -1): void {
     const attempt = this.#attempt;
     if (!attempt) return;
@@ -339,7 +375,8 @@ export class StoryController {
   #completeStep(attempt: StepAttempt, progress: PatternWatch): void {
     const { player, store, verdict } = this.#deps;
     const { until } = attempt.step;
-    // The checker tells of what lies behind by then.
+    // The checker reports a violation after a delay, so use the violation's position instead of the
+    // playhead.
     const found =
       'violated' in until
         ? verdict().violations.find(({ invariant }) => invariant === until.violated)
@@ -365,7 +402,10 @@ export class StoryController {
     if (story) setStory({ ...story, ...change });
   }
 
-  /** For whoever watches: shows the step once its text was read, and goes on once its outcome was. */
+  /**
+   * Schedules autoplay's next action: demonstrate the step after its intro has been read, or
+   * advance after its outcome has been read.
+   */
   #scheduleAutoplay(): void {
     if (!this.#attempt) return;
     const { step } = this.#attempt;
@@ -375,7 +415,10 @@ export class StoryController {
       this.#autoplay.scheduleAfterReading(step.intro, () => this.show());
   }
 
-  /** Whether the run is another one than the story's, or its past is. */
+  /**
+   * True if the playhead is before the step's start, or if the run has a different seed or
+   * configuration.
+   */
   #hasDiverged(attempt: StepAttempt): boolean {
     const { player } = this.#deps;
     if (isBeforeAttempt(player.position(), attempt) && player.state() !== 'seeking') return true;

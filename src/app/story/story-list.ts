@@ -2,7 +2,10 @@ import type { AppStore } from '../store/app-store.ts';
 import type { StoryIndexTab } from '../store/story.ts';
 import type { StoryLoader } from './story-loader.ts';
 
-/** Opens one of the story's lists, which the workbench has, where somebody may be reading a step. */
+/**
+ * Closes the current step, if any, and opens a tab of the story index. Only the workbench has the
+ * index, so this also leaves the landing page.
+ */
 export function openStoryList(store: AppStore, story: StoryLoader, page: StoryIndexTab): void {
   story.close();
   const { showPanel, setLanding, setStoryPage } = store.getState();

@@ -2,11 +2,11 @@ import { parseStepRef, type StoryStepRef } from '../../lessons/steps/step-ref.ts
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { StoryController, StoryDeps } from './story-controller.ts';
 
-/** Said where the story would be, and of whatever asked for it. */
+/** Shown in the story panel and as a toast when the story fails to load. */
 export const STORY_LOAD_ERROR =
   'The story could not be loaded. Check your connection and try again.';
 
-/** Where the story waits until somebody asks for it. */
+/** Loads the story controller and chapters on first use, and forwards calls to the controller. */
 export class StoryLoader {
   readonly #deps: StoryDeps;
   #loading: Promise<StoryController | null> | null = null;
@@ -16,15 +16,18 @@ export class StoryLoader {
     this.#deps = deps;
   }
 
-  /** The storyteller, loaded with all chapters when first asked for; null, which is told, when they cannot be had. */
+  /**
+   * Loads the controller and all chapters on the first call. If loading fails, shows a toast and
+   * resolves to null.
+   */
   load(): Promise<StoryController | null> {
     this.#loading ??= this.#importController();
     return this.#loading;
   }
 
   /**
-   * Opens a step where it begins; without one where the story was left, or at its beginning. False when the story
-   * has no such step.
+   * Opens a step at its start. Without `place`, opens the last visited step, or else the first.
+   * Resolves to false only if the step does not exist.
    */
   async open(place: StoryStepRef | null = null): Promise<boolean> {
     const { store } = this.#deps;
@@ -37,12 +40,15 @@ export class StoryLoader {
     return true;
   }
 
-  /** Goes on, goes back, or does what the step asks for. */
+  /** Moves to the next or previous step, or demonstrates the current one (`show`). */
   navigate(command: 'next' | 'back' | 'show'): void {
     this.#controller?.[command]();
   }
 
-  /** Goes on at a step in the run that a link has opened. False when the story has no such step. */
+  /**
+   * Resumes a step in the run that a link has opened. Resolves to false only if the step does not
+   * exist.
+   */
   async resumeFromLink(place: StoryStepRef): Promise<boolean> {
     const { store, player } = this.#deps;
     const controller = await this.#loadForCurrentRun(() => player.settled());
@@ -52,22 +58,28 @@ export class StoryLoader {
     return true;
   }
 
-  /** Back to the list of chapters; the run stays as it is. */
+  /** Closes the current step and returns to the story index, without changing the run. */
   close(): void {
     this.#controller?.close();
   }
 
-  /** Has the step looked at anew, if somebody is at one. */
+  /** Reevaluates the current step, if there is one. */
   refresh(): void {
     this.#controller?.refresh();
   }
 
-  /** A test of events for what the step waits for; null when nobody is at one that waits. */
+  /**
+   * Returns a predicate for the event that completes the current step, or null if no step is
+   * waiting.
+   */
   createPausePredicate(): ((event: AuroraEvent) => boolean) | null {
     return this.#controller?.createPausePredicate() ?? null;
   }
 
-  /** Null as well when somebody has opened another run meanwhile: that one is left alone. */
+  /**
+   * Like `load`, but also resolves to null if the user opened another run in the meantime, so that
+   * the story does not replace it.
+   */
   async #loadForCurrentRun(
     settled = async (): Promise<boolean> => true,
   ): Promise<StoryController | null> {
@@ -87,7 +99,7 @@ export class StoryLoader {
       this.#controller = new StoryController(this.#deps, CHAPTERS);
       return this.#controller;
     } catch {
-      // Whoever asks again has it tried again.
+      // Clear the cached promise so that the next call retries.
       this.#loading = null;
       this.#deps.store.getState().toast(STORY_LOAD_ERROR, { tone: 'problem' });
       return null;

@@ -1,6 +1,9 @@
 import { setup } from 'xstate';
 
-/** What the story is doing: nothing, waiting for a step to come true, standing after it, or waiting for the reader to come back. */
+/**
+ * The state of the current story step: none is open (`closed`), its condition is not met yet
+ * (`waiting`), it is completed (`done`), or the user has left its run (`away`).
+ */
 export const storyMachine = setup({
   types: {
     events: {} as

@@ -2,12 +2,18 @@ import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { SlicedTask } from '../clock/sliced-task.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 
-/** Below 0 for what comes before the event wanted, above 0 for what comes after it; null when it does not say. */
+/**
+ * Returns a negative number if the event precedes the target, 0 if it is the target, and a positive
+ * number if it follows. Returns null if the event gives no information.
+ */
 export type EventComparator = (event: AuroraEvent) => number | null;
 
 type EventLog = Pick<RunPlayer, 'cachedRange' | 'eventAt'>;
 
-/** Accounts let go of are computed anew so many at a time. */
+/**
+ * The number of events to scan between yields. Evicted events are recomputed in batches of this
+ * size.
+ */
 const EVENTS_PER_YIELD = 512;
 
 interface ComparedEvent {
@@ -15,7 +21,9 @@ interface ComparedEvent {
   readonly comparison: number;
 }
 
-/** The first event of a stretch that says where it lies. */
+/**
+ * Returns the first event in the range for which `compare` is not null, with the comparison result.
+ */
 function* findFirstComparable(
   player: EventLog,
   compare: EventComparator,
@@ -32,9 +40,9 @@ function* findFirstComparable(
 }
 
 /**
- * Finds an event anywhere in what has been computed, by something that only rises. It looks at what is kept
- * first, and halves what lies before it: old accounts are computed anew. Where there is none, it says
- * whether there can still be one.
+ * Binary-searches the computed events by an increasing key, such as an LSN. The first probe is at
+ * the start of the cache, because older events must be recomputed. If there is no match, returns
+ * `'never'` when the run is already past the key, and `'not yet'` otherwise.
  */
 export function* findEvent(
   player: EventLog,

@@ -12,26 +12,34 @@ const notesOf = ({ notes }: AuroraEvent): readonly AuroraNote[] => notes;
 const recordsIn = (event: AuroraEvent): readonly LogRecord[] =>
   notesOf(event).flatMap((note) => (note.type === 'mtr-closed' ? note.records : []));
 
-/** The first of these numbers before or after one, or that it is among them. */
+/**
+ * Returns 0 if `numbers` contains the target, null if it is empty, and otherwise the first number
+ * minus the target.
+ */
 const compareToTarget = (numbers: readonly number[], target: number): number | null => {
   const [first] = numbers;
   if (first === undefined) return null;
   return numbers.includes(target) ? 0 : first - target;
 };
 
-/** Bare records are a transaction of their own, called by its last LSN. */
+/**
+ * Returns the transaction that a note starts, if any. An MTR written without SQL is its own
+ * transaction, and its last LSN serves as the ID.
+ */
 const txnsStartedBy = (note: AuroraNote): readonly TxnId[] => {
   const isBare = note.type === 'mtr-closed' && note.records.at(-1)?.lsn === note.txn;
   return note.type === 'transaction-begun' || isBare ? [note.txn] : [];
 };
 
-/** Tells where a transaction got its number. */
+/** Returns a comparator that finds the event in which the transaction was assigned its ID. */
 export const txnStartComparator =
   (txn: TxnId): EventComparator =>
   (event) =>
     compareToTarget(notesOf(event).flatMap(txnsStartedBy), txn);
 
-/** Tells where a record was written. */
+/**
+ * Returns a comparator that finds the event in which the writer created the record with this LSN.
+ */
 export const recordLsnComparator =
   (lsn: Lsn): EventComparator =>
   (event) =>
@@ -40,7 +48,7 @@ export const recordLsnComparator =
       lsn,
     );
 
-/** Finds a record as it was written. */
+/** Looks up a redo record by LSN in the run's events, and caches the result. */
 export class LogRecordReader {
   readonly #player: RunPlayer;
   readonly #lsn: Lsn;
@@ -52,7 +60,9 @@ export class LogRecordReader {
     this.#lsn = lsn;
   }
 
-  /** Null for one that came with the volume, or has yet to come. */
+  /**
+   * Returns the record, or null if it is part of the initial volume or has not been written yet.
+   */
   *read(): SlicedTask<LogRecord | null> {
     const run = this.#player.run();
     const isTarget = ({ lsn }: LogRecord): boolean => lsn === this.#lsn;

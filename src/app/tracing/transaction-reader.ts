@@ -11,30 +11,40 @@ import { txnStartComparator } from './find-record.ts';
 import type { TransactionTrace } from './transaction-trace.ts';
 import { createTraceTarget, TransactionTracer } from './transaction-tracer.ts';
 
-/** What is known of a transaction at the present moment. */
+/**
+ * The result of looking up a transaction at the playhead: its trace (`told`), or the reason there
+ * is none.
+ */
 export type TransactionLookup =
   | { readonly kind: 'told'; readonly trace: TransactionTrace }
-  /** It begins later. */
+  /** The transaction begins after the playhead. */
   | { readonly kind: 'ahead'; readonly at: Position }
-  /** What it wrote came with the volume. */
+  /** The transaction predates the run. Its changes are part of the initial volume. */
   | { readonly kind: 'older' }
-  /** Nobody has begun it, as far as the run is computed. */
+  /** The transaction does not begin in the computed part of the run. */
   | { readonly kind: 'unknown' };
 
-/** Events between a statement and its first change, which may wait for pages or locks. */
+/**
+ * How many events to search backward from a transaction's first change to its statement, which may
+ * have waited for pages or locks.
+ */
 const MAX_LOOKBACK_EVENTS = 5_000;
-/** Copies that say nothing for so many events after the answer are not waited for. */
+/**
+ * How many events after the transaction ends to keep waiting for acks from the remaining segments.
+ */
 const MAX_STRAGGLER_EVENTS = 20_000;
-/** Events read between two looks at the clock. */
 const EVENTS_PER_YIELD = 128;
 
-/** Tells what became of one transaction up to the present moment, however long ago it was. */
+/**
+ * Builds the trace of one transaction up to the playhead, even if its events have been evicted from
+ * the cache.
+ */
 export class TransactionReader {
   readonly #player: RunPlayer;
   readonly #txn: TxnId;
   #run: Run | null = null;
   #startEvent: AuroraEvent | 'never' | 'not yet' = 'not yet';
-  /** Where its statement came in, and how far it was read from there. */
+  /** The numbers of the event in which the statement arrived and of the last event read. */
   #firstEventIndex = 0;
   #lastReadIndex = 0;
   #tracer: TransactionTracer | null = null;
@@ -44,7 +54,10 @@ export class TransactionReader {
     this.#txn = txn;
   }
 
-  /** Only what has happened since it was asked last is read. */
+  /**
+   * Looks up the transaction at the playhead. Reads only the events since the previous call, unless
+   * the playhead moved backward or the run changed.
+   */
   *read(): SlicedTask<TransactionLookup> {
     const run = this.#player.run();
     const { config } = run.scenario;

@@ -1,10 +1,18 @@
+/**
+ * Traces one transaction along the write path, from its statement through the write quorum and the
+ * commit to the replicas and the remaining segments.
+ *
+ * This file defines the result, `TransactionTrace`. `TransactionReader` locates the transaction in
+ * the run with the binary search in `find-event.ts` and the comparators in `find-record.ts`. It
+ * then passes the events to a `TransactionTracer`, which assigns their notes to stages.
+ */
 import type { LogRecord } from '../../sim/aurora/volume/record.ts';
 import type { HostId, SegmentId } from '../../sim/aurora/volume/topology.ts';
 import type { SessionId, TxnId } from '../../sim/database/ids.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import type { Position } from '../../sim/engine/time.ts';
 
-/** The stages of a write's way, in their order. */
+/** The stages of the write path, in order. */
 export type TraceStageKind =
   | 'statement'
   | 'records'
@@ -16,9 +24,9 @@ export type TraceStageKind =
   | 'replicas'
   | 'stragglers';
 
-/** One thing that happened to the write. */
+/** One event within a stage of the trace. */
 export interface TracePoint {
-  /** The instance, host or client it happened at. */
+  /** The instance, storage node or client at which the event occurred. */
   readonly actor: ActorId;
   readonly segment: SegmentId | null;
   readonly at: Position;
@@ -29,46 +37,51 @@ export interface TraceStage {
   readonly kind: TraceStageKind;
   readonly title: string;
   readonly done: boolean;
-  /** When the stage was finished; null before. */
+  /** The position at which the stage completed, or null if it has not. */
   readonly doneAt: Position | null;
   readonly points: readonly TracePoint[];
 }
 
-/** That a copy has all that a write put into its protection group. */
+/**
+ * An acknowledgment that a segment has all of the transaction's records for its protection group.
+ */
 export interface SegmentAck {
   readonly segment: SegmentId;
   readonly host: HostId;
   readonly at: Position;
-  /** It completed the write quorum. */
+  /** True if this ack completed the write quorum. */
   readonly completesQuorum: boolean;
 }
 
-/** How a transaction ended that nobody was told of as committed. */
+/**
+ * How a transaction ended without an acknowledged commit. `lost` means that recovery truncated its
+ * records. `unheard` means that the writer failed before replying, although the commit may be
+ * durable.
+ */
 export type TransactionFailure = 'rolled back' | 'lost' | 'unheard';
 
-/** One write on its way, as far as it has come. */
+/** The progress of one transaction along the write path. */
 export interface TransactionTrace {
   readonly txn: TxnId;
-  /** The connection it was asked on; null when it has none. */
+  /** The session that ran the transaction, or null for records written without SQL. */
   readonly session: SessionId | null;
-  /** What it wrote, oldest first. */
+  /** The transaction's redo records, oldest first. */
   readonly records: readonly LogRecord[];
-  /** Copies that the writer has heard of, in that order. */
+  /** The segment acks, in the order in which the writer received them. */
   readonly acks: readonly SegmentAck[];
   readonly stages: readonly TraceStage[];
-  /** The first stage that is not done: where the eye belongs. Null when all is done. */
+  /** The first incomplete stage, which the UI highlights. Null if all stages are complete. */
   readonly currentStage: TraceStageKind | null;
   readonly failure: TransactionFailure | null;
 }
 
-/** What has to be known beside the events. */
+/** The transaction to trace, with the cluster information that the events do not contain. */
 export interface TraceTarget {
   readonly txn: TxnId;
   readonly replicas: readonly ActorId[];
   hostOf(segment: SegmentId): HostId;
 }
 
-/** What each stage is called. */
 export const TRACE_STAGE_TITLES: Readonly<Record<TraceStageKind, string>> = {
   statement: 'The statement arrives',
   records: 'The writer generates redo records',

@@ -76,7 +76,7 @@ const readView = (to: number): AuroraNote => ({
   lagUs: 5,
 });
 
-/** One event a microsecond, each with one note. */
+/** Traces the notes, as one event per microsecond with one note each. */
 function traceNotes(...notes: readonly AuroraNote[]): TransactionTrace {
   const tracer = new TransactionTracer(target);
   notes.forEach((note, i) => {
@@ -220,7 +220,7 @@ describe('following a write', () => {
     expect(traceNotes(begun, mtrClosed(17, record(1_040)), rolledBack).failure).toBe('rolled back');
     expect(traceNotes(...WRITE, down).failure).toBe('unheard');
     expect(traceNotes(...WRITE, down, truncated(1_041)).failure).toBe('lost');
-    // The volume has the commit, and nobody can say so to the client any more.
+    // The commit record survives recovery, but the client never receives an acknowledgment.
     expect(traceNotes(...WRITE, down, truncated(1_042)).failure).toBe('unheard');
     expect(traceNotes(...WRITE, vdl(1_042), returned, down, truncated(1_042)).failure).toBeNull();
   });

@@ -31,11 +31,11 @@ interface StageProgress {
   points: TracePoint[];
 }
 
-/** Reads the events of a run in order and keeps what belongs to one transaction. */
+/** Builds the trace of one transaction from the run's events, which it must receive in order. */
 export class TransactionTracer {
   readonly #target: TraceTarget;
   readonly #stages: Readonly<Record<TraceStageKind, StageProgress>>;
-  /** The newest record of the write in each protection group it touches. */
+  /** The LSN of the transaction's latest record in each protection group that it writes to. */
   readonly #lastLsnByGroup = new Map<GroupId, Lsn>();
   readonly #records: LogRecord[] = [];
   #acks: readonly SegmentAck[] = [];
@@ -43,7 +43,7 @@ export class TransactionTracer {
   readonly #stored = new Set<SegmentId>();
   readonly #acked = new Set<SegmentId>();
   readonly #quorumReached = new Set<GroupId>();
-  /** How many copies can answer. */
+  /** The number of segments in each protection group, which is the number of acks to expect. */
   readonly #memberCounts = new Map<GroupId, number>();
   readonly #caughtUpReplicas = new Set<ActorId>();
   readonly #statements = new Map<SessionId, TracePoint>();
@@ -51,7 +51,7 @@ export class TransactionTracer {
   #instance: ActorId = INITIAL_WRITER_ID;
   #commitLsn: Lsn | null = null;
   #failure: TransactionFailure | null = null;
-  /** The event with which it was answered, or ended badly. */
+  /** The number of the event in which the commit was acknowledged or the transaction failed. */
   #endEventIndex: number | null = null;
   #at: Position = { timeUs: 0, n: 0 };
   #eventIndex = 0;
@@ -65,7 +65,10 @@ export class TransactionTracer {
     >;
   }
 
-  /** Nothing is left to come of it, or what is left was not heard of since an event. */
+  /**
+   * True if every stage is complete and every segment has acknowledged, or if the transaction ended
+   * before event number `since`.
+   */
   isFinished(since: number): boolean {
     const isAllDone = STAGE_KINDS.every((kind) => this.#stages[kind].doneAt !== null);
     const isAllAcked = [...this.#lastLsnByGroup.keys()].every(
@@ -168,7 +171,10 @@ export class TransactionTracer {
     this.#stages[kind].doneAt ??= this.#at;
   }
 
-  /** Statements come before anybody knows which transaction they will begin. */
+  /**
+   * A statement arrives before its transaction has an ID, so the latest statement of each session
+   * is saved until then.
+   */
   #onStatement({ instance, session, text }: NoteOf<'statement'>): void {
     const point = { actor: instance, segment: null, at: this.#at, text };
     if (session === this.#session && this.#commitLsn === null) {
@@ -189,7 +195,7 @@ export class TransactionTracer {
 
   #onMtrClosed({ txn, records }: NoteOf<'mtr-closed'>): void {
     if (txn !== this.#target.txn) return;
-    // Bare records are asked for by nobody.
+    // Records written without SQL have no statement, so that stage completes here.
     this.#finishStage('statement');
     this.#records.push(...records);
     for (const { group, lsn } of records) {
@@ -202,7 +208,10 @@ export class TransactionTracer {
     this.#addPoint('records', this.#instance, text);
   }
 
-  /** A newer record of the group is not sent, stored or acknowledged because an older one was. */
+  /**
+   * Clears a protection group's progress when it gets a new record, because earlier sends and acks
+   * do not cover that record.
+   */
   #resetGroup(group: GroupId): void {
     const isInGroup = (id: SegmentId | null): boolean =>
       id !== null && parseSegmentId(id).group === group;
@@ -221,7 +230,7 @@ export class TransactionTracer {
     if (txn !== this.#target.txn) return;
     this.#commitLsn = lsn;
     this.#finishStage('records');
-    // Everything may have left, and even arrived, while the statement was still running.
+    // The records may have been sent, and even acknowledged, while the statement was still running.
     this.#finishGroupStages();
   }
 
@@ -282,7 +291,10 @@ export class TransactionTracer {
     this.#endEventIndex = this.#eventIndex;
   }
 
-  /** Its writer is gone: whoever opens the volume next finds out what is left of it. */
+  /**
+   * Marks the transaction as unacknowledged if its writer fails. The next writer's recovery may
+   * still find that it was lost.
+   */
   #onInstanceLost(instance: ActorId): void {
     const isInProgress = this.#records.length > 0 && this.#endEventIndex === null;
     if (isInProgress && instance === this.#instance) this.#failure = 'unheard';
@@ -309,7 +321,10 @@ export class TransactionTracer {
       this.#finishStage('replicas');
   }
 
-  /** Stages that are done when every group the write touches is. Only once all records are cut. */
+  /**
+   * Completes the stages that all of the transaction's protection groups have passed. Does nothing
+   * until the commit is queued, because more records may follow.
+   */
   #finishGroupStages(): void {
     if (this.#commitLsn === null) return;
     const groups = [...this.#lastLsnByGroup.keys()];
@@ -329,7 +344,7 @@ export class TransactionTracer {
   }
 }
 
-/** What has to be known to follow a transaction of a run from now on. */
+/** Returns the `TraceTarget` for a transaction, using the replicas that are currently running. */
 export function createTraceTarget(
   player: Pick<RunPlayer, 'run' | 'view'>,
   txn: TxnId,

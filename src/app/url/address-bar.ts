@@ -5,21 +5,27 @@ import type { AppStore } from '../store/app-store.ts';
 import type { ViewTab } from '../store/views.ts';
 import { linkUiFromState } from './link-ui.ts';
 
-/** The page's address and clipboard. */
+/** Abstracts the browser's URL, session history and clipboard. */
 export interface UrlAdapter {
-  /** The fragment with its "#", or ''. */
+  /** Returns the URL fragment including its "#", or an empty string. */
   fragment(): string;
-  /** The address without its fragment. */
+  /** Returns the URL without its fragment. */
   base(): string;
-  /** Writes what stands there in place of what stood there; both are of this view. */
+  /** Replaces the current history entry. If `run` is given, it is stored in the entry's state. */
   replace(fragment: string, view: ViewTab, run?: Run): void;
-  /** Writes it as a place of its own, to which the browser's Back leads from the next one. */
+  /** Pushes a new history entry, so that the browser's Back button returns to the previous one. */
   push(fragment: string, view: ViewTab, run: Run | undefined, isAnotherRun: boolean): void;
-  /** The run that the browser keeps beside an address which is too short for it; a reload finds it there. */
+  /**
+   * Returns the run stored in the current history entry. A run that is too large for the URL is
+   * kept there to survive a reload.
+   */
   storedRun(): unknown;
-  /** Tells where somebody went: to a link or back to a run that was left, or to another view of the same run. */
+  /**
+   * Registers navigation listeners. `onLink` is called for a new link or a return to an earlier
+   * run, and `onView` for another view of the same run.
+   */
   onNavigate(listeners: { onLink(fragment: string): void; onView(view: string): void }): void;
-  /** False when the browser does not let the page write to the clipboard. */
+  /** Resolves to false if the browser denies access to the clipboard. */
   copyToClipboard(text: string): Promise<boolean>;
 }
 
@@ -30,23 +36,32 @@ interface AddressBarDeps {
   readonly address: UrlAdapter;
 }
 
-/** Who makes what stands in the address. */
+/** Produces the URL fragments that `AddressBarSync` writes. */
 interface LinkSource {
-  /** The link of the present moment. */
+  /** Returns the fragment for the current run, position and view state. */
   currentFragment(): string;
-  /** Whether a link tells only a part of its run. */
+  /** True if the fragment contains only part of its run. */
   isPartialLink(fragment: string): boolean;
 }
 
-/** Browsers refuse pages that rewrite their address too often: the strictest takes a hundred in half a minute. */
+/**
+ * The minimum interval between routine URL updates. Browsers rate-limit history updates; the
+ * strictest allows 100 per 30 seconds.
+ */
 const WRITE_INTERVAL_MS = 1_000;
-/** What was done is written at once, as long as no more than so many were in a row. */
+/**
+ * The token bucket's capacity. Changes to the run are written immediately, up to this many in a
+ * row.
+ */
 const MAX_WRITE_BURST = 20;
 
 const RUN_TOO_LARGE_MESSAGE =
   'This run is too large for a link. It survives a reload, but to share it, save it as a file.';
 
-/** Keeps the address bar telling the present moment. */
+/**
+ * Keeps the address bar in sync with the current run, position and view, within the browser's rate
+ * limit.
+ */
 export class AddressBarSync {
   readonly #deps: AddressBarDeps;
   readonly #links: LinkSource;
@@ -55,17 +70,17 @@ export class AddressBarSync {
     atMs: -WRITE_INTERVAL_MS,
   };
   #isWriteScheduled = false;
-  /** How many may be written at once. */
+  /** The number of immediate writes left in the token bucket. */
   #writeTokens = MAX_WRITE_BURST;
-  /** The run that the address tells. */
+  /** The run that the URL currently encodes. */
   #run: Run | null = null;
-  /** What the address names is being opened. */
+  /** True while the question or story step that the URL names is being opened. */
   #isOpening = false;
   #isPushScheduled = false;
   #isSuspended = false;
-  /** The address tells only a part of the run, and that has been said. */
+  /** True if the URL holds only part of the run and the user has been notified. */
   #isPartial = false;
-  /** The view that the address is of. */
+  /** The view of the current history entry. */
   view: ViewTab = 'cluster';
 
   constructor(deps: AddressBarDeps, links: LinkSource) {
@@ -73,34 +88,41 @@ export class AddressBarSync {
     this.#links = links;
   }
 
-  /** From now on the address follows the run. */
+  /** Starts updating the URL when the player or the store changes. */
   start(): void {
     const { player, store, frames } = this.#deps;
     this.view = store.getState().tab;
-    // The page has just opened, and has better things to do than to say what it opened with.
+    // Count startup as a write, so that encoding the URL does not compete with the initial load.
     this.#lastWrite = { key: '', atMs: frames.now() };
     player.subscribe(() => this.#onChange());
-    // Something may have been done before links could be made.
+    // The user may have changed the run before the link codec finished loading.
     if (player.canUndo()) this.#onChange();
     else this.#run = player.run();
-    // Whoever goes may come back, and a page that is left is out of sight first.
+    // A page is hidden before it is unloaded, so save the position now in case the user returns.
     frames.onVisibilityChange(() => {
       if (!frames.isVisible() && player.state() !== 'seeking') this.#write();
     });
     store.subscribe(({ isLanding }, before) => {
-      // Whoever reloads right after a change of stage means the new one.
+      // Write immediately, so that a reload right after switching to or from the landing page keeps
+      // the choice.
       if (isLanding !== before.isLanding && player.state() !== 'seeking') this.#write();
       else this.#onChange();
     });
   }
 
-  /** A run is opened from what stands there already, or from a part of it; its look comes a moment later. */
+  /**
+   * Records that a run is being opened from the current URL, so that it does not get a new history
+   * entry.
+   */
   setOpenedRun(run: Run, isPartial: boolean): void {
     this.#run = run;
     this.#isPartial = isPartial;
   }
 
-  /** The address names a question or a step, whose run comes a moment later: that needs no place of its own. */
+  /**
+   * Runs `opening`, which loads the question or story step that the URL names. The run that it
+   * opens does not get a new history entry.
+   */
   async whileOpening<T>(opening: () => Promise<T>): Promise<T> {
     this.#isOpening = true;
     try {
@@ -111,24 +133,26 @@ export class AddressBarSync {
     }
   }
 
-  /** Whether the run of the address was left, rather than gone on with. */
+  /** True if the player has opened a different run, as opposed to editing the one in the URL. */
   #hasSwitchedRun(): boolean {
     const { player, address } = this.#deps;
     const [urlRun, currentRun] = [this.#run, player.run()];
     if (urlRun === null || urlRun === currentRun || this.#isOpening) return false;
-    // A page that has just opened has told no run yet, and nothing was done in it.
+    // An empty fragment means that the page has just loaded and there is no run to go back to.
     if (address.fragment() === '') return false;
     if (urlRun.scenario !== currentRun.scenario || urlRun.seed !== currentRun.seed) return true;
     const isFresh = !player.canUndo() && !player.canRedo();
     return isFresh && urlRun.interventions.some((each) => !currentRun.interventions.includes(each));
   }
 
-  /** What could not be opened stays there, whatever was written meanwhile. */
+  /**
+   * Puts the fragment of a link that failed to open back in the URL, in case it was overwritten.
+   */
   restoreFragment(fragment: string): void {
     this.#deps.address.replace(fragment, this.view);
   }
 
-  /** Leaves the address as it is. Returns what ends that. */
+  /** Stops updating the URL. Returns a function that resumes updates. */
   suspend(): () => void {
     this.#isSuspended = true;
     return () => {
@@ -137,7 +161,10 @@ export class AddressBarSync {
     };
   }
 
-  /** What the address should tell, apart from the passing of time while playing. */
+  /**
+   * Returns a key for the state that the URL encodes. It omits the position during playback, so
+   * that elapsed time alone triggers no write.
+   */
   #stateKey(): string {
     const { player, store } = this.#deps;
     const uiState = store.getState();
@@ -160,7 +187,7 @@ export class AddressBarSync {
 
   #onChange(): void {
     const { frames, player } = this.#deps;
-    // Half of a long way is no moment to come back to.
+    // The intermediate positions of a seek are not worth recording.
     if (player.state() === 'seeking' || this.#isSuspended) return;
     if (this.#hasSwitchedRun()) {
       this.#scheduleRunPush();
@@ -168,7 +195,7 @@ export class AddressBarSync {
     }
     if (this.#deps.store.getState().tab !== this.view) this.#push(false);
     const sinceMs = frames.now() - this.#lastWrite.atMs;
-    // Whoever reloads right after an act means the run with it.
+    // Write a new act immediately, so that a reload right after it does not lose it.
     if (
       player.run().interventions !== this.#run?.interventions &&
       this.#writeTokens + sinceMs / WRITE_INTERVAL_MS >= 1
@@ -180,13 +207,16 @@ export class AddressBarSync {
     this.#isWriteScheduled = true;
     frames.after(Math.max(0, WRITE_INTERVAL_MS - sinceMs), () => {
       this.#isWriteScheduled = false;
-      // Something else may have been written meanwhile.
+      // Another write may have happened while this timer was pending.
       if (frames.now() - this.#lastWrite.atMs < WRITE_INTERVAL_MS) this.#onChange();
       else this.#write();
     });
   }
 
-  /** Not at once: whoever opens a run goes on to say how it is looked at. */
+  /**
+   * Schedules a history entry for a newly opened run. The delay lets the code that opened the run
+   * set its view state first.
+   */
   #scheduleRunPush(): void {
     const { frames, player } = this.#deps;
     if (this.#isPushScheduled) return;
@@ -199,7 +229,7 @@ export class AddressBarSync {
     });
   }
 
-  /** Another view or run is another place: Back leads from it to the one before. */
+  /** Pushes a history entry for a new view or run, so that Back returns to the previous one. */
   #push(isAnotherRun: boolean): void {
     const { address, store } = this.#deps;
     if (store.getState().linkProblem) return;
@@ -212,7 +242,7 @@ export class AddressBarSync {
   #write(): void {
     const { address, store } = this.#deps;
     if (this.#isSuspended) return;
-    // A link that could not be read stays in the address until the person decides what to do.
+    // An invalid link stays in the address bar until the user decides what to do with it.
     if (store.getState().linkProblem) return;
     if (this.#hasSwitchedRun()) {
       this.#scheduleRunPush();
@@ -223,7 +253,10 @@ export class AddressBarSync {
     address.replace(fragment, this.view, this.#overflowRun(fragment));
   }
 
-  /** What has to be kept beside an address for a reload: the run, if it does not fit in. Says so once. */
+  /**
+   * Returns the run if it does not fit in the fragment, so that it can be stored in the history
+   * entry. Shows a toast when the run first overflows.
+   */
   #overflowRun(fragment: string): Run | undefined {
     const { player, store } = this.#deps;
     const isPartial = this.#links.isPartialLink(fragment);
@@ -233,7 +266,7 @@ export class AddressBarSync {
     return isPartial ? player.run() : undefined;
   }
 
-  /** Remembers what is about to be written, and when. */
+  /** Takes a token from the bucket, and records the state and time of the upcoming write. */
   #recordWrite(): void {
     const { frames, player } = this.#deps;
     const atMs = frames.now();

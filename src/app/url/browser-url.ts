@@ -1,10 +1,10 @@
 import { APP_FRAGMENT_PATTERN, currentUrlFragment } from '../browser/browser.ts';
 import type { UrlAdapter } from './address-bar.ts';
 
-/** What this page keeps at a place in the browser's history. */
+/** The data that the app stores in a browser history entry. */
 interface HistoryState {
   readonly view?: string;
-  /** The same at all places of one opened run. */
+  /** A random ID shared by all history entries of one opened run. */
   readonly visit?: number;
   readonly run?: unknown;
 }
@@ -14,7 +14,7 @@ const locationKey = (): string => `${currentState().visit} ${currentState().view
 const baseUrl = (): string => location.href.replace(APP_FRAGMENT_PATTERN, '').replace(/#.*/s, '');
 
 let visitId = currentState().visit ?? Math.random();
-/** Where the page has last written, or heard that it is. */
+/** The location that the app last wrote or navigated to. */
 let lastLocationKey = locationKey();
 let handleNavigation = (): void => {};
 
@@ -23,7 +23,8 @@ function writeHistory(
   fragment: string,
   state: HistoryState,
 ): void {
-  // A browser tells a moment later that somebody has gone elsewhere: until then their address is not ours to write.
+  // The user has navigated, but the browser has not fired the event yet. Handle the navigation
+  // instead of overwriting the new URL.
   if (locationKey() !== lastLocationKey) {
     queueMicrotask(handleNavigation);
     return;
@@ -32,7 +33,7 @@ function writeHistory(
   try {
     history[method](state, '', url);
   } catch {
-    // The run beside it is more than this browser keeps.
+    // The run exceeds the browser's size limit for history state, so retry without it.
     history[method]({ ...state, run: undefined }, '', url);
   }
   lastLocationKey = locationKey();
@@ -44,7 +45,7 @@ export const browserUrl: UrlAdapter = {
   replace: (fragment, view, run) =>
     writeHistory('replaceState', fragment, { view, visit: visitId, run }),
   push: (fragment, view, run, isAnotherRun) => {
-    // The place that is left may never have been written: a page that was just opened.
+    // On a newly loaded page, the current entry has no state yet. Add it before leaving the entry.
     if (currentState().visit === undefined)
       writeHistory('replaceState', currentUrlFragment(), {
         view: 'cluster',
@@ -61,9 +62,9 @@ export const browserUrl: UrlAdapter = {
       if (locationKey() === lastLocationKey) return;
       lastLocationKey = locationKey();
       const state = currentState();
-      // Who goes back within a run wants the view, and not the moment, of before.
+      // Navigating within one run restores the earlier view but keeps the current position.
       if (state.visit === visitId) return onView(state.view ?? '');
-      // Somebody else's fragment, like "#top", leaves the run as it is.
+      // A fragment that is not the app's, such as "#top", keeps the current run and its visit ID.
       if (currentUrlFragment() !== '' || location.hash === '')
         visitId = state.visit ?? Math.random();
       onLink(currentUrlFragment() || location.hash);

@@ -45,7 +45,7 @@ describe('what was done a moment ago', () => {
       app.player.intervene({ op: 'loss', ppm: i });
       frames.advance(100);
     }
-    // Safari takes a hundred in thirty seconds.
+    // Safari allows 100 history updates in 30 seconds.
     expect(address.replacedFragments.length - before).toBeLessThan(60);
   });
 
@@ -209,7 +209,7 @@ describe('a link', () => {
     expect(elsewhere.app.store.getState().toasts[0]?.text).toMatch(
       /Ask the sender for the scenario file/,
     );
-    // What cannot be sent as a link is offered as a file.
+    // A run that does not fit in a link is offered as a file in the Share dialog.
     await app.links.copyLinkOrOpenShare();
     expect([address.copied, app.store.getState().dialog]).toEqual([[], 'share']);
     app.player.undo(6);
@@ -334,7 +334,7 @@ describe('an address that names a question', () => {
     ['#q=1', 'copies'],
   ])('%s opens it', async (hash, question) => {
     const { app } = await createTestApp({ hash });
-    // The question has to be loaded first.
+    // Questions load asynchronously.
     const expectQuestion = () => expect(app.store.getState().question).toBe(question);
     await vi.waitFor(expectQuestion, { timeout: 30_000 });
     expect(app.store.getState()).toMatchObject({ isLanding: true, linkProblem: null });

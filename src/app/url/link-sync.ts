@@ -1,3 +1,11 @@
+/**
+ * Makes the page's state shareable as a link. The URL fragment encodes the run, the position and
+ * the view state, and opening the link replays the run to that position.
+ *
+ * `LinkSync` opens, creates and copies links with a lazily loaded `LinkCodec`. `link-ui.ts`
+ * converts the view state to and from link parameters. `AddressBarSync` keeps the URL and the
+ * browser history current through a `UrlAdapter`, which `browser-url.ts` implements.
+ */
 import { parseQuestionScreenName, type QuestionScreenName } from '../../lessons/questions/names.ts';
 import { formatStepRef, parseStepRef, type StoryStepRef } from '../../lessons/steps/step-ref.ts';
 import type {
@@ -22,7 +30,10 @@ import type { StoryLoader } from '../story/story-loader.ts';
 import { AddressBarSync, type UrlAdapter } from './address-bar.ts';
 import { applyLinkUi, linkUiFromState, sliderStepsFromLink, viewTabFromLink } from './link-ui.ts';
 
-/** What reads and writes links: a page that was not opened by one can do without for its first picture. */
+/**
+ * The functions that encode and decode links. They can be loaded after the first render unless the
+ * page was opened from a link.
+ */
 export interface LinkCodec {
   readonly decodeLink: typeof decodeLink;
   readonly encodeLink: typeof encodeLink;
@@ -37,7 +48,10 @@ export interface LinkSyncDeps {
   readonly player: RunPlayer;
   readonly story: Pick<StoryLoader, 'open' | 'resumeFromLink' | 'close'>;
   readonly questions: {
-    /** Asks a question from its beginning, or of the run that is there. */
+    /**
+     * `open` shows a question, from its start if `restart` is true. `adopt` shows it for the run
+     * that is already open.
+     */
     open(question: QuestionScreenName, restart: boolean): Promise<void>;
     adopt(question: QuestionScreenName, sliderSteps: readonly number[]): Promise<void>;
   };
@@ -46,23 +60,22 @@ export interface LinkSyncDeps {
   readonly address: UrlAdapter;
 }
 
-/** What a link carries beside the run. */
+/** Selects what a link includes in addition to the run. */
 export interface LinkIncludeFlags {
-  /** View, selection, group in focus, and how the fleet is looked at. */
+  /** The view, the selection, the focused protection group and the Fleet view's settings. */
   readonly look: boolean;
-  /** Speed. */
+  /** The playback rate. */
   readonly rate: boolean;
   readonly theme: boolean;
 }
 
-/** How somebody wants a link. */
 interface LinkOptions {
   readonly title?: string;
   readonly start?: 'paused' | 'playing' | 'beginning';
   readonly include?: LinkIncludeFlags;
 }
 
-/** A link, and whether it is on the clipboard. */
+/** A link, and whether copying it to the clipboard succeeded. */
 export interface CopiedLink {
   readonly link: string;
   readonly copied: boolean;
@@ -76,7 +89,10 @@ interface FragmentOptions {
 
 const DEFAULT_INCLUDES: LinkIncludeFlags = { look: true, rate: true, theme: false };
 
-/** Says in one notice what a link or a file asked for and could not be had as it was. */
+/**
+ * Shows one toast for all the settings in a link or file that were out of range and had to be
+ * adjusted.
+ */
 export function notifyAdjustedSettings(store: AppStore, adjusted: readonly string[]): void {
   const { toast } = store.getState();
   const [only, ...others] = adjusted;
@@ -86,7 +102,10 @@ export function notifyAdjustedSettings(store: AppStore, adjusted: readonly strin
   else toast(summary, { tone: 'problem', details: adjusted });
 }
 
-/** Links tell by a parameter of their own which stage they were copied on: older pages pass it over. */
+/**
+ * Marks a link that was copied on the landing page. It is a separate parameter so that older app
+ * versions ignore it.
+ */
 const LANDING_PARAM = '&simple=1';
 
 export const opensLandingPage = (fragment: string): boolean =>
@@ -98,14 +117,17 @@ const unknownStepMessage = (place: StoryStepRef): string =>
 const unknownQuestionMessage = (name: string): string =>
   `There is no question “${name}”. Use #q=1 through #q=12.`;
 
-/** The whole run of an address that has only room for a part of it. */
+/**
+ * Parses the full run that a history entry stores when the URL can hold only part of it. Returns
+ * null if it is invalid.
+ */
 async function parseStoredRun(storedRun: unknown): Promise<Run | null> {
   const { parseRunSource } = await import('../console/console-runs.ts');
   const parsed = parseRunSource(storedRun);
   return parsed.ok ? parsed.value.run : null;
 }
 
-/** Opens and makes links, and has the address bar tell the present moment. */
+/** Opens and creates links, and keeps the address bar up to date. */
 export class LinkSync {
   readonly #deps: LinkSyncDeps;
   readonly #addressBar: AddressBarSync;
@@ -119,7 +141,7 @@ export class LinkSync {
     });
   }
 
-  /** From now on links can be opened and made, and the address follows the run. */
+  /** Enables opening and creating links, and starts syncing the address bar. */
   start(codec: LinkCodec): void {
     const { address } = this.#deps;
     this.#codec = codec;
@@ -130,22 +152,26 @@ export class LinkSync {
     this.#addressBar.start();
   }
 
-  /** Opens what the address says. A link that cannot be read stays there, whatever was written meanwhile. */
+  /**
+   * Opens the link in the address bar. If it is invalid, restores it there in case it was
+   * overwritten.
+   */
   async handleNavigation(fragment: string): Promise<void> {
     const storedRun = this.#deps.address.storedRun();
     if (!this.open(fragment, storedRun ? await parseStoredRun(storedRun) : null))
       this.#addressBar.restoreFragment(fragment);
   }
 
-  /** Shows a view that the address is of already. */
+  /** Switches to a view without pushing a history entry. */
   #showView(view: ViewTab): void {
     this.#addressBar.view = view;
     this.#deps.store.getState().setTab(view);
   }
 
   /**
-   * Opens a fragment or an address. False, with the reason in the store, when it cannot be read. A fragment that is
-   * somebody else's, like "#top", changes nothing. `fullRun`: the run that it tells a part of.
+   * Opens a link, given as a fragment or a full URL. If it is invalid, sets `linkProblem` and
+   * returns false. A fragment that is not the app's, such as "#top", is ignored. If `fullRun` is
+   * given, it replaces the link's partial run.
    */
   open(text: string, fullRun: Run | null = null): boolean {
     const { player, store } = this.#deps;
@@ -177,7 +203,7 @@ export class LinkSync {
     player.open(run, link.at ?? START_POSITION);
     this.#applyUi(link.ui, run);
     showScenarioDescription(store, run.scenario, link.at, link.ui);
-    // Last: a look that only the workbench has would lead there.
+    // This must follow `#applyUi`, because setting a workbench-only view leaves the landing page.
     state.setLanding(opensLandingPage(fragment));
     if (link.play) void this.#playAfterSeek();
     const notice = codec.newerEngineWarning(madeWith);
@@ -188,7 +214,7 @@ export class LinkSync {
     return true;
   }
 
-  /** Has the page look at a run as a link says. */
+  /** Applies a link's story step, question and view state. */
   #applyUi(ui: LinkUiSettings, run: Run): void {
     const place = parseStepRef(ui['ch']);
     if (place) void this.#adoptStep(place);
@@ -201,7 +227,7 @@ export class LinkSync {
     applyLinkUi(ui, run, this.#deps);
   }
 
-  /** An address may name a question and nothing else: it is asked from its beginning. */
+  /** Opens a question from its start, for a URL that contains only `#q=`. */
   #openQuestion(name: string, raw: string): boolean {
     const { store, questions, story } = this.#deps;
     const { setLinkProblem, setPresenting, setLanding } = store.getState();
@@ -217,36 +243,48 @@ export class LinkSync {
     return true;
   }
 
-  /** Whether the story has a step is known once its chapters are there. */
+  /**
+   * Opens a story step, or reports an unknown one. The step cannot be validated until the chapters
+   * have loaded.
+   */
   async #openStep(step: StoryStepRef, text: string): Promise<void> {
     const { store, story } = this.#deps;
     if (await this.#addressBar.whileOpening(() => story.open(step))) return;
     store
       .getState()
       .setLinkProblem({ message: unknownStepMessage(step), raw: text, needsUpdate: false });
-    // Like any link that could not be opened it stays in the address, whatever was written there meanwhile.
+    // Like any invalid link, this one must stay in the address bar, which may have been overwritten
+    // during loading.
     this.#addressBar.restoreFragment(text.slice(text.indexOf('#')));
   }
 
-  /** The run of the link is there in any case. */
+  /**
+   * Resumes a link's story step. If the step is unknown, shows a toast and keeps the link's run.
+   */
   async #adoptStep(step: StoryStepRef): Promise<void> {
     const { store, story } = this.#deps;
     if (!(await story.resumeFromLink(step)))
       store.getState().toast(unknownStepMessage(step), { tone: 'problem' });
   }
 
-  /** Leaves the address as it is while views are only leafed through. Returns what ends that. */
+  /**
+   * Suspends URL updates while the caller cycles through views. Returns a function that resumes
+   * them.
+   */
   suspendUrlUpdates(): () => void {
     return this.#addressBar.suspend();
   }
 
-  /** At once where the way is short. */
+  /** Starts playback once the current seek ends, or synchronously if there is none. */
   async #playAfterSeek(): Promise<void> {
     const { player } = this.#deps;
     if (player.seekProgress() === null || (await player.settled())) player.play();
   }
 
-  /** The link of the present moment, paused there; until the codec is there, of the page alone. */
+  /**
+   * Returns a link to the current run and position, paused by default. Returns only the base URL
+   * until the codec has loaded.
+   */
   currentLink({
     title = '',
     start = 'paused',
@@ -257,18 +295,21 @@ export class LinkSync {
     return address.base() + this.#encodeFragment(at, { title, play: start === 'playing', include });
   }
 
-  /** Whether the run fits into a link. */
+  /** True if the whole run fits in a link. */
   fitsInLink(): boolean {
     return !this.#codec?.isPartialLink(this.currentLink());
   }
 
-  /** Copies the link of the present moment, or of a place with an address of its own, if the browser lets it. */
+  /**
+   * Tries to copy a link to the clipboard: the link for `fragment` if given, or else the current
+   * link.
+   */
   async copyLink(fragment?: string): Promise<CopiedLink> {
     const link = fragment === undefined ? this.currentLink() : this.#deps.address.base() + fragment;
     return { link, copied: await this.#deps.address.copyToClipboard(link) };
   }
 
-  /** Copies the link of another run, and says what came of it. */
+  /** Copies the link for a fragment and shows a toast with the result. */
   async copyFragment(fragment: string): Promise<void> {
     const { address, store } = this.#deps;
     const link = address.base() + fragment;
@@ -277,7 +318,10 @@ export class LinkSync {
       store.getState().toast('The link could not be copied.', { tone: 'problem', details: [link] });
   }
 
-  /** Copies the link here, and says what came of it. Shows what there is when that is no whole link, or cannot be copied. */
+  /**
+   * Copies the current link and confirms with a toast. Opens the Share dialog instead if the run
+   * does not fit in a link or copying fails.
+   */
   async copyLinkOrOpenShare(): Promise<void> {
     const { store } = this.#deps;
     if (this.fitsInLink() && (await this.copyLink()).copied) store.getState().toast('Link copied');
@@ -298,7 +342,7 @@ export class LinkSync {
 
   #currentFragment(): string {
     const { player } = this.#deps;
-    // What is waited for is over in a moment.
+    // Playback that only waits for a reply is about to pause, so the link should open paused.
     const play = player.state() === 'playing' && !player.isWaiting();
     return this.#encodeFragment(player.position(), { title: '', play, include: DEFAULT_INCLUDES });
   }

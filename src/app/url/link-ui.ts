@@ -8,7 +8,7 @@ import { formatSelection, parseSelection } from '../store/selection-text.ts';
 import { PANEL_NAMES } from '../store/storage.ts';
 import { isViewTab, type ViewTab } from '../store/views.ts';
 
-/** How the run is looked at, as a link tells it: only what is not as usual. */
+/** Converts the view state to link parameters, omitting default values. */
 export function linkUiFromState(state: AppState): LinkUiSettings {
   const { selection, focusGroup, focusPinned, tab, fleet, labQuery, story, isLanding } = state;
   const { question, sliderSteps } = state;
@@ -26,20 +26,26 @@ export function linkUiFromState(state: AppState): LinkUiSettings {
   };
 }
 
-/** The first panel is the usual one, and a step of the story brings its own. */
+/**
+ * Returns the link's `panel` parameter. It is omitted for the default panel, on the landing page,
+ * and for a story step, which opens its own panel.
+ */
 function panelLinkUi({ panel, isLanding, story }: AppState): LinkUiSettings {
   const isDefault = isLanding || story !== null || panel === undefined || panel === 'inspect';
   return isDefault ? {} : { panel: panel ?? 'none' };
 }
 
-/** Where the sliders of a question stand, as a link tells it. */
+/** Parses a question's slider positions from a link. An empty entry becomes -1, the default. */
 export const sliderStepsFromLink = ({ set }: LinkUiSettings): readonly number[] =>
   typeof set === 'string' ? set.split(',').map((step) => Number(step || -1)) : [];
 
 export const viewTabFromLink = ({ view }: LinkUiSettings): ViewTab =>
   isViewTab(view) ? view : 'cluster';
 
-/** Has the page look at a run as its link says. */
+/**
+ * Applies a link's selection, panel, Lab settings, focused protection group, playback rate and
+ * theme.
+ */
 export function applyLinkUi(
   { sel, view, lab, pg, rate, theme, panel }: LinkUiSettings,
   { scenario, interventions }: Run,
@@ -47,10 +53,11 @@ export function applyLinkUi(
 ): void {
   const { select, setFocusGroup, setLabQuery, showPanel, applyLinkTheme } = store.getState();
   select(parseSelection(sel));
-  // Whoever names a panel, or a thing, means it to be seen.
+  // If the link has a panel or a selection, open the panel so that it is visible.
   if (panel === 'none') showPanel(null);
   else if (panel || sel) showPanel(PANEL_NAMES.find((name) => name === panel) ?? 'inspect');
-  // A link that asks nothing of the laboratory means its usual question, not the one that it opens with unasked.
+  // A Lab link without settings means the defaults of the `rules` experiment. An empty query would
+  // make the Lab choose its initial settings instead.
   const usesDefaultExperiment = view === 'lab' && !interventions.some(({ act }) => isFault(act));
   setLabQuery(String(lab ?? (usesDefaultExperiment ? 'rules' : '')));
   const { groups } = scenario.config;

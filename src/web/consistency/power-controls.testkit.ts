@@ -13,7 +13,7 @@ import {
   landingMomentOf,
 } from './status-displays.testkit.ts';
 
-/** What a press does, or why it does nothing. */
+/** The act that a click performs, or the reason that it is disabled. */
 export type ClickOutcome = Pick<Action, 'act' | 'reason'>;
 
 const clickOutcomeOf = ({ effect, disabledReason }: MenuAction): ClickOutcome => ({
@@ -21,7 +21,10 @@ const clickOutcomeOf = ({ effect, disabledReason }: MenuAction): ClickOutcome =>
   reason: disabledReason ?? null,
 });
 
-/** A place on the page where things can be switched off and on; empty where this one has no switch. */
+/**
+ * A part of the UI that can kill or restart entities. `outcomesFor` returns an empty list if it has
+ * no control for the entity.
+ */
 export interface PowerControl {
   readonly name: string;
   outcomesFor(subject: EntityInView): readonly ClickOutcome[];

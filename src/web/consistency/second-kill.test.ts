@@ -7,7 +7,7 @@ import type { Act } from '../../sim/aurora/intervention.ts';
 import { createEmbedCommands, handleEmbedRequest } from '../embed/commands.ts';
 import { EMBED_PROTOCOL_VERSION } from '../embed/messages.ts';
 
-/** A way to do something to a run, and the run as it is then. */
+/** One interface through which acts can be applied to a run. */
 interface ActInterface {
   perform(act: Act): Promise<string | undefined>;
   run(): Run;

@@ -9,7 +9,10 @@ import type { Act } from '../../sim/aurora/intervention.ts';
 import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
 import type { ClusterView, GroupView, HostView, InstanceView } from '../../sim/aurora/view/view.ts';
 
-/** A thing in one of its states, and the run that brings it there. */
+/**
+ * A test case: an entity in a given status, and a function that runs a cluster until the entity has
+ * that status.
+ */
 interface StatusCase {
   readonly kind: EntityKind;
   readonly id: string;
@@ -22,7 +25,10 @@ type TimedAct = readonly [ms: number, act: Act];
 interface StatusSetup {
   readonly label: string;
   readonly acts: readonly TimedAct[];
-  /** The first moment after all was done at which this is true; by default that is at once. */
+  /**
+   * The run stops at the first time after the last act at which this is true. By default, it stops
+   * right after the last act.
+   */
   readonly until?: (view: ClusterView) => boolean;
   readonly changes?: ConfigOverrides;
 }
@@ -51,7 +57,7 @@ const segmentMatches =
   ({ groups }: ClusterView): boolean =>
     groups[0]?.segments.some((each) => each.slot === 'a' && predicate(each)) ?? false;
 
-/** Failures are noticed within half a second, and copies are small. */
+/** Detects failures within 500 ms and uses small segments. */
 const FAST_DETECTION: ConfigOverrides = {
   detection: {
     on: true,
@@ -249,7 +255,7 @@ const RESTORED_VOLUME_SETUPS: readonly StatusSetup[] = [
   restoredVolumeSetup('well', (view) => view.restored?.state === 'open'),
 ];
 
-/** Half a millisecond is less than any state lasts. */
+/** Shorter than the duration of any status, so that polling misses none. */
 const POLL_INTERVAL_MS = 0.5;
 
 function runUntilStatus({ label, acts, until = () => true, changes }: StatusSetup): ClusterView {
@@ -272,7 +278,7 @@ const casesOf = (
 ): readonly StatusCase[] =>
   setups.map((setup) => ({ kind, id, label: setup.label, buildView: () => runUntilStatus(setup) }));
 
-/** Each kind of thing in each state that it can have. */
+/** Every kind of entity in every status that it can have. */
 export const STATUS_CASES: readonly StatusCase[] = [
   ...casesOf('node', 'A1', NODE_SETUPS),
   ...casesOf('instance', 'W', WRITER_SETUPS),

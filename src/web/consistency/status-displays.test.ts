@@ -1,3 +1,10 @@
+/**
+ * Checks that all parts of the UI agree on the status of each entity and on what clicking it does.
+ *
+ * `STATUS_CASES` puts each kind of entity into each status. `STATUS_DISPLAYS` lists the places that
+ * show a status, and `statusNamesInText` maps their text back to status names. `POWER_CONTROLS`
+ * lists the controls that kill or restart an entity.
+ */
 import { expect, it } from 'vitest';
 import { clickActionFor } from '../../scenario/acts/click-action.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
@@ -18,7 +25,10 @@ import { statusNamesInText } from './status-patterns.testkit.ts';
 
 const allSegments = ({ groups }: ClusterView) => groups.flatMap(({ segments }) => segments);
 
-/** How a thing stands; of a group, what follows from it for writes. */
+/**
+ * Returns the status that every display must agree with. For a protection group, this is its
+ * ability to accept writes.
+ */
 function expectedStatus({
   kind,
   id,
@@ -38,10 +48,13 @@ function expectedStatus({
   throw new Error(`Nobody knows how ${id} stands.`);
 }
 
-/** What does not keep a copy, a zone or a service from its work. */
+/** The statuses in which a segment, zone or service keeps working. */
 const MINOR_STATUSES = new Set(['catching up', 'damaged', 'suspected', 'partly down', 'well']);
 
-/** Whether a thing does its work: a face need not tell of what does not keep it from that. */
+/**
+ * True if the entity keeps working in its current status, in which case a display may omit that
+ * status.
+ */
 function isWorking({ id, view }: EntityInView, name: string): boolean {
   const node = findNodeOrInstance(view, id);
   return node ? isNodeReachable(node) : MINOR_STATUSES.has(name);
@@ -57,12 +70,12 @@ function matchesStatus(
   if (omits === 'the living') return statusNames.length > 0 === ['down', 'lost'].includes(name);
   if (statusNames.length === 0) return omits !== 'trifles' || isWorking(subject, name);
   const hasExpectedLabel = !usesLabel || name === 'well' || text.includes(label ?? name);
-  // A narrow badge shows only the sign, or only the phase of a recovery.
+  // A narrow badge shows only the icon, or only the current recovery phase.
   const isAbridged = text === `(${icon})` || text === 'raising the epoch';
   return statusNames.includes(name) && (hasExpectedLabel || isAbridged);
 }
 
-/** Faces that say something else of a thing than the source. */
+/** Returns a message for each display whose text disagrees with the entity's status. */
 const displayMismatches = (subject: EntityInView): readonly string[] =>
   STATUS_DISPLAYS.filter(({ kinds }) => kinds.includes(subject.kind)).flatMap((display) => {
     const text = display.textFor(subject);
@@ -71,7 +84,7 @@ const displayMismatches = (subject: EntityInView): readonly string[] =>
       : [`${display.name} says “${text}”, and it is ${expectedStatus(subject).name}`];
   });
 
-/** Switches by which a press does something else than the source says. */
+/** Returns a message for each power control whose action differs from that of `clickActionFor`. */
 function controlMismatches(subject: EntityInView): readonly string[] {
   const { kind, id, view } = subject;
   if (!['node', 'instance', 'zone', 'segment'].includes(kind)) return [];

@@ -26,20 +26,27 @@ import {
   zoneLossTarget,
 } from '../workbench/views/fleet/loss-targets.ts';
 
-/** A thing at a moment. */
+/** An entity, together with the cluster view in which to inspect it. */
 export interface EntityInView extends EntityRef {
   readonly view: ClusterView;
 }
 
-/** A place on the page that says how a thing stands. */
+/** A part of the UI that shows an entity's status. */
 export interface StatusDisplay {
   readonly name: string;
   readonly kinds: readonly EntityKind[];
-  /** What it leaves unsaid: what does not keep a thing from its work, whatever it likes, or all but the dead. */
+  /**
+   * The statuses that the display may omit:
+   * - `trifles`: minor statuses, in which the entity keeps working.
+   * - `anything`: any status.
+   * - `the living`: every status except down and destroyed.
+   */
   readonly omits: 'trifles' | 'anything' | 'the living';
-  /** True if it shows the condition's own label rather than a paraphrase. */
+  /** True if the display shows the status's own label rather than a paraphrase. */
   readonly usesLabel?: true;
-  /** Null where it does not show this very thing. */
+  /**
+   * Returns the display's text for the entity, or null if the display does not show this entity.
+   */
   textFor(subject: EntityInView): string | null;
 }
 
@@ -50,12 +57,15 @@ const joinTextItems = ({ ground, actors, front }: Scene, matches: (item: Display
     .flatMap((item) => (item.kind === 'text' && matches(item) ? [item.text] : []))
     .join(' ');
 
-/** The words of a thing's badge, or the name of its sign where there is no room for words. */
+/**
+ * Returns the text of an entity's badge, or the names of its icons in parentheses if the badge has
+ * no space for text.
+ */
 function badgeText(scene: Scene, id: string): string {
   const text = joinTextItems(scene, (item) => [`${id}.badge`, `${id}.state`].includes(item.id));
   const icons = scene.actors.flatMap((item) => item.id.split(`${id}.icon-`)[1] ?? []);
   const iconNames = icons.filter((icon) => icon !== 'power').map((icon) => `(${icon})`);
-  // What has no power is hatched, and needs no words.
+  // An entity that is down is drawn with hatching and may have no text.
   const isHatched = [...scene.ground, ...scene.actors].some((item) => item.id === `${id}.down`);
   return text || iconNames.join(' ') || (isHatched ? 'down' : '');
 }
@@ -90,7 +100,10 @@ function landingScene(view: ClusterView, group = 0): Scene {
   ).scene;
 }
 
-/** The group that a node has no copy of: there it stands among the others. */
+/**
+ * Returns a protection group that has no segment on `host`. The landing page draws such a host as a
+ * small card.
+ */
 export const findGroupNotOnHost = ({ groups }: ClusterView, host: string): GroupView =>
   groups.find(({ segments }) => segments.every((each) => each.host !== host))!;
 

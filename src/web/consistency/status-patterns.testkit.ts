@@ -1,4 +1,7 @@
-/** Words and signs of faces, and the names of what they can stand for. */
+/**
+ * Patterns for the text and icons that displays show, each with the status names that it can
+ * indicate.
+ */
 const STATUS_PATTERNS: readonly (readonly [pattern: RegExp, ...names: string[]])[] = [
   [/drops next|next message|\(drop\)/, 'drops next'],
   [/partly partitioned/, 'partly cut off'],
@@ -10,7 +13,7 @@ const STATUS_PATTERNS: readonly (readonly [pattern: RegExp, ...names: string[]])
   [/(?<!partly )(down|dead)|unavailable|\(cross\)/i, 'down'],
   [/restarting/i, 'restarting'],
   [/(?<!re)starting/i, 'starting'],
-  // What is patched does that in the end, and a database that starts opens its volume.
+  // A node also restarts at the end of a patch, and a restarting writer also recovers its volume.
   [/\bis restarting\b/i, 'restarting', 'patching', 'recovering'],
   [/\(catching\)/, 'starting', 'restarting', 'attaching', 'recovering', 'catching up'],
   [/attaching/i, 'attaching'],
@@ -30,7 +33,10 @@ const STATUS_PATTERNS: readonly (readonly [pattern: RegExp, ...names: string[]])
   ],
 ];
 
-/** What a text says of a thing: where it says several things, the first of them. Empty when it says nothing of it. */
+/**
+ * Returns the status names that a text can indicate, or an empty list if it mentions no status.
+ * Only the earliest match in the text counts.
+ */
 export function statusNamesInText(text: string): readonly string[] {
   const found = STATUS_PATTERNS.flatMap(([pattern, ...names]) => {
     const at = text.search(pattern);

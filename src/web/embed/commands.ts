@@ -7,12 +7,12 @@ import { quoteValue } from '../../scenario/quote.ts';
 import { formatList } from '../../text/format.ts';
 import { EMBED_PROTOCOL_VERSION, type EmbedRequests } from './messages.ts';
 
-/** Each comes true with a sentence. */
+/** The handler for each type of request. Each resolves to a status message for the response. */
 export type EmbedCommands = {
   readonly [Type in keyof EmbedRequests]: (request: EmbedRequests[Type]) => Promise<string>;
 };
 
-/** Who tells the page around the run what happens in it. */
+/** The part of `EmbedNotifier` that the commands use to send events to the parent page. */
 interface Notifier {
   readonly ready: Promise<void>;
   announceReady(): void;
@@ -20,10 +20,16 @@ interface Notifier {
   caption(): string;
 }
 
-/** What can be asked of a run. Each begins at once, so that they are done in the order in which they come. */
+/**
+ * Creates the handlers for the parent page's requests. Each starts synchronously, so requests take
+ * effect in the order in which they arrive.
+ */
 export function createEmbedCommands(player: RunPlayer, notifier: Notifier): EmbedCommands {
   const { seek, play, pause } = createConsoleCommands({ player });
-  /** What came of a request is told before its answer. */
+  /**
+   * Sends pending events first, so that the parent page receives a request's effects before its
+   * response.
+   */
   const flushAndGetCaption = (): string => {
     notifier.flush();
     return notifier.caption();
@@ -43,7 +49,10 @@ export function createEmbedCommands(player: RunPlayer, notifier: Notifier): Embe
   };
 }
 
-/** Does what a message asks for; commands that are a text say why there are none. */
+/**
+ * Validates and executes a request from the parent page. If the run failed to load, `commands` is
+ * the error message, and every request is rejected with it.
+ */
 export async function handleEmbedRequest(
   request: { readonly [key: string]: unknown },
   commands: EmbedCommands | string,
@@ -56,6 +65,6 @@ export async function handleEmbedRequest(
     const validTypes = formatList(Object.keys(commands), 'disjunction');
     throw new Error(`Unknown request type ${quoteValue(type)}. Use ${validTypes}.`);
   }
-  // Each command checks what it is given.
+  // The cast is safe because each command validates its own arguments.
   return commands[type as 'pause'](request);
 }

@@ -4,14 +4,19 @@ import type { ExtraCaptionHeight } from '../landing/landing-page.ts';
 import styles from './embed.module.css';
 import type { EmbedDisplayMode } from './embed-params.ts';
 
-/** What words and buttons take below the picture, by how the stage is laid out. */
+/**
+ * The height reserved below the picture for the caption and buttons, by layout and display mode.
+ */
 const CAPTION_AREA_PX = {
   narrow: { picture: 8, sentence: 132, steps: 216, controls: 216 },
   short: { picture: 8, sentence: 72, steps: 128, controls: 128 },
   usual: { picture: 16, sentence: 108, steps: 168, controls: 168 },
 } as const;
 
-/** A page leaves words a share of its height. Here they get what they need, and the picture has the rest. */
+/**
+ * Returns the extra caption height for an embed. The full page gives the caption a proportion of
+ * its height, but an embed gives it a fixed height and leaves the rest to the picture.
+ */
 export const embedCaptionHeight =
   (show: EmbedDisplayMode): ExtraCaptionHeight =>
   (widthPx, heightPx) => {
@@ -20,7 +25,8 @@ export const embedCaptionHeight =
     const { narrow, short } = layoutFor(0);
     const targetY = heightPx - CAPTION_AREA_PX[narrow ? 'narrow' : short ? 'short' : 'usual'][show];
     let captionPx = 0;
-    // Where the sentence stands follows the room, but on a small phone not as on a large one.
+    // Solve for the extra height that puts the caption at `targetY`. Two iterations are needed
+    // because the caption moves at different rates in the small and large phone layouts.
     for (let i = 0; i < 2; i++) {
       const { captionY } = layoutFor(captionPx);
       captionPx += (captionY - targetY) / (captionY - layoutFor(captionPx + 1).captionY);
@@ -30,7 +36,10 @@ export const embedCaptionHeight =
 
 const EXTERNAL_LINK_PATH = 'M9 5H5v14h14v-4M13 4h7v7M20 4l-9 9';
 
-/** The one way from here to the whole page. `getLink`: asked for anew whenever somebody turns to it. */
+/**
+ * Creates the "Open in Redoscope" link. `getLink` is called again on each focus or click, so that
+ * the URL reflects the current position.
+ */
 export function createOpenInAppLink(getLink: () => string): HTMLElement {
   const label = createElement('span', undefined, 'Open in Redoscope');
   const anchor = createElement(
@@ -48,7 +57,10 @@ export function createOpenInAppLink(getLink: () => string): HTMLElement {
   return Object.assign(anchor, { target: '_blank', rel: 'noopener', title: 'Opens in a new tab' });
 }
 
-/** What stands above an embedded run: what of its address could not be taken as it was, and the way out. */
+/**
+ * Creates the header of an embed, with the link to the full app and a notice for any problems with
+ * the embed URL.
+ */
 export function createEmbedHeader(problems: readonly string[], getLink: () => string): HTMLElement {
   const header = createElement('header', styles['header'], createOpenInAppLink(getLink));
   if (problems.length > 0) {

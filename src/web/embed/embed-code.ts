@@ -1,13 +1,16 @@
 import type { EmbedDisplayMode, EmbedTheme } from './embed-params.ts';
 
-/** What somebody chooses who embeds a run. */
+/** The options that a user can choose when embedding a run. */
 export interface EmbedCodeOptions {
   readonly show: EmbedDisplayMode;
   readonly theme: EmbedTheme;
   readonly autoplay: boolean;
 }
 
-/** What is not as it would be anyway, as parameters and as attributes. */
+/**
+ * Returns the options that differ from the defaults, as name-value pairs for URL parameters or HTML
+ * attributes.
+ */
 const nonDefaultParams = ({
   show,
   theme,
@@ -21,10 +24,10 @@ const nonDefaultParams = ({
 const formatAttribute = (name: string, value: string): string =>
   `${name}="${value.replaceAll('&', '&amp;').replaceAll('"', '&quot;').replaceAll('<', '&lt;')}"`;
 
-/** The stage that a link was copied on is no matter here. */
+/** Removes the parameter that selects the landing page, because an embed always uses that view. */
 const stripLandingParam = (link: string): string => link.replace('&simple=1', '');
 
-/** The address of a frame that shows a link's run. */
+/** Returns the URL for an iframe that embeds the run in `link`. */
 export const iframeUrl = (link: string, options: EmbedCodeOptions): string =>
   [
     stripLandingParam(link),
@@ -35,7 +38,10 @@ export const iframeUrl = (link: string, options: EmbedCodeOptions): string =>
 export const iframeEmbedCode = (link: string, options: EmbedCodeOptions): string =>
   `<iframe ${formatAttribute('src', iframeUrl(link, options))} title="Redoscope" width="100%" height="480" frameborder="0" loading="lazy"></iframe>`;
 
-/** Its script stands beside the page. */
+/**
+ * Returns the HTML that embeds a run with the `<redo-scope>` element. The element's script is
+ * served from the same directory as the page.
+ */
 export function customElementEmbedCode(link: string, options: EmbedCodeOptions): string {
   const script = new URL('redo-scope.js', link.replace(/#.*/s, '')).href;
   const attributes = [['src', stripLandingParam(link)] as const, ...nonDefaultParams(options)];

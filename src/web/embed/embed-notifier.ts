@@ -8,14 +8,20 @@ import type { Intervention } from '../../sim/aurora/intervention.ts';
 import type { EmbedEvents } from './messages.ts';
 import { emitEmbedEvent } from './parent-messaging.ts';
 
-/** While time runs, that is as fast as anybody reads. */
+/**
+ * The minimum interval between position events during playback. Faster updates would be too quick
+ * to read.
+ */
 const POSITION_THROTTLE_MS = 100;
 
-/** Tells what happens in a run, once it stands where its address says. */
+/**
+ * Sends events about the run to the parent page, starting once the player has reached the position
+ * in the embed URL.
+ */
 export class EmbedNotifier {
-  /** Comes true when `ready` has been told. */
+  /** Resolves after the `ready` event has been sent. */
   readonly ready: Promise<void>;
-  /** The sentence about the moment. */
+  /** Returns the current caption. */
   readonly caption: () => string;
   readonly #player: RunPlayer;
   readonly #lifecycles: LifecycleTracker;
@@ -37,7 +43,7 @@ export class EmbedNotifier {
     this.ready = player.settled().then(() => this.announceReady());
   }
 
-  /** Tells all that there is to know, as to somebody who has heard nothing yet. */
+  /** Sends `ready`, followed by the current position and step even if they were sent before. */
   announceReady(): void {
     this.#isReady = true;
     this.#lastSent = { at: '', step: '' };
@@ -45,7 +51,10 @@ export class EmbedNotifier {
     this.flush();
   }
 
-  /** The run has moved, or its sentence is another. One press may do several things: what came of them is told. */
+  /**
+   * Schedules a flush after the position or caption changes. One click can cause several changes,
+   * so the flush is deferred to report only the final state.
+   */
   scheduleFlush(): void {
     if (this.#isFlushScheduled) return;
     this.#isFlushScheduled = true;
@@ -59,7 +68,7 @@ export class EmbedNotifier {
     if (!this.#isReady) return;
     this.#emitActChanges();
     this.#emitPosition();
-    // What a long way passes is no step of anybody's.
+    // Do not report the intermediate steps that a long seek passes through.
     if (this.#player.state() === 'seeking') return;
     const { write, page } = this.#lifecycles.current();
     this.#emitIfChanged('step', {
@@ -73,7 +82,8 @@ export class EmbedNotifier {
     const player = this.#player;
     const playing = player.isPlaying();
     const nowMs = performance.now();
-    // Out of sight no frame follows that would tell of a change later.
+    // Never throttle a change between playing and paused. An offscreen embed renders no further
+    // frame that could report it later.
     const isPlayStateUnchanged = playing === this.#lastSentPlaying && this.#lastSent.at !== '';
     if (
       isPlayStateUnchanged &&

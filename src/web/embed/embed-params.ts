@@ -5,49 +5,64 @@ import { quoteValue } from '../../scenario/quote.ts';
 import { type Position, START_POSITION } from '../../sim/engine/time.ts';
 import { formatList } from '../../text/format.ts';
 
-/** What parameters with few values may say; the first is meant where one is left out. */
+/**
+ * The allowed values of each enumerated parameter. Where there is a choice, the first value is the
+ * default.
+ */
 const PARAM_VALUES = {
   embed: ['1'],
   show: ['controls', 'steps', 'sentence', 'picture'],
   theme: ['system', 'light', 'dark'],
   autoplay: ['0', '1'],
-  // These are of the link. One that plays does so here, too, unless something else is asked for.
+  // The remaining parameters come from the shared link. Its `play` value applies unless `autoplay`
+  // overrides it.
   play: ['0', '1'],
   simple: ['1'],
   part: ['1'],
 } as const satisfies Readonly<Record<string, readonly string[]>>;
 type EnumParam = keyof typeof PARAM_VALUES;
-/** Some systems write "true" for an attribute that is there. */
+/**
+ * Accepts "true" and "false" for 1 and 0, because some frameworks serialize boolean attributes that
+ * way.
+ */
 const normalizeBoolean = (value: string): string =>
   value === 'true' ? '1' : value === 'false' ? '0' : value;
 
-/** How much of the simple stage is there: each of them less than the one before. */
+/**
+ * How much of the landing page an embed shows. From most to least: `controls`, `steps`, `sentence`,
+ * `picture`.
+ */
 export type EmbedDisplayMode = (typeof PARAM_VALUES.show)[number];
 export type EmbedTheme = (typeof PARAM_VALUES.theme)[number];
 
 const TIME_PARAMS = ['t', 'until'] as const;
-/** Those that somebody writes who embeds a run. */
+/** The parameters that are documented for embedding, and suggested in error messages. */
 const DOCUMENTED_PARAMS = ['show', 'theme', 't', 'until', 'autoplay'];
 
-/** How a run is embedded, as its address says it. */
+/** The embed options, as parsed from the URL fragment. */
 export interface EmbedParams {
-  /** The link without what is said beside the run; '' where it names none. */
+  /**
+   * The fragment that encodes the run, without the embed parameters, or '' if the URL specifies no
+   * run.
+   */
   readonly run: string;
   readonly show: EmbedDisplayMode;
-  /** null where the address leaves that to the link. */
+  /** The requested theme, or null to use the theme stored in the link. */
   readonly theme: string | null;
   readonly plays: boolean;
-  /** Both ends of the stretch that is shown; null for the run's own. */
+  /**
+   * The start of the time range to show. `until` is its end. Null means the run's own start or end.
+   */
   readonly from: Position | null;
   readonly until: Position | null;
-  /** What could not be taken as it was, one sentence each. */
+  /** One error message for each parameter that was ignored. */
   readonly problems: readonly string[];
 }
 
 const isEnumParam = (name: string): name is EnumParam => Object.hasOwn(PARAM_VALUES, name);
 const isTimeParam = (name: string): boolean => TIME_PARAMS.some((each) => each === name);
 
-/** What is wrong with a parameter; null when nothing is. */
+/** Returns an error message for an invalid parameter, or null if it is valid. */
 function validateParam(name: string, value: string): string | null {
   if (isTimeParam(name)) {
     const position = parsePosition(value);
@@ -66,7 +81,10 @@ interface ValidatedParams {
   readonly problems: readonly string[];
 }
 
-/** Parameters that say something, and what is wrong with the others. Of two with one name the later counts. */
+/**
+ * Returns the valid parameters and an error message for each invalid one. If a name occurs twice,
+ * the last value is used.
+ */
 function validateParams(parameters: string): ValidatedParams {
   const values = new Map(
     [...new URLSearchParams(parameters)].map(([name, value]) => [name, normalizeBoolean(value)]),
@@ -86,7 +104,7 @@ const parseTimeParam = (text = ''): Position | null => {
   return position.ok ? position.value : null;
 };
 
-/** Reads the fragment of an address. */
+/** Parses the fragment of an embed URL. */
 export function parseEmbedParams(fragment: string): EmbedParams {
   const [, run = '', parameters = ''] =
     /#((?!\w+=)[^&]*)?(.*)/s.exec(unescapeAndJoinLines(fragment)) ?? [];

@@ -1,3 +1,12 @@
+/**
+ * Embed mode shows a run in an iframe on another site, using a reduced version of the landing page.
+ * `mountEmbed` is the entry point. `embed-params.ts` parses the options in the URL, and
+ * `embed-code.ts` generates the HTML that users copy.
+ *
+ * The parent page communicates through `postMessage`. `messages.ts` defines the protocol,
+ * `parent-messaging.ts` sends and receives the messages, `commands.ts` executes requests, and
+ * `EmbedNotifier` emits events. See docs/embedding.md.
+ */
 import { browserFrameScheduler } from '../../app/browser/browser.ts';
 import {
   createPlayer,
@@ -34,7 +43,10 @@ interface ParsedEmbedLink {
   readonly problems: readonly string[];
 }
 
-/** The run of an address; what a first visit sees where it names none. */
+/**
+ * Decodes the run in the embed URL. If the URL specifies no run, returns the landing page's default
+ * run.
+ */
 function parseEmbedLink({ run, from, problems }: EmbedParams): Result<ParsedEmbedLink> {
   if (run === '') {
     const link = {
@@ -56,7 +68,10 @@ function parseEmbedLink({ run, from, problems }: EmbedParams): Result<ParsedEmbe
   };
 }
 
-/** Opens the run at the beginning of its stretch; it plays by itself once it is in sight, if it was asked to. */
+/**
+ * Opens the run at the start of its time range. If autoplay is requested, playback starts when the
+ * embed becomes visible.
+ */
 function startPlayback(
   { run, at, ui }: LinkContent,
   params: EmbedParams,
@@ -76,13 +91,13 @@ function startPlayback(
   player.open(run, at ?? undefined, params.until?.timeUs);
   if (params.plays && !reducedMotion())
     onceVisible(document.body, async () => {
-      // The way to a late moment takes longer than a frame.
+      // Seeking to a late start position can take more than one frame.
       if (await player.settled()) player.play();
     });
   return playerHandle;
 }
 
-/** The simple stage with less around it. */
+/** Mounts the landing page with the embed header, and connects it to the parent page. */
 function mountStage(
   { link, problems }: ParsedEmbedLink,
   params: EmbedParams,
@@ -102,7 +117,7 @@ function mountStage(
   const header = createEmbedHeader(problems, currentLink);
   const stage = new LandingPage(document.body, playerHandle, {
     header,
-    // What the page around it is mainly about is that page's business.
+    // Use `<main>` only outside an iframe, because the parent page has its own main landmark.
     stage:
       parent === window
         ? createElement('main', undefined)
@@ -110,7 +125,7 @@ function mountStage(
     openQuestions: null,
     openMenu: select,
   });
-  // A press does not give every browser's buttons the focus.
+  // Listen for clicks as well, because some browsers do not focus a button when it is clicked.
   for (const eventType of ['focusin', 'click'])
     stage.root.addEventListener(eventType, ({ target }) => {
       const { kind, target: id } = (target as HTMLElement).dataset;
@@ -123,7 +138,7 @@ function mountStage(
   new SeekProgressBanner(player).setEnabled(true);
   installTermPopover(player, { appUrl: browserUrl.base(), opensNewTab: true });
   const notifier = new EmbedNotifier(player, () => stage.says, problems);
-  // A press may change the sentence and leave the run where it is.
+  // A click can change the caption without changing the player's position.
   new MutationObserver(() => notifier.scheduleFlush()).observe(
     stage.root.querySelector('#says') as Node,
     {
@@ -137,7 +152,10 @@ function mountStage(
     );
 }
 
-/** Nothing else is shown in place of a run that cannot be opened: whoever embeds it has to see why. */
+/**
+ * Shows why the run cannot be opened. There is no fallback run, so that the embedding page's author
+ * sees the error.
+ */
 function showProblem(problem: string, { problems, run }: EmbedParams): void {
   const appLink = (): string => browserUrl.base() + run;
   const header = createEmbedHeader([problem, ...problems], appLink);
@@ -153,7 +171,10 @@ function applyTheme(theme: unknown): void {
   else delete dataset['theme'];
 }
 
-/** Goes where the page around this one leads: to other colours at once, to anything else by beginning anew. */
+/**
+ * Handles changes that the parent page makes to the URL fragment. A theme change is applied in
+ * place, and any other change reloads the embed.
+ */
 function watchHashChanges(params: EmbedParams): void {
   const keyWithoutTheme = (value: EmbedParams): string => JSON.stringify({ ...value, theme: null });
   addEventListener('hashchange', () => {
@@ -163,9 +184,12 @@ function watchHashChanges(params: EmbedParams): void {
   });
 }
 
-/** A run in somebody else's page, as its address asks for it. Keeps nothing in the browser. */
+/**
+ * Mounts an embedded run as specified by the URL fragment. An embed does not write to browser
+ * storage.
+ */
 export function mountEmbed(root: HTMLElement, reducedMotion: () => boolean): void {
-  // Whoever talks to an embedded run does so by messages.
+  // An embed is controlled through `postMessage`, so remove the console API.
   delete window.redoscope;
   const params = parseEmbedParams(location.hash);
   watchHashChanges(params);

@@ -2,56 +2,64 @@ import type { EntityRef } from '../../app/store/app-store.ts';
 import type { Intervention } from '../../sim/aurora/intervention.ts';
 
 /**
- * What an embedded run and the page around it say to each other: docs/embedding.md lists it. Whoever adds to it
- * leaves what is there as it is; anything else is another version.
+ * The version of the message protocol between an embed and its parent page, documented in
+ * docs/embedding.md. Additions may keep this version, but any change to existing messages requires
+ * a new one.
  */
 
 export const EMBED_PROTOCOL_VERSION = 1;
 
-/** Where the run stands. */
+/** The current position in the run, and whether it is playing. */
 interface PositionEvent {
   readonly timeUs: number;
   readonly n: number;
   readonly playing: boolean;
 }
 
-/** What is told of the run, and how far the newest write and the newest page that was asked for have come. */
+/**
+ * The current caption, and the stages that the latest write and the latest page read have reached.
+ */
 interface StepEvent {
   readonly says: string;
   readonly write: string | null;
   readonly page: string | null;
 }
 
-/** Something was done to the cluster, or taken back. */
+/** Reports that an act was applied to the cluster, or undone. */
 interface ActEvent extends Intervention {
   readonly says: string;
   readonly undone: boolean;
 }
 
-/** What the run tells. */
+/** The events that an embed sends to its parent page, by message type. */
 export interface EmbedEvents {
-  /** The run can be asked for something; `problems`: what of its address could not be taken as it was. */
+  /** The embed is ready for requests. `problems` lists any errors in the embed URL. */
   readonly ready: { readonly problems: readonly string[] };
   readonly at: PositionEvent;
   readonly step: StepEvent;
   readonly act: ActEvent;
   readonly select: EntityRef;
-  /** A key that turns pages, and that the run has no use for. */
+  /**
+   * A navigation key that the embed did not handle, forwarded so that the parent page can change
+   * slides, for example.
+   */
   readonly key: Pick<KeyboardEvent, 'key' | 'code' | 'keyCode' | 'shiftKey'>;
 }
 
-/** What came of a command: a sentence, or why nothing was done. */
+/** The response to a request: a status message in `says`, or an error message in `problem`. */
 export interface EmbedResponse {
   readonly says?: string;
   readonly problem?: string;
 }
 
-/** What the page around it may ask for, with what each takes. */
+/** The requests that the parent page can send, with their arguments. */
 export interface EmbedRequests {
   readonly seek: { readonly at: unknown };
   readonly play: { readonly rateUs?: unknown };
   readonly pause: object;
   readonly intervene: { readonly act: unknown; readonly at?: unknown };
-  /** For a page that began to listen too late: has it told again. */
+  /**
+   * Resends the `ready` event and the current state, for a parent page that started listening late.
+   */
   readonly ready: object;
 }

@@ -8,7 +8,10 @@ import { EngineFaultChecker } from '../../app/selectors/engine-fault-checker.ts'
 import { createButton, createElement } from '../../graphics/host/dom.ts';
 import styles from './embed.module.css';
 
-/** Shows a notice in the header while the embedded run shows a fault of the older engine that made it. */
+/**
+ * Shows a notice in the header while the embedded run exhibits a known bug of the older engine
+ * version that it was recorded with.
+ */
 export function mountOlderEngineNotice(
   { player, frames }: PlayerHandle,
   header: HTMLElement,

@@ -12,7 +12,10 @@ type Message = { readonly [field: string]: unknown };
 
 const CRASH = { type: 'intervene', act: { op: 'crash', target: 'B1' } };
 
-/** A run in a frame, and the page around it. No wall time passes for what is told. */
+/**
+ * Sets up an embedded run with a fake parent page. The wall clock is frozen, so the throttle on
+ * position events never expires.
+ */
 async function setUpEmbed() {
   const received: Message[] = [];
   const parent = { postMessage: (message: Message) => received.push(message) };
@@ -68,7 +71,7 @@ describe('the page around a run', () => {
 
   it('has its requests done in their order', async () => {
     const { ask: send, told: receivedOfType } = await setUpEmbed();
-    // Each message comes in a task of its own.
+    // In a browser, each message is delivered in a separate task.
     const crash = send(CRASH);
     await Promise.resolve();
     await Promise.all([crash, send({ type: 'seek', at: 14_000 })]);

@@ -3,8 +3,9 @@ import { type EmbedCommands, handleEmbedRequest } from './commands.ts';
 import { EMBED_PROTOCOL_VERSION, type EmbedEvents, type EmbedResponse } from './messages.ts';
 
 /**
- * Only the window that has this page in it is told anything, and only under the address it has; some browsers do not
- * say that address, and a page that is opened as a file has none, whatever is said of it.
+ * Posts a message to the parent window, restricted to the parent's origin where possible. Some
+ * browsers do not expose that origin, and a page opened from a file has none, so those cases use
+ * `*`.
  */
 function postToParent(message: object): void {
   const origin = location.ancestorOrigins?.[0] ?? '';
@@ -19,7 +20,10 @@ export const emitEmbedEvent = <T extends keyof EmbedEvents>(
   payload: EmbedEvents[T],
 ): void => postToParent({ type, ...payload });
 
-/** Does what the page around this one asks for, and nobody else. `commands`: or why there are none. */
+/**
+ * Executes requests from the parent window and ignores all other senders. If the run failed to
+ * load, `commands` is the error message to respond with.
+ */
 export function listenForEmbedRequests(commands: EmbedCommands | string): void {
   addEventListener('message', async ({ source, data }) => {
     if (source !== parent || parent === window || !isRecord(data) || !('redoscope' in data)) return;
@@ -35,7 +39,10 @@ export function listenForEmbedRequests(commands: EmbedCommands | string): void {
 
 const NAVIGATION_KEYS = /^(?:Arrow\w+|Page(?:Up|Down)|Home|End|Escape| )$/;
 
-/** After one click a frame has all keys: a slide deck around it would stand still. */
+/**
+ * Forwards unhandled navigation keys to the parent page. A focused iframe receives all key events,
+ * so a surrounding slide deck would otherwise stop responding to keys.
+ */
 export function forwardKeysToParent(): void {
   addEventListener('keydown', (event) => {
     const { key, code, keyCode, shiftKey, altKey, ctrlKey, metaKey, target } = event;

@@ -1,6 +1,9 @@
 import type { FrameScheduler } from '../../app/clock/frame-scheduler.ts';
 
-/** Frames that stop where the page around this one is scrolled elsewhere, as they do in a hidden tab. */
+/**
+ * Wraps a frame scheduler so that an embed that is scrolled out of view is treated like a hidden
+ * tab and stops rendering.
+ */
 export function pauseWhenOffscreen(frames: FrameScheduler): FrameScheduler {
   const listeners = new Set<() => void>();
   let isVisible = false;
@@ -28,7 +31,7 @@ export function pauseWhenOffscreen(frames: FrameScheduler): FrameScheduler {
   };
 }
 
-/** Calls back once the middle of this page is in sight. */
+/** Calls `callback` once, when the center of the page first becomes visible. */
 export function onceVisible(container: HTMLElement, callback: () => void): void {
   const sentinel = document.createElement('i');
   sentinel.style.cssText = 'position:absolute;inset:50%;inline-size:1px;block-size:1px';

@@ -4,13 +4,19 @@ import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { isNodeRestarting } from '../../status/components/nodes.ts';
 import { laggingSegments } from '../../status/components/segment-lag.ts';
 
-/** A machine takes 50 ms to start: two seconds of the screen. */
+/**
+ * Simulated microseconds per second of playback. At this rate, a node's 50 ms restart takes two
+ * seconds on screen.
+ */
 const FAST_FORWARD_RATE_US = 25_000;
 
 const isStorageRecovering = ({ hosts, groups }: ClusterView): boolean =>
   hosts.some(isNodeRestarting) || groups.some((group) => laggingSegments(group).length > 0);
 
-/** Lets time run faster while a machine is on its way back, and as before afterwards. */
+/**
+ * Speeds up playback while a storage node is restarting or catching up, then restores the previous
+ * speed.
+ */
 export class AutoFastForward {
   readonly #player: RunPlayer;
   #savedRateUs: number | null = null;
@@ -23,7 +29,8 @@ export class AutoFastForward {
     const player = this.#player;
     if (player.state() !== 'playing' || !isStorageRecovering(view)) this.stop();
     else if (this.#savedRateUs === null && player.rateUs() <= FAST_FORWARD_RATE_US) {
-      // A link that was copied meanwhile opens in a hurry.
+      // A link copied during a fast-forward opens at the fast rate. In that case, restore the
+      // default rate afterward.
       this.#savedRateUs =
         player.rateUs() === FAST_FORWARD_RATE_US ? LANDING_SIM_US_PER_SECOND : player.rateUs();
       player.setRate(FAST_FORWARD_RATE_US);
@@ -34,7 +41,7 @@ export class AutoFastForward {
     const savedRateUs = this.#savedRateUs;
     if (savedRateUs === null) return;
     this.#savedRateUs = null;
-    // Somebody may have chosen another speed meanwhile.
+    // Keep the current rate if the user changed it during the fast-forward.
     if (this.#player.rateUs() === FAST_FORWARD_RATE_US) this.#player.setRate(savedRateUs);
   }
 }

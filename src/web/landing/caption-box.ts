@@ -4,10 +4,13 @@ import type { CaptionTerm } from '../../text/terms.ts';
 import type { Caption } from './landing-caption.ts';
 import styles from './simple.module.css';
 
-/** A link at the end of the second line. */
+/** A link shown at the end of the caption's second line. */
 export type CaptionLink = readonly [label: string, onClick: () => void];
 
-/** The headline and the line under it. Each part is replaced only when its text changes, so it keeps the focus. */
+/**
+ * Renders the caption's headline and second line. Each part is replaced only when its text changes,
+ * to preserve keyboard focus.
+ */
 export class CaptionBox {
   readonly root = createElement('section', styles['words']);
   readonly #headline = createElement('h2', styles['says']);

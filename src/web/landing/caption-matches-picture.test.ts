@@ -20,7 +20,7 @@ const SEEDS = Array.from({ length: 12 }, (_, k) => 114 + k);
 const LAYOUT = layoutLanding(1_440, 900);
 const COLORS = sceneColors('light');
 
-/** What a viewer sees, read back from the display list alone. */
+/** Renders a state and extracts what the user would see, using only the display list. */
 function pictureOf({ moment, view }: LandingState, steps?: Stepper) {
   const displayOptions = {
     theme: 'light',
@@ -61,7 +61,7 @@ const noQuorum: Check = ({ acks, unit, greenSectors, up, text }) => {
   if (/^nodes? up$/.test(unit)) expect(acks).toBe(up);
   else {
     expect([unit, greenSectors]).toEqual(['of 4 acks', acks]);
-    // A committed write must never look as if it lacked acks.
+    // A committed write must never be drawn with too few acks.
     expect(text('news')).not.toMatch(/^committed/);
   }
 };
@@ -137,7 +137,10 @@ function openRun(seed: number, config: Partial<ClusterConfig> = {}) {
   return { player, reader: new LifecycleTracker(player) };
 }
 
-/** An action, or how many milliseconds to wait and how often to look meanwhile. */
+/**
+ * Each step is an act, or a wait of `ms` milliseconds during which the state is sampled at regular
+ * intervals.
+ */
 type Script = readonly (Act | readonly [ms: number, samples: number])[];
 
 const kill = (target: string): Act => ({ op: 'crash', target });
@@ -145,7 +148,10 @@ const restart = (target: string): Act => ({ op: 'restore', target });
 const partition = (target: string): Act => ({ op: 'isolate', target, on: true });
 const reconnect = (target: string): Act => ({ op: 'isolate', target, on: false });
 
-/** Each seed fails the nodes in another order, and at other points of a write. */
+/**
+ * Returns the failure scripts for a seed. Each seed fails the nodes in a different order and at
+ * different points of a write.
+ */
 function scriptsFor(seed: number): readonly (readonly [Script, Partial<ClusterConfig>?])[] {
   const nodes = HOSTS.map((_, k) => HOSTS[(seed + k * (seed % 4 < 2 ? 1 : 5)) % 6] ?? '');
   const [first, others] = [nodes.slice(0, 3), nodes.slice(3)];
@@ -275,7 +281,8 @@ it('draws what the caption says, at every step of a write and of the read that f
     };
     for (let k = 0; k < 9; k++) {
       steps.forward(now());
-      // A step may take two moves: to the replica hearing of the commit, then to its read.
+      // A step may take two seeks: one until the replica learns of the commit, and one until its
+      // read.
       for (let move = 0; move < 3; move++) await player.settled();
       const landingState = now();
       const { labels, reachedCount: count } = steps.stepProgress(landingState, true);

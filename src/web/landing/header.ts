@@ -4,17 +4,17 @@ import { hexagonLogoPaths } from '../../graphics/scene/drawing/hexagon.ts';
 import type { PageShell } from './landing-page.ts';
 import styles from './simple.module.css';
 
-/** What the rest of the page does for the simple stage, once it is there. */
+/** Callbacks through which the landing page opens other parts of the app. */
 export interface HeaderActions {
-  /** Copies the link of this moment, and offers more to take away. */
+  /** Copies a link to the current position and shows more sharing options. */
   share(): void;
   openTools(): void;
-  /** Opens the list of the twelve questions. */
+  /** Opens the list of the twelve guided questions. */
   openQuestions(): void;
   openMenu(subject: EntityRef): void;
 }
 
-/** The way to the workbench. */
+/** The element ID of the button that opens the workbench. */
 export const ALL_TOOLS_BUTTON_ID = 'all-tools';
 
 export function createBrandBlock(): HTMLElement {
@@ -30,7 +30,9 @@ export function createBrandBlock(): HTMLElement {
   );
 }
 
-/** Words that a phone leaves out are the button's name all the same. */
+/**
+ * Creates a header button. It has an `aria-label` because the visible label is hidden on phones.
+ */
 function createHeaderButton(
   name: string,
   className: string,
@@ -47,7 +49,10 @@ function createHeaderButton(
   return control;
 }
 
-/** The name of the page, and the ways out of this stage. */
+/**
+ * Creates the shell of the full landing page, whose header has the logo and the Share and All tools
+ * buttons.
+ */
 export function createPageShell(actions: HeaderActions): PageShell {
   const { share, openTools, openQuestions, openMenu } = actions;
   const buttonClass = styles['button'] ?? '';

@@ -8,7 +8,7 @@ import { zoneLabelWidth } from '../../graphics/scene/landing/zones.ts';
 import { type ClickAction, clickActionFor } from '../../scenario/acts/click-action.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 
-/** What can be pressed, and where. */
+/** A clickable area and the entity that it belongs to. */
 interface TargetArea {
   readonly id: string;
   readonly kind: EntityKind;
@@ -16,7 +16,6 @@ interface TargetArea {
   readonly rect: Rect;
 }
 
-/** Fingers need so much. */
 const MIN_TOUCH_TARGET_PX = 44;
 
 const memberNodeAreas = (
@@ -61,7 +60,10 @@ function instanceAreas(
   ];
 }
 
-/** Nodes that have no copy of this group, beside the name of their zone. */
+/**
+ * Returns the areas of the storage nodes that hold no segment of the displayed protection group.
+ * These are drawn next to their zone's label.
+ */
 const otherNodeAreas = (
   view: ClusterView,
   hosts: readonly string[],
@@ -79,7 +81,10 @@ function actionVerb({ on, act }: ClickAction): string {
   return act?.op === 'isolate' || act?.op === 'isolate-zone' ? 'Reconnect' : 'Restart';
 }
 
-/** Everything that can be switched off and on. */
+/**
+ * Returns a hit target for each node, instance and zone that the user can kill, restart or
+ * reconnect.
+ */
 export function powerToggleTargets(
   moment: LandingMoment,
   hosts: readonly string[],
@@ -88,7 +93,7 @@ export function powerToggleTargets(
 ): readonly HitTarget[] {
   const { view } = moment;
   const labelAreas = [...zoneAreas(layout, measure), ...instanceAreas(moment, layout, measure)];
-  // The last one at a place is pressed.
+  // Where targets overlap, the later one receives the click.
   const all = [
     ...labelAreas,
     ...otherNodeAreas(view, hosts, layout),

@@ -34,7 +34,7 @@ function actOf(op: TimedAct[1], target: string): Act {
   return op === 'crash' || op === 'restore' ? { op, target } : { op, az };
 }
 
-/** The first run with some acts, `[ms, what, whom]`, under a rule for its quorum. */
+/** Starts the landing page's default run with the given acts and quorum settings. */
 function startRun(acts: readonly TimedAct[], settings: QuorumSettings = {}) {
   const { scenario, seed } = createLandingRun();
   const interventions = acts.map(([atMs, op, target], k) => ({
@@ -46,7 +46,7 @@ function startRun(acts: readonly TimedAct[], settings: QuorumSettings = {}) {
   const events: AuroraEvent[] = [];
   let write: WriteLifecycle | null = null;
   return {
-    /** Runs on for so long; how many writes are answered meanwhile. */
+    /** Runs until `atMs` and returns the number of commits acknowledged during the call. */
     runTo(atMs: number): number {
       let commitCount = 0;
       while (world.position.timeUs < atMs * 1_000) {
@@ -146,7 +146,7 @@ describe('the sentence', () => {
     const run = startRun([[3, 'crash', 'W']]);
     run.runTo(10);
     expect(run.says()).toBe('The writer is down. Storage still has the data.');
-    // A recovery takes two milliseconds.
+    // Sample every millisecond, because crash recovery takes only two.
     const caption = [...Array(200).keys()].map((k) => {
       run.runTo(7_000 + k);
       return run.says();

@@ -21,11 +21,11 @@ import { downZoneIds, findOutageZone, zoneStatus } from '../../status/components
 import { capitalize, plural, spellCount, spellNumber } from '../../text/format.ts';
 import { isCrashOrIsolation } from './timeline-marks.ts';
 
-/** A headline and the line under it. */
+/** The text below the picture: a headline and a second line. */
 export interface Caption {
   readonly headline: string;
   readonly detail: string;
-  /** What to kill, restart or reconnect next; shown after a power icon. */
+  /** A suggestion of what to kill, restart or reconnect next. It is shown after a power icon. */
   readonly prompt?: string;
 }
 
@@ -57,16 +57,16 @@ interface LandingCaption extends Caption {
   readonly state: CaptionState;
 }
 
-/** What a sentence is made of. */
+/** The inputs from which a caption is generated. */
 export interface CaptionContext {
   readonly view: ClusterView;
   readonly group: GroupView;
   readonly quorumStatus: GroupQuorumStatus;
-  /** What was done up to this moment. */
+  /** The interventions applied up to the current position. */
   readonly interventions: readonly Intervention[];
-  /** A change that was committed and is gone. */
+  /** The LSN of an acknowledged commit that was lost, or null if there is none. */
   readonly lostCommitLsn: Lsn | null;
-  /** Prompts say "Tap" instead of "Click". */
+  /** If true, prompts say "Tap" instead of "Click". */
   readonly isTouch?: boolean;
 }
 
@@ -91,11 +91,16 @@ const writeStatusText = ({ writesOk }: GroupQuorumStatus): string =>
 const writeQuorumText = ({ writeQuorum, copies }: GroupQuorumStatus): string =>
   `The write quorum is ${writeQuorum} of ${copies}.`;
 
-/** Two sets of so few may have no machine in common: what one has, the other never hears of. */
+/**
+ * True if two write quorums can have no node in common, so that one can miss the other's writes.
+ */
 const canQuorumsBeDisjoint = ({ copies, writeQuorum }: GroupQuorumStatus): boolean =>
   2 * writeQuorum <= copies;
 
-/** Nothing has been broken yet: the rule, and what to try it with. */
+/**
+ * Returns the caption shown before any fault. It explains the write quorum and prompts the user to
+ * kill a node.
+ */
 function introCaption(context: CaptionContext): LandingCaption {
   const { copies, writeQuorum } = context.quorumStatus;
   const sends = `sends each redo record to ${spellCount(copies, 'storage node')}`;
@@ -113,7 +118,10 @@ function introCaption(context: CaptionContext): LandingCaption {
   );
 }
 
-/** Nobody writes, and nobody is on the way to. */
+/**
+ * Returns the caption for a writer that is down or partitioned, when no instance has started
+ * recovery yet.
+ */
 function writerUnavailableCaption(
   context: CaptionContext,
   writer: InstanceView,
@@ -134,11 +142,14 @@ function writerUnavailableCaption(
   return makeCaption('writer-away', headline, 'No read replica is available for failover.', prompt);
 }
 
-/** The database itself is gone, or on its way back; null while somebody writes. */
+/**
+ * Returns the caption for a writer outage, restart or failover, or null if the writer is reachable.
+ */
 function writerCaption(context: CaptionContext): LandingCaption | null {
   const { view, quorumStatus } = context;
   const writer = currentWriter(view);
-  // While the old writer still answers, the caption describes storage, even if another instance is recovering.
+  // While the old writer is reachable, the caption describes storage, even if another instance is
+  // recovering.
   if (!writer || isNodeReachable(writer)) return null;
   const { state, instance } = classifyWriter(view);
   const failoverTarget = findFailoverTarget(view);
@@ -158,7 +169,7 @@ function writerCaption(context: CaptionContext): LandingCaption | null {
     : makeCaption('promoting', `Failover: ${instance.id} is being promoted.`, recoveryText);
 }
 
-/** What a client was told is safe is not there any more. */
+/** Returns the caption for a recovery that lost an acknowledged commit. */
 const lostCommitCaption = ({ view }: CaptionContext): LandingCaption =>
   makeCaption(
     'commit-lost',
@@ -166,7 +177,7 @@ const lostCommitCaption = ({ view }: CaptionContext): LandingCaption =>
     'None of the storage nodes in its read quorum had that write.',
   );
 
-/** Another writes now. */
+/** Returns the caption for a completed failover, or null if W is still the writer. */
 function failoverCaption({ view }: CaptionContext): LandingCaption | null {
   const writer = currentWriter(view)?.id;
   if (writer === 'W') return null;
@@ -177,7 +188,10 @@ function failoverCaption({ view }: CaptionContext): LandingCaption | null {
   );
 }
 
-/** A machine that was switched on again answers once it has started and caught up. */
+/**
+ * Returns the caption for storage nodes that are restarting or catching up, or null if there are
+ * none.
+ */
 function nodeRecoveryCaption(
   { view, group, quorumStatus }: CaptionContext,
   hasRestartingNode: boolean,
@@ -200,7 +214,10 @@ function nodeRecoveryCaption(
   );
 }
 
-/** Copies that live and cannot be reached. */
+/**
+ * Returns the caption for storage nodes that are running but partitioned, or null if there are
+ * none.
+ */
 function partitionCaption(context: CaptionContext): LandingCaption | null {
   const { view, group, quorumStatus } = context;
   const partitioned = view.hosts.filter(
@@ -221,14 +238,20 @@ function partitionCaption(context: CaptionContext): LandingCaption | null {
   );
 }
 
-/** A whole zone and nothing else is gone: the case that six copies were made for. */
+/**
+ * Returns the zone that is down if all other zones are healthy, and null otherwise. This is the
+ * failure that the six copies are designed to tolerate.
+ */
 function findOnlyDownZone(view: ClusterView): string | null {
   const unhealthyZones = view.zones.filter((zone) => zoneStatus(view, zone).name !== 'well');
   const [only] = downZoneIds(view);
   return unhealthyZones.length === 1 && only ? only : null;
 }
 
-/** Who came back last, when that is the last thing that was done. */
+/**
+ * Returns the name of the node or zone that the latest intervention restarted, or null if it did
+ * something else.
+ */
 function lastRestartedName({ interventions, group }: CaptionContext): string | null {
   const act = interventions.at(-1)?.act;
   if (act?.op === 'restore')
@@ -236,7 +259,7 @@ function lastRestartedName({ interventions, group }: CaptionContext): string | n
   return act?.op === 'restore-zone' ? `Availability Zone ${act.az}` : null;
 }
 
-/** Copies are dead, and enough are left. */
+/** Returns the caption for when some storage nodes are down but a write quorum remains. */
 function degradedCaption(context: CaptionContext): LandingCaption {
   const { view, quorumStatus } = context;
   const { reachable, writeQuorum } = quorumStatus;
@@ -278,7 +301,7 @@ function degradedCaption(context: CaptionContext): LandingCaption {
 const nodesUpText = (count: number): string =>
   `${spellCount(count, 'node')} ${plural(count, 'is', 'are')} up.`;
 
-/** Too few copies are left for a write. */
+/** Returns the caption for when too few storage nodes remain for a write quorum. */
 function writesStoppedCaption(context: CaptionContext): LandingCaption {
   const { reachable, copies, readQuorum, readsOk } = context.quorumStatus;
   const prompt = restartPrompt(context);
@@ -310,7 +333,7 @@ function writesStoppedCaption(context: CaptionContext): LandingCaption {
   return makeCaption('writes-stop', `${nodesLeftText(reachable)}: writes stop.`, detail, prompt);
 }
 
-/** What is true of a moment, in words for somebody who sees it for the first time. */
+/** Returns the caption for the cluster's current state, worded for a first-time visitor. */
 export function landingCaption(context: CaptionContext): LandingCaption {
   const { view, quorumStatus, interventions, group } = context;
   const storage = classifyStorage(view, group);

@@ -1,3 +1,13 @@
+/**
+ * The landing page is the first screen, labeled "simple view" in the UI. It shows one protection
+ * group's six storage nodes and their write quorum, and lets the user kill nodes or step through a
+ * write. It uses plain DOM, without React.
+ *
+ * `LandingPage` owns the elements, and repaints when the player changes. It derives a
+ * `LandingState` from the cluster view, and passes that to `picture.ts` for drawing and to
+ * `landing-caption.ts` for the caption. `playback-bar.ts` has the controls, and `start.ts` is the
+ * entry point. Embeds reuse this page with a different `PageShell`.
+ */
 import type { PlayerHandle } from '../../app/player/create-player.ts';
 import { describeEngineFault } from '../../app/player/engine-fault-text.ts';
 import { LifecycleTracker } from '../../app/selectors/lifecycle-tracker.ts';
@@ -22,38 +32,49 @@ import type { RecordOriginCaption } from './stepping/origins.ts';
 import type { Stepper } from './stepping/stepping.ts';
 import { TimelineMarks } from './timeline-marks.ts';
 
-/** What stands around the picture and its words. */
+/**
+ * The elements and callbacks that the host of a `LandingPage` provides. They differ between the
+ * full app and an embed.
+ */
 export interface PageShell {
   readonly header: HTMLElement;
-  /** For the picture and its words. */
+  /** The container for the picture and its caption. */
   readonly stage: HTMLElement;
-  /** Null on pages that do not have the questions. */
+  /**
+   * Opens the list of guided questions. Null where the questions are unavailable, as in an embed.
+   */
   readonly openQuestions: (() => void) | null;
-  /** Everything that can be done to a thing. */
+  /** Opens the menu of actions for an entity. */
   openMenu(subject: EntityRef): void;
 }
 
-/** What the rest of the page has to say about this stage's look. */
+/** Display options that the rest of the app sets on the landing page. */
 export interface PageDisplayOptions {
-  /** The story is read here. */
+  /** True while the guided story is shown on the landing page. */
   readonly isReadingStory: boolean;
-  /** In larger type, for people who sit further away. */
+  /** True in presentation mode, which magnifies the page for an audience. */
   readonly isPresenting: boolean;
-  /** The protection group to show; null for the one written to last. */
+  /** The protection group to show, or null for the most recently written one. */
   readonly group: GroupId | null;
 }
 
-/** Where the story's words are put. */
+/** The ID of the element into which the guided story's text is rendered. */
 export const STORY_PANEL_ID = 'stage-story';
-/** The share of the height that its words need beyond a sentence. */
+/**
+ * The extra space that the story's text needs compared to a caption, as a fraction of the viewport
+ * height.
+ */
 const STORY_HEIGHT_RATIO = 0.2;
 
 const TOUCH_MEDIA_QUERY = matchMedia('(hover: none)');
 
-/** How much more room than for a sentence words need in a picture of this size. */
+/**
+ * Returns the extra height in pixels to reserve below the picture, beyond the normal caption, for a
+ * given viewport size.
+ */
 export type ExtraCaptionHeight = (widthPx: number, heightPx: number) => number;
 
-/** The quorum is the stage: six copies, one sentence, one act. Knows no React. */
+/** The landing page: a picture of the quorum, a caption and a playback bar. */
 export class LandingPage {
   readonly root: HTMLElement;
   readonly #container: HTMLElement;
@@ -63,26 +84,26 @@ export class LandingPage {
   readonly #captionBox = new CaptionBox();
   readonly #bar: LandingPlaybackBar;
   readonly #quorumSelect: QuorumSelect;
-  /** Where whoever has the story puts it. */
+  /** An empty panel that the app fills with the guided story. */
   readonly #story = createElement('section', styles['story']);
   readonly #fade = createElement('div', styles['fade']);
   readonly #tracker: LifecycleTracker;
   readonly #marks: TimelineMarks;
   readonly #fastForward: AutoFastForward;
-  /** Loaded by the first step. */
+  /** Loaded lazily when the user first steps through a write. */
   #stepper: Stepper | null = null;
   #selectedOrigin: (RecordOriginCaption & { readonly count: number }) | null = null;
   #state: LandingState | null = null;
   #fault: Error | null = null;
   #group: GroupId | null = null;
   readonly #openQuestions: PageShell['openQuestions'];
-  /** Somebody has seen how many copies may die. */
+  /** True once the user has seen the cluster lose its write quorum. */
   #hasSeenWritesStop = false;
   #isShown = false;
   #extraCaptionPx: ExtraCaptionHeight = () => 0;
   #layout: LandingLayout;
 
-  /** There but empty: what it shows is painted when it is told to show itself. */
+  /** Builds the page's elements. Nothing is painted until `show` is called. */
   constructor(
     container: HTMLElement,
     playerHandle: PlayerHandle,
@@ -105,7 +126,8 @@ export class LandingPage {
     stage.setAttribute('aria-labelledby', 'says');
     this.#story.id = STORY_PANEL_ID;
     this.#story.hidden = true;
-    // Where keys lead that go from region to region, in the workbench and here.
+    // These IDs are the targets of the keyboard shortcuts that move between regions. The workbench
+    // uses the same ones.
     const regions = { header, stage, playback: this.#bar.root };
     for (const [id, region] of Object.entries(regions)) Object.assign(region, { id, tabIndex: -1 });
     this.root = createElement('div', styles['simple'], ...Object.values(regions));
@@ -122,7 +144,10 @@ export class LandingPage {
     player.subscribe(() => this.paint());
   }
 
-  /** The story's words stand in place of the sentence, and need more room. */
+  /**
+   * Applies display options. While the story is shown, its text replaces the caption and gets more
+   * space.
+   */
   setDisplayOptions({ isReadingStory, isPresenting, group }: PageDisplayOptions): void {
     this.root.toggleAttribute('data-presenting', isPresenting);
     if (isReadingStory === this.#story.hidden) {
@@ -138,13 +163,15 @@ export class LandingPage {
     this.#refresh();
   }
 
-  /** Leaves words more room than a sentence needs, or less. */
+  /**
+   * Sets the extra height reserved for the caption, which may be negative, and updates the layout.
+   */
   reserveCaptionSpace(extraCaptionPx: ExtraCaptionHeight): void {
     this.#extraCaptionPx = extraCaptionPx;
     this.#applyLayout();
   }
 
-  /** Steps aside for another picture of the same run, or comes back. */
+  /** Attaches the page, or detaches it so that another view can show the same run. */
   show(on: boolean): void {
     if (this.#isShown === on) return;
     this.#isShown = on;
@@ -162,7 +189,7 @@ export class LandingPage {
     return layoutLanding(widthPx, heightPx, this.#extraCaptionPx(widthPx, heightPx));
   }
 
-  /** Puts what lies upon the picture to where the picture has its places. */
+  /** Recomputes the layout and aligns the DOM overlays with the picture. */
   #applyLayout(): void {
     this.#layout = this.#computeLayout();
     const { narrow, short, captionY, heightPx } = this.#layout;
@@ -174,7 +201,10 @@ export class LandingPage {
     this.#refresh();
   }
 
-  /** The present moment, read once for each event. */
+  /**
+   * Returns the state at the current position. It is cached, and recomputing it also updates the
+   * caption and controls.
+   */
   #currentState(): LandingState {
     const { player } = this.#playerHandle;
     const view = player.view();
@@ -183,7 +213,7 @@ export class LandingPage {
     if (cached?.view === view && cached.lifecycles === lifecycles && this.#fault === player.fault())
       return cached;
     this.#fault = player.fault();
-    // What was asked about one moment is no answer in the next.
+    // A selected redo record's description applies only to the event at which it was selected.
     if (this.#selectedOrigin?.count !== player.count()) this.#selectedOrigin = null;
     const mode = this.#stepper?.controller.mode;
     this.#state = deriveLandingState(view, lifecycles, this.#group, {
@@ -198,7 +228,10 @@ export class LandingPage {
     return this.#state;
   }
 
-  /** Defined while the user steps through a write or a read. */
+  /**
+   * Returns the stepper while the user is stepping through a write or a read, and undefined
+   * otherwise.
+   */
   #activeStepper(): Stepper | undefined {
     return this.#stepper && this.#stepper.controller.mode !== 'play' ? this.#stepper : undefined;
   }
@@ -236,11 +269,12 @@ export class LandingPage {
     }
   }
 
-  /** Paints the present moment: called for every frame in which something moves. */
+  /** Paints the current state. Called for every frame in which something changes. */
   paint(): void {
     if (!this.#isShown) return;
     const { player } = this.#playerHandle;
-    // Keys and commands let time run as well.
+    // Leave stepping mode here, not in the Play button's handler, because keyboard shortcuts and
+    // commands can also start playback.
     if (player.state() === 'playing') this.#stepper?.controller.stopStepping();
     const state = this.#currentState();
     this.#fastForward.update(state.view);
@@ -258,12 +292,15 @@ export class LandingPage {
     this.#bar.render();
   }
 
-  /** True once the user has seen writes stop, which answers the first question. */
+  /**
+   * True once the user has seen writes stop, which answers the first question, unless the story or
+   * stepping is active.
+   */
   isReadyToAdvance(): boolean {
     return this.#hasSeenWritesStop && this.#story.hidden === true && !this.#activeStepper();
   }
 
-  /** Returns from the steps of a write to the running cluster. */
+  /** Leaves stepping mode and resumes playback, unless reduced motion is enabled. */
   stopStepping(): void {
     const stepper = this.#activeStepper();
     if (!stepper) return;
@@ -281,7 +318,10 @@ export class LandingPage {
     this.paint();
   }
 
-  /** Another rule may be what is taken back: the run before it is shown at this moment, not at its beginning. */
+  /**
+   * Undoes the last action. If that was a change of quorum settings, the previous run is restored
+   * at the current time instead of at its start.
+   */
   #undo(): void {
     const { player } = this.#playerHandle;
     const { timeUs } = player.position();
@@ -295,7 +335,8 @@ export class LandingPage {
   #onTargetClick(target: LandingHitTarget): void {
     const { player } = this.#playerHandle;
     if (target.action?.act) {
-      // The last step's caption would not change, whatever is killed.
+      // The last step's caption would not reflect the act, so leave stepping mode if the user has
+      // reached that step.
       const isFinished = this.#activeStepper()?.stepCaption(this.#currentState())?.isLast;
       player.executeAct(target.action.act);
       if (isFinished) this.stopStepping();
@@ -310,25 +351,25 @@ export class LandingPage {
     }
   }
 
-  /** The moment has to be read anew. */
+  /** Discards the cached state and repaints. */
   #refresh(): void {
     this.#state = null;
     this.paint();
   }
 
-  /** The sentence about this moment. */
+  /** The headline of the current caption. */
   get says(): string {
     return this.#captionBox.says;
   }
 
-  /** The picture of this moment, for whoever takes it elsewhere. */
+  /** Returns the current picture as a scene, for export. */
   snapshot(theme: Theme): Scene | null {
     const scene = this.#host.snapshot(theme);
-    // Words begin there.
+    // Crop off the caption area.
     return scene && { ...scene, height: this.#layout.captionY };
   }
 
-  /** Everything drawn last, bottom first. */
+  /** Returns the items drawn in the last frame, from back to front. */
   displayList(): readonly DisplayItem[] {
     return this.#host.displayList();
   }

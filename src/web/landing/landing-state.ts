@@ -5,7 +5,7 @@ import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
 import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import { lastWrittenGroupId } from '../../status/components/groups.ts';
 
-/** Everything that is read of one moment. */
+/** The state that the landing page renders, derived from the run at one position. */
 export interface LandingState {
   readonly view: ClusterView;
   readonly group: GroupView;
@@ -14,7 +14,10 @@ export interface LandingState {
   readonly moment: LandingMoment;
 }
 
-/** The protection group to show is the one written to last where none is asked for. */
+/**
+ * Derives the landing page's state. If `requestedGroup` is null, it shows the most recently written
+ * protection group.
+ */
 export function deriveLandingState(
   view: ClusterView,
   lifecycles: LatestLifecycles,

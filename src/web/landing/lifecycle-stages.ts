@@ -5,13 +5,16 @@ import {
 import { WRITE_STAGES, type WriteLifecycle } from '../../analysis/history/write-lifecycle.ts';
 import { comparePositions, type Position } from '../../sim/engine/time.ts';
 
-/** The last station that lies before a position; null when there is none. */
+/**
+ * Returns the position of the last stage that a write or page read reached before `now`, or null if
+ * there is none.
+ */
 export const previousStagePosition = (
   lifecycle: WriteLifecycle | PageReadLifecycle | null,
   now: Position,
 ): Position | null => lifecycle?.stages.findLast((at) => comparePositions(at, now) < 0) ?? null;
 
-/** A write or a page that has passed all its stations. */
+/** True if a write or page read has completed all of its stages. */
 export const isLifecycleComplete = (
   lifecycle: WriteLifecycle | PageReadLifecycle | null,
 ): boolean =>

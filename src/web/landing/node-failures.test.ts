@@ -12,12 +12,15 @@ import { landingCaption } from './landing-caption.ts';
 import { deriveLandingState } from './landing-state.ts';
 
 const HOSTS = ['A1', 'A2', 'B1', 'B2', 'C1', 'C2'];
-/** Every way in which so many may be dead. */
+/** All 64 subsets of the six storage nodes. */
 const HOST_SUBSETS = Array.from({ length: 64 }, (_, bits) =>
   HOSTS.filter((_host, k) => bits & (1 << k)),
 );
 
-/** The first run with these copies dead, and a little time for the writer to feel it. */
+/**
+ * Crashes the given nodes in the default landing run, then runs 4 ms more so that the writer is
+ * affected.
+ */
 function runWithHostsDown(downHosts: readonly string[]): RunPlayer {
   const interventions = downHosts.map(
     (target, k): Intervention => ({
@@ -49,7 +52,7 @@ function captionText(player: RunPlayer): string {
   return `${headline} ${detail}`;
 }
 
-/** Notes of what happens until then. */
+/** Seeks to `timeUs` and returns the types of the notes emitted on the way. */
 function noteTypesUntil(player: RunPlayer, timeUs: number): readonly string[] {
   const from = player.count();
   player.seek({ timeUs, n: 0 });

@@ -21,7 +21,10 @@ const SIZES = [
   [390, 844],
 ] as const;
 
-/** The first run as it stands then, when these acts were done one after another. */
+/**
+ * Returns a player at `timeUs` in the default landing run, with `acts` applied in order starting at
+ * `fromMs`.
+ */
 function runAt(timeUs: Micros, acts: readonly Act[] = [], fromMs = 3): RunPlayer {
   const interventions = acts.map(
     (act, k): Intervention => ({ at: { timeUs: millis(fromMs) + k, n: 0 }, act }),
@@ -58,7 +61,7 @@ function pictureOf(
 const textOf = (items: readonly DisplayItem[], id: string): string | undefined =>
   items.flatMap((item) => (item.kind === 'text' && item.id === id ? item.text : []))[0];
 
-/** Where letters and signs begin and end. */
+/** Returns the bounding box of the text and icons with the given IDs. */
 function boundingBox(items: readonly DisplayItem[], ids: readonly string[]): Rect {
   const boxes = items.flatMap((item): readonly Rect[] => {
     if (!ids.includes(item.id)) return [];
@@ -134,7 +137,7 @@ describe('the number in the middle', () => {
   const HOSTS = ['A1', 'A2', 'B1', 'B2', 'C1', 'C2'];
   const count = (downCount: number) => {
     const acts = HOSTS.slice(0, downCount).map((target): Act => ({ op: 'crash', target }));
-    // All six had the newest change by then.
+    // By 6 ms, all six nodes have the latest write.
     const { text } = pictureOf(runAt(millis(6.5), acts, 6), [1_280, 720]);
     return `${text('count')} ${text('needed')}`;
   };

@@ -16,7 +16,10 @@ import type { Stepper } from './stepping/stepping.ts';
 
 export type LandingHitTarget = HitTarget | RecordOriginTarget;
 
-/** Makes pictures of the simple stage. `steps`: what only those need who go step by step, while somebody does. */
+/**
+ * Returns a function that renders the landing page's picture and its hit targets. Pass `steps` only
+ * while the user is stepping through a write or a read.
+ */
 export function createLandingPicture(measure: MeasureText) {
   const { frame } = createLandingScene(measure);
   let cached: Pick<Picture<LandingHitTarget>, 'hitTargets' | 'description'> = { hitTargets: [] };

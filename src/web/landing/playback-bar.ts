@@ -4,13 +4,19 @@ import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
 import styles from './simple.module.css';
 import type { StepProgress } from './stepping/stepping.ts';
 
-/** The track is at least so many events long, and always a little longer than what has happened. */
+/**
+ * The minimum length of the timeline, in events. The timeline is always slightly longer than the
+ * run so far.
+ */
 const MIN_TIMELINE_EVENTS = 400;
 const HEADROOM_FACTOR = 1.15;
-/** It grows by so many at a time: what stands on it moves seldom. */
+/** The timeline grows by this many events at a time, so that its marks rarely move. */
 const GROWTH_STEP_EVENTS = 100;
 
-/** While time runs its digits change so often, which is as fast as anybody reads: each change lays the page out. */
+/**
+ * The minimum interval between clock updates during playback. Each update triggers a layout, and
+ * faster updates would be unreadable.
+ */
 const CLOCK_REFRESH_MS = 100;
 
 const timelineLength = (events: number): number =>
@@ -29,7 +35,10 @@ export interface PlaybackBarCallbacks {
 const buttonClass = (isPrimary: boolean): string =>
   `${styles['button']} ${styles['wide']} ${styles[isPrimary ? 'filled' : 'line']}`;
 
-/** Play, step and time: what happened is spread evenly, however long it took. */
+/**
+ * The play button, step controls, timeline and clock. The timeline spaces events evenly, regardless
+ * of the simulated time between them.
+ */
 export class LandingPlaybackBar {
   readonly root = createElement('footer', styles['bar']);
   readonly #player: RunPlayer;
@@ -84,7 +93,7 @@ export class LandingPlaybackBar {
   }
 
   #seekToEvent(count: number): void {
-    // Whoever drags the slider has moved it: it may have to go back.
+    // Force the slider to be redrawn, because the user may have dragged it past the last event.
     this.#sliderKey = '';
     const { to } = this.#player.cachedRange();
     const event = this.#player.eventAt(Math.min(count, to));
@@ -92,7 +101,9 @@ export class LandingPlaybackBar {
     else if (count <= 0) this.#player.seek({ timeUs: 0, n: 0 });
   }
 
-  /** While the user steps, the list of steps replaces the timeline. */
+  /**
+   * Renders the step controls. While the user is stepping, the list of steps replaces the timeline.
+   */
   renderSteps(steps: StepProgress | undefined): void {
     const key = JSON.stringify(steps ?? null);
     if (key === this.#stepsKey) return;
@@ -143,7 +154,10 @@ export class LandingPlaybackBar {
     this.#slider.style.setProperty('--done', `${((100 * count) / length).toFixed(2)}%`);
   }
 
-  /** Where something was broken or mended, above, and where a commit was answered, below. */
+  /**
+   * Draws tick marks for faults above the timeline and for commits below it. Both lists hold event
+   * numbers.
+   */
   renderMarks(acts: readonly number[], commits: readonly number[]): void {
     const length = timelineLength(this.#player.cachedRange().to);
     const key = `${length}|${acts}|${commits}`;

@@ -1,12 +1,12 @@
 import { encode } from 'uqr';
 import { createSvg } from '../../graphics/host/dom.ts';
 
-/** Light around the code: readers need so many of its squares. */
+/** The width of the blank margin that QR scanners require, in modules (the code's squares). */
 const QUIET_ZONE_MODULES = 4;
-/** The largest code takes no more (ISO/IEC 18004, version 40-L). */
+/** The capacity of the largest QR code (ISO/IEC 18004, version 40-L). */
 const MAX_QR_BYTES = 2_953;
 
-/** A text as a code for cameras; null for one that fits none. */
+/** Renders `text` as a QR code, or returns null if it is too long. */
 export function createQrCodeSvg(text: string): SVGSVGElement | null {
   if (new TextEncoder().encode(text).length > MAX_QR_BYTES) return null;
   const { data, size } = encode(text, { border: QUIET_ZONE_MODULES });

@@ -8,7 +8,7 @@ import styles from './simple.module.css';
 
 type QuorumConfig = Pick<ClusterConfig, 'quorumModel' | 'mutations'>;
 
-/** How many copies have to answer for a change, of how many there are. */
+/** The write quorums that the user can choose from. */
 const QUORUM_OPTIONS: readonly (readonly [label: string, rule: QuorumConfig])[] = [
   ['4 of 6 (Aurora)', { quorumModel: '4/6', mutations: [] }],
   ['3 of 6', { quorumModel: '4/6', mutations: ['three-writes'] }],
@@ -25,7 +25,10 @@ const withQuorum = (run: Run, rule: QuorumConfig): Run => ({
   scenario: { ...run.scenario, config: { ...run.scenario.config, ...rule } },
 });
 
-/** The number in the middle of the quorum can be turned: the same run, at the same moment, under another rule. */
+/**
+ * A dropdown over the number at the center of the picture. Choosing a write quorum replays the run
+ * to the same time with that setting.
+ */
 export class QuorumSelect {
   readonly root = createElement('select', styles['dial']);
   readonly #player: RunPlayer;
@@ -46,7 +49,7 @@ export class QuorumSelect {
     player.replaceRun(withQuorum(player.run(), rule), endOfInstant(player.position().timeUs));
   }
 
-  /** Lies upon the number that it turns, and shows the rule of the run. */
+  /** Positions the dropdown over the number and selects the run's current quorum. */
   render(layout: LandingLayout): void {
     const { config } = this.#player.run().scenario;
     if (config === this.#renderedConfig && layout === this.#layout) return;

@@ -9,19 +9,25 @@ import { createButton, createElement } from '../../graphics/host/dom.ts';
 import styles from './seek-progress-banner.module.css';
 import landingStyles from './simple.module.css';
 
-/** A long way through a run, over any stage but the workbench: how far it has come, and a way to end it where it is. */
+/**
+ * A banner that shows the progress of a long seek, with a button that stops it at the current
+ * position. Used in every view except the workbench.
+ */
 export class SeekProgressBanner {
   readonly #player: RunPlayer;
   readonly #label = createElement('span', undefined);
   readonly #bar = createElement('progress', undefined);
   readonly #percent = createElement('span', styles['percent']);
   readonly #root: HTMLElement;
-  /** There from the beginning: screen readers do not listen to what comes with its words in it. */
+  /**
+   * Added to the page up front, because screen readers do not announce a live region that is
+   * inserted with its text already in it.
+   */
   readonly #liveRegion = createElement('p', 'visually-hidden');
   #announceTimer = 0;
   #isEnabled = false;
 
-  /** Shows nothing before it is told to. */
+  /** The banner stays hidden until it is enabled with `setEnabled`. */
   constructor(player: RunPlayer) {
     this.#player = player;
     const stop = createButton(
@@ -37,7 +43,10 @@ export class SeekProgressBanner {
     player.subscribe(() => this.#update());
   }
 
-  /** Steps aside for the workbench, which has its own, or comes back. */
+  /**
+   * Enables or disables the banner. It is disabled in the workbench, which has its own progress
+   * display.
+   */
   setEnabled(on: boolean): void {
     this.#isEnabled = on;
     this.#update();
@@ -58,7 +67,7 @@ export class SeekProgressBanner {
   }
 
   #mount(): void {
-    // First in the page, so that one press of Tab finds its button.
+    // Insert the banner first in the document, so that one press of Tab reaches its button.
     document.body.prepend(this.#root);
     this.#announceTimer = window.setTimeout(() => {
       this.#liveRegion.textContent = seekAnnouncement(this.#label.textContent);

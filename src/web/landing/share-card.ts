@@ -6,15 +6,15 @@ import { currentWriter, isDownOrDestroyed } from '../../status/components/nodes.
 import { formatList } from '../../text/format.ts';
 import styles from './simple.module.css';
 
-/** What sharing takes that the simple stage does not have itself. */
+/** Callbacks from the share card to the rest of the app. */
 export interface ShareCardCallbacks {
-  /** Nobody looks at the card any more. */
+  /** Called after the card closes. */
   onClose(): void;
-  /** Opens what can be chosen of a link, a picture or data. */
+  /** Opens the full share dialog on the given tab. */
   openShareDialog(tab: ShareTab): void;
 }
 
-/** What is dead in a moment, in words; '' when nothing is. */
+/** Lists the nodes and instances that are down or destroyed, or returns '' if there are none. */
 export const formatDownNodes = (view: ClusterView): string =>
   formatList(
     [...view.hosts, ...view.instances].filter(isDownOrDestroyed).map(({ id }) => {
@@ -30,12 +30,15 @@ const SHARE_TAB_LINKS: readonly (readonly [ShareTab, string])[] = [
   ['link', 'More options'],
 ];
 
-/** Shows the link that has just been copied as a code for cameras, says what it opens, and what else can be taken away. */
+/**
+ * A card that shows a just-copied link as a QR code, describes what the link opens, and offers
+ * other ways to share.
+ */
 export class ShareCard {
   readonly root = createElement('section', styles['card']);
   readonly #callbacks: ShareCardCallbacks;
   #listeners = new AbortController();
-  /** Where keys were before the card opened. */
+  /** The element that had focus before the card opened. */
   #previousFocus: Element | null = null;
 
   constructor(callbacks: ShareCardCallbacks) {
@@ -46,7 +49,10 @@ export class ShareCard {
     this.root.setAttribute('aria-label', 'Share');
   }
 
-  /** Shows a link that is being copied, and tells what is dead in its moment. */
+  /**
+   * Opens the card once the link has been copied. The description names the nodes that are down in
+   * `view`.
+   */
   async open(view: ClusterView, pendingCopy: Promise<CopiedLink>): Promise<void> {
     this.#previousFocus = document.activeElement;
     const [{ link, copied }, { createQrCodeSvg }] = await Promise.all([
@@ -93,7 +99,7 @@ export class ShareCard {
     const urlInput = createElement('input', styles['address']);
     urlInput.readOnly = true;
     urlInput.value = link;
-    // Short enough to be read from a board.
+    // A question link is short enough to show in large type for an audience.
     urlInput.toggleAttribute('data-short', isQuestion);
     urlInput.setAttribute('aria-label', 'Link');
     urlInput.addEventListener('focus', () => urlInput.select());
@@ -115,11 +121,14 @@ export class ShareCard {
     );
   }
 
-  /** The system's own way of sending something on, where there is one. */
+  /**
+   * Returns a button that opens the system's share sheet, or an empty list if the browser lacks the
+   * Web Share API.
+   */
   #nativeShareButtons(url: string): readonly HTMLElement[] {
     if (typeof navigator.share !== 'function') return [];
     const send = (): void => {
-      // Whoever closes the system's sheet has changed their mind.
+      // The promise rejects if the user dismisses the share sheet, which is not an error.
       navigator.share({ title: 'Redoscope', url }).catch(() => {});
     };
     return [createButton(styles['link'], () => this.#closeAndRun(send), 'Send to…')];

@@ -13,13 +13,16 @@ import {
 import { createPageShell, type HeaderActions } from './header.ts';
 import { LandingPage } from './landing-page.ts';
 
-/** What is there at once: a run that plays, and the stage that shows it. */
+/** The parts of the app that are available at startup: the player and the landing page. */
 export interface LandingApp {
   readonly playerHandle: PlayerHandle;
   readonly stage: LandingPage;
 }
 
-/** Opens the first run at the moment that is shown first; `describeAct`: the words for what is done in it. */
+/**
+ * Creates a player for the default run and seeks to its start position. `describeAct` formats the
+ * description of each act.
+ */
 export function createLandingPlayer(
   reducedMotion: () => boolean,
   describeAct = DEFAULT_PLAYER_HOOKS.describeAct,
@@ -36,7 +39,10 @@ export function createLandingPlayer(
   return playerHandle;
 }
 
-/** Shows it, in a page that has nothing else yet, and lets time run. */
+/**
+ * Mounts the landing page in an empty container and starts playback, unless reduced motion is
+ * enabled.
+ */
 export function mountLandingPage(
   container: HTMLElement,
   playerHandle: PlayerHandle,
@@ -44,7 +50,7 @@ export function mountLandingPage(
 ): LandingApp {
   const stage = new LandingPage(container, playerHandle, createPageShell(headerActions));
   requestAnimationFrame(() => {
-    // First, so that the picture is painted once.
+    // Start playback before showing the page, so that the picture is painted only once.
     if (!playerHandle.reducedMotion()) playerHandle.player.play();
     stage.show(true);
     performance.mark('redoscope:first-picture');

@@ -2,14 +2,14 @@ import type { RunPlayer } from '../../app/run/run-player.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 
-/** Whether an act makes somebody fall silent: a machine or a zone crashed, or was cut off. */
+/** True if an act crashes or isolates a node, an instance or a zone. */
 export const isCrashOrIsolation = (act: Act): boolean =>
   /^(crash|isolate)/.test(act.op) && (!('on' in act) || act.on);
 
 const isFaultEvent = ({ envelope }: AuroraEvent): boolean =>
   envelope.type === 'INTERVENTION' && isCrashOrIsolation(envelope.message.intervention.act);
 
-/** Which events of a run have a mark on the track, by their number. */
+/** Tracks the numbers of the events that get a tick mark on the timeline: faults and commits. */
 export class TimelineMarks {
   readonly #player: RunPlayer;
   #run: unknown = null;
@@ -21,7 +21,10 @@ export class TimelineMarks {
     this.#player = player;
   }
 
-  /** Looks at what has happened since it was last asked. True when there is more to show. */
+  /**
+   * Scans the events added since the previous call. Returns true if the marks may need to be
+   * redrawn.
+   */
   refresh(): boolean {
     const { from, to } = this.#player.cachedRange();
     const run = this.#player.run();

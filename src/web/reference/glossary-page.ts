@@ -24,20 +24,26 @@ function entryHtml({ anchor, term, acronym, definition, source, demoLink }: Entr
 </div>`;
 }
 
-/** Every entry, in alphabetical order. The transcript includes the same list. */
+/**
+ * Returns the HTML list of all glossary entries in alphabetical order. The transcript includes the
+ * same list.
+ */
 export const glossaryListHtml = (): string =>
   `<dl class="glossary">\n${ENTRIES.map(entryHtml).join('\n')}\n</dl>`;
 
 const entryLinkHtml = ({ anchor }: Entry, text: string): string =>
   `<a href="#${anchor}">${escapeXml(text)}</a>`;
 
-/** Links to the first entry of each letter. */
+/** Returns an A–Z index that links to the first entry for each letter. */
 function letterIndexHtml(): string {
   const firsts = ENTRIES.filter(({ term }, i) => term[0] !== ENTRIES[i - 1]?.term[0]);
   return firsts.map((entry) => entryLinkHtml(entry, entry.term.charAt(0))).join(' ');
 }
 
-/** Readers of the papers look up "VDL", which is listed under its full name. */
+/**
+ * Returns an index of abbreviations. Entries are listed by full name, but readers of the papers
+ * look up terms such as "VDL".
+ */
 const abbreviationIndexHtml = (): string =>
   ENTRIES.flatMap((entry) => (entry.acronym ? [{ entry, acronym: entry.acronym }] : []))
     .toSorted((a, b) => a.acronym.localeCompare(b.acronym, 'en'))

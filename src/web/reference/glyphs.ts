@@ -17,7 +17,10 @@ const circlePath = (x: number, y: number, r: number): string => pillPath(x - r, 
 const squaresPath = (y: number, side: number, xs: readonly number[]): string =>
   xs.map((x) => rectPath(x, y, side, side)).join('');
 
-/** The glyphs that no question has, on the same grid from -40 to 40. */
+/**
+ * Icons that only the paper guide uses. They share the question icons' coordinate system, from -40
+ * to 40.
+ */
 const EXTRA_GLYPHS: Readonly<Record<Exclude<GuideGlyphName, QuestionName>, readonly GlyphPath[]>> =
   {
     tiers: [
@@ -81,7 +84,7 @@ const EXTRA_GLYPHS: Readonly<Record<Exclude<GuideGlyphName, QuestionName>, reado
 const isExtraGlyph = (name: GuideGlyphName): name is keyof typeof EXTRA_GLYPHS =>
   name in EXTRA_GLYPHS;
 
-/** A decorative picture, colored by the classes in `papers.css`. */
+/** Returns a decorative SVG icon, colored by the classes in `papers.css`. */
 export function glyphSvg(name: GuideGlyphName): string {
   const parts: readonly GlyphPath[] = isExtraGlyph(name)
     ? EXTRA_GLYPHS[name]

@@ -2,7 +2,10 @@ import { escapeXml } from '../../graphics/render/escape-xml.ts';
 import { MISCONCEPTIONS, type Misconception } from '../../lessons/articles/misconceptions.ts';
 import { VERDICT_LABELS } from '../../lessons/articles/verdict.ts';
 
-/** The list of common misconceptions. `hrefOf` gives the address of the step that shows each one. */
+/**
+ * Returns the HTML list of common misconceptions. `hrefOf` returns the URL of the story step that
+ * demonstrates each one.
+ */
 export function misconceptionListHtml(hrefOf: (misconception: Misconception) => string): string {
   const items = MISCONCEPTIONS.map((misconception) => {
     const { id, claim, verdict, correction: correctionText, source } = misconception;

@@ -1,3 +1,9 @@
+/**
+ * The reference pages are static HTML, generated at build time, and need no JavaScript.
+ * `papers-page.ts` generates the guide to the papers, and `glossary-page.ts` generates the
+ * glossary. This file provides their shared header and footer. The glossary and misconception lists
+ * are also used by the transcript.
+ */
 import { APPENDIX_TITLES } from '../../lessons/contents.ts';
 
 const PAGES = [
@@ -23,7 +29,7 @@ const FOOTER_HTML = `<footer>
 <p>Redoscope is a simulation based on published sources. It is not affiliated with Amazon Web Services, and “Amazon Aurora” is a trademark of its owner.</p>
 </footer>`;
 
-/** The body of a reference page: the shared header and footer around its content. */
+/** Wraps a reference page's content in the shared header and footer. */
 export const wrapInPageLayout = (
   current: PageFile,
   content: string,

@@ -13,7 +13,10 @@ const glossary = glossaryPage().body;
 const captures = (html: string, pattern: RegExp): readonly string[] =>
   [...html.matchAll(pattern)].map(([, found = '']) => found);
 
-/** The markup of the element with this id. Entries do not nest elements of their own tag. */
+/**
+ * Returns the markup of the element with this id. Assumes that the element contains no nested
+ * element with the same tag.
+ */
 const elementOf = (html: string, id: string): string =>
   new RegExp(`<(\\w+) id="${id}".*?</\\1>`, 's').exec(html)?.[0] ?? '';
 

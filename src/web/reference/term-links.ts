@@ -2,7 +2,10 @@ import { escapeXml } from '../../graphics/render/escape-xml.ts';
 import { GLOSSARY, glossaryAnchor } from '../../lessons/glossary/glossary.ts';
 import { type CaptionTerm, splitAtTerms } from '../../text/terms.ts';
 
-/** Returns a function that turns text into HTML, and links each term to the glossary the first time it appears. */
+/**
+ * Returns a function that converts text to HTML and links each term to the glossary the first time
+ * it appears.
+ */
 export function createTermLinker(): (text: string) => string {
   const seen = new Set<CaptionTerm>();
   return (fullText) =>

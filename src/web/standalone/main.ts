@@ -1,4 +1,8 @@
-/** One run as a page of its own: the simple stage, without a server, a network or storage. */
+/**
+ * The entry point of the standalone page: a single HTML file that plays one saved run. It reads the
+ * run from its own `#run` element and shows it in the landing page view. It needs no server,
+ * network access, or browser storage.
+ */
 import '../../scenario/load-all-modules.ts';
 import './standalone.css';
 import { prefersReducedMotion } from '../../app/browser/browser.ts';
@@ -21,17 +25,26 @@ import styles from '../landing/simple.module.css';
 import { createLandingPlayer } from '../landing/start.ts';
 import { installTermPopover } from '../landing/terms/term-popover.ts';
 
-/** A frame that may neither leave its page nor open another has no way out. */
+/**
+ * True in a sandboxed iframe, which may be unable to navigate or open tabs. Links to the app are
+ * omitted there.
+ */
 const isSandboxedFrame = (): boolean => origin === 'null' && parent !== window;
 
-/** The link of the present moment; without the address of a published page, what follows that. */
+/**
+ * Returns a link to the current position in the run. If `appUrl` is null, returns only the URL
+ * fragment.
+ */
 function buildCurrentLink(player: RunPlayer, appUrl: string | null): string {
   const ui = { rate: player.rateUs() };
   const link = { run: player.run(), at: player.position(), play: false, title: '', ui };
   return `${appUrl ?? ''}${encodeLink(link)}&simple=1`;
 }
 
-/** Shows a run as it was saved. A page that nobody has put one into plays what a first visit sees. */
+/**
+ * Shows the saved run. If the page contains no run, plays the default run that first-time visitors
+ * see.
+ */
 function mountStandalone(saved: ParsedScenarioFile | null): void {
   const playing = createLandingPlayer(prefersReducedMotion, describeActWithTime);
   const { player, stats } = playing;
@@ -71,7 +84,8 @@ function mountStandalone(saved: ParsedScenarioFile | null): void {
 
 const scenarioText = document.getElementById('run')?.textContent ?? '';
 const parsed = scenarioText.trim() === '' ? null : parseScenarioFile(scenarioText);
-// A browser that saves the page as it stands has saved an old stage, too.
+// Clear the body, because a copy saved with the browser's "Save page" command contains previously
+// rendered content.
 document.body.replaceChildren();
 if (parsed?.ok === false) document.body.append(createElement('p', undefined, parsed.problem));
 else mountStandalone(parsed?.value ?? null);

@@ -3,7 +3,10 @@ import { glossaryListHtml } from '../reference/glossary-page.ts';
 import { misconceptionListHtml } from '../reference/misconceptions.ts';
 import { appendixSectionHtml } from './section.ts';
 
-/** Earlier releases had a recap with these anchors. Links to them now land on the pointer to the guide. */
+/**
+ * Anchors of a recap section that earlier releases had. They are kept so that old links land on the
+ * link to the paper guide.
+ */
 const LEGACY_ANCHORS = ['recap', 'recap-title', 'recap-writes', 'recap-storage', 'recap-passages'];
 
 const guideLinkHtml = (): string =>
@@ -13,7 +16,10 @@ const guideLinkHtml = (): string =>
 const misconceptionsHtml = (): string =>
   `<p>${MISCONCEPTIONS_INTRO}</p>\n${misconceptionListHtml(({ shownIn }) => `#${shownIn.replace('.', '-')}`)}`;
 
-/** The sections that follow the chapters. */
+/**
+ * Returns the HTML of the appendices: the misconceptions, a link to the paper guide, and the
+ * glossary.
+ */
 export const appendixSectionsHtml = (): readonly string[] => [
   appendixSectionHtml('read', misconceptionsHtml()),
   appendixSectionHtml('papers', guideLinkHtml()),

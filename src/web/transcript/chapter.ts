@@ -14,17 +14,20 @@ import { figureViewTabOf, renderStepSvg } from './step-figure.ts';
 import { clusterAltText, proseHtml } from './story-markup.ts';
 import type { ThemeVariables } from './theme-variables.ts';
 
-/** What all pictures of the document are painted with. */
+/**
+ * State shared by all figures in the transcript: the CSS variables for colors and fonts, and the
+ * reused SVG fragments.
+ */
 export interface FigureRenderContext {
   readonly variables: ThemeVariables;
   readonly shared: SharedSvgContent;
 }
 
-/** Where a step of the story opens on the page that runs it. */
+/** Returns the URL that opens a story step in the app. */
 const stepUrl = (chapter: string, step: string): string =>
   `./#ch=${formatStepRef({ chapter, step })}`;
 
-/** A chapter as markup, its figures and pictures taken from its run. */
+/** Simulates a chapter and returns its HTML, with numbers and figures taken from the run. */
 export function chapterHtml(chapter: Chapter, context: FigureRenderContext): string {
   const { id, title, question, minutes, steps } = chapter;
   const recordedSteps = recordChapter(chapter);
@@ -84,7 +87,10 @@ function figureHtml(
 </figure>`;
 }
 
-/** What the words above put right, each with a link to the whole of it. */
+/**
+ * Returns a paragraph for each misconception that the step addresses, with a link to its full
+ * explanation.
+ */
 const misconceptionLinksHtml = (related: readonly Misconception[]): string =>
   related
     .map(

@@ -1,7 +1,10 @@
 import type { InvariantObserverFactory } from '../../lessons/steps/simulate-chapter.ts';
 import { InvariantChecker } from '../../verify/checker.ts';
 
-/** The checker as an onlooker: it finds what a step that breaks a rule waits for. */
+/**
+ * Wraps the invariant checker as a step observer, for story steps that wait for an invariant
+ * violation.
+ */
 export const createCheckerObserver: InvariantObserverFactory = (world) => {
   const checker = new InvariantChecker(world);
   return {

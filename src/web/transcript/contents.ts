@@ -9,7 +9,7 @@ import {
 } from '../../lessons/contents.ts';
 import type { Chapter } from '../../lessons/steps/step.ts';
 
-/** What there is to read, with every chapter and every step. */
+/** Returns the table of contents, with links to every chapter, step, and appendix. */
 export const tableOfContentsHtml =
   (): string => `<nav class="contents" aria-labelledby="contents-title">
 <h2 id="contents-title">Contents</h2>

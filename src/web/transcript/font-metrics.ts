@@ -1,6 +1,9 @@
 import type { MeasureText } from '../../graphics/scene/drawing/display-list.ts';
 
-/** How wide the letters of Inter are, from the space to the tilde, in thousandths of their size. */
+/**
+ * The character widths of the Inter font, starting at the space character (code point 32), in
+ * thousandths of an em.
+ */
 const REGULAR_WIDTHS = [
   281, 288, 466, 633, 642, 982, 644, 300, 365, 365, 501, 662, 288, 460, 288, 360, 631, 407, 610,
   618, 646, 593, 620, 566, 619, 620, 288, 302, 662, 662, 662, 511, 966, 690, 654, 730, 722, 601,
@@ -19,12 +22,15 @@ const BOLD_WIDTHS = [
 ];
 const [REGULAR_WEIGHT, BOLD_WEIGHT] = [400, 700];
 const FIRST_CODE_POINT = 32;
-/** The few signs that are not among them: dashes, dots, arrows. */
+/** The width assumed for characters outside the tables, such as dashes, dots, and arrows. */
 const FALLBACK_WIDTH = 700;
-/** Letters of JetBrains Mono all have one width. */
+/** The width of every character in JetBrains Mono. */
 const MONO_WIDTH = 600;
 
-/** Widths of texts in the type of the stage, where there is no browser to ask. */
+/**
+ * Estimates the width of text in the canvas fonts, in pixels, where no browser is available to
+ * measure it.
+ */
 export const estimateTextWidth: MeasureText = (text, font) => {
   const [, weight = '400', size = '12'] = /^(\d+) (\d+)px/.exec(font) ?? [];
   const boldness = (Number(weight) - REGULAR_WEIGHT) / (BOLD_WEIGHT - REGULAR_WEIGHT);

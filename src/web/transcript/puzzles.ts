@@ -6,7 +6,7 @@ import { PUZZLES } from '../../lessons/puzzles/puzzles.ts';
 
 const { id: CHAPTER_ID, title: TITLE, question: QUESTION } = PUZZLES_CHAPTER;
 
-/** The puzzles: what is to be brought about, and by what means. */
+/** Returns the HTML of the puzzles chapter, with each puzzle's goal and rules. */
 export const puzzlesChapterHtml =
   (): string => `<section class="chapter" id="${CHAPTER_ID}" aria-labelledby="${CHAPTER_ID}-title">
 <header>

@@ -13,7 +13,10 @@ import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { World } from '../../sim/aurora/view/view-actors.ts';
 import { createCheckerObserver } from './checker-observer.ts';
 
-/** Looks on at a step from the beginning of its run, and remembers what its view shows of the past. */
+/**
+ * Observes a story step from the start of its run and records the history that the step's view
+ * needs: log entries, messages, or metrics.
+ */
 class StepRecorder {
   readonly log = new LogHistory();
   readonly messages = new MessageHistory();
@@ -39,12 +42,12 @@ class StepRecorder {
   }
 }
 
-/** A step as it was walked, and what was seen on the way. */
+/** A simulated story step with the history recorded during it. */
 export interface RecordedStep extends SimulatedStep {
   readonly recorder: StepRecorder;
 }
 
-/** Walks a chapter, looking on. */
+/** Simulates a chapter with a `StepRecorder` attached to each step. */
 export function recordChapter(chapter: Chapter): readonly RecordedStep[] {
   const recorders: StepRecorder[] = [];
   const results = simulateChapter(chapter, (world) => {
@@ -59,6 +62,9 @@ export function recordChapter(chapter: Chapter): readonly RecordedStep[] {
   });
 }
 
-/** Only few steps wait for a broken rule, and looking for one takes long. */
+/**
+ * True if the step's conditions refer to an invariant violation. The checker is slow, so it runs
+ * only for these few steps.
+ */
 const stepNeedsChecker = ({ until, claims }: StoryStep): boolean =>
   [until, ...claims].some(needsChecker);

@@ -23,7 +23,9 @@ import { estimateTextWidth } from './font-metrics.ts';
 import type { RecordedStep } from './recorder.ts';
 import type { ThemeVariables } from './theme-variables.ts';
 
-/** As wide as a phone can show it readably and a book without waste. */
+/**
+ * The figure width: narrow enough to be legible on a phone, and wide enough to fill a printed page.
+ */
 const WIDTH_PX = 520;
 const HEIGHT_PX: Readonly<Record<FigureViewTab, number>> = {
   cluster: 400,
@@ -32,17 +34,23 @@ const HEIGHT_PX: Readonly<Record<FigureViewTab, number>> = {
   fleet: 300,
   metrics: 230,
 };
-/** In a picture nothing moves too fast. */
+/**
+ * The on-screen hop duration passed to `chooseDetailLevel`. A figure is static, so use a long one
+ * that never reduces detail.
+ */
 const HOP_MS = 1_000;
 
-/** A view that a picture can show: one of a single system. */
+/** A view that a transcript figure can show. Only views of a single system are supported. */
 export type FigureViewTab = Exclude<ViewTab, 'compare' | 'lab'>;
 
-/** The view that a step is pictured in: its own, except where another system stands beside this one. */
+/**
+ * Returns the view to use for a step's figure: the step's own view, except that the comparison view
+ * falls back to the cluster view.
+ */
 export const figureViewTabOf = ({ step: { view } }: RecordedStep): FigureViewTab =>
   view === 'compare' ? 'cluster' : view;
 
-/** The end of a step as SVG, the same for light and dark. */
+/** Renders the final state of a step as one SVG that works in both the light and dark themes. */
 export function renderStepSvg(
   recorded: RecordedStep,
   variables: ThemeVariables,
@@ -129,11 +137,14 @@ function buildMetricsFigure(
   return renderChartGrid(chartData, viewport).scene;
 }
 
-/** Of all charts a book has room for those that a step is about. */
+/**
+ * Returns the charts to include in a step's figure: latency, plus replica lag if the step focuses
+ * on a replica. There is no room for all charts.
+ */
 const chartIdsFor = ({ focus }: StoryStep): readonly string[] =>
   focus.some((target) => target.startsWith('instance:R')) ? ['latency', 'lag'] : ['latency'];
 
-/** The group that a step points out; otherwise the one that was written last. */
+/** Returns the protection group that the step highlights, or else the most recently written one. */
 function focusGroupOf({ step, view }: RecordedStep): number {
   const groupTarget = step.focus.find((target) => target.startsWith('group:'));
   if (groupTarget) return Number(groupTarget.slice('group:'.length));

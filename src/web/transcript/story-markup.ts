@@ -7,7 +7,10 @@ import { formatCount, formatList } from '../../text/format.ts';
 
 const NO_FIGURES: ReadonlyMap<string, string> = new Map();
 
-/** A text of the story as markup: its words of the glossary lead there, its figures are the run's. */
+/**
+ * Converts story text to HTML. Marked terms become glossary links, and placeholders are replaced
+ * with the run's values in `figures`.
+ */
 export const proseHtml = (text: string, figures = NO_FIGURES): string =>
   parseProse(text)
     .map((piece) => pieceHtml(piece, figures))
@@ -26,7 +29,7 @@ function pieceHtml(piece: ProseToken, figures: ReadonlyMap<string, string>): str
   return `<b class="told">${escapeXml(value)}</b>`;
 }
 
-/** What a moment looks like, for whoever does not see its picture. */
+/** Returns alt text that describes the cluster's state. */
 export function clusterAltText(view: ClusterView): string {
   const { groups, volume, flights, instances } = view;
   const degraded = groups

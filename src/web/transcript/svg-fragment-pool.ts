@@ -1,6 +1,9 @@
 import { type SharedSvgContent, SvgDefinitions } from '../../graphics/render/svg-painter.ts';
 
-/** A reference is not shorter than this. */
+/**
+ * Fragments of at most this many characters are always inlined, because sharing them would save no
+ * space.
+ */
 const MIN_SHARED_LENGTH = 40;
 const USE_TAG_PATTERN = /<use href="#k(\d+)"\/>/g;
 
@@ -10,12 +13,18 @@ interface SvgFragment {
   useCount: number;
 }
 
-/** What pictures of one document show alike, said once and referred to. */
+/**
+ * Deduplicates SVG markup across a document's figures. A repeated fragment is defined once and
+ * referenced with `<use>`.
+ */
 export class SvgFragmentPool implements SharedSvgContent {
   readonly definitions = new SvgDefinitions('');
   readonly #fragments = new Map<string, SvgFragment>();
 
-  /** A reference to it: nobody knows yet whether it comes again. */
+  /**
+   * Registers `markup` and returns a `<use>` reference to it. If the fragment turns out not to be
+   * shared, `inlineUnshared` replaces the reference later.
+   */
   addFragment(markup: string): string {
     const fragment = this.#fragments.get(markup) ?? {
       number: this.#fragments.size,
@@ -27,7 +36,10 @@ export class SvgFragmentPool implements SharedSvgContent {
     return `<use href="#k${fragment.number}"/>`;
   }
 
-  /** The text of a document once all its pictures are painted: what came once stands where it was wanted. */
+  /**
+   * Replaces references to unshared fragments with their markup. Call this after all figures have
+   * been rendered.
+   */
   inlineUnshared(text: string): string {
     const fragments = [...this.#fragments.values()];
     return text.replace(USE_TAG_PATTERN, (reference, number) => {
@@ -36,7 +48,7 @@ export class SvgFragmentPool implements SharedSvgContent {
     });
   }
 
-  /** All that is referred to: it stands somewhere in the document. */
+  /** Returns the definitions of all shared content, which the document must include once. */
   toString(): string {
     const shared = [...this.#fragments.values()].filter(isShared);
     const groups = shared.map(({ number, markup }) => `<g id="k${number}">${markup}</g>`);

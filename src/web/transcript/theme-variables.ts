@@ -1,18 +1,22 @@
 import type { DisplayItem, PaintStyle, Scene } from '../../graphics/scene/drawing/display-list.ts';
 
-/** What colours have in common that a picture may be told in: one for each brightness. */
+/** A color's values in the light and dark themes. */
 type LightDarkPair = readonly [light: string, dark: string];
 
 const COLOR_KEYS = ['fill', 'stroke', 'fade'] as const;
 
 /**
- * Colours and fonts of all pictures in a document, each under a short name of its own: so a picture is as
- * good in the dark, and says everything once. One for each theme would weigh seven times as much.
+ * Assigns a short CSS variable to each color and font used by a document's figures, so that one SVG
+ * serves both the light and dark themes and each value is written once. A separate SVG per theme
+ * would be seven times as large.
  */
 export class ThemeVariables {
   readonly #namesByValue = new Map<string, string>();
 
-  /** One picture for both themes, made of the same picture in each. */
+  /**
+   * Merges the light and dark renderings of a scene into one scene whose colors and fonts are CSS
+   * variables.
+   */
   mergeThemes(light: Scene, dark: Scene): Scene {
     return {
       ...light,
@@ -23,12 +27,15 @@ export class ThemeVariables {
     };
   }
 
-  /** The declarations that give each name its value. */
+  /** The CSS declarations of all variables assigned so far. */
   get css(): string {
     return [...this.#namesByValue].map(([value, name]) => `${name}:${value}`).join(';');
   }
 
-  /** Both lists in their order: what only one theme has is not seen in the other. */
+  /**
+   * Merges two item lists, preserving their order. An item that exists in only one theme is
+   * transparent in the other.
+   */
   #mergeItems(
     lights: readonly DisplayItem[],
     darks: readonly DisplayItem[],
@@ -57,7 +64,10 @@ export class ThemeVariables {
     return merged;
   }
 
-  /** One item, or two where a theme has more than colours of its own. */
+  /**
+   * Returns one merged item if the two versions differ only in color. Otherwise returns both, each
+   * visible only in its own theme.
+   */
   #mergeOrSplit(light: DisplayItem, dark: DisplayItem): readonly DisplayItem[] {
     if (geometryKey(light) === geometryKey(dark)) return [this.#mergeItem(light, dark)];
     return [
@@ -66,7 +76,7 @@ export class ThemeVariables {
     ];
   }
 
-  /** An item of both themes, which have it in the same form. */
+  /** Merges two versions of an item that have the same geometry. */
   #mergeItem(light: DisplayItem, dark: DisplayItem): DisplayItem {
     if (light.kind === 'weave' && dark.kind === 'weave') {
       const parts = light.parts.map((part, k) => ({
@@ -106,7 +116,7 @@ const idsOf = (items: readonly DisplayItem[]): ReadonlySet<string> =>
 
 const isColorKey = (key: string): boolean => COLOR_KEYS.some((color) => color === key);
 
-/** All of an item but which colours it has. */
+/** Returns a key that covers everything about an item except its color values. */
 const geometryKey = (item: DisplayItem): string =>
   JSON.stringify(item, (key, value) => (isColorKey(key) && value !== undefined ? '' : value));
 

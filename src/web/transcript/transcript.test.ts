@@ -25,7 +25,7 @@ const cssVariables = new Map(
   [...css.matchAll(/(--\w+):([^;}]*)/g)].map(([, name = '', value = '']) => [name, value]),
 );
 
-/** What is seen of a picture in one theme. */
+/** Returns the visible content of a scene in one theme, with its CSS variables resolved. */
 function visibleContent(
   theme: 'light' | 'dark',
   { ground, actors, front, ...sceneProps }: Scene,
@@ -50,7 +50,7 @@ const captureAll = (pattern: RegExp): readonly string[] =>
 const ids = captureAll(/ id="([^"]*)"/g);
 const links = captureAll(/ href="([^"]*)"/g);
 
-/** What a browser shows of markup. */
+/** Strips tags and decodes entities, leaving the text that a browser would show. */
 const textOf = (markup: string): string =>
   markup
     .replace(/<[^>]+>/g, '')
@@ -62,13 +62,13 @@ const visibleText = textOf(body);
 
 const NO_PLACEHOLDER_VALUES: ReadonlyMap<string, string> = new Map();
 
-/** What a browser shows of a step, with `…` for what the run told. */
+/** Returns the visible text of a step, with "…" in place of each value taken from the run. */
 function articleText(id: string): string {
   const [article = ''] = body.match(new RegExp(`<article [^>]*id="${id}".*?</article>`, 's')) ?? [];
   return textOf(article.replace(/<b class="told">[^<]*<\/b>/g, '…'));
 }
 
-/** Elements that have no end. */
+/** Matches HTML void elements, which have no closing tag. */
 const VOID_ELEMENT = /^(?:meta|link|br|hr|img)$/;
 
 function unclosedTags(markup: string): readonly string[] {
@@ -96,7 +96,7 @@ describe('the transcript', () => {
       expect(visibleText).toContain(question);
       for (const step of steps) {
         const article = articleText(`${id}-${step.id}`);
-        // What to press is of no use on paper.
+        // The transcript omits hints, because they describe controls in the app.
         const texts = stepTexts(step).filter((text) => text !== step.hint);
         for (const text of [step.title, ...texts]) {
           expect(article).toContain(proseToPlainText(text, NO_PLACEHOLDER_VALUES));

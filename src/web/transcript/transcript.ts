@@ -1,3 +1,13 @@
+/**
+ * The transcript is the whole story as one static HTML page that can be read or printed without
+ * JavaScript. It is generated at build time by simulating every chapter, so its numbers and figures
+ * come from real runs.
+ *
+ * `recorder.ts` runs each chapter, `chapter.ts` and `story-markup.ts` produce its HTML, and
+ * `step-figure.ts` renders each step as SVG. To keep the page small, `theme-variables.ts` merges
+ * each figure's light and dark versions, and `svg-fragment-pool.ts` deduplicates markup across
+ * figures.
+ */
 import '../../scenario/load-all-modules.ts';
 import { CHAPTERS } from '../../lessons/chapters/chapters.ts';
 import { chaptersWithPuzzles } from '../../lessons/contents.ts';
@@ -8,15 +18,15 @@ import { puzzlesChapterHtml } from './puzzles.ts';
 import { SvgFragmentPool } from './svg-fragment-pool.ts';
 import { ThemeVariables } from './theme-variables.ts';
 
-/** The whole story as markup, to be read where nothing runs. */
+/** The generated markup and styles of the transcript page. */
 interface Transcript {
-  /** Style rules that its pictures are drawn by. */
+  /** The CSS variable declarations that the figures use. */
   readonly css: string;
-  /** What its pictures refer to, then everything there is to read. */
+  /** The shared SVG definitions, followed by the page content. */
   readonly body: string;
 }
 
-/** Runs every chapter and writes down what it says, what it does and what comes of it. Always the same. */
+/** Simulates every chapter and returns the transcript. The output is deterministic. */
 export function transcript(): Transcript {
   const variables = new ThemeVariables();
   const shared = new SvgFragmentPool();

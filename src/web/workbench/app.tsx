@@ -14,7 +14,7 @@ import { resolvePrintSheetReady } from './print/sheet-ready.ts';
 import { ActionMenu } from './stage/action-menu-loader.tsx';
 import { ClusterStage } from './stage/stage.tsx';
 
-// Their room is reserved, so nothing moves when they arrive.
+// The layout reserves space for these components, so nothing shifts when they load.
 const loadPanels = () => import('./panels.tsx');
 const LinkProblem = lazyComponent(async () => (await loadPanels()).LinkErrorPage);
 const Playback = lazyComponent(async () => (await loadPanels()).PlaybackBar);
@@ -29,14 +29,15 @@ const PreviewPopover = lazyComponent(
   async () => (await import('./action-preview/preview-popover.tsx')).PreviewPopover,
 );
 
-/** The whole page. */
+/** The root component of the workbench. */
 export function App() {
   const { api, store } = usePage();
   const hasLinkProblem = useAppState((state) => state.linkProblem !== null);
   const isLanding = useAppState((state) => state.isLanding);
   const description = useAppState((state) => state.describedScenario) && <Description />;
   const isStoryOpen = useAppState((state) => state.story !== null);
-  // A link that cannot be read has no stage to wait for.
+  // An invalid link shows an error page instead of the stage, so there is no first frame to wait
+  // for.
   useEffect(() => {
     if (hasLinkProblem) api.setReady();
   }, [hasLinkProblem, api]);
@@ -83,7 +84,10 @@ export function App() {
   );
 }
 
-/** What somebody is about to do, where no other part of the page says it: the page does without if it must. */
+/**
+ * Shows the action preview popover for controls that have no inline place for the preview. The
+ * popover is optional, so `App` ignores a failure to load it.
+ */
 function PreviewPopoverHost() {
   const isRequested = useAppState(
     ({ preview }) => preview !== null && previewPlacementOf(preview.controlId) === 'beside',

@@ -5,15 +5,15 @@ import { createPageSkeleton } from './skeleton.ts';
 const matchesMedia = (query: string): boolean => matchMedia(query).matches;
 
 /**
- * Puts the page's skeleton into `root` and the running cluster into it, where the page will have it.
- * A page that was opened by a link waits for what the link says instead.
+ * Renders the page skeleton into `root` and draws the running cluster at its final position. If the
+ * URL has a fragment, drawing is skipped until the linked run has loaded.
  */
 export function showFirstPicture(root: HTMLElement, app: AppServices): PrerenderedPicture {
   const { page, canvasHost } = createPageSkeleton(app.store.getState().settings);
   root.replaceChildren(page);
   let picture: ClusterPicture | null = null;
   let isTaken = false;
-  // In a task of its own: starting the engine is long enough.
+  // Draw in a later task, because the current task is already slow from starting the engine.
   requestAnimationFrame(() => {
     if (!isTaken && !hasLinkFragment()) picture = createClusterPicture(canvasHost, app);
   });

@@ -8,11 +8,14 @@ import {
 import { PrintSheet } from './print/print-sheet.tsx';
 import { prefetchView } from './views/view.tsx';
 
-/** What can wait until the page is idle: printing, working offline, hearing of newer versions, the way to other views. */
+/**
+ * Starts the work that can wait until the page is idle: the print sheet, offline support, update
+ * checks and view prefetching.
+ */
 export function IdleTasks() {
   const { store } = usePage();
   useEffect(() => {
-    // While developing, nothing may be older than what was just written.
+    // Skip the service worker in development, where it would serve stale code.
     if (import.meta.env.PROD) void registerServiceWorker(store);
     return watchConnection(store);
   }, [store]);

@@ -4,7 +4,7 @@ import { type FocusContext, findCommandForKey } from '../../app/commands/keyboar
 const TEXT_INPUT_SELECTOR =
   'input:not([type=checkbox], [type=radio]), textarea, select, [contenteditable=true]';
 
-/** Where keyboard focus is, as far as shortcuts care. */
+/** Classifies the focused element, which determines the shortcuts that apply. */
 function focusContextOf(target: EventTarget | null): FocusContext {
   if (!(target instanceof Element) || target === document.body) return 'stage';
   if (target.closest(TEXT_INPUT_SELECTOR)) return 'text';
@@ -15,7 +15,7 @@ function focusContextOf(target: EventTarget | null): FocusContext {
 
 const isApplePlatform = /Mac|iPhone|iPad/.test(navigator.platform);
 
-/** Lets the registry's keys reach the registry's commands. */
+/** Listens for key presses and runs the matching command from the command registry. */
 export function listenForShortcuts({
   store,
   commands,
@@ -27,7 +27,8 @@ export function listenForShortcuts({
     const modifiers = { ctrlKey, metaKey, altKey, shiftKey, altGraph };
     const { settings, dialog } = store.getState();
     const { singleKeys } = settings;
-    // A dialog may be on its way: what is typed meanwhile is meant for it.
+    // An open dialog may still be loading and not have focus yet. Keys pressed meanwhile are meant
+    // for the dialog.
     const focus = dialog === null ? focusContextOf(event.target) : 'menu or dialog';
     const keyPress = { key, code, ...modifiers, repeat, isComposing };
     const command = findCommandForKey(keyPress, focus, commands, {

@@ -2,13 +2,13 @@ const HOLD_MS = 500;
 const MOVE_TOLERANCE_PX = 8;
 
 /**
- * A finger that rests in one place for half a second asks for the menu, as the other button of a mouse does: not every
- * browser says so by itself.
+ * Dispatches a `contextmenu` event when a touch is held in place for half a second, because not
+ * every browser does so natively.
  */
 export function listenForLongPresses(): void {
   let timer = 0;
   let start = { x: 0, y: 0 };
-  /** The press under way has opened a menu, and is no click any more. */
+  /** True if the current press has opened a menu and must not count as a click. */
   let isLongPress = false;
   const cancel = (): void => clearTimeout(timer);
   addEventListener('pointerdown', ({ pointerType, target, clientX, clientY }) => {
@@ -30,7 +30,7 @@ export function listenForLongPresses(): void {
       isLongPress = false;
     }),
   );
-  // Lifting the finger would move focus to what it lay on, and so close the menu again.
+  // By default, lifting the finger focuses the touched element, which would close the menu.
   addEventListener('touchend', (event) => isLongPress && event.preventDefault(), {
     passive: false,
   });

@@ -6,7 +6,10 @@ import { PageContext } from './hooks/page.ts';
 import type { ViewExportRegistry } from './hooks/view-export.ts';
 import type { PrerenderedPicture } from './painting/cluster-picture.ts';
 
-/** Shows the whole page in place of its skeleton; the drawing moves into it and goes on. */
+/**
+ * Replaces the skeleton with the React app. The app takes over the running canvas without
+ * restarting it.
+ */
 export function mountWorkbench(
   root: HTMLElement,
   app: AppServices,

@@ -1,4 +1,6 @@
-/** What surrounds the drawing: one piece of code that comes right after the first picture. */
+/**
+ * The components around the diagram, bundled as one chunk that loads right after the first frame.
+ */
 
 export { CaptionBar } from './caption/caption-bar.tsx';
 export { ScenarioDescription } from './header/scenario-description.tsx';

@@ -9,7 +9,7 @@ import stageStyles from './stage/stage.module.css';
 
 export interface PageSkeleton {
   readonly page: HTMLElement;
-  /** The room of the drawing. */
+  /** The container for the cluster canvas. */
   readonly canvasHost: HTMLElement;
 }
 
@@ -21,8 +21,8 @@ function createDiv(className: string | undefined, ...children: HTMLElement[]): H
 }
 
 /**
- * The empty regions of the page, each where and as large as React will put it: the same style sheets,
- * and nothing in them yet. Nothing moves when React takes over.
+ * Creates the page's empty regions with the same style sheets that the React components use, so the
+ * layout does not shift when React takes over.
  */
 export function createPageSkeleton(settings: UserSettings): PageSkeleton {
   const arrangement = layoutModeFor({

@@ -1,3 +1,12 @@
+/**
+ * The workbench is the full user interface: the cluster diagram, the other views, the side panels
+ * and the playback bar. This file is its entry point.
+ *
+ * Startup is staged so that the simulation is visible early. `skeleton.ts` lays out the empty page,
+ * `first-picture.ts` draws the cluster without React, and `mount.tsx` then renders `App`, which
+ * takes over the canvas. Panels and dialogs load lazily. Components reach the store, the player and
+ * the other `AppServices` through `usePage`.
+ */
 import { type AppServices, createApp, type Platform } from '../../app/app.ts';
 import {
   browserFrameScheduler,
@@ -27,27 +36,27 @@ import { printSheetReady } from './print/sheet-ready.ts';
 
 const PRINT_UNAVAILABLE_TEXT = 'Printing could not be loaded. Reload the page to print.';
 
-/** What the workbench opens with where nobody asks for anything: six copies, and nothing else to watch. */
+/** The run to show when the URL specifies none: a single protection group with its six segments. */
 const INITIAL_RUN: Run = {
   ...DEFAULT_RUN,
   scenario: findPreset('one-group') ?? DEFAULT_RUN.scenario,
 };
 
-/** What the page does for whoever was there before it. */
+/** The operations that the workbench offers to the code that loaded it. */
 export interface WorkbenchHandle extends HeaderActions {
   openFile(file: File): Promise<void>;
 }
 
-/** Nothing is drawn yet for the workbench to take over. */
+/** Used when there is no prerendered canvas for the workbench to take over. */
 const NO_PICTURE: PrerenderedPicture = { take: () => null };
 
 /**
- * Makes everything behind the page, shows the cluster alive, and brings the page around it: the
- * drawing needs no React, so nobody waits for React to see it. Where the simple stage stands already,
- * its run goes on.
+ * Creates the app services, draws the running cluster, and then mounts the React app around it. The
+ * canvas does not need React, so it appears before React has loaded. If the landing page is already
+ * showing, its run continues.
  */
 export function startWorkbench(root: HTMLElement, landing?: LandingApp): WorkbenchHandle {
-  // Asked for first, so that they travel while the picture is made.
+  // Start the imports first, so that they download while the first frame is drawn.
   const page = import('./mount.tsx');
   const panels = import('./panels.tsx');
   const platform: Platform = {
@@ -78,7 +87,7 @@ export function startWorkbench(root: HTMLElement, landing?: LandingApp): Workben
   installTermPopover(app.player, { appUrl: browserUrl.base(), opensNewTab: false });
   listenForShortcuts(app);
   listenForLongPresses();
-  // Begun first: the room of the first picture depends on which panel is open.
+  // Start the app before drawing, because the size of the canvas depends on which panel is open.
   const started = app.start();
   const picture = isLanding ? NO_PICTURE : showFirstPicture(root, app);
   const viewExports = new ViewExportRegistry();
@@ -87,23 +96,30 @@ export function startWorkbench(root: HTMLElement, landing?: LandingApp): Workben
     ({ mountWorkbench }) => mountWorkbench(root, app, picture, viewExports),
     () => showLoadFailure(root),
   );
-  // Each region says itself that it could not be shown.
+  // Each region reports its own load failure.
   panels.catch(() => {});
   const openFile = async (file: File): Promise<void> => {
-    // Only who has a file needs what reads it. It comes after the link that the page was opened by.
+    // Load the file reader on demand. Wait for startup too, so that the file is opened after the
+    // link in the URL.
     const [{ openUserFile }] = await Promise.all([import('./header/scenario-files.ts'), started]);
     await openUserFile(app, file);
   };
   return { ...headerActions, openFile };
 }
 
-/** The sheet listens to the browser's own printing: all it takes is to be there. */
+/**
+ * Prints the page once the print sheet is mounted. The sheet reacts to the browser's print events
+ * itself.
+ */
 async function printPage({ store }: AppServices): Promise<void> {
   if (await printSheetReady) print();
   else store.getState().toast(PRINT_UNAVAILABLE_TEXT, { tone: 'problem' });
 }
 
-/** Theme and palette live on the root element; `theme.js` puts them there before the first paint. */
+/**
+ * Keeps the root element's theme and palette attributes in sync with the settings. `theme.js` sets
+ * them before the first paint.
+ */
 function syncTheme({ store }: AppServices): void {
   const apply = ({ theme, palette }: UserSettings): void => {
     const root = document.documentElement;

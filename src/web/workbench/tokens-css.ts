@@ -32,7 +32,7 @@ const themedColor = ({ light, dark }: ThemedColor): string =>
 const cssRule = (selector: string, declarations: readonly Declaration[]): string =>
   `  ${selector} {\n${declarations.map(([property, value]) => `    ${property}: ${value};\n`).join('')}  }\n`;
 
-/** The style sheet that `tokens.css` must be. */
+/** Returns the expected contents of `tokens.css`, generated from the design tokens. */
 export function generateTokensCss(): string {
   const { tick, hover, panel, easing } = motionTokens;
   const stripe = `color-mix(in srgb, var(--fail) ${hatchPattern.opacity * 100}%, transparent)`;

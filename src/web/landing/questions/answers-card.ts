@@ -26,7 +26,10 @@ interface AnswersCardDeps {
 
 const PRINTER_ICON_PATH = 'M7 8V4h10v4M7 16H4V8h16v8h-3M7 13h10v7H7z';
 
-/** A plain click resumes the question where the user left it. With a modifier key, the browser opens its address. */
+/**
+ * Creates a link to a question. A plain click resumes the question where the user left it; with a
+ * modifier key, the browser follows the URL.
+ */
 function createQuestionLink(
   name: QuestionName,
   title: string,
@@ -42,7 +45,10 @@ function createQuestionLink(
   return link;
 }
 
-/** All answers, in the place of the stage. On paper the questions stand at the left of a fold, and ask. */
+/**
+ * The screen that lists all twelve answers. When printed, the questions are left of a fold line, so
+ * the sheet can be used as a quiz.
+ */
 export class AnswersCard {
   readonly root: HTMLElement;
   readonly says = 'How Amazon Aurora stores your data';
@@ -91,12 +97,12 @@ export class AnswersCard {
     });
   }
 
-  /** For people who sit further away: the card alone. */
+  /** In presentation mode, shows only the answers and hides the controls. */
   setDisplayOptions({ isPresenting }: Pick<PageDisplayOptions, 'isPresenting'>): void {
     this.root.toggleAttribute('data-hall', isPresenting);
   }
 
-  /** Where the sheet came from, for whoever finds it. */
+  /** Creates the printed sheet's heading, with a URL and a QR code that lead back to the app. */
   #createHeading(): HTMLElement {
     const title = createElement('h2', undefined, this.says);
     title.id = 'says';
@@ -133,7 +139,7 @@ export class AnswersCard {
     else this.root.remove();
   }
 
-  /** There is no picture of a moment. */
+  /** Returns null, because this screen has no canvas picture to export. */
   snapshot(): Scene | null {
     return null;
   }

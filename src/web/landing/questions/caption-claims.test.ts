@@ -10,7 +10,10 @@ import { findPictureMismatches } from './caption-claims/picture.testkit.ts';
 import { isCaptionTrue } from './caption-claims.testkit.ts';
 import { fallbackCaption } from './fallback-caption.ts';
 
-/** `SEEDS=100` tries more runs of each question. */
+/**
+ * The seeds with which each question is run. Set the `SEEDS` environment variable, for example to
+ * 100, to try more.
+ */
 const SEEDS = Array.from({ length: Number(process.env['SEEDS'] ?? 2) }, (_, i) => i + 1);
 const RANDOM_STEPS = 7;
 const SUGGESTED_STEPS = 4;
@@ -19,7 +22,7 @@ const SCREEN_NAMES: readonly QuestionScreenName[] = [
   'own',
 ];
 
-/** The same numbers for the same seed. */
+/** Returns a seeded generator of integers from 0 to `sides` - 1. */
 function createRng(seed: number) {
   let state = seed * 2_654_435_761;
   return (sides: number): number => {
@@ -35,7 +38,7 @@ const VIEWPORTS = [
   createQuestionViewport(1_280, 720),
   createQuestionViewport(390, 844),
 ];
-/** Playback that takes longer than this many frames never ends. */
+/** Playback that lasts longer than this many frames is assumed never to stop. */
 const MAX_FRAMES = 4_000;
 
 /** Checks the caption against the run, and against the picture at each screen size. */
@@ -102,7 +105,8 @@ it.each(CASES)(
     const appliedActions: string[] = [];
     for (let step = 0; step < SUGGESTED_STEPS; step++) {
       const { action, isAnswered } = question.questions.caption() ?? {};
-      // Repeating an action after the answer shows no new caption, and is slow.
+      // Repeating an action after the question is answered is slow and produces no new caption, so
+      // stop.
       if (!action || (isAnswered && appliedActions.includes(action.label))) break;
       appliedActions.push(action.label);
       await question.questions.runAction(action);
@@ -111,7 +115,7 @@ it.each(CASES)(
   },
 );
 
-/** Kills something, or brings it back. */
+/** Returns a random act that kills or restarts a storage node, an instance, or an AZ. */
 function randomAct({ hosts, instances }: ClusterView, randomInt: (sides: number) => number): Act {
   const nodes = [...hosts, ...instances];
   const target = nodes[randomInt(nodes.length)];

@@ -1,5 +1,6 @@
 /**
- * What each caption claims about the run. A headline without an entry here fails the test, so a new caption needs one.
+ * Checks what each caption claims against the state of the run. A headline that matches no pattern
+ * here fails the test, so every new caption needs an entry.
  */
 import type { QuestionCaption, QuestionMoment } from '../../../lessons/questions/question.ts';
 import { CLUSTER_CAPTION_CLAIMS } from './caption-claims/cluster-captions.testkit.ts';
@@ -30,7 +31,7 @@ import {
   pendingReplacements,
 } from './caption-claims/run-facts.testkit.ts';
 
-/** Sentences that ask or propose something and claim nothing. */
+/** Headlines that are prompts or introductions and make no checkable claim. */
 const HEADLINES_WITHOUT_CLAIMS = [
   /^Type a word/,
   /^Two databases commit the same update/,
@@ -79,7 +80,7 @@ const HEADLINE_CLAIMS: readonly CaptionClaim[] = [
       ),
   ],
 
-  // The number of records is checked against the picture.
+  // The record count in this headline is checked against the picture, in `picture.testkit.ts`.
   [/^(\w+) has an old page and \w+ newer redo records?\.$/, (m, [, id]) => !isNodeDown(m, id)],
   [/^(\w+) has the latest version of this page\.$/, (m, [, id]) => !isNodeDown(m, id)],
   [/^(\w+) is restarting with an empty cache\.$/, (m, [, id]) => isNodeStarting(m, id)],
@@ -275,7 +276,10 @@ const HEADLINE_CLAIMS: readonly CaptionClaim[] = [
   ...CLUSTER_CAPTION_CLAIMS,
 ];
 
-/** Figures in the second line. These patterns see both lines. */
+/**
+ * Claims made in a caption's detail line. These patterns are matched against the headline and the
+ * detail joined together.
+ */
 const DETAIL_CLAIMS: readonly CaptionClaim[] = [
   [/(\w+) storage nodes are left, and/, (m, [, n]) => countLiveSegments(m) === parseCount(n)],
   [/(\w+) copies are a read quorum/, (m, [, n]) => countLiveSegments(m) === parseCount(n)],
@@ -325,7 +329,10 @@ const evaluateClaims = (
     return match ? [check(moment, match)] : [];
   });
 
-/** Whether what is said of a moment is so; null where nobody knows how to find out. */
+/**
+ * Returns whether every claim in the caption holds at `moment`, or null if no pattern covers its
+ * headline.
+ */
 export function isCaptionTrue(
   { headline, detail }: Pick<QuestionCaption, 'headline' | 'detail'>,
   moment: QuestionMoment,

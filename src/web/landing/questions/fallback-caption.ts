@@ -3,7 +3,10 @@ import type { QuestionCaption, QuestionMoment } from '../../../lessons/questions
 import { clusterStatusCaption } from '../../../lessons/questions/status-caption.ts';
 import { landingCaption } from '../landing-caption.ts';
 
-/** What is true of any cluster: said where a question has nothing of its own to say. */
+/**
+ * Returns a generic caption about the cluster's state, for moments at which the question has no
+ * caption of its own.
+ */
 export function fallbackCaption(moment: QuestionMoment): QuestionCaption {
   const { view, group, write, run, lostCommitLsn } = moment;
   const statusCaption = lostCommitLsn === null ? clusterStatusCaption(moment) : null;

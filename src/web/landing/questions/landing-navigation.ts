@@ -11,7 +11,7 @@ import { listenForPresenterKeys } from './presenter-keys.ts';
 import { QuestionListDialog } from './question-list.ts';
 import { listenForZoom } from './zoom-input.ts';
 
-/** From the first stage, too, one can look closer, or from farther away. */
+/** Enables zoom gestures on the landing page's picture. */
 export function enableLandingZoom(
   landingPage: Pick<LandingPage, 'root' | 'displayList'>,
   questions: QuestionController,
@@ -19,14 +19,17 @@ export function enableLandingZoom(
   const stage = landingPage.root.querySelector('main');
   if (!stage) return;
   listenForZoom(stage, (direction, point) => {
-    // There the story is read.
+    // Do not zoom while the story panel is open.
     if (stage.querySelector(`#${STORY_PANEL_ID}:not([hidden])`)) return;
     const name = point && entityIdAt(landingDiagramFrame(landingPage.displayList()), point);
     void questions.zoom(direction, name);
   });
 }
 
-/** Lists the questions over the first stage. `openSecondQuestion` opens the second one, with a transition between the pictures. */
+/**
+ * Opens the question list over the landing page. `openSecondQuestion` opens question 2 with an
+ * animated transition from the landing picture.
+ */
 export function openQuestionList(
   landingPage: Pick<LandingPage, 'root' | 'stopStepping'>,
   { store, questions, story }: AppServices,
@@ -51,7 +54,10 @@ interface PresenterKeyDeps {
   openSecondQuestion(): void;
 }
 
-/** On the first stage a lecturer's key kills one copy after another, until the question is answered. */
+/**
+ * Enables presenter keys on the landing page. Each forward key kills one more storage node until
+ * the question is answered, then opens question 2.
+ */
 export function enableLandingPresenterKeys(
   landingPage: LandingPage,
   { player, store, openSecondQuestion }: PresenterKeyDeps,

@@ -1,5 +1,5 @@
 interface PresenterKeyHandlers {
-  /** Whether the keys belong to the lecture now. */
+  /** True if presenter keys are currently active. */
   isOn(): boolean;
   onward(): void;
   back(): void;
@@ -8,7 +8,10 @@ interface PresenterKeyHandlers {
 
 type PresenterCommand = Exclude<keyof PresenterKeyHandlers, 'isOn'>;
 
-/** What the keys of a presenter's remote mean, which also are those under a lecturer's hand. */
+/**
+ * Maps keys to commands. Covers both the keys that presentation remotes send and those convenient
+ * on a keyboard.
+ */
 const COMMAND_BY_KEY: Readonly<Record<string, PresenterCommand>> = {
   ' ': 'onward',
   Enter: 'onward',
@@ -33,14 +36,17 @@ function commandForKey({
   return ctrlKey || metaKey || altKey || isInOverlay ? undefined : COMMAND_BY_KEY[key];
 }
 
-/** In a lecture hall one key does what is proposed, then goes on; another takes it back. */
+/**
+ * Listens for the keys used in presentation mode: forward (run the suggested action or advance),
+ * back (undo), and exit.
+ */
 export function listenForPresenterKeys(handlers: PresenterKeyHandlers): void {
   addEventListener(
     'keydown',
     (event) => {
       const command = handlers.isOn() ? commandForKey(event) : undefined;
       if (!command) return;
-      // No other key may mean something else at the same time.
+      // Prevent the browser and the app's other shortcuts from also handling the key.
       event.preventDefault();
       event.stopImmediatePropagation();
       if (!event.repeat) handlers[command]();

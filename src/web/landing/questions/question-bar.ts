@@ -14,12 +14,18 @@ import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import landingStyles from '../simple.module.css';
 import styles from './questions.module.css';
 
-/** The track of a question is at least so many events long, and always a little longer than what has happened. */
+/**
+ * The minimum length of a question's timeline, in events. `HEADROOM_FACTOR` keeps it slightly
+ * longer than the events simulated so far.
+ */
 const MIN_TIMELINE_EVENTS = 200;
 const HEADROOM_FACTOR = 1.15;
 const SKIP_LABEL = 'Skip to what happens next';
 
-/** The way back, time, and the way on. */
+/**
+ * The bar below a question, with a back button, the progress indicator and time slider, and a next
+ * button.
+ */
 export class QuestionNavBar {
   readonly root = createElement('footer', styles['bar']);
   readonly #player: RunPlayer;
@@ -29,10 +35,13 @@ export class QuestionNavBar {
   readonly #slider = createElement('input', undefined);
   readonly #clock = createElement('output', landingStyles['clock']);
   #name: QuestionScreenName | null = null;
-  /** In a cluster of one's own the way on is to what happens next. */
+  /**
+   * True in the sandbox, where the next button skips ahead in time instead of opening another
+   * screen.
+   */
   #isSkipMode = false;
   #renderedKey = '';
-  /** How many events were over when the question was asked. */
+  /** The number of events that had been simulated when the question opened. */
   #startCount = 0;
 
   constructor(player: RunPlayer, callbacks: { navigate(by: 1 | -1): void; skip(): void }) {
@@ -56,7 +65,8 @@ export class QuestionNavBar {
   }
 
   #seekToEvent(count: number): void {
-    // Whoever drags the slider has moved it: it may have to go back.
+    // Force a render. The user has moved the slider, and it must snap back if it was dragged past
+    // the cached events.
     this.#renderedKey = '';
     const { from, to } = this.#player.cachedRange();
     const event = this.#player.eventAt(Math.max(from, Math.min(count, to)));
@@ -67,7 +77,7 @@ export class QuestionNavBar {
     name: QuestionScreenName,
     { isAnswered = false, isWaiting, inputs = [] }: QuestionCaption,
   ): void {
-    // What sliders tell is true at any time.
+    // A question with sliders shows results that do not depend on time, so it has no timeline.
     const hasTimeline = !inputs.some(({ kind }) => kind === 'slider');
     if (name !== this.#name) this.#setQuestion(name, hasTimeline);
     const filled = isWaiting === true || isAnswered;

@@ -12,15 +12,15 @@ interface CaptionBoxCallbacks {
   runAction(action: QuestionAction): void;
   setSlider(slider: number, step: number): void;
   undo(): void;
-  /** Opens all questions. */
+  /** Opens the list of all questions. */
   openList(): void;
-  /** Opens what the story has about this one. */
+  /** Opens the story chapter related to the current question. */
   openChapter(chapter: string): void;
 }
 
 const LIST_ICON_PATH = 'M4 6h16M4 12h16M4 18h10';
 
-/** What figures rest on, over the picture until somebody presses elsewhere. */
+/** Creates the "Assumptions" popup, which opens over the picture and closes when it loses focus. */
 function createAssumptionsPopup(text: string): HTMLElement {
   const link = createElement('summary', landingStyles['link'], 'Assumptions');
   const details = createElement(
@@ -35,7 +35,10 @@ function createAssumptionsPopup(text: string): HTMLElement {
   return details;
 }
 
-/** The question, one sentence, one line of why, and what to do. */
+/**
+ * The caption below a question's picture: the question's title, a headline, a detail line, and the
+ * inputs and buttons.
+ */
 export class QuestionCaptionBox {
   readonly root = createElement('section', styles['caption']);
   readonly #callbacks: CaptionBoxCallbacks;
@@ -47,7 +50,7 @@ export class QuestionCaptionBox {
   readonly #sliders: QuestionSliders;
   readonly #rendered = new Map<HTMLElement, string>();
   #caption: QuestionCaption | null = null;
-  /** What somebody types; null where there is nothing to type. */
+  /** The text field, or null if the caption has none. */
   #input: HTMLInputElement | null = null;
   #renderedKey = '';
   #example: string | undefined;
@@ -101,14 +104,18 @@ export class QuestionCaptionBox {
     this.#renderActions(caption, canUndo, caption.isAnswered ? relatedChapterId(name) : null);
   }
 
-  /** A line is rendered only when it changes, so a focused term keeps the focus and is not announced again. */
+  /**
+   * Renders each line only if it changed, so that a focused term keeps its focus and screen readers
+   * do not announce the line again.
+   */
   #renderCaption(headline: string, detail: string): void {
     const markedTerms = new Set<CaptionTerm>();
     for (const [line, text] of [
       [this.#headline, headline],
       [this.#detail, detail],
     ] as const) {
-      // Each term is marked once, so the second line also depends on the terms of the first.
+      // A term is underlined only once, so the second line's cache key includes the terms marked in
+      // the first.
       const key = JSON.stringify([text, ...markedTerms]);
       const content = markGlossaryTerms(text, markedTerms);
       if (this.#rendered.get(line) !== key) line.replaceChildren(...content);
@@ -116,7 +123,10 @@ export class QuestionCaptionBox {
     }
   }
 
-  /** Keys go on from the button that takes the place of the one that was pressed. */
+  /**
+   * Rebuilds the buttons. If one of the old controls had focus, focus moves to the first new
+   * button.
+   */
   #renderActions(
     { action, inputs, assumptions, isAnswered }: QuestionCaption,
     canUndo: boolean,
@@ -125,7 +135,8 @@ export class QuestionCaptionBox {
     const hadFocus = this.#actionsForm.contains(document.activeElement);
     const textField = inputs?.find((field) => field.kind === 'text');
     this.#syncInput(textField);
-    // One button at a time is filled: once the answer is there, the way on.
+    // Only one button is filled at a time. Once the question is answered, the filled one is the
+    // next button in the bar.
     const className = `${landingStyles['button']} ${landingStyles[isAnswered ? 'line' : 'filled']} ${styles['action']}`;
     const primary = action && createButton(className, () => this.#submit(), action.label);
     if (primary) primary.dataset['is'] = 'deed';
@@ -139,7 +150,10 @@ export class QuestionCaptionBox {
     if (hadFocus) (this.#actionsForm.querySelector('button') ?? this.#headline).focus();
   }
 
-  /** What somebody has begun to type stays. */
+  /**
+   * Recreates the text field only if its example changed, so that partly typed text survives a
+   * render.
+   */
   #syncInput(textField: FieldOfKind<'text'> | undefined): void {
     if (textField?.example !== this.#example)
       this.#input = textField ? createTextInput(textField) : null;
@@ -154,7 +168,7 @@ export class QuestionCaptionBox {
   }
 }
 
-/** A phone has room for one word of it. */
+/** Creates the "More about this" button, which is shortened to "More" on phones. */
 const createMoreButton = (open: () => void): HTMLButtonElement =>
   createButton(
     landingStyles['link'],
@@ -163,7 +177,10 @@ const createMoreButton = (open: () => void): HTMLButtonElement =>
     createElement('span', styles['about'], ' about this'),
   );
 
-/** With an example, which goes with the first key. */
+/**
+ * Creates a text field prefilled with an example. The example is selected on focus, so typing
+ * replaces it.
+ */
 function createTextInput({ label, example }: FieldOfKind<'text'>): HTMLInputElement {
   const input = createElement('input', styles['input']);
   Object.assign(input, { value: example, maxLength: 40, spellcheck: false, autocomplete: 'off' });

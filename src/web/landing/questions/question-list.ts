@@ -15,15 +15,15 @@ import { createReferenceLinks } from './reference-links.ts';
 
 interface QuestionListCallbacks {
   open(name: QuestionScreenName): void;
-  /** Called instead of `open` for the current question. */
+  /** Called instead of `open` when the user selects the current question. */
   onSelectCurrent?(): void;
-  /** Opens one of the lists that the story has. */
+  /** Opens the story's list of chapters or puzzles. */
   openStoryList(page: 'chapters' | 'puzzles'): void;
 }
 
 const CLOSE_ICON_PATH = 'M6 6l12 12M18 6L6 18';
 
-/** All questions in place of the stage: which were seen, and where somebody is. */
+/** A full-screen dialog that lists all questions and marks the current and answered ones. */
 export class QuestionListDialog {
   readonly root = createElement('dialog', styles['list']);
   readonly #callbacks: QuestionListCallbacks;
@@ -34,7 +34,10 @@ export class QuestionListDialog {
     this.root.addEventListener('keydown', (event) => this.#onArrowKey(event));
   }
 
-  /** Where the browser gives the focus back when it closes is where it was. */
+  /**
+   * Opens the dialog and focuses the current question. The browser restores the previous focus when
+   * the dialog closes.
+   */
   open(current: QuestionScreenName, seen: readonly QuestionScreenName[]): void {
     const close = createButton(
       `${landingStyles['button']} ${styles['close']}`,
@@ -90,7 +93,10 @@ export class QuestionListDialog {
     );
   }
 
-  /** What else there is, quietly. */
+  /**
+   * Creates the secondary links: the answers, the sandbox, the chapters, the puzzles, and the
+   * reference pages.
+   */
   #createFooterNav(current: QuestionScreenName): HTMLElement {
     const extraScreens = ['answers', 'own'] as const;
     return createElement(
@@ -103,7 +109,7 @@ export class QuestionListDialog {
     );
   }
 
-  /** Arrow keys go to the nearest button or link that way. */
+  /** Moves focus to the nearest button or link in the direction of the arrow key. */
   #onArrowKey(event: KeyboardEvent): void {
     const { key, target, altKey, ctrlKey, metaKey, shiftKey } = event;
     if (!isArrowKey(key) || altKey || ctrlKey || metaKey || shiftKey) return;

@@ -1,3 +1,13 @@
+/**
+ * The screen that shows one question at a time, built with plain DOM and no React. `QuestionPage`
+ * draws the question's picture on a canvas and forwards user input to the `QuestionController`. The
+ * questions themselves are defined in `src/lessons/questions`.
+ *
+ * The page is composed of a caption (`question-caption-box.ts`), a navigation bar
+ * (`question-bar.ts`), and a list dialog (`question-list.ts`). `transition-animator.ts` animates
+ * between pictures, `zoom-input.ts` and `presenter-keys.ts` handle gestures and keys, and
+ * `answers-card.ts` is the separate summary screen.
+ */
 import type { PlayerHandle } from '../../../app/player/create-player.ts';
 import type { QuestionController } from '../../../app/questions/question-controller.ts';
 import type { SqlRunner } from '../../../app/replies/sql-runner.ts';
@@ -44,13 +54,15 @@ import { SqlInputForm } from './sql-input.ts';
 import { TransitionAnimator } from './transition-animator.ts';
 import { listenForZoom } from './zoom-input.ts';
 
-/** Between the line for SQL and the client that it stands for. */
+/** The gap between the sandbox's SQL input and the client in the picture. */
 const SQL_GAP_PX = 12;
 
-/** A phone held sideways: words stand beside the picture. */
+/** Detects a phone in landscape orientation, where the caption goes beside the picture. */
 const LANDSCAPE_BREAKPOINT = { minWidthPx: 600, maxHeightPx: 480 };
 
-/** By then what the present question takes is there. */
+/**
+ * The delay before prefetching the next question, which lets the current one finish loading first.
+ */
 const PRELOAD_DELAY_MS = 1_000;
 
 interface QuestionPageDeps {
@@ -61,7 +73,6 @@ interface QuestionPageDeps {
   readonly story: StoryLoader;
 }
 
-/** One question at a time: its picture, its sentence, what to do, and the way on. Knows no React. */
 export class QuestionPage {
   readonly root: HTMLElement;
   readonly #deps: QuestionPageDeps;
@@ -74,15 +85,15 @@ export class QuestionPage {
   readonly #fade = createElement('div', landingStyles['fade']);
   #isShown = false;
   #isPresenting = false;
-  /** The question after which the next one was brought. */
+  /** The question whose successor was most recently scheduled for prefetching. */
   #preloadedAfter: QuestionScreenName | null = null;
   #viewport: QuestionViewport;
   readonly #animator: TransitionAnimator;
-  /** Moves on the first stage. */
+  /** Animates the transition back to the landing page. Created on first use. */
   #landingAnimator: TransitionAnimator | null = null;
-  /** What was drawn last. */
+  /** The most recently drawn frame, from which the next transition starts. */
   #lastFrame: DiagramFrame | null = null;
-  /** The question that is drawn, and what draws it. */
+  /** The current question and its renderer. */
   #renderer: { readonly question: Question; readonly draw: QuestionRenderer } | null = null;
 
   constructor(
@@ -96,7 +107,7 @@ export class QuestionPage {
     this.#captionBox = new QuestionCaptionBox({
       runAction: (action) => this.#runAction(action),
       setSlider: (slider, step) => {
-        // Where a slider leads is shown at once.
+        // Drop the last frame so that a slider change appears immediately, without a transition.
         this.#lastFrame = null;
         questions.setSlider(slider, step);
       },
@@ -130,7 +141,8 @@ export class QuestionPage {
     container.append(this.root);
     this.#host = new PictureHost(stage, {
       onInvalidate: () => this.#applyLayout(),
-      // What has no power can be looked into.
+      // Clicking a target kills or restarts it. A target with no such action is zoomed into
+      // instead.
       activate: ({ action, id }) =>
         void (action?.act ? questions.act(action.act) : questions.zoom(1, id)),
       openMenu,
@@ -157,7 +169,7 @@ export class QuestionPage {
     });
   }
 
-  /** For people who sit further away: the picture and its sentence alone. */
+  /** In presentation mode, shows only the picture and an enlarged headline. */
   setDisplayOptions({ isPresenting }: Pick<PageDisplayOptions, 'isPresenting'>): void {
     if (this.#isPresenting === isPresenting) return;
     this.#isPresenting = isPresenting;
@@ -165,7 +177,10 @@ export class QuestionPage {
     this.#applyLayout();
   }
 
-  /** Does what is proposed; where nothing is, or it was done, the next question comes. */
+  /**
+   * Runs the suggested action. If there is none, or the question is already answered, opens the
+   * next question.
+   */
   #presenterNext(): void {
     const { action, isAnswered } = this.#currentCaption();
     if (action && !isAnswered) this.#runAction(action);
@@ -176,7 +191,10 @@ export class QuestionPage {
     if (!this.#deps.playing.player.undo()) this.#navigate(-1);
   }
 
-  /** Steps aside for another picture of the same run, or comes back. */
+  /**
+   * Attaches or detaches the page. `from` is the landing page's display list, from which the
+   * picture animates.
+   */
   show(on: boolean, from?: readonly DisplayItem[]): void {
     if (this.#isShown === on) return;
     this.#isShown = on;
@@ -188,7 +206,10 @@ export class QuestionPage {
     this.#applyLayout(from && landingDiagramFrame(from));
   }
 
-  /** The first stage takes over: what both show goes to its place there. */
+  /**
+   * Animates the switch to the landing page, moving the entities that both pictures show to their
+   * positions there.
+   */
   animateToLanding(landingPage: Pick<LandingPage, 'root' | 'displayList'>): void {
     const from = this.#lastFrame;
     const drawing = landingPage.root.querySelector<HTMLElement>('[role=img]');
@@ -197,10 +218,10 @@ export class QuestionPage {
     this.#landingAnimator.animate(from, () => landingDiagramFrame(landingPage.displayList()));
   }
 
-  /** Puts what lies upon the picture to where it has its place. */
+  /** Recomputes the viewport, positions the caption and other overlays, and repaints. */
   #applyLayout(from: DiagramFrame | null = null): void {
     const { widthPx, heightPx } = this.#host.viewport;
-    // Another size is no way to go.
+    // `from` is null for a resize, so the resulting layout change is not animated.
     this.#lastFrame = from;
     const isLandscape =
       this.root.clientWidth >= LANDSCAPE_BREAKPOINT.minWidthPx &&
@@ -209,7 +230,8 @@ export class QuestionPage {
     this.#viewport = createQuestionViewport(widthPx, heightPx, captionPlacement);
     const { narrow, captionY } = this.#viewport;
     this.root.toggleAttribute('data-narrow', narrow);
-    // The picture has half of the width then, and is arranged once more.
+    // In landscape, this attribute shrinks the picture to half the width, which triggers another
+    // layout pass.
     this.root.toggleAttribute('data-sideways', captionPlacement === 'beside');
     this.#captionBox.root.style.insetBlockStart =
       captionPlacement === 'beside' ? '' : `${captionY}px`;
@@ -224,7 +246,7 @@ export class QuestionPage {
     return questions.caption() ?? fallbackCaption(questions.moment());
   }
 
-  /** Paints the present moment: called for every frame in which something moves. */
+  /** Renders the current moment. Called on every frame in which something changes. */
   paint(): void {
     const { playing, questions, store } = this.#deps;
     const { question } = questions;
@@ -252,7 +274,7 @@ export class QuestionPage {
     this.#sql.root.hidden = name !== 'own';
   }
 
-  /** The next question is there before it is asked. */
+  /** Prefetches the next question after a delay, so that it opens without waiting. */
   #preloadNext(name: QuestionScreenName): void {
     const next = adjacentQuestionScreen(name, 1);
     if (this.#preloadedAfter === name || !next) return;
@@ -260,7 +282,10 @@ export class QuestionPage {
     setTimeout(() => void this.#deps.questions.preload(next), PRELOAD_DELAY_MS);
   }
 
-  /** What stands elsewhere now than a moment ago goes there. */
+  /**
+   * Starts a transition if the picture's entities have moved since the last frame. Returns
+   * `picture` unchanged.
+   */
   #animateLayoutChange(picture: QuestionPicture): QuestionPicture {
     const { scene, boxes } = picture;
     const previousFrame = this.#lastFrame;
@@ -286,19 +311,19 @@ export class QuestionPage {
     if (next) void questions.open(next);
   }
 
-  /** The sentence about this moment. */
+  /** The current headline. */
   get says(): string {
     return this.#captionBox.says;
   }
 
-  /** The picture of this moment, for whoever takes it elsewhere. */
+  /** Returns the current picture as a scene for export. */
   snapshot(theme: Theme): Scene | null {
     const scene = this.#host.snapshot(theme);
-    // Words begin there.
+    // Crop the scene where the caption begins.
     return scene && { ...scene, height: this.#viewport.captionY };
   }
 
-  /** Everything drawn last, bottom first. */
+  /** Returns the items of the last drawn frame, in back-to-front order. */
   displayList(): readonly DisplayItem[] {
     return this.#host.displayList();
   }

@@ -5,7 +5,7 @@ const REFERENCE_PAGES = [
   ['papers.html', 'Guide to the papers'],
 ] as const;
 
-/** Links to the static pages beside the app. */
+/** Creates links to the static reference pages. */
 export const createReferenceLinks = (): readonly HTMLAnchorElement[] =>
   REFERENCE_PAGES.map(([href, label]) =>
     Object.assign(createElement('a', undefined, createElement('span', undefined, label)), { href }),

@@ -4,7 +4,10 @@ import styles from './questions.module.css';
 
 export type FieldOfKind<Kind> = Extract<QuestionInput, { readonly kind: Kind }>;
 
-/** What can be set. The slider that somebody moves stays under their hand. */
+/**
+ * A question's sliders. The elements are updated in place, so that rendering does not interrupt a
+ * drag.
+ */
 export class QuestionSliders {
   readonly root = createElement('div', styles['fields']);
   readonly #onChange: (slider: number, step: number) => void;

@@ -14,9 +14,10 @@ interface SqlInputDeps {
 
 const EXAMPLE_SQL = "UPDATE shop.orders SET item = 'tea' WHERE id = 1000";
 
-/** What became of a statement, short enough to stand beside it. */
+/** Returns a short summary of a statement's outcome, for display beside the SQL input. */
 function summarizeOutcome(outcome: SqlOutcome | undefined): string {
-  // The history also holds statements from the other questions, which say nothing about this run.
+  // The history also holds statements from other questions. They are not part of this run, so show
+  // nothing for them.
   if (outcome === UNDONE_OUTCOME) return '';
   switch (outcome?.kind) {
     case 'waiting':
@@ -30,7 +31,7 @@ function summarizeOutcome(outcome: SqlOutcome | undefined): string {
   }
 }
 
-/** One line for SQL, where the client stands: its answer comes back there. */
+/** The sandbox's one-line SQL input, which shows the last statement's result beside it. */
 export class SqlInputForm {
   readonly root = createElement('form', styles['sql']);
   readonly #store: AppStore;

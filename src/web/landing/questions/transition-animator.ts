@@ -15,29 +15,38 @@ import {
 import { sceneColors } from '../../../graphics/scene/theme/scene-colors.ts';
 
 const TRANSITION_MS = 760;
-/** What is new takes the first frames longer: the way begins when one comes as soon as this, or after a while. */
+/**
+ * The first frames of a new picture are slow, so a transition starts only once a frame takes less
+ * than this, or after `MAX_START_DELAY_MS`.
+ */
 const SMOOTH_FRAME_MS = 40;
 const MAX_START_DELAY_MS = 500;
-/** More pixels a side than this cost frames while everything moves. */
+/** A higher device pixel ratio than this causes dropped frames during a transition. */
 const MAX_PIXEL_RATIO = 2;
 
-/** What moves need not be sharp: half as many pixels are painted twice as fast. */
+/**
+ * Transitions render at reduced resolution. Moving content need not be sharp, and half as many
+ * pixels paint twice as fast.
+ */
 const RESOLUTION_SCALE = 0.7;
 
 const easeOut = easePolyOut.exponent(1.7);
-/** Begins gently and ends more gently still. */
+/** Eases in, and eases out even more gradually. */
 const easeTransition = (progress: number): number => easeSinInOut(easeOut(progress));
 
-/** Moves from one picture to the next in one space, over what is drawn below. */
+/** Animates the transition between two pictures on an overlay canvas that covers the main one. */
 export class TransitionAnimator {
   readonly #container: HTMLElement;
   readonly #onCoverChange: (on: boolean) => void;
   readonly #sprites = createSpriteCache();
-  /** Kept between two moves: memory that is new costs several frames. */
+  /** Reused across transitions, because allocating a canvas costs several frames. */
   #buffer: CanvasBuffer<HTMLCanvasElement> | null = null;
   #frameRequest = 0;
 
-  /** `onCoverChange`: hears whether it hides what is drawn below. */
+  /**
+   * `onCoverChange` is called with true when the overlay covers the picture, and with false when it
+   * is hidden again.
+   */
   constructor(container: HTMLElement, onCoverChange: (on: boolean) => void = () => {}) {
     this.#container = container;
     this.#onCoverChange = onCoverChange;
@@ -46,7 +55,8 @@ export class TransitionAnimator {
   #ensureOverlay(): CanvasBuffer<HTMLCanvasElement> {
     this.#buffer ??= createCanvasBuffer(document.createElement('canvas'));
     const { canvas } = this.#buffer;
-    // After a fault the picture below has a new canvas.
+    // After a rendering error the picture's canvas is replaced, so the overlay may need to be moved
+    // back on top.
     if (canvas === this.#container.lastChild) return this.#buffer;
     canvas.style.cssText = 'position:absolute;inset:0;inline-size:100%;block-size:100%';
     canvas.setAttribute('aria-hidden', 'true');
@@ -54,7 +64,10 @@ export class TransitionAnimator {
     return this.#buffer;
   }
 
-  /** `to` may change on the way: time goes on meanwhile. */
+  /**
+   * Animates from one frame to another. `to` is called on every frame, because the simulation keeps
+   * running during the transition.
+   */
   animate(from: DiagramFrame, to: () => DiagramFrame): void {
     cancelAnimationFrame(this.#frameRequest);
     const buffer = this.#ensureOverlay();

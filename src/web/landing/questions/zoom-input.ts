@@ -1,19 +1,25 @@
 import type { Point } from '../../../graphics/scene/drawing/display-list.ts';
 
-/** Closer, or farther, at a place on the stage. */
+/** Called to zoom in (1) or out (-1) at a point in the picture, or null if the point is unknown. */
 export type ZoomHandler = (direction: 1 | -1, at: Point | null) => void;
 
-/** So much of a wheel's turn is one step; a trackpad sends it in many small parts. */
+/**
+ * The accumulated wheel distance that triggers one zoom step. Trackpads send it as many small
+ * deltas.
+ */
 const WHEEL_STEP_PX = 60;
-/** Pinching sends a fraction of what a wheel does. */
+/** Scales up trackpad pinches, which arrive as wheel events with much smaller deltas. */
 const PINCH_WHEEL_FACTOR = 8;
 const WHEEL_LINE_HEIGHT_PX = 16;
-/** A step takes time to be seen: what the wheel goes on turning meanwhile is the same gesture. */
+/**
+ * Wheel input is ignored for this long after a zoom step, so that one gesture does not zoom again
+ * during the transition.
+ */
 const ZOOM_COOLDOWN_MS = 700;
-/** Two fingers this much further apart than they began. */
+/** A pinch triggers a zoom step when the distance between the fingers changes by this factor. */
 const PINCH_STEP_RATIO = 1.35;
 
-/** Text scrolls, and in it two presses select a word. */
+/** True if the event is over a text panel, where the wheel must scroll instead of zoom. */
 const isOverText = ({ target }: Event): boolean =>
   target instanceof Element && target.closest('section') !== null;
 
@@ -77,13 +83,16 @@ function listenForPinch(stage: HTMLElement, onZoom: ZoomHandler): void {
   );
 }
 
-/** Wheel, pinch and double click lead from the volume down to a row, and up again. */
+/**
+ * Listens for wheel, pinch, and double-click gestures, which zoom between the whole volume and a
+ * single row.
+ */
 export function listenForZoom(stage: HTMLElement, onZoom: ZoomHandler): void {
   listenForWheel(stage, onZoom);
   listenForPinch(stage, onZoom);
   stage.addEventListener('dblclick', (event) => {
     const { target, shiftKey } = event;
-    // Two presses of a button are two presses.
+    // A double click on a control or on text keeps its normal behavior.
     if (target instanceof Element && target.closest('button, a, input, section')) return;
     onZoom(shiftKey ? -1 : 1, toLocalPoint(stage, event));
   });

@@ -16,10 +16,12 @@ import { pageRect, rowRects } from '../../../graphics/scene/landing/page.ts';
 import type { SegmentView } from '../../../sim/aurora/view/view.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
 
-/** A row or a log: where its newest record came from can be asked. */
+/**
+ * A row or a segment's log that the user can click to see where its latest redo record came from.
+ */
 export interface RecordOriginTarget extends HitTarget {
   readonly lsn: Lsn;
-  /** The copy that has it; null for a row, which only one record wrote. */
+  /** The segment whose log was clicked, or null if the target is a row. */
   readonly segment: SegmentView | null;
 }
 
@@ -38,7 +40,7 @@ function rowTargets(
   });
 }
 
-/** The newest record that a copy holds. */
+/** Returns the latest LSN in `records` that the segment holds, including records above a gap. */
 const latestHeldLsn = ({ scl, ahead }: SegmentView, records: readonly Lsn[]): Lsn | undefined =>
   records.findLast(
     (lsn) => lsn <= scl || ahead.some(({ first, last }) => lsn >= first && lsn <= last),
@@ -57,21 +59,27 @@ function logTargets(moment: LandingMoment, layout: LandingLayout): readonly Reco
   });
 }
 
-/** Rows and records that tell where they came from: while somebody goes step by step. */
+/**
+ * Returns the clickable logs and rows that are offered while the user steps through a write or
+ * read.
+ */
 export const recordOriginTargets = (
   moment: LandingMoment,
   layout: LandingLayout,
 ): readonly RecordOriginTarget[] => [...logTargets(moment, layout), ...rowTargets(moment, layout)];
 
-/** Where a record came from. */
+/** The caption that explains where a redo record came from. */
 export interface RecordOriginCaption {
   readonly lsn: Lsn;
   readonly headline: string;
-  /** The statement that it was written for. */
+  /** The SQL statement that produced the record. */
   readonly statement: string;
 }
 
-/** Says where it came from. */
+/**
+ * Returns a caption with the statement that produced the target's record and, for a log, whether
+ * the record came from the writer or by gossip.
+ */
 export function describeRecordOrigin(
   { lsn, segment }: RecordOriginTarget,
   { group }: LandingMoment,

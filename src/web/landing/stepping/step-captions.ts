@@ -55,7 +55,10 @@ function writeCaption(write: WriteLifecycle, state: LandingState): Caption {
   }
 }
 
-/** Several records may change one row, so the caption counts both. */
+/**
+ * Describes the applied records. Several records may change one row, so the text counts both
+ * records and rows.
+ */
 function describeAppliedRecords({ recordCount, rows, lsnByKey }: PageReadLifecycle): string {
   const count = recordCount ?? 0;
   const changed = rows.filter(({ key }) => lsnByKey.has(key)).length;
@@ -102,7 +105,10 @@ function pageCaption(page: PageReadLifecycle, { view, group }: LandingState): Ca
   }
 }
 
-/** The caption of the current step; null if a failure has stopped the write, which then needs explaining first. */
+/**
+ * Returns the caption for the current step. Returns null if the user is not stepping, or if a
+ * failure has stalled the write and must be explained instead.
+ */
 export function stepCaption(state: LandingState): (Caption & { readonly isLast: boolean }) | null {
   const { page, write, stepping, isStalled, group } = state.moment;
   if (page) return { ...pageCaption(page, state), isLast: isLifecycleComplete(page) };

@@ -12,24 +12,35 @@ import type { Lsn } from '../../../sim/database/ids.ts';
 import { isNodeRestarting } from '../../../status/components/nodes.ts';
 import { isLifecycleComplete, previousStagePosition } from '../lifecycle-stages.ts';
 
-/** Whether time runs, or somebody goes through a write or a page station by station. */
+/**
+ * Whether the run plays normally, or the user steps through the stages of a write or of a page
+ * read.
+ */
 type StepMode = 'play' | 'write' | 'page';
 
-/** A write that waits can be stepped on only when a copy is on its way back. */
+/**
+ * True if the write is stalled without a write quorum and no storage node is restarting, so
+ * stepping cannot advance it.
+ */
 export const isWriteStuck = (quorumStatus: GroupQuorumStatus, { hosts }: ClusterView): boolean =>
   quorumStatus.isWriteStalled && !quorumStatus.writesOk && !hosts.some(isNodeRestarting);
 
-/** A replica learns that a commit may be read. */
+/**
+ * Returns a predicate for the event in which a replica receives a VDL at or above `commit`, which
+ * makes the commit readable there.
+ */
 const replicaReceivesCommit =
   (commit: Lsn) =>
   ({ notes }: AuroraEvent): boolean =>
     notes.some((note) => note.type === 'stream-received' && note.vdl >= commit);
 
-/** Goes through a write, then through a page that is made of it, by what matters in them; and back. */
+/**
+ * Steps forward and backward through the stages of a write, and then through a read of the page
+ * that it changed.
+ */
 export class StepController {
   readonly #player: RunPlayer;
   readonly #tracker: LifecycleTracker;
-  /** Called whenever it is about something else. */
   readonly #onModeChange: () => void;
   mode: StepMode = 'play';
 
@@ -45,12 +56,12 @@ export class StepController {
     this.#onModeChange();
   }
 
-  /** Time runs: nobody steps any more. */
+  /** Leaves stepping mode, for example because playback has resumed. */
   stopStepping(): void {
     this.#setMode('play');
   }
 
-  /** What the next step is called. */
+  /** The label of the step button. */
   get nextLabel(): string {
     const { write, page } = this.#tracker.current();
     if (this.mode === 'page') return isLifecycleComplete(page) ? 'Resume' : 'Next step';
@@ -65,7 +76,10 @@ export class StepController {
     this.#setMode('write');
   }
 
-  /** To the next station; who has only watched begins with the next write, unless the present one `isWriteStalled`. */
+  /**
+   * Advances to the next stage. Coming from normal playback, starts with the next write, unless the
+   * current one is stalled.
+   */
   forward(isWriteStalled: boolean): void {
     const { write, page } = this.#tracker.current();
     if (this.mode === 'play' && !isWriteStalled) {
@@ -85,14 +99,16 @@ export class StepController {
     }
   }
 
-  /** Nobody asked to see what is left of the write before. */
+  /** Jumps to the start of the next write, without animating the rest of the previous one. */
   async #startNextWrite(): Promise<void> {
     this.#setMode('write');
     this.#player.stepTo(stopAtNextWriteStage(null));
     if (await this.#player.settled()) this.#player.finishStep();
   }
 
-  /** Reads at a replica what has just been written, once the replica has heard of it. */
+  /**
+   * Reads the row just written on a replica, after waiting for the commit to reach that replica.
+   */
   async #startPageRead(commit: Lsn): Promise<void> {
     const player = this.#player;
     this.#setMode('page');
@@ -107,7 +123,8 @@ export class StepController {
     const row = findRowUncachedOnReplica(player);
     if (row) player.intervene(row.readAct);
     player.stepTo(stopAtNextPageReadStage(this.#tracker.current().page));
-    // Until the request leaves, the picture would show the previous read.
+    // Skip the animation, because the picture would show the previous read until the request is
+    // sent.
     if (await player.settled()) player.finishStep();
   }
 

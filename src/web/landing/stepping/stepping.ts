@@ -1,4 +1,12 @@
-/** Everything that only stepping through a write needs. Loaded on demand, to keep it out of the first script. */
+/**
+ * Stepping lets the user follow one write on the landing page stage by stage, from query to commit,
+ * and then read the changed page back on a replica. This module is loaded on demand, to keep it out
+ * of the initial bundle.
+ *
+ * `step-controller.ts` moves the player between stages, `step-captions.ts` explains each stage, and
+ * `origins.ts` shows where a clicked redo record came from. `createStepper` combines them for the
+ * landing page.
+ */
 
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import type { LifecycleTracker } from '../../../app/selectors/lifecycle-tracker.ts';
@@ -8,9 +16,12 @@ import { describeRecordOrigin, recordOriginTargets } from './origins.ts';
 import { stepCaption } from './step-captions.ts';
 import { isWriteStuck, StepController } from './step-controller.ts';
 
-/** What the playback bar shows while the user steps. */
+/** The state that the playback bar shows while the user steps. */
 export interface StepProgress {
-  /** All steps of the write or read, and how many of them have been reached. */
+  /**
+   * The labels of all stages of the write or read. The first `reachedCount` of them have been
+   * reached.
+   */
   readonly labels: readonly string[];
   readonly reachedCount: number;
   /** The label of the step button. */
@@ -25,7 +36,10 @@ function stepStatus(state: LandingState): StepProgress['status'] {
   return stepCaption(state)?.isLast ? 'done' : 'ready';
 }
 
-/** `onModeChange` is called when the user starts or stops stepping, or moves between the write and the read. */
+/**
+ * Creates the landing page's stepper. `onModeChange` is called when the user starts or stops
+ * stepping, or moves between the write and the read.
+ */
 export function createStepper(
   player: RunPlayer,
   tracker: LifecycleTracker,

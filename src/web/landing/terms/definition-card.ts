@@ -9,11 +9,14 @@ import styles from './definition-card.module.css';
 
 export { isTermKey } from '../../../lessons/glossary/glossary.ts';
 
-/** Where the links of a definition lead. */
+/** Options for the links in a definition card. */
 export interface TermLinkOptions {
-  /** The URL of the app, without a fragment; null if this page cannot link to it. */
+  /** The app's URL without a fragment, or null if this page cannot link to the app. */
   readonly appUrl: string | null;
-  /** True in an embedded or exported run, which must not navigate away. */
+  /**
+   * True if links must open in a new tab, as in an embedded or exported run, which must not
+   * navigate away.
+   */
   readonly opensNewTab: boolean;
 }
 
@@ -41,7 +44,7 @@ function createFooter(key: TermKey, { appUrl, opensNewTab }: TermLinkOptions): H
   return row;
 }
 
-/** A term's glossary entry as a popover that has not been shown yet. */
+/** Creates a popover with a term's glossary entry. Call `showDefinitionCard` to display it. */
 export function createDefinitionCard(key: TermKey, links: TermLinkOptions): HTMLElement {
   const { term, definition: definitionText }: GlossaryEntry = GLOSSARY[key];
   const definition = createElement(
@@ -63,9 +66,10 @@ export function createDefinitionCard(key: TermKey, links: TermLinkOptions): HTML
 const GAP_PX = 6;
 const MARGIN_PX = 8;
 
-/** Shows the card below its term, or above it if there is no room. */
+/** Shows the card below its term, or above it if there is no room below. */
 export function showDefinitionCard(card: HTMLElement, term: HTMLElement): void {
-  // A modal dialog blocks the pointer and the focus outside itself.
+  // If the term is in a dialog, put the card there too, because a modal dialog blocks pointer input
+  // and focus outside itself.
   (term.closest('[role=dialog], dialog') ?? document.body).append(card);
   card.showPopover();
   const { width, height } = card.getBoundingClientRect();

@@ -1,12 +1,18 @@
 /**
- * One popover explains every `[data-term]` element, in plain DOM and in React alike. Hovering or focusing a term
- * previews its definition; a click, a tap or Enter keeps it open. Playback pauses meanwhile, so that the caption
- * does not change under the reader.
+ * A single popover shows the glossary definition for every `[data-term]` element, whether it was
+ * rendered by plain DOM code or by React. Hovering or focusing a term previews its definition; a
+ * click, a tap, or Enter pins it open. Playback is suspended while the popover is open, so that the
+ * caption does not change as the user reads.
+ *
+ * The card itself is in `definition-card.ts`, which is loaded on first use.
  */
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import type { TermLinkOptions } from './definition-card.ts';
 
-/** Long enough to move the pointer across a term, and from a term to its definition. */
+/**
+ * The open delay lets the pointer cross a term without opening it. The close delay lets the pointer
+ * move from a term to its definition.
+ */
 const OPEN_DELAY_MS = 150;
 const CLOSE_DELAY_MS = 250;
 
@@ -20,7 +26,7 @@ class TermPopover {
   #card: HTMLElement | null = null;
   /** A pinned definition stays open when the pointer leaves. */
   #isPinned = false;
-  /** The term that the mouse is on, or whose definition it is on. */
+  /** The term under the mouse, or the term whose definition is under the mouse. */
   #hovered: HTMLElement | null = null;
   #timer = 0;
   readonly #removalObserver = new MutationObserver(() => {
@@ -70,7 +76,10 @@ class TermPopover {
     return target instanceof Node && this.#card?.contains(target) === true;
   }
 
-  /** Not `pointerover`, which also fires when a new caption appears under a resting pointer. */
+  /**
+   * Tracks hovering with `pointermove`. A pointerover listener would also fire when a new caption
+   * appears under a stationary pointer.
+   */
   onPointerMove({ pointerType, target, buttons }: PointerEvent): void {
     if (pointerType !== 'mouse' || buttons !== 0) return;
     const term = this.#isInCard(target) ? this.#term : closestTerm(target);
@@ -81,13 +90,16 @@ class TermPopover {
     else if (!this.#isPinned) this.#timer = window.setTimeout(() => this.close(), CLOSE_DELAY_MS);
   }
 
-  /** Runs after the clicked control's own handler, so that a click on Play does not pause again. */
+  /**
+   * Runs after the clicked control's own handler. Otherwise, closing the popover would resume
+   * playback, and a click on Play would then pause it again.
+   */
   onClick({ target }: MouseEvent): void {
     const term = closestTerm(target);
     const isLink = target instanceof Element && target.closest('a') !== null;
     if (term && !(term === this.#term && this.#isPinned)) void this.open(term, true);
     else if (!this.#isInCard(target)) this.close();
-    // A link that is removed during its click is not followed in every browser.
+    // Defer closing, because some browsers do not follow a link that is removed during its click.
     else if (isLink) this.#timer = window.setTimeout(() => this.close());
   }
 
@@ -106,19 +118,25 @@ class TermPopover {
       void this.open(term, true).then(() => this.#card?.focus());
     else if (this.#card && (key === 'Escape' || this.#isTabbingOut(event))) this.close();
     else return;
-    // The key must not also play, step or close a dialog.
+    // Prevent the key from also triggering play, step, or the closing of a dialog.
     event.preventDefault();
     event.stopImmediatePropagation();
   }
 
-  /** The card is at the end of the document, so tabbing out of it has to return to the term. */
+  /**
+   * True if Tab is about to leave the card. Focus must then be returned to the term, because the
+   * card is at the end of the document.
+   */
   #isTabbingOut({ key, shiftKey, target }: KeyboardEvent): boolean {
     if (key !== 'Tab' || !this.#card || !this.#isInCard(target)) return false;
     const stops = [this.#card, ...this.#card.querySelectorAll('a')];
     return target === (shiftKey ? stops[0] : stops.at(-1)) || (shiftKey && target === stops[1]);
   }
 
-  /** Follows a term that scrolls because it got the focus; any other scroll closes the definition. */
+  /**
+   * Repositions the definition if its term has keyboard focus, since focusing a term can scroll it
+   * into view. Otherwise, scrolling the term closes the definition.
+   */
   onScroll({ target }: Event): void {
     const term = this.#term;
     if (!term || !(target instanceof Node) || !target.contains(term)) return;
@@ -129,7 +147,7 @@ class TermPopover {
   }
 }
 
-/** Makes every glossary term on the page explain itself. */
+/** Installs the listeners that show a definition for every glossary term on the page. */
 export function installTermPopover(player: RunPlayer, links: TermLinkOptions): void {
   const popover = new TermPopover(player, links);
   addEventListener('pointermove', (event) => popover.onPointerMove(event));
@@ -138,7 +156,8 @@ export function installTermPopover(player: RunPlayer, links: TermLinkOptions): v
   addEventListener('keydown', (event) => popover.onKeyDown(event), true);
   addEventListener('scroll', (event) => popover.onScroll(event), true);
   addEventListener('resize', () => popover.close());
-  // The first screen shows its terms before this module has loaded.
+  // The first screen shows terms before this module loads, so the user may already have focused
+  // one.
   const focusedTerm = closestTerm(document.activeElement);
   if (focusedTerm) void popover.open(focusedTerm, true);
 }

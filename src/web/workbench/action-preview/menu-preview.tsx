@@ -6,7 +6,7 @@ import { PreviewText } from './preview-text.tsx';
 import { previewableAct } from './previewable-act.ts';
 import { PREVIEW_ELEMENT_ID, previewPlacementOf } from './use-action-preview.ts';
 
-/** As long as no item is pointed at, the first is asked for. */
+/** The requester ID used to preview the default action while no menu item is highlighted. */
 const DEFAULT_REQUESTER_ID = 'menu first';
 
 interface MenuPreviewProps {
@@ -14,14 +14,17 @@ interface MenuPreviewProps {
   readonly actions: readonly MenuAction[];
 }
 
-/** The foot of a menu: what the item pointed at would do, or else the first that does something. */
+/**
+ * The menu footer. Previews the effect of the highlighted item, or of the default action if no item
+ * is highlighted.
+ */
 export function MenuPreview({ defaultAction, actions }: MenuPreviewProps) {
   const { actionPreview } = usePage();
   const preview = useAppState((state) => state.preview);
   const act = defaultAction ? previewableAct(defaultAction) : null;
   const key = JSON.stringify(act);
   const isIdle = preview === null || preview.controlId === DEFAULT_REQUESTER_ID;
-  // biome-ignore lint/correctness/useExhaustiveDependencies: an act that says the same is the same.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `key` compares `act` by value.
   useEffect(() => {
     if (act && isIdle)
       actionPreview.request({ requesterId: DEFAULT_REQUESTER_ID, act, shouldAnnounce: false });

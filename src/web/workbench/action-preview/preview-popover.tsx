@@ -16,7 +16,7 @@ const findRequesterElement = ({
 }: Pick<ActionPreviewState, 'controlId'>): HTMLElement | null =>
   document.querySelector(`[data-asks="${CSS.escape(controlId)}"]`);
 
-/** What the control pointed at would do, beside that control and above everything. */
+/** Shows the action preview in a top-layer popover next to the hovered or focused control. */
 export function PreviewPopover() {
   const { actionPreview } = usePage();
   const box = useRef<HTMLSpanElement>(null);
@@ -29,14 +29,15 @@ export function PreviewPopover() {
   useEffect(() => {
     if (controlId === undefined) return;
     const dismiss = (): void => actionPreview.cancel(controlId);
-    // Also where the control is only pointed at and has no focus.
+    // Listen on the window, so that Escape also works when the control is hovered but not focused.
     const onKeyDown = (event: KeyboardEvent): void => {
       if (event.key !== 'Escape') return;
       event.stopPropagation();
       dismiss();
     };
     addEventListener('keydown', onKeyDown, true);
-    // Only where the control goes along: events scroll by themselves while a run plays.
+    // Dismiss only if the scroll moves the control. The event list scrolls automatically during
+    // playback.
     const onScroll = ({ target }: Event): void => {
       if (target instanceof Node && target.contains(findRequesterElement({ controlId }))) dismiss();
     };
@@ -47,7 +48,8 @@ export function PreviewPopover() {
     };
   }, [controlId, actionPreview]);
   if (!request) return null;
-  // In the region of the control, so that it belongs to it; above everything all the same.
+  // Render inside the control's landmark region so that the two stay associated. A popover is still
+  // drawn above everything else.
   const region = findRequesterElement(request)?.closest('aside, main, section') ?? document.body;
   return createPortal(
     <span
@@ -65,7 +67,10 @@ export function PreviewPopover() {
   );
 }
 
-/** Left of the controls it stands among, so that it is in nobody's way; without room there, below or above. */
+/**
+ * Places the popover to the left of the control's group, where it covers none of the group's
+ * controls. If it does not fit there, places it below or above.
+ */
 function positionPopover(tooltip: HTMLElement, control: HTMLElement): void {
   if (!tooltip.matches(':popover-open')) tooltip.showPopover();
   const { width, height } = tooltip.getBoundingClientRect();

@@ -2,7 +2,7 @@ import type { ActionPreviewState } from '../../../app/store/app-store.ts';
 import { formatDuration } from '../../../sim/aurora/narration/format.ts';
 import styles from './preview-text.module.css';
 
-/** What would come of an act: sentences, and how far ahead they were seen. */
+/** Shows the predicted effects of an act and how much simulated time the preview covers. */
 export function PreviewText({ result }: Pick<ActionPreviewState, 'result'>) {
   const sentences = result?.sentences ?? [];
   return (

@@ -1,21 +1,29 @@
+/**
+ * Action previews show what a control would do to the cluster before the user clicks it. The result
+ * comes from a dry run, so the user's run is not changed.
+ *
+ * A control calls `useActionPreview` to request a preview on hover or focus. One preview is active
+ * at a time, and its `PreviewPlacement` selects the component that shows it: the caption bar,
+ * `MenuPreview`, the command palette or `PreviewPopover`.
+ */
 import { type FocusEvent, type PointerEvent, useEffect, useId, useRef } from 'react';
 import type { Act } from '../../../sim/aurora/intervention.ts';
 import { useAppState, usePage } from '../hooks/page.ts';
 
-/** What would be done is said here, wherever that is: there is one of it. */
+/** The DOM ID of the element that shows the preview. At most one such element exists at a time. */
 export const PREVIEW_ELEMENT_ID = 'foreseen';
 
 /**
- * Where the answer stands: in the line above the drawing, so that nothing of it is covered; at the foot of
- * the menu or of the palette; otherwise beside the control.
+ * Where a preview is shown: in the caption bar ('stage'), which keeps the diagram uncovered; in the
+ * footer of a menu or of the command palette; or beside the control.
  */
 export type PreviewPlacement = 'stage' | 'menu' | 'palette' | 'beside';
 
-/** Where the answer to a control's question stands, as its name says. */
+/** Returns the placement encoded in a requester ID, which is the ID's first word. */
 export const previewPlacementOf = (requester: string): string =>
   requester.slice(0, requester.indexOf(' '));
 
-/** Time to reach what is said, and to point at it. */
+/** Gives the user time to move the pointer from the control onto the popover. */
 const CLOSE_DELAY_MS = 250;
 
 interface PreviewTriggerProps {
@@ -27,7 +35,10 @@ interface PreviewTriggerProps {
   onBlur(): void;
 }
 
-/** What a control needs so that pointing at it, or going to it, tells what it would do; null for what does nothing to the run. */
+/**
+ * Returns the props that make a control preview `act` on hover or focus. Pass null for a control
+ * that does not change the run.
+ */
 export function useActionPreview(act: Act | null, placement: PreviewPlacement = 'beside') {
   const { actionPreview } = usePage();
   const id = useId();
@@ -44,9 +55,10 @@ export function useActionPreview(act: Act | null, placement: PreviewPlacement = 
     isActive.current = false;
     actionPreview.cancel(requesterId);
   };
-  // Once it is done the control does something else, and what came of it is what is of interest.
+  // Cancel the preview when the act changes. After a click the control offers a different act, and
+  // the user wants to see the actual result.
   const key = JSON.stringify(act);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: an act that says the same is the same.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `key` compares `act` by value.
   useEffect(() => {
     if (isActive.current) cancelPreview();
   }, [key]);
@@ -66,14 +78,15 @@ export function useActionPreview(act: Act | null, placement: PreviewPlacement = 
     onPointerLeave: ({ pointerType }) => {
       if (pointerType === 'touch') return;
       clearTimeout(timer.current);
-      // What stands in its own place is not to be reached, and the next answer comes there.
+      // Only the popover needs a delay for the pointer to reach it. The other placements are
+      // cleared at once for the next preview.
       timer.current = window.setTimeout(
         () => isPreviewHovered() || cancelPreview(),
         placement === 'beside' ? CLOSE_DELAY_MS : 0,
       );
     },
     onFocus: ({ currentTarget }) => {
-      // In a menu pointing moves the focus as well.
+      // In a menu, hovering also moves focus, so focus does not imply keyboard use.
       if (placement === 'menu') requestPreview(false);
       else if (currentTarget.matches(':focus-visible')) requestPreview(true);
     },
@@ -82,6 +95,6 @@ export function useActionPreview(act: Act | null, placement: PreviewPlacement = 
   return props;
 }
 
-/** Whoever reads what is said may rest the pointer on it. */
+/** True if the pointer is over the preview, which then stays open. */
 const isPreviewHovered = (): boolean =>
   document.querySelector(`#${PREVIEW_ELEMENT_ID}:hover`) !== null;

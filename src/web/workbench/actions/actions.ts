@@ -1,3 +1,10 @@
+/**
+ * Builds the list of actions for a selected entity, for use in the context menu, the inspector and
+ * the command palette.
+ *
+ * Each `MenuAction` either applies an act to the run or navigates to a related entity or moment.
+ * The acts come from `ACTION_PROVIDERS`, and `power-action.ts` converts them to menu actions.
+ */
 import type { WriteMilestone } from '../../../app/selectors/milestone-position.ts';
 import type { EntityRef } from '../../../app/store/app-store.ts';
 import type { ActionTargetKind } from '../../../scenario/acts/act-definition.ts';
@@ -22,7 +29,7 @@ const goToAction = (label: string, goTo: WriteMilestone): MenuAction => ({
   effect: { goTo },
 });
 
-/** Acts that can be done to a thing of these kinds. */
+/** Returns the actions for entity `id` from every provider that targets one of `kinds`. */
 const actionsForKinds = (
   view: ClusterView,
   id: string,
@@ -35,17 +42,20 @@ const actionsForKinds = (
     },
   );
 
-/** What goes before all else, by the names of acts; everything else is offered in the order of its kind. */
+/**
+ * The IDs of the actions to list first, by entity kind. The remaining actions keep their default
+ * order.
+ */
 const PRIORITY_ACTION_IDS: Readonly<Partial<Record<EntityRef['kind'], readonly string[]>>> = {
   node: ['crash', 'slow', 'isolate'],
   instance: ['crash', 'fail-over', 'promote', 'isolate'],
   segment: ['crash', 'replace', 'corrupt'],
 };
 
-/** So many stand beside its facts; the others are one press further. */
+/** The number of actions that the inspector shows directly. The rest are in a menu. */
 export const INLINE_ACTION_COUNT = 3;
 
-/** What can be done to a thing, the most wanted first. */
+/** Returns the actions for an entity, with the most commonly used first. */
 export function menuActionsFor(view: ClusterView, entity: EntityRef): readonly MenuAction[] {
   const all = unsortedActionsFor(view, entity);
   const first = (PRIORITY_ACTION_IDS[entity.kind] ?? []).flatMap(
@@ -63,7 +73,8 @@ function unsortedActionsFor(view: ClusterView, { kind, id }: EntityRef): readonl
       return [
         ...actionsForKinds(view, id, 'node'),
         selectAction('zone', host.az, `AZ ${host.az}`),
-        // Of several each has its place in the picture.
+        // Offer this only for a node with one segment. If there are several, the user can select
+        // each in the diagram.
         ...(segment && others.length === 0
           ? [selectAction('segment', segment.id, 'its segment')]
           : []),
@@ -105,7 +116,10 @@ function unsortedActionsFor(view: ClusterView, { kind, id }: EntityRef): readonl
   }
 }
 
-/** Done to another thing than the one that is looked at: its name has to say to which. */
+/**
+ * Drops the short label from an action that targets an entity other than the selected one, because
+ * only the full label names the target.
+ */
 const withoutShortLabel = (action: MenuAction): MenuAction => ({
   ...action,
   shortLabel: undefined,
@@ -128,7 +142,10 @@ function segmentActions(view: ClusterView, id: string): readonly MenuAction[] {
   ];
 }
 
-/** To who stores it, and to what changed it last, as far as any instance knows. */
+/**
+ * Returns actions that select the page's protection group and the last redo record applied to it in
+ * any instance's cache.
+ */
 function pageActions({ groups, instances }: ClusterView, id: number): readonly MenuAction[] {
   const group = groups.find(({ firstPage, lastPage }) => firstPage <= id && id <= lastPage);
   const cached = instances.flatMap(({ cache }) => cache.filter(({ page }) => page === id));
@@ -147,7 +164,7 @@ function groupActions(view: ClusterView, id: number): readonly MenuAction[] {
   return [
     { id: 'focus', group: 'Inspect', label: 'Show in the diagram', effect: { focusGroup: id } },
     ...actionsForKinds(view, String(id), 'group'),
-    // One to bring back, and one to break.
+    // Offer one node to restore and one to kill.
     ...(['Heal', 'Fault'] as const).flatMap(
       (actionGroup) => powerActions.find(({ group }) => group === actionGroup) ?? [],
     ),

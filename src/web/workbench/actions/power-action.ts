@@ -14,17 +14,19 @@ import { findZoneView } from '../../../status/components/zones.ts';
 
 export type MenuActionGroup = 'Fault' | 'Heal' | 'Change' | 'Workload' | 'Inspect';
 
-/** One thing that can be done to what is selected. */
+/** An action offered for the selected entity. */
 export interface MenuAction {
   readonly id: string;
   readonly group: MenuActionGroup;
   readonly label: string;
-  /** The same in two words, where the thing itself is named beside it. */
+  /** A label of about two words, for places that already show the entity's name. */
   readonly shortLabel?: string | undefined;
   readonly keys?: string | undefined;
-  /** What it does, in a sentence, where its name does not say it all. */
+  /** A one-sentence explanation, if the label is not enough. */
   readonly description?: string | undefined;
-  /** Why it cannot be done now; it stays visible and says so. */
+  /**
+   * Why the action is currently unavailable. A disabled action stays visible and shows this reason.
+   */
   readonly disabledReason?: string | undefined;
   readonly effect:
     | { readonly act: Act | null }
@@ -34,7 +36,10 @@ export interface MenuAction {
     | { readonly goTo: WriteMilestone };
 }
 
-/** A deed as an action; what is on already is healed by doing it again. */
+/**
+ * Converts an `Action` to a `MenuAction`. If the fault is already active, the action reverts it and
+ * goes in the 'Heal' group.
+ */
 export const toMenuAction = (
   { id, group, keys }: Pick<ActionProvider, 'id' | 'group' | 'keys'>,
   { title: label, act, reason, on, shortTitle, description }: Action,
@@ -49,20 +54,28 @@ export const toMenuAction = (
   effect: { act },
 });
 
-/** By the act that a press does, what gives it its name. */
+/**
+ * Maps each partition op that a click can produce to the function that builds its action and label.
+ */
 const ISOLATION_ACTIONS = {
   isolate: togglePartitionAction,
   'isolate-zone': toggleZonePartitionAction,
 } as const;
 
-/** What is offered under a name, done to one thing; null where there is nothing to do it to. */
+/**
+ * Returns the action `actionId` for entity `id`, or null if the action is unknown or does not
+ * apply.
+ */
 export function findMenuAction(view: ClusterView, actionId: string, id: string): MenuAction | null {
   const provider = ACTION_PROVIDERS.find((each) => each.id === actionId);
   const action = provider?.action(view, id);
   return provider && action ? toMenuAction(provider, action) : null;
 }
 
-/** The power button of a machine or a zone: it does what a press does in every picture. */
+/**
+ * Returns the action for the power button of a node, instance or AZ. It does the same as a click on
+ * that entity in a diagram.
+ */
 export function powerMenuAction(view: ClusterView, id: string): MenuAction {
   const op = clickActionFor(view, id).act?.op;
   const defaultAction = findZoneView(view, id) ? killOrRestartZoneAction : killOrRestartAction;

@@ -2,7 +2,7 @@ import type { ClusterView, SegmentView } from '../../../sim/aurora/view/view.ts'
 import type { SegmentId } from '../../../sim/aurora/volume/topology.ts';
 import { segmentStatus } from '../../../status/components/segments.ts';
 
-/** How a copy stands, and how much of it there is while it is being filled. */
+/** Returns a segment's status label, with the percentage copied if the segment is hydrating. */
 export function segmentStatusText(view: ClusterView, segment: SegmentView): string {
   const { label } = segmentStatus(view, segment);
   return segment.percent === null ? label : `${label}, ${segment.percent}%`;

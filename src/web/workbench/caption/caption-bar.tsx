@@ -1,3 +1,9 @@
+/**
+ * The caption bar describes the state of the cluster in a headline and a second line, and offers a
+ * suggested action. The text comes from the run summary, unless the current view, an action preview
+ * or kill mode overrides it. `violation-indicator.tsx` adds a badge when the run violates an
+ * invariant, and `violations-card.tsx` shows the details.
+ */
 import { useEffect, useState } from 'react';
 import type { ActionPreviewState, Toast } from '../../../app/store/app-store.ts';
 import { VIEW_TABS } from '../../../app/store/views.ts';
@@ -12,7 +18,10 @@ import { useToastAutoDismiss } from '../notices/toast.tsx';
 import styles from './caption-bar.module.css';
 import { ViolationIndicator } from './violation-indicator.tsx';
 
-/** One sentence below the picture, with the button that helps; what the thing pointed at would do takes its place. */
+/**
+ * The caption below the diagram. Shows the action preview while there is one, and otherwise the
+ * cluster status.
+ */
 export function CaptionBar() {
   const preview = useAppState((state) => state.preview);
   const previewResult =
@@ -39,18 +48,22 @@ function PreviewCaption({
   );
 }
 
-/** Sentences of more letters are written smaller. */
+/** Headlines with more characters than this use a smaller font. */
 const SMALL_FONT_MIN_LENGTH = 76;
 /** The longest headline that fits two lines on a phone at full size. */
 const PHONE_MAX_LENGTH = 52;
 
-/** What the view in sight says first, else what is so; a table says how to read it until something is the matter. */
+/**
+ * Returns the caption to show. A caption set by the current view takes precedence. Otherwise the
+ * Cluster view shows the cluster status, and other views show their own description unless the
+ * cluster needs attention.
+ */
 function useCaption() {
   const tab = useAppState((state) => state.tab);
   const viewCaption = useAppState((state) => state.viewCaption);
   const { headline, action, awaits } = useRunSummary((summary) => summary.status);
   const suggestedAction = useSuggestedAction();
-  // The laboratory is about other runs.
+  // The Lab view shows separate runs, so the status of this run is irrelevant there.
   const needsAttention = tab !== 'lab' && (action !== null || awaits);
   if (viewCaption)
     return {
@@ -69,7 +82,10 @@ function useCaption() {
   return { text: howToRead, action: null, isSmall: true, detail: null };
 }
 
-/** The sentence and its deed; beneath it what was just done, else one line more. */
+/**
+ * Shows the headline and its action button. The second line is the undo toast, if there is one, or
+ * else the status detail.
+ */
 function StatusCaption() {
   const { text, action, isSmall, detail } = useCaption();
   const killMode = useKillMode();
@@ -125,7 +141,7 @@ function ExitKillModeButton() {
   );
 }
 
-/** The way back from what was just done, for as long as a notice stands. */
+/** An Undo button for the last action, shown until its toast is dismissed. */
 function UndoButton({ toast }: { readonly toast: Toast }) {
   const command = useCommand('undo');
   const timerHandlers = useToastAutoDismiss(toast.id);
@@ -138,7 +154,10 @@ function UndoButton({ toast }: { readonly toast: Toast }) {
   );
 }
 
-/** Whether time has gone on while it stands, and what is so is still so: then what happened is what is new. */
+/**
+ * True if the user has stepped while paused and the status headline has not changed. The last event
+ * is then more informative than the status detail.
+ */
 function useHasStepped(): boolean {
   const isPaused = useRunSummary(({ state }) => state === 'paused');
   const says = useRunSummary(({ status }) => status.headline);
@@ -149,10 +168,13 @@ function useHasStepped(): boolean {
   return isPaused && baseline.says === says && baseline.count !== count;
 }
 
-/** How long a step back says what it undid, before what happened last is said again. */
+/** How long the "Stepped back over" notice replaces the usual second line. */
 const STEP_BACK_NOTICE_MS = 2_500;
 
-/** Why that is so, else what happened last. Read aloud by the status region, not from here. */
+/**
+ * Shows the detail of the current status, or else the last event. Screen reader announcements come
+ * from the status live region, not from this element.
+ */
 function StatusDetailLine({ headline }: { readonly headline: string }) {
   const tab = useAppState((state) => state.tab);
   const statusDetail = useRunSummary((summary) => summary.status.detail);

@@ -9,10 +9,13 @@ const ViolationsCard = lazyComponent(
   async () => (await import('./violations-card.tsx')).ViolationsCard,
 );
 
-/** Rules of the protocol that this run has broken: nothing, while all hold. */
+/**
+ * Shows a badge and a card for the invariants that this run has violated. Renders nothing if there
+ * are none.
+ */
 export function ViolationIndicator() {
   const { violations } = useRunSummary((summary) => summary.checker);
-  // Put away, a card stays away until another rule is broken.
+  // A dismissed card stays closed until another invariant is violated.
   const [dismissedCount, setDismissedCount] = useState(0);
   if (violations.length === 0) return null;
   const open = violations.length > dismissedCount;

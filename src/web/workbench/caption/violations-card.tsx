@@ -14,7 +14,9 @@ interface ViolationsCardProps {
   onClose(): void;
 }
 
-/** The rules that did not hold, each with its moment and what shows it; and whose fault that is. */
+/**
+ * Lists the violated invariants, each with its time and evidence, and explains the likely cause.
+ */
 export function ViolationsCard({ violations, onClose }: ViolationsCardProps) {
   return (
     <section className={styles['card']} aria-label="Invariant violations" role="alert">
@@ -29,7 +31,7 @@ export function ViolationsCard({ violations, onClose }: ViolationsCardProps) {
 
 interface ViolationDetailsProps {
   readonly violation: Violation;
-  /** The others often follow from it: they are folded. */
+  /** Only the first violation is expanded, because later ones are often its consequences. */
   readonly isFirst: boolean;
 }
 
@@ -62,7 +64,10 @@ function ViolationDetails({ violation, isFirst }: ViolationDetailsProps) {
   );
 }
 
-/** The records, pages, copies and instances that show it: pressing one selects it. */
+/**
+ * Lists the records, pages, segments and instances involved in a violation. Clicking one selects
+ * it.
+ */
 function EvidenceList({ evidence }: { readonly evidence: Evidence }) {
   const { store } = usePage();
   const { lsns = [], pages = [], segments = [], instances = [] } = evidence;
@@ -88,7 +93,10 @@ function EvidenceList({ evidence }: { readonly evidence: Evidence }) {
 
 const MAX_EVIDENCE_ITEMS = 12;
 
-/** A rule that was broken on purpose is expected to be noticed; anything else is a bug of ours. */
+/**
+ * Explains the violations. They are expected if the run deliberately breaks a protocol rule, and
+ * otherwise indicate a bug in Redoscope.
+ */
 function ViolationCause({ violations }: { readonly violations: readonly Violation[] }) {
   const { player } = usePage();
   const { mutations, engine } = player.run().scenario.config;

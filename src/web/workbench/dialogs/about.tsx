@@ -17,7 +17,10 @@ const SIMPLIFICATIONS: readonly string[] = [
 
 const GLOSSARY_ENTRIES: readonly GlossaryEntry[] = Object.values(GLOSSARY);
 
-/** What this is, what it leaves out, and that it is nobody’s official word. */
+/**
+ * The About dialog. Describes Redoscope, lists its simplifications and terms, and states that it is
+ * not affiliated with AWS.
+ */
 export function AboutDialog() {
   return (
     <Dialog title="About Redoscope">

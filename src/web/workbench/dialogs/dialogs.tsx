@@ -21,7 +21,7 @@ const DIALOGS: Readonly<Record<DialogName, ComponentType>> = {
   'raw-link': lazyComponent(async () => (await import('./raw-link.tsx')).RawLinkDialog),
 };
 
-/** The dialog that is open, if any; its code comes when it is first asked for. */
+/** Renders the open dialog, if any. Each dialog's code is loaded on first use. */
 export function ActiveDialog() {
   const { store } = usePage();
   const name = useAppState((state) => state.dialog);

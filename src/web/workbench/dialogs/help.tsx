@@ -14,7 +14,10 @@ const GROUPS: readonly (readonly [CommandGroup, heading: string])[] = [
   ['Page', 'General'],
 ];
 
-/** Every key there is, read from the registry that the keys themselves read. */
+/**
+ * Lists all keyboard shortcuts. The list comes from the same command registry that handles the
+ * keys.
+ */
 export function HelpDialog() {
   const { commands } = usePage();
   const singleKeys = useAppState((state) => state.settings.singleKeys);
@@ -75,16 +78,16 @@ function ShortcutGroup({ name, commands }: ShortcutGroupProps) {
   );
 }
 
-/** What has none is found by Search. */
+/** True if the command has a shortcut. Other commands are available through Search. */
 const hasKeys = ({ keys, stageKeys = [], timelineKeys = [] }: Command): boolean =>
   keys.length + stageKeys.length + timelineKeys.length > 0;
 
-/** A key that does the same everywhere is named once. */
+/** Filters out timeline keys that are also stage keys, so that each key is listed once. */
 const isTimelineOnly =
   ({ stageKeys = [] }: Command) =>
   (key: string): boolean =>
     !stageKeys.includes(key);
 
-/** Keys of groups that this volume does not have would only fill the page. */
+/** Hides the shortcuts for protection groups that this volume does not have. */
 const isListed = ({ id, enabled }: Command): boolean =>
   !id.startsWith('focus-group-') || enabled() === true;

@@ -7,7 +7,7 @@ import { Dialog } from '../kit/dialog.tsx';
 import { listTimelineLandmarks } from '../playback/timeline-text.ts';
 import styles from './history.module.css';
 
-/** The ways this run has gone: futures that were left, what was done and undone, and its moments to go to. */
+/** Shows the run's other branches, its undo and redo history, and its outages and recoveries. */
 export function HistoryDialog() {
   return (
     <Dialog title="Run history">
@@ -20,7 +20,7 @@ export function HistoryDialog() {
 
 interface SectionProps {
   readonly title: string;
-  /** Said in place of the list when there is nothing. */
+  /** Shown instead of the list when it is empty. */
   readonly emptyText: string;
   readonly children: readonly ReactNode[];
 }
@@ -40,7 +40,10 @@ interface EntryProps {
   onSelect(): void;
 }
 
-/** One line. The dialog closes before anything is done, so that focus is back where it was. */
+/**
+ * A list entry. Clicking it closes the dialog before running `onSelect`, so that focus returns to
+ * where it was.
+ */
 function Entry({ label, detail, onSelect }: EntryProps) {
   const { store } = usePage();
   return (
@@ -121,7 +124,7 @@ function UndoHistory() {
   );
 }
 
-/** More are not listed; older ones are on the track. */
+/** The maximum number of incidents to list. Older ones remain visible on the timeline. */
 const MAX_INCIDENTS = 100;
 
 function Incidents() {

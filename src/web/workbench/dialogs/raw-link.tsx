@@ -3,7 +3,7 @@ import { Button } from '../kit/button.tsx';
 import { Dialog } from '../kit/dialog.tsx';
 import { CopyField, useClipboard } from './share/clipboard.tsx';
 
-/** A link that could not be opened, as it came. */
+/** Shows the raw text of a link that could not be opened. */
 export function RawLinkDialog() {
   const problem = useAppState((state) => state.linkProblem);
   const clipboard = useClipboard();

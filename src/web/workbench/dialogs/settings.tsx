@@ -51,7 +51,7 @@ const SCALES = [
   ['beats', 'Key events evenly spaced'],
 ] as const;
 
-/** Choices that stay with this browser. */
+/** Edits the user's settings, which are stored in the browser. */
 export function SettingsDialog() {
   const { store } = usePage();
   const settings = useAppState((state) => state.settings);

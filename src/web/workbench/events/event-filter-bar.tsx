@@ -18,13 +18,17 @@ const CHIPS: readonly (readonly [FilterChip, string])[] = [
   ['changes', 'Changes'],
 ];
 
-/** One line to filter by; what else there is to choose comes with the focus, and stays while something is chosen. */
+/**
+ * The event filter. The level and category buttons appear only while the bar has focus or a filter
+ * is set.
+ */
 export function EventFilterBar() {
   const { store } = usePage();
   const { text, chips, level } = useAppState((state) => state.filter);
   const isFiltered = text !== '' || chips.length > 0 || level !== 'beat';
   return (
-    // It takes the focus of a press where buttons get none, so that they are still there to be pressed.
+    // Some browsers do not focus a clicked button. The container takes focus instead, so the
+    // buttons stay visible during the click.
     <div className={styles['filter']} data-set={isFiltered || undefined} tabIndex={-1}>
       <label className={styles['search']}>
         <Search aria-hidden="true" />
@@ -57,7 +61,7 @@ export function EventFilterBar() {
   );
 }
 
-/** How much is told: moments worth stopping at, or all of it. */
+/** Selects the level of detail: key events, all events or the full trace. */
 function LevelPicker({ level }: { readonly level: NarrationLevel }) {
   const { store } = usePage();
   return (

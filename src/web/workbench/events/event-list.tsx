@@ -6,24 +6,26 @@ import { EventRow } from './event-row.tsx';
 import styles from './events.module.css';
 
 /**
- * Rows in order of time; the present one is bold. The store hands over only a
- * window of rows around it, and rows out of sight are not laid out, so the list stays small.
+ * Lists events in time order, with the current event in bold. The list stays cheap to render
+ * because it receives only a window of rows around the current event, and offscreen rows skip
+ * layout.
  */
 export function EventList() {
-  // A jump in time changes every row: the picture and the clock do not wait for them.
+  // A seek replaces every row. Defer that render so that it does not delay the diagram and the
+  // clock.
   const events = useDeferredValue(useRunSummary((summary) => summary.eventRows));
   const clipped = useRunSummary((summary) => summary.eventRowsClipped);
   const scroller = useRef<HTMLDivElement>(null);
   const [open, setOpen] = useState<string | null>(null);
   const currentKey = events.findLast((event) => !event.future)?.key ?? '';
-  // Who reads why something happened must not have it scrolled away.
+  // Suspend auto-scroll while a row is expanded, so that the user can read its details.
   const { isScrolledAway, checkScroll, resumeAutoScroll } = useAutoScroll(
     scroller,
     currentKey,
     open !== null,
   );
   const [focusedKey, setFocusedKey] = useState<string | null>(null);
-  // Who has walked to a row comes back to it, as long as it is there.
+  // Tab returns to the last focused row if it is still listed, and otherwise to the current row.
   const tabStopKey = events.some(({ key }) => key === focusedKey) ? focusedKey : currentKey;
   const toggle = useCallback((key: string) => setOpen((old) => (old === key ? null : key)), []);
 
@@ -69,7 +71,9 @@ export function EventList() {
   );
 }
 
-/** Arrows, Home and End go from row to row, from one button to the same one of the other. */
+/**
+ * Handles the arrow keys, Home and End by moving focus to the corresponding button of another row.
+ */
 function moveRowFocus(event: React.KeyboardEvent<HTMLElement>): void {
   const { target, currentTarget, key } = event;
   if (!(target instanceof HTMLButtonElement)) return;
@@ -88,10 +92,13 @@ function moveRowFocus(event: React.KeyboardEvent<HTMLElement>): void {
   next.focus();
 }
 
-/** Rows fade out this near to the upper edge: the present one keeps clear of it. */
+/** The height of the fade at the top of the list. Auto-scroll keeps the current row below it. */
 const FADE_PX = 40;
 
-/** Keeps the present row in sight until somebody scrolls away from it, and again once they come back. */
+/**
+ * Keeps the current row in view. Stops when the user scrolls away from the row, and resumes when
+ * they scroll back.
+ */
 function useAutoScroll(
   scroller: React.RefObject<HTMLElement | null>,
   currentKey: string,
@@ -101,7 +108,7 @@ function useAutoScroll(
   const currentRow = (): Element | null | undefined =>
     scroller.current?.querySelector('[data-now]');
 
-  // biome-ignore lint/correctness/useExhaustiveDependencies: another row is the present one when "now" changes.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `currentKey` must trigger the effect, because it identifies the row to scroll to.
   useLayoutEffect(() => {
     const box = scroller.current;
     const list = box?.firstElementChild;
@@ -116,9 +123,10 @@ function useAutoScroll(
       if (overflowBelow > 0) box.scrollTop += overflowBelow;
       else if (overflowAbove > 0) box.scrollTop -= overflowAbove;
     };
-    // In the frame that shows it, which lays the page out anyway.
+    // Measure in the next animation frame, when the browser has to lay out the page anyway.
     const request = requestAnimationFrame(scrollToCurrent);
-    // Rows are as high as guessed until they come into sight, which moves the line again.
+    // Offscreen rows have an estimated height. Their real height applies once they are visible,
+    // which moves the current row.
     const observer = new ResizeObserver(scrollToCurrent);
     observer.observe(list);
     return () => {

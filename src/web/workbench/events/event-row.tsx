@@ -9,15 +9,18 @@ import styles from './events.module.css';
 
 interface EventRowProps {
   readonly event: EventListRow;
-  /** The newest event that has happened. */
+  /** True if this is the latest event at or before the playhead. */
   readonly current: boolean;
   readonly open: boolean;
-  /** Whether Tab stops here: it does at one row, arrows go to the others. */
+  /** True for the one row that is in the tab order. The arrow keys reach the other rows. */
   readonly isTabStop: boolean;
   onToggle(key: string): void;
 }
 
-/** One sentence. A press goes there, and the next one tells why, by which rule, and who says so. */
+/**
+ * One event in the list. The first click seeks to the event, and a second click shows its cause,
+ * protocol rule and source.
+ */
 export const EventRow = memo(function EventItem(props: EventRowProps) {
   const { event, current, open, isTabStop, onToggle } = props;
   const tabIndex = isTabStop ? 0 : -1;
@@ -64,14 +67,15 @@ export const EventRow = memo(function EventItem(props: EventRowProps) {
   );
 });
 
-/** The rest of an account, and what can be taken away from it. */
+/** Shows an event's cause, protocol rule and source, with buttons to copy its link or text. */
 function EventDetails({ event }: { readonly event: EventListRow }) {
   const { player, store } = usePage();
   const copyLink = useCommand('copy-link');
   const { key, sentence, why, rule, source, position } = event;
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    // In braces: newer browsers return a promise here, which React would take for a clean-up.
+    // Keep the braces: `scrollIntoView` returns a promise in newer browsers, which React would
+    // treat as a cleanup function.
     box.current?.scrollIntoView({ block: 'nearest' });
   }, []);
   const copySentence = async (): Promise<void> => {

@@ -1,10 +1,15 @@
+/**
+ * The Events panel narrates the run, one sentence per event. The player supplies a filtered window
+ * of rows around the playhead. `event-filter-bar.tsx` edits the filter, `event-list.tsx` handles
+ * scrolling and keyboard focus, and `event-row.tsx` renders a row and its details.
+ */
 import { useAppState, useCommand, usePage, useRunSummary } from '../hooks/page.ts';
 import { Button } from '../kit/button.tsx';
 import { EventFilterBar } from './event-filter-bar.tsx';
 import { EventList } from './event-list.tsx';
 import styles from './events.module.css';
 
-/** What happened, in sentences, up to the present moment and a little beyond. */
+/** Lists the events up to the playhead, and a few beyond it. */
 export function EventsPanel() {
   return (
     <div className={styles['panel']}>
@@ -16,10 +21,13 @@ export function EventsPanel() {
   );
 }
 
-/** A command of the registry as a button with words; what is on already is not offered. */
+/**
+ * A text button for a registered command. Renders nothing if the command is a toggle that is
+ * already on.
+ */
 function CommandButton({ id }: { readonly id: string }) {
   const command = useCommand(id);
-  // What is on depends on the run.
+  // Re-render when the run changes, because `isPressed` depends on it.
   useRunSummary((summary) => summary);
   if (command.isPressed?.()) return null;
   return (

@@ -4,9 +4,12 @@ import type { Theme } from '../../../graphics/scene/theme/palettes.ts';
 import type { PageServices } from '../hooks/page.ts';
 import { captureCurrentPicture, type ExportedPicture } from './picture.ts';
 
-/** A view that has something to show is there by then, its code among it. */
+/** How long to wait for a view to load its code and render before treating it as empty. */
 const VIEW_TIMEOUT_MS = 5_000;
-/** The other system of a comparison may have a long way to the present moment. */
+/**
+ * A longer timeout for a view that is still computing. The Compare view may have to simulate the
+ * other system up to the current time.
+ */
 const LOADING_VIEW_TIMEOUT_MS = 30_000;
 const POLL_INTERVAL_MS = 30;
 
@@ -15,20 +18,20 @@ interface ExportOptions {
   readonly transparent: boolean;
 }
 
-/** All views at one moment, as one file. */
+/** A ZIP archive with an image of every view at one moment. */
 export interface ViewsArchive {
   readonly zip: Blob;
-  /** Views that had nothing to show. */
+  /** The titles of the views that were skipped because they were empty. */
   readonly missing: readonly string[];
 }
 
-/** Makes a file of one picture. */
+/** Encodes an image as the contents of a file. */
 type PictureEncoder = (picture: ExportedPicture) => Promise<Uint8Array<ArrayBuffer>>;
 
 /**
- * Shows every view in turn, which is the only way to have its picture, and puts one file of each into a ZIP. What
- * was on screen is on screen again afterwards, and the address knows nothing of it. Null when somebody has closed the
- * dialog that asked for them.
+ * Exports an image of every view as a ZIP archive. A view can be captured only while it is
+ * displayed, so this switches to each in turn and then restores the original view, without updating
+ * the URL. Returns null if the user closes the Share dialog meanwhile.
  */
 export async function exportAllViews(
   page: PageServices,
@@ -59,7 +62,7 @@ export async function exportAllViews(
       else missing.push(title);
     }
   } finally {
-    // Somebody may have chosen another meanwhile.
+    // Do not restore the original view if the user has switched views during the export.
     if (store.getState().tab === last) {
       setTab(tab);
       setAsTable(asTable);
@@ -67,12 +70,12 @@ export async function exportAllViews(
     }
     release();
   }
-  // Pictures are packed already, and text packs well.
+  // PNG is already compressed, while SVG is text and compresses well.
   const level = extension === 'svg' ? 6 : 0;
   return { zip: new Blob([zipSync(files, { level })], { type: 'application/zip' }), missing };
 }
 
-/** Waits until a view has its picture of the present moment, or has none to give. */
+/** Waits until the view has rendered the current moment, or until the timeout expires. */
 async function waitForView(
   { viewExports, frames }: PageServices,
   view: ViewTab,

@@ -27,7 +27,10 @@ const COLUMNS: ExportedTable['columns'] = [
   { key: 'redoBytes', heading: 'Redo sent so far, each copy counted (bytes)' },
 ];
 
-/** What was measured of every commit answered up to the present moment, as far back as it is kept. */
+/**
+ * Builds a table of metrics for every commit acknowledged up to the playhead, as far back as the
+ * history is retained.
+ */
 export function buildCommitsTable(player: RunPlayer, link: string): ExportedTable {
   const { scenario, seed } = player.run();
   const reader = new IncrementalRunReader(() => new MetricsHistory(scenario.config));

@@ -7,7 +7,10 @@ import {
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import type { ExportedTable } from './table-formats.ts';
 
-/** Heads say whose prices they are: a CSV file has no other place for it. */
+/**
+ * The headings name the source of the prices, because a CSV file has no other place for that
+ * information.
+ */
 const costColumns = (prices: string): ExportedTable['columns'] => [
   { key: 'what', heading: 'What is billed' },
   { key: 'unit', heading: 'Unit' },
@@ -17,7 +20,10 @@ const costColumns = (prices: string): ExportedTable['columns'] => [
   { key: 'optimized', heading: `I/O-Optimized ($ a month; ${prices})` },
 ];
 
-/** What the run used up to the present moment, and what a month of that costs, line by line. */
+/**
+ * Builds a table of the run's usage up to the playhead and its projected monthly cost, with one row
+ * per billing line item.
+ */
 export function buildCostTable(
   player: RunPlayer,
   link: string,

@@ -1,19 +1,21 @@
-/** Hands something over as a file. */
+/** Makes the browser download `content` as a file. */
 export function downloadBlob(name: string, content: Blob): void {
   const url = URL.createObjectURL(content);
   const link = document.createElement('a');
   link.href = url;
   link.download = name;
   link.click();
-  // Some browsers begin to read only after the click.
+  // Revoke the URL later, because some browsers start reading the blob only after `click` returns.
   setTimeout(() => URL.revokeObjectURL(url), 10_000);
 }
 
-/** A text as a file. */
+/** Makes the browser download `text` as a UTF-8 file. */
 export const downloadText = (name: string, text: string, type: string): void =>
   downloadBlob(name, new Blob([text], { type: `${type};charset=utf-8` }));
 
-/** What all files of a moment are called: letters, digits and dashes only. */
+/**
+ * Joins `parts` into a file name that contains only lowercase letters, digits, periods and dashes.
+ */
 export const exportFileName = (...parts: readonly (string | number)[]): string =>
   ['redoscope', ...parts]
     .join('-')

@@ -1,7 +1,10 @@
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 
-/** Events by their numbers, both ends included. Ask for few: old ones are computed anew while the page stands still. */
+/**
+ * Returns the events numbered `first` to `last`, inclusive. Keep the range small: events that are
+ * not cached are recomputed synchronously, which blocks the page.
+ */
 export const eventsBetween = (
   player: Pick<RunPlayer, 'eventAt'>,
   first: number,

@@ -23,7 +23,7 @@ const COLUMNS: ExportedTable['columns'] = [
 
 type EventsTableSource = Pick<RunPlayer, 'run' | 'count' | 'cachedRange' | 'eventAt' | 'writerAt'>;
 
-/** Everything told of the run up to the present moment: as far back as accounts of events are kept. */
+/** Builds a table of the narrated events from the start of the event cache to the playhead. */
 export function buildEventsTable(player: EventsTableSource, link: string): ExportedTable {
   const { scenario, seed } = player.run();
   const narrator = new EventNarrator(narrateEvent, player);

@@ -5,17 +5,19 @@ import type { PageServices } from '../hooks/page.ts';
 
 interface ExportCaption {
   readonly tab: ViewTab;
-  /** What the view is called. */
   readonly viewTitle: string;
   readonly timeLabel: string;
   readonly title: string;
-  /** How to read the view. */
+  /** A sentence that explains the view. */
   readonly caption: string;
-  /** Moment, scenario, seed, interventions: what it takes to come here again. */
+  /** The details needed to reproduce the image: the time, scenario, seed and number of actions. */
   readonly facts: readonly string[];
 }
 
-/** What goes with the present moment wherever it is taken to: into a picture, onto paper. */
+/**
+ * Returns the title, caption and details that accompany the current view in an exported image or a
+ * printout.
+ */
 export function currentExportCaption({
   player,
   store,

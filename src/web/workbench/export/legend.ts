@@ -13,7 +13,10 @@ import {
 
 type MarkStyles = Readonly<Record<string, PaintStyle>>;
 
-/** The looks of the page's marks where there is no style sheet. */
+/**
+ * Returns the paint styles of the legend glyphs, since an exported image cannot use the page's
+ * style sheets.
+ */
 function markStyles(theme: Theme): MarkStyles {
   const colors = sceneColors(theme);
   return {
@@ -43,7 +46,10 @@ function glyphRows(theme: Theme, glyphs?: readonly string[]): readonly LegendRow
   );
 }
 
-/** What the marks of a view mean, or `onlyGlyphs` some of them; empty for a view that says it in its own picture. */
+/**
+ * Returns the legend rows for a view, or only those for `onlyGlyphs` if given. Views that draw
+ * their own legend have no rows.
+ */
 export function buildLegendRows(
   view: ViewTab,
   theme: Theme,

@@ -1,3 +1,11 @@
+/**
+ * Captures the current view as an annotated image, with a caption from `export-caption.ts` and a
+ * legend from `legend.ts`. `all-views.ts` repeats this for every view.
+ *
+ * This folder also builds the other exports: tables of events, commits and costs (each an
+ * `ExportedTable`, serialized by `table-formats.ts`), sequence diagrams, trace files and the
+ * standalone web page. `download.ts` saves them as files.
+ */
 import { createTextMeasurer } from '../../../graphics/render/measure.ts';
 import { renderPng } from '../../../graphics/render/png.ts';
 import { renderFigureSvg } from '../../../graphics/render/svg-painter.ts';
@@ -16,17 +24,20 @@ interface PictureExportOptions {
   readonly link: string;
 }
 
-/** A picture ready to be made into a file of either kind. */
+/** A captured image that can be encoded as SVG or PNG. */
 export interface ExportedPicture {
   readonly title: string;
-  /** In pixels, when it is as large as here. */
+  /** The size in pixels at scale 1. */
   readonly width: number;
   readonly height: number;
   svg(): string;
   png(scale: number): Promise<Blob>;
 }
 
-/** The view on screen at the present moment, with its words around it; null when it is no picture. */
+/**
+ * Captures the current view with its title, caption and legend. Returns null if the view has no
+ * image to export.
+ */
 export function captureCurrentPicture(
   page: PageServices,
   { theme, transparent, link }: PictureExportOptions,

@@ -8,14 +8,17 @@ import { downloadText, exportFileName } from './download.ts';
 
 const LOAD_FAILED_TEXT = 'The web page could not be created. Check your connection and try again.';
 
-/** The page that plays one run alone, of the same build as this one: whatever is kept in the browser has it, too. */
+/**
+ * Fetches the standalone player's HTML for the current build. The offline cache also contains this
+ * file.
+ */
 async function fetchPageTemplate(): Promise<string> {
   const response = await fetch(`./standalone.html?${currentBuildVersion()}`);
   if (!response.ok) throw new Error(response.statusText);
   return response.text();
 }
 
-/** Saves the present moment as a web page that needs nothing else. */
+/** Saves the run as a self-contained web page that opens at the current position. */
 export async function saveStandalonePage({
   player,
   store,

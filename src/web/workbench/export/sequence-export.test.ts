@@ -4,7 +4,7 @@ import { endOfInstant, millis } from '../../../sim/engine/time.ts';
 import { exportSequenceDiagram } from './sequence-export.ts';
 
 const LINK = 'https://example.test/#v1';
-/** More events than are kept. */
+/** Long enough to produce more events than the event cache holds. */
 const LONG_US = millis(6_000);
 
 async function setUp() {

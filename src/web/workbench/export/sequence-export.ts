@@ -13,24 +13,29 @@ import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { type Micros, millis } from '../../../sim/engine/time.ts';
 import { eventsBetween } from './events-between.ts';
 
-/** How far back a diagram goes when nothing says what is wanted. */
+/** How far back the diagram reaches when there is no selected transaction and no loop. */
 const DEFAULT_RANGE_US = millis(5);
 
-/** Far more than a diagram has room for. All of a long run would stop the page for as long as it took to compute. */
+/**
+ * The maximum number of events to read, far more than a diagram can show. Reading all of a long run
+ * would block the page while it is recomputed.
+ */
 const MAX_EVENTS = 40_000;
-/** Between a statement and its first change, which may wait for pages or locks. */
+/**
+ * How many events to include before a transaction's first redo record. The statement can start much
+ * earlier if it waits for pages or locks.
+ */
 const LOOKBACK_EVENTS = 5_000;
 
-/** A sequence diagram as it can be taken along. */
+/** A sequence diagram in Mermaid syntax, ready to copy or save. */
 export interface SequenceDiagramFile {
-  /** What it is of, in a sentence. */
+  /** A sentence that says what the diagram covers. */
   readonly description: string;
-  /** What its file is called after. */
+  /** The suffix for the file name. */
   readonly name: string;
   readonly text: string;
 }
 
-/** What a diagram is made from. */
 export interface SequenceDiagramSources {
   readonly player: Pick<
     RunPlayer,
@@ -41,8 +46,9 @@ export interface SequenceDiagramSources {
 }
 
 /**
- * The diagram of the transaction that is followed or else selected, as far as it has come; without one,
- * or where nothing is kept of it, of the loop or of the last milliseconds.
+ * Builds a sequence diagram of the followed or selected transaction, up to the playhead. If there
+ * is no such transaction or its events are unavailable, the diagram covers the loop range, or else
+ * the last few milliseconds.
  */
 export function exportSequenceDiagram({
   player,
@@ -81,7 +87,10 @@ export function exportSequenceDiagram({
   };
 }
 
-/** Events, and where they end if that is before the present moment. */
+/**
+ * A range of events. `truncatedAtUs` is the time of the last one if the range ends before the
+ * playhead, and otherwise null.
+ */
 interface EventWindow {
   readonly events: readonly AuroraEvent[];
   readonly truncatedAtUs: Micros | null;

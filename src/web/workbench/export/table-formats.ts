@@ -3,9 +3,9 @@ import type { ExportableTable } from '../hooks/view-export.ts';
 
 type Cell = ExportableTable['rows'][number][number];
 
-/** Rows, and where they come from. */
+/** A table with metadata that identifies the run it came from. */
 export interface ExportedTable extends ExportableTable {
-  /** What the rows are: "events", "commits". */
+  /** The kind of rows, such as "events" or "commits". */
   readonly name: string;
   readonly link: string;
   readonly scenario: string;
@@ -13,12 +13,16 @@ export interface ExportedTable extends ExportableTable {
 }
 
 /**
- * Spreadsheets carry out what begins like this, in letters of full width as well: an apostrophe makes it text
- * again. Where commas are for decimals, a semicolon begins another cell, whatever stands around it.
+ * Matches the positions where a spreadsheet would start a formula, including with full-width
+ * characters. An apostrophe inserted there makes it plain text. In locales with a decimal comma, a
+ * semicolon starts a new cell even inside quotes, so those positions match too.
  */
 const FORMULA_START_PATTERN = /^(?=[=+\-@＝＋－＠\t\r\n])|(?<=[;\t\r\n])(?=[=+\-@＝＋－＠])/g;
 
-/** Without it spreadsheets read a file letter by letter in the code page of their machine. */
+/**
+ * Without a byte order mark, spreadsheets decode the file with the system code page instead of
+ * UTF-8.
+ */
 const BYTE_ORDER_MARK = '\ufeff';
 const NOT_ASCII = /[\u0080-\uffff]/;
 
@@ -26,12 +30,12 @@ const escapeCell = (cell: Cell): string =>
   typeof cell === 'string' ? cell.replace(FORMULA_START_PATTERN, "'") : String(cell ?? '');
 
 export const LINK_COLUMN_HEADER = 'Link to this moment (first row)';
-/** More does not go into a cell of a spreadsheet. */
+/** The maximum number of characters in a spreadsheet cell. */
 const MAX_CELL_LENGTH = 32_767;
 
 /**
- * As CSV in UTF-8: heads with their units, then a line for each row. The last column tells where the table came
- * from: once, as it may be longer than all the rest.
+ * Serializes a table as UTF-8 CSV with a header row. An extra column holds the link to the run, in
+ * the first row only, because the link can be longer than all the data.
  */
 export function toCsv({ columns, rows, link }: ExportedTable): string {
   const headers = [...columns.map(({ heading }) => heading), LINK_COLUMN_HEADER];
@@ -41,7 +45,9 @@ export function toCsv({ columns, rows, link }: ExportedTable): string {
   return NOT_ASCII.test(text) ? BYTE_ORDER_MARK + text : text;
 }
 
-/** As JSON: where it came from first, then what the columns mean, then one object a row. */
+/**
+ * Serializes a table as JSON: the run's metadata, the column headings, and then one object per row.
+ */
 export function toJson({ name, columns, rows, ...metadata }: ExportedTable): string {
   const { link, scenario, seed, range } = metadata;
   const headersByKey = Object.fromEntries(columns.map(({ key, heading }) => [key, heading]));

@@ -62,7 +62,7 @@ describe('metrics as a table', () => {
       Number(columnOf(table, key)[0]),
     );
     expect(answered! - queued!).toBe(waited);
-    // The write quorum is the fourth acknowledgement.
+    // The fourth acknowledgment completes the write quorum.
     expect(columnOf(table, 'quorumUs')).toEqual(columnOf(table, 'ack4Us'));
   });
 

@@ -11,17 +11,17 @@ type TraceSource = Pick<
   'run' | 'count' | 'cachedRange' | 'eventAt' | 'loop' | 'position' | 'writerAt'
 >;
 
-/** A run as another tool reads it. */
+/** A run exported in the format of a trace viewer. */
 interface TraceFile {
   readonly extension: string;
   readonly content: Uint8Array<ArrayBuffer> | string;
-  /** What is in it, in a sentence. */
+  /** A sentence that says what the file contains. */
   readonly description: string;
 }
 
 /**
- * What happened in the loop, or else up to this moment: of that the newest, as much as the tool takes. Null when
- * nothing did.
+ * Exports the events in the loop range, or else up to the playhead. Keeps only the most recent
+ * events if there are more than the viewer accepts. Returns null if there are no events.
  */
 export function buildTraceFile(
   player: TraceSource,
@@ -47,7 +47,8 @@ function eventsToExport(player: TraceSource, maxEvents: number): readonly Aurora
   const last = loop
     ? findFirstEventAtOrAfter(player, { timeUs: loop.toUs + 1, n: 0 }) - 1
     : player.count();
-  // Of a long run what is at hand, or as much as the tool takes where somebody has gone back further.
+  // Limit a long run to the cached events, but go back at least `maxEvents`, since the user may
+  // have rewound to before the cached range.
   const first = Math.max(start, Math.min(player.cachedRange().from, last - maxEvents));
   return eventsBetween(player, first, last);
 }

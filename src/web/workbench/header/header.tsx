@@ -1,3 +1,9 @@
+/**
+ * The workbench header has the scenario picker, the view tabs, and the Search, Share and Simple
+ * view buttons. On narrow screens the tabs and the picker collapse into `views-menu.tsx`. The
+ * popups load on first click. `scenario-list.tsx` lists the preset scenarios, and
+ * `scenario-files.ts` opens and saves runs as files.
+ */
 import { ChevronDown, Columns3, Search, Share2 } from 'lucide-react';
 import type { MouseEvent } from 'react';
 import { VIEW_TABS } from '../../../app/store/views.ts';
@@ -14,7 +20,6 @@ const LazyScenarioPopover = lazyPopup(
 );
 const LazyViewsMenu = lazyPopup(async () => (await import('./views-menu.tsx')).ViewsMenu);
 
-/** The run, the ways to look at it, and what leads elsewhere. */
 export function PageHeader() {
   const fitsViews = useMediaQuery('(min-width: 1000px)');
   const fitsName = useMediaQuery('(min-width: 1100px), (min-width: 620px) and (max-width: 999px)');
@@ -43,8 +48,8 @@ export function PageHeader() {
 }
 
 /**
- * Moves the focus by itself: the address's fragment belongs to the run, and "#stage" is none. On the
- * stage it lands among the nodes, where arrows go on.
+ * A skip link that moves focus in code, because following "#stage" would overwrite the URL fragment
+ * that encodes the run. In the diagram it focuses a node, so that the arrow keys work right away.
  */
 function SkipLink({ region }: { readonly region: 'stage' | 'playback' }) {
   const skip = (event: MouseEvent): void => {
@@ -59,7 +64,7 @@ function SkipLink({ region }: { readonly region: 'stage' | 'playback' }) {
   );
 }
 
-/** Where the run starts from: opens all others. */
+/** Shows the current scenario's title and opens the scenario picker. */
 function ScenarioButton() {
   const { player } = usePage();
   useRunSummary((summary) => summary.scenarioId);
@@ -105,7 +110,7 @@ function ViewTabs() {
   );
 }
 
-/** All views in one, where there is no room for a row of them. */
+/** Opens a menu of views. Replaces the view tabs on narrow screens. */
 function ViewButton() {
   const tab = useAppState((state) => state.tab);
   const title = VIEW_TABS.find(({ id }) => id === tab)?.title;
@@ -130,7 +135,7 @@ function ViewButton() {
   );
 }
 
-/** Back to the stage that everybody begins with. */
+/** Switches to the landing page, which is labeled "Simple view" on screen. */
 function SimpleViewButton({ iconOnly }: { readonly iconOnly: boolean }) {
   const command = useCommand('simple');
   const onClick = (): void => void command.run();

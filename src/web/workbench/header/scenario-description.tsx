@@ -7,14 +7,17 @@ import { TermText } from '../kit/term-text.tsx';
 import { keepFocusInRegion } from '../layout/regions.ts';
 import styles from './scenario-description.module.css';
 
-/** The description of the scenario that was just opened. The picture shrinks to make room, so nothing is covered. */
+/**
+ * Shows the description of the scenario that was just opened. The diagram shrinks to make space for
+ * it, so nothing is covered.
+ */
 export function ScenarioDescription() {
   const { store, announce } = usePage();
   const scenario = useAppState((state) => state.describedScenario);
   const isLanding = useAppState((state) => state.isLanding);
   const strip = useRef<HTMLElement>(null);
   const height = useElementSize(strip)?.height ?? 0;
-  // The simple view is positioned outside React's layout, so it needs the height.
+  // The landing page is positioned outside React's layout, so pass it the height in a CSS variable.
   useEffect(() => {
     const { style } = document.documentElement;
     style.setProperty('--description-height', `${height}px`);

@@ -11,13 +11,17 @@ type FileOpenContext = Pick<AppServices, 'player' | 'store' | 'sqlRunner' | 'que
 
 const TABLE_FILE_PATTERN = /\.(?:sql|csv|tsv)$/i;
 
-/** Opens a scenario file, an export or tables, or says in a sentence why it cannot be opened. */
+/**
+ * Opens a scenario file or an exported run, or imports tables from a SQL, CSV or TSV file. Shows an
+ * error toast if the file cannot be opened.
+ */
 export async function openUserFile(page: FileOpenContext, file: File): Promise<void> {
   const { player, store } = page;
   const { toast, setLinkProblem } = store.getState();
   const bytes = new Uint8Array(await file.slice(0, MAX_FILE_BYTES).arrayBuffer());
   const { text, adjusted } = decodeFileText(bytes);
-  // What Redoscope has saved as CSV carries its run.
+  // A CSV file exported by Redoscope contains a link to its run, so open the run instead of
+  // importing the rows.
   if (TABLE_FILE_PATTERN.test(file.name) && !text.includes(LINK_COLUMN_HEADER))
     return importTableFile(page, file, { text, adjusted });
   const parsed = parseScenarioFile(text);
@@ -28,11 +32,12 @@ export async function openUserFile(page: FileOpenContext, file: File): Promise<v
   setLinkProblem(null);
   const { run, lab, at, rateUs, madeWith } = parsed.value;
   if (rateUs !== null) player.setRate(rateUs);
-  // A moment that somebody saved does not run away.
+  // If the file saved a position, stay paused there. Otherwise, keep playing.
   if (at) player.open(run, at);
   else player.keepPlayingAcross(() => player.open(run));
   showScenarioDescription(store, run.scenario, at);
-  // A question's words are true of its own run only.
+  // Switch to the first landing page question, because the text of each other question is only
+  // accurate for that question's run.
   if (store.getState().isLanding) void page.questions.adopt('copies');
   if (lab !== '') {
     store.getState().setLabQuery(lab);
@@ -60,7 +65,7 @@ async function importTableFile(
   notifyAdjustedSettings(page.store, decoded.adjusted);
 }
 
-/** Hands the run over as a download. */
+/** Downloads the current run as a JSON scenario file. */
 export function downloadRunFile({
   player,
   store,
@@ -77,7 +82,7 @@ export function downloadRunFile({
     });
 }
 
-/** Asks for a scenario file and opens it. */
+/** Shows the file picker and opens the chosen file. */
 export function promptOpenFile(page: FileOpenContext): void {
   const chooser = document.createElement('input');
   chooser.type = 'file';

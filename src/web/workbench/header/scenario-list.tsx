@@ -6,7 +6,10 @@ import { Button } from '../kit/button.tsx';
 import styles from './scenarios.module.css';
 import { SeedField } from './seed-field.tsx';
 
-/** Where a run can start from. Choosing one begins it anew, and time runs on where it ran. */
+/**
+ * A searchable list of preset scenarios. Choosing one starts a new run, which plays if the previous
+ * run was playing.
+ */
 export function ScenarioList({ close }: { close(): void }) {
   const { player, store } = usePage();
   const current = useRunSummary((summary) => summary.scenarioId);

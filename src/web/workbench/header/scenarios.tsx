@@ -5,7 +5,7 @@ import { Dialog } from '../kit/dialog.tsx';
 import { ScenarioList } from './scenario-list.tsx';
 import styles from './scenarios.module.css';
 
-/** All scenarios, below the name of the present one. */
+/** Shows the scenario list in a popover below the header's scenario button. */
 export function ScenarioPopover({ trigger }: { readonly trigger: ReactElement }) {
   const [open, setOpen] = useState(true);
   return (
@@ -25,7 +25,7 @@ export function ScenarioPopover({ trigger }: { readonly trigger: ReactElement })
   );
 }
 
-/** The same where there is no room for its name. */
+/** Shows the scenario list in a dialog, for screens too narrow for the scenario button. */
 export function ScenariosDialog() {
   const { store } = usePage();
   return (

@@ -5,7 +5,7 @@ import styles from './scenarios.module.css';
 
 const MAX_SEED = 4_294_967_295;
 
-/** The number every chance of the run comes from. Another one begins the run anew. */
+/** Edits the run's random seed. Changing the seed restarts the run. */
 export function SeedField() {
   const { player, store } = usePage();
   const seed = useRunSummary((summary) => summary.seed);

@@ -6,7 +6,7 @@ import { useMediaQuery } from '../hooks/use-media.ts';
 import { AutoOpenMenu } from '../kit/auto-open-menu.tsx';
 import styles from '../kit/menu.module.css';
 
-/** The ways to look at the run; on a phone also what it is. */
+/** The menu of views. On a phone it also has an item that opens the scenario list. */
 export function ViewsMenu({ trigger }: { readonly trigger: ReactElement }) {
   const { player, store } = usePage();
   const tab = useAppState((state) => state.tab);

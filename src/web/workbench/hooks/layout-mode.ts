@@ -1,13 +1,13 @@
 import { breakpoints } from '../../../graphics/scene/theme/tokens.ts';
 
 /**
- * How the regions stand: the panel beside the picture, the panel over it, or a phone on its side,
- * where height is what there is least of. A page zoomed to 200 % is small in both directions and
- * counts as the last.
+ * The arrangement of the page's regions: 'wide' has the panel beside the diagram, 'narrow' has it
+ * in a bottom sheet, and 'short' is for a phone in landscape, where height is scarce. A page zoomed
+ * to 200% is small in both dimensions and counts as 'short'.
  */
 export type LayoutMode = 'wide' | 'narrow' | 'short';
 
-/** The media queries that decide, as they are asked. */
+/** The media queries that determine the layout mode. */
 export const LAYOUT_MEDIA_QUERIES = {
   short: '(max-height: 499px) and (min-width: 480px)',
   wide: `(min-width: ${breakpoints.md}px)`,

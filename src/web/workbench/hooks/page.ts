@@ -1,3 +1,9 @@
+/**
+ * Connects React components to the app's services. `PageContext` holds the `PageServices`,
+ * `useAppState` selects from the UI store, and `useRunSummary` selects from the player's throttled
+ * summary of the run. Most other hooks in this folder build on these. `view-export.ts` lets the
+ * current view supply images and data for export.
+ */
 import { createContext, useContext } from 'react';
 import { useStore } from 'zustand';
 import type { AppServices } from '../../../app/app.ts';
@@ -7,10 +13,13 @@ import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import type { PrerenderedPicture } from '../painting/cluster-picture.ts';
 import type { ViewExportRegistry } from './view-export.ts';
 
-/** Everything behind the page, made once in `start.ts`, and what was drawn before there was a page. */
+/**
+ * The app's services, created once in `start.ts`, plus the canvas that was drawn before React
+ * mounted.
+ */
 export interface PageServices extends AppServices {
   readonly picture: PrerenderedPicture;
-  /** What the view on screen is drawn from, for files and paper. */
+  /** Gives exports and printing access to the current view's content. */
   readonly viewExports: ViewExportRegistry;
 }
 
@@ -22,18 +31,20 @@ export function usePage(): PageServices {
   return page;
 }
 
-/** A part of the store; renders again when that part changes. */
+/** Selects a value from the store and re-renders when it changes. */
 export const useAppState = <T>(select: (state: AppState) => T): T =>
   useStore(usePage().store, select);
 
-/** A part of the run as React shows it: at most ten times a second while playing. */
+/**
+ * Selects a value from the run summary, which updates at most ten times per second during playback.
+ */
 export const useRunSummary = <T>(select: (summary: PlayerSummary) => T): T =>
   useAppState((state) => select(state.summary));
 
-/** The present moment; null only before the first run is open. */
+/** Returns the cluster's state at the playhead, or null before the first run has opened. */
 export const useClusterView = (): ClusterView | null => useRunSummary((summary) => summary.view);
 
-/** The command with this id; the registry knows every one that the page names. */
+/** Returns the registered command with this ID. Throws if there is none. */
 export function useCommand(id: string): Command {
   const command = usePage().commands.find((each) => each.id === id);
   if (!command) throw new Error(`Unknown command: ${id}`);

@@ -5,16 +5,18 @@ import type { PictureSize } from '../../../graphics/scene/drawing/picture.ts';
 export const IDENTITY_TRANSFORM: CameraTransform = { k: 1, x: 0, y: 0 };
 
 interface CameraOptions {
-  /** Of the picture; in other room the camera begins anew. */
+  /** The size of the canvas. The camera resets when it changes. */
   readonly viewport: PictureSize | null;
-  /** How many times closer it may come, if not as many as usual; null for a picture that stays as it is. */
+  /**
+   * The maximum zoom factor. Omit it for the default, or pass null to disable zooming and panning.
+   */
   readonly maxZoom?: number | null;
-  /** Where the camera is to be had, once it is there. */
+  /** Receives the camera once its code has loaded. */
   readonly cameraRef?: RefObject<Camera | null> | undefined;
   onTransform(transform: CameraTransform): void;
 }
 
-/** Zoom and pan over an element. */
+/** Enables zooming and panning on an element. */
 export function useCamera(element: RefObject<HTMLElement | null>, options: CameraOptions): void {
   const { viewport, maxZoom, cameraRef } = options;
   const latest = useRef(options);
@@ -25,7 +27,7 @@ export function useCamera(element: RefObject<HTMLElement | null>, options: Camer
     if (!target || !sizeKey || maxZoom === null) return;
     let camera: Camera | null = null;
     let disposed = false;
-    // Nobody zooms before the first picture is there.
+    // Load the camera lazily, since it is not needed for the first frame.
     void import('../../../graphics/render/camera.ts').then(({ createCamera }) => {
       if (disposed) return;
       camera = createCamera(target, (transform) => latest.current.onTransform(transform), maxZoom);

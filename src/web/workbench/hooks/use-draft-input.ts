@@ -1,8 +1,8 @@
 import { type ChangeEvent, useState } from 'react';
 
 /**
- * A field of a number, which shows what is typed until it is left: "0." is on its way to "0.5", and would be
- * taken for 0 and written so.
+ * Returns props for a numeric input that shows the raw text until it loses focus. Otherwise "0.",
+ * typed on the way to "0.5", would be reformatted as "0".
  */
 export function useDraftInput(formatted: string, onText: (text: string) => void) {
   const [text, setText] = useState<string | null>(null);

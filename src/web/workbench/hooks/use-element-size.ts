@@ -5,7 +5,7 @@ export interface ElementSize {
   readonly height: number;
 }
 
-/** The size of an element's content box in CSS pixels; null until it is laid out. */
+/** Returns the size of an element's content box in CSS pixels, or null before layout. */
 export function useElementSize(element: RefObject<Element | null>): ElementSize | null {
   const [size, setSize] = useState<ElementSize | null>(null);
   useEffect(() => {

@@ -8,10 +8,16 @@ import { browserWorkerThreads } from '../../../app/experiments/threads.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import { usePage } from './page.ts';
 
-/** Picture and table show the same study, and it outlives either. */
+/**
+ * Runners are stored outside React because an experiment's chart and table share one runner, which
+ * must survive when either unmounts.
+ */
 const runnersByPlayer = new WeakMap<RunPlayer, Map<string, unknown>>();
 
-/** The page's study of an experiment. `onCreate` is called with each new one. */
+/**
+ * Returns the state of an experiment and its shared runner. Calls `onCreate` if the runner has to
+ * be created.
+ */
 export function useExperimentRunner<S, B, R>(
   experiment: Experiment<S, B, R>,
   onCreate?: (runner: ExperimentRunner<S, B, R>) => void,
@@ -28,7 +34,7 @@ export function useExperimentRunner<S, B, R>(
   return [useSyncExternalStore(runner.subscribe, runner.state), runner];
 }
 
-/** Calls back each time that a study has come to its end, or was stopped. */
+/** Calls `callback` each time the experiment finishes or is stopped. */
 export function onExperimentEnd<S, B, R>(
   runner: ExperimentRunner<S, B, R>,
   callback: (state: ExperimentState<S, R>) => void,

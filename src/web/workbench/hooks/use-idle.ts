@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import { whenIdle } from '../../../app/browser/browser.ts';
 
-/** True from the first moment on in which the browser has nothing else to do. */
+/** Returns false until the browser first becomes idle, and true from then on. */
 export function useIdle(): boolean {
   const [idle, setIdle] = useState(false);
   useEffect(() => whenIdle(() => setIdle(true)), []);

@@ -5,8 +5,9 @@ import { useMediaQuery } from './use-media.ts';
 import { useOpenPanel } from './use-panel.ts';
 
 /**
- * What somebody just did and can take back: the workbench says it with the sentence below the picture, and nowhere
- * else. Null where that is out of sight, and while there is nothing to take back.
+ * Returns the latest toast that offers Undo, which the workbench shows in the caption bar instead
+ * of with the other toasts. Returns null if there is no such toast or the caption bar is not
+ * visible.
  */
 export function useInlineUndoToast(): Toast | null {
   const isPhone = useLayoutMode() === 'narrow';

@@ -1,7 +1,6 @@
 import { LAYOUT_MEDIA_QUERIES, type LayoutMode, layoutModeFor } from './layout-mode.ts';
 import { useMediaQuery } from './use-media.ts';
 
-/** How the regions stand now. */
 export function useLayoutMode(): LayoutMode {
   const short = useMediaQuery(LAYOUT_MEDIA_QUERIES.short);
   const wide = useMediaQuery(LAYOUT_MEDIA_QUERIES.wide);

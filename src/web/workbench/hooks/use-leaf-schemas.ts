@@ -1,7 +1,7 @@
 import { type LeafSchemaVersion, leafSchemaVersions } from '../../../app/selectors/leaf-schemas.ts';
 import { usePage } from './page.ts';
 
-/** The leaves of altered tables at the present moment. */
+/** Returns the schema version of each leaf page of the altered tables, at the playhead. */
 export function useLeafSchemas(): readonly LeafSchemaVersion[] {
   const { player } = usePage();
   const view = player.view();

@@ -1,6 +1,6 @@
 import { useSyncExternalStore } from 'react';
 
-/** React asks at every rendering: each query is made once. */
+/** Caches each `MediaQueryList`, because React reads the query on every render. */
 const queryListCache = new Map<string, MediaQueryList>();
 
 function getQueryList(query: string): MediaQueryList {
@@ -9,7 +9,7 @@ function getQueryList(query: string): MediaQueryList {
   return list;
 }
 
-/** Whether a media query holds now. */
+/** Returns whether a media query matches, and re-renders when that changes. */
 export function useMediaQuery(query: string): boolean {
   return useSyncExternalStore(
     (onChange) => {

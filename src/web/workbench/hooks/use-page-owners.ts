@@ -3,10 +3,10 @@ import type { GroupPages, PageOwnerIndex } from '../../../analysis/history/fleet
 import { PageOwnersReader } from '../../../app/selectors/page-owners-reader.ts';
 import { usePage } from './page.ts';
 
-/** Whose the pages of a group are. */
+/** Returns a protection group's pages, grouped by owner. */
 export type GroupPagesLookup = (group: number) => GroupPages;
 
-/** Whose each page is at the present moment. */
+/** Returns a function that looks up the owner of each page at the playhead. */
 export function usePageOwners(): () => PageOwnerIndex {
   const { player } = usePage();
   const [reader] = useState(() => new PageOwnersReader());

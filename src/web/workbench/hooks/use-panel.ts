@@ -3,7 +3,9 @@ import type { PanelName } from '../../../app/store/storage.ts';
 import { useAppState } from './page.ts';
 import { useLayoutMode } from './use-layout-mode.ts';
 
-/** The panel in sight. A phone, however it is held, has room for one only when somebody asks for it. */
+/**
+ * Returns the open panel, or null. On a phone, in either orientation, no panel is open by default.
+ */
 export function useOpenPanel(): PanelName | null {
   const layoutMode = useLayoutMode();
   const isPhone = layoutMode === 'narrow' || layoutMode === 'short';

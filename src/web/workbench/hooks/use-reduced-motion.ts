@@ -1,7 +1,7 @@
 import { useAppState } from './page.ts';
 import { useMediaQuery } from './use-media.ts';
 
-/** Whether nothing may travel across the stage, by choice or by the system. */
+/** Returns true if animation is disabled by the user's setting or the system preference. */
 export function useReducedMotion(): boolean {
   const motion = useAppState((state) => state.settings.motion);
   const system = useMediaQuery('(prefers-reduced-motion: reduce)');

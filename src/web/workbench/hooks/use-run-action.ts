@@ -8,13 +8,16 @@ import type { Act } from '../../../sim/aurora/intervention.ts';
 import type { MenuAction } from '../actions/power-action.ts';
 import { type PageServices, usePage } from './page.ts';
 
-/** Applies an act to the run and says so, with a way back. */
+/** Returns a function that applies an act to the run and shows a toast with an Undo button. */
 export function useApplyAct(): (act: Act) => void {
   const { player, store } = usePage();
   return useCallback((act) => performActWithToast(player, store, act), [player, store]);
 }
 
-/** Carries out what an action says, or says why it cannot be done. */
+/**
+ * Returns a function that performs a menu action, or shows an error toast if the action is
+ * disabled.
+ */
 export function useRunMenuAction(): (action: MenuAction) => void {
   const page = usePage();
   return useCallback(

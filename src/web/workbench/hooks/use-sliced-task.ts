@@ -4,12 +4,12 @@ import type { RunPlayer } from '../../../app/run/run-player.ts';
 import type { Run } from '../../../scenario/run.ts';
 import { usePage, useRunSummary } from './page.ts';
 
-/** Somebody who looks something up in the run, a little at a time. */
+/** Creates tasks that compute a value from the run in small steps. */
 interface TaskSource<T> {
   read(): SlicedTask<T>;
 }
 
-/** Asks the same thing of one moment after another. */
+/** Runs a task in time slices, and starts a new one from the same source as the run advances. */
 class SlicedTaskRunner<T> {
   readonly #player: RunPlayer;
   readonly #source: TaskSource<T>;
@@ -22,7 +22,10 @@ class SlicedTaskRunner<T> {
     this.#source = source;
   }
 
-  /** Goes on until the slice is used up. True when there is nothing newer to find out. */
+  /**
+   * Runs the task until it finishes or the slice expires. Returns true if no further slice is
+   * needed.
+   */
   runSlice(slice: TimeSlice, onResult: (result: T) => void): boolean {
     const task = this.#currentTask();
     slice.start();
@@ -31,11 +34,14 @@ class SlicedTaskRunner<T> {
     if (!step.done) return false;
     this.#task = null;
     onResult(step.value);
-    // While time runs, the next summary asks again.
+    // During playback, the next summary update starts a new task.
     return this.#count === this.#player.count() || this.#player.state() === 'playing';
   }
 
-  /** What was begun a moment ago is finished first: while time runs, nothing would ever be otherwise. */
+  /**
+   * Returns the task in progress, or starts a new one. A task is not restarted when the playhead
+   * moves, or it would never finish during playback.
+   */
   #currentTask(): SlicedTask<T> {
     const run = this.#player.run();
     if (this.#task === null || run !== this.#run) {
@@ -47,14 +53,18 @@ class SlicedTaskRunner<T> {
   }
 }
 
-/** What somebody finds out of the present moment, or has of the one before; null at first. Always ask the same. */
+/**
+ * Runs a task in time slices whenever the run advances. Returns the latest result, which may be
+ * slightly stale, or null until the first is ready. Only the `source` passed on the first render is
+ * used.
+ */
 export function useTimeSlicedTask<T>(source: TaskSource<T>): T | null {
   const { player, frames } = usePage();
   const count = useRunSummary((summary) => summary.count);
   const interventions = useRunSummary((summary) => summary.interventions);
   const [result, setResult] = useState<T | null>(null);
   const [runner] = useState(() => new SlicedTaskRunner(player, source));
-  // biome-ignore lint/correctness/useExhaustiveDependencies: it asks again whenever the run has moved.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `count` and `interventions` rerun the task when the run changes.
   useEffect(() => {
     const slice = new TimeSlice(() => frames.now());
     let cancel = (): void => {};

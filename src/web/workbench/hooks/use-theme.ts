@@ -2,7 +2,7 @@ import { composeTheme, type Theme } from '../../../graphics/scene/theme/palettes
 import { useAppState } from './page.ts';
 import { useMediaQuery } from './use-media.ts';
 
-/** Brightness and palette as the page has them now, by choice or by the system. */
+/** Returns the current theme, resolved from the user's settings and the system's color scheme. */
 export function useTheme(): Theme {
   const { theme, palette } = useAppState((state) => state.settings);
   const system = useMediaQuery('(prefers-color-scheme: dark)') ? 'dark' : 'light';

@@ -2,7 +2,10 @@ import { useRef } from 'react';
 import type { PlayerSummary } from '../../../app/store/app-store.ts';
 import { useRunSummary } from './page.ts';
 
-/** The run as React shows it, at most once in `intervalMs` while it plays; what a person does to it, at once. */
+/**
+ * Returns the run summary, updated at most once per `intervalMs` during playback. User actions
+ * update it immediately.
+ */
 export function useThrottledSummary(intervalMs: number): PlayerSummary {
   const cached = useRef<{ readonly summary: PlayerSummary; readonly atMs: number }>(null);
   return useRunSummary((summary) => {

@@ -7,7 +7,10 @@ import type { TxnId } from '../../../sim/database/ids.ts';
 import { usePage } from './page.ts';
 import { useTimeSlicedTask } from './use-sliced-task.ts';
 
-/** What became of a transaction up to the present moment; null while that is looked for. Always the same one. */
+/**
+ * Returns a transaction's history up to the playhead, or null while it is being looked up. `txn`
+ * must not change between renders.
+ */
 export function useTransactionHistory(txn: TxnId): TransactionLookup | null {
   const { player } = usePage();
   const [reader] = useState(() => new TransactionReader(player, txn));

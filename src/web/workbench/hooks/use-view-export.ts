@@ -4,7 +4,7 @@ import type { SceneSnapshotFn } from './view-export.ts';
 
 const alwaysReady = (): boolean => true;
 
-/** Offers a view's picture for export and print as long as the view is on screen. */
+/** Registers the view's snapshot function for export and printing while the view is mounted. */
 export function useViewExport(
   snapshot: SceneSnapshotFn,
   isReady: () => boolean = alwaysReady,

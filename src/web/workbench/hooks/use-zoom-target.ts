@@ -2,7 +2,7 @@ import { useEffect, useRef } from 'react';
 import type { Zoomable } from '../../../app/store/ui-state.ts';
 import { usePage } from './page.ts';
 
-/** Offers the picture in sight to the commands that look closer. */
+/** Registers the current view as the target of the zoom commands. */
 export function useRegisterZoomTarget(picture: Zoomable): void {
   const { store } = usePage();
   const latest = useRef(picture);
@@ -18,7 +18,7 @@ export function useRegisterZoomTarget(picture: Zoomable): void {
     const { setZoomable } = store.getState();
     setZoomable(target);
     return () => {
-      // The next view may have offered itself already.
+      // The next view may already have registered itself.
       if (store.getState().zoomable === target) setZoomable(null);
     };
   }, [store, canReveal]);

@@ -4,55 +4,60 @@ import type { Theme } from '../../../graphics/scene/theme/palettes.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { ElementSize } from './use-element-size.ts';
 
-/** How a picture is wanted. */
 export interface SnapshotOptions {
   readonly theme: Theme;
-  /** In CSS pixels; null for as much as it has on the screen, seen as it is seen there. */
+  /** The size in CSS pixels. Null captures the view as it appears on screen, at the same size. */
   readonly size: ElementSize | null;
 }
 
 /**
- * Makes the picture on screen once more; null while there is nothing to draw. Only the view can: its picture depends on
- * its own state, such as how far it is scrolled, and a copied canvas has no vectors and no other theme.
+ * Redraws the current view as a scene, or returns null if there is nothing to draw. The view must
+ * do this itself: the result depends on its local state, such as scroll position, and a copy of the
+ * canvas could not provide vector output or another theme.
  */
 export type SceneSnapshotFn = (options: SnapshotOptions) => Scene | null;
 
-/** What a view offers of itself. */
+/** The interface through which a view supplies its content for export. */
 export interface ViewExportSource {
   readonly view: ViewTab;
   readonly snapshot: SceneSnapshotFn;
-  /** Whether the picture is of the present moment, and not on its way there. */
+  /** True if the view shows the state at the playhead, and false while it is still catching up. */
   isReady(): boolean;
-  /** What it says of itself and which marks of the legend it has, where that is not as the view has it. */
+  /** Replaces the view's default caption and legend glyphs in exports. */
   readonly overrides?: { caption(): string; readonly marks: readonly string[] };
 }
 
-/** Rows of one kind, with what a reader far from the page has to know about them. */
+/** Tabular data, with the context needed to interpret it outside the app. */
 export interface ExportableTable {
   /** `heading` is the CSV heading and `key` the JSON key. Scripts read both, so neither may be reworded. */
   readonly columns: readonly { readonly key: string; readonly heading: string }[];
   readonly rows: readonly (readonly (string | number | null)[])[];
-  /** What they cover, in a sentence. */
+  /** A sentence that says what the rows cover. */
   readonly range: string;
-  /** The run that they are of, where that may be another than the present one. */
+  /** The run that produced the rows, if it may differ from the current run. */
   readonly run?: Run;
 }
 
-/** What the laboratory was asked and has found out, to stand below its picture. */
+/** The question and result of a Lab experiment, used to caption its exported image. */
 export interface LabConclusion {
   readonly summary: string;
   readonly note: string;
 }
 
-/** The view on screen, for whoever wants its picture elsewhere: one is shown at a time. */
+/**
+ * Tracks the view on screen so that exports and printing can capture it. Only one view is
+ * registered at a time.
+ */
 export class ViewExportRegistry {
   #source: ViewExportSource | null = null;
-  /** The laboratory's answer on screen as data; null while there is none. */
+  /** Returns the Lab view's current results as a table. Null if there are no results. */
   answer: (() => ExportableTable | null) | null = null;
-  /** Question and answer in words, and what the answer rests on. */
+  /**
+   * Returns the Lab view's question and result as text, with a note on what the result is based on.
+   */
   verdict: (() => LabConclusion) | null = null;
 
-  /** Takes over from the view before. Returns what takes it away again. */
+  /** Replaces the registered view with `source`. Returns a function that unregisters it. */
   register(source: ViewExportSource): () => void {
     this.#source = source;
     return () => {
@@ -60,12 +65,12 @@ export class ViewExportRegistry {
     };
   }
 
-  /** Whether this view is on screen. */
+  /** True if `view` is on screen. */
   isRegistered(view: ViewTab): boolean {
     return this.#source?.view === view;
   }
 
-  /** Whether it is, and its picture is of the present moment. */
+  /** True if `view` is on screen and shows the state at the playhead. */
   isReady(view: ViewTab): boolean {
     return this.isRegistered(view) && (this.#source?.isReady() ?? false);
   }
@@ -74,7 +79,7 @@ export class ViewExportRegistry {
     return this.#source?.overrides;
   }
 
-  /** The display list of what is on screen; null when that is no picture. */
+  /** Returns the current view as a scene, or null if it has no image to export. */
   snapshot(options: SnapshotOptions): Scene | null {
     return this.#source?.snapshot(options) ?? null;
   }

@@ -4,7 +4,7 @@ import type { MenuAction } from '../actions/power-action.ts';
 import { useRunMenuAction } from '../hooks/use-run-action.ts';
 import { Button } from '../kit/button.tsx';
 
-/** How much a button of an action stands out. */
+/** The button style for each action group. */
 export const BUTTON_KIND_BY_GROUP = {
   ...({ Fault: 'danger', Heal: 'primary', Change: 'plain' } as const),
   ...({ Workload: 'plain', Inspect: 'plain' } as const),
@@ -15,7 +15,10 @@ interface ActionButtonProps {
   readonly kind?: (typeof BUTTON_KIND_BY_GROUP)[keyof typeof BUTTON_KIND_BY_GROUP];
 }
 
-/** Does an action; pointed at or gone to, it says what that would do, or else what it is for. */
+/**
+ * A button that performs a menu action. On hover or focus it previews the action's effect, or shows
+ * a tooltip if there is no preview.
+ */
 export function ActionButton({ action, kind = 'plain' }: ActionButtonProps) {
   const perform = useRunMenuAction();
   const act = previewableAct(action);
@@ -26,7 +29,7 @@ export function ActionButton({ action, kind = 'plain' }: ActionButtonProps) {
       kind={kind}
       shortcut={keys}
       title={act ? undefined : (disabledReason ?? description ?? label)}
-      // Read out alone it says to whom it is done, too.
+      // Give screen readers the full label, which also names the target.
       aria-label={label.startsWith(shortLabel) ? label : undefined}
       aria-disabled={disabledReason !== undefined}
       onClick={() => perform(action)}

@@ -1,3 +1,12 @@
+/**
+ * The Inspect panel shows the selected entity at the playhead, or a summary of the volume if
+ * nothing is selected.
+ *
+ * `selection-inspector.tsx` shows the entity's header, quick actions and key figures, followed by
+ * the Details, Statechart, Log and Network tabs. The subfolders provide the content: `facts` builds
+ * the labeled values, `chart` draws statecharts, `log` draws segment logs, and `quorum` shows write
+ * quorum progress.
+ */
 import { useAppState, useClusterView } from '../hooks/page.ts';
 import { lazyComponent } from '../kit/lazy-component.tsx';
 import styles from './inspector.module.css';
@@ -8,11 +17,15 @@ const LazySelectionInspector = lazyComponent(
   VolumeSummary,
 );
 
-/** Everything known of what is selected at this moment; its code comes with the first selection. */
+/**
+ * Shows the state of the selected entity, or the volume summary. `SelectionInspector` is loaded on
+ * the first selection.
+ */
 export function Inspector() {
   const view = useClusterView();
   const selection = useAppState((state) => state.selection);
-  // A view puts its own figures and tools here; of its tables only the laboratory's have any.
+  // Views other than Cluster render their own figures and controls here. In table mode, only the
+  // Lab view does.
   const hasViewPanel = useAppState(
     ({ tab, asTable }) => tab === 'lab' || (tab !== 'cluster' && !asTable),
   );

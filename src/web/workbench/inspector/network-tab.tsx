@@ -5,7 +5,7 @@ import { formatCount } from '../../../text/format.ts';
 import { EventGlyph } from '../kit/glyphs/event-glyph.tsx';
 import styles from './network-tab.module.css';
 
-/** Beyond this many rows a table no longer helps; the caption says how many there are. */
+/** The maximum number of messages to list. The caption shows the total. */
 const MAX_ROWS = 40;
 
 function involvesEntity(flight: FlightView, { kind, id }: EntityRef, view: ClusterView): boolean {
@@ -80,7 +80,10 @@ function describeContents({ first, last, page }: FlightView): string {
   return page === null ? '–' : `page ${page}`;
 }
 
-/** Messages on their way to and from the selection: the moving marks of the stage, as a table. */
+/**
+ * Lists the in-flight messages that involve the selection. These are the messages that the diagram
+ * animates.
+ */
 export function NetworkTab(props: { readonly view: ClusterView; readonly selection: EntityRef }) {
   const flights = props.view.flights.filter((f) => involvesEntity(f, props.selection, props.view));
   return (

@@ -5,7 +5,10 @@ import { useLeafSchemas } from '../hooks/use-leaf-schemas.ts';
 import { KeyFigures } from './facts/key-figures.tsx';
 import styles from './inspector.module.css';
 
-/** Of a leaf of an altered table: whether it has followed, and how many others have. */
+/**
+ * For a leaf page of an altered table, shows its schema version and how many of the table's pages
+ * have been upgraded.
+ */
 export function PageSchemaVersion({ page }: { readonly page: PageNo }) {
   const all = useLeafSchemas();
   const leaf = all.find((each) => each.page === page);

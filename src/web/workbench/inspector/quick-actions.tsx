@@ -6,7 +6,10 @@ import { Button } from '../kit/button.tsx';
 import { ActionButton, BUTTON_KIND_BY_GROUP } from './action-button.tsx';
 import styles from './inspector.module.css';
 
-/** So many letters have room in a row, on the narrowest panel and without their keys. */
+/**
+ * The number of label characters that fit in one row of the narrowest panel, without shortcut
+ * hints.
+ */
 const MAX_ROW_CHARS = 26;
 
 interface QuickActionsProps {
@@ -14,12 +17,13 @@ interface QuickActionsProps {
   readonly selection: EntityRef;
 }
 
-/** What is done most to what is selected. */
+/** Buttons for the most common actions on the selection, plus a button that opens the full menu. */
 export function QuickActions({ view, selection }: QuickActionsProps) {
   const { store } = usePage();
   const isOpen = useAppState((state) => state.menu !== null);
   const actions = menuActionsFor(view, selection).slice(0, INLINE_ACTION_COUNT);
-  // Only one may stand out, what mends before all else: a row of red buttons warns of nothing.
+  // Emphasize only one button, preferably a repair. If every button were red, the color would not
+  // work as a warning.
   const emphasized = actions.find(({ group }) => group === 'Heal') ?? actions[0];
   const charCount = ['More', ...actions.map(({ shortLabel, label }) => shortLabel ?? label)].join(
     '',
@@ -44,7 +48,8 @@ export function QuickActions({ view, selection }: QuickActionsProps) {
         aria-expanded={isOpen}
         data-opens-menu
         onClick={({ currentTarget }) => {
-          // The menu comes where the focus is, and not every browser moves it by a press.
+          // The menu opens at the focused element, and some browsers do not focus a button on
+          // click.
           currentTarget.focus();
           store.getState().openMenu(selection);
         }}

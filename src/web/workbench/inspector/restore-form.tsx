@@ -6,7 +6,10 @@ import { useApplyAct } from '../hooks/use-run-action.ts';
 import { Button } from '../kit/button.tsx';
 import styles from './restore-form.module.css';
 
-/** Whole microseconds that a person's milliseconds mean; null when they mean none that can be restored to. */
+/**
+ * Parses a time in milliseconds into whole microseconds. Returns null if the text is invalid or
+ * outside the restorable range.
+ */
 function parseRestoreTimeUs(text: string, latestUs: number): number | null {
   const us = Math.round(Number(text.trim().replace(',', '.')) * 1_000);
   return text.trim() !== '' && us >= 0 && us <= latestUs ? us : null;
@@ -14,11 +17,11 @@ function parseRestoreTimeUs(text: string, latestUs: number): number | null {
 
 const formatMillis = (us: number): string => (us / 1_000).toFixed(3);
 
-/** Restores to a moment of one's own choice, up to the latest that the backup covers. */
+/** A form for point-in-time restore, up to the latest time that the backup covers. */
 export function RestoreForm({ store }: { readonly store: ObjectStoreView }) {
   const intervene = useApplyAct();
   const id = useId();
-  // Nothing chosen yet: the latest, which moves on with time.
+  // Null until the user enters a time. Until then, the form tracks the latest restorable time.
   const [input, setInput] = useState<string | null>(null);
   const latestUs = store.restorableToUs;
   const text = input ?? formatMillis(latestUs);

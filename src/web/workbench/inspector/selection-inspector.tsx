@@ -31,20 +31,22 @@ interface SelectionProps {
   readonly selection: EntityRef;
 }
 
-/** What is selected, or the volume where that is not there at this moment. */
+/**
+ * Shows the selected entity, or the volume summary if the entity does not exist at the playhead.
+ */
 export function SelectionInspector({
   view,
   selection,
   children,
 }: PropsWithChildren<SelectionProps>) {
   const owners = usePageOwners();
-  // What somebody looks at of one thing is of interest of the next one, too.
+  // Keep the same tab open when the selection changes.
   const [tab, setTab] = useState<InspectorTabName | null>(null);
   const facts = entityDetails(view, selection, (group) => owners().groupPages(group));
   useChartRequest(selection, () => setTab('Statechart'));
   const top = useRef<HTMLDivElement>(null);
   const key = `${selection.kind} ${selection.id}`;
-  // biome-ignore lint/correctness/useExhaustiveDependencies: another thing is read from its name on.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `key` scrolls back to the top when the selection changes.
   useEffect(() => {
     top.current?.scrollTo(0, 0);
   }, [key]);
@@ -59,7 +61,10 @@ export function SelectionInspector({
   );
 }
 
-/** Somebody asked for the statechart of what is selected. */
+/**
+ * Calls `show` when the store has a request to open the selection's statechart, then clears the
+ * request.
+ */
 function useChartRequest({ kind, id }: EntityRef, show: () => void): void {
   const { store } = usePage();
   const isRequested = useAppState(
@@ -72,7 +77,7 @@ function useChartRequest({ kind, id }: EntityRef, show: () => void): void {
   });
 }
 
-/** Its name, where it is, what it is, and how it stands. */
+/** Shows the entity's name, location, kind and status. */
 function EntityHeader({ facts }: { readonly facts: EntityDetails }) {
   const { store } = usePage();
   return (
@@ -119,7 +124,10 @@ function EntityOverview({ view, selection, facts }: EntityOverviewProps) {
   );
 }
 
-/** What takes more than a figure. */
+/**
+ * Shows a quorum meter, a transaction timeline, a record's origin or a text description, depending
+ * on the entity's kind.
+ */
 function EntityExplanation({ view, selection: { kind, id }, facts }: EntityOverviewProps) {
   const group = view.groups[Number(id)];
   if (kind === 'group' && group) return <QuorumMeter view={view} group={group} />;
@@ -140,7 +148,10 @@ function EntityExplanation({ view, selection: { kind, id }, facts }: EntityOverv
 const segmentsOnHost = (view: ClusterView, host: string): readonly SegmentView[] =>
   findSegments(view, findHostView(view, host)?.segments ?? []);
 
-/** The copy whose log is shown: of a node with several, that of the group in focus. */
+/**
+ * Returns the segment whose log to show. For a node with several segments, prefers the one in the
+ * focused protection group.
+ */
 function selectedSegment(
   view: ClusterView,
   { kind, id }: EntityRef,

@@ -12,7 +12,7 @@ import { NetworkTab } from './network-tab.tsx';
 const TABS = ['Details', 'Statechart', 'Log', 'Network'] as const;
 export type InspectorTabName = (typeof TABS)[number];
 
-/** What has a machine of its own. */
+/** The kinds of entity that have their own state machine. */
 const ACTOR_KINDS: ReadonlySet<EntityRef['kind']> = new Set([
   ...(['node', 'instance', 'segment', 'client', 'service'] as const),
 ]);
@@ -27,12 +27,12 @@ interface InspectorTabsProps {
   onSelect(tab: InspectorTabName | null): void;
 }
 
-/** All else that is known, by its names; none is open before somebody asks. */
+/** The tabs with further details about the selection. All are closed until the user opens one. */
 export function InspectorTabs({ view, selection, facts, tab, onSelect }: InspectorTabsProps) {
   const top = useRef<HTMLDivElement>(null);
   const names = TABS.filter((name) => {
     if (name === 'Statechart') return ACTOR_KINDS.has(selection.kind);
-    // All of a transaction is told above.
+    // A transaction has no Details tab, because its timeline above already shows everything.
     return name !== 'Details' || selection.kind !== 'transaction';
   });
   const open = names.find((name) => name === tab) ?? null;

@@ -6,7 +6,10 @@ import { volumeDetailFacts } from './facts/volume-facts.ts';
 import styles from './inspector.module.css';
 import { QuorumMeter } from './quorum/quorum-meter.tsx';
 
-/** What experts look up: every point of the log by its name, the write quorum, and whether all rules hold. */
+/**
+ * Shows advanced details of the volume: its LSNs and epochs, the write quorum, and whether the
+ * invariants hold.
+ */
 export function VolumeDetails({ view }: { readonly view: ClusterView }) {
   const focus = useAppState((state) => state.focusGroup);
   const { invariantCount, violations } = useRunSummary((summary) => summary.checker);

@@ -9,7 +9,7 @@ const VolumeDetails = lazyComponent(
   async () => (await import('./volume-details.tsx')).VolumeDetails,
 );
 
-/** The whole volume in a few lines, until something is selected. */
+/** Summarizes the cluster volume. Shown while nothing is selected. */
 export function VolumeSummary({ view }: { readonly view: ClusterView }) {
   const [open, setOpen] = useState(false);
   return (

@@ -5,12 +5,18 @@ import styles from './menu.module.css';
 interface AutoOpenMenuProps {
   readonly trigger: ReactElement;
   readonly label: string;
-  /** The landmark that it belongs to, by its id: from the header it opens below, elsewhere above. */
+  /**
+   * The ID of the landmark region to render the menu in. The menu opens downward from the header
+   * and upward elsewhere.
+   */
   readonly region: 'header' | 'panel' | 'playback';
   readonly children: ReactNode;
 }
 
-/** A menu whose code came with the first press of its button: it is open from the start. */
+/**
+ * A drop-down menu that is open on mount, because it is loaded lazily by the first click on its
+ * trigger.
+ */
 export function AutoOpenMenu({ trigger, label, region, children }: AutoOpenMenuProps) {
   const isBelow = region === 'header';
   return (

@@ -8,17 +8,17 @@ type ButtonKind = 'plain' | 'primary' | 'danger' | 'quiet';
 interface ButtonProps extends Omit<ComponentProps<'button'>, 'type'> {
   readonly kind?: ButtonKind;
   readonly icon?: LucideIcon;
-  /** Shown at the right, never part of the name. */
+  /** A keyboard hint shown after the label. It is not part of the accessible name. */
   readonly shortcut?: string | undefined;
   readonly isSubmit?: boolean;
 }
 
-/** An icon is the same whatever its button says: it is not built again with every step of the run. */
+/** Memoized so that the icon is not re-rendered with its button on every step of the run. */
 const MemoizedIcon = memo(function ButtonIcon({ icon: Icon }: { readonly icon: LucideIcon }) {
   return <Icon className={styles['icon']} aria-hidden="true" />;
 });
 
-/** A button with words. */
+/** A button with a text label. */
 export function Button(props: ButtonProps) {
   const { kind = 'plain', icon, shortcut, isSubmit, className, children, ...rest } = props;
   return (
@@ -45,7 +45,7 @@ interface IconButtonProps extends Omit<ComponentProps<'button'>, 'type' | 'child
   readonly shortcut?: string | undefined;
 }
 
-/** A button that is only an icon: its name is the label, which also shows when pointed at. */
+/** An icon-only button. `label` is its accessible name and its tooltip. */
 export function IconButton(props: IconButtonProps) {
   const { label, icon, kind = 'quiet', shortcut, className, ...rest } = props;
   return (

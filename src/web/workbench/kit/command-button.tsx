@@ -7,10 +7,11 @@ interface CommandButtonProps {
   readonly icon: LucideIcon;
 }
 
-/** A command of the registry as an icon: name, keys and state are the registry's. */
+/** An icon button for a registered command, which supplies its label, shortcut and state. */
 export function CommandButton({ id, icon }: CommandButtonProps) {
   const command = useCommand(id);
-  // Its name, whether it can run and whether it is on depend on the run and on settings: shown anew when one changes.
+  // These values depend on the run and the settings. Reading them through the store re-renders the
+  // button when they change.
   const enabled = useAppState(() => command.enabled() === true);
   const title = useAppState(() => command.title());
   const pressed = useAppState(() => command.isPressed?.());

@@ -3,7 +3,10 @@ import { useRef, useState } from 'react';
 import { Button } from './button.tsx';
 import styles from './copy-details.module.css';
 
-/** Takes a report along; where the browser does not allow that, the text is there, selected. */
+/**
+ * A button that copies `text`. If the browser denies clipboard access, shows the text selected so
+ * that the user can copy it manually.
+ */
 export function CopyTextButton({
   text,
   label = 'Copy details',

@@ -8,23 +8,24 @@ import styles from './dialog.module.css';
 
 interface FrameProps {
   readonly className: string | undefined;
-  /** What lies between the page and the dialog. */
+  /** The class name for the backdrop. */
   readonly overlayClassName: string | undefined;
-  /** One `DialogTitle` among it. */
+  /** Must include exactly one `DialogTitle`. */
   readonly children: ReactNode;
 }
 
-/** What the dialog is called, by those who do not see it as well. */
+/** The dialog's title, which is also its accessible name. */
 export const DialogTitle = Radix.Title;
 
-/** What lies over the page until it is closed, and gives the focus back to where it came from. */
+/** An unstyled modal dialog. On close, it returns focus to the element that opened it. */
 export function DialogFrame({ className, overlayClassName, children }: FrameProps) {
   const { store } = usePage();
-  // Before the dialog takes focus. What opened it from a menu is gone by the time it closes.
+  // Capture the opener before the dialog takes focus. If the opener is a menu item, it will be
+  // unmounted by the time the dialog closes.
   const [opener] = useState(() => document.activeElement);
   const restoreFocus = (event: Event): void => {
     event.preventDefault();
-    // What was chosen in the dialog may have led the focus somewhere.
+    // Leave focus alone if an action in the dialog has already moved it.
     if (document.activeElement !== document.body) return;
     const openerExists =
       opener instanceof HTMLElement && opener.isConnected && opener !== document.body;
@@ -46,7 +47,7 @@ export function DialogFrame({ className, overlayClassName, children }: FrameProp
   );
 }
 
-/** What closes the dialog around it. */
+/** A button that closes the enclosing dialog. */
 export const DialogClose = Radix.Close;
 
 interface DialogProps {
@@ -55,7 +56,7 @@ interface DialogProps {
   readonly children: ReactNode;
 }
 
-/** A dialog in the middle of the page, with its title and a way out. */
+/** A centered modal dialog with a title and a close button. */
 export function Dialog({ title, wide = false, children }: DialogProps) {
   return (
     <DialogFrame

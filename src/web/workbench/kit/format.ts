@@ -1,16 +1,18 @@
 import { formatShortDuration } from '../../../graphics/scene/drawing/quantity-text.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 
-/** LSNs are names, not amounts: digits without separators. */
+/**
+ * Formats an LSN without thousands separators, since it is an identifier. Zero is shown as a dash.
+ */
 export const formatLsn = (lsn: number): string => (lsn > 0 ? String(lsn) : '–');
 
-/** Speeds that have a shorter name than their number. */
+/** Special labels for playback rates that read better than the default format. */
 const RATE_LABELS: Readonly<Record<Micros, string>> = { 500: '½ ms', 60000000: '1 minute' };
 
-/** So much simulated time. */
+/** Formats the simulated time that passes per second of playback. */
 export const formatRateDuration = (rateUs: Micros): string =>
   RATE_LABELS[rateUs] ?? formatShortDuration(rateUs);
 
-/** What the clock is doing, in words. */
+/** Formats a playback rate, such as "½ ms per second". */
 export const formatPlaybackRate = (rateUs: Micros): string =>
   `${formatRateDuration(rateUs)} per second`;

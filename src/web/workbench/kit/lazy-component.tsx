@@ -1,9 +1,12 @@
 import { type ComponentType, useSyncExternalStore } from 'react';
 
 /**
- * A component whose code comes when it is first shown; `Fallback` stands in its place until then.
- * React's own `lazy` gives way to every other update once its code is there, and on a slow machine
- * a run that plays never stops updating: what was asked for would never appear.
+ * Returns a component whose code is loaded when it is first rendered. `Fallback` is shown until
+ * then.
+ *
+ * React's `lazy` is unsuitable because it renders the loaded component at a lower priority than
+ * other updates. On a slow device, playback updates never stop, so the component would never
+ * appear.
  */
 export function lazyComponent<P extends object>(
   load: () => Promise<ComponentType<P>>,
@@ -21,7 +24,7 @@ export function lazyComponent<P extends object>(
     listeners.add(listener);
     if (!requested) {
       requested = true;
-      // Thrown where it would have been shown, a failure reaches the boundary of its region.
+      // On failure, throw during render so that the error reaches the region's error boundary.
       load().then(setComponent, (error: unknown) => {
         if (listeners.size === 0) {
           requested = false;
@@ -36,7 +39,7 @@ export function lazyComponent<P extends object>(
     return () => {
       listeners.delete(listener);
       if (!failed || listeners.size > 0) return;
-      // Whoever shows it again asks for its code again: there may be a network by then.
+      // Reset so that the next mount retries the load, in case the network is back.
       current = Fallback;
       requested = false;
       failed = false;

@@ -1,12 +1,12 @@
 import { type ComponentType, cloneElement, type ReactElement, useState } from 'react';
 import { lazyComponent } from './lazy-component.tsx';
 
-/** What opens from a button gets that button, whatever it looks like. */
+/** A popup receives the button that opens it, and renders that button itself. */
 interface PopupProps {
   readonly trigger: ReactElement<{ readonly onClick?: () => void }>;
 }
 
-/** Until its code is there, the button stands alone. */
+/** Returns a lazily loaded popup that renders only its trigger button until its code has loaded. */
 export const lazyPopup = (
   load: () => Promise<ComponentType<PopupProps>>,
 ): ComponentType<PopupProps> => lazyComponent(load, ({ trigger }) => trigger);
@@ -16,8 +16,8 @@ interface LazyPopupTriggerProps extends PopupProps {
 }
 
 /**
- * A button and what opens from it: its code comes with the first press, and it is open from the start, since it was
- * asked for before.
+ * Renders `trigger`, and mounts the lazy popup on the first click. The popup must be open on mount,
+ * since that click has already happened.
  */
 export function LazyPopupTrigger({ popup: Popup, trigger }: LazyPopupTriggerProps) {
   const [requested, setRequested] = useState(false);

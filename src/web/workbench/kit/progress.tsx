@@ -2,9 +2,9 @@ import type { ExperimentState } from '../../../analysis/experiments/experiment-r
 import { formatCount, formatNumber } from '../../../text/format.ts';
 
 interface ExperimentProgressProps {
-  /** What is counted: "run". */
+  /** The singular name of the items being counted, such as "run". */
   readonly unit: string;
-  /** What is done to them. */
+  /** The verb in the accessible label, such as "Rendering". */
   readonly verb?: string;
   readonly state: Pick<
     ExperimentState<unknown, unknown>,
@@ -12,7 +12,7 @@ interface ExperimentProgressProps {
   >;
 }
 
-/** How far a study is, and how long it will take. */
+/** Shows a progress bar with the number of items completed and the estimated time remaining. */
 export function ExperimentProgress({ unit, verb = 'Running', state }: ExperimentProgressProps) {
   const { completedCount, totalCount, remainingMs } = state;
   const total = formatCount(totalCount, unit);

@@ -10,7 +10,7 @@ interface RegionErrorBoundaryProps {
   readonly children: ReactNode;
 }
 
-/** Keeps one region's failure to itself: the rest of the page goes on. */
+/** Contains a render error to one region, so that the rest of the page keeps working. */
 export function RegionErrorBoundary({ name, children }: RegionErrorBoundaryProps) {
   const { player } = usePage();
   const hasUpdate = useAppState((state) => state.updateAvailable);
@@ -49,7 +49,10 @@ export function RegionErrorBoundary({ name, children }: RegionErrorBoundaryProps
   );
 }
 
-/** Its code went with the version that is on the screen. */
+/**
+ * Asks the user to reload, because a newer build has replaced the code that this region needs to
+ * load.
+ */
 function UpdateRequiredCard({ name }: Pick<RegionErrorBoundaryProps, 'name'>) {
   const reload = useCommand('reload');
   return (

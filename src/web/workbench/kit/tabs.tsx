@@ -28,7 +28,10 @@ function onKeyDown(event: KeyboardEvent<HTMLElement>): void {
   event.preventDefault();
 }
 
-/** Tabs after the authoring practices: one tab stop, arrows select. */
+/**
+ * A tab list that follows the ARIA Authoring Practices: it has one tab stop, and the arrow keys
+ * select a tab.
+ */
 export function TabList({
   label,
   hidden = false,
@@ -54,7 +57,7 @@ export function TabList({
   );
 }
 
-/** Only the list moves: what stands around it keeps its place. */
+/** Scrolls only the tab list, not its ancestors, to reveal the tab. */
 function scrollTabIntoView(tab: HTMLElement): void {
   const list = tab.parentElement;
   if (!list) return;
@@ -65,10 +68,13 @@ function scrollTabIntoView(tab: HTMLElement): void {
 
 interface TabProps {
   readonly id: string;
-  /** Panels are known by `{group}-{id}-panel`, tabs by `{group}-{id}-tab`. */
+  /**
+   * The prefix for element IDs: `{group}-{id}-tab` for the tab and `{group}-{id}-panel` for its
+   * panel.
+   */
   readonly group: string;
   readonly selected: boolean;
-  /** The keyboard comes in here while none is selected. */
+  /** Makes this tab the list's tab stop, for use when no tab is selected. */
   readonly isFallbackTabStop?: boolean;
   readonly children: ReactNode;
   onSelect(): void;
@@ -83,7 +89,8 @@ export function Tab({
   onSelect,
 }: TabProps) {
   const tab = useRef<HTMLButtonElement>(null);
-  // Where not all tabs fit, the one that counts is in sight. In the frame that lays the page out anyway.
+  // Scroll the selected tab into view. Measure in the next animation frame, when the browser has to
+  // lay out the page anyway.
   useEffect(() => {
     if (!selected) return;
     const request = requestAnimationFrame(() => tab.current && scrollTabIntoView(tab.current));

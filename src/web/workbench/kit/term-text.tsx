@@ -7,7 +7,7 @@ interface TermTextProps {
   readonly precedingText?: string;
 }
 
-/** Plain text in which the first occurrence of each glossary term explains itself. */
+/** Renders text in which the first occurrence of each glossary term opens its definition. */
 export function TermText({ text, precedingText = '' }: TermTextProps) {
   const seen = new Set<CaptionTerm>();
   splitAtTerms(precedingText, seen);

@@ -1,3 +1,10 @@
+/**
+ * The workbench is a CSS grid of five regions: header, stage (the main view), caption, side panel
+ * and playback bar. `LayoutMode` selects their arrangement.
+ *
+ * `panels.tsx` fills the side panel, and `regions.ts` manages keyboard focus across regions.
+ * `sync-landing-page.ts` and `stage-switcher.ts` show the landing page in place of the workbench.
+ */
 import type { ReactNode } from 'react';
 import { useAppState } from '../hooks/page.ts';
 import { useLayoutMode } from '../hooks/use-layout-mode.ts';
@@ -9,13 +16,16 @@ interface PageFrameProps {
   readonly header: ReactNode;
   readonly description: ReactNode;
   readonly stage: ReactNode;
-  /** The sentence below the picture. */
+  /** The caption bar below the diagram. */
   readonly caption: ReactNode;
   readonly panels: ReactNode;
   readonly playback: ReactNode;
 }
 
-/** Where everything stands. The stage keeps its place in the tree, so its canvas survives a resize. */
+/**
+ * Lays out the page's regions. The stage has the same position in the React tree in every layout,
+ * so its canvas survives a resize.
+ */
 export function PageFrame({
   header,
   description,

@@ -3,7 +3,7 @@ import { useAppState, useCommand, usePage } from '../hooks/page.ts';
 import styles from './panels.module.css';
 import { Splitter } from './splitter.tsx';
 
-/** The edge that the panel shares with the picture. */
+/** The draggable divider between the side panel and the main view. */
 export function PanelSplitter() {
   const { store } = usePage();
   const close = useCommand('panel');
@@ -18,7 +18,7 @@ export function PanelSplitter() {
         min={min}
         max={max}
         onResize={(percent) => store.getState().setPanelSize(percent)}
-        // The key for it brings the same panel back.
+        // Close the panel through its command, so that the shortcut reopens the same panel.
         onToggle={() => void close.run()}
       />
     </div>

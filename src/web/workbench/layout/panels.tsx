@@ -19,7 +19,7 @@ const Story = lazyComponent(async () => (await import('../story/story-panel.tsx'
 interface Panel {
   readonly id: PanelName;
   readonly label: string;
-  /** What it is called where its tab is out of sight. */
+  /** The name used in the panel's accessible label and in error messages. */
   readonly name: string;
   readonly Body: ComponentType;
 }
@@ -31,7 +31,7 @@ const PANELS: readonly Panel[] = [
   { id: 'story', label: 'Story', name: 'Story', Body: Story },
 ];
 
-/** One panel beside the picture, and the names of all: what is it, what does it say, what happened, what does it mean. */
+/** Shows the Inspect, SQL, Events and Story tabs, and the panel that is open. */
 export function SidePanels() {
   const { store } = usePage();
   const isPhone = useLayoutMode() === 'narrow';
@@ -54,7 +54,7 @@ export function SidePanels() {
             group="panels"
             selected={id === open}
             isFallbackTabStop={!panel && id === PANELS[0]?.id}
-            // On a phone the picture comes back by the same press.
+            // On a phone, tapping the open tab again closes the panel.
             onSelect={() => openPanel(isPhone && id === open ? null : id)}
           >
             {label}

@@ -1,9 +1,12 @@
 import type { EntityKind, EntityRef } from '../../../app/store/app-store.ts';
 
-/** Regions of the page in the order in which F6 visits them; not all are there at every size. */
+/**
+ * The IDs of the page's regions, in the order that F6 visits them. Some are absent at certain
+ * screen sizes.
+ */
 const REGIONS = ['header', 'stage', 'telling', 'panel', 'playback'];
 
-/** Moves focus to the next or the previous region that is there. */
+/** Moves focus to the next or previous region that is present. */
 export function focusAdjacentRegion(direction: 1 | -1): void {
   const regions = REGIONS.flatMap((id) => document.getElementById(id) ?? []);
   const currentIndex = regions.findIndex((region) => region.contains(document.activeElement));
@@ -12,10 +15,13 @@ export function focusAdjacentRegion(direction: 1 | -1): void {
   next?.focus();
 }
 
-/** A panel that has to come first is not waited for longer than that. */
+/** How long to wait for an element to mount or unmount before giving up on moving focus. */
 const FOCUS_TIMEOUT_MS = 3_000;
 
-/** Focus for what is there or about to come, in place of what goes: it must never fall on nothing. */
+/**
+ * Focuses the element with this ID, waiting for it to mount if necessary. Use it when the focused
+ * element is being replaced, so that focus is not lost.
+ */
 export function focusWhenMounted(id: string): void {
   const focus = (): boolean => {
     const element = document.getElementById(id);
@@ -28,7 +34,10 @@ export function focusWhenMounted(id: string): void {
   setTimeout(() => observer.disconnect(), FOCUS_TIMEOUT_MS);
 }
 
-/** What has the focus may be about to go: then its region takes it. */
+/**
+ * Call before a change that may remove the focused element. If the element is removed, focus moves
+ * to its region.
+ */
 export function keepFocusInRegion(): void {
   const previous = document.activeElement;
   const region = previous?.closest<HTMLElement>(REGIONS.map((id) => `#${id}`).join());
@@ -46,7 +55,10 @@ const FOCUSABLE_KINDS: readonly EntityKind[] = [
   ...(['node', 'instance', 'zone', 'segment', 'client', 'service', 'group'] as const),
 ];
 
-/** What of the cluster keyboard focus is on: the buttons over the drawing say what they stand for. */
+/**
+ * Returns the entity that has keyboard focus, read from the data attributes of the buttons that
+ * overlay the diagram.
+ */
 export function focusedEntity(): EntityRef | null {
   const { activeElement } = document;
   if (!(activeElement instanceof HTMLElement)) return null;

@@ -3,9 +3,9 @@ import styles from './splitter.module.css';
 
 interface SplitterProps {
   readonly label: string;
-  /** Id of the panel whose size this changes. */
+  /** The ID of the panel that this splitter resizes. */
   readonly controls: string;
-  /** Share of the space in per cent. */
+  /** The panel's width as a percentage of the window. */
   readonly value: number;
   readonly min: number;
   readonly max: number;
@@ -15,7 +15,10 @@ interface SplitterProps {
 
 const KEY_STEP_PERCENT = 2;
 
-/** The line beside a panel at the right: drag it, or use the arrows; Enter or a double click closes the panel. */
+/**
+ * Resizes a right-hand panel by dragging or with the arrow keys. Enter or a double click closes the
+ * panel.
+ */
 export function Splitter(props: SplitterProps) {
   const { value, min, max, onResize, onToggle } = props;
   const resize = (to: number): void => onResize(Math.min(max, Math.max(min, to)));

@@ -10,10 +10,12 @@ import {
 import type { AnswersCard } from '../../landing/questions/answers-card.ts';
 import type { QuestionPage } from '../../landing/questions/question-page.ts';
 
-/** What stands in place of the workbench. */
+/** A landing page screen, shown in place of the workbench. */
 export interface LandingStageView
   extends Pick<LandingPage, 'root' | 'says' | 'snapshot' | 'displayList'> {
-  /** `from`: what another stage showed last. */
+  /**
+   * Shows or hides the screen. `from` is the previous screen's last display list, to animate from.
+   */
   show(on: boolean, from?: readonly DisplayItem[]): void;
 }
 
@@ -31,24 +33,34 @@ const stageDisplayOptions = ({
 const showsLandingPage = ({ isLanding, linkProblem }: AppState): boolean =>
   isLanding && linkProblem === null;
 
-/** The first question has a stage of its own, which the story is read on, too; the others share one. */
+/**
+ * Switches between the landing page's screens according to the store. The first question and the
+ * story use `LandingPage`, the other questions share a `QuestionPage`, and the summary uses
+ * `AnswersCard`.
+ */
 export class LandingStageSwitcher {
   readonly #app: AppServices;
-  /** Each has a header of its own. */
+  /** Creates a page shell. Each screen has its own, including the header. */
   readonly #createShell: () => PageShell;
   readonly #onChange: (stage: LandingStageView | null) => void;
   #landing: LandingPage | null;
   #questions: QuestionPage | null = null;
   #answers: AnswersCard | null = null;
-  /** A closer look at the first stage, and a lecturer's keys there, come a moment later. */
+  /**
+   * Resolves when zooming and the presenter keys, which load lazily, are enabled on the first
+   * screen.
+   */
   #extrasLoaded: Promise<void> | null = null;
   #current: LandingStageView | null | undefined;
-  /** Since which link the story is read in place of a question: a later one has the run that is meant. */
+  /**
+   * The value of `linkRequestId` when the story was last shown, or null. If it has changed since,
+   * the user opened a link, and that link's run must be kept when the story closes.
+   */
   #storyOpenedAt: number | null = null;
-  /** What the first stage showed before another question was asked. */
+  /** The first screen's last display list, saved for the transition to the second question. */
   #previousDisplayList: readonly DisplayItem[] | undefined;
 
-  /** From the volume down to a row, and up again. */
+  /** Zooms in from the volume to a single row, and back out. */
   readonly #zoomable: Zoomable = {
     zoomIn: () => void this.#app.questions.zoom(1, null),
     zoomOut: () => void this.#app.questions.zoom(-1, null),
@@ -68,28 +80,31 @@ export class LandingStageSwitcher {
     app.questions.subscribe(() => void this.sync());
   }
 
-  /** Asks the second question: what both pictures show goes to its new place. */
+  /**
+   * Opens the second question, animating the elements that both diagrams share to their new
+   * positions.
+   */
   async openSecondQuestion(): Promise<void> {
-    // One that cannot be had is told when the question is asked.
+    // Ignore a load failure here. It is reported when the question is opened below.
     await import('../../landing/questions/question-page.ts').catch(() => {});
     this.#previousDisplayList = this.#landing?.displayList();
     await this.#app.questions.open('write');
   }
 
-  /** Lists the questions over the first stage, which is the first of them. */
+  /** Opens the list of questions over the first screen. */
   async openQuestions(): Promise<void> {
     const { openQuestionList } = await import('../../landing/questions/landing-navigation.ts');
     if (this.#landing)
       openQuestionList(this.#landing, this.#app, () => void this.openSecondQuestion());
   }
 
-  /** Shows what the store says. */
+  /** Updates the visible screen and its display options to match the store. */
   async sync(): Promise<void> {
     const { store, questions } = this.#app;
-    // One that cannot be had is told where it was asked for.
+    // Ignore a load failure here. The code that requested the question reports it.
     await questions.pendingLoad?.catch(() => {});
     const state = store.getState();
-    // Whoever has read on in the story comes back to the run of the question.
+    // When the user leaves the story, reopen the question to restore its run.
     if (state.story !== null || state.puzzle !== null)
       this.#storyOpenedAt = questions.linkRequestId;
     else if (this.#storyOpenedAt === questions.linkRequestId && showsLandingPage(state)) {
@@ -99,10 +114,11 @@ export class LandingStageSwitcher {
     }
     const next = showsLandingPage(state) ? await this.#stageFor(state) : null;
     const now = store.getState();
-    // Something else may have been asked for meanwhile.
+    // Skip the switch if the state changed while the screen was loading.
     if (now.question === state.question && showsLandingPage(now) === showsLandingPage(state))
       this.#switchTo(next);
-    // Whoever sees that it is a lecture has its keys.
+    // Wait for the presenter keys to load, so that they work as soon as presentation mode is
+    // visible.
     if (now.presenting) await Promise.allSettled([this.#extrasLoaded]);
     const display = stageDisplayOptions(store.getState());
     this.#landing?.setDisplayOptions(display);
@@ -129,7 +145,10 @@ export class LandingStageSwitcher {
     return this.#questions;
   }
 
-  /** What the first stage can do without for its first picture: a closer look, and a lecturer's keys. */
+  /**
+   * Loads the features that the first screen does not need for its first frame: zooming and the
+   * presenter keys.
+   */
   async #loadExtras(first: LandingPage): Promise<void> {
     const { questions, player, store } = this.#app;
     const { enableLandingZoom, enableLandingPresenterKeys } = await import(
@@ -141,7 +160,7 @@ export class LandingStageSwitcher {
       store,
       openSecondQuestion: () => void this.openSecondQuestion(),
     });
-    // The next question is there before it is asked.
+    // Preload the next question.
     void questions.preload('write');
   }
 
@@ -150,17 +169,18 @@ export class LandingStageSwitcher {
     if (next === before) return;
     const hadFocus = before?.root.contains(document.activeElement);
     before?.show(false);
-    // First: whoever hears of the rest comes back here.
+    // Set this first, because the calls below notify listeners that re-enter this method.
     this.#current = next;
     const isPicture = next !== null && next !== this.#answers;
     const { zoomable, setZoomable } = this.#app.store.getState();
-    // The workbench may have offered a picture of its own already.
+    // Clear the zoom target only if it is still this switcher's. The workbench may already have
+    // registered its own.
     if (isPicture) setZoomable(this.#zoomable);
     else if (zoomable === this.#zoomable) setZoomable(null);
     this.#onChange(next);
     next?.show(true, this.#previousDisplayList);
     this.#previousDisplayList = undefined;
-    // The button that was pressed is gone.
+    // The focused button belonged to the previous screen, so move focus to the new one.
     if (hadFocus) next?.root.querySelector<HTMLElement>('#playback')?.focus();
     if (next && next === this.#landing && before) this.#questions?.animateToLanding(next);
   }

@@ -8,12 +8,13 @@ import type { ViewExportRegistry } from '../hooks/view-export.ts';
 import { focusWhenMounted } from './regions.ts';
 import { LandingStageSwitcher, type LandingStageView } from './stage-switcher.ts';
 
-/** The glyphs that the simple view draws, for the legend of an exported image. */
+/** The glyphs that the landing page draws, for the legend of an exported image. */
 const LANDING_LEGEND_GLYPHS = ['redo', 'ack', 'page'];
 
 /**
- * Shows the simple stage whenever the store says so, in place of the workbench. `loaded`: links can be opened
- * and made; who came by one sees nothing else before.
+ * Shows the landing page in place of the workbench whenever `isLanding` is set, and returns its
+ * header's actions. `loaded` resolves once links can be opened and created. If the page was opened
+ * from a link, no screen is shown until then.
  */
 export function syncLandingPage(
   app: AppServices,
@@ -24,15 +25,16 @@ export function syncLandingPage(
   const { store, links, api, commands, questions } = app;
   let card: ShareCard | null = null;
   let stageRoot: HTMLElement | null = null;
-  /** What lets time go on once the card is closed: each press of Share holds it. */
+  /** Callbacks that resume playback when the share card closes. Each click on Share adds one. */
   const resumeCallbacks: (() => void)[] = [];
   const openCard = async (): Promise<void> => {
-    // Safari lets a page copy only during the press, and not once something has been loaded.
+    // Start the copy before awaiting the import. Safari allows clipboard writes only during the
+    // click.
     const copying = loaded.then(() => links.copyLink(questions.shortUrlHash()));
     const [cardModule] = await Promise.all([import('../../landing/share-card.ts'), loaded]);
     card ??= new cardModule.ShareCard({
       openShareDialog: (tab) => {
-        // The same moment, from one card to the other.
+        // Stay paused, so that the Share dialog shares the same moment as the card.
         app.player.pause();
         store.getState().openShareDialog(tab);
       },
@@ -45,11 +47,11 @@ export function syncLandingPage(
   };
   const headerActions: HeaderActions = {
     share: () => {
-      // The moment that is shared must not run away.
+      // Pause so that the moment being shared stays fixed.
       const resume = pauseTemporarily(app.player);
       if (links.fitsInLink()) {
         resumeCallbacks.push(resume);
-        // A second press closes it.
+        // A second click closes the card.
         if (card && !card.root.hidden) card.close();
         else void openCard();
       } else store.getState().openShareDialog('link');
@@ -58,7 +60,7 @@ export function syncLandingPage(
     openQuestions: () => void stages.openQuestions(),
     openTools: () => void commands.find(({ id }) => id === 'simple')?.run(),
   };
-  /** Takes the stage's picture away from those who want one elsewhere. */
+  /** Unregisters the current screen from `viewExports`. */
   let unregister = (): void => {};
   let wasLanding: boolean | null = null;
   const attachStage = (stage: LandingStageView): void => {
@@ -79,7 +81,7 @@ export function syncLandingPage(
     if (stage) attachStage(stage);
     const isLanding = stage !== null;
     seekProgress.setEnabled(isLanding);
-    // The button that was pressed is gone: keys go on from the one that leads back.
+    // The clicked button has been unmounted, so focus the button that switches back.
     if (wasLanding !== null && wasLanding !== isLanding)
       focusWhenMounted(isLanding ? ALL_TOOLS_BUTTON_ID : 'show-simple');
     wasLanding = isLanding;

@@ -7,7 +7,10 @@ import { usePage } from '../hooks/page.ts';
 import { useTimeSlicedTask } from '../hooks/use-sliced-task.ts';
 import { EntityLink, StepList, StepListItem } from './step-list.tsx';
 
-/** What a record changes, and for whom; nothing of one that came with the volume. */
+/**
+ * Shows which transaction wrote a redo record and what the record changes. Renders nothing for a
+ * record that predates the run.
+ */
 export function RedoRecordOrigin({ lsn }: { readonly lsn: Lsn }) {
   const { player } = usePage();
   const [reader] = useState(() => new LogRecordReader(player, lsn));

@@ -4,10 +4,10 @@ import { describeDelta } from '../../../sim/database/pages/describe-delta.ts';
 import styles from './step-list.module.css';
 import { EntityLink } from './step-list.tsx';
 
-/** More are shown when they are asked for. */
+/** The number of rows shown until the user clicks "Show more". */
 const INITIAL_ROW_COUNT = 8;
 
-/** Redo records with what each changes, and on which page. */
+/** Lists redo records with the change that each makes and the page it applies to. */
 export function RedoRecordTable({ records }: { readonly records: readonly LogRecord[] }) {
   const [showsAll, setShowsAll] = useState(false);
   const visible = showsAll ? records : records.slice(0, INITIAL_ROW_COUNT);

@@ -13,25 +13,29 @@ import { UnhealthyStatusBadge } from '../kit/glyphs/status-badge.tsx';
 import styles from './step-list.module.css';
 import { EntityLink, StepList, StepListItem } from './step-list.tsx';
 
-/** The nodes that have a copy of a group. */
+/** Returns the storage nodes that host a protection group's segments. */
 const hostsOf = (view: ClusterView, { segments }: GroupView): readonly HostView[] =>
   segments.flatMap(({ host }) => findHostView(view, host) ?? []);
 
 const instancesCaching = ({ instances }: ClusterView, page: number): readonly string[] =>
   instances.filter(({ cache }) => cache.some((cached) => cached.page === page)).map(({ id }) => id);
 
-/** What an EXPLAIN has answered. */
+/** Shows the row location from the result of an EXPLAIN statement. */
 export const ExplainRowLocation = ({ rows }: { readonly rows: readonly (readonly Value[])[] }) => (
   <RowLocation pages={parseExplainRows(rows)} />
 );
 
-/** Where the rows of a statement are: their pages, who stores these, and who has them in memory now. */
+/**
+ * Shows where a statement's rows are: their pages, the nodes that store those pages, and the
+ * instances that cache them.
+ */
 export function RowLocation({ pages }: { readonly pages: readonly VisitedPage[] }) {
   const view = useClusterView();
   const container = useRef<HTMLDivElement>(null);
-  // This code may have come after the answer was given its place.
+  // This component loads lazily, possibly after the result was scrolled into view, so scroll again.
   useEffect(() => {
-    // Browsers differ in whether it gives anything back, which React would take for something to call.
+    // Keep the braces: `scrollIntoView` returns a promise in some browsers, which React would treat
+    // as a cleanup function.
     container.current?.scrollIntoView({ block: 'nearest' });
   }, []);
   const leaves = pages.filter(({ kind }) => kind === 'leaf');

@@ -1,3 +1,11 @@
+/**
+ * Building blocks for the lineage displays, which trace data through the cluster as a list of steps
+ * with links to the entities and times involved.
+ *
+ * `transaction-timeline.tsx` follows a transaction from its statement to its commit,
+ * `redo-record-origin.tsx` shows where a redo record came from, and `row-location.tsx` shows where
+ * a row is stored.
+ */
 import type { MouseEvent, ReactNode } from 'react';
 import type { EntityRef } from '../../../app/store/app-store.ts';
 import { formatShortDuration } from '../../../graphics/scene/drawing/quantity-text.ts';
@@ -11,7 +19,7 @@ interface StepListProps {
   readonly children: ReactNode;
 }
 
-/** One thing leading to the next, from top to bottom. */
+/** A vertical list of connected steps. */
 export const StepList = ({ label, children }: StepListProps) => (
   <ol className={styles['way']} aria-label={label}>
     {children}
@@ -20,9 +28,9 @@ export const StepList = ({ label, children }: StepListProps) => (
 
 interface StepListItemProps {
   readonly title: ReactNode;
-  /** Whether it has been passed; left out where that means nothing. */
+  /** True if the step has completed. Omit it for lists that do not show progress. */
   readonly completed?: boolean;
-  /** The way ended here, and not well. */
+  /** True if the sequence ended in failure at this step. */
   readonly failed?: boolean;
   readonly time?: ReactNode;
   readonly children?: ReactNode;
@@ -40,11 +48,11 @@ export const StepListItem = ({ title, completed, failed, time, children }: StepL
 
 interface TimestampLinkProps {
   readonly at: Position;
-  /** Since when time is counted; null to show the clock. */
+  /** The time that the displayed offset is relative to. Null shows the absolute time. */
   readonly sinceUs: number | null;
 }
 
-/** When something was, which leads there. */
+/** A timestamp that seeks to its position when clicked. */
 export function TimestampLink({ at, sinceUs }: TimestampLinkProps) {
   const { player } = usePage();
   const clock = formatClockTime(at.timeUs);
@@ -63,12 +71,12 @@ export function TimestampLink({ at, sinceUs }: TimestampLinkProps) {
 interface EntityLinkProps {
   readonly kind: EntityRef['kind'];
   readonly id: string | number;
-  /** It is a machine: it looks as such. */
+  /** True to style the link as a badge, as for nodes and instances. */
   readonly isBadge?: boolean;
   readonly children: ReactNode;
 }
 
-/** Leads to a thing; pointing at it lights it up on the stage. */
+/** A link that selects an entity. Hovering or focusing it highlights the entity in the diagram. */
 export function EntityLink({ kind, id, isBadge = false, children }: EntityLinkProps) {
   const { store } = usePage();
   const entity: EntityRef = { kind, id: String(id) };
@@ -78,7 +86,7 @@ export function EntityLink({ kind, id, isBadge = false, children }: EntityLinkPr
     const region = currentTarget.closest('aside');
     onLeave();
     store.getState().select(entity);
-    // What is shown of the thing may have taken this button's place.
+    // The new selection may have unmounted this button. If so, move focus to the panel.
     requestAnimationFrame(() => {
       if (document.activeElement === document.body) region?.focus();
     });

@@ -16,7 +16,7 @@ import { RedoRecordTable } from './redo-record-table.tsx';
 import styles from './step-list.module.css';
 import { EntityLink, StepList, StepListItem, TimestampLink } from './step-list.tsx';
 
-/** All that became of a transaction, from its statement to its client's answer. */
+/** Shows the stages of a transaction, from its statement to the reply to the client. */
 export function TransactionTimeline({ txn }: { readonly txn: TxnId }) {
   const lookup = useTransactionHistory(txn);
   switch (lookup?.kind) {
@@ -88,7 +88,9 @@ interface TimelineStageProps {
   readonly children?: ReactNode;
 }
 
-/** What a way that ended badly did not come to is left out. */
+/**
+ * Renders one stage of the timeline. Stages that a failed transaction never reached are omitted.
+ */
 function TimelineStage({ kind, lifecycle: { stages, failure }, children }: TimelineStageProps) {
   const at = stages.find((stage) => stage.kind === kind)?.doneAt ?? null;
   if (at === null && failure !== null) return null;
@@ -110,7 +112,7 @@ interface GroupAcksProps {
   readonly startUs: number | null;
 }
 
-/** Who answered and when, the first of them first. */
+/** Lists a protection group's acks in order of arrival, with the node and time of each. */
 const GroupAcks = ({ group, acks, startUs }: GroupAcksProps) => (
   <div className={styles['group']}>
     <EntityLink kind="group" id={group}>

@@ -5,12 +5,14 @@ import { Button } from '../kit/button.tsx';
 import { CopyTextButton } from '../kit/copy-details.tsx';
 import styles from './live-regions.module.css';
 
-/** What went wrong. */
 export interface EngineFaultCardProps {
   readonly fault: EngineFault;
 }
 
-/** The engine contradicted itself: what it says, what to send us, and two ways on. */
+/**
+ * Shown when the engine hits an internal error: the message, a report to copy, and buttons to step
+ * back or reset the run.
+ */
 export function EngineFaultCard({ fault }: EngineFaultCardProps) {
   const { player, links } = usePage();
   const report = `${fault.message}\n${links.currentLink()}\nState hash ${player.hash()}\n${fault.details}`;

@@ -7,14 +7,17 @@ import { Logo } from '../kit/glyphs/logo.tsx';
 import { reloadPage } from '../offline/reload-page.ts';
 import styles from './link-problem.module.css';
 
-/** A link that could not be opened: what is wrong, and where to go from here. */
+/**
+ * The error page for a link that could not be opened. Explains the problem and offers ways to
+ * continue.
+ */
 export function LinkErrorPage() {
   const { store, links } = usePage();
   const problem = useAppState((state) => state.linkProblem);
   if (!problem) return null;
   const openDefault = (): void => {
     browserUrl.replace('', 'cluster');
-    // Nothing in the address stands for the default scenario.
+    // An empty link opens the default scenario.
     links.open('');
   };
   return (

@@ -6,7 +6,10 @@ import styles from './live-regions.module.css';
 
 const FaultMessage = ({ fault }: EngineFaultCardProps) => <p>{fault.message}</p>;
 
-/** Replacing a sentence by itself is not always heard: the region is empty for a moment between. */
+/**
+ * How long the live region stays empty before each announcement. Screen readers may otherwise skip
+ * a message that repeats the previous one.
+ */
 const CLEAR_MS = 120;
 
 const EngineFaultCard = lazyComponent(
@@ -14,7 +17,10 @@ const EngineFaultCard = lazyComponent(
   FaultMessage,
 );
 
-/** The two places screen readers listen to; both are there, empty, from the start. */
+/**
+ * The two ARIA live regions: a status region for announcements and an alert region for engine
+ * faults. Both are mounted from the start, initially empty.
+ */
 export function LiveRegions() {
   const { onAnnouncement } = usePage();
   const [announcement, setAnnouncement] = useState('');

@@ -1,4 +1,7 @@
-/** The connection broke between the first picture and the page around it. */
+/**
+ * Shows an error when the first picture has been painted but the code for the rest of the page
+ * failed to load.
+ */
 export function showLoadFailure(root: HTMLElement): void {
   const message = document.createElement('p');
   message.className = 'incomplete';

@@ -8,7 +8,10 @@ import { usePage } from '../hooks/page.ts';
 import { Button, IconButton } from '../kit/button.tsx';
 import styles from './toasts.module.css';
 
-/** Says that the run shows a fault of the engine that made it. It stays until the user replays or dismisses it. */
+/**
+ * Warns that the run shows a known bug in the older engine version that recorded it. Stays visible
+ * until the user replays the run with the current engine or dismisses the notice.
+ */
 export function OlderEngineNotice({ notice }: { readonly notice: string }) {
   const { player, store } = usePage();
   const [isDismissed, setDismissed] = useState(false);

@@ -12,14 +12,18 @@ const ACTIONS = {
   save: ['share', 'Save'],
 } as const;
 
-/** Takes a notice away after a while, unless somebody is reading it: what it is shown in gets these. */
+/**
+ * Dismisses a toast after `TOAST_DURATION_SECONDS`, unless it is hovered or focused. Returns the
+ * event handlers to spread onto the toast's element.
+ */
 export function useToastAutoDismiss(id: number) {
   const { store } = usePage();
   const [paused, setPaused] = useState(false);
   useEffect(() => {
     if (paused) return;
     let secondsLeft = TOAST_DURATION_SECONDS;
-    // Second by second: while a busy machine keeps the page from answering, nobody can press "Undo".
+    // Count one-second ticks instead of using a single timeout, so that the toast does not expire
+    // while the page is unresponsive and the user cannot click "Undo".
     const timer = setInterval(() => {
       secondsLeft -= 1;
       if (secondsLeft <= 0) store.getState().dismissToast(id);
@@ -27,7 +31,8 @@ export function useToastAutoDismiss(id: number) {
     return () => clearInterval(timer);
   }, [paused, id, store]);
   return {
-    // A finger that pressed something else may leave a notice beneath it.
+    // Only a mouse pauses the timer. On a touch screen, a toast can appear under a finger that
+    // tapped something else.
     onPointerEnter: ({ pointerType }: PointerEvent) => setPaused(pointerType === 'mouse'),
     onPointerLeave: () => setPaused(false),
     onFocus: () => setPaused(true),
@@ -35,7 +40,7 @@ export function useToastAutoDismiss(id: number) {
   };
 }
 
-/** One notice, with what can be done about it. */
+/** Renders one toast, with its optional details and action button. */
 export function ToastNotice({
   toast: { id, text, tone, action, details },
 }: {

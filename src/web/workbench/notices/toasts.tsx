@@ -9,7 +9,10 @@ const OlderEngineNotice = lazyComponent(
   async () => (await import('./older-engine.tsx')).OlderEngineNotice,
 );
 
-/** What was just done, for six seconds, with the way back. */
+/**
+ * The notification area: toasts for recent actions (shown for six seconds, often with "Undo"), the
+ * older-engine warning and the update notice.
+ */
 export function Toasts() {
   const toasts = useAppState((state) => state.toasts);
   const inlineToast = useInlineUndoToast();

@@ -4,7 +4,10 @@ import { useCommand } from '../hooks/page.ts';
 import { Button, IconButton } from '../kit/button.tsx';
 import styles from './toasts.module.css';
 
-/** A newer version of the page is here: whoever is in the middle of something can have it later. */
+/**
+ * Announces a new version of the app. The user can reload immediately or dismiss the notice and
+ * keep working.
+ */
 export function UpdateNotice() {
   const reload = useCommand('reload');
   const [isDismissed, setDismissed] = useState(false);

@@ -1,10 +1,11 @@
-/** Loads the page anew; whatever waits to take over shows after it. */
+/** Reloads the page, first activating a waiting service worker if there is one. */
 export async function reloadPage(): Promise<void> {
   try {
     const { activateUpdateAndReload } = await import('./service-worker.ts');
     await activateUpdateAndReload();
   } catch {
-    // Without its code, or where the browser keeps nothing, the network has the newest.
+    // The service worker module failed to load, or the browser blocks service workers. A plain
+    // reload still fetches the latest version.
     location.reload();
   }
 }

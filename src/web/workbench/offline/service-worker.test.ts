@@ -4,7 +4,10 @@ import { createSettingsStorage } from '../../../app/store/storage.ts';
 import { reloadPage } from './reload-page.ts';
 import { activateUpdateAndReload, registerServiceWorker } from './service-worker.ts';
 
-/** A service worker that waits: it answers which version it keeps, and takes over if it can. */
+/**
+ * A fake service worker in the waiting state. Records the messages it receives and replies to
+ * version requests.
+ */
 class FakeWaitingWorker extends EventTarget {
   state = 'installed';
   readonly received: unknown[] = [];
@@ -28,7 +31,7 @@ const reload = vi.fn();
 let serviceWorker: EventTarget;
 let store: AppStore;
 
-/** A browser that shows version 2, while an older one still answers for it. */
+/** Stubs a browser that displays build 2 while an older service worker still controls the page. */
 function stubBrowser(waiting: FakeWaitingWorker | null): void {
   const registration = Object.assign(new EventTarget(), { waiting, installing: null });
   serviceWorker = Object.assign(new EventTarget(), {

@@ -1,6 +1,16 @@
+/**
+ * The page's side of offline support. The service worker (`sw.js`) caches one build of the app.
+ * This module registers the worker, tracks connectivity, and sets `updateAvailable` in the store
+ * when a different build is installed or deployed. An installed update waits until
+ * `activateUpdateAndReload` activates it. `reload-page.ts` loads this module on demand and falls
+ * back to a plain reload.
+ */
 import type { AppStore } from '../../../app/store/app-store.ts';
 
-/** Keeps the store told of whether there is a network. Returns what ends that. */
+/**
+ * Keeps the store's online flag in sync with the browser. Returns a function that removes the
+ * listeners.
+ */
 export function watchConnection(store: AppStore): () => void {
   const update = (): void => store.getState().setOnline(navigator.onLine);
   update();
@@ -12,7 +22,10 @@ export function watchConnection(store: AppStore): () => void {
   };
 }
 
-/** The first version that is kept is the one on screen; a later one is newer if it is another one. */
+/**
+ * Registers the service worker and watches for updates. The first worker caches the build on
+ * screen; a later worker counts as an update only if its build differs from the page's.
+ */
 export async function registerServiceWorker(store: AppStore): Promise<void> {
   if (!('serviceWorker' in navigator)) return;
   const { serviceWorker } = navigator;
@@ -21,7 +34,8 @@ export async function registerServiceWorker(store: AppStore): Promise<void> {
     const checkForUpdate = async (): Promise<void> => {
       const { waiting } = registration;
       if (!waiting || !serviceWorker.controller) return;
-      // Where there is a network the page itself is always the newest, whatever is kept.
+      // When online, the page is loaded from the network, so it may already be the build that the
+      // waiting worker has cached.
       if ((await requestWorkerVersion(waiting)) !== currentBuildVersion())
         store.getState().setUpdateAvailable(true);
     };
@@ -31,14 +45,17 @@ export async function registerServiceWorker(store: AppStore): Promise<void> {
     registration.addEventListener('updatefound', watch);
     await checkForUpdate();
   } catch {
-    // A browser that keeps nothing still shows the page.
+    // The page still works in a browser that blocks service workers.
   }
 }
 
-/** Where code that comes later is not there any more, the page may have been built anew. Returns what ends that. */
+/**
+ * Checks for a new deployment whenever a lazily loaded chunk fails to load, since a new build may
+ * have removed the chunk. Returns a function that stops watching.
+ */
 export function watchForNewBuild(store: AppStore): () => void {
   const checkBuild = async (): Promise<void> => {
-    // Without a network it is the network's fault, and who could not be loaded says so.
+    // Ignore network errors here. The component whose chunk failed to load reports its own error.
     const page = await fetch('./', { cache: 'no-store' }).then(
       (response) => response.text(),
       () => '',
@@ -51,11 +68,14 @@ export function watchForNewBuild(store: AppStore): () => void {
   return () => removeEventListener('vite:preloadError', checkBuild);
 }
 
-/** Written into the page by the build. */
+/** Returns the version that the build wrote into the page's `<meta name="build">` tag. */
 export const currentBuildVersion = (): string | undefined =>
   document.querySelector<HTMLMetaElement>('meta[name="build"]')?.content;
 
-/** Which version a worker keeps; of one that does not answer nothing is said. */
+/**
+ * Resolves to the build version that the worker has cached. Never settles if the worker does not
+ * reply.
+ */
 const requestWorkerVersion = (worker: ServiceWorker): Promise<unknown> =>
   new Promise((resolve) => {
     const { port1, port2 } = new MessageChannel();
@@ -66,10 +86,13 @@ const requestWorkerVersion = (worker: ServiceWorker): Promise<unknown> =>
     worker.postMessage('which version', [port2]);
   });
 
-/** A worker that has not taken over within this time may never do it. */
+/** How long to wait for a service worker to activate before reloading anyway. */
 const ACTIVATION_TIMEOUT_MS = 4_000;
 
-/** Loads the page anew, with the newest version there is: once that answers for the page, or cannot. */
+/**
+ * Activates the waiting service worker, if any, and reloads once it controls the page, is replaced,
+ * or times out.
+ */
 export async function activateUpdateAndReload(): Promise<void> {
   const { serviceWorker } = navigator;
   const waiting = (await serviceWorker?.getRegistration())?.waiting;
@@ -77,7 +100,7 @@ export async function activateUpdateAndReload(): Promise<void> {
   if (!waiting) return reload();
   serviceWorker.addEventListener('controllerchange', reload);
   waiting.addEventListener('statechange', () => {
-    // Redundant: another came in its place.
+    // A worker becomes 'redundant' when a newer worker replaces it.
     if (waiting.state === 'activated' || waiting.state === 'redundant') reload();
   });
   setTimeout(reload, ACTIVATION_TIMEOUT_MS);

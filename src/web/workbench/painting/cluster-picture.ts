@@ -1,3 +1,10 @@
+/**
+ * Paints the workbench's cluster diagram outside React, so that the first frame can appear before
+ * React loads. `ClusterPicture` subscribes to the `RunPlayer`, builds a scene from the current view
+ * and layout, and passes it to a `PictureHost` to draw. `DisplayOptionsReader` combines the user's
+ * display options with those derived from playback, such as the level of detail and highlights.
+ * `followed-read.ts` picks a page read to emphasize.
+ */
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import { PictureHost } from '../../../graphics/host/picture-host.ts';
 import { createCrossFade } from '../../../graphics/render/cross-fade.ts';
@@ -20,20 +27,26 @@ import {
 import type { Theme } from '../../../graphics/scene/theme/palettes.ts';
 import { DisplayOptionsReader, type UserDisplayOptions } from './display-options-reader.ts';
 
-/** The drawing that lives before the page around it does. */
+/** Holds the picture that is painted before React renders the page. */
 export interface PrerenderedPicture {
-  /** Hands it over, once: whoever takes it owns it. */
+  /** Transfers ownership of the picture to the caller. Later calls return null. */
   take(): ClusterPicture | null;
 }
 
 const noop = (): void => {};
 
-/** The workbench's cluster on the picture host, anew whenever the run or the way of looking changes. Knows no React. */
+/**
+ * Draws the cluster on a `PictureHost`, and repaints whenever the run or the display options
+ * change.
+ */
 export class ClusterPicture {
-  /** Goes with its pixels from the page's skeleton into the page. */
+  /**
+   * The picture's root element. It is moved from the static page skeleton into the React page,
+   * which preserves the painted canvas.
+   */
   readonly frame = document.createElement('div');
   readonly host: PictureHost<HitTarget>;
-  /** Hears that there is other room. */
+  /** Called when the viewport changes. */
   onResize = noop;
   readonly #fade = createCrossFade();
   readonly #player: RunPlayer;
@@ -43,9 +56,9 @@ export class ClusterPicture {
   #picture: Picture | null = null;
   #layout: ClusterLayout | null = null;
   #userOptions: Omit<UserDisplayOptions, 'theme'> = DEFAULT_DISPLAY_OPTIONS;
-  /** The event that the last step back undid, once that has been painted. */
+  /** The index of the event undone by the last step back, recorded when that step is painted. */
   #undoneEvent: number | null = null;
-  /** The frame that was asked for to paint in; 0 without one. */
+  /** The ID of the pending animation frame, or 0 if no paint is scheduled. */
   #frameRequest = 0;
 
   constructor(container: HTMLElement, player: RunPlayer) {
@@ -63,7 +76,7 @@ export class ClusterPicture {
     this.#unsubscribe = player.subscribe(() => this.#onChange());
   }
 
-  /** Where everything stands at this moment in some room; null where there is none. */
+  /** Lays out the current cluster for the given size. Returns null if the size is empty. */
   computeLayout({ widthPx, heightPx }: PictureSize, options: LayoutOptions): ClusterLayout | null {
     if (widthPx < 1 || heightPx < 1) return null;
     return layoutCluster(clusterTopologyOf(this.#player.view()), { widthPx, heightPx }, options);
@@ -73,7 +86,8 @@ export class ClusterPicture {
     const viewport = this.#layout?.viewport;
     this.#layout = layout;
     const { widthPx, heightPx } = this.host.viewport;
-    // Who takes the picture over finds it painted.
+    // If the size changed or this is the first layout, paint synchronously so that the picture is
+    // up to date when the page adopts it.
     if (viewport?.widthPx === widthPx && viewport.heightPx === heightPx) this.#schedulePaint();
     else this.#paint();
   }
@@ -84,8 +98,8 @@ export class ClusterPicture {
   }
 
   /**
-   * While time stands one painting a frame is enough, however much changes until then. A step back is painted at once:
-   * what it undid goes from that very moment on.
+   * Repaints after a change. While paused, changes are coalesced into one paint per animation
+   * frame. A step back is painted synchronously so that its cross-fade starts immediately.
    */
   #onChange(): void {
     const undoneEvent = this.#player.steppedBackFrom();
@@ -115,12 +129,16 @@ export class ClusterPicture {
     this.#fadeOnStepBack();
     const frame = this.#builder.frame(view, this.#player.shownUs(), layout, display);
     const hitTest = (px: number, py: number) => hitTestMessage(frame.scene, view, px, py);
-    // Its buttons are a grid of their own, which knows what each press would do.
+    // No hit targets are needed here: the interactive elements are a separate grid of buttons,
+    // which also previews each action.
     this.#picture = { ...frame, hitTargets: [], hitTest };
     return this.#picture;
   }
 
-  /** A step back snaps: what it undid goes within a moment, and flies nowhere. */
+  /**
+   * Starts a brief cross-fade after a step back, so that undone changes fade out instead of
+   * animating in reverse.
+   */
   #fadeOnStepBack(): void {
     const undoneEvent = this.#player.steppedBackFrom();
     const isNew = undoneEvent !== null && undoneEvent !== this.#undoneEvent;
@@ -129,12 +147,12 @@ export class ClusterPicture {
     if (isNew && surface && !this.#userOptions.reducedMotion) this.#fade.start(surface);
   }
 
-  /** The message that is drawn at a place. */
+  /** Returns the in-flight message drawn at the given point, or null if there is none. */
   hitTest(px: number, py: number): HitTarget | null {
     return this.#picture?.hitTest?.(px, py) ?? null;
   }
 
-  /** The same moment in a theme and a layout; nothing is painted. */
+  /** Builds a scene of the current state with the given theme and layout, without painting it. */
   snapshot(theme: Theme, layout: ClusterLayout | null): Scene | null {
     if (!layout) return null;
     const view = this.#player.view();
@@ -144,7 +162,9 @@ export class ClusterPicture {
     return builder.frame(view, this.#player.shownUs(), layout, display).scene;
   }
 
-  /** Everything drawn last, bottom first. */
+  /**
+   * Returns the items in the latest frame, from back to front. Flushes any scheduled paint first.
+   */
   displayList(): readonly DisplayItem[] {
     if (this.#frameRequest !== 0) this.#paint();
     return this.host.displayList();

@@ -8,7 +8,7 @@ import {
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { findSolePendingRead, reuseIfSameRead } from './followed-read.ts';
 
-/** The part of a look that people choose; the rest follows from the run. */
+/** The display options that the user controls. The others are derived from the run. */
 export type UserDisplayOptions = Pick<
   DisplayOptions,
   | 'theme'
@@ -22,19 +22,28 @@ export type UserDisplayOptions = Pick<
   | 'labels'
 >;
 
-/** What a look is read from: a run that is played, on the screen or for a video. */
+/**
+ * The subset of `RunPlayer` that `DisplayOptionsReader` needs. Both on-screen playback and video
+ * export provide it.
+ */
 export type PlaybackSource = Pick<RunPlayer, 'state' | 'rateUs' | 'count' | 'eventAt'>;
 
-/** Share of a second of the screen for which what an event changed stays lit. */
+/** How long the elements changed by an event stay highlighted, in wall-clock seconds. */
 const HIGHLIGHT_SECONDS = 0.25;
-/** Up to this pace a page read takes long enough on screen for the rest to step back. */
+/**
+ * The fastest playback rate (simulated microseconds per second) at which a page read lasts long
+ * enough on screen to be emphasized.
+ */
 const FOLLOW_READ_MAX_RATE_US = 2_000;
-/** Dashes of ribbons run at this pace whatever the speed of the run. */
+/** The speed of the dashes on traffic ribbons. It does not depend on the playback rate. */
 const DASH_PX_PER_MS = 0.06;
-/** What a hop lasts when nothing is in flight to ask. */
+/** The network latency to assume when no message is in flight to measure. */
 const DEFAULT_HOP_US = 400;
 
-/** How to look at one moment after the other. */
+/**
+ * Computes the display options for successive frames, keeping the state that carries over from one
+ * frame to the next.
+ */
 export class DisplayOptionsReader {
   readonly #player: PlaybackSource;
   #lod: DetailLevel = 0;
@@ -50,7 +59,10 @@ export class DisplayOptionsReader {
     this.#player = player;
   }
 
-  /** `nowMs`: the time of the frame, from any origin. */
+  /**
+   * Returns the display options for a frame. `nowMs` is the frame's wall-clock time, relative to
+   * any fixed origin.
+   */
   read(userOptions: UserDisplayOptions, view: ClusterView, nowMs: number): DisplayOptions {
     const playing = this.#player.state() === 'playing';
     if (playing) this.#dashPx += (nowMs - this.#paintedMs) * DASH_PX_PER_MS;
@@ -78,7 +90,7 @@ export class DisplayOptionsReader {
     return chooseDetailLevel(flights.length, (hopUs / rateUs) * 1_000, reducedMotion, this.#lod);
   }
 
-  /** What the last event changed. */
+  /** Returns the keys of the elements that the latest event changed, for highlighting. */
   #changedNames(): ReadonlySet<string> {
     const count = this.#player.count();
     if (count !== this.#highlighted.count) {

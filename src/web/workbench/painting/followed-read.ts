@@ -4,8 +4,9 @@ import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 type FollowedRead = DisplayOptions['followedRead'];
 
 /**
- * The one page read that has the stage to itself, if there is one: then everything but its path can
- * step back. While redo is on its way the write is what there is to see.
+ * Returns the pending page read if there is exactly one, so that the picture can dim everything
+ * outside its path. Returns null while redo records or acks are in flight, because writes take
+ * priority.
  */
 export function findSolePendingRead({ instances, flights }: ClusterView): FollowedRead {
   if (flights.some(({ kind }) => kind === 'redo' || kind === 'ack')) return null;
@@ -18,7 +19,10 @@ export function findSolePendingRead({ instances, flights }: ClusterView): Follow
   return only;
 }
 
-/** The same object for the same read, so that pictures can be compared by identity. */
+/**
+ * Returns `before` if both arguments describe the same read, so that frames can be compared by
+ * reference.
+ */
 export function reuseIfSameRead(before: FollowedRead, now: FollowedRead): FollowedRead {
   return before?.instance === now?.instance && before?.page === now?.page ? before : now;
 }

@@ -12,7 +12,10 @@ interface HandlesProps {
   readonly track: RefObject<HTMLElement | null>;
 }
 
-/** Both ends of the stretch that is repeated: drag them, or use the arrows; Delete stops repeating. */
+/**
+ * Handles for the start and end of the loop range. They move by dragging or with the arrow keys;
+ * Delete clears the loop.
+ */
 export function LoopHandles(props: HandlesProps) {
   return (
     <div className={styles['handles']} role="group" aria-label="Loop range">
@@ -45,7 +48,7 @@ function Handle({ loop, scale, edgeUs, track, end, label }: HandleProps) {
   const fraction = Math.min(1, scale.toFraction(us));
   const moveTo = (to: number): void => {
     const toUs = scale.toUs(Math.min(1, Math.max(0, to)));
-    // The two ends do not pass each other: who drags A goes on dragging A.
+    // Clamp each handle at the other one, so that the start and end never swap during a drag.
     if (end === 'fromUs') player.setLoop({ ...loop, fromUs: Math.min(toUs, loop.toUs) });
     else player.setLoop({ ...loop, toUs: Math.max(toUs, loop.fromUs) });
   };

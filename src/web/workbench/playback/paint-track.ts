@@ -7,7 +7,10 @@ import type { Intervention } from '../../../sim/aurora/intervention.ts';
 import type { ElementSize } from '../hooks/use-element-size.ts';
 import type { TimeScale } from './timeline-scale.ts';
 
-/** A future that was left: from where it parts to where it was left. */
+/**
+ * The time span of an abandoned branch, from where it diverges from the current run to where the
+ * user left it.
+ */
 export interface AbandonedBranchSpan {
   readonly id: number;
   readonly title: string;
@@ -15,7 +18,7 @@ export interface AbandonedBranchSpan {
   readonly toUs: number;
 }
 
-/** What is drawn on the track. */
+/** The data needed to paint the timeline. */
 export interface TimelinePaintState {
   readonly scale: TimeScale;
   readonly edgeUs: number;
@@ -23,9 +26,9 @@ export interface TimelinePaintState {
   readonly track: TimelineData | null;
   readonly branches: readonly AbandonedBranchSpan[];
   readonly loop: LoopRange | null;
-  /** What people did. */
+  /** The faults and commands that the user applied. */
   readonly acts: readonly Intervention[];
-  /** Nothing more happens by itself. */
+  /** True if the run makes no further progress without user action. */
   readonly isStalled: boolean;
 }
 
@@ -34,7 +37,10 @@ interface Lane {
   readonly height: number;
 }
 
-/** From top to bottom: what is down, what people did, writes, the track, reads, commits, ghosts. Place tells what colour also tells. */
+/**
+ * The timeline's lanes from top to bottom, in pixels. Each kind of mark has its own lane, so color
+ * is never the only cue. The `ghosts` lane shows abandoned branches.
+ */
 const LANES = {
   outages: { top: 0, height: 4 },
   acts: { top: 5, height: 10 },
@@ -45,10 +51,13 @@ const LANES = {
   ghosts: { top: 35, height: 5 },
 } as const satisfies Record<string, Lane>;
 
-/** The width of a line of hatching and its gap. */
+/** The spacing of hatch lines: one line plus its gap. */
 const HATCH_PX = 4;
 
-/** Draws the track and its lanes. Called when the summary changes: ten times a second at most. */
+/**
+ * Paints the timeline and its lanes. Called when the run summary changes, at most ten times per
+ * second.
+ */
 export function paintTimeline(
   context: CanvasRenderingContext2D,
   size: ElementSize,
@@ -83,7 +92,7 @@ export function paintTimeline(
   }
 }
 
-/** Rectangles between two moments. */
+/** Draws rectangles that span a time range within a lane. */
 class LanePainter {
   readonly context: CanvasRenderingContext2D;
   readonly width: number;
@@ -99,14 +108,16 @@ class LanePainter {
     return Math.min(1, this.#scale.toFraction(us)) * this.width;
   }
 
-  /** However short, it can be seen. */
+  /**
+   * Fills a time range. The rectangle is at least `minPx` wide so that short ranges stay visible.
+   */
   fill({ top, height }: Lane, fromUs: number, toUs: number, color: string, minPx = 1): void {
     const from = this.x(fromUs);
     this.context.fillStyle = color;
     this.context.fillRect(from, top, Math.max(minPx, this.x(toUs) - from), height);
   }
 
-  /** Lines at 45°. */
+  /** Hatches a time range with diagonal lines. */
   hatch({ top, height }: Lane, fromUs: number, toUs: number, color: string): void {
     const { context } = this;
     const from = this.x(fromUs);
@@ -127,7 +138,7 @@ class LanePainter {
   }
 }
 
-/** Time ahead in which nothing will happen is a row of dots, so far apart. */
+/** The spacing of the dots that replace the rest of the track when the run is stalled. */
 const DOT_SPACING_PX = 10;
 
 function paintLine(painter: LanePainter, state: TimelinePaintState, colors: ThemeColors): void {
@@ -148,7 +159,10 @@ function paintLine(painter: LanePainter, state: TimelinePaintState, colors: Them
   context.globalAlpha = 1;
 }
 
-/** Nothing where all is well; hatched where one waits; filled where it is lost. */
+/**
+ * Paints the write and read lanes: blank when available, hatched when blocked, and solid when
+ * unavailable.
+ */
 function paintAvailability(
   painter: LanePainter,
   { availability }: TimelineData,
@@ -195,7 +209,10 @@ function paintIncidents(
   for (const { atUs } of track.epochs) painter.fill(fullLane, atUs, atUs, colors.text, 2);
 }
 
-/** One tick for each commit; where there is no room for that, the higher the more there are. */
+/**
+ * Paints one tick per commit. When commits are too dense for that, a bar's height shows how many it
+ * represents.
+ */
 function paintCommits(painter: LanePainter, { commits }: TimelineData, colors: ThemeColors): void {
   const { context } = painter;
   const { top, height } = LANES.commits;
@@ -209,13 +226,13 @@ function paintCommits(painter: LanePainter, { commits }: TimelineData, colors: T
   }
   context.fillStyle = colors.ackText;
   for (const [px, count] of columns) {
-    // By the root: where few return, one still sees that some do.
+    // A square-root scale keeps columns with few commits visible.
     const barHeight = maxCount <= 2 ? height : Math.max(2, height * Math.sqrt(count / maxCount));
     context.fillRect(px, top + height - barHeight, 1.5, barHeight);
   }
 }
 
-/** Dots along the track: what happened here is not known any more. */
+/** Draws dotted lines over the time ranges whose history has been discarded. */
 function paintDiscardedHistory(
   painter: LanePainter,
   { gaps }: TimelineData,

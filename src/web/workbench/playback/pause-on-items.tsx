@@ -6,11 +6,14 @@ import { capitalize } from '../../../text/format.ts';
 import { useAppState, usePage } from '../hooks/page.ts';
 import styles from '../kit/menu.module.css';
 
-/** They take the place of what had the focus. */
+/** Focuses the first checkbox, because this group replaces the menu item that had focus. */
 const focusFirst = (group: HTMLElement | null): void =>
   group?.querySelector<HTMLElement>('[role=menuitemcheckbox]')?.focus();
 
-/** The moments of the registry, each on or off. The menu stays open: one seldom wants only one. */
+/**
+ * A checkbox for each kind of event that can pause playback. The menu stays open on selection,
+ * since users often toggle several.
+ */
 export function PauseOnItems() {
   const { store } = usePage();
   const pauseOn = useAppState((state) => state.pauseOn);

@@ -1,3 +1,10 @@
+/**
+ * The playback bar: play, step and skip buttons, the timeline, the clock and the speed control. The
+ * components read the run summary and control the `RunPlayer`, mostly through workbench commands.
+ * `timeline-scale.ts` maps simulated time to a position on the timeline, either linearly or by key
+ * event (an event that changes the caption). `paint-track.ts` draws the timeline's lanes on a
+ * canvas, and `timeline-text.ts` describes them in text. The clock and speed menus load on demand.
+ */
 import { ChevronDown, ChevronsRight, Pause, Play, RotateCcw } from 'lucide-react';
 import { formatShortDuration } from '../../../graphics/scene/drawing/quantity-text.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
@@ -15,9 +22,9 @@ import { TimelineTrack } from './timeline.tsx';
 const TimeToolsMenu = lazyPopup(async () => (await import('./time-tools-menu.tsx')).TimeToolsMenu);
 const SpeedMenu = lazyPopup(async () => (await import('./speed-menu.tsx')).SpeedMenu);
 
-/** The run in time: play it, skip to what happens next, go anywhere on its line, and the tools of clock and speed. */
 export function PlaybackBar() {
-  // Time alone helps: the way there stands out.
+  // Highlights the skip button when the cluster only needs time to pass, for example to finish a
+  // restart.
   const awaits = useRunSummary(({ status }) => status.awaits);
   return (
     <div
@@ -67,20 +74,20 @@ function StepButton() {
   );
 }
 
-/** One dot for each moment at which playing stops by itself. */
+/** Shows one dot for each enabled "Pause on" condition. */
 function PauseOnDots() {
   const count = useAppState((state) => state.pauseOn.length);
   return (
     <span className={styles['marks']} aria-hidden="true">
       {Array.from({ length: count }, (_, index) => (
-        // biome-ignore lint/suspicious/noArrayIndexKey: the dots are alike but for their place.
+        // biome-ignore lint/suspicious/noArrayIndexKey: the dots are identical except for their position.
         <i key={index} />
       ))}
     </span>
   );
 }
 
-/** The time, which opens what can be done with it. */
+/** Shows the simulated time, and opens the time tools menu when clicked. */
 function ClockButton() {
   const shownUs = useRunSummary((summary) => summary.shownUs);
   return (
@@ -94,7 +101,7 @@ function ClockButton() {
           aria-haspopup="menu"
         >
           <span>
-            {/* Not a live region: it would never stop talking. */}
+            {/* Not a live region, because a screen reader would announce the time continuously. */}
             <span className={styles['digits']}>{formatClockTime(shownUs)}</span>
             <SimulatedBadge />
           </span>

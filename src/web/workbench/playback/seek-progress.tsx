@@ -10,7 +10,7 @@ import { Button } from '../kit/button.tsx';
 import { keepFocusInRegion } from '../layout/regions.ts';
 import styles from './seek-progress.module.css';
 
-/** A long way through a run: how far it has come, and a way to end it where it is. */
+/** Shows the progress of a long seek, with a button that stops it at the current position. */
 export function SeekProgress() {
   const { player, announce } = usePage();
   const seeking = useRunSummary((summary) => summary.seeking);

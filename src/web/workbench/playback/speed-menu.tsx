@@ -8,7 +8,7 @@ import { formatRateDuration } from '../kit/format.ts';
 import styles from '../kit/menu.module.css';
 import { CommandToggleItems } from './toggle-items.tsx';
 
-/** How much simulated time a second of the screen shows. */
+/** The menu for choosing the playback rate, in simulated time per wall-clock second. */
 export function SpeedMenu({ trigger }: { readonly trigger: ReactElement }) {
   const { player } = usePage();
   const rateUs = useRunSummary((summary) => summary.rateUs);

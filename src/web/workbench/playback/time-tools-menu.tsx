@@ -16,7 +16,10 @@ const STEP_COMMANDS = [
   'live',
 ] as const;
 
-/** What can be done with time. Steps leave it open: one seldom takes only one. */
+/**
+ * The menu of stepping and timeline commands. It stays open after a step, since users often take
+ * several in a row.
+ */
 export function TimeToolsMenu({ trigger }: { readonly trigger: ReactElement }) {
   return (
     <AutoOpenMenu trigger={trigger} label="Time tools" region="playback">
@@ -25,7 +28,7 @@ export function TimeToolsMenu({ trigger }: { readonly trigger: ReactElement }) {
   );
 }
 
-/** All of them, or the moments to pause on in their place. */
+/** Renders the time tools, or the "Pause on" checkboxes once the user selects that item. */
 function TimeToolItems() {
   const [showsPauseOn, setShowsPauseOn] = useState(false);
   if (showsPauseOn) return <PauseOnItems />;

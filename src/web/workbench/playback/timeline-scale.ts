@@ -2,18 +2,24 @@ import { bisectRight } from 'd3-array';
 import type { DownsampledTimestamps } from '../../../analysis/history/timeline/downsampled-times.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 
-/** Where moments stand on the track: shares of its width from 0 to 1. */
+/**
+ * Converts between simulated time and a position on the timeline, given as a fraction of its width
+ * from 0 to 1.
+ */
 export interface TimeScale {
   toFraction(us: number): number;
   toUs(fraction: number): number;
 }
 
 const NICE_STEPS = [1, 2, 5] as const;
-/** The shortest stretch of time the track shows. */
+/** The shortest time span that the timeline shows. */
 const MIN_SPAN_US: Micros = 20_000;
 const MIN_KEY_EVENTS = 20;
 
-/** The least round number that leaves some room: 20, 50, 100, 200… */
+/**
+ * Returns the smallest number in the series 10, 20, 50, 100, ... that is at least `min` and leaves
+ * 5% headroom above `value`.
+ */
 function niceUpperBound(value: number, min: number): number {
   for (let unit = 10; ; unit *= 10) {
     for (const step of NICE_STEPS) {
@@ -23,18 +29,22 @@ function niceUpperBound(value: number, min: number): number {
   }
 }
 
-/** The end of a track in time: 20 ms, 50 ms, 100 ms… */
+/**
+ * Returns the end time of a linear timeline that contains `edgeUs`: 20 ms, 50 ms, 100 ms, and so
+ * on.
+ */
 export const timelineEndUs = (edgeUs: Micros): Micros => niceUpperBound(edgeUs, MIN_SPAN_US);
 
-/** Each microsecond as wide as any other. */
+/** Returns a scale on which position is proportional to time. */
 export const linearScale = (endUs: Micros): TimeScale => ({
   toFraction: (us) => us / endUs,
   toUs: (fraction) => fraction * endUs,
 });
 
 /**
- * Each beat as wide as any other, and time even between two of them. What lies beyond the edge has no beats
- * yet: the room that is left is for futures that were left, up to `farthestUs`.
+ * Returns a scale that spaces key events evenly and interpolates linearly between them. No key
+ * events exist after `edgeUs` (the latest simulated time), so the remaining width shows abandoned
+ * branches, up to `farthestUs`.
  */
 export function keyEventScale(
   keyEvents: DownsampledTimestamps,
@@ -45,7 +55,10 @@ export function keyEventScale(
   const count = keyEvents.count + 1;
   const end = niceUpperBound(count, MIN_KEY_EVENTS);
   const beyondUs = farthestUs > edgeUs ? farthestUs - edgeUs : Number.POSITIVE_INFINITY;
-  /** Between which two kept beats the k-th gap lies, by number and by time. */
+  /**
+   * Returns the bounds of the k-th interval between sampled key events, as event numbers and as
+   * times.
+   */
   const gap = (k: number) => ({
     low: k * stride,
     high: k < times.length ? (k + 1) * stride : count,

@@ -7,7 +7,10 @@ import type { VolumeAvailability } from '../../../analysis/history/timeline/volu
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { isInstanceId, zoneOfHost, zoneOfInstance } from '../../../sim/aurora/volume/topology.ts';
 
-/** What the bands mean, in as few words as it takes; empty while all is well and all copies are there. */
+/**
+ * Returns a short description of the volume's availability for the timeline. Empty if reads and
+ * writes work and all segments are healthy.
+ */
 export function describeAvailability({
   writes,
   reads,
@@ -30,7 +33,10 @@ export function describeAvailability({
   return segmentsText === null ? '' : `writes continue: ${segmentsText}`;
 }
 
-/** How available the volume was at a moment; null where that is not known. */
+/**
+ * Returns the volume's availability at the given time, or null if that history has been discarded
+ * or never recorded.
+ */
 export function availabilityAt(track: TimelineData, us: number): AvailabilityChange | null {
   if (track.gaps.some(({ fromUs, toUs }) => us >= fromUs && us < toUs)) return null;
   return track.availability.findLast(({ fromUs }) => fromUs <= us) ?? null;
@@ -46,17 +52,20 @@ const INCIDENT_LABELS: { readonly [K in IncidentSpan['kind']]: (id: string) => s
 const incidentLabel = ({ kind, id }: Pick<IncidentSpan, 'kind' | 'id'>): string =>
   INCIDENT_LABELS[kind](id);
 
-/** Whether a machine stands in a zone. */
+/** True if the instance or storage node is in the given Availability Zone. */
 const isHostInZone = (host: string, az: string): boolean =>
   (isInstanceId(host) ? zoneOfInstance(host) : zoneOfHost(host)) === az;
 
 const covers = (us: number, { fromUs, toUs }: IncidentSpan): boolean =>
   fromUs <= us && (toUs === null || us < toUs);
 
-/** More machines than this are counted rather than named. */
+/** If more hosts than this are down, the text gives their count instead of their names. */
 const MAX_NAMED_HOSTS = 3;
 
-/** What was down or under way at a moment: a zone rather than its machines. */
+/**
+ * Describes the outages, recoveries and failovers in progress at the given time. A failed zone is
+ * listed instead of its hosts.
+ */
 export function describeIncidentsAt(track: TimelineData, us: number): string {
   const active = track.incidents.filter((incident) => covers(us, incident));
   const zones = active.filter(({ kind }) => kind === 'zone').map(({ id }) => id);
@@ -71,14 +80,14 @@ export function describeIncidentsAt(track: TimelineData, us: number): string {
   return [...others, ...named].join(', ');
 }
 
-/** A moment that one may want to go to. */
+/** A notable point on the timeline that the user can jump to. */
 export interface TimelineLandmark {
   readonly key: string;
   readonly atUs: number;
   readonly text: string;
 }
 
-/** Outages, recoveries, and changes of what can be written and read, oldest first. */
+/** Lists outages, recoveries, epoch changes and availability changes, oldest first. */
 export function listTimelineLandmarks(track: TimelineData): readonly TimelineLandmark[] {
   const incidents = track.incidents.flatMap((incident) => {
     const { kind, id, fromUs, toUs } = incident;
@@ -103,7 +112,7 @@ const isPartOfZoneOutage = ({ incidents }: TimelineData, { id, fromUs }: Inciden
     (zone) => zone.kind === 'zone' && isHostInZone(id, zone.id) && covers(fromUs, zone),
   );
 
-/** Moments at which writes or reads begin to wait, are lost, or go on. */
+/** Lists the points at which reads or writes become blocked, become unavailable, or resume. */
 function availabilityLandmarks({ availability }: TimelineData): readonly TimelineLandmark[] {
   return availability.flatMap((change, i) => {
     const before = availability[i - 1];

@@ -18,7 +18,10 @@ import { availabilityAt, describeAvailability, describeIncidentsAt } from './tim
 
 const LoopHandles = lazyComponent(async () => (await import('./loop-handles.tsx')).LoopHandles);
 
-/** The whole run on one line: drag it, or use the arrows. Touching it pauses. */
+/**
+ * A slider that spans the whole run. The user seeks by dragging or with the arrow keys; dragging
+ * pauses playback.
+ */
 export function TimelineTrack() {
   const { timelineFeed: feed } = usePage();
   const track = useRef<HTMLDivElement>(null);
@@ -78,7 +81,9 @@ export function TimelineTrack() {
   );
 }
 
-/** Futures that were left, against the run as it is. */
+/**
+ * Returns the time span of each abandoned branch, starting where it diverges from the current run.
+ */
 function useAbandonedBranches(): readonly AbandonedBranchSpan[] {
   const { player } = usePage();
   const branches = useRunSummary((summary) => summary.branches);
@@ -104,16 +109,19 @@ function useScale(
   const farthestUs = Math.max(edgeUs, ...branches.map(({ toUs }) => toUs));
   const endUs = timelineEndUs(farthestUs);
   const keyEvents = byKeyEvents ? (track?.keyEvents ?? null) : null;
-  // The beats are a list that grows: how many there are tells whether it has.
+  // `keyEvents` is mutated in place, so its count is used to detect changes.
   const count = keyEvents?.count ?? 0;
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the count stands for what is in the list.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `count` invalidates the memo when `keyEvents` grows.
   return useMemo(
     () => (keyEvents ? keyEventScale(keyEvents, edgeUs, farthestUs) : linearScale(endUs)),
     [keyEvents, count, edgeUs, farthestUs, endUs],
   );
 }
 
-/** Where one is: the time, what happened last, and what cannot be done. */
+/**
+ * Returns the slider's text for screen readers: the time, the current caption, and any loss of
+ * availability.
+ */
 function useValueText(track: TimelineData | null, shownUs: number): string {
   const sentence = useRunSummary((summary) => summary.caption);
   const level = track && availabilityAt(track, shownUs);
@@ -131,7 +139,10 @@ interface TimelineTooltipProps {
   readonly branches: readonly AbandonedBranchSpan[];
 }
 
-/** The time pointed at, the last thing told up to then as far as it is at hand, and what the lanes mean there. */
+/**
+ * Shows the hovered time, the latest event up to that time if it is among the recent events, and
+ * the availability and incidents at that time.
+ */
 function TimelineTooltip({ us, edgeUs, track, branches }: TimelineTooltipProps) {
   const recentEvents = useRunSummary((summary) => summary.eventRows);
   if (us > edgeUs) return <BranchTooltip us={us} branches={branches} />;
@@ -154,7 +165,10 @@ function TimelineTooltip({ us, edgeUs, track, branches }: TimelineTooltipProps) 
 const ALL_AVAILABLE_TEXT = 'All segments are available.';
 const DISCARDED_HISTORY_TEXT = 'History for this period has been discarded.';
 
-/** Beyond what was computed of this run there are only futures that were left. */
+/**
+ * The tooltip for times that the current run has not reached. Names the abandoned branch that
+ * covers the time, if any.
+ */
 function BranchTooltip({ us, branches }: Pick<TimelineTooltipProps, 'us' | 'branches'>) {
   const branch = branches.find(({ fromUs, toUs }) => fromUs <= us && us <= toUs);
   if (!branch) return <span className={styles['time']}>Not simulated yet</span>;
@@ -174,7 +188,10 @@ interface TimelineCanvasProps {
   readonly state: TimelinePaintState;
 }
 
-/** The painted part, redrawn when the summary changes: ten times a second at most. */
+/**
+ * The timeline's canvas. It is repainted when the run summary changes, at most ten times per
+ * second.
+ */
 function TimelineCanvas({ container, state }: TimelineCanvasProps) {
   const canvas = useRef<HTMLCanvasElement>(null);
   const size = useElementSize(container);
@@ -184,7 +201,8 @@ function TimelineCanvas({ container, state }: TimelineCanvasProps) {
     if (!context || !canvas.current || !size) return;
     const ratio = devicePixelRatio;
     const [width, height] = [Math.round(size.width * ratio), Math.round(size.height * ratio)];
-    // Setting a size clears the canvas and throws its memory away: only when it changed.
+    // Setting a canvas dimension clears the canvas and reallocates its buffer, so do it only when
+    // the size has changed.
     if (canvas.current.width !== width) canvas.current.width = width;
     if (canvas.current.height !== height) canvas.current.height = height;
     context.setTransform(ratio, 0, 0, ratio, 0, 0);
@@ -193,10 +211,14 @@ function TimelineCanvas({ container, state }: TimelineCanvasProps) {
   return <canvas ref={canvas} className={styles['canvas']} />;
 }
 
-/** Seeking with the pointer; keys are the registry's. A finger moved away from the track by 60 px scrubs half as fast. */
+/**
+ * Returns pointer handlers for seeking; the command registry handles keyboard seeking. Scrubbing
+ * runs at half speed when the pointer is 60 px or more from the track.
+ */
 function useScrub(track: React.RefObject<HTMLElement | null>, scale: TimeScale, edgeUs: Micros) {
   const { player } = usePage();
-  // A share and not a time: where several beats fall into one moment, a time would not move.
+  // Track the drag as a fraction of the width. A time would get stuck where several key events
+  // share one timestamp.
   const last = useRef({ x: 0, fraction: 0 });
   const box = (): DOMRect => track.current?.getBoundingClientRect() ?? new DOMRect(0, 0, 1, 1);
   const clamp = (fraction: number): number => Math.min(1, Math.max(0, fraction));

@@ -3,7 +3,10 @@ import { DropdownMenu } from 'radix-ui';
 import { useAppState, useCommand } from '../hooks/page.ts';
 import styles from '../kit/menu.module.css';
 
-/** Commands that are on or off. The menu stays open, so that what was chosen is seen. */
+/**
+ * Checkbox menu items for toggle commands. The menu stays open so that the user can see the new
+ * state.
+ */
 export function CommandToggleItems({ ids }: { readonly ids: readonly string[] }) {
   return (
     <DropdownMenu.Group>

@@ -9,32 +9,37 @@ import { currentExportCaption } from '../export/export-caption.ts';
 import { buildLegendRows } from '../export/legend.ts';
 import type { PageServices } from '../hooks/page.ts';
 
-/** The width of an A4 page within its margins in CSS pixels: letters of 12 are 9 points. */
+/**
+ * The picture's size in CSS pixels. The width fills an A4 page inside its margins, so that 12 px
+ * text prints at 9 pt.
+ */
 const PRINT_PICTURE_SIZE = { width: 688, height: 470 };
-/** What fits on a sheet or two together with everything else. */
+/** The limits below keep the printout to one or two pages. */
 const MAX_KEY_EVENTS = 30;
 const MAX_LOOKBACK_EVENTS = 3_000;
 const MAX_GROUPS = 12;
 
-/** Everything the sheet says, taken at one moment. */
+/** A snapshot of everything that the printout shows. */
 export interface PrintContent {
   readonly title: string;
   readonly facts: readonly string[];
   readonly caption: string;
   readonly link: string;
-  /** The picture as SVG; null where the view is a table. */
+  /** The picture as SVG markup, or null if the current view is a table. */
   readonly picture: string | null;
   readonly view: ClusterView;
-  /** The groups that are worst off. */
+  /** The protection groups with the fewest healthy segments, at most `MAX_GROUPS`. */
   readonly groups: readonly GroupView[];
-  /** Groups that are not among them. */
+  /** The number of protection groups omitted from `groups`. */
   readonly otherGroups: number;
-  /** Oldest first. */
+  /** The most recent key events, oldest first. */
   readonly keyEvents: readonly EventListRow[];
   readonly legend: readonly LegendRow[];
 }
 
-/** Takes down the present moment, drawn in light for the width of a page. */
+/**
+ * Captures the current state for printing, with the picture drawn in the light theme at page width.
+ */
 export function capturePrintContent(page: PageServices): PrintContent {
   const { player, store, links, viewExports } = page;
   const { tab, title, caption, facts } = currentExportCaption(page);
@@ -53,12 +58,12 @@ export function capturePrintContent(page: PageServices): PrintContent {
     groups: worstFirst.slice(0, MAX_GROUPS),
     otherGroups: Math.max(0, groups.length - MAX_GROUPS),
     keyEvents: recentKeyEvents(page),
-    // Without a picture there are no marks to explain.
+    // The legend explains the picture's symbols, so omit it if there is no picture.
     legend: scene ? buildLegendRows(tab, theme, viewExports.overrides?.marks) : [],
   };
 }
 
-/** The last beats up to the present moment. */
+/** Returns the most recent key events up to the current position, oldest first. */
 function recentKeyEvents({ player }: PageServices): readonly EventListRow[] {
   const narrator = new EventNarrator(narrateEvent, player);
   const found: EventListRow[] = [];

@@ -12,7 +12,7 @@ import { formatLsn } from '../kit/format.ts';
 import type { PrintContent } from './print-content.ts';
 import styles from './print-sheet.module.css';
 
-/** The sheet from top to bottom. */
+/** Renders the sections of the printout. */
 export function PrintSections(content: PrintContent) {
   const { title, facts, caption, link, picture, keyEvents, legend } = content;
   return (
@@ -47,7 +47,7 @@ const Picture = ({ svg, caption }: { readonly svg: string; readonly caption: str
   </figure>
 );
 
-/** A drawing as part of the sheet: printers get lines and letters of it. */
+/** Inlines SVG markup into the document, so that it prints as vector graphics and text. */
 function InlineSvg({ svg }: { readonly svg: string }) {
   const host = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
@@ -130,7 +130,9 @@ function Legend({ rows }: { readonly rows: readonly LegendRow[] }) {
   );
 }
 
-/** Letters in marks are single: any width will do. */
+/**
+ * A stub text measurer. Legend symbols contain only single letters, so their width does not matter.
+ */
 const measureZeroWidth = (): number => 0;
 
 function LegendSymbol({ row, index }: { readonly row: LegendRow; readonly index: number }) {

@@ -1,3 +1,10 @@
+/**
+ * Printing. The browser prints a static report of the current simulation state instead of the
+ * interactive page. On `beforeprint`, `PrintSheet` pauses the run and takes a snapshot
+ * (`print-content.ts`), which `print-sections.tsx` renders: the picture, the write quorums, recent
+ * key events and the legend. The print stylesheet hides everything else. `sheet-ready.ts` lets
+ * callers wait until this lazily loaded component is mounted.
+ */
 import { useEffect, useState } from 'react';
 import { createPortal, flushSync } from 'react-dom';
 import { usePage } from '../hooks/page.ts';
@@ -6,15 +13,18 @@ import { PrintSections } from './print-sections.tsx';
 import styles from './print-sheet.module.css';
 import { resolvePrintSheetReady } from './sheet-ready.ts';
 
-/** What is printed in place of the page: the moment as a document. There only while the browser prints. */
+/**
+ * Renders the printout that replaces the page. It is in the DOM only while the browser is printing.
+ */
 export function PrintSheet() {
   const page = usePage();
   const [content, setContent] = useState<PrintContent | null>(null);
   useEffect(() => {
-    // The browser prints what is there when this event is over.
+    // The browser prints the DOM as soon as this handler returns, so the sheet must render
+    // synchronously.
     const before = (): void => {
       const { isLanding, question } = page.store.getState();
-      // That card is made for paper itself.
+      // The landing page's answers card has its own print layout.
       if (isLanding && question === 'answers') return;
       page.player.pause();
       const snapshot = capturePrintContent(page);

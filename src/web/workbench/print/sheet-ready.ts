@@ -1,9 +1,12 @@
 let settle = (_isMounted: boolean): void => {};
 
-/** Comes true when printing prints the sheet; false when what makes it could not be shown. */
+/**
+ * Resolves to true once `PrintSheet` is listening for print events, or to false if it failed to
+ * load or render.
+ */
 export const printSheetReady = new Promise<boolean>((resolve) => {
   settle = resolve;
 });
 
-/** Told by whoever shows the sheet: the first word counts. */
+/** Resolves `printSheetReady`. Only the first call has an effect. */
 export const resolvePrintSheetReady = (isMounted: boolean): void => settle(isMounted);

@@ -4,12 +4,12 @@ import styles from './fields.module.css';
 interface CheckboxOptionProps {
   readonly label: string;
   readonly checked: boolean;
-  /** Its sentence. */
+  /** The description shown below the label. */
   readonly children: ReactNode;
   onChange(on: boolean): void;
 }
 
-/** Something that is on or off, with its sentence. */
+/** A checkbox with a label and a description. */
 export function CheckboxOption({ label, checked, children, onChange }: CheckboxOptionProps) {
   const id = useId();
   return (

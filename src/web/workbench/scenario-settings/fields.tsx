@@ -10,23 +10,23 @@ import type {
   ToggleSetting,
 } from './setting-definitions.ts';
 
-/** What a dialog is about to apply. */
+/** The edits in the settings dialog that have not been applied yet. */
 export interface SettingsDraft {
   readonly config: ClusterConfig;
-  /** Texts that mean no number, as they were typed, and what they should be. */
+  /** The invalid inputs by setting ID: the text as typed, and the error message. */
   readonly problems: ReadonlyMap<string, { readonly text: string; readonly problem: string }>;
 }
 
 interface SettingFieldProps<S extends AnySetting> {
   readonly setting: S;
   readonly draft: SettingsDraft;
-  /** The configuration of the preset: what is different from it is marked. */
+  /** The preset's configuration. A setting that differs from it also shows its default. */
   readonly preset: ClusterConfig;
   onChange(config: ClusterConfig): void;
   onText(setting: NumberSetting, text: string): void;
 }
 
-/** One setting with its sentence. */
+/** Renders the input and description for one setting, according to its kind. */
 export function SettingField({ setting, ...props }: SettingFieldProps<AnySetting>) {
   switch (setting.kind) {
     case 'number':

@@ -14,7 +14,10 @@ interface MutationOptionsProps {
 
 const ALL_MUTATIONS: readonly ProtocolMutation[] = PROTOCOL_MUTATIONS;
 
-/** Rules that can be broken on purpose: the checker has to notice. */
+/**
+ * Checkboxes for protocol mutations: deliberate bugs that the invariant checker is expected to
+ * detect.
+ */
 export function ProtocolMutationOptions({ draft, onChange }: MutationOptionsProps) {
   const { config } = draft;
   const set = (id: ProtocolMutation['id'], on: boolean): void => {

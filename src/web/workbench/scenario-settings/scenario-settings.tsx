@@ -1,3 +1,9 @@
+/**
+ * The scenario settings dialog, which edits a draft of the run's `ClusterConfig`.
+ * `setting-definitions.ts` defines the kinds of setting (number, toggle and choice) and converts
+ * between stored and displayed units. `setting-groups.ts` lists the settings, `fields.tsx` renders
+ * them, and `mutation-options.tsx` adds the deliberate protocol bugs.
+ */
 import { type ReactNode, type SyntheticEvent, useRef, useState } from 'react';
 import { REPLAY_WITH_CURRENT_ENGINE_LABEL } from '../../../app/run/current-engine.ts';
 import { presetConfig, reconfigureRun } from '../../../scenario/reconfigure.ts';
@@ -15,7 +21,10 @@ import { SETTING_GROUPS } from './setting-groups.ts';
 
 const NO_PROBLEMS: SettingsDraft['problems'] = new Map();
 
-/** Every switch of the scenario. What is applied begins the run anew, with the same seed and acts. */
+/**
+ * The dialog for editing the scenario's settings. Applying them restarts the run with the same seed
+ * and interventions.
+ */
 export function ScenarioSettingsDialog() {
   const { player, store } = usePage();
   const form = useRef<HTMLFormElement>(null);
@@ -104,7 +113,10 @@ export function ScenarioSettingsDialog() {
   );
 }
 
-/** The draft with what a text means, or with the text as a problem. */
+/**
+ * Returns the draft updated with the parsed value, or with an error recorded if the text is
+ * invalid.
+ */
 function applyTextInput(
   { config, problems }: SettingsDraft,
   setting: NumberSetting,
@@ -117,7 +129,7 @@ function applyTextInput(
   return { config, problems: others.set(setting.id, { text, problem: parsed.problem }) };
 }
 
-/** Opens the group of a field that is wrong and puts the caret into it. */
+/** Expands the group that contains the given field and focuses the field. */
 function focusField(form: HTMLFormElement | null, id: string): void {
   const field = form?.querySelector<HTMLInputElement>(`[data-switch="${id}"]`);
   const group = field?.closest('details');
@@ -137,13 +149,13 @@ const countChanged = (
 interface GroupProps {
   readonly title: string;
   readonly changed: number;
-  /** Whether it is open at first. */
+  /** True if the group starts expanded. */
   readonly open: boolean;
   readonly children: ReactNode;
 }
 
 function Group({ title, changed, open, children }: GroupProps) {
-  // Given once: from then on it is the person's.
+  // Compute the open state only once, so that later renders do not override the user's toggling.
   const [initiallyOpen] = useState(open || changed > 0);
   return (
     <details className={styles['group']} open={initiallyOpen}>

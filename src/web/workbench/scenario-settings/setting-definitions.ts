@@ -5,19 +5,22 @@ import { formatNumber } from '../../../text/format.ts';
 interface SettingDefinition<T> {
   readonly id: string;
   readonly label: string;
-  /** What it does, in a sentence that stands beside it. */
+  /** The help text shown next to the input. */
   readonly description: string;
   read(config: ClusterConfig): T;
   write(config: ClusterConfig, value: T): ClusterConfig;
 }
 
-/** A number as people say it: milliseconds rather than microseconds, per cent rather than parts. */
+/**
+ * A numeric setting in display units, such as milliseconds instead of microseconds or percent
+ * instead of parts per million.
+ */
 export interface NumberSetting extends SettingDefinition<number> {
   readonly kind: 'number';
   readonly unit: string;
   readonly min: number;
   readonly max: number;
-  /** Digits after the point that still mean something. */
+  /** The maximum number of decimal places. */
   readonly digits: number;
 }
 
@@ -38,13 +41,13 @@ interface ChoiceOption {
 
 export type AnySetting = NumberSetting | ToggleSetting | ChoiceSetting;
 
-/** Settings that are decided together, under one heading. */
+/** Related settings shown under one heading. */
 export interface SettingGroup {
   readonly title: string;
   readonly settings: readonly AnySetting[];
 }
 
-/** One number inside a configuration. */
+/** Reads and writes one value in a `ClusterConfig`. */
 interface ConfigAccessor<T> {
   readonly id: string;
   read(config: ClusterConfig): T;
@@ -80,7 +83,9 @@ interface SettingText {
 
 interface DisplayUnit {
   readonly unit: string;
-  /** How many of the configuration's own unit make one of this. */
+  /**
+   * The number of stored units per display unit, for example 1,000 microseconds per millisecond.
+   */
   readonly per: number;
   readonly digits: number;
 }
@@ -91,7 +96,10 @@ export const PERMILLE_AS_PERCENT: DisplayUnit = { unit: '%', per: 10, digits: 1 
 export const MILLISECONDS: DisplayUnit = { unit: 'ms', per: 1_000, digits: 3 };
 export const GIGABYTES: DisplayUnit = { unit: 'GB', per: 1_000_000_000, digits: 6 };
 
-/** A number between two others, all of them in the configuration's own unit. */
+/**
+ * Defines a numeric setting. `min` and `max` are given in the configuration's stored unit, not the
+ * display unit.
+ */
 export function numberSetting(
   accessor: ConfigAccessor<number>,
   [min, max]: readonly [number, number],
@@ -112,7 +120,10 @@ export function numberSetting(
   };
 }
 
-/** What a text means for a number, or a sentence about what it should be. */
+/**
+ * Parses the input text for a numeric setting. Returns the value, or an error message that states
+ * the valid range.
+ */
 export function parseNumberSetting(
   { min, max, digits, unit }: Pick<NumberSetting, 'min' | 'max' | 'digits' | 'unit'>,
   text: string,

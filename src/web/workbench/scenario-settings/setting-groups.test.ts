@@ -20,13 +20,13 @@ const choiceSettings = allSettings.flatMap((setting) =>
   setting.kind === 'choice' ? [setting] : [],
 );
 
-/** "replicas", "detection.on": every setting that is not a list of things. */
+/** Returns the path of every scalar setting, such as "replicas" or "detection.on". */
 const settingPaths = ({ volume: _, mutations: __, ...rest }: ClusterSettings): readonly string[] =>
   Object.entries(rest).flatMap(([key, value]) =>
     typeof value === 'object' ? Object.keys(value).map((inner) => `${key}.${inner}`) : [key],
   );
 
-/** Sentences about what was brought into range. */
+/** Returns the messages that validation produces for values it had to clamp into range. */
 function adjustmentsFor(changed: ClusterConfig): readonly string[] {
   const result = validateWithSchema(configSchema, clusterSettingsOf(changed), 'It');
   if (!result.ok) throw new Error(result.problem);

@@ -48,7 +48,7 @@ const quorumModel: ChoiceSetting = {
     },
   ],
   read: (config) => config.quorumModel,
-  // The options are the names of the models.
+  // The cast is safe because the option values are quorum model names.
   write: (config, value) => ({ ...config, quorumModel: value as QuorumModelName }),
 };
 
@@ -94,7 +94,7 @@ const workloadSource: ChoiceSetting = {
   write: (config, value) => ({ ...config, source: value as 'sql' | 'records' }),
 };
 
-/** Every setting of a cluster but its tables, under the questions they answer. */
+/** Every cluster setting except the tables and protocol mutations, grouped by topic. */
 export const SETTING_GROUPS: readonly SettingGroup[] = [
   {
     title: 'Durability',

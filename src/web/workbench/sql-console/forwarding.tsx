@@ -12,7 +12,10 @@ const CONSISTENCY_LEVELS = ['eventual', 'session', 'global'] as const;
 const SET_CONSISTENCY_PATTERN = /^set [^;]*aurora_replica_read_consistency[^;]*;\s*/i;
 const DML_PATTERN = /^(insert|replace|update|delete)\b/i;
 
-/** Below an answer: what it waited for at the replica, and the way to the other levels. */
+/**
+ * Shows how long a statement waited on a replica that uses write forwarding, with buttons to retry
+ * at other consistency levels. For a write that the replica rejected, offers to forward it.
+ */
 export function WriteForwardingDetails({
   entry: { text, outcome },
 }: {
@@ -20,7 +23,8 @@ export function WriteForwardingDetails({
 }) {
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    // Its code may come after the history has scrolled to the newest answer.
+    // This component loads lazily, so it may mount after the history has already scrolled to the
+    // latest result.
     box.current?.closest('article:last-child')?.scrollIntoView({ block: 'end' });
   }, []);
   const waits = outcome.kind === 'result' ? outcome.response.waits : undefined;
@@ -38,7 +42,10 @@ export function WriteForwardingDetails({
   );
 }
 
-/** A read right after a write, which did not wait for it and has it all the same. */
+/**
+ * True for a read with eventual consistency that follows a forwarded write and happened to see that
+ * write without waiting.
+ */
 const sawOwnWriteByChance = (
   wait: ReplicaWait,
   index: number,
@@ -57,14 +64,15 @@ function ReplicaWaitList({
   readonly waits: readonly ReplicaWait[];
   readonly text: string;
 }) {
-  // Against at least a round trip and a commit, so that the bars of two answers can be compared.
+  // The full bar is at least 2.5 ms (a round trip plus a commit), so that bars are comparable
+  // across results.
   const fullUs = Math.max(2_500, ...waits.map(({ waitedUs }) => waitedUs));
   const read = waits.find((each) => each.type === 'read-admitted');
   return (
     <>
       <ul aria-label="Wait times on the replica">
         {waits.map((wait, index) => (
-          // biome-ignore lint/suspicious/noArrayIndexKey: waits keep the order of their statements.
+          // biome-ignore lint/suspicious/noArrayIndexKey: waits are in statement order and are never reordered.
           <ReplicaWaitRow key={index} wait={wait} fullUs={fullUs} />
         ))}
       </ul>
@@ -118,7 +126,10 @@ interface RetryAtLevelButtonProps {
   readonly children: ReactNode;
 }
 
-/** Puts the same statements into the box, at a level. */
+/**
+ * A button that copies the statements back into the editor, prefixed with a SET for the given
+ * consistency level.
+ */
 function RetryAtLevelButton({ text, level, children }: RetryAtLevelButtonProps) {
   const { store } = usePage();
   const fillDraft = (): void => {

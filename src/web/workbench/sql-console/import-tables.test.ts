@@ -3,7 +3,7 @@ import { createPausedTestApp } from '../../../app/app.testkit.ts';
 import { MAX_IMPORT_ROWS } from '../../../sql/import/tables.ts';
 import { importTables, planFileImport } from './import-tables.ts';
 
-/** What the page says of a file, and what a question is answered afterwards. */
+/** Imports a file and then runs a query. Returns the import's toast and the query's rows. */
 async function importAndQuery(name: string, text: string, query: string) {
   const { app } = await createPausedTestApp();
   const { player, store, sqlRunner } = app;

@@ -12,7 +12,7 @@ import { formatCount } from '../../../text/format.ts';
 type ImportContext = Pick<AppServices, 'player' | 'store' | 'sqlRunner'>;
 
 const STEP_US = 20_000;
-/** A script that is not answered in so many steps waits for somebody. */
+/** The number of `STEP_US` steps to wait for a script before assuming that it is blocked. */
 const MAX_STEPS = 100;
 
 interface Failure {
@@ -24,7 +24,10 @@ interface Failure {
 const INTERRUPTED: Failure = { message: 'Another action interrupted the import.', isFatal: true };
 const NO_RESPONSE: Failure = { message: 'The database did not respond.', isFatal: true };
 
-/** Spreadsheets separate by what their language leaves free, and may say so in a first line. */
+/**
+ * Parses CSV text. Spreadsheets choose the separator by locale, so it is taken from a leading
+ * `sep=` line if present and otherwise guessed from the first row.
+ */
 function parseDelimited(text: string): readonly (readonly string[])[] {
   const [directive = '', separator] = /^sep=(.)\r?\n/i.exec(text) ?? [];
   const rest = text.slice(directive.length);
@@ -39,7 +42,10 @@ const nameFromFile = (fileName: string): string =>
     .trim()
     .slice(0, 60) || 'sheet';
 
-/** What a `.sql` or `.csv` file has of tables that fit. */
+/**
+ * Parses a `.sql` or `.csv` file into an import plan: the tables that can be imported, and warnings
+ * about the rest.
+ */
 export const planFileImport = (fileName: string, text: string): Promise<ImportPlan> =>
   /\.sql$/i.test(fileName)
     ? importSqlDump(text)
@@ -51,7 +57,10 @@ const lastOutcome = ({ store }: ImportContext, id: number) =>
     .sessions.find((session) => session.id === id)
     ?.history.at(-1)?.outcome;
 
-/** Runs a script in a session, and lets time pass until it is answered. Gives what went wrong, or null. */
+/**
+ * Runs a script in a session and advances simulated time until it completes. Returns the failure,
+ * or null on success.
+ */
 async function runScript(page: ImportContext, id: number, script: string): Promise<Failure | null> {
   const { player, store, sqlRunner } = page;
   store.getState().setDraft(id, script);
@@ -74,7 +83,10 @@ async function runScripts(page: ImportContext, id: number, scripts: readonly str
   return null;
 }
 
-/** Uses the database of this name, or with a number behind it the first that has none of the tables to be made. */
+/**
+ * Creates and selects the requested database. If it already has a table that the import would
+ * create, appends a numeric suffix ("shop_2", "shop_3", ...) until there is no conflict.
+ */
 async function selectDatabase(
   page: ImportContext,
   id: number,
@@ -94,7 +106,10 @@ async function selectDatabase(
   }
 }
 
-/** A table that is refused keeps no other from going in. */
+/**
+ * Imports the tables in order. A rejected table does not stop the others unless the failure is
+ * fatal.
+ */
 async function runTables(page: ImportContext, id: number, tables: ImportPlan['tables']) {
   const imported: ImportPlan['tables'][0][] = [];
   const problems: string[] = [];
@@ -107,7 +122,10 @@ async function runTables(page: ImportContext, id: number, tables: ImportPlan['ta
   return { whole: imported, problems };
 }
 
-/** Makes tables of a file, in the database that it uses or one of its name, in a session of its own, and says what came of it. */
+/**
+ * Imports a file's tables in a new SQL session and reports the result in a toast. Uses the database
+ * that the file selects, or else a database named after the file.
+ */
 export async function importTables(
   page: ImportContext,
   fileName: string,

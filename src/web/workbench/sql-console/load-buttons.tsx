@@ -6,7 +6,7 @@ import { LazyPopupTrigger, lazyPopup } from '../kit/lazy-popup.tsx';
 
 const LoadOptionsMenu = lazyPopup(async () => (await import('./load-menu.tsx')).LoadOptionsMenu);
 
-/** One write without typing. */
+/** Sends a single write without the user having to type SQL. */
 export function SingleWriteButton() {
   const command = useCommand('write');
   useRunSummary((summary) => summary.view);
@@ -23,7 +23,7 @@ export function SingleWriteButton() {
   );
 }
 
-/** Applications that write and read by themselves. */
+/** Turns the built-in workload on or off. */
 export function SteadyLoadToggle() {
   const { player } = usePage();
   const command = useCommand('workload');
@@ -41,7 +41,7 @@ export function SteadyLoadToggle() {
   );
 }
 
-/** What is wanted less often. */
+/** Opens the menu of less common load and session options. */
 export const LoadOptionsButton = () => (
   <LazyPopupTrigger
     popup={LoadOptionsMenu}

@@ -9,13 +9,16 @@ import { useApplyAct } from '../hooks/use-run-action.ts';
 import { AutoOpenMenu } from '../kit/auto-open-menu.tsx';
 import styles from '../kit/menu.module.css';
 
-/** Transactions a second on offer. */
+/** The workload rates offered in the menu, in transactions per second. */
 const TPS_OPTIONS = [20, 100, 400, 1_000, 4_000];
 
-/** More sessions than this are more than anybody can watch. */
+/** The maximum number of SQL sessions. More would be too many to follow. */
 const MAX_SESSIONS = 4;
 
-/** Other traffic than one write, how much of it there is, and another session. */
+/**
+ * The menu for sending a read or a burst of writes, setting the workload rate, and opening another
+ * session.
+ */
 export function LoadOptionsMenu({ trigger }: { readonly trigger: ReactElement }) {
   const { store } = usePage();
   const canOpen = useAppState(({ sessions }) => sessions.length < MAX_SESSIONS);

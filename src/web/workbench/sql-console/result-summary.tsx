@@ -17,7 +17,10 @@ const LazyRowLocation = lazyComponent(
 
 export type SqlResultOutcome = Extract<SqlOutcome, { readonly kind: 'result' }>;
 
-/** Whoever follows a way to a thing, which another panel shows, finds it open when they come back. */
+/**
+ * The results whose row location is expanded. Kept outside React so that a result stays expanded
+ * when the user follows a link to another panel and returns.
+ */
 const expandedResults = new WeakSet<SqlResultOutcome>();
 
 interface ResultSummaryProps {
@@ -25,7 +28,10 @@ interface ResultSummaryProps {
   readonly result: SqlResultOutcome;
 }
 
-/** In a line or two: how much there is, how long it took, who had it, and where it is. */
+/**
+ * Summarizes a result: the row count, the latency, the instance that served it, and the location of
+ * the rows.
+ */
 export function ResultSummary({ endpoint, result }: ResultSummaryProps) {
   const { tables, response, pages } = result;
   const view = useClusterView();
@@ -61,7 +67,7 @@ export function ResultSummary({ endpoint, result }: ResultSummaryProps) {
   );
 }
 
-/** What was written has a way of its own. */
+/** For a write, shows the commit latency and links to the transaction. */
 const CommitSummary = ({ result: { response } }: Pick<ResultSummaryProps, 'result'>) =>
   response.txn === null ? null : (
     <>
@@ -85,7 +91,10 @@ function sourceText(
     : `, from ${source}’s buffer cache.`;
 }
 
-/** The page of the rows, or how many such rows may be on; null where none were looked for. */
+/**
+ * Describes the page that holds the rows, or how many pages could hold them. Returns null if the
+ * statement involved no leaf page.
+ */
 function rowLocationText({ pages, tables }: SqlResultOutcome, view: ClusterView): string | null {
   const leaves = pages.filter(({ kind }) => kind === 'leaf');
   const [leaf, other] = leaves;

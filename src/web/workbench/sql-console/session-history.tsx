@@ -25,7 +25,7 @@ const EXAMPLES: readonly (readonly [label: string, sql: string])[] = [
   ['Start a transaction', 'BEGIN'],
 ];
 
-/** What was typed and what came of it, oldest first. */
+/** Lists the session's statements and their results, oldest first. */
 export function SessionHistory({ session }: { readonly session: SqlSession }) {
   const box = useRef<HTMLDivElement>(null);
   const { history } = session;
@@ -35,7 +35,8 @@ export function SessionHistory({ session }: { readonly session: SqlSession }) {
   const lastWaiting = history.findLast(isWaiting);
   const width = useElementSize(box)?.width;
   useEffect(() => {
-    // An earlier answer may come later, and lines break anew at another width.
+    // Scroll on every history or width change: an earlier statement may complete later, and a
+    // resize rewraps the text.
     if (width && history.length > 0)
       box.current?.lastElementChild?.scrollIntoView({ block: 'end' });
   }, [history, width]);
@@ -65,7 +66,7 @@ const involvesForwarding = ({ outcome }: SqlHistoryEntry): boolean =>
     ? 'waits' in outcome.response
     : outcome.kind === 'problem' && outcome.canForward === true;
 
-/** Each goes into the box, to be run or changed. */
+/** Lists example statements. Clicking an example copies it into the editor. */
 function Examples({ session }: { readonly session: SqlSession }) {
   const { store } = usePage();
   return (
@@ -100,7 +101,7 @@ const ENDPOINT_NAMES: Readonly<Record<string, string>> = {
 
 interface EntryProps {
   readonly entry: SqlHistoryEntry;
-  /** What it does while there is no answer. */
+  /** The status text shown while the statement is pending. */
   readonly waitingText: string;
   readonly showsSkip: boolean;
 }
@@ -131,7 +132,10 @@ function Entry({ entry, waitingText, showsSkip }: EntryProps) {
   );
 }
 
-/** Seconds take an hour at the pace of messages, and on a phone the console covers the line of time. */
+/**
+ * Skips ahead while a statement is pending. A wait of a few simulated seconds takes an hour at the
+ * speed that shows individual messages, and on a phone the console covers the playback bar.
+ */
 function SkipAheadButton() {
   const skip = useCommand('skip');
   const isEnabled = useAppState(() => skip.enabled() === true);
@@ -154,17 +158,17 @@ interface QueryResponseProps {
 
 function QueryResponse({ endpoint, result }: QueryResponseProps) {
   const { tables } = result;
-  // What stores the restored volume is not on the stage.
+  // The restored volume's storage is not drawn in the diagram, so there is no page path to show.
   const showsPagePath = ({ isExplain }: ResultTable): boolean =>
     isExplain && endpoint !== RESTORED_INSTANCE_ID;
   return (
     <>
       {tables.map((table, index) =>
         showsPagePath(table) ? (
-          // biome-ignore lint/suspicious/noArrayIndexKey: answers keep the order of their statements.
+          // biome-ignore lint/suspicious/noArrayIndexKey: results are in statement order and are never reordered.
           <LazyExplainPath key={index} rows={table.rows} />
         ) : (
-          // biome-ignore lint/suspicious/noArrayIndexKey: answers keep the order of their statements.
+          // biome-ignore lint/suspicious/noArrayIndexKey: results are in statement order and are never reordered.
           <Result key={index} table={table} isLast={index === tables.length - 1} />
         ),
       )}
@@ -175,11 +179,11 @@ function QueryResponse({ endpoint, result }: QueryResponseProps) {
 
 interface ResultProps {
   readonly table: ResultTable;
-  /** What is said of it stands in the line for the whole answer. */
+  /** True for the last table of a response, whose message is shown by `ResultSummary` instead. */
   readonly isLast: boolean;
 }
 
-/** So many letters of two columns have room in the large type. */
+/** The most characters that a row of up to two columns can have and still fit in the large font. */
 const MAX_LARGE_TYPE_CHARS = 24;
 
 const isWide = (columns: ResultTable['columns'], rows: ResultTable['rows']): boolean =>
@@ -194,7 +198,7 @@ function Result({ table: { columns, rows, message }, isLast }: ResultProps) {
             <thead>
               <tr>
                 {columns.map((column, index) => (
-                  // biome-ignore lint/suspicious/noArrayIndexKey: several columns may be called the same.
+                  // biome-ignore lint/suspicious/noArrayIndexKey: column names need not be unique.
                   <th key={index} scope="col">
                     {column}
                   </th>
@@ -203,10 +207,10 @@ function Result({ table: { columns, rows, message }, isLast }: ResultProps) {
             </thead>
             <tbody>
               {rows.map((row, rowIndex) => (
-                // biome-ignore lint/suspicious/noArrayIndexKey: an answer stays as it is, and rows may be alike.
+                // biome-ignore lint/suspicious/noArrayIndexKey: results are immutable, and rows need not be unique.
                 <tr key={rowIndex}>
                   {row.map((cell, index) => (
-                    // biome-ignore lint/suspicious/noArrayIndexKey: the same.
+                    // biome-ignore lint/suspicious/noArrayIndexKey: results are immutable, and cells need not be unique.
                     <td key={index} data-null={cell === null || undefined}>
                       {cell === null ? 'NULL' : String(cell)}
                     </td>

@@ -1,3 +1,10 @@
+/**
+ * The SQL console, which sends statements to the simulated cluster. Each tab is a `SqlSession` in
+ * the store, with its own endpoint, draft and history. `sql-editor.tsx` edits and submits the
+ * draft. `session-history.tsx` lists the results, with details from `result-summary.tsx` and, for
+ * write forwarding, `forwarding.tsx`. The `load-*` files control generated traffic, and
+ * `import-tables.ts` imports SQL dumps and CSV files through a session.
+ */
 import { X } from 'lucide-react';
 import { closeSqlSession } from '../../../app/commands/acts.ts';
 import { sessionNumber } from '../../../app/store/sql-sessions.ts';
@@ -8,7 +15,7 @@ import { SessionHistory } from './session-history.tsx';
 import styles from './sql-console.module.css';
 import { SqlEditor } from './sql-editor.tsx';
 
-/** What somebody has asked the database, and a box to ask it more. */
+/** Renders the active session's history and editor, with tabs if several sessions are open. */
 export function SqlConsole() {
   const active = useAppState((state) => state.activeSession);
   const session = useAppState(({ sessions }) => sessions.find(({ id }) => id === active));

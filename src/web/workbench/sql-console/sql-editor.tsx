@@ -9,10 +9,13 @@ import { Button } from '../kit/button.tsx';
 import { LoadOptionsButton, SingleWriteButton, SteadyLoadToggle } from './load-buttons.tsx';
 import styles from './sql-console.module.css';
 
-/** Run where nothing was typed. */
+/** The editor's placeholder. It is run if the user submits an empty editor. */
 const EXAMPLE = 'SELECT * FROM orders\nWHERE id = 1010';
 
-/** Where SQL is typed. Enter runs it, Shift+Enter makes a new line, the up arrow brings back what was. */
+/**
+ * The SQL input. Enter runs the draft, Shift+Enter inserts a newline, and the up arrow recalls
+ * earlier statements.
+ */
 export function SqlEditor({ session }: { readonly session: SqlSession }) {
   const page = usePage();
   const { store } = page;
@@ -42,7 +45,7 @@ export function SqlEditor({ session }: { readonly session: SqlSession }) {
         <span className="visually-hidden">SQL</span>
         <textarea
           id="sql"
-          // For browsers whose fields do not grow with their text.
+          // A fallback for browsers that do not support `field-sizing: content`.
           rows={Math.max(2, draft.split('\n', 8).length)}
           spellCheck={false}
           autoCapitalize="off"
@@ -97,7 +100,10 @@ function EndpointSelect({ session }: { readonly session: SqlSession }) {
   );
 }
 
-/** Walks through what was typed before, without losing what is being typed now. */
+/**
+ * Lets the up and down arrow keys step through earlier statements, while preserving the unsent
+ * draft.
+ */
 function useHistoryRecall({ id, draft, history }: SqlSession) {
   const { store } = usePage();
   const at = useRef<number | null>(null);

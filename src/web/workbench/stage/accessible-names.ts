@@ -15,7 +15,10 @@ import { findZoneView, zoneStatus } from '../../../status/components/zones.ts';
 import { formatCount, formatList } from '../../../text/format.ts';
 import { findSegment, findSegments } from '../actions/segments.ts';
 
-/** What a spot is called where things are pointed out: by itself, and by the copies that it stands for. */
+/**
+ * Returns the keys that highlight a hit target (a clickable region of the diagram): one for its
+ * entity and one for each segment it represents.
+ */
 export const highlightKeysOf = ({
   entity: { kind, id },
   segments = [],
@@ -24,7 +27,7 @@ export const highlightKeysOf = ({
   ...segments.map((segmentId) => `segment:${segmentId}`),
 ];
 
-/** What a spot is called, with its state in words. */
+/** Returns an entity's name and status as text for screen readers. */
 export function entityAccessibleName(view: ClusterView, { kind, id }: EntityRef): string {
   switch (kind) {
     case 'group': {

@@ -5,7 +5,7 @@ const LazyActionMenu = lazyComponent(
   async () => (await import('./action-menu.tsx')).ActionMenuPopup,
 );
 
-/** The menu of what is pointed at; its code comes when it is first asked for. */
+/** Renders the action menu while it is open. The menu's code loads on first use. */
 export function ActionMenu() {
   const subject = useAppState((state) => state.menu);
   return subject ? (

@@ -13,30 +13,38 @@ import { useRunMenuAction } from '../hooks/use-run-action.ts';
 import { entityDetails } from '../inspector/facts/entity-details.ts';
 import styles from '../kit/menu.module.css';
 
-/** What stands together; what is mended keeps the place where it was broken. */
+/**
+ * The action groups in each section of the menu. Faults and their repairs share a section, so that
+ * a repair appears in the same place as its fault.
+ */
 const MENU_SECTIONS: readonly (readonly MenuActionGroup[])[] = [
   ['Workload'],
   ['Fault', 'Heal'],
   ['Change'],
 ];
 
-/** The button that asked for the menu, else the one over the drawing; without either, the middle of the page. */
+/**
+ * Returns the element to anchor the menu to: the focused menu button, or else the entity's button
+ * over the diagram. If null, the menu is centered on the page.
+ */
 const findAnchorElement = ({ id }: EntityRef): HTMLElement | null =>
   document.querySelector<HTMLElement>('[data-opens-menu]:focus') ??
   document.querySelector<HTMLElement>(`[data-target="${CSS.escape(id)}"]`);
 
-/** Everything that can be done to one thing, beside that thing. */
+/** A menu of the actions available for an entity, positioned next to that entity. */
 export function ActionMenuPopup({ subject }: { readonly subject: EntityRef }) {
   const { store } = usePage();
   const view = useClusterView();
   const perform = useRunMenuAction();
-  // Without a pointer each item says below its name what it does, and a low window has room for items alone.
+  // The preview footer needs hover and a tall window. On touch devices, each item shows its
+  // description below its label instead.
   const hasFooter = useMediaQuery('(hover: hover) and (min-height: 800px)');
   const [anchor] = useState(() => findAnchorElement(subject));
   const box = anchor?.getBoundingClientRect();
   if (!view) return null;
   const isBelow = anchor?.hasAttribute('data-opens-menu') ?? false;
-  // There the first of them stand beside the button.
+  // When the menu opens from a menu button, omit the first actions, which are already shown next to
+  // that button.
   const actions = menuActionsFor(view, subject).slice(isBelow ? INLINE_ACTION_COUNT : 0);
   const previewPlacement = hasFooter ? 'menu' : 'beside';
   const onChoose = (action: MenuAction): void => {
@@ -71,7 +79,7 @@ export function ActionMenuPopup({ subject }: { readonly subject: EntityRef }) {
           align={isBelow ? 'end' : 'start'}
           sideOffset={isBelow ? 8 : 0}
           collisionPadding={8}
-          // In a low window it scrolls.
+          // The menu scrolls in a short window, so it must be focusable.
           tabIndex={0}
           aria-label={`Actions for ${subject.id}`}
           onCloseAutoFocus={(event) => {
@@ -108,7 +116,7 @@ export function ActionMenuPopup({ subject }: { readonly subject: EntityRef }) {
   );
 }
 
-/** Ways to look at it, and to let others look. */
+/** Menu items that inspect the entity, show its statechart, or copy a link to it. */
 function InspectMenuItems({ subject }: { readonly subject: EntityRef }) {
   const { store } = usePage();
   const view = useClusterView();
@@ -137,7 +145,7 @@ function InspectMenuItems({ subject }: { readonly subject: EntityRef }) {
       <DropdownMenu.Item
         className={styles['item']}
         onSelect={() => {
-          // The link leads to it, too.
+          // Select the entity first so that the link includes it.
           select(subject);
           void copyLink.run();
         }}
@@ -153,12 +161,12 @@ function InspectMenuItems({ subject }: { readonly subject: EntityRef }) {
 
 interface ActionMenuItemProps {
   readonly action: MenuAction;
-  /** Where it says what it would do. */
+  /** Where to show the preview of the action's effect. */
   readonly previewPlacement: PreviewPlacement;
   onChoose(action: MenuAction): void;
 }
 
-/** What cannot be done now can still be reached, and says why. */
+/** One action in the menu. A disabled action stays focusable and shows why it is disabled. */
 function ActionMenuItem({ action, previewPlacement, onChoose }: ActionMenuItemProps) {
   const { label, keys, disabledReason, description } = action;
   const previewHandlers = useActionPreview(previewableAct(action), previewPlacement);

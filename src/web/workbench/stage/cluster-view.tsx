@@ -15,10 +15,16 @@ import { useSelectMessageOnClick } from './use-select-message-on-click.ts';
 
 const OverlayGrid = lazyComponent(async () => (await import('../panels.tsx')).OverlayGrid);
 
-/** A panel pulled up over the stage leaves a strip of it: in less than this nothing can be told. */
+/**
+ * Below this height the diagram is unreadable and is hidden. This happens when a panel is pulled up
+ * over the stage.
+ */
 const MIN_HEIGHT_PX = 96;
 
-/** The cluster's picture and the buttons over it. React only says where and how. */
+/**
+ * The cluster diagram and its overlay buttons. React supplies the layout and display options, and
+ * `ClusterPicture` does the painting.
+ */
 export function ClusterView() {
   const { api } = usePage();
   const element = useRef<HTMLDivElement>(null);
@@ -69,12 +75,12 @@ export function ClusterView() {
   );
 }
 
-/** Takes over the picture that is there already, or makes one. */
+/** Adopts the prerendered picture if it is still available, or creates a new one. */
 function useClusterPicture(element: RefObject<HTMLElement | null>) {
   const { picture: initialPicture, player } = usePage();
   const [picture, setPicture] = useState<ClusterPicture | null>(null);
   const [viewport, setViewport] = useState<PictureSize | null>(null);
-  // Before the browser paints: what is already drawn must not be gone for a frame.
+  // Use a layout effect so that the prerendered picture does not disappear for a frame.
   useLayoutEffect(() => {
     if (!element.current) return;
     const instance = initialPicture.take() ?? new ClusterPicture(element.current, player);
@@ -87,15 +93,19 @@ function useClusterPicture(element: RefObject<HTMLElement | null>) {
   return { picture, viewport };
 }
 
-/** Where everything stands in some room, for this cluster; the same function as long as nothing about that changes. */
+/**
+ * Returns a function that lays out the cluster for a viewport. The function's identity changes only
+ * when a layout input changes.
+ */
 function useClusterLayout(picture: ClusterPicture | null) {
   const coarsePointer = useMediaQuery('(pointer: coarse)');
   const focusGroup = useAppState((state) => state.focusGroup);
-  // Zones and nodes are in sight anyway.
+  // Zones and nodes are always visible, so selecting them does not affect the layout.
   const selected = useAppState(({ selection }) =>
     selection?.kind === 'node' || selection?.kind === 'zone' ? null : (selection?.id ?? null),
   );
-  // A view is new at every event; what decides about places hardly ever changes.
+  // The view changes on every event but its topology rarely does, so memoize on the serialized
+  // topology.
   const view = useRunSummary((summary) => summary.view);
   const topologyKey = view && JSON.stringify(clusterTopologyOf(view));
   return useMemo(() => {
@@ -105,7 +115,10 @@ function useClusterLayout(picture: ClusterPicture | null) {
   }, [picture, topologyKey, coarsePointer, focusGroup, selected]);
 }
 
-/** Zoom and pan; the buttons move with the picture. */
+/**
+ * Sets up zoom and pan. Returns the camera and its transform, which keeps the overlay buttons
+ * aligned with the picture.
+ */
 function useClusterZoom(
   element: RefObject<HTMLElement | null>,
   picture: ClusterPicture | null,
@@ -132,7 +145,8 @@ function useClusterZoom(
   useRegisterZoomTarget({
     zoomIn: () => {
       const target = findHitTarget(store.getState().selection?.id);
-      // The middle of the picture has nothing but wires.
+      // Zoom toward the selection, or else the protection group hexagon. The center of the picture
+      // contains only connection lines.
       const to = target
         ? { x: target.x + target.w / 2, y: target.y + target.h / 2 }
         : layout?.hexagon;
@@ -176,14 +190,17 @@ function useSyncDisplayOptions(picture: ClusterPicture | null): void {
   ]);
 }
 
-/** A browser short of memory may take a canvas away; it tells when, and when it is back. */
+/**
+ * Returns true while the canvas context is lost, which can happen when the browser is low on
+ * memory.
+ */
 function useCanvasContextLost(container: RefObject<HTMLElement | null>): boolean {
   const [lost, setLost] = useState(false);
   useEffect(() => {
     const element = container.current;
     const onLost = (): void => setLost(true);
     const onRestored = (): void => setLost(false);
-    // These events do not bubble, but they can be caught on their way down.
+    // These events do not bubble, so listen in the capture phase.
     element?.addEventListener('contextlost', onLost, true);
     element?.addEventListener('contextrestored', onRestored, true);
     return () => {

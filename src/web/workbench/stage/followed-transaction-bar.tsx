@@ -12,7 +12,7 @@ import { useTransactionHistory } from '../hooks/use-transaction.ts';
 import { IconButton } from '../kit/button.tsx';
 import styles from './followed-transaction-bar.module.css';
 
-/** As long as a column is wide; the whole title is read aloud and shown when pointed at. */
+/** Labels short enough for one column. Screen readers and the tooltip use the full title. */
 const SHORT_STAGE_LABELS: Readonly<Record<TraceStageKind, string>> = {
   statement: 'Statement',
   records: 'Redo',
@@ -38,7 +38,10 @@ const EMPTY_PROGRESS = {
   currentStage: null,
 };
 
-/** One write on its way: the stages it goes through, each with its own clock. */
+/**
+ * Shows the progress of the followed transaction through the stages of a write, with the time at
+ * which each stage completed.
+ */
 export function FollowedTransactionBar({ txn }: { readonly txn: TxnId }) {
   const { store } = usePage();
   const lookup = useTransactionHistory(txn);
@@ -112,7 +115,9 @@ function StageButton({
   );
 }
 
-/** The first stage shows the clock; the others what has passed since. */
+/**
+ * Formats the first stage's time as an absolute time, and later stages' times as offsets from it.
+ */
 const formatStageTime = (timeUs: number, startUs: number | null): string =>
   startUs === null || timeUs === startUs
     ? formatClockTime(timeUs)

@@ -5,8 +5,9 @@ import {
 import type { GridHitTarget } from '../../../graphics/scene/layout/layout.ts';
 
 /**
- * Where a key of the grid leads: arrows to the nearest spot that way, Home and End within the row,
- * with Ctrl to the first and last of all. Sideways one stays among things of the same kind.
+ * Returns the hit target that a navigation key moves focus to. Arrow keys move to the nearest
+ * target in that direction, with left and right restricted to the same entity kind. Home and End
+ * move to the ends of the row, or with Ctrl to the ends of the grid.
  */
 export function nextHitTargetForKey(
   targets: readonly GridHitTarget[],

@@ -4,7 +4,7 @@ import { FLEET_LEGEND } from '../../../graphics/scene/fleet/legend.ts';
 import { LOG_LEGEND } from '../../../graphics/scene/log/legend.ts';
 import { SPACETIME_LEGEND } from '../../../graphics/scene/spacetime/legend.ts';
 
-/** What the marks on the stage mean: on the page, in files and on paper. */
+/** The legend of the cluster diagram, used on screen, in exported files and in print. */
 export const CLUSTER_LEGEND_ROWS: readonly (readonly [
   glyph: string,
   name: string,
@@ -40,18 +40,18 @@ export const CLUSTER_LEGEND_ROWS: readonly (readonly [
   ['damaged', 'Corrupt page', 'its page number appears by the segment’s log'],
 ];
 
-/** What on the stage has no mark of its own. */
+/** Explains the parts of the cluster diagram that have no legend symbol. */
 const CLUSTER_LEGEND_NOTE =
   'Each ruler is a segment’s redo log, in LSN order. A bar is a record that some segments still lack, and it turns green when the writer has the ack. A notch is a missing record. The hexagon below the writer is the current protection group. Hatching means down, and a three-quarter ring means crash recovery.';
 
-/** Marks of the views that draw them themselves. */
+/** The legend entries of the views that draw their own symbols. */
 export const LEGEND_ENTRIES_BY_VIEW: Partial<Readonly<Record<ViewTab, readonly LegendEntry[]>>> = {
   log: LOG_LEGEND,
   spacetime: SPACETIME_LEGEND,
   fleet: FLEET_LEGEND,
 };
 
-/** What is not a mark of its own. */
+/** For each view, a note that explains the parts that have no legend symbol. */
 export const LEGEND_NOTES_BY_VIEW: Partial<Readonly<Record<ViewTab, string>>> = {
   cluster: CLUSTER_LEGEND_NOTE,
   spacetime:

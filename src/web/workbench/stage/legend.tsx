@@ -18,7 +18,7 @@ import {
   LEGEND_NOTES_BY_VIEW,
 } from './legend-rows.ts';
 
-/** What the marks of the view in sight mean: the same shapes, named. */
+/** The legend of the current view: each symbol with its name and meaning. */
 export function Legend() {
   const { store } = usePage();
   const view = useAppState((state) => state.tab);
@@ -64,7 +64,7 @@ interface ViewLegendListProps {
 
 function ViewLegendList({ entries, theme }: ViewLegendListProps) {
   const imageUrls = useMemo(() => {
-    // Letters in these pictures are single: any width will do.
+    // Legend symbols contain only single letters, so the text width does not matter.
     const measure = () => 0;
     return entries.map(
       (entry) =>

@@ -16,20 +16,24 @@ import { entityAccessibleName, highlightKeysOf } from './accessible-names.ts';
 import { nextHitTargetForKey } from './grid-navigation.ts';
 import styles from './overlay-grid.module.css';
 
-/** Whether a thing is pointed out: by its name, or with all of its kind. */
+/**
+ * True if a highlight selector matches the key, either exactly ("instance:W") or by kind
+ * ("instance").
+ */
 const matchesHighlight = (selector: string, name: string): boolean =>
   selector === name || name.startsWith(`${selector}:`);
 
 interface OverlayGridProps {
   readonly hitTargets: readonly GridHitTarget[];
   readonly hexagon: ClusterLayout['hexagon'];
-  /** Where the camera looks. */
+  /** The camera's current zoom and pan. */
   readonly transform: CameraTransform;
 }
 
 /**
- * A real, transparent button over everything drawn that can be pressed: for fingers, keyboards,
- * voices and screen readers alike. One tab stop; arrows go to the nearest neighbour.
+ * An ARIA grid of transparent buttons placed over the clickable parts of the canvas, which makes
+ * them usable by touch, keyboard, voice control and screen readers. The grid is a single tab stop,
+ * and arrow keys move to the nearest neighbor.
  */
 export function OverlayGrid({ hitTargets, hexagon, transform: { k, x, y } }: OverlayGridProps) {
   const throttledView = useThrottledSummary(1_000).view;
@@ -41,7 +45,7 @@ export function OverlayGrid({ hitTargets, hexagon, transform: { k, x, y } }: Ove
   const tabStopId = hitTargets.some(({ id }) => id === current) ? current : hitTargets[0]?.id;
 
   const onKeyDown = (event: KeyboardEvent<HTMLElement>): void => {
-    // With these, arrows go back and forward in the browser.
+    // Leave Alt+arrow and Meta+arrow to the browser's history navigation.
     if (event.altKey || event.metaKey) return;
     const from = (event.target as HTMLElement).dataset['target'];
     const hitTarget = hitTargets.find(({ id }) => id === from);
@@ -64,7 +68,7 @@ export function OverlayGrid({ hitTargets, hexagon, transform: { k, x, y } }: Ove
       className={styles['grid']}
       style={{ transform: k === 1 ? 'none' : `translate(${x}px, ${y}px) scale(${k})` }}
       onKeyDown={onKeyDown}
-      // Space is play and pause here; a button must not also be pressed by it.
+      // Space toggles playback, so prevent it from also activating the focused button.
       onKeyUp={(event) => event.key === ' ' && event.preventDefault()}
       onFocus={onFocus}
     >
@@ -91,7 +95,10 @@ interface FocusedGroupHighlightProps {
   readonly hexagon: ClusterLayout['hexagon'];
 }
 
-/** Points out the group that the hexagon shows: what can be pressed there leads to another one, if to any. */
+/**
+ * Outlines the hexagon when the protection group that it shows is highlighted. The hexagon needs
+ * its own outline because its button, if it has one, selects the next group.
+ */
 function FocusedGroupHighlight({ view, hexagon: { x, y, r } }: FocusedGroupHighlightProps) {
   const group = useAppState(({ focusGroup }) => focusedGroup(view, focusGroup));
   const isHighlighted = useAppState((state) =>
@@ -102,7 +109,10 @@ function FocusedGroupHighlight({ view, hexagon: { x, y, r } }: FocusedGroupHighl
   return <span aria-hidden="true" className={styles['focused-group']} style={positionStyle(box)} />;
 }
 
-/** In the line above the stage; where that has no room of its own, beside the control. */
+/**
+ * Returns where to show action previews: in the line above the stage, or beside the control if the
+ * window is too short for that line.
+ */
 function usePreviewPlacement(): PreviewPlacement {
   const killMode = useAppState((state) => state.killMode);
   const isShortWindow = useMediaQuery('(max-height: 639px)');
@@ -116,7 +126,10 @@ function groupByRow(hitTargets: readonly GridHitTarget[]): readonly (readonly Gr
   return [...rows.values()];
 }
 
-/** What switches a machine off or on again; the same action as long as it does the same, and null for no machine. */
+/**
+ * Returns the action that kills or restarts a node or instance, or null if there is no target. The
+ * object's identity changes only when its contents do.
+ */
 function usePowerAction(idOf: ((view: ClusterView) => string) | null) {
   const json = useRunSummary(({ view }) =>
     view && idOf ? JSON.stringify(powerMenuAction(view, idOf(view))) : 'null',
@@ -128,11 +141,14 @@ interface GridCellProps {
   readonly hitTarget: GridHitTarget;
   readonly name: string;
   readonly isTabStop: boolean;
-  /** Where it says what it would do. */
+  /** Where to show the preview of the action's effect. */
   readonly previewPlacement: PreviewPlacement;
 }
 
-/** Everything about it stands still while time runs on: it is not rendered again for each summary. */
+/**
+ * The button for one hit target. Memoized because its props rarely change during playback, so it
+ * does not re-render on every run summary.
+ */
 const GridCell = memo(function Cell({
   hitTarget,
   name,
@@ -169,7 +185,7 @@ const GridCell = memo(function Cell({
 
   const onClick = (): void => {
     if (killAction) perform(killAction);
-    // Pressed again, it lets the picture go on with whatever is written.
+    // Clicking a pinned group unpins it, so that the picture follows the group being written again.
     else if (isGroup) store.getState().setFocusGroup(isPinnedGroup ? null : Number(hitTarget.id));
     else select(subject);
   };
@@ -210,7 +226,9 @@ const GridCell = memo(function Cell({
   );
 });
 
-/** In kill mode a segment stands for the node it is on. */
+/**
+ * Returns the ID of the component to kill. For a segment, this is the storage node that hosts it.
+ */
 function killTargetId(view: ClusterView, { kind, id }: EntityRef): string {
   if (kind !== 'segment') return id;
   const segments = view.groups.flatMap((group) => group.segments);

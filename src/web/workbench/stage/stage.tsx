@@ -1,3 +1,10 @@
+/**
+ * The stage is the workbench's main area. It shows the cluster diagram or one of the other views of
+ * the run (see `../views`). The diagram (`cluster-view.tsx`) is a canvas, so `overlay-grid.tsx`
+ * places accessible buttons over it, named by `accessible-names.ts` and navigated by
+ * `grid-navigation.ts`. The stage also hosts an entity's action menu, the legend, and the progress
+ * bar of a followed transaction.
+ */
 import { useDeferredValue } from 'react';
 import { isClusterDiagramVisible } from '../../../app/store/ui-state.ts';
 import { useAppState } from '../hooks/page.ts';
@@ -15,9 +22,12 @@ const FollowedTransactionBar = lazyComponent(
 );
 const Legend = lazyComponent(async () => (await import('./legend.tsx')).Legend);
 
-/** The picture: of the cluster, drawn and pressable, or another view of the run. */
+/**
+ * Renders the selected view, along with the followed transaction bar, the legend and the action
+ * menu.
+ */
 export function ClusterStage() {
-  // The tab pressed lights up at once; a view takes longer to build than an eye waits.
+  // Building a view can be slow, so defer it and let the clicked tab highlight immediately.
   const selectedTab = useAppState((state) => state.tab);
   const tab = useDeferredValue(selectedTab);
   const asTable = useAppState((state) => state.asTable);

@@ -4,8 +4,8 @@ import { usePage } from '../hooks/page.ts';
 import type { ClusterPicture } from '../painting/cluster-picture.ts';
 
 /**
- * A click on a message in flight selects what it carries, before whatever lies under it. In kill mode
- * clicks mean something else.
+ * Makes a click on an in-flight message select the entity it carries, taking priority over the
+ * button underneath. Disabled in kill mode, where clicks kill components.
  */
 export function useSelectMessageOnClick(
   container: RefObject<HTMLElement | null>,

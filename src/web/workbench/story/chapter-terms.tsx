@@ -9,7 +9,10 @@ interface TermsProps {
   readonly terms: readonly TermKey[];
 }
 
-/** The terms that a reader who starts at this chapter needs. Only its first step lists them. */
+/**
+ * Returns the terms from earlier chapters that a reader starting at this chapter needs. Empty
+ * except on the chapter's first step.
+ */
 export function useChapterTerms(
   { chapter, stepIndex }: CurrentStoryStep,
   chapters: readonly Chapter[],
@@ -23,7 +26,7 @@ export function useChapterTerms(
 export const prerequisiteTermsLabel = (terms: readonly TermKey[]): string =>
   `Terms from earlier chapters (${terms.length})`;
 
-/** The definitions, collapsed to one line until the reader opens them. */
+/** A collapsible list of term definitions, initially collapsed. */
 export function ChapterTerms({ terms }: TermsProps) {
   if (terms.length === 0) return null;
   return (

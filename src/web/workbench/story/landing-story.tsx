@@ -12,7 +12,10 @@ import { PredictionForm } from './prediction.tsx';
 import { StoryText } from './story-text.tsx';
 import { type CurrentStoryStep, useCurrentStoryStep, useStoryController } from './use-story.ts';
 
-/** The story on the simple stage: a step's words where the stage's own sentence is, below a large picture. */
+/**
+ * The story on the landing page. Renders the current step in place of the caption below the large
+ * picture.
+ */
 export function LandingStory() {
   const { controller } = useStoryController();
   const current = useCurrentStoryStep(controller);
@@ -30,7 +33,8 @@ function LandingStep({ current, controller }: StepProps) {
   const { story } = usePage();
   const { progress, chapter, chapterNumber, step, stepIndex } = current;
   const terms = useChapterTerms(current, controller.chapters);
-  // There is no room for both, so the definitions replace the text until the step or its result changes.
+  // The definitions and the step text do not both fit, so the definitions replace the text until
+  // the step or its result changes.
   const contentKey = `${formatStepRef(progress)} ${progress.done}`;
   const [termsShownFor, setTermsShownFor] = useState<string | null>(null);
   const showsTerms = termsShownFor === contentKey;
@@ -97,7 +101,9 @@ function StepText({ current: { progress, step }, controller }: StepProps) {
   );
 }
 
-/** What to do, or what to do instead where somebody has gone elsewhere. */
+/**
+ * Shows the step's instruction, or a button to return to the story if the run has diverged from it.
+ */
 function StepActionPrompt({ current: { progress, step }, controller }: StepProps) {
   if (progress.hasLeftRun) {
     return (

@@ -11,7 +11,7 @@ const VERDICT_ICONS = {
   corrected: CircleX,
 } as const satisfies Record<MisconceptionVerdict, unknown>;
 
-/** What one may have read about the matter of a chapter, and how it is. */
+/** Lists the common misconceptions that a chapter corrects. */
 export function ChapterMisconceptions({ chapter }: { readonly chapter: Chapter }) {
   const misconceptions = MISCONCEPTIONS.filter(({ id }) => chapter.corrections.includes(id));
   if (misconceptions.length === 0) return null;
@@ -24,7 +24,7 @@ export function ChapterMisconceptions({ chapter }: { readonly chapter: Chapter }
   );
 }
 
-/** What is made of something that one may have read: a mark, and the word. */
+/** Shows the verdict on a misconception as an icon and a label. */
 function VerdictLabel({ verdict }: { readonly verdict: MisconceptionVerdict }) {
   const Icon = VERDICT_ICONS[verdict];
   return (
@@ -36,11 +36,11 @@ function VerdictLabel({ verdict }: { readonly verdict: MisconceptionVerdict }) {
 
 interface MisconceptionCardProps {
   readonly misconception: Misconception;
-  /** What leads on from here. */
+  /** Extra content at the bottom of the card, such as a button that opens the related step. */
   readonly children?: ReactNode;
 }
 
-/** Something that one may have read: the verdict, how it is, and who says so. */
+/** A card for one misconception: the claim, the verdict, the correction and its source. */
 export function MisconceptionCard({ misconception, children }: MisconceptionCardProps) {
   return (
     <article className={styles['card']} data-verdict={misconception.verdict}>

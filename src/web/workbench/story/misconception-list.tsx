@@ -7,7 +7,10 @@ import { MisconceptionCard } from './misconception-cards.tsx';
 import { OpenStepButton } from './open-step-button.tsx';
 import styles from './story-list-page.module.css';
 
-/** Everything the story puts right, each with the step that shows it. */
+/**
+ * Lists every misconception that the story corrects, each with a button that opens the relevant
+ * step.
+ */
 export function MisconceptionList({ chapters }: { readonly chapters: readonly Chapter[] }) {
   return (
     <>

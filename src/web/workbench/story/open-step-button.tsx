@@ -5,12 +5,15 @@ import { Button } from '../kit/button.tsx';
 
 interface OpenStepButtonProps {
   readonly location: StoryStepRef;
-  /** What is seen, for whoever hears one button after another; it begins with what stands on the button. */
+  /**
+   * An accessible name that distinguishes this button from similar ones. It starts with the visible
+   * text.
+   */
   readonly label?: string;
   readonly children: string;
 }
 
-/** Opens a step of the story where it begins. */
+/** A button that opens a story step from its beginning. */
 export function OpenStepButton({ location, label, children }: OpenStepButtonProps) {
   const { story } = usePage();
   return (

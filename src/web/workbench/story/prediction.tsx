@@ -12,7 +12,10 @@ interface PredictionFormProps {
   readonly precedingText: string;
 }
 
-/** A guess before the run. It is never counted; what is said to it comes at once. */
+/**
+ * A multiple-choice question that asks the reader to predict the step's outcome. Answers are not
+ * scored, and feedback appears immediately.
+ */
 export function PredictionForm({ prediction, controller, precedingText }: PredictionFormProps) {
   const choice = useAppState((state) => state.story?.choice ?? null);
   const selected = choice === null ? null : (prediction.choices[choice] ?? null);

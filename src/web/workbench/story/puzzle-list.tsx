@@ -5,7 +5,7 @@ import { useAppState, usePage } from '../hooks/page.ts';
 import styles from './story-list-page.module.css';
 import storyStyles from './story-panel.module.css';
 
-/** The puzzles, to choose one. */
+/** Lists the puzzles and marks the solved ones. */
 export function PuzzleList() {
   const page = usePage();
   const completed = useAppState((state) => state.settings.story.done);

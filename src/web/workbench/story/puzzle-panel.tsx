@@ -15,7 +15,7 @@ interface PuzzlePanelProps {
   readonly hintsShown: number;
 }
 
-/** A puzzle that is open: what to bring about, what may not be, and how it stands. */
+/** Shows an open puzzle: its goal, rules, current result and hints. */
 export function PuzzlePanel({ puzzle, hintsShown }: PuzzlePanelProps) {
   const page = usePage();
   const { setPuzzle } = page.store.getState();
@@ -55,7 +55,7 @@ export function PuzzlePanel({ puzzle, hintsShown }: PuzzlePanelProps) {
   );
 }
 
-/** How the run stands, said as soon as it changes. */
+/** Shows the puzzle's result in a live region, so that screen readers announce changes. */
 function PuzzleResult({ result }: { readonly result: PuzzleVerdict | null }) {
   const copyLink = useCommand('copy-link');
   const solved = result?.solvedAt ?? null;

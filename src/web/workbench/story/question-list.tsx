@@ -16,7 +16,10 @@ const LIST_PAGE_LINKS: readonly (readonly [page: StoryIndexTab, title: string])[
   ['read', 'Misconceptions'],
 ];
 
-/** The twelve questions, each with a stage of its own; below them, quietly, all else there is to read. */
+/**
+ * Lists the twelve questions, each of which opens its own scene, followed by links to further
+ * reading.
+ */
 export function QuestionList() {
   const { questions, store } = usePage();
   const seen = useAppState((state) => state.settings.seen);
@@ -51,7 +54,7 @@ export function QuestionList() {
   );
 }
 
-/** The same small picture as in the list on the stage of the questions. */
+/** A question's icon, the same one that the landing page's question list uses. */
 const QuestionGlyph = ({ question }: { readonly question: QuestionName }) => (
   <i
     aria-hidden="true"
@@ -59,7 +62,10 @@ const QuestionGlyph = ({ question }: { readonly question: QuestionName }) => (
   />
 );
 
-/** Where somebody has begun to read. */
+/**
+ * Resumes the story at the last step the user visited. Renders nothing if the user has not started
+ * it.
+ */
 function ContinueStoryButton() {
   const { story } = usePage();
   const last = useAppState((state) => state.settings.story.last);

@@ -31,7 +31,9 @@ interface StepPanelProps {
   readonly controller: StoryController;
 }
 
-/** One step: what it says, what to do, what came of it. */
+/**
+ * Renders one story step: its text, its optional prediction, the action to take, and the result.
+ */
 export function StepPanel({ current, controller }: StepPanelProps) {
   const { progress, chapter, chapterNumber, step, stepIndex } = current;
   const presenting = useAppState((state) => state.presenting);
@@ -39,10 +41,10 @@ export function StepPanel({ current, controller }: StepPanelProps) {
   const lastStepIndex = chapter.steps.length - 1;
   const scrollContainer = useRef<HTMLDivElement>(null);
   const stepKey = formatStepRef(progress);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a new step begins at its top.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: scroll to the top whenever `stepKey` changes.
   useEffect(() => {
     scrollContainer.current?.scrollTo({ top: 0 });
-    // On a phone it is the whole panel that scrolls.
+    // On a phone, the whole panel scrolls instead of the text.
     scrollContainer.current?.parentElement?.scrollIntoView({ block: 'start' });
   }, [stepKey]);
   const heading = useHeadingFocus(`${stepKey} ${progress.hasLeftRun}`);
@@ -53,7 +55,7 @@ export function StepPanel({ current, controller }: StepPanelProps) {
       aria-label={`${chapter.title}: ${step.title}`}
     >
       <StepHeader current={current} lastChapter={controller.chapters.at(-1) ?? chapter} />
-      {/* A long text scrolls by key. */}
+      {/* Focusable so that long text can be scrolled with the keyboard. */}
       <div
         ref={scrollContainer}
         className={styles['text']}
@@ -130,12 +132,16 @@ function StepHeader({
   );
 }
 
-/** What to do, and whoever rather watches has it done. */
+/**
+ * Shows the step's instruction and a "Show me" button that performs it, or a way back if the run
+ * has diverged from the step.
+ */
 function StepActionPrompt({ current, controller }: StepPanelProps) {
   const { progress, step } = current;
   if (progress.hasLeftRun) {
     return (
-      // Another button than "Show me": whoever pressed this one does not stand on that one unawares.
+      // A distinct key stops React from reusing this button as "Show me", which would silently keep
+      // the focus.
       <div key="away" className={styles['diverged']} role="status">
         <p className={styles['instruction']}>The simulation no longer matches this step.</p>
         <Button kind="primary" icon={RotateCcw} onClick={() => controller.restartStep()}>
@@ -162,7 +168,7 @@ function StepActionPrompt({ current, controller }: StepPanelProps) {
   );
 }
 
-/** What came of it, in the place of what there was to do. */
+/** Shows the step's outcome in place of its instruction. */
 function StepResult({ current: { progress, step } }: Pick<StepPanelProps, 'current'>) {
   const heading = useHeadingFocus();
   const text = useRef<HTMLParagraphElement>(null);
@@ -184,7 +190,7 @@ function StepResult({ current: { progress, step } }: Pick<StepPanelProps, 'curre
   );
 }
 
-/** A presenter's remote sends these. */
+/** Changes steps on PageUp and PageDown, which are the keys that presentation remotes send. */
 function onPageKey(event: KeyboardEvent, controller: StoryController): void {
   if (event.key !== 'PageDown' && event.key !== 'PageUp') return;
   event.preventDefault();

@@ -26,7 +26,7 @@ interface StoryListPageProps {
   readonly chapters: readonly Chapter[];
 }
 
-/** The lists of the story, to which that of the questions leads. */
+/** Renders one of the pages linked from the question list: chapters, puzzles or misconceptions. */
 export function StoryListPage({ page, chapters }: StoryListPageProps) {
   const activePuzzle = useAppState((state) => state.puzzle);
   const puzzle = PUZZLES.find(({ id }) => id === activePuzzle?.id);

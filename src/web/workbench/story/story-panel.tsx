@@ -1,3 +1,11 @@
+/**
+ * The story panel: the UI for the guided tour, the twelve questions and the puzzles. A story has
+ * chapters, each made of steps; a `StoryController`, loaded on demand by `use-story.ts`, drives the
+ * run through them. `step-panel.tsx` renders the current step, and `landing-story.tsx` does the
+ * same on the landing page. When no step is open, the panel shows `question-list.tsx` or a page
+ * from `story-list-page.tsx`. `story-text.tsx` renders prose with glossary terms and values from
+ * the run.
+ */
 import { RotateCcw } from 'lucide-react';
 import { STORY_LOAD_ERROR } from '../../../app/story/story-loader.ts';
 import { useAppState } from '../hooks/page.ts';
@@ -12,7 +20,10 @@ const StoryListPage = lazyComponent(
   async () => (await import('./story-list-page.tsx')).StoryListPage,
 );
 
-/** The step somebody is at, or the questions, or one of the other lists. */
+/**
+ * Shows the current story step if one is open, and otherwise the question list or another list
+ * page.
+ */
 export function StoryPanel() {
   return (
     <div className={styles['story']}>
@@ -27,7 +38,7 @@ function StoryContent() {
   const page = useAppState((state) => state.storyPage);
   const isStoryOpen = useAppState((state) => state.story !== null);
   if (controller && current) return <StepPanel current={current} controller={controller} />;
-  // They need no chapters.
+  // The question list does not need the chapters, so it can render before they load.
   if (page === 'questions' && !isStoryOpen) return <QuestionList />;
   if (controller)
     return (

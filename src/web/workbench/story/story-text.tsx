@@ -10,19 +10,25 @@ import { termHighlightOf } from './term-highlights.ts';
 
 interface StoryTextProps {
   readonly text: string;
-  /** What the run told, for {names} in the text. */
+  /** Values measured in the run, which replace the `{name}` placeholders in the text. */
   readonly values?: ReadonlyMap<string, string>;
-  /** A text shown above this one. Its terms are not marked again automatically. */
+  /**
+   * Text shown above this text. Glossary terms that appear there are not automatically marked
+   * again.
+   */
   readonly precedingText?: string;
 }
 
 const NO_VALUES: ReadonlyMap<string, string> = new Map();
 
-/** A text of the story: its words of the glossary explain themselves and point at the stage, its figures are the run's. */
+/**
+ * Renders story prose. Glossary terms show their definitions and can highlight parts of the
+ * diagram, and placeholders are filled with values from the run.
+ */
 export function StoryText({ text, values = NO_VALUES, precedingText }: StoryTextProps) {
   const tokens = useMemo(() => parseProseWithAutoTerms(text, precedingText), [text, precedingText]);
   return tokens.map((token, i) => (
-    // biome-ignore lint/suspicious/noArrayIndexKey: the pieces of a text keep their order.
+    // biome-ignore lint/suspicious/noArrayIndexKey: tokens are never reordered.
     <StoryTextToken key={i} token={token} values={values} />
   ));
 }
@@ -40,13 +46,16 @@ function StoryTextToken({
   return <HighlightingTerm term={token.term} text={token.text} />;
 }
 
-/** A word with its mark; pointed at, what it means is pointed out on the stage as well. */
+/**
+ * A glossary term with its glyph. While hovered or focused, it highlights the matching elements in
+ * the diagram.
+ */
 function HighlightingTerm({ term, text }: { readonly term: TermKey; readonly text: string }) {
   const { store } = usePage();
   const { glyph, selectors } = termHighlightOf(term);
   // A long term may wrap, but its glyph stays with its first word.
   const [firstWord = ''] = text.split(' ');
-  /** What the step itself points out. */
+  /** The highlight to restore when the hover or focus ends, normally the step's own. */
   const previousHighlight = useRef<readonly string[]>([]);
   const show = (): void => {
     const { highlighted, setHighlighted } = store.getState();

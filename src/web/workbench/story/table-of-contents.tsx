@@ -13,7 +13,7 @@ import { useAppState, usePage } from '../hooks/page.ts';
 import { Button } from '../kit/button.tsx';
 import styles from './story-panel.module.css';
 
-/** All chapters, and the puzzles in their place among them. */
+/** Lists all chapters, including the puzzles chapter, with the user's progress. */
 export function TableOfContents({ chapters }: { readonly chapters: readonly Chapter[] }) {
   const { story } = usePage();
   const { done, last } = useAppState((state) => state.settings.story);

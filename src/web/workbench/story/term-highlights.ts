@@ -1,9 +1,11 @@
 import type { TermKey } from '../../../lessons/glossary/glossary.ts';
 
 interface TermHighlight {
-  /** The mark of the stage that the word stands for. */
+  /** The name of the diagram symbol to show next to the term, if any. */
   readonly glyph: string | null;
-  /** Kinds of things on the stage, as the page selects them. */
+  /**
+   * The diagram elements to highlight: an entity kind ("node") or a single entity ("instance:W").
+   */
   readonly selectors: readonly string[];
 }
 
@@ -28,6 +30,6 @@ const TERM_HIGHLIGHTS: Partial<Readonly<Record<TermKey, TermHighlight>>> = {
   writer: { glyph: null, selectors: ['instance:W'] },
 };
 
-/** How a word of the glossary is marked in the text and pointed out on the stage. */
+/** Returns the glyph and diagram highlights for a glossary term. */
 export const termHighlightOf = (term: TermKey): TermHighlight =>
   TERM_HIGHLIGHTS[term] ?? NO_HIGHLIGHT;

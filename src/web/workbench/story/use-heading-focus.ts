@@ -1,14 +1,15 @@
 import { type RefObject, useEffect, useRef } from 'react';
 
 /**
- * The heading of what is there in place of a button that somebody pressed: they go on from here. It may come
- * with its heading, or with another value of `resetKey` below one that stays.
+ * Returns a ref for a heading that takes focus when the focused button has been removed, so that
+ * keyboard users continue from the new content. Focus is checked on mount and whenever `resetKey`
+ * changes.
  */
 export function useHeadingFocus(resetKey: unknown = null): RefObject<HTMLHeadingElement | null> {
   const heading = useRef<HTMLHeadingElement>(null);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: another turn takes a button away, and its focus.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a new `resetKey` means that the focused button may have been removed.
   useEffect(() => {
-    // Focus that is elsewhere, as on a tab, stays there.
+    // Do not steal focus from another element, such as a tab.
     if (document.activeElement === document.body) heading.current?.focus({ preventScroll: true });
   }, [resetKey]);
   return heading;

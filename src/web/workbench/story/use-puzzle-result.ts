@@ -4,16 +4,19 @@ import type { PuzzleVerdict } from '../../../lessons/puzzles/judge.ts';
 import type { Puzzle } from '../../../lessons/puzzles/puzzle.ts';
 import { usePage, useRunSummary } from '../hooks/page.ts';
 
-/** A judge carries the run out a second time: whoever steps through it is not kept waiting at each step. */
+/** A check replays the whole run, so checks are debounced to keep stepping responsive. */
 const CHECK_DEBOUNCE_MS = 300;
 
 interface PuzzleCheckState {
-  /** Null before there is anything to judge. */
+  /** The latest verdict, or null until the first check completes. */
   readonly result: PuzzleVerdict | null;
   check(): void;
 }
 
-/** How the run on the page stands to a puzzle: judged when asked, when something was done, and where it stands still. */
+/**
+ * Evaluates the current run against a puzzle. Checks on request, after each intervention, and
+ * whenever the paused position changes.
+ */
 export function usePuzzleResult(puzzle: Puzzle): PuzzleCheckState {
   const { player, store, frames } = usePage();
   const [result, setResult] = useState<PuzzleVerdict | null>(null);
@@ -33,9 +36,9 @@ export function usePuzzleResult(puzzle: Puzzle): PuzzleCheckState {
   const interventions = useRunSummary((summary) => summary.interventions);
   const pausedAtCount = useRunSummary(({ state, count }) => (state === 'paused' ? count : null));
   useEffect(() => {
-    // Whatever follows a solution leaves it one, until something else is done.
+    // A solved run stays solved until its interventions change.
     if (solvingInterventions.current === interventions) return;
-    // While it plays nothing new is to be said of what was judged already.
+    // During playback, do not recheck interventions that have already been checked.
     if (pausedAtCount === null && checkedInterventions.current === interventions) return;
     return frames.after(CHECK_DEBOUNCE_MS, check);
   }, [check, frames, interventions, pausedAtCount]);

@@ -6,14 +6,14 @@ import type { Chapter, StoryStep } from '../../../lessons/steps/step.ts';
 import { useAppState, usePage } from '../hooks/page.ts';
 
 interface StoryControllerState {
-  /** Null until its chapters are there. */
+  /** The controller, or null until the chapters have loaded. */
   readonly controller: StoryController | null;
-  /** They could not be had. */
+  /** True if the chapters failed to load. */
   readonly failed: boolean;
   retry(): void;
 }
 
-/** The storyteller, as soon as somebody has its chapters loaded. */
+/** Loads the story's chapters and returns the `StoryController` once they are available. */
 export function useStoryController(): StoryControllerState {
   const { story } = usePage();
   const [controller, setController] = useState<StoryController | null>(null);
@@ -25,14 +25,18 @@ export function useStoryController(): StoryControllerState {
       setFailed(loaded === null);
     });
   }, [story]);
-  // Somebody else may have them loaded: a command, or a link.
+  // A command or a link may load the story after a failed attempt here, so try again when a step
+  // opens.
   const isOpen = useAppState((state) => state.story !== null);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a step that is open says that they are there.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: an open step implies that the chapters have loaded.
   useEffect(retry, [retry, isOpen]);
   return { controller, failed, retry };
 }
 
-/** The step somebody is at, its number from 0, and its chapter with the number readers know it by. */
+/**
+ * The step that the user is reading. `stepIndex` is its zero-based index in the chapter, and
+ * `chapterNumber` is the number shown to readers.
+ */
 export interface CurrentStoryStep {
   readonly progress: ActiveStoryStep;
   readonly chapter: Chapter;
@@ -41,7 +45,7 @@ export interface CurrentStoryStep {
   readonly stepIndex: number;
 }
 
-/** Null while nobody reads. */
+/** Returns the current step, or null if no step is open or the story has not loaded. */
 export function useCurrentStoryStep(controller: StoryController | null): CurrentStoryStep | null {
   const progress = useAppState((state) => state.story);
   if (!progress || !controller) return null;

@@ -1,18 +1,24 @@
-/** A sentence and when it is to be read, in seconds of the video. */
+/** A caption and the time range in which it is shown, in seconds of video time. */
 export interface CaptionCue {
   readonly fromS: number;
   readonly toS: number;
   readonly text: string;
 }
 
-/** Nobody reads a sentence in less. */
+/** The minimum time that a caption stays on screen, so that it can be read. */
 const MIN_CUE_DURATION_S = 1.2;
 
-/** Sentences as they can be read: one that would be gone too soon is passed over. */
+/**
+ * Collects the captions of a video. Each is held for at least `MIN_CUE_DURATION_S`, and any that
+ * start and end during that hold are skipped.
+ */
 export class CaptionTrack {
   readonly #cues: CaptionCue[] = [];
 
-  /** What is read at a time, given what is true then. Times only grow. */
+  /**
+   * Returns the caption to display at `timeS`, given the run's current caption `sentence`. Calls
+   * must be in increasing time order.
+   */
   textAt(timeS: number, sentence: string): string {
     const last = this.#cues.at(-1);
     if (
@@ -26,7 +32,7 @@ export class CaptionTrack {
     return last.text;
   }
 
-  /** All of them, the last one up to the end. */
+  /** Returns all non-empty cues, with the last cue extended to `endS`. */
   cues(endS: number): readonly CaptionCue[] {
     return this.#cues
       .map((cue, i) => (i === this.#cues.length - 1 ? { ...cue, toS: endS } : cue))
@@ -35,12 +41,15 @@ export class CaptionTrack {
 }
 
 const formatVttTimestamp = (timeS: number): string =>
-  // An hour has 3.6 million milliseconds, and a video never as many.
+  // Formatting through `Date` is safe because a video is always shorter than an hour.
   new Date(Math.round(timeS * 1_000)).toISOString().slice(11, -1);
 
 const HTML_ESCAPES: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;' };
 
-/** Subtitles as a WebVTT file. `note`: where they come from. */
+/**
+ * Formats cues as a WebVTT subtitle file. `note` identifies their source and is written as a NOTE
+ * block.
+ */
 export function formatWebVtt(cues: readonly CaptionCue[], note: string): string {
   const blocks = cues.map(
     ({ fromS, toS, text }) =>

@@ -14,10 +14,13 @@ import {
 import type { FrameBuilderOptions, VideoFrameBuilder } from './frame-builder.ts';
 import { createLatestCaptionReader } from './latest-caption.ts';
 
-/** Room for a sentence of two lines and the clock. */
+/** The height reserved for a two-line caption and the clock. */
 const CAPTION_HEIGHT_PX = 116;
 
-/** What is chosen on the workbench; the group in focus is null where it goes with the newest write. */
+/**
+ * The display options that a video takes from the workbench. A null `focusGroup` follows the most
+ * recently written protection group.
+ */
 export type WorkbenchDisplayOptions = Pick<
   UserDisplayOptions,
   'selection' | 'followedTxn' | 'labels'
@@ -25,7 +28,10 @@ export type WorkbenchDisplayOptions = Pick<
   readonly focusGroup: UserDisplayOptions['focusGroup'] | null;
 };
 
-/** The whole cluster, as the workbench has it, and what happened last. */
+/**
+ * Creates a frame builder that draws the full cluster diagram, captioned with the latest notable
+ * event.
+ */
 export function createClusterFrameBuilder(
   player: RunPlayer,
   displayOptions: WorkbenchDisplayOptions,
@@ -59,7 +65,10 @@ export function createClusterFrameBuilder(
   };
 }
 
-/** The same layout for as long as nobody comes or goes. */
+/**
+ * Returns a layout function that reuses its last result until the topology or the focused group
+ * changes.
+ */
 function createLayoutCache(viewport: ClusterLayout['viewport']) {
   let last: { readonly key: string; readonly layout: ClusterLayout } | null = null;
   return (view: ClusterView, focusGroup: UserDisplayOptions['focusGroup']): ClusterLayout => {

@@ -1,10 +1,13 @@
-/** An encoder that is waited for and gives nothing for so long never will. */
+/** How long the encoder may go without producing a frame before it is considered stalled. */
 const STALL_TIMEOUT_S = 20;
 
 const NO_FRAMES_MESSAGE =
   'The browser’s video encoder is not producing frames. Try a smaller size or another browser.';
 
-/** Follows how far a browser's encoder is: one that stalls says nothing, and would be waited for for ever. */
+/**
+ * Detects a stalled browser video encoder. A stalled encoder reports no error, so the export would
+ * otherwise hang forever.
+ */
 export class EncoderWatchdog {
   readonly #signal: AbortSignal;
   #encodedFrames = 0;
@@ -14,13 +17,19 @@ export class EncoderWatchdog {
     this.#signal = signal;
   }
 
-  /** To be called with the number of each frame that it gives, from 0: it may leave some out. */
+  /**
+   * Records that the encoder produced the frame with this zero-based index. The encoder may drop
+   * frames, so indexes can have gaps.
+   */
   onFrameEncoded(frame: number): void {
     this.#encodedFrames = Math.max(this.#encodedFrames, frame + 1);
     this.#wake();
   }
 
-  /** Waits for work of the encoder, as long as frames come and nobody stops it. */
+  /**
+   * Waits for `work`. Rejects if the export is aborted or the encoder produces no frame for
+   * `STALL_TIMEOUT_S`.
+   */
   guard(work: Promise<void>): Promise<void> {
     return new Promise((resolve, reject) => {
       let [lastFrameCount, stalledS] = [this.#encodedFrames, 0];
@@ -31,13 +40,17 @@ export class EncoderWatchdog {
         clearInterval(timer);
         reject(this.#signal.reason ?? new Error(NO_FRAMES_MESSAGE));
       };
-      // Counted, and not read off a clock: a computer that has slept has not waited.
+      // Count ticks instead of reading the clock, so that time the computer spends asleep does not
+      // count as a stall.
       const timer = setInterval(checkProgress, 1_000);
       work.finally(() => clearInterval(timer)).then(resolve, reject);
     });
   }
 
-  /** Waits in the same way until it is so many frames far. */
+  /**
+   * Waits until the encoder has reached the given frame count. Rejects in the same cases as
+   * `guard`.
+   */
   async waitForFrames(frames: number): Promise<void> {
     while (this.#encodedFrames < frames)
       await this.guard(
@@ -47,7 +60,7 @@ export class EncoderWatchdog {
       );
   }
 
-  /** For when no more can come. */
+  /** Throws if the encoder produced no frames. Call this after the output has been finalized. */
   assertHasFrames(): void {
     if (this.#encodedFrames === 0) throw new Error(NO_FRAMES_MESSAGE);
   }

@@ -1,35 +1,43 @@
 import type { ElementSize } from '../hooks/use-element-size.ts';
 import { FRAMES_PER_SECOND } from './video-renderer.ts';
 
-/** A kind of file, and how its pictures are packed. */
+/** A container format and video codec. */
 export interface VideoFormat {
   readonly extension: 'mp4' | 'webm';
   readonly codec: 'avc' | 'vp9' | 'vp8';
 }
 
-/** Slides, messengers and all browsers play the first; free codecs are everywhere where there is no other. */
+/**
+ * The formats in order of preference. H.264 in MP4 plays in slide decks, messaging apps and all
+ * browsers; the free codecs are fallbacks for browsers that cannot encode it.
+ */
 const PREFERRED_FORMATS: readonly VideoFormat[] = [
   { extension: 'mp4', codec: 'avc' },
   { extension: 'webm', codec: 'vp9' },
   { extension: 'webm', codec: 'vp8' },
 ];
 
-/** Hairlines and small type stay sharp. */
+/** High enough to keep thin lines and small text sharp. */
 const BITS_PER_PIXEL = 0.04;
 
 export const bitrateFor = ({ width, height }: ElementSize): number =>
   Math.round(width * height * FRAMES_PER_SECOND * BITS_PER_PIXEL);
 
-/** The first format that this browser can make in that size; null where it can make none. */
+/**
+ * Returns the first preferred format that this browser can encode at the given size, or null if
+ * there is none.
+ */
 export async function findSupportedVideoFormat({
   width,
   height,
 }: ElementSize): Promise<VideoFormat | null> {
-  // Browsers keep it from pages that came over an open connection.
+  // Browsers expose `VideoEncoder` only in secure contexts.
   if (typeof VideoEncoder === 'undefined') return null;
-  // WebKit on Linux crashes when it is asked about encoders before anything has started its media library.
+  // WebKit on Linux crashes if encoder support is queried before its media library is initialized,
+  // so force the initialization.
   document.createElement('video').canPlayType('video/webm');
-  // It knows on which profiles a browser stalls, and whose word to try before it is believed.
+  // Let Mediabunny choose: it avoids profiles that stall certain browsers, and runs a test encode
+  // where reported support is unreliable.
   const { getFirstEncodableVideoCodec, Quality } = await import('mediabunny');
   const quality = new Quality({ bitrate: bitrateFor({ width, height }) });
   const found = await getFirstEncodableVideoCodec(

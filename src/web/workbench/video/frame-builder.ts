@@ -6,23 +6,26 @@ import type {
 import type { Theme } from '../../../graphics/scene/theme/palettes.ts';
 import type { ElementSize } from '../hooks/use-element-size.ts';
 
-/** One moment as it is filmed. */
+/** The content of one video frame. */
 export interface VideoFrameContent {
   readonly scene: Scene;
   readonly dirty: DirtyLayers;
-  /** What is said of it, and where there is room for that. */
+  /** The caption text. `captionY` is the top of the area reserved for it. */
   readonly caption: string;
   readonly captionY: number;
 }
 
-/** Makes the picture of the present moment. `timeS`: the time in the video. */
+/**
+ * Builds the frame for the player's current position. `shownUs` is the simulated time, and `timeS`
+ * is the time in the video.
+ */
 export type VideoFrameBuilder = (shownUs: number, timeS: number) => VideoFrameContent;
 
-/** What every kind of picture is made for. */
+/** The options shared by all frame builders. */
 export interface FrameBuilderOptions {
   readonly size: ElementSize;
   readonly theme: Theme;
-  /** Simulated time that passes in a second of the video. */
+  /** The playback rate, in simulated microseconds per second of video. */
   readonly rateUs: number;
   readonly measure: MeasureText;
 }

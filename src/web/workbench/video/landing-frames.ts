@@ -8,7 +8,9 @@ import { landingCaption } from '../../landing/landing-caption.ts';
 import { deriveLandingState, type LandingState } from '../../landing/landing-state.ts';
 import type { FrameBuilderOptions, VideoFrameBuilder } from './frame-builder.ts';
 
-/** The six copies and their sentence, as the simple stage has them. */
+/**
+ * Creates a frame builder that draws the landing page's picture of six segments, with its caption.
+ */
 export function createLandingFrameBuilder(
   player: RunPlayer,
   group: GroupId | null,

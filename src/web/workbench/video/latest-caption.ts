@@ -3,17 +3,23 @@ import type { RunPlayer } from '../../../app/run/run-player.ts';
 import type { KeyEventKind } from '../../../sim/aurora/narration/key-events.ts';
 import { narrateEvent } from '../../../sim/aurora/narration/narrate.ts';
 
-/** Steps that every write takes: the picture shows them, and words for each would hide what comes of them. */
+/**
+ * Event kinds that never become captions. They are routine steps that the picture already shows,
+ * and captioning them would crowd out their outcomes.
+ */
 const ROUTINE_EVENT_KINDS: ReadonlySet<KeyEventKind | null> = new Set<KeyEventKind | null>([
   ...([null, 'txn-begun', 'mtr-closed', 'ack', 'persisted', 'group-durable'] as const),
   ...(['volume-durable', 'stream-received', 'replica-applied', 'replica-skipped'] as const),
   ...(['read-view', 'coalesced', 'collected'] as const),
 ]);
 
-/** Events back that are looked through. */
+/** The maximum number of past events to search for a caption. */
 const MAX_LOOKBACK_EVENTS = 900;
 
-/** The last thing that happened and is worth a sentence of its own; the last of all where there is none. */
+/**
+ * Returns a function that gives the caption of the latest non-routine event. If there is none, it
+ * falls back to the latest key event of any kind.
+ */
 export function createLatestCaptionReader(player: RunPlayer): () => string {
   const narrator = new EventNarrator(narrateEvent, player);
   let [caption, scannedCount] = ['', 0];

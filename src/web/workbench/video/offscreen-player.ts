@@ -4,7 +4,10 @@ import { createPlayer, DEFAULT_PLAYER_HOOKS } from '../../../app/player/create-p
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import type { Run } from '../../../scenario/run.ts';
 
-/** Nobody looks at this player: it only ever goes to where it is sent. */
+/**
+ * A scheduler that never requests animation frames. An offscreen player is not displayed, and moves
+ * only on explicit seeks and steps.
+ */
 const offscreenScheduler: FrameScheduler = {
   now: () => performance.now(),
   request: () => 0,
@@ -23,8 +26,9 @@ const offscreenScheduler: FrameScheduler = {
 };
 
 /**
- * The same run once more, so that the one on the page stays where it is. What is recorded from the screen would have
- * the gaps of a slow machine, and keep people from using the page. Of views that components draw there is no film.
+ * Creates a second player for the run, so that exporting does not move the on-screen player.
+ * Recording the screen instead would drop frames on a slow machine and block use of the page. Views
+ * rendered by React components cannot be exported this way.
  */
 export const createOffscreenPlayer = (run: Run): RunPlayer =>
   createPlayer(offscreenScheduler, run, DEFAULT_PLAYER_HOOKS).player;

@@ -2,22 +2,31 @@ import { EncoderWatchdog } from './encoder-watchdog.ts';
 import { bitrateFor, type VideoFormat } from './encoding.ts';
 import { FRAMES_PER_SECOND } from './video-renderer.ts';
 
-/** What flew past leaves traces until the next whole picture; and players go to one at once. */
+/**
+ * Frequent video keyframes clear the compression artifacts that moving messages leave behind, and
+ * make seeking fast.
+ */
 const KEY_FRAME_INTERVAL_S = 1;
 
-/** More frames than any encoder looks ahead at; each that waits takes megabytes. */
+/**
+ * The maximum number of frames queued in the encoder. It exceeds any encoder's lookahead but bounds
+ * memory, since each queued frame takes megabytes.
+ */
 const MAX_PENDING_FRAMES = 120;
 
-/** What a file says about itself. */
+/** The metadata tags written to the video file. */
 export interface VideoMetadata {
   readonly title: string;
-  /** The link to what it shows. */
+  /** The link to the run that the video shows. */
   readonly comment: string;
 }
 
-/** A video file that grows by what is on a canvas. What waits fails once it is stopped, or no frames come. */
+/**
+ * A video file being recorded from a canvas. Pending operations reject if the export is aborted or
+ * the encoder stalls.
+ */
 export interface VideoRecording {
-  /** Takes the canvas as it is now for the next frame. */
+  /** Appends the canvas's current contents as the next frame. */
   addFrame(): Promise<void>;
   finish(): Promise<Blob>;
   cancel(): Promise<void>;
@@ -44,7 +53,7 @@ export async function startRecording(
       watchdog.onFrameEncoded(Math.round(timestamp * FRAMES_PER_SECOND)),
   });
   output.addVideoTrack(source, { frameRate: FRAMES_PER_SECOND });
-  // The same run gives the same file: it does not say when it was made.
+  // Omit the creation time so that the same run always produces the same file.
   output.setMetadataTags({ ...metadata, creationTime: null });
   await output.start();
   let frame = 0;
@@ -60,7 +69,7 @@ export async function startRecording(
       return new Blob([target.buffer], { type: `video/${extension}` });
     },
     cancel: async () => {
-      // What is being finished cannot be cancelled, only waited for: perhaps for ever.
+      // An output that is finalizing cannot be canceled, and waiting for it could hang forever.
       if (output.state === 'started') await output.cancel();
     },
   };

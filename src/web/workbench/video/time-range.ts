@@ -5,19 +5,25 @@ import { LifecycleTracker } from '../../../app/selectors/lifecycle-tracker.ts';
 import { comparePositions, type Micros } from '../../../sim/engine/time.ts';
 import { isLifecycleComplete } from '../../landing/lifecycle-stages.ts';
 
-/** Faster than this a write is over before anybody sees it. */
+/**
+ * The fastest playback rate (simulated microseconds per second) at which a single write can still
+ * be followed.
+ */
 const MAX_WATCHABLE_RATE_US: Micros = 5_000;
-/** How far back what was done still belongs to the moment, in seconds of the video. */
+/** How far back to look for an intervention to include, in seconds of video. */
 const LOOKBACK_S = 6;
-/** So many seconds later a commit is not waited for. */
+/** The longest time to wait for the next commit, in seconds of video. */
 const COMMIT_TIMEOUT_S = 10;
-/** What is shown before the first thing that counts, and after the last. */
+/** The padding before the first and after the last event of interest, in seconds of video. */
 const [LEAD_IN_S, LEAD_OUT_S] = [0.4, 1];
 
 /**
- * A stretch around the present moment that is worth watching: the loop, if there is one; else the write under way
- * from beginning to end, or the next one; where time runs too fast for that, the last seconds. What was done
- * shortly before belongs to it. `offscreen` plays the same run, and is sent ahead to see how it goes on.
+ * Suggests a time range to export around the current position. This is the loop range if one is
+ * set, and otherwise the current or next write from start to commit. If playback is too fast to
+ * follow a write, it is the last few seconds instead. The range is extended to include a recent
+ * intervention.
+ *
+ * `offscreen` must play the same run. It is advanced to find the next commit.
  */
 export async function suggestVideoTimeRange(
   player: RunPlayer,
@@ -52,7 +58,10 @@ export async function suggestVideoTimeRange(
 const finishedBefore = (write: WriteLifecycle, beforeUs: Micros): boolean =>
   isLifecycleComplete(write) && (write.stages.at(-1)?.timeUs ?? 0) < beforeUs;
 
-/** When the next commit is answered; the end of all patience where none is on its way. */
+/**
+ * Returns the time of the next commit, at most `timeoutUs` from now. If no commit follows, returns
+ * half the timeout from now.
+ */
 async function findNextCommitUs(offscreen: RunPlayer, player: RunPlayer, timeoutUs: Micros) {
   const now = player.position();
   offscreen.seek(now);

@@ -1,3 +1,11 @@
+/**
+ * Exports a time range of a run as a video, entirely in the browser. `VideoExporter` replays the
+ * run on an offscreen player. For each frame, `VideoRenderer` seeks the player and paints the scene
+ * from a frame builder (`cluster-frames.ts` or `landing-frames.ts`), with captions from
+ * `CaptionTrack`. `recording.ts` encodes the canvas with Mediabunny, in a format chosen by
+ * `encoding.ts`, while `EncoderWatchdog` detects stalls. Frames depend only on simulated time, so a
+ * slow machine produces the same video.
+ */
 import { nextTask } from '../../../app/clock/next-task.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import { createCanvasSurface } from '../../../graphics/render/surface.ts';
@@ -9,34 +17,34 @@ import { startRecording, type VideoMetadata, type VideoRecording } from './recor
 import type { TimeRangeInput } from './video-options.ts';
 import { VideoRenderer, type VideoSpec, videoFrameCount } from './video-renderer.ts';
 
-/** How far a video is; null when none is being made. */
+/** The progress of an export. `remainingMs` is null until there is an estimate. */
 export interface VideoExportProgress {
   readonly completedCount: number;
   readonly totalCount: number;
   readonly remainingMs: number | null;
 }
 
-/** Frames may take so much of the page's time before others have a turn. */
+/** How long to render frames before yielding to the event loop. */
 const TIME_SLICE_MS = 12;
-/** Nobody reads figures that change more often. */
+/** The minimum interval between progress updates, so that the numbers stay readable. */
 const PROGRESS_INTERVAL_MS = 250;
 
-/** Where videos of a run are made, one at a time, whether or not anybody looks. */
+/** Exports videos of a run, one at a time. An export continues even when no UI is showing it. */
 export class VideoExporter {
-  /** Holds the frame at hand, for whoever wants to see it. */
+  /** Contains the canvas with the current frame. The UI can attach it to show a preview. */
   readonly previewElement = document.createElement('div');
   readonly #surface = createCanvasSurface(this.previewElement);
-  /** The stretch that was asked for last. */
+  /** The time range that the user entered most recently. */
   lastRangeInput: TimeRangeInput | null = null;
   readonly #listeners = new Set<() => void>();
   #run: Run | null = null;
   #player: RunPlayer | null = null;
   #progress: VideoExportProgress | null = null;
   #abortController = new AbortController();
-  /** End the way to a frame that nobody waits for any more. */
+  /** Interrupts the seek for a preview frame that is no longer needed. */
   #cancelPreview = (): void => {};
   #cancelExport = (): void => {};
-  /** What uses the player now: one thing after the other. */
+  /** Serializes access to the offscreen player. */
   #queue: Promise<unknown> = Promise.resolve();
 
   readonly progress = (): VideoExportProgress | null => this.#progress;
@@ -63,7 +71,10 @@ export class VideoExporter {
     for (const listener of this.#listeners) listener();
   }
 
-  /** Lets something use the run's second player once nothing else does. */
+  /**
+   * Runs `work` with an offscreen player for the run, after all previously queued work has
+   * finished.
+   */
   withPlayer<T>(run: Run, work: (player: RunPlayer) => Promise<T>): Promise<T> {
     const next = this.#queue.then(() => {
       const player = run === this.#run ? this.#player : null;
@@ -75,7 +86,7 @@ export class VideoExporter {
     return next;
   }
 
-  /** Puts the first frame on the canvas, unless something else is asked for on the way to it. */
+  /** Renders the first frame to the canvas. A later preview or export cancels it. */
   preview(run: Run, spec: VideoSpec, isCurrent: () => boolean): Promise<void> {
     this.#cancelPreview();
     return this.withPlayer(run, async (player) => {
@@ -86,7 +97,7 @@ export class VideoExporter {
     });
   }
 
-  /** What is said in it, as subtitles. */
+  /** Returns the video's captions as subtitle cues. */
   cues = (run: Run, spec: VideoSpec): Promise<readonly CaptionCue[]> =>
     this.withPlayer(run, (player) => new VideoRenderer(player, spec, this.#surface).cues());
 
@@ -95,7 +106,7 @@ export class VideoExporter {
     this.#cancelExport();
   }
 
-  /** Makes a video; null when somebody stopped it. */
+  /** Renders and encodes the video. Resolves to null if `stop` is called first. */
   exportVideo(
     run: Run,
     spec: VideoSpec,
@@ -124,7 +135,7 @@ export class VideoExporter {
     });
   }
 
-  /** Draws one frame after the other, until somebody stops it. */
+  /** Renders and encodes each frame in order. Throws if the export is aborted. */
   async #encodeFrames(
     renderer: VideoRenderer,
     recording: VideoRecording,

@@ -6,10 +6,13 @@ import type { Micros } from '../../../sim/engine/time.ts';
 import { formatCount } from '../../../text/format.ts';
 import { type VideoSize, videoDurationS } from './video-renderer.ts';
 
-/** The longest video, in seconds: a file stays one that can be sent. */
+/** The maximum video length in seconds, which keeps files small enough to share. */
 const MAX_VIDEO_DURATION_S = 120;
 
-/** What a video may look like. Larger pictures show the same, and not more. */
+/**
+ * The available output sizes. A larger `scale` increases the resolution without showing more
+ * content.
+ */
 export const VIDEO_SIZES: readonly (VideoSize & { readonly name: string })[] = [
   { name: 'Wide', width: 1280, height: 720, scale: 1 },
   { name: 'Wide', width: 1280, height: 720, scale: 1.5 },
@@ -22,18 +25,21 @@ export const outputPixelSize = ({ width, height, scale }: VideoSize) => ({
   height: height * scale,
 });
 
-/** A stretch as people wrote it. */
+/** A time range as typed by the user, and the playback rate. */
 export interface TimeRangeInput {
   readonly from: string;
   readonly to: string;
   readonly rateUs: Micros;
 }
 
-/** A moment to the microsecond, as it can be written there. */
+/** Formats a time for the range inputs, with microsecond precision. */
 export const formatTimeInput = (timeUs: Micros): string =>
   timeUs < 1_000_000 ? formatClockTime(timeUs) : `${timeUs / 1_000_000} s`;
 
-/** The stretch that is meant, or what is wrong with it. */
+/**
+ * Parses and validates a time range. Returns an error message if a time is invalid, the range is
+ * empty, or the video would be too long.
+ */
 export function parseTimeRangeInput({ from, to, rateUs }: TimeRangeInput): Result<LoopRange> {
   const [fromUs, toUs] = [parseTimeUs(from), parseTimeUs(to)];
   if (fromUs === null || toUs === null)

@@ -16,24 +16,24 @@ import type { VideoFrameBuilder, VideoFrameContent } from './frame-builder.ts';
 import { createLandingFrameBuilder } from './landing-frames.ts';
 
 export const FRAMES_PER_SECOND = 60;
-/** Height of a line, in sizes of its letters. */
+/** The line height, as a multiple of the font size. */
 const LINE_HEIGHT = 1.2;
 
-/** A shape of picture: its size in CSS pixels, and how many pixels each of them becomes. */
+/** A video's size in CSS pixels, and the number of output pixels per CSS pixel. */
 export interface VideoSize extends ElementSize {
   readonly scale: number;
 }
 
-/** What is to be filmed, and how. */
+/** The time range, playback rate and appearance of a video. */
 export interface VideoSpec {
   readonly fromUs: Micros;
   readonly toUs: Micros;
   readonly rateUs: Micros;
   readonly size: VideoSize;
   readonly theme: Theme;
-  /** Sentences stand in the picture. */
+  /** True to draw the captions into the frames. */
   readonly burnInCaptions: boolean;
-  /** Six copies around a quorum, or the whole cluster. */
+  /** True for the landing page's picture of six segments; false for the full cluster diagram. */
   readonly isSimpleView: boolean;
   readonly displayOptions: WorkbenchDisplayOptions;
 }
@@ -47,7 +47,10 @@ export const videoDurationS = ({
 export const videoFrameCount = (spec: Pick<VideoSpec, 'fromUs' | 'toUs' | 'rateUs'>): number =>
   Math.max(1, Math.round(videoDurationS(spec) * FRAMES_PER_SECOND));
 
-/** A stretch of a run, frame by frame. The same plan gives the same frames on every machine. */
+/**
+ * Renders a time range of a run frame by frame. The same spec produces the same frames on every
+ * machine.
+ */
 export class VideoRenderer {
   readonly #player: RunPlayer;
   readonly #spec: VideoSpec;
@@ -67,7 +70,7 @@ export class VideoRenderer {
       : createClusterFrameBuilder(player, displayOptions, options);
   }
 
-  /** Puts a frame on the canvas. Frames come one after the other. */
+  /** Paints the given frame on the canvas. Frames must be rendered in order. */
   async renderFrame(frame: number): Promise<void> {
     const { content, caption, shownUs } = await this.#seekToFrame(frame);
     const { width, height } = this.#spec.size;
@@ -81,7 +84,7 @@ export class VideoRenderer {
     this.#surface.paint({ ...scene, width, height, front }, dirty);
   }
 
-  /** All that is said, without painting anything. */
+  /** Returns the caption cues for the whole video, without painting any frames. */
   async cues(): Promise<readonly CaptionCue[]> {
     const frames = videoFrameCount(this.#spec);
     for (let frame = 0; frame < frames; frame++) {
@@ -102,7 +105,7 @@ export class VideoRenderer {
     return { content, caption: this.#captions.textAt(timeS, content.caption), shownUs };
   }
 
-  /** The sentence, and which moment it is, below the picture. */
+  /** Returns the display items for the caption and the clock below the picture. */
   #drawCaption(
     { captionY }: VideoFrameContent,
     sentence: string,
@@ -120,7 +123,7 @@ export class VideoRenderer {
       measure(sentence, canvasFonts.countLarge.font) <= maxWidth ? 'countLarge' : 'count';
     const { font, size } = canvasFonts[face];
     const lines = wrapText(sentence, font, maxWidth, measure);
-    // In the middle between the picture and the clock.
+    // Center the caption vertically between the picture and the clock.
     const top =
       (captionY + clockY - canvasFonts.reading.size - lines.length * size * LINE_HEIGHT) / 2;
     for (const [i, line] of lines.entries()) {

@@ -1,7 +1,7 @@
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { nodeStatusWithSegments } from '../../../status/components/segments.ts';
 
-/** A row for each storage node: its name, its zone, how it stands, what it holds, and what waits for its disk. */
+/** Returns one row per storage node: its name, zone, status, segments and disk queue length. */
 export function clusterTableRows(view: ClusterView): readonly (readonly (string | number)[])[] {
   const { groups, hosts } = view;
   const segments = new Map(

@@ -2,7 +2,7 @@ import { useClusterView } from '../hooks/page.ts';
 import { clusterTableRows } from './cluster-rows.ts';
 import { DataTable } from './frame/data-table.tsx';
 
-/** The stage as a table: every storage node and what it holds. */
+/** The table version of the cluster diagram, listing every storage node and its segments. */
 export function ClusterTable() {
   const view = useClusterView();
   if (!view) return null;

@@ -29,7 +29,7 @@ const TABLES_BY_VIEW = {
   lab: lazyComponent(async () => (await import('./lab/lab-view.tsx')).LabTable, Placeholder),
 } as const;
 
-/** What a view draws, as a table. */
+/** Renders the table version of a view. */
 export function ViewTable({ tab }: { readonly tab: ViewTab }) {
   const Table = TABLES_BY_VIEW[tab];
   return <Table />;

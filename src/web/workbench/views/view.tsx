@@ -1,3 +1,9 @@
+/**
+ * The views of a run other than the cluster diagram: log, fleet, spacetime, metrics, compare and
+ * lab. Each has its own folder and loads on demand. Every view has a picture and an equivalent
+ * table; `view-table.tsx` selects the table, including the cluster diagram's. The `frame` folder
+ * holds the parts that the views share, such as the canvas, the side panel and the data table.
+ */
 import { useEffect } from 'react';
 import type { ViewTab } from '../../../app/store/views.ts';
 import { useAppState, usePage } from '../hooks/page.ts';
@@ -14,9 +20,12 @@ const VIEW_LOADERS = {
   lab: async () => (await import('./lab/lab-view.tsx')).LabView,
 } as const;
 
-/** Asks for a view's code without waiting for React, which would only once the tab has lit up. */
+/**
+ * Starts loading a view's code immediately. React would start only after rendering the newly
+ * selected tab.
+ */
 export function prefetchView(tab: ViewTab): void {
-  // The view itself says that it could not be loaded.
+  // Ignore load errors here, because the view reports them when it renders.
   if (tab !== 'cluster') VIEW_LOADERS[tab]().catch(() => {});
 }
 
@@ -37,11 +46,15 @@ const ViewTable = lazyComponent<{ readonly tab: ViewTab }>(
   Placeholder,
 );
 
-/** One way to look at the run: its picture, or the same as a table. What fails in it leaves the rest alone. */
+/**
+ * Renders a view as a picture or a table, inside an error boundary so that a failure does not
+ * affect the rest of the page.
+ */
 export function ViewContent({ tab }: { readonly tab: ViewTab }) {
   const { api } = usePage();
   const asTable = useAppState((state) => state.asTable);
-  // A link may lead here without ever showing the stage.
+  // A link can open this view directly, without ever mounting the cluster diagram that normally
+  // signals readiness.
   useEffect(() => api.setReady(), [api]);
   const Picture = PICTURES_BY_VIEW[tab];
   return (

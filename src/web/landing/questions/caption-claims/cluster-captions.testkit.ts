@@ -17,7 +17,10 @@ import {
   pendingReplacements,
 } from './run-facts.testkit.ts';
 
-/** `A1 and B1`, or `three nodes`: exactly the storage nodes that are restarting. */
+/**
+ * True if `subject` matches exactly the storage nodes that are restarting, either by name ("A1 and
+ * B1") or by count ("three nodes").
+ */
 function areRestarting(moment: QuestionMoment, subject = ''): boolean {
   const ids = moment.view.hosts.filter(({ id }) => isNodeStarting(moment, id)).map(({ id }) => id);
   const names = extractNodeIds(subject);
@@ -26,7 +29,10 @@ function areRestarting(moment: QuestionMoment, subject = ''): boolean {
     : parseCount(subject.split(' ')[0]) === ids.length;
 }
 
-/** The captions that a question falls back on when it has none of its own. */
+/**
+ * Claims made by the generic cluster captions, which are shown when a question has no caption of
+ * its own.
+ */
 export const CLUSTER_CAPTION_CLAIMS: readonly CaptionClaim[] = [
   [
     /^(The writer|\w+) is recovering the volume\.$/,

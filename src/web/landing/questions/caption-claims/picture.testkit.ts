@@ -1,4 +1,4 @@
-/** What each caption claims about the picture above it, checked against the display list. */
+/** Checks what each caption claims about its picture against the picture's display list. */
 
 import type { DisplayItem } from '../../../../graphics/scene/drawing/display-list.ts';
 import { center } from '../../../../graphics/scene/drawing/geometry.ts';
@@ -38,7 +38,7 @@ const showsLabels = ({ texts }: RenderedPicture, ...labels: readonly string[]): 
 const RECORD_ID_PATTERN = /^record-\d+\.bar$/;
 const HIGHLIGHTED_ROW_ID_PATTERN = /^line-\d+\.new$/;
 
-/** The patterns see both lines of a caption. */
+/** These patterns are matched against the headline and the detail joined together. */
 const PICTURE_CLAIMS: readonly (readonly [
   RegExp,
   (picture: RenderedPicture, match: RegExpMatchArray) => boolean,
@@ -136,16 +136,19 @@ const PICTURE_CLAIMS: readonly (readonly [
   [/^The committed row survived/, (d) => showsLabels(d, '“row found”')],
 ];
 
-/** Every node or instance that has a place is hatched if and only if it is down. A restarting one may be either. */
+/**
+ * Returns the nodes and instances that are drawn in the wrong state. Each must be hatched if and
+ * only if it is down; one that is restarting may be either.
+ */
 function findWronglyHatched(
   { moment, items }: RenderedPicture,
   boxes: QuestionPicture['boxes'],
 ): readonly string[] {
   return Object.keys(boxes).filter((id) => {
     if (!findNode(moment, id) || isNodeStarting(moment, id)) return false;
-    // In the picture of one node, the hatch covers its frame and has no owner.
+    // In the single-node picture, the hatching covers the node's frame and has no owner id.
     const isFrame = items.some((item) => item.id === `${id}.frame`);
-    // The writer above six storage nodes is labeled instead of hatched.
+    // In the six-node picture, a failed writer is labeled "down" instead of hatched.
     const isLabeledDown = /^[WR]/.test(id) && findText(items, /^writer-detail$/) === 'down';
     const isHatched = items.some(
       (item) => (item.of ? item.of === id : isFrame) && /(?:^|\.)(?:hatch|down)$/.test(item.id),
@@ -154,7 +157,10 @@ function findWronglyHatched(
   });
 }
 
-/** AZ A is the third to the left of the hexagon's center, AZ B the one below, and AZ C the one to the right. */
+/**
+ * Reports misplaced AZ labels. Seen from the hexagon's center, AZ A must be in the left third, AZ B
+ * in the bottom third, and AZ C in the right third.
+ */
 function findMisplacedZones(
   { items }: RenderedPicture,
   { group }: QuestionPicture['boxes'],
@@ -169,7 +175,10 @@ function findMisplacedZones(
   });
 }
 
-/** Everything in which a picture contradicts its caption or the run. `isQuestionCaption`: the question wrote the caption for it. */
+/**
+ * Returns every way in which the picture contradicts its caption or the run. If `isQuestionCaption`
+ * is true (the caption is not a fallback), every node that it names must also be drawn.
+ */
 export function findPictureMismatches(
   { headline, detail }: Pick<QuestionCaption, 'headline' | 'detail'>,
   isQuestionCaption: boolean,

@@ -1,4 +1,7 @@
-/** Facts about a moment, derived from the view and the events without the code that writes the captions. */
+/**
+ * Facts about a moment, derived from the view and the events independently of the code that
+ * generates captions.
+ */
 
 import type { QuestionMoment } from '../../../../lessons/questions/question.ts';
 import type { AuroraNote, NoteOf } from '../../../../sim/aurora/notes/notes.ts';
@@ -13,7 +16,7 @@ const NUMBER_WORDS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven
 export const parseCount = (word = ''): number =>
   /^\d/.test(word) ? Number(word.replace(/,/g, '')) : NUMBER_WORDS.indexOf(word.toLowerCase());
 
-/** The id of an instance that a caption may name by its role. */
+/** Returns the id of the instance that a caption names, mapping "The writer" to W. */
 export const parseInstanceId = (name = ''): string => (name === 'The writer' ? 'W' : name);
 
 export const findNode = ({ view }: QuestionMoment, id = '') =>
@@ -27,7 +30,10 @@ export const isNodeAlive = (moment: QuestionMoment, id?: string): boolean => {
   return found !== undefined && ['up', 'open'].includes(found.state) && !found.isolated;
 };
 
-/** The six copies that count; one that is to take a place over does not yet. */
+/**
+ * Returns the group's six current member segments, excluding replacements that are still being
+ * filled.
+ */
 export const memberSegments = ({ group }: QuestionMoment) =>
   group.places.flatMap(({ segment }) => group.segments.filter(({ id }) => id === segment));
 export const countLiveSegments = (moment: QuestionMoment): number =>
@@ -55,7 +61,10 @@ export const batchesSentForWrite = (moment: QuestionMoment) =>
 export const isClientWaiting = ({ view }: QuestionMoment): boolean =>
   view.clients.some(({ waitingSinceUs }) => waitingSinceUs !== null);
 
-/** Every change that a client heard is committed is still in the log. */
+/**
+ * True if every commit that was acknowledged to a client is at or below the VDL and has not been
+ * truncated.
+ */
 export const areAllCommitsPreserved = (moment: QuestionMoment): boolean => {
   const { vdl, ranges } = moment.view.volume;
   return notesNewestFirst(moment).every(
@@ -68,7 +77,10 @@ export const areAllCommitsPreserved = (moment: QuestionMoment): boolean => {
 export const hostOfSegment = ({ view }: QuestionMoment, segment: string) =>
   view.groups.flatMap(({ segments }) => segments).find(({ id }) => id === segment)?.host;
 
-/** Whether a machine has answered with a page, and had to put changes on it, or none. */
+/**
+ * True if storage node `id` has served a page. `wasReconstructed` selects whether it had to apply
+ * redo records to do so.
+ */
 export const hasServedPage = (
   moment: QuestionMoment,
   id = '',
@@ -81,7 +93,7 @@ export const hasServedPage = (
       note.records.length > 0 === wasReconstructed,
   );
 
-/** The number of segments that can exchange messages with an instance. */
+/** Returns the number of segments that can exchange messages with instance `id`. */
 export const countSegmentsReachableFrom = (moment: QuestionMoment, id: string): number =>
   memberSegments(moment).filter(({ host }) => {
     const cut = [
@@ -100,9 +112,9 @@ export const areZoneHostsDown = (moment: QuestionMoment, az?: string): boolean =
 export const canClusterWrite = (moment: QuestionMoment): boolean =>
   activeWriters(moment).length === 1 && countLiveSegments(moment) >= 4;
 
-/** Copies that have the newest write. */
+/** Returns the number of member segments that have the latest write. */
 export const countSegmentsWithWrite = (moment: QuestionMoment): number =>
   memberSegments(moment).filter(({ scl }) => scl >= (moment.write?.commitLsn ?? 0)).length;
 
-/** The node and instance names in a text. */
+/** Returns the storage node and replica ids that appear in `text`. */
 export const extractNodeIds = (text = ''): readonly string[] => text.match(/\b[A-CR]\d\b/g) ?? [];

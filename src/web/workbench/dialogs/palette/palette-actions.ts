@@ -7,16 +7,19 @@ import { menuActionsFor } from '../../actions/actions.ts';
 import type { MenuAction } from '../../actions/power-action.ts';
 import { useAppState, usePage, useRunSummary } from '../../hooks/page.ts';
 
-/** The palette's name for a command. */
+/** Returns the palette entry ID of a command. */
 export const commandEntryId = ({ id }: Pick<Command, 'id'>): string => `do ${id}`;
 
-/** Something that can be done to one thing, and the palette's name for it. */
+/** An action on one entity, with its palette entry ID. */
 export interface PaletteAction {
   readonly id: string;
   readonly action: MenuAction;
 }
 
-/** What can be done to whatever is named in what was typed, or else is selected, and is no command already. */
+/**
+ * Returns the actions for the entity that the query names, or else for the selection. Actions that
+ * duplicate a command are omitted.
+ */
 export function usePaletteActions(query: string): readonly PaletteAction[] {
   const { commands } = usePage();
   const view = useRunSummary((summary) => summary.view);
@@ -50,7 +53,10 @@ export function findPaletteActions(
   );
 }
 
-/** Who types what to do and not to whom means any: one of each kind that has not been touched, if there is one. */
+/**
+ * Returns the targets for a query that names no entity: one of each kind, using a healthy AZ and
+ * node where possible.
+ */
 function defaultTargets(view: ClusterView, query: string): readonly EntityRef[] {
   if (query.trim() === '') return [];
   const { hosts, instances, zones } = view;
@@ -69,7 +75,7 @@ function defaultTargets(view: ClusterView, query: string): readonly EntityRef[] 
   ];
 }
 
-/** The machine that one of the words typed is the name of. */
+/** Returns the node or instance whose ID is a word in the query, or null. */
 export function findEntityInQuery(
   { hosts, instances }: ClusterView,
   query: string,

@@ -4,7 +4,7 @@ import { commandEntryId } from './palette-actions.ts';
 import type { PaletteEntry } from './palette-entries.ts';
 import { COMMAND_KEYWORDS } from './palette-keywords.ts';
 
-/** The registry of commands, each that can be found as a line. */
+/** Returns a palette entry for each searchable command. */
 export const commandEntries = (commands: readonly Command[]): readonly PaletteEntry[] =>
   commands.filter(isSearchable).map(commandEntry);
 
@@ -30,7 +30,7 @@ const categoryOf = ({ id, group }: Command): string => {
   return /^(?:view|panel)(?=-)/.exec(id)?.[0] ?? 'command';
 };
 
-/** What each act is called besides, by whatever it is offered as. */
+/** Search synonyms for each act, keyed by action provider ID. */
 const ACT_KEYWORDS = new Map(
   ACTION_PROVIDERS.flatMap((provider) =>
     'synonyms' in provider ? [[provider.id, provider.synonyms]] : [],
@@ -42,14 +42,17 @@ export const searchKeywordsFor = (id: string): readonly string[] => [
   ...(ACT_KEYWORDS.get(id) ?? []),
 ];
 
-/** Not itself, nor what goes through the themes one by one, nor what leads to groups that are not there. */
+/**
+ * Excludes the palette's own command, the command that cycles through themes, and commands for
+ * protection groups that do not exist.
+ */
 const isSearchable = ({ id, enabled }: Command): boolean =>
   !['palette', 'theme'].includes(id) && (!id.startsWith('focus-group-') || enabled() === true);
 
-/** Of the commands about looking, those that are good for the simple stage, too. */
+/** The commands in the 'Inspect' group that also work on the landing page. */
 const LANDING_COMMAND_IDS = new Set(['escape', 'menu']);
 
-/** Whether the simple stage would not show what a command does. */
+/** True if the command's effect is not visible on the landing page. */
 const needsWorkbench = ({ id, group }: Command): boolean =>
   (group === 'Inspect' && !LANDING_COMMAND_IDS.has(id)) ||
   id === 'filter' ||

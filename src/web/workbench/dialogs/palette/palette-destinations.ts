@@ -17,7 +17,7 @@ import { CHAPTER_KEYWORDS, GLOSSARY_KEYWORDS, QUESTION_KEYWORDS } from './palett
 
 type DestinationContext = Pick<PageServices, 'questions' | 'player' | 'story' | 'store'>;
 
-/** Somewhere to go and read. */
+/** A palette entry that opens content such as a chapter, puzzle, question or glossary term. */
 export interface PaletteDestination
   extends Pick<PaletteEntry, 'id' | 'name' | 'category' | 'keywords' | 'description'> {
   open(page: DestinationContext): void;
@@ -48,7 +48,7 @@ const PUZZLES_DESTINATION: PaletteDestination = {
   open: ({ store, story }) => openStoryList(store, story, 'puzzles'),
 };
 
-/** The chapters of the story in order, the puzzles, and the lists to look things up in. */
+/** The story's chapters in order, the puzzles and the glossary page. */
 const STORY_DESTINATIONS: readonly PaletteDestination[] = [
   ...chaptersWithPuzzles(CHAPTERS).map((each) =>
     'steps' in each ? chapterDestination(each) : PUZZLES_DESTINATION,
@@ -91,7 +91,7 @@ export const GLOSSARY_DESTINATIONS: readonly PaletteDestination[] = Object.keys(
     };
   });
 
-/** The twelve questions, each as it begins. */
+/** The landing page's twelve questions. Choosing one opens it from the beginning. */
 export const QUESTION_DESTINATIONS: readonly PaletteDestination[] = QUESTION_SUMMARIES.map(
   ({ name, question }, i) => ({
     id: `question ${name}`,
@@ -106,7 +106,6 @@ export const QUESTION_DESTINATIONS: readonly PaletteDestination[] = QUESTION_SUM
   }),
 );
 
-/** The story, and what its words mean. */
 export const STORY_AND_GLOSSARY_DESTINATIONS: readonly PaletteDestination[] = [
   ...STORY_DESTINATIONS,
   ...GLOSSARY_DESTINATIONS,

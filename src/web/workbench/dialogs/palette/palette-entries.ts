@@ -1,29 +1,35 @@
 import { matchesWholeWords, matchQuery, type SearchableItem } from './palette-score.ts';
 
-/** Something to do or somewhere to go. */
+/** An entry in the command palette: a command, an action or a destination. */
 export interface PaletteEntry extends SearchableItem {
-  /** Unique among all lines. */
+  /** Unique among all entries. */
   readonly id: string;
-  /** What it is, in a word or two: a tool, a question, a view. */
+  /** The kind of entry in a word or two, such as "command", "question" or "view". */
   readonly category: string;
   readonly keys?: string | undefined;
-  /** Why it cannot be done now. */
+  /** Why the entry is currently unavailable. */
   readonly disabledReason?: string | undefined;
-  /** It does something to the run: who types half a word and presses Enter does not mean it. */
+  /**
+   * True if the entry changes the run. It can then rank first only on a whole-word match, so that
+   * Enter after a partial word does not trigger it.
+   */
   readonly changesRun?: boolean;
-  /** How much it counts beside what answers as well, from 0 to 1. */
+  /** A multiplier for the match score, from 0 to 1. Defaults to 1. */
   readonly weight?: number;
-  /** What comes of it is not on the simple stage: all tools take its place. */
+  /**
+   * True if the effect is not visible on the landing page, so choosing the entry switches to the
+   * workbench.
+   */
   readonly needsWorkbench?: boolean;
   /** The keyword or sentence that matched the query, where the name did not. */
   readonly matchReason?: string | undefined;
   onSelect(): void;
 }
 
-/** What cannot be done now answers a little less well than what can. */
+/** A disabled entry ranks slightly below an enabled entry with the same score. */
 const DISABLED_WEIGHT = 0.98;
 
-/** The lines that match the query, the best first, each with the reason for its match. */
+/** Returns the entries that match the query, best first, each with the reason for its match. */
 export function rankEntries(
   query: string,
   entries: readonly PaletteEntry[],
@@ -37,6 +43,6 @@ export function rankEntries(
       isIntended: !entry.changesRun || matchesWholeWords(entry, query),
     }))
     .toSorted((a, b) => Number(b.isIntended) - Number(a.isIntended) || b.score - a.score);
-  // Enter runs the first line, which must not be an action that was only half typed.
+  // Enter runs the first entry, so it must not be an action whose name was only partly typed.
   return ranked[0]?.isIntended ? ranked.map(({ entry }) => entry) : [];
 }

@@ -4,7 +4,10 @@ import { usePage } from '../../hooks/page.ts';
 import styles from './palette.module.css';
 import type { PaletteEntry } from './palette-entries.ts';
 
-/** One line. The palette has closed before anything is done: nothing else could have the focus. */
+/**
+ * A row in the palette. Selecting it closes the palette first, because nothing else can take focus
+ * while the palette is open.
+ */
 export function PaletteItem({ entry }: { readonly entry: PaletteEntry }) {
   const { store } = usePage();
   const {

@@ -1,7 +1,10 @@
 import type { GLOSSARY } from '../../../../lessons/glossary/glossary.ts';
 import type { QuestionName } from '../../../../lessons/questions/names.ts';
 
-/** What people call a command or an act who do not know its name, by its id; acts have words of their own besides. */
+/**
+ * Additional search terms for commands and acts, keyed by ID. Action providers can also define
+ * their own synonyms.
+ */
 export const COMMAND_KEYWORDS: Readonly<Record<string, readonly string[]>> = {
   play: ['start', 'run', 'resume', 'stop', 'pause', 'play'],
   step: ['step one event forward', 'forward', 'next event'],
@@ -91,7 +94,7 @@ export const COMMAND_KEYWORDS: Readonly<Record<string, readonly string[]>> = {
   settings: ['preferences', 'options', 'motion', 'keys'],
   about: [
     ...['documentation', 'manual', 'version', 'licence', 'license'],
-    // It says that these are left out.
+    // The About dialog explains that these features are not modeled.
     ...['clone', 'backtrack', 'global database', 'serverless'],
   ],
   reload: ['update'],
@@ -108,7 +111,7 @@ export const COMMAND_KEYWORDS: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
-/** What people call the subject of a chapter, by the chapter's id. */
+/** Additional search terms for story chapters, keyed by chapter ID. */
 export const CHAPTER_KEYWORDS: Readonly<Record<string, readonly string[]>> = {
   s00: ['first steps', 'introduction', 'kill a machine'],
   s01: ['architecture', 'overview', 'what is aurora', 'compute and storage'],
@@ -149,14 +152,14 @@ export const CHAPTER_KEYWORDS: Readonly<Record<string, readonly string[]>> = {
   s19: ['membership change', 'new copy', 'hydration'],
 };
 
-/** Keywords for the questions. */
+/** Additional search terms for the landing page's questions. */
 export const QUESTION_KEYWORDS: { readonly [K in QuestionName]?: readonly string[] } = {
   copies: ['how many copies'],
   zone: ['Multi-AZ'],
   mysql: ['RDS Multi-AZ'],
 };
 
-/** Other words for those of the glossary, by their keys there. */
+/** Additional search terms for glossary entries, keyed by glossary key. */
 export const GLOSSARY_KEYWORDS: { readonly [K in keyof typeof GLOSSARY]?: readonly string[] } = {
   'buffer cache': ['cache', 'memory', 'buffer pool'],
   backup: ['backup', 's3', 'object store', 'snapshot'],

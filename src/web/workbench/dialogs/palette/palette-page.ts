@@ -10,7 +10,7 @@ import type { PageServices } from '../../hooks/page.ts';
 import { focusWhenMounted } from '../../layout/regions.ts';
 import type { PaletteEntry } from './palette-entries.ts';
 
-/** What can be done to the page and has no key: whoever wants it looks for it here. */
+/** Returns the entries for page-level commands that have no keyboard shortcut. */
 export const pageCommandEntries = (
   page: Pick<PageServices, 'questions' | 'player' | 'store' | 'sqlRunner'>,
 ): readonly PaletteEntry[] => [
@@ -102,7 +102,10 @@ export const pageCommandEntries = (
   },
 ];
 
-/** Its code needs what keeps the page offline, and nobody who looks for something else waits for that. */
+/**
+ * Saves the run as a standalone web page. The export depends on the offline support code, so it is
+ * loaded lazily to keep the palette fast to open.
+ */
 async function saveWebPage(page: Pick<PageServices, 'player' | 'store'>): Promise<void> {
   try {
     const { saveStandalonePage } = await import('../../export/save-page.ts');
@@ -188,7 +191,7 @@ const sqlEntries = (page: Pick<PageServices, 'store'>): readonly PaletteEntry[] 
 
 const lockRowSql = (id: number): string => `UPDATE orders SET item = 'mine' WHERE id = ${id}`;
 
-/** Two sessions of their own, which take two rows in opposite orders. */
+/** Opens two new SQL sessions with statements that lock the same two rows in opposite orders. */
 function prepareDeadlockDemo({ store }: Pick<PageServices, 'store'>): void {
   const { openSession, setDraft, activateSession } = store.getState();
   const [first, second] = [openSession(CLUSTER_ENDPOINT), openSession(CLUSTER_ENDPOINT)];
@@ -198,23 +201,32 @@ function prepareDeadlockDemo({ store }: Pick<PageServices, 'store'>): void {
   openSqlConsole({ store }, `${instructions}\nBEGIN; ${lockRowSql(1010)}`);
 }
 
-/** Leads to the box for SQL, with something to run in it: that of another session, where this one has other text. */
+/**
+ * Opens and focuses the SQL console, prefilled with `text`. If the active session has a different
+ * draft, the text goes into a new session.
+ */
 function openSqlConsole({ store }: Pick<PageServices, 'store'>, text = ''): void {
   const { openPanel, sessions, activeSession, openSession, setDraft } = store.getState();
   openPanel('sql');
   const draft = sessions.find(({ id }) => id === activeSession)?.draft;
   if (text !== '' && text !== draft)
     setDraft(draft ? openSession(CLUSTER_ENDPOINT) : activeSession, text);
-  // Each session has a box of its own, which is drawn by then.
+  // Each session has its own input, so wait for the active session's input to render.
   void nextTask().then(() => focusWhenMounted('sql'));
 }
 
-/** Inside a transaction a write is answered before it is durable, so a read at once comes too early. */
+/**
+ * Inside a transaction, a write returns before it is durable, so an immediate read on the replica
+ * does not see it.
+ */
 const READ_OWN_WRITE_SQL = `SET aurora_replica_read_consistency = 'eventual';
 BEGIN; INSERT INTO orders VALUES (902, 'ink');
 SELECT * FROM orders WHERE id = 902; ROLLBACK`;
 
-/** Leads to a session at a replica; one that is in use elsewhere stays as it is. */
+/**
+ * Opens a SQL session on a replica with the read-your-own-write example. Sessions that are in use
+ * for something else are left unchanged.
+ */
 function prepareReadOwnWriteDemo({ player, store }: Pick<PageServices, 'player' | 'store'>): void {
   const { sessions, openSession, activateSession, setEndpoint, toast } = store.getState();
   const replica = player.view().instances.find((each) => each.role === 'replica' && isUp(each));
@@ -259,7 +271,7 @@ function fullScreenEntry({ store }: Pick<PageServices, 'store'>): PaletteEntry {
 
 const FULL_SCREEN_DENIED_TEXT = 'This browser does not allow full screen here.';
 
-/** What the laboratory can be asked. */
+/** The experiments in the Lab view. */
 const EXPERIMENTS = [
   {
     experiment: 'rules',
@@ -293,12 +305,16 @@ function openExperiment({ store }: Pick<PageServices, 'store'>, experiment: stri
   store.getState().setTab('lab');
 }
 
-/** The same scenario and seed from where it opens, without what was done in it. Undo leads back. */
+/**
+ * Restarts the run from its opening position with the same scenario and seed, discarding the user's
+ * actions. The restart can be undone.
+ */
 function restartRun({ player, store }: Pick<PageServices, 'player' | 'store'>): void {
   const { scenario, seed } = player.run();
   const opening = findPresetRun(scenario.id);
   const interventions = opening?.run.interventions ?? [];
-  // Another object is another world: the run is shown from there on, and not at the present moment.
+  // Pass a copy of the scenario so that the player treats this as a new run and starts from the
+  // given position instead of the current one.
   player.replaceRun(
     { scenario: { ...scenario }, seed, interventions },
     opening?.at ?? START_POSITION,

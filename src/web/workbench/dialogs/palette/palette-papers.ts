@@ -23,7 +23,10 @@ function claimEntry(row: PaperGuideRow): PaletteEntry {
   };
 }
 
-/** The guide to the papers: the page, each claim's run, and the comparisons with other systems. */
+/**
+ * Entries for the guide to the papers: the guide itself, the run for each claim, and the
+ * comparisons with other systems.
+ */
 export const PAPER_GUIDE_ENTRIES: readonly PaletteEntry[] = [
   {
     id: 'paper guide',

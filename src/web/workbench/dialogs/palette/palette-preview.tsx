@@ -16,7 +16,10 @@ interface PalettePreviewProps {
   readonly actions: readonly PaletteAction[];
 }
 
-/** The foot of the palette: what the highlighted line would do to the run, why that cannot be, or what it is about. */
+/**
+ * The palette footer. Shows the highlighted entry's predicted effect on the run, or else its
+ * disabled reason or description.
+ */
 export function PalettePreview({ entries, actions }: PalettePreviewProps) {
   const entryId = useCommandState(({ value }) => value);
   const { actionPreview } = usePage();
@@ -25,9 +28,10 @@ export function PalettePreview({ entries, actions }: PalettePreviewProps) {
   const hint = entry?.disabledReason ?? entry?.description;
   const preview = useAppState((state) => state.preview);
   const key = JSON.stringify(act);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: an act that says the same is the same.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `key` compares `act` by value.
   useEffect(() => {
-    // The page outside of a dialog is not heard: what is found out is said in here.
+    // Screen readers ignore live regions outside a modal dialog, so the status element below
+    // announces the result instead.
     if (act) actionPreview.request({ requesterId: REQUESTER_ID, act, shouldAnnounce: false });
     else actionPreview.cancel(REQUESTER_ID);
   }, [key, actionPreview]);
@@ -49,7 +53,7 @@ export function PalettePreview({ entries, actions }: PalettePreviewProps) {
   );
 }
 
-/** What the highlighted line would do to the run; null where it does nothing. */
+/** Returns the act to preview for the highlighted entry, or null if there is none. */
 function useHighlightedAct(entryId: string, actions: readonly PaletteAction[]): Act | null {
   const { commands } = usePage();
   const command = commands.find((each) => commandEntryId(each) === entryId);

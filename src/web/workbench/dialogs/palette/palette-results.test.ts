@@ -22,7 +22,7 @@ function entriesFor(text: string): readonly PaletteEntry[] {
   return allPaletteEntries(app, { actions, summary, perform: () => {} });
 }
 
-/** What somebody gets who types and presses Enter. */
+/** Returns the ID of the entry that Enter would run for a query. */
 const topEntryId = (query: string): string | undefined =>
   rankEntries(query, entriesFor(query))[0]?.id;
 
@@ -125,7 +125,7 @@ it.each([
   ['import', 'page open'],
   ['import csv', 'page open'],
   ['sql file', 'page open'],
-  // What Aurora has and the model has not.
+  // Aurora features that are not modeled.
   ['clone', 'do about'],
   ['backtrack', 'do about'],
   ['global database', 'do about'],
@@ -143,7 +143,7 @@ it.each([
   ['reproduce', 'do copy-link'],
   ['long running transaction', 'page open transaction'],
   ['one-way partition', 'w cut-control'],
-  // By the names that buttons and menus had.
+  // Former labels of buttons and menu items.
   ['legend', 'do legend'],
   ['data table', 'do as-table'],
   ['show the view as a table', 'do as-table'],
@@ -174,7 +174,7 @@ it.each([
   ['pause on a lost write quorum', 'do pause-on-quorum-lost'],
   ['zoom in', 'do zoom-in'],
   ['steady', 'do workload'],
-  // What the picture leaves out while all is well.
+  // Entities that the diagram omits while the cluster is healthy.
   ['control plane', 'see service control'],
   ['object store', 'see service S3'],
   ['copy on b1', 'see segment 0/c'],

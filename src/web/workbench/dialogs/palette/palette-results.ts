@@ -29,7 +29,10 @@ type PaletteContext = Pick<
   'questions' | 'commands' | 'player' | 'sqlRunner' | 'store' | 'story'
 >;
 
-/** A moment, record, transaction or page that was typed: there whatever else is found. */
+/**
+ * Returns entries that jump to the time, redo record, transaction or page that the query names.
+ * They are listed before all other results.
+ */
 function useJumpEntries(query: string): readonly PaletteEntry[] {
   const { player, store } = usePage();
   const allocated = useRunSummary((summary) => summary.view?.volume.allocated ?? 0);
@@ -58,14 +61,20 @@ function useJumpEntries(query: string): readonly PaletteEntry[] {
   return entries;
 }
 
-/** What has no control on the page, in the order in which it is wanted: there before anything is typed. */
+/**
+ * The entries shown for an empty query: commands that have no control on the page, most useful
+ * first.
+ */
 const DEFAULT_ENTRY_IDS = [
   ...['do legend', 'do as-table', 'do follow', 'page rules', 'do help'],
   ...['do settings', 'page full screen', 'do print', 'page theme dark', 'page theme light'],
   ...['page open', 'page save', 'do about'],
 ];
 
-/** What answers what was typed; `actions` is what can be done to what is selected, or was typed. */
+/**
+ * Returns the ranked entries for a query. `actions` are the actions for the entity that is selected
+ * or named in the query.
+ */
 export function useSearchResults(
   query: string,
   actions: readonly PaletteAction[],
@@ -89,14 +98,14 @@ interface EntrySources {
   perform(action: MenuAction): void;
 }
 
-/** Everything that can be found. */
+/** Returns every searchable entry, unranked. */
 export function allPaletteEntries(
   page: PaletteContext,
   { actions, perform, summary }: EntrySources,
 ): readonly PaletteEntry[] {
   const { commands, player, store } = page;
   const { view, branches, checker } = summary;
-  // Two commands may come to the same while nothing is selected.
+  // Two commands can have the same name when nothing is selected, so duplicates are removed below.
   const commandItems = [...commandEntries(commands), ...pageCommandEntries(page)];
   return [
     ...destinationEntries(page, QUESTION_DESTINATIONS),
@@ -129,7 +138,7 @@ export function allPaletteEntries(
       description,
       onSelect: () => player.keepPlayingAcross(() => openScenario(player, store, id)),
     })),
-    // Runs that were left when their past was changed.
+    // Branches that the user left by rewinding and taking a different action.
     ...branches.map(({ id, title, leftAt }) => ({
       id: `branch ${id}`,
       name: `${title}, left at ${formatClockTime(leftAt.timeUs)}`,
@@ -163,7 +172,8 @@ function entityEntries(view: ClusterView): readonly EntityEntry[] {
       name: `PG ${id}`,
       keywords: [`protection group ${id}`, `group ${id}`, `PG ${id}, protection group`],
     })),
-    // The picture has these only while they have something to tell.
+    // The diagram shows these services only when they are relevant, but they can always be searched
+    // for.
     { ...entryFor('service', 'control', 'service'), name: 'Control plane' },
     ...(view.store ? [entryFor('service', 'S3', 'object store')] : []),
     ...(view.restored
@@ -179,7 +189,7 @@ function entityEntries(view: ClusterView): readonly EntityEntry[] {
   ];
 }
 
-/** How well the rules of the protocol hold in this run. */
+/** Returns an entry that reports whether the protocol's invariants hold in this run. */
 function invariantEntries(
   page: PaletteContext,
   { invariantCount, violations }: CheckerVerdict,
@@ -202,7 +212,7 @@ function invariantEntries(
   ];
 }
 
-/** Which groups the picture is about. */
+/** Entries that choose which protection groups the diagram shows. */
 const groupFocusEntries = ({ store }: PaletteContext): readonly PaletteEntry[] => [
   {
     id: 'groups all',
@@ -221,10 +231,12 @@ const groupFocusEntries = ({ store }: PaletteContext): readonly PaletteEntry[] =
 ];
 
 const MAX_EVENT_RESULTS = 3;
-/** What happened counts less than what there is. */
+/** Past events rank below commands and entities. */
 const EVENT_WEIGHT = 0.7;
 
-/** The newest of the events at hand that the words are in. */
+/**
+ * Returns entries for the most recent listed events whose text contains every word of the query.
+ */
 function eventEntries(
   { player }: PaletteContext,
   events: readonly EventListRow[],

@@ -1,21 +1,27 @@
-/** Matches a search query against an item. Only whole words and word prefixes match: no result beats a loose one. */
+/**
+ * Matches a search query against an item. Only whole words and word prefixes match, because no
+ * result is better than a loose match.
+ */
 
-/** A keyword counts a little less than the name. */
+/** A keyword match scores slightly lower than a name match. */
 const KEYWORD_WEIGHT = 0.98;
-/** A query without its filler words counts less than the query as typed. */
+/** A match that ignores stop words scores lower than a match of the query as typed. */
 const WITHOUT_STOP_WORDS_WEIGHT = 0.9;
-/** A match in the description counts less than any match in the name or keywords. */
+/** A match in the description scores lower than any match in the name or keywords. */
 const DESCRIPTION_SCORE = 0.5;
-/** More than half of the query's words, spread over all of an item's text. */
+/**
+ * The weight of a match in which more than half of the query's words appear anywhere in the item's
+ * text.
+ */
 const SCATTERED_WEIGHT = 0.45;
 
-/** Words that people put around what they look for: "what is a page", "how does the failover work". */
+/** Filler words in queries such as "what is a page" or "how does the failover work". */
 const STOP_WORDS = new Set(
   `a an the is are was do does did can i it me of to what what’s why how who which when where explain about work
   mean vs versus`.split(/\s+/),
 );
 
-/** A text as it is compared. */
+/** A text normalized for comparison. */
 interface Phrase {
   readonly normalized: string;
   readonly words: readonly string[];
@@ -25,7 +31,10 @@ interface Phrase {
 const tokenize = (text: string): readonly string[] =>
   text.split(/(?:[\s,:;()…·§]|\.(?!\d))+/).filter(Boolean);
 
-/** "Fail-over?" and "failover" are one word; one with a hyphen counts by its parts, too. */
+/**
+ * Normalizes a text so that "Fail-over?" equals "failover". The parts of a hyphenated word are also
+ * included as words.
+ */
 function parsePhrase(text: string): Phrase {
   const lower = text
     .toLowerCase()
@@ -38,7 +47,7 @@ function parsePhrase(text: string): Phrase {
   return { normalized, words: [...tokenize(normalized), ...parts] };
 }
 
-/** Every item is compared again with each letter that is typed. */
+/** Caches parsed item texts, because every item is matched again on each keystroke. */
 const phraseCache = new Map<string, Phrase>();
 
 function phraseOf(text: string): Phrase {
@@ -47,20 +56,26 @@ function phraseOf(text: string): Phrase {
   return phrase;
 }
 
-/** Whether the word or its plural was typed. */
+/** True if `token` is `word` or its plural. */
 const matchesWord = (word: string, token: string): boolean =>
   word === token || (token.length > 3 && token === `${word}s`);
 
 const NUMBER_PATTERN = /^[\d.]+$/;
 
-/** Whether a word starts with what was typed so far. A number must match whole: Figure 1 is not Figure 11. */
+/**
+ * True if `word` starts with `token`. Numbers must match exactly, so "Figure 1" does not match
+ * "Figure 11".
+ */
 const matchesPrefix = (word: string, token: string): boolean =>
   (word.startsWith(token) && !NUMBER_PATTERN.test(token)) || matchesWord(word, token);
 
 const containsPrefix = ({ words }: Phrase, token: string): boolean =>
   words.some((word) => matchesPrefix(word, token));
 
-/** The whole text, then its first word, then a beginning, then words of it in any order. */
+/**
+ * Scores a match from 0 to 1. From best to worst, the query equals the whole text, equals its first
+ * word, is a prefix of it, or matches its words in any order.
+ */
 function similarity(phrase: Phrase, query: Phrase): number {
   if (phrase.normalized === query.normalized) return 1;
   const parts = tokenize(query.normalized);
@@ -72,22 +87,20 @@ function similarity(phrase: Phrase, query: Phrase): number {
 /** The searchable text of an item. */
 export interface SearchableItem {
   readonly name: string;
-  /** Keywords. */
   readonly keywords?: readonly string[] | undefined;
-  /** A description. */
   readonly description?: string | undefined;
 }
 
 export interface SearchMatch {
   /** From 0 (no match) to 1. */
   readonly score: number;
-  /** The keyword or sentence that matched; absent if the name shows why. */
+  /** The keyword or sentence that matched. Absent if the name matched. */
   readonly reason?: string;
 }
 
 const NO_MATCH: SearchMatch = { score: 0 };
 
-/** Whether whole words were typed, and each is in the item's name or keywords. */
+/** True if every word of the query is a whole word in the item's name or keywords. */
 export function matchesWholeWords({ name, keywords = [] }: SearchableItem, input: string): boolean {
   const itemWords = [name, ...keywords].flatMap((each) => phraseOf(each).words);
   return parsePhrase(input).words.every((token) =>
@@ -97,7 +110,10 @@ export function matchesWholeWords({ name, keywords = [] }: SearchableItem, input
 
 const sentencesOf = (text = ''): readonly string[] => text.split(/(?<=[.?!]) (?=\p{Lu})/u);
 
-/** By name, else by keyword, else by one sentence of the description. */
+/**
+ * Matches the query against the name and keywords, and falls back to the individual sentences of
+ * the description.
+ */
 function matchPhrase(
   { name, keywords = [], description }: SearchableItem,
   query: Phrase,
@@ -120,7 +136,8 @@ function matchScattered(
 ): SearchMatch {
   const phrases = [name, ...keywords, description].map(phraseOf);
   const words = tokenize(query.normalized);
-  // "Table 1" names one thing; "table" here and "1" there is no match.
+  // A query with a number is a reference. "Table 1" must not match an item that has "table" and "1"
+  // in different places.
   if (words.some((word) => NUMBER_PATTERN.test(word))) return NO_MATCH;
   const found = words.filter((word) => phrases.some((phrase) => containsPrefix(phrase, word)));
   const fraction = found.length / words.length;
@@ -129,7 +146,10 @@ function matchScattered(
     : NO_MATCH;
 }
 
-/** How well an item matches the query as typed, else without its filler words, else by most of its words. */
+/**
+ * Scores an item against a query. Tries the query as typed, then without stop words, then by a
+ * majority of its words.
+ */
 export function matchQuery(item: SearchableItem, input: string): SearchMatch {
   const query = parsePhrase(input);
   const asTyped = matchPhrase(item, query);

@@ -1,3 +1,11 @@
+/**
+ * The command palette, labeled "Search" on screen, finds commands, actions, entities, lessons and
+ * glossary terms.
+ *
+ * Each result is a `PaletteEntry`. `palette-results.ts` collects the entries from their sources,
+ * `palette-score.ts` scores them against the query, and `palette-entries.ts` ranks them.
+ * `palette-preview.tsx` shows what the highlighted entry would do.
+ */
 import { Command as Menu } from 'cmdk';
 import { Search } from 'lucide-react';
 import { useState } from 'react';
@@ -8,12 +16,13 @@ import { PaletteItem } from './palette-item.tsx';
 import { PalettePreview } from './palette-preview.tsx';
 import { useSearchResults } from './palette-results.ts';
 
-/** Before the dialog looks for something to focus itself. */
+/** Focuses the input on mount, before the dialog picks an element to focus. */
 const focusOnMount = (input: HTMLInputElement | null): void => input?.focus();
 
 /**
- * Everything there is to do and everywhere there is to go, found by typing a part of its name: people type the same
- * words for both. The list is cmdk's, finding and order are ours: it found "Write 20 transactions" for "B2".
+ * Searches commands and destinations in one list, because users type the same words for both. cmdk
+ * renders the list, but its fuzzy filter is disabled: it matched "Write 20 transactions" for the
+ * query "B2".
  */
 export function PaletteDialog() {
   const [query, setQuery] = useState('');
@@ -33,7 +42,7 @@ export function PaletteDialog() {
           />
           <DialogClose aria-label="Close">Esc</DialogClose>
         </div>
-        {/* A new list for each query starts at the top, with its first result selected. */}
+        {/* Remount the list for each query, so that it starts at the top with the first result selected. */}
         <Menu.List key={query} className={styles['list']}>
           <Menu.Empty className={styles['empty']}>
             No results. Try “kill”, “VDL”, “Table 1”, “B2”, or “12.85 ms”.

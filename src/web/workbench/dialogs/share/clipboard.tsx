@@ -3,20 +3,23 @@ import styles from './share.module.css';
 
 const COPIED_NOTICE_MS = 3_000;
 
-/** What was copied last, or could not be. */
+/** The outcome of a copy attempt. */
 interface CopyResult {
   readonly text: string;
   readonly succeeded: boolean;
 }
 
 interface ClipboardState {
-  /** Where the text stands. */
+  /** The input that shows the text to copy. */
   readonly inputRef: RefObject<HTMLInputElement | null>;
   readonly lastCopy: CopyResult | null;
   copy(text: string): Promise<void>;
 }
 
-/** Copies what stands in a field. Where the browser refuses, the text is selected instead. */
+/**
+ * Copies text to the clipboard. If the browser denies access, selects the text in the input so that
+ * the user can copy it manually.
+ */
 export function useClipboard(): ClipboardState {
   const inputRef = useRef<HTMLInputElement>(null);
   const [lastCopy, setLastCopy] = useState<CopyResult | null>(null);
@@ -42,7 +45,9 @@ interface CopyFieldProps extends Pick<ClipboardState, 'inputRef' | 'lastCopy'> {
   readonly value: string;
 }
 
-/** The text to take away, as much of it as there is room for. */
+/**
+ * A read-only, single-line field with the text to copy, and the status of the last copy attempt.
+ */
 export function CopyField({ label, value, inputRef, lastCopy }: CopyFieldProps) {
   return (
     <>

@@ -9,7 +9,7 @@ interface SelectRowProps<T> {
   onChange(option: T): void;
 }
 
-/** A setting of which one value counts. */
+/** A labeled row with a drop-down list. */
 export function SelectRow<T>({ label, options, selected, onChange }: SelectRowProps<T>) {
   return (
     <label className={styles['row']}>
@@ -40,7 +40,7 @@ interface TextInputRowProps {
   onChange(value: string): void;
 }
 
-/** A setting that is typed. */
+/** A labeled row with a text input. */
 export function TextInputRow({ label, onChange, ...field }: TextInputRowProps) {
   return (
     <label className={styles['row']}>
@@ -52,12 +52,12 @@ export function TextInputRow({ label, onChange, ...field }: TextInputRowProps) {
 
 interface DisclosureRowProps {
   readonly label: string;
-  /** What is chosen in it. */
+  /** A summary of the current selection, shown next to the label. */
   readonly value?: string;
   readonly children: ReactNode;
 }
 
-/** What takes more room than a row: it is made once somebody opens it. */
+/** An expandable row. Its children are rendered only while it is open. */
 export function DisclosureRow({ label, value, children }: DisclosureRowProps) {
   const [open, setOpen] = useState(false);
   return (
@@ -81,13 +81,13 @@ interface CheckboxGroupRowProps<K extends string> {
   readonly label: string;
   readonly options: readonly (readonly [K, string])[];
   readonly selected: CheckedOptions<K>;
-  /** What is said while nothing is chosen. */
+  /** The summary to show when no option is checked. */
   readonly emptyText: string;
   readonly children?: ReactNode;
   onChange(chosen: CheckedOptions<K>): void;
 }
 
-/** A setting of which several parts may count. */
+/** An expandable row with a group of checkboxes. */
 export function CheckboxGroupRow<K extends string>(props: CheckboxGroupRowProps<K>) {
   const { label, options, selected, emptyText, children, onChange } = props;
   const checkedLabels = options.filter(([option]) => selected[option]).map(([, each]) => each);

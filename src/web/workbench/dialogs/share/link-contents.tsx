@@ -14,11 +14,11 @@ interface LinkContentsProps {
   readonly run: Run;
   readonly title: string;
   readonly at: Position | null;
-  /** What else it tells, in words. */
+  /** Labels for the optional state that the link includes, such as "speed". */
   readonly extras: readonly string[];
 }
 
-/** What a link holds, in words and as data. */
+/** Shows what a link contains, as a sentence and as JSON. */
 export function LinkContents({ link, run, title, at, extras }: LinkContentsProps) {
   const { player } = usePage();
   const { scenario, seed, interventions } = run;

@@ -2,7 +2,6 @@ import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import { useAppState } from '../../hooks/page.ts';
 import styles from './share.module.css';
 
-/** A link as a code that cameras read. */
 export function LinkQrCode({ link }: { readonly link: string }) {
   const container = useRef<HTMLDivElement>(null);
   const [isTooLong, setTooLong] = useState(false);
@@ -26,7 +25,7 @@ export function LinkQrCode({ link }: { readonly link: string }) {
   );
 }
 
-/** The key that opened the card turns to the code, and back. */
+/** Calls `toggle` when the user presses S, the same key that opens the Share dialog. */
 export function useQrCodeShortcut(toggle: () => void): void {
   const singleKeys = useAppState((state) => state.settings.singleKeys);
   const onKeyDown = useEffectEvent((event: KeyboardEvent): void => {

@@ -39,7 +39,7 @@ const FORMATS = [
   ['JSON', toJson, 'application/json'],
 ] as const satisfies readonly (readonly [string, (table: ExportedTable) => string, string])[];
 
-/** What the Lab view has found out. */
+/** Returns the table export for the results of the Lab view's current experiment. */
 const labResultsTable = (
   { run, ...labRows }: ExportableTable,
   lab: string,
@@ -56,7 +56,10 @@ const labResultsTable = (
   },
 ];
 
-/** The run as a file that opens again; and as data, for spreadsheets and programs. */
+/**
+ * The Data tab. Saves the run as a file that Redoscope can reopen, or exports data for spreadsheets
+ * and other tools.
+ */
 export function ShareDataTab() {
   const page = usePage();
   const { player, links, store } = page;
@@ -116,7 +119,7 @@ export function ShareDataTab() {
 
 interface ExportRowProps {
   readonly title: string;
-  /** What is in them, for whoever points at the name. */
+  /** Describes the exported files. Shown as a tooltip. */
   readonly description: string;
   readonly children: ReactNode;
 }
@@ -140,10 +143,11 @@ const ExportButton = ({ name, label, onClick }: ExportButtonProps) => (
   </button>
 );
 
-/** The followed write, or the stretch of time at hand, as a diagram for documents. */
+/** Exports the followed transaction, or the current time range, as a Mermaid sequence diagram. */
 function SequenceDiagramExport() {
   const { player, links, store } = usePage();
-  // Of the moment at which the card was opened: what is copied is what is said here.
+  // Build the diagram once, on mount, so that the exported text always matches the description
+  // shown.
   const [{ description, name, text }] = useState(() =>
     exportSequenceDiagram({ player, store, link: links.currentLink() }),
   );
@@ -171,7 +175,7 @@ function SequenceDiagramExport() {
   );
 }
 
-/** What each machine did and heard, for programs that others wrote to show such things. */
+/** Exports each node's events and messages for third-party trace viewers. */
 function TraceExport() {
   const { player, links, store } = usePage();
   const save = async (tool: TraceViewerId): Promise<void> => {

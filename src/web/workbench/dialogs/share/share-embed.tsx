@@ -32,10 +32,10 @@ const AUTOPLAY_OPTIONS = [
   [true, 'playing when visible'],
 ] as const;
 
-/** An element needs a script; a frame does without. */
+/** The custom element needs a script on the host page. The iframe does not. */
 const SNIPPET_BUILDERS = { element: customElementEmbedCode, frame: iframeEmbedCode } as const;
 
-/** The run for an article or a slide: a few choices, and the code to copy. */
+/** The Embed tab. Generates the HTML that embeds the run in an article or a slide. */
 export function ShareEmbedTab() {
   const { links } = usePage();
   const [options, setOptions] = useState<EmbedCodeOptions>({
@@ -76,7 +76,7 @@ export function ShareEmbedTab() {
         onChange={(theme) => setOptions({ ...options, theme })}
       />
       <DisclosureRow label="Preview">
-        {/* A frame that went elsewhere by itself would be a step in the history. */}
+        {/* Remount the iframe when its URL changes, because navigating it would add a browser history entry. */}
         <div className={styles['embedded']}>
           <iframe key={frameUrl} src={frameUrl} title="Preview" />
         </div>

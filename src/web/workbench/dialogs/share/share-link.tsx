@@ -11,7 +11,10 @@ import { LinkContents } from './link-contents.tsx';
 import { LinkQrCode, useQrCodeShortcut } from './link-qr-code.tsx';
 import styles from './share.module.css';
 
-/** `question`: as anybody finds it who comes to the question, by a link short enough to be read out. */
+/**
+ * Where a link starts. 'question' opens the current landing page question in its initial state,
+ * with a link short enough to read aloud.
+ */
 type LinkStart = 'question' | 'paused' | 'playing' | 'beginning';
 
 const START_OPTIONS: readonly (readonly [LinkStart, string])[] = [
@@ -33,7 +36,7 @@ interface LinkExtras extends LinkIncludeFlags {
 
 const MAX_TITLE_LENGTH = 60;
 
-/** The run as a link: everything is in it, nothing is kept anywhere else. */
+/** The Link tab. The link encodes the entire run, so nothing is stored on a server. */
 export function ShareLinkTab() {
   const { questions, links } = usePage();
   const [question] = useState(() => questions.shortUrlHash());
@@ -92,7 +95,7 @@ interface LinkExtrasRowProps {
   onChange(extras: LinkExtras): void;
 }
 
-/** What the link tells besides the run. */
+/** Lets the user choose what the link includes besides the run. */
 function LinkExtrasRow({ link, start, extras, onChange }: LinkExtrasRowProps) {
   const { player } = usePage();
   const at = useRunSummary((summary) => summary.position);
@@ -123,7 +126,7 @@ function LinkExtrasRow({ link, start, extras, onChange }: LinkExtrasRowProps) {
   );
 }
 
-/** What no link has room for goes as a file. */
+/** Offers a file download for a run that is too large for a link. */
 export function LinkTooLargeNotice() {
   const page = usePage();
   return (
@@ -141,17 +144,21 @@ export function LinkTooLargeNotice() {
   );
 }
 
-/** The system's own way of sending something on, where there is one. */
+/**
+ * Opens the operating system's share sheet. Renders nothing if the Web Share API is unavailable.
+ */
 function NativeShareButton({ title, link }: { readonly title: string; readonly link: string }) {
   if (typeof navigator.share !== 'function') return null;
   const send = (): void => {
-    // Whoever closes the system's sheet has changed their mind.
+    // The promise rejects if the user dismisses the share sheet, which is not an error.
     navigator.share({ title: title || 'Redoscope', url: link }).catch(() => {});
   };
   return <IconButton kind="plain" label="Share with another app" icon={Share2} onClick={send} />;
 }
 
-/** Everything else works as before; only who is sent the link needs the page. */
+/**
+ * Explains that sharing still works offline. Only the recipient needs to be able to load the app.
+ */
 function OfflineNotice() {
   const online = useAppState((state) => state.online);
   return online ? null : (

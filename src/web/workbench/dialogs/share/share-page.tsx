@@ -4,7 +4,7 @@ import { usePage } from '../../hooks/page.ts';
 import { Button } from '../../kit/button.tsx';
 import styles from './share.module.css';
 
-/** The run as a page that needs nothing else; and the way back from such a file. */
+/** The Web page tab. Saves the run as a self-contained HTML file, or opens a saved file. */
 export function ShareWebPageTab() {
   const page = usePage();
   return (

@@ -27,7 +27,7 @@ type Scale = (typeof SCALES)[number];
 const TRANSPARENT_OPTION = ['transparent', 'transparent background'] as const;
 const BACKGROUND_OPTIONS = [['light', 'light theme'], TRANSPARENT_OPTION] as const;
 
-/** The view on screen as a picture, or all of them, with everything they need to stand alone. */
+/** The Picture tab. Exports the current view, or all views, as annotated PNG or SVG images. */
 export function SharePictureTab() {
   const page = usePage();
   const screenTheme = useTheme();
@@ -77,7 +77,7 @@ interface PictureExportProps {
   readonly scale: Scale;
 }
 
-/** What the files of this moment are called. */
+/** Returns the file name for an image, which includes the scenario ID and the simulated time. */
 const pictureFileName = ({ player }: PageServices, suffix: string, extension: string): string => {
   const moment = formatClockTime(player.position().timeUs);
   return `${exportFileName(player.run().scenario.id, suffix, moment)}.${extension}`;
@@ -132,7 +132,7 @@ function CurrentViewExport({
   );
 }
 
-/** Every view at this moment, in one file. */
+/** Exports an image of every view at the current time as one ZIP file. */
 function AllViewsExport({
   page,
   options,
@@ -195,14 +195,14 @@ function AllViewsExport({
   );
 }
 
-/** What the file will look like: with caption, simulated time, legend and link. */
+/** Previews the exported image, including its caption, simulated time, legend and link. */
 function PicturePreview({ picture }: { readonly picture: ExportedPicture }) {
   const [source, setSource] = useState<string | null>(null);
-  // A new object with every render: what it draws is told by its text.
+  // `picture` is a new object on every render, so use its SVG text to detect changes.
   const svgText = picture.svg();
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the picture changes when what is drawn does.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `svgText` compares `picture` by content.
   useEffect(() => {
-    // An address that holds the picture itself cannot be taken back while the browser still loads it.
+    // Use a data URL, because an object URL could be revoked while the browser is still loading it.
     const reader = new FileReader();
     reader.onload = () => setSource(String(reader.result));
     let isCanceled = false;

@@ -25,7 +25,10 @@ const SIZES = VIDEO_SIZES.map((frameSize) => {
 
 const CAPTIONS_OPTION = ['words', 'captions'] as const;
 
-/** Making a video goes on when the dialog is closed. */
+/**
+ * One exporter per player. It lives outside the component so that an export continues after the
+ * dialog closes.
+ */
 const exporters = new WeakMap<PageServices['player'], VideoExporter>();
 
 function exporterFor({ player }: PageServices): VideoExporter {
@@ -34,11 +37,11 @@ function exporterFor({ player }: PageServices): VideoExporter {
   return exporter;
 }
 
-/** A stretch of the run as a video, made frame by frame from the run. */
+/** The Video tab. Renders a time range of the run as a video, frame by frame. */
 export function ShareVideoTab() {
   const page = usePage();
   const exporter = exporterFor(page);
-  // Who comes back to a video that is being made finds what it is of.
+  // If the dialog is reopened during an export, show the time range being exported.
   const [rangeInput, setRangeInput] = useState(
     exporter.progress() ? exporter.lastRangeInput : null,
   );
@@ -116,7 +119,7 @@ function VideoOptionsForm({ page, exporter, initialRange }: VideoOptionsFormProp
         emptyText="only the picture"
         onChange={setInclude}
       />
-      {/* It stays open while a moment is typed that is none yet. */}
+      {/* Keep the row mounted, and therefore open, while a partly typed time is invalid. */}
       <DisclosureRow label="Preview">
         {spec ? <FirstFramePreview page={page} exporter={exporter} spec={spec} /> : null}
       </DisclosureRow>
@@ -131,7 +134,10 @@ function VideoOptionsForm({ page, exporter, initialRange }: VideoOptionsFormProp
   );
 }
 
-/** What is on screen: the six copies, or the cluster with what is chosen in it. */
+/**
+ * Returns the video options that match the screen: the landing page, or the Cluster view with its
+ * current selection.
+ */
 function currentViewOptions({
   store,
 }: PageServices): Pick<VideoSpec, 'isSimpleView' | 'displayOptions'> {

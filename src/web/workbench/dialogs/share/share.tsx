@@ -1,3 +1,8 @@
+/**
+ * The Share dialog has one tab per output format, each in its own file in this folder. The tabs
+ * build their forms from `form-rows.tsx`. Images, tables and traces are generated in the `export`
+ * folder, and videos in the `video` folder.
+ */
 import { Activity, type ComponentType, useEffect, useState } from 'react';
 import { pauseTemporarily } from '../../../../app/run/pause-temporarily.ts';
 import type { ShareTab } from '../../../../app/store/ui-state.ts';
@@ -21,12 +26,12 @@ const TABS = [
   ['page', 'Web page', ShareWebPageTab],
 ] as const satisfies readonly (readonly [ShareTab, string, ComponentType])[];
 
-/** The run to take away: as a link that is the whole of it, as a picture that stands or moves, as data, or for another page. */
+/** Shares the run as a link, an image, data, a video, an embed or a standalone web page. */
 export function ShareDialog() {
   const { player, store } = usePage();
   const [tab, setTab] = useState<ShareTab>(store.getState().shareTab);
   const [visited, setVisited] = useState<ReadonlySet<ShareTab>>(new Set([tab]));
-  // "This moment" must not run away while the card is open; then time goes on.
+  // Pause while the dialog is open so that "this moment" stays fixed. Playback resumes on close.
   useEffect(() => pauseTemporarily(player), [player]);
   const select = (name: ShareTab): void => {
     setTab(name);
@@ -43,7 +48,7 @@ export function ShareDialog() {
         ))}
       </TabList>
       {TABS.filter(([id]) => visited.has(id)).map(([id, , Panel]) => (
-        // What was chosen in a tab is there again when one comes back to it.
+        // Keep visited tabs mounted so that they retain their settings.
         <Activity key={id} mode={tab === id ? 'visible' : 'hidden'}>
           <div role="tabpanel" id={`share-${id}-panel`} aria-labelledby={`share-${id}-tab`}>
             <Panel />

@@ -18,7 +18,7 @@ interface VideoExportProps {
   readonly spec: VideoSpec;
 }
 
-/** What makes the file, and how far that is. */
+/** Shows the buttons that create the video and subtitles, or the progress of the current export. */
 export function VideoExportControls({ page, exporter, spec }: VideoExportProps) {
   const progress = useSyncExternalStore(exporter.subscribe, exporter.progress);
   const format = useVideoFormat(spec);
@@ -47,7 +47,7 @@ export function VideoExportControls({ page, exporter, spec }: VideoExportProps) 
   );
 }
 
-/** What the video begins with, and how large the file will be. */
+/** Shows the video's first frame and its estimated file size. */
 export function FirstFramePreview({ page, exporter, spec }: VideoExportProps) {
   const { player, store } = page;
   const format = useVideoFormat(spec);
@@ -85,7 +85,9 @@ export function FirstFramePreview({ page, exporter, spec }: VideoExportProps) {
   );
 }
 
-/** Told to screen readers four times, and not with every frame. */
+/**
+ * Returns the progress text for screen readers. It changes once per quarter, not on every frame.
+ */
 const progressAnnouncement = ({
   completedCount,
   totalCount,
@@ -103,7 +105,10 @@ function sizeText(spec: VideoSpec, { extension }: VideoFormat): string {
   return `${seconds.toFixed(1)} s long, up to ${megabytes.toFixed(1)} MB, ${extension === 'mp4' ? 'MP4' : 'WebM'}.`;
 }
 
-/** What can be made in this size; undefined until the browser has said so. */
+/**
+ * Returns a format that the browser can encode at this size, null if there is none, or undefined
+ * while the check is pending.
+ */
 function useVideoFormat({ size }: VideoSpec): VideoFormat | null | undefined {
   const [format, setFormat] = useState<VideoFormat | null>();
   useEffect(() => {
@@ -112,7 +117,8 @@ function useVideoFormat({ size }: VideoSpec): VideoFormat | null | undefined {
       (supported) => {
         if (!isCanceled) setFormat(supported);
       },
-      // Its library could not be loaded: the dialog says so, as of any part of it.
+      // The encoder library failed to load. Throw during render so that the dialog's error boundary
+      // reports it.
       (error: unknown) =>
         setFormat(() => {
           throw error;

@@ -15,11 +15,14 @@ interface AcceptedEventsProps {
   readonly view: ClusterView;
   readonly selection: EntityRef;
   readonly chart: ChartView;
-  /** The event that came last. */
+  /** The type of the last event that the actor received. */
   readonly lastEvent: string | null;
 }
 
-/** Every event that the machine would take where it stands: what a person can cause to press, the rest by who sends it. */
+/**
+ * Lists the events that the state machine accepts in its current state. Events that the user can
+ * trigger are buttons, and the rest are grouped by sender.
+ */
 export function AcceptedEvents({ view, selection, chart, lastEvent }: AcceptedEventsProps) {
   const sendable = useSendableEvents(view, selection, chart);
   const events = listAcceptedEvents(chart);
@@ -62,7 +65,10 @@ export function AcceptedEvents({ view, selection, chart, lastEvent }: AcceptedEv
   );
 }
 
-/** Trying them takes a while: done again only when something else can be done, or from elsewhere in the chart. */
+/**
+ * Returns the events that the user can trigger. Finding them takes a dry run per action, so the
+ * result is cached until the actions or the active states change.
+ */
 function useSendableEvents(
   view: ClusterView,
   selection: EntityRef,
@@ -74,7 +80,7 @@ function useSendableEvents(
   const actionsKey = JSON.stringify(
     actions.map(({ effect, disabledReason }) => [effect, disabledReason]),
   );
-  // biome-ignore lint/correctness/useExhaustiveDependencies: what can be done is the same when it says the same.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `stateKey` and `actionsKey` compare the states and actions by value.
   return useMemo(
     () => findSendableEvents(player, selection.id, actions),
     [player, selection.id, stateKey, actionsKey],

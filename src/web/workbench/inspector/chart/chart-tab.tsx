@@ -1,3 +1,11 @@
+/**
+ * The Statechart tab draws the XState machine that implements the selected actor, with its active
+ * states highlighted.
+ *
+ * `use-chart.ts` reads the actor's state and last event, `diagram.tsx` renders the states and
+ * transitions, and `accepted-events.tsx` lists the events that the actor accepts.
+ * `full-chart-dialog.tsx` shows the complete chart.
+ */
 import { Maximize2 } from 'lucide-react';
 import { useRef } from 'react';
 import type { EntityRef } from '../../../../app/store/app-store.ts';
@@ -17,7 +25,7 @@ interface ChartTabProps {
   readonly name: string;
 }
 
-/** The statechart of what is selected, drawn from the machine that runs it: where it stands, and what it would take. */
+/** Shows the selection's statechart, its last event and the events that it accepts. */
 export function ChartTab({ view, selection, name }: ChartTabProps) {
   const { store, player } = usePage();
   const container = useRef<HTMLDivElement>(null);
@@ -58,7 +66,7 @@ export function ChartTab({ view, selection, name }: ChartTabProps) {
   );
 }
 
-/** `up › speed › normal`: one line for each region. */
+/** Shows the active state path of each parallel region, such as `up › speed › normal`. */
 function StatePaths({ paths }: { readonly paths: readonly (readonly string[])[] }) {
   return (
     <div className={styles['paths']}>

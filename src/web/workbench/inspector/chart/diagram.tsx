@@ -21,7 +21,10 @@ interface ChartDiagramProps {
   readonly taken: TakenTransition | null;
 }
 
-/** A chart as a tree of states for those who go through it by key, and as boxes and arrows for those who see it. */
+/**
+ * Draws a statechart as boxes and arrows. The states also form an ARIA tree for keyboard
+ * navigation.
+ */
 export function ChartDiagram({ chart, detail, label, minWidthPx = 0, taken }: ChartDiagramProps) {
   const layout = useLayout(chart, detail, minWidthPx, taken);
   const [focusedPath, setFocusedPath] = useState<string | null>(null);
@@ -83,7 +86,7 @@ export function ChartDiagram({ chart, detail, label, minWidthPx = 0, taken }: Ch
   );
 }
 
-/** Laid out again only when it stands elsewhere: time alone moves nothing. */
+/** Returns the chart's layout, memoized so that it is not recomputed on every clock update. */
 function useLayout(
   chart: ChartView,
   detail: ChartDetail,
@@ -92,7 +95,7 @@ function useLayout(
 ): ChartLayout {
   const [from, to] = [taken?.from, taken?.to];
   const stateKey = chart.active.join(' ');
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the same chart in the same states is the same.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `stateKey`, `from` and `to` compare `chart` and `taken` by value.
   return useMemo(
     () => layoutChart(chart, detail, minWidthPx, taken),
     [chart.chart, stateKey, detail, minWidthPx, from, to],
@@ -116,7 +119,10 @@ function StateHeader({ box: { name, hiddenCount, initial } }: { readonly box: St
   );
 }
 
-/** To the next or previous state, out of one or into it. */
+/**
+ * Returns the state that a navigation key moves to. Up and Down go to the adjacent state, Left to
+ * the parent, and Right to the first child.
+ */
 function boxForKey(boxes: readonly StateBox[], at: number, key: string): StateBox | undefined {
   const current = boxes[at];
   switch (key) {

@@ -14,7 +14,7 @@ const ZOOM_STEP = 1.25;
 const MAX_ZOOM = 2.5;
 const MIN_ZOOM = 0.3;
 
-/** Every state and every transition of the selection's chart, to be moved about and enlarged. */
+/** Shows every state and transition of the selection's statechart, with pan and zoom. */
 export function FullChartDialog() {
   const view = useClusterView();
   const selection = useAppState((state) => state.selection);
@@ -78,7 +78,7 @@ function FullChartContent({
   );
 }
 
-/** Moves what is in a pane with the pointer; fingers scroll it by themselves. */
+/** Returns handlers that scroll a pane by dragging with the mouse. Touch input scrolls natively. */
 function useDragToScroll(pane: React.RefObject<HTMLDivElement | null>) {
   const from = useRef<{ readonly x: number; readonly y: number } | null>(null);
   return {

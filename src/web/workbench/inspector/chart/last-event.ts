@@ -5,16 +5,21 @@ import type { ChartView } from '../../../../sim/aurora/view/view-chart.ts';
 import { flattenChartStates } from '../../../../sim/aurora/view/view-chart.ts';
 import type { ActorId } from '../../../../sim/engine/effect.ts';
 
-/** Events looked back at for the last one that came to an actor. */
+/** How many recent events to search for the last one that an actor received. */
 const MAX_LOOKBACK_EVENTS = 600;
 
-/** What came to an actor last, and the arrow it took in the chart; no arrow where it stayed. */
+/**
+ * The last event that an actor received, and the transition it caused. `transition` is null if the
+ * state did not change.
+ */
 export interface LastActorEvent {
   readonly simEvent: AuroraEvent;
   readonly transition: TakenTransition | null;
 }
 
-/** The last event that an actor was sent and took, if that was not long ago. */
+/**
+ * Returns the last event that the actor accepted, or null if there is none among the recent events.
+ */
 export function findLastActorEvent(
   player: RunPlayer,
   actor: ActorId,
@@ -30,7 +35,10 @@ export function findLastActorEvent(
   return null;
 }
 
-/** It moved if an arrow of its name leads to a state that the actor is in, from one that it is not in. */
+/**
+ * Infers which transition an event caused, by looking for a transition on that event type from an
+ * inactive state to an active state.
+ */
 function inferTransition(simEvent: AuroraEvent, { chart, active }: ChartView): LastActorEvent {
   const { type } = simEvent.envelope;
   const isHandledInPlace = flattenChartStates(chart).some(

@@ -3,16 +3,22 @@ import type { ActorId } from '../../../../sim/engine/effect.ts';
 import { previewableAct } from '../../action-preview/previewable-act.ts';
 import type { MenuAction } from '../../actions/power-action.ts';
 
-/** Events of one microsecond among which an act's own are looked for. */
+/**
+ * The maximum number of events to simulate, all within one microsecond, when looking for the event
+ * that an act sends.
+ */
 const MAX_DRY_RUN_EVENTS = 64;
 
-/** A thing a person can do that reaches an actor as this event. */
+/** A user action and the type of event that it sends to the actor. */
 export interface SendableEvent {
   readonly event: string;
   readonly action: MenuAction;
 }
 
-/** Of what can be done here, what the actor itself would be told of: tried on a copy of the run. */
+/**
+ * Returns the actions that send an event directly to `actor`, found by trying each on a fork of the
+ * run.
+ */
 export const findSendableEvents = (
   player: RunPlayer,
   actor: ActorId,

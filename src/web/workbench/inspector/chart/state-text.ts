@@ -11,7 +11,7 @@ import { formatCount } from '../../../../text/format.ts';
 import { messageDisplayName } from '../../../../text/message-names.ts';
 import type { LastActorEvent } from './last-event.ts';
 
-/** Who sends events to an actor, as a heading; told in this order. */
+/** The heading for each kind of event sender, in display order. */
 export const SENDER_LABELS: Readonly<Record<EventSender, string>> = {
   person: 'The user',
   clock: 'Its own timers',
@@ -28,13 +28,15 @@ export const SENDER_LABELS: Readonly<Record<EventSender, string>> = {
 
 const stateName = (path: string): string => stateLabel(path.slice(path.lastIndexOf('.') + 1));
 
-/** Where it stands as paths from the outermost state inwards: one for each region. */
+/**
+ * Returns one path of active states per parallel region, from the outermost state to the innermost.
+ */
 export function activeStatePaths({ active }: ChartView): readonly (readonly string[])[] {
   const innermost = active.filter((path) => !active.some((other) => other.startsWith(`${path}.`)));
   return innermost.map((path) => path.split('.').map(stateLabel));
 }
 
-/** One state, whether it is lit, and where each event leads from there. */
+/** Describes a state: its name, whether it is active, and its outgoing transitions. */
 export function describeState({ chart, active }: ChartView, path: string): string {
   const state = flattenChartStates(chart).find((each) => each.path === path);
   if (!state) return '';
@@ -60,7 +62,7 @@ function describeTransitions({ transitions: moves, states }: ChartState): string
   ].join('; ');
 }
 
-/** What came last, from whom, and whether it moved anything. */
+/** Describes an actor's last event: its type, sender and time, and any state change. */
 export function describeLastEvent(
   { simEvent, transition }: LastActorEvent,
   writer: string,

@@ -9,7 +9,10 @@ interface ActorChartState {
   readonly last: LastActorEvent | null;
 }
 
-/** The chart of what is selected, where it stands at the present moment, and what came to it last. */
+/**
+ * Returns the selected actor's statechart with its active states at the playhead, and its last
+ * event.
+ */
 export function useActorChart({ id }: EntityRef): ActorChartState {
   const { player } = usePage();
   const chart = chartView(player.inspect((world) => machineStateOf(world, id)));

@@ -28,7 +28,7 @@ export function clientDetails(view: ClusterView, id: string): EntityDetails | nu
   };
 }
 
-/** All else of a transaction is told by what became of it. */
+/** Returns only a transaction's name and state. `TransactionTimeline` shows the rest. */
 export function transactionDetails(view: ClusterView, txn: number): EntityDetails {
   const open = view.transactions.find((each) => each.txn === txn);
   return {
@@ -47,7 +47,10 @@ const describeOpenTransaction = ({ state, commitLsn }: TransactionView): string 
     ? 'This transaction is active and has not requested a commit.'
     : `The commit is waiting for the VDL to reach ${formatLsn(commitLsn ?? 0)}.`;
 
-/** A record is where its group's segments have it: at or below what each is complete to. */
+/**
+ * Returns the details of a redo record. A segment has the record if the LSN is at or below its SCL,
+ * or in a range stored after a gap.
+ */
 export function recordDetails(view: ClusterView, lsn: number): EntityDetails {
   const group = view.groups.find((each) => groupHasRecord(each, lsn));
   return {
@@ -57,7 +60,8 @@ export function recordDetails(view: ClusterView, lsn: number): EntityDetails {
     description: '',
     statePath: null,
     facts: [
-      // Segments tell their newest records alone; of an older one its own account says where it is.
+      // Segment views list only recent records, so the group of an older record is unknown here.
+      // `RedoRecordOrigin` shows it instead.
       ...(group
         ? [{ label: 'Protection group', term: 'PG', value: `PG ${group.id}` } as const]
         : []),

@@ -1,3 +1,10 @@
+/**
+ * Derives the inspector's content from a `ClusterView`, as plain data.
+ *
+ * `entityDetails` returns the full `EntityDetails` of an entity, using the builder for its kind in
+ * this folder. `key-facts.ts` picks the few facts that are always visible, and `volume-facts.ts`
+ * covers the volume as a whole. `FactList` and `KeyFigures` render the results.
+ */
 import type { GroupPages } from '../../../../analysis/history/fleet/page-owners.ts';
 import type { EntityRef } from '../../../../app/store/app-store.ts';
 import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
@@ -8,8 +15,8 @@ import { serviceDetails } from './service-details.ts';
 import { groupDetails, segmentDetails, zoneDetails } from './storage-details.ts';
 
 /**
- * Facts of what is selected; null when it is not there at this moment. Of a group they say whose its pages
- * are when that is told.
+ * Returns the details of the selection, or null if it does not exist in this view. If `pages` is
+ * given, the details of a protection group include the owners of its pages.
  */
 export function entityDetails(
   view: ClusterView,

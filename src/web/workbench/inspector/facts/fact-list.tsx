@@ -2,7 +2,7 @@ import type { EntityDetails, FactTable, InspectorFact } from './fact.ts';
 import { FactLabel } from './fact-label.tsx';
 import styles from './fact-list.module.css';
 
-/** Facts as label and value, then tables of like things. */
+/** Shows an entity's state path, its facts as label-value pairs, and its tables. */
 export function FactList({
   facts: { statePath, facts, tables },
 }: {
@@ -19,7 +19,7 @@ export function FactList({
   );
 }
 
-/** Where the statechart stands, outermost state first. */
+/** Shows the active statechart path, outermost state first. */
 function ChartPath({ path }: { readonly path: string }) {
   return (
     <ol className={styles['chart']} aria-label="Current state">

@@ -1,7 +1,7 @@
 import type { TermKey } from '../../../../lessons/glossary/glossary.ts';
 import type { ComponentStatus } from '../../../../status/components/component-status.ts';
 
-/** One line of an inspector: what is measured, and its value. */
+/** A labeled value in the inspector. */
 export interface InspectorFact {
   readonly label: string;
   /** The glossary entry that explains the label. */
@@ -9,25 +9,25 @@ export interface InspectorFact {
   readonly value: string;
 }
 
-/** A list of like things with a few columns, such as the copies of a record. */
+/** A small table in the inspector, such as the segments that store a redo record. */
 export interface FactTable {
   readonly caption: string;
   readonly columns: readonly string[];
   readonly rows: readonly (readonly string[])[];
 }
 
-/** What the inspector says of one thing at one moment. */
+/** The inspector's content for one entity at one point in time. */
 export interface EntityDetails {
-  /** Null if the name already says what it is, as in "Page 24". */
+  /** The entity's type, for display. Null if the name already includes it, as in "Page 24". */
   readonly kind: string | null;
   readonly name: string;
-  /** Where it is, in small beside its name; empty for what is nowhere in particular. */
+  /** The location shown next to the name, such as an AZ. Empty if there is none. */
   readonly location: string;
-  /** How it stands, for what has a condition. */
+  /** The entity's health, if it has a status. */
   readonly status?: ComponentStatus;
-  /** A sentence or two that explain it; empty where what follows tells it all. */
+  /** One or two sentences of explanation. Empty if the facts are enough. */
   readonly description: string;
-  /** Where its statechart stands; null for what has none. */
+  /** The active statechart path, or null if the entity has no statechart. */
   readonly statePath: string | null;
   readonly facts: readonly InspectorFact[];
   readonly tables: readonly FactTable[];

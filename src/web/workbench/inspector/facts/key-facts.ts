@@ -12,7 +12,10 @@ import { durableLsnFact, latestLsnFact } from './volume-facts.ts';
 
 type KeyFacts = readonly InspectorFact[];
 
-/** The few facts that are wanted first; all others are one press further. */
+/**
+ * Returns the few facts that the inspector always shows for an entity. The rest are in the Details
+ * tab.
+ */
 export function entityKeyFacts(view: ClusterView, { kind, id }: EntityRef): KeyFacts {
   switch (kind) {
     case 'node':
@@ -33,7 +36,7 @@ export function entityKeyFacts(view: ClusterView, { kind, id }: EntityRef): KeyF
       return pageKeyFacts(view, Number(id));
     case 'record':
       return recordKeyFacts(view, Number(id));
-    // What became of it says it all.
+    // A transaction shows its timeline instead.
     case 'transaction':
       return [];
   }

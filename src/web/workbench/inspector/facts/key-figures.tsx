@@ -2,7 +2,7 @@ import type { InspectorFact } from './fact.ts';
 import { FactLabel } from './fact-label.tsx';
 import styles from './key-figures.module.css';
 
-/** A few facts in large type. */
+/** Shows a few key facts in large type. */
 export const KeyFigures = ({ facts }: { readonly facts: readonly InspectorFact[] }) =>
   facts.length === 0 ? null : (
     <dl className={styles['figures']}>

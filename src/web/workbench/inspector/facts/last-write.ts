@@ -1,10 +1,13 @@
 import type { RunPlayer } from '../../../../app/run/run-player.ts';
 import type { Micros } from '../../../../sim/engine/time.ts';
 
-/** Events looked back at: of a machine that has stored nothing for longer, nothing is said. */
+/** How many recent events to search for a node's last disk write. */
 const MAX_LOOKBACK_EVENTS = 600;
 
-/** How long the last write to the disk of a storage node took; null if that was long ago. */
+/**
+ * Returns the latency of a storage node's last disk write, or null if there is none among the
+ * recent events.
+ */
 export function lastDiskWriteLatencyUs(player: RunPlayer, host: string): Micros | null {
   const count = player.count();
   const oldest = Math.max(player.cachedRange().from, count - MAX_LOOKBACK_EVENTS);

@@ -66,7 +66,8 @@ const ROLE_LABELS: Readonly<Record<InstanceView['role'], string>> = {
 export function instanceDetails(view: ClusterView, id: string): EntityDetails | null {
   const instance = findInstanceView(view, id);
   if (!instance) return null;
-  // While it claims its next epoch nobody has the volume open, but it is no replica.
+  // A writer that restarts for a patch does not have the volume open while it claims its next
+  // epoch, but it should not be shown as a replica.
   const role = instance.patching ? 'writer' : instance.role;
   const writer = role !== 'replica';
   const isFirstWriter = role === 'writer' && id === INITIAL_WRITER_ID;
@@ -153,7 +154,10 @@ const recoveryRepliesTable = ({ recovery }: InstanceView) =>
       ]
     : [];
 
-/** Where the writer's storage driver sends what changes a page: nobody else is sent anything. */
+/**
+ * Returns a table of the storage nodes that the writer sends redo records to, by page range. No
+ * other nodes receive those records.
+ */
 const driverTable = ({ groups }: ClusterView) => ({
   caption: 'Where the storage driver sends redo records',
   columns: ['Pages', 'Group', 'Storage nodes'],
@@ -218,7 +222,7 @@ function replicaFacts(instance: InstanceView): readonly InspectorFact[] {
   ];
 }
 
-/** What Aurora's own status function adds. */
+/** Returns the additional replica facts that Aurora's own status function reports. */
 function statusFacts(status: InstanceView['status']): readonly InspectorFact[] {
   if (status === null) return [];
   return [

@@ -5,7 +5,7 @@ import { formatNumber } from '../../../../text/format.ts';
 import { formatLsn } from '../../kit/format.ts';
 import type { EntityDetails, FactTable, InspectorFact } from './fact.ts';
 
-/** What stands beside the cluster: control plane, object store, a restored volume. */
+/** Returns the details of a service: the control plane, the object store or a restored volume. */
 export function serviceDetails(view: ClusterView, id: string): EntityDetails | null {
   const status = serviceStatus(view, id);
   const facts =
@@ -43,7 +43,7 @@ function controlPlaneDetails(view: ClusterView): EntityDetails {
   };
 }
 
-/** What is under way just now, one line each. */
+/** Returns facts for the control plane's operations in progress. */
 function activeOperationFacts({ control }: ClusterView): readonly InspectorFact[] {
   const { failover, growing, patching, withoutZone } = control;
   return [

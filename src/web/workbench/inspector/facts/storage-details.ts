@@ -62,7 +62,10 @@ const segmentsTable = (view: ClusterView, group: GroupView) => ({
   ]),
 });
 
-/** Whose the pages are: one row a table, then the engine's own, then what is free. */
+/**
+ * Returns a table of a protection group's pages by owner: user tables first, then system pages,
+ * then free pages.
+ */
 const ownersTable = (group: GroupPages): FactTable => ({
   caption: 'Pages by owner (storage nodes do not track ownership)',
   columns: ['Owner', 'Contents', 'Count', 'Pages'],
@@ -88,7 +91,7 @@ const pageCountAndRanges = (pages: readonly number[]): readonly string[] => [
   formatPageRanges(pages),
 ];
 
-/** Ascending numbers as stretches: "5–7, 9". */
+/** Formats ascending page numbers as ranges, such as "5–7, 9". */
 function formatPageRanges(pages: readonly number[]): string {
   const ranges: { readonly from: number; to: number }[] = [];
   for (const page of pages) {
@@ -100,7 +103,9 @@ function formatPageRanges(pages: readonly number[]): string {
   return parts.join(', ') || 'none';
 }
 
-/** Who takes over a place, and how far it has come. */
+/**
+ * Returns a fact with the progress of the segment that is replacing this member, if there is one.
+ */
 const replacementFact = ({ member, replacement }: QuorumSlotView): readonly InspectorFact[] =>
   replacement
     ? [
@@ -219,7 +224,7 @@ function gapsText({ ahead, scl }: SegmentView): string {
   return `${formatCount(ahead.length, 'gap')}, starting after ${formatLsn(scl)}`;
 }
 
-/** Copies that have nothing to show: they are away, or not whole yet. */
+/** The statuses of segments that cannot serve reads because they are unavailable or incomplete. */
 const UNREADABLE_STATUSES: readonly SegmentStatus['name'][] = [
   'replaced',
   'down',
@@ -227,7 +232,10 @@ const UNREADABLE_STATUSES: readonly SegmentStatus['name'][] = [
   'filling',
 ];
 
-/** How much of the data a zone alone could show: it has a part only of what has a whole copy there. */
+/**
+ * Describes how much of the volume an AZ holds by itself. A protection group counts only if it has
+ * a readable segment in that AZ.
+ */
 function completenessText(view: ClusterView, az: string): string {
   const readableCounts = view.groups.map(
     ({ segments }) =>

@@ -6,11 +6,14 @@ import { formatNumber } from '../../../../text/format.ts';
 import { formatLsn } from '../../kit/format.ts';
 import type { InspectorFact } from './fact.ts';
 
-/** Longer than any write takes that goes well. */
+/** A client wait above this threshold is longer than any healthy write takes. */
 const LONG_WAIT_US = 100_000;
 const GROUP_GB = 10;
 
-/** How long clients wait, once that is long; else how far behind the slowest replica reads. */
+/**
+ * Returns the longest client wait if it exceeds `LONG_WAIT_US`, and otherwise the maximum replica
+ * lag.
+ */
 function waitOrLagFact(view: ClusterView): InspectorFact {
   const waits = view.clients.map(({ waitingSinceUs }) =>
     waitingSinceUs === null ? 0 : view.timeUs - waitingSinceUs,
@@ -26,7 +29,10 @@ function waitOrLagFact(view: ClusterView): InspectorFact {
   };
 }
 
-/** Whoever opens the volume has to ask the copies first: until then nobody knows. */
+/**
+ * Formats one of the volume's LSNs. During recovery, returns the recovered VDL instead, which is
+ * unknown until the segments have replied.
+ */
 function formatVolumeLsn(
   view: ClusterView,
   lsn: (volume: ClusterView['volume']) => number,
@@ -41,14 +47,14 @@ export const durableLsnFact = (view: ClusterView): InspectorFact => ({
   value: formatVolumeLsn(view, ({ vdl }) => vdl),
 });
 
-/** A recovery leaves numbers out up to where the log is safe. */
+/** Recovery skips LSNs, so the VDL can be higher than the last allocated LSN. */
 export const latestLsnFact = (view: ClusterView): InspectorFact => ({
   label: 'Latest LSN',
   term: 'LSN',
   value: formatVolumeLsn(view, ({ allocated, vdl }) => Math.max(allocated, vdl)),
 });
 
-/** The whole volume in six lines. */
+/** Returns the six facts that summarize the volume. */
 export function volumeSummaryFacts(view: ClusterView): readonly InspectorFact[] {
   const { counters, groups } = view;
   const total = (count: 'healthy' | 'copies'): string =>
@@ -63,7 +69,7 @@ export function volumeSummaryFacts(view: ClusterView): readonly InspectorFact[] 
   ];
 }
 
-/** What experts look up beside them. */
+/** Returns the advanced facts about the volume, shown under "More". */
 export const volumeDetailFacts = ({ volume, counters }: ClusterView): readonly InspectorFact[] => [
   { label: 'Last allocated LSN', term: 'LSN', value: formatLsn(volume.allocated) },
   { label: 'Volume complete LSN (VCL)', term: 'VCL', value: formatLsn(volume.vcl) },

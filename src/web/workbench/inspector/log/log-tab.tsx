@@ -6,7 +6,10 @@ import { findSegment, findSegments } from '../../actions/segments.ts';
 import { formatLsn } from '../../kit/format.ts';
 import styles from './log-tab.module.css';
 
-/** The segments that a selection speaks of. */
+/**
+ * Returns the segments that belong to the selection. Other kinds of entity get the segments of the
+ * first protection group.
+ */
 function segmentsFor(view: ClusterView, { kind, id }: EntityRef): readonly SegmentView[] {
   switch (kind) {
     case 'node':
@@ -29,7 +32,10 @@ interface LogTabProps {
   readonly selection: EntityRef;
 }
 
-/** Each segment's newest records as a ruler: solid up to "complete up to", apart beyond a gap. */
+/**
+ * Shows each segment's latest redo records as tick marks: filled up to the SCL, and hollow after a
+ * gap.
+ */
 export function LogTab({ view, selection }: LogTabProps) {
   const segments = segmentsFor(view, selection).slice(0, 24);
   return (

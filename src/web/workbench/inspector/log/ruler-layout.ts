@@ -1,33 +1,36 @@
 import { formatCount } from '../../../../text/format.ts';
 import type { SegmentLogWindow } from './segment-log.ts';
 
-/** Words above or below the ruler, at a place in hundredths of its width. */
+/** A label above or below the ruler. `at` is a percentage of the ruler's width. */
 interface RulerLabel {
   readonly at: number;
   readonly row: 'above' | 'below';
   readonly kind: 'complete' | 'safe' | 'annulled' | 'first' | 'title';
   readonly text: string;
-  /** Whether they end where they point, or begin there. */
+  /** Whether the text starts or ends at `at`. */
   readonly anchor: 'start' | 'end';
 }
 
-/** Where everything on the ruler stands, in hundredths of its width. */
+/** The positions of the ruler's ticks, breaks and labels, as percentages of its width. */
 export interface LogRulerLayout {
   readonly ticks: readonly number[];
   readonly breaks: readonly number[];
   readonly labels: readonly RulerLabel[];
 }
 
-/** What comes next has a place, too, and what is said of numbers that will not. */
+/**
+ * The number of empty slots after the last tick: one for the next record, or more to fit the
+ * "truncated" label.
+ */
 const TRAILING_SLOTS = 1;
 const ANNULLED_LABEL_SLOTS = 4;
 const MIN_SLOTS = 14;
-/** A letter on the narrowest panel. */
+/** The width of one character as a percentage of the ruler, on the narrowest panel. */
 const CHAR_WIDTH_PERCENT = 2.9;
 
 const POINT_LABELS = { complete: 'SCL', safe: 'durable to' } as const;
 
-/** From where to where words reach. */
+/** Returns a label's estimated left and right edges. */
 function labelExtent({ at, text, anchor }: RulerLabel): readonly [from: number, to: number] {
   const width = text.length * CHAR_WIDTH_PERCENT;
   const from = anchor === 'end' ? at - width : at;
@@ -39,7 +42,10 @@ const doNotOverlap = (a: RulerLabel, b: RulerLabel): boolean => {
   return a.row !== b.row || to + CHAR_WIDTH_PERCENT < start || end + CHAR_WIDTH_PERCENT < from;
 };
 
-/** `title`: whose log it is, where that is not plain. */
+/**
+ * Lays out the ruler, dropping any label that would overlap an earlier one. `title` identifies the
+ * segment if that is ambiguous.
+ */
 export function layoutLogRuler(
   { ticks, breaks, sclIndex, vdlIndex }: SegmentLogWindow,
   title = '',
@@ -77,7 +83,7 @@ export function layoutLogRuler(
   return { ticks: ticks.map((_, index) => percentAt(index)), breaks: gaps, labels };
 }
 
-/** The same for whoever cannot see it. */
+/** Describes the segment's log as text for screen readers. */
 export function describeSegmentLog({
   ticks,
   breaks,

@@ -6,17 +6,20 @@ import styles from './segment-log-ruler.module.css';
 interface SegmentLogRulerProps {
   readonly view: ClusterView;
   readonly segment: SegmentView;
-  /** Its machine has several. */
+  /** True to label the ruler with its protection group, for a node that has several segments. */
   readonly showsGroup: boolean;
 }
 
 const BASELINE_Y = 92;
 const PENDING_TICK_HEIGHT_PX = 38;
 const TEXT_Y = { above: 16, below: 128 } as const;
-/** From the ruler to what is said of a place on it. */
+/** The vertical extent of the line that connects a label to the ruler. */
 const POINTER_Y = { above: [26, 46], below: [97, 111] } as const;
 
-/** The log of one copy, as wide as the panel: places are shares of its width, so that type keeps its size. */
+/**
+ * Draws a segment's log across the width of the panel. Positions are percentages, so the ruler
+ * stretches without scaling its text.
+ */
 export function SegmentLogRuler({ view, segment, showsGroup }: SegmentLogRulerProps) {
   const log = segmentLogWindow(view, segment);
   const layout = layoutLogRuler(log, showsGroup ? `PG ${segment.group}` : '');
@@ -60,7 +63,10 @@ interface TickProps {
   readonly at: number;
 }
 
-/** Changes that are not safe yet stand tall, the others are ticks. */
+/**
+ * Draws a stored record that is not yet durable as a tall bar, and a durable or missing record as a
+ * thin line.
+ */
 function Tick({ status, at }: TickProps) {
   const x = `${at}%`;
   if (status === 'safe' || status === 'missing') {

@@ -1,34 +1,57 @@
+/**
+ * Selects the most recent part of a segment's redo log for display, and classifies each record
+ * relative to the segment's SCL and the volume's VDL.
+ *
+ * `ruler-layout.ts` positions the resulting `SegmentLogWindow`, and `segment-log-ruler.tsx` draws
+ * it. `log-tab.tsx` is a separate, compact table of several segments.
+ */
 import type { ClusterView, SegmentView } from '../../../../sim/aurora/view/view.ts';
 import type { LsnRange } from '../../../../sim/aurora/volume/record.ts';
 import type { Lsn } from '../../../../sim/database/ids.ts';
 
-/** A record, and how the copy and the writer stand to it. `ahead`: held behind a gap. */
+/**
+ * A redo record and its status on one segment: durable ('safe'), acknowledged to the writer
+ * ('answered'), stored but not yet acknowledged ('stored'), stored after a gap ('ahead'), or
+ * 'missing'.
+ */
 interface LogTick {
   readonly lsn: Lsn;
   readonly status: 'safe' | 'answered' | 'stored' | 'ahead' | 'missing';
 }
 
-/** Between two ticks: numbers that were annulled, or records that there is no room for. */
+/**
+ * A break after the tick at index `after`: a range of annulled LSNs or, if `annulled` is null,
+ * records omitted for lack of space.
+ */
 interface LogBreak {
   readonly after: number;
   readonly annulled: LsnRange | null;
 }
 
-/** The newest stretch of one copy's log, earlier to later. */
+/** The most recent records of a segment's log, oldest first. */
 export interface SegmentLogWindow {
   readonly ticks: readonly LogTick[];
   readonly breaks: readonly LogBreak[];
-  /** The newest record that it has everything up to, and the newest that can no longer be lost, by their ticks; -1 for none. */
+  /**
+   * The indexes in `ticks` of the last records at or below the SCL and the VDL, or -1 if there is
+   * none.
+   */
   readonly sclIndex: number;
   readonly vdlIndex: number;
 }
 
-/** So many stand well apart on the narrowest panel. */
+/** The number of ticks that fit legibly in the narrowest panel. */
 const MAX_TICKS = 13;
-/** Of a copy that is far behind, so many of its own are shown before the newest. */
+/**
+ * For a segment that is far behind, how many of its own last records to show before the group's
+ * newest records.
+ */
 const LAGGING_SEGMENT_TICKS = 4;
 
-/** Records of the copy’s group that any copy still names, without those that were annulled. */
+/**
+ * Returns, in order, the recent LSNs reported by any segment in the protection group, excluding
+ * annulled ones.
+ */
 function recentGroupLsns({ groups, volume }: ClusterView, segment: SegmentView): readonly Lsn[] {
   const { segments = [], tail = 0 } = groups[segment.group] ?? {};
   const lsns = segments.flatMap(({ recent, ahead }) => [

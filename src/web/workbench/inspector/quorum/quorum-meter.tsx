@@ -20,7 +20,10 @@ const SLOT_STATE_LABELS: Readonly<Record<QuorumMeterView['slots'][number]['state
   down: 'down',
 };
 
-/** Who has the newest record of a group, and how many are needed: a row for each part of the quorum expression. */
+/**
+ * Shows which segments have a protection group's latest redo record and how many acks are still
+ * needed, with one row per term of the quorum expression.
+ */
 export function QuorumMeter({
   view,
   group,
@@ -80,7 +83,7 @@ function Row({ row, isOnlyRow, meter, group }: RowProps) {
       )}
       <span className={styles['cells']} aria-hidden="true">
         {Array.from({ length: row.k }, (_, index) => (
-          // biome-ignore lint/suspicious/noArrayIndexKey: the cells are alike but for their place.
+          // biome-ignore lint/suspicious/noArrayIndexKey: the cells differ only by position.
           <i key={index} data-filled={index < acked || undefined} />
         ))}
       </span>
@@ -89,7 +92,10 @@ function Row({ row, isOnlyRow, meter, group }: RowProps) {
   );
 }
 
-/** How many copies are up; while one is missing, whether recovery could still find every durable record, and open for writes. */
+/**
+ * Shows how many segments are up. If any is down, also shows whether crash recovery could find
+ * every durable record and reopen the volume for writes.
+ */
 function QuorumAvailability({
   group,
   status,
@@ -99,7 +105,8 @@ function QuorumAvailability({
 }) {
   const up = `${group.healthy} of ${group.copies} segments up: ${status}.`;
   if (group.healthy === group.copies) return <p>{up}</p>;
-  // Whoever opens the volume has the end of its log confirmed like any write.
+  // Reopening the volume needs a write quorum too, because the new writer must record where the log
+  // ends.
   const availableText = group.writesOk
     ? 'which is available.'
     : `which is available. Reopening the volume also needs a write quorum (${formatQuorumSizes(group.write)}).`;

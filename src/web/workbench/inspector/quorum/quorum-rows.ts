@@ -2,14 +2,17 @@ import type { QuorumMeterView } from '../../../../sim/aurora/view/view.ts';
 import type { Quorum } from '../../../../sim/aurora/volume/quorum.ts';
 import { formatCount } from '../../../../text/format.ts';
 
-/** One row of the meter: k of these members, joined to the row before by a word. */
+/** One term of a quorum expression: `k` of `members`. `operator` joins it to the previous row. */
 export interface QuorumRow {
   readonly k: number;
   readonly members: readonly string[];
   readonly operator: 'and' | 'or' | null;
 }
 
-/** A quorum expression as rows, in reading order. Nothing is taken for granted about 4 or 6. */
+/**
+ * Flattens a quorum expression into rows, in reading order. Works for any quorum sizes, not only 4
+ * of 6.
+ */
 export function flattenQuorum(quorum: Quorum, operator: QuorumRow['operator'] = null): QuorumRow[] {
   if ('k' in quorum) return [{ k: quorum.k, members: quorum.of, operator }];
   const [connective, parts] =
@@ -17,13 +20,13 @@ export function flattenQuorum(quorum: Quorum, operator: QuorumRow['operator'] = 
   return parts.flatMap((part, index) => flattenQuorum(part, index === 0 ? operator : connective));
 }
 
-/** How many members of a row have acknowledged the record at hand, as far as they are needed. */
+/** Returns how many of the row's members have acknowledged the meter's record, capped at `k`. */
 export function countRowAcks({ k, members }: QuorumRow, { slots }: QuorumMeterView): number {
   const acked = slots.filter(({ state, member }) => state === 'acked' && members.includes(member));
   return Math.min(acked.length, k);
 }
 
-/** How far a row has come, and what it waits for. */
+/** Describes how many acks a row has and what it is waiting for. */
 export function describeAckProgress(
   row: QuorumRow,
   meter: QuorumMeterView,
@@ -38,7 +41,7 @@ export function describeAckProgress(
   return `${count}, waiting for ${formatCount(missing, 'more ack')}`;
 }
 
-/** The sizes of a quorum's sets: "4 of 6 and 4 of 6". */
+/** Formats the sizes in a quorum expression, such as "4 of 6 and 4 of 6". */
 export const formatQuorumSizes = (quorum: Quorum): string =>
   flattenQuorum(quorum)
     .map(({ k, members, operator }) => `${operator ? `${operator} ` : ''}${k} of ${members.length}`)

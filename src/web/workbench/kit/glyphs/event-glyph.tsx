@@ -35,7 +35,7 @@ const ICONS: Readonly<Record<string, readonly [icon: LucideIcon, className: stri
   setting: [Settings2, 'plain'],
 };
 
-/** Moments that have a picture of their own, whatever family they belong to. */
+/** Icons for specific kinds of key event. They take precedence over the event's usual glyph. */
 const KEY_EVENT_ICONS: Readonly<Record<string, readonly [icon: LucideIcon, className: string]>> = {
   epoch: [Stamp, 'plain'],
   recovery: [LifeBuoy, 'warn-icon'],
@@ -57,7 +57,10 @@ interface EventGlyphProps {
   readonly beat?: string | null;
 }
 
-/** The small picture before a sentence: the stage's own mark, or an icon for what the stage has no mark for. */
+/**
+ * The icon before an event's text. Uses the diagram's glyph for the event if there is one, and
+ * otherwise a generic icon.
+ */
 export const EventGlyph = memo(function EventGlyph({ name, beat = null }: EventGlyphProps) {
   const keyEventIcon = beat === null ? undefined : KEY_EVENT_ICONS[beat];
   if (!keyEventIcon && hasGlyphShape(name)) return <SceneGlyph name={name} />;

@@ -1,6 +1,9 @@
 import styles from './glyph.module.css';
 
-/** Drawn as on the stage: form first, colour second. Sixteen units a side. */
+/**
+ * The diagram's glyphs as SVG paths on a 16 × 16 grid. They are distinguished by shape first and by
+ * color second.
+ */
 const SHAPES: Readonly<Record<string, { readonly d: string; readonly look: string }>> = {
   redo: { d: 'M3 3h10v10H3z', look: 'redo' },
   undo: { d: 'M1.5 8L7 3h7v10H7z', look: 'redo' },
@@ -24,13 +27,16 @@ const SHAPES: Readonly<Record<string, { readonly d: string; readonly look: strin
   fail: { d: 'M3.5 3.5l9 9M12.5 3.5l-9 9', look: 'fail' },
 };
 
-/** The path of a mark, and the look it has on the page; null where nothing is called that. */
+/** Returns a glyph's SVG path and style name, or null if there is no such glyph. */
 export const glyphShape = (name: string): { readonly d: string; readonly look: string } | null =>
   SHAPES[name] ?? null;
 
 export const hasGlyphShape = (name: string): boolean => name in SHAPES;
 
-/** A mark of the stage. Words beside it say the same, so it is never read out. */
+/**
+ * Renders one of the diagram's glyphs. It is hidden from screen readers because the adjacent text
+ * has the same meaning.
+ */
 export function SceneGlyph({ name }: { readonly name: string }) {
   const shape = SHAPES[name];
   if (!shape) return null;

@@ -3,7 +3,7 @@ import styles from './logo.module.css';
 
 const { lit, unlit, viewBox } = hexagonLogoPaths(['a', 'b', 'c', 'd']);
 
-/** Six copies in three zones, four of them lit: the write quorum. */
+/** The logo: six segments in three AZs, with four highlighted to show a write quorum. */
 export function Logo() {
   return (
     <svg className={styles['mark']} viewBox={viewBox} aria-hidden="true">

@@ -2,7 +2,7 @@ import { ICON_PATHS } from '../../../../graphics/scene/drawing/icons.ts';
 import type { ComponentStatus } from '../../../../status/components/component-status.ts';
 import styles from './status-badge.module.css';
 
-/** How a thing stands in a word, with the sign that the stage has for it. */
+/** Shows a status label with the icon that the diagram uses for it. */
 export const StatusBadge = ({
   status: { icon, tone, label },
 }: {
@@ -18,6 +18,6 @@ export const StatusBadge = ({
   </span>
 );
 
-/** The same where there is a sign for it, and nothing where all is well. */
+/** Shows a `StatusBadge` only for a status that has an icon. Healthy statuses have none. */
 export const UnhealthyStatusBadge = ({ status }: { readonly status: ComponentStatus }) =>
   status.icon ? <StatusBadge status={status} /> : null;

@@ -13,12 +13,15 @@ import { PublishedResults } from './published-results.tsx';
 
 interface TransactionSelectProps {
   getCommits(): CommitHistories;
-  /** The transaction that stays in the picture; null lets it go with the newest. */
+  /** The transaction to keep showing, or null to follow the latest. */
   readonly pinnedTxn: number | null;
   setPinnedTxn(txn: number | null): void;
 }
 
-/** What the comparison says first, both systems in figures, and what can be done to both. */
+/**
+ * The side panel of the compare view: statistics for both systems, fault buttons and the published
+ * results. Also publishes the view's caption.
+ */
 export function ComparePanel(
   props: TransactionSelectProps & { readonly comparison: ComparisonPicture },
 ) {

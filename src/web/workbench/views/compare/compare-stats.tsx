@@ -18,13 +18,13 @@ export const formatOrDash = (value: number | null, format: (value: number) => st
 
 interface SideBySideTableProps {
   readonly name: string;
-  /** What is counted, and its figure on either side. */
+  /** Each row's label and a function that returns its value for either system. */
   readonly rows: readonly (readonly [label: string, textOf: (side: ComparedSystem) => string])[];
-  /** What stands above the names of the rows. */
+  /** The content of the top-left header cell. */
   readonly children?: ReactNode;
 }
 
-/** Figures of both systems beside each other. */
+/** A table with one column for Aurora and one for MySQL. */
 export function SideBySideTable({ name, rows, children }: SideBySideTableProps) {
   return (
     <table className={styles['side-by-side']} aria-label={name}>
@@ -50,11 +50,16 @@ export function SideBySideTable({ name, rows, children }: SideBySideTableProps) 
 
 interface CompareStatsTableProps extends Pick<SideBySideTableProps, 'children'> {
   getCommits(): CommitHistories;
-  /** Messages in a row before the commit shown was answered; null while none is shown. */
+  /**
+   * The number of sequential network hops before the displayed commit returned, per system. Null if
+   * no commit is displayed.
+   */
   readonly hops: Readonly<Record<ComparedSystem, number | null>>;
 }
 
-/** Both systems over the run so far, what decides first. */
+/**
+ * Compares both systems' commit statistics over the run so far, with the most important rows first.
+ */
 export function CompareStatsTable({ getCommits, hops, children }: CompareStatsTableProps) {
   const stats = commitStatsAt(
     getCommits(),
@@ -82,7 +87,7 @@ export function CompareStatsTable({ getCommits, hops, children }: CompareStatsTa
   );
 }
 
-/** How the median commit has changed since the last fault. */
+/** Shows each system's median commit latency before and after the most recent fault. */
 export function LatencySinceFaultNote({ getCommits }: Pick<CompareStatsTableProps, 'getCommits'>) {
   const { player } = usePage();
   const nowUs = useRunSummary((summary) => summary.shownUs);

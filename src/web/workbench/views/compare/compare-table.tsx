@@ -17,7 +17,10 @@ import { useComparedRuns } from './use-compared-runs.ts';
 
 const MAX_ROWS = 100;
 
-/** Transactions that both systems have answered, newest first, and the same numbers as the picture has. */
+/**
+ * The table version of the compare view: the same statistics, and the transactions committed on
+ * both systems, newest first.
+ */
 export function CompareTable() {
   const { getCommits } = useComparedRuns();
   const view = useClusterView();

@@ -1,3 +1,11 @@
+/**
+ * The compare view, which runs the same transactions on Aurora and on mirrored MySQL (SIGMOD'17
+ * §3.1 and §3.2). For one transaction at a time, it draws a waterfall of the hops that each system
+ * waited for before committing. `use-compared-runs.ts` keeps the MySQL simulation in step with the
+ * run, and `compared-moment.ts` selects the transaction and builds its waterfalls.
+ * `compare-panel.tsx` adds statistics, faults that apply to both systems, and the paper's published
+ * results.
+ */
 import { type KeyboardEvent, useState } from 'react';
 import { commitPairsUpTo } from '../../../../graphics/scene/compare/commit-pairs.ts';
 import type { WaterfallCursor } from '../../../../graphics/scene/compare/moment.ts';
@@ -14,7 +22,7 @@ import { useComparedRuns } from './use-compared-runs.ts';
 
 const KEYBOARD_HINT = 'Arrow keys move between hops; Page Up and Page Down change the transaction.';
 
-/** What one transaction waited for on Aurora and on mirrored MySQL. */
+/** Shows what one transaction waited for on Aurora and on mirrored MySQL. */
 export function CompareView() {
   const { player, store } = usePage();
   const runs = useComparedRuns();
@@ -22,7 +30,8 @@ export function CompareView() {
   const selected = useAppState((state) => selectedTxnId(state.selection));
   const [pinnedTxn, setPinnedTxn] = useState<number | null>(null);
   const [cursor, setCursor] = useState<WaterfallCursor | null>(null);
-  // Nothing moves in it: it is drawn as often as React shows the run.
+  // The picture has no animation, so it is redrawn only when these summary values trigger a
+  // re-render.
   useRunSummary((summary) => summary.shownUs);
   useRunSummary((summary) => summary.count);
   const getMoment = useComparedMoment(runs, selected ?? pinnedTxn);

@@ -19,11 +19,11 @@ import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
 import { usePage } from '../../hooks/page.ts';
 import type { ComparedRuns } from './use-compared-runs.ts';
 
-/** The transaction that is selected; null when something else is, or nothing. */
+/** Returns the ID of the selected transaction, or null if the selection is not a transaction. */
 export const selectedTxnId = (selection: EntityRef | null): number | null =>
   selection?.kind === 'transaction' ? Number(selection.id) : null;
 
-/** One transaction's wait on both systems. */
+/** Builds a transaction's latency waterfalls for Aurora and for MySQL. */
 export function buildTransactionWaterfalls(
   pair: CommitPair,
   { aurora }: CommitHistories,
@@ -41,7 +41,7 @@ export function buildTransactionWaterfalls(
   };
 }
 
-/** Why there is no transaction to compare. */
+/** Returns the message that explains why there is no transaction to compare. */
 function emptyStateText({ scenario }: Run, { aurora }: CommitHistories): string {
   if (scenario.config.source === 'records') return 'This scenario has no transactions to compare.';
   return aurora.isComplete
@@ -49,10 +49,10 @@ function emptyStateText({ scenario }: Run, { aurora }: CommitHistories): string 
     : 'MySQL has not yet committed any of Aurora’s recent transactions.';
 }
 
-/** While time runs, a transaction stays to be looked at for so long. */
+/** During playback, each transaction stays on screen for at least this long. */
 const MIN_DISPLAY_MS = 1_500;
 
-/** What there is to be drawn at the present moment. */
+/** Returns a function that computes what the compare view draws at the current time. */
 export function useComparedMoment(
   { mirrored, getCommits }: ComparedRuns,
   requestedTxn: number | null,
@@ -82,7 +82,7 @@ export function useComparedMoment(
     const commits = getCommits();
     const nowUs = player.shownUs();
     const stopped = findStoppedSystems(view, mirrored.isCaughtUp ? mirrored.view() : null);
-    // What MySQL answered last says nothing of a MySQL that has stopped.
+    // If MySQL has stopped, its last commit is stale, so show Aurora's latest transaction instead.
     const newest = commits.aurora.all.findLast(({ returned }) => returned.timeUs <= nowUs);
     const pair = currentPair(
       commits,

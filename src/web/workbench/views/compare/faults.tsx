@@ -20,15 +20,21 @@ import { useClusterView, usePage, useRunSummary } from '../../hooks/page.ts';
 import { Button } from '../../kit/button.tsx';
 import { ButtonGroup, PanelNote } from '../frame/panel.tsx';
 
-/** The node whose disk is slowed, and what stands for it on the other side. */
+/**
+ * The storage node that the slow disk fault targets. On MySQL, the fault applies to the standby's
+ * EBS volume.
+ */
 export const SLOW_DISK_NODE = 'B1';
 
-/** What can be done to both systems at once; pressed again it is taken back. */
+/**
+ * Toggle buttons for faults that apply to both systems. Clicking a button again reverts its fault.
+ */
 export function CompareFaultButtons() {
   const { player, store } = usePage();
   const view = useClusterView();
   if (!view) return null;
-  // The first writer stays the one that is brought back, whoever has taken over meanwhile.
+  // If the original writer is down, the button restarts it, even if a replica has since been
+  // promoted.
   const originalWriter = findInstanceView(view, INITIAL_WRITER_ID);
   const writer =
     originalWriter && isDownOrDestroyed(originalWriter) ? originalWriter : currentWriter(view);
@@ -73,11 +79,11 @@ export function CompareFaultButtons() {
   );
 }
 
-/** What was done by now and means nothing to the other side. */
+/** Returns the interventions up to `nowUs` that have no MySQL equivalent. */
 const auroraOnlyUpTo = (run: Run, nowUs: number): readonly Intervention[] =>
   auroraOnlyInterventions(run).filter(({ at }) => at.timeUs <= nowUs);
 
-/** Says what was done to Aurora alone, and why. */
+/** Describes the latest action that applied only to Aurora, and why MySQL has no equivalent. */
 export function AuroraOnlyNote() {
   const { player } = usePage();
   const nowUs = useRunSummary((summary) => summary.shownUs);

@@ -10,7 +10,7 @@ const barsForSide = (
   side: ComparedSystem,
 ): readonly WaterfallBar[] => transaction?.[side]?.bars ?? [];
 
-/** The bar that is read; null for none. */
+/** Returns the bar under the keyboard cursor, or null if there is none. */
 export const barAtCursor = (
   transaction: ComparedTransaction | null,
   cursor: WaterfallCursor | null,
@@ -22,13 +22,13 @@ const STEP_BY_KEY: Readonly<Record<string, (bar: number, count: number) => numbe
   Home: () => 0,
   End: (_, count) => count - 1,
 };
-/** Aurora's bars stand above MySQL's. */
+/** Aurora's bars are drawn above MySQL's. */
 const SIDE_BY_KEY: Readonly<Record<string, ComparedSystem>> = {
   ArrowUp: 'aurora',
   ArrowDown: 'mysql',
 };
 
-/** Where a key leads from a bar; null for a key that leads nowhere. */
+/** Returns the cursor position after a key press, or null if the key does not move the cursor. */
 export function moveBarCursor(
   key: string,
   cursor: WaterfallCursor | null,

@@ -19,7 +19,10 @@ import { Button } from '../../kit/button.tsx';
 import { ButtonGroup, PanelNote } from '../frame/panel.tsx';
 import { formatOrDash, SideBySideTable } from './compare-stats.tsx';
 
-/** The paper's own measurement beside the simulated one, what is calibrated, and why they differ. */
+/**
+ * Shows the paper's measurements next to the simulated ones, with notes on what is calibrated and
+ * why they differ.
+ */
 export function PublishedResults({ getCommits }: { getCommits(): CommitHistories }) {
   const { player } = usePage();
   const costCommand = useCommand('bill');
@@ -28,7 +31,8 @@ export function PublishedResults({ getCommits }: { getCommits(): CommitHistories
     useRunSummary((summary) => summary.shownUs),
   );
   const { id, config } = player.run().scenario;
-  // Load brings Aurora's figure down, and size MySQL's up: one after the other.
+  // Offer the two demos in sequence: higher load lowers Aurora's I/Os per commit, and a larger data
+  // set raises MySQL's.
   const isPaperLoad = id === PAPER_LOAD_DEMO.run.scenario.id;
   const otherLoad = isPaperLoad ? findPresetRun('many-pages') : PAPER_LOAD_DEMO;
   const { putIn, left } = ioComparisonCaveats(config.engine);

@@ -5,7 +5,7 @@ import { IncrementalRunReader } from '../../../../app/selectors/run-reader.ts';
 import type { CommitHistories } from '../../../../graphics/scene/compare/commit-pairs.ts';
 import { type PageServices, usePage } from '../../hooks/page.ts';
 
-/** One for each page: what was computed stays when another view is looked at. */
+/** One MySQL simulation per player, so that its results survive switching to another view. */
 const mirroredRunCache = new WeakMap<PageServices['player'], MirroredMysqlRun>();
 
 function getMirroredRun({ player, frames }: PageServices): MirroredMysqlRun {
@@ -16,21 +16,25 @@ function getMirroredRun({ player, frames }: PageServices): MirroredMysqlRun {
   return created;
 }
 
-/** One run as it goes on either system. */
+/** The same run simulated on both Aurora and mirrored MySQL. */
 export interface ComparedRuns {
   readonly mirrored: MirroredMysqlRun;
-  /** What either has committed, up to the furthest moment computed. */
+  /** Returns both systems' commits, up to the latest simulated time. */
   getCommits(): CommitHistories;
 }
 
-/** The run on both systems. Shows anew what was computed while the run itself stood. */
+/**
+ * Returns the run on both systems. Re-renders the component when the MySQL simulation makes
+ * progress while playback is paused.
+ */
 export function useComparedRuns(): ComparedRuns {
   const page = usePage();
   const { player } = page;
   const mirrored = getMirroredRun(page);
   const [reader] = useState(() => new IncrementalRunReader(() => new AuroraCommitHistory()));
   const [, forceUpdate] = useReducer((times: number) => times + 1, 0);
-  // Before the picture watches the run: it then finds the other system where the run is.
+  // Subscribe before the picture does, so that the MySQL simulation has advanced by the time the
+  // picture is drawn.
   useLayoutEffect(
     () =>
       mirrored.subscribe(() => {

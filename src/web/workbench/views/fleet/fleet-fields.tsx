@@ -10,7 +10,10 @@ import styles from './fleet.module.css';
 export interface FleetControlProps {
   readonly scale: FleetScale;
   onScaleChange(scale: FleetScale): void;
-  /** Goes to a group or a node; false when there is no such thing. */
+  /**
+   * Navigates to the protection group or storage node with this name. Returns false if there is
+   * none.
+   */
   onSearch(text: string): boolean;
 }
 

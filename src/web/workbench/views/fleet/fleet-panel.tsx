@@ -37,7 +37,10 @@ interface FleetPanelProps extends FleetControlProps {
   readonly lossSelection: LossSelection;
 }
 
-/** How far harm or healing has come, how many groups have how many copies, and the tools of the fleet. */
+/**
+ * The side panel of the fleet view: group counts by available segments, search, what-if controls
+ * and repair progress. Also publishes the view's caption.
+ */
 export function FleetPanel({
   picture: { description, layout },
   lossSelection,
@@ -94,7 +97,9 @@ export function FleetPanel({
   );
 }
 
-/** How many groups have how many copies that answer, and how many wait. */
+/**
+ * Counts the protection groups by number of available segments, and those without a write quorum.
+ */
 const availabilityFacts = (fleet: StorageFleet): readonly InspectorFact[] => [
   ...countGroupsBySegmentsUp(fleet)
     .map((groups, segmentsUp) => ({

@@ -14,7 +14,7 @@ function describeMember(fleet: StorageFleet, group: number, slotIndex: number): 
   return segment ? `${segment.host.id}: ${describeSegmentState(fleet, group, segment)}` : 'none';
 }
 
-/** The fleet as a table: one row a protection group. */
+/** The table version of the fleet view, with one row per protection group. */
 export function FleetTable() {
   const view = useClusterView();
   const owners = usePageOwners();

@@ -1,3 +1,10 @@
+/**
+ * The fleet view, which shows how the whole volume is spread over the storage nodes (SIGMOD'17
+ * §2.2). It draws a `StorageFleet`, which `use-fleet.ts` either reads from the run or extrapolates
+ * to a larger volume. A `LossTarget` (`loss-targets.ts`) is a set of nodes, such as an AZ, whose
+ * hypothetical failure the view evaluates without changing the run. `fleet-panel.tsx` holds the
+ * statistics and controls, and `fleet-table.tsx` is the table version.
+ */
 import { type KeyboardEvent, type RefObject, useRef, useState } from 'react';
 import { extrapolationProblem } from '../../../../analysis/history/fleet/extrapolate-fleet.ts';
 import type { StorageFleet } from '../../../../analysis/history/fleet/fleet.ts';
@@ -35,7 +42,10 @@ const describeCursor = (fleet: StorageFleet, { group, slotIndex }: FleetCursor):
   return segment ? describeSegment(fleet, group, segment) : describeGroup(fleet, group);
 };
 
-/** The whole volume: a honeycomb of groups, or nodes against groups, with what losses would leave of it. */
+/**
+ * Draws the volume as a hex grid of protection groups or as a matrix of nodes and groups, and
+ * previews the effect of losing nodes.
+ */
 export function FleetView() {
   const { store } = usePage();
   const options = useAppState((state) => state.fleet);
@@ -55,7 +65,7 @@ export function FleetView() {
   const selected = useAppState((state) => state.selection);
   const { active } = lossSelection;
   const activeCursor = cursor ?? (scale === 'live' ? cursorForSelection(selected, size) : null);
-  // What is read follows the run; the picture does by itself.
+  // Recompute the readout whenever the run summary changes. The picture has its own subscription.
   const readout = useRunSummary(() =>
     active
       ? describeLossTarget(getFleet(), active)
@@ -120,7 +130,10 @@ export function FleetView() {
 
 const NO_HOSTS: ReadonlySet<string> = new Set();
 
-/** The node that carries a sector, if it is one that is meant. */
+/**
+ * Returns the storage node that hosts the segment under the cursor, or an empty set if the cursor
+ * is not on a segment.
+ */
 function hostsAtCursor(fleet: StorageFleet, cursor: FleetCursor | null): ReadonlySet<string> {
   const segment =
     cursor === null || cursor.slotIndex === null
@@ -129,7 +142,7 @@ function hostsAtCursor(fleet: StorageFleet, cursor: FleetCursor | null): Readonl
   return segment ? new Set([segment.host.id]) : NO_HOSTS;
 }
 
-/** Looks closer through the camera, which the honeycomb has. */
+/** Connects the zoom commands to the camera. Only the hex grid can be zoomed. */
 function useFleetZoom(
   camera: RefObject<Camera | null>,
   lastPicture: RefObject<FleetPicture | null>,
@@ -149,13 +162,16 @@ function useFleetZoom(
   });
 }
 
-/** The group that a selection is or belongs to. */
+/** Returns the protection group of a group or segment entity, or null for other kinds. */
 function groupOfEntity(kind: EntityRef['kind'], id: string): number | null {
   if (kind === 'group') return Number(id);
   return kind === 'segment' ? parseSegmentId(id as SegmentId).group : null;
 }
 
-/** The group that is selected, or a copy of which is, if it is among so many. */
+/**
+ * Returns a cursor on the selected group, or on the selected segment's group. Returns null if there
+ * is none or it is out of range.
+ */
 function cursorForSelection(selected: EntityRef | null, groupCount: number): FleetCursor | null {
   const group = selected && groupOfEntity(selected.kind, selected.id);
   return group === null || group >= groupCount ? null : { group, slotIndex: null };
@@ -163,7 +179,7 @@ function cursorForSelection(selected: EntityRef | null, groupCount: number): Fle
 
 const isZoomedIn = (camera: Camera | null): boolean => (camera?.transform.k ?? 1) > 1;
 
-/** A group and those around it, before any camera. */
+/** Returns the bounds of a group and its immediate surroundings, in unzoomed coordinates. */
 function groupZoomBounds({ fleet, size }: FleetLayout, group: number) {
   const grid = fleetHexGrid(fleet.groupCount, size);
   const { x, y } = cellOfGroup(grid, group);

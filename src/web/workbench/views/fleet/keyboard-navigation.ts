@@ -2,7 +2,7 @@ import type { KeyboardEvent } from 'react';
 import { groupAtCell, type HexGrid } from '../../../../graphics/scene/fleet/hex-grid.ts';
 import type { FleetCursor, FleetLayout } from '../../../../graphics/scene/fleet/layout.ts';
 
-/** Rows down and columns across. */
+/** The [row, column] offset for each arrow key. */
 const GRID_STEP_BY_KEY: Readonly<Record<string, readonly [number, number]>> = {
   ArrowLeft: [0, -1],
   ArrowRight: [0, 1],
@@ -10,7 +10,10 @@ const GRID_STEP_BY_KEY: Readonly<Record<string, readonly [number, number]>> = {
   ArrowDown: [1, 0],
 };
 
-/** The next group that way, across the free middle and the end of a row; the same where there is none. */
+/**
+ * Returns the next group in the given direction, skipping the empty center and wrapping at row
+ * ends. Returns the same group if there is none.
+ */
 function adjacentGroup(
   grid: HexGrid,
   group: number,
@@ -29,7 +32,7 @@ function adjacentGroup(
   return group;
 }
 
-/** With Shift around the copies of one group: the middle, then places a to f. */
+/** Shift+arrow cycles through the positions in one group: its center, then slots a to f. */
 const ROTATION_BY_KEY: Readonly<Record<string, number>> = {
   ArrowLeft: -1,
   ArrowUp: -1,
@@ -39,7 +42,10 @@ const ROTATION_BY_KEY: Readonly<Record<string, number>> = {
 
 const POSITIONS_PER_GROUP = 7;
 
-/** Where a key takes the cursor; null when it means nothing. The first key shows where one is. */
+/**
+ * Returns the cursor position after a key press, or null if the key is not handled. The first arrow
+ * key press only reveals the cursor.
+ */
 export function moveFleetCursor(
   { key, shiftKey }: Pick<KeyboardEvent, 'key' | 'shiftKey'>,
   { grid, fleet: { groupCount } }: FleetLayout,

@@ -12,15 +12,18 @@ import {
 
 interface LossTargetPickerProps {
   readonly fleet: StorageFleet;
-  /** How many nodes of each zone are listed: those that the run has. */
+  /**
+   * The number of nodes to list per zone. Only the run's own nodes are listed, not extrapolated
+   * ones.
+   */
   readonly nodesPerZone: number;
   readonly active: LossTarget | null;
-  /** Something is pointed at, or nothing any more. */
+  /** Called when a target is hovered or focused, and with null when that ends. */
   onHover(target: LossTarget | null): void;
   onSelect(target: LossTarget): void;
 }
 
-/** What the loss of each node or zone would leave. */
+/** A button for each zone and storage node that previews the effect of losing it. */
 export function LossTargetPicker(props: LossTargetPickerProps) {
   const { fleet, nodesPerZone } = props;
   const azPlusOne = azPlusOneLossTarget(fleet);

@@ -9,7 +9,7 @@ import {
 import { describeNodeLoss } from '../../../../graphics/scene/fleet/fleet-text.ts';
 import type { Az } from '../../../../sim/aurora/volume/topology.ts';
 
-/** Storage nodes that may be lost together, under one name. */
+/** A named set of storage nodes whose simultaneous loss can be previewed. */
 export interface LossTarget {
   readonly name: string;
   readonly hosts: ReadonlySet<string>;
@@ -25,13 +25,19 @@ export const zoneLossTarget = (fleet: StorageFleet, az: Az): LossTarget => ({
   hosts: new Set(hostsInZone(fleet, az).map(({ id }) => id)),
 });
 
-/** A zone with one node of another: the loss that leaves everything readable (SIGMOD'17 §2.1: AZ+1). */
+/**
+ * Returns one zone plus one node of another zone, a loss that leaves all data readable (SIGMOD'17
+ * §2.1: AZ+1).
+ */
 export function azPlusOneLossTarget(fleet: StorageFleet): LossTarget {
   const { hosts } = zoneLossTarget(fleet, 'C');
   return { name: 'AZ C and A1', hosts: new Set([...hosts, 'A1']) };
 }
 
-/** A fleet at scale takes a while to count and is asked again with every step of the run. */
+/**
+ * Caches loss impacts, which are slow to compute for a large fleet and are requested at every step
+ * of the run.
+ */
 const lossCache = new WeakMap<StorageFleet, Map<string, HostLossImpact>>();
 
 function cachedLoss(fleet: StorageFleet, { name, hosts }: LossTarget): HostLossImpact {
@@ -42,11 +48,14 @@ function cachedLoss(fleet: StorageFleet, { name, hosts }: LossTarget): HostLossI
   return loss;
 }
 
-/** How many groups have how many copies now. */
+/** Returns a histogram of protection groups by their current number of available segments. */
 export const countGroupsBySegmentsUp = (fleet: StorageFleet): GroupCountsByCopiesLeft =>
   cachedLoss(fleet, { name: 'nothing', hosts: new Set() }).histogram;
 
-/** Why none of these nodes answers; null while one does. */
+/**
+ * Returns the reason that all of the target's nodes are unavailable, or null if any of them is
+ * available.
+ */
 function unavailableReason({ hosts }: StorageFleet, target: LossTarget): string | null {
   const targetHosts = hosts.filter(({ id }) => target.hosts.has(id));
   const [reason = null, ...others] = new Set(targetHosts.map(({ downReason }) => downReason));
@@ -54,7 +63,7 @@ function unavailableReason({ hosts }: StorageFleet, target: LossTarget): string 
   return others.length > 0 ? 'unavailable' : reason;
 }
 
-/** What the loss of these nodes leaves, in a sentence. */
+/** Describes in one sentence the effect of losing the target's nodes. */
 export function describeLossTarget(fleet: StorageFleet, target: LossTarget): string {
   return describeNodeLoss(target.name, {
     ...cachedLoss(fleet, target),
@@ -66,7 +75,9 @@ type FleetSearchResult =
   | { readonly group: number }
   | { readonly group: null; readonly host: FleetHost };
 
-/** What a person looks for: a group by its number, or a storage node by its name; null when there is none. */
+/**
+ * Finds a protection group by number or a storage node by name. Returns null if there is no match.
+ */
 export function searchFleet(fleet: StorageFleet, text: string): FleetSearchResult | null {
   const query = text.trim().replaceAll(',', '').toUpperCase();
   const number = /^(?:PG)?\s*(\d+)$/.exec(query)?.[1];

@@ -29,7 +29,7 @@ function activeRepairs({ groups, timeUs }: ClusterView): readonly SegmentRepair[
   );
 }
 
-/** Copies of segments on their way, with their sources. */
+/** Lists the segment repairs in progress, with the source and progress of each. */
 export function RepairProgressList({ view }: { readonly view: ClusterView }) {
   const repairs = activeRepairs(view);
   if (repairs.length === 0) return null;

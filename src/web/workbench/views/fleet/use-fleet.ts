@@ -11,7 +11,10 @@ import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
 import { usePage } from '../../hooks/page.ts';
 import { type GroupPagesLookup, usePageOwners } from '../../hooks/use-page-owners.ts';
 
-/** All that a volume laid out by rule takes from the run: which hosts are away, which places count, what is mended. */
+/**
+ * Returns a key made of everything that an extrapolated fleet depends on: its size, the quorum
+ * model, host states, slots removed from the quorum, and repair progress.
+ */
 const fleetCacheKey = (
   { hosts, volume, groups }: ClusterView,
   size: number,
@@ -25,7 +28,7 @@ const fleetCacheKey = (
     JSON.stringify(repairs),
   ].join(' ');
 
-/** Remembers the last fleet, as long as nothing in it has changed. */
+/** Caches the most recent fleet until its inputs change. */
 class FleetCache {
   #view: ClusterView | null = null;
   #scale: FleetScale = 'live';
@@ -52,7 +55,10 @@ class FleetCache {
   }
 }
 
-/** The fleet at the present moment; the same object for as long as nothing in it changes. */
+/**
+ * Returns a function that gives the current fleet. It returns the same object until the fleet's
+ * inputs change.
+ */
 export function useFleet(scale: FleetScale): () => StorageFleet {
   const { player } = usePage();
   const [cache] = useState(() => new FleetCache());

@@ -2,9 +2,12 @@ import { useState } from 'react';
 import { useAppState } from '../../hooks/page.ts';
 import { hostLossTarget, type LossTarget } from './loss-targets.ts';
 
-/** The nodes whose loss is considered. */
+/** Tracks the storage nodes whose loss is being previewed. */
 export interface LossSelection {
-  /** Those pointed at or chosen in this view, else a node that is so anywhere on the page: their copies are outlined. */
+  /**
+   * The target hovered or selected in this view, or else a node hovered or selected elsewhere on
+   * the page. Its segments are outlined.
+   */
   readonly active: LossTarget | null;
   hover(target: LossTarget | null): void;
   select(target: LossTarget | null): void;

@@ -2,16 +2,16 @@ import { TermText } from '../../kit/term-text.tsx';
 import styles from './data-table.module.css';
 
 interface DataTableProps {
-  /** Tells it from another on the same page. */
+  /** An accessible name that distinguishes this table from others on the page. */
   readonly name?: string;
-  /** What the table holds, in a sentence. */
+  /** A sentence that describes the table's contents. */
   readonly caption: string;
   readonly headers: readonly string[];
-  /** The first cell of each names its row. */
+  /** The first cell of each row is its header. */
   readonly rows: readonly (readonly (string | number)[])[];
 }
 
-/** What a view draws, as a table. */
+/** A scrollable table with a sticky header, used for the table version of each view. */
 export function DataTable({ name = 'Data table', caption, headers, rows }: DataTableProps) {
   return (
     <section className={styles['frame']} aria-label={name} tabIndex={0}>

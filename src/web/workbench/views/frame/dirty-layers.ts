@@ -1,11 +1,12 @@
 import type { DirtyLayers, Scene } from '../../../../graphics/scene/drawing/display-list.ts';
 import { areItemListsEqual } from '../../../../graphics/scene/drawing/same-items.ts';
 
-/** What has to be painted of a scene that follows another. */
+/** Returns the layers that must be repainted to turn the previous scene into the current one. */
 export function findDirtyLayers(previous: Scene, current: Scene): DirtyLayers {
   const front = !areItemListsEqual(previous.front, current.front);
   if (current.scrollArea) return { ground: true, actors: true, front };
-  // Actors alone would be painted behind the screen and copied, which pays only where they then stay.
+  // Always repaint the `ground` and `actors` layers together. Repainting `actors` alone requires
+  // drawing it offscreen and copying it, which pays off only if the layer is then reused.
   const lowerLayersChanged = !(
     areItemListsEqual(previous.actors, current.actors) &&
     areItemListsEqual(previous.ground, current.ground)

@@ -1,13 +1,16 @@
 import { type PointerEvent, type RefObject, useEffect, useRef } from 'react';
 
-/** Hears how far a picture is moved towards what lies to its right. */
+/** Receives a pan distance in pixels. Positive values reveal content to the right. */
 export type PanHandler = (dxPx: number) => void;
 
-/** A pointer that went further than this has dragged the picture. */
+/** The distance that a pressed pointer must move before the gesture counts as a drag. */
 const DRAG_THRESHOLD_PX = 4;
 const WHEEL_LINE_HEIGHT_PX = 16;
 
-/** A pressed pointer pulls the picture along. `move` and `end` tell whether it does. */
+/**
+ * Returns pointer handlers that pan the picture by dragging. `move` and `end` return true if the
+ * gesture is a drag.
+ */
 export function useDragToPan(pan: PanHandler | null) {
   const dragState = useRef<{ x: number; isDragging: boolean } | null>(null);
   return {
@@ -18,7 +21,7 @@ export function useDragToPan(pan: PanHandler | null) {
       const drag = buttons === 0 ? null : dragState.current;
       if (!pan || !drag || (!drag.isDragging && Math.abs(x - drag.x) <= DRAG_THRESHOLD_PX))
         return false;
-      // From here on the click belongs to the frame, and presses nothing in the picture.
+      // Capture the pointer so that releasing it does not click a button in the picture.
       if (!drag.isDragging) currentTarget.setPointerCapture(pointerId);
       pan(drag.x - x);
       dragState.current = { x, isDragging: true };
@@ -37,7 +40,7 @@ interface WheelHandlers {
   zoom(direction: 1 | -1): void;
 }
 
-/** A wheel turned over the picture, either way. */
+/** Pans on wheel events in either axis, or zooms if Ctrl or Meta is held. */
 export function useWheelPanZoom(
   frame: RefObject<HTMLElement | null>,
   handlers: WheelHandlers | null,
@@ -55,13 +58,16 @@ export function useWheelPanZoom(
       if (ctrlKey || metaKey) latest.current?.zoom(deltaY < 0 ? 1 : -1);
       else latest.current?.pan((deltaX + deltaY) * unitPx);
     };
-    // React's own listener is passive and could not keep the page where it is.
+    // React's wheel listener is passive, so it cannot prevent the page from scrolling.
     element.addEventListener('wheel', onWheel, { passive: false });
     return () => element.removeEventListener('wheel', onWheel);
   }, [frame, isEnabled]);
 }
 
-/** A finger never leaves: what it has touched is left when something else is pressed, or the picture goes. */
+/**
+ * Calls `onOutside` on a pointer press outside the frame, and on unmount. Touch input has no hover
+ * to end, so this is how a touched element's hover state is cleared.
+ */
 export function usePointerDownOutside(
   frame: RefObject<HTMLElement | null>,
   onOutside: (() => void) | null,

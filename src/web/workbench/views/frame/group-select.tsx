@@ -1,10 +1,10 @@
 import { useAppState, useClusterView, usePage } from '../../hooks/page.ts';
 import { SettingRow } from './panel.tsx';
 
-/** More are found by Search, or in the Fleet. */
+/** The maximum number of groups listed. Others can be reached through search or the fleet view. */
 const MAX_LISTED_GROUPS = 64;
 
-/** Which protection group a view tells of, where there are several. */
+/** Selects the protection group that a view shows. Hidden if the volume has only one group. */
 export function ProtectionGroupSelect() {
   const { store } = usePage();
   const groups = useClusterView()?.groups ?? [];

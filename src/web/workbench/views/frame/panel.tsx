@@ -9,7 +9,7 @@ interface ChildrenProps {
   readonly children: ReactNode;
 }
 
-/** A view's figures and tools, in Inspect, below whatever is selected. */
+/** Renders a view's statistics and controls into the Inspect panel, below the current selection. */
 export function ViewPanel({ children }: ChildrenProps) {
   const container = useAppState((state) => state.viewPanel);
   return container && createPortal(children, container);
@@ -23,10 +23,10 @@ export function PanelTitle({ children, subtitle }: ChildrenProps & { readonly su
   );
 }
 
-/** A setting on a line of its own: its name, and at the right its field. */
+/** A row with a setting's name on the left and its input on the right. */
 export function SettingRow({ name, children }: ChildrenProps & { readonly name: string }) {
   return (
-    // biome-ignore lint/a11y/noLabelWithoutControl: the field is among its children.
+    // biome-ignore lint/a11y/noLabelWithoutControl: the control is passed in `children`.
     <label className={styles['setting']}>
       <span>{name}</span>
       {children}
@@ -34,7 +34,7 @@ export function SettingRow({ name, children }: ChildrenProps & { readonly name: 
   );
 }
 
-/** Buttons that belong together, as many in a row as fit. */
+/** A wrapping row of related buttons. */
 export function ButtonGroup({ name, children }: ChildrenProps & { readonly name: string }) {
   return (
     <div className={styles['buttons']} role="group" aria-label={name}>
@@ -43,7 +43,7 @@ export function ButtonGroup({ name, children }: ChildrenProps & { readonly name:
   );
 }
 
-/** What is one press away. */
+/** A collapsible section that renders its children only while it is open. */
 export function CollapsibleSection({
   name,
   defaultOpen = false,
@@ -62,7 +62,10 @@ export function CollapsibleSection({
   );
 }
 
-/** What a figure rests on, or what went wrong, in small letters. */
+/**
+ * A secondary note, such as an assumption or an error. Glossary terms in its text are marked
+ * automatically.
+ */
 export const PanelNote = ({ children }: ChildrenProps) => (
   <p className={styles['note']}>
     {Children.map(children, (child) =>

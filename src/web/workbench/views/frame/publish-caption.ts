@@ -7,7 +7,9 @@ interface PublishCaptionProps {
   readonly action: ViewAction | null;
 }
 
-/** Puts a view's sentence and its deed below the picture, for as long as it is there. */
+/**
+ * Shows a view's caption and suggested action in the caption bar while this component is mounted.
+ */
 export function PublishCaption({ text, action }: PublishCaptionProps): null {
   const { setViewCaption } = usePage().store.getState();
   const latest = useRef(action);

@@ -14,36 +14,47 @@ import { useApplyAct } from '../../hooks/use-run-action.ts';
 import { useViewExport } from '../../hooks/use-view-export.ts';
 import { findDirtyLayers } from './dirty-layers.ts';
 
-/** How a view is drawn. */
+/** Describes how a view draws its picture. */
 export interface ViewDrawingProps<P extends Picture> {
-  /** What the picture is, for those who do not see it. */
+  /** The picture's accessible name. */
   readonly label: string;
-  /** The present moment, seen through the camera where there is one. */
+  /** Draws the current state, applying the camera transform if the view can be zoomed. */
   draw(viewport: Viewport, transform: CameraTransform): P;
-  /** The same for paper and files, where that shows more than the screen. */
+  /** Draws the picture for print and export, if that shows more than the on-screen version. */
   print?(viewport: Viewport): Picture;
-  /** Whether what it draws has come to the present moment; without it, it always has. */
+  /**
+   * Returns true once the view's data has caught up with the run's position. If omitted, the view
+   * is always ready.
+   */
   isReady?(): boolean;
-  /** What changes whenever the picture does, beside what `draw` closes over. */
+  /** Returns a value that changes whenever the picture must be redrawn without a React render. */
   revision?(): unknown;
-  /** With it the picture can be moved and enlarged, so many times at most in that much room. */
+  /**
+   * Returns the maximum zoom factor for the viewport. If omitted, camera zoom and pan are disabled.
+   */
   maxZoom?(viewport: PictureSize): number;
-  /** Where the camera is to be had, once it is there. */
+  /** A ref that receives the camera once it has been created. */
   readonly camera?: RefObject<Camera | null>;
-  /** Something was pressed; true when that was not meant to select it. */
+  /**
+   * Called when a hit target is clicked. Return true to prevent the default behavior of selecting
+   * its entity.
+   */
   onClick?(hitTarget: HitTarget): boolean;
 }
 
-/** A view's picture in its host. */
+/** The mutable state of a view's picture and the `PictureHost` that displays it. */
 export interface HostedPicture<P extends Picture> {
   host: PictureHost<HitTarget> | null;
   picture: P | null;
   transform: CameraTransform;
-  /** Hears of a picture that is new for another reason than that the run has moved. */
+  /** Called after the picture is redrawn for a reason other than the run advancing. */
   onRedraw(): void;
 }
 
-/** Shows a view by the picture host, anew whenever its stamp, its room or React has changed something. */
+/**
+ * Displays a view's picture in a `PictureHost`. Redraws when its revision or viewport changes, and
+ * on every React render.
+ */
 export function usePictureHost<P extends Picture>(
   frame: RefObject<HTMLElement | null>,
   drawing: ViewDrawingProps<P>,
@@ -62,7 +73,7 @@ export function usePictureHost<P extends Picture>(
   useLayoutEffect(() => {
     if (!frame.current) return;
     const host: PictureHost<HitTarget> = new PictureHost(frame.current, {
-      // The room is another object whenever anything about it has changed.
+      // The host replaces its viewport object on every change, so this always triggers a render.
       onInvalidate: () => setSize(host.viewport),
       openMenu: (subject) => store.getState().openMenu(subject),
       activate: (hitTarget) => {
@@ -94,7 +105,7 @@ export function usePictureHost<P extends Picture>(
     viewport: size,
     maxZoom: (size && drawing.maxZoom?.(size)) ?? null,
     cameraRef: drawing.camera,
-    // The picture is drawn anew through it, once a frame.
+    // Redraw with the new transform, at most once per animation frame.
     onTransform(transform) {
       hosted.transform = transform;
       cancelAnimationFrame(frameRequest.current);
@@ -125,7 +136,8 @@ function paint<P extends Picture>(
     const picture = draw(viewport, hosted.transform);
     const dirty = hosted.picture && findDirtyLayers(hosted.picture.scene, picture.scene);
     hosted.picture = picture;
-    // Marks are too many for a button each: arrow keys read them. What acts on the run has one.
+    // Only targets with an action get a DOM button. The other marks are too numerous, and are
+    // reached with the arrow keys instead.
     const hitTargets = picture.hitTargets.filter(({ action }) => action);
     const hitTest = (px: number, py: number) => hitTargetAt(picture, px, py);
     return {

@@ -1,3 +1,11 @@
+/**
+ * The shared frame for views that draw on a canvas. A view supplies a `draw` function that returns
+ * a `Picture`: a scene plus its hit targets (the regions that can be hovered or clicked).
+ * `use-picture-host.ts` paints the picture, skipping layers that `dirty-layers.ts` finds unchanged.
+ * `ViewCanvas` adds hover, keyboard and pan handling (`gestures.ts`), and a readout that describes
+ * the current target. `panel.tsx` and `publish-caption.ts` place a view's controls and caption
+ * elsewhere on the page.
+ */
 import {
   type KeyboardEvent,
   type PointerEvent,
@@ -23,32 +31,41 @@ import { type HostedPicture, usePictureHost, type ViewDrawingProps } from './use
 import styles from './view-canvas.module.css';
 
 interface ViewCanvasProps<P extends Picture> extends ViewDrawingProps<P> {
-  /** What keys do on it. */
+  /** Describes the view's keyboard controls. */
   readonly hint: string;
-  /** What keys have gone to, in words; null for nothing. */
+  /** A description of the element under the keyboard cursor, or null if there is none. */
   readonly readout: string | null;
-  /** A key pressed on the picture; true when it meant something. */
+  /** Handles a key press on the picture. Returns true if the key was handled. */
   onKey(event: KeyboardEvent, picture: P): boolean;
-  /** What is pointed at now; null for nothing. */
+  /** Called when the hovered target changes, with null if nothing is hovered. */
   onHover?(hitTarget: HitTarget | null): void;
-  /** The picture was dragged or wheeled so far towards later; pictures without it stay where they are. */
+  /**
+   * Called on drag or wheel input, with positive `dxPx` toward later times. If omitted, the picture
+   * does not pan.
+   */
   onPan?(dxPx: number, picture: P): void;
-  /** The wheel was turned with Control: 1 asks for more of less, −1 for less of more. */
+  /** Called on Ctrl+wheel, with 1 to zoom in and -1 to zoom out. */
   onZoom?(direction: 1 | -1): void;
-  /** Its sentence and its panel, made of the picture that is on the screen. */
+  /** Renders the view's caption and panel from the picture currently on screen. */
   children?(picture: P): ReactNode;
 }
 
-/** What is read out stands at the top, clear of any axis, unless it would cover what it is about. */
+/**
+ * The readout is normally at the top, away from any axis. It moves to the bottom if the hovered
+ * target is within this distance of the top.
+ */
 const READOUT_HEIGHT_PX = 96;
 
-/** The picture of a view. Pointing at something reads it out; pressing selects it. */
+/**
+ * Renders a view's picture. Hovering over an element shows its description, and clicking selects
+ * it.
+ */
 export function ViewCanvas<P extends Picture>(props: ViewCanvasProps<P>) {
   const { store } = usePage();
   const frame = useRef<HTMLDivElement>(null);
   const hosted = usePictureHost(frame, props);
   const [hovered, setHovered] = useState<HitTarget | null>(null);
-  // What a finger has touched stays to be read, but not over another picture.
+  // A touched element stays hovered, so clear the hover when a different picture is shown.
   const [label, setLabel] = useState(props.label);
   if (label !== props.label) {
     setLabel(props.label);
@@ -76,7 +93,7 @@ export function ViewCanvas<P extends Picture>(props: ViewCanvasProps<P>) {
   };
   const onKey = (event: KeyboardEvent): void => {
     if (event.target !== event.currentTarget || !hosted.picture) return;
-    // What keys go to is read, wherever the pointer rests.
+    // Keyboard navigation takes over the readout from the pointer.
     if (hovered) hover(null);
     if (props.onKey(event, hosted.picture)) event.preventDefault();
   };
@@ -95,7 +112,8 @@ export function ViewCanvas<P extends Picture>(props: ViewCanvasProps<P>) {
         onKeyDown={onKey}
         onPointerDown={drag.start}
         onPointerMove={(event) => drag.move(event) || hover(hitTest(event))}
-        // A finger leaves as it is lifted: what it has touched stays to be read.
+        // Lifting a finger also fires this event. Keep the hover in that case so that the readout
+        // stays visible.
         onPointerLeave={({ pointerType }) => pointerType === 'touch' || hover(null)}
         onPointerCancel={drag.end}
         onPointerUp={(event) => drag.end() || hover(hitTest(event))}
@@ -119,7 +137,10 @@ interface PictureConsumerProps<P extends Picture> {
   readonly render: ViewCanvasProps<P>['children'];
 }
 
-/** Follows the picture as often as React shows the run, not with every frame. */
+/**
+ * Re-renders the view's caption and panel on run summary updates and React-triggered redraws,
+ * instead of on every frame.
+ */
 function PictureConsumer<P extends Picture>({ hosted, render }: PictureConsumerProps<P>) {
   useRunSummary((summary) => summary);
   const [, forceUpdate] = useReducer((times: number) => times + 1, 0);

@@ -2,7 +2,7 @@ import { useCommand } from '../../hooks/page.ts';
 import { Button } from '../../kit/button.tsx';
 import { ButtonGroup } from './panel.tsx';
 
-/** For whoever has neither wheel nor keys. */
+/** Zoom controls for users who have neither a mouse wheel nor a keyboard. */
 export function ZoomButtons() {
   const commands = [useCommand('zoom-in'), useCommand('zoom-out'), useCommand('zoom-fit')];
   return (

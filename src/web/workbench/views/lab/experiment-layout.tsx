@@ -12,25 +12,25 @@ import styles from './lab.module.css';
 import { useExportableFinding } from './use-export.ts';
 
 interface ExperimentLayoutProps {
-  /** The question, as a person would ask it. */
+  /** The question that the experiment answers, in plain language. */
   readonly question: string;
-  /** The answer as a sentence, as far as it is known. */
+  /** The answer so far, as a sentence. */
   readonly answer: string;
-  /** There is no answer yet, and one will come by itself. */
+  /** True while the answer is being computed automatically. */
   readonly isPending?: boolean;
-  /** What begins or ends the search for it. */
+  /** The button that starts or stops the experiment. */
   readonly action: ViewAction | null;
-  /** How far that search is, or what kept it from going on. */
+  /** A progress indicator, shown in place of `sampleText`. */
   readonly progress?: ReactNode;
   readonly problem: string | null;
   readonly stall?: StallReport | undefined;
-  /** How much was tried, and what is assumed. */
+  /** Describes the sample that the answer is based on. */
   readonly sampleText: string;
   readonly assumptions?: string;
-  /** Null while there is nothing to check. */
+  /** The cross-check of the result, or null if there is no result yet. */
   readonly check: CrossCheck | null;
   readonly settings: ReactNode;
-  /** The picture, or a table of the same; null while there is none. */
+  /** The chart or its table, or null if there are no results yet. */
   readonly children: ReactNode;
 }
 
@@ -40,7 +40,10 @@ const CROSS_CHECK_LABELS: Readonly<Record<CrossCheck['verdict'], string>> = {
   none: 'No cross-check',
 };
 
-/** One question: asked above its picture and answered below it; in the panel, what it can be asked about. */
+/**
+ * The layout shared by all experiments: the question above the chart, the answer in the caption
+ * bar, and the settings in the side panel.
+ */
 export function ExperimentLayout(props: ExperimentLayoutProps) {
   const {
     question,
@@ -87,13 +90,16 @@ export function ExperimentLayout(props: ExperimentLayoutProps) {
 
 interface ExperimentControls {
   readonly state: ExperimentState<unknown, unknown>;
-  /** Says what a press begins; null where nothing is left to try. */
+  /** The label of the start button, or null if there is nothing left to run. */
   readonly startLabel: string | null;
   start(): void;
   stop(): void;
 }
 
-/** What begins and stops a study, and how far it is. */
+/**
+ * Returns the `ExperimentLayout` props for an experiment's start or stop button, its progress and
+ * its error.
+ */
 export function experimentStatusProps({ state, startLabel, start, stop }: ExperimentControls) {
   const { isRunning, error, stall } = state;
   if (!isRunning)

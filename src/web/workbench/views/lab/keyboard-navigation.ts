@@ -13,7 +13,9 @@ const STEP_BY_KEY: Readonly<Record<string, IndexStep>> = {
   End: (_, last) => last,
 };
 
-/** Where a key leads from one mark of a picture; undefined for a key that leads nowhere. */
+/**
+ * Returns the chart mark that a navigation key moves to, or undefined if the key is not handled.
+ */
 export function nextChartTargetForKey<S extends HitTarget>(
   key: string,
   currentId: string | null,

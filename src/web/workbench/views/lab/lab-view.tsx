@@ -1,3 +1,10 @@
+/**
+ * The lab view, for experiments that answer a question with many runs instead of one. Each
+ * experiment has a chart and a table, and shares `ExperimentLayout`. `rules` compares quorum rules,
+ * `quorum` estimates the probability of losing a quorum, `broken-rule` searches for runs that
+ * expose a deliberate protocol bug, and `curves` sweeps a parameter. The selected experiment and
+ * its settings are stored as a query string (`labQuery`), so that links can reproduce them.
+ */
 import type { ReactElement } from 'react';
 import { parseExperimentQuery } from '../../../../analysis/experiments/experiment-query.ts';
 import { validateExperimentQuery } from '../../../../analysis/experiments/validate-query.ts';
@@ -45,10 +52,10 @@ const EXPERIMENT_TABS: readonly [ExperimentTab, ...ExperimentTab[]] = [
   })),
 ];
 
-/** Questions that only many runs can answer, one at a time. */
+/** Shows the selected experiment as a chart. */
 export const LabView = () => <SelectedExperiment as="picture" />;
 
-/** The same answers as tables. */
+/** Shows the selected experiment as a table. */
 export const LabTable = () => <SelectedExperiment as="table" />;
 
 function SelectedExperiment({ as }: { readonly as: 'picture' | 'table' }) {

@@ -3,13 +3,16 @@ import { SettingRow } from '../frame/panel.tsx';
 interface SelectFieldProps<T extends string | number> {
   readonly label: string;
   readonly value: T;
-  /** A link may bring another value: that is shown as well. */
+  /**
+   * The values to offer. If `value` is not among them, as can happen with a link, it is added to
+   * the list.
+   */
   readonly options: readonly T[];
   formatOption(value: T): string;
   onChange(value: T): void;
 }
 
-/** A setting with a few values, each in words. */
+/** A labeled select for a setting with a small number of values. */
 export function SelectField<T extends string | number>(props: SelectFieldProps<T>) {
   const { label, value, options, formatOption, onChange } = props;
   const allOptions = options.includes(value) ? options : [...options, value];

@@ -4,14 +4,17 @@ import {
 } from '../../../../analysis/experiments/experiment-query.ts';
 import { useAppState, usePage } from '../../hooks/page.ts';
 
-/** What a question is asked with, as it stands in links, and how to change it. */
+/** An experiment's settings in the string form used in links, and a function to change them. */
 interface ExperimentSettingsState {
   readonly settings: ReadonlyMap<string, string>;
-  /** Null takes a setting away: then it is as usual. */
+  /** Merges changes into the settings. A null value resets that setting to its default. */
   update(changes: Readonly<Record<string, string | null>>): void;
 }
 
-/** The settings of a question; none while another is asked. */
+/**
+ * Returns the settings of the given experiment. They are empty while a different experiment is
+ * selected.
+ */
 export function useExperimentSettings(experiment: string): ExperimentSettingsState {
   const { store } = usePage();
   const query = parseExperimentQuery(useAppState((state) => state.labQuery));

@@ -6,7 +6,7 @@ import type {
   ViewExportRegistry,
 } from '../../hooks/view-export.ts';
 
-/** Offers something of the answer on screen for as long as it is there. */
+/** Registers an export provider for the current experiment while the component is mounted. */
 function useExportProvider<K extends 'answer' | 'verdict'>(
   key: K,
   getValue: NonNullable<ViewExportRegistry[K]>,
@@ -23,10 +23,13 @@ function useExportProvider<K extends 'answer' | 'verdict'>(
   }, [viewExports, key]);
 }
 
-/** Offers the answer as data, for files; null while there is none. */
+/**
+ * Makes the experiment's results available for export as a table. `getValue` returns null until
+ * there are results.
+ */
 export const useExportableRows = (getValue: () => ExportableTable | null): void =>
   useExportProvider('answer', getValue);
 
-/** Offers question and answer in words. */
+/** Makes the experiment's question and answer available for export as text. */
 export const useExportableFinding = (getValue: () => LabConclusion): void =>
   useExportProvider('verdict', getValue);

@@ -3,13 +3,16 @@ import type { Run } from '../../../../scenario/run.ts';
 import type { Position } from '../../../../sim/engine/time.ts';
 import { usePage } from '../../hooks/page.ts';
 
-/** Runs that the laboratory has opened: whoever comes back from one means the run before. */
+/**
+ * The runs opened from the lab. When the user returns from such a run, the experiment still refers
+ * to the run it was started with.
+ */
 const runsOpenedFromLab = new WeakSet<Run>();
 
 interface RunOpener {
-  /** The present run is one that the laboratory has opened, and nothing was done to it. */
+  /** True if the current run was opened from the lab and has not been modified since. */
   readonly isLabRunOpen: boolean;
-  /** Shows a moment of a run in another view. Undo leads back to the run before. */
+  /** Opens a run at a position in another view. Undo returns to the previous run. */
   open(
     run: Run,
     at: Position,
@@ -17,7 +20,7 @@ interface RunOpener {
   ): void;
 }
 
-/** From an answer to a moment of the run that it rests on. */
+/** Lets the user jump from an experiment's result to the run and position that produced it. */
 export function useRunOpener(): RunOpener {
   const { player, store } = usePage();
   return {

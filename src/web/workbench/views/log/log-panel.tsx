@@ -13,10 +13,12 @@ import { CollapsibleSection, PanelTitle, ViewPanel } from '../frame/panel.tsx';
 import { PublishCaption } from '../frame/publish-caption.ts';
 import { ZoomButtons } from '../frame/zoom-buttons.tsx';
 
-/** Further replicas are among the points that are folded away. */
+/**
+ * The number of replica read points shown by default. The rest are in the collapsed "More" section.
+ */
 const MAX_LISTED_REPLICAS = 2;
 
-/** What the log says first, and its points in figures. */
+/** The side panel of the log view, listing the key LSNs. Also publishes the view's caption. */
 export function LogViewPanel({
   picture: { description, layout },
 }: {
@@ -32,7 +34,7 @@ export function LogViewPanel({
   const annulled = range
     ? [{ label: 'Truncated LSNs', value: `${range.above + 1}–${range.upTo}` }]
     : [];
-  // A gap is what there is to see here, and one lost message makes it.
+  // Suggest dropping a message, because that creates a gap in the log, which this view shows well.
   const dropTarget = layout.tracks.at(-2)?.segmentOf(layout.groups[0]?.id ?? 0);
   const dropAction = dropTarget && {
     label: `Drop a message to ${dropTarget.host}`,

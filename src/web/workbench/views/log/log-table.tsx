@@ -16,7 +16,7 @@ function durabilityText({ annulled, volumeDurableUs, durableUs }: RedoRecordHist
   return durableUs === null ? 'no' : 'waiting for earlier records';
 }
 
-/** The log as a table: one row a record, newest first. */
+/** The table version of the log view, with one row per redo record, newest first. */
 export function LogTable() {
   const view = useClusterView();
   const group = useAppState((state) => state.focusGroup);

@@ -1,3 +1,9 @@
+/**
+ * The log view, which shows the redo log as a grid with one column per record, in LSN order, and a
+ * row for each segment. It makes gaps and consistency points visible (SIGMOD'17 §4.1).
+ * `use-log-history.ts` accumulates the records from the run's events, `log-panel.tsx` lists the key
+ * LSNs, and `log-table.tsx` is the table version.
+ */
 import { type KeyboardEvent, useRef, useState } from 'react';
 import type { EntityRef } from '../../../../app/store/app-store.ts';
 import { clamp } from '../../../../graphics/scene/drawing/geometry.ts';
@@ -24,7 +30,10 @@ type LogCursor = NonNullable<LogDisplayOptions['cursor']>;
 const recordLsnOf = (selection: EntityRef | null): number | null =>
   selection?.kind === 'record' ? Number(selection.id) : null;
 
-/** The log on the rulers of its copies. Follows the newest record until somebody reads further back. */
+/**
+ * Draws the redo records that each segment holds. Follows the newest record until the user scrolls
+ * back.
+ */
 export function LogView() {
   const { player, store } = usePage();
   const getLog = useLogHistory();

@@ -11,7 +11,10 @@ import { useAppState, usePage } from '../../hooks/page.ts';
 import styles from './cost-summary.module.css';
 import { PriceFields } from './price-fields.tsx';
 
-/** Which configuration is cheaper for what the run does; opened, the whole bill and its prices. */
+/**
+ * Shows which storage configuration is cheaper for this run's workload. Expands to the full cost
+ * breakdown and the prices.
+ */
 export function CostSummary({ estimate }: { readonly estimate: CostEstimate }) {
   const { store } = usePage();
   const open = useAppState((state) => state.billOpen);
@@ -34,7 +37,7 @@ export function CostSummary({ estimate }: { readonly estimate: CostEstimate }) {
 
 const MILLION = 1_000_000;
 
-/** `37`, `946 million`. */
+/** Formats an amount, for example as "37" or "946 million". */
 const formatAmount = (amount: number): string =>
   amount < MILLION
     ? formatNumber(Math.round(amount))

@@ -26,7 +26,7 @@ import { useSeedRuns } from './use-seed-runs.ts';
 interface MetricsPanelProps extends MetricsChartData {
   readonly caption: string;
   readonly estimate: CostEstimate;
-  /** Nothing from before is known any more; 0 while all is. */
+  /** The time before which data has been discarded, or 0 if all data is retained. */
   readonly retainedFromUs: number;
   readonly span: TimeRangeLength;
   readonly open: MetricsDisplayOptions['expanded'];
@@ -34,7 +34,10 @@ interface MetricsPanelProps extends MetricsChartData {
   setOpen(open: MetricsDisplayOptions['expanded']): void;
 }
 
-/** What the large chart finds, and the figure of each chart, which opens it. */
+/**
+ * The side panel of the metrics view. Each chart has a button that shows its key metric and expands
+ * the chart. Also publishes the view's caption.
+ */
 export function MetricsPanel(props: MetricsPanelProps) {
   const { caption, plots, range, estimate, retainedFromUs, open, setOpen } = props;
   const suggestedAction = useSuggestedAction();
@@ -85,7 +88,10 @@ export function MetricsPanel(props: MetricsPanelProps) {
   );
 }
 
-/** Begins, stops and takes away what other seeds did. */
+/**
+ * Returns the action that starts, stops or clears the runs with other seeds, depending on their
+ * state.
+ */
 function useSeedRunsAction(range: TimeRange): ViewAction {
   const { state, start, stop, clear } = useSeedRuns();
   if (state.isRunning) return { label: 'Stop running seeds', run: stop };
@@ -106,7 +112,7 @@ const MetricButton = ({ label, value, isOpen, onOpen }: MetricButtonProps) => (
   </button>
 );
 
-/** How much time the charts show. */
+/** Selects the time range that the charts show. */
 function TimeRangeSelect({ span, setSpan }: Pick<MetricsPanelProps, 'span' | 'setSpan'>) {
   return (
     <select

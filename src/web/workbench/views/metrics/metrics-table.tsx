@@ -24,7 +24,10 @@ import { useSeedRuns } from './use-seed-runs.ts';
 const MAX_ROWS = 200;
 const ACK_NUMBERS = [1, 2, 3, 4, 5, 6] as const;
 
-/** What the charts draw, at every commit up to the present moment: newest first. */
+/**
+ * The table version of the metrics view, with one row per commit up to the current time, newest
+ * first.
+ */
 export function MetricsTable() {
   const { metrics, range, present } = useMetrics('all');
   const { overlay: seeds } = useSeedRuns();
@@ -89,7 +92,7 @@ export function MetricsTable() {
 const formatAck = (ack: CommitAck | undefined, queuedUs: number): string =>
   ack ? `${formatThreeDigits(usToMs(ack.atUs - queuedUs))}\u00a0${ack.member}` : '–';
 
-/** What held at a moment. */
+/** Returns the latest sample at or before the given time. */
 const sampleAt = <S extends { readonly at: { readonly timeUs: number } }>(
   samples: readonly S[],
   timeUs: number,

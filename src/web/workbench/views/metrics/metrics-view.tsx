@@ -1,3 +1,10 @@
+/**
+ * The metrics view, which charts measurements of the run such as commit latency, LSN progress and
+ * replica lag. `use-metrics.ts` accumulates them from the run's events. `use-seed-runs.ts` repeats
+ * the run with other seeds to overlay percentile bands. `use-cost-estimate.ts` projects the run's
+ * usage to a monthly bill, which `cost-summary.tsx` shows. `metrics-table.tsx` is the table
+ * version.
+ */
 import { type KeyboardEvent, useMemo, useState } from 'react';
 import { clamp } from '../../../../graphics/scene/drawing/geometry.ts';
 import { describeCostComparison } from '../../../../graphics/scene/metrics/bill-text.ts';
@@ -26,7 +33,7 @@ import { useSeedRuns } from './use-seed-runs.ts';
 
 const KEYBOARD_HINT = 'Arrow keys move between points; Enter jumps to that time.';
 
-/** Charts on one axis of time, one of them large. */
+/** Draws the charts on a shared time axis, with one chart expanded. */
 export function MetricsView() {
   const [span, setSpan] = useState<TimeRangeLength>('auto');
   const [expanded, setOpen] = useState<MetricsDisplayOptions['expanded']>('answers');
@@ -85,12 +92,14 @@ function EmptyState() {
   return <PublishCaption text="No commits yet." action={action} />;
 }
 
-/** All charts of a stretch of time, with what other seeds did. */
+/**
+ * Builds the plots for a time range, overlaid with the results from other seeds if there are any.
+ */
 function useChartData(span: TimeRangeLength) {
   const { eventCount, metrics, range, present } = useMetrics(span);
   const { nowUs } = present;
   const { fromUs, toUs } = range;
-  // biome-ignore lint/correctness/useExhaustiveDependencies: what was measured changes with these alone.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the plots change only when these values do.
   const basePlots = useMemo(
     () => buildMetricsPlots(metrics, range, present),
     [metrics, fromUs, toUs, nowUs, eventCount],
@@ -116,7 +125,7 @@ const STEP_BY_KEY: Readonly<Record<string, number>> = {
   Enter: 0,
 };
 
-/** What is read in the large chart, and the way to its moment. */
+/** Tracks the cursor in the expanded chart, and seeks the run to the point under it on request. */
 function useChartCursor(plot: Plot | undefined, nowUs: number) {
   const { player, store } = usePage();
   const [reading, setReading] = useState<ChartReadout | null>(null);
@@ -137,7 +146,10 @@ function useChartCursor(plot: Plot | undefined, nowUs: number) {
   return { reading, setReading, onKey, seekTo };
 }
 
-/** So many points on from what is read; what is read first is what stands at the present moment. */
+/**
+ * Moves the cursor by `step` points. If there is no cursor yet, a finite step places it on the
+ * point at the current time.
+ */
 function moveChartCursor(
   plot: Plot,
   from: ChartReadout | null,
@@ -146,7 +158,8 @@ function moveChartCursor(
 ): ChartReadout | null {
   const { id, points } = plot;
   const currentPoint = from?.plotId === id ? from.point : null;
-  // Charts are made anew as time goes on: a point is known by what it stands for.
+  // Plots are rebuilt as time advances, so match the point by position and transaction instead of
+  // by identity.
   const index = points.findIndex(
     ({ at, txn }) =>
       currentPoint && comparePositions(at, currentPoint.at) === 0 && txn === currentPoint.txn,

@@ -12,7 +12,9 @@ import { Button } from '../../kit/button.tsx';
 import { parseNumberSetting } from '../../scenario-settings/setting-definitions.ts';
 import styles from './cost-summary.module.css';
 
-/** Every price with its source, to be changed; what was typed stays with this browser. */
+/**
+ * An editable field for each price, with a link to its source. Overrides are saved in this browser.
+ */
 export function PriceFields() {
   const { store } = usePage();
   const overrides = useAppState((state) => state.settings.prices);

@@ -7,7 +7,10 @@ import { PanelNote } from '../frame/panel.tsx';
 import { StalledRunLink } from '../frame/stalled-run-link.tsx';
 import { useSeedRuns } from './use-seed-runs.ts';
 
-/** How far the other seeds are, and what they are; nothing before anybody asked for them. */
+/**
+ * Shows the progress or summary of the runs with other seeds. Renders nothing until they have been
+ * started.
+ */
 export function SeedRunsStatus() {
   const { state } = useSeedRuns();
   const { isRunning, result, error } = state;
@@ -27,7 +30,7 @@ export function SeedRunsStatus() {
   );
 }
 
-/** What was run, and what it cannot tell. */
+/** Describes which seeds and time range were run, and any caveats about the results. */
 function SeedRunsSummary() {
   const { player } = usePage();
   const { setup, result, completedCount } = useSeedRuns().state;
@@ -42,7 +45,7 @@ function SeedRunsSummary() {
       {acts.length > 0 ? ` with its ${formatCount(acts.length, 'action')}` : ''}
       {`, ${formatClockTime(slices.fromUs)} to ${formatClockTime(slices.toUs)}. The band spans p5 to p95, and its line is the median. `}
       {rejectedActs.map(({ act, at }, i) => (
-        // biome-ignore lint/suspicious/noArrayIndexKey: the acts of a run keep their places.
+        // biome-ignore lint/suspicious/noArrayIndexKey: a run's interventions are never reordered.
         <span key={i}>
           {`In ${formatCount(refused.get(at.timeUs) ?? 0, 'seed')}, “${describeActWithTime(act, at.timeUs, player.writerAt(at))}” had no effect. `}
         </span>

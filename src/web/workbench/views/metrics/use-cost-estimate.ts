@@ -2,7 +2,9 @@ import { useState } from 'react';
 import { type CostEstimate, createCostEstimator } from '../../../../app/selectors/cost-estimate.ts';
 import { useAppState, usePage } from '../../hooks/page.ts';
 
-/** The bill of the run up to the present moment, whenever the charts are made. */
+/**
+ * Returns the cost estimate for the run up to the current position. It is updated on each render.
+ */
 export function useCostEstimate(): CostEstimate {
   const { player } = usePage();
   const priceOverrides = useAppState((state) => state.settings.prices);

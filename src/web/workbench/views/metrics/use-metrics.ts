@@ -15,18 +15,21 @@ import { comparePositions } from '../../../../sim/engine/time.ts';
 import { usePage } from '../../hooks/page.ts';
 import { useThrottledSummary } from '../../hooks/use-throttled-summary.ts';
 
-/** While the run plays. All charts are made anew each time, and nobody reads figures faster. */
+/**
+ * How often the charts refresh during playback. Each refresh rebuilds every chart, and faster
+ * updates would be unreadable.
+ */
 const CHART_REFRESH_MS = 500;
 
 export interface MetricsSnapshot {
-  /** Events up to the present moment. */
+  /** The number of events up to the current position. */
   readonly eventCount: number;
   readonly metrics: RunMetrics;
   readonly range: TimeRange;
   readonly present: PlotContext;
 }
 
-/** What was measured up to the furthest moment computed. */
+/** Returns the metrics recorded up to the latest simulated time, and the time range to display. */
 export function useMetrics(span: TimeRangeLength): MetricsSnapshot {
   const { player } = usePage();
   const { shownUs: nowUs, edge, view, count: eventCount } = useThrottledSummary(CHART_REFRESH_MS);

@@ -17,7 +17,10 @@ import { formatNumber } from '../../../../text/format.ts';
 import { type PageServices, usePage } from '../../hooks/page.ts';
 import { onExperimentEnd, useExperimentRunner } from '../../hooks/use-experiment-runner.ts';
 
-/** Stops when nobody looks any more, forgets what is of another run, and says when it is ready. */
+/**
+ * Stops the seed runs when the user leaves the metrics view, discards their results when the run
+ * changes, and announces completion or failure.
+ */
 function superviseSeedRuns(
   runner: ExperimentRunner<MultiSeedSetup, MultiSeedResult, MultiSeedResult>,
   { player, store, announce }: PageServices,
@@ -40,14 +43,17 @@ function superviseSeedRuns(
 
 interface SeedRunsState {
   readonly state: ExperimentState<MultiSeedSetup, MultiSeedResult>;
-  /** What they did, for the charts; null before the first have come. */
+  /** The results to overlay on the charts, or null until the first seeds finish. */
   readonly overlay: MultiSeedResults | null;
   start(range: TimeRange): void;
   stop(): void;
   clear(): void;
 }
 
-/** What other seeds of the present run did, and how to run them. */
+/**
+ * Returns the results of repeating the current run with other seeds, and functions to control those
+ * runs.
+ */
 export function useSeedRuns(): SeedRunsState {
   const page = usePage();
   const [state, runner] = useExperimentRunner(MULTI_SEED_EXPERIMENT, (created) =>

@@ -14,7 +14,10 @@ export interface LaneCursor {
 
 const byTime = bisector((stop: CursorStop) => stop.atUs);
 
-/** Where the cursor goes with a key; undefined for keys that do not move it, null where nothing is. */
+/**
+ * Returns the cursor position after a key press: undefined if the key does not move the cursor, or
+ * null if there is no event to move to.
+ */
 export function moveLaneCursor(
   key: string,
   cursor: LaneCursor | null,
@@ -36,7 +39,7 @@ export const findCursorStop = (
     (each) => each.markId === markId,
   ) ?? null;
 
-/** The newest on the lane of whoever writes that can be seen. */
+/** Returns the latest visible event on the writer's lane. */
 function initialStop(layout: SpacetimeLayout): CursorStop | null {
   const stops = cursorStopsOnLane(layout, layout.lanes.writerId);
   return stops[byTime.right(stops, layout.toUs) - 1] ?? null;
@@ -52,7 +55,7 @@ function moveAlongLane(
   return stops[index + direction] ?? current;
 }
 
-/** The nearest in time on the next lane on that side which has anything. */
+/** Moves to the closest event in time on the next non-empty lane in the given direction. */
 function moveAcrossLanes(
   layout: SpacetimeLayout,
   current: CursorStop,

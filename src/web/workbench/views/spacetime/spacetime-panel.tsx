@@ -31,7 +31,10 @@ interface SpacetimePanelProps {
   onCompressIdleChange(compressIdle: boolean): void;
 }
 
-/** What the diagram says first, the patterns to go to, and where the time of its write went. */
+/**
+ * The side panel of the space-time view: buttons that jump to message patterns, and the latency
+ * breakdown of the displayed write. Also publishes the view's caption.
+ */
 export function SpacetimePanel({
   diagram: { description, layout },
   findPattern,
@@ -81,7 +84,7 @@ export function SpacetimePanel({
           </ButtonGroup>
           <ZoomButtons />
         </CollapsibleSection>
-        {/* Last, since they come and go with every write. */}
+        {/* Placed last because these rows appear and disappear with every write. */}
         <KeyFigures
           facts={parts.map(([label, us]) => ({ label, value: `${formatNumber(us)} µs` }))}
         />

@@ -13,7 +13,7 @@ const MAX_ROWS = 200;
 
 const formatMillis = (us: number): string => (us / 1_000).toFixed(3);
 
-/** The diagram as a table: one row a message, newest first. */
+/** The table version of the space-time view, with one row per message, newest first. */
 export function SpacetimeTable() {
   const view = useClusterView();
   const history = useMessageHistory()();

@@ -1,3 +1,10 @@
+/**
+ * The space-time view, a diagram with time on the horizontal axis, a lane for each actor, and
+ * messages drawn between the lanes. `use-message-history.ts` accumulates the messages from the
+ * run's events. `use-find-pattern.ts` seeks to a `MessagePattern`, such as a quorum write or a
+ * failover, and `keyboard-navigation.ts` moves a cursor between events. `spacetime-table.tsx` is
+ * the table version.
+ */
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
 import { clamp } from '../../../../graphics/scene/drawing/geometry.ts';
 import type { HitTarget } from '../../../../graphics/scene/drawing/picture.ts';
@@ -27,7 +34,7 @@ import { useMessageHistory } from './use-message-history.ts';
 const KEYBOARD_HINT =
   'Arrow keys move between events, Enter selects one, Page Up and Page Down scroll, and + and − zoom.';
 const ZOOM_FACTOR = 1.3;
-/** How far a key moves the picture, in its widths. */
+/** How far each key scrolls the diagram, in multiples of its visible width. */
 const SCROLL_WIDTHS_BY_KEY: Readonly<Record<string, number>> = {
   PageUp: -0.8,
   PageDown: 0.8,
@@ -35,7 +42,7 @@ const SCROLL_WIDTHS_BY_KEY: Readonly<Record<string, number>> = {
   End: Number.POSITIVE_INFINITY,
 };
 
-/** A run as a space-time diagram. Follows the present until somebody scrolls back. */
+/** Draws the run as a space-time diagram. Follows the current time until the user scrolls back. */
 export function SpacetimeView() {
   const { player } = usePage();
   const history = useMessageHistory();
@@ -89,17 +96,21 @@ export function SpacetimeView() {
   );
 }
 
-/** Where the picture ends and what is read in it. */
+/**
+ * Manages the diagram's scroll position (`endUs`, the time at its right edge), the keyboard cursor
+ * and the pattern search.
+ */
 function useDiagramNavigation() {
   const { player, store } = usePage();
   const [endUs, setEndUs] = useState<number | null>(null);
   const [lastReadout, setLastReadout] = useState<SpacetimeReadout | null>(null);
-  // What is read belongs to its moment: with another one, or another group, the picture goes its own way again.
+  // The readout is valid only at the event where it was set. It is also cleared when the focused
+  // group changes.
   const readout = useRunSummary(({ count }) => count === lastReadout?.eventCount)
     ? lastReadout
     : null;
   const focus = useAppState((state) => (state.focusPinned ? state.focusGroup : null));
-  // biome-ignore lint/correctness/useExhaustiveDependencies: it is the change that matters.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the effect must run whenever `focus` changes.
   useEffect(() => setLastReadout(null), [focus]);
   const findPattern = useFindMessagePattern((found) => {
     setEndUs(null);
@@ -135,7 +146,10 @@ function useDiagramNavigation() {
   return { endUs, readout, onKey, scroll, findPattern };
 }
 
-/** The time scale: chosen by a person, or null while the picture chooses; `renderedScale` is the one in use. */
+/**
+ * Manages the time scale. `pxPerMs` is the user's zoom level, or null for automatic scaling;
+ * `renderedScale` is the scale actually in use.
+ */
 function useTimeScale() {
   const [pxPerMs, setPxPerMs] = useState<number | null>(null);
   const renderedScale = useRef(0);
@@ -151,7 +165,9 @@ function useTimeScale() {
   return { pxPerMs, renderedScale, zoom };
 }
 
-/** The moment at the right edge after scrolling; null where the present is in the picture again. */
+/**
+ * Returns the time at the right edge after scrolling, or null if the current time is back in view.
+ */
 function endUsAfterScroll(
   { axis, scrollPx, widthPx, leftPx }: SpacetimeLayout,
   dxPx: number,
@@ -163,7 +179,7 @@ function endUsAfterScroll(
 
 const SCROLL_MARGIN_PX = 40;
 
-/** How far a moment lies outside of the picture. */
+/** Returns the distance to scroll to bring a time into view, or 0 if it is already visible. */
 function scrollToRevealPx({ xOf, leftPx, widthPx }: SpacetimeLayout, us: number): number {
   const x = xOf(us);
   return x - clamp(x, leftPx + SCROLL_MARGIN_PX, widthPx - SCROLL_MARGIN_PX);

@@ -13,7 +13,7 @@ import type { AuroraEvent } from '../../../../sim/aurora/aurora-event.ts';
 import { usePage } from '../../hooks/page.ts';
 import type { LaneCursor } from './keyboard-navigation.ts';
 
-/** What brings about a pattern that is nowhere yet. */
+/** For each pattern, how the user can cause it. Shown when a search finds no occurrence. */
 const PATTERN_TRIGGER_HINTS: Readonly<Record<MessagePattern, string>> = {
   'Quorum write': 'write a row',
   'Gap repair': 'drop a message to a segment and keep writing',
@@ -22,16 +22,16 @@ const PATTERN_TRIGGER_HINTS: Readonly<Record<MessagePattern, string>> = {
   Failover: 'promote a read replica',
 };
 
-/** Goes to the end of a pattern, later or earlier. */
+/** Seeks to the event that completes the next (1) or previous (-1) occurrence of a pattern. */
 export type FindMessagePattern = (pattern: MessagePattern, direction: 1 | -1) => void;
 
-/** What keys, or the search for a pattern, have gone to. */
+/** The cursor and description produced by keyboard navigation or a pattern search. */
 export interface SpacetimeReadout {
   readonly cursor: LaneCursor | null;
   readonly text: string;
-  /** The group that it is of, where the picture has to turn to that. */
+  /** The protection group that the diagram must switch to, or null to keep the current group. */
   readonly group: number | null;
-  /** The event that the run stood at. */
+  /** The run's event count when this readout was created. */
   readonly eventCount: number;
 }
 
@@ -77,7 +77,10 @@ export function useFindMessagePattern(
   };
 }
 
-/** Looks beyond what was computed: null when none is on its way, undefined when the search was cut short. */
+/**
+ * Simulates ahead to find the pattern. Resolves to its final event, to null if none was found, or
+ * to undefined if a match was found but the seek was interrupted.
+ */
 async function searchAhead(
   player: RunPlayer,
   pattern: MessagePattern,
@@ -91,7 +94,10 @@ async function searchAhead(
   return found && !didSettle ? undefined : found;
 }
 
-/** Who completes a pattern, and how its mark in the diagram is called. */
+/**
+ * Returns the actor that completes a pattern, a description, and the ID of the corresponding mark
+ * in the diagram.
+ */
 function describePatternEnd(pattern: MessagePattern, event: AuroraEvent) {
   const note = findPatternEndNote(pattern, event);
   const description = note && describeLocalEvent(note, event.envelope.to);
@@ -100,7 +106,10 @@ function describePatternEnd(pattern: MessagePattern, event: AuroraEvent) {
   return { actor, says: text, mark: `e${event.count}.${event.notes.indexOf(note)}` };
 }
 
-/** The group whose copy completes a pattern, or has sent what does. */
+/**
+ * Returns the protection group of the segment that completed the pattern or sent the completing
+ * message, or null if no segment was involved.
+ */
 function groupOfEvent({ envelope }: AuroraEvent, actor: string): number | null {
   const segmentId = [actor, envelope.from].find((id) => id.includes('/'));
   return segmentId === undefined ? null : Number.parseInt(segmentId, 10);

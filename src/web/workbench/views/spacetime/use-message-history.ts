@@ -3,10 +3,16 @@ import { MessageHistory } from '../../../../analysis/history/messages/message-hi
 import { IncrementalRunReader } from '../../../../app/selectors/run-reader.ts';
 import { usePage } from '../../hooks/page.ts';
 
-/** So many events have more messages than are kept. */
+/**
+ * The maximum number of past events to read. This many events contain more messages than the
+ * history retains.
+ */
 const MAX_LOOKBACK_EVENTS = 10_000;
 
-/** What was said and done up to now, read on as the run goes on. */
+/**
+ * Returns a function that gives the message history up to the current position, updated
+ * incrementally as the run advances.
+ */
 export function useMessageHistory(): () => MessageHistory {
   const { player } = usePage();
   const [reader] = useState(

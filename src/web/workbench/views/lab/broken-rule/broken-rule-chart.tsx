@@ -1,3 +1,10 @@
+/**
+ * The "Break a rule" experiment, which shows why a protocol rule is needed. It enables one
+ * `ProtocolMutation` (a deliberate bug), searches seeds for a run that violates an invariant, and
+ * shrinks that run to the fewest actions. The resulting `Counterexample` pairs the failing run with
+ * the same actions under the correct protocol. `use-broken-rule-experiment.ts` drives the search,
+ * and the chart, table and step list present its result.
+ */
 import { type ReactNode, useEffect, useState } from 'react';
 import { BROKEN_RULE_CROSS_CHECK } from '../../../../../analysis/experiments/broken-rule/counterexample-report.ts';
 import type { ViewAction } from '../../../../../app/store/ui-state.ts';
@@ -18,14 +25,14 @@ import { describeCounterexample, describeSearchEffort } from './broken-rule-text
 import { CounterexampleSteps } from './counterexample-steps.tsx';
 import { useBrokenRuleExperiment } from './use-broken-rule-experiment.ts';
 
-/** A rule is broken, and the shortest run that suffers from it stands beside the same acts with the rule. */
+/** Draws the minimized failing run next to a run of the same actions with the rule in place. */
 export function BrokenRuleChart() {
   const { counterexample, open } = useBrokenRuleExperiment();
   const [selection, setSelection] = useState<{
     readonly owner: unknown;
     readonly hitTarget: StepHitTarget;
   } | null>(null);
-  // In another picture it is nowhere.
+  // A selection is valid only for the counterexample in which it was made.
   const cursor = selection && selection.owner === counterexample ? selection.hitTarget : null;
   const onKey = (key: string, { hitTargets }: CounterexamplePicture): boolean => {
     if (key === 'Enter' && cursor) open(cursor.run, cursor.step);
@@ -57,7 +64,9 @@ export function BrokenRuleChart() {
   );
 }
 
-/** The rule, what comes of it so far, and the rules to choose from, around a picture or a table. */
+/**
+ * The layout shared by the chart and the table: the rule, the search status and the rule selector.
+ */
 export function BrokenRuleExperimentLayout({ children }: { readonly children: ReactNode }) {
   const { links } = usePage();
   const experiment = useBrokenRuleExperiment();
@@ -65,7 +74,7 @@ export function BrokenRuleExperimentLayout({ children }: { readonly children: Re
   const isCurrentRule = search.setup?.rule === rule.id;
   const { completedCount, totalCount } = minimization;
   const stall = isCurrentRule ? search.result?.stall : undefined;
-  // It begins by itself, as every question does.
+  // Start the search automatically, like the other experiments.
   useEffect(() => {
     if (!isCurrentRule) experiment.start(rule);
   });
@@ -126,7 +135,9 @@ function searchStatusText({ rule, search, minimization }: BrokenRuleExperiment):
   return 'No run has failed so far.';
 }
 
-/** Begins the search, stops it, or plays what it found. */
+/**
+ * Returns the main button's action: start the search, stop it, or play the failure that it found.
+ */
 function primaryAction({
   rule,
   search,

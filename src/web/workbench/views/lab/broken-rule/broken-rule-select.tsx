@@ -2,7 +2,9 @@ import { MUTATIONS_BY_IMPACT } from '../../../../../analysis/experiments/broken-
 import { SettingRow } from '../../frame/panel.tsx';
 import { useBrokenRuleExperiment } from './use-broken-rule-experiment.ts';
 
-/** Every rule that can be broken, by the harm that it does; choosing one breaks it. */
+/**
+ * Lists the rules that can be broken, grouped by impact. Selecting a rule starts the search for it.
+ */
 export function BrokenRuleSelect() {
   const { rule, start } = useBrokenRuleExperiment();
   const choose = (id: string): void => {

@@ -4,7 +4,7 @@ import { BrokenRuleExperimentLayout } from './broken-rule-chart.tsx';
 import { RUN_VARIANT_LABELS } from './counterexample-steps.tsx';
 import { useBrokenRuleExperiment } from './use-broken-rule-experiment.ts';
 
-/** The story as a table. */
+/** Lists the counterexample's steps as a table. */
 export function BrokenRuleTable() {
   const { rule, counterexample } = useBrokenRuleExperiment();
   return (

@@ -7,7 +7,7 @@ import { describeViolationImpact } from '../../../../../analysis/experiments/bro
 import type { ExperimentState } from '../../../../../analysis/experiments/experiment-runner.ts';
 import { formatCount, formatNumber } from '../../../../../text/format.ts';
 
-/** What went wrong, and what it takes. */
+/** Describes the counterexample's impact and the number of actions needed to cause it. */
 export function describeCounterexample({
   broken,
   violation: { invariant, title },
@@ -20,7 +20,7 @@ export function describeCounterexample({
   return `${describeViolationImpact(invariant, title)} ${causeText}`;
 }
 
-/** How much was tried, and how fast. */
+/** Describes how many runs and events were searched, and how quickly. */
 export function describeSearchEffort({
   result,
   elapsedMs,

@@ -12,7 +12,7 @@ export const RUN_VARIANT_LABELS: Readonly<Record<CounterexampleStep['side'], str
   both: 'Both',
 };
 
-/** The story line by line; each leads to its moment. */
+/** Lists the counterexample's steps. Clicking a step opens the run at that position. */
 export function CounterexampleSteps({
   counterexample,
 }: {
@@ -22,7 +22,7 @@ export function CounterexampleSteps({
   return (
     <ol className={styles['lines']} aria-label="What happens">
       {counterexample.lines.map((line, i) => (
-        // biome-ignore lint/suspicious/noArrayIndexKey: the lines of a story keep their places.
+        // biome-ignore lint/suspicious/noArrayIndexKey: a counterexample's steps are never reordered.
         <li key={i} data-side={line.side}>
           <button
             type="button"

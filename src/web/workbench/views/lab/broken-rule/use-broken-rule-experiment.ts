@@ -23,26 +23,32 @@ import { useRunOpener } from '../use-run-opener.ts';
 import { describeCounterexample } from './broken-rule-text.ts';
 
 interface BrokenRuleExperimentState {
-  /** The rule that is asked about. */
+  /** The selected rule to break. */
   readonly rule: ProtocolMutation;
   readonly search: ExperimentState<BrokenRuleSetup, ViolationSearchResult>;
   readonly minimization: ExperimentState<ShrinkFailuresSetup, Counterexample | null>;
-  /** What was found for this rule. */
+  /** The minimized failing run for this rule, or null if none has been found. */
   readonly counterexample: Counterexample | null;
-  /** Breaks a rule, and looks for a run that suffers from it. */
+  /** Starts searching for a run that fails with the given rule broken. */
   start(rule: ProtocolMutation): void;
   stop(): void;
-  /** Plays the run that went wrong, from its first act to where it shows. */
+  /** Plays the failing run from its first action to the invariant violation. */
   play(): void;
-  /** Opens one of the two runs at a line of their story. */
+  /** Opens the run with the rule broken (`'broken'`) or in place (`'whole'`) at the given step. */
   open(run: 'broken' | 'whole', line: CounterexampleStep): void;
 }
 
-/** A story plays for so long at most, but no faster than can be followed. */
+/**
+ * The approximate upper limit on a counterexample's playback time. Shorter counterexamples play at
+ * `MIN_RATE_US`, which is slow enough to follow.
+ */
 const MAX_PLAYBACK_S = 15;
 const MIN_RATE_US = 1_000;
 
-/** The search for a run that a broken rule spoils, and its story: picture and table show the same. */
+/**
+ * Runs the search for a counterexample and then minimizes it. The chart and the table share this
+ * state.
+ */
 export function useBrokenRuleExperiment(): BrokenRuleExperimentState {
   const { player, announce } = usePage();
   const runOpener = useRunOpener();
@@ -86,7 +92,7 @@ export function useBrokenRuleExperiment(): BrokenRuleExperimentState {
       const { at, count } = counterexample.violation;
       const from = counterexample.broken.interventions[0]?.at ?? START_POSITION;
       open('broken', from);
-      // Some show only after seconds in which little happens.
+      // Some violations appear only after seconds of little activity, so play long runs faster.
       const minRateUs = Math.max(MIN_RATE_US, (at.timeUs - from.timeUs) / MAX_PLAYBACK_S);
       player.setRate(PLAYBACK_RATES.findLast((rateUs) => rateUs <= 2 * minRateUs) ?? minRateUs);
       player.playUntil({

@@ -1,7 +1,7 @@
 import type { CurvesReport } from '../../../../../analysis/experiments/curves/curves-report.ts';
 import type { ExportableTable } from '../../../hooks/view-export.ts';
 
-/** Every point as data. */
+/** Converts a sweep report to an exportable table with one row per point. */
 export const curvesExportRows = ({
   curves,
   xUnit,

@@ -1,3 +1,9 @@
+/**
+ * The sweep experiments, which show how a metric such as recovery time or throughput changes with
+ * one setting. `sweep-tabs.ts` lists the sweeps. `SweepExperimentLayout` runs a sweep and passes
+ * its `CurvesReport` to the chart or the table. Each point has a simulated value and, where
+ * available, a calculated value and the paper's value.
+ */
 import { useState } from 'react';
 import { buildCurvesPicture } from '../../../../../graphics/scene/experiments/curves-picture.ts';
 import { describeCurvePointById } from '../../../../../graphics/scene/experiments/curves-text.ts';
@@ -7,7 +13,7 @@ import styles from '../lab.module.css';
 import { SweepExperimentLayout } from './sweep-layout.tsx';
 import type { SweepTab } from './sweep-tabs.ts';
 
-/** How a figure changes with one setting, as a chart. */
+/** Plots a sweep's metric against the setting that it varies. */
 export function SweepChart(tab: SweepTab) {
   const [cursor, setCursor] = useState<string | null>(null);
   return (

@@ -14,7 +14,10 @@ interface SweepExperimentLayoutProps extends SweepTab {
   children(report: CurvesReport | null): ReactNode;
 }
 
-/** The question, its answer so far and its settings around a picture or a table. It begins by itself. */
+/**
+ * The layout shared by a sweep's chart and table. Starts the sweep automatically whenever its
+ * settings change.
+ */
 export function SweepExperimentLayout({ sweep, question, children }: SweepExperimentLayoutProps) {
   const { announce } = usePage();
   const { settings, update } = useExperimentSettings(sweep.id);
@@ -36,7 +39,7 @@ export function SweepExperimentLayout({ sweep, question, children }: SweepExperi
   useExportableRows(() => report && curvesExportRows(report));
   const isPending = report === null && (isRunning || !isCurrent);
   const size = sweep.jobCount(params);
-  // What grows is not set.
+  // The setting being swept has no fixed value, so it gets no field.
   const fields = Object.entries(sweep.choices).filter(([name]) => name !== params['over']);
   return (
     <ExperimentLayout

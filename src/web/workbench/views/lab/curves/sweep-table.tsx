@@ -7,7 +7,7 @@ import { DataTable } from '../../frame/data-table.tsx';
 import { SweepExperimentLayout } from './sweep-layout.tsx';
 import type { SweepTab } from './sweep-tabs.ts';
 
-/** The figures behind the chart. */
+/** Lists the sweep's data points as a table. */
 export const SweepTable = (tab: SweepTab) => (
   <SweepExperimentLayout {...tab}>
     {(report) =>

@@ -2,7 +2,7 @@ import type { SweepExperiment } from '../../../../../analysis/experiments/curves
 import { RECOVERY_EXPERIMENT } from '../../../../../analysis/experiments/recovery/recovery-experiment.ts';
 import { THROUGHPUT_EXPERIMENT } from '../../../../../analysis/experiments/throughput/throughput-experiment.ts';
 
-/** A sweep, and the words that the page has around it. */
+/** A sweep experiment with its tab title and question. */
 export interface SweepTab {
   readonly sweep: SweepExperiment;
   readonly title: string;
@@ -25,7 +25,7 @@ export const SWEEP_SETTING_LABELS: Readonly<Record<string, string>> = {
   seeds: 'Seeds',
 };
 
-/** Labels for the setting values that do not explain themselves. */
+/** Labels for the setting values that are not self-explanatory. */
 export const SWEEP_VALUE_LABELS: Readonly<Record<string, string>> = {
   log: 'redo log length',
   volume: 'volume size',

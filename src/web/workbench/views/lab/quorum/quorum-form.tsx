@@ -20,11 +20,11 @@ const SETTING_LABELS: readonly (readonly [QuorumSettingName, string])[] = [
 const formatOptionValue = (name: QuorumSettingName, value: string): string =>
   name === 'groups' ? formatNumber(Number(value)) : formatSettingValue(name, parseDuration(value));
 
-/** All settings in a sentence. */
+/** Describes all settings in one sentence. */
 export const describeQuorumSettings = (params: QuorumExperimentParams): string =>
   `${SETTING_LABELS.map(([name, label]) => `${label}: ${formatOptionValue(name, params[name])}`).join('; ')}.`;
 
-/** What fails how often, how fast it is repaired, and how large the fleet is. */
+/** Sliders for the failure rates, the repair times and the number of protection groups. */
 export function QuorumSettingsForm({
   params,
   update,

@@ -1,3 +1,10 @@
+/**
+ * The "Lose a quorum" experiment, which estimates how often a fleet loses a write quorum, a read
+ * quorum or data under each quorum rule (SIGMOD'17 §2.1 and §2.2). The rates are calculated from
+ * failure and repair times, assuming independent failures, and a simulation adds error bars.
+ * `use-quorum-experiment.ts` computes the rows for the chart, the table and the export, and
+ * `quorum-form.tsx` edits the inputs.
+ */
 import { type ReactNode, useState } from 'react';
 import {
   LOSS_KINDS,
@@ -21,7 +28,7 @@ import { describeQuorumSettings, QuorumSettingsForm } from './quorum-form.tsx';
 import { quorumExportRows } from './quorum-rows.ts';
 import { type QuorumExperimentState, useQuorumExperiment } from './use-quorum-experiment.ts';
 
-/** How often each rule loses a quorum in a fleet, on one scale. */
+/** Plots the mean time between quorum losses for each quorum rule on a shared scale. */
 export function QuorumLossChart() {
   const experiment = useQuorumExperiment();
   const { rows } = experiment;
@@ -55,13 +62,13 @@ const LOSS_LABELS = { writes: 'write quorum', reads: 'read quorum', data: 'data'
 
 interface QuorumExperimentLayoutProps {
   readonly experiment: QuorumExperimentState;
-  /** The picture shows one loss at a time; the table has all. */
+  /** The kind of loss that the chart shows. Omitted for the table, which shows all kinds. */
   readonly loss?: LossKind;
   setLoss?(loss: LossKind): void;
   readonly children: ReactNode;
 }
 
-/** The question, its answer and its settings around a picture or a table. */
+/** The layout shared by the chart and the table: the question, the answer and the settings. */
 export function QuorumExperimentLayout({
   experiment,
   loss = 'reads',

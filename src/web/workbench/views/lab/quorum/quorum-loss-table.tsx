@@ -9,7 +9,7 @@ import { DataTable } from '../../frame/data-table.tsx';
 import { QuorumExperimentLayout } from './quorum-loss-chart.tsx';
 import { useQuorumExperiment } from './use-quorum-experiment.ts';
 
-/** The figures behind the picture. */
+/** Lists the loss rates for each quorum rule as a table. */
 export function QuorumLossTable() {
   const experiment = useQuorumExperiment();
   return (

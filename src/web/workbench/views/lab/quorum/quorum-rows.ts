@@ -16,7 +16,10 @@ const COLUMNS: ExportableTable['columns'] = [
   { key: 'timesPerYear', heading: 'Every single loss (a year, computed)' },
 ];
 
-/** What every rule risks, as data; empty where the simulation has not seen enough. */
+/**
+ * Converts the loss rates to an exportable table. The simulated columns are null where the
+ * simulation observed too few losses.
+ */
 export const quorumExportRows = (rows: readonly RuleRiskRow[], range: string): ExportableTable => ({
   columns: COLUMNS,
   rows: rows.flatMap(({ name, risks }) =>

@@ -20,7 +20,7 @@ import type { RuleRiskRow } from '../../../../../graphics/scene/experiments/quor
 import { useExperimentRunner } from '../../../hooks/use-experiment-runner.ts';
 import { useExperimentSettings } from '../use-experiment-settings.ts';
 
-/** The simulation begins when a slider has rested for so long. */
+/** How long the sliders must be idle before the simulation starts. */
 const DEBOUNCE_MS = 400;
 
 export interface QuorumExperimentState {
@@ -30,7 +30,10 @@ export interface QuorumExperimentState {
   update(changes: Readonly<Record<string, string | null>>): void;
 }
 
-/** What every rule risks: computed at once, and simulated soon after. Picture and table show the same. */
+/**
+ * Returns the loss rates for each quorum rule. Calculated rates are available immediately, and
+ * simulated rates follow. The chart and the table share this state.
+ */
 export function useQuorumExperiment(): QuorumExperimentState {
   const { settings, update } = useExperimentSettings('quorum');
   const [state, runner] = useExperimentRunner(QUORUM_EXPERIMENT);

@@ -1,3 +1,10 @@
+/**
+ * The "Compare rules" experiment, which runs the same load and failures under several quorum rules
+ * over many seeds. The failures are either random or taken from the current run.
+ * `use-rules-experiment.ts` runs the experiment and builds one `RuleResultRow` per rule for the
+ * chart, the table and the export. `use-rules-cross-check.ts` checks the results against a separate
+ * availability estimate.
+ */
 import { type ReactNode, useState } from 'react';
 import type { ExperimentState } from '../../../../../analysis/experiments/experiment-runner.ts';
 import { availabilityDiffersSignificantly } from '../../../../../analysis/experiments/rules/rule-statistics.ts';
@@ -42,7 +49,7 @@ const METRIC_HINTS: Readonly<Record<DurationMetric, string>> = {
 const CHART_METRICS = ['standstills', 'waits'] as const;
 const METRIC_LABELS = { standstills: 'write downtime', waits: 'commit latency' } as const;
 
-/** The same load and the same failures under several rules, on many seeds. */
+/** Plots write downtime or commit latency, with one column per quorum rule. */
 export function QuorumRulesChart() {
   const experiment = useRulesExperiment();
   const { rows, open, state } = experiment;
@@ -53,7 +60,7 @@ export function QuorumRulesChart() {
     readonly owner: unknown;
     readonly hitTarget: DurationBarHitTarget;
   } | null>(null);
-  // Another question has other icicles.
+  // A selection is valid only for the experiment setup in which it was made.
   const cursor = selection && selection.owner === state.setup ? selection.hitTarget : null;
   const onKey = (key: string, { hitTargets }: RuleComparisonPicture): boolean => {
     if (key === 'Enter' && cursor) open(cursor.rule, cursor.example);
@@ -97,12 +104,14 @@ export function QuorumRulesChart() {
 
 interface RulesExperimentLayoutProps {
   readonly experiment: RulesExperimentState;
-  /** What only the picture can be asked. */
+  /** Settings that apply only to the chart. */
   readonly chartSettings?: ReactNode;
   readonly children: ReactNode;
 }
 
-/** The question, its answer so far, and what it is asked about, around a picture or a table. */
+/**
+ * The layout shared by the chart and the table: the question, the answer so far and the settings.
+ */
 export function RulesExperimentLayout({
   experiment,
   chartSettings,
@@ -116,7 +125,7 @@ export function RulesExperimentLayout({
   });
   const check = useRulesCrossCheck(experiment);
   const isStale = state.setup !== null && state.setup.run !== run;
-  // Whoever has seen as many as asked for may want to be surer.
+  // Once the requested runs have finished, offer three times as many for more confidence.
   const runs =
     isStale || state.completedCount < params.runs
       ? params.runs
@@ -125,7 +134,7 @@ export function RulesExperimentLayout({
     if (runs !== params.runs) update({ runs: String(runs) });
     start(runs);
   };
-  // The first runs begin by themselves, once this is on screen.
+  // The first runs start automatically after mount, so a null setup also counts as pending.
   const isPending = rows.length === 0 && (state.isRunning || state.setup === null);
   const placeholderText = isPending
     ? 'Running the experiment…'

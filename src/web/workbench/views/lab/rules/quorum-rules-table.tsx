@@ -7,7 +7,7 @@ import { DataTable } from '../../frame/data-table.tsx';
 import { RulesExperimentLayout } from './quorum-rules-chart.tsx';
 import { useRulesExperiment } from './use-rules-experiment.ts';
 
-/** The figures of each rule, with what they lie between. */
+/** Lists each quorum rule's statistics with their confidence intervals. */
 export function QuorumRulesTable() {
   const experiment = useRulesExperiment();
   return (

@@ -16,7 +16,7 @@ const DISK_OUTCOMES = ['gone', 'kept'] as const;
 
 type RulesSettingsProps = Pick<RulesExperimentState, 'params' | 'update'>;
 
-/** Which rules, under what load, and what fails. */
+/** The settings for the experiment: the quorum rules, the load and the failures. */
 export function RulesSettingsForm({
   params,
   run,
@@ -90,7 +90,7 @@ function RandomFailureFields({ params, update }: RulesSettingsProps) {
   );
 }
 
-/** Up to four at a time, one at least. */
+/** Toggle buttons for the rules to compare. At least one and at most four can be selected. */
 function RuleButtons({ params: { rules }, update }: RulesSettingsProps) {
   return (
     <ButtonGroup name="Rules">

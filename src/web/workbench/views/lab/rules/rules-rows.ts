@@ -23,7 +23,10 @@ const COLUMNS: ExportableTable['columns'] = [
 
 const estimateCells = ({ value, low, high }: IntervalEstimate) => [value, low, high];
 
-/** The comparison as data; empty where nobody was answered, or nobody waited longer. */
+/**
+ * Converts the comparison to an exportable table, or returns null if there are no results. A
+ * latency cell is empty if there were no commits, or too few to bound that percentile.
+ */
 export const rulesExportRows = (rows: readonly RuleResultRow[]): ExportableTable | null =>
   rows.length === 0
     ? null

@@ -7,7 +7,10 @@ import {
 import { useExperimentRunner } from '../../../hooks/use-experiment-runner.ts';
 import type { RulesExperimentState } from './use-rules-experiment.ts';
 
-/** The check of the answer on screen. It begins when there is one, so as not to delay it. */
+/**
+ * Returns the cross-check of the current results. It starts only after the first results arrive, so
+ * that it does not delay them.
+ */
 export function useRulesCrossCheck({
   rows,
   state: { setup, result },

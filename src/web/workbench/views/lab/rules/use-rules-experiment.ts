@@ -31,24 +31,27 @@ import { useRunOpener } from '../use-run-opener.ts';
 export interface RulesExperimentState {
   readonly params: RulesExperimentParams;
   readonly state: ExperimentState<RulesExperimentSetup, ResultsByRule>;
-  /** What has come so far, a row for each rule; empty before there is enough. */
+  /** The results so far, one row per quorum rule. Empty until there is enough data. */
   readonly rows: readonly RuleResultRow[];
-  /** The run that is asked about. */
+  /** The run that the experiment is based on. */
   readonly run: Run;
   update(changes: Readonly<Record<string, string | null>>): void;
   start(runs: number): void;
   stop(): void;
-  /** Opens a run where the waiting begins. */
+  /** Opens the sampled run for a rule at the time that the example commit started waiting. */
   open(rule: string, example: Pick<SampledCommit, 'seed' | 'queuedUs'>): void;
 }
 
-/** As many as give a first answer. */
+/** The number of runs started automatically, which is enough for a first answer. */
 const INITIAL_RUN_COUNT = 20;
 
-/** At the usual rate those few runs would mostly show no failure that matters. */
+/**
+ * Nodes initially fail more often than the default, because so few runs would otherwise rarely
+ * include a significant failure.
+ */
 const INITIAL_SETTINGS = { node: '3000' };
 
-/** The comparison of rules: picture and table show the same. */
+/** Returns the state of the quorum rule comparison, which the chart and the table share. */
 export function useRulesExperiment(): RulesExperimentState {
   const { player, announce } = usePage();
   const { settings, update } = useExperimentSettings('rules');
@@ -59,7 +62,7 @@ export function useRulesExperiment(): RulesExperimentState {
     }),
   );
   const params = parseRulesParams(settings);
-  // Told anew when another run is opened.
+  // Re-render when a different run is opened.
   useRunSummary((summary) => summary.view);
   const { setup, result } = state;
   const run = isLabRunOpen && setup ? setup.run : player.run();
@@ -86,8 +89,9 @@ export function useRulesExperiment(): RulesExperimentState {
 }
 
 /**
- * Tries a few runs unasked whenever something else is asked, but not when another run is opened. Whoever comes with a
- * broken cluster wants to know about that.
+ * Automatically starts a few runs whenever the settings change, but not when a different run is
+ * opened. On first use, if the current run has faults, the experiment uses those faults instead of
+ * random failures.
  */
 export function useAutoStartExperiment({
   params,
@@ -99,7 +103,7 @@ export function useAutoStartExperiment({
   const hasNoSettings = useAppState(({ labQuery }) => labQuery === '');
   const paramsChanged = setup === null || !isSameExceptRunCount(setup.asked, params);
   const paramsKey = JSON.stringify({ ...params, runs: 0 });
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the others are new with every run.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the other values change with every run and must not restart the experiment.
   useEffect(() => {
     const hasFaults = run.interventions.some(({ act }) => isFault(act));
     if (setup === null && hasNoSettings)

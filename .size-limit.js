@@ -1,14 +1,14 @@
 import { readFileSync, statSync } from 'node:fs';
 
-// Written by the bundler: which file needs which.
+// Vite's build manifest, which lists the imports of each output chunk.
 const manifest = JSON.parse(readFileSync('dist/.vite/manifest.json', 'utf8'));
 
-/** @param {{ file: string }} piece */
+/** @param {{ file: string }} chunk */
 const sizeOf = ({ file }) => statSync(`dist/${file}`).size;
 
 /**
- * What became of a file that is loaded later, or a piece that several are in, which has a name only. An icon may be
- * called the same, and is smaller.
+ * Returns the manifest entry for a lazily loaded source file (by path) or a shared chunk (by name).
+ * An icon's chunk may have the same name, so the largest match is used.
  * @param {string} name
  */
 function findChunk(name) {
@@ -20,7 +20,7 @@ function findChunk(name) {
 }
 
 /**
- * The script files of these entries, and of all that they cannot do without.
+ * Returns the script files of the given entries and all of their static imports.
  * @param {string[]} names
  */
 function filesOf(...names) {
@@ -36,9 +36,9 @@ function filesOf(...names) {
   return [...files].map((file) => `dist/${file}`);
 }
 
-/** All that index.html names: `STARTUP_CHUNKS` in vite.config.ts. */
+/** The only chunk that index.html references. See `STARTUP_CHUNKS` in vite.config.ts. */
 const firstChunk = 'first';
-/** What every visit then loads by itself, in the order of its coming. */
+/** The chunks that every visit then loads in the background, in load order. */
 const backgroundChunks = [
   ...['workbench', 'mount', 'links', 'narration', 'panels'],
   ...['src/app/selectors/run-checker.ts', 'idle'],
@@ -46,12 +46,12 @@ const backgroundChunks = [
 
 const questions = [
   ...['write', 'page', 'reader', 'writer', 'zone', 'repair', 'growth', 'row', 'odds', 'three'],
-  // It brings the simulated MySQL, which the view that compares needs, too.
+  // This question includes the MySQL simulation, which it shares with the comparison view.
   'mysql',
 ];
 
 /**
- * What a question has beyond what every visit loads.
+ * Returns the files that a question loads in addition to those that every visit loads.
  * @param {string} name
  */
 function questionFiles(name) {
@@ -59,7 +59,7 @@ function questionFiles(name) {
   return filesOf(`src/lessons/questions/${name}/${name}.ts`).filter((file) => !baseFiles.has(file));
 }
 
-// What counts, and why there are two figures: docs/decisions.md, "The first screen loads without React".
+// The two page budgets are explained in docs/decisions.md, "The first screen loads without React".
 export default [
   { name: 'Up to the first live picture', path: filesOf(firstChunk), limit: '140 kB', gzip: true },
   {

@@ -5,7 +5,8 @@ import { installedOtherBrowsers } from './scripts/setup/other-browsers.mjs';
 const port = Number(process.env['E2E_PORT'] ?? 4174);
 const inCi = Boolean(process.env['CI']);
 const baseURL = `http://127.0.0.1:${port}`;
-// Not pinned, so that the browser that is there will do: tests assert behaviour, never pixels.
+// The browser version is not pinned. Any installed one works, because the tests assert behavior
+// rather than pixels.
 const executablePath = findTestBrowser();
 
 export default defineConfig({
@@ -14,24 +15,27 @@ export default defineConfig({
   fullyParallel: true,
   forbidOnly: inCi,
   workers: 2,
-  // Patience costs nothing where tests pass, and a busy machine is no failure.
+  // Long timeouts keep tests from failing on a busy machine, and do not slow down passing tests.
   timeout: 300_000,
   expect: { timeout: 30_000 },
   reporter: [['list']],
   use: {
     baseURL,
-    // Most tests are of the workbench: it opens where settings were kept before there was a simple stage.
+    // Most tests cover the workbench. Stored settings that predate the landing page make the app
+    // open the workbench directly.
     storageState: {
       cookies: [],
       origins: [{ origin: baseURL, localStorage: [{ name: 'redoscope:settings', value: '{}' }] }],
     },
     viewport: { width: 1440, height: 900 },
     deviceScaleFactor: 1,
-    // A new window costs more than most tests. Being offline and permissions are not taken back between them.
+    // Creating a browser context takes longer than most tests. Note that offline mode and
+    // permissions are not reset between tests.
     reuseContext: true,
-    // What one test has kept in the browser must not answer in place of the server in the next.
+    // Otherwise a service worker installed by one test could serve cached files to the next.
     serviceWorkers: 'block',
-    // Recording costs every test a fifth more, whether it fails or not: `--trace on` records where one is wanted.
+    // Tracing slows every test by about 20%, even if it passes. Use `--trace on` when you need a
+    // trace.
     trace: 'off',
     launchOptions: {
       ...(executablePath ? { executablePath } : {}),
@@ -48,7 +52,8 @@ export default defineConfig({
     },
   },
   projects: [
-    // First, and each in one window: starting one takes seconds.
+    // Firefox and WebKit run first. Each runs its tests serially in one window, because launching
+    // these browsers takes seconds.
     ...installedOtherBrowsers().map((name) => ({
       name,
       testDir: 'e2e/browsers',

@@ -14,8 +14,9 @@ import { swcCompress } from './scripts/build/swc-compress.ts';
 import { trimXstate } from './scripts/build/trim-xstate.ts';
 
 /**
- * The dev server injects inline scripts for hot reloading, which the policy rightly forbids, and has styles come by
- * script: too late to hide what is for pages without a server.
+ * Adapts index.html to the dev server. Removes the Content Security Policy, which would block the
+ * inline scripts for hot reloading. Also removes the "needs a web server" notice, because the dev
+ * server injects styles by script, too late to hide it.
  */
 const devHtmlPlugin: Plugin = {
   name: 'as-developed',
@@ -27,16 +28,17 @@ const devHtmlPlugin: Plugin = {
 };
 
 /**
- * The files of script that every visit loads, in the order of their coming, each by the modules it is loaded for. With
- * them goes all that they need and no earlier file has: many small files would each have to be asked for. What is
- * loaded on demand is divided by the bundler.
+ * The chunks that every visit loads, in load order, each with a pattern for its entry modules. A
+ * chunk also includes all dependencies that no earlier chunk has, which avoids many small requests.
+ * Code that loads on demand is split by the bundler.
  */
 const STARTUP_CHUNKS: Readonly<Record<string, RegExp>> = {
   first: /src\/main\.ts$/,
-  // An embedded run needs these two beside the first; the workbench opens without links.
+  // An embedded run needs these two chunks in addition to `first`. The workbench can open without
+  // `links`.
   acts: /src\/(scenario\/(acts\/acts|presets)|app\/console\/console-api)\.ts$/,
   links: /src\/scenario\/links\/link\.ts$/,
-  // A question needs it that comes without the workbench.
+  // A separate chunk, because a question needs these modules and can load without the workbench.
   volume:
     /src\/(graphics\/scene\/fleet\/(hex-grid|shapes)|sim\/aurora\/settings\/volume-limits)\.ts$/,
   workbench: /src\/web\/workbench\/start\.ts$/,
@@ -48,11 +50,12 @@ const STARTUP_CHUNKS: Readonly<Record<string, RegExp>> = {
 };
 
 /**
- * The service worker's address is its name for ever: it stands beside the page, which is all it may reach. So is that
- * of the element, which other people's pages name.
+ * The bundle's entry points and output names. Two scripts keep fixed, unhashed names. The service
+ * worker is identified by its URL, and must be next to the page to have the page in its scope. The
+ * custom element's script is referenced by other sites.
  */
 const bundleOptions = {
-  // How long the transcript takes is known.
+  // Generating the transcript is known to be slow, so the warning about slow plugins is disabled.
   checks: { pluginTimings: false },
   input: {
     index: 'index.html',
@@ -70,7 +73,8 @@ const bundleOptions = {
     codeSplitting: {
       groups: Object.entries(STARTUP_CHUNKS).map(([name, test]) => ({ name, test })),
     },
-    // Its licence asks that whoever gets it packed is told where the source is.
+    // Mediabunny's license requires that recipients of the bundled code are told where to find its
+    // source.
     postBanner: ({ moduleIds }: { readonly moduleIds: readonly string[] }) =>
       moduleIds.some((id) => id.includes('/node_modules/mediabunny/'))
         ? '/*! Mediabunny, MPL-2.0: https://github.com/Vanilagy/mediabunny */'
@@ -81,7 +85,7 @@ const bundleOptions = {
 const slowUnitTests = listSlowTests('src');
 
 export default defineConfig(({ isSsrBuild }) => ({
-  // Relative, so that the build works from any folder of any host.
+  // Relative URLs let the build be served from any path on any host.
   base: './',
   plugins: [
     react(),
@@ -95,25 +99,27 @@ export default defineConfig(({ isSsrBuild }) => ({
     elementIifePlugin,
     precacheManifestPlugin,
   ],
-  // The policy allows no data: fonts, so nothing may be inlined.
+  // The Content Security Policy forbids data: URLs for fonts, so assets must not be inlined.
   build: {
     outDir: 'dist',
     license: { fileName: 'licenses.md' },
-    // Every browser that is built for preloads modules by itself.
+    // All target browsers support module preloading natively.
     modulePreload: { polyfill: false },
-    // Tells size-limit which file needs which.
+    // The size-limit configuration reads each chunk's imports from the manifest.
     manifest: true,
     assetsInlineLimit: 0,
     ...(isSsrBuild ? {} : { rolldownOptions: bundleOptions }),
-    // What may be loaded is held by size-limit, compressed and all files of the first load together.
+    // Size budgets are enforced by size-limit instead, which measures the compressed total of the
+    // initial load.
     chunkSizeWarningLimit: 1_000,
     target: BROWSER_TARGETS,
   },
-  // An address rather than "localhost", which may mean only IPv6.
+  // Use an IP address, because "localhost" may resolve only to IPv6.
   preview: { host: '127.0.0.1', port: Number(process.env['PORT'] ?? 4173) },
   test: {
     environment: 'node',
-    // A test file is in the fast set unless the list names it. Without --project, both sets run.
+    // A test file belongs to the fast project unless it is listed in slow-tests.txt. Without
+    // --project, both projects run.
     projects: [
       {
         extends: true,
@@ -126,12 +132,14 @@ export default defineConfig(({ isSsrBuild }) => ({
       { extends: true, test: { name: 'slow', include: slowUnitTests } },
     ],
     setupFiles: ['./scripts/test/property-seed.ts', './src/scenario/load-all-modules.ts'],
-    // Properties run many cases, and a busy machine is no reason to fail one.
+    // Property tests run many cases and must not time out on a busy machine.
     testTimeout: 120_000,
-    // Modules keep no state and are loaded once, not once a file; every core has files to run.
+    // Modules are stateless, so test files can share them instead of reloading them. All cores are
+    // used.
     isolate: false,
     maxWorkers: '100%',
-    // Most of what an event allocates dies at once: with more room for that, tests take a tenth less time.
+    // Most objects allocated by a simulation event are short-lived. A larger young generation makes
+    // the tests about 10% faster.
     execArgv: ['--max-semi-space-size=64'],
   },
 }));

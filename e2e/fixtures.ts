@@ -1,3 +1,13 @@
+/**
+ * Shared Playwright fixtures for the end-to-end tests, which run against the production build.
+ * Specs import `test` from here, so that any console error, uncaught exception or cross-origin
+ * request fails them. A test that expects errors checks the `complaints` fixture and then empties
+ * it.
+ *
+ * Tests open the workbench unless they use `FIRST_VISIT`, which opens the landing page.
+ * `page-api.ts` controls the simulation through `window.redoscope`, and `workbench-page.ts` and
+ * `sql.ts` operate the UI.
+ */
 import AxeBuilder from '@axe-core/playwright';
 import {
   type BrowserContext,
@@ -8,11 +18,16 @@ import {
 } from '@playwright/test';
 
 interface Fixtures {
-  /** Another origin that may be asked for something: of a page that has ours in it. */
+  /** An additional origin that requests may go to: that of a host page that embeds Redoscope. */
   readonly host: string;
-  /** Everything the page did that it should not have: checked when the test ends. */
+  /**
+   * Console errors, uncaught exceptions and cross-origin requests. Must be empty when the test
+   * ends.
+   */
   readonly complaints: string[];
-  /** Opens an address as somebody else would: in a browser that has never seen the page. */
+  /**
+   * Opens a URL in a new browser context, as a second user would, and waits until the app is ready.
+   */
   readonly elsewhere: (url: string, options?: BrowserContextOptions) => Promise<Page>;
 }
 
@@ -62,16 +77,18 @@ export const test = base.extend<Fixtures>({
 });
 
 /**
- * Expects no accessibility violation of any kind, and names each one that there is. Rules that are
- * named are the only ones looked at.
+ * Asserts that axe finds no accessibility violations, and lists any that it finds. If `rules` are
+ * given, only those are checked.
  */
 export async function expectAccessible(page: Page, ...rules: readonly string[]): Promise<void> {
-  // The page has no frames: there is no need for a page of its own in which to sum up.
+  // Legacy mode skips the extra page that axe opens to merge results across frames, which this page
+  // does not need.
   const axe = new AxeBuilder({ page }).setLegacyMode().options({ resultTypes: ['violations'] });
-  // Rows of a long list are alike, and so are the steps of a transcript's chapter.
+  // Event list rows all have the same structure, as do the steps of a transcript chapter, so only
+  // the first few are checked.
   axe.exclude('[aria-label=Events] li:nth-child(n+7)');
   axe.exclude('main > section > article:nth-of-type(n+3)');
-  // Of a picture that says in words what it shows nothing else is read.
+  // Screen readers read only the text alternative of an image, not the SVG inside it.
   axe.exclude('figure [role=img] > svg');
   if (rules.length > 0) axe.withRules([...rules]);
   const { violations } = await axe.analyze();
@@ -81,7 +98,10 @@ export async function expectAccessible(page: Page, ...rules: readonly string[]):
   expect(messages).toEqual([]);
 }
 
-/** Expects none in both themes; what does not depend on colours is looked at once. */
+/**
+ * Asserts that there are no accessibility violations in the light and dark themes. Rules that do
+ * not depend on color run only once.
+ */
 export async function expectAccessibleInBothThemes(page: Page): Promise<void> {
   await page.emulateMedia({ colorScheme: 'light', reducedMotion: 'reduce' });
   await expectAccessible(page);
@@ -89,10 +109,13 @@ export async function expectAccessibleInBothThemes(page: Page): Promise<void> {
   await expectAccessible(page, 'color-contrast', 'link-in-text-block');
 }
 
-/** A browser that has never been here: `test.use(FIRST_VISIT)`. */
+/** Empty browser storage, as on a first visit. Use with `test.use(FIRST_VISIT)`. */
 export const FIRST_VISIT = { storageState: { cookies: [], origins: [] } };
 
 export { expect } from '@playwright/test';
 
-/** Expects what is computed first, or comes while a run plays: a busy machine takes its time for that. */
+/**
+ * `expect` with a longer timeout, for results that need computation or playback and can be slow on
+ * a busy machine.
+ */
 export const expectEventually = expect.configure({ timeout: 120_000 });

@@ -1,16 +1,18 @@
 import type { Page } from '@playwright/test';
 
 /**
- * Runs in the page. Timers of 500 ms or more that start from now on do not fire before the window gets an event of
- * type `until`. A busy machine can put seconds between two commands of a test; this keeps the page from noticing.
- * Playwright's clock would stop animation frames too, and is not available in Firefox and WebKit.
+ * Runs in the page. Timers of 500 ms or more that start after this call are delayed until the
+ * window receives an event of type `until`. On a busy machine, seconds can pass between two test
+ * commands, and this hides that delay from the page. Playwright's clock would also stop animation
+ * frames, and is not available in the Firefox and WebKit tests.
  */
 export function holdTimers(until: string): void {
   const original = window.setTimeout;
   let isHeld = true;
   const setHeldTimeout = (callback: () => void, ms = 0): number => {
     if (ms < 500) return original(callback, ms);
-    // An interval retries under one ID, which the page can still pass to clearTimeout.
+    // An interval retries under a single ID, so the page can still cancel the timer with
+    // `clearTimeout`.
     const id = window.setInterval(() => {
       if (isHeld) return;
       clearInterval(id);

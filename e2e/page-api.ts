@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test';
 import type { ClusterView } from '../src/sim/aurora/view/view.ts';
 import type { Position } from '../src/sim/engine/time.ts';
 
-/** The cluster as `window.redoscope.state()` gives it. */
+/** The cluster state returned by `window.redoscope.state()`. */
 export type PageState = ClusterView & {
   readonly state: string;
   readonly position: Position;
@@ -10,19 +10,19 @@ export type PageState = ClusterView & {
   readonly checker: { readonly rules: number; readonly upTo: Position; readonly broken: number };
 };
 
-/** Where a run stands, for comparing. */
+/** A run's state hash and position, used to check that two runs are at the same moment. */
 export interface RunFingerprint {
   readonly hash: string;
   readonly position: Position;
 }
 
-/** Opens the page, with a fragment or without, and waits until scripts can ask it anything. */
+/** Opens the app with an optional URL fragment and waits until `window.redoscope` is ready. */
 export async function openPage(page: Page, fragment = ''): Promise<void> {
   await page.goto(`/${fragment}`);
   await page.evaluate(() => window.redoscope!.ready);
 }
 
-/** Holds files back that the page asks for, by a pattern for their addresses; returns what lets them through. */
+/** Delays requests that match `urlPattern`. Returns a function that releases them. */
 export async function holdRequests(page: Page, urlPattern: string): Promise<() => void> {
   let release = (): void => {};
   const released = new Promise<void>((resolve) => {
@@ -36,8 +36,8 @@ export async function holdRequests(page: Page, urlPattern: string): Promise<() =
 }
 
 /**
- * Waits until the page has come to rest: time stands still, nothing is looked for, and what came of the last key or
- * click is on the screen. A run that plays on by itself never does.
+ * Waits until the simulation is paused, no seek is in progress, and the result of the last key
+ * press or click is rendered. Never resolves while the run keeps playing.
  */
 export const waitUntilSettled = (page: Page): Promise<void> =>
   page.evaluate(async () => {
@@ -46,13 +46,16 @@ export const waitUntilSettled = (page: Page): Promise<void> =>
     const nextFrame = () => new Promise((resolve) => requestAnimationFrame(resolve));
     do {
       while (isRunning()) await nextFrame();
-      // By then React has done what it had put off. An idle callback may wait for seconds where nothing is painted.
+      // A background task runs after React's deferred work. An idle callback could take seconds to
+      // fire when nothing is being painted.
       await scheduler.postTask(() => {}, { priority: 'background' });
       await nextFrame();
     } while (isRunning());
   });
 
-/** What a question to the page is answered once it has come to rest: whatever a test asks after a key or a click. */
+/**
+ * Evaluates a function once the page has settled. Use it to read state after a key press or click.
+ */
 export async function evaluateWhenSettled<T>(
   page: Page,
   pageFunction: () => T,
@@ -61,7 +64,7 @@ export async function evaluateWhenSettled<T>(
   return page.evaluate(pageFunction) as Promise<Awaited<T>>;
 }
 
-/** Presses keys one after another, each when the page has come to rest from the one before. */
+/** Presses the keys in order, waiting for the page to settle after each. */
 export async function pressKeys(page: Page, ...keys: readonly string[]): Promise<void> {
   for (const key of keys) {
     await page.keyboard.press(key);
@@ -72,7 +75,7 @@ export async function pressKeys(page: Page, ...keys: readonly string[]): Promise
 export const readState = (page: Page): Promise<PageState> =>
   evaluateWhenSettled(page, () => window.redoscope!.state() as PageState);
 
-/** The cluster at this very moment, in a run that plays on purpose. */
+/** Returns the cluster state immediately, without waiting for the run to pause. */
 export const readStateWhilePlaying = (page: Page): Promise<PageState> =>
   page.evaluate(() => window.redoscope!.state() as PageState);
 
@@ -88,7 +91,7 @@ export const openRun = (page: Page, source: unknown): Promise<void> =>
 export const seek = (page: Page, at: number | Position): Promise<void> =>
   page.evaluate((target) => window.redoscope!.seek(target), at);
 
-/** Lets the cluster run for some simulated microseconds, at once. */
+/** Seeks forward by `us` simulated microseconds. */
 export async function advanceUs(page: Page, us: number): Promise<void> {
   await page.evaluate(
     (durationUs) => window.redoscope!.seek(window.redoscope!.time() + durationUs),

@@ -6,17 +6,18 @@ import { openPanel } from './workbench-page.ts';
 export const sqlInput = (page: Page): Locator => page.getByRole('textbox', { name: 'SQL' });
 export const runButton = (page: Page): Locator =>
   page.getByRole('button', { name: 'Run', exact: true });
-/** What the console has to say of a statement. */
+/** Locates the SQL console's most recent result for a statement. */
 export const sqlResult = (page: Page, statement: string): Locator =>
   page.getByRole('log', { name: 'Results' }).getByRole('article', { name: statement }).last();
 
-/** Types a statement, runs it, and gives the cluster time to answer. */
+/** Enters and runs a statement, then advances simulated time until its result arrives. */
 export async function runSql(page: Page, statement: string): Promise<void> {
   await openPanel(page, 'SQL');
   await sqlInput(page).fill(statement);
   await runButton(page).click();
   await expect(sqlResult(page, statement)).toBeVisible();
-  // The statement enters the run once the parser is here; then the answer takes simulated time.
+  // The statement is submitted only after the parser has loaded, and its result then takes
+  // simulated time to arrive.
   await expect
     .poll(async () => {
       await advanceUs(page, 5_000);

@@ -1,4 +1,4 @@
-/** Widths and heights at which everything has to be in reach, from a desk to the smallest phone. */
+/** Viewport sizes, from desktop to the smallest phone, at which every control must be reachable. */
 export const VIEWPORT_SIZES = [
   [1440, 900],
   [1024, 768],

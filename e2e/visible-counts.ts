@@ -1,10 +1,10 @@
 import type { Page } from '@playwright/test';
 
-/** Glossary terms are part of the text, so they do not count. */
+/** Matches interactive controls. Glossary terms are excluded because they are part of the text. */
 const CONTROL_SELECTOR =
   ':is(button, a[href], input, select, textarea, summary, [role=slider], [role=separator]):not([data-term])';
 
-/** Everything in sight that can be pressed, dragged or typed into. */
+/** Counts the visible buttons, links, inputs and other controls. */
 export const countVisibleControls = (page: Page): Promise<number> =>
   page
     .locator(CONTROL_SELECTOR)
@@ -14,7 +14,7 @@ export const countVisibleControls = (page: Page): Promise<number> =>
           .length,
     );
 
-/** The words of the page that eyes can read: of a list to choose from, what is chosen. */
+/** Counts the visible words in the DOM. For a select element, only the selected option counts. */
 export const countVisibleWords = (page: Page): Promise<number> =>
   page.locator('#root').evaluate((root) => {
     const texts = [...root.querySelectorAll('*')].flatMap((each) => {
@@ -26,7 +26,9 @@ export const countVisibleWords = (page: Page): Promise<number> =>
     return texts.join(' ').match(/\S*[\p{L}\d]\S*/gu)?.length ?? 0;
   });
 
-/** The words on the canvases of a view, counted while they are drawn anew. */
+/**
+ * Counts the words on the current view's canvases by forcing a redraw and intercepting `fillText`.
+ */
 export const countCanvasWords = (page: Page): Promise<number> =>
   page.evaluate(async () => {
     const drawn = new Set<string>();

@@ -2,10 +2,13 @@ import type { Locator, Page } from '@playwright/test';
 import { expect, expectEventually } from './fixtures.ts';
 import { openPage, openRun, readState, waitUntilSettled } from './page-api.ts';
 
-/** A calm cluster in which seconds are soon computed: commits come one by one. */
+/**
+ * A lightly loaded cluster: commits do not overlap, and seconds of simulated time are quick to
+ * compute.
+ */
 const LIGHT_LOAD_SCENARIO = { id: 'first-write', config: { workload: { perSecond: 20 } } };
 
-/** Opens a run under reduced motion, half a second on. */
+/** Opens a run with reduced motion and advances it by 500 ms. */
 export async function openWarmedUpRun(
   page: Page,
   source: object = LIGHT_LOAD_SCENARIO,
@@ -16,7 +19,7 @@ export async function openWarmedUpRun(
   await advanceMs(page, 500);
 }
 
-/** Lets simulated milliseconds pass, from wherever the run stands. */
+/** Seeks forward by `ms` simulated milliseconds. */
 export async function advanceMs(page: Page, ms: number): Promise<void> {
   await page.evaluate(
     (us) => window.redoscope!.seek(window.redoscope!.position().timeUs + us),
@@ -24,7 +27,10 @@ export async function advanceMs(page: Page, ms: number): Promise<void> {
   );
 }
 
-/** Lets time pass, a little at a time, until a writer has the volume open and the endpoint leads to it. */
+/**
+ * Advances in 10 ms steps until a writer has opened the volume and the cluster endpoint points to
+ * it.
+ */
 export async function advanceUntilWriterReady(page: Page): Promise<void> {
   await page.evaluate(async () => {
     const { position, seek, state } = window.redoscope!;
@@ -35,24 +41,27 @@ export async function advanceUntilWriterReady(page: Page): Promise<void> {
   });
 }
 
-/** Opens one of the panels beside the picture, whichever is open. */
+/** Opens a side panel unless it is already open. */
 export async function openPanel(
   page: Page,
   name: 'Inspect' | 'SQL' | 'Events' | 'Story',
 ): Promise<void> {
   const tab = page.getByRole('tablist', { name: 'Panels' }).getByRole('tab', { name });
-  // On a phone a second press closes it.
+  // On a phone, clicking the selected tab would close the panel.
   if ((await tab.getAttribute('aria-selected')) !== 'true') await tab.click();
 }
 
-/** A button over the drawing, by what is there and how it is. */
+/**
+ * Locates a button on the cluster diagram by its accessible name, which gives the component and its
+ * status.
+ */
 export const clusterButton = (page: Page, name: RegExp) =>
   page.getByRole('grid', { name: 'Cluster' }).getByRole('button', { name });
 
-/** The sentence below the picture, with the button that helps. */
+/** Locates the caption below the diagram, including its action button. */
 export const captionRegion = (page: Page) => page.getByRole('region', { name: 'Caption' });
 
-/** Waits until the view asked for is the one on the page, built whole, and at rest. */
+/** Waits until the selected view has finished loading and the page has settled. */
 export async function waitForViewReady(page: Page): Promise<void> {
   const panel = page.getByRole('main').getByRole('tabpanel').first();
   await expect(panel).toHaveAttribute('aria-busy', 'false');
@@ -60,7 +69,10 @@ export async function waitForViewReady(page: Page): Promise<void> {
   await waitUntilSettled(page);
 }
 
-/** Waits for what comes when the page is idle: printing is heard from then on, and so is a newer build. */
+/**
+ * Waits for the modules that load when the page is idle. They handle printing and detect newer
+ * builds.
+ */
 export async function waitForIdleModules(page: Page): Promise<void> {
   const isPrintable = () => {
     dispatchEvent(new Event('beforeprint'));
@@ -71,25 +83,28 @@ export async function waitForIdleModules(page: Page): Promise<void> {
   await expect.poll(() => page.evaluate(isPrintable)).toBe(true);
 }
 
-/** Opens what a view's panel has folded away. */
+/** Expands a collapsed section in a view's panel. */
 export const expandSection = (page: Page, name: string): Promise<void> =>
   page.locator('summary').getByText(name, { exact: true }).click();
 
-/** Selects something on the stage and chooses from its menu. */
+/** Focuses a component on the cluster diagram, opens its menu and clicks an item. */
 export async function chooseMenuItem(page: Page, target: RegExp, item: RegExp): Promise<void> {
   await clusterButton(page, target).focus();
   await page.keyboard.press('m');
   await page.getByRole('menuitem', { name: item }).click();
 }
 
-/** Selects something on the stage and presses a key for it. */
+/** Selects a component on the cluster diagram and presses a shortcut key. */
 export async function selectAndPressKey(page: Page, target: RegExp, key: string): Promise<void> {
   await clusterButton(page, target).focus();
   await page.keyboard.press('Enter');
   await page.keyboard.press(key);
 }
 
-/** What the Events panel tells, filtered by a word: these sentences among others, in this order. */
+/**
+ * Asserts that the Events panel, filtered by `query`, lists these sentences in this order. Other
+ * events may appear between them.
+ */
 export async function expectEventsListed(
   page: Page,
   query: string,
@@ -103,7 +118,10 @@ export async function expectEventsListed(
   await filter.fill('');
 }
 
-/** Selects something by its name, whether or not the picture has it. */
+/**
+ * Runs a command or selects a component by name from the command palette, even if the diagram does
+ * not show it.
+ */
 export async function selectBySearch(page: Page, name: string): Promise<void> {
   await page.keyboard.press('Control+k');
   const field = page.getByRole('combobox', { name: 'Commands and places' });
@@ -112,7 +130,10 @@ export async function selectBySearch(page: Page, name: string): Promise<void> {
   await expect(field).toBeHidden();
 }
 
-/** What the panel keeps folded of the volume, with the write quorum of the group at hand. */
+/**
+ * Expands the inspector's volume details, which include the current protection group's write
+ * quorum. Returns the inspector.
+ */
 export async function expandVolumeDetails(page: Page): Promise<Locator> {
   const panel = page.getByRole('complementary', { name: 'Inspector' });
   const quorum = panel.getByRole('group', { name: /^Write quorum of PG/ });
@@ -121,7 +142,7 @@ export async function expandVolumeDetails(page: Page): Promise<Locator> {
   return panel;
 }
 
-/** The cells under a head of the view's table, from top to bottom. */
+/** Returns the cell texts of one column of the view's table, from top to bottom. */
 export async function readTableColumn(page: Page, header: string): Promise<readonly string[]> {
   const table = page.getByRole('main').getByRole('table');
   await expect(table).toBeVisible();
@@ -137,8 +158,8 @@ export const readCommitCount = async (page: Page): Promise<number> =>
   (await readState(page)).counters.commits;
 
 /**
- * The checker has looked at everything that has happened and found no rule broken, in a run in which
- * none was broken on purpose, and the page shows none. It follows at its own pace.
+ * Waits for the invariant checker, which runs in the background, to catch up with the run. Then
+ * asserts that it found no violations and that the page shows none.
  */
 export async function expectInvariantsHold(page: Page): Promise<void> {
   const isBehind = async () => {

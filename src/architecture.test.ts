@@ -1,10 +1,13 @@
 /**
- * Holds the code to its layers: a file may import from its own layer and from what the table
- * names, nothing else, and up to `scene` it may touch nothing that would make a run irreproducible.
- * Within a layer, and wherever else files and folders stand side by side, imports make no circle.
+ * Enforces the layering of `src`. A file may import only from its own layer and from the layers and
+ * packages that `layers` lists for it. The layers up to `graphics/scene` may not use the DOM, the
+ * clock or randomness, which would make a run irreproducible. Sibling files and folders may not
+ * import each other in a cycle.
  *
- * A test that parses, since lint plug-ins for import rules do not understand the compiler in use, and report success on
- * files they cannot read. `Math.log` and `**` are banned because the language leaves their last bit to each engine.
+ * This test parses the sources itself because import-lint plugins do not support the TypeScript
+ * compiler in use, and report success on files that they cannot read. `Math.log` and `**` are
+ * banned in deterministic layers because ECMAScript lets their last bit vary between JavaScript
+ * engines.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { posix } from 'node:path';
@@ -20,16 +23,22 @@ import {
 } from './syntax.testkit.ts';
 
 interface Layer {
-  /** Other layers, and packages, that may be imported; a package covers its subpaths. */
+  /**
+   * The other layers and the packages that this layer may import. A package name also covers its
+   * subpaths.
+   */
   readonly imports: readonly string[];
-  /** What may be imported as types alone. Types of xstate may be imported everywhere. */
+  /** Layers that may be imported only with `import type`. Every layer may import XState's types. */
   readonly types?: readonly string[];
-  /** What may be imported only by `import()`. */
+  /** Packages that may be loaded only with a dynamic `import()`. */
   readonly lazy?: readonly string[];
 }
 
 const parser = 'node-sql-parser';
-/** The D3 modules that only compute. The others use the DOM, the clock, the network or randomness. */
+/**
+ * The D3 modules that are pure computation. The others use the DOM, the clock, the network or
+ * randomness.
+ */
 const pureD3 = ['d3-array', 'd3-ease', 'd3-interpolate', 'd3-path', 'd3-scale', 'd3-shape'];
 const model = ['sim/aurora', 'sim/mysql', 'sim/database', 'sim/engine'];
 const belowRender = [
@@ -48,18 +57,19 @@ const belowRender = [
 ];
 
 const layers: Readonly<Record<string, Layer>> = {
-  // Plurals, lists, numbers and terms. Every other layer may import it.
+  // Formatting of plurals, lists, numbers and terms. Every other layer may import this one.
   text: { imports: [] },
   'sim/engine': { imports: ['xstate'] },
   'sim/database': { imports: ['sim/engine'] },
   'sim/aurora': { imports: ['sim/database', 'sim/engine', 'xstate'] },
   'sim/mysql': { imports: ['sim/database', 'sim/engine', 'xstate'] },
   verify: { imports: model },
-  // Everybody who says how a thing stands asks here.
+  // The single source of component status (nodes, segments, instances) for all screens.
   'status/components': { imports: [], types: ['sim/aurora'] },
-  // Everybody who says what the cluster waits for asks here.
+  // The single source of cluster status, such as what the cluster is waiting for.
   'status/cluster': { imports: ['status/components'], types: ['sim/aurora'] },
-  // Nothing that runs a run can wait for the parser, so no old run can depend on its version.
+  // Code that executes runs may not load the SQL parser, so a saved run never depends on the
+  // parser's version.
   scenario: { imports: ['status/components', ...model, 'valibot', 'fflate'] },
   sql: { imports: ['scenario', 'sim/database', 'sim/engine', 'valibot'], lazy: [parser] },
   lessons: {
@@ -136,18 +146,21 @@ const layers: Readonly<Record<string, Layer>> = {
       '@commander-js/extra-typings',
     ],
   },
-  // Only tests, which check that all screens report the same status.
+  // Contains only tests, which check that all screens report the same status.
   'web/consistency': { imports: [] },
-  // Lives in a thread of its own, and has to be one file.
+  // The service worker runs in its own thread and must be a single file.
   'sw.ts': { imports: [] },
-  // Stands in other people's pages by itself.
+  // The custom element is loaded on its own in third-party pages.
   'redo-scope.ts': { imports: [], types: ['web/embed'] },
   'main.ts': {
     imports: ['web/embed', 'web/landing', 'app', 'web/workbench', '@fontsource-variable'],
   },
 };
 
-/** The oracle and the client-history checker recompute what the protocol claims, so they may share no code with it. */
+/**
+ * The oracle and the client-history checker verify the protocol independently, so they may import
+ * only its types.
+ */
 const oracle: Layer = { imports: [], types: model };
 
 const dom = [
@@ -173,7 +186,7 @@ const clock = [
   'requestIdleCallback',
 ];
 const randomness = ['Math.random', 'crypto'];
-/** What may differ in the last bit from one browser to the next. */
+/** `Math` functions whose results may differ in the last bit between browsers. */
 const inexact = [
   'log',
   'log2',
@@ -211,19 +224,21 @@ const pure = [...dom, ...clock, ...randomness];
 
 function bannedIn(layer: string): readonly string[] {
   if (deterministic.includes(layer)) return [...pure, ...inexact, '**'];
-  // Figures of the laboratory are about runs, and no part of any.
+  // These layers only analyze or draw runs and cannot affect them, so they may use inexact math.
   return ['lessons/questions', 'graphics/scene', 'analysis/experiments'].includes(layer)
     ? pure
     : [];
 }
 
-/** The layer that holds a file: the longest key of the table that its path starts with. */
+/** Returns the layer of a file: the longest key of `layers` that is a prefix of its path. */
 function layerOf(path: string): string {
   const [top = '', second] = path.split('/');
   return `${top}/${second}` in layers ? `${top}/${second}` : top;
 }
 
-/** The layer an import leads to, or the package's own name. */
+/**
+ * Returns the layer that a relative import resolves to, or the package name for any other import.
+ */
 function targetOf(path: string, from: string): string {
   if (!from.startsWith('.')) return from;
   return layerOf(posix.join(posix.dirname(path), from));
@@ -272,7 +287,7 @@ function importViolations(
   ];
 }
 
-/** Every offence of one file against the layering, in words. Paths are relative to `src`. */
+/** Returns a message for each layering violation in a file. `path` is relative to `src`. */
 function violations(path: string, source: string): readonly string[] {
   if (isTest(path) || path.endsWith('.d.ts')) return [];
   const name = layerOf(path);
@@ -289,10 +304,10 @@ function violations(path: string, source: string): readonly string[] {
   return [...new Set(found)].map((violation) => `src/${path}: ${violation}`);
 }
 
-/** More than this is not taken in at a glance. */
+/** Larger folders are hard to scan. */
 const MAX_FILES_PER_FOLDER = 25;
 
-/** Folders that hold more files than they should, subfolders not counted. */
+/** Returns the folders that directly contain more than `MAX_FILES_PER_FOLDER` files. */
 function oversizedFolders(paths: readonly string[]): readonly string[] {
   const folders = paths.map((path) => posix.dirname(path));
   return [...new Set(folders)].filter(
@@ -300,7 +315,10 @@ function oversizedFolders(paths: readonly string[]): readonly string[] {
   );
 }
 
-/** An import as one between neighbours: the file or folder on either side where the two ways part. */
+/**
+ * Reduces an import to an edge between siblings: the two files or folders just below the deepest
+ * folder that contains both the importer and the imported file.
+ */
 function siblingEdge(path: string, from: string): readonly [importer: string, imported: string] {
   const importer = path.split('/');
   const imported = posix.join(posix.dirname(path), from).split('/');
@@ -308,11 +326,14 @@ function siblingEdge(path: string, from: string): readonly [importer: string, im
   return [importer.slice(0, depth).join('/'), imported.slice(0, depth).join('/')];
 }
 
-/** Imports by which files, or folders side by side, need each other. Types count, too. */
+/**
+ * Returns the imports that form cycles between sibling files or folders. Type-only imports count
+ * too.
+ */
 function cyclicImports(sources: Readonly<Record<string, string>>): readonly string[] {
   let edges = Object.entries(sources).flatMap(([path, source]) =>
     importsOf(path, source)
-      // What is loaded later may lead back to what asked for it.
+      // A dynamically imported module may import the module that loaded it.
       .filter(({ from, lazy }) => from.startsWith('.') && !lazy)
       .map(({ from }) => ({ ends: siblingEdge(path, from), says: `${path} imports ${from}` })),
   );
@@ -320,7 +341,8 @@ function cyclicImports(sources: Readonly<Record<string, string>>): readonly stri
     before = edges.length;
     const importers = new Set(edges.map(({ ends }) => ends[0]));
     const imported = new Set(edges.map(({ ends }) => ends[1]));
-    // Where nobody imports, or nobody is imported, no circle passes.
+    // An edge cannot be part of a cycle if its source has no incoming edge or its target has no
+    // outgoing edge.
     edges = edges.filter(({ ends }) => imported.has(ends[0]) && importers.has(ends[1]));
   }
   return edges.map(({ says }) => says);

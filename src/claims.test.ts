@@ -2,7 +2,10 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 
-/** What popular articles say of Aurora and is not so: nothing on screen says it, but to correct it. */
+/**
+ * False claims about Aurora that appear in popular articles. The UI may state them only in order to
+ * correct them.
+ */
 const FALSE_CLAIMS: readonly RegExp[] = [
   /no replication lag/i,
   /zero replication lag/i,
@@ -13,11 +16,11 @@ const FALSE_CLAIMS: readonly RegExp[] = [
   /three acknowledgements (?:make|are enough)/i,
 ];
 
-/** Everything people may come to read: the sources of the page and of its sentences. */
+/** Returns the paths of the source files that may contain user-visible text. */
 const sources = (): readonly string[] =>
   readdirSync('src', { recursive: true, encoding: 'utf8' })
     .filter((path) => /\.tsx?$/.test(path) && !/\.(?:test|testkit)\.tsx?$/.test(path))
-    // Correction cards name what they correct.
+    // Skip the lessons, whose correction cards quote the claims that they correct.
     .filter((path) => !/^lessons[\\/](?!questions)/.test(path))
     .map((path) => join('src', path));
 

@@ -1,4 +1,6 @@
-/** Runs the shell examples of every page in order, in a temporary folder, with the bundled CLI. */
+/**
+ * Runs the shell examples of every docs page in order, in a temporary folder, with the bundled CLI.
+ */
 import { spawnSync } from 'node:child_process';
 import {
   cpSync,
@@ -16,7 +18,10 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { DOC_PAGES, examplesIn } from './docs.testkit.ts';
 import { bundledCliPath } from './node/cli/long-running/program.testkit.ts';
 
-/** Commands that install, build or test the repository, each with the file that runs it or its steps. */
+/**
+ * Commands that install, build or test the repository. This test skips them; each is paired with
+ * the file that covers it.
+ */
 const COVERED_ELSEWHERE: readonly (readonly [command: RegExp, coveredBy: string])[] = [
   // The end-to-end tests use the same build and preview server.
   [/^npm start$/, 'playwright.config.ts'],
@@ -26,7 +31,7 @@ const COVERED_ELSEWHERE: readonly (readonly [command: RegExp, coveredBy: string]
   [/^npm install \S+\.tgz$/, 'e2e/package/package.spec.ts'],
 ];
 
-/** Long examples run with these smaller sizes. */
+/** Replacements that shrink long-running examples so that they finish quickly. */
 const SHRINK: readonly (readonly [RegExp, string])[] = [
   [/--seeds 1\.\.\d+(?=.*--shard)/, '--seeds 1..2'],
   [/--seeds 1\.\.\d+\b(?!.*--shard)/, '--seeds 1'],
@@ -56,7 +61,7 @@ const coveringFileOf = (command: string): string | undefined =>
 
 function runnable(command: string): string {
   const direct = command.replace(/npx redoscope|npm run --silent sim --/, 'redoscope');
-  // Any other program could install packages or never end.
+  // Allow only known programs, because any other could install packages or never exit.
   expect(direct, 'List this command in COVERED_ELSEWHERE').toMatch(
     /^(redoscope|mkdir|seq \d+ \| parallel) /,
   );
@@ -70,7 +75,8 @@ beforeAll(() => {
   cpSync(dirname(bundledCliPath()), join(root, 'lib'), { recursive: true });
   symlinkSync(resolve('node_modules'), join(root, 'node_modules'));
   writeFileSync(join(root, 'package.json'), '{ "type": "module" }');
-  // `html` fills in a page from the build. Unit tests run without one, so it gets the page's template.
+  // The `html` command fills in a built page. Unit tests run without a build, so use the page
+  // templates instead.
   cpSync('index.html', join(root, 'dist/index.html'));
   cpSync('src/web/standalone/standalone.html', join(root, 'dist/standalone.html'));
 }, 120_000);

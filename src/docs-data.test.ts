@@ -1,4 +1,4 @@
-/** Runs the JSON examples of the scenario format, and the SQL examples of every page. */
+/** Runs the JSON examples of the scenario format, and the SQL examples of every docs page. */
 import { describe, expect, it } from 'vitest';
 import { DOC_PAGES, examplesIn } from './docs.testkit.ts';
 import { type Act, open } from './node/package/redoscope.ts';

@@ -5,7 +5,7 @@ import { CODE_BLOCKS, DOC_PAGES } from './docs.testkit.ts';
 import { parseCommandLine } from './node/cli/arguments.ts';
 import { createProgram } from './node/cli/program.ts';
 
-/** The names that GitHub gives to the headings of a page. */
+/** Returns the anchors that GitHub generates for the headings of a Markdown file. */
 const anchorsOf = (path: string): readonly string[] =>
   [...readFileSync(path, 'utf8').matchAll(/^#+ (.*)/gm)].map(([, heading = '']) =>
     heading
@@ -25,7 +25,10 @@ const COMMAND = /(?:npm run --silent sim --|npx redoscope) ([^`#>\n]+?)\s*[`#>\n
 const isValidCommand = (line: string): boolean =>
   parseCommandLine(line.replace(/["']/g, '').replaceAll('{}', '3').split(' ')).ok;
 
-/** Everything of a kind in the docs, each with its page. */
+/**
+ * Returns the first capture group of every match of `pattern` in the docs, paired with the page it
+ * is on.
+ */
 const matchesInDocs = (pattern: RegExp): readonly (readonly [page: string, text: string])[] =>
   DOC_PAGES.flatMap((page) =>
     [...readFileSync(page, 'utf8').matchAll(pattern)].map(([, text = '']) => [page, text] as const),
@@ -60,10 +63,13 @@ describe('the CLI reference', () => {
 });
 
 describe('the code blocks in the docs', () => {
-  /** Diagrams and sample output. */
+  /** The languages of diagrams and sample output, which cannot be run. */
   const NOT_EXAMPLES = ['mermaid', 'text'];
 
-  /** The test that runs each kind of example. Without `page` it runs all pages; with `limit`, only the first blocks. */
+  /**
+   * The test that runs each kind of example. An entry without `page` covers all pages, and `limit`
+   * restricts it to that many leading blocks.
+   */
   const RUNNERS: readonly { language: string; page?: string; limit?: number; test: string }[] = [
     { language: 'sh', test: 'src/docs-commands.test.ts' },
     { language: 'sql', test: 'src/docs-data.test.ts' },

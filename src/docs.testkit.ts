@@ -25,7 +25,7 @@ export const CODE_BLOCKS: readonly CodeBlock[] = DOC_PAGES.flatMap((page) =>
   })),
 );
 
-/** The code of one page's blocks in one language. */
+/** Returns the code of each block in `page` that is tagged with `language`. */
 export const examplesIn = (page: string, language: string): readonly string[] =>
   CODE_BLOCKS.filter((block) => block.page === page && block.language === language).map(
     ({ code }) => code,

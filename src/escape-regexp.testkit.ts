@@ -1,2 +1,5 @@
-/** A text as part of a regular expression that finds it as it stands. Browsers in use lack `RegExp.escape`. */
+/**
+ * Escapes `text` so that a regular expression matches it literally. `RegExp.escape` is not
+ * available in all supported browsers.
+ */
 export const escapeRegExp = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|/]/g, '\\$&');

@@ -1,6 +1,6 @@
 /**
- * Catches a forgotten load of a `Lazy` slot. Other unit tests cannot, because the test setup fills every slot, so this
- * one reads the import graph.
+ * Catches entry points that fail to load a `Lazy` slot, by analyzing the import graph. Other unit
+ * tests cannot catch this, because the test setup fills every slot.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { posix } from 'node:path';
@@ -18,23 +18,24 @@ const LOAD_ACTIONS = 'src/scenario/acts/load-rules.ts';
 
 /** Entry points that import the engine without importing `LOAD_ALL`. A path that ends in a slash covers a folder. */
 const EXEMPT: readonly string[] = [
-  // The first picture runs only the built-in workload, as the last test in this file checks.
+  // The landing page runs only the built-in workload, as the last test in this file checks.
   'src/main.ts',
-  // These show or check a run that another entry point has opened.
+  // These modules display or check a run that another entry point has already opened.
   'src/app/selectors/run-checker.ts',
   'src/lessons/questions/zoom/zoom-question.ts',
   'src/sim/aurora/narration/narrate.ts',
   'src/web/landing/',
-  // These load after `scenario/links/link.ts` has been requested, which imports `LOAD_ALL`.
+  // These modules are loaded only after `scenario/links/link.ts`, which imports `LOAD_ALL`.
   'src/app/story/story-controller.ts',
   'src/lessons/chapters/chapters.ts',
   'src/web/embed/older-engine.ts',
   'src/web/workbench/',
-  // These questions need no more than `LOAD_ACTIONS`, which the workbench imports before it opens one.
+  // These questions need only `LOAD_ACTIONS`, which the workbench imports before it opens any
+  // question.
   ...['mysql', 'odds', 'own', 'page', 'reader', 'repair', 'three', 'write', 'writer', 'zone'].map(
     (name) => `src/lessons/questions/${name}/${name}.ts`,
   ),
-  // Only tests import these.
+  // Only tests import these modules.
   'src/lessons/glossary/term-introduction.ts',
   'src/verify/commit-stalls/measure-stall.ts',
   'src/verify/invariants/replica-independence.ts',
@@ -78,7 +79,7 @@ const sources = new Map(
     .map((path) => [path, readSource(path)]),
 );
 
-/** A file and everything that is evaluated with it. */
+/** Returns `entry` and every file that it statically imports, directly or indirectly. */
 function importClosure(entry: string): ReadonlySet<string> {
   const closure = new Set([entry]);
   for (const path of closure)
@@ -86,7 +87,10 @@ function importClosure(entry: string): ReadonlySet<string> {
   return closure;
 }
 
-/** Targets of `import()`, and files that nothing imports: pages, workers, the CLI, the package and scripts. */
+/**
+ * Returns the targets of `import()` and the files that nothing imports: pages, workers, the CLI,
+ * the package and scripts.
+ */
 function entryPoints(): readonly string[] {
   const entries = new Set(sources.keys());
   const rootOf = (path: string) => path.split('/')[0];

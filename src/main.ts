@@ -1,3 +1,9 @@
+/**
+ * The entry point of the web app. It starts one of three front ends: the embedded player if the URL
+ * fragment contains `embed`, the landing page if the user's settings select the simple view and
+ * there is no fragment, and otherwise the full workbench. Only the landing page is in the initial
+ * script; the other two are loaded with `import()`.
+ */
 import '@fontsource-variable/inter/index.css';
 import '@fontsource-variable/jetbrains-mono/index.css';
 import './web/workbench/fonts/fonts.css';
@@ -29,12 +35,17 @@ let resolveReady = (_ready: Promise<void>): void => {};
 const ready = new Promise<void>((resolve) => {
   resolveReady = resolve;
 });
-// Scripts may wait for the console API from the beginning; the rest of it comes into the same object.
+// Expose `ready` immediately so that scripts can await it. The rest of the console API is added to
+// this object later.
 window.redoscope = { ready } as ConsoleApi;
 
-/** Brings everything that the first picture does without. */
+/**
+ * Loads and starts the workbench, which contains everything that the landing page does not need.
+ * Shows an error and rethrows if loading fails.
+ */
 async function loadWorkbench(landing?: LandingApp): Promise<WorkbenchHandle> {
-  // Where the whole page comes at once, its parts travel together: whoever needs them says what is missing.
+  // When the workbench opens directly, prefetch its chunks in parallel. Errors are ignored here
+  // because the code that uses a chunk reports them.
   if (!landing)
     for (const chunk of [import('./web/workbench/mount.tsx'), import('./web/workbench/panels.tsx')])
       chunk.catch(() => {});
@@ -49,7 +60,10 @@ async function loadWorkbench(landing?: LandingApp): Promise<WorkbenchHandle> {
   }
 }
 
-/** A file may be dropped before what reads it is there. */
+/**
+ * Opens dropped files. A file can be dropped before the workbench has loaded, so the handler waits
+ * for it.
+ */
 const handleDroppedFiles = (getWorkbench: () => Promise<WorkbenchHandle>): void =>
   onDroppedFile((file) => void getWorkbench().then(({ openFile }) => openFile(file)));
 
@@ -58,7 +72,10 @@ function startWorkbench(): void {
   handleDroppedFiles(() => workbench);
 }
 
-/** The simple stage stands first; what it can do without comes when it is asked for, or in a quiet moment. */
+/**
+ * Mounts the landing page. The workbench is loaded on first use or when the browser is idle,
+ * whichever happens first.
+ */
 function mountLanding(playing: PlayerHandle): void {
   root.replaceChildren();
   let workbench: Promise<WorkbenchHandle> | null = null;
@@ -66,7 +83,8 @@ function mountLanding(playing: PlayerHandle): void {
     workbench ??= loadWorkbench(landing).finally(() => removeEventListener('keydown', replayKey));
     return workbench;
   };
-  // Whoever is quicker than the rest of the page has pressed a key all the same.
+  // If the user presses a key before the workbench has loaded, dispatch the event again afterward
+  // so that it is not lost.
   const replayKey = (event: KeyboardEvent): void =>
     void ensureWorkbench().then(() =>
       event.target?.dispatchEvent(new KeyboardEvent(event.type, event)),
@@ -83,13 +101,16 @@ function mountLanding(playing: PlayerHandle): void {
   whenIdle(() => void ensureWorkbench());
 }
 
-/** A task for each part: what is pressed meanwhile waits for no more than one of them. */
+/**
+ * Creates the player and mounts the page in separate tasks, so that user input is delayed by at
+ * most one of them.
+ */
 function startLanding(): void {
   const playing = createLandingPlayer(reducedMotion);
   setTimeout(mountLanding, 0, playing);
 }
 
-/** A run in somebody else's page needs the first picture's script and little more. */
+/** Starts the embedded player, which needs little code beyond the landing page's script. */
 async function startEmbed(): Promise<void> {
   const { mountEmbed } = await import('./web/embed/embed.ts');
   mountEmbed(root, reducedMotion);
@@ -101,5 +122,6 @@ if (/([#&;]|%26)embed/i.test(location.hash)) {
     throw error;
   });
 } else if (simple === true && currentUrlFragment() === '') setTimeout(startLanding);
-// In a task of its own: with developer tools open, the browser reads all of a script again that asks for another.
+// Start in a separate task: with developer tools open, the browser reparses a whole script when it
+// imports another.
 else setTimeout(startWorkbench);

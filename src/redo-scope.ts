@@ -1,24 +1,35 @@
 import type { EmbedEvents, EmbedRequests, EmbedResponse } from './web/embed/messages.ts';
 
 /**
- * `<redo-scope src="link">` for other people's pages: a frame with the run in it, and what the two say to each other.
- * docs/embedding.md describes it. The build makes one script of this that needs nothing else.
+ * The `<redo-scope src="link">` custom element, which embeds a run in a third-party page. It
+ * creates an iframe that shows the run, and exchanges commands and events with it through
+ * `postMessage`. See docs/embedding.md. The build emits this file as one script with no
+ * dependencies.
  */
 
 const PROTOCOL_VERSION = 1;
-/** Parameters of the frame's address that the element has as attributes. */
+/** Attributes of the element that are passed on as parameters in the iframe's URL. */
 const URL_ATTRIBUTES = ['show', 'theme', 't', 'until', 'autoplay'] as const;
-/** A frame that is forbidden or out of reach says nothing, ever. */
+/**
+ * How long to wait for the iframe's `ready` message. A blocked or unreachable iframe reports no
+ * error, so only a timeout can detect it.
+ */
 const READY_TIMEOUT_MS = 60_000;
-/** A frame is made when it is so near to the screen. */
+/** The iframe is created when the element comes within this distance of the viewport. */
 const LAZY_LOAD_MARGIN = '400px';
 
 const script =
   document.currentScript ?? document.querySelector('script[src*="redo-scope.js"]') ?? undefined;
-/** The folder of the page that this script came from: no other page is ever shown. */
+/**
+ * The URL of the folder that this script was loaded from. The element embeds only the app at this
+ * URL.
+ */
 const baseUrl = script instanceof HTMLScriptElement && script.src ? new URL('.', script.src) : null;
 
-/** The address to show; throws a sentence where it would be another page. */
+/**
+ * Returns the iframe's URL. Throws an error with a user-facing message if `src` points anywhere but
+ * `baseUrl`.
+ */
 function frameUrlOf(element: Element): string {
   if (!baseUrl) throw new Error('Load redo-scope.js with a <script src> element.');
   const { origin, pathname, hash } = new URL(element.getAttribute('src') ?? '', baseUrl);
@@ -29,7 +40,7 @@ function frameUrlOf(element: Element): string {
     const value = element.getAttribute(name);
     return value === null ? [] : [`${name}=${encodeURIComponent(value || '1')}`];
   });
-  // Of two with the same name the later counts.
+  // If a parameter appears twice, the later value wins, so attributes override the link.
   return `${baseUrl.href}#${[hash.slice(1), 'embed=1', ...params].filter(Boolean).join('&')}`;
 }
 
@@ -58,11 +69,14 @@ class RedoScope extends HTMLElement {
   );
   readonly #pending = new Map<number, PendingRequest>();
   #frame: HTMLIFrameElement | null = null;
-  /** Commands that came before the run; null once it is there. */
+  /** Commands issued before the iframe is ready. Null once it is ready. */
   #queued: (() => void)[] | null = [];
-  /** Where the run is, as it says itself: the server may have sent the frame on. */
+  /**
+   * The origin from which the iframe sent its `ready` message. It can differ from `baseUrl` if the
+   * server redirected the iframe.
+   */
   #origin = '*';
-  /** Why the frame is no longer waited for. */
+  /** The error message if the iframe has timed out; otherwise empty. */
   #timeoutMessage = '';
   #lastId = 0;
 
@@ -81,7 +95,8 @@ class RedoScope extends HTMLElement {
   attributeChangedCallback(name: string, oldValue: string | null, newValue: string | null): void {
     if (oldValue === newValue) return;
     if (name === 'theme' && this.#frame) {
-      // The run goes on, and the page that it is in gets no step in its history.
+      // `location.replace` changes the theme without restarting the run or adding an entry to the
+      // host page's history.
       this.#frame.contentWindow?.location.replace(frameUrlOf(this));
     } else if (this.#root.hasChildNodes()) {
       this.#close('Canceled: the element is loading another run.');
@@ -89,7 +104,7 @@ class RedoScope extends HTMLElement {
     }
   }
 
-  /** Goes to a time in microseconds or a position {timeUs, n}. */
+  /** Seeks to a time in microseconds, or to a position `{timeUs, n}`. */
   seek(at: unknown): Promise<unknown> {
     return this.#request('seek', { at });
   }
@@ -102,7 +117,7 @@ class RedoScope extends HTMLElement {
     return this.#request('pause', {});
   }
 
-  /** Does something to the cluster; comes true with a sentence that says what. */
+  /** Applies a fault or command to the cluster. Resolves with a sentence that describes it. */
   intervene(act: unknown): Promise<unknown> {
     return this.#request('intervene', { act });
   }
@@ -125,7 +140,7 @@ class RedoScope extends HTMLElement {
   #startReadyTimeout(frame: HTMLIFrameElement): void {
     setTimeout(() => {
       if (this.#frame !== frame || !this.#queued) return;
-      // Behind other tabs everything takes far longer.
+      // Browsers throttle background tabs, so restart the timeout instead of failing.
       if (document.hidden) return this.#startReadyTimeout(frame);
       this.#timeoutMessage = `${baseUrl?.href} is not responding.`;
       this.#rejectPending(this.#timeoutMessage);
@@ -160,7 +175,7 @@ class RedoScope extends HTMLElement {
         try {
           frame?.contentWindow?.postMessage(message, this.#origin);
         } catch (error) {
-          // Not everything can be sent to another page.
+          // `postMessage` throws if the payload cannot be cloned.
           this.#onResponse({ id, problem: (error as Error).message });
         }
       };
@@ -187,7 +202,7 @@ class RedoScope extends HTMLElement {
       for (const post of this.#queued ?? []) post();
       this.#queued = null;
     }
-    // As if it were pressed here, which is where slide decks listen.
+    // Dispatch the iframe's key press again in the host page, so that slide decks still receive it.
     if (type === ('key' satisfies keyof EmbedEvents))
       this.dispatchEvent(
         new KeyboardEvent('keydown', { ...detail, bubbles: true, composed: true }),
@@ -203,5 +218,5 @@ class RedoScope extends HTMLElement {
   }
 }
 
-// Some systems put the script beside each use of the element.
+// Some sites include this script once for every use of the element.
 if (!customElements.get('redo-scope')) customElements.define('redo-scope', RedoScope);

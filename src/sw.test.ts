@@ -5,7 +5,7 @@ const WORKER = './sw.ts';
 
 type Listener = (event: object) => void;
 
-/** Caches by name, each of addresses and what stands there. */
+/** The fake cache storage: maps each cache name to its responses by URL. */
 const stores = new Map<string, Map<string, unknown>>();
 const listeners = new Map<string, Listener>();
 const network = vi.fn<(request: { readonly url: string }, init?: RequestInit) => unknown>();
@@ -31,20 +31,25 @@ const caches = {
   delete: async (name: string) => stores.delete(name),
 };
 
-/** Tabs that show the page. */
+/** The open tabs that show the app. */
 let openTabs = [{}];
 
-/** What comes to be kept of an address. */
+/** Returns the response that precaching stores for a URL. */
 let precachedResponseFor = (url: string): unknown => `kept ${url}`;
 
-/** What the worker does to be done with an event. */
+/**
+ * Dispatches a lifecycle event and waits for the promises that the worker passes to `waitUntil`.
+ */
 async function dispatchLifecycleEvent(type: 'install' | 'activate'): Promise<void> {
   const done: Promise<unknown>[] = [];
   listeners.get(type)?.({ waitUntil: (promise: Promise<unknown>) => done.push(promise) });
   await Promise.all(done);
 }
 
-/** What the worker answers; undefined where it leaves that to the browser. */
+/**
+ * Dispatches a fetch event and returns the worker's response, or undefined if the worker leaves the
+ * request to the browser.
+ */
 function dispatchFetch(url: string, mode = 'navigate'): Promise<unknown> | undefined {
   let response: Promise<unknown> | undefined;
   listeners.get('fetch')?.({

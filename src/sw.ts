@@ -1,14 +1,18 @@
 /**
- * Keeps the pages in the browser, so that they open without a network. A page itself is asked for anew
- * each time there is one; what it loads carries its content in its name and is asked for once. A newer worker takes
- * over only when a person presses "Reload", and keeps the pieces of older versions as long as another tab may show one.
- * A library for this would weigh more.
+ * The service worker, which precaches the app so that it works offline. HTML pages are fetched from
+ * the network first. Assets have a content hash in their name and are served from the cache first.
+ * A new worker takes over only when the user clicks "Reload", and it keeps the caches of older
+ * versions while another tab may still be using them. A service worker library would be larger than
+ * this file.
  */
 
-/** A file of the build by its address, and whether its name tells its content. */
+/** The URL of a built file, and whether that URL contains a content hash. */
 type PrecacheEntry = readonly [href: string, hashed: boolean];
 
-/** Written by the build: what to keep, and a name for exactly that. */
+/**
+ * The files to precache. The build injects this list, along with `__VERSION__`, a hash of their
+ * contents.
+ */
 declare const __KEPT__: readonly PrecacheEntry[];
 declare const __VERSION__: string;
 
@@ -37,17 +41,20 @@ interface Worker {
   addEventListener(type: 'message', listener: (event: MessageEvent) => void): void;
 }
 
-/** All that is kept, by whole address. */
+/** Maps the absolute URL of each precached file to whether it contains a content hash. */
 const precachedFiles = new Map<string, boolean>();
 for (const [href, hashed] of __KEPT__)
   precachedFiles.set(new URL(href, location.href).href, hashed);
 
 const worker = self as unknown as Worker;
-/** Pages under other paths of the same server have caches of their own. */
+/**
+ * Cache names include the scope, so that deployments under different paths of one server do not
+ * share caches.
+ */
 const { scope } = worker.registration;
 const cachePrefix = `redoscope ${scope} `;
 const cacheName = cachePrefix + __VERSION__;
-/** A network that does not begin to answer within this time is as good as none. */
+/** How long to wait for a response to start before falling back to the cache. */
 const NETWORK_TIMEOUT_MS = 4_000;
 
 worker.addEventListener('install', (event) => event.waitUntil(precache()));
@@ -66,8 +73,9 @@ worker.addEventListener('fetch', (event) => {
 });
 
 /**
- * Under which address a page is kept, whatever query or place in it was asked for; null for anything else. Some hosts
- * keep `.html` out of addresses.
+ * Returns the URL under which the requested page is precached, ignoring the query and fragment, or
+ * null if the request is not a navigation to such a page. Accepts URLs without `.html`, because
+ * some hosts strip it.
  */
 function pageCacheKey({ mode, url }: Request): string | null {
   if (mode !== 'navigate') return null;
@@ -78,12 +86,14 @@ function pageCacheKey({ mode, url }: Request): string | null {
 
 async function precache(): Promise<void> {
   const cache = await caches.open(cacheName);
-  // What has no content in its name may be old in the browser's own cache.
+  // Files without a content hash may be stale in the browser's HTTP cache, so bypass that cache for
+  // them.
   const requests = [...precachedFiles].map(
     ([href, hashed]) => new Request(href, { cache: hashed ? 'default' : 'reload' }),
   );
   await cache.addAll(requests);
-  // What came by a redirect may not answer for a page, but its content may.
+  // Browsers reject a redirected response for a navigation, so store a copy without the redirect
+  // flag.
   for (const request of requests) {
     const response = await cache.match(request);
     if (response?.redirected) await cache.put(request, new Response(response.body, response));
@@ -92,7 +102,8 @@ async function precache(): Promise<void> {
 
 async function activate(): Promise<void> {
   const windows = await worker.clients.matchAll({ type: 'window', includeUncontrolled: true });
-  // Another tab may still show an older version, whose pieces are nowhere else any more.
+  // Keep old caches if another tab is open. It may be running an older version whose assets are
+  // gone from the server.
   if (windows.length < 2) {
     const names = await caches.keys();
     const staleNames = names.filter((name) => name.startsWith(cachePrefix) && name !== cacheName);
@@ -105,7 +116,8 @@ async function networkFirst(request: Request, page: string): Promise<Response> {
   const controller = new AbortController();
   const timer = setTimeout(() => controller.abort(), NETWORK_TIMEOUT_MS);
   try {
-    // What the browser itself keeps may name pieces that are nowhere any more.
+    // Revalidate the page, because a copy in the HTTP cache may refer to assets that are gone from
+    // the server.
     const { signal } = controller;
     const response = await fetch(request, { cache: 'no-cache', redirect: 'follow', signal });
     if (response.ok) return response.redirected ? Response.redirect(response.url) : response;
@@ -115,7 +127,7 @@ async function networkFirst(request: Request, page: string): Promise<Response> {
     if (cached) return cached;
     throw error;
   } finally {
-    // What has begun to arrive may take its time.
+    // The timeout covers only the response headers; the body may take longer.
     clearTimeout(timer);
   }
 }
@@ -123,7 +135,10 @@ async function networkFirst(request: Request, page: string): Promise<Response> {
 const matchCachedPage = async (page: string): Promise<Response | undefined> =>
   (await caches.open(cacheName)).match(page);
 
-/** The page on screen may be of another version than this worker. */
+/**
+ * Serves an asset from the cache, falling back to the network. Searches the caches of all versions,
+ * because the open page may not be the same version as this worker.
+ */
 async function cacheFirst(request: Request): Promise<Response> {
   const currentCache = await caches.open(cacheName);
   for (const cache of [currentCache, caches]) {

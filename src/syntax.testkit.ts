@@ -1,4 +1,6 @@
-/** Reads from the syntax tree of a source file what it imports and which names it uses. */
+/**
+ * Helpers that extract a source file's imports and the global names it uses from its syntax tree.
+ */
 import { parseSync } from 'vite';
 
 export type SyntaxNode = { readonly type: string; readonly [key: string]: unknown };
@@ -38,7 +40,10 @@ export const identifierName = (node: unknown): string =>
 const isIntegerLiteral = (node: unknown): boolean =>
   isNode(node) && node.type === 'Literal' && Number.isInteger(node['value']);
 
-/** The ambient names, and the operator, that a node uses. */
+/**
+ * Returns the names that a node uses and that may be globals (`Date`, `Math.random`), or `**` for
+ * an exponentiation that may be inexact.
+ */
 export function globalsUsedBy(node: SyntaxNode): readonly string[] {
   switch (node.type) {
     case 'Identifier':
@@ -50,7 +55,7 @@ export function globalsUsedBy(node: SyntaxNode): readonly string[] {
       return [`${identifierName(node['object'])}.${member}`];
     }
     case 'VariableDeclarator':
-      // `const { random } = Math` reaches the same functions.
+      // `const { random } = Math` counts as a use of `Math.random`.
       return identifierName(node['init']) === 'Math'
         ? destructuredNames(node['id']).map((n) => `Math.${n}`)
         : [];
@@ -71,7 +76,10 @@ function destructuredNames(pattern: unknown): readonly string[] {
     : [];
 }
 
-/** A name after a dot or before a colon is a member's, not the ambient one. */
+/**
+ * True if the child at `key` is a property name (after a dot or before a colon) rather than a
+ * reference to a global.
+ */
 function isMemberName(parent: SyntaxNode, key: string): boolean {
   if (parent['computed']) return false;
   if (parent.type === 'MemberExpression') return key === 'property';
@@ -88,7 +96,7 @@ function* walkNodes(node: SyntaxNode): Generator<SyntaxNode> {
   }
 }
 
-/** Every node of a file, and why it cannot be parsed, if it cannot. */
+/** Parses a file and returns all of its syntax nodes, along with any parse errors. */
 export function parseSource(
   path: string,
   source: string,

@@ -8,7 +8,10 @@ import type { BrowserTab, PageFunction } from './tab.ts';
 export const expectPoll = <T>(read: () => T | Promise<T>) =>
   patiently.poll(read, { intervals: [100] });
 
-/** In the page: the control whose name has this pattern, once it stands still and nothing covers it. */
+/**
+ * Runs in the page. Returns the control whose name matches the pattern, once it has stopped moving
+ * and is not covered.
+ */
 async function findControl(name: string): Promise<Element> {
   const nameOf = (each: Element) =>
     (each.ariaLabel ?? (each.closest('label') ?? each).textContent ?? '').trim();
@@ -29,7 +32,10 @@ async function findControl(name: string): Promise<Element> {
   throw new Error(`No ${name} to press among: ${controls().map(nameOf).join(' · ')}`);
 }
 
-/** In the page: the errors since this was asked last. It keeps the list itself, as WebKit's driver has none. */
+/**
+ * Runs in the page. Returns the errors since the previous call. The first call installs the
+ * listeners, because WebKit's driver does not report page errors.
+ */
 function drainPageErrors(): readonly string[] {
   const page = window as { pageErrors?: string[] };
   if (page.pageErrors) return page.pageErrors.splice(0);
@@ -42,7 +48,10 @@ function drainPageErrors(): readonly string[] {
   return [];
 }
 
-/** Somebody at a browser, who waits for what is not there yet. */
+/**
+ * User-level actions and assertions on a `BrowserTab`. Like Playwright's, they wait for their
+ * target to appear.
+ */
 export class BrowserUser {
   readonly tab: BrowserTab;
   readonly #downloadDir: string;
@@ -55,21 +64,21 @@ export class BrowserUser {
   evaluate = <Return>(pageFunction: PageFunction<null, Return>): Promise<Return> =>
     this.tab.evaluate(pageFunction, null);
 
-  /** Leaves a page, which must have had no errors. */
+  /** Navigates away and asserts that the page logged no errors. */
   async leave(): Promise<void> {
     const pageErrors = await this.evaluate(drainPageErrors);
     await this.tab.goto('about:blank');
     expect(pageErrors).toEqual([]);
   }
 
-  /** Loads a page anew, also where only its fragment differs. */
+  /** Loads a URL with a full navigation, even if only the fragment differs from the current URL. */
   async goto(url: string): Promise<void> {
     await this.leave();
     await this.tab.goto(url);
     await this.evaluate(drainPageErrors);
   }
 
-  /** Loads Redoscope, and waits until it can be asked. */
+  /** Loads Redoscope and waits until `window.redoscope` is ready. */
   async open(url: string): Promise<void> {
     await this.goto(url);
     await expectPoll(() => this.evaluate(() => 'redoscope' in window)).toBe(true);
@@ -88,14 +97,14 @@ export class BrowserUser {
     await this.tab.click('touch', findControl, toRegExpSource(name));
   }
 
-  /** Types over what is in a field. */
+  /** Replaces the text in a field. */
   async fill(name: string, text: string): Promise<void> {
     await this.click(name);
     await this.evaluate(() => (document.activeElement as HTMLInputElement).select());
     await this.tab.type(text);
   }
 
-  /** Expects the text of all that a selector finds to have this in it, sooner or later. */
+  /** Waits until the combined text of all elements that match `selector` contains `text`. */
   expectText = (selector: string, text: string | RegExp): Promise<void> =>
     expectPoll(() => this.textOf(selector)).toMatch(text);
 
@@ -108,7 +117,7 @@ export class BrowserUser {
   count = (selector: string): Promise<number> =>
     this.tab.evaluate((all) => document.querySelectorAll(all).length, selector);
 
-  /** Waits until time stands still, and what came of the last press is on the screen. */
+  /** Waits until the simulation is paused and the result of the last click is rendered. */
   waitUntilSettled = (): Promise<void> =>
     this.evaluate(async () => {
       const isRunning = () => (window.redoscope!.state() as PageState).state !== 'paused';
@@ -120,12 +129,12 @@ export class BrowserUser {
         await new Promise(requestAnimationFrame);
     });
 
-  /** The file that a button saves. */
+  /** Clicks a button and returns the contents of the file that it downloads. */
   async download(button: string | RegExp, name: RegExp): Promise<Buffer> {
     await this.click(button);
     const files = () => readdirSync(this.#downloadDir);
     const path = () => join(this.#downloadDir, files().find((each) => name.test(each)) ?? '');
-    // Both browsers put an empty file there first, and the whole one in its place.
+    // Both browsers first create an empty file and later replace it with the complete download.
     const stat = () => statSync(path(), { throwIfNoEntry: false });
     await expectPoll(() => stat()?.isFile() && stat()?.size).toBeTruthy();
     const bytes = readFileSync(path());

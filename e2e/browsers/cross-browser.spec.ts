@@ -14,7 +14,10 @@ import { ENTER_KEY } from './tab.ts';
 const HEALTHY_CAPTION = 'Aurora sends each redo record to six storage nodes.';
 const FIVE_NODES_CAPTION = 'Five nodes left: writes continue.';
 
-/** The workbench at a view; its laboratory is asked little. */
+/**
+ * Returns a link that opens the workbench at `view`. The lab is set to a small experiment so that
+ * it finishes quickly.
+ */
 const workbenchLink = (view: ViewTab): string =>
   encodeLink({
     run: DEFAULT_RUN,
@@ -24,7 +27,7 @@ const workbenchLink = (view: ViewTab): string =>
     ui: { view, lab: 'rules?of=4/6,2/3&runs=20&ms=100&load=100' },
   });
 
-/** How many colours the largest canvas has: one where nothing is drawn. */
+/** Counts the distinct colors on the view's large canvases. Returns 1 if nothing is drawn. */
 const countCanvasColors = (visitor: BrowserUser): Promise<number> =>
   visitor.evaluate(() => {
     const context = new OffscreenCanvas(320, 200).getContext('2d')!;

@@ -2,7 +2,7 @@ import { type ElementHandle, type Frame, launch } from 'puppeteer-core';
 import { findOnPath } from '../../scripts/setup/programs.mjs';
 import { BROWSER_TIMEOUT_MS, type BrowserTab, type PageFunction } from './tab.ts';
 
-/** Firefox as people have it, over WebDriver BiDi. It writes into `home`, and so do downloads. */
+/** Launches the system's Firefox over WebDriver BiDi. `home` is its home and download directory. */
 export async function openFirefox(home: string): Promise<BrowserTab> {
   const browser = await launch({
     browser: 'firefox',
@@ -12,7 +12,8 @@ export async function openFirefox(home: string): Promise<BrowserTab> {
     extraPrefsFirefox: {
       'browser.download.folderList': 2,
       'browser.download.dir': home,
-      // Firefox turns only a short touch into a click, and on a busy machine the driver's touches last seconds.
+      // Firefox treats only a short touch as a click, and on a busy machine the driver's touches
+      // can last seconds.
       'apz.max_tap_time': BROWSER_TIMEOUT_MS,
     },
   });

@@ -1,3 +1,11 @@
+/**
+ * Fixtures for the Firefox and WebKit tests. Playwright is only the test runner here: the browsers
+ * are the system's own builds, driven through the `BrowserTab` interface in `tab.ts`, which
+ * `firefox.ts` and `webkit.ts` implement. `BrowserUser` adds waiting and assertions on top of it.
+ *
+ * One browser is shared by all tests in a worker. Each test is served from a new origin, so it
+ * starts with empty storage.
+ */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -6,10 +14,13 @@ import { preview } from 'vite';
 import { BrowserUser } from './browser-user.ts';
 import { BROWSER_TIMEOUT_MS } from './tab.ts';
 
-/** The built page at an origin where the browser has never been: a first visit, with nothing kept. */
+/**
+ * The production build, served from an origin that the browser has not visited, so storage and
+ * caches are empty.
+ */
 interface TestSite {
   readonly url: string;
-  /** From then on it cannot be reached. */
+  /** Stops the server. */
   close(): Promise<void>;
 }
 
@@ -27,17 +38,20 @@ async function serveAtNewOrigin(): Promise<TestSite> {
   return serveAtNewOrigin();
 }
 
-/** Each only where it is used: Chromium's tests need neither library. */
+/** Imports each driver on demand, because the Chromium tests need neither library. */
 const openTab = async (browser: string, home: string) =>
   browser === 'Firefox'
     ? (await import('./firefox.ts')).openFirefox(home)
     : (await import('./webkit.ts')).openWebKit(home);
 
-/** A test in the browser that its project is named after. It fails on errors in the page, and leaves a picture. */
+/**
+ * A test that runs in the browser named by its project. It fails on page errors and saves a
+ * screenshot on failure.
+ */
 export const test = base.extend<{ site: TestSite; visitor: BrowserUser }, { regular: BrowserUser }>(
   {
     regular: [
-      // biome-ignore lint/correctness/noEmptyPattern: Playwright reads from it that no other fixture is needed
+      // biome-ignore lint/correctness/noEmptyPattern: the empty pattern tells Playwright that no other fixture is needed
       async ({}, use, { project }) => {
         const home = mkdtempSync(join(tmpdir(), 'redoscope-'));
         const tab = await openTab(project.name, home);
@@ -47,13 +61,14 @@ export const test = base.extend<{ site: TestSite; visitor: BrowserUser }, { regu
       },
       { scope: 'worker', timeout: 2 * BROWSER_TIMEOUT_MS },
     ],
-    // biome-ignore lint/correctness/noEmptyPattern: as above
+    // biome-ignore lint/correctness/noEmptyPattern: Playwright requires a destructuring pattern
     site: async ({}, use) => {
       const site = await serveAtNewOrigin();
       await use(site);
       await site.close();
     },
-    // It needs the site only so that it leaves before that is closed.
+    // Depends on `site` only for teardown order: the browser must leave the page before the server
+    // closes.
     visitor: async ({ regular, site: _ }, use, info) => {
       const { tab } = regular;
       await tab.resize(1440, 900);

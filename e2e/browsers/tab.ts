@@ -1,22 +1,28 @@
-/** A function that is sent to the page as text: it can use nothing but what it is given, as JSON. */
+/**
+ * A function that is serialized and run in the page. It cannot capture variables, and its argument
+ * must be JSON.
+ */
 export type PageFunction<Arg, Return> = (arg: Arg) => Return | Promise<Return>;
 
-/** What the journeys need of a browser. No one library drives both Debian's Firefox and its WebKit. */
+/**
+ * The browser operations that the cross-browser tests need. No single library drives both Debian's
+ * Firefox and its WebKit.
+ */
 export interface BrowserTab {
   goto(url: string): Promise<void>;
   resize(width: number, height: number): Promise<void>;
   evaluate<Arg, Return>(pageFunction: PageFunction<Arg, Return>, arg: Arg): Promise<Return>;
-  /** Presses the middle of an element. */
+  /** Clicks or taps the center of an element. */
   click<Arg>(
     pointerType: 'mouse' | 'touch',
     find: PageFunction<Arg, Element>,
     arg: Arg,
   ): Promise<void>;
-  /** Types into what has the focus. */
+  /** Types into the focused element. */
   type(text: string): Promise<void>;
-  /** From now on, and up to the next `goto`, all of this happens in that frame. */
+  /** Directs all further commands to the given frame, until the next `goto`. */
   switchToFrame(find: PageFunction<null, Element>): Promise<void>;
-  /** As a PNG. */
+  /** Returns a PNG screenshot. */
   screenshot(): Promise<Buffer>;
   close(): Promise<void>;
 }
@@ -24,5 +30,7 @@ export interface BrowserTab {
 /** WebDriver's code for the Enter key in typed text. */
 export const ENTER_KEY = '\uE006';
 
-/** How long a browser may take for one thing: a busy machine is no failure. */
+/**
+ * The timeout for one browser operation. It is long so that tests do not fail on a busy machine.
+ */
 export const BROWSER_TIMEOUT_MS = 120_000;

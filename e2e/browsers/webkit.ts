@@ -5,7 +5,7 @@ import { DriverService } from 'selenium-webdriver/remote/index.js';
 import { findOnPath } from '../../scripts/setup/programs.mjs';
 import { BROWSER_TIMEOUT_MS, type BrowserTab } from './tab.ts';
 
-/** A screen that nobody sees, on whichever display is free. */
+/** Starts a virtual X server on a free display number. */
 async function startXvfb() {
   const args = ['-displayfd', '1', '-screen', '0', '1600x1200x24', '-nolisten', 'tcp'];
   const xvfb = spawn('Xvfb', args, { stdio: ['ignore', 'pipe', 'ignore'] });
@@ -16,7 +16,7 @@ async function startXvfb() {
   return { display: `:${Number(String(number))}`, close: () => xvfb.kill() };
 }
 
-/** Safari's engine in its MiniBrowser, over WebDriver. It writes into `home`, and so do downloads. */
+/** Launches WebKit's MiniBrowser over WebDriver. `home` is its home and download directory. */
 export async function openWebKit(home: string): Promise<BrowserTab> {
   const screen = await startXvfb();
   const service = new DriverService.Builder(findOnPath(['WebKitWebDriver']) ?? 'WebKitWebDriver')
@@ -25,7 +25,7 @@ export async function openWebKit(home: string): Promise<BrowserTab> {
       PATH: process.env['PATH'] ?? '',
       HOME: home,
       DISPLAY: screen.display,
-      // Faster than a graphics processor that is only feigned.
+      // CPU rendering is faster than an emulated GPU.
       WEBKIT_DISABLE_COMPOSITING_MODE: '1',
       WEBKIT_SKIA_ENABLE_CPU_RENDERING: '1',
     })
@@ -44,7 +44,7 @@ export async function openWebKit(home: string): Promise<BrowserTab> {
         .setRect({ width, height: height + toolbarHeight });
     },
     evaluate: (pageFunction, arg) => driver.executeScript(pageFunction, arg),
-    // Its driver makes a click of a touch, too.
+    // WebKit's driver turns touches into mouse clicks, so the pointer type is ignored.
     click: async (_pointerType, find, arg) => {
       const origin = await driver.executeScript<WebElement>(find, arg);
       await driver.actions().move({ origin, duration: 0 }).press().release().perform();
@@ -53,7 +53,8 @@ export async function openWebKit(home: string): Promise<BrowserTab> {
     switchToFrame: async (find) =>
       driver.switchTo().frame(await driver.executeScript<WebElement>(find, null)),
     screenshot: async () => {
-      // It waits for the next time that something is painted.
+      // The driver waits for the next paint before it takes a screenshot, so force repaints with an
+      // animation.
       await driver.executeScript(() => {
         document.body.animate({ opacity: [1, 0.999] }, 10_000);
       });

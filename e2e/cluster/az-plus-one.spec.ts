@@ -54,7 +54,7 @@ test('with the zone still gone, a repair from the three copies left brings a fou
   await expect(captionRegion(page)).toContainText(/Repair is rebuilding a segment: \d+% copied\./);
   const waiting = await readState(page);
   expect(waiting.groups.some(({ writesOk }) => !writesOk)).toBe(true);
-  // A new copy is being filled: it does not count as one that is there.
+  // A replacement segment does not count as healthy while it is still being copied.
   const repairingGroup = waiting.groups.find(({ places }) =>
     places.some((p) => p.replacement !== null),
   );

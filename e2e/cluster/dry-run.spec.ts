@@ -54,7 +54,7 @@ test('in the inspector it is said beside the button, and Escape sends it away', 
   await page.keyboard.press('Escape');
   await expect(tip).toBeHidden();
   await expect(page.getByRole('heading', { name: 'B2' })).toBeVisible();
-  // The pointer may rest on what is said.
+  // The tooltip stays open while the pointer is over it.
   await crash.hover();
   await expect(tip).toHaveText(/Your run has not changed/);
   await tip.hover();

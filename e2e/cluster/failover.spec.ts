@@ -17,7 +17,7 @@ test('a writer that stays away is noticed and replaced: a replica opens the volu
 }) => {
   await openWarmedUpRun(page);
   await selectAndPressKey(page, /^Writer, healthy/, 'x');
-  // Clients find nobody for as long as nobody has noticed.
+  // The endpoint still points to the failed writer until the control plane detects the failure.
   await advanceMs(page, 1_000);
   expect((await readState(page)).endpoint).toMatchObject({ writer: 'W', moving: true });
   await advanceMs(page, 5_000);
@@ -35,7 +35,7 @@ test('a writer that stays away is noticed and replaced: a replica opens the volu
   expect(afterFailover.volume.epoch).toBe(2);
   await advanceMs(page, 1_000);
   expect(await readCommitCount(page)).toBeGreaterThan(afterFailover.counters.commits);
-  // From now on it is R1 that sentences call the writer.
+  // Event descriptions refer to R1 as the writer after the failover.
   await expectEventsListed(page, 'commit', [/Writer R1 acknowledges the commit/]);
   await expectInvariantsHold(page);
 });

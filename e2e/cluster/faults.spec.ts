@@ -15,7 +15,7 @@ const node = (page: Page, name: string) =>
 const downNode = (page: Page, name: string) =>
   page.getByRole('button', { name: new RegExp(`^Storage node ${name}, down`) });
 
-/** Presses a key until what has focus is called so. */
+/** Presses a key repeatedly until the focused element's label matches `name`. */
 async function pressUntil(page: Page, key: string, name: RegExp): Promise<void> {
   const focused = page.locator(':focus');
   await expect(async () => {
@@ -25,7 +25,7 @@ async function pressUntil(page: Page, key: string, name: RegExp): Promise<void> 
   }).toPass({ intervals: [0] });
 }
 
-/** Walks onto the stage, and on it to B2, with keys alone. */
+/** Moves the focus into the cluster diagram and on to B2, using only the keyboard. */
 async function focusB2ByKeyboard(page: Page): Promise<void> {
   await pressUntil(page, 'Tab', /^(Clients|Availability Zone A)/);
   await page.keyboard.press('Control+End');
@@ -92,7 +92,7 @@ test.describe('killing a node', () => {
       await expect(page.getByRole('button', { name: /^Storage node B2, healthy/ })).toBeVisible();
       expect(await readFingerprint(page)).toEqual(before);
       await expect(page).toHaveURL(link);
-      // An offer to undo what is undone would be a trap.
+      // The Undo button must disappear once the action has been undone.
       await expect(page.getByRole('button', { name: 'Undo' })).toHaveCount(0);
     });
   }
@@ -125,7 +125,7 @@ test('an Availability Zone down: writes continue; one node more: they wait; rest
     'Writes are blocked: the write quorum needs one more segment.',
   );
   await expect(blockedCaption).toBeVisible();
-  // What was acknowledged already may still return.
+  // Writes that were already acknowledged may still commit, so let them finish first.
   await advanceUs(page, 10_000);
   const blocked = await readState(page);
   expect(blocked.groups[0]).toMatchObject({ healthy: 3, health: 'writes wait' });
@@ -136,7 +136,7 @@ test('an Availability Zone down: writes continue; one node more: they wait; rest
   expect(blockedTxns.length).toBeGreaterThan(0);
 
   await captionRegion(page).getByRole('button', { name: 'Restart B2' }).click();
-  // A node takes 50 ms to come back.
+  // A node takes 50 ms to restart.
   await advanceUs(page, 80_000);
   await expect(blockedCaption).toHaveCount(0);
   const restored = await readState(page);

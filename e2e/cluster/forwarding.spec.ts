@@ -30,7 +30,8 @@ test('a replica lacks one’s own write at eventual consistency, and waits for i
   await expect(sqlResult(page, 'DELETE')).toContainText('1 row deleted.');
   await expectInvariantsHold(page);
 
-  // Whoever gets the link goes on at the same replica.
+  // The link preserves the session's replica, so a statement sent after reopening it is still
+  // forwarded.
   const url = await page.evaluate(() => window.redoscope!.url());
   await page.goto('about:blank');
   await openPage(page, new URL(url).hash);

@@ -5,7 +5,7 @@ import { runButton, runSql, sqlInput, sqlResult } from '../sql.ts';
 const CREATE_PEOPLE = `CREATE TABLE people (id INT AUTO_INCREMENT PRIMARY KEY, name TEXT, born DATE, height DECIMAL(4,2),
   seen TIMESTAMP, nice BOOLEAN, code CHAR(2)) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4`;
 
-/** In the order in which they are typed, each with what its answer holds. */
+/** Statements in execution order, each with a pattern that its result must match. */
 const SUPPORTED: readonly (readonly [sql: string, answer: RegExp])[] = [
   ['SELECT id FROM orders ORDER BY id DESC LIMIT 2', /2190\s*2180/],
   ['SELECT id FROM orders WHERE id IN (1000, 1010) OR NOT id < 2190', /1000\s*1010\s*2190/],

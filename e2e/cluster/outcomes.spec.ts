@@ -37,7 +37,7 @@ test('with one copy ten times slower half of the commits take as long as before,
   expect(Math.abs(after - before) / before).toBeLessThan(0.15);
   const sixth = (await readTableColumn(page, 'Ack 6')).filter((cell) => cell !== '–');
   expect(sixth.length).toBeGreaterThan(20);
-  // C1 holds the slot e.
+  // C1 hosts the segment in slot e.
   expect(sixth.filter((cell) => cell.endsWith('e')).length / sixth.length).toBeGreaterThan(0.9);
 });
 

@@ -19,7 +19,7 @@ test('a crashed writer recovers the volume by itself, loses nothing durable, and
   await expect(clusterButton(page, /^Writer, down/)).toBeVisible();
   const down = await readState(page);
   await advanceMs(page, 200);
-  // Nobody can commit while there is no writer.
+  // No transaction can commit while the writer is down.
   expect((await readState(page)).counters.commits).toBe(down.counters.commits);
   await page.keyboard.press('x');
   await expect(clusterButton(page, /^Writer, restarting/)).toBeVisible();
@@ -31,7 +31,7 @@ test('a crashed writer recovers the volume by itself, loses nothing durable, and
   ]);
   const recovered = await readState(page);
   expect(recovered.volume.epoch).toBe(2);
-  // What was durable before the crash is durable after it.
+  // The VDL must not move backward across the crash.
   expect(recovered.volume.vdl).toBeGreaterThanOrEqual(down.volume.vdl);
   await advanceMs(page, 500);
   expect(await readCommitCount(page)).toBeGreaterThan(recovered.counters.commits);
@@ -42,7 +42,7 @@ test('a recovery that is interrupted begins anew, in an epoch of its own', async
   await openWarmedUpRun(page);
   await selectAndPressKey(page, /^Writer, healthy/, 'x');
   await page.keyboard.press('x');
-  // Forward by beats, until it asks the segments what they have.
+  // Advance in 5 ms steps until the writer has started recovery.
   const recoveringWriter = clusterButton(page, /^Writer, recovering/);
   for (let i = 0; i < 40 && (await recoveringWriter.count()) === 0; i++) await advanceMs(page, 5);
   await expect(recoveringWriter).toBeVisible();

@@ -9,7 +9,7 @@ import {
   readCommitCount,
 } from '../workbench-page.ts';
 
-/** Who keeps the first group now, by name, and how often its membership has changed. */
+/** Returns the segment IDs and the membership epoch of the first protection group. */
 async function readFirstGroup(page: Page) {
   const { groups } = await readState(page);
   const { segments, membershipEpoch } = groups[0]!;
@@ -23,7 +23,7 @@ test('a lost node is replaced while commits go on, and so is a second one lost i
   const originalMembers = (await readFirstGroup(page)).members;
   await chooseMenuItem(page, /^Storage node B2, healthy/, /^Destroy B2/);
   await advanceMs(page, 2_000);
-  // The new member stands beside the lost one until it is filled.
+  // The group contains both the lost segment and its replacement until the copy finishes.
   const afterFirstLoss = await readFirstGroup(page);
   expect(afterFirstLoss.epoch).toBe(2);
   expect(afterFirstLoss.members.slice(0, 6)).toEqual(originalMembers);
@@ -42,7 +42,7 @@ test('a lost node is replaced while commits go on, and so is a second one lost i
   const { members, epoch } = await readFirstGroup(page);
   expect(members).toHaveLength(6);
   expect(epoch).toBe(5);
-  // Four of the six were there from the beginning; the two lost ones are gone.
+  // Four of the original six segments remain, and the two lost ones have been removed.
   expect(members.filter((id) => originalMembers.includes(id))).toHaveLength(4);
   expect(members).not.toContain('0/d');
   expect(members).not.toContain('0/f');

@@ -21,7 +21,7 @@ test('a volume is restored from the backup into one of its own, which answers, w
   await advanceMs(page, 100);
   await expect(clusterButton(page, /^Restored volume, restoring/)).toBeVisible();
   const { restored } = await readState(page);
-  // The latest moment the backup covers, and no later one.
+  // The restore point must not be later than the latest restorable time.
   expect(restored!.asOfUs).toBeLessThanOrEqual(store!.restorableToUs);
   const before = await readCommitCount(page);
   await advanceMs(page, 11_000);
@@ -51,6 +51,7 @@ test('a volume is restored to a time that somebody chooses', async ({ page }) =>
   await advanceMs(page, 100);
   const { restored } = await readState(page);
   expect(restored!.asOfUs).toBeLessThanOrEqual(1_234_500);
-  // The last commit before it is not long ago.
+  // The restore point is the last commit before the requested time, which should be only slightly
+  // earlier.
   expect(restored!.asOfUs).toBeGreaterThan(1_000_000);
 });

@@ -60,7 +60,7 @@ test('the newest answer stays in sight when the window gets narrow', async ({ pa
   await page.setViewportSize({ width: 390, height: 844 });
   await openPanel(page, 'SQL');
   await expect(sqlResult(page, INSERT)).toBeInViewport();
-  // A phone has room for a row, with the question above it.
+  // On a phone, the statement and one result row are visible together.
   await runSql(page, SELECT);
   await expect(sqlResult(page, SELECT).getByRole('row', { name: '123 book' })).toBeVisible();
   await expect(sqlResult(page, SELECT).getByText(SELECT)).toBeInViewport({ ratio: 1 });
@@ -90,7 +90,7 @@ test('what is typed while paused runs when time goes on, and is taken back by un
   await openPage(page);
   await openRun(page, 'quiet');
   await openPanel(page, 'SQL');
-  // Slow enough for the answer to be waited for as long as somebody looks.
+  // Set a playback speed so slow that the statement stays pending for the whole test.
   await page.evaluate(async () => {
     await window.redoscope!.play(100);
     await window.redoscope!.pause();
@@ -98,7 +98,7 @@ test('what is typed while paused runs when time goes on, and is taken back by un
   await sqlInput(page).fill(INSERT);
   await runButton(page).click();
   await expect(sqlResult(page, INSERT)).toContainText('waiting for a response');
-  // It enters the run once what reads SQL is there.
+  // The statement is added to the run only after the SQL parser has loaded.
   const countInterventions = () =>
     page.evaluate(() => window.redoscope!.run().interventions.length);
   await expect.poll(countInterventions).toBe(1);
@@ -153,7 +153,7 @@ test('SQL that cannot be done gets a sentence, and the arrow brings its text bac
   await expect(sqlResult(page, INSERT)).toContainText(/already has a row with id 123/);
   await sqlInput(page).press('ArrowUp');
   await expect(sqlInput(page)).toHaveValue(INSERT);
-  // The session goes on.
+  // The session remains usable after the errors.
   await runSql(page, SELECT);
   await expect(sqlResult(page, SELECT)).toContainText('1 row');
 });
@@ -165,7 +165,7 @@ test('one write to one group is six redo batches: one to each of its copies, non
   await openPage(page);
   await openRun(page, 'quiet');
   await page.getByRole('button', { name: /^Writer,/ }).click({ position: { x: 20, y: 6 } });
-  // A key for it would let time run until it is answered.
+  // Use the API, because the keyboard shortcut would also play the run until the write commits.
   await page.evaluate(() => window.redoscope!.intervene({ op: 'write', count: 1 }));
   await page.getByRole('tab', { name: 'Network' }).click();
   await waitUntilSettled(page);
@@ -186,7 +186,7 @@ test('one write to one group is six redo batches: one to each of its copies, non
   for (const host of segmentHosts)
     await expect(redo.filter({ hasText: `→ ${host}` })).toHaveCount(1);
 
-  // Until the commit has returned nobody else hears of it.
+  // Skip to the commit and check that no other protection group received the write.
   await page.keyboard.press('}');
   const { counters } = await readState(page);
   expect(counters.commits).toBe(1);
@@ -218,13 +218,13 @@ test('one press leads from a row to its page, its copies, and the transaction th
   )!;
   for (const { host } of group.segments)
     await expect(rowLocation.getByRole('button', { name: host, exact: true })).toBeVisible();
-  // To look is not to ask the cluster.
+  // Showing a row's location must not send another statement to the cluster.
   expect(await countInterventions()).toBe(2);
 
   await leaf.press('Enter');
   const inspector = page.getByRole('complementary', { name: 'Inspector' });
   await expect(inspector.getByRole('heading', { name: `Page ${pageNo}` })).toBeVisible();
-  // The answer can be left, and found again as it was.
+  // The result is still expanded after switching panels and back.
   await openPanel(page, 'SQL');
   await rowLocation.getByRole('button', { name: /^transaction \d+$/ }).click();
   const timeline = inspector.getByRole('list', { name: /^Timeline of transaction/ });

@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test';
 import { examplesIn } from '../../src/docs.testkit.ts';
 import { expect, test } from '../fixtures.ts';
 
-/** A line that states its result: `expression; // → value`. */
+/** Matches a line of example code that states its result: `expression; // → value`. */
 const STATED_RESULT = /^(.*); \/\/ → (.*)$/gm;
 
 /** Runs an example in the page and checks every result that it states. */

@@ -5,7 +5,10 @@ import { pathToFileURL } from 'node:url';
 import type { FrameLocator, Page } from '@playwright/test';
 import { test as base, expect, FIRST_VISIT } from '../fixtures.ts';
 
-/** Another origin, whose articles are what they are asked for, under the strictest policy that lets runs in. */
+/**
+ * Serves host pages from another origin. Each page's HTML is taken from the query string, and is
+ * served with the strictest Content Security Policy that still allows embedded runs.
+ */
 const test = base.extend({
   host: async ({ baseURL }, use) => {
     const server = createServer(({ url = '' }, response) => {
@@ -57,7 +60,7 @@ test('an article under a strict policy has two runs in it and talks to both', as
   await expect(captionOf(element)).toHaveText(HEALTHY_CAPTION);
   await expect(captionOf(frame)).toHaveText(HEALTHY_CAPTION);
 
-  // By the element: methods and events.
+  // Control the first run through the custom element's methods and events.
   const received = await page.evaluate(async () => {
     const scope = document.querySelector<RedoScopeElement>('redo-scope')!;
     const events: unknown[] = [];
@@ -87,7 +90,7 @@ test('an article under a strict policy has two runs in it and talks to both', as
   ]);
   await expect(captionOf(element)).toHaveText('Five nodes left: writes continue.');
 
-  // By messages alone.
+  // Control the plain iframe with `postMessage` only.
   const reply = await page.evaluate((origin) => {
     const { contentWindow } = document.querySelector<HTMLIFrameElement>('body > iframe')!;
     return new Promise((resolve) => {
@@ -184,7 +187,7 @@ test('a run is there once it is near, stands still out of sight, and leaves noth
   });
   await expect(clock).toHaveText(before!);
 
-  // Other colours, or another run, are no step in the history of the article.
+  // Changing the element's attributes must not add entries to the article's history.
   const historyLength = await page.evaluate(() => history.length);
   await near.evaluate((scope) => scope.setAttribute('theme', 'dark'));
   await expect(page.frameLocator('redo-scope iframe').first().locator('html')).toHaveAttribute(
@@ -223,7 +226,8 @@ test('an article that is opened as a file, or names an address that has moved, t
       return received;
     });
   await page.goto(pathToFileURL(file).href);
-  // However early it is told to play: from its moment on.
+  // Playback starts at the `t` attribute's time, even if `play` is called before the run has
+  // loaded.
   expect(await playAndReadTime()).toBeGreaterThanOrEqual(2_000_000);
   await openArticle(page, host, scriptTag(`${host}/moved`) + run);
   expect(await playAndReadTime()).toBeGreaterThanOrEqual(2_000_000);
@@ -243,7 +247,7 @@ test('a command that cannot be sent ends with the reason, and nothing new begins
   });
   expect(errorMessage).toMatch(/could not be cloned/);
 
-  // The same value again asks for no other run.
+  // Setting an attribute to its current value must not reload the run.
   await scope.evaluate((run) => run.setAttribute('show', 'steps'));
   const frame = page.frameLocator('redo-scope iframe');
   await expect(captionOf(frame)).toHaveText(HEALTHY_CAPTION);
@@ -298,7 +302,7 @@ test('a deck that listens late talks to a run on a slide that is not shown yet',
   await expectReceived({ id: 'intervene', says: 'B1 killed at 12.850 ms' });
   await expectReceived({ id: 'seek', says: 'Five nodes left: writes continue.' });
 
-  // A press that changes the sentence, and not the run.
+  // A click that changes only the caption, and not the run, must also send a step message.
   await page.locator('section').evaluate((slide: HTMLElement) => slide.removeAttribute('hidden'));
   await frame.getByRole('button', { name: 'Step' }).click();
   await frame

@@ -22,7 +22,10 @@ test('a sheet that is dropped on the workbench becomes a table', async ({ page }
   }).toPass();
 });
 
-/** Drags a file over the stage and lets go of it. True when the browser is kept from opening it in place of the page. */
+/**
+ * Drags a file onto the main view and drops it. Returns true if the page prevented the browser's
+ * default of navigating to the file.
+ */
 const dropFile = (page: Page, name: string, text: string): Promise<boolean> =>
   page.locator('#stage').evaluate(
     (stage, file) => {

@@ -28,7 +28,7 @@ async function openTab(page: Page, name: 'Link' | 'Picture' | 'Data' | 'Web page
   await shareDialog(page).getByRole('tab', { name, exact: true }).click();
 }
 
-/** Opens what takes more room than a row, and stays open. */
+/** Expands a collapsed section of the Share dialog. */
 const expandRow = (page: Page, row: RegExp) =>
   shareDialog(page).locator('summary').filter({ hasText: row, visible: true }).click();
 
@@ -48,7 +48,10 @@ async function downloadFile(page: Page, button: string | RegExp): Promise<Buffer
 const readCurrentLink = (page: Page): Promise<string> =>
   evaluateWhenSettled(page, () => window.redoscope!.url());
 
-/** Pixels, texts about itself and whether anything is drawn, as any other program would read them. */
+/**
+ * Parses a PNG independently of the app. Returns its size, its text metadata, and the number of
+ * distinct bytes in its image data, which shows whether anything is drawn.
+ */
 function readPng(bytes: Buffer) {
   expect(bytes.subarray(0, 8).toString('latin1')).toBe('\x89PNG\r\n\x1a\n');
   const texts: Record<string, string> = {};
@@ -84,7 +87,7 @@ interface ParsedSvg {
   readonly background: string | null;
 }
 
-/** An SVG file read as XML, as any other program would. */
+/** Parses an SVG file as XML, independently of the app. */
 const readSvg = (page: Page, text: string): Promise<ParsedSvg> =>
   page.evaluate((source) => {
     const parsed = new DOMParser().parseFromString(source, 'image/svg+xml');
@@ -140,7 +143,7 @@ test('a picture comes twice and three times as large, light, and without a backg
 }) => {
   await page.emulateMedia({ colorScheme: 'dark', reducedMotion: 'reduce' });
   await openWarmedUpRun(page);
-  // No title keeps the picture from being XML.
+  // The SVG must stay well-formed XML whatever characters the title contains.
   const title = 'A\u0001\u001b]]><b>&amp;\ud800"\uffff';
   await openRun(page, { id: 'busy', title });
   await seek(page, 5_000);
@@ -155,7 +158,7 @@ test('a picture comes twice and three times as large, light, and without a backg
     await expect(shareDialog(page).getByLabel('Size')).toContainText(
       `${larger.width} × ${larger.height}`,
     );
-    // The picture itself may end between two pixels.
+    // The unscaled size may be fractional, so allow for rounding.
     expect(Math.abs(larger.width - unscaled.width * scale)).toBeLessThan(scale);
     expect(Math.abs(larger.height - unscaled.height * scale)).toBeLessThan(scale);
   }
@@ -325,7 +328,7 @@ test('the link of this moment opens elsewhere at the same time, view and state, 
   await expect(viewTab(other, 'Log')).toHaveAttribute('aria-selected', 'true');
   await expect(other.getByRole('heading', { name: 'C1' })).toBeVisible();
   await expect(other.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
-  // And it offers to copy again after a while.
+  // The button's label changes back from "Copied" after a delay.
   await expect(copy).toBeVisible();
 });
 
@@ -397,7 +400,7 @@ test('playing writes no address more than once a second, and Back moves between 
   const times = () =>
     page.evaluate(() => (window as unknown as { written: readonly number[] }).written);
   const playButton = page.getByRole('button', { name: /^(Play|Pause)$/ });
-  // Selecting again and again while it plays: as much to write as a person can make.
+  // Each speed change alters the URL. Change it about as often as a user could.
   for (let i = 0; i < 12; i++) {
     await page.evaluate((at) => window.redoscope!.play(at % 2 === 0 ? 1_000 : 5_000), i);
     await page.waitForTimeout(250);

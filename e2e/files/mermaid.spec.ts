@@ -14,7 +14,7 @@ import { expect, test } from '../fixtures.ts';
 
 const MERMAID = createRequire(import.meta.url).resolve('mermaid/dist/mermaid.min.js');
 
-/** What Mermaid makes of a diagram: of its database, the part that is compared. */
+/** The part of Mermaid's parsed diagram model that this test compares. */
 interface DiagramDb {
   getActorKeys(): readonly string[];
   getMessages(): readonly { from?: string; to?: string; type: number; message: string }[];
@@ -27,7 +27,9 @@ declare global {
   }
 }
 
-/** Mermaid's own marks for entities, which it takes back when the diagram is drawn. */
+/**
+ * Decodes Mermaid's internal placeholders for character entities, as Mermaid does when it renders.
+ */
 const decodeEntities = (message: string): string =>
   message.replace(/ﬂ°°(\d+)¶ß/g, (_, code: string) => String.fromCharCode(Number(code)));
 
@@ -42,7 +44,10 @@ const HOSTILE = buildDiagramOrThrow(runWithInjectionStrings(), {
   toUs: 20_000,
 });
 
-/** A diagram of every run, by turns of a transaction and of a stretch of time, and a hostile one. */
+/**
+ * Returns one diagram per run, alternating between a transaction and a time range, plus one that
+ * contains injection strings.
+ */
 function buildDiagrams(): readonly string[] {
   const ordinary = RUN_IDS.map((id, i) => {
     const { runner, fromUs, toUs } = runPastOpeningPosition(id);
@@ -69,7 +74,7 @@ test('Mermaid itself reads the diagram of every run as it is meant, and draws it
     const mermaid = window.mermaid!;
     const result = [];
     for (const text of all) {
-      // Throws at what it cannot read.
+      // Throws on invalid syntax.
       await mermaid.parse(text);
       const diagram = await mermaid.mermaidAPI.getDiagramFromText(text);
       const db = diagram.db as unknown as DiagramDb;

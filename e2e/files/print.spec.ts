@@ -7,11 +7,11 @@ import {
   waitForViewReady,
 } from '../workbench-page.ts';
 
-/** Pages of a PDF: its page tree says how many there are. */
+/** Counts the page objects in a PDF. */
 const countPdfPages = (pdf: Buffer): number =>
   (pdf.toString('latin1').match(/\/Type\s*\/Page\b(?!s)/g) ?? []).length;
 
-/** What stands on the sheet, as the browser lays it out for paper. */
+/** Switches to print media and returns the printed sheet. */
 async function showPrintedSheet(page: Page) {
   await page.emulateMedia({ media: 'print', colorScheme: 'dark', reducedMotion: 'reduce' });
   await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
@@ -32,7 +32,7 @@ for (const [name, groups] of [
     await page.getByRole('tab', { name, exact: true }).click();
     await waitForViewReady(page);
     await waitForIdleModules(page);
-    // What is there when the browser begins to lay the paper out.
+    // Capture the sheet's text at the moment the browser starts the print layout.
     await page.evaluate(() =>
       addEventListener('beforeprint', () => {
         const text = document.querySelector('article[aria-label="Printed sheet"]')?.textContent;
@@ -54,11 +54,11 @@ for (const [name, groups] of [
     await expect(quorums).toHaveCount(groups + 1);
     await expect(quorums.nth(1)).toContainText(/PG \d\s*6 of 6\s*4\/6 of abcdef\s*writes continue/);
     await expect(sheet.getByRole('heading', { name: 'Recent key events' })).toBeVisible();
-    // Drawn as lines and letters, not as pixels.
+    // The figure must be vector graphics, not a bitmap.
     const texts = await sheet.locator('figure svg text').count();
     expect(texts).toBeGreaterThan(name === 'Log' ? 9 : 10);
     expect(await sheet.locator('img, canvas').count()).toBe(0);
-    // The charts of Metrics name their marks themselves.
+    // Metrics has no separate legend, because its charts label their own marks.
     const marks = await sheet.locator('section', { hasText: 'Legend' }).locator('li svg').count();
     expect(marks > 5).toBe(name !== 'Metrics');
   });
@@ -82,7 +82,7 @@ test('paper is white with dark letters of nine points or more, and without contr
       ),
     };
   });
-  // Nine points are twelve pixels.
+  // 9 pt is 12 px.
   expect(styles).toEqual({ paper: 'rgb(255, 255, 255)', smallest: 12 });
   await expect(sheet.getByText('Redo record', { exact: true })).toBeVisible();
   await page.evaluate(() => dispatchEvent(new Event('afterprint')));

@@ -26,7 +26,7 @@ async function downloadFile(page: Page, name: string | RegExp) {
   return { name: file.suggestedFilename(), bytes: await readFile(await file.path()) };
 }
 
-/** Levels of green of a small copy of the frame that the dialog shows first. */
+/** Returns the green channel of the dialog's preview frame at `clock`, scaled down to 160 × 90. */
 async function readPreviewFrame(page: Page, clock: string): Promise<readonly number[]> {
   const frame = shareDialog(page).getByRole('img', { name: `at ${clock}` });
   await expect(frame).toHaveAttribute('aria-busy', 'false');
@@ -39,7 +39,10 @@ async function readPreviewFrame(page: Page, clock: string): Promise<readonly num
   });
 }
 
-/** The same of a video at some seconds, as any page would play it. */
+/**
+ * Loads a video in a blank page. Returns its duration, its size, and the green channel of the frame
+ * at `atS` seconds, scaled down to 160 × 90.
+ */
 async function readVideo(page: Page, type: string, bytes: Buffer, atS: number) {
   await page.route('**/plain', (route) =>
     route.fulfill({ contentType: 'text/html', body: '<title>Plain</title>' }),
@@ -71,7 +74,10 @@ async function readVideo(page: Page, type: string, bytes: Buffer, atS: number) {
   );
 }
 
-/** How far two pictures are apart where they differ most: a thing that flies is small. */
+/**
+ * Returns the mean of the 40 largest pixel differences between two frames. A mean over all pixels
+ * would miss in-flight messages, which are small.
+ */
 const frameDistance = (a: readonly number[], b: readonly number[]): number => {
   const differences = a.map((level, i) => Math.abs(level - b[i]!)).sort((x, y) => y - x);
   return differences.slice(0, 40).reduce((sum, each) => sum + each, 0) / 40;
@@ -104,7 +110,7 @@ for (const [kind, extension] of [
     await expect(shareDialog(page)).toContainText('1.0 s long');
     const { name, bytes } = await downloadFile(page, /^Create video/);
     expect(name).toBe(`redoscope-first-write-3.700-ms.${extension}`);
-    // Nothing of it was felt by the run on the page.
+    // Exporting must not affect the run on the page.
     expect(await readFingerprint(page)).toEqual(before);
     const video = await readVideo(page, `video/${extension}`, bytes, 0.51);
     expect(video).toMatchObject({ videoWidth: 1280, videoHeight: 720 });
@@ -202,11 +208,11 @@ test('Safari is asked for the kind of H.264 on which it does not stall', async (
   await openVideo(page);
   await setTimeRange(page, '2 ms', '2.1 ms');
   await downloadFile(page, /^Create video/);
-  // Constrained Baseline.
+  // The prefix 4240 identifies the Constrained Baseline profile.
   await expect(page.locator('body')).toHaveAttribute('data-codec', /^avc1\.4240/);
 });
 
-/** Has the browser's encoder give nothing, in one of the ways in which it can. */
+/** Stubs `VideoEncoder` so that it produces no output. `fault` selects how it fails. */
 const breakEncoder = (page: Page, fault: string): Promise<void> =>
   page.evaluate((mode) => {
     const { prototype } = VideoEncoder;

@@ -9,16 +9,16 @@ import { evaluateWhenSettled, openPage, openRun, readFingerprint, seek } from '.
 import { selectBySearch } from '../workbench-page.ts';
 
 const AT_US = 12_850;
-/** No text may leave its place. */
+/** A title with markup, to check that text is escaped in the saved page. */
 const TITLE = '</script><b>“Six” & more';
 
 interface OpenedFile {
   readonly page: Page;
-  /** Whatever the file should not have done. */
+  /** Console messages, uncaught errors and network requests. Expected to stay empty. */
   readonly pageErrors: readonly string[];
 }
 
-/** Opens a file as somebody does who has no network, in a browser that has never been here. */
+/** Opens a saved file in a new, offline browser context. */
 async function openOffline(
   browser: Browser,
   path: string,
@@ -36,14 +36,16 @@ async function openOffline(
   return { page, pageErrors };
 }
 
-/** The same from the command line. */
+/**
+ * Generates the standalone web page with the CLI's `html` command and returns its standard output.
+ */
 const runHtmlCommand = (...args: readonly string[]): string =>
   execFileSync('npx', ['tsx', 'src/node/cli/sim.ts', 'html', ...args], { encoding: 'utf8' });
 
 const nodeButton = (page: Page, name: string) =>
   page.getByRole('button', { name: new RegExp(`^(Kill|Restart) ${name}$`) });
 
-/** The web page that Share saves of a moment in which B1 is dead. */
+/** Kills B1, saves the run as a web page from the Share dialog, and returns the file's path. */
 async function saveWebPage(page: Page): Promise<string> {
   await openPage(page);
   await openRun(page, { id: 'six-copies', title: TITLE });
@@ -74,7 +76,8 @@ test('a run saved as a web page plays from the disk, and opens here again', asyn
   await expect(standalone.page.locator('#says')).toHaveText('Five nodes left: writes continue.');
   await expect(standalone.page).toHaveTitle(`${TITLE}: Redoscope`);
   expect(await readFingerprint(standalone.page)).toEqual(await readFingerprint(page));
-  // There is nobody to ask for more.
+  // The saved page has no server to link to, so it shows no links, Share button or All tools
+  // button.
   await expect(standalone.page.getByRole('link')).toHaveCount(0);
   await expect(standalone.page.getByRole('button', { name: /Share|tools/ })).toHaveCount(0);
 
@@ -156,7 +159,7 @@ test('in a sandboxed frame it plays by touch, and another address leads to the p
   const frame = framed.page.frameLocator('iframe');
   await frame.getByRole('button', { name: 'Kill A1' }).tap();
   await expect(frame.locator('#says')).toHaveText('Five nodes left: writes continue.');
-  // It may open no other page.
+  // A sandboxed frame cannot open other pages, so the link is hidden.
   await expect(frame.getByRole('link')).toHaveCount(0);
   expect(framed.pageErrors).toEqual([]);
   await framed.page.context().close();

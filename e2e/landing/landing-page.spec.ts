@@ -24,7 +24,7 @@ test('the first screen names what it draws, within 14 controls and 70 words', as
   await page.evaluate(() => window.redoscope!.ready);
   const controls = page.locator('button:visible, input:visible, select:visible, a:visible');
   expect(await controls.count()).toBeLessThanOrEqual(14);
-  // Every 100 µs of one write, so that the fullest frame is among them.
+  // Sample one write every 100 µs, so that the frame with the most text is included.
   const frames = await page.evaluate(async () => {
     const { pause, seek, displayList } = window.redoscope!;
     await pause();
@@ -32,9 +32,9 @@ test('the first screen names what it draws, within 14 controls and 70 words', as
     for (let us = 2_500; us < 5_000; us += 100) {
       await seek(us);
       const items = displayList() as readonly { readonly text?: string }[];
-      // The labels of the buttons over the picture are transparent until hovered.
+      // Skip the buttons over the picture, whose labels are transparent until hovered.
       const parts = document.querySelectorAll<HTMLElement>('header, #stage > section, footer');
-      // biome-ignore lint/performance/useDomNodeTextContent: only what can be seen counts
+      // biome-ignore lint/performance/useDomNodeTextContent: only visible text should be counted
       const written = [...parts].map((part) => part.innerText);
       texts.push([...written, ...items.flatMap(({ text }) => text ?? [])]);
     }
@@ -47,7 +47,7 @@ test('the first screen names what it draws, within 14 controls and 70 words', as
 });
 
 test('a click on the first picture counts, however early it comes', async ({ page }) => {
-  // What comes after the first picture is held back: nothing but the stage is there.
+  // Delay every script that index.html does not reference, so that only the landing page is loaded.
   let release = (): void => {};
   const held = new Promise<void>((resolve) => {
     release = resolve;
@@ -143,7 +143,7 @@ test('one write in five steps, there and back, then a page from the log', async 
     await step.click();
     await expect(caption(page)).toHaveText(expected);
   }
-  // Whoever presses again without looking still goes forward.
+  // The button must not move, so that repeated clicks in the same place keep stepping forward.
   expect((await step.boundingBox())!.x).toBe(x);
   await page.getByRole('button', { name: 'Continue with the questions' }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
@@ -212,7 +212,7 @@ test('share copies the link at once, and it opens the same stage', async ({
   await page.keyboard.press('Escape');
   await expect(card).toBeHidden();
   await expect(page.getByRole('button', { name: 'Share' })).toBeFocused();
-  // Time goes on where it ran before.
+  // Closing the dialog resumes playback, because the run was playing before it opened.
   await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();
   await page.getByRole('button', { name: 'Share' }).click();
   await card.getByRole('button', { name: 'Close' }).click();
@@ -411,7 +411,7 @@ test('after the last step, the first question and a kill both return to the runn
   await expect(caption(page)).toHaveText('Five nodes left: writes continue.');
 });
 
-// The first formatter loads locale data, which delays the picture by about a tenth.
+// Creating the first formatter loads locale data, which would delay the first picture by about 10%.
 test('no Intl formatter is created before the first picture', async ({ page }) => {
   await page.addInitScript(() => {
     for (const name of ['NumberFormat', 'PluralRules', 'ListFormat'] as const) {

@@ -28,7 +28,10 @@ const KEY_TERMS: readonly CaptionTerm[] = [
   ...(['acknowledgement', 'VDL', 'VCL', 'SCL', 'gossip', 'epoch', 'failover', 'replica'] as const),
 ];
 
-/** What a student must be able to answer afterwards, and the caption that says it. */
+/**
+ * The questions that a student must be able to answer afterward, each with the caption that answers
+ * it.
+ */
 const EXAM_ANSWERS = {
   'failures before writes stop': /Three nodes left: writes stop/,
   'failures before reads and recovery stop': /Three copies are a read quorum, the minimum needed/,
@@ -42,7 +45,7 @@ const EXAM_ANSWERS = {
 };
 
 const MAX_CLICKS = 45;
-/** The same path without stepping through a write first. */
+/** The click budget for the same path without the initial steps through a write. */
 const MAX_QUESTION_CLICKS = 36;
 const MAX_NEW_TERMS = 3;
 
@@ -55,7 +58,10 @@ test('the main path teaches all 16 terms and the nine exam answers within its bu
   const captions: string[] = [];
   let clicks = 0;
 
-  /** Reads the screen on which playback has stopped, and returns the key terms that are new on it. */
+  /**
+   * Waits for playback to stop, records the caption, and returns the key terms that appear for the
+   * first time.
+   */
   const read = async (): Promise<readonly string[]> => {
     await waitUntilSettled(page);
     const caption = questionCaption(page).locator('..');
@@ -67,7 +73,8 @@ test('the main path teaches all 16 terms and the nine exam answers within its bu
     for (const term of newTerms) seenTerms.add(term);
     return newTerms;
   };
-  // By key, because a pointer over the picture adds an invisible button for each node.
+  // Activate controls by keyboard, because hovering over the picture adds an invisible button per
+  // node, which would inflate the control count.
   const click = async (control: Locator): Promise<void> => {
     if (++clicks > MAX_CLICKS) throw new Error(`too many clicks: ${captions.join('\n')}`);
     await control.press('Enter');

@@ -1,4 +1,6 @@
-/** The page of `picture-host.spec.ts`: a picture of two boxes, seen through a camera. */
+/**
+ * The test page for `picture-host.spec.ts`: a picture with two hit targets and a zoomable camera.
+ */
 import { PictureHost } from '../../src/graphics/host/picture-host.ts';
 import { createCamera } from '../../src/graphics/render/camera.ts';
 import type { HitTarget, Viewport } from '../../src/graphics/scene/drawing/picture.ts';
@@ -7,7 +9,7 @@ const LEFT: HitTarget = {
   ...{ id: 'left', name: 'Left', entity: { kind: 'node', id: 'A1' } },
   ...{ x: 50, y: 100, w: 60, h: 40 },
 };
-/** It has no button as long as nobody has turned to the picture. */
+/** A deferred hit target, which gets no DOM button until the user interacts with the picture. */
 const RIGHT: HitTarget = { ...LEFT, id: 'right', name: 'Right', x: 290, isDeferred: true };
 
 const picture = ({ widthPx: width, heightPx: height }: Viewport) => ({

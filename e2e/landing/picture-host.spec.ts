@@ -1,7 +1,7 @@
 import { expect, test } from '@playwright/test';
 import { build } from 'vite';
 
-/** The page in one piece, without the product around it. */
+/** Bundles the test page into a single HTML string, without the rest of the app. */
 async function buildTestPage(): Promise<string> {
   const result = await build({
     configFile: false,
@@ -27,10 +27,11 @@ test('a picture is seen, pressed and asked through the camera that its host is h
   await expect(page.getByRole('img', { name: 'Two boxes on 400 by 300' })).toBeVisible();
   await expect(left).toHaveCount(1);
   await expect(right).toHaveCount(0);
-  // Half as large again, around the middle of what was 400 × 300.
+  // Zoom to 150% around the center of the 400 × 300 picture.
   await page.evaluate(() => dispatchEvent(new Event('dblclick')));
   await expect.poll(() => left.boundingBox()).toEqual({ x: -25, y: 75, width: 90, height: 60 });
-  // Neither has the pointer moved nor a key been pressed: there is nothing but the drawing at that place.
+  // There has been no pointer or key input yet, so this target has no button and the click must be
+  // resolved by a hit test.
   await page.evaluate(() => {
     const place = { clientX: 370, clientY: 100, bubbles: true };
     document.elementFromPoint(370, 100)?.dispatchEvent(new MouseEvent('click', place));

@@ -78,7 +78,7 @@ test('a picture that cannot be drawn is told once, and the run goes on', async (
   await button(page, 'Kill A1').click();
   await expect(caption(page)).toHaveText('Five nodes left: writes continue.');
   await expect.poll(() => complaints.splice(0)).toEqual(['uncaught: no ink']);
-  // The next moment is a new chance.
+  // The picture tries to draw again when the run advances.
   await name('Redoscope');
   await expect(note).toHaveCount(0);
   await page.getByRole('button', { name: 'Pause' }).click();

@@ -12,7 +12,7 @@ import {
 
 test.use(FIRST_VISIT);
 
-/** What each address asks. */
+/** Question titles, keyed by their ID in the URL. */
 const QUESTIONS = {
   write: 'What does a write send?',
   page: 'Where do pages come from?',
@@ -27,12 +27,15 @@ const QUESTIONS = {
   three: 'Why not a write quorum of three?',
 } as const;
 const QUESTION_ENTRIES = Object.entries(QUESTIONS);
-/** No question takes more deeds to be answered. */
+/** The maximum number of actions needed to answer a question. */
 const MAX_ACTIONS = 8;
 
 const questionTitle = (page: Page) => page.locator('#stage button[aria-haspopup=dialog]');
 
-/** Does what is proposed, by whatever means, until the question is answered. */
+/**
+ * Calls `press` to perform each suggested action until the question is answered. Returns the
+ * captions shown.
+ */
 async function completeQuestion(
   page: Page,
   press: () => Promise<void>,
@@ -110,7 +113,7 @@ test('by mouse through all twelve questions, and back', async ({ page }) => {
   await expect(nextButton(page)).toHaveText('All 12 answers');
   for (const [, title] of QUESTION_ENTRIES.toReversed()) {
     await expect(questionTitle(page)).toContainText(title);
-    // What was done there is still done.
+    // The question is still marked as answered.
     await expect(nextButton(page)).toHaveAttribute('data-answered', 'true');
     await page.getByRole('button', { name: /^Back: / }).click();
   }

@@ -8,7 +8,10 @@ const readJson = (path: string) => JSON.parse(readFileSync(path, 'utf8'));
 const { name, version, bin, files, scripts, allowScripts } = readJson('package.json');
 const OFFLINE_FLAGS = ['--offline', '--no-audit', '--no-fund'];
 
-/** Installed like Redoscope, by its scripts, and built in no time: by a tool that only its developers have. */
+/**
+ * A minimal package that uses Redoscope's install scripts but builds instantly. As in Redoscope,
+ * its build tool is a dev dependency.
+ */
 const MINIMAL_PACKAGE = {
   'package.json': JSON.stringify({
     ...{ name, version, bin, files },
@@ -40,7 +43,9 @@ async function createMinimalPackage(cwd: string): Promise<string> {
   return cwd;
 }
 
-/** Installs for the whole machine, into a folder of the test's, and gives what the command then prints. */
+/**
+ * Installs the package globally under a temporary prefix, runs its command and returns the output.
+ */
 async function installGlobally(source: string, allowFlag: string): Promise<string> {
   const prefix = test.info().outputPath('global');
   const globalFlags = ['--global', '--prefix', prefix, allowFlag];
@@ -50,7 +55,8 @@ async function installGlobally(source: string, allowFlag: string): Promise<strin
 
 test('installed globally from a repository it builds itself, also over an earlier one', async () => {
   const source = `git+${pathToFileURL(await createMinimalPackage(test.info().outputPath('repository')))}`;
-  // Over an earlier one npm 10 fails by itself, before any script runs.
+  // npm 10 fails to install over an earlier install before any script runs, so install only once
+  // with that version.
   const times = (await runProgram('npm', ['--version'])).startsWith('10.') ? 1 : 2;
   for (let i = 0; i < times; i++)
     expect(await installGlobally(source, '--allow-git=all')).toBe('built\n');

@@ -6,7 +6,10 @@ import { join, resolve } from 'node:path';
 import { expect, test } from '@playwright/test';
 import { childEnv, runProgram } from './run-program.ts';
 
-/** The package as somebody else installs it: packed here, and unpacked in a folder that has nothing else. */
+/**
+ * Tests the package as a user would install it: packed from this checkout and installed into an
+ * empty folder.
+ */
 test.describe.configure({ mode: 'serial' });
 
 let cwd = '';
@@ -21,7 +24,7 @@ test.beforeAll(async () => {
     '--logLevel',
     'warn',
   ]);
-  // The page has been built for the other tests.
+  // Skip the pack scripts, because the page has already been built for the other tests.
   const packed = await runProgram('npm', ['pack', '--ignore-scripts', '--pack-destination', cwd]);
   writeFileSync(join(cwd, 'package.json'), '{ "type": "module" }');
   const offlineFlags = ['--offline', '--no-audit', '--no-fund'];

@@ -1,14 +1,14 @@
 import { type ExecFileOptions, execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 
-// In a hook, git's variables would lead to the checkout's own repository.
+// Inside a git hook, these variables would point child git commands at this checkout's repository.
 const inheritedEnv = Object.entries(process.env).filter(
   ([name]) => !/^GIT_(DIR|WORK|INDEX)/.test(name),
 );
-// The test runner asks all that it starts for colours.
+// Playwright forces colored output in child processes, so turn it off.
 export const childEnv = { ...Object.fromEntries(inheritedEnv), FORCE_COLOR: '0' };
 
-/** What a program prints; it has to succeed. */
+/** Runs a program and returns its standard output. Rejects if the program fails. */
 export async function runProgram(
   program: string,
   args: readonly string[],

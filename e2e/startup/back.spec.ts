@@ -35,11 +35,12 @@ test('Back returns to the run that was left, with its acts, and Forward to the n
 
 test('a link is opened though the page is about to write its own address', async ({ page }) => {
   await openPage(page, linkWithSeed(11));
-  // The first action loads code. If the next one had to wait for that, it could land in the link's run.
+  // The first intervention loads code lazily. Trigger that load here, or the next intervention
+  // could be delayed and apply to the link's run.
   await page.evaluate(() => window.redoscope!.intervene({ op: 'slow', target: 'A1', on: true }));
   await expect(page).toHaveURL(await page.evaluate(() => window.redoscope!.url()));
   await page.evaluate((link) => {
-    // As if the browser had not told of it yet.
+    // Simulate a navigation whose hashchange event has not fired yet.
     history.pushState(null, '', link);
     return window.redoscope!.intervene({ op: 'crash', target: 'B1' });
   }, linkWithSeed(22));

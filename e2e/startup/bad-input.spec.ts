@@ -15,7 +15,7 @@ import {
 } from '../page-api.ts';
 import { selectBySearch } from '../workbench-page.ts';
 
-/** The page is there and does what it is asked to. */
+/** Asserts that the workbench is visible and responds to the step key. */
 async function expectResponsive(page: Page): Promise<void> {
   await expect(page.getByRole('main', { name: 'Main view' })).toBeVisible();
   const before = await readFingerprint(page);
@@ -33,7 +33,7 @@ const BUSY: Run = {
 };
 const link = encodeLink({ run: BUSY, at: null, play: false, title: '', ui: {} });
 
-/** A link with a payload of anybody's making. */
+/** Builds a link with an arbitrary payload, bypassing the app's encoder. */
 const linkWithPayload = (payload: string): string =>
   `#v1.j.${Buffer.from(payload).toString('base64url')}&t=1ms`;
 const payload = (fields: object): string =>
@@ -83,7 +83,7 @@ test('a link that is damaged, cut, too large, too new or hostile gets a sentence
       const problem = page.getByRole('main', { name: 'Link problem' });
       await expect(problem.getByRole('alert')).toHaveText(message);
       await expect(problem.getByRole('alert')).toHaveText(/\.$/);
-      // What was given stays where it can be looked at.
+      // The bad link stays in the URL so that the user can inspect it.
       expect(await page.evaluate(() => location.hash)).toBe(fragment);
       await problem.getByRole('button', { name: 'Show the raw data' }).click();
       const raw = page.getByRole('dialog').getByLabel('Link', { exact: true });
@@ -189,7 +189,8 @@ test('a scenario file that cannot be opened gets a sentence, and the run goes on
     await (await chooser).setFiles({ name, mimeType: 'application/json', buffer });
     const notice = page.getByRole('alert').filter({ hasText: message });
     await expect(notice).toBeVisible();
-    // Pressed, or gone by itself before that: the next file gets a notice of its own.
+    // Dismiss the notice and wait for it to disappear, so that it is not mistaken for the next
+    // file's notice.
     await notice.getByRole('button', { name: 'Dismiss' }).dispatchEvent('click');
     await expect(notice).toHaveCount(0);
     expect(await readFingerprint(page)).toEqual(before);
@@ -209,7 +210,7 @@ for (const failure of ['cannot be had', 'cannot be written'] as const) {
       } else Storage.prototype.setItem = refuse;
     }, failure);
     await openPage(page);
-    // Nothing tells such a browser from one that has never been here.
+    // Without readable storage, every visit looks like a first visit and opens the landing page.
     if (failure === 'cannot be had') await page.getByRole('button', { name: 'All tools' }).click();
     await selectBySearch(page, 'Settings');
     await page.getByLabel('Dark').check();
@@ -237,7 +238,7 @@ test('where copying is not allowed the link is there to be taken, selected', asy
   );
   expect(selected).toBe(await field.inputValue());
   expect(selected).toContain('#v1.');
-  // Ctrl+C takes what is selected where focus is.
+  // Ctrl+C copies the selection only if its field has the focus.
   await expect(field).toBeFocused();
 });
 

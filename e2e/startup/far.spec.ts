@@ -2,7 +2,10 @@ import type { Page } from '@playwright/test';
 import { expect, expectAccessible, test } from '../fixtures.ts';
 import { openPage, readState, readStateWhilePlaying } from '../page-api.ts';
 
-/** Ten simulated minutes: millions of events, more than any machine computes before somebody stops it. */
+/**
+ * Ten simulated minutes. That is millions of events, so the seek cannot finish before the test
+ * stops it.
+ */
 const DISTANT_TIME = 't=600s';
 const FIRST_RUN = '#v1.j.eyJzYyI6InNpeC1jb3BpZXMiLCJzZWVkIjo3LCJldiI6M30';
 const SEEK_ANNOUNCEMENT = /^Going to 10:00\S*\. Choose “Stop here” to cancel\.$/;
@@ -29,7 +32,7 @@ test('a link far into a run shows how far it has come, and can be stopped', asyn
   await expect(progressBar(otherPage)).toBeVisible();
   await expectAccessible(otherPage);
   const before = await otherPage.evaluate(() => window.redoscope!.time());
-  // The page goes on answering meanwhile.
+  // The page stays responsive during the seek.
   await otherPage.getByRole('button', { name: /^Speed: / }).focus();
   await expect
     .poll(() => otherPage.evaluate(() => window.redoscope!.time()))

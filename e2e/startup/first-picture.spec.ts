@@ -48,7 +48,7 @@ test('a page whose rest cannot be loaded says so', async ({ page, complaints }) 
   await page.goto('./');
   await expect(page.getByRole('alert')).toHaveText(/could not be loaded. Please reload it/);
   await expect(page.locator('canvas').first()).toBeVisible();
-  // What the browser itself says about the file that is missing.
+  // The only expected errors are the browser's own messages about the failed request.
   expect(complaints.every((each) => each.includes('Failed to load resource'))).toBe(true);
   complaints.length = 0;
 });

@@ -7,10 +7,10 @@ import type { Page } from '@playwright/test';
 import { expect, test } from '../fixtures.ts';
 import { openPage, readState, seek } from '../page-api.ts';
 
-// What one of them has kept must not answer in the next.
+// Use a new context per test, so that one test's service worker cache cannot serve the next.
 test.use({ serviceWorkers: 'allow', reuseContext: false });
 
-/** Everything is in the browser, and whatever is loaded next comes from there. */
+/** Waits until the service worker has cached the app and controls the page. */
 const waitForServiceWorker = (page: Page): Promise<void> =>
   page.evaluate(async () => {
     await navigator.serviceWorker.ready;
@@ -33,7 +33,8 @@ test('the second load works without a network, every view and dialog of it', asy
   await waitForServiceWorker(page);
   await context.setOffline(true);
   await openPage(page);
-  // Some versions of Chromium tell a page only of changes that are feigned after it was opened.
+  // Some Chromium versions report emulated offline mode to a page only if the mode changes after
+  // the page has loaded.
   await context.setOffline(false);
   await context.setOffline(true);
   await seek(page, 20_000);
@@ -48,7 +49,7 @@ test('the second load works without a network, every view and dialog of it', asy
   }
   await page.getByRole('button', { name: 'Share', exact: true }).click();
   const dialog = page.getByRole('dialog', { name: 'Share' });
-  // The word stands where it matters, and nowhere else.
+  // The offline notice appears only in the Share dialog.
   await expect(dialog.getByText('Offline.', { exact: true })).toBeVisible();
   await expect(page.getByText(/Offline/)).toHaveCount(1);
   await dialog.getByRole('tab', { name: 'Web page' }).click();
@@ -88,12 +89,15 @@ const TYPES: Readonly<Record<string, string>> = {
   '.svg': 'image/svg+xml',
 };
 
-/** Where a host leads instead: to the folder itself, and, if it keeps `.html` out of addresses, past that. */
+/**
+ * Returns the path that a static host would redirect to. It adds the folder's trailing slash and,
+ * if `dropsHtml` is set, strips the .html extension.
+ */
 function redirectTarget(path: string, folder: string, dropsHtml: boolean): string {
   if (`${path}/` === folder) return folder;
   return dropsHtml ? path.replace(/(index)?\.html$/, '') : path;
 }
-/** The file that it finds there. */
+/** Returns the file that a static host serves for `path`, adding .html if it has no extension. */
 const resolveFile = (path: string): string => (extname(path) === '' ? `${path}.html` : path);
 
 interface Host {
@@ -102,7 +106,10 @@ interface Host {
   deployNewVersion(): void;
 }
 
-/** The build under a path of another server, which can be given a newer version; it may keep `.html` out of addresses. */
+/**
+ * Serves the build under `folder` on a new server that can simulate deploying a newer version. With
+ * `dropsHtml`, it redirects to URLs without the .html extension.
+ */
 async function serve(folder: string, { dropsHtml = false } = {}): Promise<Host> {
   const [, built = ''] = /name="build" content="(\w+)"/.exec(
     await readFile('dist/index.html', 'utf8'),
@@ -148,7 +155,7 @@ test('below any path of any server it is kept, and a newer version is offered', 
       foreign.push(request.url());
   });
   try {
-    // As people type it; hosts lead on to the folder.
+    // Omit the trailing slash, as users often do. The server redirects to the folder.
     await page.goto(base.slice(0, -1));
     await page.evaluate(() => window.redoscope!.ready);
     await waitForServiceWorker(page);
@@ -219,7 +226,8 @@ test('a version that is on screen is not offered, although an older one is still
         ),
       )
       .toBe(true);
-    // Asked after the page itself has asked: by then it knows.
+    // The page asked the waiting worker for its version first. Once this test's own query is
+    // answered, the page has its reply too.
     const waitingVersion = await page.evaluate(async () => {
       const { port1, port2 } = new MessageChannel();
       const answer = new Promise((resolve) => {
@@ -250,14 +258,15 @@ test('a link from a newer version offers to reload', async ({ page }) => {
 test('opened as a file the page says what it needs, and leads to the story', async ({
   browser,
 }) => {
-  // On its own: what browsers refuse to files would be complained of.
+  // Use a page outside the fixtures, because browsers log errors for the requests that they block
+  // on file: URLs.
   const page = await browser.newPage();
   try {
     await page.goto(pathToFileURL('dist/index.html').href);
     await expect(page.getByRole('heading', { name: 'Redoscope needs a web server' })).toBeVisible();
     await page.getByRole('link', { name: 'The whole story' }).click();
     await expect(page.getByRole('heading', { level: 1 })).toHaveText(/How Amazon Aurora stores/);
-    // It has its style sheet, too.
+    // The transcript's style sheet also loads from a file.
     await expect(page.locator('body')).toHaveCSS('font-family', /Inter/);
   } finally {
     await page.close();

@@ -16,7 +16,7 @@ test('the policy forbids foreign and inline scripts', async ({ page }) => {
 
 test('the build can be served from any folder', () => {
   const html = readFileSync('dist/index.html', 'utf8');
-  // What is loaded; a link that somebody may follow leads where it likes.
+  // Check only the resources that the page loads. Hyperlinks may point anywhere.
   const resourcePattern = /<(?:script|link|img)\b[^>]*?(?:src|href)="([^"]+)"/g;
   const urls = [...html.matchAll(resourcePattern)].map(([, url]) => url);
   expect(urls.length).toBeGreaterThan(2);
@@ -31,7 +31,8 @@ test('the page works from a sub-path', async ({ page, baseURL }) => {
   await page.goto('/some/folder/');
   await expect(page.getByRole('banner')).toBeVisible();
   await page.evaluate(() => window.redoscope!.ready);
-  // What still comes after that must find neither the test nor its way gone.
+  // Leave the page first, so that late requests do not arrive after the route is removed or the
+  // test has ended.
   await page.goto('about:blank');
   await page.unrouteAll({ behavior: 'ignoreErrors' });
 });

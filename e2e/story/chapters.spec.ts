@@ -11,7 +11,10 @@ const panel = (page: Page) => page.getByRole('complementary', { name: 'Story' })
 const article = (page: Page, chapter: Chapter, step: StoryStep) =>
   panel(page).getByRole('article', { name: `${chapter.title}: ${step.title}`, exact: true });
 
-/** A text as it stands on the page, whatever the run puts in for its figures. */
+/**
+ * Returns a pattern for story text as rendered, with a wildcard for each placeholder that the run
+ * fills with a number.
+ */
 const prosePattern = (text: string): RegExp =>
   new RegExp(
     `^${parseProse(text)
@@ -19,7 +22,7 @@ const prosePattern = (text: string): RegExp =>
       .join('')}$`,
   );
 
-/** Goes to something with the Tab key, as whoever has no mouse does. */
+/** Presses Tab until `target` has the focus. */
 async function tabTo(page: Page, target: Locator): Promise<void> {
   await expect(target).toBeVisible();
   for (let stop = 0; stop < 150; stop++) {
@@ -33,7 +36,10 @@ test.beforeEach(async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
 });
 
-/** One that asks for predictions, and one that is read beside another view: what all chapters say comes below. */
+/**
+ * A sample of two chapters: one with prediction questions, and one that uses a view other than
+ * Cluster. The autoplay test below covers all chapters.
+ */
 const SAMPLE_CHAPTERS = CHAPTERS.filter(({ id }) => id === 's05' || id === 's14');
 
 for (const chapter of SAMPLE_CHAPTERS) {

@@ -14,13 +14,13 @@ import {
 
 const inspector = (page: Page) => page.getByRole('complementary', { name: 'Inspector' });
 
-/** Selects something by what one types for it in the palette. */
+/** Selects a component through the command palette and opens its Details tab. */
 async function select(page: Page, query: string, heading: RegExp): Promise<void> {
   await page.keyboard.press('Control+k');
   await page.getByRole('combobox', { name: 'Commands and places' }).fill(query);
   await page.keyboard.press('Enter');
   await expect(inspector(page).getByRole('heading', { name: heading })).toBeVisible();
-  // All that is known of it; who has opened that once has it open for the next thing, too.
+  // The Details tab may already be open, because it stays open when the selection changes.
   const detailsTab = inspector(page).getByRole('tab', { name: 'Details' });
   if ((await detailsTab.getAttribute('aria-selected')) !== 'true') await detailsTab.click();
 }
@@ -30,13 +30,14 @@ async function openView(page: Page, view: string): Promise<void> {
   await waitForViewReady(page);
 }
 
-/** The value beside a label among the facts of what is selected. */
+/** Locates the inspector row with the given label. */
 const fact = (page: Page, label: string) =>
   inspector(page).locator('dl > div').filter({ hasText: label }).first();
 
 /**
- * What the popular articles have wrong, by its id in `src/lessons/articles/misconceptions.ts`, and where the page shows how it is.
- * 11 and 21 are about words alone: cards of the story tell them.
+ * Misconceptions from popular articles, by ID in `src/lessons/articles/misconceptions.ts`, each
+ * with a check that the UI shows the correct behavior. IDs 11 and 21 are omitted because they are
+ * corrected only by text in the story.
  */
 const MISCONCEPTION_CHECKS: readonly (readonly [
   ids: string,

@@ -26,7 +26,7 @@ test('a link to the former recap leads to the guide, and a row opens its run', a
   await expect(guide).toBeInViewport();
   await guide.click();
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
-  // On the glyph: the whole row is the link.
+  // Click the icon, to check that the whole row acts as the link.
   await page.locator('#sigmod18-2-3').click({ position: { x: 20, y: 20 } });
   const log = page.getByRole('tab', { name: 'Log', exact: true });
   await expect(log).toHaveAttribute('aria-selected', 'true');

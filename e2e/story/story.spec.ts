@@ -7,7 +7,10 @@ import { openPanel, openWarmedUpRun } from '../workbench-page.ts';
 const panel = (page: Page) => page.getByRole('complementary', { name: 'Story' });
 const step = (page: Page, name: string) => panel(page).getByRole('article', { name });
 
-/** Opens a chapter where time flows: with reduced motion every beat stands for a while. */
+/**
+ * Opens a chapter with reduced motion turned off, because reduced motion makes playback pause at
+ * every key event.
+ */
 async function openChapter(page: Page, title: RegExp): Promise<void> {
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await openPanel(page, 'Story');
@@ -23,7 +26,7 @@ test('a chapter is read by keyboard: guess, show me, what came of it, next', asy
   await expect(panel(page).getByText(/overlap with any three/)).toBeVisible();
   await panel(page).getByRole('button', { name: 'Show me' }).press('Enter');
   await expect(panel(page).getByText(/^The fourth ack/)).toBeVisible();
-  // What came of it tells what the run did.
+  // The result text includes numbers from the run.
   await expect(panel(page).getByText(/commit returned after \d+ µs/)).toBeVisible();
   await expect(panel(page).getByRole('heading', { name: 'Result' })).toBeFocused();
   await expect(page.getByRole('status', { name: 'Simulation' })).toHaveText(
@@ -93,7 +96,7 @@ test('chapters that do not come are told of where they would be, and tried again
   await page.unroute('**/assets/chapters-*.js');
   await panel(page).getByRole('button', { name: 'Try again' }).click();
   await expect(panel(page).getByRole('button', { name: /^5\b.*Four of six/ })).toBeVisible();
-  // Of what did not come the browser complains, and nobody else.
+  // The only expected errors are the browser's own messages about the aborted request.
   expect(complaints.filter((each) => !/ERR_FAILED/.test(each))).toEqual([]);
   complaints.length = 0;
 });
@@ -102,7 +105,8 @@ test('a question is asked on its own stage, and all tools lead back to the story
   page,
 }) => {
   await openWarmedUpRun(page);
-  // Whoever has read a step goes to the question that they press, not to the one that they came from.
+  // Open a chapter first, to check that the question the user clicks takes precedence over the one
+  // linked to that chapter.
   await openChapter(page, /^5\b.*Four of six/);
   await panel(page).getByRole('button', { name: 'All chapters' }).click();
   await panel(page).getByRole('button', { name: 'Questions' }).click();
@@ -128,7 +132,8 @@ test.describe('on a first visit', () => {
     await expect(first.getByText(GLOSSARY.VDL.definition)).toBeVisible();
     await expectAccessible(page);
     await first.getByRole('button', { name: 'Next' }).click();
-    // This step does not mark "writer" explicitly.
+    // The step's source does not mark "writer" as a term, so this checks that terms are linked
+    // automatically.
     await panel(page).locator('[data-term="writer"]').focus();
     await page.keyboard.press('Enter');
     await expect(page.getByRole('dialog', { name: 'Definition: Writer' })).toBeVisible();

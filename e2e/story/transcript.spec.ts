@@ -7,7 +7,7 @@ const openTranscript = async (page: Page, fragment = ''): Promise<void> => {
   await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
 };
 
-/** How much wider than the screen the page is. */
+/** Returns the page's horizontal overflow in pixels. */
 const horizontalOverflow = (page: Page): Promise<number> =>
   page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
 
@@ -86,7 +86,7 @@ test('printed, the transcript is black on white, its answers are open and no pic
     ink: 'rgb(20, 26, 42)',
     picture: 'avoid',
     chapter: 'page',
-    // Nine points are twelve pixels.
+    // 9 pt is 12 px.
     smallest: 12,
   });
 });

@@ -6,7 +6,10 @@ import { openPage, openRun } from '../page-api.ts';
 
 const at = (timeUs: number, act: object, n = 0): object => ({ at: { timeUs, n }, act });
 
-/** A dozen runs that differ in everything that may differ between two ways of computing. */
+/**
+ * Twelve runs that cover the scenarios, seeds and interventions on which Node and the browser could
+ * diverge.
+ */
 const RUNS: readonly {
   readonly scenario: string;
   readonly seed: number;
@@ -72,10 +75,13 @@ const RUNS: readonly {
 
 const execFileAsync = promisify(execFile);
 
-/** The command line as one file, which a dozen runs need not put together each for themselves. */
+/**
+ * The output directory for the CLI, which is bundled once so that the twelve runs do not each
+ * compile it.
+ */
 const CLI_BUNDLE_DIR = 'node_modules/.cache/redoscope/hashes';
 
-/** What the command line says of a link. */
+/** Runs a link with the CLI and returns the JSON report. */
 async function runCli(link: string, untilMs: number): Promise<unknown> {
   const args = ['run', link, '--until', `${untilMs}ms`, '--engine-only'];
   return JSON.parse(

@@ -4,15 +4,18 @@ import { openPage, openRun, pressKeys, readFingerprint, readState, seek } from '
 
 declare global {
   interface Window {
-    /** Animation frames asked for since the page opened, by anybody. */
+    /** The total number of `requestAnimationFrame` calls since the page loaded. */
     frameRequests?: number;
-    /** Hides or shows the page as the browser does with a tab. */
+    /** Simulates the browser hiding or showing the tab. */
     setHidden?: (hidden: boolean) => void;
   }
 }
 
 const readFrameRequests = (page: Page) => page.evaluate(() => window.frameRequests!);
-/** Frames asked for when no more are: what had begun may still be painting. */
+/**
+ * Waits for the frame request count to stop changing, then returns it. Animations that were in
+ * progress may still request a few frames.
+ */
 async function readSettledFrameRequests(page: Page): Promise<number> {
   let last = -1;
   const isStill = async () => {
@@ -25,7 +28,10 @@ async function readSettledFrameRequests(page: Page): Promise<number> {
 }
 const pauseButton = (page: Page) => page.getByRole('button', { name: 'Pause', exact: true });
 
-/** Not the line of time: that is painted ten times a second at most, and so may come after the moment. */
+/**
+ * Locates the main canvas only. The timeline's canvas repaints at most ten times a second, so it
+ * can lag behind the run.
+ */
 const stageCanvas = (page: Page) => page.locator('canvas[data-surface]');
 const pixels = (page: Page) =>
   stageCanvas(page).evaluate((canvas: HTMLCanvasElement) => canvas.toDataURL());
@@ -57,7 +63,7 @@ test('a paused page asks for no animation frame', async ({ page }) => {
   await page.keyboard.press('k');
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
   const before = await readSettledFrameRequests(page);
-  // The span is what is measured here.
+  // A fixed wait is needed, because the test asserts that nothing happens during it.
   await page.waitForTimeout(2_000);
   expect(await readFrameRequests(page)).toBe(before);
   expect(await page.evaluate(() => window.redoscope!.frameStats())).toMatchObject({
@@ -72,7 +78,7 @@ test('a hidden page stands still, and goes on where it was', async ({ page }) =>
   await page.evaluate(() => window.setHidden!(true));
   const before = await readSettledFrameRequests(page);
   const timeUs = await page.evaluate(() => window.redoscope!.time());
-  // The span is what is measured here.
+  // A fixed wait is needed, because the test asserts that nothing happens during it.
   await page.waitForTimeout(2_000);
   expect(await readFrameRequests(page)).toBe(before);
   expect(await page.evaluate(() => window.redoscope!.time())).toBe(timeUs);
@@ -81,7 +87,7 @@ test('a hidden page stands still, and goes on where it was', async ({ page }) =>
     await new Promise((resolve) => requestAnimationFrame(resolve));
     return window.redoscope!.time();
   });
-  // Two seconds away would have been two milliseconds: they are not caught up on.
+  // Playback must not catch up on the two hidden seconds, which would equal 2 ms of simulated time.
   expect(resumedUs - timeUs).toBeLessThan(500);
   await expect.poll(() => page.evaluate(() => window.redoscope!.time())).toBeGreaterThan(resumedUs);
 });
@@ -93,16 +99,17 @@ test('with motion reduced nothing travels: a beat is a still picture, and a step
   await openPage(page);
   expect((await readState(page)).state).toBe('paused');
   await openRun(page, 'quiet');
-  // A key for it would let time run until the write is answered.
+  // Use the API, because the keyboard shortcut would also play the run until the write commits.
   await page.evaluate(() => window.redoscope!.intervene({ op: 'write', count: 1 }));
-  // The first two beats happen within the writer: only their sentences differ.
+  // Skip the first key event. The first two occur inside the writer, so they have the same picture
+  // and differ only in their captions.
   await pressKeys(page, ']');
   const seen = new Set<string>();
   for (let beat = 0; beat < 4; beat++) {
     await pressKeys(page, ']');
     const moment = await readFingerprint(page);
     const picture = await pixels(page);
-    // The span is what is measured here.
+    // A fixed wait is needed, because the test asserts that nothing changes during it.
     await page.waitForTimeout(200);
     expect(await readFingerprint(page)).toEqual(moment);
     expect(await pixels(page)).toBe(picture);
@@ -117,7 +124,7 @@ test('with motion reduced, playing goes from still to still', async ({ page }) =
   await page.keyboard.press('Escape');
   await seek(page, 5_000);
   await page.keyboard.press('k');
-  // However long each still is held: one moment has one picture, from its first frame to its last.
+  // The canvas must not change while playback stays at one simulated moment, however long that is.
   const pictures = await stageCanvas(page).evaluate(async (canvas: HTMLCanvasElement) => {
     const nextFrame = () => new Promise((resolve) => requestAnimationFrame(resolve));
     const moment = () => `${window.redoscope!.hash()} ${window.redoscope!.time()}`;
@@ -126,7 +133,7 @@ test('with motion reduced, playing goes from still to still', async ({ page }) =
       const before = moment();
       await nextFrame();
       await nextFrame();
-      // What was reached just now may not be painted yet.
+      // Skip this sample if the run advanced, because the new moment may not be painted yet.
       if (moment() !== before) continue;
       seen.set(before, (seen.get(before) ?? new Set()).add(canvas.toDataURL()));
     }
@@ -135,14 +142,16 @@ test('with motion reduced, playing goes from still to still', async ({ page }) =
   expect(pictures).toEqual([1, 1, 1, 1]);
 });
 
-/** How many pictures are going away on the stage. */
+/** Counts the running fade-out animations on canvases. */
 const countFades = (page: Page) =>
   page.evaluate(
     () =>
       [...document.querySelectorAll('canvas')].flatMap((canvas) => canvas.getAnimations()).length,
   );
 
-/** Goes one event back, and says what is going away at that very moment. */
+/**
+ * Steps back one event and returns the number of fade-out animations running immediately afterward.
+ */
 const stepBack = (page: Page) =>
   page.evaluate(() => {
     window.redoscope!.step('event', -1);
@@ -158,7 +167,7 @@ test('a step back fades over, asks for no frame of ours, and leaves nothing behi
   await seek(page, 5_000);
   const canvases = await page.locator('canvas').count();
   expect(await stepBack(page)).toBe(1);
-  // Another one on its heels takes the place of the first.
+  // A second step back replaces the running fade instead of adding another.
   expect(await stepBack(page)).toBe(1);
   await expect.poll(() => countFades(page)).toBe(0);
   await expect(page.locator('canvas')).toHaveCount(canvases);

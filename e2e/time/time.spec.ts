@@ -12,7 +12,7 @@ import {
   seek,
 } from '../page-api.ts';
 
-/** A run in which a lot happens, much of it in the same microsecond. */
+/** A run with many events, often several in the same microsecond. */
 const BUSY_RUN = {
   scenario: 'busy',
   seed: 7,
@@ -24,7 +24,7 @@ const BUSY_RUN = {
   ],
 };
 
-/** Little to draw at each of many steps. */
+/** A small viewport keeps rendering cheap in tests that take many steps. */
 const SMALL_VIEWPORT = { width: 390, height: 844 };
 
 const slider = (page: Page) => page.getByRole('slider', { name: 'Time' });
@@ -45,14 +45,14 @@ for (const grain of ['event', 'beat', 'commit'] as const) {
     const { there: forward, back } = await page.evaluate(async (by) => {
       const { step, seek, hash, position } = window.redoscope!;
       const describePosition = () => `${position().timeUs}.${position().n} ${hash()}`;
-      // Stands on an event of the grain, so that going back can end exactly here.
+      // Start on a step boundary, so that stepping back can end at exactly this position.
       await step(by, 1);
       const forward = [describePosition()];
       for (let i = 0; i < 30; i++) {
         await step(by, 1);
         forward.push(describePosition());
       }
-      // A jump forgets the way that was come, so that every step back has to be found.
+      // A seek clears the record of forward steps, so each step back has to search for its target.
       await seek(position());
       const back = [describePosition()];
       for (let i = 0; i < 30; i++) {
@@ -72,7 +72,7 @@ interface Step {
   readonly position: Position;
 }
 
-/** Takes steps of one event, and a link after each. */
+/** Steps forward one event at a time, and records the link, hash and position after each step. */
 const recordSteps = (page: Page, steps: number): Promise<readonly Step[]> =>
   page.evaluate(async (times) => {
     const { step, hash, position, url } = window.redoscope!;
@@ -84,7 +84,7 @@ const recordSteps = (page: Page, steps: number): Promise<readonly Step[]> =>
     return taken;
   }, steps);
 
-/** Steps followed by another in the same microsecond. */
+/** Returns the steps that are followed by another step in the same microsecond. */
 const findTies = (steps: readonly Step[]): readonly Step[] =>
   steps.filter(({ position }, i) => steps[i + 1]?.position.timeUs === position.timeUs);
 
@@ -237,7 +237,7 @@ test('the address follows the run when it rests, and Back is not filled with it'
   await openPage(page);
   await openRun(page, BUSY_RUN);
   const link = () => page.evaluate(() => window.redoscope!.url());
-  // The run that was left keeps its place.
+  // Opening a run adds a history entry, so wait for that before counting entries.
   await expect(page).toHaveURL(await link());
   const entries = await page.evaluate(() => history.length);
   await advanceUs(page, 5_000);

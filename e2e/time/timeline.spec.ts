@@ -13,9 +13,9 @@ import {
 } from '../page-api.ts';
 import { captionRegion, openPanel } from '../workbench-page.ts';
 
-/** Nothing happens by itself. */
+/** A run without a workload. */
 const QUIET = { scenario: 'quiet', seed: 41, interventions: [] };
-/** Writes go on and on. */
+/** A run with a continuous write workload. */
 const WRITING = { scenario: 'first-write', seed: 7, interventions: [] };
 
 const slider = (page: Page) => page.getByRole('slider', { name: 'Time', exact: true });
@@ -26,13 +26,13 @@ const readSliderText = async (page: Page): Promise<string> => {
   return (await slider(page).getAttribute('aria-valuetext')) ?? '';
 };
 
-/** What the track says where it is pointed at, at a share of its width. */
+/** Hovers over the timeline at a fraction of its width. */
 async function hoverTimelineAt(page: Page, fraction: number): Promise<void> {
   const box = (await slider(page).boundingBox())!;
   await slider(page).hover({ position: { x: box.width * fraction, y: box.height / 2 } });
 }
 
-/** What can be done with time opens from the clock; what concerns pace, from the speed. */
+/** Locates a checkbox item in the Time tools menu or the Speed menu. */
 const toggle = (page: Page, name: RegExp) => page.getByRole('menuitemcheckbox', { name });
 const timeTools = (page: Page) => button(page, 'Time tools');
 const speed = (page: Page) => page.getByRole('button', { name: /^Speed: / });
@@ -132,7 +132,10 @@ test('the speed is told in words, and has keys', async ({ page }) => {
   await expect(speed(page)).toHaveText('50 ms per second');
 });
 
-/** Half a minute from the crash of the writer until the next one serves. */
+/**
+ * A scenario in which failover takes about 30 seconds, from the writer's crash until the new writer
+ * serves requests.
+ */
 const SLOW_FAILOVER = {
   id: 'quiet',
   config: {
@@ -159,7 +162,8 @@ test('guided pace skips what is idle of a failover, says so, and shows the true 
   await page.keyboard.press('Escape');
   await page.keyboard.press('k');
   await expect(page.getByText(/^» skipped [\d.]+ m?s$/)).toBeVisible();
-  // How long that takes on the wall is held by a clock moved by hand, in the store's own test.
+  // The wall-clock duration is not asserted here. The store's unit test covers it with a fake
+  // clock.
   const role = async () =>
     (await readStateWhilePlaying(page)).instances.find(({ id }) => id === 'R1')?.role;
   await expectEventually.poll(role).toBe('writer');

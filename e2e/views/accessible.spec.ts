@@ -17,7 +17,10 @@ const SIZES = [
   [390, 844],
 ] as const;
 
-/** Looks at a view by its key, with nothing focused that would want the key for itself. */
+/**
+ * Switches to a view with its number key. Blurs the focused element first, because it could consume
+ * the key.
+ */
 async function openView(page: Page, id: ViewTab): Promise<void> {
   await page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
   await page.keyboard.press(String(1 + VIEW_TABS.findIndex((view) => view.id === id)));
@@ -35,7 +38,7 @@ for (const [width, height] of SIZES) {
     for (const { id, title } of VIEW_TABS) {
       await test.step(title, async () => {
         await openView(page, id);
-        // Colours depend on the theme and not on the size.
+        // Colors depend on the theme but not on the size, so check both themes at only one size.
         if (width === SIZES[0][0]) await expectAccessibleInBothThemes(page);
         else await expectAccessible(page);
       });
@@ -76,7 +79,7 @@ test('every view can be a table with a caption, headed columns and rows, and a p
   await openPage(page);
   await openRun(page, 'crash-recovery');
   const tables = page.getByRole('main').getByRole('table');
-  // Below tables that the view itself has.
+  // The data table comes after any tables that the view already has.
   const table = tables.last();
   for (const { id } of VIEW_TABS) {
     await openView(page, id);

@@ -15,7 +15,7 @@ const paragraphWith = (page: Page, text: string) => page.getByRole('paragraph').
 const HOPS_CAPTION = 'One parallel round trip versus 12 sequential hops.';
 const readout = (page: Page) => page.locator('#view-reading');
 
-/** A figure of the board: Aurora's and MySQL's. */
+/** Returns one row of the comparison table: Aurora's value, then MySQL's. */
 async function readSummaryRow(page: Page, name: RegExp): Promise<readonly string[]> {
   await waitUntilSettled(page);
   const row = summaryTable(page)
@@ -32,7 +32,7 @@ test('the same transaction on both sides, more hops in a row on MySQL, every num
   await expect(paragraphWith(page, HOPS_CAPTION)).toBeVisible();
   const [aurora, mysql] = (await readSummaryRow(page, /^Sequential hops/)).map(Number);
   expect(mysql).toBeGreaterThan(aurora!);
-  // Step by step: one transaction on either side.
+  // Use the keyboard to read the steps of one transaction on each system.
   await picture(page).focus();
   await page.keyboard.press('ArrowDown');
   await expect(readout(page)).toHaveText(/^MySQL, .* \(simulated\)\.$/);
@@ -47,7 +47,8 @@ test('the same transaction on both sides, more hops in a row on MySQL, every num
   await expandSection(page, 'Published results');
   const row = (name: string) => page.getByRole('row', { name }).getByRole('cell');
   await expect(row('I/Os per commit, published')).toHaveText(['0.95', '7.4']);
-  // Why the figures here are the other way round, and where they are not.
+  // The view explains why the simulated I/O counts rank the systems differently from the paper, and
+  // offers a load where they agree.
   await expect(page.getByText(/calibrated, not predicted.*2,408.*load and size/)).toBeVisible();
   await expect(page.getByText(/capped by the offered load/)).toBeVisible();
   await page.getByRole('button', { name: 'Run the paper’s load' }).click();

@@ -10,7 +10,7 @@ const statistic = (page: Page, name: string) =>
   page.getByRole('term').filter({ hasText: name }).locator('+ dd');
 const sizeSelect = (page: Page) => page.getByLabel('Volume size');
 
-/** Does things to the cluster and lets the moment pass. */
+/** Applies the interventions, then advances 20 ms. */
 async function intervene(page: Page, ...acts: readonly object[]): Promise<void> {
   for (const each of acts)
     await page.evaluate((act) => window.redoscope!.intervene(act as never), each);
@@ -150,7 +150,7 @@ test.describe('on a phone', () => {
 
   test('nothing lies over the button that grows the volume', async ({ page }) => {
     await page.getByRole('tab', { name: 'Inspect' }).tap();
-    // A tap waits until the button itself would hear it.
+    // Playwright's tap fails if another element would intercept it.
     await page.getByRole('button', { name: 'Grow by 10 GB' }).tap();
     await advanceMs(page, 100);
     await expect(page.getByRole('heading', { name: /5 PGs.* 50 GB$/ })).toBeVisible();

@@ -19,7 +19,7 @@ const linkTo = (rule: MutationName): string =>
     ui: { view: 'lab', lab: `broken?rule=${rule}` },
   });
 
-/** What the page should find, computed here in one thread. */
+/** Computes the counterexample that the page should find, on a single thread in Node. */
 function findCounterexample(rule: MutationName): Counterexample {
   let search = FIND_VIOLATIONS_EXPERIMENT.initialResult({ rule });
   for (let seed = 1; !FIND_VIOLATIONS_EXPERIMENT.canStopEarly?.(search); seed++)
@@ -50,7 +50,8 @@ for (const [rule, answer] of [
 ] as const)
   test(`${rule} is found, and told as in Node`, async ({ page }) => {
     await openPage(page, linkTo(rule));
-    // While others are shortened, the story may still become a shorter one.
+    // Wait for shrinking to finish, because a shorter counterexample may still replace the current
+    // one.
     await expectEventually(page.getByRole('button', { name: 'Play the failure' })).toBeVisible();
     await expect(page.getByRole('paragraph').getByText(answer)).toBeVisible();
     await page.keyboard.press('Shift+T');
@@ -97,7 +98,7 @@ test('a story plays to where it shows, at a speed that is on offer', async ({ pa
 test('a search begins by itself, can be stopped, and begins anew for another rule', async ({
   page,
 }) => {
-  // It never ends.
+  // Leave the worker script's request pending, so that the search never finishes.
   await page.route(/assets\/worker-[^/]*\.js$/, () => undefined);
   await openPage(page, linkTo('three-writes'));
   const searchingMessage = page.getByText('Searching for a run that fails without this rule.');

@@ -18,7 +18,7 @@ import { expect, expectAccessible, expectEventually, test } from '../fixtures.ts
 import { openPage, openRun, readState } from '../page-api.ts';
 import { expandSection, readTableColumn } from '../workbench-page.ts';
 
-/** Short runs with much trouble. */
+/** Short runs with frequent node failures. */
 const SETTINGS = 'of=4/6,2/3&runs=60&ms=300&node=600&load=100';
 const linkWithSettings = (settings: string, run: Run = DEFAULT_RUN): string =>
   encodeLink({
@@ -173,7 +173,7 @@ test('another question leaves this one and its answer as they were', async ({ pa
   await page.getByRole('tab', { name: 'Lose a quorum' }).click();
   await page.getByRole('tab', { name: 'Compare rules' }).click();
   await expect(page.getByText(/^Simulated: 60 runs/)).toBeVisible();
-  // What is known of another run says nothing about how many are wanted of this one.
+  // The 60 results belong to the previous run, so the button must offer to simulate the new run.
   await openRun(page, 'quiet');
   await expect(page.getByText(/^These results are from a different run/)).toBeVisible();
   await expect(page.getByRole('button', { name: 'Simulate 60 runs' })).toBeVisible();

@@ -25,7 +25,7 @@ test('arrows read mark by mark, Enter selects, and the reading tells it in words
   const inspector = page.getByRole('complementary', { name: 'Inspector' });
   await expect(inspector.getByRole('heading', { name: 'The volume' })).toHaveCount(0);
   await expect(inspector.getByRole('button', { name: 'Clear the selection' })).toBeVisible();
-  // The view's own tools stay, below what is selected.
+  // The view's own controls remain in the inspector, below the selection.
   await inspector.getByRole('button', { name: 'Quorum write', exact: true }).click();
   await expect(readout).toHaveText(/^Quorum write: /);
 });
@@ -69,7 +69,7 @@ test('the picture scrolls back with wheel and keys, and follows the present agai
   await picture.press('PageUp');
   await picture.press('Home');
   await picture.press('End');
-  // Only what scrolls was painted anew, and has left nothing behind.
+  // Scrolling repaints only part of the canvas, and must leave no artifacts.
   await expect.poll(pixels).toBe(present);
   await picture.press('+');
   await expect.poll(pixels).not.toBe(present);

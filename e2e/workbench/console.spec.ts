@@ -16,7 +16,7 @@ test('SQL is run, answered in a table, and remembered', async ({ page }) => {
   await box.press('Enter');
   const results = page.getByRole('log', { name: 'Results' });
   await expect(results.getByText('waiting for a response')).toBeVisible();
-  // It waits from the key on; the statement is sent once what reads SQL is there.
+  // The statement shows as waiting immediately, but is sent only after the SQL parser has loaded.
   releaseParser();
   const countInterventions = () =>
     page.evaluate(() => window.redoscope?.run().interventions.length);

@@ -17,8 +17,9 @@ import {
   waitForViewReady,
 } from '../workbench-page.ts';
 
-// What the page says where there is nothing, too little or too much to show. Bad links, storage and clipboard: bad-input.spec.ts; too new a link
-// and offline: offline.spec.ts; print: print.spec.ts.
+// Tests the workbench's empty, degraded and error states. Bad links and storage or clipboard
+// failures are in `bad-input.spec.ts`, links from newer versions and offline use in
+// `offline.spec.ts`, and printing in `print.spec.ts`.
 
 const tab = (page: Page, name: string) => page.getByRole('tab', { name, exact: true });
 const crash = (page: Page, ...targets: readonly string[]): Promise<void> =>
@@ -26,7 +27,7 @@ const crash = (page: Page, ...targets: readonly string[]): Promise<void> =>
     for (const target of all) await window.redoscope!.intervene({ op: 'crash', target });
   }, targets);
 
-/** A cluster in which nothing goes on by itself. */
+/** A cluster with its workload turned off. */
 const IDLE_SCENARIO = { id: 'first-write', config: { workload: { on: false } } };
 
 test('before anything has happened there are two ways to begin', async ({ page }) => {
@@ -117,7 +118,8 @@ test('an engine that contradicts itself says so, with a report and two ways on',
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await openWarmedUpRun(page);
   const before = await readFingerprint(page);
-  // Chance is all that the engine asks of the machine: without it no message can be sent.
+  // Inject an engine failure by breaking `Math.imul`. The random number generator uses it whenever
+  // a message is sent.
   await page.evaluate(() => {
     Object.assign(window, { imul: Math.imul });
     Math.imul = () => {
@@ -140,7 +142,7 @@ test('an engine that contradicts itself says so, with a report and two ways on',
   expect((await readFingerprint(page)).position.timeUs).toBeLessThanOrEqual(
     before.position.timeUs + 100_000,
   );
-  // The checker runs the same engine a second time, and meets the same.
+  // The invariant checker runs its own copy of the engine and hits the same error.
   expect(complaints.every((each) => each.includes('VDL above VCL'))).toBe(true);
   complaints.length = 0;
 });
@@ -176,7 +178,7 @@ test('a view that fails shows its card, while playback and everything else go on
   await card.getByRole('button', { name: 'Try again' }).click();
   await expect(card).toBeHidden();
   await expect(page.getByText(/^The durable LSN \(VDL\) is \d+/).first()).toBeVisible();
-  // What was caught is reported; nothing else may be wrong.
+  // The injected error is logged. No other error is allowed.
   expect(complaints.every((each) => each.includes('no letters left'))).toBe(true);
   complaints.length = 0;
 });
@@ -255,7 +257,7 @@ for (const name of ['Log', 'Space-time', 'Fleet'] as const) {
       for (const each of all) each.dispatchEvent(new Event('contextrestored'));
     });
     await expect.poll(picture).toEqual(before);
-    // No room at all, and the same room again.
+    // Hide the app so that the view has zero size, seek away and back, then show it again.
     await page.evaluate(() => {
       document.getElementById('root')!.style.display = 'none';
     });

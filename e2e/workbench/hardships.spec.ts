@@ -13,7 +13,7 @@ test('a drawing taken away says so and comes back', async ({ page }) => {
   const alert = page.locator('#stage').getByRole('alert');
   await canvas.dispatchEvent('contextlost');
   await expect(alert).toContainText('It will be redrawn automatically');
-  // What a new context starts with: nothing.
+  // A restored context starts out blank.
   await canvas.evaluate((element: HTMLCanvasElement) => {
     element.getContext('2d')?.reset();
     element.dispatchEvent(new Event('contextrestored'));
@@ -41,7 +41,8 @@ test('without colours of its own the page still tells states apart', async ({ pa
         return [backgroundColor, borderStyle, borderWidth, borderColor].join(' ');
       }),
     );
-  // Two acknowledged, two stored, two sent.
+  // At this moment, two segments have acknowledged the write, two have stored it, and two have not
+  // received it yet.
   const [a1, a2, b1, b2, c1, c2] = await slotStyles;
   expect([a1, b1, c1]).toEqual([a2, b2, c2]);
   expect(new Set([a1, b1, c1]).size).toBe(3);
@@ -82,7 +83,8 @@ test.describe('by touch', () => {
     const touch = (type: 'touchStart' | 'touchMove' | 'touchEnd', points = touchPoints) =>
       browser.send('Input.dispatchTouchEvent', { type, touchPoints: points });
 
-    // The move must arrive before the page or the browser detects a long press, however busy the machine is.
+    // The touch move must arrive before the page or the browser detects a long press, even on a
+    // busy machine.
     await page.evaluate(holdTimers, 'touchmove');
     const moved = [{ x: box!.x + 32, y: box!.y + 30 }];
     await Promise.all([touch('touchStart'), touch('touchMove', moved)]);

@@ -7,7 +7,7 @@ test.beforeEach(({ page }) => openWarmedUpRun(page));
 
 const PALETTE_TITLE = 'Search';
 
-/** Opens the palette by a key and types into it. */
+/** Opens the command palette with `key` and types `text` into it. */
 async function typeInPalette(page: Page, key: string, text: string): Promise<void> {
   await page.keyboard.press(key);
   await page.getByRole('combobox', { name: 'Commands and places' }).fill(text);
@@ -99,7 +99,7 @@ test('words that people type lead to a page from the log, a view, a chapter and 
   await choose('quorum', /^Four of six/);
   await expect(page.getByRole('article', { name: 'Four of six: Count the acks' })).toBeVisible();
   await expect(allTools).toBeVisible();
-  // What the simple stage does not show brings all tools back.
+  // Choosing an item that the landing page cannot show switches back to the workbench.
   await choose('a lagging replica', /^A lagging replica/);
   await expect(allTools).toHaveCount(0);
   await expect(page.getByRole('region', { name: 'A lagging replica' })).toBeVisible();

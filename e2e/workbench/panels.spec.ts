@@ -78,7 +78,8 @@ test('Tab passes the events in a few stops; arrows walk among them', async ({ pa
   await expect(list.getByText('Protocol rule', { exact: true })).toBeVisible();
   await page.keyboard.press('Enter');
   await page.keyboard.press('Tab');
-  // Out of the list: from far up it offers the way back to now first.
+  // Tab leaves the list. Because the list is scrolled back, the next stop is the button that
+  // returns to the current event.
   await expect(page.getByRole('button', { name: 'Jump to current event' })).toBeFocused();
 });
 

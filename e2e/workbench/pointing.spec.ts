@@ -18,7 +18,7 @@ import {
   waitForViewReady,
 } from '../workbench-page.ts';
 
-/** What can be pressed and is smaller than it should be. */
+/** Lists the visible controls that are narrower or shorter than `minPx`. */
 const findSmallControls = (page: Page, minPx: number) =>
   page.evaluate((min) => {
     const all = document.querySelectorAll<HTMLElement>(
@@ -28,11 +28,12 @@ const findSmallControls = (page: Page, minPx: number) =>
       each.checkVisibility({ opacityProperty: true, visibilityProperty: true }) &&
       !each.closest('[aria-hidden=true], [inert]') &&
       !each.matches('.visually-hidden, .visually-hidden *');
-    // Words in a sentence, which show their meaning, are as high as their line (WCAG 2.5.8). Skip links are
-    // for keyboards. The track of time takes fingers in a margin around it, which has no box to measure.
+    // Three kinds of control are exempt. Glossary terms are inline text, which WCAG 2.5.8 allows.
+    // Skip links are only for keyboards. The timeline extends its touch area with a pseudo-element,
+    // which has no box to measure.
     const isExempt = (each: HTMLElement): boolean =>
       getComputedStyle(each).cursor === 'help' || each.matches('a[href^="#"], [role=slider]');
-    // A label is pressed for what it holds.
+    // Clicking a label activates its control, so measure the label if there is one.
     const boxOf = (each: HTMLElement) => (each.closest('label') ?? each).getBoundingClientRect();
     return [...all]
       .filter((each) => isShown(each) && !isExempt(each))
@@ -95,7 +96,7 @@ test.describe('under a finger', () => {
   });
 });
 
-/** How large the buttons over the drawing are shown. */
+/** Returns the zoom factor of the button grid that overlays the cluster diagram. */
 const readZoom = (page: Page) =>
   page
     .getByRole('grid', { name: 'Cluster' })
@@ -127,7 +128,7 @@ test('a bare wheel is the page’s, with Control it brings the stage close', asy
   await expect.poll(() => readZoom(page)).toBeGreaterThan(1);
   await page.keyboard.press('0');
   await expect.poll(() => readZoom(page)).toBe(1);
-  // At fit one finger scrolls the page.
+  // When the diagram is not zoomed, a one-finger drag scrolls the page.
   const touch = await page
     .getByRole('grid', { name: 'Cluster' })
     .evaluate((grid) => getComputedStyle(grid.parentElement!).touchAction);
@@ -153,7 +154,8 @@ test('keys bring what is selected close, and show all again', async ({ page }) =
   await expect.poll(() => readZoom(page)).toBe(1.5);
   await page.keyboard.press('-');
   await expect.poll(() => readZoom(page)).toBe(1);
-  // Closer to what is selected, or else to the writer's quorum: the middle has nothing but wires.
+  // Zooming centers on the selection, or on the writer if there is none, because the middle of the
+  // diagram contains only connection lines.
   await pressKeys(page, '+', '+');
   await expect(clusterButton(page, /^Storage node B2/)).toBeInViewport({ ratio: 1 });
   await pressKeys(page, '0', 'Escape', '+', '+');
@@ -165,7 +167,8 @@ test('kill mode shows itself, kills by a click, and Esc leaves it', async ({ pag
   const killPrompt = captionRegion(page).getByText('Click a node, instance, or AZ to kill it.');
   await page.keyboard.press('x');
   await expect(killPrompt).toBeVisible();
-  // It is about the picture in sight, and brings that one back.
+  // Kill mode applies only to the Cluster view. Leaving that view ends it, and starting it switches
+  // back to that view.
   await page.getByRole('tab', { name: 'Log' }).click();
   await expect(killPrompt).toBeHidden();
   await page.keyboard.press('x');
@@ -224,6 +227,6 @@ test('whatever the help lists is found by its name, also by pointer', async ({ p
     const offered = await palette.getByRole('option').allTextContents();
     if (!offered.some((each) => each.startsWith(title))) missing.push(title);
   }
-  // It does not offer itself, and each theme by its name.
+  // Search does not list itself, and it lists each theme under its own name.
   expect(missing).toEqual(['Search', 'Theme: system']);
 });

@@ -12,7 +12,7 @@ async function openDialog(page: Page): Promise<void> {
   await expect(dialog(page)).toBeVisible();
 }
 
-/** Opens a group of settings, which may be open already. */
+/** Expands a group of settings unless it is already open. */
 async function openGroup(page: Page, title: string): Promise<void> {
   const group = dialog(page).locator('details', {
     has: page.locator('summary', { hasText: title }),
@@ -49,7 +49,7 @@ test('what is changed begins the run anew, travels by link, and can be taken bac
   await applyButton(page).click();
   await expect(dialog(page)).toBeHidden();
 
-  // A notice that is pointed at stays.
+  // Hovering keeps the notice from timing out.
   const undo = captionRegion(page).getByRole('button', { name: 'Undo' });
   await undo.hover();
 
@@ -84,7 +84,7 @@ test('a number that is not possible is said where it stands, and nothing is appl
   await replicas.fill('99');
   await expect(replicas).toHaveAttribute('aria-invalid', 'true');
   await expect(replicas).toHaveAccessibleDescription(/Enter a whole number from 0 to 15/);
-  // Folded away, it comes back into sight.
+  // Collapse the group, to check that Apply reveals the invalid field again.
   await dialog(page).locator('summary', { hasText: 'Instances and storage nodes' }).click();
   await applyButton(page).click();
   await expect(replicas).toBeFocused();

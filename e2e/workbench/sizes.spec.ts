@@ -41,7 +41,7 @@ test('a phone gives its stage the room', async ({ page }) => {
   const { width, height } = (await drawing.boundingBox())!;
   expect(width).toBe(390);
   expect(height).toBeGreaterThan(480);
-  // A panel takes the place of time, and leaves picture and sentence in sight.
+  // An open panel replaces the timeline, and the diagram and caption stay visible.
   await openPanel(page, 'Inspect');
   await waitUntilSettled(page);
   expect((await drawing.boundingBox())!.height).toBeGreaterThan(360);
@@ -107,7 +107,7 @@ for (const [width, height] of [
     expect(line!.y).toBeGreaterThanOrEqual(bounds!.y);
     expect(line!.y + line!.height).toBeLessThanOrEqual(bounds!.y + bounds!.height);
     expect(line!.x + line!.width).toBeLessThanOrEqual(buttonBox!.x);
-    // Whatever lies over it would take the click.
+    // A trial click fails if another element covers the button.
     await restore.click({ trial: true });
   });
 }
@@ -132,7 +132,7 @@ for (const [width, height] of [
       await window.redoscope!.intervene({ op: 'crash', target: 'B1' });
       await window.redoscope!.intervene({ op: 'crash', target: 'W' });
     });
-    // The failover has begun, and the repair is not finished.
+    // At this point the failover has started but the repair has not finished.
     await advanceMs(page, 8_000);
     await expect(captionRegion(page)).toContainText(/^R1 cannot recover yet: .* in PG \d/);
     await waitUntilSettled(page);
@@ -141,7 +141,8 @@ for (const [width, height] of [
 }
 
 const SELECTIONS: readonly (readonly [query: string, heading: RegExp])[] = [
-  // First: once something is selected there is a command with these words.
+  // This case must come first, because once a component is selected, a command also matches this
+  // query.
   ['Availability Zone B', /^AZ B/],
   ['W, writer', /^Writer/],
   ['R1, replica', /^R1/],
@@ -178,7 +179,7 @@ test('nothing shifts while the page loads', async ({ page }) => {
   });
   await openPage(page);
   await expect(page.getByRole('slider', { name: 'Time' })).toBeVisible();
-  // What comes after the first picture has come by then.
+  // Wait for the content that loads after the first picture.
   await page.waitForTimeout(1_500);
   const shift = await page.evaluate(
     () => (window as unknown as { readonly seen: { readonly shift: number } }).seen.shift,
@@ -229,7 +230,7 @@ test('a ring of focus leaves the letters of a tab whole, and figures stand apart
 }) => {
   await page.setViewportSize({ width: 1024, height: 768 });
   await openWarmedUpRun(page);
-  /** What lies between the words of each element and its left edge. */
+  /** Measures the gap between each element's left edge and its text. */
   const bounds = (elements: readonly Element[]) =>
     elements.map((element) => {
       const range = document.createRange();

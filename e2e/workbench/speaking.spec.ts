@@ -3,7 +3,9 @@ import { expect, test } from '../fixtures.ts';
 import { openPage, openRun } from '../page-api.ts';
 import { advanceMs, clusterButton, openWarmedUpRun, selectAndPressKey } from '../workbench-page.ts';
 
-/** Everything the status region says from now on, as it is said. */
+/**
+ * Starts recording the announcements of the status live region. Returns a function that reads them.
+ */
 async function recordAnnouncements(page: Page): Promise<() => Promise<readonly string[]>> {
   await page.evaluate(() => {
     const region = document.querySelector('[role=status][aria-label=Simulation]')!;
@@ -53,7 +55,7 @@ test('while it plays, steady traffic is summed up now and then', async ({ page }
   await openRun(page, { id: 'first-write', config: { workload: { perSecond: 20 } } });
   const readAnnouncements = await recordAnnouncements(page);
   await page.evaluate(() => window.redoscope!.play(1_000_000));
-  // The span is what is measured here.
+  // A fixed wait is needed, because the test counts the announcements made during it.
   await page.waitForTimeout(20_000);
   const announcements = await readAnnouncements();
   expect(announcements.length).toBeGreaterThan(0);
@@ -79,7 +81,7 @@ test('the status names every node that is down, and whether writes continue', as
   const readAnnouncements = await recordAnnouncements(page);
   await page.keyboard.press('n');
   await expect.poll(async () => (await readAnnouncements()).at(-1)).toMatch(/B1.*C2/);
-  // What time's passing says may still come before it.
+  // Use the last announcement, because events from the elapsed time may be announced first.
   const status = (await readAnnouncements()).at(-1);
   expect(status).toMatch(/4 of 6.*writes continue/);
   expect(status).not.toMatch(/\bA1\b|\bA2\b/);

@@ -56,7 +56,7 @@ test('an Availability Zone and one node more stop writes; restoring one lets the
   await captionRegion(page)
     .getByRole('button', { name: /^Restart AZ [BC]$/ })
     .click();
-  // Machines take 50 ms to restart.
+  // Nodes take 50 ms to restart.
   await page.evaluate(() => window.redoscope?.seek(200_000));
   await expect(blocked).toHaveCount(0);
 });

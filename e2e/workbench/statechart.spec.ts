@@ -29,7 +29,7 @@ test('a storage node’s chart is lit where it stands, and what it takes from a 
   await expect(page.getByText(/^Last eventkill from the user at .*: up → down$/)).toBeVisible();
   await expect(actions.getByRole('button')).toHaveText([/^restart/, /^destroy/]);
   expect((await readState(page)).hosts.find(({ id }) => id === 'B2')?.state).toBe('down');
-  // Before it was crashed it stood where it stood then.
+  // Seeking to before the crash shows the earlier state again.
   await page.evaluate(() => window.redoscope!.seek(100_000));
   await expect(state(/^up \(current state\)/)).toBeVisible();
 });
@@ -88,7 +88,7 @@ test('the menu on the stage leads to the statechart of a machine', async ({ page
   await item.click();
   await expect(chartTab(page)).toHaveAttribute('aria-selected', 'true');
   await expect(page.getByRole('tree', { name: 'Statechart of B2' })).toBeVisible();
-  // Also of what is selected already, and whatever is looked at of it.
+  // The menu item also works when the node is already selected and another tab is open.
   await page.getByRole('tab', { name: 'Details', exact: true }).click();
   await page.evaluate(() => window.redoscope!.intervene({ op: 'crash', target: 'B2' }));
   await advanceMs(page, 1);

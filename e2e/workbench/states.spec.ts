@@ -5,7 +5,10 @@ import { runSql, sqlResult } from '../sql.ts';
 import { VIEWPORT_SIZES } from '../viewport-sizes.ts';
 import { openPanel, selectBySearch } from '../workbench-page.ts';
 
-/** Colours depend on the theme and not on the size: the second theme is looked at where the layouts differ most. */
+/**
+ * The viewport widths at which both themes are checked. Colors do not depend on size, so the two
+ * most different layouts are enough.
+ */
 const BOTH_THEME_WIDTHS: readonly number[] = [1440, 390];
 
 const STATEMENT = "INSERT INTO orders VALUES (123, 'book')";
@@ -15,7 +18,7 @@ async function openDialog(page: Page, name: string): Promise<void> {
   await expect(page.getByRole('dialog', { name })).toBeVisible();
 }
 
-/** What a visit goes through, each state made out of the one before. */
+/** UI states of a typical visit, in order. Each builds on the previous one. */
 const STATES: readonly (readonly [name: string, reach: (page: Page) => Promise<void>])[] = [
   [
     'a node selected',
@@ -64,7 +67,7 @@ const DIALOGS: typeof STATES = [
   ],
 ];
 
-/** What is set in letters of less than 13 px. */
+/** Returns the visible text whose font size is below 13 px. */
 const findTinyText = (page: Page): Promise<readonly string[]> =>
   evaluateWhenSettled(page, () => {
     const found: string[] = [];
@@ -77,7 +80,10 @@ const findTinyText = (page: Page): Promise<readonly string[]> =>
     return found;
   });
 
-/** Nothing wider than the page, and nothing that somebody cannot read or reach. */
+/**
+ * Asserts that the page has no horizontal overflow, no text below 13 px and no accessibility
+ * violations.
+ */
 async function expectUsable(page: Page, width: number): Promise<void> {
   const overflowPx = await evaluateWhenSettled(
     page,

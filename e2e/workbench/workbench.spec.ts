@@ -28,7 +28,7 @@ test.describe('on a first visit', () => {
 type Role = Parameters<Page['getByRole']>[0];
 type Control = readonly [role: Role, name: string | RegExp];
 
-/** What stood on the page at once when it opened with everything, and the presses that lead there. */
+/** The workbench's controls, grouped by the sequence of clicks that reveals them. */
 const CONTROL_PATHS: readonly (readonly [
   clicks: readonly Control[],
   controls: readonly Control[],

@@ -2,23 +2,23 @@ import { type Browser, type CDPSession, chromium, type Page } from '@playwright/
 import { findBrowser } from '../setup/browser.mjs';
 import { formatNumber, type ResultRow } from './table.ts';
 
-/** The page as a server has it, and a browser to open it in. */
+/** A production build being served, and the browser to open it in. */
 export interface ServedSite {
   readonly browser: Browser;
   readonly url: string;
-  /** Where its files lie. */
+  /** The build's output directory. */
   readonly folder: string;
-  /** What an earlier visit has stored; null on a first one, which opens the simple stage. */
+  /** The stored settings as JSON, or null for a first visit, which opens the landing page. */
   readonly settings: string | null;
 }
 
-/** A page that is open and alive, with the means to measure it. */
+/** A loaded page and the DevTools Protocol session used to measure it. */
 export interface BenchPage {
   readonly page: Page;
   readonly cdp: CDPSession;
 }
 
-/** What the browser counted over a while. */
+/** Frame count and main-thread time over a sampling interval. */
 export interface PerformanceSample {
   readonly seconds: number;
   readonly frames: number;
@@ -34,7 +34,7 @@ export function launchBrowser(): Promise<Browser> {
   });
 }
 
-/** Opens the page as somebody at a desk would, in a browser that has no file of it. */
+/** Opens the app at desktop size in a new browser context with an empty cache. */
 export async function openBenchPage({ browser, url, settings }: ServedSite): Promise<BenchPage> {
   const stored = settings === null ? [] : [{ name: 'redoscope:settings', value: settings }];
   const context = await browser.newContext({
@@ -46,16 +46,17 @@ export async function openBenchPage({ browser, url, settings }: ServedSite): Pro
     },
   });
   const page = await context.newPage();
-  // What runs this file names functions by a helper that a page does not have.
+  // tsx wraps functions in a `__name` helper, which must also exist when they are evaluated in the
+  // page.
   await page.addInitScript('globalThis.__name = (named) => named');
   await page.addInitScript(recordLoadTimes);
-  // A new window loads the browser's own bars, on the same processor.
+  // A new window first loads the browser's own UI, which would compete with the page for the CPU.
   await page.waitForTimeout(1_500);
   await page.goto(url);
   await page.waitForFunction(() => window.redoscope !== undefined);
   await page.evaluate(() => window.redoscope?.ready);
   const cdp = await context.newCDPSession(page);
-  // Counted in time of the processor: what else the machine does is no part of the page.
+  // Measure thread CPU time, so that other load on the machine does not count against the page.
   await cdp.send('Performance.enable', { timeDomain: 'threadTicks' });
   return { page, cdp };
 }
@@ -68,7 +69,10 @@ declare global {
   }
 }
 
-/** Runs in the page before anything else does. */
+/**
+ * Runs in the page before any other script. Records when the app is ready, and the total blocking
+ * time.
+ */
 function recordLoadTimes(): void {
   const times = { liveMs: 0, blockedMs: 0 };
   window.benchTimes = times;
@@ -90,7 +94,7 @@ export async function readCdpMetric(cdp: CDPSession, name: string): Promise<numb
 const readFrameCount = (page: Page): Promise<number> =>
   page.evaluate(() => window.redoscope?.frameStats().frames ?? Number.NaN);
 
-/** What happens in a page during a stretch of wall time. */
+/** Measures frames, script time and task time over `ms` milliseconds of wall time. */
 export async function samplePerformance(
   { page, cdp }: BenchPage,
   ms: number,
@@ -114,7 +118,10 @@ export async function samplePerformance(
 
 export const framesPerSecond = ({ frames, seconds }: PerformanceSample): number => frames / seconds;
 
-/** A figure and whether it keeps to its budget; null where there is none. */
+/**
+ * Builds a table row for one measurement. `passes` is null if the value is not checked against a
+ * budget.
+ */
 export const resultRow = (
   label: string,
   budget: string,
@@ -125,7 +132,9 @@ export const resultRow = (
 
 const SAMPLE_MS = 5_000;
 
-/** What a page costs while it plays, and that it goes on smoothly where the processor is slow. */
+/**
+ * Measures the CPU cost and frame rate of playback, then the frame rate with the CPU throttled 4×.
+ */
 export async function benchmarkFrameRate(
   label: string,
   benchPage: BenchPage,
@@ -145,7 +154,7 @@ export async function benchmarkFrameRate(
   ];
 }
 
-/** How far frames were apart while something went on. */
+/** Returns the intervals between animation frames, in milliseconds, while `work` runs. */
 export async function recordFrameIntervals(
   page: Page,
   work: () => Promise<void>,

@@ -1,6 +1,10 @@
 /**
- * Measures every budget and prints one table. Figures depend on the machine and on what else it does:
- * they are medians to compare, and nothing asserts them.
+ * Runs the benchmarks and prints one table of results against their budgets. The results are
+ * medians for comparison. They depend on the machine and its load, so no test asserts them.
+ *
+ * `engine.ts` measures the simulation engine alone. `landing.ts`, `workbench.ts`, `views.ts` and
+ * `embeds.ts` measure a production build in Chromium, using the helpers in `bench-page.ts`.
+ *
  * `npm run bench -- [--only engine|page|simple|workbench|views|embeds] [--minutes 30]`
  */
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -27,7 +31,7 @@ const suiteNames = ['engine', ...Object.keys(browserSuites)];
 const { only = 'all' } = values;
 if (!['all', 'page', ...suiteNames].includes(only))
   throw new Error(`--only is one of page, ${suiteNames}`);
-/** `page` is everything in a browser. */
+/** True if `--only` includes the suite. The value `page` selects every suite except the engine. */
 const isSelected = (suite: string): boolean =>
   only === 'all' || only === suite || (only === 'page' && suite !== 'engine');
 

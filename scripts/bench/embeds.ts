@@ -13,14 +13,17 @@ import { formatNumber, quantile, type ResultRow } from './table.ts';
 const SAMPLE_MS = 5_000;
 const EMBED_COUNT = 10;
 
-/** Runs one below the other, and after them as much text as fills a screen. They play once they are in view. */
+/**
+ * An article with stacked embeds that autoplay when visible, followed by enough space to scroll
+ * them all off screen.
+ */
 const articleHtml = (embedCount: number): string => `<!doctype html><title>Article</title>
   <script src="redo-scope.js"></script>
   <body style="margin: 0 auto; max-inline-size: 720px">
   ${'<redo-scope autoplay></redo-scope><p>What it shows.</p>'.repeat(embedCount)}
   <p style="block-size: 200vh">The end.</p>`;
 
-/** An article of the page's own site, so that all of its runs share one main thread. */
+/** Opens the article on the app's own origin, so that all embeds share one main thread. */
 async function openArticle(site: ServedSite, embedCount: number): Promise<BenchPage> {
   const benchPage = await openBenchPage({ ...site, settings: null });
   const { page } = benchPage;
@@ -34,13 +37,13 @@ async function openArticle(site: ServedSite, embedCount: number): Promise<BenchP
 }
 
 interface FrameSample {
-  /** Milliseconds from each frame to the next, in ascending order. */
+  /** Intervals between frames in milliseconds, sorted in ascending order. */
   readonly intervalsMs: readonly number[];
-  /** Of the main thread, in milliseconds a second. */
+  /** Main-thread busy time, in milliseconds per second. */
   readonly taskMsPerSecond: number;
 }
 
-/** What something takes of the main thread, in milliseconds a second. */
+/** Returns the main thread's busy time while `work` runs, in milliseconds per second. */
 async function measureMainThreadLoad(
   { cdp }: BenchPage,
   work: () => Promise<void>,
@@ -69,7 +72,9 @@ async function scrollThrough(page: Page): Promise<void> {
   }
 }
 
-/** What an article costs its reader that has runs in it: playing, scrolled through, and out of sight. */
+/**
+ * Measures the cost of embedded runs in an article: while playing, while scrolling, and off screen.
+ */
 export async function benchmarkEmbeds(site: ServedSite): Promise<readonly ResultRow[]> {
   const singlePage = await openArticle(site, 1);
   const single = await sampleFrames(singlePage, () => singlePage.page.waitForTimeout(SAMPLE_MS));
@@ -79,9 +84,10 @@ export async function benchmarkEmbeds(site: ServedSite): Promise<readonly Result
   const playing = await sampleFrames(benchPage, wait);
   const scrolled = await sampleFrames(benchPage, () => scrollThrough(benchPage.page));
   await benchPage.page.evaluate(() => scrollTo(0, document.body.scrollHeight));
-  // What was near on the way is made now.
+  // Wait for the embeds that the scroll brought near the viewport to finish loading.
   await benchPage.page.waitForTimeout(4_000);
-  // Who asks for frames makes work.
+  // Do not record frame intervals here, because requesting frames would itself add main-thread
+  // load.
   const offscreenLoad = await measureMainThreadLoad(benchPage, wait);
   await closeBenchPage(benchPage);
   const frameRow = (label: string, { intervalsMs, taskMsPerSecond }: FrameSample): ResultRow => ({

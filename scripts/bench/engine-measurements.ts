@@ -1,6 +1,7 @@
 /**
- * The engine alone, measured in a process of its own: bundled first, because what runs TypeScript
- * directly adds its own cost to every function. Prints one JSON value.
+ * Measurements of the engine alone, run in a separate process that prints them as one JSON value.
+ * This module is bundled first, because running TypeScript directly adds overhead to every
+ * function.
  */
 
 import '../../src/scenario/load-all-modules.ts';
@@ -20,20 +21,23 @@ import { quantile, type SampleSummary, summarizeSamples } from './table.ts';
 
 type AuroraRun = Timeline<AuroraSystem>;
 
-/** Events a second, run by run. */
+/** Events per second, with one value per run. */
 interface Throughput {
   readonly byWallTime: readonly number[];
-  /** By the processor's clock, helpers of the runtime included: steadier on a busy machine. */
+  /**
+   * Based on process CPU time, including the runtime's helper threads. More stable than wall time
+   * on a busy machine.
+   */
   readonly byCpuTime: readonly number[];
 }
 
 export interface EngineMetrics {
   readonly withHistory: Throughput;
   readonly kernelOnly: Throughput;
-  /** The kernel with every rule looking on, as in fuzzing. */
+  /** The kernel with all invariants checked after each event, as in fuzzing. */
   readonly withChecker: Throughput;
   readonly events: number;
-  /** After a million events with history. */
+  /** Heap growth after one million events with history enabled. */
   readonly megabytesAfterMillion: number;
   readonly byGroups: readonly {
     readonly groups: number;
@@ -45,21 +49,21 @@ export interface EngineMetrics {
   readonly heap: {
     readonly minutes: number;
     readonly megabytes: number;
-    /** At each tenth of the way. */
+    /** The heap size after each tenth of the run. */
     readonly samplesMb: readonly number[];
   };
   readonly linkCharacters: number;
 }
 
 const EVENTS = 300_000;
-/** The first of them is slower: it is compiled on the way. */
+/** Runs per throughput measurement. The first is slower because it includes JIT compilation. */
 const RUNS = 7;
 const GROUP_COUNTS = [1, 10, 100, 1_000];
 const GROUP_EVENTS = 40_000;
 const GROUP_ROUNDS = 5;
 const SEEKS = 400;
 const INTERVENTIONS = 30;
-/** As much as one group can take. */
+/** The most transactions per second that one protection group can sustain. */
 const SINGLE_GROUP_RATE = 400;
 const SECOND_US = 1_000_000;
 
@@ -80,10 +84,10 @@ function timeSteps(run: AuroraRun, events: number): number {
   return performance.now() - startMs;
 }
 
-/** Begins a run, and answers with what lets it go on by so many events. */
+/** Starts a run and returns a function that advances it by the given number of events. */
 type RunFactory = () => (events: number) => void;
 
-/** Events a second by the clock, run by run: wherever JavaScript runs. */
+/** Returns the events per second of each run, by wall time. Works in both Node and the browser. */
 function measureWallThroughput(createRun: RunFactory): readonly number[] {
   return Array.from({ length: RUNS }, () => {
     const runEvents = createRun();
@@ -91,7 +95,7 @@ function measureWallThroughput(createRun: RunFactory): readonly number[] {
   });
 }
 
-/** The two speeds that a browser can be asked for as well. */
+/** The two throughput measurements that can also run in a browser. */
 export const measureWallThroughputs = () => ({
   withHistory: measureWallThroughput(startWithHistory),
   kernelOnly: measureWallThroughput(startKernelOnly),
@@ -136,14 +140,17 @@ function startWithChecker(): (events: number) => void {
   };
 }
 
-/** The same writes to the same pages of one group, however many other groups exist. */
+/**
+ * Measures how the cost per event varies with the number of protection groups. The workload always
+ * writes to the same pages of one group.
+ */
 function measureCostByGroups(): EngineMetrics['byGroups'] {
   const runs = GROUP_COUNTS.map((groups) =>
     createTimeline(configAtRate(SINGLE_GROUP_RATE, { groups, pagesPerGroup: 31 })),
   );
   for (const run of runs) timeSteps(run, GROUP_EVENTS);
   const times = runs.map((): number[] => []);
-  // In turns, so that what else the machine does meets all of them alike.
+  // Interleave the runs, so that background load affects all of them equally.
   for (let i = 0; i < GROUP_ROUNDS; i++)
     for (const [index, run] of runs.entries()) times[index]?.push(timeSteps(run, GROUP_EVENTS));
   return runs.map((run, index) => ({
@@ -165,7 +172,8 @@ function measureSeeks(): Pick<EngineMetrics, 'seekMs' | 'stepMs'> {
   const run = createTimeline(configAtRate(2_000));
   timeSteps(run, EVENTS);
   const lengthUs = run.edge.timeUs;
-  // A fixed sequence that jumps all over the run.
+  // Multiples of the golden ratio give deterministic seek targets that are spread over the whole
+  // run.
   const target = (i: number): number =>
     Math.floor((((i * 0.618_034) % 1) + Number.EPSILON) * lengthUs);
   const times: number[] = [];
@@ -196,7 +204,7 @@ function measureHeapGrowthMb(events: number): number {
   const before = heapMegabytes();
   timeSteps(run, events);
   const after = heapMegabytes();
-  // Asked once more, so that the run is not collected before it is weighed.
+  // Reading `run` here keeps it from being garbage collected before the heap is measured.
   return run.count === events ? after - before : Number.NaN;
 }
 
@@ -210,7 +218,7 @@ function measureHeapOverTime(minutes: number): EngineMetrics['heap'] {
   return { minutes, megabytes: samplesMb[samplesMb.length - 1] ?? 0, samplesMb };
 }
 
-/** Thirty things somebody did, of the kinds that people do. */
+/** Returns a run with 30 typical user interventions. */
 function createLongRun(): Run {
   const acts: readonly Intervention['act'][] = [
     { op: 'crash', target: 'B2' },

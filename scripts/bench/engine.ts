@@ -7,14 +7,14 @@ import { launchBrowser } from './bench-page.ts';
 import type { EngineMetrics } from './engine-measurements.ts';
 import { formatNumber, formatWithRange, type ResultRow, summarizeSamples } from './table.ts';
 
-/** The engine and what measures it, as one file. */
+/** Bundles the engine and a measurement entry point into one file, and returns its path. */
 async function bundleEngine(folder: string, entry: URL, ssr: boolean): Promise<string> {
   const outDir = join(folder, basename(entry.pathname, '.ts'));
   await build({
     configFile: false,
     logLevel: 'error',
     publicDir: false,
-    // The browser measures the engine as the page's build compresses it.
+    // Minify as the production build does, so that the browser measures the code that users get.
     plugins: [swcCompress],
     ssr: { noExternal: true },
     build: {
@@ -29,7 +29,7 @@ async function bundleEngine(folder: string, entry: URL, ssr: boolean): Promise<s
   return join(outDir, 'engine.mjs');
 }
 
-/** Runs the engine in a process of its own, which has its heap to itself. */
+/** Measures the engine in a child process, so that nothing else uses its heap. */
 async function measureInChildProcess(folder: string, minutes: number): Promise<EngineMetrics> {
   const file = await bundleEngine(folder, new URL('./engine-process.ts', import.meta.url), true);
   return new Promise((resolve, reject) => {
@@ -48,7 +48,7 @@ async function measureInChildProcess(folder: string, minutes: number): Promise<E
   });
 }
 
-/** The same engine where people meet it: a browser's JavaScript may be much newer than Node's. */
+/** Measures the engine in Chromium, whose JavaScript engine may be much newer than Node's. */
 async function measureInBrowser(folder: string) {
   const browser = await launchBrowser();
   try {
@@ -64,7 +64,7 @@ async function measureInBrowser(folder: string) {
   }
 }
 
-/** A speed that is held to the budget. */
+/** A throughput row that is checked against the budget. */
 function budgetedThroughputRow(runtime: string, eventsPerSecond: readonly number[]): ResultRow {
   const speed = summarizeSamples(eventsPerSecond);
   return {
@@ -75,7 +75,7 @@ function budgetedThroughputRow(runtime: string, eventsPerSecond: readonly number
   };
 }
 
-/** A speed that nothing holds to a number: it is there to be compared. */
+/** A throughput row without a budget, shown for comparison. */
 const throughputRow = (label: string, eventsPerSecond: readonly number[]): ResultRow => ({
   label,
   budget: '',

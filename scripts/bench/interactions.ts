@@ -2,10 +2,13 @@ import type { Page } from '@playwright/test';
 
 const REPETITIONS = 12;
 
-/** The browser tells of no interaction that took less than this. */
+/** The Event Timing API does not report interactions shorter than this. */
 const MIN_REPORTED_MS = 16;
 
-/** Interaction to next paint, as the browser tells it, for each time that something is done. */
+/**
+ * Repeats an interaction and returns the browser's Interaction to Next Paint for each, in
+ * milliseconds. Interactions too fast to be reported count as `MIN_REPORTED_MS`.
+ */
 export async function measureInteractionLatency(
   page: Page,
   interact: (i: number) => Promise<void>,

@@ -11,10 +11,10 @@ import { gzippedScriptKb, latencyBudgetRow, measurePageLoads } from './page-load
 import type { ResultRow } from './table.ts';
 
 const STEP_COUNT = 12;
-/** The button has the name of what comes next. */
+/** The step button's label changes with the next step. */
 const STEP_BUTTON_NAME = /^(Step through a write|Next step|Read it back|Resume)$/;
 
-/** What somebody gets who comes for the first time: the simple stage. */
+/** Benchmarks the landing page, as seen on a first visit. */
 export async function benchmarkLanding(site: ServedSite): Promise<readonly ResultRow[]> {
   const firstVisit = { ...site, settings: null };
   return [
@@ -52,7 +52,7 @@ async function benchmarkLoad(site: ServedSite): Promise<readonly ResultRow[]> {
 
 async function benchmarkPlayback(site: ServedSite): Promise<readonly ResultRow[]> {
   const benchPage = await openBenchPage(site);
-  // It plays by itself; what comes when the browser is idle has come.
+  // Playback starts automatically. Wait for the modules that load when the browser is idle.
   await benchPage.page.waitForTimeout(3_000);
   const rows = await benchmarkFrameRate('Simple stage, playing', benchPage);
   await closeBenchPage(benchPage);
@@ -65,7 +65,8 @@ async function benchmarkStepping(site: ServedSite): Promise<readonly ResultRow[]
   const step = page.getByRole('button', { name: STEP_BUTTON_NAME });
   await step.click();
   const paints = await measureInteractionLatency(page, () => step.click());
-  // Without motion a step is there at once; otherwise it is known as soon, and people watch it come.
+  // With reduced motion, a step applies immediately. This measures the time to compute the step,
+  // without its animation.
   await page.emulateMedia({ reducedMotion: 'reduce' });
   const states = await measureStepLatency(benchPage);
   await closeBenchPage(benchPage);
@@ -75,7 +76,10 @@ async function benchmarkStepping(site: ServedSite): Promise<readonly ResultRow[]
   ];
 }
 
-/** How long after a press the run stands somewhere else. */
+/**
+ * Returns the time from each click on the step button until the run's position changes, in
+ * milliseconds.
+ */
 async function measureStepLatency({ page }: BenchPage): Promise<readonly number[]> {
   const durationsMs: number[] = [];
   for (let i = 0; i < STEP_COUNT; i++) {

@@ -6,17 +6,17 @@ import { formatWithRange, type ResultRow, summarizeSamples } from './table.ts';
 
 const LOAD_COUNT = 9;
 
-/** What one load of the page took. */
+/** The timings of one page load. */
 interface LoadTiming {
   readonly firstPaintMs: number;
   readonly pictureMs: number;
   readonly liveMs: number;
   readonly blockedMs: number;
-  /** What was asked for before the picture, by address; the page itself comes with it. */
+  /** The URL paths requested before the first picture, excluding the document itself. */
   readonly earlyRequests: readonly string[];
 }
 
-/** Opens the page again and again, each time in a browser that has never seen it. */
+/** Loads the page `LOAD_COUNT` times, each in a new browser context with an empty cache. */
 export async function measurePageLoads(site: ServedSite): Promise<readonly LoadTiming[]> {
   const timings: LoadTiming[] = [];
   for (let i = 0; i < LOAD_COUNT; i++) {
@@ -44,7 +44,7 @@ export async function measurePageLoads(site: ServedSite): Promise<readonly LoadT
   return timings;
 }
 
-/** How much script these files are, compressed as a server would. */
+/** Returns the total gzipped size of the scripts among `paths`, in kB. */
 export const gzippedScriptKb = ({ folder }: ServedSite, paths: readonly string[]): number =>
   paths
     .filter((path) => path.endsWith('.js'))

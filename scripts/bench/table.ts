@@ -1,13 +1,12 @@
-/** One line of the table: what was measured, what it may be, and what it is here and now. */
+/** One row of the results table: a measurement and its budget. */
 export interface ResultRow {
   readonly label: string;
   readonly budget: string;
   readonly measured: string;
-  /** Null where there is nothing to hold it to. */
+  /** Null if the measurement is not checked against a budget. */
   readonly passes: boolean | null;
 }
 
-/** Several measurements of one thing. */
 export interface SampleSummary {
   readonly median: number;
   readonly min: number;
@@ -23,11 +22,14 @@ export function summarizeSamples(values: readonly number[]): SampleSummary {
   };
 }
 
-/** The value at a rank from 0 to 1 of ascending values. */
+/** Returns the quantile at `rank` (0 to 1) of values sorted in ascending order. */
 export const quantile = (sorted: readonly number[], rank: number): number =>
   sorted[Math.min(sorted.length - 1, Math.floor(rank * sorted.length))] ?? Number.NaN;
 
-/** Three figures that matter: 0.123, 12.3, 12 300. */
+/**
+ * Formats a number with two decimals below 10, one below 100, and none otherwise: 0.12, 12.3, 12
+ * 300.
+ */
 export function formatNumber(value: number): string {
   if (!Number.isFinite(value)) return '–';
   const digits = Math.abs(value) >= 100 ? 0 : Math.abs(value) >= 10 ? 1 : 2;

@@ -14,7 +14,7 @@ import { formatNumber, quantile, type ResultRow } from './table.ts';
 
 const SAMPLE_MS = 4_000;
 
-/** What every view costs while it plays, the fleet at its full size, and how soon the page answers people. */
+/** Benchmarks playback in every view, panning the largest fleet, and interaction latency. */
 export async function benchmarkViews(site: ServedSite): Promise<readonly ResultRow[]> {
   return [
     ...(await benchmarkPlayback(site)),
@@ -23,7 +23,6 @@ export async function benchmarkViews(site: ServedSite): Promise<readonly ResultR
   ];
 }
 
-/** Clears what the first visit says, and lets keys mean commands. */
 async function openScenario(benchPage: BenchPage, source: string): Promise<void> {
   const { page } = benchPage;
   await page.evaluate((scenarioId) => window.redoscope?.open(scenarioId), source);
@@ -32,7 +31,7 @@ async function openScenario(benchPage: BenchPage, source: string): Promise<void>
 async function switchToView(page: Page, index: number): Promise<void> {
   await page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
   await page.keyboard.press(String(index + 1));
-  // What a view is made of comes when it is first shown.
+  // A view's code is loaded when the view is first shown.
   await page.waitForTimeout(800);
 }
 
@@ -57,7 +56,10 @@ async function benchmarkPlayback(site: ServedSite): Promise<readonly ResultRow[]
   return rows;
 }
 
-/** 128 TiB: 13,108 groups, 78,648 segments, moved by hand and by wheel. */
+/**
+ * Measures frame intervals while dragging the zoomed-in Fleet view at 128 TiB (13,108 groups,
+ * 78,648 segments).
+ */
 async function benchmarkLargestFleet(site: ServedSite): Promise<readonly ResultRow[]> {
   const benchPage = await openBenchPage(site);
   const { page } = benchPage;
@@ -101,7 +103,7 @@ const quantileOf = (values: readonly number[], rank: number): number =>
     rank,
   );
 
-/** Interaction to next paint, as the browser tells it, for what people do most. */
+/** Measures Interaction to Next Paint for the most common interactions. */
 async function benchmarkInteractions(site: ServedSite): Promise<readonly ResultRow[]> {
   const benchPage = await openBenchPage(site);
   const { page } = benchPage;
@@ -151,7 +153,10 @@ async function benchmarkInteractions(site: ServedSite): Promise<readonly ResultR
   return rows;
 }
 
-/** A node on its way up can be neither killed nor restored: lets time pass, untouched, until it is there. */
+/**
+ * Advances time until B2 has finished restarting, because a restarting node cannot be killed or
+ * restarted.
+ */
 async function advancePastRestart(page: Page): Promise<void> {
   const restarting = page.getByRole('button', { name: 'Restart B2', disabled: true });
   while ((await restarting.count()) > 0)

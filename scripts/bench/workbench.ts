@@ -22,7 +22,7 @@ const SAMPLE_MS = 5_000;
 const HEAP_SAMPLE_MS = 30_000;
 const TARGET_IN_FLIGHT = 400;
 
-/** Builds the page as it is now into a folder, and serves it while something is measured. */
+/** Builds the app into `folder` and serves it while `measure` runs. */
 export async function withServedSite<T>(
   folder: string,
   measure: (site: ServedSite) => Promise<T>,
@@ -37,7 +37,7 @@ export async function withServedSite<T>(
   const url = server.resolvedUrls?.local[0] ?? '';
   const browser = await launchBrowser();
   try {
-    // Settings from before there was a simple stage: the workbench opens.
+    // Stored settings that predate the landing page make the app open the workbench directly.
     return await measure({ browser, url, folder: outDir, settings: '{}' });
   } finally {
     await browser.close();
@@ -45,7 +45,7 @@ export async function withServedSite<T>(
   }
 }
 
-/** The workbench: how soon it is there, what it costs, and how soon it does what it is told. */
+/** Benchmarks the workbench's load time, playback cost and command latency. */
 export async function benchmarkWorkbench(site: ServedSite): Promise<readonly ResultRow[]> {
   return [
     ...(await benchmarkLoad(site)),
@@ -113,7 +113,10 @@ async function measureHeapGrowth({ page, cdp }: BenchPage): Promise<number> {
   return ((await usedHeapMb()) - before) * (60_000 / HEAP_SAMPLE_MS);
 }
 
-/** A burst, played so slowly that its messages stay in the air while frames are counted. */
+/**
+ * Measures rendering during a burst of writes, played so slowly that its messages stay in flight
+ * for the whole sample.
+ */
 async function benchmarkBurst(site: ServedSite): Promise<readonly ResultRow[]> {
   const benchPage = await openBenchPage(site);
   const { page } = benchPage;
@@ -173,7 +176,7 @@ async function benchmarkPaused(site: ServedSite): Promise<readonly ResultRow[]> 
   ];
 }
 
-/** How long what people do takes to be done, as the console's promises tell it. */
+/** Measures the latency of common commands by timing the promises of the console API. */
 async function benchmarkCommands(site: ServedSite): Promise<readonly ResultRow[]> {
   const benchPage = await openBenchPage(site);
   const timings = await benchPage.page.evaluate(async () => {

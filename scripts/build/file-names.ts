@@ -1,11 +1,17 @@
-/** Files whose names are their addresses for ever: what comes later finds them there. */
+/**
+ * The service worker. The file names in this module have no content hash and must never change,
+ * because existing installs and links refer to them by URL.
+ */
 export const SERVICE_WORKER_FILE = 'sw.js';
 
-/** For other people's pages. */
+/** The script that defines the `<redo-scope>` element, for embedding in third-party pages. */
 export const ELEMENT_SCRIPT_FILE = 'redo-scope.js';
 
-/** The page that Share puts a run into. */
+/** The self-contained page into which the Share dialog embeds a run. */
 export const STANDALONE_PAGE_FILE = 'standalone.html';
 
-/** What chats show with a link to the page, as `scripts/screenshots/preview.ts` takes it. Nobody who is on the page needs it. */
+/**
+ * The link preview image for chat apps, captured by `scripts/screenshots/preview.ts`. The app
+ * itself never loads it.
+ */
 export const PREVIEW_IMAGE_FILE = 'preview.png';

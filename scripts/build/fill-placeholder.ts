@@ -1,4 +1,7 @@
-/** A text with something in the place that was kept for it, which has to be there. */
+/**
+ * Replaces every occurrence of `placeholder` in `text` with `content`. Throws if the placeholder is
+ * missing.
+ */
 export function fillPlaceholder(
   text: string,
   placeholder: string | RegExp,

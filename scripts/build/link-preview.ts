@@ -2,8 +2,9 @@ import type { Plugin } from 'vite';
 import { PREVIEW_IMAGE_FILE } from './file-names.ts';
 
 /**
- * Tells chats and search engines what a page is called and what it looks like. They ask for whole addresses, so the
- * picture takes PAGE_URL: where the page is to be published.
+ * Adds Open Graph tags (title, description and preview image) for chat apps and search engines. The
+ * image needs an absolute URL, so it is included only if `PAGE_URL` is set to the URL where the
+ * site will be published.
  */
 export const linkPreviewPlugin: Plugin = {
   name: 'link-preview',
@@ -24,7 +25,10 @@ export const linkPreviewPlugin: Plugin = {
   },
 };
 
-/** A page's own address, and that of its picture; nothing while nobody knows where they will be. */
+/**
+ * Returns the tags that need the absolute URL of the page or its preview image. Returns none if
+ * `PAGE_URL` is not set.
+ */
 function absoluteUrlTags(path: string): Readonly<Record<string, string>> {
   const pageUrl = process.env['PAGE_URL'];
   if (!pageUrl) return {};

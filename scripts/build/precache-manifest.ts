@@ -9,24 +9,27 @@ import {
 } from './file-names.ts';
 import { fillPlaceholder } from './fill-placeholder.ts';
 
-/** Letters of alphabets that the page is not written in come from the network when there is one. */
+/**
+ * True for font files of alphabets that the UI does not use. They are not precached, and load from
+ * the network on demand.
+ */
 const isNonLatinFont = (name: string): boolean =>
   /-(cyrillic|greek|vietnamese|latin-ext)/.test(name);
 
 const urlOf = (name: string): string => (name === 'index.html' ? './' : name);
 
 /**
- * Tells the service worker what there is to keep, and gives that a name which changes with any of it. The page
- * bears the same name.
+ * Injects the list of files to precache into the service worker, along with a version hash of their
+ * contents. `index.html` gets the same version hash.
  */
 export const precacheManifestPlugin: Plugin = {
   name: 'kept-files',
   apply: 'build',
-  // After the page itself has been written.
+  // Must run after Vite has emitted `index.html`.
   enforce: 'post',
   generateBundle(_, bundle) {
     const worker = bundle[SERVICE_WORKER_FILE];
-    // Builds for Node have none.
+    // Builds for Node have no service worker.
     if (worker?.type !== 'chunk') return;
     const page = bundle['index.html'];
     const built = Object.values(bundle).filter(
@@ -46,7 +49,7 @@ export const precacheManifestPlugin: Plugin = {
       manifest.push([name, false]);
     }
     const version = hash.digest('hex').slice(0, 16);
-    // The page asks for the one of its own version.
+    // The app requests the standalone page with its own version hash as the query string.
     manifest.push([`${STANDALONE_PAGE_FILE}?${version}`, true]);
     const codeWithManifest = fillPlaceholder(worker.code, '__KEPT__', JSON.stringify(manifest));
     worker.code = fillPlaceholder(codeWithManifest, '__VERSION__', JSON.stringify(version));

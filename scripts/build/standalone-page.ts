@@ -5,13 +5,14 @@ import { BROWSER_TARGETS } from './browsers.ts';
 import { SERVICE_WORKER_FILE, STANDALONE_PAGE_FILE } from './file-names.ts';
 import { fillPlaceholder } from './fill-placeholder.ts';
 
-/** How a policy names a script or a style that stands in its page. */
+/** Returns the Content Security Policy hash source that allows an inline script or style. */
 const cspHash = (text: string): string =>
   `'sha256-${createHash('sha256').update(text).digest('base64')}'`;
 
 /**
- * Bundles the page that Share and the command line put a run into: one file that needs no other. It carries its engine,
- * so that it shows in ten years what it shows today. Fonts are the reader's own, as ours would add a quarter.
+ * Bundles the self-contained HTML page into which the Share dialog and the CLI embed a run. The
+ * page includes its own copy of the engine, so it will replay the run identically in ten years. It
+ * uses system fonts, because embedding ours would make it a quarter larger.
  */
 async function buildStandalonePage(): Promise<string> {
   const bundled = await build({
@@ -29,7 +30,8 @@ async function buildStandalonePage(): Promise<string> {
   const [{ code }, styles, ...others] = bundled.output;
   if (styles?.type !== 'asset' || others.length > 0)
     throw new Error('the standalone page is not one script and one style sheet');
-  // In whatever encoding somebody passes the page on, its script keeps its hash.
+  // Escape non-ASCII characters, so that the script's CSP hash stays valid if the page is served in
+  // another encoding.
   const script = code.replace(
     /[\u007f-\uffff]/g,
     (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`,
@@ -59,7 +61,7 @@ export const standalonePagePlugin: Plugin = {
     });
   },
   async generateBundle(_, bundle) {
-    // Builds for Node have no pages.
+    // Builds for Node emit no HTML pages.
     if (!(SERVICE_WORKER_FILE in bundle)) return;
     this.emitFile({
       type: 'asset',

@@ -31,8 +31,8 @@ async function generate(entry: string, name: string): Promise<PageContent> {
 }
 
 /**
- * Fills in the pages that can be read without JavaScript. They are generated from the app's own data and runs, because
- * a copy kept by hand would go stale.
+ * Fills in the pages that can be read without JavaScript. Their content is generated from the app's
+ * own data and simulation runs, because a manually maintained copy would go stale.
  */
 export const staticPagesPlugin: Plugin = {
   name: 'static-pages',
@@ -41,7 +41,8 @@ export const staticPagesPlugin: Plugin = {
     if (!generator) return html;
     const { css, body } = await generate(...generator);
     return {
-      // A page opened from disk cannot load a style sheet with a CORS request.
+      // Remove `crossorigin`, because a page opened from disk cannot load a style sheet with a CORS
+      // request.
       html: fillPlaceholder(html, '<!-- generated content -->', body).replaceAll(
         ' crossorigin',
         '',

@@ -4,8 +4,9 @@ const STUBBED_MODULE = 'd3-transition';
 const STUB_ID = `\0${STUBBED_MODULE}`;
 
 /**
- * d3-zoom ends transitions before it moves, so it brings all of them along, with everything that they can blend. Nothing
- * here has any: what moves is a function of simulated time.
+ * Replaces d3-transition with a stub. d3-zoom imports it to interrupt transitions, which would pull
+ * the whole library and its interpolators into the bundle. The app uses no D3 transitions: all
+ * animation is a function of simulated time.
  */
 export const stubD3TransitionPlugin: Plugin = {
   name: 'without-transitions',

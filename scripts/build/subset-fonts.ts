@@ -1,6 +1,6 @@
 /**
- * Writes the fonts with the letters that the page itself is written in, as `src/web/workbench/fonts/fonts.css` names them.
- * `npm run fix` does this.
+ * Writes font subsets that contain only the characters the UI uses, as listed by the Unicode ranges
+ * in `src/web/workbench/fonts/fonts.css`. `npm run fix` runs this script.
  */
 import { readFile, writeFile } from 'node:fs/promises';
 import { pathToFileURL } from 'node:url';
@@ -8,14 +8,14 @@ import subsetFont from 'subset-font';
 
 const FONT_DIR = 'src/web/workbench/fonts';
 
-/** Each font with the features that the page uses. */
+/** The OpenType features to keep in each font. */
 const FONT_FEATURES = { inter: ['kern', 'tnum'], 'jetbrains-mono': ['zero'] };
 type FontName = keyof typeof FONT_FEATURES;
 export const SUBSET_FONT_NAMES = Object.keys(FONT_FEATURES) as readonly FontName[];
 
 export const subsetFontPath = (name: FontName): string => `${FONT_DIR}/${name}.woff2`;
 
-/** Every letter of the ranges that the style sheet has. */
+/** Returns every character in the style sheet's Unicode ranges. */
 async function readSubsetCharacters(): Promise<string> {
   const css = await readFile(`${FONT_DIR}/fonts.css`, 'utf8');
   const ranges = css.matchAll(/U\+([0-9A-F]+)(?:-([0-9A-F]+))?/g);

@@ -7,7 +7,7 @@ import type { Plugin } from 'vite';
 const HOT_MODULE =
   /\/src\/(graphics|verify|analysis|sim(?!\/aurora\/(backup|control|narration|recovery)\/))\/|\/node_modules\/(react|scheduler|d3)/;
 
-/** The name in an unindented `function name` or `const name = (…) =>`. */
+/** Captures the name in an unindented `function name` or `const name = (…) =>`. */
 const TOP_LEVEL_FUNCTION = /^(?:function\*? |(?:const|var) (?=[\w$]+ = \())([\w$]+)/gm;
 
 /**
@@ -30,7 +30,7 @@ export const swcCompress: Plugin = {
       // Copying function bodies into their callers shortens the text but compresses worse.
       compress: { inline: 0, reduce_funcs: false, top_retain: hotFunctions },
       mangle: false,
-      // Vite's minifier reads the annotations, and decides which comments stay.
+      // Keep all comments: Vite's minifier reads the annotations in them and decides which to drop.
       format: { comments: 'all' },
       sourceMap: Boolean(sourcemap),
     });

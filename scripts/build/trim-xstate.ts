@@ -10,14 +10,20 @@ const UNUSED_METHODS: Readonly<Record<string, readonly string[]>> = {
   Actor: ['attachDevTools', 'getPersistedSnapshot', 'on', 'select', 'toJSON'],
 };
 
-/** Functions behind child actors, messages between actors and history states. Here the kernel owns actors and messages. */
+/**
+ * XState functions that implement child actors, messages between actors and history states. They
+ * are unused because the simulation kernel manages actors and messages itself.
+ */
 const UNUSED_FUNCTIONS: readonly string[] = [
   ...['resolveSpawn', 'executeSpawn', 'resolveReferencedActor', 'resolveStop', 'executeStop'],
   ...['resolveSendTo', 'retryResolveSendTo', 'executeSendTo', 'resolveEmit', 'executeEmit'],
   'resolveHistoryDefaultTransition',
 ];
 
-/** Makes all of these throw in the page's build, so that their code and their helpers are left out. */
+/**
+ * Replaces the bodies of `UNUSED_METHODS` and `UNUSED_FUNCTIONS` with a `throw` in the browser
+ * build, so that the bundler can drop their code and their helpers.
+ */
 export const trimXstate: Plugin = {
   name: 'trim-xstate',
   apply: (_, { command, isSsrBuild }) => command === 'build' && !isSsrBuild,
@@ -38,7 +44,7 @@ export const trimXstate: Plugin = {
         );
       });
       const trimmed = bodies.reduceRight((text, { start, end }) => {
-        // Keeps the line numbers, and with them the source map.
+        // Preserve the line breaks so that the source map stays valid.
         const lineBreaks = text.slice(start, end).replace(/[^\n]/g, '');
         return `${text.slice(0, start)}{throw Error('removed by trim-xstate')${lineBreaks}}${text.slice(end)}`;
       }, code);

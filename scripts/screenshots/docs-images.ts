@@ -47,7 +47,8 @@ await captureBuiltPage(async (browser, url) => {
   for (const { name, fragment, prepare } of IMAGES) {
     const page = await browser.newPage({
       viewport: { width: 1_280, height: 800 },
-      // Questions then skip their animations. The first screen needs its messages in flight.
+      // With reduced motion, questions skip their animations. The first screen needs motion to show
+      // messages in flight.
       reducedMotion: fragment === '' ? 'no-preference' : 'reduce',
     });
     await page.goto(`${url}${fragment}`);

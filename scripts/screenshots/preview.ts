@@ -1,10 +1,10 @@
-/**
- * Takes the link preview: `npx vite build && npx tsx scripts/screenshots/preview.ts`
- */
+/** Captures the link preview image: `npx vite build && npx tsx scripts/screenshots/preview.ts` */
 import { open } from '../../src/node/package/redoscope.ts';
 import { captureBuiltPage } from './built-page.ts';
 
-/** A node has died, and the next write is on its way. */
+/**
+ * Returns a link to a moment at which storage node B1 has crashed and the next write is in flight.
+ */
 function previewLink(): string {
   const redoscope = open('first-write');
   redoscope.seek(3_000);
@@ -14,7 +14,8 @@ function previewLink(): string {
 }
 
 await captureBuiltPage(async (browser, url) => {
-  // 1200 × 630 points, large enough to be read where they are shown at a third of that.
+  // Produces a 1200 × 630 image. Scaling up a small viewport keeps the text legible when the
+  // preview is shown at a third of that size.
   const page = await browser.newPage({
     viewport: { width: 800, height: 420 },
     deviceScaleFactor: 1.5,
@@ -23,7 +24,7 @@ await captureBuiltPage(async (browser, url) => {
   await page.goto(`${url}${previewLink()}&embed=1&show=sentence&theme=light`);
   await page.getByText('Five nodes left').waitFor();
   await page.evaluate(() => document.fonts.ready);
-  // What leads on from the page leads nowhere from its picture.
+  // Hide links and buttons, which cannot be clicked in a static image.
   for (const control of [
     page.getByRole('link'),
     page.getByRole('button', { name: /^(Play|Undo)$/ }),

@@ -1,4 +1,7 @@
-/** The page that `reference-frames.ts` photographs: one fixture through the real canvas painter. */
+/**
+ * The browser side of `reference-frames.ts`: draws one fixture at a time with the real canvas
+ * painter.
+ */
 import { createCanvasSurface } from '../../src/graphics/render/surface.ts';
 import {
   createClusterSceneBuilder,
@@ -64,7 +67,11 @@ window.draw = async ({ frameName, theme, widthPx, heightPx }) => {
   return scene;
 };
 
-/** Milliseconds of script a frame, median of many: between two events, or with an event in each. */
+/**
+ * Returns the median time per frame, in milliseconds, to build and to paint a scene with `flights`
+ * messages in flight. If `events` is true, each frame gets a new view object, as it would after a
+ * simulation event.
+ */
 window.time = async (flights, events) => {
   const surface = mountSurface(792, 640);
   const base = idleClusterView();

@@ -1,5 +1,6 @@
 /**
- * Renders the plates at three sizes and in both themes into `shots/`, through the real painter.
+ * Renders the cluster view's reference frames into `shots/` with the real painter, at three sizes
+ * and in both themes.
  * `npx tsx scripts/screenshots/reference-frames.ts [part of a name] [--extremes | --time]`
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
@@ -123,7 +124,7 @@ async function printFrameTimes(page: Page): Promise<void> {
 async function main(): Promise<void> {
   const [nameFilter = ''] = process.argv.slice(2).filter((arg) => !arg.startsWith('--'));
   mkdirSync(OUTPUT_DIR, { recursive: true });
-  // Pictures are made, not kept.
+  // Screenshots are generated output and are not checked in.
   writeFileSync(join(OUTPUT_DIR, '.gitignore'), '*\n');
   const server = await serve(await bundle());
   const executablePath = findBrowser();

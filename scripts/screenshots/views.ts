@@ -1,5 +1,5 @@
 /**
- * Takes every view at three sizes and in both themes, as the built page shows it, into `shots/`.
+ * Captures every view of the built app into `shots/`, at three sizes and in both themes.
  * `npx tsx scripts/screenshots/views.ts [part of a name]`
  */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -18,18 +18,18 @@ const SIZES = [
 const THEMES = ['dark', 'light'] as const;
 const OUTPUT_DIR = 'shots';
 
-/** The ways of seeing colours that a browser can imitate. */
+/** The color vision deficiencies that Chromium can emulate. */
 const VISION_DEFICIENCIES = ['protanopia', 'deuteranopia', 'tritanopia', 'achromatopsia'] as const;
 
-/** One picture to take, of a page that is open and alive. */
+/** A screenshot to take of the running app. */
 interface Shot {
   readonly name: string;
   readonly view: ViewTab;
-  /** A preset or demonstration. */
+  /** The name of the preset or demo to open. */
   readonly source: string;
-  /** As somebody sees it who does not see all colours. */
+  /** The color vision deficiency to emulate, if any. */
   readonly vision?: (typeof VISION_DEFICIENCIES)[number];
-  /** What is done before the picture is taken. */
+  /** Runs just before the screenshot is taken. */
   readonly prepare?: (page: Page) => Promise<void>;
 }
 
@@ -38,7 +38,7 @@ const COMMON_SHOTS: readonly Pick<Shot, 'name' | 'source' | 'prepare'>[] = [
   { name: 'zone-and-one', source: 'zone-and-one' },
 ];
 
-/** Pictures of what only one of the views has. */
+/** Screenshots that are taken in only one view. */
 const VIEW_SPECIFIC_SHOTS: readonly Shot[] = [
   { name: 'failover', view: 'cluster', source: 'failover' },
   { name: 'crash-recovery', view: 'log', source: 'crash-recovery' },
@@ -91,7 +91,7 @@ async function captureShot(browser: Browser, url: string, shot: Shot): Promise<v
         await browser.send('Emulation.setEmulatedVisionDeficiency', { type: shot.vision });
       }
       await shot.prepare?.(page);
-      // What glides into place has arrived by then.
+      // Wait for animations to finish.
       await page.waitForTimeout(900);
       await page.screenshot({
         path: join(OUTPUT_DIR, `view-${nameOf(shot)}-${width}-${colorScheme}.png`),
@@ -107,7 +107,7 @@ const nameOf = ({ view, name }: Shot): string => `${view}-${name}`;
 async function main(): Promise<void> {
   const nameFilter = process.argv[2] ?? '';
   mkdirSync(OUTPUT_DIR, { recursive: true });
-  // Pictures are made, not kept.
+  // Screenshots are generated output and are not checked in.
   writeFileSync(join(OUTPUT_DIR, '.gitignore'), '*\n');
   const outDir = mkdtempSync(join(tmpdir(), 'redoscope-shots-'));
   await build({ logLevel: 'error', build: { outDir, emptyOutDir: true } });

@@ -1,13 +1,17 @@
 /**
- * Finds a Chromium for the browser tests, and installs one when there is none.
- * `node scripts/setup/browser.mjs` prints what it settled on; playwright.config.ts imports `findTestBrowser`.
+ * Finds Chromium for the browser tests, and installs it if it is missing.
+ * `node scripts/setup/browser.mjs` prints the selected executable; playwright.config.ts imports
+ * `findTestBrowser`.
  */
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { chromium } from '@playwright/test';
 import { aptInstall, findOnPath, isDebian, isMain, isRoot, runCommand } from './programs.mjs';
 
-/** Program and Debian package: Chromium without its window, in which the journeys take a fifth less time. */
+/**
+ * The name of the executable and Debian package of headless Chromium, which runs the end-to-end
+ * tests in 20% less time.
+ */
 const HEADLESS_SHELL = 'chromium-headless-shell';
 const executableNames = ['chromium', 'chromium-browser', 'google-chrome-stable', 'google-chrome'];
 const commonPaths = [
@@ -21,7 +25,8 @@ const commonPaths = [
 ];
 
 /**
- * The whole browser, as people have it: for what is measured and pictured.
+ * Returns the path of a full Chromium or Chrome, as opposed to the headless shell. Benchmarks and
+ * screenshots use it so that they match what users run.
  * @returns {string | undefined}
  */
 export function findBrowser() {
@@ -35,13 +40,17 @@ export function findBrowser() {
 export const findTestBrowser = () =>
   process.env['CHROMIUM'] || (findOnPath([HEADLESS_SHELL]) ?? findBrowser());
 
-/** Playwright's download needs system libraries that a minimal Linux lacks. */
+/**
+ * True if the browser starts. The build that Playwright downloads needs system libraries that a
+ * minimal Linux lacks.
+ */
 const canLaunch = (/** @type {string} */ path) =>
   process.platform !== 'linux' || spawnSync(path, ['--version']).status === 0;
 
 /**
- * Installs Chromium if there is none: with apt-get as root, otherwise into the user's Playwright cache. Never uses sudo.
- * @returns {boolean} whether there is a working Chromium now
+ * Installs Chromium if it is missing: with apt-get when running as root, otherwise into the user's
+ * Playwright cache. Never uses sudo.
+ * @returns {boolean} true if a working Chromium is available
  */
 export function ensureBrowser() {
   const override = process.env['CHROMIUM'];

@@ -1,6 +1,6 @@
 /**
- * Brings node_modules up to date with the lock file, or returns at once when it already is.
- * Runs before `npm start` and `npm test`, so it may use nothing but Node itself.
+ * Runs `npm ci` if node_modules does not match the lock file. This script runs before `npm start`
+ * and `npm test`, so it may import only Node's built-in modules.
  */
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
@@ -10,7 +10,10 @@ import { fileURLToPath } from 'node:url';
 /** @typedef {{ version?: string, optional?: boolean, link?: boolean }} Installed */
 
 const root = dirname(dirname(dirname(fileURLToPath(import.meta.url))));
-/** As `engines` in package.json says it: of these versions the first that will do, and everything newer. */
+/**
+ * The minimum minor version for each Node major version, matching `engines` in package.json. Any
+ * major version above 22 is accepted.
+ */
 const minMinorByMajor = new Map([
   [20, 19],
   [22, 12],

@@ -1,10 +1,11 @@
 /**
- * Finds Firefox and WebKit for the journeys in e2e/browsers, and on Debian installs what is missing.
- * `node scripts/setup/other-browsers.mjs` prints what it settled on; playwright.config.ts imports `installedOtherBrowsers`.
+ * Finds Firefox and WebKit for the end-to-end tests in e2e/browsers, and installs them on Debian if
+ * they are missing. `node scripts/setup/other-browsers.mjs` prints which are available;
+ * playwright.config.ts imports `installedOtherBrowsers`.
  */
 import { aptInstall, findOnPath, inCi, isDebian, isMain, isRoot } from './programs.mjs';
 
-/** The programs that each needs, and the packages in which Debian has them. */
+/** The executables that each browser needs, and the Debian packages that provide them. */
 const REQUIREMENTS = {
   Firefox: { programs: ['firefox-esr'], packages: ['firefox-esr'] },
   WebKit: { programs: ['WebKitWebDriver', 'Xvfb'], packages: ['webkit2gtk-driver', 'xvfb'] },
@@ -15,7 +16,7 @@ const missingBrowsers = () =>
     ([, { programs }]) => !programs.every((name) => findOnPath([name])),
   );
 
-/** Those that are here. */
+/** Returns the names of the browsers whose executables are all installed. */
 export const installedOtherBrowsers = () =>
   Object.keys(REQUIREMENTS).filter((name) => !missingBrowsers().some(([each]) => each === name));
 

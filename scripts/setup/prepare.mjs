@@ -1,6 +1,7 @@
 /**
- * npm runs this when it has installed the packages of a checkout, and when somebody installs Redoscope itself from a
- * repository or a folder. Only the latter needs all of it built now. The package has this file, too, as it names it.
+ * npm's `prepare` script. npm runs it after installing the dependencies of a checkout, and when a
+ * user installs Redoscope from a Git repository or a folder. Only the second case needs a full
+ * build. The published package includes this file because its package.json refers to it.
  */
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, realpathSync, unlinkSync } from 'node:fs';
@@ -13,18 +14,18 @@ const isWindows = process.platform === 'win32';
 /** @param {string} path @param {string} folder */
 function isInside(path, folder) {
   const relativePath = relative(folder, path);
-  // On Windows no relative way leads to another drive.
+  // On Windows, `relative` returns an absolute path if the two paths are on different drives.
   return relativePath.split(sep)[0] !== '..' && !isAbsolute(relativePath);
 }
 
 /** @param {string} program @param {string[]} args */
 function run(program, args) {
-  // Wherever Redoscope goes, what builds it belongs here.
+  // Install the build dependencies locally, even if Redoscope itself is being installed globally.
   const env = {
     ...process.env,
     npm_config_global: 'false',
     npm_config_location: 'project',
-    // npm takes it for a global install alone.
+    // npm accepts this setting only for global installs.
     npm_config_allow_scripts: undefined,
   };
   const { status } = spawnSync(program, args, {
@@ -37,8 +38,9 @@ function run(program, args) {
 }
 
 /**
- * For `--global`, npm before 12 leaves a link to its clone of the repository where the package is to go, unpacks the
- * package through that link, and deletes the clone. This puts back the empty folder that it had made for the package.
+ * Works around a bug in npm before version 12. With `--global`, npm symlinks the install path to
+ * its temporary clone of the repository, unpacks the package through the link, and then deletes the
+ * clone. This function replaces the link with an empty folder.
  */
 function unlinkClone() {
   const { npm_config_cache: cache, npm_config_global_prefix: prefix } = process.env;
@@ -49,7 +51,7 @@ function unlinkClone() {
   mkdirSync(installPath);
 }
 
-/** Where somebody called npm. */
+/** The directory in which the user ran npm. */
 const invocationDir = process.env['INIT_CWD'] ?? root;
 
 if (!isInside(invocationDir, root) && existsSync(join(root, 'src'))) {

@@ -1,4 +1,4 @@
-/** Finds, runs and installs programs, for the scripts that fetch browsers. */
+/** Helpers that find, run and install programs, shared by the scripts that install browsers. */
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
@@ -37,7 +37,7 @@ export function aptInstall(args, sudoPrefix = []) {
 }
 
 /**
- * Whether Node was started with this module, which may also be imported.
+ * True if the module at `url` is the script that Node was started with, rather than an import.
  * @param {string} url
  */
 export function isMain(url) {

@@ -16,7 +16,7 @@ type SystemMetrics = SystemComparison['aurora'];
 const formatNumber = (value: number): string =>
   value.toLocaleString('en', { minimumSignificantDigits: 3, maximumSignificantDigits: 3 });
 
-/** The mean over all seeds, and their range. */
+/** Formats the values from all seeds as "mean (min–max)". */
 function formatMeanAndRange(values: readonly number[]): string {
   const mean = values.reduce((sum, value) => sum + value, 0) / values.length;
   return `${formatNumber(mean)} (${formatNumber(Math.min(...values))}–${formatNumber(Math.max(...values))})`;
@@ -42,7 +42,10 @@ function compareSteadyLoad(
   return SEEDS.map((seed) => compareWithMysql({ ...run, scenario, seed }, untilUs));
 }
 
-/** Throws unless every transaction committed and the independent count finds the same I/Os. */
+/**
+ * Compares the two systems on multi-page transactions, once per seed. Throws unless every
+ * transaction commits and an independent count from the messages finds the same number of I/Os.
+ */
 function compareMultiPageLoad(load: { readonly sessions?: number; readonly everyMs?: number }) {
   return SEEDS.map((seed) => {
     const run = manyPagesRun({ ...load, seed, transactions: TRANSACTIONS });

@@ -1,8 +1,9 @@
 /**
- * Makes `src/sim/engine/random/latency-tables.ts`. Logarithms and exponentials may differ in the last bit from one
- * machine to the next, so their results are checked in and a run only ever interpolates.
+ * Generates `src/sim/engine/random/latency-tables.ts`. Logarithms and exponentials can differ in
+ * the last bit between platforms, so the tables are checked in and the simulation only interpolates
+ * them.
  *
- *     npx tsx scripts/tables/latency-tables.ts && npm run fix
+ * `npx tsx scripts/tables/latency-tables.ts && npm run fix`
  */
 import { writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -17,7 +18,10 @@ interface LogNormal {
   readonly p99Us: number;
 }
 
-/** What each hop takes. Calibrated guesses, see `docs/model.md`. */
+/**
+ * The latency distribution of each kind of hop. The values are calibrated estimates; see
+ * `docs/model.md`.
+ */
 export const HOP_LATENCIES = {
   build: { medianUs: 50, p99Us: 150 },
   sameAz: { medianUs: 120, p99Us: 350 },
@@ -29,14 +33,20 @@ export const HOP_LATENCIES = {
   ebs: { medianUs: 600, p99Us: 2_500 },
 } as const satisfies Readonly<Record<string, LogNormal>>;
 
-/** How far above the median, in standard deviations, a normal variable's 99th percentile lies. */
+/** The z-score of the 99th percentile of a normal distribution. */
 const Z99 = 2.326_347_874;
 
-/** A log-normal has no end: a table's first and last values stand for these ranks. */
+/**
+ * A log-normal distribution is unbounded, so the first and last entries of a table are clamped to
+ * these quantiles.
+ */
 const FIRST_RANK = 2 ** -8;
 const LAST_RANK = 1 - 2 ** -20;
 
-/** The standard normal distribution at z ≤ 0, by its continued fraction in the far tail. */
+/**
+ * The standard normal CDF for z ≤ 0. Uses a continued fraction in the far tail and a power series
+ * elsewhere.
+ */
 function normalCdf(z: number): number {
   const density = Math.exp((-z * z) / 2) / Math.sqrt(2 * Math.PI);
   if (z < -3) {
@@ -53,7 +63,7 @@ function normalCdf(z: number): number {
   return 0.5 + density * sum;
 }
 
-/** How many standard deviations from the mean a rank lies: the inverse, by bisection. */
+/** Returns the z-score of the quantile `rank`, found by bisection. */
 export function inverseNormalCdf(rank: number): number {
   if (rank > 0.5) return -inverseNormalCdf(1 - rank);
   let low = -8;

@@ -1,7 +1,8 @@
 import fc from 'fast-check';
 
 /**
- * Properties draw the same cases on every machine and every day, so that a red check means the change and not
- * the draw. New cases are what fuzzing is for; `PROPERTY_SEED=7 npx vitest run` draws others.
+ * Fixes the seed of the property-based tests, so that a failure points to a code change and not to
+ * a newly drawn case. Exploring new cases is left to the fuzzer. `PROPERTY_SEED=7 npx vitest run`
+ * uses a different seed.
  */
 fc.configureGlobal({ seed: Number(process.env['PROPERTY_SEED'] ?? 1) });

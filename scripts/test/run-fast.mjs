@@ -5,7 +5,8 @@ import { ensureBrowser } from '../setup/browser.mjs';
 import { inCi } from '../setup/programs.mjs';
 
 if (!ensureBrowser()) {
-  // `npm test` needs only Node and npm, and installing a browser may need root. CI must not skip anything.
+  // A missing browser is a failure only in CI. Locally, `npm test` must work with just Node and
+  // npm, and installing a browser may need root.
   console.error('The end-to-end tests did NOT run.');
   process.exit(inCi ? 1 : 0);
 }

@@ -1,6 +1,7 @@
 /**
- * Parses a command line in two passes. The first accepts the options of every command in any position, and keeps the
- * last value of each. The second gives them to the chosen command, which validates them.
+ * Parses a command line in two passes. The first pass accepts any command's options in any
+ * position, and keeps the last value of each. The second passes them to the selected command, which
+ * validates them.
  */
 import { CommanderError, type CommandUnknownOpts, Option } from '@commander-js/extra-typings';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
@@ -11,7 +12,7 @@ import { CLI_COMMANDS, type CliCommand, createProgram } from './program.ts';
 const COMMAND_HINT = 'Use open, run, compare, sequence, export, html, lab, fuzz, join, or list.';
 const HELP_HINT = 'See --help for the options.';
 
-/** Returns the parsed command, or a message that says what is wrong with the command line. */
+/** Returns the parsed command, or an error message if the command line is invalid. */
 export function parseCommandLine(argv: readonly string[]): Result<CliCommand> {
   try {
     const { operands, options, wantsHelp } = scanArguments(argv);
@@ -55,7 +56,10 @@ function scanArguments(argv: readonly string[]) {
   return throwUsageError(`Unknown option '${flag}'. ${HELP_HINT}`);
 }
 
-/** Commander makes the same checks, but its messages name neither the extra argument nor the valid options. */
+/**
+ * Rejects unsupported options and a wrong number of arguments. Commander makes the same checks, but
+ * its messages do not name the extra argument or the valid options.
+ */
 function checkUsage(command: CommandUnknownOpts, flags: string[], args: string[]): void {
   const name = command.name();
   const accepted = command.options.map((option) => `--${option.name()}`);

@@ -18,7 +18,10 @@ import type { CliCommand } from './program.ts';
 
 type CompareCommand = Extract<CliCommand, { readonly name: 'compare' }>;
 
-/** What the two systems did with the same work, beside what was once measured on real ones. */
+/**
+ * The results of one workload on Aurora and on mirrored MySQL, along with the published
+ * measurements of the real systems.
+ */
 interface CompareReport extends SystemComparison {
   readonly decides: string;
   readonly scenario: string;
@@ -31,11 +34,11 @@ interface CompareReport extends SystemComparison {
 
 interface CompareOutput {
   readonly report: CompareReport;
-  /** What has to be said beside it. */
+  /** Warnings to print to standard error. */
   readonly remarks: readonly string[];
 }
 
-/** Carries a run out on both systems. */
+/** Runs a scenario on both Aurora and mirrored MySQL, and returns the comparison. */
 export function executeCompareCommand(command: CompareCommand): Result<CompareOutput> {
   const input = loadScenarioInput(command.input);
   if (!input.ok) return input;

@@ -6,7 +6,7 @@ import { createLabJob } from './lab.ts';
 import type { CliCommand } from './program.ts';
 import type { ShardedJob } from './shards/sharded-job.ts';
 
-/** What a command asks, as something that many machines can share. */
+/** Converts a `fuzz` or `lab` command into a job that can be sharded across machines. */
 export function jobFromCommand(
   command: CliCommand,
   olderEngine?: EngineVersion,
@@ -16,7 +16,7 @@ export function jobFromCommand(
   return err(`${command.name} cannot be split into shards.`);
 }
 
-/** The same from the words of a command. */
+/** Like `jobFromCommand`, but parses the command from its arguments first. */
 export function jobFromArgv(
   argv: readonly string[],
   olderEngine?: EngineVersion,

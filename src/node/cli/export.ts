@@ -10,13 +10,15 @@ import { loadScenarioInput } from './input.ts';
 import type { CliCommand } from './program.ts';
 import { simulateUntil } from './simulate-until.ts';
 
-/** A run as another tool reads it, and what has to be said beside it. */
+/** The contents of an exported file, and any warnings to print to standard error. */
 export interface ExportOutput {
   readonly file: Uint8Array | string;
   readonly remarks: readonly string[];
 }
 
-/** Plays a run and writes down what happened in a stretch of it, for another tool. */
+/**
+ * Simulates a run and exports the events in a time range in the format of an external trace viewer.
+ */
 export function executeExportCommand(
   command: Extract<CliCommand, { readonly name: 'export' }>,
 ): Result<ExportOutput> {
@@ -36,7 +38,10 @@ export function executeExportCommand(
   return writeExportFile({ file, remarks }, out);
 }
 
-/** As many events as fit, and the time of the first that does not. */
+/**
+ * Collects up to `maxEvents` events. `truncatedAt` is the time of the first event that did not fit,
+ * or null if all fit.
+ */
 function collectEvents(
   run: Run,
   fromUs: Micros,
@@ -53,7 +58,9 @@ function collectEvents(
   return { events, truncatedAt: null };
 }
 
-/** The same once it is in its file, if it is to have one. */
+/**
+ * Writes the export to the file `out`, unless that is null. Returns `output` unchanged on success.
+ */
 export function writeExportFile(output: ExportOutput, out: string | null): Result<ExportOutput> {
   try {
     if (out !== null) writeFileSync(out, output.file);

@@ -3,7 +3,10 @@ import { decodeLink } from '../../scenario/links/link.ts';
 import { runSchedule } from '../../verify/fuzz/run-schedule.ts';
 import FOUND from './found.json' with { type: 'json' };
 
-/** Runs that broke a rule once, each as its link, so that they stay the same however schedules are drawn. */
+/**
+ * Regression tests for runs in which fuzzing once found a violation. Each run is stored as a link
+ * instead of a seed, so that changes to schedule generation do not affect it.
+ */
 it.each(FOUND)('$profile stays mended: $says', ({ link, profile, healedUs }) => {
   const decoded = decodeLink(link);
   if (!decoded.ok) throw new Error(decoded.problem);

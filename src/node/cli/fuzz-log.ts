@@ -4,10 +4,10 @@ import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
 import { EMPTY_FUZZ_TOTALS, type FuzzTotals } from './fuzz-report.ts';
 
-/** How far fuzzing has come. */
+/** The saved progress of a `fuzz` command. */
 export interface FuzzProgress {
   readonly totals: FuzzTotals;
-  /** The first seeds of the stretches that are done. */
+  /** The first seed of each completed batch. */
   readonly done: readonly number[];
 }
 
@@ -18,7 +18,7 @@ interface FuzzLogContents extends FuzzProgress {
 
 const NO_PROGRESS: FuzzProgress = { totals: EMPTY_FUZZ_TOTALS, done: [] };
 
-/** What totals are of: others would be no answer. */
+/** The options that a log was written with. Its totals are valid only for these options. */
 interface FuzzLogParams {
   readonly faults: string;
   readonly mutations: readonly string[];
@@ -28,14 +28,22 @@ interface FuzzLogParams {
   readonly to: number;
 }
 
-/** On such a disk the old file is worth more than half a new one. */
+/**
+ * Error codes for a full disk. After one of these, writing in place could replace a good log with a
+ * truncated one.
+ */
 const DISK_FULL_CODES = ['ENOSPC', 'EDQUOT'];
 
-/** A file that remembers how far a command came, for when it is given again, with more seeds or the same. */
+/**
+ * A file that records the progress of a `fuzz` command, so that a rerun with the same or a longer
+ * seed range can resume.
+ */
 export class FuzzProgressLog {
   readonly #path: string;
   readonly #params: FuzzLogParams;
-  /** How many seeds are done at a time: what was cut shorter than that cannot be continued. */
+  /**
+   * The number of seeds per batch. A seed range that ended in a partial batch cannot be extended.
+   */
   readonly #batchSize: number;
 
   constructor(path: string, params: FuzzLogParams, batchSize: number) {
@@ -45,7 +53,7 @@ export class FuzzProgressLog {
   }
 
   #canResume({ engine, asked: params }: FuzzLogContents): boolean {
-    // Logs did not always say what they are of.
+    // Logs from older releases do not record their options, so they are accepted unchecked.
     if (params === undefined) return true;
     const current = this.#params;
     const isSame = JSON.stringify({ ...params, to: 0 }) === JSON.stringify({ ...current, to: 0 });
@@ -71,7 +79,7 @@ export class FuzzProgressLog {
     );
   }
 
-  /** Answers with the sentence that says why it cannot, or null. What was there stays until the new one is whole. */
+  /** Saves progress, atomically where possible. Returns an error message, or null on success. */
   write(progress: FuzzProgress): string | null {
     const path = this.#path;
     const text = JSON.stringify({ engine: ENGINE_VERSION, asked: this.#params, ...progress });
@@ -89,7 +97,8 @@ function replaceFile(path: string, text: string): void {
     writeFileSync(`${path}.new`, text);
     renameSync(`${path}.new`, path);
   } catch (error) {
-    // Some files can only be written where they are.
+    // Some files cannot be replaced by a rename, so fall back to writing in place unless the disk
+    // is full.
     if (DISK_FULL_CODES.includes((error as NodeJS.ErrnoException).code ?? '')) throw error;
     writeFileSync(path, text);
   }

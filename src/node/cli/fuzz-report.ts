@@ -6,18 +6,24 @@ import {
   runFuzzBatch,
 } from '../../verify/fuzz/batch.ts';
 
-/** What many batches came to, added up. */
+/** Results summed over all fuzz batches. */
 export interface FuzzTotals {
   readonly runs: number;
   readonly full: number;
   readonly events: number;
   readonly commits: number;
-  /** How many runs had so many thousand events; the last entry counts all above. */
+  /**
+   * A histogram of events per run, in buckets of 1,000. The last bucket also counts all larger
+   * runs.
+   */
   readonly thousands: readonly number[];
   readonly violations: number;
-  /** The lowest seed that failed. */
+  /** The failure with the lowest seed, or null if no seed failed. */
   readonly first: FailedSeed | null;
-  /** How often each transition of each chart was taken and each reason to refuse given. */
+  /**
+   * Coverage counters: how often each statechart transition was taken and each refusal reason was
+   * returned.
+   */
   readonly counts: Readonly<Record<string, number>>;
 }
 
@@ -36,7 +42,7 @@ export const EMPTY_FUZZ_TOTALS: FuzzTotals = {
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
 
-/** The totals with one batch more. */
+/** Returns new totals that include `batch`. */
 export function addBatchToTotals(totals: FuzzTotals, batch: FuzzBatchResult): FuzzTotals {
   const thousands = [...totals.thousands];
   for (const events of batch.events) {
@@ -63,7 +69,7 @@ function lowerSeedFailure(a: FailedSeed | null, b: FailedSeed | null): FailedSee
   return a.seed <= b.seed ? a : b;
 }
 
-/** Fuzzing as an experiment: each part is a seed. */
+/** Adapts fuzzing to the `Experiment` interface, with one job per seed. */
 export const FUZZ_EXPERIMENT: Experiment<FuzzTask, FuzzBatchResult, FuzzTotals> = {
   id: 'fuzz',
   jobCount: ({ from, to }) => to - from + 1,
@@ -73,7 +79,7 @@ export const FUZZ_EXPERIMENT: Experiment<FuzzTask, FuzzBatchResult, FuzzTotals> 
   merge: addBatchToTotals,
 };
 
-/** The middle run's events, to the thousand below. */
+/** Returns the median number of events per run, in thousands, rounded down. */
 export function medianEventsInThousands({ thousands, runs }: FuzzTotals): number {
   let below = 0;
   return Math.max(
@@ -85,14 +91,14 @@ export function medianEventsInThousands({ thousands, runs }: FuzzTotals): number
   );
 }
 
-/** Transitions and reasons that no run has come across. */
+/** Returns the statechart transitions and refusal reasons that no run covered. */
 export const uncoveredTransitions = ({ counts }: FuzzTotals): readonly string[] =>
   Object.entries(counts)
     .filter(([, count]) => count === 0)
     .map(([name]) => name)
     .toSorted();
 
-/** The table for the documentation. */
+/** Formats the totals as a Markdown table for the documentation. */
 export function formatCoverageTable(totals: FuzzTotals): string {
   const rows: readonly (readonly [string, number | string])[] = [
     ['Schedules', totals.runs],

@@ -51,10 +51,10 @@ it('a log goes on with the same command, and with no other', () => {
   expect(log(50).read()).toEqual(resumed);
   expect(log(39).read()).toMatchObject(rejected);
   expect(log(40, 'network').read()).toMatchObject(rejected);
-  // Of the second stretch only a part is done.
+  // Seeds 41 to 50 are a partial batch, so this range cannot be extended.
   expect(log(50).write(progress)).toBeNull();
   expect(log(80).read()).toMatchObject(rejected);
-  // As it was written before logs said what they are of.
+  // Logs from older releases do not record their options.
   writeFileSync(path, JSON.stringify(progress));
   expect(log(80).read()).toEqual(resumed);
   writeFileSync(path, '{}');

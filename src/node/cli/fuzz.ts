@@ -28,7 +28,7 @@ import { childProcessThreads, runBatchesInParallel } from './shards/workers.ts';
 
 type FuzzCommand = Extract<CliCommand, { readonly name: 'fuzz' }>;
 
-/** The first failure, made small: its link opens at the moment it shows. */
+/** The first failure, after shrinking. Its `url` opens the run at the violation. */
 interface FirstFailureReport {
   readonly seed: number;
   readonly invariant: string;
@@ -38,17 +38,17 @@ interface FirstFailureReport {
   readonly faults: string;
 }
 
-/** What all seeds came to, the same on every machine. */
+/** The deterministic part of the fuzz report, which is identical on every machine. */
 interface FuzzSummary {
   readonly runs: number;
   readonly events: number;
   readonly violations: number;
   readonly first: FirstFailureReport | null;
-  /** Runs with at least 20 commits and a fault that mattered. */
+  /** The number of runs with at least 20 commits and a fault that had an effect. */
   readonly full: number;
   readonly commits: number;
   readonly medianEvents: number;
-  /** Transitions of charts and reasons to refuse that no run came across. */
+  /** The statechart transitions and refusal reasons that no run covered. */
   readonly never: readonly string[];
 }
 
@@ -56,10 +56,12 @@ interface FuzzReport extends FuzzSummary {
   readonly wallMs: number;
 }
 
-/** Seeds that a process is given at a time: some seconds of work. */
+/** The number of seeds sent to a worker at a time. A batch takes a few seconds. */
 const SEEDS_PER_BATCH = 40;
 
-/** Tries seeds on all cores, until all are done or, without an end, until somebody stops it. */
+/**
+ * Fuzzes a range of seeds in worker processes, until all seeds are done or the user presses Ctrl+C.
+ */
 export async function executeFuzzCommand(command: FuzzCommand): Promise<Result<FuzzReport>> {
   const startMs = performance.now();
   const task = toFuzzTask(command);
@@ -98,7 +100,7 @@ export async function executeFuzzCommand(command: FuzzCommand): Promise<Result<F
   return ok({ runs, events, violations, first, wallMs, ...rest });
 }
 
-/** The same as something that many machines can share. */
+/** Converts a `fuzz` command into a job that can be sharded across machines. */
 export function createFuzzJob(command: FuzzCommand, engine = ENGINE_VERSION): ShardedJob {
   const setup: FuzzTask = { engine, ...toFuzzTask(command) };
   const { from, to, faults, mutations, shows } = setup;
@@ -106,7 +108,8 @@ export function createFuzzJob(command: FuzzCommand, engine = ENGINE_VERSION): Sh
     'fuzz',
     ...['--seeds', `${from}..${to}`],
     ...mutations.flatMap((id) => ['--mutation', id]),
-    // A broken rule says by itself where it is looked for.
+    // If `shows` is set, the fault profile was derived from the mutation, so `--faults` is not
+    // needed.
     ...(shows === undefined ? ['--faults', faults] : []),
     ...(command.engine === undefined ? [] : ['--engine', String(command.engine)]),
   ];
@@ -121,7 +124,7 @@ const toFuzzTask = ({ from, to, faults, mutations, shows, engine }: FuzzCommand)
   ...(engine && { engine }),
 });
 
-/** Whoever asks next is given the next stretch. */
+/** Yields the batches that are not yet complete. Each idle worker takes the next one. */
 function* pendingBatches(task: FuzzTask, completed: ReadonlySet<number>): Generator<BatchRequest> {
   const size = FUZZ_EXPERIMENT.jobCount(task);
   for (let from = 1; from <= size; from += SEEDS_PER_BATCH)

@@ -11,15 +11,18 @@ import { formatTruncatedList } from '../../scenario/quote.ts';
 import type { Run } from '../../scenario/run.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
 
-/** A run to carry out, and what has to be said about how it was read. */
+/** A run loaded from a command-line argument, with any warnings from loading it. */
 export interface ScenarioInput extends SavedViewState {
   readonly run: Run;
-  /** What the laboratory is asked about it; '' for nothing. */
+  /** The Lab experiment query saved with the run, or an empty string if there is none. */
   readonly lab: string;
   readonly remarks: readonly string[];
 }
 
-/** The run that a word on the command line means: a preset, a link, or a scenario file. */
+/**
+ * Loads a run from a command-line argument, which may be a preset name, a link, or the path of a
+ * scenario file.
+ */
 export function loadScenarioInput(source: string): Result<ScenarioInput> {
   const opening = findPresetRun(source);
   if (opening !== undefined) {
@@ -39,7 +42,7 @@ function loadFromLink(source: string): Result<ScenarioInput> {
   const { run, at, ui } = link;
   const lab = String(ui['lab'] ?? '');
   const rateUs = typeof ui['rate'] === 'number' ? ui['rate'] : null;
-  // A guard of mail puts its own address before it.
+  // Email link scanners wrap a link in their own URL, so take the last URL before the "#".
   const [address = ''] =
     /https?:\/\/(?:(?!https?:)[^#])*(?=#)/.exec(unescapeAndJoinLines(source)) ?? [];
   const page = findPublicBaseUrl(address);
@@ -60,7 +63,10 @@ function loadFromFile(path: string): Result<ScenarioInput> {
   return ok({ ...input, remarks: collectLoadWarnings([...file.adjusted, ...adjusted], madeWith) });
 }
 
-/** No more of it than a scenario could be: a pipe may have no end. */
+/**
+ * Reads at most `MAX_FILE_BYTES`, because the path could be an endless pipe. Returns null if the
+ * file cannot be read.
+ */
 function readScenarioText(path: string): ReturnType<typeof decodeFileText> | null {
   try {
     const bytes = new Uint8Array(MAX_FILE_BYTES);

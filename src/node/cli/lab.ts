@@ -57,14 +57,17 @@ type LabCommand = Extract<CliCommand, { readonly name: 'lab' }>;
 const printProgress = ({ completedCount, totalCount }: ExperimentState<unknown, unknown>): void =>
   console.error(`${completedCount} of ${totalCount} done`);
 
-/** What is asked about a run, and how many processes may answer. */
+/**
+ * The input to a Lab experiment. `workers` is the number of worker processes, or null for one per
+ * core.
+ */
 interface LabRequest {
   readonly run: Run;
   readonly settings: ReadonlyMap<string, string>;
   readonly workers: number | null;
 }
 
-/** Answers as plain data; null when it could not. */
+/** Runs an experiment and resolves to its serializable report, or to null if the workers failed. */
 type ExperimentRunner = (request: LabRequest) => Promise<unknown>;
 
 function rulesSpec({ run, settings }: LabRequest) {
@@ -148,7 +151,7 @@ const EXPERIMENT_RUNNERS: Readonly<Record<string, ExperimentRunner>> = {
   ),
 };
 
-/** Asks the laboratory what the page would ask it about the same link or file. */
+/** Runs a Lab experiment, with the same results that the app gives for the same link or file. */
 export async function executeLabCommand(command: LabCommand): Promise<Result<unknown>> {
   const resolved = resolveLabCommand(command);
   if (!resolved.ok) return resolved;
@@ -161,13 +164,17 @@ const withEngineVersion = (run: Run, engine: EngineVersion): Run => ({
   scenario: { ...run.scenario, config: { ...run.scenario.config, engine } },
 });
 
-/** The same as something that many machines can share. Results of an older engine meant a preset as that played it. */
+/**
+ * Converts a `lab` command into a job that can be sharded across machines. When joining results
+ * from an older engine, `olderEngine` pins the run to the version that produced them.
+ */
 export function createLabJob(command: LabCommand, olderEngine?: EngineVersion): Result<ShardedJob> {
   const resolved = resolveLabCommand(command, olderEngine !== undefined);
   if (!resolved.ok) return resolved;
   const { experimentId, request } = resolved.value;
   const { run, settings } = request;
-  // Other machines need not have the file, and need not be told of a preset.
+  // Other machines may not have the scenario file, so the run is encoded as a link. A preset needs
+  // only its name.
   const input = findPresetRun(command.input)
     ? command.input
     : encodeLink({ run, at: null, play: false, title: '', ui: {} });
@@ -198,7 +205,10 @@ interface ResolvedLabCommand {
   readonly request: LabRequest;
 }
 
-/** `isJoining`: results that are there already passed over what could not be taken, and are joined as they are. */
+/**
+ * Loads the run and selects the experiment. If `isJoining` is true, invalid settings are tolerated,
+ * because the existing results were produced by ignoring them.
+ */
 function resolveLabCommand(
   { input: source, ask, workers }: LabCommand,
   isJoining = false,

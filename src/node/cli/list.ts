@@ -4,14 +4,14 @@ import { FAULT_PROFILES } from '../../verify/fuzz/profiles/profiles.ts';
 import { INVARIANTS } from '../../verify/invariants/catalog.ts';
 import { LIVENESS_PROPERTIES } from '../../verify/invariants/liveness.ts';
 
-/** Something that can be named on the command line. */
+/** A preset, fault profile, mutation or invariant in the output of `list`. */
 interface ListEntry {
   readonly id: string;
   readonly title: string;
   readonly says: string;
 }
 
-/** What there is to name. */
+/** Returns all presets, fault profiles, mutations and invariants. */
 export function executeListCommand(): Readonly<Record<string, readonly ListEntry[]>> {
   const presets = PRESETS.map(({ id, title, says }) => ({ id, title, says }));
   const mutations = PROTOCOL_MUTATIONS.map(({ id, title, says }) => ({ id, title, says }));

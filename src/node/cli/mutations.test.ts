@@ -13,7 +13,7 @@ import { executeRunCommand } from './run.ts';
 const findMutation = (id: string): ProtocolMutation | undefined =>
   PROTOCOL_MUTATIONS.find((each) => each.id === id);
 
-/** The schedule that a link holds, as far as the moment at which it opens. */
+/** Decodes a link into a fuzz schedule that ends at the link's position. */
 function scheduleFromLink(link: string, healedUs: number | null): FuzzSchedule {
   const decoded = decodeLink(link);
   if (!decoded.ok) throw new Error(decoded.problem);
@@ -25,7 +25,7 @@ function scheduleFromLink(link: string, healedUs: number | null): FuzzSchedule {
   return { profile: 'linked', config, seed, interventions, healedUs, endUs, ignoredInvariants: [] };
 }
 
-/** The invariants that a link's run breaks when it is opened. */
+/** Runs a link with the `run` command and returns the IDs of the violated invariants. */
 function violatedInvariants(url: string): readonly string[] {
   const command = parseCommandLine(['run', url]);
   if (!command.ok || command.value.name !== 'run') throw new Error('The link is not understood.');
@@ -34,7 +34,10 @@ function violatedInvariants(url: string): readonly string[] {
   return result.value.report.violations.map(({ invariant }) => invariant);
 }
 
-/** The same run with every rule whole: whatever was broken was the fault of the rule. */
+/**
+ * Asserts that the schedule has no violations without its mutations, which shows that the mutation
+ * caused the failure.
+ */
 function expectPassesWithoutMutation(schedule: FuzzSchedule): void {
   const unmutated = { ...schedule, config: { ...schedule.config, mutations: [] } };
   expect(runSchedule(unmutated).violations).toEqual([]);
@@ -47,7 +50,8 @@ describe('a rule broken on purpose', () => {
       expect(findMutation(mutation)?.caughtBy).toContain(invariant);
       const schedule = scheduleFromLink(link, healedUs);
       expect(schedule.config.mutations).toEqual([mutation]);
-      // A promise of progress is broken by what does not happen: no single moment shows that.
+      // A liveness violation does not show at any single event, so it needs the fuzzer's check of
+      // the whole schedule.
       const violated = invariant.startsWith('L')
         ? runSchedule(schedule).violations.map((each) => each.invariant)
         : violatedInvariants(link);

@@ -82,7 +82,10 @@ export const parseMutationName = (text: string): MutationName =>
   PROTOCOL_MUTATIONS.find(({ id }) => id === text)?.id ??
   throwUsageError(`Unknown mutation "${text}". Use one of: ${formatIds(PROTOCOL_MUTATIONS)}.`);
 
-/** Without --faults, a mutation is fuzzed under the profile that exposes it soonest. */
+/**
+ * Returns the fault profile and mutations to fuzz. Without `--faults`, a mutation is fuzzed under
+ * the profile that exposes it soonest.
+ */
 export function resolveFuzzTarget(
   faults?: string,
   mutation?: MutationName,

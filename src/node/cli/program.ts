@@ -10,7 +10,9 @@ export type CliCommand =
   | ReturnType<(typeof CLI_COMMANDS)[number]['read']>
   | { readonly name: 'help'; readonly topic: string | undefined };
 
-/** Pairs a command with the function that turns its options and arguments into a `CliCommand`. */
+/**
+ * Pairs a command with the function that converts its options and arguments into a `CliCommand`.
+ */
 function defineCommand<Args extends unknown[], Options extends OptionValues, const Parsed>(
   command: Command<Args, Options>,
   example: string,

@@ -24,7 +24,7 @@ import { openTraceFile, type TraceFileWriter } from './trace-file.ts';
 
 type RunCommand = Extract<CliCommand, { readonly name: 'run' }>;
 
-/** What a run came to, as printed. */
+/** The JSON report that the `run` command prints. */
 export interface RunReport {
   readonly scenario: string;
   readonly seed: number;
@@ -36,25 +36,31 @@ export interface RunReport {
   readonly vdl: number;
   readonly volumeEpoch: number;
   readonly hash: string;
-  /** What AWS would bill for, and what a month at this rate costs at its published prices, in US dollars. */
+  /**
+   * The I/Os that AWS would bill for, and the cost of a month at this rate in US dollars, at
+   * published prices.
+   */
   readonly billed: {
     readonly writeIos: number;
     readonly readIos: number;
     readonly monthInDollars: MonthlyCost;
   };
-  /** The first violation of each invariant; empty when all hold, or nobody looked. */
+  /**
+   * The first violation of each invariant. Empty if all invariants hold or `--engine-only` skipped
+   * the checks.
+   */
   readonly violations: readonly Violation[];
   readonly wallMs: number;
   readonly eventsPerSecond: number;
 }
 
-/** A report, and what has to be said beside it. */
+/** The report, and any warnings to print to standard error. */
 export interface RunCommandOutput {
   readonly report: RunReport;
   readonly remarks: readonly string[];
 }
 
-/** Carries a run out from its beginning. */
+/** Simulates a run from the start and returns its report. */
 export function executeRunCommand(command: RunCommand): Result<RunCommandOutput> {
   const input = loadScenarioInput(command.input);
   if (!input.ok) return input;
@@ -105,7 +111,8 @@ function simulateRun(
       break;
     }
     if (event === null) break;
-    // What stays within one host takes no time, and is no message to anybody who watches a network.
+    // Messages within one host are delivered instantly and never cross the network, so they are not
+    // counted.
     messages += event.sent.filter(({ atUs, sentUs }) => atUs > sentUs).length;
     commits += countCommits(event.notes);
     usage.read(event);

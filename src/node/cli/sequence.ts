@@ -13,16 +13,22 @@ import { simulateUntil } from './simulate-until.ts';
 
 type SequenceCommand = Extract<CliCommand, { readonly name: 'sequence' }>;
 
-/** Long enough after a commit for gossip to fill what a copy missed. */
+/**
+ * How long to keep simulating after a commit, so that the diagram includes the gossip that fills a
+ * segment's gaps.
+ */
 const GOSSIP_WINDOW_US = millis(200);
 
-/** A diagram, and what has to be said beside it. */
+/** The Mermaid diagram, and any warnings to print to standard error. */
 export interface SequenceCommandOutput {
   readonly diagram: string;
   readonly remarks: readonly string[];
 }
 
-/** Plays a run as far as a diagram needs it, and draws that. */
+/**
+ * Simulates a run as far as needed, and returns a sequence diagram of a transaction or a time
+ * range.
+ */
 export function executeSequenceCommand({
   input,
   seed,
@@ -38,7 +44,7 @@ export function executeSequenceCommand({
   return diagram.ok ? ok({ diagram: diagram.value, remarks }) : diagram;
 }
 
-/** The events that a diagram may need, and the moment that its link opens at. */
+/** The events from which a diagram is built, and the position at which the diagram's link opens. */
 interface DiagramEvents {
   readonly events: readonly AuroraEvent[];
   readonly at: Position;

@@ -26,7 +26,7 @@ const parseLine = (line: string) => {
   return command.ok ? command.value : command.problem;
 };
 
-/** What a command line comes to: a report, or the sentence that refuses it. */
+/** Executes the `run` command and returns its report, or the error message. */
 function runReport(...args: readonly string[]): RunReport | string {
   const command = parseCommandLine(['run', ...args]);
   if (!command.ok || command.value.name !== 'run') return command.ok ? '' : command.problem;
@@ -34,7 +34,7 @@ function runReport(...args: readonly string[]): RunReport | string {
   return result.ok ? result.value.report : result.problem;
 }
 
-/** A report without what depends on the machine. */
+/** Returns the report without its wall-clock fields. */
 function withoutTimings(report: RunReport | string): object {
   if (typeof report === 'string') throw new Error(report);
   const { wallMs: _, eventsPerSecond: __, ...rest } = report;
@@ -202,7 +202,8 @@ describe('a run from the command line', () => {
       volumeEpoch: 1,
       violations: [],
       hash: expect.stringMatching(/^[0-9a-f]{16}$/),
-      // 40 GB at 0.225 dollars, and three instances at 0.26 dollars and 30 % for 730 hours.
+      // 40 GB at $0.225 each, plus three instances for 730 hours at $0.26 per hour with a 30%
+      // surcharge.
       billed: { monthInDollars: { optimized: 749.22 } },
     });
     expect(withoutTimings(runReport('first-write', '--until', '30ms'))).toEqual(report);

@@ -1,5 +1,12 @@
 #!/usr/bin/env node
-/** The command line: the engine of the page, without the page. */
+/**
+ * The entry point of the `redoscope` CLI, which runs the same simulation engine as the web app.
+ *
+ * `program.ts` defines the commands, `arguments.ts` parses the command line, and each command is
+ * implemented in its own file. This file dispatches the command, prints results to standard output
+ * and warnings to standard error, and sets the exit code. `shards/` distributes `fuzz` and `lab`
+ * across processes and machines.
+ */
 import '../../scenario/load-all-modules.ts';
 import { StalledRunError } from '../../scenario/links/stall-link.ts';
 import { parseCommandLine } from './arguments.ts';
@@ -25,7 +32,8 @@ const EXIT_ERROR = 2;
 const printJson = (value: unknown): void => console.log(JSON.stringify(value, null, 2));
 
 async function main(argv: readonly string[]): Promise<number> {
-  // As old as the oldest that will do, near enough.
+  // `Array.prototype.with` was added in Node 20, so this approximates a check for the minimum
+  // supported version.
   if (!('with' in Array.prototype))
     return reportError(
       `Redoscope needs Node 20.19+ or 22.12+, but this is ${process.versions.node}.`,
@@ -38,7 +46,8 @@ async function main(argv: readonly string[]): Promise<number> {
       console.error(`${error.message}\n${error.link}`);
       return EXIT_VIOLATION;
     }
-    // A full disk has a sentence of its own. Anything else is a fault of this program, and is told whole.
+    // System errors, such as a full disk, get a one-line message. Any other error is a bug, so its
+    // stack trace is printed.
     if (error instanceof Error && 'syscall' in error) return reportError(`${error.message}.`);
     console.error(error);
     return EXIT_ERROR;
@@ -104,7 +113,10 @@ function handleSequence(command: Extract<CliCommand, { readonly name: 'sequence'
   return EXIT_OK;
 }
 
-/** Prints what is not in a file already. */
+/**
+ * Prints an export's warnings, then writes the export to standard output unless it was already
+ * written to `out`.
+ */
 function printExport(result: ReturnType<typeof executeExportCommand>, out: string | null): number {
   if (!result.ok) return reportError(result.problem);
   const { file, remarks } = result.value;
@@ -155,7 +167,10 @@ async function handleJoin({
   return isComplete ? EXIT_OK : EXIT_ERROR;
 }
 
-/** Of a line that repeats a long word, so much is told at either end. */
+/**
+ * The number of characters kept at each end of an overlong error line, such as one that quotes a
+ * long argument.
+ */
 const KEPT_CHARS_PER_END = 500;
 
 const truncateMiddle = (line: string): string =>
@@ -169,7 +184,7 @@ function reportError(problem: string): number {
 }
 
 process.stdout.on('error', (error: NodeJS.ErrnoException) => {
-  // Whoever reads this may have seen enough, as `head` has.
+  // The reading process may close the pipe early, as `head` does. That is not an error.
   if (error.code === 'EPIPE') process.exit();
   process.exit(reportError(`Cannot write the output: ${error.message}.`));
 });

@@ -5,7 +5,10 @@ import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 import { createProgressReporter } from './long-running/progress.ts';
 
-/** The events of a run up to a time that may change on the way. */
+/**
+ * Yields a run's events up to the time that `untilUs` returns. It is called before each event, so
+ * the caller can move the limit.
+ */
 export function* simulateUntil(run: Run, untilUs: () => Micros): Generator<AuroraEvent> {
   const world = createWorld(run);
   const reportProgress = createProgressReporter(untilUs);

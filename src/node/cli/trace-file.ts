@@ -4,22 +4,25 @@ import type { Run } from '../../scenario/run.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import { err, ok, type Result } from '../../sim/engine/result.ts';
 
-/** Lines gathered before they are written: one system call for each would take most of the time. */
+/**
+ * The number of lines to buffer between writes. One system call per line would dominate the run
+ * time.
+ */
 const MAX_BUFFERED_LINES = 1_000;
 
-/** A trace being written, one event after another. */
+/** Writes events to a trace file, one line per event. */
 export interface TraceFileWriter {
   add(event: AuroraEvent): void;
   close(): void;
 }
 
-/** Begins a trace file, replacing what is there. */
+/** Opens a trace file for writing, replacing any existing file. */
 export function openTraceFile(path: string, run: Run): Result<TraceFileWriter> {
   const file = tryOpenForWriting(path);
   if (file === null) return err(`The trace file "${path}" cannot be written.`);
   let lines = [formatTraceHeader(run)];
   const flush = (): void => {
-    // All of it, however often the system takes only a part.
+    // `writeFileSync` retries partial writes until the whole buffer is written.
     if (lines.length > 0) writeFileSync(file, `${lines.join('\n')}\n`);
     lines = [];
   };

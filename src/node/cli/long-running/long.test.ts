@@ -14,7 +14,10 @@ import { bundledCliPath } from './program.testkit.ts';
 const PROGRESS = /^(\d+)% done, [\d,]+ events$/m;
 
 describe('a command that plays a run', () => {
-  /** What it tells on a machine where every look at the clock finds so much time gone. */
+  /**
+   * Runs a command with a fake clock that advances by `msPerClockRead` on every read, and returns
+   * the lines printed to standard error.
+   */
   function captureStderr(line: string, msPerClockRead: number): readonly string[] {
     let nowMs = 0;
     vi.spyOn(performance, 'now').mockImplementation(() => {
@@ -57,15 +60,19 @@ describe('a command that plays a run', () => {
   });
 });
 
-// Windows has no signals to send.
+// Windows does not support sending signals.
 describe.skipIf(process.platform === 'win32')('Ctrl+C', () => {
   const folder = mkdtempSync(join(tmpdir(), 'redoscope-'));
   afterAll(() => rmSync(folder, { recursive: true }));
 
-  /** Presses it once the program has told how far it is. Ends when all its processes have let go of their output. */
+  /**
+   * Starts the CLI and sends SIGINT once standard error matches `progress`. Resolves when the CLI
+   * and all its workers have closed their output.
+   */
   async function runAndInterrupt(line: string, progress: RegExp, ...extraArgs: readonly string[]) {
     const words = [bundledCliPath(), ...line.split(' '), ...extraArgs];
-    // A terminal tells all processes of a group.
+    // A terminal sends SIGINT to the whole process group, so the CLI is started in a group of its
+    // own.
     const child = spawn(process.execPath, words, { detached: true });
     const { pid } = child;
     if (pid === undefined) throw new Error('It did not begin.');
@@ -100,7 +107,8 @@ describe.skipIf(process.platform === 'win32')('Ctrl+C', () => {
   }, 120_000);
 
   it('ends fuzzing while its worker does not respond', async () => {
-    // Loaded into every process: a worker loops forever on its first order.
+    // This script is preloaded into every process. It makes a worker loop forever on its first
+    // request.
     const hang = `process.send && process.on('message', () => { console.error('stuck'); for (;;); })`;
     const preload = `--import=data:text/javascript,${encodeURIComponent(hang)}`;
     vi.stubEnv('NODE_OPTIONS', preload);

@@ -4,8 +4,9 @@ import { resolve } from 'node:path';
 let cachedPath: string | undefined;
 
 /**
- * The path of the CLI, bundled once per test worker. Starting it from source compiles every module again, which takes
- * several times as long as most of the commands under test.
+ * Returns the path of the CLI, which is bundled once per test worker. Starting the CLI from source
+ * would recompile every module, which takes several times as long as most of the commands under
+ * test.
  */
 export function bundledCliPath(): string {
   if (cachedPath) return cachedPath;

@@ -2,7 +2,6 @@ import type { Micros } from '../../../sim/engine/time.ts';
 import { formatCount } from '../../../text/format.ts';
 
 const REPORT_INTERVAL_MS = 3_000;
-/** Events between two looks at the clock. */
 const EVENTS_PER_CLOCK_CHECK = 256;
 
 interface EventProgress {
@@ -10,7 +9,10 @@ interface EventProgress {
   readonly timeUs: Micros;
 }
 
-/** Is shown every event of a run, and tells every few seconds how far that is: of a short run nothing. */
+/**
+ * Returns a callback to call with every event of a run. It prints the progress to standard error
+ * every few seconds, so a short run prints nothing.
+ */
 export function createProgressReporter(untilUs: () => Micros): (progress: EventProgress) => void {
   let lastReportMs = performance.now();
   return ({ count, timeUs }) => {

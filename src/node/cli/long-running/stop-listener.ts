@@ -1,21 +1,26 @@
 import { setMaxListeners } from 'node:events';
 import { setTimeout } from 'node:timers/promises';
 
-/** One press of Ctrl+C can arrive twice within this time: from the terminal, and forwarded by npm. */
+/**
+ * A single Ctrl+C can arrive twice within this window: once from the terminal, and once forwarded
+ * by npm.
+ */
 const DUPLICATE_SIGINT_WINDOW_MS = 200;
 
 interface StopListener {
-  /** Aborted on Ctrl+C, or when the reader of stderr goes away. */
+  /** Aborted on Ctrl+C, or when the pipe for standard error is closed. */
   readonly signal: AbortSignal;
-  /** Restores the default handling, so that another Ctrl+C ends the process at once. */
+  /** Restores the default signal handling, so that another Ctrl+C ends the process immediately. */
   release(): Promise<void>;
 }
 
-/** Turns Ctrl+C into a request to stop, so that the command can still report what it has done. */
+/**
+ * Turns Ctrl+C into a request to stop, so that the command can still report its partial results.
+ */
 export function listenForStop(): StopListener {
   const controller = new AbortController();
   const { signal } = controller;
-  // Each worker adds a listener.
+  // Each worker adds an abort listener, so lift the limit on listeners.
   setMaxListeners(0, signal);
   const stop = (): void => controller.abort();
   const onSigint = (): void => {

@@ -3,7 +3,10 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { err, ok, type Result } from '../../../sim/engine/result.ts';
 
-/** Where the built page is: beside this program, whether that is installed or runs in a checkout. */
+/**
+ * Returns the folder of the built web app: `dist` in the package root, whether the package is
+ * installed or a checkout.
+ */
 export function findDistFolder(): Result<string> {
   let root = dirname(fileURLToPath(import.meta.url));
   while (!existsSync(join(root, 'package.json')) && root !== dirname(root)) root = dirname(root);

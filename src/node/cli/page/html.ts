@@ -7,7 +7,7 @@ import { loadScenarioInput } from '../input.ts';
 import type { CliCommand } from '../program.ts';
 import { findDistFolder } from './dist-folder.ts';
 
-/** Puts a run into the page that plays one alone, as the page itself does. */
+/** Embeds a run in the standalone HTML player, in the same way as the web app's HTML export. */
 export function executeHtmlCommand(
   command: Extract<CliCommand, { readonly name: 'html' }>,
 ): Result<ExportOutput> {

@@ -8,7 +8,7 @@ import { findDistFolder } from './dist-folder.ts';
 
 type OpenCommand = Extract<CliCommand, { readonly name: 'open' }>;
 
-/** The same one each time, because browsers keep what they store by address. */
+/** The default port is fixed because browsers keep local storage per origin. */
 const DEFAULT_PORT = 4173;
 const HOST = '127.0.0.1';
 
@@ -22,7 +22,7 @@ const MIME_TYPES: Readonly<Record<string, string>> = {
   '.woff2': 'font/woff2',
 };
 
-/** Serves the built page to this machine alone, until somebody stops it. Returns its address. */
+/** Serves the built web app on localhost until the process is stopped. Returns the URL. */
 export async function executeOpenCommand({ port }: OpenCommand): Promise<Result<string>> {
   const folder = findDistFolder();
   if (!folder.ok) return folder;
@@ -35,7 +35,7 @@ export async function executeOpenCommand({ port }: OpenCommand): Promise<Result<
     : err(`Port ${port ?? DEFAULT_PORT} cannot be used: choose another one with --port.`);
 }
 
-/** The port that a server then listens on; null when it cannot. */
+/** Starts listening and resolves to the bound port, or to null on failure. */
 function tryListen(server: Server, port: number): Promise<number | null> {
   return new Promise((resolve) => {
     server.once('error', () => resolve(null));
@@ -44,8 +44,9 @@ function tryListen(server: Server, port: number): Promise<number | null> {
 }
 
 /**
- * Knows the files of a folder by their addresses, so that no address leads out of it, and has them all: a new build
- * meanwhile changes nothing for whoever has the page open.
+ * Returns a handler that serves a folder from memory. Requests are looked up in a map of preloaded
+ * files, so no URL can escape the folder, and a rebuild does not affect pages that are already
+ * open.
  */
 function createStaticFileHandler(folder: string): RequestListener {
   const files = new Map(

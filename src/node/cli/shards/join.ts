@@ -26,31 +26,43 @@ import {
 import type { ShardedJob } from './sharded-job.ts';
 
 interface JoinOutput {
-  /** What one machine would have answered that had done the same. */
+  /** The same report that a single machine would have produced from the same pieces. */
   readonly report: unknown;
-  /** What is to be said beside it: what failed, what it took, and what is missing. */
+  /**
+   * Messages for standard error: failures, CPU time, and the commands that produce any missing
+   * results.
+   */
   readonly remarks: readonly string[];
   readonly isComplete: boolean;
 }
 
-/** A file, and what it says was asked. */
+/** A results file and one of its headers. */
 interface ResultsSource {
   readonly path: string;
   readonly header: ResultsHeader;
-  /** It is of one shard, and can go on; files that were put together are of several. */
+  /**
+   * True if a shard can append to the file. False for a UTF-16 file or a concatenation of several
+   * shards.
+   */
   readonly isResumable: boolean;
 }
 
-/** What files of results have together. */
+/** The combined contents of several results files. */
 interface MergedResults {
   readonly first: ResultsSource;
-  /** By their first part: a piece in several files counts once. */
+  /**
+   * Completed pieces, keyed by their first part, so that a piece found in several files counts
+   * once.
+   */
   readonly lines: ReadonlyMap<number, ResultsLine>;
-  /** The file that each shard goes on with; null where it has none of its own. */
+  /** Maps each shard to the file that it can resume, or to null if that file is not resumable. */
   readonly files: ReadonlyMap<string, string | null>;
 }
 
-/** Answers a question from the results of several machines, in whatever order their files come. */
+/**
+ * Combines the results files of several shards into one report. The order of the files does not
+ * matter.
+ */
 export async function executeJoinCommand(
   paths: readonly string[],
   createJob: (argv: readonly string[], olderEngine?: EngineVersion) => Result<ShardedJob>,
@@ -108,7 +120,7 @@ async function mergeResultsFiles(paths: readonly string[]): Promise<Result<Merge
   return ok({ first, lines, files });
 }
 
-/** Shells of Windows leave it to the program to find the files that a name with a star means. */
+/** Expands `*` in a file name, because Windows shells leave that to the program. */
 function expandGlob(path: string): readonly string[] {
   const folder = dirname(path);
   if (!path.includes('*') || existsSync(path) || !existsSync(folder)) return [path];
@@ -118,7 +130,7 @@ function expandGlob(path: string): readonly string[] {
   return names.length > 0 ? names.map((name) => join(folder, name)) : [path];
 }
 
-/** Whatever the order of their fields. */
+/** True if two headers are equal apart from their shard. Field order does not matter. */
 const isSameJob = (a: ResultsHeader, b: ResultsHeader): boolean =>
   isDeepStrictEqual({ ...a, shard: '' }, { ...b, shard: '' });
 
@@ -131,7 +143,10 @@ function describeMismatch(a: ResultsSource, b: ResultsSource): string {
     : `${a.path} and ${b.path} come from different commands:\n  ${command}\n  ${other}`;
 }
 
-/** The shards that lack something, of as many as there are at most, and the file of each. */
+/**
+ * Returns each shard that is missing pieces, with the file to write them to. If the files disagree
+ * on the shard count, the largest count is used.
+ */
 function findIncompleteShards(
   size: number,
   { first, lines, files }: MergedResults,
@@ -158,7 +173,7 @@ const formatShardCommand = ({ argv }: ShardedJob, shard: Shard, file: string): s
     .map((arg) => quoteForShell(arg))
     .join(' ');
 
-/** A word as the shells of this system have to be given it. */
+/** Quotes an argument for the platform's shell, if needed. */
 export function quoteForShell(arg: string, platform: string = process.platform): string {
   if (/^[\w@%+=:,./-]+$/.test(arg)) return arg;
   if (platform === 'win32') return /^[\w:.\\-]+$/.test(arg) ? arg : `"${arg}"`;

@@ -2,11 +2,14 @@ import { err, ok, type Result } from '../../../sim/engine/result.ts';
 import type { ShardAssignment } from './run-shard.ts';
 import { parseShard, SINGLE_SHARD } from './shard.ts';
 
-/** Where the runs of a command are carried out. */
+/** Options that control how a command's work is spread across processes and machines. */
 export interface ParallelOptions {
-  /** Processes at once; null for one on each core. */
+  /** The number of worker processes, or null for one per core. */
   readonly workers: number | null;
-  /** What is done here and written to a file, in place of a report; null for all of it and a report. */
+  /**
+   * The shard to run and the file for its raw results, or null to run the whole job and print a
+   * report.
+   */
   readonly share: ShardAssignment | null;
 }
 
@@ -18,7 +21,7 @@ interface RawOptions {
   readonly table?: boolean | undefined;
 }
 
-/** What the options of a command say of it. */
+/** Parses and validates `--workers`, `--shard` and `--results`. */
 export function parseParallelOptions({ workers, ...options }: RawOptions): Result<ParallelOptions> {
   const count = parseWorkerCount(workers);
   if (!count.ok) return count;

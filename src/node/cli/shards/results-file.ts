@@ -6,17 +6,20 @@ import { formatShard, type Shard, type ShardPiece } from './shard.ts';
 const FORMAT = 'redoscope-results';
 const VERSION = 1;
 
-/** The first line of a file of results: what was asked, and which shard of it this is. */
+/**
+ * The first line of a results file. It records the command (`asked`) and which shard the file
+ * holds.
+ */
 export interface ResultsHeader {
   readonly format: typeof FORMAT;
   readonly version: number;
-  /** The engine that played the runs, unless `asked` names another with `--engine`. */
+  /** The engine version that simulated the runs, unless `asked` overrides it with `--engine`. */
   readonly engine: number;
   readonly asked: readonly string[];
   readonly shard: string;
 }
 
-/** Any other line: what came of a piece, and the processor time that it took. */
+/** A line after the header: the result of one piece, and the CPU time that it took. */
 export interface ResultsLine extends ShardPiece {
   readonly cpuMs: number;
   readonly batch: unknown;
@@ -30,13 +33,16 @@ export const createResultsHeader = (asked: readonly string[], shard: Shard): Res
   shard: formatShard(shard),
 });
 
-/** Maps are written as the list of their pairs, under this name. */
+/** A `Map` is serialized as an object that holds its entries under this key. */
 const MAP_KEY = '$map';
 
 export const formatResultsLine = (line: ResultsHeader | ResultsLine): string =>
   `${JSON.stringify(line, (_, value) => (value instanceof Map ? { [MAP_KEY]: [...value] } : value))}\n`;
 
-/** What a line says; null for one that was cut, as by a kill. */
+/**
+ * Parses a line of JSON. Returns null if the line is malformed, for example because the process was
+ * killed while writing it.
+ */
 function tryParseLine(text: string): unknown {
   try {
     return JSON.parse(text, (_, value) => (value?.[MAP_KEY] ? new Map(value[MAP_KEY]) : value));
@@ -51,20 +57,21 @@ const isHeaderOrLine = (value: unknown): value is ResultsHeader | ResultsLine =>
   return format === FORMAT ? Array.isArray(asked) : Number.isInteger(from) && batch !== undefined;
 };
 
-/** What a file of results has, but for lines that were cut. */
+/** The contents of a results file, excluding truncated lines. */
 export interface ResultsFileContents {
-  /** One, or as many as there were files before somebody put them together. */
+  /** Usually one header. There are several if results files were concatenated. */
   readonly headers: readonly ResultsHeader[];
   readonly lines: readonly ResultsLine[];
-  /** What PowerShell makes of files that it puts together. */
+  /** True if the file is UTF-16, which PowerShell produces when it concatenates files. */
   readonly isUtf16: boolean;
 }
 
-/** Reads a file however long it is. */
+/** Reads a results file as a stream, so that the file can be of any size. */
 export async function readResultsFile(path: string): Promise<Result<ResultsFileContents>> {
   const headers: ResultsHeader[] = [];
   const lines: ResultsLine[] = [];
-  // As `jq` prints them, each stands on many lines, of which only its first and last are not indented.
+  // Accumulates a pretty-printed record. `jq` spreads each record over many lines, and indents all
+  // but the first and the last.
   let pendingJson = '';
   const onLine = (rawLine: string): void => {
     const text = rawLine.replace(/^\uFEFF/, '').trimEnd();

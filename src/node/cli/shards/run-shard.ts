@@ -7,13 +7,16 @@ import { countParts, type Shard, type ShardPiece, shardPieces } from './shard.ts
 import type { ShardedJob } from './sharded-job.ts';
 import { childProcessThreads, runBatchesInParallel } from './workers.ts';
 
-/** Which part of a question is carried out, and the file that keeps what comes of it. */
+/** The shard of a job to run, and the path of its results file. */
 export interface ShardAssignment {
   readonly shard: Shard;
   readonly results: string;
 }
 
-/** Carries out what is missing in a file of results, and writes each piece down as soon as it is done. */
+/**
+ * Runs the shard's pieces that are missing from its results file, appending each result as soon as
+ * it is ready.
+ */
 export async function runShard(
   job: ShardedJob,
   { shard, results }: ShardAssignment,
@@ -52,7 +55,9 @@ export async function runShard(
   return problem === null ? ok(null) : err(problem);
 }
 
-/** Whoever asks next is given the next piece. */
+/**
+ * Yields a request for each piece that is not yet complete. Each idle worker takes the next one.
+ */
 function* pendingRequests(
   job: ShardedJob,
   shard: Shard,
@@ -62,12 +67,15 @@ function* pendingRequests(
     if (!completed.has(piece.from)) yield job.requestFor(piece);
 }
 
-/** What a file has, by the first part of each piece. */
+/** The pieces already in a results file, keyed by their first part. */
 type CompletedPieces = ReadonlyMap<number, ShardPiece>;
 
 const NEWLINE = 0x0a;
 
-/** What a file has; begins it where there is none. */
+/**
+ * Prepares a results file for appending, creating it if needed, and returns the pieces that it
+ * already holds.
+ */
 async function openResultsFile(path: string, header: string): Promise<Result<CompletedPieces>> {
   const writeError = tryAppend(path, '');
   if (writeError !== null) return err(writeError);
@@ -81,7 +89,8 @@ async function openResultsFile(path: string, header: string): Promise<Result<Com
   if (headers.some((each) => formatResultsLine(each) !== header))
     return err(`${path} has the results of a different command: choose another file.`);
   const bytes = readFileSync(path);
-  // Of a file that was just begun, even the first line may be cut.
+  // An earlier run may have been killed while writing the header, so any prefix of the header
+  // counts as a new file.
   const isNew = headers.length === 0 && header.startsWith(bytes.toString());
   if (headers.length === 0 && !isNew)
     return err(`${path} is not a results file: choose another file.`);
@@ -90,7 +99,7 @@ async function openResultsFile(path: string, header: string): Promise<Result<Com
   return problem === null ? ok(new Map(lines.map((line) => [line.from, line]))) : err(problem);
 }
 
-/** Adds to a file; answers with the sentence that says why not, or null. */
+/** Appends text to a file. Returns an error message, or null on success. */
 function tryAppend(path: string, text: string): string | null {
   try {
     appendFileSync(path, text);

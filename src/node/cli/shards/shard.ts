@@ -1,12 +1,17 @@
 import { err, ok, type Result } from '../../../sim/engine/result.ts';
 
-/** One of several machines that share the parts of a question. */
+/**
+ * Shard `number` of `total`, counted from 1. Each shard of a job can run on a different machine.
+ */
 export interface Shard {
   readonly number: number;
   readonly total: number;
 }
 
-/** Parts that are carried out at once: no more than these are lost when a machine is stopped. */
+/**
+ * An inclusive range of parts that runs as one batch. Stopping a machine loses only the pieces in
+ * progress.
+ */
 export interface ShardPiece {
   readonly from: number;
   readonly to: number;
@@ -14,9 +19,12 @@ export interface ShardPiece {
 
 export const SINGLE_SHARD: Shard = { number: 1, total: 1 };
 
-/** Even a short question can be shared among so many. */
+/**
+ * A job is split into about this many pieces, so that even a small job can be spread over many
+ * shards.
+ */
 const TARGET_PIECE_COUNT = 1_000;
-/** Some seconds of work. */
+/** Limits a piece to a few seconds of work. */
 const MAX_PARTS_PER_PIECE = 200;
 const MAX_SHARDS = 100_000;
 
@@ -31,8 +39,9 @@ export function parseShard(text: string): Result<Shard> {
 }
 
 /**
- * The pieces of a shard. How a question is cut depends on its size alone, and each piece is in one shard: so the same
- * piece can be told in the files of any shards.
+ * Yields the pieces of a shard. Piece boundaries depend only on the job's size, and each piece
+ * belongs to exactly one shard. A piece can therefore be matched across results files, even if they
+ * used different shard counts.
  */
 export function* shardPieces(
   size: number,

@@ -1,20 +1,39 @@
+/**
+ * Distributes `fuzz` and `lab` commands across processes and machines. A `ShardedJob` consists of
+ * numbered, independent parts, such as fuzz seeds. `shard.ts` groups the parts into pieces and
+ * assigns the pieces to shards.
+ *
+ * `run-shard.ts` runs one shard on child processes (`workers.ts`) and appends each piece's result
+ * to a resumable JSON Lines file (`results-file.ts`). `join.ts` merges those files into the report
+ * that a single machine would have produced.
+ */
 import type { BatchRequest, Experiment } from '../../../analysis/experiments/experiment.ts';
 import type { ShardPiece } from './shard.ts';
 
-/** A question whose parts can be carried out anywhere, in any order, and answered from what came of them. */
+/**
+ * A job whose parts can run on any machine in any order. Its report is built from the parts'
+ * results.
+ */
 export interface ShardedJob {
-  /** The command that asks it, from whatever file or link it came. */
+  /**
+   * The command-line arguments that recreate the job on another machine, without depending on a
+   * local file.
+   */
   readonly argv: readonly string[];
-  /** How many parts there are. */
+  /** The number of parts. */
   readonly size: number;
   requestFor(piece: ShardPiece): BatchRequest;
-  /** What has to be said of some parts at once. */
+  /** Returns the messages to print as soon as a batch completes, such as its failures. */
   remarks(batch: unknown): readonly string[];
-  /** What is known from some parts, in their order. */
+  /**
+   * Builds the report from batch results, which must be ordered by part. Some parts may be missing.
+   */
   buildReport(batches: Iterable<unknown>): unknown;
 }
 
-/** What an experiment is asked, and how its result is told. */
+/**
+ * An experiment with its setup, and the functions that turn its results into a report and messages.
+ */
 export interface ExperimentSpec<Setup, Batch, Result> {
   readonly experiment: Experiment<Setup, Batch, Result>;
   readonly setup: Setup;

@@ -12,14 +12,14 @@ import { parseShard, SINGLE_SHARD, shardPieces } from './shard.ts';
 import type { ShardedJob } from './sharded-job.ts';
 import { runBatchInProcess } from './workers.ts';
 
-/** A question, from the words of its command. */
+/** Creates a job from a command line. */
 function jobFromLine(line: string): ShardedJob {
   const job = jobFromArgv(line.split(' '));
   if (!job.ok) throw new Error(job.problem);
   return job.value;
 }
 
-/** Writes what a machine would that is one of so many. */
+/** Writes the results file of shard `number` of `total`, and returns its path. */
 function writeShardFile(name: string, job: ShardedJob, number: number, total: number): string {
   const path = join(folder, name);
   const shard = { number, total };
@@ -118,7 +118,7 @@ describe('files of results', () => {
     expect(resumed).toMatchObject({
       problem: expect.stringMatching(/UTF-16, so results cannot be appended/),
     });
-    // What it was put together of is of several shards, and no shard goes on there.
+    // A concatenated file holds several shards, so `join` must not suggest resuming a shard in it.
     rmSync(join(folder, 'part2'));
     writeFileSync(join(folder, 'both'), `${one}${two?.split('\n')[0]}\n`);
     const incomplete = await executeJoinCommand([join(folder, 'both')], jobFromArgv);
@@ -214,14 +214,17 @@ describe('the program', () => {
 });
 
 describe('a recipe', () => {
-  /** A small question in place of a million seeds, on two machines, and results beside the script. */
+  /**
+   * Reads a recipe and scales it down to four seeds and two shards, with results in the working
+   * directory.
+   */
   const recipe = (name: string) =>
     readFileSync(join('docs/recipes', name), 'utf8')
       .replace('1..1000000', '1..4')
       .replace('/100"', '/2"')
       .replace('"/results/', '"results/');
 
-  /** The lines under `- |`, which a shell is given. */
+  /** Extracts the shell script from the YAML block under `- |`. */
   const extractScript = (yaml: string) => /- \|\n((?: {14}.*\n)+)/.exec(yaml)?.[1] ?? '';
 
   it.each([

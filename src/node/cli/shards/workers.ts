@@ -9,20 +9,21 @@ import { runExperimentBatch } from '../../../analysis/experiments/experiments.ts
 import type { FuzzTask } from '../../../verify/fuzz/batch.ts';
 import { FUZZ_EXPERIMENT } from '../fuzz-report.ts';
 
-/** The word that makes this program one of several that work for another. */
+/** The hidden subcommand that starts the CLI as a worker process. */
 export const WORKER_COMMAND = 'worker';
 
-/** What came of an order, and the processor time that it took. */
+/** The result of a batch request, and the CPU time that it took. */
 export interface WorkerResult {
   readonly data: unknown;
   readonly cpuMs: number;
 }
 
-/** Carries out orders for whoever sends them. */
+/** Runs batch requests from the parent process and sends back their results. */
 export function serveWorkerRequests(): void {
-  // No signal handlers: a busy worker could not run them, and Ctrl+C has to end it at once.
+  // Do not install signal handlers here. A busy worker could not run them, and Ctrl+C must end it
+  // immediately.
   process.on('message', (request: BatchRequest) => {
-    // Whoever asked may have been killed meanwhile: then nobody wants to know.
+    // The parent may have been killed in the meantime, so errors from sending are ignored.
     process.send?.(runBatchInProcess(request), () => undefined);
   });
 }
@@ -38,10 +39,13 @@ export function runBatchInProcess(request: BatchRequest): WorkerResult {
   return { data, cpuMs: Math.round((user + system) / 1_000) };
 }
 
-/** Processes of their own: so many, or one for each core. */
+/**
+ * Returns a `ThreadProvider` backed by up to `count` child processes, or one per core if `count` is
+ * null.
+ */
 export const childProcessThreads = (count: number | null = null): ThreadProvider => ({
   spawn: () => {
-    // Maps travel as they are.
+    // Advanced serialization preserves `Map` objects, which JSON would not.
     const child = fork(process.argv[1] ?? '', [WORKER_COMMAND], { serialization: 'advanced' });
     let isActive = true;
     const thread: WorkerThread = {
@@ -64,9 +68,11 @@ export const childProcessThreads = (count: number | null = null): ThreadProvider
 });
 
 /**
- * Has orders carried out by as many processes as there may be. `onResult` is given what came of each as soon as it has come,
- * and no more is begun once it answers false. Answers with the order that a process died of, or null.
- * When `stop` is aborted, the processes are terminated and their unfinished orders are dropped.
+ * Runs requests on up to `threads.maxThreads` workers, and calls `onResult` with each result as it
+ * arrives. No new request starts after `onResult` returns false. Returns the request during which a
+ * worker crashed, or null.
+ *
+ * When `stop` is aborted, the workers are terminated and their unfinished requests are dropped.
  */
 export async function runBatchesInParallel(
   requests: Iterable<BatchRequest>,
@@ -93,7 +99,10 @@ export async function runBatchesInParallel(
   return stop?.aborted ? null : crashedRequest;
 }
 
-/** A thread's answer; null when it dies or `stop` is aborted first. */
+/**
+ * Sends a request to a worker and resolves to its result, or to null if the worker dies or `stop`
+ * is aborted first.
+ */
 const sendRequest = (
   thread: WorkerThread,
   request: BatchRequest,

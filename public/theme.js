@@ -1,7 +1,8 @@
-// Runs before the first paint: a chosen theme or palette must not flash another one.
+// Applies the saved theme and palette before the first paint, so that the default colors never
+// flash.
 try {
   const { theme, palette } = JSON.parse(localStorage.getItem('redoscope:settings') ?? '{}');
-  // In somebody else's page the address chooses.
+  // An embedded run takes its theme from the URL instead of the saved settings.
   const selectedTheme = /[#&]embed=/.test(location.hash)
     ? /&theme=(\w+)/.exec(location.hash)?.[1]
     : theme;
@@ -9,5 +10,5 @@ try {
     document.documentElement.dataset['theme'] = selectedTheme;
   if (typeof palette === 'string') document.documentElement.dataset['palette'] = palette;
 } catch {
-  // Storage may be forbidden or damaged; the system's theme then applies.
+  // Storage may be blocked or corrupt. The system theme applies in that case.
 }

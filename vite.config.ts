@@ -19,7 +19,7 @@ import { trimXstate } from './scripts/build/trim-xstate.ts';
  * server injects styles by script, too late to hide it.
  */
 const devHtmlPlugin: Plugin = {
-  name: 'as-developed',
+  name: 'dev-html',
   apply: 'serve',
   transformIndexHtml: (html) =>
     html

@@ -354,10 +354,13 @@ const paths = ['src', 'e2e', 'scripts']
   .map(({ parentPath, name }) => `${parentPath.replaceAll('\\', '/')}/${name}`);
 const code = paths.filter((path) => /\.tsx?$/.test(path));
 
-describe('the code', () => {
-  it.each(code.filter((path) => path.startsWith('src/')))('%s keeps to its layer', (path) => {
-    expect(violations(path.slice('src/'.length), readFileSync(path, 'utf8'))).toEqual([]);
-  });
+describe('the codebase', () => {
+  it.each(code.filter((path) => path.startsWith('src/')))(
+    '%s follows the rules of its layer',
+    (path) => {
+      expect(violations(path.slice('src/'.length), readFileSync(path, 'utf8'))).toEqual([]);
+    },
+  );
   it('has no folder in src that is not a layer', () => {
     const nested = paths.flatMap((path) => /^src\/(.+\/.+)/.exec(path)?.[1] ?? []);
     expect(nested.filter((path) => !(layerOf(path) in layers))).toEqual([]);
@@ -366,10 +369,10 @@ describe('the code', () => {
     const folders = readdirSync('src', { withFileTypes: true }).filter((e) => e.isDirectory());
     expect(folders.length).toBeLessThanOrEqual(12);
   });
-  it(`has no folder of more than ${MAX_FILES_PER_FOLDER} files`, () => {
+  it(`has no folder with more than ${MAX_FILES_PER_FOLDER} files`, () => {
     expect(oversizedFolders(paths)).toEqual([]);
   });
-  it('imports one way among files and folders that stand side by side', () => {
+  it('has no import cycles between sibling files or folders', () => {
     const sources = code.filter((path) => !isTest(path));
     expect(
       cyclicImports(Object.fromEntries(sources.map((path) => [path, readFileSync(path, 'utf8')]))),
@@ -377,7 +380,7 @@ describe('the code', () => {
   });
 });
 
-describe('this test', () => {
+describe('the architecture checker', () => {
   it.each([
     ['sim/engine/a.ts', "import { b } from '../aurora/b.ts';"],
     ['sim/engine/a.ts', "import type { B } from '../aurora/b.ts';"],
@@ -435,7 +438,7 @@ describe('this test', () => {
     ['sim/aurora/a.ts', "import { scaleLog } from 'd3-scale';"],
     ['sql/a.ts', "import { Parser } from 'node-sql-parser';"],
     ['graphics/scene/a.ts', 'const a = (('],
-  ])('sees an offence in %s: %s', (path, source) => {
+  ])('reports a violation in %s: %s', (path, source) => {
     expect(violations(path, source)).toHaveLength(1);
   });
 
@@ -467,11 +470,11 @@ describe('this test', () => {
       'node/cli/a.ts',
       "import { readFileSync } from 'node:fs'; import { b } from '../../lessons/b.ts';",
     ],
-  ])('lets %s be: %s', (path, source) => {
+  ])('accepts this code in %s: %s', (path, source) => {
     expect(violations(path, source)).toEqual([]);
   });
 
-  it('sees a crowded folder', () => {
+  it('reports a folder with too many files', () => {
     const full = Array.from({ length: MAX_FILES_PER_FOLDER }, (_, i) => `src/a/${i}.ts`);
     expect(oversizedFolders([...full, 'src/a/b/c.css'])).toEqual([]);
     expect(oversizedFolders([...full, 'src/a/c.css'])).toEqual(['src/a']);
@@ -481,12 +484,12 @@ describe('this test', () => {
     ['files', { 'a/b.ts': "import './c.ts';", 'a/c.ts': "import type { B } from './b.ts';" }],
     ['folders', { 'a/b/c.ts': "import '../d/e.ts';", 'a/d/f.ts': "import '../b/g.ts';" }],
     ['a folder and a file', { 'a/b/c.ts': "import '../d.ts';", 'a/d.ts': "import './b/e.ts';" }],
-  ])('sees a circle of %s, and only that', (_, sources) => {
+  ])('reports only the imports in a cycle between %s', (_, sources) => {
     const others = { 'a/main.ts': "import './b.ts'; import './b/c.ts';", 'a/b/c/d.ts': '' };
     expect(cyclicImports({ ...sources, ...others })).toHaveLength(2);
   });
 
-  it('lets what is loaded later lead back', () => {
+  it('allows a cycle through a dynamic import', () => {
     const dynamicCycle = { 'a/b.ts': "import './c.ts';", 'a/c.ts': "await import('./b.ts');" };
     expect(cyclicImports(dynamicCycle)).toEqual([]);
   });

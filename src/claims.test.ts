@@ -24,7 +24,7 @@ const sources = (): readonly string[] =>
     .filter((path) => !/^lessons[\\/](?!questions)/.test(path))
     .map((path) => join('src', path));
 
-it('no sentence on the page claims what articles do and the papers do not', () => {
+it('no UI text repeats a popular claim that the papers contradict', () => {
   const files = sources();
   expect(files.length).toBeGreaterThan(400);
   const found = files.flatMap((path) => {

@@ -30,7 +30,7 @@ async function parse(sql: string): Promise<Statements> {
 describe('the JSON examples in docs/scenario.md', () => {
   const [file = '', statement = '', ...others] = examplesIn('docs/scenario.md', 'json');
 
-  it('are the two that are tested here', () => {
+  it('are only the two that this file tests', () => {
     expect(others).toEqual([]);
   });
 

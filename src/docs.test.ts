@@ -35,13 +35,13 @@ const matchesInDocs = (pattern: RegExp): readonly (readonly [page: string, text:
   );
 
 describe('the docs', () => {
-  it('have only links that lead somewhere', () => {
+  it('have no broken relative links', () => {
     const links = matchesInDocs(/\]\((?!https?:)([^)]+)\)/g);
     expect(links.length).toBeGreaterThan(30);
     expect(links.filter(([page, link]) => !linkResolves(page, link))).toEqual([]);
   });
 
-  it('have only commands that are understood', () => {
+  it('contain only commands that the CLI can parse', () => {
     const commands = matchesInDocs(COMMAND);
     expect(commands.length).toBeGreaterThan(20);
     expect(commands.filter(([, line]) => !isValidCommand(line))).toEqual([]);
@@ -53,7 +53,7 @@ describe('the CLI reference', () => {
   const commands = createProgram().commands.filter((command) => command.name() !== 'worker');
 
   it.each(commands.map((command) => [command.name(), command.options] as const))(
-    'has an example and every option of %s',
+    'has an example of %s and lists all of its options',
     (name, options) => {
       const section = sections.find((text) => text.startsWith(`${name}\n`)) ?? '';
       expect(section).toContain(`npx redoscope ${name}`);

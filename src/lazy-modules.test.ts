@@ -110,7 +110,7 @@ const SLOTS: readonly Lazy<unknown>[] = await Promise.all(
 );
 
 describe('every lazy slot', () => {
-  it('is exported under a name of its own', () => {
+  it('is exported under a unique name', () => {
     expect(declarations.length).toBeGreaterThan(0);
     expect(declarations.filter((_, i) => !(SLOTS[i] instanceof Lazy))).toEqual([]);
     expect(new Set(declarations.map(({ name }) => name)).size).toBe(declarations.length);
@@ -134,7 +134,7 @@ describe('entry points that import the engine', () => {
     expect(withoutLoader.filter((entry) => !EXEMPT.some((e) => covers(e, entry)))).toEqual([]);
   });
 
-  it('have no exemption that is not needed', () => {
+  it('have no unnecessary exemption', () => {
     expect(EXEMPT.filter((e) => !withoutLoader.some((entry) => covers(e, entry)))).toEqual([]);
   });
 });
@@ -148,7 +148,7 @@ it.each([
   expect(importClosure(path).has(LOAD_ACTIONS)).toBe(true);
 });
 
-it('the first picture runs, and can be broken, before the rest of the program has come', () => {
+it('the landing page scenario runs and handles faults with no lazy module loaded', () => {
   const modules = SLOTS.map(({ module }) => module);
   for (const slot of SLOTS) slot.load(null);
   try {

@@ -9,7 +9,7 @@ interface LockedPackage {
 const read = (path: string) => JSON.parse(readFileSync(path, 'utf8'));
 const { packages } = read('package-lock.json') as { packages: Record<string, LockedPackage> };
 
-it('names the binaries of every platform, so that `npm ci` works on each', () => {
+it('lists the native binaries of every platform, so that `npm ci` works on all of them', () => {
   const optionalPackages = Object.entries(packages).flatMap(
     ([from, { optionalDependencies = {} }]) =>
       Object.keys(optionalDependencies).map((name) => ({ from, name })),

@@ -89,14 +89,14 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-it('the page is asked for anew, whatever the browser kept of it', async () => {
+it('revalidates a page with the network, bypassing the HTTP cache', async () => {
   const fresh = { ok: true };
   network.mockResolvedValue(fresh);
   expect(await dispatchFetch(`${SCOPE}?x=1`)).toBe(fresh);
   expect(network.mock.lastCall?.[1]).toMatchObject({ cache: 'no-cache' });
 });
 
-it('a network that has begun to answer is given the time it takes', async () => {
+it('does not abort a request once the response has started', async () => {
   network.mockResolvedValue({ ok: true });
   await dispatchFetch(SCOPE);
   const signal = network.mock.lastCall?.[1]?.signal;
@@ -105,7 +105,7 @@ it('a network that has begun to answer is given the time it takes', async () => 
   expect(signal?.aborted).toBe(false);
 });
 
-it('a network that does not answer, or with an error, is as good as none', async () => {
+it('falls back to the cache when the network times out or returns an error', async () => {
   const kept = `kept ${SCOPE}`;
   network.mockImplementation(
     (_, init) =>
@@ -120,13 +120,13 @@ it('a network that does not answer, or with an error, is as good as none', async
   expect(await dispatchFetch(SCOPE)).toBe(kept);
 });
 
-it('another page is kept under its own address, whatever place in it is asked for', async () => {
+it('serves a precached page offline by its URL, ignoring the fragment', async () => {
   network.mockRejectedValue(new Error('no network'));
   expect(await dispatchFetch(`${SCOPE}transcript.html#s05`)).toBe(`kept ${SCOPE}transcript.html`);
   expect(dispatchFetch(`${SCOPE}other.html`)).toBeUndefined();
 });
 
-it('where a host keeps .html out of addresses, they lead on, and to what is kept', async () => {
+it('supports hosts that redirect to URLs without .html, both online and offline', async () => {
   const [long, short] = [`${SCOPE}transcript.html`, `${SCOPE}transcript`];
   network.mockResolvedValue({ ok: true, redirected: true, url: short });
   const response = (await dispatchFetch(`${long}#s05`)) as Response;
@@ -136,7 +136,7 @@ it('where a host keeps .html out of addresses, they lead on, and to what is kept
   expect(await dispatchFetch(`${SCOPE}index`)).toBe(`kept ${SCOPE}`);
 });
 
-it('a page that came to be kept by a redirect answers all the same', async () => {
+it('serves a page that was precached through a redirect', async () => {
   const original = precachedResponseFor;
   precachedResponseFor = () =>
     Object.defineProperty(new Response('the story'), 'redirected', { value: true });
@@ -147,7 +147,7 @@ it('a page that came to be kept by a redirect answers all the same', async () =>
   expect([response.redirected, await response.text()]).toEqual([false, 'the story']);
 });
 
-it('pieces come from what is kept, also of another version, and then from the network', async () => {
+it('serves assets from the cache of any version, and otherwise from the network', async () => {
   const [asset, newer, unknown] = ['1a', '2b', '3c'].map((id) => `${SCOPE}assets/index-${id}.js`);
   expect(await dispatchFetch(asset!, 'cors')).toBe(`kept ${asset}`);
   await (await caches.open(`redoscope ${SCOPE} v3`)).addAll([{ url: newer! }]);
@@ -159,7 +159,7 @@ it('pieces come from what is kept, also of another version, and then from the ne
   expect(await dispatchFetch(unknown!, 'cors')).toBe('fresh');
 });
 
-it('taking over, older versions go once no other tab may show them; other paths keep theirs', async () => {
+it('on activation, deletes older caches of its own scope, but only if no other tab is open', async () => {
   const others = ['redoscope https://example.test/app/two/ v1', 'x'];
   for (const name of [`redoscope ${SCOPE} v1`, ...others]) await caches.open(name);
   openTabs = [{}, {}];

@@ -29,7 +29,7 @@ async function findControl(name: string): Promise<Element> {
     for (let i = 0; i < 2; i++) await new Promise(requestAnimationFrame);
     if (found && isUncovered(found) && String(centerOf(found)) === before) return found;
   }
-  throw new Error(`No ${name} to press among: ${controls().map(nameOf).join(' · ')}`);
+  throw new Error(`No ${name} to click among: ${controls().map(nameOf).join(' · ')}`);
 }
 
 /**

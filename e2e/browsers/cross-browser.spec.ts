@@ -37,7 +37,7 @@ const countCanvasColors = (visitor: BrowserUser): Promise<number> =>
     return new Set(new Uint32Array(context.getImageData(0, 0, 320, 200).data.buffer)).size;
   });
 
-test('the first minute: five write on, three wait, and one that comes back is enough', async ({
+test('writes continue with five nodes, stop with three, and resume when a node restarts', async ({
   visitor,
   site,
 }) => {
@@ -57,14 +57,14 @@ test('the first minute: five write on, three wait, and one that comes back is en
   await visitor.expectText('[aria-label=Views] [aria-selected=true]', 'Cluster');
 });
 
-test('on a narrow screen a tap kills', async ({ visitor, site }) => {
+test('a tap kills a node on a narrow screen', async ({ visitor, site }) => {
   await visitor.tab.resize(500, 844);
   await visitor.open(site.url);
   await visitor.tap('Kill A1');
   await expectPoll(() => visitor.textOf('#says, [role=menu]')).toBe(FIVE_NODES_CAPTION);
 });
 
-test('a question is answered, and leads to the next', async ({ visitor, site }) => {
+test('a question can be completed and leads to the next question', async ({ visitor, site }) => {
   await visitor.open(`${site.url}#q=write`);
   await visitor.expectText('#stage [aria-haspopup=dialog]', 'What does a write send?');
   const [action, answered] = ['[data-is=deed]', '[data-answered=true]'];
@@ -81,7 +81,10 @@ test('a question is answered, and leads to the next', async ({ visitor, site }) 
   await visitor.expectText('#stage [aria-haspopup=dialog]', 'Where do pages come from?');
 });
 
-test('a link that is shared opens the same moment, here and in Node', async ({ visitor, site }) => {
+test('a shared link opens the same moment in the browser and in Node', async ({
+  visitor,
+  site,
+}) => {
   await visitor.open(site.url);
   await visitor.click('Kill B1');
   await visitor.expectText('#says', FIVE_NODES_CAPTION);
@@ -108,7 +111,7 @@ test('a link that is shared opens the same moment, here and in Node', async ({ v
   expect([inNode.hash(), inNode.position()]).toEqual(shared);
 });
 
-test('the workbench draws every view, and answers SQL', async ({ visitor, site }) => {
+test('the workbench renders every view and runs SQL', async ({ visitor, site }) => {
   await visitor.open(site.url + workbenchLink('lab'));
   for (const { title } of VIEW_TABS.toReversed()) {
     await visitor.click(title);
@@ -124,7 +127,7 @@ test('the workbench draws every view, and answers SQL', async ({ visitor, site }
   await visitor.expectText('[role=log] td', '1010');
 });
 
-test('Share saves a picture, and a video that has all its frames', async ({ visitor, site }) => {
+test('Share saves a PNG and a video with all of its frames', async ({ visitor, site }) => {
   await visitor.open(site.url + workbenchLink('cluster'));
   await visitor.click('Share');
   await visitor.click('Picture');
@@ -140,7 +143,7 @@ test('Share saves a picture, and a video that has all its frames', async ({ visi
   expect(await track?.computePacketStats()).toMatchObject({ packetCount: 15 });
 });
 
-test('without its server the page opens again, its workers count runs, and the story can be read', async ({
+test('the page, the lab workers and the transcript work after the server stops', async ({
   visitor,
   site,
 }) => {
@@ -159,7 +162,7 @@ test('without its server the page opens again, its workers count runs, and the s
   await expectPoll(() => visitor.evaluate(underline)).toBe('dotted');
 });
 
-test('in an article of another origin a run obeys the article and the reader', async ({
+test('a run embedded in a cross-origin article responds to both scripts and clicks', async ({
   visitor,
   site,
 }) => {

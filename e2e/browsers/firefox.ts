@@ -39,7 +39,7 @@ export async function openFirefox(home: string): Promise<BrowserTab> {
     type: (text) => page.keyboard.type(text),
     switchToFrame: async (find) => {
       const inner = await (await findElement(find, null)).contentFrame();
-      if (!inner) throw new Error('That is no frame.');
+      if (!inner) throw new Error('The element is not a frame.');
       frame = inner;
     },
     screenshot: async () => Buffer.from(await page.screenshot()),

@@ -3,7 +3,9 @@ import { openPage, openRun } from '../page-api.ts';
 import { runSql, sqlInput, sqlResult } from '../sql.ts';
 import { expectInvariantsHold, selectBySearch } from '../workbench-page.ts';
 
-test('a column is added at once, and a page follows when it is written to', async ({ page }) => {
+test('ALTER TABLE adds a column instantly, and a page is converted on its next write', async ({
+  page,
+}) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPage(page);
   await openRun(page, 'quiet');

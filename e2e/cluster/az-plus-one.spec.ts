@@ -11,7 +11,7 @@ import {
   selectAndPressKey,
 } from '../workbench-page.ts';
 
-test('a zone gone leaves writes going, one node more makes them wait, and they go on when it is back', async ({
+test('writes continue without one AZ, block when another node fails, and resume when it restarts', async ({
   page,
 }) => {
   await openWarmedUpRun(page);
@@ -41,7 +41,7 @@ test('a zone gone leaves writes going, one node more makes them wait, and they g
   await expectInvariantsHold(page);
 });
 
-test('with the zone still gone, a repair from the three copies left brings a fourth, and writes go on', async ({
+test('with an AZ still down, repair rebuilds a fourth segment from the remaining three and writes resume', async ({
   page,
 }) => {
   await openWarmedUpRun(page);

@@ -4,7 +4,7 @@ import { advanceMs, captionRegion, clusterButton, openWarmedUpRun } from '../wor
 
 const PREVIEW_TEXT = /would have 5 of 6 segments: writes would continue\./;
 
-test('a power button says what it would do, before, and nothing is done by that', async ({
+test('hovering over a power button previews its effect without changing the run', async ({
   page,
 }) => {
   await openWarmedUpRun(page);
@@ -21,7 +21,9 @@ test('a power button says what it would do, before, and nothing is done by that'
   expect(await readHashAndUrl()).toEqual(before);
 });
 
-test('in kill mode the sentence says it of whatever is pointed at', async ({ page }) => {
+test('in kill mode, hovering over a component previews the effect of killing it', async ({
+  page,
+}) => {
   await openWarmedUpRun(page);
   await page.keyboard.press('x');
   await expect(captionRegion(page)).toContainText('Click a node, instance, or AZ to kill it.');
@@ -33,9 +35,7 @@ test('in kill mode the sentence says it of whatever is pointed at', async ({ pag
   await expect(page.getByText(/^R1 would become the writer after [\d.]+ s/)).toBeVisible();
 });
 
-test('in the inspector it is said beside the button, and Escape sends it away', async ({
-  page,
-}) => {
+test('the inspector shows the preview in a tooltip, which Escape dismisses', async ({ page }) => {
   await openWarmedUpRun(page);
   await page.evaluate(() => window.redoscope!.intervene({ op: 'crash', target: 'A1' }));
   await page.evaluate(() => window.redoscope!.intervene({ op: 'crash', target: 'B1' }));
@@ -62,7 +62,7 @@ test('in the inspector it is said beside the button, and Escape sends it away', 
   await expect(tip).toBeVisible();
 });
 
-test('the menu says it at its foot', async ({ page }) => {
+test('the menu shows the preview in its footer', async ({ page }) => {
   await openWarmedUpRun(page);
   await clusterButton(page, /^Storage node B2/).focus();
   await page.keyboard.press('m');

@@ -12,7 +12,7 @@ import {
   selectAndPressKey,
 } from '../workbench-page.ts';
 
-test('a writer that stays away is noticed and replaced: a replica opens the volume, the endpoint moves', async ({
+test('a writer that stays down triggers a failover: a replica opens the volume and the endpoint moves', async ({
   page,
 }) => {
   await openWarmedUpRun(page);
@@ -40,9 +40,7 @@ test('a writer that stays away is noticed and replaced: a replica opens the volu
   await expectInvariantsHold(page);
 });
 
-test('a promotion by hand shuts the old writer out, which comes back as a replica', async ({
-  page,
-}) => {
+test('a manual promotion fences the old writer, which rejoins as a replica', async ({ page }) => {
   await openWarmedUpRun(page);
   await chooseMenuItem(page, /^Replica R1, healthy/, /^Promote R1 to writer/);
   await advanceMs(page, 50);

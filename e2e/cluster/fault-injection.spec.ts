@@ -3,7 +3,7 @@ import { advanceUs, openPage, openRun, waitUntilSettled } from '../page-api.ts';
 import { runButton, runSql, sqlInput, sqlResult } from '../sql.ts';
 import { expectInvariantsHold, openWarmedUpRun, selectBySearch } from '../workbench-page.ts';
 
-test('a fault injection query holds writes up for as long as it says', async ({ page }) => {
+test('a fault injection query blocks writes for the specified interval', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPage(page);
   await openRun(page, 'one-group');
@@ -34,7 +34,7 @@ test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
   test.beforeEach(({ page }) => openWarmedUpRun(page, { id: 'one-group' }));
 
-  test('an answer that has to wait can be skipped to', async ({ page }) => {
+  test('Skip ahead jumps to the result of a blocked statement', async ({ page }) => {
     await runSql(page, 'ALTER SYSTEM SIMULATE 100 PERCENT DISK FAILURE FOR INTERVAL 1 SECOND');
     const insert = "INSERT INTO orders VALUES (7, 'tea')";
     await sqlInput(page).fill(insert);
@@ -49,7 +49,7 @@ test.describe('on a phone', () => {
     }).toPass({ timeout: 120_000 });
   });
 
-  test('variables are shown with all their digits', async ({ page }) => {
+  test('the SHOW VARIABLES table fits without being cut off', async ({ page }) => {
     const show = "SHOW VARIABLES LIKE 'innodb%'";
     await runSql(page, show);
     const table = sqlResult(page, show).getByRole('table');

@@ -39,7 +39,9 @@ test.describe('killing a node', () => {
     await page.emulateMedia({ reducedMotion: 'reduce' });
   });
 
-  test('with keys: arrows to it, Enter, X; X again restores it', async ({ page }) => {
+  test('works by keyboard with arrows, Enter and X, and a second X restarts the node', async ({
+    page,
+  }) => {
     await openPage(page);
     await focusB2ByKeyboard(page);
     await page.keyboard.press('Enter');
@@ -49,7 +51,7 @@ test.describe('killing a node', () => {
     await expect(page.getByRole('button', { name: /^Storage node B2, restarting/ })).toBeVisible();
   });
 
-  test('with keys in kill mode: arrows to it, Enter', async ({ page }) => {
+  test('works by keyboard in kill mode with arrows and Enter', async ({ page }) => {
     await openPage(page);
     await page.keyboard.press('x');
     await focusB2ByKeyboard(page);
@@ -57,9 +59,7 @@ test.describe('killing a node', () => {
     await expect(downNode(page, 'B2')).toBeFocused();
   });
 
-  test('with a finger: select, then the button in the panel; a tap takes it back', async ({
-    elsewhere,
-  }) => {
+  test('works by touch with the inspector button, and Undo reverts it', async ({ elsewhere }) => {
     const page = await elsewhere('/', {
       hasTouch: true,
       isMobile: true,
@@ -79,7 +79,7 @@ test.describe('killing a node', () => {
   });
 
   for (const method of ['the button', 'Ctrl+Z']) {
-    test(`is undone by ${method}: the same moment, the same address`, async ({ page }) => {
+    test(`is undone by ${method}, which restores the same state and URL`, async ({ page }) => {
       await openPage(page);
       await page.evaluate(() => window.redoscope!.seek(6_000));
       const before = await readFingerprint(page);
@@ -97,7 +97,7 @@ test.describe('killing a node', () => {
     });
   }
 
-  test('lets commits go on', async ({ page }) => {
+  test('does not stop commits', async ({ page }) => {
     await openPage(page);
     await page.getByRole('button', { name: 'Kill B2', exact: true }).click();
     await expect(downNode(page, 'B2')).toBeVisible();
@@ -106,7 +106,7 @@ test.describe('killing a node', () => {
   });
 });
 
-test('an Availability Zone down: writes continue; one node more: they wait; restored: they return', async ({
+test('writes continue with an AZ down, block with AZ+1 down, and complete after a restart', async ({
   page,
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });

@@ -3,7 +3,7 @@ import { openPage } from '../page-api.ts';
 import { runSql, sqlInput, sqlResult } from '../sql.ts';
 import { expectInvariantsHold, selectBySearch } from '../workbench-page.ts';
 
-test('a replica lacks one’s own write at eventual consistency, and waits for it at session', async ({
+test('a replica read misses a forwarded write at eventual consistency and waits for it at session consistency', async ({
   page,
 }) => {
   test.slow();

@@ -11,7 +11,7 @@ import {
   selectBySearch,
 } from '../workbench-page.ts';
 
-test('the volume takes another group while commits go on, under a new geometry epoch', async ({
+test('the volume adds a protection group in a new geometry epoch while commits continue', async ({
   page,
 }) => {
   await openWarmedUpRun(page);
@@ -34,7 +34,7 @@ test('the volume takes another group while commits go on, under a new geometry e
   await expectInvariantsHold(page);
 });
 
-test('a volume that may not grow says so, and what it holds goes on', async ({ page }) => {
+test('a volume at its size limit refuses to grow, and commits continue', async ({ page }) => {
   const config = { maxGroups: 4, workload: { perSecond: 20 } };
   await openWarmedUpRun(page, { id: 'first-write', config });
   await selectBySearch(page, 'Control plane');

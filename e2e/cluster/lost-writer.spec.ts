@@ -23,7 +23,9 @@ test('COMMIT after a failover reports the lost connection', async ({ page }) => 
   expect(await violations(page)).toEqual([]);
 });
 
-test('a cluster whose only AZ is down offers to create an instance elsewhere', async ({ page }) => {
+test('a cluster whose only instance is in a failed AZ offers to create one in another AZ', async ({
+  page,
+}) => {
   await openWarmedUpRun(page, { id: 'quiet', config: { replicas: 0 } });
   await intervene(page, { op: 'crash-zone', az: 'A' });
   await advanceMs(page, 10_000);

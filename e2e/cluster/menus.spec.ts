@@ -7,7 +7,7 @@ test.beforeEach(async ({ page }) => {
   await openPage(page);
 });
 
-test('the control plane is taken down and brought back; what it decides waits for it', async ({
+test('Fail over is disabled while the control plane is down and enabled after it restarts', async ({
   page,
 }) => {
   await selectBySearch(page, 'Control plane');
@@ -22,7 +22,9 @@ test('the control plane is taken down and brought back; what it decides waits fo
   await expect(failover).toHaveAttribute('aria-disabled', 'false');
 });
 
-test('the menu of a node explains what its name does not say', async ({ page }) => {
+test('a node menu explains its less obvious actions, and Destroy can be undone', async ({
+  page,
+}) => {
   const node = page.getByRole('button', { name: /^Storage node B2/ });
   await node.click({ position: { x: 20, y: 10 } });
   const inspector = page.getByRole('complementary', { name: 'Inspector' });
@@ -37,7 +39,7 @@ test('the menu of a node explains what its name does not say', async ({ page }) 
   await expect(node).toHaveAccessibleName(/healthy/);
 });
 
-test('a replica is promoted, a zone given up: each by its own menu', async ({ page }) => {
+test('replicas, the writer and AZs each have a menu with their own actions', async ({ page }) => {
   const cases = [
     [/^Replica R1/, /^Promote R1 to writer/],
     [/^Writer/, /^Fail over/],
@@ -56,7 +58,7 @@ test('a replica is promoted, a zone given up: each by its own menu', async ({ pa
   }
 });
 
-test('rules hold quietly; one that is broken on purpose is named, shown and expected', async ({
+test('a deliberately broken invariant is reported as expected, with links to its time and component', async ({
   page,
 }) => {
   const details = await expandVolumeDetails(page);
@@ -84,9 +86,7 @@ test('rules hold quietly; one that is broken on purpose is named, shown and expe
   await expect(card).toBeVisible();
 });
 
-test('a run in which nothing was broken on purpose says whose fault it would be', async ({
-  page,
-}) => {
+test('an unmodified run reports no invariant violations', async ({ page }) => {
   await page.evaluate(() => window.redoscope?.open('busy'));
   const details = await expandVolumeDetails(page);
   await expect(details.getByText(/^All \d+ invariants hold$/)).toBeVisible();

@@ -49,7 +49,7 @@ const UNSUPPORTED: readonly (readonly [sql: string, name: string])[] = [
   ["SELECT * FROM orders WHERE item = 'book' COLLATE utf8mb4_bin", 'COLLATE'],
 ];
 
-test('ordinary SQL is answered, and what is missing is called by its name', async ({ page }) => {
+test('common SQL statements succeed, and errors name the unsupported feature', async ({ page }) => {
   test.slow();
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPage(page);

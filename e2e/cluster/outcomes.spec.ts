@@ -11,7 +11,7 @@ import {
 const median = (values: readonly number[]): number =>
   values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)]!;
 
-test('with one copy ten times slower half of the commits take as long as before, and that copy is the last', async ({
+test('a segment that is ten times slower acknowledges last and does not change the median commit latency', async ({
   page,
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -41,7 +41,7 @@ test('with one copy ten times slower half of the commits take as long as before,
   expect(sixth.filter((cell) => cell.endsWith('e')).length / sixth.length).toBeGreaterThan(0.9);
 });
 
-test('a page that is not in memory is asked of one copy, which rebuilds it up to the read view', async ({
+test('a cache miss reads the page from storage, which reconstructs it from redo records', async ({
   page,
 }) => {
   await openWarmedUpRun(page, { id: 'tiny-cache', config: { workload: { perSecond: 100 } } });

@@ -10,7 +10,7 @@ import {
   openWarmedUpRun,
 } from '../workbench-page.ts';
 
-test("the writer's patch waits for an open transaction, and keeps the sessions", async ({
+test('patching the writer waits for an open transaction and then restarts the writer', async ({
   page,
 }) => {
   await openWarmedUpRun(page);
@@ -33,7 +33,7 @@ test("the writer's patch waits for an open transaction, and keeps the sessions",
   await expectInvariantsHold(page);
 });
 
-test('a patch from the console is in the link', async ({ page }) => {
+test('a patch started from the console API is saved in the link', async ({ page }) => {
   await openWarmedUpRun(page);
   await page.evaluate(() => window.redoscope!.intervene({ op: 'patch', target: 'W' }));
   await advanceMs(page, 30);

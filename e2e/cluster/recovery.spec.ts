@@ -10,7 +10,7 @@ import {
   selectAndPressKey,
 } from '../workbench-page.ts';
 
-test('a crashed writer recovers the volume by itself, loses nothing durable, and commits go on', async ({
+test('a crashed writer recovers the volume without losing durable writes, and commits resume', async ({
   page,
 }) => {
   await openWarmedUpRun(page);
@@ -38,7 +38,7 @@ test('a crashed writer recovers the volume by itself, loses nothing durable, and
   await expectInvariantsHold(page);
 });
 
-test('a recovery that is interrupted begins anew, in an epoch of its own', async ({ page }) => {
+test('an interrupted recovery starts over in a new epoch', async ({ page }) => {
   await openWarmedUpRun(page);
   await selectAndPressKey(page, /^Writer, healthy/, 'x');
   await page.keyboard.press('x');

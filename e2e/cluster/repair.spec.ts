@@ -16,7 +16,7 @@ async function readFirstGroup(page: Page) {
   return { members: segments.map(({ id }) => id), epoch: membershipEpoch };
 }
 
-test('a lost node is replaced while commits go on, and so is a second one lost in the middle', async ({
+test('a destroyed node is replaced while commits continue, as is a second node destroyed during the repair', async ({
   page,
 }) => {
   await openWarmedUpRun(page);

@@ -10,7 +10,7 @@ import {
   selectBySearch,
 } from '../workbench-page.ts';
 
-test('a volume is restored from the backup into one of its own, which answers, while this one goes on', async ({
+test('a backup is restored to a separate volume while the original keeps committing', async ({
   page,
 }) => {
   await openWarmedUpRun(page);
@@ -32,7 +32,7 @@ test('a volume is restored from the backup into one of its own, which answers, w
   await expectInvariantsHold(page);
 });
 
-test('a volume is restored to a time that somebody chooses', async ({ page }) => {
+test('a volume can be restored to a chosen point in time', async ({ page }) => {
   await openWarmedUpRun(page);
   await advanceMs(page, 3_000);
   await selectBySearch(page, 'Object store');

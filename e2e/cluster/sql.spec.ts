@@ -16,7 +16,7 @@ import { openPanel } from '../workbench-page.ts';
 const INSERT = "INSERT INTO orders VALUES (123, 'book')";
 const SELECT = 'SELECT * FROM orders WHERE id = 123';
 
-test('a row typed as SQL is inserted, read at the writer, and later at a replica, which lags a little', async ({
+test('an inserted row can be read from the writer and later from a lagging replica', async ({
   page,
 }) => {
   test.slow();
@@ -53,7 +53,7 @@ test('a missing trailing value takes its default', async ({ page }) => {
   await expect(sqlResult(page, SELECT).getByRole('row', { name: '123 NULL' })).toBeVisible();
 });
 
-test('the newest answer stays in sight when the window gets narrow', async ({ page }) => {
+test('the latest result stays visible when the window becomes narrow', async ({ page }) => {
   await openPage(page);
   await openRun(page, 'quiet');
   for (const sql of ['SELECT * FROM orders LIMIT 8', INSERT]) await runSql(page, sql);
@@ -66,7 +66,7 @@ test('the newest answer stays in sight when the window gets narrow', async ({ pa
   await expect(sqlResult(page, SELECT).getByText(SELECT)).toBeInViewport({ ratio: 1 });
 });
 
-test('a statement is part of the run: its link gives the same answer to others', async ({
+test('a statement is saved in the link, which reproduces its effect in another browser', async ({
   page,
   elsewhere,
 }) => {
@@ -84,9 +84,7 @@ test('a statement is part of the run: its link gives the same answer to others',
   await expect(sqlResult(other, SELECT).getByRole('row', { name: '123 book' })).toBeVisible();
 });
 
-test('what is typed while paused runs when time goes on, and is taken back by undo', async ({
-  page,
-}) => {
+test('a statement entered while paused stays pending and can be undone', async ({ page }) => {
   await openPage(page);
   await openRun(page, 'quiet');
   await openPanel(page, 'SQL');
@@ -112,14 +110,18 @@ test('what is typed while paused runs when time goes on, and is taken back by un
 
 const INVALID_SQL: readonly (readonly [label: string, sql: string, message: RegExp])[] = [
   ['broken SQL', 'INSERT INTO orders VALUES (1,, 2', /Syntax error near .* at line 1, column \d+/],
-  ['a cut statement', 'SELECT * FROM', /ends unexpectedly|Syntax error/],
-  ['words that are no SQL', 'please add a book', /is not a known statement: use /],
-  ['SQL of another kind', 'GRANT ALL ON orders TO me', /GRANT is not supported in Redoscope: /],
-  ['nothing but a comment', '-- nothing', /No SQL statement found/],
+  ['a truncated statement', 'SELECT * FROM', /ends unexpectedly|Syntax error/],
+  ['text that is not SQL', 'please add a book', /is not a known statement: use /],
+  [
+    'an unsupported statement',
+    'GRANT ALL ON orders TO me',
+    /GRANT is not supported in Redoscope: /,
+  ],
+  ['only a comment', '-- nothing', /No SQL statement found/],
   ['an oversized statement', `SELECT '${'x'.repeat(4_000)}'`, /the limit is 4,000\)\. Split it/],
 ];
 
-test('SQL that cannot be read gets a sentence, and stays in the box to be mended', async ({
+test('SQL that cannot be parsed shows an error and stays in the input for editing', async ({
   page,
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -139,9 +141,7 @@ test('SQL that cannot be read gets a sentence, and stays in the box to be mended
   await expect(sqlResult(page, INSERT)).toContainText('1 row inserted.');
 });
 
-test('SQL that cannot be done gets a sentence, and the arrow brings its text back', async ({
-  page,
-}) => {
+test('a statement that fails shows an error, and the up arrow recalls it', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPage(page);
   await openRun(page, 'quiet');
@@ -158,7 +158,7 @@ test('SQL that cannot be done gets a sentence, and the arrow brings its text bac
   await expect(sqlResult(page, SELECT)).toContainText('1 row');
 });
 
-test('one write to one group is six redo batches: one to each of its copies, none to others', async ({
+test('a write to one protection group sends one redo batch to each of its six segments and none to others', async ({
   page,
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -194,7 +194,7 @@ test('one write to one group is six redo batches: one to each of its copies, non
   expect(written.map(({ to }) => to).filter((to) => !to.startsWith(`${group}/`))).toEqual([]);
 });
 
-test('one press leads from a row to its page, its copies, and the transaction that wrote it', async ({
+test('a result row links to its page, its segments and the transaction that wrote it', async ({
   page,
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });

@@ -43,7 +43,7 @@ interface RedoScopeElement extends HTMLElement {
   intervene(act: unknown): Promise<unknown>;
 }
 
-test('an article under a strict policy has two runs in it and talks to both', async ({
+test('an article with a strict CSP can embed and control two runs', async ({
   page,
   baseURL,
   host,
@@ -109,7 +109,7 @@ test('an article under a strict policy has two runs in it and talks to both', as
   await expect(captionOf(frame)).toHaveText('Availability Zone C is down: writes continue.');
 });
 
-test('an embedded run obeys only the page around it, and is only ever a run of this page', async ({
+test('an embedded run accepts messages only from its parent, and the element rejects a foreign src', async ({
   page,
   baseURL,
   host,
@@ -144,7 +144,7 @@ test('an embedded run obeys only the page around it, and is only ever a run of t
   await expect(captionOf(first!)).toHaveText(HEALTHY_CAPTION);
 });
 
-test('what an address asks for and cannot have is said in its place', async ({
+test('an invalid attribute or link shows an error inside the embed', async ({
   page,
   baseURL,
   host,
@@ -164,7 +164,7 @@ test('what an address asks for and cannot have is said in its place', async ({
   expect(errorMessage).toMatch(/^This link /);
 });
 
-test('a run is there once it is near, stands still out of sight, and leaves nothing behind', async ({
+test('an embedded run loads lazily, pauses off screen, and leaves no history entries or storage', async ({
   page,
   baseURL,
   host,
@@ -205,7 +205,7 @@ test('a run is there once it is near, stands still out of sight, and leaves noth
   expect((await context.storageState()).origins).toEqual([]);
 });
 
-test('an article that is opened as a file, or names an address that has moved, talks to its run', async ({
+test('an article can control its run when opened as a file or when the script URL redirects', async ({
   page,
   baseURL,
   host,
@@ -233,7 +233,7 @@ test('an article that is opened as a file, or names an address that has moved, t
   expect(await playAndReadTime()).toBeGreaterThanOrEqual(2_000_000);
 });
 
-test('a command that cannot be sent ends with the reason, and nothing new begins no other run', async ({
+test('a command that cannot be cloned rejects, and an unchanged attribute does not reload the run', async ({
   page,
   baseURL,
   host,
@@ -256,7 +256,7 @@ test('a command that cannot be sent ends with the reason, and nothing new begins
   await expect(captionOf(frame)).toHaveText('Five nodes left: writes continue.');
 });
 
-test('keys that turn slides reach the deck after a click into the run', async ({
+test('slide navigation keys reach the host deck after a click inside the run', async ({
   page,
   baseURL,
   host,
@@ -275,7 +275,7 @@ test('keys that turn slides reach the deck after a click into the run', async ({
   await expect(page).toHaveTitle('Article PageDown 34 Escape 27');
 });
 
-test('a deck that listens late talks to a run on a slide that is not shown yet', async ({
+test('a deck that adds its listener late can control a run on a hidden slide', async ({
   page,
   baseURL,
   host,

@@ -2,7 +2,7 @@ import { expect, expectAccessible, FIRST_VISIT, test } from '../fixtures.ts';
 
 test.use({ ...FIRST_VISIT, permissions: ['clipboard-read', 'clipboard-write'] });
 
-test('code for an article is chosen by keys, seen at once, and copied', async ({
+test('embed code can be configured by keyboard, previewed and copied', async ({
   page,
   context,
 }) => {

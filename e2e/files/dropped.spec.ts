@@ -3,7 +3,7 @@ import { expect, FIRST_VISIT, test } from '../fixtures.ts';
 import { holdRequests, openPage } from '../page-api.ts';
 import { advanceMs, openWarmedUpRun } from '../workbench-page.ts';
 
-test('a sheet that is dropped on the workbench becomes a table', async ({ page }) => {
+test('a CSV file dropped on the workbench becomes a table', async ({ page }) => {
   await openWarmedUpRun(page);
   const dataTransfer = await page.evaluateHandle(() => {
     const transfer = new DataTransfer();
@@ -40,7 +40,7 @@ const dropFile = (page: Page, name: string, text: string): Promise<boolean> =>
 test.describe('on a first visit', () => {
   test.use(FIRST_VISIT);
 
-  test('a sheet becomes a table, even before the rest of the page is there', async ({ page }) => {
+  test('a CSV file dropped before the workbench has loaded becomes a table', async ({ page }) => {
     const release = await holdRequests(page, '**/workbench-*.js');
     await page.goto('/');
     expect(await dropFile(page, 'guests.csv', 'id,name\n1,Jo\n')).toBe(true);
@@ -49,7 +49,7 @@ test.describe('on a first visit', () => {
     await expect(page.getByRole('textbox', { name: 'SQL' })).toBeVisible();
   });
 
-  test('a scenario opens in place of a question', async ({ page }) => {
+  test('a dropped scenario file replaces the open question', async ({ page }) => {
     await openPage(page, '#q=3');
     await expect(page.getByText('Where do pages come from?').first()).toBeVisible();
     const file = { format: 'redoscope-scenario', version: 1, preset: 'quiet', seed: 7 };

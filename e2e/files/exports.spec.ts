@@ -106,7 +106,7 @@ const readSvg = (page: Page, text: string): Promise<ParsedSvg> =>
     };
   }, text);
 
-test('every view is saved as PNG and as SVG, with time, link and legend', async ({ page }) => {
+test('every view exports as PNG and SVG with its time, link and legend', async ({ page }) => {
   test.slow();
   await openWarmedUpRun(page);
   for (const { id, title, description } of VIEW_TABS) {
@@ -138,7 +138,7 @@ test('every view is saved as PNG and as SVG, with time, link and legend', async 
   }
 });
 
-test('a picture comes twice and three times as large, light, and without a background', async ({
+test('a picture exports at 2x and 3x, in the light theme, and with a transparent background', async ({
   page,
 }) => {
   await page.emulateMedia({ colorScheme: 'dark', reducedMotion: 'reduce' });
@@ -173,7 +173,7 @@ test('a picture comes twice and three times as large, light, and without a backg
   expect(await readBackground()).toBeNull();
 });
 
-test('all views are saved in one file, and what was on screen is on screen again', async ({
+test('all views export to one ZIP file, and the current view is restored afterward', async ({
   page,
 }) => {
   test.slow();
@@ -206,7 +206,7 @@ test('all views are saved in one file, and what was on screen is on screen again
   expect(await page.evaluate(() => history.length)).toBe(entries);
 });
 
-test('a view with nothing to show is left out of all of them, which is said', async ({ page }) => {
+test('exporting all views skips empty views and reports them', async ({ page }) => {
   test.slow();
   await openWarmedUpRun(page);
   await openRun(page, 'quiet');
@@ -217,7 +217,7 @@ test('a view with nothing to show is left out of all of them, which is said', as
   await expect(page.getByText(/Empty views were skipped: .*Metrics/).first()).toBeVisible();
 });
 
-test('a view shown as a table has no picture, and says where its data are', async ({ page }) => {
+test('a view in table mode reports that it has no picture to export', async ({ page }) => {
   await openWarmedUpRun(page);
   await page.keyboard.press('Escape');
   await page.keyboard.press('Shift+T');
@@ -226,9 +226,7 @@ test('a view shown as a table has no picture, and says where its data are', asyn
   await expect(shareDialog(page).getByRole('button', { name: 'SVG' })).toHaveCount(0);
 });
 
-test('events and metrics are saved as CSV and JSON, with units, range and link', async ({
-  page,
-}) => {
+test('events and metrics export as CSV and JSON with units, range and link', async ({ page }) => {
   await openWarmedUpRun(page);
   await openTab(page, 'Data');
   const link = await readCurrentLink(page);
@@ -259,7 +257,7 @@ test('events and metrics are saved as CSV and JSON, with units, range and link',
   expect(opened.ok && opened.value.link.at).toEqual((await readFingerprint(page)).position);
 });
 
-test('a sequence diagram is saved and copied, of what was selected, with its link', async ({
+test('a sequence diagram can be saved and copied, and includes its link', async ({
   page,
   context,
 }) => {
@@ -275,7 +273,7 @@ test('a sequence diagram is saved and copied, of what was selected, with its lin
   expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(diagram);
 });
 
-test('a run is saved for Perfetto and for ShiViz', async ({ page }) => {
+test('a run exports to Perfetto and ShiViz', async ({ page }) => {
   await openWarmedUpRun(page);
   await openTab(page, 'Data');
   const trace = await downloadFile(page, 'Trace for Perfetto');
@@ -304,7 +302,7 @@ test('a scenario file saved from the dialog opens the same run', async ({ page }
   await expect.poll(() => page.evaluate(() => window.redoscope!.run())).toEqual(run);
 });
 
-test('the link of this moment opens elsewhere at the same time, view and state, paused', async ({
+test('a shared link opens paused in another browser, with the same time, view and state', async ({
   page,
   context,
   elsewhere,
@@ -332,7 +330,7 @@ test('the link of this moment opens elsewhere at the same time, view and state, 
   await expect(copy).toBeVisible();
 });
 
-test('a link becomes a code by the key that opens the card, and back', async ({ page }) => {
+test('pressing S in the Share dialog toggles the QR code', async ({ page }) => {
   await openWarmedUpRun(page);
   await page.keyboard.press('s');
   const code = shareDialog(page).getByRole('img', { name: 'QR code of the link' });
@@ -346,7 +344,7 @@ test('a link becomes a code by the key that opens the card, and back', async ({ 
   await expect(code).toHaveCount(0);
 });
 
-test('a picture is copied as it is saved', async ({ page, context }) => {
+test('Copy picture puts a PNG on the clipboard', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await openWarmedUpRun(page);
   await openTab(page, 'Picture');
@@ -358,7 +356,7 @@ test('a picture is copied as it is saved', async ({ page, context }) => {
   expect(types).toEqual(['image/png']);
 });
 
-test('a link holds what it is told to hold, and says what that is', async ({ page }) => {
+test('a link includes only the chosen options, and the dialog lists them', async ({ page }) => {
   await openWarmedUpRun(page);
   await page.keyboard.press('Escape');
   await viewTab(page, 'Log').click();
@@ -384,7 +382,7 @@ test('a link holds what it is told to hold, and says what that is', async ({ pag
   await expect(dialog.getByText('Mermaid')).toHaveCount(0);
 });
 
-test('playing writes no address more than once a second, and Back moves between views', async ({
+test('playback updates the URL at most once a second, and Back navigates between views', async ({
   page,
 }) => {
   await page.addInitScript(() => {
@@ -446,7 +444,7 @@ test('the dialog is accessible in every tab and theme, and fits the smallest pho
   }
 });
 
-test('a preview is replaced without a fault while it still comes', async ({ page }) => {
+test('replacing a preview that is still loading causes no error', async ({ page }) => {
   await openWarmedUpRun(page, { id: 'first-write' });
   await openTab(page, 'Picture');
   await expandRow(page, /^Background/);

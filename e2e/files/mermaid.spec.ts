@@ -62,7 +62,7 @@ function buildDiagrams(): readonly string[] {
   return [...ordinary, HOSTILE];
 }
 
-test('Mermaid itself reads the diagram of every run as it is meant, and draws it', async ({
+test('Mermaid parses the diagram of every run correctly and renders the longest and the hostile one', async ({
   page,
 }) => {
   test.slow();

@@ -64,7 +64,7 @@ for (const [name, groups] of [
   });
 }
 
-test('paper is white with dark letters of nine points or more, and without controls', async ({
+test('the printed sheet is white, has readable text of at least 9 pt, and has no controls', async ({
   page,
 }) => {
   await openWarmedUpRun(page);
@@ -91,7 +91,7 @@ test('paper is white with dark letters of nine points or more, and without contr
   await expect(page.getByRole('main', { name: 'Main view' })).toBeVisible();
 });
 
-test('where the sheet cannot be loaded the page goes on, and printing says so', async ({
+test('if the print module fails to load, printing shows an error and the page keeps working', async ({
   page,
   complaints,
 }) => {
@@ -109,7 +109,7 @@ test('where the sheet cannot be loaded the page goes on, and printing says so', 
   complaints.length = 0;
 });
 
-test('the command prints, from the menu as well, and pauses what plays', async ({ page }) => {
+test('the print command prints the sheet and pauses playback', async ({ page }) => {
   await page.addInitScript(() => {
     window.print = () => {
       dispatchEvent(new Event('beforeprint'));

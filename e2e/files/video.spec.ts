@@ -85,9 +85,9 @@ const frameDistance = (a: readonly number[], b: readonly number[]): number => {
 
 for (const [kind, extension] of [
   ['H.264', 'mp4'],
-  ['free codecs alone', 'webm'],
+  ['only royalty-free codecs', 'webm'],
 ] as const) {
-  test(`a second of a run becomes a video of just that, with ${kind}`, async ({ page }) => {
+  test(`exports a one-second video whose frames match the run, with ${kind}`, async ({ page }) => {
     if (extension === 'webm') {
       await page.addInitScript(() => {
         const { isConfigSupported } = VideoEncoder;
@@ -120,7 +120,7 @@ for (const [kind, extension] of [
   });
 }
 
-test('subtitles say what has happened, once it has', async ({ page }) => {
+test('subtitles describe only events that have already happened', async ({ page }) => {
   await openWarmedUpRun(page, { id: 'first-write' });
   await seek(page, 9_000);
   await openVideo(page);
@@ -146,7 +146,9 @@ test('subtitles say what has happened, once it has', async ({ page }) => {
   expect(endS).toBe(5);
 });
 
-test('a video can be stopped, and goes on when the dialog is closed', async ({ page }) => {
+test('a video export can be canceled, and continues when the dialog is closed', async ({
+  page,
+}) => {
   await openWarmedUpRun(page, { id: 'first-write' });
   await page.getByRole('button', { name: 'Simple view', exact: true }).click();
   await page.getByRole('button', { name: 'Share', exact: true }).click();
@@ -166,7 +168,9 @@ test('a video can be stopped, and goes on when the dialog is closed', async ({ p
   await expect(page.getByText(/^Video saved/).first()).toBeVisible();
 });
 
-test('what cannot be filmed is said, and what can be done instead', async ({ page }) => {
+test('an unsupported browser and an invalid time range each show an explanation', async ({
+  page,
+}) => {
   await page.addInitScript(() => Reflect.deleteProperty(window, 'VideoEncoder'));
   await openWarmedUpRun(page);
   await page.getByRole('button', { name: 'Share', exact: true }).click();
@@ -179,7 +183,7 @@ test('what cannot be filmed is said, and what can be done instead', async ({ pag
   await expect(shareDialog(page).getByRole('alert')).toContainText('the limit is 120');
 });
 
-test('a codec of which the browser will not even speak is passed over', async ({ page }) => {
+test('a codec is skipped if its support check throws', async ({ page }) => {
   await page.addInitScript(() => {
     const { isConfigSupported } = VideoEncoder;
     VideoEncoder.isConfigSupported = async (config) => {
@@ -193,7 +197,7 @@ test('a codec of which the browser will not even speak is passed over', async ({
   expect((await downloadFile(page, /^Create video/)).name).toMatch(/\.webm$/);
 });
 
-test('Safari is asked for the kind of H.264 on which it does not stall', async ({ page }) => {
+test('Safari uses the H.264 profile that does not stall its encoder', async ({ page }) => {
   await page.addInitScript(() => {
     const userAgent = 'Mozilla/5.0 (Macintosh) AppleWebKit/605.1.15 Version/18.0 Safari/605.1.15';
     Object.defineProperty(navigator, 'userAgent', { value: userAgent });
@@ -217,13 +221,13 @@ const breakEncoder = (page: Page, fault: string): Promise<void> =>
   page.evaluate((mode) => {
     const { prototype } = VideoEncoder;
     prototype.encode = () => {};
-    if (mode === 'takes no frames')
+    if (mode === 'accepts no frames')
       Object.defineProperty(prototype, 'encodeQueueSize', { value: 4 });
-    if (mode === 'never ends') prototype.flush = () => new Promise(() => {});
+    if (mode === 'never finishes flushing') prototype.flush = () => new Promise(() => {});
   }, fault);
 
-for (const fault of ['takes no frames', 'never ends', 'gives nothing back'])
-  test(`a video whose encoder ${fault} is given up, and that is said`, async ({ page }) => {
+for (const fault of ['accepts no frames', 'never finishes flushing', 'produces no output'])
+  test(`a video export fails with an error if the encoder ${fault}`, async ({ page }) => {
     await page.clock.install();
     await openWarmedUpRun(page);
     await openVideo(page);
@@ -245,7 +249,7 @@ for (const fault of ['takes no frames', 'never ends', 'gives nothing back'])
     await expect(createButton(page)).toBeVisible();
   });
 
-test('a video whose encoder stalls can be stopped without a complaint', async ({ page }) => {
+test('a video export with a stalled encoder can be canceled without an error', async ({ page }) => {
   await openWarmedUpRun(page);
   await openVideo(page);
   await page.evaluate(() => {
@@ -260,7 +264,7 @@ test('a video whose encoder stalls can be stopped without a complaint', async ({
   await expect(page.getByText('could not be created')).toHaveCount(0);
 });
 
-test('when what makes videos cannot be loaded, that is said', async ({ page, complaints }) => {
+test('shows an error if the video library fails to load', async ({ page, complaints }) => {
   await page.route('**/assets/src-*.js', (route) => route.abort());
   await openWarmedUpRun(page);
   await page.getByRole('button', { name: 'Share', exact: true }).click();

@@ -64,7 +64,7 @@ async function saveWebPage(page: Page): Promise<string> {
   return path;
 }
 
-test('a run saved as a web page plays from the disk, and opens here again', async ({
+test('a run saved as a web page plays from disk and can be reopened in the app', async ({
   page,
   browser,
 }) => {
@@ -133,7 +133,7 @@ test('a saved page offers to replay an older engine’s fault with the current e
   await page.context().close();
 });
 
-test('in a sandboxed frame it plays by touch, and another address leads to the page', async ({
+test('a saved page links back to its original URL, and works by touch in a sandboxed frame', async ({
   page,
   browser,
 }) => {

@@ -6,7 +6,7 @@ test.use(FIRST_VISIT);
 const questionButton = (page: Page, title: string) => page.getByRole('button', { name: title });
 const questionList = (page: Page) => page.getByRole('dialog', { name: 'Questions' });
 
-test('the list opens from the question, keeps what was seen, and gives the focus back', async ({
+test('the question list opens from the title, remembers answered questions, and restores focus', async ({
   page,
 }) => {
   await page.goto('/#q=writer');
@@ -41,7 +41,7 @@ test('the list opens from the question, keeps what was seen, and gives the focus
   await expect(page.getByRole('heading', { name: 'Puzzles' })).toBeVisible();
 });
 
-test('all answers print on one page, by the button as well', async ({ page }) => {
+test('the answer sheet has a Print button and prints on one page', async ({ page }) => {
   await page.addInitScript(() => {
     window.print = () => Object.assign(window, { printed: true });
   });
@@ -64,7 +64,7 @@ test('all answers print on one page, by the button as well', async ({ page }) =>
   await expect(print).toBeHidden();
 });
 
-test('the answers link to their questions, and the card and the list link to the reference pages', async ({
+test('the answer sheet links to the questions, and both the sheet and the question list link to the reference pages', async ({
   page,
 }) => {
   const expectReferenceLinks = async (): Promise<void> => {
@@ -86,7 +86,9 @@ test('the answers link to their questions, and the card and the list link to the
   await expectReferenceLinks();
 });
 
-test('Try your own shows no reply to a statement from another question', async ({ page }) => {
+test('Try your own does not show the result of a statement from another question', async ({
+  page,
+}) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('/#q=write');
   await page.getByRole('button', { name: 'Update a row' }).click();
@@ -99,7 +101,7 @@ test('Try your own shows no reply to a statement from another question', async (
   await expect(reply).toHaveAttribute('data-is', 'result');
 });
 
-test('sliders are moved by keys, and the assumptions are one press away', async ({ page }) => {
+test('the sliders work by keyboard, and the assumptions open with one click', async ({ page }) => {
   await page.goto('/#q=odds');
   const caption = page.locator('#says');
   await expect(caption).toHaveText('With three copies, data is lost once in 81 years.');
@@ -123,14 +125,15 @@ test('sliders are moved by keys, and the assumptions are one press away', async 
   await expect(caption).toHaveText('With three copies, data is lost once in 4.9 years.');
 });
 
-test('on a phone held sideways, words stand beside the picture', async ({ page }) => {
+test('on a phone in landscape, the caption is beside the picture', async ({ page }) => {
   await page.setViewportSize({ width: 844, height: 390 });
   for (const name of ['write', 'odds', 'three']) {
     await page.goto(`/#q=${name}`);
     const picture = await page.locator('#stage').getByRole('img').first().boundingBox();
     const caption = await page.locator('#says').boundingBox();
     const action = await page.locator('#stage').getByRole('button').last().boundingBox();
-    if (!picture || !caption || !action) throw new Error('something is missing');
+    if (!picture || !caption || !action)
+      throw new Error('the picture, caption or button is not visible');
     expect(picture.height).toBeGreaterThan(300);
     expect(caption.x).toBeGreaterThanOrEqual(picture.x + picture.width);
     expect(action.y + action.height).toBeLessThan(390);

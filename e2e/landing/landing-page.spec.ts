@@ -16,7 +16,9 @@ const caption = (page: Page) => page.locator('#says');
 const nodeButton = (page: Page, name: string) =>
   page.getByRole('button', { name: new RegExp(`^(Kill|Restart|Reconnect) ${name}$`) });
 
-test('the first screen names what it draws, within 14 controls and 70 words', async ({ page }) => {
+test('the first screen labels its picture and stays within 14 controls and 70 words', async ({
+  page,
+}) => {
   await page.goto('/');
   await expect(caption(page)).toHaveText('Aurora sends each redo record to six storage nodes.');
   await expect(page.getByText('How Amazon Aurora stores your data', { exact: true })).toBeVisible();
@@ -46,7 +48,9 @@ test('the first screen names what it draws, within 14 controls and 70 words', as
   expect(Math.max(...frames.map((texts) => wordsIn(texts).length))).toBeLessThanOrEqual(70);
 });
 
-test('a click on the first picture counts, however early it comes', async ({ page }) => {
+test('a click on the first picture works before the rest of the app has loaded', async ({
+  page,
+}) => {
   // Delay every script that index.html does not reference, so that only the landing page is loaded.
   let release = (): void => {};
   const held = new Promise<void>((resolve) => {
@@ -68,7 +72,7 @@ test('a click on the first picture counts, however early it comes', async ({ pag
   expect(hosts.find(({ id }) => id === 'A1')?.state).toBe('down');
 });
 
-test('killed by mouse: five write on, three wait, and one that comes back is enough', async ({
+test('with the mouse, writes continue with five nodes, stop with three, and resume after a restart', async ({
   page,
 }) => {
   await page.goto('/');
@@ -87,7 +91,7 @@ test('killed by mouse: five write on, three wait, and one that comes back is eno
   await expect(caption(page)).toHaveText('A client sends an UPDATE to the writer.');
 });
 
-test('what is killed while time stands still is dead at once', async ({ page }) => {
+test('killing a node while paused takes effect immediately', async ({ page }) => {
   await page.goto('/');
   await page.getByRole('button', { name: 'Pause' }).click();
   await nodeButton(page, 'A1').click();
@@ -96,7 +100,7 @@ test('what is killed while time stands still is dead at once', async ({ page }) 
   await expect(caption(page)).toHaveText('Aurora sends each redo record to six storage nodes.');
 });
 
-test('killed by keys alone, and taken back', async ({ page }) => {
+test('nodes can be killed by keyboard, and Ctrl+Z undoes a kill', async ({ page }) => {
   await page.goto('/');
   await page.evaluate(() => window.redoscope!.ready);
   for (const name of ['A2', 'B2', 'C2']) {
@@ -110,7 +114,7 @@ test('killed by keys alone, and taken back', async ({ page }) => {
   await expect(nodeButton(page, 'C2')).toHaveAccessibleName('Kill C2');
 });
 
-test('a zone and the writer can be killed by their names', async ({ page }) => {
+test('an AZ and the writer can be killed by clicking their labels', async ({ page }) => {
   await page.goto('/');
   await nodeButton(page, 'A1').hover();
   await page.getByRole('button', { name: 'Kill Availability Zone C' }).click();
@@ -133,7 +137,9 @@ const PAGE_READ_STAGES = [
   /reconstructs the page from its redo log/,
 ];
 
-test('one write in five steps, there and back, then a page from the log', async ({ page }) => {
+test('steps forward and back through the five stages of a write, then reconstructs a page from the log', async ({
+  page,
+}) => {
   await page.goto('/');
   const step = page.getByRole('button', {
     name: /^(Step through a write|Next step|Read it back)$/,
@@ -164,7 +170,9 @@ test('one write in five steps, there and back, then a page from the log', async 
   await expect(page.getByText(/^UPDATE shop\.orders/)).toBeVisible();
 });
 
-test('a key lets time run after a step, and keys go on from the sentence', async ({ page }) => {
+test('K resumes playback after a step, and Undo moves the focus to the caption', async ({
+  page,
+}) => {
   await page.goto('/');
   await page.evaluate(() => window.redoscope!.ready);
   await page.getByRole('button', { name: 'Step' }).click();
@@ -178,7 +186,9 @@ test('a key lets time run after a step, and keys go on from the sentence', async
   await expect(caption(page)).toBeFocused();
 });
 
-test('the number in the middle turns: the same moment under another rule', async ({ page }) => {
+test('the write quorum selector shows the same moment under a different quorum', async ({
+  page,
+}) => {
   await page.goto('/');
   await nodeButton(page, 'A1').click();
   await nodeButton(page, 'B1').click();
@@ -192,7 +202,7 @@ test('the number in the middle turns: the same moment under another rule', async
   await expect(caption(page)).toHaveText('Four nodes left: just enough for a write quorum.');
 });
 
-test('share copies the link at once, and it opens the same stage', async ({
+test('Share copies a link immediately, and the link opens the same state', async ({
   page,
   context,
   elsewhere,
@@ -221,7 +231,9 @@ test('share copies the link at once, and it opens the same stage', async ({
   await expect(nodeButton(other, 'B2')).toHaveAccessibleName('Restart B2');
 });
 
-test('all tools and back, at the same moment, remembered', async ({ page }) => {
+test('switching to All tools and back keeps the moment, and the choice survives a reload', async ({
+  page,
+}) => {
   await page.goto('/');
   await nodeButton(page, 'C1').click();
   await page.getByRole('button', { name: 'Pause' }).click();
@@ -240,7 +252,7 @@ test('all tools and back, at the same moment, remembered', async ({ page }) => {
   await expect(caption(page)).toBeVisible();
 });
 
-test('the story is read where the sentence stands', async ({ page }) => {
+test('the story replaces the caption until it is closed', async ({ page }) => {
   await page.goto('/');
   await page.evaluate(() => window.redoscope!.ready);
   await page.keyboard.press('Control+k');
@@ -274,7 +286,7 @@ test('stepping and the questions are still offered once writes stop', async ({ p
   await expect(caption(page)).not.toHaveText(/nodes left/);
 });
 
-test('a picture of the stage is taken with its sentence', async ({ page }) => {
+test('an exported picture of the landing page includes its caption', async ({ page }) => {
   await page.goto('/');
   await nodeButton(page, 'A1').click();
   await page.getByRole('button', { name: 'Share' }).click();
@@ -286,7 +298,7 @@ test('a picture of the stage is taken with its sentence', async ({ page }) => {
   expect(picture).toContain('down');
 });
 
-test('presenting is this stage in larger type', async ({ page }) => {
+test('presentation mode shows the landing page in larger type', async ({ page }) => {
   await page.goto('/');
   const heightPx = async () => (await caption(page).boundingBox())?.height ?? 0;
   const before = await heightPx();
@@ -301,7 +313,7 @@ test('presenting is this stage in larger type', async ({ page }) => {
   await expect.poll(heightPx).toBe(before);
 });
 
-test('the other button opens what can be done to a machine', async ({ page }) => {
+test('right-clicking a node opens its menu', async ({ page }) => {
   await page.goto('/');
   await nodeButton(page, 'A1').click({ button: 'right' });
   const menu = page.getByRole('menu');
@@ -309,9 +321,7 @@ test('the other button opens what can be done to a machine', async ({ page }) =>
   await expect(menu.getByRole('menuitem').first()).toBeVisible();
 });
 
-test('a zone is cut off from its menu: it lives, cannot be reached, and can be reconnected', async ({
-  page,
-}) => {
+test('an AZ can be partitioned and reconnected from its menu', async ({ page }) => {
   await page.goto('/');
   await page.evaluate(() => window.redoscope!.ready);
   await nodeButton(page, 'A1').hover();
@@ -325,7 +335,7 @@ test('a zone is cut off from its menu: it lives, cannot be reached, and can be r
   await expect(caption(page)).toHaveText('All six nodes are up again.');
 });
 
-test('nothing is inaccessible, at rest and while stepping', async ({ page }) => {
+test('has no accessibility violations, initially or while stepping', async ({ page }) => {
   await page.goto('/');
   await page.evaluate(() => window.redoscope!.ready);
   await expectAccessibleInBothThemes(page);
@@ -341,7 +351,7 @@ test.describe('on a phone', () => {
     ['the writer', 'writer-name', 'The writer is down. Storage still has the data.'],
     ['Availability Zone C', 'zone:C.name', 'Availability Zone C is down: writes continue.'],
   ] as const) {
-    test(`the very first tap on ${name} kills it`, async ({ page }) => {
+    test(`the first tap on ${name} kills it`, async ({ page }) => {
       await page.goto('/');
       await page.evaluate(() => window.redoscope!.ready);
       const { x, y } = await page.evaluate((id) => {
@@ -357,7 +367,9 @@ test.describe('on a phone', () => {
     });
   }
 
-  test('killed and stepped with a thumb; everything is larger than a finger', async ({ page }) => {
+  test('killing and stepping work by touch, and every control is at least 24 px', async ({
+    page,
+  }) => {
     await page.goto('/');
     await page.getByRole('button', { name: 'Step' }).tap();
     await expect(caption(page)).toHaveText('A client sends an UPDATE to the writer.');
@@ -375,7 +387,7 @@ test.describe('on a phone', () => {
     expect(scrollWidth).toBe(clientWidth);
   });
 
-  test('the phone sends the link on by its own means', async ({ page }) => {
+  test('Share passes the link to the native share sheet', async ({ page }) => {
     await page.addInitScript(() => {
       Object.assign(navigator, {
         share: async ({ url }: ShareData) => {
@@ -391,7 +403,7 @@ test.describe('on a phone', () => {
   });
 });
 
-test('after the last step, the first question and a kill both return to the running cluster', async ({
+test('after the last step, opening the first question or killing a node returns to the running cluster', async ({
   page,
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });

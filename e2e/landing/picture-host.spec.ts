@@ -18,7 +18,7 @@ async function buildTestPage(): Promise<string> {
   return `<!doctype html><style>${style}</style><body><script>${script}</script>`;
 }
 
-test('a picture is seen, pressed and asked through the camera that its host is handed', async ({
+test('PictureHost applies its camera to button positions, clicks and context menus', async ({
   page,
 }) => {
   await page.setContent(await buildTestPage());

@@ -8,7 +8,7 @@ const cluster = (page: Page) => page.getByRole('group', { name: 'Cluster' });
 const button = (page: Page, name: string) =>
   cluster(page).getByRole('button', { name, exact: true });
 
-test('arrow keys go from machine to machine, and leave those of the browser alone', async ({
+test('arrow keys move the focus between nodes, and browser shortcuts are ignored', async ({
   page,
 }) => {
   await page.goto('/');
@@ -31,13 +31,15 @@ test('arrow keys go from machine to machine, and leave those of the browser alon
   await expect(caption(page)).toHaveText('Five nodes left: writes continue.');
 });
 
-test('the picture is described by how the copies stand', async ({ page }) => {
+test('the accessible description of the picture gives the status of each node', async ({
+  page,
+}) => {
   await page.goto('/');
   await button(page, 'Kill B1').click();
   await expect(page.getByRole('img', { name: /A1 healthy, .*B1 down/ })).toBeAttached();
 });
 
-test('what cannot be pressed now says why', async ({ page }) => {
+test('a disabled button explains why it is disabled', async ({ page }) => {
   await page.goto('/');
   await page.getByRole('button', { name: 'Pause' }).click();
   await button(page, 'Kill A1').click();
@@ -53,15 +55,12 @@ test('what cannot be pressed now says why', async ({ page }) => {
   await expect(button(page, 'Kill A1')).toHaveAttribute('aria-disabled', 'false');
 });
 
-test('a picture that cannot be drawn is told once, and the run goes on', async ({
-  page,
-  complaints,
-}) => {
+test('a drawing error is reported once, and the run continues', async ({ page, complaints }) => {
   await page.addInitScript(() => {
     for (const { prototype } of [CanvasRenderingContext2D, OffscreenCanvasRenderingContext2D]) {
       const { fillText } = prototype;
       prototype.fillText = function (...text) {
-        if (document.title === 'No ink') throw new Error('no ink');
+        if (document.title === 'Fail drawing') throw new Error('drawing failed');
         fillText.apply(this, text);
       };
     }
@@ -73,21 +72,21 @@ test('a picture that cannot be drawn is told once, and the run goes on', async (
   await page.goto('/');
   await page.evaluate(() => window.redoscope!.ready);
   const note = page.getByRole('alert').filter({ hasText: 'could not be drawn' });
-  await name('No ink');
+  await name('Fail drawing');
   await expect(note).toBeVisible();
   await button(page, 'Kill A1').click();
   await expect(caption(page)).toHaveText('Five nodes left: writes continue.');
-  await expect.poll(() => complaints.splice(0)).toEqual(['uncaught: no ink']);
+  await expect.poll(() => complaints.splice(0)).toEqual(['uncaught: drawing failed']);
   // The picture tries to draw again when the run advances.
   await name('Redoscope');
   await expect(note).toHaveCount(0);
   await page.getByRole('button', { name: 'Pause' }).click();
-  await name('No ink');
+  await name('Fail drawing');
   await button(page, 'Kill B1').click();
   await expect(note).toBeVisible();
   await name('Redoscope');
   await note.getByRole('button', { name: 'Try again' }).click();
   await expect(note).toHaveCount(0);
   await expect(page.locator('canvas[data-surface]')).toBeVisible();
-  await expect.poll(() => complaints.splice(0)).toEqual(['uncaught: no ink']);
+  await expect.poll(() => complaints.splice(0)).toEqual(['uncaught: drawing failed']);
 });

@@ -47,13 +47,11 @@ async function completeQuestion(
     if ((await nextButton(page).getAttribute('data-answered')) === 'true') return captions;
     await press();
   }
-  throw new Error(`not answered after ${MAX_ACTIONS} deeds: ${captions.join(' ')}`);
+  throw new Error(`not answered after ${MAX_ACTIONS} actions: ${captions.join(' ')}`);
 }
 
 for (const [name, title] of QUESTION_ENTRIES) {
-  test(`${title} It takes 14 controls and 70 words at most, and everybody can read it`, async ({
-    page,
-  }) => {
+  test(`“${title}” is accessible and stays within 14 controls and 70 words`, async ({ page }) => {
     await openPage(page, `#q=${name}`);
     await expect(questionTitle(page)).toContainText(title);
     await waitUntilSettled(page);
@@ -64,9 +62,7 @@ for (const [name, title] of QUESTION_ENTRIES) {
   });
 }
 
-test('a cluster of one’s own takes 20 controls at most, also while something waits', async ({
-  page,
-}) => {
+test('Try your own has at most 20 controls, even while writes are blocked', async ({ page }) => {
   await openPage(page, '#q=own');
   await waitUntilSettled(page);
   const controls = page.locator('button:visible, input:visible, select:visible, a:visible');
@@ -81,7 +77,7 @@ test('a cluster of one’s own takes 20 controls at most, also while something w
   expect(await controls.count()).toBeLessThanOrEqual(20);
 });
 
-test('a lecturer’s keys lead from the first question into the second, and Escape leads out', async ({
+test('in presentation mode, Page Down advances from the first question to the second, and Escape exits', async ({
   page,
 }) => {
   await page.goto('/');
@@ -96,7 +92,9 @@ test('a lecturer’s keys lead from the first question into the second, and Esca
   await expect(questionTitle(page)).toContainText(QUESTIONS.write);
 });
 
-test('by mouse through all twelve questions, and back', async ({ page }) => {
+test('all twelve questions can be completed with the mouse and revisited in reverse', async ({
+  page,
+}) => {
   test.slow();
   await page.goto('/');
   for (const name of ['A1', 'B1', 'C1']) {
@@ -120,7 +118,7 @@ test('by mouse through all twelve questions, and back', async ({ page }) => {
   await expect(page.getByRole('button', { name: 'Restart A1' })).toBeVisible();
 });
 
-test('by keyboard alone through all twelve questions, without motion', async ({ page }) => {
+test('all twelve questions can be completed by keyboard with reduced motion', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPage(page, '#q=write');
   for (const [, title] of QUESTION_ENTRIES) {
@@ -136,7 +134,7 @@ test('by keyboard alone through all twelve questions, without motion', async ({ 
 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
-  test('by touch through all twelve questions, without motion', async ({ page }) => {
+  test('all twelve questions can be completed by touch with reduced motion', async ({ page }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await openPage(page, '#q=write');
     for (const [, title] of QUESTION_ENTRIES) {

@@ -24,7 +24,7 @@ test('hovering a term shows its definition and pauses playback until the pointer
   await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();
 });
 
-test('the keyboard reaches a definition, its links and the glossary', async ({ page }) => {
+test('a definition, its links and the glossary are reachable by keyboard', async ({ page }) => {
   const term = page.locator(QUORUM);
   await page.locator('[data-term=acknowledgement]').focus();
   await page.keyboard.press('Tab');

@@ -53,7 +53,7 @@ async function installGlobally(source: string, allowFlag: string): Promise<strin
   return runProgram(join(prefix, process.platform === 'win32' ? '' : 'bin', name), []);
 }
 
-test('installed globally from a repository it builds itself, also over an earlier one', async () => {
+test('a global install from a git repository builds the package, even over an earlier install', async () => {
   const source = `git+${pathToFileURL(await createMinimalPackage(test.info().outputPath('repository')))}`;
   // npm 10 fails to install over an earlier install before any script runs, so install only once
   // with that version.
@@ -62,7 +62,7 @@ test('installed globally from a repository it builds itself, also over an earlie
     expect(await installGlobally(source, '--allow-git=all')).toBe('built\n');
 });
 
-test('installed globally from a folder it builds itself, and stays that folder', async () => {
+test('a global install from a folder builds the package and links to that folder', async () => {
   const folder = await createMinimalPackage(test.info().outputPath('folder'));
   expect(await installGlobally(folder, `--allow-scripts=${folder}`)).toBe('built\n');
   const modules = await runProgram('npm', [
@@ -74,7 +74,7 @@ test('installed globally from a folder it builds itself, and stays that folder',
   expect(realpathSync(join(modules.trim(), name))).toBe(realpathSync(folder));
 });
 
-test('npm is told of every install script whether to run it, and has none to warn of', () => {
+test('allowScripts lists every dependency that has an install script', () => {
   const { packages } = readJson('package-lock.json');
   const withScripts = Object.keys(packages)
     .filter((path) => packages[path].hasInstallScript)

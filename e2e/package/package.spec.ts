@@ -35,14 +35,14 @@ test.afterAll(() => rmSync(cwd, { recursive: true }));
 const redoscope = (...args: readonly string[]) =>
   runProgram('npx', ['redoscope', ...args], { cwd });
 
-test('the command carries runs out, with processes of its own where there is much to do', async () => {
+test('the CLI runs a scenario, and fuzzes in child processes', async () => {
   const report = JSON.parse(await redoscope('run', 'first-write', '--until', '20ms'));
   expect(report).toMatchObject({ scenario: 'first-write', violations: [] });
   const fuzzed = JSON.parse(await redoscope('fuzz', '--seeds', '1', '--faults', 'network'));
   expect(fuzzed).toMatchObject({ runs: 1, violations: 0 });
 });
 
-test('the command serves the page, which has the version of the package', async ({ page }) => {
+test('the CLI serves the page, whose version matches the package', async ({ page }) => {
   const { version } = JSON.parse(readFileSync('package.json', 'utf8'));
   const command = join(cwd, 'node_modules/redoscope/lib/command.js');
   const server = spawn(process.execPath, [command, 'open', '--port', '0'], { env: childEnv });
@@ -59,7 +59,7 @@ test('the command serves the page, which has the version of the package', async 
   }
 });
 
-test('the script that npm runs for the package is in it, and leaves what is built alone', async () => {
+test('the prepare script is included and does nothing in a built package', async () => {
   const args = ['run', '--silent', 'prepare', '--prefix', 'node_modules/redoscope'];
   expect(await runProgram('npm', args, { cwd })).toBe('');
 });
@@ -69,7 +69,7 @@ const examples = [...readFileSync('docs/package.md', 'utf8').matchAll(/```js\n(.
 );
 
 for (const [i, code] of examples.entries())
-  test(`example ${i + 1} of the documentation prints what it says`, async () => {
+  test(`documentation example ${i + 1} prints the output stated in its comments`, async () => {
     writeFileSync(join(cwd, `example-${i}.js`), code);
     const printed = await runProgram(process.execPath, [`example-${i}.js`], { cwd });
     const expectedLines = [...code.matchAll(/\/\/ (.*)/g)].map(([, line]) => line);
@@ -77,7 +77,7 @@ for (const [i, code] of examples.entries())
     expect(printed.trimEnd().split('\n')).toEqual(expectedLines);
   });
 
-test('a strict compiler accepts the examples, and the declaration itself', async () => {
+test('the examples and the type declarations compile in strict mode', async () => {
   const files = examples.map((code, i) => {
     writeFileSync(join(cwd, `example-${i}.ts`), code);
     return `example-${i}.ts`;

@@ -14,7 +14,7 @@ const describeRun = (page: Page) =>
     return `${scenario.id} ${seed} ${interventions.length}`;
   });
 
-test('Back returns to the run that was left, with its acts, and Forward to the next', async ({
+test('Back restores the previous run with its interventions, and Forward restores the next', async ({
   page,
 }) => {
   await openPage(page, linkWithSeed(11));
@@ -33,7 +33,7 @@ test('Back returns to the run that was left, with its acts, and Forward to the n
   await expect.poll(() => describeRun(page)).toBe('first-write 22 0');
 });
 
-test('a link is opened though the page is about to write its own address', async ({ page }) => {
+test('a new link opens even while the page has a URL update pending', async ({ page }) => {
   await openPage(page, linkWithSeed(11));
   // The first intervention loads code lazily. Trigger that load here, or the next intervention
   // could be delayed and apply to the link's run.
@@ -47,7 +47,7 @@ test('a link is opened though the page is about to write its own address', async
   await expect.poll(() => describeRun(page)).toBe('first-write 22 0');
 });
 
-test('a view whose code went with a new build says so, and a reload keeps the run', async ({
+test('a view whose chunk was removed by a new build offers a reload that keeps the run', async ({
   page,
   complaints,
 }) => {

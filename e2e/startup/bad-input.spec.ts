@@ -44,24 +44,20 @@ const BAD_LINKS: readonly (readonly [label: string, fragment: string, message: R
   ['damaged', `${link.slice(0, 12)}AAAA${link.slice(16)}`, /damaged|cut off/],
   ['truncated', link.slice(0, Math.floor(link.length / 2)), /cut off/],
   ['oversized', `#v1.j.${'A'.repeat(70_000)}`, /too large/],
-  ['made to burst', `#v1.z.${bomb}`, /too large/],
+  ['a decompression bomb', `#v1.z.${bomb}`, /too large/],
   [
-    'of a version to come',
+    'from a future version',
     '#v9.d.I0YNAA',
     /newer version of Redoscope \(format v9; this version reads v\d+\)/,
   ],
-  ['without what it opens', '#&t=5ms', /damaged/],
+  ['without a payload', '#&t=5ms', /damaged/],
+  ['with an unknown act', linkWithPayload(payload({ iv: [[0, 0, 'format-disk']] })), /format-disk/],
   [
-    'with an act that does not exist',
-    linkWithPayload(payload({ iv: [[0, 0, 'format-disk']] })),
-    /format-disk/,
-  ],
-  [
-    'of an unknown scenario',
+    'with an unknown scenario',
     linkWithPayload(payload({ sc: 'no-such' })),
     /Unknown scenario "no-such"/,
   ],
-  ['with a field too many', linkWithPayload(payload({ script: 'alert(1)' })), /"script"/],
+  ['with an unknown field', linkWithPayload(payload({ script: 'alert(1)' })), /"script"/],
   [
     'with a target that is markup',
     linkWithPayload(payload({ iv: [[0, 0, 'crash', '<b>B2</b>']] })),
@@ -69,7 +65,7 @@ const BAD_LINKS: readonly (readonly [label: string, fragment: string, message: R
   ],
 ];
 
-test('a link that is damaged, cut, too large, too new or hostile gets a sentence and a way on', async ({
+test('a damaged, truncated, oversized, too new or hostile link shows an error and a way to continue', async ({
   page,
 }) => {
   test.slow();
@@ -96,7 +92,7 @@ test('a link that is damaged, cut, too large, too new or hostile gets a sentence
   }
 });
 
-test('a link opens as it was sent, whatever became of it, and another page’s fragment is nothing', async ({
+test('a link still opens after percent-encoding and trailing punctuation, and an unrelated fragment is ignored', async ({
   page,
   elsewhere,
 }) => {
@@ -115,14 +111,14 @@ test('a link opens as it was sent, whatever became of it, and another page’s f
   await expect(other.getByRole('main', { name: 'Link problem' })).toHaveCount(0);
 });
 
-test('a bad link that opens the page gets its sentence, too', async ({ page }) => {
+test('a bad link also shows an error on initial load', async ({ page }) => {
   await openPage(page, `#v1.z.${bomb}`);
   await expect(page.getByRole('alert').filter({ hasText: 'too large' })).toBeVisible();
   await page.getByRole('button', { name: 'Open the default scenario' }).click();
   await expectResponsive(page);
 });
 
-test('the way on from a bad link is the default scenario, whatever ran before', async ({
+test('recovering from a bad link opens the default scenario, not the previous run', async ({
   page,
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -138,7 +134,9 @@ test('the way on from a bad link is the default scenario, whatever ran before', 
   expect([scenario.id, seed]).toEqual([DEFAULT_RUN.scenario.id, DEFAULT_RUN.seed]);
 });
 
-test('markup in a link is text, and its keys reach no prototype', async ({ page }) => {
+test('markup in a link is shown as text, and its keys cannot pollute prototypes', async ({
+  page,
+}) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   const markup = '<img src=x onerror="window.hacked=1"><script>window.hacked=1</script>';
   const text = payload({
@@ -174,9 +172,7 @@ const BAD_FILES: readonly (readonly [name: string, text: string, message: RegExp
   ['huge.json', `{"format": "${'x'.repeat(1_100_000)}"}`, /too large to be a scenario/],
 ];
 
-test('a scenario file that cannot be opened gets a sentence, and the run goes on', async ({
-  page,
-}) => {
+test('an invalid scenario file shows an error and leaves the run unchanged', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPage(page);
   await openRun(page, 'busy');
@@ -198,20 +194,20 @@ test('a scenario file that cannot be opened gets a sentence, and the run goes on
   await expectResponsive(page);
 });
 
-for (const failure of ['cannot be had', 'cannot be written'] as const) {
-  test(`the page works, and says so, where storage ${failure}`, async ({ page }) => {
+for (const failure of ['is unavailable', 'is read-only'] as const) {
+  test(`the page works and shows a notice when storage ${failure}`, async ({ page }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await page.addInitScript((mode) => {
       const refuse = (): never => {
         throw new DOMException('The operation is insecure.', 'SecurityError');
       };
-      if (mode === 'cannot be had') {
+      if (mode === 'is unavailable') {
         Object.defineProperty(window, 'localStorage', { get: refuse });
       } else Storage.prototype.setItem = refuse;
     }, failure);
     await openPage(page);
     // Without readable storage, every visit looks like a first visit and opens the landing page.
-    if (failure === 'cannot be had') await page.getByRole('button', { name: 'All tools' }).click();
+    if (failure === 'is unavailable') await page.getByRole('button', { name: 'All tools' }).click();
     await selectBySearch(page, 'Settings');
     await page.getByLabel('Dark').check();
     await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
@@ -221,7 +217,7 @@ for (const failure of ['cannot be had', 'cannot be written'] as const) {
   });
 }
 
-test('where copying is not allowed the link is there to be taken, selected', async ({ page }) => {
+test('if clipboard access is denied, the link is selected for manual copying', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.addInitScript(() => {
     navigator.clipboard.writeText = () =>
@@ -242,7 +238,7 @@ test('where copying is not allowed the link is there to be taken, selected', asy
   await expect(field).toBeFocused();
 });
 
-test('a drawing that the browser took away is made again when it comes back', async ({ page }) => {
+test('the canvas is redrawn after its lost context is restored', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPage(page);
   const pictures = () =>

@@ -22,7 +22,7 @@ async function createDistantLink(page: Page): Promise<string> {
 const progressBar = (page: Page) => page.getByRole('progressbar', { name: /Going to/ });
 const stopButton = (page: Page) => page.getByRole('button', { name: 'Stop here' });
 
-test('a link far into a run shows how far it has come, and can be stopped', async ({
+test('a link far into a run shows seek progress and can be stopped', async ({
   page,
   elsewhere,
 }) => {
@@ -45,7 +45,7 @@ test('a link far into a run shows how far it has come, and can be stopped', asyn
   expect(await otherPage.evaluate(() => window.redoscope!.ready.then(() => 'ready'))).toBe('ready');
 });
 
-test('a key ends a long way, too, and the run can be played on from there', async ({ page }) => {
+test('the play key cancels a long seek, and playback can resume from there', async ({ page }) => {
   await openPage(page);
   await page.evaluate(() => void window.redoscope!.seek(600_000_000));
   await expect(progressBar(page)).toBeVisible();
@@ -56,7 +56,7 @@ test('a key ends a long way, too, and the run can be played on from there', asyn
   expect((await readStateWhilePlaying(page)).state).toBe('playing');
 });
 
-test('what is asked for meanwhile ends it', async ({ page }) => {
+test('a new seek cancels a long seek', async ({ page }) => {
   await openPage(page);
   const reached = await page.evaluate(async () => {
     const { seek, time } = window.redoscope!;
@@ -68,7 +68,9 @@ test('what is asked for meanwhile ends it', async ({ page }) => {
   expect(reached).toBe(2_000);
 });
 
-test('the simple stage shows and says a long way, and keys stop it', async ({ page }) => {
+test('the landing page shows and announces a long seek, which can be stopped by keyboard', async ({
+  page,
+}) => {
   await page.goto(`/${FIRST_RUN}&${DISTANT_TIME}&simple=1`);
   await expect(progressBar(page)).toBeVisible();
   await expect(page.locator('[aria-live]', { hasText: 'Going to' })).toHaveText(SEEK_ANNOUNCEMENT);
@@ -81,7 +83,9 @@ test('the simple stage shows and says a long way, and keys stop it', async ({ pa
   expect((await readState(page)).position.timeUs).toBeLessThan(600_000_000);
 });
 
-test('a long way goes on in all tools, and an embedded run shows it, too', async ({ page }) => {
+test('a long seek continues after switching to All tools, and can be stopped in an embed', async ({
+  page,
+}) => {
   await page.goto(`/${FIRST_RUN}&${DISTANT_TIME}&simple=1`);
   await page.getByRole('button', { name: 'All tools' }).click();
   await expect(page.getByRole('button', { name: 'All tools' })).toBeHidden();

@@ -16,7 +16,7 @@ const PHONES = [
 ] as const;
 
 function testNoLayoutShift([width, height]: readonly [number, number]): void {
-  test(`at ${width} × ${height} the cluster runs before the page is there, and stays where it is`, async ({
+  test(`at ${width} × ${height}, the cluster runs before React loads and does not shift afterward`, async ({
     page,
   }) => {
     await page.setViewportSize({ width, height });
@@ -38,12 +38,12 @@ function testNoLayoutShift([width, height]: readonly [number, number]): void {
 
 for (const size of SIZES) testNoLayoutShift(size);
 
-test.describe('under a finger', () => {
+test.describe('on a touch screen', () => {
   test.use({ hasTouch: true, isMobile: true });
   for (const size of PHONES) testNoLayoutShift(size);
 });
 
-test('a page whose rest cannot be loaded says so', async ({ page, complaints }) => {
+test('shows an error if the rest of the page fails to load', async ({ page, complaints }) => {
   await page.route('**/assets/mount-*.js', (route) => route.abort());
   await page.goto('./');
   await expect(page.getByRole('alert')).toHaveText(/could not be loaded. Please reload it/);

@@ -2,7 +2,7 @@ import { expect, expectEventually, test } from '../fixtures.ts';
 import { openPage, readStateWhilePlaying } from '../page-api.ts';
 import { captionRegion } from '../workbench-page.ts';
 
-test('the workbench opens with six copies that take commits at once, and nothing in the way', async ({
+test('the workbench opens without a dialog and starts committing to one protection group', async ({
   page,
 }) => {
   await openPage(page);
@@ -16,7 +16,7 @@ test('the workbench opens with six copies that take commits at once, and nothing
     .toBeGreaterThan(0);
 });
 
-test('one press kills a node, writes go on, and it can be taken back', async ({ page }) => {
+test('one click kills a node, writes continue, and Undo restores it', async ({ page }) => {
   await openPage(page);
   await page.getByRole('button', { name: 'Kill B2', exact: true }).click();
   await expect(page.getByRole('button', { name: /^Storage node B2, down/ })).toBeVisible();
@@ -26,7 +26,9 @@ test('one press kills a node, writes go on, and it can be taken back', async ({ 
   await expect(page.getByRole('button', { name: /^Storage node B2, healthy/ })).toBeVisible();
 });
 
-test('in kill mode a click anywhere kills, until somebody is done', async ({ page }) => {
+test('in kill mode, clicking anywhere on a node kills it, and Done exits the mode', async ({
+  page,
+}) => {
   await openPage(page);
   await page.keyboard.press('x');
   await expect(captionRegion(page)).toContainText('Click a node, instance, or AZ to kill it.');
@@ -40,7 +42,7 @@ test('in kill mode a click anywhere kills, until somebody is done', async ({ pag
   await expect(captionRegion(page)).toContainText('Writes continue with five segments.');
 });
 
-test('a power button crashes and restores', async ({ page }) => {
+test('a power button kills and restarts a node', async ({ page }) => {
   await openPage(page);
   await page.getByRole('button', { name: 'Kill C1', exact: true }).click();
   await page.getByLabel('Restart C1', { exact: true }).click();
@@ -49,14 +51,14 @@ test('a power button crashes and restores', async ({ page }) => {
   ).toBeVisible();
 });
 
-test('with motion reduced nothing plays by itself', async ({ page }) => {
+test('playback does not start automatically with reduced motion', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPage(page);
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
   await expect(page.getByText('0.000 ms')).toBeVisible();
 });
 
-test('a skip link moves the focus and leaves the run alone', async ({ page }) => {
+test('the skip link moves the focus without changing the run', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPage(page);
   const hash = await page.evaluate(() => window.redoscope!.hash());

@@ -14,7 +14,7 @@ const loadedFonts = async (page: Page) =>
 
 const SUBSET_FONTS = ['inter.woff2', 'jetbrains-mono.woff2'];
 
-test('the whole page needs no more letters than it is written in, until somebody types others', async ({
+test('only the subset fonts load until the user types a character outside them', async ({
   page,
 }) => {
   await page.goto('./');
@@ -29,7 +29,7 @@ test('the whole page needs no more letters than it is written in, until somebody
 
 test.describe('on a first visit', () => {
   test.use(FIRST_VISIT);
-  test('two small fonts are enough, and nothing of the workbench comes before the picture', async ({
+  test('only the two subset fonts load, and the workbench is not requested before the first picture', async ({
     page,
   }) => {
     await page.goto('./');

@@ -24,7 +24,7 @@ test.beforeEach(async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
 });
 
-test('the second load works without a network, every view and dialog of it', async ({
+test('after the first load, every view and the Share dialog work offline', async ({
   page,
   context,
 }) => {
@@ -61,10 +61,7 @@ test('the second load works without a network, every view and dialog of it', asy
   await expect(dialog.getByText('Offline.', { exact: true })).toHaveCount(0);
 });
 
-test('a link opens without a network as well, and so does the transcript', async ({
-  page,
-  context,
-}) => {
+test('links, the transcript and the reference pages open offline', async ({ page, context }) => {
   await openPage(page);
   await waitForServiceWorker(page);
   await seek(page, 5_000);
@@ -143,7 +140,7 @@ async function serve(folder: string, { dropsHtml = false } = {}): Promise<Host> 
   };
 }
 
-test('below any path of any server it is kept, and a newer version is offered', async ({
+test('the app is cached under any path, and offers to reload when a new version is deployed', async ({
   browser,
 }) => {
   const { server, base, deployNewVersion } = await serve('/some where/else/');
@@ -181,9 +178,7 @@ test('below any path of any server it is kept, and a newer version is offered', 
   }
 });
 
-test('behind a host that keeps .html out of addresses every page opens, with a network and without', async ({
-  browser,
-}) => {
+test('pages open online and offline on a host that strips .html from URLs', async ({ browser }) => {
   const { server, base } = await serve('/some/where/', { dropsHtml: true });
   const context = await browser.newContext({ serviceWorkers: 'allow', reducedMotion: 'reduce' });
   const page = await context.newPage();
@@ -206,7 +201,7 @@ test('behind a host that keeps .html out of addresses every page opens, with a n
   }
 });
 
-test('a version that is on screen is not offered, although an older one is still kept', async ({
+test('no update is offered when the page is already the new version but the old one is still cached', async ({
   browser,
 }) => {
   const { server, base, deployNewVersion } = await serve('/');
@@ -255,7 +250,7 @@ test('a link from a newer version offers to reload', async ({ page }) => {
   expect(new URL(page.url()).hash).toBe('#v9.d.I0YNAA');
 });
 
-test('opened as a file the page says what it needs, and leads to the story', async ({
+test('opened as a file, the page explains that it needs a server and links to the story', async ({
   browser,
 }) => {
   // Use a page outside the fixtures, because browsers log errors for the requests that they block

@@ -2,7 +2,7 @@ import { expect, test } from '../fixtures.ts';
 import { openPage, readStateWhilePlaying } from '../page-api.ts';
 import { openPanel, selectBySearch } from '../workbench-page.ts';
 
-test('on a slow machine what is asked for appears while the run plays', async ({ page }) => {
+test('panels and dialogs open during playback on a throttled CPU', async ({ page }) => {
   test.slow();
   const session = await page.context().newCDPSession(page);
   await session.send('Emulation.setCPUThrottlingRate', { rate: 4 });

@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { expect, expectAccessible, test } from '../fixtures.ts';
 
-test('the page opens, quietly and from its own origin', async ({ page }) => {
+test('the page opens without errors or cross-origin requests', async ({ page }) => {
   await page.goto('/');
   await expect(page.getByRole('banner')).toBeVisible();
   await expect(page).toHaveTitle(/Redoscope/);
 });
 
-test('the policy forbids foreign and inline scripts', async ({ page }) => {
+test('the Content Security Policy forbids cross-origin and inline scripts', async ({ page }) => {
   await page.goto('/');
   const policy = page.locator('meta[http-equiv="Content-Security-Policy"]');
   await expect(policy).toHaveAttribute('content', /script-src 'self';/);
@@ -37,13 +37,13 @@ test('the page works from a sub-path', async ({ page, baseURL }) => {
   await page.unrouteAll({ behavior: 'ignoreErrors' });
 });
 
-test("nothing stands in anybody's way while it plays", async ({ page }) => {
+test('the page has no accessibility violations during playback', async ({ page }) => {
   await page.goto('/');
   await expect(page.getByRole('banner')).toBeVisible();
   await expectAccessible(page);
 });
 
-test('a chosen palette is there before the first paint, on the page and in the picture', async ({
+test('a stored color palette applies to the page and the picture, and can be changed', async ({
   page,
 }) => {
   await page.emulateMedia({ colorScheme: 'dark' });
@@ -66,9 +66,7 @@ test('a chosen palette is there before the first paint, on the page and in the p
   await expect.poll(readDisplayList).toContain('#009e73');
 });
 
-test('a chosen theme wins over the system and is there before the first paint', async ({
-  page,
-}) => {
+test('a stored theme overrides the system theme on load', async ({ page }) => {
   await page.emulateMedia({ colorScheme: 'dark' });
   await page.addInitScript(() => localStorage.setItem('redoscope:settings', '{"theme":"light"}'));
   await page.goto('/');

@@ -29,7 +29,7 @@ async function tabTo(page: Page, target: Locator): Promise<void> {
     if (await target.evaluate((element) => element === document.activeElement)) return;
     await page.keyboard.press('Tab');
   }
-  throw new Error('the Tab key does not lead there');
+  throw new Error('the target cannot be reached with Tab');
 }
 
 test.beforeEach(async ({ page }) => {
@@ -43,7 +43,7 @@ test.beforeEach(async ({ page }) => {
 const SAMPLE_CHAPTERS = CHAPTERS.filter(({ id }) => id === 's05' || id === 's14');
 
 for (const chapter of SAMPLE_CHAPTERS) {
-  test(`${chapter.id} is read by keyboard alone: ${chapter.title}`, async ({ page }) => {
+  test(`${chapter.id} can be read using only the keyboard: ${chapter.title}`, async ({ page }) => {
     await openPage(page, `#ch=${chapter.id}.${chapter.steps[0].id}`);
     for (const step of chapter.steps) {
       const stepArticle = article(page, chapter, step);
@@ -65,7 +65,7 @@ for (const chapter of SAMPLE_CHAPTERS) {
   });
 }
 
-test('the story plays by itself from its first step to its last, at the pace of reading', async ({
+test('autoplay runs the story from its first step to its last at reading speed', async ({
   page,
 }) => {
   test.setTimeout(600_000);

@@ -46,7 +46,7 @@ const MISCONCEPTION_CHECKS: readonly (readonly [
 ])[] = [
   [
     '1, 2, 14',
-    'six segments of a group, two in each zone, and one durable point',
+    'a group has six segments, two per AZ, and the volume has one VDL',
     async (page) => {
       for (const name of ['a on A1', 'b on A2', 'c on B1', 'd on B2', 'e on C1', 'f on C2'])
         await expect(clusterButton(page, new RegExp(`^Segment PG 0 slot ${name}`))).toHaveCount(1);
@@ -59,7 +59,7 @@ const MISCONCEPTION_CHECKS: readonly (readonly [
   ],
   [
     '3, 5',
-    'the storage driver of the writer, which knows whom a page concerns',
+    'the storage driver in the writer maps each group to its nodes',
     async (page) => {
       await select(page, 'W, writer', /^Writer/);
       const driver = inspector(page).getByRole('table', { name: /storage driver/ });
@@ -69,7 +69,7 @@ const MISCONCEPTION_CHECKS: readonly (readonly [
   ],
   [
     '4',
-    'several groups on a shared fleet',
+    'protection groups share a fleet of nodes',
     async (page) => {
       await openView(page, 'Fleet');
       await page.keyboard.press('Escape');
@@ -82,7 +82,7 @@ const MISCONCEPTION_CHECKS: readonly (readonly [
   ],
   [
     '6, 18',
-    'a copy stores before it acknowledges, and builds versions of pages later',
+    'a segment persists records before acknowledging and materializes pages later',
     async (page) => {
       await clusterButton(page, /^Segment PG 0 slot a/).click({ position: { x: 6, y: 6 } });
       await inspector(page).getByRole('tab', { name: 'Details' }).click();
@@ -94,7 +94,7 @@ const MISCONCEPTION_CHECKS: readonly (readonly [
   ],
   [
     '7',
-    'a cache for each instance',
+    'each instance has its own buffer cache',
     async (page) => {
       for (const [query, heading] of [
         ['W, writer', /^Writer/],
@@ -107,7 +107,7 @@ const MISCONCEPTION_CHECKS: readonly (readonly [
   ],
   [
     '9',
-    'a lane from the writer to each replica',
+    'the writer streams redo to each replica',
     async (page) => {
       const sent = await page.evaluate(() => window.redoscope!.events({ type: 'STREAM' }));
       expect(new Set(sent.map(({ to }) => to))).toEqual(new Set(['R1', 'R2']));
@@ -115,7 +115,7 @@ const MISCONCEPTION_CHECKS: readonly (readonly [
   ],
   [
     '10',
-    'the lag of a replica, small and not nothing',
+    'replica lag is small but not zero',
     async (page) => {
       await select(page, 'R1, replica', /^R1/);
       await expect(fact(page, 'Replica lag')).toContainText(/[1-9].*(?:µs|ms)/);
@@ -123,7 +123,7 @@ const MISCONCEPTION_CHECKS: readonly (readonly [
   ],
   [
     '12',
-    'copies that differ at one moment',
+    'segments of a group can have different SCLs',
     async (page) => {
       const sclsDiffer = async () => {
         const { groups } = await readState(page);
@@ -135,7 +135,7 @@ const MISCONCEPTION_CHECKS: readonly (readonly [
   ],
   [
     '13',
-    'all the data in each zone',
+    'each AZ holds all of the data',
     async (page) => {
       await select(page, 'Availability Zone C', /^AZ C/);
       await expect(fact(page, 'Volume data in this AZ')).toContainText('all (2 of 6 copies)');
@@ -143,7 +143,7 @@ const MISCONCEPTION_CHECKS: readonly (readonly [
   ],
   [
     '15',
-    'a failover by its phases',
+    'a failover has several phases',
     async (page) => {
       await openRun(page, 'failover');
       await advanceMs(page, 800);
@@ -157,7 +157,7 @@ const MISCONCEPTION_CHECKS: readonly (readonly [
   ],
   [
     '16',
-    'that a commit is answered, and later that a replica shows it: two events',
+    'a commit is acknowledged first and becomes visible on a replica later',
     async (page) => {
       await openRun(page, { id: 'first-write', config: { workload: { perSecond: 20 } } });
       await advanceMs(page, 500);
@@ -175,7 +175,7 @@ const MISCONCEPTION_CHECKS: readonly (readonly [
   ],
   [
     '17',
-    'limits of the volume with their sources',
+    'volume limits are shown with their sources',
     async (page) => {
       await openView(page, 'Fleet');
       await openPanel(page, 'Inspect');
@@ -187,7 +187,7 @@ const MISCONCEPTION_CHECKS: readonly (readonly [
   ],
   [
     '20',
-    'bytes of redo for each commit',
+    'redo bytes are shown per commit',
     async (page) => {
       await openView(page, 'Metrics');
       await page.keyboard.press('Shift+T');
@@ -200,7 +200,7 @@ const MISCONCEPTION_CHECKS: readonly (readonly [
   ],
   [
     '19',
-    'pages of two databases in one group, which storage cannot tell apart',
+    'one group holds pages of two databases, which storage does not distinguish',
     async (page) => {
       await runSql(page, 'CREATE DATABASE crm');
       await runSql(page, 'CREATE TABLE crm.people (id BIGINT PRIMARY KEY)');
@@ -221,7 +221,7 @@ const MISCONCEPTION_CHECKS: readonly (readonly [
   ],
   [
     '8, 22',
-    'a page that travels to who reads it, after being asked for',
+    'storage sends a page only to an instance that requests it',
     async (page) => {
       await openRun(page, { id: 'tiny-cache', config: { workload: { perSecond: 100 } } });
       await advanceMs(page, 300);
@@ -233,7 +233,7 @@ const MISCONCEPTION_CHECKS: readonly (readonly [
   ],
 ];
 
-test('everything that articles have wrong can be seen as it is', async ({ page }) => {
+test('the UI shows the correct behavior for each common misconception', async ({ page }) => {
   test.slow();
   await openWarmedUpRun(page);
   for (const [ids, description, check] of MISCONCEPTION_CHECKS)

@@ -17,7 +17,7 @@ async function openPuzzle(page: Page, title: RegExp): Promise<void> {
   await panelRegion(page, 'Puzzles').getByRole('button', { name: title }).press('Enter');
 }
 
-test('a puzzle is solved by acts of one’s own, kept, and can be shared', async ({
+test('a puzzle can be solved, stays solved, and its solution can be shared', async ({
   page,
   elsewhere,
 }) => {
@@ -51,7 +51,7 @@ test('a puzzle is solved by acts of one’s own, kept, and can be shared', async
   await expect(panel(page).getByRole('button', { name: /Puzzles.*1 of 6 solved/ })).toBeVisible();
 });
 
-test('a puzzle names the rule that is broken, without being asked, and gives one hint at a time', async ({
+test('a puzzle gives hints one at a time and reports a broken rule automatically', async ({
   page,
 }) => {
   await openWarmedUpRun(page);
@@ -70,7 +70,7 @@ test('a puzzle names the rule that is broken, without being asked, and gives one
   await expect(status).toContainText('Not solved yet');
 });
 
-test('the Story links to the guide to the papers and the glossary, which links back to a step', async ({
+test('the Story panel links to the papers guide and the glossary, and the glossary links back to a step', async ({
   page,
 }) => {
   await openWarmedUpRun(page);
@@ -87,7 +87,7 @@ test('the Story links to the guide to the papers and the glossary, which links b
   await expect(panel(page).getByRole('heading', { name: /^The story$/i })).toBeFocused();
 });
 
-test('everything that one may have read stands on one page, with the run that shows how it is', async ({
+test('the misconceptions page lists all of them and links to the steps that correct them', async ({
   page,
 }) => {
   await openWarmedUpRun(page);

@@ -18,7 +18,9 @@ async function openChapter(page: Page, title: RegExp): Promise<void> {
   await panel(page).getByRole('button', { name: title }).click();
 }
 
-test('a chapter is read by keyboard: guess, show me, what came of it, next', async ({ page }) => {
+test('a chapter works by keyboard: predict, Show me, read the result, and move between steps', async ({
+  page,
+}) => {
   await openWarmedUpRun(page);
   await openChapter(page, /^5\b.*Four of six/);
   await expect(step(page, 'Four of six: Count the acks')).toBeVisible();
@@ -39,7 +41,7 @@ test('a chapter is read by keyboard: guess, show me, what came of it, next', asy
   await expectAccessible(page);
 });
 
-test('what a step waits for may be brought about by anybody, and wandering off is free', async ({
+test('a step can be completed by hand, and the story can resume after another run is opened', async ({
   page,
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -60,7 +62,7 @@ test('what a step waits for may be brought about by anybody, and wandering off i
   await expect(first.getByRole('heading', { name: 'Result' })).toBeFocused();
 });
 
-test('a link made at a step opens that step on the same run', async ({ page, elsewhere }) => {
+test('a link created at a story step opens the same step and run', async ({ page, elsewhere }) => {
   await openWarmedUpRun(page);
   await openChapter(page, /^5\b.*Four of six/);
   await panel(page).getByRole('button', { name: 'Show me' }).click();
@@ -73,7 +75,7 @@ test('a link made at a step opens that step on the same run', async ({ page, els
   expect(hashes[0]).toBe(hashes[1]);
 });
 
-test('progress stays with this browser', async ({ page }) => {
+test('story progress persists across page loads', async ({ page }) => {
   await openWarmedUpRun(page);
   await openChapter(page, /^5\b.*Four of six/);
   await page.goto('/');
@@ -83,7 +85,7 @@ test('progress stays with this browser', async ({ page }) => {
   await expect(step(page, 'Four of six: Count the acks')).toBeVisible();
 });
 
-test('chapters that do not come are told of where they would be, and tried again', async ({
+test('if the chapters fail to load, the panel shows an error and can retry', async ({
   page,
   complaints,
 }) => {
@@ -101,7 +103,7 @@ test('chapters that do not come are told of where they would be, and tried again
   complaints.length = 0;
 });
 
-test('a question is asked on its own stage, and all tools lead back to the story', async ({
+test('a question opens in the simple view, and All tools returns to the story', async ({
   page,
 }) => {
   await openWarmedUpRun(page);

@@ -11,10 +11,10 @@ const openTranscript = async (page: Page, fragment = ''): Promise<void> => {
 const horizontalOverflow = (page: Page): Promise<number> =>
   page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
 
-test.describe('without scripts', () => {
+test.describe('without JavaScript', () => {
   test.use({ javaScriptEnabled: false, viewport: { width: 390, height: 844 } });
 
-  test('the page leads to the transcript, which is read on a phone as it is', async ({ page }) => {
+  test('the page links to the transcript, which is readable on a phone', async ({ page }) => {
     await page.goto('./');
     await page.getByRole('link', { name: 'the whole story' }).click();
     await expect(page.getByRole('main')).toHaveCount(1);
@@ -36,7 +36,7 @@ test.describe('without scripts', () => {
   });
 });
 
-test('the transcript lists all chapters, and a link of it opens its first step', async ({
+test('the transcript lists all chapters, and a chapter link opens its first step in the app', async ({
   page,
 }) => {
   await openTranscript(page);
@@ -51,7 +51,9 @@ test('the transcript lists all chapters, and a link of it opens its first step',
   await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
 });
 
-test('axe finds nothing in the transcript on a phone, in either theme', async ({ page }) => {
+test('the transcript has no accessibility violations on a phone in either theme', async ({
+  page,
+}) => {
   test.slow();
   await page.setViewportSize({ width: 390, height: 844 });
   await openTranscript(page);
@@ -59,7 +61,7 @@ test('axe finds nothing in the transcript on a phone, in either theme', async ({
   expect(await horizontalOverflow(page)).toBeLessThanOrEqual(0);
 });
 
-test('printed, the transcript is black on white, its answers are open and no picture is cut', async ({
+test('the printed transcript is dark on white, shows its answers, and does not split figures across pages', async ({
   page,
 }) => {
   await page.emulateMedia({ media: 'print', colorScheme: 'dark' });

@@ -96,9 +96,7 @@ test.beforeAll(async () => {
   });
 });
 
-test('a dozen runs come to the same hash on the command line and in the browser', async ({
-  page,
-}) => {
+test('twelve runs produce the same state hash in the CLI and in the browser', async ({ page }) => {
   test.slow();
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.setViewportSize({ width: 390, height: 844 });

@@ -56,7 +56,7 @@ test.beforeEach(async ({ page }) => {
   });
 });
 
-test('a paused page asks for no animation frame', async ({ page }) => {
+test('a paused page requests no animation frames', async ({ page }) => {
   await openPage(page);
   await expect(pauseButton(page)).toBeVisible();
   await expect.poll(() => readFrameRequests(page)).toBeGreaterThan(5);
@@ -71,7 +71,7 @@ test('a paused page asks for no animation frame', async ({ page }) => {
   });
 });
 
-test('a hidden page stands still, and goes on where it was', async ({ page }) => {
+test('a hidden page stops playback and resumes from the same time', async ({ page }) => {
   await openPage(page);
   await page.evaluate(() => window.redoscope!.play(1_000));
   await expect.poll(() => readFrameRequests(page)).toBeGreaterThan(5);
@@ -92,9 +92,7 @@ test('a hidden page stands still, and goes on where it was', async ({ page }) =>
   await expect.poll(() => page.evaluate(() => window.redoscope!.time())).toBeGreaterThan(resumedUs);
 });
 
-test('with motion reduced nothing travels: a beat is a still picture, and a step changes it', async ({
-  page,
-}) => {
+test('with reduced motion, each key event is a distinct still picture', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPage(page);
   expect((await readState(page)).state).toBe('paused');
@@ -118,7 +116,7 @@ test('with motion reduced nothing travels: a beat is a still picture, and a step
   expect(seen.size).toBe(4);
 });
 
-test('with motion reduced, playing goes from still to still', async ({ page }) => {
+test('with reduced motion, playback shows a sequence of still pictures', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPage(page);
   await page.keyboard.press('Escape');
@@ -159,7 +157,7 @@ const stepBack = (page: Page) =>
       .length;
   });
 
-test('a step back fades over, asks for no frame of ours, and leaves nothing behind', async ({
+test('a step back crossfades without requesting animation frames and removes its temporary canvas', async ({
   page,
 }) => {
   await openPage(page);
@@ -176,7 +174,7 @@ test('a step back fades over, asks for no frame of ours, and leaves nothing behi
   });
 });
 
-test('with motion reduced a step back is there at once', async ({ page }) => {
+test('with reduced motion, a step back does not crossfade', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPage(page);
   await seek(page, 5_000);

@@ -35,7 +35,7 @@ test.beforeEach(async ({ page }) => {
 });
 
 for (const grain of ['event', 'beat', 'commit'] as const) {
-  test(`thirty steps of one ${grain} forward and thirty back pass the same moments`, async ({
+  test(`thirty ${grain} steps forward and thirty back visit the same positions`, async ({
     page,
   }) => {
     await page.setViewportSize(SMALL_VIEWPORT);
@@ -109,7 +109,7 @@ test('a link copied after each of two hundred events opens at that event', async
   expect(reopened.toReversed()).toEqual(steps);
 });
 
-test('links of single events open at them in a browser that knows nothing', async ({
+test('links to individual events open at those events in a new browser context', async ({
   page,
   elsewhere,
 }) => {
@@ -129,7 +129,9 @@ test('links of single events open at them in a browser that knows nothing', asyn
   }
 });
 
-test('dragging the timeline pauses and lands exactly where it says', async ({ page }) => {
+test('dragging the timeline pauses playback and seeks to the position that it reports', async ({
+  page,
+}) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await openPage(page);
   await openRun(page, BUSY_RUN);
@@ -157,7 +159,7 @@ test('dragging the timeline pauses and lands exactly where it says', async ({ pa
   expect(await readFingerprint(page)).toEqual(landed);
 });
 
-test('the keys of the timeline pause it and go where the steps go', async ({ page }) => {
+test('the timeline keys pause playback and match the step commands', async ({ page }) => {
   await openPage(page);
   await openRun(page, BUSY_RUN);
   await seek(page, 10_000);
@@ -201,7 +203,7 @@ test('the keys of the timeline pause it and go where the steps go', async ({ pag
   await expect(button(page, 'Play')).toBeVisible();
 });
 
-test('the link of a moment shows others the same time, selection and state, paused', async ({
+test('a copied link opens paused with the same time, selection and state', async ({
   page,
   context,
   elsewhere,
@@ -231,9 +233,7 @@ test('the link of a moment shows others the same time, selection and state, paus
   expect(await readFingerprint(other)).toEqual(moment);
 });
 
-test('the address follows the run when it rests, and Back is not filled with it', async ({
-  page,
-}) => {
+test('the URL tracks a paused run without adding history entries', async ({ page }) => {
   await openPage(page);
   await openRun(page, BUSY_RUN);
   const link = () => page.evaluate(() => window.redoscope!.url());

@@ -47,7 +47,7 @@ test.beforeEach(async ({ page }) => {
   await openPage(page);
 });
 
-test('beats lead from a fresh write through its acknowledgements to the commit', async ({
+test('stepping by key event follows a write through its acknowledgments to the commit', async ({
   page,
 }) => {
   await openRun(page, QUIET);
@@ -72,9 +72,7 @@ test('beats lead from a fresh write through its acknowledgements to the commit',
   ]);
 });
 
-test('the next commit is exactly when one is returned, with four acknowledgements', async ({
-  page,
-}) => {
+test('Next commit stops exactly at the event that acknowledges the commit', async ({ page }) => {
   await openRun(page, QUIET);
   await seek(page, 5_000);
   const { counters } = await readState(page);
@@ -87,7 +85,7 @@ test('the next commit is exactly when one is returned, with four acknowledgement
   expect((await readState(page)).counters.commits).toBe(counters.commits);
 });
 
-test('a step back says what it undid, and leads to the same state, time and narration', async ({
+test('a step back names the event that it undid, and restores the state, time and narration', async ({
   page,
 }) => {
   await openRun(page, WRITING);
@@ -103,7 +101,9 @@ test('a step back says what it undid, and leads to the same state, time and narr
   await expect(page.getByText(/^Stepped back over: /)).toBeHidden();
 });
 
-test('K and Space play, but Space on a button presses that button', async ({ page }) => {
+test('K and Space toggle playback, but Space on a focused button activates that button', async ({
+  page,
+}) => {
   await openRun(page, WRITING);
   await page.keyboard.press('k');
   await expect(button(page, 'Pause')).toBeVisible();
@@ -116,7 +116,7 @@ test('K and Space play, but Space on a button presses that button', async ({ pag
   await expect(button(page, 'Play')).toBeVisible();
 });
 
-test('the speed is told in words, and has keys', async ({ page }) => {
+test('the speed is shown as text and can be changed by keyboard or menu', async ({ page }) => {
   await openRun(page, QUIET);
   await expect(speed(page)).toHaveText('1 ms per second');
   await page.keyboard.press('>');
@@ -149,7 +149,7 @@ const SLOW_FAILOVER = {
   },
 };
 
-test('guided pace skips what is idle of a failover, says so, and shows the true time', async ({
+test('Skip idle time skips the waits in a failover, reports each skip, and shows the true time', async ({
   page,
 }) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' });
@@ -173,7 +173,9 @@ test('guided pace skips what is idle of a failover, says so, and shows the true 
   await expect(page.getByText(/^2\d\.\d{3} s$/).first()).toBeVisible();
 });
 
-test('a changed past is kept as a ghost branch, and can be switched back to', async ({ page }) => {
+test('an intervention in the past starts a new branch, and the previous branch can be restored', async ({
+  page,
+}) => {
   await openRun(page, WRITING);
   await seek(page, 16_000);
   const former = await readFingerprint(page);
@@ -207,7 +209,7 @@ test('a changed past is kept as a ghost branch, and can be switched back to', as
   await expect.poll(async () => (await readState(page)).position.timeUs).toBeLessThan(7_000);
 });
 
-test('the track says what could be written, what was down and what is no longer known', async ({
+test('the timeline shows write availability and failed components, and remembers its scale', async ({
   page,
 }) => {
   await openRun(page, {
@@ -243,7 +245,7 @@ test('the track says what could be written, what was down and what is no longer 
   await expect(scaleToggle).toBeChecked();
 });
 
-test('a stretch is repeated between two handles that keys move', async ({ page }) => {
+test('playback loops between two handles that can be moved by keyboard', async ({ page }) => {
   await openRun(page, WRITING);
   await seek(page, 10_000);
   await timeTools(page).click();
@@ -276,7 +278,7 @@ test('a stretch is repeated between two handles that keys move', async ({ page }
   await expect(slider(page)).toBeFocused();
 });
 
-test('at the end of a script the play button replays it', async ({ page }) => {
+test('at the end of a scripted run, the play button becomes Replay', async ({ page }) => {
   await openRun(page, {
     ...QUIET,
     interventions: [{ at: { timeUs: 998_000, n: 0 }, act: { op: 'crash', target: 'B2' } }],
@@ -292,7 +294,7 @@ test('at the end of a script the play button replays it', async ({ page }) => {
     .toBeLessThan(900_000);
 });
 
-test('on a phone the tools of time are all there, and the track can be hit with a thumb', async ({
+test('on a phone, all time tools are available and the timeline is at least 44 px tall to touch', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 844 });

@@ -7,10 +7,10 @@ test.beforeEach(async ({ page }) => {
 });
 
 for (const [device, size] of [
-  ['a desk', { width: 1440, height: 900 }],
+  ['a desktop', { width: 1440, height: 900 }],
   ['a phone', { width: 390, height: 844 }],
 ] as const) {
-  test(`playing pauses on the fourth acknowledgement when asked to, on ${device}`, async ({
+  test(`playback can be set to pause on the fourth acknowledgment, on ${device}`, async ({
     page,
   }) => {
     await page.setViewportSize(size);
@@ -38,7 +38,7 @@ for (const [device, size] of [
   });
 }
 
-test('the timeline says what had happened where it is pointed at', async ({ page }) => {
+test('hovering over the timeline shows the event at that time', async ({ page }) => {
   await seek(page, 10_000);
   await seek(page, 1_150);
   const slider = page.getByRole('slider', { name: 'Time' });

@@ -29,7 +29,7 @@ async function openView(page: Page, id: ViewTab): Promise<void> {
 }
 
 for (const [width, height] of SIZES) {
-  test(`axe finds nothing in any view at ${width} × ${height}`, async ({ page }) => {
+  test(`no view has accessibility violations at ${width} × ${height}`, async ({ page }) => {
     test.slow();
     await page.setViewportSize({ width, height });
     await page.emulateMedia({ colorScheme: 'light', reducedMotion: 'reduce' });
@@ -46,7 +46,7 @@ for (const [width, height] of SIZES) {
   });
 }
 
-test('every view has few controls and few words, those in its picture counted', async ({
+test('every view stays within 45 controls and 110 words, including canvas text', async ({
   page,
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -72,9 +72,7 @@ test('every view has few controls and few words, those in its picture counted', 
   }
 });
 
-test('every view can be a table with a caption, headed columns and rows, and a picture again', async ({
-  page,
-}) => {
+test('every view toggles to an accessible table and back', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPage(page);
   await openRun(page, 'crash-recovery');

@@ -24,7 +24,7 @@ async function readSummaryRow(page: Page, name: RegExp): Promise<readonly string
   return row.getByRole('cell').allInnerTexts();
 }
 
-test('the same transaction on both sides, more hops in a row on MySQL, every number with its origin', async ({
+test('the same transaction takes more sequential hops on MySQL, and every number is labeled with its source', async ({
   page,
 }) => {
   await openWarmedUpRun(page);
@@ -57,7 +57,7 @@ test('the same transaction on both sides, more hops in a row on MySQL, every num
   await expect(row('I/Os per commit, simulated')).toHaveText([/^[23]\b/, /^[6-9]\b/]);
 });
 
-test('a fault is done to both, and taken back from both', async ({ page }) => {
+test('a fault is applied to both systems and removed from both', async ({ page }) => {
   await openWarmedUpRun(page);
   await openCompareView(page);
   const before = await readSummaryRow(page, /^p99 latency/);
@@ -79,7 +79,7 @@ test('a fault is done to both, and taken back from both', async ({ page }) => {
   expect(hosts.every((host) => !host.slow)).toBe(true);
 });
 
-test('what has no counterpart is said', async ({ page }) => {
+test('a fault with no MySQL equivalent is labeled as Aurora only', async ({ page }) => {
   await openWarmedUpRun(page);
   await openCompareView(page);
   await expandSection(page, 'Faults');
@@ -93,7 +93,7 @@ test('what has no counterpart is said', async ({ page }) => {
   await expect(page.getByText(/Aurora only: Availability Zone C/)).toBeVisible();
 });
 
-test('with its standby’s zone gone, MySQL has stopped, and goes on when it is back', async ({
+test('MySQL stops writing while its standby’s AZ is down and resumes when it restarts', async ({
   page,
 }) => {
   await openWarmedUpRun(page);
@@ -109,7 +109,7 @@ test('with its standby’s zone gone, MySQL has stopped, and goes on when it is 
   await expect(paragraphWith(page, 'have stopped')).toHaveCount(0);
 });
 
-test('a transaction is chosen here as anywhere, and going back shows it as it was', async ({
+test('choosing a transaction selects it in the inspector, and the choice survives seeking back', async ({
   page,
 }) => {
   await openWarmedUpRun(page);
@@ -135,7 +135,7 @@ test('a transaction is chosen here as anywhere, and going back shows it as it wa
   await expect.poll(readCurrentTxn).toBe(selectedTxn);
 });
 
-test('the table has the same numbers', async ({ page }) => {
+test('the data table matches the summary', async ({ page }) => {
   await openWarmedUpRun(page);
   await openCompareView(page);
   await expect(paragraphWith(page, HOPS_CAPTION)).toBeVisible();
@@ -156,7 +156,7 @@ test('the table has the same numbers', async ({ page }) => {
   await expect(picture(page)).toBeVisible();
 });
 
-test('is accessible in both themes, and says what to wait for in a run without work', async ({
+test('the view is accessible in both themes and shows an empty state for an idle run', async ({
   page,
 }) => {
   await openWarmedUpRun(page);
@@ -172,7 +172,7 @@ test('is accessible in both themes, and says what to wait for in a run without w
   ).toBeVisible();
 });
 
-test('on a phone the picture fits, and the figures are one press away', async ({ page }) => {
+test('on a phone, the picture fits and the summary is in the Inspect tab', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await openWarmedUpRun(page);
   await openCompareView(page);

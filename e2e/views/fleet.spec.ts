@@ -23,7 +23,7 @@ test.beforeEach(async ({ page }) => {
   await expect(hexGrid(page)).toBeVisible();
 });
 
-test('arrows read group by group and copy by copy, Enter selects', async ({ page }) => {
+test('arrow keys move between groups and segments, and Enter selects', async ({ page }) => {
   await hexGrid(page).focus();
   await page.keyboard.press('ArrowRight');
   await expect(readout(page)).toHaveText(
@@ -40,7 +40,9 @@ test('arrows read group by group and copy by copy, Enter selects', async ({ page
   await expectAccessible(page);
 });
 
-test('a node tells what its loss would leave, and a lost one what it left', async ({ page }) => {
+test('hovering over a node previews its loss, and killing it updates the counts', async ({
+  page,
+}) => {
   await expandSection(page, 'What if');
   const node = page.getByRole('button', { name: /^Losing A1 takes away 2 segments/ });
   await node.hover();
@@ -52,14 +54,14 @@ test('a node tells what its loss would leave, and a lost one what it left', asyn
   await expect(page.getByRole('button', { name: /^A1 \(2 segments\): down/ })).toBeVisible();
 });
 
-test('the volume grows by 10 GB at the press of a button', async ({ page }) => {
+test('a button grows the volume by 10 GB', async ({ page }) => {
   await expect(page.getByRole('heading', { name: /4 PGs.* 40 GB$/ })).toBeVisible();
   await page.getByRole('button', { name: 'Grow by 10 GB' }).click();
   await advanceMs(page, 100);
   await expect(page.getByRole('heading', { name: /5 PGs.* 50 GB$/ })).toBeVisible();
 });
 
-test('a copy on its way is in the repair lane, with its source', async ({ page }) => {
+test('a segment under repair is listed with its progress and source', async ({ page }) => {
   await intervene(page, { op: 'lose', target: 'B2' });
   await advanceMs(page, 4_000);
   const lane = page.getByRole('region', { name: 'Repairs in progress' });
@@ -69,7 +71,7 @@ test('a copy on its way is in the repair lane, with its source', async ({ page }
   await expect(lane).toContainText(/source: [ABC]\d/);
 });
 
-test('the rules of the run at 128 TiB: a zone and a node lost, and a group found', async ({
+test('the run extrapolates to 128 TiB with AZ+1 down, and groups and nodes can be searched', async ({
   page,
 }) => {
   await intervene(page, { op: 'crash-zone', az: 'C' }, { op: 'crash', target: 'A1' });
@@ -91,7 +93,7 @@ test('the rules of the run at 128 TiB: a zone and a node lost, and a group found
   await expectAccessible(page);
 });
 
-test('nodes against groups, and the fleet as a table', async ({ page }) => {
+test('the fleet can be shown as a placement matrix and as a table', async ({ page }) => {
   await page.getByRole('button', { name: 'Placement matrix' }).click();
   const matrix = page.getByRole('group', { name: 'Fleet: placement of segments on storage nodes' });
   await matrix.focus();
@@ -110,7 +112,9 @@ for (const [width, height] of [
   [1024, 768],
   [390, 844],
 ] as const)
-  test(`fits ${width} × ${height} without a fault`, async ({ page }) => {
+  test(`fits ${width} × ${height} without overflow or accessibility violations`, async ({
+    page,
+  }) => {
     await sizeSelect(page).selectOption('1024');
     await page.setViewportSize({ width, height });
     await expect(hexGrid(page)).toBeVisible();
@@ -125,9 +129,7 @@ for (const [width, height] of [
     await expectAccessible(page);
   });
 
-test('the size and form of the fleet are in the link, and Back leads past them and forth again', async ({
-  page,
-}) => {
+test('the fleet size and layout are saved in the link and restored by Back', async ({ page }) => {
   await sizeSelect(page).selectOption('64');
   await page.getByRole('button', { name: 'Placement matrix' }).click();
   await expect(page).toHaveURL(/#v1/);
@@ -148,7 +150,7 @@ test('the size and form of the fleet are in the link, and Back leads past them a
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
 
-  test('nothing lies over the button that grows the volume', async ({ page }) => {
+  test('the Grow button is not covered by another element', async ({ page }) => {
     await page.getByRole('tab', { name: 'Inspect' }).tap();
     // Playwright's tap fails if another element would intercept it.
     await page.getByRole('button', { name: 'Grow by 10 GB' }).tap();
@@ -156,7 +158,9 @@ test.describe('on a phone', () => {
     await expect(page.getByRole('heading', { name: /5 PGs.* 50 GB$/ })).toBeVisible();
   });
 
-  test('beside the open story there are hexagons, and a finger reads them', async ({ page }) => {
+  test('the hexagons stay visible and respond to taps while the story is open', async ({
+    page,
+  }) => {
     await page.getByRole('tab', { name: 'Story' }).tap();
     await expect
       .poll(async () => (await hexGrid(page).boundingBox())?.height ?? 0)

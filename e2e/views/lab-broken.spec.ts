@@ -32,7 +32,7 @@ function findCounterexample(rule: MutationName): Counterexample {
     null,
     SHRINK_FAILURES_EXPERIMENT.runBatch(setup, 1, setup.seeds.length),
   );
-  if (counterexample === null) throw new Error(`nothing was found for ${rule}`);
+  if (counterexample === null) throw new Error(`no counterexample was found for ${rule}`);
   return counterexample;
 }
 
@@ -48,7 +48,7 @@ for (const [rule, answer] of [
   ['vcl-is-least-pgcl', /^A commit hangs forever\. It takes 1 action\.$/],
   ['every-record-a-point', /^A consistency point was placed in the middle of a mini-transaction\./],
 ] as const)
-  test(`${rule} is found, and told as in Node`, async ({ page }) => {
+  test(`${rule} yields the same counterexample as in Node`, async ({ page }) => {
     await openPage(page, linkTo(rule));
     // Wait for shrinking to finish, because a shorter counterexample may still replace the current
     // one.
@@ -59,7 +59,7 @@ for (const [rule, answer] of [
     expect(await readTableColumn(page, 'What happens')).toEqual(expectedSteps);
   });
 
-test('by keys alone: a rule from the list, its story, a moment of it, and back', async ({
+test('choosing a rule, opening a step of its counterexample and returning all work by keyboard', async ({
   page,
 }) => {
   await openPage(page, linkTo('three-writes'));
@@ -84,7 +84,7 @@ test('by keys alone: a rule from the list, its story, a moment of it, and back',
   await expect.poll(async () => (await readState(page)).checker.broken).toBeGreaterThan(0);
 });
 
-test('a story plays to where it shows, at a speed that is on offer', async ({ page }) => {
+test('a counterexample plays up to its violation at a preset speed', async ({ page }) => {
   await openPage(page, linkTo('three-writes'));
   await expectEventually(page.getByRole('button', { name: 'Play the failure' })).toBeVisible();
   await page.getByRole('button', { name: 'Play the failure' }).click();
@@ -95,7 +95,7 @@ test('a story plays to where it shows, at a speed that is on offer', async ({ pa
   await expect.poll(async () => (await readState(page)).checker.broken).toBeGreaterThan(0);
 });
 
-test('a search begins by itself, can be stopped, and begins anew for another rule', async ({
+test('a search starts automatically, can be stopped, and restarts for another rule', async ({
   page,
 }) => {
   // Leave the worker script's request pending, so that the search never finishes.

@@ -12,7 +12,9 @@ import { readTableColumn } from '../workbench-page.ts';
 const openWithUi = (page: Page, ui: Record<string, string>) =>
   openPage(page, encodeLink({ run: DEFAULT_RUN, at: null, play: false, title: '', ui }));
 
-test('Search leads to recovery, whose points and check are read by keys', async ({ page }) => {
+test('Search opens the recovery experiment, whose data points and cross-check are keyboard accessible', async ({
+  page,
+}) => {
   await openWithUi(page, { view: 'cluster' });
   await page.keyboard.press('Control+k');
   await page.getByRole('dialog').getByRole('combobox').fill('recovery time');
@@ -33,7 +35,9 @@ test('Search leads to recovery, whose points and check are read by keys', async 
   await expectEventually(page.getByText(/^With 100 times the volume/)).toBeVisible();
 });
 
-test('a link to throughput gives what Node gives, in table and file', async ({ page }) => {
+test('the throughput experiment matches Node in its answer and its CSV export', async ({
+  page,
+}) => {
   await openWithUi(page, { view: 'lab', lab: 'throughput?load=reads' });
   const { answer, curves } = runSweep(THROUGHPUT_EXPERIMENT, 'load=reads');
   await expectEventually(page.getByText(answer)).toBeVisible();

@@ -27,9 +27,7 @@ test.beforeEach(async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
 });
 
-test('a slider changes the answer at once and the address with it, by keys alone', async ({
-  page,
-}) => {
+test('moving a slider by keyboard updates the answer and the URL', async ({ page }) => {
   await openPage(page, linkTo('quorum'));
   await expect(answer(page)).toHaveText(/once in 5\.2 years\. With 4 of 6: once in/);
   const zone = slider(page, 'Each AZ fails');
@@ -45,7 +43,7 @@ test('a slider changes the answer at once and the address with it, by keys alone
   await expect(answer(page)).toHaveText(answerText!);
 });
 
-test('rules are read by keys, with what the simulation found', async ({ page }) => {
+test('the quorum rules and their simulated results can be read by keyboard', async ({ page }) => {
   await openPage(page, linkTo('quorum'));
   await picture(page).focus();
   await page.keyboard.press('Home');
@@ -62,7 +60,7 @@ test('rules are read by keys, with what the simulation found', async ({ page }) 
   }
 });
 
-test('the table has the figures that Node gives, and the file has every bit of them', async ({
+test('the table matches the results in Node, and the CSV export has full precision', async ({
   page,
 }) => {
   const lab = 'quorum?node=90d&zone=1y&groups=640';
@@ -103,9 +101,7 @@ test('the table has the figures that Node gives, and the file has every bit of t
   );
 });
 
-test('on a phone nothing is wider than the page, and sliders are there to be dragged', async ({
-  page,
-}) => {
+test('on a phone, the picture fits and the sliders work', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await openPage(page, linkTo('quorum?groups=1'));
   await expect(answer(page)).toBeVisible();
@@ -121,7 +117,9 @@ test('on a phone nothing is wider than the page, and sliders are there to be dra
   await expectAccessible(page);
 });
 
-test('without threads the answer is there, and why it has no error bars', async ({ page }) => {
+test('without workers, the calculated answer is shown with a notice that it has no error bars', async ({
+  page,
+}) => {
   await page.route(/assets\/worker-[^/]*\.js$/, (route) => route.abort());
   await openPage(page, linkTo('quorum'));
   await expect(page.getByRole('alert').getByText(/no error bars/)).toBeVisible();

@@ -37,7 +37,7 @@ test.beforeEach(async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
 });
 
-test('a link asks the same, a few runs answer at once, and all give the figures that Node gives', async ({
+test('a linked experiment starts with 20 runs, and the full 60 match the results in Node', async ({
   page,
 }) => {
   await openPage(page, LINK);
@@ -75,7 +75,9 @@ test('a link asks the same, a few runs answer at once, and all give the figures 
   );
 });
 
-test('by keys alone: from an icicle to its run, and back', async ({ page }) => {
+test('a spike in the chart opens its run by keyboard, and the results remain on return', async ({
+  page,
+}) => {
   await openPage(page, LINK);
   await expectEventually(readout(page)).toHaveText(
     /^Each spike shows how long writes were unavailable/,
@@ -95,7 +97,7 @@ test('by keys alone: from an icicle to its run, and back', async ({ page }) => {
   await expectEventually(page.getByText(/^Simulated: 20 runs of 300 ms/)).toBeVisible();
 });
 
-test('what is chosen is answered anew, and stands in the address', async ({ page }) => {
+test('changing the rules reruns the experiment and updates the URL', async ({ page }) => {
   await openPage(page, LINK);
   await expectEventually(page.getByText(/^Simulated: 20 runs/)).toBeVisible();
   await expandSection(page, 'Rules');
@@ -122,7 +124,9 @@ test('what is chosen is answered anew, and stands in the address', async ({ page
   await expect(readout(page)).toHaveText(/^Each spike is one percentile/);
 });
 
-test('unasked it opens with more failures than a link that asks nothing', async ({ page }) => {
+test('opening the Lab tab uses a higher failure rate than a link without lab settings', async ({
+  page,
+}) => {
   const failureRateSelect = page.getByRole('combobox', { name: 'Each node fails' });
   await page.route(/assets\/worker-[^/]*\.js$/, () => undefined);
   await openPage(page);
@@ -134,7 +138,7 @@ test('unasked it opens with more failures than a link that asks nothing', async 
   await expect(failureRateSelect).toHaveValue('10000');
 });
 
-test('threads that fail are told once, and not begun again and again', async ({ page }) => {
+test('a worker failure is reported once and is not retried in a loop', async ({ page }) => {
   let workerRequests = 0;
   await page.route(/assets\/worker-[^/]*\.js$/, (route) => {
     workerRequests++;
@@ -150,7 +154,7 @@ test('threads that fail are told once, and not begun again and again', async ({ 
   await expect(page.getByRole('button', { name: 'Simulate 60 runs' })).toBeVisible();
 });
 
-test('a run without load has an answer too', async ({ page }) => {
+test('a run without a workload still produces an answer', async ({ page }) => {
   const { scenario } = DEFAULT_RUN;
   const workload = { ...scenario.config.workload, on: false };
   const interventions = ['A1', 'A2', 'B1'].map((target) => ({
@@ -165,7 +169,7 @@ test('a run without load has an answer too', async ({ page }) => {
   await expectEventually(page.getByText(/^With \d of \d, writes were available/)).toBeVisible();
 });
 
-test('another question leaves this one and its answer as they were', async ({ page }) => {
+test('switching to another experiment and back keeps the results', async ({ page }) => {
   await openPage(page, LINK);
   await expectEventually(page.getByText(/^Simulated: 20 runs/)).toBeVisible();
   await page.getByRole('button', { name: 'Simulate 60 runs' }).click();

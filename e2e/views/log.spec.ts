@@ -2,7 +2,7 @@ import { expect, expectAccessible, test } from '../fixtures.ts';
 import { evaluateWhenSettled, openPage, openRun, readState, seek } from '../page-api.ts';
 import { advanceMs, openWarmedUpRun } from '../workbench-page.ts';
 
-test('the log is read cell by cell, and a record can be chosen in it', async ({ page }) => {
+test('the log can be navigated cell by cell, and Enter selects a record', async ({ page }) => {
   await openWarmedUpRun(page);
   await page.keyboard.press('2');
   await expect(page.getByRole('tab', { name: 'Log' })).toHaveAttribute('aria-selected', 'true');
@@ -17,7 +17,7 @@ test('the log is read cell by cell, and a record can be chosen in it', async ({ 
   await expectAccessible(page);
 });
 
-test('the table has what the picture shows, and Shift+T leads there and back', async ({ page }) => {
+test('Shift+T toggles between the picture and a table of the same records', async ({ page }) => {
   await openWarmedUpRun(page);
   await page.keyboard.press('2');
   await page.keyboard.press('Shift+T');
@@ -29,7 +29,7 @@ test('the table has what the picture shows, and Shift+T leads there and back', a
   await expect(page.getByRole('group', { name: /^Log/ })).toBeVisible();
 });
 
-test('a record that a copy missed says that gossip brought it', async ({ page }) => {
+test('a record that a segment missed is marked as received by gossip', async ({ page }) => {
   await openWarmedUpRun(page);
   for (const target of ['0/e', '1/e', '2/e', '3/e'])
     await page.evaluate(
@@ -43,7 +43,9 @@ test('a record that a copy missed says that gossip brought it', async ({ page })
   await expect(page.getByRole('cell', { name: /by gossip$/ }).first()).toBeVisible();
 });
 
-test('its deed makes a gap, and the line stays where four have everything', async ({ page }) => {
+test('dropping a message creates a gap, and the VDL stays where at least four segments are complete', async ({
+  page,
+}) => {
   await openPage(page);
   await openRun(page, 'one-group');
   await seek(page, 20_000);
@@ -56,7 +58,7 @@ test('its deed makes a gap, and the line stays where four have everything', asyn
   ).toHaveText(/(Four|Five) segments are complete up to it\.$/);
 });
 
-test('a link keeps the view', async ({ page }) => {
+test('a link preserves the view', async ({ page }) => {
   await openWarmedUpRun(page);
   await page.keyboard.press('2');
   const link = await evaluateWhenSettled(page, () => window.redoscope!.url());

@@ -26,7 +26,9 @@ const CHART_SUMMARIES = [
   ['Median latency', /took up to [\d.]+ ms, but commits only [\d.]+ ms/],
 ] as const;
 
-test('each figure opens its chart, which says what it finds, in both themes', async ({ page }) => {
+test('each metric opens its chart with a summary, and the charts are accessible in both themes', async ({
+  page,
+}) => {
   await openWarmedUpRun(page);
   await openMetricsView(page);
   for (const [name, summary] of CHART_SUMMARIES) {
@@ -41,7 +43,7 @@ test('each figure opens its chart, which says what it finds, in both themes', as
   }
 });
 
-test('arrows read commits one by one, and Enter goes to one', async ({ page }) => {
+test('arrow keys move between commits, and Enter seeks to the current one', async ({ page }) => {
   await openWarmedUpRun(page);
   await openMetricsView(page);
   await metricButton(page, 'Quorum latency').click();
@@ -61,7 +63,7 @@ test('arrows read commits one by one, and Enter goes to one', async ({ page }) =
   await expect(inspector.getByRole('heading', { name: /^Transaction/ })).toBeVisible();
 });
 
-test('pointing reads a chart, pressing goes to that moment and what was known ahead stays', async ({
+test('hovering shows chart values, and clicking seeks there without discarding later history', async ({
   page,
 }) => {
   await openWarmedUpRun(page);
@@ -84,7 +86,9 @@ test('pointing reads a chart, pressing goes to that moment and what was known ah
   expect((await readState(page)).position.timeUs).toBeGreaterThan(clickedPosition.timeUs);
 });
 
-test('the table has the same numbers, and nothing written says how to begin', async ({ page }) => {
+test('the table lists every commit, and the empty state offers to write a row', async ({
+  page,
+}) => {
   await openWarmedUpRun(page);
   await openMetricsView(page);
   await page.keyboard.press('Shift+T');
@@ -99,7 +103,7 @@ test('the table has the same numbers, and nothing written says how to begin', as
   await expect(page.getByRole('button', { name: 'Write one row' })).toBeVisible();
 });
 
-test('on a phone a small chart opens when it is pressed', async ({ page }) => {
+test('on a phone, clicking a small chart expands it', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await openWarmedUpRun(page);
   await openMetricsView(page);
@@ -114,7 +118,7 @@ const runSeeds = (page: Page) => page.getByRole('button', { name: 'Run 1,000 see
 const stopSeeds = (page: Page) => page.getByRole('button', { name: 'Stop running seeds' });
 const removeSeeds = (page: Page) => page.getByRole('button', { name: 'Clear other seeds' });
 
-test('a thousand seeds are laid upon the charts, and are announced when they are ready', async ({
+test('results from 1,000 seeds are overlaid on the charts and announced when ready', async ({
   page,
 }) => {
   test.slow();
@@ -142,7 +146,7 @@ test('a thousand seeds are laid upon the charts, and are announced when they are
   await expectAccessible(page);
 });
 
-test('the seeds of a run are stopped by looking elsewhere, and gone once the run is another', async ({
+test('switching views stops the seed runs, and an intervention discards their results', async ({
   page,
 }) => {
   await openWarmedUpRun(page);
@@ -161,7 +165,7 @@ test('the seeds of a run are stopped by looking elsewhere, and gone once the run
   await expect(page.getByText(/\d+ seeds:/)).toHaveCount(0);
 });
 
-test('without a thread for them the seeds say so in a sentence', async ({ page }) => {
+test('running seeds shows an error if no worker can be created', async ({ page }) => {
   await page.addInitScript(() => {
     window.Worker = class {
       constructor() {
@@ -176,7 +180,9 @@ test('without a thread for them the seeds say so in a sentence', async ({ page }
   await expect(runSeeds(page)).toBeVisible();
 });
 
-test('the bill is found by “price”, and a price that was typed stays', async ({ page }) => {
+test('searching for “price” opens the cost estimate, and an edited price survives a reload', async ({
+  page,
+}) => {
   await openWarmedUpRun(page);
   await page.keyboard.press('Control+k');
   await page.getByRole('combobox', { name: 'Commands and places' }).fill('price');

@@ -10,9 +10,7 @@ test.beforeEach(async ({ page }) => {
 
 const diagram = { name: 'Space-time: messages between instances and storage nodes over time' };
 
-test('arrows read mark by mark, Enter selects, and the reading tells it in words', async ({
-  page,
-}) => {
+test('arrow keys move between marks and describe them, and Enter selects', async ({ page }) => {
   const picture = page.getByRole('group', diagram);
   const readout = page.locator('#view-reading');
   await picture.focus();
@@ -30,7 +28,7 @@ test('arrows read mark by mark, Enter selects, and the reading tells it in words
   await expect(readout).toHaveText(/^Quorum write: /);
 });
 
-test('the focus does not fall on nothing when what has it goes, also before the page was idle', async ({
+test('the focus moves to the main view when the focused element is removed, even before idle modules load', async ({
   page,
 }) => {
   await page.addInitScript(() => Object.assign(window, { requestIdleCallback: () => 0 }));
@@ -41,7 +39,7 @@ test('the focus does not fall on nothing when what has it goes, also before the 
   await expect(page.locator('#stage')).toBeFocused();
 });
 
-test('patterns are jumped to, and the reading says where there is none', async ({ page }) => {
+test('pattern buttons seek to a match, or report that there is none', async ({ page }) => {
   const readout = page.locator('#view-reading');
   const timeUs = () => evaluateWhenSettled(page, () => window.redoscope!.time());
   await page.getByRole('button', { name: 'Quorum write', exact: true }).click();
@@ -54,7 +52,7 @@ test('patterns are jumped to, and the reading says where there is none', async (
   await expect(readout).toHaveText(/^Failover: none in the recorded history/);
 });
 
-test('the picture scrolls back with wheel and keys, and follows the present again', async ({
+test('the diagram scrolls back by wheel and keyboard, and End returns to the present', async ({
   page,
 }) => {
   const picture = page.getByRole('group', diagram);
@@ -78,7 +76,7 @@ test('the picture scrolls back with wheel and keys, and follows the present agai
   await expectAccessible(page);
 });
 
-test('the diagram is a table of messages as well', async ({ page }) => {
+test('the diagram can be shown as a table of messages', async ({ page }) => {
   await page.keyboard.press('Shift+T');
   const table = page.getByRole('region', { name: 'Data table' });
   await expect(table.getByRole('columnheader', { name: 'Status' })).toBeVisible();

@@ -9,7 +9,9 @@ test.beforeEach(async ({ page }) => {
   await openPanel(page, 'SQL');
 });
 
-test('SQL is run, answered in a table, and remembered', async ({ page }) => {
+test('a query runs, shows its result in a table, and is kept in the input history', async ({
+  page,
+}) => {
   const releaseParser = await holdRequests(page, '**/assets/parse-sql-*.js');
   const box = page.getByRole('textbox', { name: 'SQL' });
   await box.fill('SELECT * FROM orders WHERE id = 1010');
@@ -28,7 +30,7 @@ test('SQL is run, answered in a table, and remembered', async ({ page }) => {
   await expect(box).toHaveValue('SELECT * FROM orders WHERE id = 1010');
 });
 
-test('what cannot be read is answered in a sentence and kept', async ({ page }) => {
+test('an invalid statement shows an error and is kept in the input history', async ({ page }) => {
   const box = page.getByRole('textbox', { name: 'SQL' });
   await box.fill('SELEKT everything');
   await box.press('Enter');
@@ -39,7 +41,7 @@ test('what cannot be read is answered in a sentence and kept', async ({ page }) 
   await expect(box).toHaveValue('SELEKT everything');
 });
 
-test('a second session is a connection of its own', async ({ page }) => {
+test('each session has its own target instance', async ({ page }) => {
   await page.getByRole('button', { name: 'Load and session options' }).click();
   await page.getByRole('menuitem', { name: 'Open another session' }).click();
   await expect(page.getByRole('tab', { name: 'Session 2' })).toHaveAttribute(

@@ -30,7 +30,7 @@ const crash = (page: Page, ...targets: readonly string[]): Promise<void> =>
 /** A cluster with its workload turned off. */
 const IDLE_SCENARIO = { id: 'first-write', config: { workload: { on: false } } };
 
-test('before anything has happened there are two ways to begin', async ({ page }) => {
+test('the empty Events panel offers two ways to start writing', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPage(page);
   await openRun(page, IDLE_SCENARIO);
@@ -44,7 +44,7 @@ test('before anything has happened there are two ways to begin', async ({ page }
   await expect(events.getByRole('listitem').first()).toBeVisible();
 });
 
-test('nothing selected: a summary; a filter that matches nothing: a way out of it', async ({
+test('an empty selection shows the volume summary, and a filter with no matches can be cleared', async ({
   page,
 }) => {
   await openWarmedUpRun(page);
@@ -58,7 +58,7 @@ test('nothing selected: a summary; a filter that matches nothing: a way out of i
   await expect(filter).toHaveValue('');
 });
 
-test('writes that wait say what they wait for, with a way out', async ({ page }) => {
+test('blocked writes show their cause and a button that unblocks them', async ({ page }) => {
   await openWarmedUpRun(page);
   await crash(page, 'A1', 'B1', 'C1');
   await advanceMs(page, 5);
@@ -74,7 +74,9 @@ test('writes that wait say what they wait for, with a way out', async ({ page })
   await expect(blockedCaption).toHaveCount(0);
 });
 
-test('fewer than three copies: how many records could be lost', async ({ page }) => {
+test('below the read quorum, the caption shows how many records are not backed up', async ({
+  page,
+}) => {
   await openWarmedUpRun(page);
   await crash(page, 'A1', 'A2', 'B1', 'B2');
   await expect(captionRegion(page)).toContainText(
@@ -84,7 +86,9 @@ test('fewer than three copies: how many records could be lost', async ({ page })
   await expectAccessible(page);
 });
 
-test('without any replica it says what failover would mean', async ({ page }) => {
+test('with no replicas left, the caption warns that failover would take longer', async ({
+  page,
+}) => {
   await openWarmedUpRun(page);
   await crash(page, 'R1', 'R2');
   await expect(captionRegion(page)).toContainText(
@@ -92,7 +96,7 @@ test('without any replica it says what failover would mean', async ({ page }) =>
   );
 });
 
-test('several adjusted settings are one notice, with what was adjusted in it', async ({ page }) => {
+test('several out-of-range settings produce one notice that lists them', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPage(page);
   const file = {
@@ -110,7 +114,7 @@ test('several adjusted settings are one notice, with what was adjusted in it', a
   await expect(notice.getByRole('listitem')).toHaveCount(2);
 });
 
-test('an engine that contradicts itself says so, with a report and two ways on', async ({
+test('an internal engine error shows a card with Copy report and Step back', async ({
   page,
   context,
   complaints,
@@ -147,7 +151,7 @@ test('an engine that contradicts itself says so, with a report and two ways on',
   complaints.length = 0;
 });
 
-test('a view that fails shows its card, while playback and everything else go on', async ({
+test('a view that fails to draw shows an error card while playback continues', async ({
   page,
   complaints,
 }) => {
@@ -158,7 +162,7 @@ test('a view that fails shows its card, while playback and everything else go on
     const { fillText } = CanvasRenderingContext2D.prototype;
     Object.assign(window, { fillText });
     CanvasRenderingContext2D.prototype.fillText = function (...args) {
-      if (this.canvas.closest('#stage')) throw new Error('no letters left');
+      if (this.canvas.closest('#stage')) throw new Error('injected drawing failure');
       fillText.apply(this, args);
     };
   });
@@ -179,11 +183,11 @@ test('a view that fails shows its card, while playback and everything else go on
   await expect(card).toBeHidden();
   await expect(page.getByText(/^The durable LSN \(VDL\) is \d+/).first()).toBeVisible();
   // The injected error is logged. No other error is allowed.
-  expect(complaints.every((each) => each.includes('no letters left'))).toBe(true);
+  expect(complaints.every((each) => each.includes('injected drawing failure'))).toBe(true);
   complaints.length = 0;
 });
 
-test('a dialog that cannot be loaded says so, and the page goes on', async ({
+test('a dialog that fails to load shows a notice, and other dialogs still open', async ({
   page,
   complaints,
 }) => {
@@ -200,7 +204,7 @@ test('a dialog that cannot be loaded says so, and the page goes on', async ({
   complaints.length = 0;
 });
 
-test('a group without records says what will come there', async ({ page }) => {
+test('a protection group without records shows which pages will appear there', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPage(page);
   await openRun(page, IDLE_SCENARIO);
@@ -219,7 +223,7 @@ test('a group without records says what will come there', async ({ page }) => {
   expect(svg).toMatch(/Writes to pages \d+–\d+ appear here\./);
 });
 
-test('a machine that cannot keep up says so where the speed is chosen', async ({ page }) => {
+test('the speed button shows when playback cannot keep up', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await openPage(page);
   await openRun(page, 'busy');
@@ -232,7 +236,7 @@ test('a machine that cannot keep up says so where the speed is chosen', async ({
 });
 
 for (const name of ['Log', 'Space-time', 'Fleet'] as const) {
-  test(`${name} is drawn again when a lost canvas comes back, and when it has room again`, async ({
+  test(`${name} is redrawn after a lost canvas context and after being hidden`, async ({
     page,
   }) => {
     await openWarmedUpRun(page);
@@ -275,7 +279,7 @@ for (const name of ['Log', 'Space-time', 'Fleet'] as const) {
 test.describe('without JavaScript', () => {
   test.use({ javaScriptEnabled: false });
 
-  test('there is a poster, a story of some two hundred words, and where to read on', async ({
+  test('the page shows a poster, a summary of about 200 words, and links to the papers', async ({
     page,
   }) => {
     await page.goto('/');

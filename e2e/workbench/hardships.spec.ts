@@ -7,7 +7,9 @@ test.beforeEach(async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
 });
 
-test('a drawing taken away says so and comes back', async ({ page }) => {
+test('a lost canvas context shows a notice, and the canvas is redrawn when it is restored', async ({
+  page,
+}) => {
   await openPage(page);
   const canvas = page.locator('#stage canvas').first();
   const alert = page.locator('#stage').getByRole('alert');
@@ -28,7 +30,7 @@ test('a drawing taken away says so and comes back', async ({ page }) => {
   await expect.poll(painted).toBe(true);
 });
 
-test('without colours of its own the page still tells states apart', async ({ page }) => {
+test('segment states remain distinguishable in forced colors mode', async ({ page }) => {
   await page.emulateMedia({ forcedColors: 'active' });
   await openPage(page);
   await seek(page, 1_120);
@@ -48,16 +50,14 @@ test('without colours of its own the page still tells states apart', async ({ pa
   expect(new Set([a1, b1, c1]).size).toBe(3);
 });
 
-for (const failure of ['refuses', 'is not there'] as const) {
-  test(`where the clipboard ${failure}, the link is there to be copied by hand`, async ({
-    page,
-  }) => {
+for (const failure of ['denies access', 'is unavailable'] as const) {
+  test(`the link can be copied manually when the clipboard ${failure}`, async ({ page }) => {
     await openPage(page);
     await page.evaluate((missing) => {
       const writeText = () => Promise.reject(new Error('not allowed'));
       const value = missing ? undefined : { writeText };
       Object.defineProperty(navigator, 'clipboard', { configurable: true, value });
-    }, failure === 'is not there');
+    }, failure === 'is unavailable');
     await page.keyboard.press('Escape');
     await page.keyboard.press('c');
     const dialog = page.getByRole('dialog', { name: 'Share' });
@@ -67,13 +67,10 @@ for (const failure of ['refuses', 'is not there'] as const) {
   });
 }
 
-test.describe('by touch', () => {
+test.describe('on a touch screen', () => {
   test.use({ hasTouch: true, isMobile: true, viewport: { width: 390, height: 844 } });
 
-  test('a finger that rests opens the menu, which stays when the finger goes', async ({
-    page,
-    context,
-  }) => {
+  test('a long press opens the menu, which stays open after release', async ({ page, context }) => {
     await openPage(page);
     await waitUntilSettled(page);
     const box = await page.getByRole('button', { name: /^Storage node B2/ }).boundingBox();

@@ -13,7 +13,7 @@ async function typeInPalette(page: Page, key: string, text: string): Promise<voi
   await page.getByRole('combobox', { name: 'Commands and places' }).fill(text);
 }
 
-test('SQL that is offered stands in the box, with the focus, and takes nobody’s text away', async ({
+test('an SQL example opens focused in the console without overwriting the user’s text', async ({
   page,
 }) => {
   const box = page.getByRole('textbox', { name: 'SQL' });
@@ -32,7 +32,7 @@ test('SQL that is offered stands in the box, with the focus, and takes nobody’
   await expect(box).toHaveValue('SELECT 1');
 });
 
-test('what is typed finds a command, which is done', async ({ page }) => {
+test('typing finds a command, and Enter runs it', async ({ page }) => {
   await page.keyboard.press('Control+k');
   const dialog = page.getByRole('dialog', { name: PALETTE_TITLE });
   await expect(dialog.getByRole('option').first()).toBeVisible();
@@ -42,7 +42,7 @@ test('what is typed finds a command, which is done', async ({ page }) => {
   await expect(page.getByRole('dialog', { name: 'Keyboard shortcuts' })).toBeVisible();
 });
 
-test('a node, a record and a moment are places to go', async ({ page }) => {
+test('the palette can go to a node, a redo record or a time', async ({ page }) => {
   const inspector = page.getByRole('complementary', { name: 'Inspector' });
   await typeInPalette(page, 'g', 'B2');
   await page.keyboard.press('Enter');
@@ -55,14 +55,16 @@ test('a node, a record and a moment are places to go', async ({ page }) => {
   expect((await readState(page)).timeUs).toBe(100_500);
 });
 
-test('nothing found says what could be typed', async ({ page }) => {
+test('a search with no matches shows No results, and Escape closes the palette', async ({
+  page,
+}) => {
   await typeInPalette(page, 'Control+k', 'xyzzyx');
   await expect(page.getByText(/^No results/)).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(page.getByRole('dialog')).toHaveCount(0);
 });
 
-test('words that people type lead to a page from the log, a view, a chapter and the simple stage', async ({
+test('everyday search terms find commands, views, chapters and the simple view', async ({
   page,
 }) => {
   const choose = async (text: string, first: RegExp): Promise<void> => {
@@ -105,9 +107,7 @@ test('words that people type lead to a page from the log, a view, a chapter and 
   await expect(page.getByRole('region', { name: 'A lagging replica' })).toBeVisible();
 });
 
-test('a fault that is highlighted says what it would do, and nothing is done by that', async ({
-  page,
-}) => {
+test('a highlighted fault previews its effect without changing the run', async ({ page }) => {
   const hash = () => evaluateWhenSettled(page, () => window.redoscope!.hash());
   const before = await hash();
   await typeInPalette(page, 'Control+k', 'kill b2');
@@ -132,7 +132,7 @@ test('a fault that is highlighted says what it would do, and nothing is done by 
   await expect(page.getByText(/^B2 killed at/).first()).toBeVisible();
 });
 
-test('the command for the selection foretells, too', async ({ page }) => {
+test('a command for the selected node also previews its effect', async ({ page }) => {
   await page
     .getByRole('grid', { name: 'Cluster' })
     .getByRole('button', { name: /^Storage node B2/ })

@@ -7,7 +7,9 @@ test.beforeEach(async ({ page }) => {
   await openPage(page);
 });
 
-test('stepping tells what happened, and why, by which rule, from where', async ({ page }) => {
+test('a stepped event can be expanded to show its reason, protocol rule and source', async ({
+  page,
+}) => {
   await openPanel(page, 'Events');
   await page.keyboard.press('w');
   await pressKeys(page, ']', ']', ']', ']');
@@ -18,7 +20,9 @@ test('stepping tells what happened, and why, by which rule, from where', async (
   }
 });
 
-test('a press on an event goes there, and the next one tells why', async ({ page }) => {
+test('clicking an event seeks to it, and a second click expands its explanation', async ({
+  page,
+}) => {
   await openPanel(page, 'Events');
   await page.keyboard.press('w');
   await pressKeys(page, ']', ']', ']', ']');
@@ -32,7 +36,7 @@ test('a press on an event goes there, and the next one tells why', async ({ page
   await expect(list.getByText('Protocol rule', { exact: true })).toBeVisible();
 });
 
-test('what else events can be chosen by comes with the line to filter by, and stays while it counts', async ({
+test('the filter buttons appear when the filter has the focus, and stay while one is active', async ({
   page,
 }) => {
   await openPanel(page, 'Events');
@@ -48,7 +52,7 @@ test('what else events can be chosen by comes with the line to filter by, and st
   await expect(failures).toBeHidden();
 });
 
-test('a step forward and a step back lead to the same place', async ({ page }) => {
+test('a step forward and a step back return to the same state', async ({ page }) => {
   const hash = () => evaluateWhenSettled(page, () => window.redoscope!.hash());
   await pressKeys(page, ']', ']', ']');
   const before = await hash();
@@ -56,7 +60,9 @@ test('a step forward and a step back lead to the same place', async ({ page }) =
   expect(await hash()).toBe(before);
 });
 
-test('Tab passes the events in a few stops; arrows walk among them', async ({ page }) => {
+test('the event list takes only a few tab stops, and arrow keys move between events', async ({
+  page,
+}) => {
   await openPanel(page, 'Events');
   await page.keyboard.press('w');
   await seek(page, 4_000);
@@ -83,7 +89,7 @@ test('Tab passes the events in a few stops; arrows walk among them', async ({ pa
   await expect(page.getByRole('button', { name: 'Jump to current event' })).toBeFocused();
 });
 
-test('the timeline is a slider that speaks', async ({ page }) => {
+test('the timeline is a slider with an accessible value', async ({ page }) => {
   const slider = page.getByRole('slider', { name: 'Time' });
   await slider.focus();
   await page.keyboard.press('ArrowRight');
@@ -92,7 +98,7 @@ test('the timeline is a slider that speaks', async ({ page }) => {
   await expect(slider).toHaveAttribute('aria-valuenow', '0');
 });
 
-test('one write is followed through its stages', async ({ page }) => {
+test('Follow one write shows the stages of a transaction', async ({ page }) => {
   await page.keyboard.press('w');
   await page.keyboard.press('}');
   await selectBySearch(page, 'Follow one write');
@@ -105,7 +111,9 @@ test('one write is followed through its stages', async ({ page }) => {
   await expect(strip).toHaveCount(0);
 });
 
-test('the help lists keys from the registry and gives focus back', async ({ page }) => {
+test('the help dialog lists the registered shortcuts and restores focus on close', async ({
+  page,
+}) => {
   const opener = page.getByRole('button', { name: 'Search' });
   await opener.focus();
   await page.keyboard.press('?');
@@ -116,7 +124,7 @@ test('the help lists keys from the registry and gives focus back', async ({ page
   await expect(opener).toBeFocused();
 });
 
-test('single keys can be switched off', async ({ page }) => {
+test('single-key shortcuts can be turned off', async ({ page }) => {
   await selectBySearch(page, 'Settings');
   await expectAccessible(page);
   await page.getByLabel('Single-key shortcuts').uncheck();
@@ -125,7 +133,7 @@ test('single keys can be switched off', async ({ page }) => {
   await expect(page.getByRole('dialog')).toHaveCount(0);
 });
 
-test('the link of this moment opens at this moment', async ({ page, context }) => {
+test('a shared link opens at the same moment', async ({ page, context }) => {
   await page.getByRole('button', { name: 'Kill B2', exact: true }).click();
   await pressKeys(page, ']', ']', ']');
   const moment = await evaluateWhenSettled(page, () => window.redoscope!.hash());
@@ -140,7 +148,7 @@ test('the link of this moment opens at this moment', async ({ page, context }) =
   expect(await evaluateWhenSettled(other, () => window.redoscope!.hash())).toBe(moment);
 });
 
-test('a damaged link says what is wrong and offers a way on', async ({ page }) => {
+test('a damaged link shows an error and offers the default scenario', async ({ page }) => {
   await page.goto('/#v1.z.broken');
   await page.reload();
   await expect(page.getByRole('heading', { name: 'This link could not be opened' })).toBeVisible();
@@ -149,7 +157,7 @@ test('a damaged link says what is wrong and offers a way on', async ({ page }) =
   await expect(page.getByRole('main', { name: 'Main view' })).toBeVisible();
 });
 
-test('a file that is no scenario is refused in words', async ({ page }) => {
+test('a file that is not a scenario is rejected with a message', async ({ page }) => {
   const chooser = page.waitForEvent('filechooser');
   await selectBySearch(page, 'Open a scenario file');
   await (await chooser).setFiles({
@@ -160,7 +168,7 @@ test('a file that is no scenario is refused in words', async ({ page }) => {
   await expect(page.getByText(/This is not a scenario file/)).toBeVisible();
 });
 
-test('the panel is resized and closed by keyboard', async ({ page }) => {
+test('the panel can be resized and closed by keyboard', async ({ page }) => {
   await openPanel(page, 'SQL');
   const splitter = page.getByRole('separator', { name: 'Panel width' });
   await splitter.focus();

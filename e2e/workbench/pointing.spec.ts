@@ -62,7 +62,7 @@ for (const [width, height] of [
   [1440, 900],
   [1024, 768],
 ] as const) {
-  test(`at ${width} × ${height} a mouse finds nothing smaller than 24 px`, async ({ page }) => {
+  test(`at ${width} × ${height}, every control is at least 24 px`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await forEachView(page, async (view) =>
@@ -71,17 +71,19 @@ for (const [width, height] of [
   });
 }
 
-test.describe('under a finger', () => {
+test.describe('on a touch screen', () => {
   test.use({ hasTouch: true, isMobile: true, viewport: { width: 390, height: 844 } });
 
-  test('a finger finds nothing smaller than 44 px', async ({ page }) => {
+  test('every control is at least 44 px', async ({ page }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await forEachView(page, async (view) =>
       expect(await findSmallControls(page, 44), view).toEqual([]),
     );
   });
 
-  test('a phone gives its stage the room, and every node a finger’s width', async ({ page }) => {
+  test('on a phone, the main view is at least 400 px tall and every node is at least 44 px', async ({
+    page,
+  }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await openPage(page);
     await waitUntilSettled(page);
@@ -102,7 +104,7 @@ const readZoom = (page: Page) =>
     .getByRole('grid', { name: 'Cluster' })
     .evaluate((grid) => new DOMMatrix(getComputedStyle(grid).transform).a);
 
-test('a bare wheel is the page’s, with Control it brings the stage close', async ({ page }) => {
+test('the wheel alone scrolls the page, and Ctrl+wheel zooms the diagram', async ({ page }) => {
   await openWarmedUpRun(page);
   const stage = (await page.getByRole('grid', { name: 'Cluster' }).boundingBox())!;
   await page.mouse.move(stage.x + stage.width / 2, stage.y + stage.height / 2);
@@ -135,7 +137,7 @@ test('a bare wheel is the page’s, with Control it brings the stage close', asy
   expect(touch).toBe('pan-x pan-y');
 });
 
-test('keys bring what is selected close, and show all again', async ({ page }) => {
+test('keyboard shortcuts zoom to the selection and back out', async ({ page }) => {
   await openWarmedUpRun(page);
   const before = (await clusterButton(page, /^Storage node B2/).boundingBox())!;
   await clusterButton(page, /^Storage node B2/).focus();
@@ -162,7 +164,7 @@ test('keys bring what is selected close, and show all again', async ({ page }) =
   await expect(clusterButton(page, /^Writer/)).toBeInViewport();
 });
 
-test('kill mode shows itself, kills by a click, and Esc leaves it', async ({ page }) => {
+test('kill mode shows a prompt, kills on click, and exits on Escape', async ({ page }) => {
   await openWarmedUpRun(page);
   const killPrompt = captionRegion(page).getByText('Click a node, instance, or AZ to kill it.');
   await page.keyboard.press('x');
@@ -183,9 +185,7 @@ test('kill mode shows itself, kills by a click, and Esc leaves it', async ({ pag
   expect((await readState(page)).hosts.filter(({ state }) => state === 'down')).toHaveLength(1);
 });
 
-test('what is typed into a field is text, and a key switched off does nothing', async ({
-  page,
-}) => {
+test('shortcuts do not fire while typing in a field or when turned off', async ({ page }) => {
   await openWarmedUpRun(page);
   await clusterButton(page, /^Storage node B2/).focus();
   await page.keyboard.press('Enter');
@@ -209,7 +209,7 @@ test('what is typed into a field is text, and a key switched off does nothing', 
   await expect(page.getByRole('tab', { name: 'Cluster' })).toHaveAttribute('aria-selected', 'true');
 });
 
-test('whatever the help lists is found by its name, also by pointer', async ({ page }) => {
+test('every command in the help dialog can be found in Search', async ({ page }) => {
   await openWarmedUpRun(page);
   await openRun(page, 'first-write');
   await page.keyboard.press('?');

@@ -25,7 +25,7 @@ test.beforeEach(async ({ page }) => {
   await openPage(page);
 });
 
-test('what is changed begins the run anew, travels by link, and can be taken back', async ({
+test('applying settings restarts the run, is saved in the link, and can be undone', async ({
   page,
   elsewhere,
 }) => {
@@ -74,9 +74,7 @@ test('what is changed begins the run anew, travels by link, and can be taken bac
   expect(await readRun(page)).toEqual(before);
 });
 
-test('a number that is not possible is said where it stands, and nothing is applied', async ({
-  page,
-}) => {
+test('an invalid number is flagged on its field and nothing is applied', async ({ page }) => {
   const before = await readRun(page);
   await openDialog(page);
   await openGroup(page, 'Instances and storage nodes');
@@ -96,7 +94,9 @@ test('a number that is not possible is said where it stands, and nothing is appl
   expect(await readRun(page)).toEqual(before);
 });
 
-test('settings that what was done does not fit are refused with a sentence', async ({ page }) => {
+test('settings that conflict with an existing intervention are rejected with a message', async ({
+  page,
+}) => {
   await page.evaluate(() => window.redoscope!.intervene({ op: 'crash', target: 'R1' }));
   await openDialog(page);
   await openGroup(page, 'Instances and storage nodes');
@@ -110,7 +110,7 @@ for (const [width, height] of [
   [390, 844],
   [844, 390],
 ] as const) {
-  test(`at ${width} × ${height} a keyboard is enough, and nothing stands in anybody's way`, async ({
+  test(`at ${width} × ${height}, the dialog is accessible and works by keyboard`, async ({
     page,
   }) => {
     await page.setViewportSize({ width, height });

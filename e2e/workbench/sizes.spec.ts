@@ -5,7 +5,7 @@ import { advanceMs, captionRegion, openPanel, openWarmedUpRun } from '../workben
 
 for (const [width, height] of VIEWPORT_SIZES) {
   for (const colorScheme of ['light', 'dark'] as const) {
-    test(`nothing overflows, and picture, sentence, play and share are in sight at ${width}×${height}, ${colorScheme}`, async ({
+    test(`nothing overflows, and the diagram, caption, Play and Share are visible at ${width}×${height}, ${colorScheme}`, async ({
       page,
     }) => {
       await page.setViewportSize({ width, height });
@@ -23,7 +23,7 @@ for (const [width, height] of VIEWPORT_SIZES) {
   }
 }
 
-test('on a phone a selection brings its actions into sight', async ({ page }) => {
+test('on a phone, selecting a node shows its actions', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('/');
@@ -32,7 +32,7 @@ test('on a phone a selection brings its actions into sight', async ({ page }) =>
   await expect(page.getByRole('button', { name: /^Kill B2/ })).toBeInViewport({ ratio: 1 });
 });
 
-test('a phone gives its stage the room', async ({ page }) => {
+test('on a phone, the diagram gets most of the screen', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPage(page);
@@ -57,7 +57,7 @@ for (const [width, height] of [
   [844, 390],
   [720, 450],
 ] as const) {
-  test(`nothing lies over anything else on a flat stage, ${width}×${height}`, async ({ page }) => {
+  test(`nodes do not overlap in a short viewport, ${width}×${height}`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await openPage(page);
@@ -87,7 +87,7 @@ for (const [width, height] of [
   [667, 375],
   [720, 450],
 ] as const) {
-  test(`a warning is read whole and keeps clear of what is beside it, ${width}×${height}`, async ({
+  test(`a warning is fully visible and does not overlap its button, ${width}×${height}`, async ({
     page,
   }) => {
     await page.setViewportSize({ width, height });
@@ -117,7 +117,7 @@ for (const [width, height] of [
   [1024, 768],
   [390, 844],
 ] as const) {
-  test(`the picture keeps its size whatever is said below it, ${width}×${height}`, async ({
+  test(`the diagram keeps its size when the caption changes, ${width}×${height}`, async ({
     page,
   }) => {
     await page.setViewportSize({ width, height });
@@ -151,9 +151,7 @@ const SELECTIONS: readonly (readonly [query: string, heading: RegExp])[] = [
   ['#1002', /1,?002/],
 ];
 
-test('on a small screen the first two actions of whatever is selected are in sight', async ({
-  page,
-}) => {
+test('on a small screen, the first two actions of any selection are visible', async ({ page }) => {
   await page.setViewportSize({ width: 1024, height: 768 });
   await openWarmedUpRun(page);
   const inspector = page.getByRole('complementary', { name: 'Inspector' });
@@ -168,7 +166,7 @@ test('on a small screen the first two actions of whatever is selected are in sig
   }
 });
 
-test('nothing shifts while the page loads', async ({ page }) => {
+test('the layout does not shift while the page loads', async ({ page }) => {
   await page.addInitScript(() => {
     const seen = { shift: 0 };
     Object.assign(window, { seen });
@@ -187,9 +185,7 @@ test('nothing shifts while the page loads', async ({ page }) => {
   expect(shift).toBeLessThan(0.02);
 });
 
-test('zoomed to 200 %, F6 still leads to every region, and nothing is lost', async ({
-  elsewhere,
-}) => {
+test('at 200% zoom, F6 reaches every region and no content is cut off', async ({ elsewhere }) => {
   const page = await elsewhere('/', {
     viewport: { width: 720, height: 450 },
     deviceScaleFactor: 2,
@@ -225,7 +221,7 @@ test('zoomed to 200 %, F6 still leads to every region, and nothing is lost', asy
   expect(overflowPx).toBeLessThanOrEqual(0);
 });
 
-test('a ring of focus leaves the letters of a tab whole, and figures stand apart', async ({
+test('tabs have enough padding for a focus ring, and table cells are spaced apart', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1024, height: 768 });

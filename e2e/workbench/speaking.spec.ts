@@ -18,7 +18,7 @@ async function recordAnnouncements(page: Page): Promise<() => Promise<readonly s
   return () => page.evaluate(() => (window as unknown as { said: readonly string[] }).said);
 }
 
-test('the grid over the stage names what is drawn, how it is and what it holds', async ({
+test('the accessible grid gives the name, status and contents of each component', async ({
   page,
 }) => {
   await openWarmedUpRun(page, { id: 'one-group', config: { workload: { perSecond: 20 } } });
@@ -49,7 +49,9 @@ test('the grid over the stage names what is drawn, how it is and what it holds',
     await expect(clusterButton(page, name)).toHaveCount(1);
 });
 
-test('while it plays, steady traffic is summed up now and then', async ({ page }) => {
+test('during playback, steady traffic is announced only as occasional summaries', async ({
+  page,
+}) => {
   test.slow();
   await openPage(page);
   await openRun(page, { id: 'first-write', config: { workload: { perSecond: 20 } } });
@@ -63,7 +65,7 @@ test('while it plays, steady traffic is summed up now and then', async ({ page }
   for (const sentence of announcements) expect(sentence).toMatch(/^Simulation: .*commit/);
 });
 
-test('while it is stepped, every step is told once', async ({ page }) => {
+test('each step is announced exactly once', async ({ page }) => {
   await openWarmedUpRun(page);
   const readAnnouncements = await recordAnnouncements(page);
   for (let step = 1; step <= 4; step++) {
@@ -73,7 +75,9 @@ test('while it is stepped, every step is told once', async ({ page }) => {
   for (const sentence of await readAnnouncements()) expect(sentence).toMatch(/^Simulation: /);
 });
 
-test('the status names every node that is down, and whether writes continue', async ({ page }) => {
+test('the status announcement names every failed node and says whether writes continue', async ({
+  page,
+}) => {
   await openWarmedUpRun(page, 'one-group' as unknown as object);
   await selectAndPressKey(page, /^Storage node B1/, 'x');
   await selectAndPressKey(page, /^Storage node C2/, 'x');
@@ -87,7 +91,7 @@ test('the status names every node that is down, and whether writes continue', as
   expect(status).not.toMatch(/\bA1\b|\bA2\b/);
 });
 
-test('every dialog gives focus back to what opened it', async ({ page }) => {
+test('every dialog returns the focus to the element that opened it', async ({ page }) => {
   await openPage(page);
   const share = page.getByRole('button', { name: 'Share', exact: true });
   await share.click();

@@ -6,7 +6,7 @@ test.beforeEach(async ({ page }) => {
   await page.goto('/');
 });
 
-test('the stage is one tab stop that arrows walk through', async ({ page }) => {
+test('the diagram is a single tab stop, navigated with arrow keys', async ({ page }) => {
   const grid = page.getByRole('grid', { name: 'Cluster' });
   await expect(grid.locator('[tabindex="0"]')).toHaveCount(1);
   await grid.getByRole('button', { name: /^Storage node A1/ }).focus();
@@ -18,7 +18,7 @@ test('the stage is one tab stop that arrows walk through', async ({ page }) => {
   await expect(grid.getByRole('button', { name: /^Clients/ })).toBeFocused();
 });
 
-test('Enter selects what has focus, Esc clears it', async ({ page }) => {
+test('Enter selects the focused component, and Escape clears the selection', async ({ page }) => {
   await page.getByRole('button', { name: /^Storage node B2/ }).focus();
   await page.keyboard.press('Enter');
   const inspector = page.getByRole('complementary', { name: 'Inspector' });
@@ -28,7 +28,9 @@ test('Enter selects what has focus, Esc clears it', async ({ page }) => {
 });
 
 for (const trigger of ['right click', 'M', 'Shift+F10']) {
-  test(`${trigger} opens the menu of a node, and Esc returns to it`, async ({ page }) => {
+  test(`${trigger} opens the menu of a node, and Escape returns the focus to the node`, async ({
+    page,
+  }) => {
     const node = page.getByRole('button', { name: /^Storage node B2/ });
     if (trigger === 'right click')
       await node.click({ button: 'right', position: { x: 20, y: 10 } });
@@ -45,7 +47,7 @@ for (const trigger of ['right click', 'M', 'Shift+F10']) {
   });
 }
 
-test('an Availability Zone and one node more stop writes; restoring one lets them go on', async ({
+test('losing an AZ and two more nodes blocks writes, and restarting an AZ resumes them', async ({
   page,
 }) => {
   await page.getByRole('button', { name: 'Kill Availability Zone C' }).click();
@@ -61,7 +63,9 @@ test('an Availability Zone and one node more stop writes; restoring one lets the
   await expect(blocked).toHaveCount(0);
 });
 
-test('every kind of thing shows its facts and its actions', async ({ page }) => {
+test('selecting a writer, replica or AZ shows it in the inspector with its actions', async ({
+  page,
+}) => {
   const inspector = page.getByRole('complementary', { name: 'Inspector' });
   for (const [name, heading] of [
     [/^Writer,/, 'Writer'],

@@ -5,7 +5,7 @@ import { advanceMs, clusterButton, openWarmedUpRun, selectBySearch } from '../wo
 const chartTab = (page: import('@playwright/test').Page) =>
   page.getByRole('tab', { name: 'Statechart' });
 
-test('a storage node’s chart is lit where it stands, and what it takes from a person can be pressed', async ({
+test('a storage node’s statechart highlights the current state and offers the events that a user can send', async ({
   page,
 }) => {
   await openWarmedUpRun(page);
@@ -34,7 +34,9 @@ test('a storage node’s chart is lit where it stands, and what it takes from a 
   await expect(state(/^up \(current state\)/)).toBeVisible();
 });
 
-test('the chart is gone through by key, and the whole of it is shown large', async ({ page }) => {
+test('the statechart can be navigated by keyboard and opened in a larger dialog', async ({
+  page,
+}) => {
   await openWarmedUpRun(page);
   await clusterButton(page, /^Writer/).focus();
   await page.keyboard.press('Enter');
@@ -63,7 +65,7 @@ test('the chart is gone through by key, and the whole of it is shown large', asy
   await expect(dialog).toBeHidden();
 });
 
-test('whatever has a machine of its own has its chart, which stays open from one to the next', async ({
+test('the Statechart tab stays open and follows the selection across kinds of component', async ({
   page,
 }) => {
   await openWarmedUpRun(page);
@@ -80,7 +82,7 @@ test('whatever has a machine of its own has its chart, which stays open from one
   }
 });
 
-test('the menu on the stage leads to the statechart of a machine', async ({ page }) => {
+test('a node’s context menu opens its statechart', async ({ page }) => {
   await openWarmedUpRun(page);
   await clusterButton(page, /^Storage node B2/).focus();
   await page.keyboard.press('m');

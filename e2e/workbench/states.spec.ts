@@ -46,7 +46,7 @@ const STATES: readonly (readonly [name: string, reach: (page: Page) => Promise<v
     },
   ],
   [
-    'an answer in the console',
+    'a result in the SQL console',
     async (page) => {
       await openPanel(page, 'SQL');
       await runSql(page, STATEMENT);
@@ -96,7 +96,7 @@ async function expectUsable(page: Page, width: number): Promise<void> {
 }
 
 for (const [width, height] of VIEWPORT_SIZES) {
-  test(`nothing stands in anybody's way in any state at ${width}×${height}`, async ({ page }) => {
+  test(`every UI state is accessible and fits at ${width}×${height}`, async ({ page }) => {
     test.slow();
     await page.setViewportSize({ width, height });
     await page.emulateMedia({ reducedMotion: 'reduce' });

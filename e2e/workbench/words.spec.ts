@@ -7,7 +7,7 @@ test.beforeEach(async ({ page }) => {
   await openPage(page);
 });
 
-test('a word shows its meaning while it is pointed at', async ({ page }) => {
+test('hovering over a term shows its definition', async ({ page }) => {
   const term = (await expandVolumeDetails(page)).getByRole('button', {
     name: /^Volume complete LSN/,
   });
@@ -22,7 +22,9 @@ test('a word shows its meaning while it is pointed at', async ({ page }) => {
   await expect(tooltip).toHaveCount(0);
 });
 
-test('a word reached by keyboard shows its meaning, and Esc closes only that', async ({ page }) => {
+test('focusing a term shows its definition, and Escape closes only the tooltip', async ({
+  page,
+}) => {
   await page.getByRole('button', { name: /^Storage node B2/ }).click({ position: { x: 20, y: 8 } });
   const inspector = page.getByRole('complementary', { name: 'Inspector' });
   const term = inspector.getByRole('button', { name: 'Storage node' });
@@ -37,7 +39,7 @@ test('a word reached by keyboard shows its meaning, and Esc closes only that', a
   await expect(inspector.getByRole('heading', { name: 'B2' })).toBeVisible();
 });
 
-test('all words are told in About', async ({ page }) => {
+test('the About dialog lists the terms and links to the reference pages', async ({ page }) => {
   await selectBySearch(page, 'About Redoscope');
   const about = page.getByRole('dialog', { name: 'About Redoscope' });
   await expect(about.getByText('Mini-transaction', { exact: false }).first()).toBeVisible();

@@ -11,7 +11,9 @@ test.describe('on a first visit', () => {
     [1440, 900],
     [390, 844],
   ] as const) {
-    test(`all tools are few at ${width} × ${height}`, async ({ page }) => {
+    test(`the workbench stays within 46 controls and 110 words at ${width} × ${height}`, async ({
+      page,
+    }) => {
       await page.setViewportSize({ width, height });
       await page.emulateMedia({ reducedMotion: 'reduce' });
       await openPage(page);
@@ -158,8 +160,8 @@ const locateControl = (page: Page, [role, name]: Control): Locator =>
   page.getByRole(role, { name, exact: typeof name === 'string' }).first();
 
 for (const [clicks, controls] of CONTROL_PATHS) {
-  const path = clicks.map(([, name]) => String(name)).join(', then ') || 'nothing';
-  test(`what everything once showed is two presses away: after ${path}`, async ({ page }) => {
+  const path = clicks.map(([, name]) => String(name)).join(', then ') || 'no clicks';
+  test(`controls are at most two clicks away: after ${path}`, async ({ page }) => {
     expect(clicks.length).toBeLessThanOrEqual(2);
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await openPage(page);
@@ -172,7 +174,7 @@ for (const [clicks, controls] of CONTROL_PATHS) {
   });
 }
 
-test('what was done is taken back, and done again, in one press each', async ({ page }) => {
+test('Undo and Redo each take one click or shortcut', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPage(page);
   const isDown = page.getByRole('button', { name: /^Storage node B2, down/ });
@@ -207,7 +209,9 @@ test('a labeled Step button advances one key event at every size', async ({ page
   }
 });
 
-test('on a phone, the playback buttons stay visible above a node’s sheet', async ({ page }) => {
+test('on a phone, the playback buttons stay visible above a node’s inspector panel', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPage(page);

@@ -13,7 +13,7 @@ const SELECT: Statement = {
   limit: null,
 };
 
-describe('a cold open', () => {
+describe('opening the app without a link', () => {
   it('plays the default scenario', async () => {
     const { app, frames } = await createTestApp();
     frames.advance(5_000);
@@ -28,14 +28,14 @@ describe('a cold open', () => {
     expect(summary.caption).not.toBe('');
   });
 
-  it('stands still under reduced motion', async () => {
+  it('stays paused with reduced motion', async () => {
     const { app, frames } = await createTestApp({ reducedMotion: true });
     frames.advance(5_000);
     expect([app.player.state(), app.player.count()]).toEqual(['paused', 0]);
   });
 });
 
-it('a run that somebody acts on before links can be opened goes on as their own', async () => {
+it('keeps a run that the user changes before the link decoder has loaded', async () => {
   const modifiedRuns: Run[] = [];
   const beforeStart = ({ player }: AppServices): void => {
     player.intervene({ op: 'crash', target: 'B2' });
@@ -47,7 +47,7 @@ it('a run that somebody acts on before links can be opened goes on as their own'
 });
 
 describe('the summary', () => {
-  it('is renewed at most ten times a second while playing, and at once when paused', async () => {
+  it('refreshes at most ten times a second while playing, and immediately on pause', async () => {
     const { app, frames } = await createTestApp();
     let refreshCount = 0;
     app.store.subscribe((state, before) => {
@@ -61,7 +61,7 @@ describe('the summary', () => {
     expect([state, position]).toEqual(['paused', app.player.position()]);
   });
 
-  it('dims what was computed but lies ahead', async () => {
+  it('marks computed events after the current position as future', async () => {
     const { app, frames } = await createTestApp();
     frames.advance(4_000);
     app.player.seek({ timeUs: 1_500, n: 0 });
@@ -70,7 +70,7 @@ describe('the summary', () => {
     for (const { future, position } of eventRows) expect(future).toBe(position.timeUs >= 1_500);
   });
 
-  it('shows only what passes the filter', async () => {
+  it('lists only the events that match the filter', async () => {
     const { app, frames } = await createTestApp();
     frames.advance(4_000);
     app.store.getState().setFilter({ text: 'commit' });
@@ -80,8 +80,8 @@ describe('the summary', () => {
   });
 });
 
-describe('who the writer is', () => {
-  it('is told as it was at each moment, in events as in what was done', async () => {
+describe('the writer label', () => {
+  it('refers to the instance that was the writer at the time, in both events and action descriptions', async () => {
     const { app, api } = await createPausedTestApp();
     await api.open('failover');
     await api.seek(2_000_000);
@@ -105,7 +105,7 @@ describe('who the writer is', () => {
 });
 
 describe('pause on', () => {
-  it.each(['fourth ack', 'commit'] as const)('%s stops there', async (reason) => {
+  it.each(['fourth ack', 'commit'] as const)('%s pauses at the matching event', async (reason) => {
     const { app, frames } = await createPausedTestApp();
     app.store.getState().togglePauseOn(reason);
     app.player.play();
@@ -115,7 +115,7 @@ describe('pause on', () => {
     expect(notes).toContain(reason === 'commit' ? 'commit-returned' : 'acked');
   });
 
-  it('stops where nothing moves, too', async () => {
+  it('also pauses with reduced motion', async () => {
     const { app, frames } = await createPausedTestApp();
     app.store.getState().updateSettings({ motion: 'reduced' });
     app.store.getState().togglePauseOn('fourth ack');
@@ -127,7 +127,7 @@ describe('pause on', () => {
     );
   });
 
-  it('quorum lost stops when writes have to wait', async () => {
+  it('quorum lost pauses when writes become blocked', async () => {
     const { app, frames } = await createPausedTestApp();
     app.store.getState().togglePauseOn('quorum lost');
     app.player.play();
@@ -138,8 +138,8 @@ describe('pause on', () => {
   });
 });
 
-describe('SQL typed by a person', () => {
-  it('shows in a session what a run came with, once that was asked, and what came of it', async () => {
+describe('SQL entered by the user', () => {
+  it('appears with its result in the session of a reopened run, once playback reaches it', async () => {
     const { app } = await createPausedTestApp({ parse: async () => ok([SELECT]) });
     app.player.seek({ timeUs: 5_000, n: 0 });
     const { activeSession, setDraft } = app.store.getState();
@@ -156,7 +156,7 @@ describe('SQL typed by a person', () => {
     expect(historyEntries()).toEqual([['SELECT COUNT(*) FROM orders', 'result']]);
   });
 
-  it('is answered in the history of its session', async () => {
+  it('gets its result in the history of its session', async () => {
     const { app, frames } = await createPausedTestApp({ parse: async () => ok([SELECT]) });
     app.player.play();
     frames.advance(500);
@@ -182,7 +182,7 @@ describe('SQL typed by a person', () => {
     expect(history()).toMatchObject([{ outcome: { kind: 'result' } }]);
   });
 
-  it('is read by the real parser and changes the real table', async () => {
+  it('is parsed by the real parser and changes the table', async () => {
     const { app, frames } = await createPausedTestApp();
     app.player.setRate(50_000);
     app.player.play();
@@ -198,7 +198,7 @@ describe('SQL typed by a person', () => {
     ]);
   });
 
-  it('goes back into the box when it cannot be read', async () => {
+  it('is restored to the input field if it cannot be parsed', async () => {
     const { app } = await createPausedTestApp({
       parse: async () => err('JOIN is not supported yet.'),
     });
@@ -228,7 +228,7 @@ describe('SQL typed by a person', () => {
 });
 
 describe('screen readers', () => {
-  it('hear at most one sentence in four seconds while it plays', async () => {
+  it('receive at most one announcement every four seconds during playback', async () => {
     const { app, frames, announcements } = await createPausedTestApp();
     app.player.setRate(5_000);
     app.player.play();
@@ -239,7 +239,7 @@ describe('screen readers', () => {
       expect(sentence).toMatch(/^Simulation: \d+ commits?\. PG \d/);
   });
 
-  it('hear a step at once', async () => {
+  it('receive an announcement immediately after a step', async () => {
     const { app, announcements } = await createPausedTestApp();
     app.player.step('beat', 1);
     app.player.finishStep();

@@ -4,7 +4,7 @@ import { applyDiff, deepDiff, deepEqual } from './json-values.ts';
 
 const BASE = { groups: 4, workload: { on: true, perSecond: 400 }, tables: [{ name: 'orders' }] };
 
-it('only what differs is written down', () => {
+it('deepDiff returns only the fields that differ', () => {
   expect(deepDiff(BASE, { ...BASE })).toBeUndefined();
   expect(deepDiff(BASE, { ...BASE, workload: { on: true, perSecond: 5 } })).toEqual({
     workload: { perSecond: 5 },
@@ -12,7 +12,7 @@ it('only what differs is written down', () => {
   expect(deepDiff(BASE, { ...BASE, tables: [] })).toEqual({ tables: [] });
 });
 
-it('what differs gives the value back', () => {
+it('applyDiff reverses deepDiff', () => {
   const value = fc.record({
     groups: fc.nat(9),
     workload: fc.record({ on: fc.boolean(), perSecond: fc.nat(9) }),
@@ -25,7 +25,7 @@ it('what differs gives the value back', () => {
   );
 });
 
-it('nothing reaches a prototype', () => {
+it('applyDiff does not allow prototype pollution', () => {
   const hostile = JSON.parse('{"__proto__":{"polluted":1},"constructor":{"prototype":{"x":1}}}');
   const merged = applyDiff(BASE, hostile) as Record<string, unknown>;
   expect(merged).toEqual(BASE);
@@ -33,7 +33,7 @@ it('nothing reaches a prototype', () => {
   expect(({} as Record<string, unknown>)['polluted']).toBeUndefined();
 });
 
-it('fields may be written in any order, elements of a list may not', () => {
+it('deepEqual ignores the order of keys, but not of array elements', () => {
   const { groups, workload, tables } = BASE;
   expect(deepEqual(BASE, { tables, workload, groups })).toBe(true);
   expect(deepEqual(BASE, { ...BASE, workload: { on: true, perSecond: 5 } })).toBe(false);

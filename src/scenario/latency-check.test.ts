@@ -31,7 +31,7 @@ function latenciesUs(untilUs: number): readonly number[] {
   return latencies.toSorted((a, b) => a - b);
 }
 
-it('a healthy commit path takes what its hops add up to', () => {
+it('commit latency in a healthy cluster matches the sum of its hops', () => {
   const latencies = latenciesUs(seconds(50));
   const at = (permille: number) =>
     latencies[Math.floor((latencies.length * permille) / 1_000)] ?? 0;

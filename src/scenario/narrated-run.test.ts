@@ -41,12 +41,12 @@ function simEvents(): readonly AuroraEvent[] {
   return timeline.eventsBetween(START_POSITION, timeline.position);
 }
 
-describe('the story of a run with every kind of fault', () => {
+describe('the narration of a run with every kind of fault', () => {
   const events = simEvents();
   const narrations = events.map((event) => narrateEvent(event, lookups));
   const lines: readonly NarrationLine[] = narrations.flat();
 
-  it('has a line for every event, each short enough and each complete', () => {
+  it('has a short, well-formed line for every event', () => {
     expect(narrations.filter((narration) => narration.length === 0)).toEqual([]);
     const malformed = lines.filter(
       ({ sentence }) => sentence.length > 90 || /undefined|NaN/.test(sentence),
@@ -55,12 +55,12 @@ describe('the story of a run with every kind of fault', () => {
     expect(lines.filter(({ why }) => !why.endsWith('.') || /undefined|NaN/.test(why))).toEqual([]);
   });
 
-  it('has its beats where stepping by beats stops', () => {
+  it('marks the same key events that stepping stops at', () => {
     const beats = narrations.map((narration) => narration.some(({ beat }) => beat !== null));
     expect(events.map((event) => keyEventKindOf(event) !== null)).toEqual(beats);
   });
 
-  it('tells exactly one deciding acknowledgement for each move of a group’s durable point', () => {
+  it('reports exactly one deciding ack each time a PGCL advances', () => {
     const deciding = lines.filter(({ beat, minor }) => beat === 'ack' && !minor);
     const advances = lines.filter(({ beat }) => beat === 'group-durable');
     expect(deciding.length).toBe(advances.length);

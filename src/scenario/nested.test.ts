@@ -15,7 +15,7 @@ const NESTED = [
 ];
 const NESTING_ERROR = { ok: false, problem: expect.stringMatching(/nested too deeply.*\.$/) };
 
-describe('lists within lists without end are refused in a sentence', () => {
+describe('deeply nested JSON is rejected with an error message', () => {
   it.each([
     '"cfg":?',
     '"cfg":{"workload":?}',

@@ -9,13 +9,13 @@ const parsed = (text: string) => {
 };
 
 describe('a position in a link', () => {
-  it('is milliseconds with all digits of microseconds, and which event of that microsecond', () => {
+  it('is formatted as milliseconds with three decimals, plus the event number within that microsecond', () => {
     expect(formatPosition({ timeUs: 12_850, n: 3 })).toBe('12.850ms.3');
     expect(formatPosition(wholeMicrosecond(7))).toBe('0.007ms');
     expect(formatPosition({ timeUs: 0, n: 0 })).toBe('0.000ms.0');
   });
 
-  it('reads back as the same position', () => {
+  it('round-trips through formatting and parsing', () => {
     const n = fc.oneof(fc.nat(1_000_000), fc.constant(Number.MAX_SAFE_INTEGER));
     fc.assert(
       fc.property(fc.nat(10 ** 9), n, (timeUs, n) => {
@@ -24,7 +24,7 @@ describe('a position in a link', () => {
     );
   });
 
-  it('can be written in any unit', () => {
+  it('can be written in any supported unit', () => {
     const same = ['12.85ms', '12.850ms', '12850us', '12850µs', '12850μs', '0.01285s', ' 12.85ms '];
     for (const text of same) expect(parsed(text)).toEqual(wholeMicrosecond(12_850));
     expect(parsed('12850us.3')).toEqual({ timeUs: 12_850, n: 3 });
@@ -33,7 +33,7 @@ describe('a position in a link', () => {
   });
 
   it.each(['', '12', 'ms', '-1ms', '1e3ms', '1.5us', '1.2345ms', '12.850ms.', 'NaNms', '1 h'])(
-    'refuses "%s" with a sentence',
+    'rejects "%s" with an error message',
     (text) => expect(parsed(text)).toMatch(/\.$/),
   );
 });

@@ -10,6 +10,6 @@ it.each(PRESETS)(
   },
 );
 
-it('gives every preset its own title', () => {
+it('gives every preset a unique title', () => {
   expect(new Set(PRESETS.map(({ title }) => title)).size).toBe(PRESETS.length);
 });

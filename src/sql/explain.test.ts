@@ -8,7 +8,7 @@ describe('EXPLAIN', () => {
     [" EXPLAIN\nupdate orders set item='a'", "EXPLAIN UPDATE orders SET item = 'a'"],
     ['EXPLAIN DELETE FROM orders; COMMIT', 'EXPLAIN DELETE FROM orders; COMMIT'],
     ['BEGIN; EXPLAIN SELECT id FROM orders', 'BEGIN; EXPLAIN SELECT id FROM orders'],
-  ])('is read: %s', async (text, printed) => {
+  ])('parses %s', async (text, printed) => {
     const parsed = await parseSql(text);
     expect(parsed.ok && parsed.value.map(printStatement).join('; ')).toBe(printed);
   });
@@ -21,7 +21,7 @@ describe('EXPLAIN', () => {
     ['EXPLAIN UPDATE orders SET', 'The statement ends unexpectedly at line 1, column 26'],
     ['EXPLAIN SELECT item FROM orders GROUP BY item', 'GROUP BY is not supported in Redoscope'],
     ['EXPLAIN ANALYZE SELECT * FROM orders', 'ANALYZE is not supported in Redoscope'],
-  ])('gets a sentence: %s', async (text, part) => {
+  ])('returns an error message for %s', async (text, part) => {
     expect(await parseSql(text)).toEqual({ ok: false, problem: expect.stringContaining(part) });
   });
 });

@@ -17,10 +17,10 @@ async function parseStatements(text: string): Promise<readonly Statement[]> {
 
 async function parseError(text: string): Promise<string> {
   const parsed = await parseSql(text);
-  return parsed.ok ? `taken as ${JSON.stringify(parsed.value)}` : parsed.problem;
+  return parsed.ok ? `parsed as ${JSON.stringify(parsed.value)}` : parsed.problem;
 }
 
-describe('SQL that is understood', () => {
+describe('supported SQL', () => {
   it.each<[string, readonly Statement[]]>([
     [
       'set session transaction\n isolation level read committed; START TRANSACTION; COMMIT',
@@ -144,12 +144,12 @@ describe('SQL that is understood', () => {
       'START TRANSACTION; BEGIN; /* all of it */ COMMIT;; ROLLBACK -- done',
       [{ kind: 'begin' }, { kind: 'begin' }, { kind: 'commit' }, { kind: 'rollback' }],
     ],
-  ])('%s', async (text, expected) => {
+  ])('parses %s', async (text, expected) => {
     expect(await parseStatements(text)).toEqual(expected);
   });
 });
 
-describe('SQL that is not', () => {
+describe('invalid or unsupported SQL', () => {
   it.each([
     ['selec * from orders', '“selec” is not a known statement'],
     ["SELECT * FROM orders WHERE item = 'book", 'A closing quote is missing'],
@@ -202,11 +202,11 @@ describe('SQL that is not', () => {
       'Syntax error near “orders” at line 1, column 71',
     ],
     ['COMMIT; DROP VIEW v', 'Statement 2: DROP VIEW is not supported in Redoscope'],
-  ])('%s', async (text, part) => {
+  ])('rejects %s', async (text, part) => {
     expect(await parseError(text)).toContain(part);
   });
 
-  it('is refused when it is too long, or too many', async () => {
+  it('rejects input that exceeds the length, statement or row limit', async () => {
     expect(await parseError(' '.repeat(4_001))).toContain('the limit is 4,000');
     expect(await parseError('COMMIT;'.repeat(21))).toContain('at most 20 at a time');
     const rows = Array.from({ length: 201 }, (_, i) => `(${i})`).join();
@@ -215,7 +215,7 @@ describe('SQL that is not', () => {
     );
   });
 
-  it('never makes the reader throw, whatever it is', { timeout: 60_000 }, async () => {
+  it('never makes the parser throw on arbitrary input', { timeout: 60_000 }, async () => {
     const word = fc.constantFrom(
       ...'SELECT * FROM orders WHERE id = 1 AND ( ) , ; INSERT INTO VALUES UPDATE SET DELETE CREATE TABLE'.split(
         ' ',
@@ -407,7 +407,7 @@ const statement: fc.Arbitrary<Statement> = fc.oneof(
 );
 
 describe('a printed statement', () => {
-  it('reads back as the same statement', { timeout: 60_000 }, async () => {
+  it('parses back to the same statement', { timeout: 60_000 }, async () => {
     await fc.assert(
       fc.asyncProperty(statement, async (each) => {
         expect(await parseStatements(printStatement(each))).toEqual([each]);

@@ -8,7 +8,7 @@ it('formats numbers with thousands separators', () => {
   expect(formatNumber(12, { style: 'currency', currency: 'USD' })).toBe('$12.00');
 });
 
-it('agrees with Intl for the small numbers that skip it', () => {
+it('matches Intl for the small numbers that bypass it', () => {
   const rules = new Intl.PluralRules('en-US');
   for (let n = 0; n < 1_100; n++) {
     expect(plural(n, 'one', 'other')).toBe(rules.select(n));
@@ -16,7 +16,7 @@ it('agrees with Intl for the small numbers that skip it', () => {
   }
 });
 
-it('counts nouns in digits or in words', () => {
+it('formats counts in digits or in words', () => {
   expect([formatCount(1, 'record'), formatCount(1_042, 'copy', 'copies')]).toEqual([
     ...['1 record', '1,042 copies'],
   ]);

@@ -59,8 +59,8 @@ const faultyRun = cluster.chain((changes) => {
 
 const RUNS = 100;
 
-describe('whatever fails and comes back', () => {
-  it('every point, chain, cache, commit and page is as the protocol says, after every event', () => {
+describe('under random faults and restarts', () => {
+  it('all invariants hold after every event', () => {
     let events = 0;
     fc.assert(
       fc.property(faultyRun, ({ changes, seed, faults, requests }) => {
@@ -81,7 +81,7 @@ describe('whatever fails and comes back', () => {
 });
 
 describe('the invariants', () => {
-  it('are named once each, in words', () => {
+  it('have unique IDs, and correctly punctuated titles and descriptions', () => {
     const ids = INVARIANTS.map(({ id }) => id);
     expect(new Set(ids).size).toBe(ids.length);
     for (const { title, says } of INVARIANTS) {

@@ -110,17 +110,17 @@ const findViolations = (
     ),
   );
 
-describe('after every single event', () => {
-  it('of a recovery whoever recovers may crash', () => {
+describe('invariants hold with a fault injected after each event', () => {
+  it('of a recovery: the recovering instance crashes', () => {
     expect(findViolations(recoveryScenario(1), () => down('W', 3_000))).toEqual([]);
   });
 
-  it('of a recovery another may be told to take over', () => {
+  it('of a recovery: a replica is promoted', () => {
     const promoted: FaultSchedule = [[0, { op: 'promote', target: 'R1' }]];
     expect(findViolations(recoveryScenario(2, 1), () => promoted)).toEqual([]);
   });
 
-  it('of a recovery two storage hosts may crash', () => {
+  it('of a recovery: two storage nodes crash', () => {
     const two = (k: number): FaultSchedule => [
       ...down(hostAt(k), 20_000),
       ...down(hostAt(k + 1), 30_000),
@@ -128,19 +128,19 @@ describe('after every single event', () => {
     expect(findViolations(recoveryScenario(1), two)).toEqual([]);
   });
 
-  it('of a recovery the metadata service may go down, and whoever recovers with it', () => {
+  it('of a recovery: the metadata service and the recovering instance both crash', () => {
     expect(
       findViolations(recoveryScenario(2), () => [...controlDown, ...down('W', 10_000)]),
     ).toEqual([]);
   });
 
-  it('of a failover whoever takes over may crash, while the old writer lives on', () => {
+  it('of a failover: the promoted replica crashes while the old writer is still running', () => {
     expect(findViolations(failoverScenario(2), () => [[0, { op: 'crash', target: 'R1' }]])).toEqual(
       [],
     );
   });
 
-  it('of a change of members the control plane, any host or the writer may go down', () => {
+  it('of a membership change: the control plane, a storage node or the writer crashes', () => {
     const targets = [...HOSTS, 'C3', 'W'];
     const faultsAt = (k: number): FaultSchedule =>
       k % 2 === 0 ? controlDown : down(targets[(k >> 1) % targets.length] ?? 'W', 25_000);

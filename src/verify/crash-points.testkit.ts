@@ -54,7 +54,8 @@ export function findCrashPoints({
       points.push(cluster.kernel.position);
     isOver ||= hasStarted && notes.some(isEnd);
   });
-  if (!cluster.runUntil(() => isOver, TIMEOUT_SECONDS)) throw new Error('It never ends by itself.');
+  if (!cluster.runUntil(() => isOver, TIMEOUT_SECONDS))
+    throw new Error('The scenario did not finish before the timeout.');
   return points;
 }
 

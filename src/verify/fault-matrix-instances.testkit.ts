@@ -61,7 +61,7 @@ function measureGcFloors(hasLongRead: boolean): readonly number[] {
 export const INSTANCE_FAULT_CASES: readonly FaultCase[] = [
   {
     id: 'F9',
-    fault: 'the writer crashes, and whoever recovers crashes as well',
+    fault: 'the writer crashes, and crashes again during recovery',
     interventions: (seed) => [
       actAt(FAULT_START_MS, { op: 'crash', target: 'W' }),
       actAt(250, { op: 'restore', target: 'W' }),
@@ -73,11 +73,11 @@ export const INSTANCE_FAULT_CASES: readonly FaultCase[] = [
     readInstances: ['R1'],
     untilMs: 250,
     assertions: {
-      'replicas go on at the VDL that they had': ({ cluster }) => {
+      'replicas keep serving reads at their last VDL': ({ cluster }) => {
         const views = filterByTimeRange(cluster.notesOf('read-view'), FAULT_START_MS + 20, 250);
         expect(views).toEqual([]);
       },
-      'everything acknowledged is found by each recovery': ({ cluster, commits }) => {
+      'each recovery finds every acknowledged commit': ({ cluster, commits }) => {
         const found = cluster.notesOf('recovery-points');
         expect(found.length).toBeGreaterThan(0);
         for (const { atUs, vdl } of found)
@@ -88,7 +88,7 @@ export const INSTANCE_FAULT_CASES: readonly FaultCase[] = [
   },
   {
     id: 'F10',
-    fault: 'the writer is cut off from storage and lives on',
+    fault: 'the writer is partitioned from storage but keeps running',
     interventions: () => [
       actAt(FAULT_START_MS, partitionAct(['W'], STORAGE_HOSTS)),
       actAt(FAULT_START_MS, partitionAct(STORAGE_HOSTS, ['W'])),
@@ -101,7 +101,7 @@ export const INSTANCE_FAULT_CASES: readonly FaultCase[] = [
     readInstances: ['W'],
     untilMs: 300,
     assertions: {
-      'it is fenced when another takes over, and commits nothing more': (run) => {
+      'the old writer is fenced after the failover and commits nothing more': (run) => {
         expect(run.cluster.notesOf('fenced').map(({ instance }) => instance)).toEqual(['W']);
         expectOnlyNewestEpochCommits(run);
       },
@@ -109,7 +109,7 @@ export const INSTANCE_FAULT_CASES: readonly FaultCase[] = [
   },
   {
     id: 'F11',
-    fault: 'links fail one way, and two take themselves for the writer',
+    fault: 'one-way partitions leave two instances acting as the writer',
     overrides: {
       connections: 24,
       detection: { ...testConfig().detection, endpointUs: 100_000 },
@@ -129,11 +129,14 @@ export const INSTANCE_FAULT_CASES: readonly FaultCase[] = [
     readInstances: ['R1'],
     reads: 'go on',
     assertions: {
-      'only the newest epoch commits, and the other is shut out': (run) => {
+      'only the newest epoch commits, and the old writer is fenced': (run) => {
         expectOnlyNewestEpochCommits(run);
         expect(run.cluster.notesOf('fenced').map(({ instance }) => instance)).toEqual(['W']);
       },
-      'one that hears nobody goes on issuing, in vain': ({ cluster }, seed) => {
+      'storage rejects the writes of an old writer that receives no replies': (
+        { cluster },
+        seed,
+      ) => {
         if (seed % 3 !== 0) return;
         expect(cluster.notesOf('refused').some(({ sender }) => sender === 'W')).toBe(true);
       },
@@ -155,17 +158,17 @@ export const INSTANCE_FAULT_CASES: readonly FaultCase[] = [
     reads: 'go on',
     readInstances: ['W'],
     assertions: {
-      'no commit waits for them (I24)': ({ cluster }, seed) =>
+      'no commit waits for the replicas (I24)': ({ cluster }, seed) =>
         expect(checkCommitsIndependentOfReplicas(cluster.config, seed, 60_000)).toBeNull(),
     },
   },
   {
     id: 'F12',
-    fault: 'a replica that reads for long is dead',
+    fault: 'a replica with a long-running read becomes unreachable',
     interventions: () => [],
     isPermanent: true,
     assertions: {
-      'it holds back collection until it is given up': (_, seed) => {
+      'the replica holds back garbage collection until it is detached': (_, seed) => {
         if (seed > 1) return;
         const [free = 0] = measureGcFloors(false);
         const [held = 0, after = 0] = measureGcFloors(true);
@@ -186,9 +189,7 @@ export const INSTANCE_FAULT_CASES: readonly FaultCase[] = [
     writes: 'go on',
     reads: 'go on',
     assertions: {
-      'no membership changes and nothing grows meanwhile, and both do afterwards': ({
-        cluster,
-      }) => {
+      'no membership change or volume growth happens during the outage': ({ cluster }) => {
         expect(filterByTimeRange(cluster.notesOf('membership'), 0, FAULT_END_MS)).toEqual([]);
         expect(filterByTimeRange(cluster.notesOf('group-founded'), 0, FAULT_END_MS)).toEqual([]);
       },
@@ -207,7 +208,7 @@ export const INSTANCE_FAULT_CASES: readonly FaultCase[] = [
     reads: 'go on',
     readInstances: ['R1'],
     assertions: {
-      'nobody opens the volume until it is back': (run) =>
+      'no instance opens the volume until the service restarts': (run) =>
         expect(reopenedAtMs(run)).toBeGreaterThan(FAULT_END_MS),
     },
   },

@@ -49,7 +49,7 @@ function expectLastCommitLost({ cluster, commits }: FaultCaseRun, survivingSlots
 export const STORAGE_FAULT_CASES: readonly FaultCase[] = [
   {
     id: 'F1',
-    fault: 'messages are lost, arrive twice, late and out of order',
+    fault: 'messages are lost, duplicated, delayed and reordered',
     overrides: { tailPpm: 50_000, tailUs: 5_000 },
     interventions: () => [
       actAt(FAULT_START_MS, { op: 'loss', ppm: 30_000 }),
@@ -62,7 +62,7 @@ export const STORAGE_FAULT_CASES: readonly FaultCase[] = [
     writes: 'go on',
     reads: 'go on',
     assertions: {
-      'gossip fills the holes': ({ cluster }) => {
+      'gossip fills the gaps': ({ cluster }) => {
         expect(cluster.notesOf('gap-found').length).toBeGreaterThan(5);
         expect(cluster.notesOf('gossip-filled').length).toBeGreaterThan(5);
       },
@@ -70,7 +70,7 @@ export const STORAGE_FAULT_CASES: readonly FaultCase[] = [
   },
   {
     id: 'F2',
-    fault: 'segments crash and restart, a write quorum is left',
+    fault: 'segments crash and restart, and a write quorum remains',
     interventions: (seed) => {
       const targets = hostsOfSlots(['ac', 'be', 'df'][seed % 3] ?? 'ac');
       return [
@@ -81,7 +81,7 @@ export const STORAGE_FAULT_CASES: readonly FaultCase[] = [
     writes: 'go on',
     reads: 'go on',
     assertions: {
-      'what was acknowledged is on disk when they are back': ({ cluster }, seed) => {
+      'acknowledged records are on disk after the restart': ({ cluster }, seed) => {
         const [slot = 'a'] = ['a', 'b', 'd'][seed % 3] ?? 'a';
         const acked = cluster.notesOf('acked').filter(({ segment }) => segment === `0/${slot}`);
         const ackedScl = filterByTimeRange(acked, 0, FAULT_END_MS).at(-1)?.scl ?? 0;
@@ -95,7 +95,7 @@ export const STORAGE_FAULT_CASES: readonly FaultCase[] = [
   },
   {
     id: 'F2',
-    fault: 'segments crash and restart, and no write quorum is left',
+    fault: 'segments crash and restart, and the write quorum is lost',
     interventions: (seed) => {
       const targets = hostsOfSlots(['ace', 'bdf', 'abc'][seed % 3] ?? 'ace');
       return [
@@ -108,14 +108,14 @@ export const STORAGE_FAULT_CASES: readonly FaultCase[] = [
   },
   {
     id: 'F3',
-    fault: 'one or two copies are lost for good',
+    fault: 'one or two segments are destroyed',
     overrides: { detection: detectionWithTimeout(40_000) },
     interventions: (seed) =>
       actOnTargetsAt(FAULT_START_MS, 'lose', hostsOfSlots(['c', 'cf', 'ab'][seed % 3] ?? 'c')),
     writes: 'go on',
     reads: 'go on',
     assertions: {
-      'each is replaced by a filled one': ({ cluster }, seed) => {
+      'each is replaced by a hydrated segment': ({ cluster }, seed) => {
         const lost = [...(['c', 'cf', 'ab'][seed % 3] ?? 'c')].map((slot) => `0/${slot}`);
         const replacements = cluster.notesOf('membership').filter(({ step }) => step === 'forward');
         expect(replacements.map(({ instead }) => instead).toSorted()).toEqual(lost);
@@ -128,7 +128,7 @@ export const STORAGE_FAULT_CASES: readonly FaultCase[] = [
   },
   {
     id: 'F4',
-    fault: 'one zone is out',
+    fault: 'one zone is down',
     interventions: () => [
       actAt(FAULT_START_MS, { op: 'crash-zone', az: 'C' }),
       actAt(FAULT_END_MS, { op: 'restore-zone', az: 'C' }),
@@ -136,7 +136,7 @@ export const STORAGE_FAULT_CASES: readonly FaultCase[] = [
     writes: 'go on',
     reads: 'go on',
     assertions: {
-      'each commit has the acknowledgement of all four that are left': (run) => {
+      'each commit is acknowledged by all four remaining segments': (run) => {
         const acked = run.cluster.notesOf('acked');
         for (const { lsn, atUs } of run.commitsBetween()) {
           const by = acked.filter((ack) => ack.scl >= lsn && ack.atUs <= atUs);
@@ -149,7 +149,7 @@ export const STORAGE_FAULT_CASES: readonly FaultCase[] = [
   },
   {
     id: 'F5',
-    fault: 'a zone and one more',
+    fault: 'a zone and one more segment are down (AZ+1)',
     overrides: { detection: detectionWithTimeout(150_000) },
     interventions: () => [
       actAt(FAULT_START_MS, { op: 'crash-zone', az: 'C' }),
@@ -161,7 +161,7 @@ export const STORAGE_FAULT_CASES: readonly FaultCase[] = [
     reads: 'go on',
     loadStopMs: 2_200,
     assertions: {
-      'repair brings writes back before anything else does': (run) => {
+      'writes resume after a repair, before the failed nodes restart': (run) => {
         const [filled] = run.cluster.notesOf('hydrated');
         expect(filled?.segment).toMatch(/^0\/[g-z]@A/);
         const filledMs = (filled?.atUs ?? 0) / 1_000;
@@ -172,7 +172,7 @@ export const STORAGE_FAULT_CASES: readonly FaultCase[] = [
   },
   {
     id: 'F6',
-    fault: 'all three full copies are lost for good, with writes that only they have',
+    fault: 'all three full segments are destroyed while holding the only copies of some writes',
     overrides: { quorumModel: 'full-tail' },
     interventions: () => [
       actAt(FAULT_START_MS - 30, partitionAct(['W', ...hostsOfSlots('ace')], hostsOfSlots('bdf'))),
@@ -185,8 +185,8 @@ export const STORAGE_FAULT_CASES: readonly FaultCase[] = [
     allowedViolations: ['I12', 'I13'],
     isPermanent: true,
     assertions: {
-      'commits that were answered are lost': (run) => expectLastCommitLost(run, 'bdf'),
-      'nobody pretends to have them': ({ cluster }) => {
+      'acknowledged commits are lost': (run) => expectLastCommitLost(run, 'bdf'),
+      'recovery does not open the volume without the lost commits': ({ cluster }) => {
         expect(cluster.stateOf('W')).toBe('recovering › polling');
         expect(cluster.notesOf('volume-opened')).toEqual([]);
       },
@@ -194,7 +194,7 @@ export const STORAGE_FAULT_CASES: readonly FaultCase[] = [
   },
   {
     id: 'F7',
-    fault: 'four copies of one group are lost for good, with writes that only they have',
+    fault: 'four segments of a group are destroyed while holding the only copies of some writes',
     overrides: { backupEveryUs: 20_000 },
     interventions: () => [
       actAt(FAULT_START_MS - 30, partitionAct(['W', ...hostsOfSlots('abcd')], hostsOfSlots('ef'))),
@@ -208,12 +208,16 @@ export const STORAGE_FAULT_CASES: readonly FaultCase[] = [
     allowedViolations: ['I12', 'I13', 'I15'],
     isPermanent: true,
     assertions: {
-      'commits that were answered are lost': (run) => expectLastCommitLost(run, 'ef'),
-      'nobody pretends to have them': ({ cluster }) => {
+      'acknowledged commits are lost': (run) => expectLastCommitLost(run, 'ef'),
+      'recovery does not open the volume without the lost commits': ({ cluster }) => {
         expect(cluster.stateOf('W')).toBe('recovering › polling');
         expect(cluster.notesOf('volume-opened')).toEqual([]);
       },
-      'the backup has the volume as of a moment before': ({ cluster, commits, checker }) => {
+      'the backup restores the volume to a point before the loss': ({
+        cluster,
+        commits,
+        checker,
+      }) => {
         cluster.runTo(2_000);
         const [restored] = cluster.notesOf('volume-restored');
         expect(restored?.lsn).toBeGreaterThan(1_020);
@@ -224,7 +228,7 @@ export const STORAGE_FAULT_CASES: readonly FaultCase[] = [
   },
   {
     id: 'F8',
-    fault: 'four copies or five are out of reach for a while, and the writer crashes',
+    fault: 'four or five segments are temporarily unreachable, and the writer crashes',
     interventions: (seed) => {
       const unreachable = hostsOfSlots(['abcd', 'bcdef', 'acef'][seed % 3] ?? 'abcd');
       return [
@@ -237,7 +241,7 @@ export const STORAGE_FAULT_CASES: readonly FaultCase[] = [
     reads: 'none',
     fromMs: 230,
     assertions: {
-      'nobody can recover until they are back': ({ cluster }) => {
+      'recovery waits until the segments are reachable': ({ cluster }) => {
         const [opened] = cluster.notesOf('volume-opened');
         expect(opened?.atUs).toBeGreaterThan(FAULT_END_MS * 1_000);
       },
@@ -245,7 +249,7 @@ export const STORAGE_FAULT_CASES: readonly FaultCase[] = [
   },
   {
     id: 'F8',
-    fault: 'all copies are out of reach for a while',
+    fault: 'all segments are temporarily unreachable',
     interventions: () => [
       ...setIsolatedAt(FAULT_START_MS, STORAGE_HOSTS, true),
       ...setIsolatedAt(FAULT_END_MS, STORAGE_HOSTS, false),
@@ -255,7 +259,7 @@ export const STORAGE_FAULT_CASES: readonly FaultCase[] = [
   },
   {
     id: 'F13',
-    fault: 'stored pages are damaged',
+    fault: 'stored pages are corrupted',
     overrides: { scrubEveryUs: 100_000 },
     interventions: (seed) =>
       Array.from({ length: 31 }, (_, page) =>
@@ -268,7 +272,7 @@ export const STORAGE_FAULT_CASES: readonly FaultCase[] = [
     writes: 'go on',
     reads: 'go on',
     assertions: {
-      'each is found by its sum and made good from a peer': ({ cluster }) => {
+      'corrupt pages are detected by checksum and repaired from a peer': ({ cluster }) => {
         const name = ({ segment, page }: { segment: string; page: number }) => `${segment} ${page}`;
         const damaged = cluster.notesOf('block-damaged').map(name);
         expect(damaged.length).toBeGreaterThan(10);
@@ -281,13 +285,13 @@ export const STORAGE_FAULT_CASES: readonly FaultCase[] = [
   },
   {
     id: 'F14',
-    fault: 'segments lie about what they have: not claimed',
+    fault: 'segments report a false SCL (outside the fault model)',
     overrides: falseSclConfig,
     interventions: () => [],
     allowedViolations: 'all',
     isPermanent: true,
     assertions: {
-      'they are believed: the checker sees it, the protocol does not': (run) => {
+      'the checker detects the false SCL, but the protocol does not': (run) => {
         expect(run.violatedInvariants).toContain('I5');
         expect(run.commitsBetween().length).toBeGreaterThan(30);
       },
@@ -295,7 +299,7 @@ export const STORAGE_FAULT_CASES: readonly FaultCase[] = [
   },
   {
     id: 'F16',
-    fault: 'a disk forgets what it acknowledged',
+    fault: 'a disk loses acknowledged writes',
     overrides: { ...slowDisks, mutations: ['ack-before-persist'] },
     interventions: () => [
       ...actOnTargetsAt(FAULT_START_MS, 'crash', hostsOfSlots('abcd')),
@@ -304,13 +308,13 @@ export const STORAGE_FAULT_CASES: readonly FaultCase[] = [
     allowedViolations: ['I6', 'I7', 'I12', 'I13', 'I15'],
     isPermanent: true,
     assertions: {
-      'what counted as durable is gone: an acknowledgement has to mean that it is on disk': (run) =>
+      'durability is violated when a segment acknowledges before persisting': (run) =>
         expect(run.violatedInvariants).toContain('I12'),
     },
   },
   {
     id: 'F16',
-    fault: 'power fails in the same way, and disks keep what they acknowledged',
+    fault: 'the same power failure occurs, but disks keep acknowledged writes',
     overrides: slowDisks,
     interventions: () => [
       ...actOnTargetsAt(FAULT_START_MS, 'crash', hostsOfSlots('abcd')),

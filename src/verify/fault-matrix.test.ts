@@ -45,7 +45,10 @@ describe.each(ROWS)('$id: $fault', (row) => {
     }
   };
 
-  const broken = allowedViolations === 'all' ? 'whatever' : allowedViolations.join(' or ');
+  const broken =
+    allowedViolations === 'all'
+      ? 'the invariants it is allowed to'
+      : allowedViolations.join(' or ');
   it(`breaks ${broken === '' ? 'nothing' : `nothing but ${broken}`}`, () =>
     forEachSeed(({ checker }) =>
       expect(checker.violations.filter(({ invariant }) => !allowed.includes(invariant))).toEqual(
@@ -53,14 +56,14 @@ describe.each(ROWS)('$id: $fault', (row) => {
       ),
     ));
   if (writes !== undefined)
-    it(`writes ${writes}`, () => forEachSeed((each) => expectWrites(row, each)));
+    it(`expected writes: ${writes}`, () => forEachSeed((each) => expectWrites(row, each)));
   if (reads !== undefined)
-    it(`reads ${reads}`, () => forEachSeed((each) => expectReads(row, each)));
+    it(`expected reads: ${reads}`, () => forEachSeed((each) => expectReads(row, each)));
   it.each(Object.entries(assertions))('%s', (_, assertion) => forEachSeed(assertion));
 });
 
 describe('the fault matrix', () => {
-  it('has every row', () => {
+  it('covers F1 to F16', () => {
     const ids = [...new Set(ROWS.map(({ id }) => id))];
     expect(ids).toEqual(Array.from({ length: 16 }, (_, i) => `F${i + 1}`));
   });

@@ -43,7 +43,7 @@ const commitsAfter = (cluster: TestCluster, ms: number): number =>
   cluster.notesOf('commit-returned').filter(({ atUs }) => atUs > millis(ms)).length;
 
 describe.each(['W', 'R1'])('a long read on %s', (endpoint) => {
-  it('keeps its snapshot while commits go on, and purge catches up in an idle cluster', () => {
+  it('keeps its snapshot while commits continue, and purge catches up once the cluster is idle', () => {
     const idle = actAt(900, { op: 'workload', workload: { ...testConfig().workload, on: false } });
     const end = actAt(1_000, sqlAct(SESSION, [select(), commit], endpoint));
     const { cluster, results, undoWaitsUs } = longRead(endpoint, [idle, end]);
@@ -64,7 +64,7 @@ describe.each(['W', 'R1'])('a long read on %s', (endpoint) => {
   });
 });
 
-describe('undo that has grown', () => {
+describe('undo that has overflowed its initial pages', () => {
   it('is recovered and purged by a new writer', () => {
     const { cluster } = longRead('R1', [actAt(800, { op: 'promote', target: 'R1' })]);
     expect(cluster.runTo(800).writer.db.undoOverflow).toBeGreaterThan(100);
@@ -89,7 +89,7 @@ describe('undo that has grown', () => {
     ).toHaveLength(1);
   });
 
-  it('does not make page versions pile up in storage', () => {
+  it('does not cause unbounded page versions in storage', () => {
     const load = { connections: 8, workload: { perSecond: 1_000, readPermille: 0 } };
     const { cluster, results } = longRead(
       'R1',

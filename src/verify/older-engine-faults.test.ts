@@ -51,7 +51,7 @@ describe.each([
     ONE_GROUP,
   ],
 ] as const)('the fault %s', (fault, untilMs, acts, overrides) => {
-  it('is found in engine 6', () => {
+  it('is detected in engine 6', () => {
     expect(faultIn(6, untilMs, acts, overrides)).toBe(fault);
   });
 
@@ -72,6 +72,6 @@ it.each([
     [zoneA, actAt(2, { op: 'crash', target: 'B1' })],
     { ...ONE_GROUP, hostsPerZone: 2 },
   ],
-] as const)('%s in engine 6 shows no fault', (_, acts, overrides) => {
+] as const)('%s in engine 6 is not reported as a fault', (_, acts, overrides) => {
   expect(faultIn(6, 12_000, acts, overrides)).toBeNull();
 });

@@ -11,9 +11,9 @@ import { millis } from '../sim/engine/time.ts';
 import { InvariantChecker } from './checker.ts';
 import { checkCommitsIndependentOfReplicas } from './invariants/replica-independence.ts';
 
-describe('what replicas may do to the writer (I24)', () => {
+describe('replicas do not delay the writer (I24)', () => {
   it.each([1, 2, 3])(
-    'is nothing: with their links cut each commit of run %s takes as long',
+    'commit latencies are unchanged when the replicas are partitioned (seed %s)',
     (seed) => {
       const load = { readPermille: 0, skewPermille: 0, perSecond: 500 };
       const cluster = testConfig({ replicas: 3, workload: load });
@@ -22,8 +22,8 @@ describe('what replicas may do to the writer (I24)', () => {
   );
 });
 
-describe('what a replica may fail to show (I25)', () => {
-  it('is a write that was just acknowledged: nobody complains', () => {
+describe('replicas may serve stale reads (I25)', () => {
+  it('a replica that misses a just-acknowledged write violates no invariant', () => {
     const lagging = { op: 'partition', from: ['W'], to: ['R1'], on: true } as const;
     const testCluster = new TestCluster(idleConfig({ replicas: 1 }), [
       actAt(1, lagging),

@@ -33,8 +33,8 @@ function createCheckedCluster(
 const floorOf = (cluster: TestCluster, segments: readonly string[]): number =>
   Math.max(...segments.map((id) => cluster.segment(id as '0/a').floor));
 
-describe('a tail', () => {
-  it('drops log once a full member has it in its pages, and asks how far that is', () => {
+describe('a tail segment', () => {
+  it('discards redo only after a full segment has applied it to its pages', () => {
     const { cluster, checker } = createCheckedCluster([]);
     cluster.runTo(6_000);
     expect(checker.violations).toEqual([]);
@@ -49,7 +49,7 @@ describe('a tail', () => {
     }
   });
 
-  it('keeps all of it while no full member can say so', () => {
+  it('keeps all its redo while the full segments cannot report their progress', () => {
     const { cluster, checker } = createCheckedCluster(
       [],
       [
@@ -67,7 +67,7 @@ describe('a tail', () => {
     expect(floorOf(cluster, ['0/b', '0/d', '0/f'])).toBe(1_000);
   });
 
-  it('that does not wait is noticed (I34)', () => {
+  it('that discards redo too early is caught by the checker (I34)', () => {
     const { cluster, checker } = createCheckedCluster(['tail-drops-first']);
     cluster.runTo(6_000);
     expect(checker.violations.map(({ invariant }) => invariant)).toEqual(['I34']);

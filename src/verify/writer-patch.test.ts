@@ -37,8 +37,8 @@ function createCheckedCluster(config: ClusterConfig, ...acts: readonly Intervent
   };
 }
 
-describe("a writer's patch", () => {
-  it('waits for the open transaction, keeps the session, and then runs what was asked meanwhile', () => {
+describe('patching the writer', () => {
+  it('waits for the open transaction, preserves the session, and then runs the held statements', () => {
     const { cluster, replies, problems, states, headlineAt } = createCheckedCluster(
       IDLE_CONFIG,
       actAt(
@@ -63,7 +63,7 @@ describe("a writer's patch", () => {
     expect([cluster.writer.epoch, problems(), cluster.notesOf('failover')]).toEqual([2, [], []]);
   });
 
-  it('answers as much of a load as a run without it, and fails nothing', () => {
+  it('serves as many requests as an unpatched run, without errors', () => {
     const config = testConfig({
       detection: FAST_DETECTION,
       workload: { perSecond: 200, readPermille: 0 },
@@ -82,7 +82,7 @@ describe("a writer's patch", () => {
     expect(patched.replies).toHaveLength(plain.replies.length);
   });
 
-  it('says when it finds no moment, harms nobody, and can be tried again', () => {
+  it('reports a timeout if a transaction stays open, causes no errors, and can be retried', () => {
     const { problems, states, headlineAt } = createCheckedCluster(
       IDLE_CONFIG,
       actAt(1, sqlAct(101, [begin, selectOrders(7)])),
@@ -102,7 +102,7 @@ describe("a writer's patch", () => {
     { op: 'isolate', target: 'W', on: true },
   ];
   it.each(faults.flatMap((act) => [50, 111, 113].map((ms) => [act.op, ms, act] as const)))(
-    'with %s at %i ms runs what waited at most once, and leaves no client waiting',
+    'interrupted by %s at %i ms runs a held statement at most once and leaves no client waiting',
     (op, ms, act) => {
       const { cluster, view, states } = createCheckedCluster(
         IDLE_CONFIG,
@@ -120,7 +120,7 @@ describe("a writer's patch", () => {
     },
   );
 
-  it('is refused for a replica, and while one is under way', () => {
+  it('is rejected for a replica, or while a patch is in progress', () => {
     const { cluster, view } = createCheckedCluster(IDLE_CONFIG, actAt(10, PATCH));
     expect(whyActIsNoOp(view, PATCH)).toBeNull();
     expect(whyActIsNoOp(view, { op: 'patch', target: 'R1' })).toBe('R1 is not a running writer.');

@@ -53,8 +53,8 @@ function createFakeThreads(maxThreads = 1) {
   return { parts: { spawn, maxThreads, now: () => nowMs }, made: spawned, answer: respond };
 }
 
-describe('a study', () => {
-  it.each([1, 2, 5])('puts every part together in its order, on %i threads', (count) => {
+describe('ExperimentRunner', () => {
+  it.each([1, 2, 5])('merges all jobs in order on %i threads', (count) => {
     const { parts: provider, made: spawned, answer: respond } = createFakeThreads(count);
     const runner = new ExperimentRunner(listExperiment, provider);
     const progress: number[] = [];
@@ -73,7 +73,7 @@ describe('a study', () => {
     expect(spawned.every(({ isTerminated }) => isTerminated)).toBe(true);
   });
 
-  it('ends where enough is known, whoever was quicker', () => {
+  it('stops early at the same job regardless of which thread responds first', () => {
     const { parts: provider, made: spawned, answer: respond } = createFakeThreads(2);
     const runner = new ExperimentRunner(stoppingAt(3), provider);
     runner.start('first');
@@ -92,7 +92,7 @@ describe('a study', () => {
     });
   });
 
-  it('goes on from what is known where that counts as well', () => {
+  it('resumes from the previous result when the setup allows it', () => {
     const { parts: provider, made: spawned, answer: respond } = createFakeThreads();
     const runner = new ExperimentRunner(
       { ...listExperiment, canResume: (before, setup) => before === setup },
@@ -120,13 +120,13 @@ describe('a study', () => {
     });
   });
 
-  it('begins no thread that has nothing to do', () => {
+  it('spawns no more threads than there are jobs', () => {
     const { parts: provider, made: spawned } = createFakeThreads(8);
     new ExperimentRunner({ ...listExperiment, jobCount: () => 3 }, provider).start('few');
     expect(spawned.map(({ requests }) => requests.length)).toEqual([1, 1, 1]);
   });
 
-  it('says how long it will take', () => {
+  it('estimates the remaining time', () => {
     const { parts: provider, made: spawned, answer: respond } = createFakeThreads();
     const runner = new ExperimentRunner(listExperiment, provider);
     runner.start('all');
@@ -136,7 +136,7 @@ describe('a study', () => {
     expect(remainingMs).toBe(((JOB_COUNT - completedCount) * 40) / completedCount);
   });
 
-  it('keeps what has come when it is stopped, and forgets it when it is told to', () => {
+  it('keeps the partial result on stop, and discards it on reset', () => {
     const { parts: provider, made: spawned, answer: respond } = createFakeThreads();
     const runner = new ExperimentRunner(listExperiment, provider);
     runner.start('all');
@@ -151,7 +151,7 @@ describe('a study', () => {
     expect(runner.state()).toMatchObject({ result: null, setup: null });
   });
 
-  it('says a sentence when a thread fails, or when there is none', () => {
+  it('reports an error when a thread fails or cannot be spawned', () => {
     const { parts: provider, made: spawned } = createFakeThreads();
     const runner = new ExperimentRunner(listExperiment, provider);
     runner.start('all');

@@ -8,7 +8,7 @@ it.each([
   'broken?rule=three-writes',
   'recovery?seeds=1',
   'throughput?',
-])('takes %s', (text) => expect(validateExperimentQuery(text)).toEqual([]));
+])('accepts %s', (text) => expect(validateExperimentQuery(text)).toEqual([]));
 
 it.each([
   ['quorum?node=45d', '"node" must be one of 30d, 90d, 180d, 1y, 2y, 5y, 10y, 30y, not "45d".'],
@@ -29,6 +29,6 @@ it.each([
   ['broken?rule=three', '"rule" must be one of '],
   ['recovery?seeds=7', '"seeds" must be one of 3, '],
   ['quorums', 'The Lab has no experiment named "quorums"'],
-])('names what is wrong with %s', (text, part) => {
+])('reports the error in %s', (text, part) => {
   expect(validateExperimentQuery(text)).toEqual([expect.stringContaining(part)]);
 });

@@ -28,8 +28,8 @@ const act = (timeMs: number, action: Intervention['act']): Intervention => ({
   act: action,
 });
 
-describe('the history of the log', () => {
-  it('agrees with every segment about what it holds and with the writer about what it heard', () => {
+describe('LogHistory', () => {
+  it('matches the records that each segment stores and the acks that the writer received', () => {
     const { history, view } = simulateUntil(60);
     const { entries } = history;
     expect(entries.length).toBeGreaterThan(20);
@@ -40,7 +40,7 @@ describe('the history of the log', () => {
       }
   });
 
-  it('has every record issued, in order, durable in its group before in the volume', () => {
+  it('lists every record in LSN order, durable in its group before it is durable in the volume', () => {
     const { history, view } = simulateUntil(60);
     const lsns = history.entries.map(({ lsn }) => lsn);
     expect(lsns).toEqual(lsns.toSorted((a, b) => a - b));
@@ -54,7 +54,7 @@ describe('the history of the log', () => {
     }
   });
 
-  it('tells what came by gossip from what came from the writer', () => {
+  it('distinguishes records delivered by gossip from those sent by the writer', () => {
     const { history } = simulateUntil(700, [act(5, { op: 'drop-next', target: '0/e' })]);
     const deliveryPaths = history.entries.flatMap(({ stored }) =>
       [...stored.values()].map(({ via }) => via),
@@ -63,7 +63,7 @@ describe('the history of the log', () => {
     expect(deliveryPaths).toContain('write');
   });
 
-  it('marks what a recovery annulled', () => {
+  it('marks the records that a recovery annulled', () => {
     const { history, view } = simulateUntil(1_500, [
       act(20, { op: 'crash', target: 'W' }),
       act(400, { op: 'restore', target: 'W' }),

@@ -4,16 +4,16 @@ import { createPausedTestApp } from '../app.testkit.ts';
 import type { AppServices } from '../app.ts';
 import { openScenario } from './open-scenario.ts';
 
-describe('a run that is left', () => {
+describe('leaving a run', () => {
   it.each<[string, (app: AppServices) => unknown]>([
     ['for another scenario', ({ player, store }) => openScenario(player, store, 'quiet')],
     [
-      'for the same one anew',
+      'for a restart of the same scenario',
       ({ player, store }) => openScenario(player, store, player.run().scenario.id),
     ],
     ['for another seed', ({ player }) => player.open({ ...player.run(), seed: 99 })],
     ['for a question', ({ questions }) => questions.open('zone', true)],
-  ])('%s keeps a place of its own, with its acts', async (_, leave) => {
+  ])('%s keeps the run and its acts in a browser history entry', async (_, leave) => {
     const { app, address, frames } = await createPausedTestApp();
     app.player.intervene({ op: 'crash', target: 'B2' });
     const { interventions } = app.player.run();
@@ -26,7 +26,7 @@ describe('a run that is left', () => {
     expect(address.previousRunFragments).toHaveLength(1);
   });
 
-  it('is followed by a place that has the next run with its own question', async () => {
+  it('creates a history entry that has the next run and its question', async () => {
     const { app, address, frames } = await createPausedTestApp();
     app.store.getState().setLanding(true);
     await app.questions.open('zone', true);
@@ -37,7 +37,7 @@ describe('a run that is left', () => {
     expect(decodeLink(address.hash)).toMatchObject({ value: { link: { ui: { q: 'repair' } } } });
   });
 
-  it('for the story is returned to without the story', async () => {
+  it('for the story lets the user go back to the run with the story closed', async () => {
     const { app, address, frames } = await createPausedTestApp();
     app.player.intervene({ op: 'crash', target: 'B2' });
     const before = address.hash;
@@ -48,7 +48,7 @@ describe('a run that is left', () => {
     expect(app.store.getState().story).toBeNull();
   });
 
-  it('is none after an act, its undoing, or an address that names a question', async () => {
+  it('is not triggered by an act, an undo, or a URL that names a question', async () => {
     const { app, address, frames } = await createPausedTestApp();
     app.player.intervene({ op: 'crash', target: 'B2' });
     app.player.undo();

@@ -17,7 +17,7 @@ it.each([
   [{ prices: { io: 1 } }, 1],
   [{ simple: false }, 0],
 ] as const)(
-  'says so of all that somebody chooses, and of nothing else: %j',
+  'warns only about settings that the user chooses explicitly: %j',
   (change, toastCount) => {
     const store = createAppStore(createSettingsStorage(() => null));
     warnWhenSettingsNotSaved(store);
@@ -26,7 +26,7 @@ it.each([
   },
 );
 
-it('says once that a theme cannot be kept, and nothing where it can', () => {
+it('warns once if the theme cannot be saved, and not at all if it can', () => {
   const throwQuotaError = (): void => {
     throw new DOMException('quota');
   };

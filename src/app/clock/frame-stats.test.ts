@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { FakeFrames } from '../player/player.testkit.ts';
 import { FrameStats, withFrameStats } from './frame-stats.ts';
 
-it('tells the middle and the slow end of script time, of the last frames only', () => {
+it('reports the median and p95 script time of recent frames only', () => {
   const stats = new FrameStats();
   expect(stats.report()).toEqual({ frames: 0, p50Ms: 0, p95Ms: 0, requestedWhilePaused: 0 });
   for (let i = 0; i < 100; i++) stats.recordFrame(50);
@@ -10,7 +10,7 @@ it('tells the middle and the slow end of script time, of the last frames only', 
   expect(stats.report()).toEqual({ frames: 700, p50Ms: 1, p95Ms: 8, requestedWhilePaused: 0 });
 });
 
-it('counts frames asked for while paused', () => {
+it('counts frames requested while paused', () => {
   const stats = new FrameStats();
   const frames = new FakeFrames();
   let paused = false;

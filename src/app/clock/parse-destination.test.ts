@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
 import { parseLsn, parseTimeUs, parseTxnOrPageRef } from './parse-destination.ts';
 
-describe('where somebody wants to go', () => {
+describe('parsing a seek destination', () => {
   it.each([
     ['12.85 ms', 12_850],
     ['12.85ms', 12_850],
@@ -12,11 +12,11 @@ describe('where somebody wants to go', () => {
     ['1.2 S', 1_200_000],
     ['2 min', 120_000_000],
     ['01:31.2', 91_200_000],
-  ])('reads %s as a moment', (text, us) => {
+  ])('parses %s as a time', (text, us) => {
     expect(parseTimeUs(text)).toBe(us);
   });
 
-  it('understands what the clock shows, to the digit it shows', () => {
+  it('parses any time that the clock displays, at the displayed precision', () => {
     fc.assert(
       fc.property(fc.integer({ min: 0, max: 3_000_000_000 }), (us) => {
         const shown = formatClockTime(us);
@@ -28,13 +28,13 @@ describe('where somebody wants to go', () => {
   });
 
   it.each(['', '12', 'ms', '-3 ms', '1e9 s', '12 hours', '1:99', '1042'])(
-    'takes "%s" for no moment',
+    'rejects "%s" as a time',
     (text) => {
       expect(parseTimeUs(text)).toBeNull();
     },
   );
 
-  it('reads an LSN with and without its name, and nothing else as one', () => {
+  it('parses an LSN with or without a prefix, and rejects other text', () => {
     for (const text of ['1042', '#1042', 'LSN 1042', 'lsn1042']) expect(parseLsn(text)).toBe(1_042);
     for (const text of ['', 'B2', '10.5', '12 ms', '-4', '9'.repeat(13)])
       expect(parseLsn(text)).toBeNull();
@@ -47,6 +47,6 @@ it.each([
   ['page 7', { kind: 'page', id: '7' }],
   ['transaction', null],
   ['20', null],
-])('%s leads to %j', (text, expected) => {
+])('parses %s as %j', (text, expected) => {
   expect(parseTxnOrPageRef(text)).toEqual(expected);
 });

@@ -40,7 +40,7 @@ async function setUp({ reduced: reducedMotion = false, quiet = true } = {}) {
   };
 }
 
-it('in a run that stands, a write is played until it is answered, and not longer', async () => {
+it('a write sent while paused plays until its reply arrives, then pauses again', async () => {
   const { player, frames, act, commits } = await setUp();
   act({ op: 'write', count: 1 });
   expect([player.state(), player.position().timeUs, commits()]).toEqual(['playing', 1_000, 0]);
@@ -55,7 +55,7 @@ it('in a run that stands, a write is played until it is answered, and not longer
   expect(player.position().timeUs).toBeGreaterThan(timeUs);
 });
 
-it('many writes are waited for, also where the application is busy with others', async () => {
+it('waits for a burst of writes, even when the background workload is running', async () => {
   const { player, frames, act, commits } = await setUp({ quiet: false });
   const before = commits();
   act({ op: 'write', count: 20 });
@@ -66,7 +66,7 @@ it('many writes are waited for, also where the application is busy with others',
   expect(player.position().timeUs).toBeLessThan(15_000);
 });
 
-it('SQL that is typed is answered, too', async () => {
+it('plays until typed SQL gets its reply', async () => {
   const { player, frames, run, answers: outcomes } = await setUp();
   await run('SELECT * FROM orders WHERE id = 1010');
   expect([player.state(), outcomes()]).toEqual(['playing', ['waiting']]);
@@ -74,7 +74,7 @@ it('SQL that is typed is answered, too', async () => {
   expect([player.state(), outcomes()]).toEqual(['paused', ['result']]);
 });
 
-it('what cannot be answered is said, and the run stands again', async () => {
+it('shows a toast and pauses again when no reply arrives', async () => {
   const { player, frames, act, toasts } = await setUp();
   act({ op: 'crash-zone', az: 'A' });
   act({ op: 'crash', target: 'B1' });
@@ -85,7 +85,7 @@ it('what cannot be answered is said, and the run stands again', async () => {
   expect(toasts().at(-1)).toMatch(/^No reply yet\. /);
 });
 
-it('a read needs one copy: with none it is told so, and not what a write would need', async () => {
+it('a read with no reachable segment reports that cause, not the write quorum', async () => {
   const { player, run, answers: outcomes, toasts, pass: playUntilPaused } = await setUp();
   const [survivor, ...others] = player.view().hosts.map(({ id }) => id);
   const { groups } = player.view();
@@ -100,7 +100,7 @@ it('a read needs one copy: with none it is told so, and not what a write would n
   expect(toasts().at(-1)).not.toContain(`PG ${survivorGroup?.id} `);
 });
 
-it('a row that another session has locked is not waited for long', async () => {
+it('stops waiting early for a row that another session has locked', async () => {
   const { player, store, frames, run, answers: outcomes, toasts } = await setUp();
   await run("BEGIN; UPDATE orders SET item = 'ink' WHERE id = 1010");
   frames.advance(10_000);
@@ -111,7 +111,7 @@ it('a row that another session has locked is not waited for long', async () => {
   expect(toasts().at(-1)).toMatch(/Session 1 holds a row lock/);
 });
 
-it('with reduced motion the answer comes at once after a moment in which one can step instead', async () => {
+it('with reduced motion, jumps to the reply after a delay that lets the user step instead', async () => {
   const { player, frames, act, commits } = await setUp({ reduced: true });
   act({ op: 'write', count: 1 });
   frames.advance(1_000);
@@ -121,7 +121,7 @@ it('with reduced motion the answer comes at once after a moment in which one can
   expect(player.position().timeUs).toBeLessThan(5_000);
 });
 
-it('whoever plays, steps, goes elsewhere or takes it back is not paused by an answer', async () => {
+it('cancels the wait for a reply when the user plays, steps, seeks, or undoes', async () => {
   const { player, frames, act } = await setUp();
   act({ op: 'write', count: 1 });
   player.undo();
@@ -138,7 +138,7 @@ it('whoever plays, steps, goes elsewhere or takes it back is not paused by an an
   expect([player.state(), player.isWaiting()]).toEqual(['paused', false]);
 });
 
-it('a run that plays goes on playing', async () => {
+it('does not pause a run that was already playing', async () => {
   const { player, frames, act } = await setUp();
   player.play();
   act({ op: 'write', count: 1 });
@@ -146,7 +146,7 @@ it('a run that plays goes on playing', async () => {
   expect(player.state()).toBe('playing');
 });
 
-it('who asks during a step, or on a long way, is answered as well', async () => {
+it('also waits for a request sent during a step or a long seek', async () => {
   const { player, frames, act, commits, pass: playUntilPaused } = await setUp({ quiet: false });
   player.step('beat', 1);
   frames.advance(32);
@@ -162,7 +162,7 @@ it('who asks during a step, or on a long way, is answered as well', async () => 
   expect(player.isWaiting()).toBe(true);
 });
 
-it('a COMMIT lets everybody go on who waited for it, and they are heard as well', async () => {
+it('a COMMIT unblocks the waiting sessions, and playback continues until they get their replies', async () => {
   const { player, store, run, answers: outcomes, toasts, pass: playUntilPaused } = await setUp();
   await run("BEGIN; UPDATE orders SET item = 'ink' WHERE id = 1010");
   playUntilPaused();
@@ -181,7 +181,7 @@ it('a COMMIT lets everybody go on who waited for it, and they are heard as well'
   expect(outcomes()).toEqual(['result', 'result', 'result', 'result']);
 });
 
-it('closing a session gives back what its open transaction has locked', async () => {
+it('closing a session releases the locks of its open transaction', async () => {
   const { app, player, store, run, answers: outcomes, pass: playUntilPaused } = await setUp();
   const other = store.getState().openSession('cluster');
   await run("BEGIN; UPDATE orders SET item = 'ink' WHERE id = 1010", other);
@@ -194,7 +194,7 @@ it('closing a session gives back what its open transaction has locked', async ()
   expect(outcomes()).toEqual(['result']);
 });
 
-it('nobody is told to restore a writer that starts by itself', async () => {
+it('does not ask the user to restart a writer that restarts automatically', async () => {
   const { run, toasts, pass: playUntilPaused } = await setUp();
   for (const sql of ['ALTER SYSTEM CRASH', 'SELECT * FROM orders WHERE id = 1010']) {
     await run(sql);
@@ -203,7 +203,7 @@ it('nobody is told to restore a writer that starts by itself', async () => {
   expect(toasts().at(-1)).toMatch(/Resume playback to keep waiting/);
 });
 
-it('a statement that finds no writer waits for one, and has the answer of that', async () => {
+it('a statement sent while the writer is down gets its result once the writer is back', async () => {
   const { player, act, run, answers: outcomes, toasts, pass: playUntilPaused } = await setUp();
   act({ op: 'crash', target: 'W' });
   await run('SELECT * FROM orders WHERE id = 1010');
@@ -217,7 +217,7 @@ it('a statement that finds no writer waits for one, and has the answer of that',
   expect(outcomes()).toEqual(['result']);
 });
 
-it('where messages take long one waits longer', async () => {
+it('waits longer when network latency is high', async () => {
   const { player, commits, act, pass: playUntilPaused } = await setUp();
   const { scenario, seed } = player.run();
   const config = { ...scenario.config, latencyPermille: 20_000 };
@@ -228,7 +228,7 @@ it('where messages take long one waits longer', async () => {
   expect([player.state(), commits()]).toEqual(['paused', 1]);
 });
 
-it('a question that was taken back and is asked again is answered, and not waited for twice', async () => {
+it('redo of an undone request plays to its reply, and does not wait again for a reply that has arrived', async () => {
   const { app, player, frames, act, commits, pass: playUntilPaused } = await setUp();
   const redo = app.commands.find(({ id }) => id === 'redo')!;
   act({ op: 'write', count: 1 });
@@ -244,7 +244,7 @@ it('a question that was taken back and is asked again is answered, and not waite
   expect([player.state(), player.position().timeUs]).toEqual(['paused', timeUs]);
 });
 
-it('the end of a script and the past are places to ask as well', async () => {
+it('plays to the reply for a request sent at the end of a script or in the past', async () => {
   const { player, frames, act, commits, pass: playUntilPaused } = await setUp();
   const { run } = findPresetRun('quiet')!;
   const scenario = { ...run.scenario, lengthUs: 2_000 };
@@ -266,7 +266,7 @@ it('the end of a script and the past are places to ask as well', async () => {
   expect([player.state(), commits()]).toEqual(['paused', 2]);
 });
 
-it('a run that holds no more acts says so, and the text stays in the box', async () => {
+it('reports an error and keeps the SQL draft when the run has reached its action limit', async () => {
   const { player, store, run, answers: outcomes } = await setUp();
   const { scenario, seed } = player.run();
   const noOp = { at: START_POSITION, act: { op: 'loss', ppm: 0 } } as const;

@@ -19,7 +19,7 @@ async function setUp() {
 }
 
 describe('crash and restore', () => {
-  it('takes the selection down and brings it back, and says so with a way back', async () => {
+  it('kills the selected node and shows a toast that offers undo', async () => {
     const { command, select, acts, toasts } = await setUp();
     select('node', 'B2');
     expect(command('crash').title()).toBe('Kill B2');
@@ -28,7 +28,7 @@ describe('crash and restore', () => {
     expect(acts()).toEqual([{ op: 'crash', target: 'B2' }]);
   });
 
-  it('is shown once, with all that comes of it at once', async () => {
+  it('notifies subscribers once, after all immediate effects are applied', async () => {
     const { app, command, select } = await setUp();
     select('node', 'B2');
     let notificationCount = 0;
@@ -40,7 +40,7 @@ describe('crash and restore', () => {
     );
   });
 
-  it('means the node of a segment, and the whole of a zone', async () => {
+  it('targets the node of a selected segment, or the whole of a selected zone', async () => {
     const { app, command, select } = await setUp();
     const [segment] = app.player.view().groups[0]!.segments;
     select('segment', segment!.id);
@@ -58,7 +58,7 @@ describe('crash and restore', () => {
     expect(app.store.getState().killMode).toBe(false);
   });
 
-  it('comes back to the cluster for it from a view without machines', async () => {
+  it('switches to the cluster diagram for kill mode when the current view shows no nodes', async () => {
     const { app, command, select } = await setUp();
     const { setAsTable, setKillMode, setTab } = app.store.getState();
     setKillMode(true);
@@ -79,7 +79,7 @@ describe('crash and restore', () => {
     expect(app.store.getState()).toMatchObject({ selection: null, killMode: true });
   });
 
-  it('restores a writer that was killed; until it is open nothing can be written', async () => {
+  it('restarts a killed writer, and disables writes while it is down', async () => {
     const { api, command, select, acts } = await setUp();
     select('instance', 'W');
     void command('crash').run();
@@ -90,7 +90,7 @@ describe('crash and restore', () => {
     expect(acts().at(-1)).toEqual({ op: 'restore', target: 'W' });
   });
 
-  it('restores a node that is down, which takes a moment', async () => {
+  it('restarts a node that is down', async () => {
     const { api, command, select, acts } = await setUp();
     select('node', 'B2');
     void command('crash').run();
@@ -117,7 +117,7 @@ describe('other faults', () => {
     expect(acts()).toEqual([act]);
   });
 
-  it('slow and isolate are switches', async () => {
+  it('slow is a toggle', async () => {
     const { api, command, select, acts } = await setUp();
     select('node', 'C1');
     void command('slow').run();
@@ -130,7 +130,7 @@ describe('other faults', () => {
     expect(acts().at(-1)).toEqual({ op: 'slow', target: 'C1', on: false });
   });
 
-  it('ask for a selection first', async () => {
+  it('are disabled until something is selected', async () => {
     const { command, acts } = await setUp();
     for (const id of ['slow', 'isolate', 'drop', 'crash-zone', 'isolate-zone', 'menu']) {
       expect(command(id).enabled()).toMatch(/^(Select|Only).+\.$/);
@@ -140,8 +140,8 @@ describe('other faults', () => {
   });
 });
 
-describe('work', () => {
-  it('writes, reads at a replica or where one looks, and bursts', async () => {
+describe('workload commands', () => {
+  it('send a write, a burst, and a read to the selected instance or else a replica', async () => {
     const { command, select, acts } = await setUp();
     for (const id of ['write', 'read', 'burst']) void command(id).run();
     select('instance', 'R2');
@@ -157,7 +157,7 @@ describe('work', () => {
     ]);
   });
 
-  it('switches the steady workload off and on', async () => {
+  it('turn the steady workload off and on', async () => {
     const { command, acts } = await setUp();
     expect(command('workload').isPressed?.()).toBe(true);
     void command('workload').run();
@@ -167,8 +167,8 @@ describe('work', () => {
   });
 });
 
-describe('the past', () => {
-  it('is changed with a toast that offers to switch back', async () => {
+describe('run history', () => {
+  it('an action in the past starts a branch and shows a toast that offers to switch back', async () => {
     const { api, app, command, select, toasts } = await setUp();
     select('node', 'B2');
     await api.seek(3_000);
@@ -182,7 +182,7 @@ describe('the past', () => {
     expect(app.player.branches()).toHaveLength(1);
   });
 
-  it('undo takes the toast away with the act', async () => {
+  it('undo removes both the act and its toast', async () => {
     const { command, select, acts, toasts } = await setUp();
     select('node', 'B2');
     expect(command('undo').enabled()).toBe('There is nothing to undo.');
@@ -195,8 +195,8 @@ describe('the past', () => {
 });
 
 describe('the page', () => {
-  describe('looking closer', () => {
-    it('asks the picture in sight, and says when there is none', async () => {
+  describe('zoom', () => {
+    it('forwards to the visible view, and reports when that view cannot zoom', async () => {
       const { app, command, select } = await setUp();
       expect(command('zoom-in').enabled()).toBe('This view cannot be zoomed.');
       const zoomCalls: string[] = [];
@@ -216,7 +216,7 @@ describe('the page', () => {
     });
   });
 
-  it('follows the write that is selected, else the newest, and then none', async () => {
+  it('toggles following the selected write, or the latest write if none is selected', async () => {
     const { api, app, command, select } = await setUp();
     await api.seek(8_000);
     void command('follow').run();
@@ -229,7 +229,7 @@ describe('the page', () => {
     expect(app.store.getState().followedTxn).toBe(newest! - 1);
   });
 
-  it('Escape leaves one layer at a time', async () => {
+  it('Escape dismisses one layer at a time', async () => {
     const { app, command, select } = await setUp();
     const { followTxn, openDialog, openMenu, setKillMode } = app.store.getState();
     select('node', 'B2');
@@ -249,14 +249,14 @@ describe('the page', () => {
     expect(layers()).toBe(0);
   });
 
-  it('offers only the protection groups there are', async () => {
+  it('enables focus commands only for existing protection groups', async () => {
     const { app, command } = await setUp();
     const groups = app.player.view().groups.length;
     expect(command(`focus-group-${groups - 1}`).enabled()).toBe(true);
     expect(command(`focus-group-${groups}`).enabled()).toMatch(/no protection group/);
   });
 
-  it('says the status: time, workload, durability, health and what is down', async () => {
+  it('announces the time, workload, durable LSN, health, and failed components', async () => {
     const { api, command, announcements } = await setUp();
     await api.intervene({ op: 'crash', target: 'B2' });
     await api.intervene({ op: 'crash-zone', az: 'C' });
@@ -272,7 +272,7 @@ describe('the page', () => {
     expect(announcements[0]).toMatch(/Down: Availability Zone C and B2\./);
   });
 
-  it('moves focus, filters, cycles the theme and hides the console', async () => {
+  it('moves focus, changes the appearance, and toggles the panel', async () => {
     const { app, command, focused } = await setUp();
     for (const id of ['next-region', 'previous-region', 'filter']) void command(id).run();
     expect(focused).toEqual(['region 1', 'region -1', 'filter']);
@@ -298,7 +298,7 @@ describe('the page', () => {
     expect(activePanel(app.store.getState())).toBe('events');
   });
 
-  it('changes speed in steps and says when there is no further one', async () => {
+  it('changes speed in steps and reports when the maximum is reached', async () => {
     const { app, command } = await setUp();
     for (let i = 0; i < 10; i++) void command('faster').run();
     expect([app.player.rateUs(), command('faster').enabled()]).toEqual([
@@ -309,7 +309,7 @@ describe('the page', () => {
     expect(app.player.rateUs()).toBe(1_000);
   });
 
-  it('has a title for every command, a group and no doubled id', async () => {
+  it('gives every command a title and a unique ID', async () => {
     const { app } = await setUp();
     const ids = app.commands.map(({ id }) => id);
     expect(new Set(ids).size).toBe(ids.length);

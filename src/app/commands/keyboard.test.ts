@@ -72,7 +72,7 @@ describe('the keyboard', () => {
     ['c', {}, 'copy-link'],
     ['?', shift, 'help'],
     ['t', {}, 'panel'],
-  ] as const)('%s %o is %s', (key, overrides, id) => {
+  ] as const)('maps %s %o to %s', (key, overrides, id) => {
     expect(commandIdFor(press(key, overrides))).toBe(id);
   });
 
@@ -83,7 +83,7 @@ describe('the keyboard', () => {
     ['ArrowLeft', shift, 'previous-beat'],
     ['Home', {}, 'start'],
     ['End', {}, 'live'],
-  ] as const)('%s %o counts on the timeline only', (key, overrides, id) => {
+  ] as const)('handles %s %o only on the timeline', (key, overrides, id) => {
     expect(commandIdFor(press(key, overrides), 'timeline')).toBe(id);
     expect(commandIdFor(press(key, overrides))).toBeNull();
   });
@@ -92,7 +92,7 @@ describe('the keyboard', () => {
     ['PageUp', 'next-commit', 'story-back'],
     ['PageDown', 'previous-commit', 'story-next'],
   ] as const)(
-    '%s goes from commit to commit on the timeline, through the story elsewhere',
+    '%s steps by commit on the timeline and navigates the story elsewhere',
     (key, timelineCommand, stageCommand) => {
       expect(commandIdFor(press(key), 'timeline')).toBe(timelineCommand);
       expect(commandIdFor(press(key), 'stage')).toBe(stageCommand);
@@ -100,17 +100,17 @@ describe('the keyboard', () => {
     },
   );
 
-  it('gives no key to two commands', async () => {
+  it('never binds one key to two commands', async () => {
     const keys = app.commands.flatMap((command) => [...command.keys, ...(command.stageKeys ?? [])]);
     expect(new Set(keys).size).toBe(keys.length);
   });
 
-  it('leaves Space to a focused widget, and keeps K', async () => {
+  it('leaves Space to a focused widget but still handles K', async () => {
     expect(commandIdFor(press(' '), 'widget')).toBeNull();
     expect(commandIdFor(press('k'), 'widget')).toBe('play');
   });
 
-  it('is inert where one types, in menus and in dialogs', async () => {
+  it('ignores shortcuts in text fields, menus, and dialogs', async () => {
     for (const { keys } of app.commands) {
       for (const key of keys.filter((each) => !each.includes('+') && each !== 'F6')) {
         expect(commandIdFor(press(key.toLowerCase()), 'text')).toBeNull();
@@ -122,7 +122,7 @@ describe('the keyboard', () => {
     expect(commandIdFor(press('k', ctrl), 'text')).toBe('palette');
   });
 
-  it('keeps only chords, F6 and Escape when single keys are off', async () => {
+  it('handles only Ctrl chords, F6, and Escape when single-key shortcuts are off', async () => {
     const off = { ...DEFAULT_OPTIONS, singleKeys: false };
     expect(commandIdFor(press('x'), 'stage', off)).toBeNull();
     expect(commandIdFor(press(' '), 'stage', off)).toBeNull();
@@ -133,7 +133,7 @@ describe('the keyboard', () => {
     expect(commandIdFor(press('F6'), 'stage', off)).toBe('next-region');
   });
 
-  it('goes by place for letters where the layout types no Latin ones, by sign for symbols', async () => {
+  it('matches letters by physical key on non-Latin layouts, and symbols by character', async () => {
     expect(commandIdFor(press('ч', { code: 'KeyX' }))).toBe('crash');
     // On AZERTY, the physical Q key types A, which has no binding.
     expect(commandIdFor(press('a', { code: 'KeyQ' }))).toBeNull();
@@ -144,13 +144,13 @@ describe('the keyboard', () => {
     expect(commandIdFor(press('@', { code: 'KeyQ', ...altGraph }))).toBeNull();
   });
 
-  it('takes Command for Control on Apple systems', async () => {
+  it('uses Command instead of Control on Apple systems', async () => {
     const apple = { ...DEFAULT_OPTIONS, isApple: true };
     expect(commandIdFor(press('z', { metaKey: true }), 'stage', apple)).toBe('undo');
     expect(commandIdFor(press('z', ctrl), 'stage', apple)).toBeNull();
   });
 
-  it('leaves the browser its own chords, function keys and composed text', async () => {
+  it('ignores browser shortcuts, function keys, and input method composition', async () => {
     for (const key of ['w', 't', 'n', 'l', 'r']) expect(commandIdFor(press(key, ctrl))).toBeNull();
     for (const key of ['F1', 'F5', 'Tab'])
       expect(commandIdFor(press(key, { code: key }))).toBeNull();
@@ -158,7 +158,7 @@ describe('the keyboard', () => {
     expect(commandIdFor(press('k', { isComposing: true }))).toBeNull();
   });
 
-  it('repeats steps while held, and nothing that changes the run', async () => {
+  it('repeats a step while its key is held, but never a command that changes the run', async () => {
     expect(commandIdFor(press('.', { repeat: true }))).toBe('step');
     expect(commandIdFor(press('x', { repeat: true }))).toBeNull();
     expect(commandIdFor(press('w', { repeat: true }))).toBeNull();

@@ -15,8 +15,8 @@ async function setUp() {
   return { ...test, command };
 }
 
-describe('a page from the log', () => {
-  it('is asked for by a replica that lacks it, and seen on its way until it has come', async () => {
+describe('the page reconstruction command', () => {
+  it('reads an uncached page on a replica and plays until the page arrives', async () => {
     const { app, api, frames, command } = await setUp();
     const { player, store } = app;
     const latestNotes = () => player.eventAt(player.count())?.notes ?? [];
@@ -48,7 +48,7 @@ describe('a page from the log', () => {
     );
   });
 
-  it('leaves time to whoever takes it', async () => {
+  it('stops controlling playback when the user changes the speed and pauses', async () => {
     const { app, api, frames, command } = await setUp();
     await api.seek(20_000);
     const finished = command.run();
@@ -59,7 +59,7 @@ describe('a page from the log', () => {
     expect([app.player.state(), app.player.rateUs()]).toEqual(['paused', 500]);
   });
 
-  it('says why there is none', async () => {
+  it('explains why no page can be reconstructed', async () => {
     const { app, api, command } = await setUp();
     expect(command.enabled()).toMatch(/no modified page to fetch/);
     await command.run();

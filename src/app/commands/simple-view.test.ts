@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { createPausedTestApp } from '../app.testkit.ts';
 
-it('shows all tools or the simple stage, and the next visit opens with it', async () => {
+it('toggles between the workbench and the landing page, and saves the choice for the next visit', async () => {
   const { app } = await createPausedTestApp();
   const command = app.commands.find(({ id }) => id === 'simple')!;
   const snapshot = () => {

@@ -10,7 +10,7 @@ async function setUp() {
   const { app } = await createPausedTestApp();
   const { player, store, commands } = app;
   const skip = commands.find(({ id }) => id === 'skip');
-  if (!skip) throw new Error('there is no such command');
+  if (!skip) throw new Error('the skip command is missing');
   const act = (...acts: readonly Act[]): void => {
     for (const each of acts) performActWithToast(player, store, each);
   };
@@ -36,7 +36,7 @@ const STOP_WORKLOAD: Act = {
 };
 
 describe('skipping to what happens next', () => {
-  it('goes to the next commit while all is well', async () => {
+  it('goes to the next commit when the cluster is healthy', async () => {
     const { player, act, press } = await setUp();
     act({ op: 'write', count: 1 });
     const { commits } = player.view().counters;
@@ -45,7 +45,7 @@ describe('skipping to what happens next', () => {
     expect(player.position().timeUs).toBeLessThan(20_000);
   });
 
-  it('gets over a failover in a few presses, and says how it stands at each', async () => {
+  it('completes a failover in a few key presses', async () => {
     const { player, act, press, situation: status } = await setUp();
     act({ op: 'crash', target: 'W' });
     expect(status()).toMatchObject({ awaits: true, awaited: null });
@@ -54,7 +54,7 @@ describe('skipping to what happens next', () => {
     expect(player.position().timeUs).toBeGreaterThan(5_000_000);
   });
 
-  it('gets over it as quickly while a typed statement waits for its answer', async () => {
+  it('completes a failover as quickly while a SQL statement is waiting for its reply', async () => {
     const { player, act, press } = await setUp();
     act({ op: 'crash', target: 'W' });
     const [session, endpoint] = [FIRST_CONSOLE_SESSION, CLUSTER_ENDPOINT];
@@ -66,7 +66,7 @@ describe('skipping to what happens next', () => {
     expect(player.position().timeUs).toBeLessThan(9_000_000);
   });
 
-  it('goes no further than to where somebody has to do something', async () => {
+  it('stops when the cluster needs the user to intervene', async () => {
     const { player, act, press, situation: status } = await setUp();
     // Without spare nodes, repair cannot help.
     const { scenario, seed } = player.run();
@@ -99,7 +99,7 @@ describe('skipping to what happens next', () => {
     expect(currentWriter(player.view())).toMatchObject({ id: 'R1', state: 'open' });
   });
 
-  it('says why nothing will come', async () => {
+  it('explains why there is nothing to skip to', async () => {
     const { player, skip, act, press, situation: status, store } = await setUp();
     act(STOP_WORKLOAD);
     expect(skip.enabled()).toBe('No events are pending. Send a write or a read first.');

@@ -2,7 +2,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { createPausedTestApp, createTestApp } from '../app.testkit.ts';
 
 describe('window.redoscope', () => {
-  it('has every member the documentation names', async () => {
+  it('has every documented member', async () => {
     const { api } = await createPausedTestApp();
     expect(Object.keys(api).toSorted()).toEqual(
       [
@@ -29,7 +29,7 @@ describe('window.redoscope', () => {
     );
   });
 
-  it('is ready when the first picture is drawn', async () => {
+  it('is ready after the first paint', async () => {
     const { app, api } = await createPausedTestApp();
     let ready = false;
     const waiting = api.ready.then(() => {
@@ -42,7 +42,7 @@ describe('window.redoscope', () => {
     expect(ready).toBe(true);
   });
 
-  it('can be sent to the time that it tells while it plays', async () => {
+  it('can seek to a time that time() returned during playback', async () => {
     const { api, frames } = await createPausedTestApp();
     await api.play(1_001);
     frames.advance(100);
@@ -53,7 +53,7 @@ describe('window.redoscope', () => {
     expect(api.position().timeUs).toBe(shownUs);
   });
 
-  it('seeks, steps, intervenes and takes back, each current when its promise resolves', async () => {
+  it('completes seek, step, intervene, and undo before their promises resolve', async () => {
     const { api } = await createPausedTestApp();
     await api.seek(3_000);
     expect(api.time()).toBe(3_000);
@@ -72,26 +72,29 @@ describe('window.redoscope', () => {
     expect(await api.undo()).toBe(false);
   });
 
-  it.each(['paused', 'playing'])('shows what it says was done, and is still %s', async (state) => {
-    const { api } = await createPausedTestApp();
-    await api.seek(3_000);
-    if (state === 'playing') await api.play();
-    await api.intervene({ op: 'crash', target: 'B1' });
-    expect(api.state()).toMatchObject({
-      state,
-      shownUs: 3_000,
-      hosts: expect.arrayContaining([expect.objectContaining({ id: 'B1', state: 'down' })]),
-    });
-  });
+  it.each(['paused', 'playing'])(
+    'reflects an intervention in state() and remains %s',
+    async (state) => {
+      const { api } = await createPausedTestApp();
+      await api.seek(3_000);
+      if (state === 'playing') await api.play();
+      await api.intervene({ op: 'crash', target: 'B1' });
+      expect(api.state()).toMatchObject({
+        state,
+        shownUs: 3_000,
+        hosts: expect.arrayContaining([expect.objectContaining({ id: 'B1', state: 'down' })]),
+      });
+    },
+  );
 
-  it('says in words what is wrong with an act', async () => {
+  it('rejects an invalid act with a descriptive error', async () => {
     const { api } = await createPausedTestApp();
     await expect(api.intervene({ op: 'write', count: 'two' })).rejects.toThrow(
       'The action: "count" must be a number, but is "two".',
     );
   });
 
-  it('intervenes at a place of its own', async () => {
+  it('applies an intervention at a given position', async () => {
     const { api } = await createPausedTestApp();
     await api.intervene({ at: { timeUs: 2_000, n: 0 }, act: { op: 'crash', target: 'C1' } });
     expect(api.run().interventions[0]).toMatchObject({ at: { timeUs: 2_000, n: 0 } });
@@ -105,7 +108,7 @@ describe('window.redoscope', () => {
     expect(app.player.state()).toBe('paused');
   });
 
-  it('opens presets, links, files, and what run() gave', async () => {
+  it('opens presets, links, files, and the result of run()', async () => {
     const { api } = await createPausedTestApp();
     await api.seek(2_000);
     await api.intervene({ op: 'crash', target: 'B2' });
@@ -132,7 +135,7 @@ describe('window.redoscope', () => {
       { scenario: 'quiet', interventions: [{ at: 'soon', act: { op: 'write', count: 1 } }] },
       /soon/,
     ],
-  ])('refuses the run %j with a sentence', async (input, expectedError) => {
+  ])('rejects the run %j with a descriptive error', async (input, expectedError) => {
     const { api } = await createPausedTestApp();
     await expect(api.open(input as never)).rejects.toThrow(expectedError);
   });
@@ -152,7 +155,7 @@ describe('window.redoscope', () => {
     }
   });
 
-  it('computes no more of a long run anew than the events that are wanted', async () => {
+  it('reads only as many events of a long run as the query needs', async () => {
     const { app, api } = await createPausedTestApp();
     await api.seek(50_000);
     const all = vi.spyOn(app.player, 'events');
@@ -162,7 +165,7 @@ describe('window.redoscope', () => {
     expect(read).toBeLessThan(app.player.count() / 10);
   });
 
-  it('hands out data that cannot change the run', async () => {
+  it('returns copies, so callers cannot modify the run', async () => {
     const { app, api } = await createPausedTestApp();
     await api.seek(3_000);
     const state = api.state() as { hosts: unknown[] };
@@ -170,7 +173,7 @@ describe('window.redoscope', () => {
     expect(app.player.view().hosts.length).toBeGreaterThan(0);
   });
 
-  it('reports frames, and none asked for while paused', async () => {
+  it('reports frame statistics, with no frames requested while paused', async () => {
     const { api, frames } = await createTestApp();
     frames.advance(500);
     await api.pause();
@@ -180,7 +183,7 @@ describe('window.redoscope', () => {
     expect(api.frameStats().frames).toBeGreaterThan(20);
   });
 
-  it('shows the display list that the stage supplies', async () => {
+  it('returns the display list that the canvas supplies', async () => {
     const { app, api } = await createPausedTestApp();
     expect(api.displayList()).toEqual([]);
     app.api.setDisplayList(() => [{ kind: 'disc' }]);
@@ -193,7 +196,7 @@ const { api } = await createPausedTestApp();
 const circular: Record<string, unknown> = {};
 circular['itself'] = circular;
 
-describe('bad arguments are refused with a sentence', () => {
+describe('rejects invalid arguments with a descriptive error', () => {
   it.each<readonly [string, () => Promise<unknown>]>([
     ['seek(-1)', () => api.seek(-1)],
     ['seek(1.5)', () => api.seek(1.5)],
@@ -214,8 +217,11 @@ describe('bad arguments are refused with a sentence', () => {
     ['open({config})', () => api.open({ id: 'mine', config: { replicas: 'many' } })],
     ['intervene(null)', () => api.intervene(null)],
     ['intervene({op})', () => api.intervene({ op: 'explode' })],
-    ['intervene a stranger', () => api.intervene({ op: 'crash', target: 'Z9' })],
-    ['intervene at nowhere', () => api.intervene({ at: -1, act: { op: 'write', count: 1 } })],
+    ['intervene on an unknown target', () => api.intervene({ op: 'crash', target: 'Z9' })],
+    [
+      'intervene at an invalid time',
+      () => api.intervene({ at: -1, act: { op: 'write', count: 1 } }),
+    ],
     ['events({typo})', async () => api.events({ typo: 1 })],
     ['events({from})', async () => api.events({ from: 'yesterday' })],
     ['events({limit})', async () => api.events({ limit: 0 })],

@@ -49,8 +49,8 @@ const commits = (player: RunPlayer): number => player.view().counters.commits;
 
 const crash = (target: string): Act => ({ op: 'crash', target });
 
-describe('a dry run says what doing it does', () => {
-  it('for each copy that is lost: how many are left, and whether writes go on', async () => {
+describe('a dry run predicts the actual outcome', () => {
+  it('of each lost segment: how many remain, and whether writes continue', async () => {
     const player = await createLightLoadPlayer('one-group');
     for (const target of ['A1', 'B1', 'C1', 'A2', 'B2']) {
       const prediction = previewText(player, crash(target));
@@ -70,7 +70,7 @@ describe('a dry run says what doing it does', () => {
     }
   });
 
-  it('for a zone without the writer, and then one node more', async () => {
+  it('of losing a zone that does not hold the writer, and then one more node', async () => {
     const player = await createLightLoadPlayer();
     expect(previewText(player, { op: 'crash-zone', az: 'B' })).toContain(
       'Every protection group would have 4 of 6 segments: writes would continue.',
@@ -85,7 +85,7 @@ describe('a dry run says what doing it does', () => {
     expect(prediction).toMatch(/would have 3 of 6 segments: writes would be blocked/);
   });
 
-  it('for the writer: who takes over, and when', async () => {
+  it('of a writer crash: which replica is promoted, and when', async () => {
     const player = await createLightLoadPlayer();
     const prediction = previewText(player, crash('W'));
     const [, next, seconds] =
@@ -103,14 +103,14 @@ describe('a dry run says what doing it does', () => {
     expect(open()).toBe(next);
   });
 
-  it('for the writer where no replica is left', async () => {
+  it('of a writer crash when there are no replicas', async () => {
     const player = await createLightLoadPlayer('no-replicas', 2);
     expect(previewText(player, crash('W'))).toMatch(
       /^W2 would become the writer after 12\d(\.\d+)? s; writes would be blocked until then\.$/,
     );
   });
 
-  it('for a promotion', async () => {
+  it('of a promotion', async () => {
     const player = await createLightLoadPlayer();
     expect(previewText(player, { op: 'promote', target: 'R2' })).toMatch(
       /^R2 would become the writer after \d+(\.\d)? ms; /,
@@ -120,7 +120,7 @@ describe('a dry run says what doing it does', () => {
     expect(player.view().endpoint.writer).toBe('R2');
   });
 
-  it('for a repair that is asked for and not needed, and one that comes by itself', async () => {
+  it('of an unnecessary manual repair, and of an automatic repair', async () => {
     const player = await createLightLoadPlayer();
     expect(previewText(player, { op: 'replace', target: 'B2', reason: 'suspected' })).toMatch(
       /Repair of two segments would start immediately and be canceled after \d+(\.\d)? ms\./,
@@ -145,7 +145,7 @@ describe('a dry run says what doing it does', () => {
     expect(leastHealthyGroup(player.view()).healthy).toBe(6);
   });
 
-  it('for a restored node: when its copies count again', async () => {
+  it('of a node restart: when its segments are available again', async () => {
     const player = await createLightLoadPlayer();
     player.intervene(crash('B2'));
     await advance(player, 50_000);
@@ -154,7 +154,7 @@ describe('a dry run says what doing it does', () => {
     );
   });
 
-  it('for a partition: the writer that nobody hears of is replaced, and writes on until then', async () => {
+  it('of a partition from the control plane: the writer keeps writing until it is replaced', async () => {
     const player = await createLightLoadPlayer();
     const act: Act = { op: 'partition', from: ['W'], to: ['control'], on: true };
     expect(previewText(player, act)).toMatch(
@@ -162,7 +162,7 @@ describe('a dry run says what doing it does', () => {
     );
   });
 
-  it('for what nobody would notice', async () => {
+  it('of a fault with no visible effect', async () => {
     const player = await createLightLoadPlayer('first-write', 400);
     expect(previewText(player, { op: 'slow', target: 'B2', on: true })).toMatch(
       /^Writes would continue: \d+ commits in the next \d?80 ms, compared with \d+ otherwise\.$/,
@@ -173,7 +173,7 @@ describe('a dry run says what doing it does', () => {
     );
   });
 
-  it('and says at once what is so at once', async () => {
+  it('and reports immediate effects in its first preview', async () => {
     const player = await createLightLoadPlayer('one-group');
     const [first, ...later] = collectPreviews(player, crash('A1'));
     expect(first).toMatchObject({
@@ -185,7 +185,7 @@ describe('a dry run says what doing it does', () => {
   });
 });
 
-it('a dry run changes nothing, however far it went: neither the run nor what comes of it', async () => {
+it('a dry run never changes the run or its future, wherever it is stopped', async () => {
   const one = await createLightLoadPlayer();
   const other = await createLightLoadPlayer();
   await fc.assert(

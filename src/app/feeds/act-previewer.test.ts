@@ -35,7 +35,7 @@ async function setUp() {
   };
 }
 
-it('the answer to a question comes after a pause, and stays until the question goes', async () => {
+it('computes a preview after a delay and keeps it until the request is canceled', async () => {
   const { foresight: previewer, now: preview, answered: waitForResult } = await setUp();
   previewer.request(REQUEST);
   expect(preview()).toEqual({ controlId: 'a', act: CRASH, result: null });
@@ -49,7 +49,7 @@ it('the answer to a question comes after a pause, and stays until the question g
   expect(preview()).toBeNull();
 });
 
-it('whoever leaves before hears nothing, and nothing goes on being computed', async () => {
+it('stops computing and announces nothing when the request is canceled early', async () => {
   const { foresight: previewer, now: preview, go: advance, said: announcements } = await setUp();
   previewer.request({ ...REQUEST, shouldAnnounce: true });
   await advance(2);
@@ -60,7 +60,7 @@ it('whoever leaves before hears nothing, and nothing goes on being computed', as
   expect(announcements.length).toBe(before);
 });
 
-it('it is said as well where it was asked for by key', async () => {
+it('announces the preview when it was requested from the keyboard', async () => {
   const {
     foresight: previewer,
     now: preview,
@@ -72,7 +72,7 @@ it('it is said as well where it was asked for by key', async () => {
   expect(announcements).toContain(preview()?.result?.sentences.join(' '));
 });
 
-it('when the run becomes another one, the same question has another answer', async () => {
+it('recomputes the preview when the run changes', async () => {
   const {
     foresight: previewer,
     now: preview,
@@ -92,7 +92,7 @@ it('when the run becomes another one, the same question has another answer', asy
   );
 });
 
-it('while time runs on, what was asked of another state of the cluster does not put an answer off', async () => {
+it('is not postponed during playback by a stale preview of an earlier cluster state', async () => {
   const { foresight: previewer, now: preview, answered: waitForResult, player } = await setUp();
   previewer.request(REQUEST);
   await waitForResult();
@@ -107,7 +107,7 @@ it('while time runs on, what was asked of another state of the cluster does not 
   );
 });
 
-it('while time runs on, whether something broke is seen without writing the cluster down', async () => {
+it('checks for health changes during playback without serializing the cluster', async () => {
   const { foresight: previewer, answered: waitForResult, go: advance, player } = await setUp();
   player.play();
   previewer.request(REQUEST);
@@ -120,7 +120,7 @@ it('while time runs on, whether something broke is seen without writing the clus
   stringifySpy.mockRestore();
 });
 
-it('while time runs on it is asked again when something breaks', async () => {
+it('recomputes the preview when a node fails during playback', async () => {
   const {
     foresight: previewer,
     now: preview,
@@ -140,7 +140,7 @@ it('while time runs on it is asked again when something breaks', async () => {
   );
 });
 
-it('asking changes neither the run, nor its history, nor the address', async () => {
+it('does not change the run, its history, or the URL', async () => {
   const {
     foresight: previewer,
     answered: waitForResult,

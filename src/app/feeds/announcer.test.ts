@@ -44,7 +44,7 @@ function announcementsFor(
 }
 
 describe('while playing', () => {
-  it('gathers what happened into one sentence every four seconds', () => {
+  it('summarizes activity in one announcement every four seconds', () => {
     const inputs = [0, 1, 2, 3, 4, 5, 6, 7, 8].map((s) =>
       inputAt(s * 1_000, { view: view(s + 1) }),
     );
@@ -55,7 +55,7 @@ describe('while playing', () => {
     ]);
   });
 
-  it('says nothing when nothing changed', () => {
+  it('announces nothing when nothing changed', () => {
     expect(announcementsFor([inputAt(5_000), inputAt(10_000), inputAt(15_000)])).toEqual([
       null,
       null,
@@ -63,7 +63,7 @@ describe('while playing', () => {
     ]);
   });
 
-  it('says that writes wait as soon as it may speak', () => {
+  it('announces blocked writes as soon as the rate limit allows', () => {
     expect(
       announcementsFor([
         inputAt(5_000, { view: view(0, 3) }),
@@ -72,7 +72,7 @@ describe('while playing', () => {
     ).toEqual(['Simulation: PG 0 has 3 of 6 segments available: writes blocked.', null]);
   });
 
-  it('counts commits from where one went back to', () => {
+  it('counts commits from the new position after a backward seek', () => {
     const inputs = [
       inputAt(5_000, { view: view(10) }),
       inputAt(10_000, { view: view(2) }),
@@ -91,7 +91,7 @@ describe('while stepping', () => {
     overrides: Partial<AnnouncerInput> = {},
   ): AnnouncerInput => inputAt(nowMs, { state: 'paused', count, ...overrides });
 
-  it('says each beat at once', () => {
+  it('announces each key event immediately', () => {
     expect(announcementsFor([step(100, 1), step(200, 2), step(300, 2)])).toEqual([
       'Simulation: B2 stores 1042.',
       'Simulation: B2 stores 1042.',
@@ -99,30 +99,30 @@ describe('while stepping', () => {
     ]);
   });
 
-  it('says events that are no beats only to those who want every step', () => {
+  it('announces other events only at the "every step" verbosity', () => {
     const minorSteps = [step(100, 1, { isKeyEvent: false })];
     expect(announcementsFor(minorSteps)).toEqual([null]);
     expect(announcementsFor(minorSteps, 'every step')).toEqual(['Simulation: B2 stores 1042.']);
   });
 
-  it('waits for a step to arrive', () => {
+  it('waits for the step to finish', () => {
     expect(announcementsFor([step(100, 1, { state: 'stepping' }), step(200, 2)])).toEqual([
       null,
       'Simulation: B2 stores 1042.',
     ]);
   });
 
-  it('does not interrupt what was said while playing a moment ago', () => {
+  it('does not interrupt an announcement that was just made during playback', () => {
     const inputs = [inputAt(5_000, { view: view(3) }), step(5_500, 9, { view: view(3) })];
     expect(announcementsFor(inputs)[1]).toBeNull();
   });
 });
 
-it('says nothing when switched off', () => {
+it('announces nothing when turned off', () => {
   expect(announcementsFor([inputAt(5_000, { view: view(3) })], 'off')).toEqual([null]);
 });
 
-it('says nothing of what a long way passes, and where it ends', () => {
+it('is silent during a long seek and announces where it ends', () => {
   const states = ['seeking', 'seeking', 'paused'] as const;
   const inputs = states.map((state, i) => inputAt(250 * (i + 1), { state }));
   expect(announcementsFor(inputs)).toEqual([null, null, 'Simulation: B2 stores 1042.']);

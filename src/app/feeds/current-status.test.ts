@@ -9,7 +9,7 @@ async function setUp() {
   return { player, store, frames, situation: status };
 }
 
-it('tells how the newest write fares, and names the copy that is looked at', async () => {
+it('reports the progress of the latest write, and names the selected node', async () => {
   const { player, store, situation: status } = await setUp();
   while (!status().headline.startsWith('Three')) {
     player.step('event', 1);
@@ -23,14 +23,14 @@ it('tells how the newest write fares, and names the copy that is looked at', asy
     awaited: null,
   });
   const last = player.eventAt(player.count())?.notes.find(({ type }) => type === 'acked');
-  if (last?.type !== 'acked') throw new Error('a copy answers');
+  if (last?.type !== 'acked') throw new Error('expected an acked note');
   store.getState().select({ kind: 'node', id: last.host });
   expect(status().headline).toBe(
     `${last.host} sent the third ack. The write quorum needs one more.`,
   );
 });
 
-it('stands still where writes follow each other too closely', async () => {
+it('shows a fixed headline when writes are too frequent to follow', async () => {
   const { player, frames, situation: status } = await setUp();
   const { workload } = player.run().scenario.config;
   player.intervene({ op: 'workload', workload: { ...workload, on: true, perSecond: 900 } });

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { createPausedTestApp } from '../app.testkit.ts';
 
-it('tells what changed the cluster, however long ago, and what happened of late', async () => {
+it('lists recent events, plus older events that changed the cluster', async () => {
   const { app, api } = await createPausedTestApp();
   await api.open('six-copies');
   for (const target of ['R1', 'W']) await api.intervene({ op: 'crash', target });

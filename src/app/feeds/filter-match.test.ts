@@ -25,7 +25,7 @@ const LINE: NarrationLine = {
 const EMPTY_FILTER: EventFilter = { level: 'beat', text: '', chips: [] };
 const EMPTY_CONTEXT = { selection: null, followedTxn: null };
 
-describe('an account is about', () => {
+describe('a narration line refers to', () => {
   it.each([
     ['node', 'B2', 'B1'],
     ['instance', 'R1', 'W'],
@@ -44,7 +44,7 @@ describe('an account is about', () => {
 });
 
 describe('a filter', () => {
-  it('lets through what is as heavy as asked for', () => {
+  it('passes lines at or above the selected level of importance', () => {
     const pass = (level: NarrationLine['level'], filterLevel: EventFilter['level']) =>
       createFilterPredicate(
         { ...EMPTY_FILTER, level: filterLevel },
@@ -57,14 +57,14 @@ describe('a filter', () => {
     ]);
   });
 
-  it('looks for text whatever its case', () => {
+  it('matches text case-insensitively', () => {
     expect(
       createFilterPredicate({ ...EMPTY_FILTER, text: ' b2 STORES ' }, EMPTY_CONTEXT)(LINE),
     ).toBe(true);
     expect(createFilterPredicate({ ...EMPTY_FILTER, text: 'B3' }, EMPTY_CONTEXT)(LINE)).toBe(false);
   });
 
-  it('takes several chips together', () => {
+  it('requires a line to match every chip', () => {
     const chips: EventFilter = { ...EMPTY_FILTER, chips: ['selection', 'transaction'] };
     const selection = { kind: 'node', id: 'B2' } as const;
     expect(createFilterPredicate(chips, { selection, followedTxn: 17 })(LINE)).toBe(true);

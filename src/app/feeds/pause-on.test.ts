@@ -23,7 +23,7 @@ async function notesAtPause(reason: PauseReason, source: object): Promise<readon
 
 const crash = { at: { timeUs: 3_000, n: 0 }, act: { op: 'crash', target: 'B2' } };
 
-it('playing pauses on a gap, on any failure, and on what the filter finds', async () => {
+it('pauses playback on a gap, on any failure, and on a filter match', async () => {
   const lossy = { scenario: 'lossy', seed: 3, interventions: [] };
   expect(await notesAtPause('gap', lossy)).toContain('gap-found');
   expect(await notesAtPause('failure', lossy)).toContain('lost');

@@ -27,13 +27,13 @@ async function runInSessions(
 const INSERT_ROW = "INSERT INTO orders VALUES (901, 'pen')";
 const lock = (id: number) => `UPDATE orders SET item = 'mine' WHERE id = ${id}`;
 
-it('a script says where it failed, what was done, and that its transaction is open', async () => {
+it('a failed script reports the failing statement, the earlier results, and its open transaction', async () => {
   expect((await runInSessions([[1, `BEGIN; ${INSERT_ROW}; ${INSERT_ROW}; COMMIT`]]))[0]).toBe(
     'Statement 3 of 4: Table orders already has a row with id 901: use a different key, or UPDATE that row. Earlier statements: Transaction started. 1 row inserted. The remaining statements did not run. The transaction is still open: end it with COMMIT or ROLLBACK.',
   );
 });
 
-it('no transaction is open after a definition', async () => {
+it('reports no open transaction after a DDL statement', async () => {
   const [message] = await runInSessions([
     [1, `BEGIN; ${INSERT_ROW}; CREATE DATABASE x; ${INSERT_ROW}`],
   ]);
@@ -41,7 +41,7 @@ it('no transaction is open after a definition', async () => {
   expect(message).not.toMatch(/still open|not run/);
 });
 
-it('a deadlock names sessions as their tabs do, and leaves no transaction open', async () => {
+it('a deadlock error names sessions by their tab numbers and reports no open transaction', async () => {
   const [first, second] = await runInSessions([
     [1, `BEGIN; ${lock(1010)}`],
     [2, `BEGIN; ${lock(1020)}; ${lock(1010)}`],
@@ -55,7 +55,7 @@ it('a deadlock names sessions as their tabs do, and leaves no transaction open',
   expect(second).not.toContain('still open');
 });
 
-it('a session that turns to another instance is told that, and not that the writer stopped', async () => {
+it('switching instances during a transaction reports the open transaction, not a writer failure', async () => {
   const [message] = await runInSessions([
     [1, 'BEGIN', 'R1'],
     [1, INSERT_ROW],

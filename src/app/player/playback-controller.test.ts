@@ -13,7 +13,7 @@ const isCommit = ({ notes }: AuroraEvent): boolean =>
 const sparseKeyEvents = { eventClassifier: { isKeyEvent: isCommit, isCommit } };
 
 describe('guided pace', () => {
-  it('shortens a stretch without a beat to 600 ms, and says what it skipped', () => {
+  it('shortens an idle period to 600 ms and reports the skipped range', () => {
     const { player, frames } = createToyPlayer({ ...sparseKeyEvents, skipsIdleTime: () => true });
     player.play();
     const commitTimesMs: number[] = [];
@@ -33,7 +33,7 @@ describe('guided pace', () => {
     expect(player.shownUs()).toBeGreaterThan(toUs);
   });
 
-  it('skips nothing in the run, only in showing it', () => {
+  it('affects only the display, not the simulated run', () => {
     const { player, frames } = createToyPlayer({ ...sparseKeyEvents, skipsIdleTime: () => true });
     player.play();
     frames.advance(3_000);
@@ -44,7 +44,7 @@ describe('guided pace', () => {
     expect(player.events()).toEqual(reference.events());
   });
 
-  it('never skips when steady, nor where beats are near', () => {
+  it('never skips in steady mode or when key events are close together', () => {
     const steady = createToyPlayer(sparseKeyEvents);
     steady.player.play();
     steady.frames.advance(3_000);
@@ -59,7 +59,7 @@ describe('guided pace', () => {
     expect(near.player.skipped()).toBeNull();
   });
 
-  it('plays on where nothing worth telling is on its way', () => {
+  it('keeps playing when there is no key event ahead', () => {
     const never = { isKeyEvent: () => false, isCommit: () => false };
     const { player, frames } = createToyPlayer({
       eventClassifier: never,
@@ -71,7 +71,7 @@ describe('guided pace', () => {
     expect(player.shownUs()).toBeGreaterThan(1_500);
   });
 
-  it('stops inside what it skips when an event there is one to pause on', () => {
+  it('pauses at a breakpoint inside the skipped range', () => {
     const { player, frames } = createToyPlayer({
       ...sparseKeyEvents,
       skipsIdleTime: () => true,
@@ -84,7 +84,7 @@ describe('guided pace', () => {
 });
 
 describe('a loop', () => {
-  it('is played again and again, from its first event', () => {
+  it('repeats from its start', () => {
     const { player, frames } = createToyPlayer();
     player.seek(positionAt(600));
     player.setLoop({ fromUs: 1_000, toUs: 500 });
@@ -103,7 +103,7 @@ describe('a loop', () => {
     expect(player.shownUs()).toBeGreaterThan(1_000);
   });
 
-  it('begins anew when one plays from behind it, and outlives a fork', () => {
+  it('restarts when playback begins after its end, and survives a fork', () => {
     const { player, frames } = createToyPlayer();
     player.seek(positionAt(3_000));
     player.setLoop({ fromUs: 500, toUs: 1_000 });
@@ -117,7 +117,7 @@ describe('a loop', () => {
     expect(player.shownUs()).toBeLessThanOrEqual(1_000);
   });
 
-  it('is of one world: a run begun in its place has none, nor what was skipped before', () => {
+  it('is cleared, along with the skipped range, when the run is replaced', () => {
     const { player, frames } = createToyPlayer({ ...sparseKeyEvents, skipsIdleTime: () => true });
     player.play();
     frames.advance(1_000);
@@ -131,7 +131,7 @@ describe('a loop', () => {
     expect(player.loop()).toBeNull();
   });
 
-  it('holds with reduced motion, too', () => {
+  it('also works with reduced motion', () => {
     const { player, frames } = createToyPlayer({ reducedMotion: () => true });
     player.setLoop({ fromUs: 0, toUs: 2_000 });
     player.play();
@@ -145,14 +145,14 @@ describe('a loop', () => {
   });
 });
 
-describe('a run that came with a script', () => {
+describe('a scripted run', () => {
   const scripted: Run = {
     ...toyRun,
     interventions: [{ at: { timeUs: 99_500, n: 0 }, act: crashAct('B2') }],
   };
 
   it.each([false, true])(
-    'ends where its own length is over, and is replayed from where it opened (reduced motion: %s)',
+    'pauses at the end of the scenario and replays from its opening position (reduced motion: %s)',
     (reduced) => {
       const { player, frames } = createToyPlayer({ reducedMotion: () => reduced });
       player.open(scripted, positionAt(99_000));
@@ -165,7 +165,7 @@ describe('a run that came with a script', () => {
     },
   );
 
-  it('ends there, too, when what is idle before its end is skipped', () => {
+  it('also pauses at the end when idle time is skipped', () => {
     const isBeyond = ({ timeUs }: AuroraEvent): boolean => timeUs > 101_000;
     const eventClassifier = { isKeyEvent: isBeyond, isCommit: isBeyond };
     const { player, frames } = createToyPlayer({ eventClassifier, skipsIdleTime: () => true });
@@ -175,7 +175,7 @@ describe('a run that came with a script', () => {
     expect([player.state(), player.isAtScriptEnd()]).toEqual(['paused', true]);
   });
 
-  it('goes on once it is no script any more, and one without acts has no end', () => {
+  it('has no end once the user intervenes, and neither does a run without acts', () => {
     const { player, frames } = createToyPlayer();
     player.open(scripted, positionAt(99_900));
     player.play();
@@ -190,7 +190,7 @@ describe('a run that came with a script', () => {
   });
 });
 
-it('opened up to a moment ends there and begins anew, until somebody changes it', () => {
+it('a run opened with an end time pauses there and replays, until the user changes the run', () => {
   const { player, frames } = createToyPlayer();
   player.open(toyRun, positionAt(1_000), 2_000);
   player.play();
@@ -208,8 +208,8 @@ it('opened up to a moment ends there and begins anew, until somebody changes it'
   expect(player.shownUs()).toBeGreaterThan(2_000);
 });
 
-describe('what was undone', () => {
-  it('by a step back is known until anything else is done', () => {
+describe('undo tracking', () => {
+  it('remembers a backward step until the next operation', () => {
     const { player } = createToyPlayer();
     player.seek(positionAt(750));
     const count = player.count();
@@ -219,7 +219,7 @@ describe('what was undone', () => {
     expect(player.steppedBackFrom()).toBeNull();
   });
 
-  it('and redone is listed in words, and can be taken back several at once', () => {
+  it('lists undo and redo labels, and can undo or redo several acts at once', () => {
     const { player } = createToyPlayer();
     for (const target of ['A1', 'B2', 'C3']) {
       player.seek(positionAt(player.position().timeUs + 500));

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { crashAct, createToyPlayer, positionAt, toyRun } from './player.testkit.ts';
 
 describe('intervening', () => {
-  it('acts at the present position and says what was done', () => {
+  it('applies the act at the current position and returns its description', () => {
     const { player } = createToyPlayer();
     player.seek(positionAt(600));
     expect(player.intervene(crashAct('B2'))).toBe('B2 killed at 0.600 ms');
@@ -13,14 +13,14 @@ describe('intervening', () => {
     expect(player.shownUs()).toBe(600);
   });
 
-  it('acts among the events of one microsecond', () => {
+  it('can insert an act between events of the same microsecond', () => {
     const { player } = createToyPlayer();
     player.seek(positionAt(500, 1));
     player.intervene(crashAct('B2'));
     expect(player.run().interventions[0]?.at).toEqual({ timeUs: 500, n: 1 });
   });
 
-  it('goes on playing', () => {
+  it('does not interrupt playback', () => {
     const { player, frames } = createToyPlayer();
     player.play();
     frames.advance(100);
@@ -31,7 +31,7 @@ describe('intervening', () => {
     expect(player.shownUs()).toBeGreaterThan(shown);
   });
 
-  it('undo and redo lead to the same hashes at the same time', () => {
+  it('undo and redo restore the same hashes at the same time', () => {
     const { player } = createToyPlayer();
     player.seek(positionAt(600));
     const clean = player.hash();
@@ -46,7 +46,7 @@ describe('intervening', () => {
     expect([player.redo(), player.hash(), player.shownUs()]).toEqual([true, hashAfterAct, 600]);
   });
 
-  it('keeps the present time when an earlier act is taken back', () => {
+  it('keeps the current time when an earlier act is undone', () => {
     const { player } = createToyPlayer();
     player.seek(positionAt(600));
     player.intervene(crashAct('B2'));
@@ -58,7 +58,7 @@ describe('intervening', () => {
     expect(player.hash()).toBe(fresh.hash());
   });
 
-  it('forgets what could be redone after a new act', () => {
+  it('clears the redo stack after a new act', () => {
     const { player } = createToyPlayer();
     player.intervene(crashAct('B2'));
     player.undo();
@@ -69,7 +69,7 @@ describe('intervening', () => {
     expect(player.undo()).toBe(false);
   });
 
-  it('takes back acts that came with the run', () => {
+  it('can undo acts that the run was opened with', () => {
     const { player } = createToyPlayer();
     player.open(
       { ...toyRun, interventions: [{ at: positionAt(300, 0), act: crashAct('B2') }] },
@@ -81,7 +81,7 @@ describe('intervening', () => {
     expect(player.run().interventions).toHaveLength(1);
   });
 
-  it('in the past keeps the old future as a branch that can be returned to', () => {
+  it('in the past keeps the old future as a branch that can be restored', () => {
     const { player } = createToyPlayer();
     player.seek(positionAt(600));
     player.intervene(crashAct('B2'));
@@ -106,7 +106,7 @@ describe('intervening', () => {
     expect(player.switchToBranch(99)).toBe(false);
   });
 
-  it('is refused with a sentence where no link could hold it', () => {
+  it('is rejected with a message when the run has reached the action limit', () => {
     const { player } = createToyPlayer();
     const interventions = Array.from({ length: 2_000 }, (_, i) => ({
       at: positionAt(i, 0),
@@ -119,7 +119,7 @@ describe('intervening', () => {
     expect(player.intervene(crashAct('C1'))).toMatch(/C1 killed/);
   });
 
-  it('undo of an act in the past takes its branch away, redo brings the same one back', () => {
+  it('undo of an act in the past removes its branch, and redo restores the branch', () => {
     const { player } = createToyPlayer();
     player.seek(positionAt(4_000));
     player.seek(positionAt(1_000));
@@ -132,7 +132,7 @@ describe('intervening', () => {
     expect(player.branches()).toEqual(branches);
   });
 
-  it('undo of another run brings back the branches of the one before', () => {
+  it('undo of a run replacement restores the branches of the previous run', () => {
     const { player } = createToyPlayer();
     player.seek(positionAt(4_000));
     player.seek(positionAt(1_000));
@@ -157,8 +157,8 @@ describe('intervening', () => {
   });
 });
 
-describe('another run in place of this one', () => {
-  it('stands at its beginning, and undo and redo lead back and forth', () => {
+describe('a replacement run', () => {
+  it('starts at time zero, and can be undone and redone', () => {
     const { player } = createToyPlayer();
     player.seek(positionAt(600));
     player.intervene(crashAct('B2'));
@@ -178,13 +178,13 @@ describe('another run in place of this one', () => {
     expect(player.run()).toBe(changed);
   });
 
-  it('begins at another moment where one is asked for', () => {
+  it('starts at the given position, if there is one', () => {
     const { player } = createToyPlayer();
     player.replaceRun({ ...toyRun, seed: 9 }, positionAt(900));
     expect(player.position().timeUs).toBe(900);
   });
 
-  it('is played where this one was, and stands where this one stood', () => {
+  it('plays if the previous run was playing, and is paused if it was paused', () => {
     const { player, frames } = createToyPlayer();
     const runSwitches = [
       () => player.keepPlayingAcross(() => player.open({ ...toyRun, seed: 8 })),
@@ -206,7 +206,7 @@ describe('another run in place of this one', () => {
     }
   });
 
-  it('is played, too, after a script that has come to its end', () => {
+  it('plays if the previous run had reached the end of its script', () => {
     const { player, frames } = createToyPlayer();
     const scenario = { ...toyRun.scenario, lengthUs: 2_000 };
     player.open({
@@ -223,7 +223,7 @@ describe('another run in place of this one', () => {
     expect(player.state()).toBe('playing');
   });
 
-  it('is played from a moment that it takes long to come to', () => {
+  it('starts playing after a long seek to its opening position', () => {
     const { player, frames } = createToyPlayer();
     player.play();
     frames.costMs = 9;

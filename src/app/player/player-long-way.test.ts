@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { STILL_FRAME_MS } from './playback.ts';
 import { crashAct, createToyPlayer, positionAt, toyRun } from './player.testkit.ts';
 
-describe('a long way', () => {
+describe('a long seek', () => {
   /** Creates a player whose time slice has expired every time it checks the clock. */
   const slowPlayer = (parts = {}) => {
     const test = createToyPlayer(parts);
@@ -15,7 +15,7 @@ describe('a long way', () => {
     return player.hash();
   };
 
-  it('is gone frame by frame, shown on the way, and ends exactly where it should', async () => {
+  it('runs in slices, reports progress, and ends exactly at its target', async () => {
     const { player, frames } = slowPlayer();
     player.seek(positionAt(1_000_000));
     const settled = player.settled();
@@ -40,7 +40,7 @@ describe('a long way', () => {
     expect(frames.pendingCount).toBe(0);
   });
 
-  it('ends where it is when paused, and time runs on from there when played', async () => {
+  it('is canceled by pause or play, and leaves the player at the position reached', async () => {
     const { player, frames } = slowPlayer();
     player.seek(positionAt(1_000_000));
     const settled = player.settled();
@@ -59,7 +59,7 @@ describe('a long way', () => {
     expect([player.state(), player.seekProgress()]).toEqual(['playing', null]);
   });
 
-  it('gives way to another one', async () => {
+  it('is superseded by a newer seek', async () => {
     const { player, frames } = slowPlayer();
     player.open(toyRun, positionAt(1_000_000));
     const first = player.settled();
@@ -70,7 +70,7 @@ describe('a long way', () => {
     expect([player.state(), player.shownUs()]).toEqual(['paused', 250]);
   });
 
-  it('goes on while nobody looks, and changes over when somebody does', async () => {
+  it('continues while the page is hidden and after it becomes visible again', async () => {
     const { player, frames } = slowPlayer();
     player.seek(positionAt(400_000));
     frames.setVisible(false);
@@ -82,7 +82,7 @@ describe('a long way', () => {
     expect([player.state(), player.shownUs()]).toEqual(['paused', 400_000]);
   });
 
-  it('after a change of the past is gone again, and time then runs on as before', async () => {
+  it('replays the run after an undo, then resumes playback', async () => {
     const { player, frames } = createToyPlayer();
     player.intervene(crashAct('B2'));
     player.seek(positionAt(1_000_000));
@@ -100,7 +100,7 @@ describe('a long way', () => {
     expect(player.hash()).toBe(hashAfterAct);
   });
 
-  it('to the end of a step shows nothing of what lies ahead while it looks', () => {
+  it('for a step target does not reveal future events while it searches', () => {
     const missing: string[] = [];
     const { player, frames } = slowPlayer({
       eventClassifier: {
@@ -131,7 +131,7 @@ describe('a long way', () => {
     expect([missing, player.state(), player.count()]).toEqual([['beat'], 'paused', 2_000]);
   });
 
-  it('under reduced motion leads from picture to picture all the same', () => {
+  it('still advances from one still frame to the next with reduced motion', () => {
     const { player, frames } = slowPlayer({
       reducedMotion: () => true,
       eventClassifier: {

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { createToyPlayer, openToyTimeline, positionAt } from './player.testkit.ts';
 
 describe('stepping forward', () => {
-  it('shows the interval, then pauses at the event', () => {
+  it('animates the interval, then pauses at the event', () => {
     const { player, frames } = createToyPlayer();
     player.seek(positionAt(0));
     player.step('event', 1);
@@ -21,7 +21,7 @@ describe('stepping forward', () => {
   it.each([
     [60_000_000, 120],
     [10, 900],
-  ])('at %i µs a second lasts %i ms', (rate, ms) => {
+  ])('at %i µs per second takes %i ms', (rate, ms) => {
     const { player, frames } = createToyPlayer();
     player.seek(positionAt(0));
     player.setRate(rate);
@@ -33,7 +33,7 @@ describe('stepping forward', () => {
     expect(player.state()).toBe('paused');
   });
 
-  it('is completed at once by a second press', () => {
+  it('completes immediately on a second key press', () => {
     const { player, frames } = createToyPlayer();
     player.seek(positionAt(0));
     player.step('event', 1);
@@ -42,7 +42,7 @@ describe('stepping forward', () => {
     expect([player.state(), player.position()]).toEqual(['paused', { timeUs: 250, n: 1 }]);
   });
 
-  it('goes to the next beat and the next commit', () => {
+  it('goes to the next key event and the next commit', () => {
     const { player, frames } = createToyPlayer();
     player.step('beat', 1);
     frames.advance(2_000);
@@ -53,7 +53,7 @@ describe('stepping forward', () => {
     expect(player.position()).toEqual({ timeUs: 1_750, n: 1 });
   });
 
-  it('says so when nothing of that grain is on its way', () => {
+  it('reports when there is no matching event ahead', () => {
     const missing: string[] = [];
     const { player } = createToyPlayer({
       eventClassifier: { isKeyEvent: () => false, isCommit: () => false },
@@ -66,7 +66,7 @@ describe('stepping forward', () => {
     expect([player.state(), player.hash(), player.shownUs()]).toEqual(['paused', hash, 600]);
   });
 
-  it('pauses between events when paused on the way', () => {
+  it('stops between events when paused mid-step', () => {
     const { player, frames } = createToyPlayer();
     player.seek(positionAt(0));
     player.step('event', 1);
@@ -77,7 +77,7 @@ describe('stepping forward', () => {
     expect([player.state(), frames.pendingCount]).toEqual(['paused', 0]);
   });
 
-  it('interrupts play', () => {
+  it('interrupts playback', () => {
     const { player, frames } = createToyPlayer();
     player.play();
     frames.advance(100);
@@ -97,7 +97,7 @@ describe('stepping back', () => {
     expect(frames.requestCount).toBe(before);
   });
 
-  it('returns by beats and commits', () => {
+  it('goes to the previous key event and the previous commit', () => {
     const { player } = createToyPlayer();
     player.seek(positionAt(4_100));
     player.step('commit', -1);
@@ -109,7 +109,7 @@ describe('stepping back', () => {
     expect(player.position()).toEqual({ timeUs: 0, n: 0 });
   });
 
-  it('there and back gives the same hash, time and position, from any moment', () => {
+  it('after stepping forward restores the same hash, time, and position', () => {
     fc.assert(
       fc.property(fc.integer({ min: 0, max: 9_000 }), fc.integer({ min: 1, max: 4 }), (us, k) => {
         const { player } = createToyPlayer();
@@ -127,8 +127,8 @@ describe('stepping back', () => {
   });
 });
 
-describe('stepping back by beats', () => {
-  it('after steps forward by beats returns at once: nothing has to be computed again', () => {
+describe('stepping back by key events', () => {
+  it('needs no recomputation after stepping forward by key events', () => {
     let keyframeRestores = 0;
     const { player } = createToyPlayer({
       open: (run) => {

@@ -3,7 +3,7 @@ import { STILL_FRAME_MS } from './playback.ts';
 import { crashAct, createToyPlayer, positionAt } from './player.testkit.ts';
 
 describe('playing', () => {
-  it('moves shown time linearly: wall time times the rate', () => {
+  it('advances the displayed time by wall-clock time multiplied by the rate', () => {
     const { player, frames } = createToyPlayer();
     player.setRate(1_000);
     player.play();
@@ -16,7 +16,7 @@ describe('playing', () => {
     expect(player.shownUs() - from).toBeCloseTo(960, 6);
   });
 
-  it('shows a time between the position and the next event', () => {
+  it('displays a time between the current position and the next event', () => {
     const { player, frames } = createToyPlayer();
     player.play();
     for (let i = 0; i < 200; i++) {
@@ -36,7 +36,7 @@ describe('playing', () => {
     expect(player.shownUs()).toBe(100);
   });
 
-  it('stands still while hidden and does not fast-forward on return', () => {
+  it('does not advance while the page is hidden, and does not catch up afterward', () => {
     const { player, frames } = createToyPlayer();
     player.play();
     frames.advance(160);
@@ -52,7 +52,7 @@ describe('playing', () => {
     expect(player.shownUs()).toBeCloseTo(shown + 16, 6);
   });
 
-  it('lags and says by how much when the engine is too slow', () => {
+  it('reports the slowdown when the engine cannot keep up', () => {
     const { player, frames } = createToyPlayer();
     player.setRate(60_000_000);
     expect(player.slowBy()).toBe(1);
@@ -74,7 +74,7 @@ describe('playing', () => {
     expect(calls).toBe(10);
   });
 
-  it('stops after the event somebody wants to see', () => {
+  it('pauses after an event that matches the pause predicate', () => {
     const { player, frames } = createToyPlayer({
       pausePredicate: () => (event) => event.notes.some((n) => n.type === 'commit-returned'),
     });
@@ -85,7 +85,7 @@ describe('playing', () => {
     expect(player.shownUs()).toBe(1_750);
   });
 
-  it('asks for no animation frame while paused', () => {
+  it('requests no animation frames while paused', () => {
     const { player, frames } = createToyPlayer();
     player.play();
     frames.advance(100);
@@ -99,7 +99,7 @@ describe('playing', () => {
     expect([frames.requestCount, frames.pendingCount]).toEqual([requestCount, 0]);
   });
 
-  it('shows under reduced motion no more pictures of a fast stretch than people can look at', () => {
+  it('advances by a fixed time per still frame at high rates with reduced motion', () => {
     const { player, frames } = createToyPlayer({ reducedMotion: () => true });
     player.setRate(50_000);
     player.play();
@@ -109,7 +109,7 @@ describe('playing', () => {
     expect(player.shownUs()).toBe(150_000);
   });
 
-  it('shows one still beat after another under reduced motion, without animation frames', () => {
+  it('advances one key event per still frame with reduced motion, without animation frames', () => {
     const { player, frames } = createToyPlayer({ reducedMotion: () => true });
     player.play();
     frames.advance(STILL_FRAME_MS);
@@ -132,8 +132,8 @@ describe('the view', () => {
   });
 });
 
-describe('a contradiction of the engine', () => {
-  it('stops the player and is told, and going elsewhere clears it', () => {
+describe('an engine error', () => {
+  it('pauses the player and is reported until the position changes', () => {
     const { player, frames } = createToyPlayer({
       eventClassifier: {
         isKeyEvent: () => {

@@ -21,30 +21,37 @@ const DISPLAY_OPTIONS = {
   reducedMotion: false,
 } as const;
 
-it.each(PRESETS.map(({ id }) => id))('draws a copy of "%s", and each of its pages', async (id) => {
-  const { questions, player } = await openTestQuestion('own');
-  const scenario = PRESETS.find((preset) => preset.id === id);
-  if (!scenario) throw new Error(id);
-  player.open({ scenario, seed: 1, interventions: [] }, { timeUs: 30_000, n: 0 });
-  await player.settled();
-  const moment = questions.moment();
-  const group = moment.view.groups.at(-1);
-  const segment = group?.segments.at(-1);
-  if (!group || !segment) throw new Error('every volume has a group');
-  const pages = Array.from(
-    { length: group.lastPage - group.firstPage + 1 },
-    (_, i) => group.firstPage + i,
-  );
-  for (const page of [null, ...pages])
-    for (const viewport of VIEWPORTS) {
-      const draw = createSegmentRenderer(estimateTextWidth, () => ({ segment: segment.id, page }));
-      const { scene, boxes, description } = draw(moment, viewport, DISPLAY_OPTIONS);
-      expect(findIllegibleTexts(scene)).toEqual([]);
-      const texts = scene.actors.filter((item): item is TextItem => item.kind === 'text');
-      expect(Math.min(...texts.map(({ size }) => size))).toBeGreaterThanOrEqual(13);
-      const frame = boxes[segment.host];
-      const pageBox = boxes[`page ${page ?? group.firstPage}`];
-      if (segment.kind === 'full') expect(frame && pageBox && encloses(frame, pageBox)).toBe(true);
-      expect(description).toContain(`on ${segment.host}`);
-    }
-});
+it.each(PRESETS.map(({ id }) => id))(
+  'renders a segment of "%s" and each of its pages',
+  async (id) => {
+    const { questions, player } = await openTestQuestion('own');
+    const scenario = PRESETS.find((preset) => preset.id === id);
+    if (!scenario) throw new Error(id);
+    player.open({ scenario, seed: 1, interventions: [] }, { timeUs: 30_000, n: 0 });
+    await player.settled();
+    const moment = questions.moment();
+    const group = moment.view.groups.at(-1);
+    const segment = group?.segments.at(-1);
+    if (!group || !segment) throw new Error('every volume has a group');
+    const pages = Array.from(
+      { length: group.lastPage - group.firstPage + 1 },
+      (_, i) => group.firstPage + i,
+    );
+    for (const page of [null, ...pages])
+      for (const viewport of VIEWPORTS) {
+        const draw = createSegmentRenderer(estimateTextWidth, () => ({
+          segment: segment.id,
+          page,
+        }));
+        const { scene, boxes, description } = draw(moment, viewport, DISPLAY_OPTIONS);
+        expect(findIllegibleTexts(scene)).toEqual([]);
+        const texts = scene.actors.filter((item): item is TextItem => item.kind === 'text');
+        expect(Math.min(...texts.map(({ size }) => size))).toBeGreaterThanOrEqual(13);
+        const frame = boxes[segment.host];
+        const pageBox = boxes[`page ${page ?? group.firstPage}`];
+        if (segment.kind === 'full')
+          expect(frame && pageBox && encloses(frame, pageBox)).toBe(true);
+        expect(description).toContain(`on ${segment.host}`);
+      }
+  },
+);

@@ -11,7 +11,7 @@ const groupLayout = ({ groups }: ClusterView) =>
     ...segments.map(({ id }) => id),
   ]);
 
-it('gets another group when the first is full, and one more whenever the newest is', async () => {
+it('adds a protection group whenever the newest one is full', async () => {
   const { caption, runAction, openingDurationMs, player } = await openTestQuestion('growth');
   const groups = (): number => player.view().groups.length;
   expect(openingDurationMs).toBe(0);
@@ -34,7 +34,7 @@ it('gets another group when the first is full, and one more whenever the newest 
   }
 });
 
-it('grows although a node is dead', async () => {
+it('grows while a node is down', async () => {
   const { runAction, questions, playUntilPaused, player } = await openTestQuestion('growth');
   await questions.act({ op: 'crash', target: 'B1' });
   playUntilPaused();
@@ -43,7 +43,7 @@ it('grows although a node is dead', async () => {
   expect(player.view().clients.filter(({ waitingSinceUs }) => waitingSinceUs !== null)).toEqual([]);
 });
 
-it('waits for six machines in engine 6, and goes on when they are there', async () => {
+it('in engine 6, waits for six available nodes before growing', async () => {
   const { caption, runAction, questions, playUntilPaused, player } =
     await openTestQuestion('growth');
   player.open(withEngine(player.run(), 6), player.position());
@@ -59,7 +59,7 @@ it('waits for six machines in engine 6, and goes on when they are there', async 
   expect(caption().isAnswered).toBe(true);
 });
 
-it.each([1, 2, 3, 4, 5])('says what is so, whatever the seed: %i', async (seed) => {
+it.each([1, 2, 3, 4, 5])('shows accurate captions with seed %i', async (seed) => {
   const { caption, runAction, player } = await openTestQuestion('growth');
   player.open({ ...player.run(), seed }, player.position());
   const before = groupLayout(player.view());
@@ -73,7 +73,7 @@ it.each([1, 2, 3, 4, 5])('says what is so, whatever the seed: %i', async (seed) 
   expect(caption().headline).toBe('This volume’s only protection group is full: 10 GB.');
 });
 
-it('can be looked into, group by group', async () => {
+it('can zoom into a single group', async () => {
   const { runAction, questions, caption } = await openTestQuestion('growth');
   await runAction();
   await questions.zoom(1, 'group:1');

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { PRESETS } from '../../scenario/presets.ts';
 import { openTestQuestion } from './question-controller.testkit.ts';
 
-it('looks from the volume down to a page of any run, and up again', async () => {
+it('zooms from the volume down to a page, and back up', async () => {
   const { questions, player } = await openTestQuestion('writer');
   const headline = () => questions.caption()?.headline;
   const question = questions.question;
@@ -21,7 +21,7 @@ it('looks from the volume down to a page of any run, and up again', async () => 
   expect(player.canUndo()).toBe(false);
 });
 
-it.each(PRESETS.map(({ id }) => id))('shows every height of "%s"', async (id) => {
+it.each(PRESETS.map(({ id }) => id))('shows every zoom level of "%s"', async (id) => {
   const { questions, player } = await openTestQuestion('own');
   const scenario = PRESETS.find((preset) => preset.id === id);
   if (!scenario) throw new Error(id);

@@ -5,7 +5,7 @@ import { openTestQuestion } from './question-controller.testkit.ts';
 
 const msText = (us: number): string => (us / 1_000).toFixed(1);
 
-describe('why it is faster than mirrored MySQL', () => {
+describe('the question of why Aurora is faster than mirrored MySQL', () => {
   it('shows each answer within five seconds', async () => {
     const { caption, runAction, openingDurationMs } = await openTestQuestion('mysql');
     expect(openingDurationMs).toBe(0);
@@ -20,33 +20,36 @@ describe('why it is faster than mirrored MySQL', () => {
     expect(caption().detail).toContain('35 times as many transactions (SIGMOD 2017, Table 1)');
   });
 
-  it.each([97, 1, 2, 3])('says what both systems measured (seed %i)', async (seed) => {
-    const { player, caption, runAction } = await openTestQuestion('mysql');
-    player.open({ ...player.run(), seed }, player.position());
-    // Allow extra time, because MySQL may have to read a page before its write starts.
-    const measured = () => compareWithMysql(player.run(), player.position().timeUs + millis(60));
+  it.each([97, 1, 2, 3])(
+    'reports the measured latencies of both systems (seed %i)',
+    async (seed) => {
+      const { player, caption, runAction } = await openTestQuestion('mysql');
+      player.open({ ...player.run(), seed }, player.position());
+      // Allow extra time, because MySQL may have to read a page before its write starts.
+      const measured = () => compareWithMysql(player.run(), player.position().timeUs + millis(60));
 
-    await runAction();
-    const once = measured();
-    expect([once.aurora.transactions, once.mysql.transactions]).toEqual([1, 1]);
-    expect(once.mysql.synchronousHops).toBe(12);
-    expect(once.mysql.commitUs.p50).toBeGreaterThan(2 * once.aurora.commitUs.p50);
+      await runAction();
+      const once = measured();
+      expect([once.aurora.transactions, once.mysql.transactions]).toEqual([1, 1]);
+      expect(once.mysql.synchronousHops).toBe(12);
+      expect(once.mysql.commitUs.p50).toBeGreaterThan(2 * once.aurora.commitUs.p50);
 
-    await runAction();
-    const { aurora, mysql } = measured();
-    expect([aurora.transactions, mysql.transactions]).toEqual([2, 2]);
-    const waits = player
-      .events()
-      .flatMap(({ notes }) => notes)
-      .flatMap((note) => (note.type === 'commit-returned' ? [note.waitedUs] : []));
-    const second = waits[1] ?? 0;
-    expect(waits.length).toBe(2);
-    expect(second).toBeLessThan(2_000);
-    const both = `${msText(second)} ms and MySQL ${msText(mysql.commitUs.p999)}`;
-    expect(caption().headline).toBe(`With one slow disk, Aurora takes ${both} ms.`);
-  });
+      await runAction();
+      const { aurora, mysql } = measured();
+      expect([aurora.transactions, mysql.transactions]).toEqual([2, 2]);
+      const waits = player
+        .events()
+        .flatMap(({ notes }) => notes)
+        .flatMap((note) => (note.type === 'commit-returned' ? [note.waitedUs] : []));
+      const second = waits[1] ?? 0;
+      expect(waits.length).toBe(2);
+      expect(second).toBeLessThan(2_000);
+      const both = `${msText(second)} ms and MySQL ${msText(mysql.commitUs.p999)}`;
+      expect(caption().headline).toBe(`With one slow disk, Aurora takes ${both} ms.`);
+    },
+  );
 
-  it('goes back to the race before, and to the beginning', async () => {
+  it('undoes to the previous comparison, then to the start', async () => {
     const { player, caption, runAction } = await openTestQuestion('mysql');
     await runAction();
     const { headline } = caption();
@@ -58,7 +61,7 @@ describe('why it is faster than mirrored MySQL', () => {
     expect(caption().headline).toBe('Two databases commit the same update.');
   });
 
-  it('says who still waits on the way', async () => {
+  it('reports which system is still waiting during the commit', async () => {
     const { player, caption, runAction } = await openTestQuestion('mysql');
     const { timeUs } = player.position();
     await runAction();

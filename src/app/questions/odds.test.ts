@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { openTestQuestion } from './question-controller.testkit.ts';
 
-it('adds three copies, and takes them back', async () => {
+it('adds three copies, and removes them on undo', async () => {
   const { caption, runAction, openingDurationMs, player, questions, playUntilPaused } =
     await openTestQuestion('odds');
   expect(openingDurationMs).toBe(0);
@@ -22,7 +22,7 @@ it('adds three copies, and takes them back', async () => {
   expect(caption().headline).toBe('With three copies, data is lost 1.8 times a year.');
 });
 
-it('says what is true wherever the sliders stand, in words that have room', async () => {
+it('shows a short, well-formed headline for every slider position', async () => {
   const { caption, runAction, questions } = await openTestQuestion('odds');
   const headlines = new Set<string>();
   for (const action of [false, true]) {

@@ -3,8 +3,8 @@ import type { Act } from '../../sim/aurora/intervention.ts';
 import { currentWriter } from '../../status/components/nodes.ts';
 import { openTestQuestion } from './question-controller.testkit.ts';
 
-describe('a cluster of one’s own', () => {
-  it('says what everybody waits for, and the deed ends the wait', async () => {
+describe('a custom cluster', () => {
+  it('explains what blocks writes, and suggests an action that unblocks them', async () => {
     const { questions, caption, runAction, playUntilPaused, player } =
       await openTestQuestion('own');
     const act = async (action: Act): Promise<void> => {

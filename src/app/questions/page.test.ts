@@ -8,7 +8,7 @@ const hostOf = ({ group }: QuestionMoment, segment: string): string | undefined 
 
 const RECONSTRUCTED_HEADLINE = 'B1 reconstructed this page from its redo log.';
 
-it('builds a page from the log of one copy when somebody reads a row of it', async () => {
+it('reconstructs a page from one segment’s log when a replica reads a row on it', async () => {
   const { caption, runAction, openingDurationMs, questions } = await openTestQuestion('page');
   expect(openingDurationMs).toBeLessThan(5_000);
   expect(caption().headline).toBe('B1 has an old page and three newer redo records.');
@@ -26,7 +26,7 @@ it('builds a page from the log of one copy when somebody reads a row of it', asy
   expect(caption().action).toBeUndefined();
 });
 
-it('goes on without the copy that is asked first, and without the reader', async () => {
+it('continues after the preferred storage node and the replica fail', async () => {
   const { caption, runAction, playUntilPaused, questions } = await openTestQuestion('page');
   const { headline } = caption();
   await questions.act({ op: 'crash', target: 'B1' });
@@ -45,7 +45,7 @@ it('goes on without the copy that is asked first, and without the reader', async
   expect(headline).not.toBe(caption().headline);
 });
 
-it.each([1, 2, 3, 4, 5, 6])('says what is true of seed %i', async (seed) => {
+it.each([1, 2, 3, 4, 5, 6])('shows accurate captions with seed %i', async (seed) => {
   const { caption, runAction, player, questions } = await openTestQuestion('page');
   player.open({ ...player.run(), seed }, { timeUs: 50_000, n: 0 });
   await player.settled();
@@ -57,7 +57,7 @@ it.each([1, 2, 3, 4, 5, 6])('says what is true of seed %i', async (seed) => {
       .slice(0, player.count() - before)
       .flatMap((event) => event.notes);
     const base = notes.find((note) => note.type === 'page-base' && note.instance === 'R1');
-    if (base?.type !== 'page-base') throw new Error('nobody answered');
+    if (base?.type !== 'page-base') throw new Error('no segment served the page');
     const host = hostOf(questions.moment(), base.segment);
     const isBuilt = base.records.length > 0;
     expect(caption()).toMatchObject({

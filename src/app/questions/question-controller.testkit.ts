@@ -21,7 +21,7 @@ export async function openTestQuestion(name: QuestionScreenName, reducedMotion =
   const playUntilPaused = (): number => {
     const startMs = frames.nowMs;
     while (player.state() !== 'paused') {
-      if (frames.nowMs - startMs > MAX_PLAYBACK_MS) throw new Error('it plays on and on');
+      if (frames.nowMs - startMs > MAX_PLAYBACK_MS) throw new Error('playback did not pause');
       frames.advance(16);
     }
     return frames.nowMs - startMs;
@@ -31,7 +31,7 @@ export async function openTestQuestion(name: QuestionScreenName, reducedMotion =
   const openingDurationMs = playUntilPaused();
   const caption = (): QuestionCaption => {
     const current = questions.caption();
-    if (!current) throw new Error('the question has nothing of its own to say');
+    if (!current) throw new Error('the question has no caption');
     return current;
   };
   /**
@@ -40,7 +40,7 @@ export async function openTestQuestion(name: QuestionScreenName, reducedMotion =
    */
   const runAction = async (): Promise<number> => {
     const { action } = caption();
-    if (!action) throw new Error('nothing is proposed');
+    if (!action) throw new Error('the caption has no action');
     await questions.runAction(action);
     return playUntilPaused();
   };

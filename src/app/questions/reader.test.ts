@@ -26,41 +26,44 @@ function replicaLagUs(question: TestQuestion): number {
 const medianWaitUs = (all: readonly { readonly waitedUs: number }[]): number =>
   all.map(({ waitedUs }) => waitedUs).toSorted((a, b) => a - b)[Math.floor(all.length / 2)] ?? 0;
 
-describe('how far behind readers are', () => {
-  it('stands within five seconds, before its answer', async () => {
+describe('the replica lag question', () => {
+  it('pauses within five seconds, before showing its answer', async () => {
     const { openingDurationMs, caption } = await openTestQuestion('reader');
     expect(openingDurationMs).toBeLessThan(5_000);
     expect(caption().headline).toBe('Read replica R1 shares the writer’s storage.');
     expect(caption().isAnswered).toBeUndefined();
   });
 
-  it.each([114, 1, 2, 3])('no write waits for a slow reader (seed %i)', async (seed) => {
-    const question = await openTestQuestion('reader');
-    const { player, caption, runAction } = question;
-    player.open({ ...player.run(), seed }, player.position());
-    expect(replicaLagUs(question)).toBeLessThan(1_500);
-    const slowedUs = player.position().timeUs;
+  it.each([114, 1, 2, 3])(
+    'shows that writes do not wait for a slow replica (seed %i)',
+    async (seed) => {
+      const question = await openTestQuestion('reader');
+      const { player, caption, runAction } = question;
+      player.open({ ...player.run(), seed }, player.position());
+      expect(replicaLagUs(question)).toBeLessThan(1_500);
+      const slowedUs = player.position().timeUs;
 
-    expect(await runAction()).toBeLessThan(5_000);
-    expect(caption()).toMatchObject({
-      headline: 'Replica lag grows, and the writer does not wait.',
-      isAnswered: true,
-    });
-    expect(replicaLagUs(question)).toBeGreaterThan(1_500);
-    const commits = commitsOf(question);
-    const before = medianWaitUs(commits.filter(({ timeUs }) => timeUs <= slowedUs));
-    const since = medianWaitUs(commits.filter(({ timeUs }) => timeUs > slowedUs));
-    expect(since).toBeLessThan(1.3 * before);
-    expect(caption().detail).toContain(`Commits still take ${(since / 1_000).toFixed(1)} ms.`);
+      expect(await runAction()).toBeLessThan(5_000);
+      expect(caption()).toMatchObject({
+        headline: 'Replica lag grows, and the writer does not wait.',
+        isAnswered: true,
+      });
+      expect(replicaLagUs(question)).toBeGreaterThan(1_500);
+      const commits = commitsOf(question);
+      const before = medianWaitUs(commits.filter(({ timeUs }) => timeUs <= slowedUs));
+      const since = medianWaitUs(commits.filter(({ timeUs }) => timeUs > slowedUs));
+      expect(since).toBeLessThan(1.3 * before);
+      expect(caption().detail).toContain(`Commits still take ${(since / 1_000).toFixed(1)} ms.`);
 
-    expect(await runAction()).toBeLessThan(5_000);
-    // A message sent while the replica was slow may still be in flight.
-    if (caption().headline === 'R1 is catching up.') await runAction();
-    expect(caption().headline).toMatch(/^R1 has caught up: replica lag is [01]\.\d ms\.$/);
-    expect(replicaLagUs(question)).toBeLessThan(1_500);
-  });
+      expect(await runAction()).toBeLessThan(5_000);
+      // A message sent while the replica was slow may still be in flight.
+      if (caption().headline === 'R1 is catching up.') await runAction();
+      expect(caption().headline).toMatch(/^R1 has caught up: replica lag is [01]\.\d ms\.$/);
+      expect(replicaLagUs(question)).toBeLessThan(1_500);
+    },
+  );
 
-  it('a dead reader stops nobody, and comes back without a copy', async () => {
+  it('keeps writing while a replica is down, and the replica catches up after a restart', async () => {
     const question = await openTestQuestion('reader');
     const { questions, caption, runAction, playUntilPaused } = question;
     const written = commitsOf(question).length;
@@ -73,7 +76,7 @@ describe('how far behind readers are', () => {
     expect(replicaLagUs(question)).toBeLessThan(1_500);
   });
 
-  it('may be hit again while time still runs', async () => {
+  it('accepts another action during playback', async () => {
     const { questions, frames, player, playUntilPaused } = await openTestQuestion('reader');
     await questions.act({ op: 'crash', target: 'W' });
     frames.advance(16);

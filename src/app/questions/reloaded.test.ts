@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { openTestQuestion } from './question-controller.testkit.ts';
 
-it('keeps where the sliders stand', async () => {
+it('keeps slider positions across a reload', async () => {
   const { questions, reload, caption } = await openTestQuestion('odds');
   questions.setSlider(1, 2);
   const after = await reload();
@@ -9,7 +9,7 @@ it('keeps where the sliders stand', async () => {
   expect(after.questions.shortUrlHash()).toBeUndefined();
 });
 
-it('keeps them while other questions are asked', async () => {
+it('keeps slider positions while other questions are open', async () => {
   const { questions, caption } = await openTestQuestion('odds');
   questions.setSlider(0, 1);
   const { headline } = caption();
@@ -18,7 +18,7 @@ it('keeps them while other questions are asked', async () => {
   expect(caption().headline).toBe(headline);
 });
 
-it('takes back nothing of the other run that it may begin with', async () => {
+it('after a reload, cannot undo the setup of the question’s second run', async () => {
   const { runAction, reload } = await openTestQuestion('three');
   await runAction();
   await runAction();
@@ -27,7 +27,7 @@ it('takes back nothing of the other run that it may begin with', async () => {
   expect(player.canUndo()).toBe(false);
 });
 
-it('takes back what somebody did, and never what the question begins with', async () => {
+it('after a reload, can undo the user’s acts but not the question’s setup', async () => {
   const { runAction, reload } = await openTestQuestion('three');
   await runAction();
   const { player } = await reload();

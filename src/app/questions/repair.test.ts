@@ -19,8 +19,8 @@ function notesOf(run: Run, untilUs: number) {
   return found;
 }
 
-describe('the sixth copy', () => {
-  it('is filled by one of the others', async () => {
+describe('a lost segment', () => {
+  it('is rebuilt from a peer', async () => {
     const { caption, runAction, openingDurationMs, player } = await openTestQuestion('repair');
     expect(openingDurationMs).toBeLessThan(5_000);
     expect(caption()).toMatchObject({ action: { label: 'Kill A2' } });
@@ -41,7 +41,7 @@ describe('the sixth copy', () => {
     expect(caption().action).toBeUndefined();
   });
 
-  it('is given up when the old one is brought back before it is full', async () => {
+  it('is not replaced if its node restarts before the copy finishes', async () => {
     const { caption, runAction, player, questions, playUntilPaused } =
       await openTestQuestion('repair');
     await runAction();
@@ -53,7 +53,7 @@ describe('the sixth copy', () => {
     expect(caption().headline).toMatch(/^A3 copied the 10 GB segment from \w+ in 8 seconds\.$/);
   });
 
-  it('is filled by another one when its source dies, too', async () => {
+  it('is rebuilt from another peer if the first source also fails', async () => {
     const { caption, runAction, questions, playUntilPaused, player } =
       await openTestQuestion('repair');
     await runAction();
@@ -65,7 +65,7 @@ describe('the sixth copy', () => {
     expect(player.view().groups[0]?.places[1]?.segment).toBe('0/g@A3');
   });
 
-  it('stays where it was when its machine is back at once', async () => {
+  it('stays in place if its node restarts immediately', async () => {
     const { caption, runAction, questions, playUntilPaused } = await openTestQuestion('repair');
     await questions.act({ op: 'crash', target: 'B1' });
     playUntilPaused();
@@ -79,28 +79,31 @@ describe('the sixth copy', () => {
   it.each([
     [114, 'A2', 'C1'],
     [7, 'B1', 'C2'],
-  ])('takes as long as is told, and delays no write: seed %i, %s', async (seed, dead, source) => {
-    const { caption, player, questions, playUntilPaused, runAction } =
-      await openTestQuestion('repair');
-    player.open({ ...player.run(), seed }, player.position());
-    await questions.act({ op: 'crash', target: dead });
-    playUntilPaused();
-    if (caption().action?.label === 'Continue') await runAction();
-    expect(caption().headline).toBe(`${dead[0]}3 is copying the segment from ${source}.`);
-    await runAction();
-    expect(caption().headline).toBe(
-      `${dead[0]}3 copied the 10 GB segment from ${source} in 8 seconds.`,
-    );
-    const notes = notesOf(player.run(), seconds(11));
-    const at = (type: AuroraNote['type']) => notes.find(({ note }) => note.type === type)?.timeUs;
-    const parts = notes.flatMap(({ note }) => (note.type === 'copied' ? [note.source] : []));
-    expect(new Set(parts).size).toBe(1);
-    const tookUs = (at('hydrated') ?? 0) - (at('host-chosen') ?? 0);
-    expect(Math.round(tookUs / seconds(1))).toBe(8);
-    const waits = notes.flatMap(({ note }) =>
-      note.type === 'commit-returned' ? [note.waitedUs] : [],
-    );
-    expect(waits.length).toBeGreaterThan(100);
-    expect(Math.max(...waits)).toBeLessThan(5_000);
-  });
+  ])(
+    'is rebuilt in the stated time without delaying writes: seed %i, %s',
+    async (seed, dead, source) => {
+      const { caption, player, questions, playUntilPaused, runAction } =
+        await openTestQuestion('repair');
+      player.open({ ...player.run(), seed }, player.position());
+      await questions.act({ op: 'crash', target: dead });
+      playUntilPaused();
+      if (caption().action?.label === 'Continue') await runAction();
+      expect(caption().headline).toBe(`${dead[0]}3 is copying the segment from ${source}.`);
+      await runAction();
+      expect(caption().headline).toBe(
+        `${dead[0]}3 copied the 10 GB segment from ${source} in 8 seconds.`,
+      );
+      const notes = notesOf(player.run(), seconds(11));
+      const at = (type: AuroraNote['type']) => notes.find(({ note }) => note.type === type)?.timeUs;
+      const parts = notes.flatMap(({ note }) => (note.type === 'copied' ? [note.source] : []));
+      expect(new Set(parts).size).toBe(1);
+      const tookUs = (at('hydrated') ?? 0) - (at('host-chosen') ?? 0);
+      expect(Math.round(tookUs / seconds(1))).toBe(8);
+      const waits = notes.flatMap(({ note }) =>
+        note.type === 'commit-returned' ? [note.waitedUs] : [],
+      );
+      expect(waits.length).toBeGreaterThan(100);
+      expect(Math.max(...waits)).toBeLessThan(5_000);
+    },
+  );
 });

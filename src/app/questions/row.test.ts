@@ -12,14 +12,14 @@ async function openRowQuestion() {
   const { questions, caption, playUntilPaused } = question;
   const type = async (text: string): Promise<number> => {
     const field = caption().inputs?.[0];
-    if (field?.kind !== 'text') throw new Error('there is nothing to type into');
+    if (field?.kind !== 'text') throw new Error('the caption has no text field');
     await questions.runAction(field.actionFor(text));
     return playUntilPaused();
   };
   return { ...question, type, found: () => locateLastInsertedRow(questions.moment()) };
 }
 
-it('follows a row to its page, to the group of that page, and to six machines', async () => {
+it('traces a row to its page, its protection group, and six storage nodes', async () => {
   const { openingDurationMs, caption, runAction, found: locateRow } = await openRowQuestion();
   expect(openingDurationMs).toBe(0);
   expect(caption().headline).toBe('Type a word to insert it as a row.');
@@ -37,7 +37,7 @@ it('follows a row to its page, to the group of that page, and to six machines', 
   });
 });
 
-it('keeps whatever was typed as it was', async () => {
+it('stores any typed text unchanged', async () => {
   const { type, found: locateRow, caption } = await openRowQuestion();
   const words = [
     "it's",
@@ -58,7 +58,7 @@ it('keeps whatever was typed as it was', async () => {
   }
 });
 
-it('puts words of other letters on other pages, in other groups', async () => {
+it('puts words with different initial letters on different pages and in different groups', async () => {
   const { type, found: locateRow } = await openRowQuestion();
   const groups = new Set<number | undefined>();
   for (const word of ['apple pie', 'garden gate', 'moonlight', 'quilt']) {
@@ -70,7 +70,7 @@ it('puts words of other letters on other pages, in other groups', async () => {
   expect(groups.size).toBe(4);
 });
 
-it('says how many machines have it when one is dead', async () => {
+it('reports how many nodes hold the row when one is down', async () => {
   const { type, questions, playUntilPaused, caption } = await openRowQuestion();
   await questions.act({ op: 'crash', target: 'B1' });
   playUntilPaused();
@@ -80,7 +80,7 @@ it('says how many machines have it when one is dead', async () => {
 });
 
 it.each([1, 2, 3])(
-  'finds the row in the copies that are said to have it, seed %i',
+  'finds the row on every segment reported to hold it, with seed %i',
   async (seed) => {
     const { type, found: locateRow, questions, player } = await openRowQuestion();
     player.open({ ...player.run(), seed }, player.position());
@@ -99,7 +99,7 @@ it.each([1, 2, 3])(
   },
 );
 
-it('has nothing to say of its own while writes wait', async () => {
+it('has no caption while writes are blocked', async () => {
   const { questions, playUntilPaused } = await openRowQuestion();
   for (const target of ['A1', 'B1', 'C1']) {
     await questions.act({ op: 'crash', target });

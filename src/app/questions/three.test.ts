@@ -38,14 +38,14 @@ function rowsAt(player: RunPlayer, endpoint: string): number | undefined {
   return undefined;
 }
 
-describe.each([114, 2, 33])('a rule of three, with seed %i', (seed) => {
-  it('loses a committed row, and the true rule keeps it', async () => {
+describe.each([114, 2, 33])('a write quorum of three, with seed %i', (seed) => {
+  it('loses a committed row that a write quorum of four keeps', async () => {
     const { caption, runAction, openingDurationMs, player, questions, playUntilPaused } =
       await openTestQuestion('three');
     expect(openingDurationMs).toBeLessThan(5_000);
     if (seed !== 114) {
       const opening = questions.question?.opening();
-      if (!opening) throw new Error('it has a run of its own');
+      if (!opening) throw new Error('the question has no opening run');
       await questions.runAction({
         label: '',
         opensRun: { ...opening, run: { ...opening.run, seed } },
@@ -74,8 +74,8 @@ describe.each([114, 2, 33])('a rule of three, with seed %i', (seed) => {
   });
 });
 
-describe('whoever does something else', () => {
-  it('hears of no promise that was not kept', async () => {
+describe('when the user deviates from the suggested actions', () => {
+  it('reports no lost commit if the write was never committed', async () => {
     const { caption, runAction, player, questions, playUntilPaused } =
       await openTestQuestion('three');
     await runAction();
@@ -94,7 +94,7 @@ describe('whoever does something else', () => {
     expect(caption().headline).toBe('No commit was lost.');
   });
 
-  it('finds the row where the halves are joined in time', async () => {
+  it('keeps the row if the partition heals in time', async () => {
     const { caption, runAction, player, questions, playUntilPaused } =
       await openTestQuestion('three');
     await questions.act({ op: 'crash', target: 'C2' });
@@ -109,7 +109,7 @@ describe('whoever does something else', () => {
     expect(rowsAt(player, 'R1')).toBe(1);
   });
 
-  it('takes back no act that the question began with', async () => {
+  it('cannot undo the question’s setup', async () => {
     const { player, runAction } = await openTestQuestion('three');
     expect(player.canUndo()).toBe(false);
     await runAction();

@@ -20,48 +20,45 @@ const sentSince = ({ player }: TestQuestion, timeUs: number) =>
     event && event.timeUs >= timeUs ? event.notes.filter(({ type }) => type === 'batch-sent') : [],
   );
 
-it.each(SEEDS)(
-  'sends the change to six copies, and the page to none, with seed %i',
-  async (seed) => {
-    const question = await openWithSeed(seed);
-    const { caption, runAction, player, questions, openingDurationMs } = question;
-    expect(openingDurationMs).toBe(0);
-    const { timeUs } = player.position();
-    expect(caption()).toMatchObject({ action: { label: 'Update a row' } });
-    expect(caption().isAnswered).toBeUndefined();
+it.each(SEEDS)('sends redo records, but no pages, to six segments, with seed %i', async (seed) => {
+  const question = await openWithSeed(seed);
+  const { caption, runAction, player, questions, openingDurationMs } = question;
+  expect(openingDurationMs).toBe(0);
+  const { timeUs } = player.position();
+  expect(caption()).toMatchObject({ action: { label: 'Update a row' } });
+  expect(caption().isAnswered).toBeUndefined();
 
-    expect(await runAction()).toBeLessThan(5_000);
-    expect(caption().headline).toBe('The writer sends redo records to all six storage nodes.');
-    const fromWriter = player.view().flights.filter(({ from, to }) => from === 'W' && to !== 'R1');
-    expect(fromWriter.map(({ kind }) => kind)).toEqual(Array(6).fill('redo'));
-    const bytes = sentSince(question, timeUs).reduce(
-      (sum, note) => sum + (note.type === 'batch-sent' ? note.bytes : 0),
-      0,
-    );
+  expect(await runAction()).toBeLessThan(5_000);
+  expect(caption().headline).toBe('The writer sends redo records to all six storage nodes.');
+  const fromWriter = player.view().flights.filter(({ from, to }) => from === 'W' && to !== 'R1');
+  expect(fromWriter.map(({ kind }) => kind)).toEqual(Array(6).fill('redo'));
+  const bytes = sentSince(question, timeUs).reduce(
+    (sum, note) => sum + (note.type === 'batch-sent' ? note.bytes : 0),
+    0,
+  );
 
-    expect(await runAction()).toBeLessThan(5_000);
-    const host = /^(\w+) writes the records to disk/.exec(caption().headline)?.[1];
-    const { group, write } = questions.moment();
-    const holder = group.segments.find((segment) => segment.host === host);
-    expect(holder?.scl).toBe(write?.commitLsn);
+  expect(await runAction()).toBeLessThan(5_000);
+  const host = /^(\w+) writes the records to disk/.exec(caption().headline)?.[1];
+  const { group, write } = questions.moment();
+  const holder = group.segments.find((segment) => segment.host === host);
+  expect(holder?.scl).toBe(write?.commitLsn);
 
-    expect(await runAction()).toBeLessThan(5_000);
-    expect(caption()).toMatchObject({
-      headline: 'Four acks make a write quorum: the write is durable.',
-    });
-    expect(questions.moment().group.meter).toMatchObject({ acked: 4, durable: true });
+  expect(await runAction()).toBeLessThan(5_000);
+  expect(caption()).toMatchObject({
+    headline: 'Four acks make a write quorum: the write is durable.',
+  });
+  expect(questions.moment().group.meter).toMatchObject({ acked: 4, durable: true });
 
-    expect(await runAction()).toBeLessThan(5_000);
-    expect(caption()).toMatchObject({
-      headline: 'Committed. A write sends redo records, never pages.',
-      isAnswered: true,
-    });
-    expect(caption().detail).toContain(`each storage node ${bytes} bytes instead of a 16 KB page`);
-    expect(caption().action).toBeUndefined();
-  },
-);
+  expect(await runAction()).toBeLessThan(5_000);
+  expect(caption()).toMatchObject({
+    headline: 'Committed. A write sends redo records, never pages.',
+    isAnswered: true,
+  });
+  expect(caption().detail).toContain(`each storage node ${bytes} bytes instead of a 16 KB page`);
+  expect(caption().action).toBeUndefined();
+});
 
-it('says what is left of the copies, and lets a write wait for them', async () => {
+it('reports how many nodes are up, and blocks a write without a quorum', async () => {
   const { caption, runAction, playUntilPaused, questions } = await openTestQuestion('write');
   const kill = async (target: string): Promise<void> => {
     await questions.act({ op: 'crash', target });
@@ -77,7 +74,7 @@ it('says what is left of the copies, and lets a write wait for them', async () =
   expect(questions.caption()).toBeNull();
 });
 
-it('writes at whoever has taken over', async () => {
+it('sends the write to the promoted replica after a failover', async () => {
   const { caption, runAction, playUntilPaused, questions, player } =
     await openTestQuestion('write');
   await questions.act({ op: 'crash', target: 'W' });

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { currentWriter } from '../../status/components/nodes.ts';
 import { openTestQuestion } from './question-controller.testkit.ts';
 
-it('loses nothing when the writer dies, and goes on writing at a replica', async () => {
+it('loses no commit when the writer crashes, and continues on the promoted replica', async () => {
   const { caption, runAction, openingDurationMs, player, questions } =
     await openTestQuestion('writer');
   expect(openingDurationMs).toBeLessThan(5_000);
@@ -22,11 +22,11 @@ it('loses nothing when the writer dies, and goes on writing at a replica', async
   expect(caption().headline).toBe('R1 now writes to the same six storage nodes.');
 });
 
-it('lets somebody act before the last deed was seen', async () => {
+it('lets the user act while the previous action is still playing', async () => {
   const { caption, runAction, player, questions, frames, playUntilPaused } =
     await openTestQuestion('writer');
   const { action } = caption();
-  if (!action) throw new Error('nothing is proposed');
+  if (!action) throw new Error('the caption has no action');
   void questions.runAction(action);
   frames.advance(100);
   const rateUs = player.rateUs();

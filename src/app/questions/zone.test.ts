@@ -7,7 +7,7 @@ import { openTestQuestion } from './question-controller.testkit.ts';
 const SEEDS = [114, 1, 2, 3, 4, 5];
 
 it.each(SEEDS)(
-  'writes on without a zone, and reads on without one more, with seed %i',
+  'keeps writing without one zone, and keeps reading without one more node, with seed %i',
   async (seed) => {
     const { caption, runAction, player, questions, openingDurationMs } =
       await openTestQuestion('zone');
@@ -51,7 +51,7 @@ it.each(SEEDS)(
   },
 );
 
-it('follows whatever else is killed and brought back', async () => {
+it('updates its caption when the user kills and restarts other nodes', async () => {
   const { caption, runAction, playUntilPaused, questions } = await openTestQuestion('zone');
   await questions.act({ op: 'crash', target: 'A1' });
   playUntilPaused();
@@ -65,7 +65,7 @@ it('follows whatever else is killed and brought back', async () => {
   expect(caption().headline).toBe('5 of 6 storage nodes are up.');
 });
 
-it('goes on where another zone burns, with the writer in it', async () => {
+it('continues when the zone that holds the writer fails', async () => {
   const { caption, runAction, playUntilPaused, questions } = await openTestQuestion('zone');
   await questions.act({ op: 'crash-zone', az: 'A' });
   playUntilPaused();
@@ -75,7 +75,7 @@ it('goes on where another zone burns, with the writer in it', async () => {
   expect(questions.moment().group).toMatchObject({ healthy: 3, writesOk: false });
 });
 
-it('shows a page on its way where nothing moves', async () => {
+it('shows a page in flight with reduced motion', async () => {
   const { caption, runAction, player } = await openTestQuestion('zone', true);
   for (const label of ['Kill AZ C', 'Kill B2 too', 'Read all rows']) {
     expect(caption().action?.label).toBe(label);

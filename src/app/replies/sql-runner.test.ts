@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { createPausedTestApp } from '../app.testkit.ts';
 
-it('repeats only the beginning of a text that is too long, and leaves all of it in the box', async () => {
+it('truncates overlong text in the history and keeps the full text in the draft', async () => {
   const { store, sqlRunner } = (await createPausedTestApp()).app;
   const text = `SELECT '${'a'.repeat(1_200_000)}'`;
   const { activeSession, setDraft } = store.getState();

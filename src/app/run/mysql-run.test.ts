@@ -49,7 +49,7 @@ function recomputedCommitCount(): number {
   return buildBaselineView(timeline.kernel).counters.commits;
 }
 
-it('computes nothing until somebody watches, and nothing more when nobody does', () => {
+it('computes only while it has a subscriber', () => {
   seek(50);
   expect(mirrored.view()).toBeNull();
   const unsubscribe = subscribe();
@@ -63,7 +63,7 @@ it('computes nothing until somebody watches, and nothing more when nobody does',
   expect(frames.pendingCount).toBe(0);
 });
 
-it('stands where the player stands, on the way there and back', () => {
+it('follows the player through forward and backward seeks', () => {
   subscribe();
   for (const ms of [120, 30, 200]) {
     seek(ms);
@@ -78,7 +78,7 @@ it('stands where the player stands, on the way there and back', () => {
 const commitsUntil = (ms: number): number =>
   mirrored.commits.all.filter(({ returnedUs }) => returnedUs <= millis(ms)).length;
 
-it('what was known ahead stays known after going back', () => {
+it('keeps later commits after a backward seek', () => {
   subscribe();
   seek(200);
   const { length } = mirrored.commits.all;
@@ -90,7 +90,7 @@ const commitLabels = (): readonly string[] =>
   mirrored.commits.all.map(({ txn, returnedUs }) => `${txn} ${returnedUs}`);
 const stateOfB = () => mirrored.view()?.volumes.find(({ id }) => id === 'ebsB')?.state;
 
-it('forks with the run, and comes back with undo', () => {
+it('forks when the run forks, and reverts on undo', () => {
   subscribe();
   seek(150);
   const before = commitLabels();
@@ -107,7 +107,7 @@ it('forks with the run, and comes back with undo', () => {
   expect(commitLabels()).toEqual(before);
 });
 
-it('begins anew with another world', () => {
+it('restarts when a run with another seed is opened', () => {
   subscribe();
   seek(100);
   player.open({ ...DEFAULT_RUN, seed: 5 });
@@ -118,7 +118,7 @@ it('begins anew with another world', () => {
   expect(mirrored.commits.all.length).toBeGreaterThan(5);
 });
 
-it('takes a long way in slices, and says that it lies behind', () => {
+it('spreads a long seek over several frames and reports that it is behind', () => {
   seek(400);
   frames.costMs = 4;
   subscribe();
@@ -134,7 +134,7 @@ it('takes a long way in slices, and says that it lies behind', () => {
   expect(mirrored.timeUs).toBe(millis(400));
 });
 
-it('follows while it plays, and asks for no frame of its own', () => {
+it('follows playback without requesting its own frames', () => {
   subscribe();
   player.play();
   frames.advance(320);

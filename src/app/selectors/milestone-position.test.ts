@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { createPausedTestApp } from '../app.testkit.ts';
 import { milestonePosition } from './milestone-position.ts';
 
-it('finds when a record was sent, when it was durable, and when its commit was answered, in this order', async () => {
+it('finds the positions at which a record was sent and then became durable', async () => {
   const { app, api } = await createPausedTestApp();
   await api.seek(20_000);
   const { player } = app;
@@ -17,7 +17,7 @@ it('finds when a record was sent, when it was durable, and when its commit was a
   expect(player.view().volume.vdl).toBeLessThan(lsn);
 });
 
-it('finds nothing for what has not happened', async () => {
+it('returns null for a milestone that has not been reached', async () => {
   const { app, api } = await createPausedTestApp();
   await api.seek(5_000);
   expect(milestonePosition(app.player, { kind: 'durability', lsn: 9_999 })).toBeNull();

@@ -20,8 +20,8 @@ function pageCountsByDatabase(
   return counts;
 }
 
-describe('whose pages are, in a run that somebody watches', () => {
-  it('is right after going back and forth and after another past', async () => {
+describe('PageOwnersReader', () => {
+  it('stays correct after seeks in both directions and after undo', async () => {
     const { app, api } = await createPausedTestApp({ parse: parseSql });
     const reader = new PageOwnersReader();
     await api.open({ id: 'first-write', config: { workload: { perSecond: 50 } } });

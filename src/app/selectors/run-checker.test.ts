@@ -13,8 +13,8 @@ const withActs = (...acts: readonly (readonly [ms: number, act: Act])[]): Run =>
 });
 const never = (): boolean => false;
 
-describe('the checker of the page', () => {
-  it('follows a run to where it is shown and finds all rules holding', () => {
+describe('RunInvariantChecker', () => {
+  it('checks a run up to the given position and finds no violations', () => {
     const checker = new RunInvariantChecker(DEFAULT_RUN);
     expect(checker.checkUpTo(DEFAULT_RUN, at(20), never)).toBe(true);
     const { invariantCount, violations, upTo } = checker.verdict;
@@ -23,7 +23,7 @@ describe('the checker of the page', () => {
     expect(upTo.timeUs).toBeLessThanOrEqual(millis(20));
   });
 
-  it('stops when time is up, and goes on from there', () => {
+  it('yields when out of time and resumes from the same position', () => {
     const checker = new RunInvariantChecker(DEFAULT_RUN);
     expect(checker.checkUpTo(DEFAULT_RUN, at(20), () => true)).toBe(false);
     const { upTo } = checker.verdict;
@@ -31,7 +31,7 @@ describe('the checker of the page', () => {
     expect(checker.checkUpTo(DEFAULT_RUN, at(20), never)).toBe(true);
   });
 
-  it('goes on when something is done at the present moment, and begins anew when the past changes', () => {
+  it('continues after a later intervention and restarts after an earlier one', () => {
     const checker = new RunInvariantChecker(DEFAULT_RUN);
     checker.checkUpTo(DEFAULT_RUN, at(20), never);
     const checkedUpTo = checker.verdict.upTo;

@@ -23,8 +23,8 @@ function createReader() {
   return { player, made: consumers, read: () => reader.readToEdge(player).counts };
 }
 
-describe('reading up to the edge', () => {
-  it('takes in each event once, and only what is new', () => {
+describe('IncrementalRunReader.readToEdge', () => {
+  it('reads each event exactly once', () => {
     const { player, made: consumers, read } = createReader();
     player.seek(positionAt(1_000));
     const first = [...read()];
@@ -35,7 +35,7 @@ describe('reading up to the edge', () => {
     expect(consumers).toHaveLength(1);
   });
 
-  it('keeps what lies ahead when the present goes back', () => {
+  it('keeps later events after a backward seek', () => {
     const { player, made: consumers, read } = createReader();
     player.seek(positionAt(2_000));
     const all = [...read()];
@@ -44,7 +44,7 @@ describe('reading up to the edge', () => {
     expect(consumers).toHaveLength(1);
   });
 
-  it('begins anew when the past is changed', () => {
+  it('starts over after an intervention in the past', () => {
     const { player, made: consumers, read } = createReader();
     player.seek(positionAt(2_000));
     const before = read().length;

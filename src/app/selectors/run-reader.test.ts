@@ -31,13 +31,13 @@ class EventRecorder {
   }
 }
 
-describe('who reads a run', () => {
-  it('begins with what is kept, and goes on from where it stopped', () => {
+describe('IncrementalRunReader.readToPlayhead', () => {
+  it('reads from the oldest cached event to the playhead', () => {
     const reader = new IncrementalRunReader(() => new EventRecorder());
     expect(rangeRead(reader, playerAt(50_000, 40_000))).toEqual([40_000, 50_000]);
   });
 
-  it('begins as late as it may, and a little back before what is kept', () => {
+  it('honors the maximum lookback, and reads at most 1,500 events when the playhead is before the cache', () => {
     expect(
       rangeRead(new IncrementalRunReader(() => new EventRecorder(), 100), playerAt(50_000, 40_000)),
     ).toEqual([49_901, 50_000]);

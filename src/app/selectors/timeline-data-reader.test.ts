@@ -21,7 +21,7 @@ const summarize = ({
   unread: gaps,
 });
 
-it('what a fork leaves as it was is kept, and the rest is read anew', async () => {
+it('keeps the data before a fork and rereads the rest', async () => {
   const { app } = await createPausedTestApp();
   const { player, timelineFeed } = app;
   player.seek(positionAt(millis(5)));
@@ -45,7 +45,7 @@ it('what a fork leaves as it was is kept, and the rest is read anew', async () =
   expect(summarize(timelineFeed.data()!).stretches).toEqual([]);
 });
 
-it('a long way is read as it is gone; of what nobody read only the end is claimed', async () => {
+it('reads a long seek as it progresses, and reports a gap for events it missed', async () => {
   const { app, frames } = await createPausedTestApp();
   const { player } = app;
   player.seek(positionAt(millis(5)));

@@ -17,7 +17,7 @@ function memoryStorage(
 const KEY = 'redoscope:settings';
 
 describe('settings', () => {
-  it('come back as they were left', () => {
+  it('are restored on the next visit', () => {
     const storage = memoryStorage();
     const first = createAppStore(createSettingsStorage(() => storage)).getState();
     first.updateSettings({ theme: 'dark', palette: 'tol', labels: 'few', singleKeys: false });
@@ -36,7 +36,7 @@ describe('settings', () => {
     expect(storageBlocked).toBe(false);
   });
 
-  it('fall back one by one when a value makes no sense', () => {
+  it('fall back to the default only for invalid fields', () => {
     const text = JSON.stringify({
       theme: 'puce',
       palette: 'crayons',
@@ -58,14 +58,14 @@ describe('settings', () => {
     expect(settings.panel).toEqual({ open: 'inspect', size: 24.5 });
   });
 
-  it.each(['', '{', 'null', '[]', '7'])('survive %j in storage', (text) => {
+  it.each(['', '{', 'null', '[]', '7'])('use defaults when storage contains %j', (text) => {
     const { settings } = createAppStore(
       createSettingsStorage(() => memoryStorage({ [KEY]: text })),
     ).getState();
     expect(settings.theme).toBe('system');
   });
 
-  it('changed in one tab are not undone by another that was open before', () => {
+  it('changed in one tab are not overwritten by another open tab', () => {
     const storage = memoryStorage();
     const tab = () => createAppStore(createSettingsStorage(() => storage)).getState();
     const [one, two] = [tab(), tab()];
@@ -89,7 +89,7 @@ describe('settings', () => {
     });
   });
 
-  it('reset the layout alone', () => {
+  it('keep the theme when the layout is reset', () => {
     const { getState } = createAppStore(createSettingsStorage(() => memoryStorage()));
     getState().updateSettings({ theme: 'dark' });
     getState().openPanel(null);
@@ -121,7 +121,7 @@ describe('settings', () => {
       'inspect',
       24,
     ],
-  ])('that had a column on each side open the one that was there: %j', (panels, open, size) => {
+  ])('are migrated from the legacy two-column layout: %j', (panels, open, size) => {
     const text = JSON.stringify({ theme: 'dark', panels });
     const { settings } = createAppStore(
       createSettingsStorage(() => memoryStorage({ [KEY]: text })),
@@ -130,12 +130,12 @@ describe('settings', () => {
   });
 });
 
-describe('blocked storage', () => {
+describe('browser storage', () => {
   const blockedStorages: Record<string, () => KeyValueStorage | null> = {
     'is denied': () => {
       throw new DOMException('denied');
     },
-    'is not there': () => null,
+    'is unavailable': () => null,
     'is full': () => ({
       getItem: () => null,
       setItem: () => {
@@ -143,10 +143,13 @@ describe('blocked storage', () => {
       },
     }),
   };
-  it.each(Object.keys(blockedStorages))('that %s keeps nothing, works, and is told', (failure) => {
-    const { getState } = createAppStore(createSettingsStorage(blockedStorages[failure]!));
-    getState().updateSettings({ theme: 'dark' });
-    expect(getState().settings.theme).toBe('dark');
-    expect(getState().storageBlocked).toBe(true);
-  });
+  it.each(Object.keys(blockedStorages))(
+    'that %s is reported as blocked, and settings still apply in memory',
+    (failure) => {
+      const { getState } = createAppStore(createSettingsStorage(blockedStorages[failure]!));
+      getState().updateSettings({ theme: 'dark' });
+      expect(getState().settings.theme).toBe('dark');
+      expect(getState().storageBlocked).toBe(true);
+    },
+  );
 });

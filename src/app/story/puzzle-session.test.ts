@@ -8,7 +8,7 @@ import { openPuzzle, restartPuzzle, startPuzzleCheck } from './puzzle-session.ts
 const puzzle = PUZZLES.find(({ id }) => id === 'without-the-writer') as Puzzle;
 const LATER = endOfInstant(millis(1_500));
 
-it('opens a puzzle where it begins, judges what was done there, and keeps what was solved', async () => {
+it('opens a puzzle at its start, checks the attempt and saves a solution', async () => {
   const { app, frames } = await createPausedTestApp();
   const { player, store } = app;
   const deps = { player, store, frames };
@@ -26,7 +26,7 @@ it('opens a puzzle where it begins, judges what was done there, and keeps what w
   expect(store.getState().settings.story.done).toEqual(['s15.without-the-writer']);
 });
 
-it('judges between frames, where that takes long, and not at all once it is ended', async () => {
+it('spreads a long check over several frames and reports nothing once canceled', async () => {
   const { app, frames } = await createPausedTestApp();
   const { player, store } = app;
   openPuzzle(app, puzzle);
@@ -43,7 +43,7 @@ it('judges between frames, where that takes long, and not at all once it is ende
   expect(onCanceledResult).not.toHaveBeenCalled();
 });
 
-it('goes on with a run that is of the puzzle, until it is begun anew', async () => {
+it('keeps the current attempt when a puzzle is reopened, until it is restarted', async () => {
   const { app } = await createPausedTestApp();
   const { player } = app;
   openPuzzle(app, puzzle);
@@ -55,7 +55,7 @@ it('goes on with a run that is of the puzzle, until it is begun anew', async () 
   expect(player.run()).toEqual(puzzle.opening.run);
 });
 
-it('says that a run cannot be judged which the simulation cannot carry out', async () => {
+it('reports that a run cannot be checked if the simulation throws', async () => {
   const { app, frames } = await createPausedTestApp();
   const { player, store } = app;
   const { scenario } = puzzle.opening.run;

@@ -16,7 +16,7 @@ async function waitForLinkedStep({
   await Promise.resolve();
 }
 
-it('goes on at the step of a link with the look, the speed and the playing that the link asks for', async () => {
+it('resumes the step in a link with the view, selection, rate and playback state of the link', async () => {
   const { app } = await createPausedTestApp();
   await app.story.open(COUNT_STEP);
   await app.player.settled();
@@ -35,7 +35,7 @@ it('goes on at the step of a link with the look, the speed and the playing that 
   expect(player.state()).toBe('playing');
 });
 
-it('leaves a step whose picture only the workbench has when the simple stage is chosen', async () => {
+it('closes a step that needs the workbench when the user switches to the landing page', async () => {
   const { app } = await createPausedTestApp();
   const { setLanding } = app.store.getState();
   for (const [name, stays] of [
@@ -55,7 +55,7 @@ it.each([
   ['s08.write', false],
   ['s01.group', false],
 ])(
-  'reads %s on the first stage only if that has what the step names',
+  'shows %s on the landing page only if that page has everything the step refers to',
   async (name, staysOnLanding) => {
     const { app } = await createPausedTestApp();
     app.store.getState().setLanding(true);
@@ -64,7 +64,7 @@ it.each([
   },
 );
 
-it('does not pause a link that plays on after its step has come true', async () => {
+it('keeps playing a link that starts after its step was completed', async () => {
   const { app, frames } = await createPausedTestApp();
   await app.story.open(COUNT_STEP);
   app.story.navigate('show');
@@ -82,7 +82,7 @@ const openings = CHAPTERS.flatMap(({ id, steps }) =>
   steps.filter(({ opening }, i) => i === 0 || opening).map((step) => [id, step.id] as const),
 );
 
-it.each(openings)('%s.%s stands where it begins, and not astray', async (chapter, step) => {
+it.each(openings)('opens %s.%s at its start, neither done nor diverged', async (chapter, step) => {
   const { app, frames } = await createPausedTestApp();
   await app.story.open({ chapter, step });
   await app.player.settled();
@@ -95,7 +95,7 @@ it.each(openings)('%s.%s stands where it begins, and not astray', async (chapter
   });
 });
 
-it('goes on from the moment a step came true, however long the run went on after it', async () => {
+it('starts the next step where the previous one was completed, even if the run continued', async () => {
   const { app, frames } = await createPausedTestApp({ reducedMotion: true });
   await app.story.open({ chapter: 's10', step: 'lose' });
   app.story.navigate('show');
@@ -120,7 +120,7 @@ it.each([
   ['s10', 'suspect'],
   ['s12', 'zombie'],
 ])(
-  'does what %s.%s asks for where the step begins, and not on the way there',
+  'applies the acts of %s.%s at the start of the step, not during the seek to it',
   async (chapter, step) => {
     const { app, frames } = await createPausedTestApp();
     frames.costMs = 4;
@@ -140,7 +140,7 @@ it.each([
 );
 
 it.each(CHAPTERS.map(({ id, steps }) => [id, steps[0].id] as const))(
-  '%s.%s that is leafed past is neither done nor told of',
+  'does not complete or announce %s.%s when the user skips it',
   async (chapter, step) => {
     const { app, announcements } = await createPausedTestApp();
     await app.story.open({ chapter, step });
@@ -155,7 +155,7 @@ it.each(CHAPTERS.map(({ id, steps }) => [id, steps[0].id] as const))(
   },
 );
 
-it('leaves a run alone that was opened while a link was on its way to its step', async () => {
+it('keeps a run that was opened while the step of a link was loading', async () => {
   const { app } = await createPausedTestApp();
   await app.story.open({ chapter: 's12', step: 'zombie' });
   await app.player.settled();
@@ -173,7 +173,7 @@ it('leaves a run alone that was opened while a link was on its way to its step',
   expect(other.player.run().scenario.id).toBe('busy');
 });
 
-it('goes on from where everything came true that a step waits for, when the checker tells of a part of it', async () => {
+it('starts the next step only after the whole condition is met when the checker reports part of it', async () => {
   const { app, api, frames } = await createPausedTestApp({ reducedMotion: true });
   app.api.setReady();
   await api.ready;
@@ -212,7 +212,7 @@ async function openCountStep() {
   return { ...test, wait, goTo, acts: () => app.player.run().interventions.length };
 }
 
-it('does what a step asks for once, however often and by whomever it is asked', async () => {
+it('applies the acts of a step only once, whether the user or autoplay requests them', async () => {
   const { app, wait, acts } = await openCountStep();
   app.story.navigate('show');
   app.story.navigate('show');
@@ -228,7 +228,7 @@ it('does what a step asks for once, however often and by whomever it is asked', 
   expect(acts()).toBe(1);
 });
 
-it('stops playing by itself when somebody opens another run, and leaves that run alone', async () => {
+it('stops autoplay when the user opens another run, and keeps that run', async () => {
   const { app, wait } = await openCountStep();
   app.store.getState().setAutoplay(true);
   const busy = app.player.scenarios().find(({ id }) => id === 'busy')!;
@@ -238,7 +238,7 @@ it('stops playing by itself when somebody opens another run, and leaves that run
   expect(app.store.getState()).toMatchObject({ autoplay: false, story: { hasLeftRun: true } });
 });
 
-it('remembers the moment a step came true through a way back and forth', async () => {
+it('keeps the completion position of a step across seeks in both directions', async () => {
   const { app, wait, goTo } = await openCountStep();
   app.story.navigate('show');
   wait(30_000);
@@ -252,7 +252,7 @@ it('remembers the moment a step came true through a way back and forth', async (
   expect(app.player.position()).toEqual(completedAt);
 });
 
-it('is not done any more once what was done is taken back', async () => {
+it('marks a step as not done when its act is undone', async () => {
   const { app, wait } = await openCountStep();
   app.story.navigate('show');
   wait(30_000);
@@ -265,8 +265,8 @@ it('is not done any more once what was done is taken back', async () => {
   expect(app.store.getState().story).toMatchObject({ hasLeftRun: false, done: false });
 });
 
-describe('what comes of a step', () => {
-  it('is said in plain words, as is what there is to say of a guess', async () => {
+describe('the outcome of a step', () => {
+  it('is announced as plain text, as is the feedback on a prediction', async () => {
     const { app, frames, announcements } = await createPausedTestApp();
     await app.story.open(COUNT_STEP);
     const controller = await app.story.load();
@@ -283,7 +283,7 @@ describe('what comes of a step', () => {
     );
   });
 
-  it('is shown at once where motion is reduced, at the same moment as everywhere', async () => {
+  it('is shown immediately with reduced motion, at the same position as with animation', async () => {
     const stepRef = { chapter: 's10', step: 'suspect' };
     const animated = await createPausedTestApp();
     const reduced = await createPausedTestApp({ reducedMotion: true });
@@ -308,7 +308,7 @@ describe('what comes of a step', () => {
     expect(animated.announcements.at(-1)).not.toContain('motion');
   });
 
-  it('is shown at once as well where the checker has to find it', async () => {
+  it('is shown immediately with reduced motion even if it depends on the checker', async () => {
     const { app, api, frames } = await createPausedTestApp({ reducedMotion: true });
     app.api.setReady();
     await api.ready;

@@ -7,7 +7,7 @@ vi.mock('../../lessons/chapters/chapters.ts', () => {
 
 const LOAD_ERROR = 'The story could not be loaded. Check your connection and try again.';
 
-it('says that the story could not be loaded, anew each time it is tried', async () => {
+it('shows a new error toast each time the story fails to load', async () => {
   const { app } = await createPausedTestApp();
   const stepRef = { chapter: 's05', step: 'count' };
   await Promise.all([app.story.open(stepRef), app.story.resumeFromLink(stepRef), app.story.load()]);

@@ -19,8 +19,8 @@ const acknowledgedCommits = (player: RunPlayer): readonly NoteOf<'commit-returne
     .flatMap(({ notes }) => notes)
     .filter((note) => note.type === 'commit-returned');
 
-describe('the account of a transaction', () => {
-  it('tells each stage with its moment, in order', async () => {
+describe('TransactionReader', () => {
+  it('reports every stage in order, with its completion time', async () => {
     const { app, frames } = await createTestApp();
     frames.advance(12_000);
     const [first] = acknowledgedCommits(app.player);
@@ -52,7 +52,7 @@ describe('the account of a transaction', () => {
     ]);
   });
 
-  it('is the same long after accounts of its events were let go of', {
+  it('returns the same trace after the events have been evicted from the cache', {
     timeout: 60_000,
   }, async () => {
     const { app, api } = await createTestApp();
@@ -74,7 +74,7 @@ describe('the account of a transaction', () => {
     });
   });
 
-  it('says when there is none yet, and when there will be none', async () => {
+  it('distinguishes transactions that predate the run, are unknown, or start after the playhead', async () => {
     const { app, api } = await createTestApp();
     await api.seek(20_000);
     const [first] = acknowledgedCommits(app.player);

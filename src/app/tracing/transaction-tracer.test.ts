@@ -89,8 +89,8 @@ const WRITE = [begun, mtrClosed(17, record(1_040), record(1_041), record(1_042))
 const stageOf = (trace: TransactionTrace, kind: string) =>
   trace.stages.find((stage) => stage.kind === kind)!;
 
-describe('following a write', () => {
-  it('begins with the statement that began it', () => {
+describe('TransactionTracer', () => {
+  it('starts with the statement that began the transaction', () => {
     const text = 'INSERT INTO orders VALUES (7)';
     const other: AuroraNote = { type: 'statement', instance: 'W', session: 4, text: 'SELECT 1' };
     const own: AuroraNote = { type: 'statement', instance: 'W', session: 3, text };
@@ -103,7 +103,7 @@ describe('following a write', () => {
     expect(trace.currentStage).toBe('records');
   });
 
-  it('counts acknowledgements one by one, and the fourth finishes', () => {
+  it('counts acks and completes the stage on the fourth', () => {
     const three = traceNotes(
       ...WRITE,
       sent(1_040, 1_042),
@@ -123,12 +123,12 @@ describe('following a write', () => {
     });
   });
 
-  it('takes no acknowledgement short of its last record', () => {
+  it('ignores an ack whose SCL is below the last record', () => {
     const trace = traceNotes(...WRITE, acked('a', 1, 1_041));
     expect(stageOf(trace, 'acknowledged').points).toEqual([]);
   });
 
-  it('calls what comes after the quorum stragglers, gossip included', () => {
+  it('lists segments that catch up after the quorum as stragglers, including by gossip', () => {
     const gossip: AuroraNote = {
       type: 'gossip-filled',
       segment: '0/f',
@@ -162,7 +162,7 @@ describe('following a write', () => {
     });
   });
 
-  it('is durable when VDL reaches the commit and not before', () => {
+  it('marks the write durable only when the VDL reaches the commit record', () => {
     const trace = traceNotes(...WRITE, vdl(1_041), vdl(1_042), vdl(1_050));
     expect(stageOf(trace, 'durable')).toMatchObject({
       doneAt: { timeUs: 5, n: 1 },
@@ -170,13 +170,13 @@ describe('following a write', () => {
     });
   });
 
-  it('returns after the time it waited, and is seen by every replica', () => {
+  it('reports the commit latency and when every replica sees the commit', () => {
     const trace = traceNotes(...WRITE, vdl(1_042), returned, readView(1_041), readView(1_042));
     expect(stageOf(trace, 'returned').points).toMatchObject([{ text: 'after 3.400 ms' }]);
     expect(stageOf(trace, 'replicas').doneAt).toEqual({ timeUs: 7, n: 1 });
   });
 
-  it('begins anew for a group that gets another record', () => {
+  it('resets the progress of a protection group that gets another record', () => {
     const more = mtrClosed(17, record(1_045));
     const trace = traceNotes(
       begun,
@@ -192,14 +192,14 @@ describe('following a write', () => {
     expect(stageOf(trace, 'sent').done).toBe(false);
   });
 
-  it('waits for every protection group it touches', () => {
+  it('waits for every protection group that the transaction writes to', () => {
     const both = [begun, mtrClosed(17, record(1_041, 1), record(1_042)), queued] as const;
     expect(stageOf(traceNotes(...both, sent(1_042, 1_042)), 'sent').done).toBe(false);
     const all = traceNotes(...both, sent(1_042, 1_042), sent(1_041, 1_041, 1));
     expect(stageOf(all, 'sent').done).toBe(true);
   });
 
-  it('keeps other writes out', () => {
+  it('ignores other transactions', () => {
     const trace = traceNotes(
       mtrClosed(18, record(1_040)),
       sent(1_040, 1_040),
@@ -208,7 +208,7 @@ describe('following a write', () => {
     expect(trace.stages.flatMap(({ points }) => points)).toEqual([]);
   });
 
-  it('says how a write ended that nobody was told of', () => {
+  it('reports how a transaction ended without an acknowledged commit', () => {
     const rolledBack: AuroraNote = { type: 'rolled-back', txn: 17, session: 3 };
     const down: AuroraNote = { type: 'instance', instance: 'W', state: 'down' };
     const truncated = (above: number): AuroraNote => ({

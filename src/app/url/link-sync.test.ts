@@ -3,7 +3,7 @@ import { DEFAULT_LINK, decodeLink, encodeLink } from '../../scenario/links/link.
 import { createPausedTestApp, createTestApp } from '../app.testkit.ts';
 
 describe('the address bar', () => {
-  it('is written at most once a second, and never because time passes', async () => {
+  it('is updated at most once per second, and not merely because time advances', async () => {
     const { app, address, frames } = await createTestApp();
     frames.advance(10_000);
     const writesWhilePlaying = address.replacedFragments.length;
@@ -16,7 +16,7 @@ describe('the address bar', () => {
     expect(address.replacedFragments.length - writesWhilePlaying).toBeLessThanOrEqual(6);
   });
 
-  it('tells the present moment after a pause, and returns to its earlier text after undo', async () => {
+  it('reflects a new act, and reverts to the previous URL on undo', async () => {
     const { app, address, frames } = await createPausedTestApp();
     app.player.seek({ timeUs: 3_000, n: 0 });
     frames.advance(2_000);
@@ -30,8 +30,8 @@ describe('the address bar', () => {
   });
 });
 
-describe('what was done a moment ago', () => {
-  it('stands in the address at once, and many acts do not wear the browser out', async () => {
+describe('the latest state', () => {
+  it('is written to the URL immediately after an act, but rapid acts are rate-limited', async () => {
     const { app, address, frames } = await createPausedTestApp();
     frames.advance(30_000);
     const before = address.replacedFragments.length;
@@ -49,7 +49,7 @@ describe('what was done a moment ago', () => {
     expect(address.replacedFragments.length - before).toBeLessThan(60);
   });
 
-  it('is written when the page goes out of sight, with the moment that was shown', async () => {
+  it('is written with the current position when the page is hidden', async () => {
     const { app, address, frames } = await createTestApp();
     frames.advance(3_500);
     frames.setVisible(false);
@@ -60,7 +60,7 @@ describe('what was done a moment ago', () => {
 });
 
 describe('views', () => {
-  it('are places of their own, and going back shows one without moving the run', async () => {
+  it('each get a history entry, and Back restores the view without moving the playhead', async () => {
     const { app, address, frames } = await createPausedTestApp();
     app.player.seek({ timeUs: 3_000, n: 0 });
     frames.advance(2_000);
@@ -76,7 +76,7 @@ describe('views', () => {
     expect(address.pushedViews).toEqual(['log', 'fleet']);
   });
 
-  it('of a link are not pushed: it was opened where it stands', async () => {
+  it('get no new history entry when opened from a link', async () => {
     const { app } = await createPausedTestApp();
     app.store.getState().setTab('log');
     const link = app.links.currentLink();
@@ -87,7 +87,7 @@ describe('views', () => {
 });
 
 describe('a link', () => {
-  it('opens elsewhere at the same time with the same hash, selection and speed, paused', async () => {
+  it('opens paused, with the same position, hash, selection and playback rate', async () => {
     const { app, frames } = await createTestApp();
     frames.advance(3_000);
     app.player.intervene({ op: 'crash', target: 'B2' });
@@ -111,7 +111,7 @@ describe('a link', () => {
     expect(store.getState().killMode).toBe(false);
   });
 
-  it('opens the fleet elsewhere in the size and form it was left in, and without them as it begins', async () => {
+  it('restores the size and layout of the Fleet view, or the defaults if it has none', async () => {
     const { app } = await createTestApp();
     app.store.getState().setTab('fleet');
     app.store.getState().setFleet({ scale: 64, form: 'matrix' });
@@ -134,7 +134,7 @@ describe('a link', () => {
     [{ fleet: null }, /unknown fleet size/],
     [{ form: 'spiral' }, /unknown fleet layout/],
     [{ form: true }, /unknown fleet layout/],
-  ])('shows the fleet of the run and says why for %j', async (ui, message) => {
+  ])('falls back to the live fleet and reports the problem for %j', async (ui, message) => {
     const hash = encodeLink({ ...DEFAULT_LINK, ui });
     const { app } = await createTestApp({ hash });
     expect(app.store.getState().fleet).toEqual({ scale: 'live', form: 'comb' });
@@ -143,7 +143,7 @@ describe('a link', () => {
     ]);
   });
 
-  it('follows the size of the fleet in the address', async () => {
+  it('in the address bar is updated when the fleet size changes', async () => {
     const { app, address, frames } = await createTestApp();
     app.player.pause();
     frames.advance(2_000);
@@ -155,14 +155,14 @@ describe('a link', () => {
     expect(other.app.store.getState().fleet.scale).toBe(1_024);
   });
 
-  it('may play at once', async () => {
+  it('can start playback when opened', async () => {
     const { app } = await createPausedTestApp();
     const link = app.links.currentLink({ start: 'playing' });
     const other = await createTestApp({ hash: link.slice(link.indexOf('#')) });
     expect(other.app.player.state()).toBe('playing');
   });
 
-  it('carries the look, the speed and the theme where they are wanted, and the theme is only worn', async () => {
+  it('includes the view state, playback rate and theme only on request', async () => {
     const { app } = await createPausedTestApp();
     app.player.setRate(5_000);
     app.store.getState().select({ kind: 'node', id: 'B2' });
@@ -181,14 +181,14 @@ describe('a link', () => {
     expect(full.player.rateUs()).toBe(5_000);
   });
 
-  it('from the beginning says no moment', async () => {
+  it('omits the position when it starts at the beginning', async () => {
     const { app } = await createPausedTestApp();
     app.player.seek({ timeUs: 4_000, n: 0 });
     expect(app.links.currentLink()).toContain('&t=');
     expect(app.links.currentLink({ start: 'beginning' })).not.toContain('&t=');
   });
 
-  it('has room for a part of a run that is too large: the browser keeps the rest for a reload', async () => {
+  it('holds only part of an oversized run, and the history entry keeps the full run for a reload', async () => {
     const { app, address, frames } = await createPausedTestApp();
     const rows = Array.from({ length: 60 }, (_, i) => [i, `${i}`.repeat(900)]);
     const table = { database: 'shop', table: 'orders' };
@@ -217,7 +217,7 @@ describe('a link', () => {
     expect([address.storedRun(), address.hash.includes('part')]).toEqual([undefined, false]);
   });
 
-  it('that is damaged gives a sentence and its text, and stays in the address', async () => {
+  it('that is corrupt is reported with its text, and stays in the address bar', async () => {
     const { app, address, frames } = await createTestApp({ hash: '#v1.d.nonsense' });
     const { linkProblem } = app.store.getState();
     expect(linkProblem?.raw).toBe('#v1.d.nonsense');
@@ -227,7 +227,7 @@ describe('a link', () => {
     expect(address.hash).toBe('#v1.d.nonsense');
   });
 
-  it('typed into the address opens', async () => {
+  it('opens when typed into the address bar', async () => {
     const { app, address } = await createPausedTestApp();
     const { app: source } = await createPausedTestApp();
     source.player.seek({ timeUs: 4_000, n: 0 });
@@ -235,7 +235,7 @@ describe('a link', () => {
     expect(app.player.position()).toEqual({ timeUs: 4_000, n: 0 });
   });
 
-  it('typed at the moment of a write opens all the same, or stays with its sentence', async () => {
+  it('typed during a pending URL update still opens, or is kept and reported if invalid', async () => {
     const { app, address, frames } = await createTestApp();
     app.player.pause();
     frames.advance(2_000);
@@ -250,7 +250,7 @@ describe('a link', () => {
     expect(address.hash).toBe('#v1.z.broken');
   });
 
-  it('ignores a selection and a group that make no sense', async () => {
+  it('with an invalid selection and protection group opens without them', async () => {
     const { app } = await createPausedTestApp();
     app.store.getState().select({ kind: 'node', id: '' });
     app.store.getState().setFocusGroup(99);
@@ -261,15 +261,15 @@ describe('a link', () => {
   });
 });
 
-describe('copying', () => {
-  it('says what came of it', async () => {
+describe('copying a link', () => {
+  it('confirms success with a toast', async () => {
     const { app, address } = await createPausedTestApp();
     await app.links.copyLinkOrOpenShare();
     expect(address.copied).toEqual([app.links.currentLink()]);
     expect(app.store.getState().toasts.map(({ text }) => text)).toEqual(['Link copied']);
   });
 
-  it('shows the link when the clipboard is out of reach', async () => {
+  it('opens the Share dialog if the clipboard is unavailable', async () => {
     const { app, address } = await createPausedTestApp();
     address.hasClipboard = false;
     await app.links.copyLinkOrOpenShare();
@@ -277,8 +277,8 @@ describe('copying', () => {
   });
 });
 
-describe('an address that names a step of the story', () => {
-  it('takes the place of a link that could not be opened', async () => {
+describe('a URL that names a story step', () => {
+  it('clears the error from an earlier invalid link', async () => {
     const { app, address } = await createTestApp({ hash: '#v1.z.broken' });
     expect(app.store.getState().linkProblem).not.toBeNull();
     address.type('#ch=s05.count');
@@ -287,7 +287,7 @@ describe('an address that names a step of the story', () => {
     await vi.waitFor(() => expect(app.store.getState().story?.step).toBe('count'));
   });
 
-  it('opens a chapter at its beginning when it names no step', async () => {
+  it('opens the first step if it names only a chapter', async () => {
     const { app, address } = await createTestApp();
     address.type('#ch=s07');
     await app.story.load();
@@ -296,7 +296,7 @@ describe('an address that names a step of the story', () => {
   });
 
   it.each(['#ch=s05.missing', '#ch=s99.count', '#ch=s99'])(
-    '%s is told when there is no such step',
+    '%s reports that the step does not exist',
     async (hash) => {
       const { app, address, frames } = await createTestApp();
       address.type(hash);
@@ -313,7 +313,7 @@ describe('an address that names a step of the story', () => {
     },
   );
 
-  it('is told beside its run when only the step is unknown', async () => {
+  it('opens its run and shows a toast if only the step is unknown', async () => {
     const { app } = await createPausedTestApp();
     const { player } = app;
     const link = encodeLink({ ...DEFAULT_LINK, run: player.run(), ui: { ch: 's05.missing' } });
@@ -325,14 +325,14 @@ describe('an address that names a step of the story', () => {
   });
 });
 
-describe('an address that names a question', () => {
+describe('a URL that names a question', () => {
   it.each([
     ['#q=writer', 'writer'],
     ['#q=5', 'writer'],
     ['#q=Writer.', 'writer'],
     ['#q%3Dwriter&utm_source=x', 'writer'],
     ['#q=1', 'copies'],
-  ])('%s opens it', async (hash, question) => {
+  ])('%s opens the question', async (hash, question) => {
     const { app } = await createTestApp({ hash });
     // Questions load asynchronously.
     const expectQuestion = () => expect(app.store.getState().question).toBe(question);
@@ -341,7 +341,7 @@ describe('an address that names a question', () => {
   });
 
   it.each(['#q=nowhere', '#q=13', '#q=0', '#q=null'])(
-    '%s says what is wrong, and stays',
+    '%s is reported as unknown and stays in the address bar',
     async (hash) => {
       const { app, address, frames } = await createTestApp({ hash });
       const { linkProblem } = app.store.getState();

@@ -25,17 +25,17 @@ function chunksOf(png: Uint8Array): readonly { type: string; body: string; sound
   return chunks;
 }
 
-describe('a PNG with texts', () => {
+describe('addPngTextChunks', () => {
   const png = addPngTextChunks(PIXEL, {
     Source: 'https://example.test/#v1',
     Title: 'Zwölf Kopien',
   });
-  it('has them after its header, each with a sound check sum, and loses nothing', () => {
+  it('inserts chunks with valid checksums after the header and keeps the existing chunks', () => {
     const chunks = chunksOf(png);
     expect(chunks.map(({ type }) => type)).toEqual(['IHDR', 'tEXt', 'iTXt', 'IDAT', 'IEND']);
     expect(chunks.every(({ sound }) => sound)).toBe(true);
   });
-  it('says plain letters plainly, and others as UTF-8', () => {
+  it('uses tEXt for ASCII text and UTF-8 iTXt for other text', () => {
     const [, ascii, utf8] = chunksOf(png);
     expect(ascii?.body).toBe('Source\0https://example.test/#v1');
     expect(utf8?.body).toBe('Title\0\0\0\0\0Zwölf Kopien');

@@ -7,29 +7,34 @@ import { taperedOutline } from './taper.ts';
 describe('the camera', () => {
   it.each([
     [
-      'a bare wheel scrolls the page',
+      'a wheel without modifier keys scrolls the page',
       { type: 'wheel', ctrlKey: false, metaKey: false },
       false,
       false,
     ],
     ['a wheel with Ctrl zooms', { type: 'wheel', ctrlKey: true, metaKey: false }, false, true],
-    ['one finger scrolls the page at fit', { type: 'touchstart', touches: [1] }, false, false],
+    [
+      'one finger scrolls the page when not zoomed in',
+      { type: 'touchstart', touches: [1] },
+      false,
+      false,
+    ],
     ['two fingers zoom', { type: 'touchstart', touches: [1, 2] }, false, true],
-    ['one finger moves what is zoomed', { type: 'touchstart', touches: [1] }, true, true],
-    ['a drag does nothing at fit', { type: 'mousedown', button: 0 }, false, false],
-    ['a drag moves what is zoomed', { type: 'mousedown', button: 0 }, true, true],
+    ['one finger pans when zoomed in', { type: 'touchstart', touches: [1] }, true, true],
+    ['a drag does nothing when not zoomed in', { type: 'mousedown', button: 0 }, false, false],
+    ['a drag pans when zoomed in', { type: 'mousedown', button: 0 }, true, true],
     ['a double click is not a zoom', { type: 'dblclick', button: 0 }, true, false],
   ])('%s', (_, event, zoomed, expected) => {
     expect(isZoomGesture(event as unknown as Event, zoomed)).toBe(expected);
   });
 });
 
-describe('a tail', () => {
-  it('is as wide as its head at one end and a point at the other', () => {
+describe('a message trail', () => {
+  it('tapers from full width at its head to a point', () => {
     const outline = taperedOutline([0, 0, 10, 0, 20, 0], 4, 1);
     expect(outline).toEqual([0, 2, 10, 1, 20, 0, 20, 0, 10, -1, 0, -2]);
   });
-  it('is nothing while it has no length', () => {
+  it('is empty if it has only one point', () => {
     expect(taperedOutline([5, 5], 4, 1)).toEqual([]);
   });
 });
@@ -101,10 +106,10 @@ describe('the SVG painter', () => {
   it('draws every kind of item, in order', () => {
     expect(renderSceneSvg(scene, { title: 'A <title>' })).toMatchSnapshot();
   });
-  it('defines a glow once for each colour', () => {
+  it('defines one glow gradient per color', () => {
     expect(renderSceneSvg(scene).match(/<radialGradient/g)).toHaveLength(1);
   });
-  it('shares no name with another picture in its document', () => {
+  it('generates disjoint IDs for different prefixes', () => {
     const generatedIds = (prefix: string): readonly string[] =>
       [...renderSceneSvg(scene, { prefix }).matchAll(/(?: id="|url\(#)([^")]+)/g)].map(
         ([, name]) => name!,
@@ -113,7 +118,7 @@ describe('the SVG painter', () => {
     expect(one.length).toBeGreaterThan(3);
     expect(one.filter((name) => other.includes(name))).toEqual([]);
   });
-  it('leaves nothing out where a document shares what its pictures show alike', () => {
+  it('produces the same markup with shared definitions and fragments', () => {
     const parts: string[] = [];
     const addFragment = (markup: string): string => {
       parts.push(markup);
@@ -129,7 +134,7 @@ describe('the SVG painter', () => {
     expect(parts.length).toBeGreaterThan(2);
     expect(withSharing).toBe(standalone.replace(String(definitions), ''));
   });
-  it('lets no text become markup', () => {
+  it('escapes text content', () => {
     expect(renderSceneSvg(scene)).toContain('a &lt; b &amp; &quot;c&quot;');
   });
 });

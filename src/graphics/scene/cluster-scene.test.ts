@@ -60,7 +60,7 @@ describe.each(frameCases)('$name', ({ frame, size }) => {
     expect(clipped.map(({ text }) => text)).toEqual([]);
   });
 
-  it('sets no text upon another', () => {
+  it('has no overlapping text', () => {
     // Ignore text that is covered by an overlay panel (role `drama`).
     const covers = scene.front.filter(
       (item) => item.kind === 'rect' && item.role === 'drama' && item.id.endsWith('.ground'),
@@ -79,7 +79,7 @@ describe.each(frameCases)('$name', ({ frame, size }) => {
     expect(collisions).toEqual([]);
   });
 
-  it('keeps the words of a node inside it', () => {
+  it('keeps the labels of each node inside the node', () => {
     const layout = layoutOf(frame, size);
     for (const text of texts(scene.actors)) {
       const node = layout.hosts.get(text.of ?? '');
@@ -90,7 +90,7 @@ describe.each(frameCases)('$name', ({ frame, size }) => {
     }
   });
 
-  it('keeps the word in the middle of the group off its copies', () => {
+  it('keeps the label in the center of the hexagon clear of its sectors', () => {
     const { x, y, r } = layoutOf(frame, size).hexagon;
     for (const text of texts(scene.actors).filter(({ id }) => id.endsWith('.counted'))) {
       const availablePx =
@@ -103,14 +103,14 @@ describe.each(frameCases)('$name', ({ frame, size }) => {
     for (const { size: px } of texts(allItems(scene))) expect(px).toBeGreaterThanOrEqual(13);
   });
 
-  it('names every item once in its layer', () => {
+  it('has unique item IDs within each layer', () => {
     for (const layer of [scene.ground, scene.actors]) {
       const ids = layer.map(({ id }) => id);
       expect(ids.filter((id, k) => ids.indexOf(id) !== k)).toEqual([]);
     }
   });
 
-  it('is made of finite numbers', () => {
+  it('contains only finite numbers', () => {
     const numbers = JSON.stringify(allItems(scene));
     expect(numbers).not.toMatch(/null|NaN/);
   });
@@ -129,11 +129,11 @@ describe('the display list of', () => {
   const states = referenceFrames().filter(({ name }) =>
     /states|recovering|promoting|zombie|membership|troubles/.test(name),
   );
-  it.each(states)('$name, as far as it is not at rest', (frame) => {
+  it.each(states)('$name, as a diff from the idle cluster', (frame) => {
     expect(diffScenes(idle, sceneOf(frame, [1088, 692]))).toMatchSnapshot();
   });
 
-  it('every plate is the same on a light ground, but for these items', () => {
+  it('every reference frame is the same in the light theme, except for these items', () => {
     const others = referenceFrames().map((frame) => {
       const light = { ...frame, look: { ...frame.look, theme: 'light' } } as const;
       const ids = findThemeMismatches(sceneOf(frame, [1088, 692]), sceneOf(light, [1088, 692]));
@@ -143,12 +143,12 @@ describe('the display list of', () => {
   });
 });
 
-describe('a builder', () => {
+describe('the cluster scene builder', () => {
   const [frame] = referenceFrames();
   const first = frame!;
   const layout = layoutOf(first, [1088, 692]);
 
-  it('keeps ground and actors between two events', () => {
+  it('reuses the ground and actors layers between events', () => {
     const builder = createClusterSceneBuilder(estimateTextWidth);
     const a = builder.frame(first.view, first.shownUs, layout, first.look);
     const b = builder.frame(first.view, first.shownUs + 16, layout, {
@@ -161,7 +161,7 @@ describe('a builder', () => {
     expect(b.scene.front).not.toEqual(a.scene.front);
   });
 
-  it('paints again only the node that an event changed, with what reaches into it', () => {
+  it('repaints only the changed node and the items that overlap it', () => {
     const builder = createClusterSceneBuilder(estimateTextWidth);
     builder.frame(first.view, first.shownUs, layout, first.look);
     const hosts = first.view.hosts.map((h) => (h.id === 'B4' ? { ...h, slow: true } : h));
@@ -180,14 +180,14 @@ describe('a builder', () => {
     expect(scene.actors).toEqual(uncached.actors);
   });
 
-  it('paints nothing again when an event changed nothing one sees', () => {
+  it('repaints no static layer if an event changed nothing visible', () => {
     const builder = createClusterSceneBuilder(estimateTextWidth);
     builder.frame(first.view, first.shownUs, layout, first.look);
     const { dirty } = builder.frame({ ...first.view }, 12_900, layout, first.look);
     expect(dirty).toEqual({ ground: false, actors: false, front: true, patches: [] });
   });
 
-  it('takes nothing over that has changed, whatever follows upon what', () => {
+  it('never reuses stale items, in any order of views', () => {
     const builder = createClusterSceneBuilder(estimateTextWidth);
     const views = referenceFrames()
       .slice(0, 4)
@@ -200,7 +200,7 @@ describe('a builder', () => {
     }
   });
 
-  it('keeps what a node draws within the area it is painted in', () => {
+  it('keeps the items of a node within its repaint area', () => {
     const overflowing = first.view.hosts.flatMap(({ id }) => {
       const place = layout.hosts.get(id)!;
       const items = sceneOf(first, [1088, 692]).actors.filter(({ of }) => of === id);
@@ -209,7 +209,7 @@ describe('a builder', () => {
     expect(overflowing).toEqual([]);
   });
 
-  it('gives what the pure function gives', () => {
+  it('returns the same scene as renderClusterScene', () => {
     const builder = createClusterSceneBuilder(estimateTextWidth);
     builder.frame(first.view, first.shownUs, layout, first.look);
     const { scene } = builder.frame(first.view, first.shownUs + 40, layout, first.look);
@@ -218,7 +218,7 @@ describe('a builder', () => {
     );
   });
 
-  it('starts anew when told that fonts have arrived', () => {
+  it('rebuilds the actors after its cache is cleared', () => {
     const builder = createClusterSceneBuilder(estimateTextWidth);
     builder.frame(first.view, first.shownUs, layout, first.look);
     builder.clearCache();
@@ -226,17 +226,17 @@ describe('a builder', () => {
   });
 });
 
-describe('following', () => {
+describe('following a transaction', () => {
   const first = referenceFrames()[0]!;
   const options = { ...first.look, followedTxn: 17 };
   const scene = sceneOf({ ...first, look: options }, [1088, 692]);
   const opacityOf = (id: string) => scene.actors.find((item) => item.id === id)?.alpha ?? 1;
 
-  it('a transaction dims everything that has no part in it to 45 %', () => {
+  it('dims unrelated items to 0.45 opacity', () => {
     expect(opacityOf('A3.icon-power')).toBeCloseTo(0.45);
     expect(opacityOf('A1.plate')).toBe(1);
   });
-  it('leaves the names legible', () => {
+  it('does not dim node names', () => {
     const name = scene.actors.find((item) => item.id === 'A3.name');
     expect(name?.alpha).toBeUndefined();
   });

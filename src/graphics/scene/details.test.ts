@@ -30,8 +30,8 @@ const layout = layoutCluster(
   { coarsePointer: false, focusGroup: 0 },
 );
 
-describe('what an event changed', () => {
-  it('is named by the things it is about', () => {
+describe('change highlights', () => {
+  it('are keyed by the entities that the notes refer to', () => {
     const keys = changeKeysOf([
       {
         type: 'persisted',
@@ -58,20 +58,20 @@ describe('what an event changed', () => {
     ]);
     expect([...keys]).toEqual(['0/c', 'acked:0/c']);
   });
-  it('is lit when it happens and fades in simulated time', () => {
+  it('start at full opacity and fade in simulated time', () => {
     expect(highlightOpacity(view, view.timeUs, 400)).toBe(1);
     expect(highlightOpacity(view, view.timeUs + 200, 400)).toBe(0.5);
     expect(highlightOpacity(view, view.timeUs + 400, 400)).toBe(0);
   });
 });
 
-describe('a ruler', () => {
+describe('the log track of a segment', () => {
   const group = allStatesView().groups[0]!;
   const behind = group.segments[5]!;
-  it('shows all six copies the same records', () => {
+  it('shows the same LSNs for all six segments', () => {
     expect(recentGroupLsns(group, 4)).toEqual([1039, 1040, 1041, 1042]);
   });
-  it('tells the chain from what lies beyond a gap and from what is missing', () => {
+  it('distinguishes contiguous records, records beyond a gap and missing records', () => {
     expect([1037, 1038, 1040, 1042].map((lsn) => recordPresence(behind, lsn))).toEqual([
       'solid',
       'missing',
@@ -79,13 +79,13 @@ describe('a ruler', () => {
       'missing',
     ]);
   });
-  it('has its notch at the hole, not at what is merely late', () => {
+  it('marks a gap, but not a record that is merely late', () => {
     const ticks = layoutTrackTicks(behind, group, 0, 120);
     expect(ticks.filter(({ isGap }) => isGap).map(({ lsn }) => lsn)).toEqual([1038]);
   });
 });
 
-describe('pointing', () => {
+describe('hitTestMessage', () => {
   const states = allStatesView();
   const scene = renderClusterScene(
     states,
@@ -94,35 +94,35 @@ describe('pointing', () => {
     DEFAULT_DISPLAY_OPTIONS,
     estimateTextWidth,
   );
-  it('finds the message that is near, and none where there is none', () => {
+  it('returns a nearby message, or null if there is none', () => {
     const glyph = scene.front.find(({ id }) => id === '600.glyph');
-    if (glyph?.kind !== 'rect') throw new Error('redo is a square');
+    if (glyph?.kind !== 'rect') throw new Error('expected a square glyph for a redo message');
     expect(hitTestMessage(scene, states, glyph.x + 6, glyph.y + 6)?.id).toBe('600');
     expect(hitTestMessage(scene, states, -400, -300)).toBeNull();
   });
 });
 
-describe('in a crowd of messages', () => {
+describe('with many messages in flight', () => {
   const many = Array.from({ length: 30 }, (_, k) => ({
     ...firstWriteView().flights[1]!,
     id: k,
     count: 2,
   }));
-  it('those on top of each other are drawn as one', () => {
+  it('overlapping messages are drawn as one bundle', () => {
     const options = { ...DEFAULT_DISPLAY_OPTIONS, lod: 1 as const };
     const bundles = bundleFlights(many, layout, view.timeUs, options);
     expect(bundles.map(({ count }) => count)).toEqual([30]);
   });
-  it('but never one that is followed', () => {
+  it('messages of the followed transaction are never bundled', () => {
     const options = { ...DEFAULT_DISPLAY_OPTIONS, lod: 1 as const, followedTxn: 17 };
     expect(bundleFlights(many, layout, view.timeUs, options)).toHaveLength(30);
   });
-  it('a ribbon counts what flows along its edge', () => {
+  it('messages and records are counted per edge', () => {
     expect(groupFlightsByEdge(many).map(({ messages, records }) => [messages, records])).toEqual([
       [30, 60],
     ]);
   });
-  it.each([2, 3] as const)('level %i shows no single message', (lod) => {
+  it.each([2, 3] as const)('level of detail %i draws no individual messages', (lod) => {
     const busyView = { ...firstWriteView(), rebuilds: [] };
     const { front } = renderClusterScene(
       busyView,
@@ -138,16 +138,16 @@ describe('in a crowd of messages', () => {
   });
 });
 
-describe('a rebuild', () => {
+describe('a page rebuild', () => {
   const rebuild = pageRebuildView().rebuilds[0]!;
-  it('settles its next record just before the next step, and never goes back', () => {
+  it('applies its next record monotonically and finishes by the next step', () => {
     const times = Array.from({ length: 40 }, (_, k) => rebuild.startedUs + k * 10);
     const progress = times.map((at) => rebuildAnimationAt(rebuild, at).applyProgress);
     expect(progress[0]).toBe(0);
     expect(progress).toEqual([...progress].sort((a, b) => a - b));
     expect(rebuildAnimationAt(rebuild, rebuild.nextUs).applyProgress).toBe(1);
   });
-  it('slides the old version out while it is read, and is solid when nothing is left', () => {
+  it('slides the base version out while reading it, and is complete when no records are left', () => {
     const reading = { ...rebuild, phase: 'reading base' as const };
     const middle = (reading.startedUs + reading.nextUs) / 2;
     expect(rebuildAnimationAt(reading, middle)).toEqual({
@@ -157,7 +157,7 @@ describe('a rebuild', () => {
     });
     expect(rebuildAnimationAt({ ...rebuild, left: [] }, rebuild.nextUs).isComplete).toBe(true);
   });
-  it('is shown for the read that is followed, else the newest', () => {
+  it('is shown for the followed read, or else for the newest', () => {
     const other = { ...rebuild, page: 9 };
     const both = { ...view, rebuilds: [rebuild, other] };
     expect(featuredRebuild(both, DEFAULT_DISPLAY_OPTIONS)?.page).toBe(9);
@@ -166,8 +166,8 @@ describe('a rebuild', () => {
   });
 });
 
-describe('words', () => {
-  it('give a span its best unit and a range its count', () => {
+describe('label formatting', () => {
+  it('picks a unit for durations and adds a count to LSN ranges', () => {
     expect([250, 3_400, 12_000_000].map(formatShortDuration)).toEqual(['250 µs', '3.4 ms', '12 s']);
     expect(formatLsnRange(1040, 1042, 3)).toBe('1040–1042 ×3');
     expect(formatLsnRange(1042, 1042, 1)).toBe('1042');

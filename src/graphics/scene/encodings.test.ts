@@ -23,7 +23,7 @@ const layout = layoutCluster(
  */
 function shapeKey(item: DisplayItem): string {
   return JSON.stringify(item, (key, value) => {
-    if (key === 'fill' || key === 'stroke') return value ? 'inked' : undefined;
+    if (key === 'fill' || key === 'stroke') return value ? 'painted' : undefined;
     return key === 'alpha' || key === 'id' ? undefined : value;
   });
 }
@@ -38,8 +38,8 @@ function expectDistinct(shown: ReadonlyMap<string, string>): void {
   }
 }
 
-describe('without colour one can tell', () => {
-  it('the states of a host', () => {
+describe('without color, the diagram distinguishes', () => {
+  it('the states of a storage node', () => {
     const states: Readonly<Record<string, Partial<HostView>>> = {
       healthy: {},
       down: { state: 'down' },
@@ -62,7 +62,7 @@ describe('without colour one can tell', () => {
     expectDistinct(new Map(shown));
   });
 
-  it('the states of a copy in the quorum meter', () => {
+  it('the states of a segment in the quorum meter', () => {
     const states: readonly QuorumMeterView['slots'][number]['state'][] = [
       'acked',
       'stored',
@@ -95,7 +95,7 @@ describe('without colour one can tell', () => {
     expectDistinct(new Map(shown));
   });
 
-  it('a zone that is gone and an instance that is down', () => {
+  it('a failed zone and a failed instance', () => {
     const shown = (patch: Partial<typeof base>) => {
       const scene = renderClusterScene(
         { ...base, ...patch },
@@ -123,7 +123,7 @@ describe('without colour one can tell', () => {
     );
   });
 
-  it('the kinds of message, each by its shape or its line', () => {
+  it('the kinds of message, by shape or line style', () => {
     const kinds = Object.keys(MESSAGE_GLYPHS) as FlightKind[];
     const shown = kinds.map((kind) => {
       const { shape, filled, line } = MESSAGE_GLYPHS[kind];
@@ -132,7 +132,7 @@ describe('without colour one can tell', () => {
     expectDistinct(new Map(shown));
   });
 
-  it('a lost message: it ends in a cross', () => {
+  it('a lost message, which ends in a cross', () => {
     const lost = makeFlightView({
       id: 9,
       kind: 'redo',
@@ -155,8 +155,8 @@ describe('without colour one can tell', () => {
   });
 });
 
-describe('the mark', () => {
-  it('has six sectors in three pairs, A at the left, B below, C at the right', () => {
+describe('the logo', () => {
+  it('has six sectors in three pairs: AZ A on the left, B at the bottom and C on the right', () => {
     const { lit, unlit } = hexagonLogoPaths(['a', 'b', 'c', 'd']);
     expect([lit.length, unlit.length]).toEqual([4, 2]);
     const centroid = (d: string | undefined): readonly number[] => {

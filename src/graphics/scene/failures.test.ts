@@ -41,7 +41,7 @@ function draw(view: ClusterView, options: DisplayOptions = DEFAULT_DISPLAY_OPTIO
 function shapeKeysOf(items: readonly DisplayItem[], owner: string): string {
   const shapeKey = (item: DisplayItem): string =>
     JSON.stringify(item, (key, value) => {
-      if (key === 'fill' || key === 'stroke') return value ? 'inked' : undefined;
+      if (key === 'fill' || key === 'stroke') return value ? 'painted' : undefined;
       return key === 'alpha' || key === 'id' ? undefined : value;
     });
   return items
@@ -65,7 +65,7 @@ const textsOf = (items: readonly DisplayItem[], owner: string): readonly string[
 const find = (items: readonly DisplayItem[], id: string): DisplayItem | undefined =>
   items.find((item) => item.id === id);
 
-describe('without colour one can tell', () => {
+describe('without color, the diagram distinguishes', () => {
   it('the states of an instance', () => {
     const states = ['open', 'recovering', 'attaching', 'restarting', 'down', 'fenced'] as const;
     const shown = states.map((state) => {
@@ -81,7 +81,7 @@ describe('without colour one can tell', () => {
     ]);
   });
 
-  it('the states of a copy', () => {
+  it('the states of a segment', () => {
     const patches: Readonly<Record<string, Partial<SegmentView>>> = {
       complete: {},
       'catching up': { state: 'catching up' },
@@ -102,7 +102,7 @@ describe('without colour one can tell', () => {
     );
   });
 
-  it('a host that is lost for good or patched from one that is down or restarting', () => {
+  it('a destroyed or patching node from one that is down or restarting', () => {
     const patches: Readonly<Record<string, Partial<HostView>>> = {
       lost: { state: 'lost' },
       down: { state: 'down' },
@@ -118,7 +118,7 @@ describe('without colour one can tell', () => {
     );
   });
 
-  it('a full copy from a tail, once they are told apart', () => {
+  it('full segments from tail segments, if the volume has both', () => {
     const { actors } = draw(mixedFaultsView());
     expect(textsOf(actors, '0/a')).toContain('F');
     expect(textsOf(actors, '0/b')).toContain('T');
@@ -126,7 +126,7 @@ describe('without colour one can tell', () => {
   });
 });
 
-describe('an instance that opens the volume', () => {
+describe('a recovering instance', () => {
   const at = (phase: RecoveryPhase) => {
     const view = recoveringView();
     const [writer] = view.instances;
@@ -140,14 +140,14 @@ describe('an instance that opens the volume', () => {
     ['truncating', 'truncating the log'],
     ['completing', 'filling gaps'],
     ['opening', 'opening the volume'],
-  ] as const)('says that it is %s, and is not closed yet', (phase, label) => {
+  ] as const)('labels the %s phase and has a dashed outline', (phase, label) => {
     const { actors } = at(phase);
     expect(textsOf(actors, 'W')).toContain(label);
     const capsule = find(actors, 'W.capsule');
     expect(capsule?.kind === 'rect' && capsule.dash).toHaveLength(2);
   });
 
-  it('shows who has answered: in the group, and by the way to each copy', () => {
+  it('shows which segments have responded, in the hexagon and on their wires', () => {
     const { actors, ground } = at('polling');
     const filled = (slot: string) => {
       const sector = find(actors, `0/${slot}.sector`);
@@ -161,7 +161,7 @@ describe('an instance that opens the volume', () => {
     expect([width('a'), width('b')]).toEqual([1.25, 2]);
   });
 
-  it('closes the group at the read quorum', () => {
+  it('thickens the outline of the hexagon once a read quorum has responded', () => {
     expect(textsOf(at('polling').actors, 'W')).toEqual(expect.arrayContaining(['2', 'of 3']));
     const outline = (focusGroup: number) => {
       const item = find(
@@ -181,7 +181,7 @@ describe('a failover', () => {
     ['electing', 'choosing a new writer'],
     ['recovering', 'waiting for recovery'],
     ['reconnecting', 'updating the endpoint'],
-  ] as const)('that is %s is told by the control plane', (phase, label) => {
+  ] as const)('in the %s phase is labeled on the control plane', (phase, label) => {
     const view = promotingView();
     const failover = view.control.failover && {
       ...view.control.failover,
@@ -191,7 +191,7 @@ describe('a failover', () => {
     expect(textsOf(actors, 'control')).toEqual([label]);
   });
 
-  it('moves the group and the client to whoever takes over, and lets that wait', () => {
+  it('moves the client to the promoted replica and shows it as waiting', () => {
     const view = promotingView();
     const { actors } = draw(view);
     const [client, name] = [find(actors, 'clients.client'), find(actors, 'R1.name')];
@@ -205,7 +205,7 @@ describe('a failover', () => {
 
 describe('after a failover', () => {
   const { actors, front } = draw(zombieWriterView());
-  it('the promoted replica is drawn as the writer, and what is left to undo is counted', () => {
+  it('the promoted replica is drawn as the writer, with the number of transactions to roll back', () => {
     const capsule = (id: string) => {
       const item = find(actors, `${id}.capsule`);
       return item?.kind === 'rect' && item.width;
@@ -218,24 +218,24 @@ describe('after a failover', () => {
     expect(textsOf(actors, 'W').some((label) => label.startsWith('zombie'))).toBe(true);
     expect(find(actors, 'W.icon-ban')).toBeDefined();
   });
-  it('a refusal carries its reason', () => {
+  it('a rejection is labeled with its reason', () => {
     const label = front.find((item) => item.kind === 'text' && item.text.startsWith('rejected'));
     expect(label?.kind === 'text' && label.text).toBe('rejected: stale volume epoch');
   });
 });
 
 describe('an instance', () => {
-  it('that cannot go on says so', () => {
+  it('is labeled when it is stalled', () => {
     const { actors } = draw(withInstance(base, 'W', { stalled: 'No LSN is left to give.' }));
     expect(textsOf(actors, 'W')).toContain('stalled');
   });
-  it('tells of a read view that holds up what may be collected', () => {
+  it('shows an old read view that blocks garbage collection', () => {
     const { actors } = draw(withInstance(base, 'R1', { oldestReadView: 600 }));
     expect(textsOf(actors, 'R1')).toContainEqual(expect.stringMatching(/at 600$/));
   });
 });
 
-describe('redo that takes a change back', () => {
+describe('a redo record that undoes a change', () => {
   const sent = (undoes: number) => {
     const toHost = base.groups[0]?.segments[0]?.host ?? '';
     const redo = makeFlightView({
@@ -251,11 +251,11 @@ describe('redo that takes a change back', () => {
     return scene.front.find(({ id }) => id === '7.glyph')?.kind;
   };
 
-  it('points back, in flight', () => {
+  it('has a distinct glyph while in flight', () => {
     expect([sent(0), sent(1)]).toEqual(['rect', 'poly']);
   });
 
-  it('wears a barb on the ruler of each copy that has it', () => {
+  it('has an extra mark on the log track of each segment that stores it', () => {
     const ticks = (undoes: readonly number[]) => {
       const view = withGroup(base, 0, (group) => ({
         ...group,
@@ -268,22 +268,22 @@ describe('redo that takes a change back', () => {
   });
 });
 
-describe('cancelled numbers', () => {
+describe('truncated LSN ranges', () => {
   const { actors } = draw(zombieWriterView());
-  it('are hatched on the copies that know, and only outlined where one still holds them', () => {
+  it('are hatched on segments that recorded the truncation, and only outlined on the others', () => {
     expect(find(actors, '0/a.cancelled-4-hatch')).toBeDefined();
     expect(find(actors, '0/f.cancelled-4-hatch')).toBeUndefined();
     const outline = find(actors, '0/f.cancelled-4-frame');
     expect(outline?.kind === 'rect' && outline.dash).toEqual([2, 2]);
   });
-  it('leave no mark where nothing was cancelled', () => {
+  it('are not drawn if nothing was truncated', () => {
     expect(draw(base).actors.filter(({ id }) => id.includes('cancelled'))).toEqual([]);
   });
 });
 
-describe('a change of members', () => {
+describe('a membership change', () => {
   const { actors } = draw(membershipChangeView());
-  it('shows both quorum sets as hexagons joined by "and", the old member dashed, the new one dotted', () => {
+  it('shows both quorum sets as hexagons joined by "and", with the old member dashed and the new one dotted', () => {
     expect(textsOf(actors, 'W')).toContain('and');
     const dash = (id: string) => {
       const item = find(actors, id);
@@ -293,47 +293,47 @@ describe('a change of members', () => {
     expect(dash('W.abcdeg.new-g')).toEqual([1, 3]);
     expect(find(actors, 'W.abcdeg.letter-g')).toBeDefined();
   });
-  it('shows four sets when a second member fails meanwhile', () => {
+  it('shows four quorum sets if a second member fails during the change', () => {
     const options = { ...DEFAULT_DISPLAY_OPTIONS, focusGroup: 1 };
     const outlines = draw(membershipChangeView(), options).actors.filter(({ id }) =>
       /^W\.\w+\.outline$/.test(id),
     );
     expect(outlines).toHaveLength(4);
   });
-  it('says how much of the new copy there is', () => {
+  it('shows the hydration progress of the new segment', () => {
     expect(textsOf(actors, '0/g@C3')).toContain('38%');
   });
-  it('draws what fills the new copy, from its source, for as long as it is filled', () => {
+  it('draws the data flow from the source segment only during hydration', () => {
     const { front } = draw(membershipChangeView());
     expect(find(front, 'fill:0/g@C3.glyph')).toBeDefined();
     expect(find(front, 'fill:0/g@C3.way')).toBeDefined();
     expect(draw(base).front.filter(({ id }) => id.startsWith('fill:'))).toEqual([]);
   });
-  it('is told by the control plane', () => {
+  it('is labeled on the control plane', () => {
     expect(textsOf(actors, 'control')).toEqual(['repairing PG 0: f → g, 38%']);
   });
 });
 
-describe('what stands beside the cluster', () => {
-  it('is out of sight as long as there is nothing to tell', () => {
+describe('a service badge', () => {
+  it('is hidden while the service has no status to report', () => {
     const usual = { backedUpTo: 1035, restorableToUs: base.timeUs, behind: 7 };
     const { actors } = draw({ ...base, store: usual });
     expect(actors.filter(({ of }) => ['control', 'S3', 'restored'].includes(of ?? ''))).toEqual([]);
   });
-  it('is crossed out when it is down', () => {
+  it('is crossed out when the service is down', () => {
     const { actors } = draw(mixedFaultsView());
     expect(find(actors, 'control.off')).toBeDefined();
     expect(textsOf(actors, 'control')).toEqual(['control plane down']);
   });
-  it('tells how far the backup is behind when that is much, and what was restored', () => {
+  it('reports a large backup lag and a restored volume', () => {
     const { actors } = draw(mixedFaultsView());
     expect(textsOf(actors, 'S3')).toEqual(['S3 backup is 7 s behind']);
     expect(textsOf(actors, 'restored')).toEqual([expect.stringMatching(/^restored/)]);
   });
 });
 
-describe('three of four', () => {
-  it('leaves the two places that count no more empty', () => {
+describe('a 3/4 quorum', () => {
+  it('draws the two excluded slots as empty', () => {
     const { actors } = draw(mixedFaultsView(), { ...DEFAULT_DISPLAY_OPTIONS, focusGroup: 1 });
     const dotted = (slot: string) => {
       const sector = find(actors, `1/${slot}.sector`);
@@ -359,17 +359,17 @@ describe('background traffic', () => {
         .front.filter(({ role }) => role === 'flight')
         .map(({ of }) => of),
     );
-  it('stays folded unless one looks at where it goes', () => {
+  it('is hidden unless its destination is selected', () => {
     expect(drawn(DEFAULT_DISPLAY_OPTIONS)).toEqual(new Set());
     const selection = { kind: 'service', id: 'S3' };
     expect(drawn({ ...DEFAULT_DISPLAY_OPTIONS, selection })).toEqual(new Set(['1']));
   });
-  it('is shown to a control plane that has something to tell', () => {
+  it('is shown for the control plane while it has a status, but only at full detail', () => {
     const statusView: ClusterView = { ...view, control: { ...view.control, withoutZone: 'C' } };
     expect(drawn(DEFAULT_DISPLAY_OPTIONS, statusView)).toEqual(new Set(['2']));
     expect(drawn({ ...DEFAULT_DISPLAY_OPTIONS, lod: 1 }, statusView)).toEqual(new Set());
   });
-  it('ends below the words that it is told to', () => {
+  it('ends below the status label of the control plane', () => {
     const statusView = promotingView();
     const { actors } = draw(statusView);
     const layout = layoutCluster(
@@ -384,8 +384,8 @@ describe('background traffic', () => {
   });
 });
 
-describe('what everybody waits for', () => {
-  it.each(['B1', 'R1', 'C'])('has a ring around its sign of power: %s', (awaited) => {
+describe('the component that blocks progress', () => {
+  it.each(['B1', 'R1', 'C'])('has a ring around its power button: %s', (awaited) => {
     const { ground, actors } = draw(base, { ...DEFAULT_DISPLAY_OPTIONS, awaited });
     const rings = [...ground, ...actors].filter(({ id }) => id.endsWith('.awaited'));
     expect(rings.map(({ of }) => of)).toEqual([awaited]);

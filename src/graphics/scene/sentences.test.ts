@@ -32,8 +32,8 @@ const RUNS = range(1, 61).map((seed) =>
 const NUMBERS = 'no one two three four five six'.split(' ');
 const NO_SELECTION = { selected: null, cursor: null } as const;
 
-describe('what a view says first is what the run did, in sixty seeds', () => {
-  it('Log: so many copies have stored every record up to the line', () => {
+describe('the caption of each view matches the run, for 60 seeds', () => {
+  it('Log: counts the segments that are complete up to the VDL', () => {
     for (const { events, view } of RUNS) {
       const log = new LogHistory();
       for (const event of events) log.read(event);
@@ -60,7 +60,7 @@ describe('what a view says first is what the run did, in sixty seeds', () => {
     }
   });
 
-  it('Space-time: the fourth answer came in the very microsecond, and before it a write waits', () => {
+  it('Space-time: a write waits until the fourth ack and is durable in that microsecond', () => {
     const captions = RUNS.flatMap(({ history, view }) =>
       view.groups.flatMap(({ id: group }) => {
         const axis = { pxPerMs: 30, collapseIdle: true, endUs: null, nowUs: view.timeUs };
@@ -111,7 +111,7 @@ describe('what a view says first is what the run did, in sixty seeds', () => {
         expect(says.toLowerCase()).toContain(`${NUMBERS[now - 4]} more arrived`);
   });
 
-  it('Fleet: groups that cannot write are counted, and none is called whole with a copy away', () => {
+  it('Fleet: counts the groups that cannot write, and never reports healthy after a crash', () => {
     const captions = RUNS.map(({ view }, i) => {
       const caption = describeFleet(fleetFromView(view));
       const blockedCount = view.groups.filter(({ writesOk }) => !writesOk).length;
@@ -126,7 +126,7 @@ describe('what a view says first is what the run did, in sixty seeds', () => {
     expect(new Set(captions).size).toBeGreaterThan(3);
   });
 
-  it('Metrics: no commit took longer than it says', () => {
+  it('Metrics: reports the maximum commit latency', () => {
     const checked = RUNS.filter(({ events, history, view: { timeUs } }) => {
       const metrics = new MetricsHistory(DEFAULT_RUN.scenario.config);
       for (const event of events) metrics.read(event);

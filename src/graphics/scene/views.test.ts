@@ -76,11 +76,11 @@ const SCENES: Readonly<Record<string, (size: Size) => Scene>> = {
 };
 
 describe.each(Object.entries(SCENES))('the display list of the %s view', (_, sceneIn) => {
-  it.each(SIZES)('at $widthPx × $heightPx is as it was looked at', (size) => {
+  it.each(SIZES)('at $widthPx × $heightPx matches the snapshot', (size) => {
     expect(serializeScene(sceneIn(size))).toMatchSnapshot();
   });
 
-  it('is the same for the same moment, however often it is drawn', () => {
+  it('is deterministic', () => {
     for (const size of SIZES) expect(sceneIn(size)).toEqual(sceneIn(size));
   });
 });

@@ -3,15 +3,15 @@ import { CHAPTERS } from '../chapters/chapters.ts';
 import { parseStepRef } from '../steps/step-ref.ts';
 import { MISCONCEPTIONS } from './misconceptions.ts';
 
-describe('corrections', () => {
-  it('are the twenty-two, each once', () => {
+describe('misconceptions', () => {
+  it('are numbered 1 to 22', () => {
     expect(MISCONCEPTIONS.map(({ id }) => id)).toEqual(
       Array.from({ length: 22 }, (_, i) => `${i + 1}`),
     );
   });
 
   it.each(MISCONCEPTIONS.map((each) => [each.id, each] as const))(
-    '%s has its place',
+    '%s is shown in an existing step, whose chapter lists it',
     (id, each) => {
       const stepRef = parseStepRef(each.shownIn);
       const chapter = CHAPTERS.find((one) => one.id === stepRef?.chapter);
@@ -21,14 +21,14 @@ describe('corrections', () => {
   );
 
   it.each(MISCONCEPTIONS.map((each) => [each.id, each] as const))(
-    '%s gives its source',
+    '%s cites a dated source and avoids exclamations and filler words',
     (_, each) => {
       expect(each.source).toMatch(/\b20\d\d\b/);
       expect(`${each.claim} ${each.correction}`).not.toMatch(/!|\bsimply\b|\bjust\b/i);
     },
   );
 
-  it('are the only ones that chapters name', () => {
+  it('include every correction that a chapter lists', () => {
     const known = new Set(MISCONCEPTIONS.map(({ id }) => id));
     const named = CHAPTERS.flatMap(({ corrections }) => corrections);
     expect(named.filter((id) => !known.has(id))).toEqual([]);

@@ -13,7 +13,7 @@ import { stepRangeOf } from '../steps/step-range.ts';
 import { formatStepRef } from '../steps/step-ref.ts';
 import { CHAPTERS } from './chapters.ts';
 
-it('gives every chapter and every step of it a name of its own', () => {
+it('gives every chapter and step a unique ID', () => {
   const names = CHAPTERS.flatMap(({ id, steps }) => [
     id,
     ...steps.map((step) => `${id}.${step.id}`),
@@ -26,7 +26,7 @@ const SIMULATED_CHAPTERS = CHAPTERS.map((chapter) => ({
   walked: simulateChapter(chapter, createCheckerObserver),
 }));
 
-it('when each step comes true is written down', async () => {
+it('records the end position of every step in ends.json', async () => {
   const lines = SIMULATED_CHAPTERS.flatMap(({ chapter: { id }, walked }) =>
     walked.map(({ step, end: { at } }) => {
       const name = formatStepRef({ chapter: id, step: step.id });
@@ -39,7 +39,7 @@ it('when each step comes true is written down', async () => {
 describe.each(SIMULATED_CHAPTERS.map((each) => [each.chapter.id, each] as const))(
   'chapter %s',
   (_, { chapter, walked }) => {
-    it('goes the way that the page takes it', () => {
+    it('has the same step ranges when simulated as the app uses', () => {
       const ranges = walked.map(({ start, end }) => ({ start, end }));
       expect(chapter.steps.map((_, number) => stepRangeOf(chapter, number))).toEqual(ranges);
     });
@@ -47,17 +47,20 @@ describe.each(SIMULATED_CHAPTERS.map((each) => [each.chapter.id, each] as const)
     it.each([
       chapter.opening,
       ...chapter.steps.flatMap(({ opening }) => (opening ? [opening] : [])),
-    ])('begins where a link can lead', ({ run, at }) => {
+    ])('has an opening that a link can encode without adjustment', ({ run, at }) => {
       const opened = decodeLink(encodeLink({ ...DEFAULT_LINK, run, at }));
       expect(opened).toMatchObject({ ok: true, value: { adjusted: [] } });
     });
 
-    it.each(walked.map((one) => [one.step.id, one] as const))('%s comes true', (_id, one) => {
-      expect(one.done).toBe(true);
-    });
+    it.each(walked.map((one) => [one.step.id, one] as const))(
+      '%s reaches its end condition',
+      (_id, one) => {
+        expect(one.done).toBe(true);
+      },
+    );
 
     it.each(walked.map((one) => [one.step.id, one] as const))(
-      '%s claims what the run did',
+      '%s has claims that hold and placeholders that resolve',
       (_id, one) => {
         const { step, watch, view, violated } = one;
         const context = { selected: step.action.selects ?? [], violated };
@@ -76,7 +79,7 @@ describe.each(SIMULATED_CHAPTERS.map((each) => [each.chapter.id, each] as const)
 
     const clusterViewSteps = walked.filter(({ step }) => step.view === 'cluster');
     it.each(clusterViewSteps.map((one) => [one.step.id, one] as const))(
-      '%s points at what is in the picture',
+      '%s focuses only on entities in the cluster view',
       (_id, { step, view }) => {
         const viewport = { widthPx: 1_088, heightPx: 692 };
         const options = { coarsePointer: false, focusGroup: 'all' } as const;
@@ -89,7 +92,7 @@ describe.each(SIMULATED_CHAPTERS.map((each) => [each.chapter.id, each] as const)
     );
 
     it.each(chapter.steps.map((step) => [step.id, step] as const))(
-      '%s is short and plain',
+      '%s meets the length and style rules',
       (_id, step) => {
         expect(wordCount(step.intro)).toBeLessThanOrEqual(75);
         expect(wordCount(step.outcome)).toBeLessThanOrEqual(75);
@@ -99,13 +102,13 @@ describe.each(SIMULATED_CHAPTERS.map((each) => [each.chapter.id, each] as const)
       },
     );
 
-    it('asks for one prediction at most', () => {
+    it('has at most one prediction quiz', () => {
       expect(chapter.steps.filter(({ prediction }) => prediction).length).toBeLessThanOrEqual(1);
     });
   },
 );
 
-it('marks only words that the glossary has', () => {
+it('marks only terms that are in the glossary', () => {
   const marked = CHAPTERS.flatMap(({ steps }) => steps.flatMap(stepTexts)).flatMap(parseProse);
   const unknown = marked.flatMap((piece) =>
     piece.kind === 'term' && !(piece.term in GLOSSARY) ? [piece.term] : [],

@@ -18,7 +18,7 @@ import { MYSQL_COMPARISON_CHAPTER } from './s14-mysql-comparison.ts';
 const stepOf = (simulatedSteps: readonly SimulatedStep[], id: string): SimulatedStep =>
   simulatedSteps.find(({ step }) => step.id === id)!;
 
-describe('whose pages are where, in the chapter on growing', () => {
+describe('page placement in the volume growth chapter', () => {
   const simulatedSteps = simulateChapter(VOLUME_GROWTH_CHAPTER);
 
   /**
@@ -44,26 +44,26 @@ describe('whose pages are where, in the chapter on growing', () => {
     );
   }
 
-  it('both databases have pages in both groups', () => {
+  it('puts pages of both databases in both groups', () => {
     expect(databasesAfter('mixed')).toEqual([
       ['shop', 'blog'],
       ['shop', 'blog'],
     ]);
   });
 
-  it('the third takes pages beside theirs', () => {
+  it("puts the third database's pages in groups shared with other databases", () => {
     const after = databasesAfter('another');
     const withBank = after.filter((databases) => databases.includes('bank'));
     expect(withBank.length).toBeGreaterThan(0);
     for (const databases of withBank) expect(databases.length).toBeGreaterThan(1);
   });
 
-  it('and the new group gets pages when the others are full', () => {
+  it('uses the new group once the others are full', () => {
     expect(databasesAfter('fill')[2]?.length).toBeGreaterThan(0);
   });
 });
 
-describe('what MySQL does, in the chapter that compares', () => {
+describe('MySQL in the comparison chapter', () => {
   const simulatedSteps = simulateChapter(MYSQL_COMPARISON_CHAPTER);
   const emitted = mysqlNotes(simulatedSteps.at(-1)!);
 
@@ -81,7 +81,7 @@ describe('what MySQL does, in the chapter that compares', () => {
   const mysqlCommitLatencies = (id: string): readonly number[] =>
     notesDuring(id, 'commit-returned').map(({ waitedUs }) => waitedUs);
 
-  it('the same write takes it several times as long, every step after the one before', () => {
+  it('takes several times as long as Aurora for the same write, with sequential hops', () => {
     const [aurora] = auroraCommitLatencies(stepOf(simulatedSteps, 'same'));
     const [mysql] = mysqlCommitLatencies('same');
     expect(mysql).toBeGreaterThan(3 * (aurora ?? 0));
@@ -102,7 +102,7 @@ describe('what MySQL does, in the chapter that compares', () => {
     }
   });
 
-  it('it writes pages and their double-write behind, and far more bytes a commit', () => {
+  it('also writes pages and double-writes, and far more bytes per commit', () => {
     const writes = notesDuring('load', 'write-begun');
     const kinds = new Set(writes.map(({ block }) => block));
     for (const kind of ['redo', 'binlog', 'page', 'double-write']) expect(kinds).toContain(kind);
@@ -118,7 +118,7 @@ describe('what MySQL does, in the chapter that compares', () => {
     );
   });
 
-  it('a slow disk slows its commits, and those of Aurora hardly', () => {
+  it('commits more slowly with one slow disk, while Aurora is barely affected', () => {
     expect(median(mysqlCommitLatencies('slow'))).toBeGreaterThan(
       1.5 * median(mysqlCommitLatencies('load')),
     );
@@ -128,7 +128,7 @@ describe('what MySQL does, in the chapter that compares', () => {
     );
   });
 
-  it('without the zone of its standby it answers nobody', () => {
+  it("stops committing when its standby's zone is down", () => {
     const { start } = stepOf(simulatedSteps, 'zone');
     expect(emitted.some(({ note }) => note.type === 'zone' && note.state === 'down')).toBe(true);
     // Allow 50 ms for commits that the standby acknowledged before the failure.

@@ -18,7 +18,7 @@ const STEPS = CHAPTERS.flatMap(({ id, steps }) =>
 );
 
 it.each(STEPS)(
-  '%s names only what is before the reader',
+  '%s mentions only parts of the UI that are visible',
   (_, { intro, outcome, view, prediction }) => {
     const text = [intro, outcome, prediction?.question].join(' ');
     const notVisible = UI_REFERENCES.filter(

@@ -20,18 +20,18 @@ const before = buildClusterView(world);
 function viewAfterNote(type: string): ClusterView {
   for (;;) {
     const event = world.step();
-    if (event === null) throw new Error(`Nothing told ${type}.`);
+    if (event === null) throw new Error(`No event emitted a note of type ${type}.`);
     if (event.notes.some((note) => note.type === type)) return buildClusterView(world);
   }
 }
 
-describe('what can be asked of a moment', () => {
-  it('knows how copies are spread over zones', () => {
+describe('state conditions', () => {
+  it('check the number of segments in each zone', () => {
     expect(evaluateStateCondition({ check: 'spread', copies: 2 }, before)).toBe(true);
     expect(evaluateStateCondition({ check: 'spread', copies: 3 }, before)).toBe(false);
   });
 
-  it('knows which commits wait, and whether a replica has heard of all that is durable', () => {
+  it('detect waiting commits, and whether a replica has caught up with the VDL', () => {
     const hasWaitingCommit = { check: 'waiting', atLeast: 1 } as const;
     const isCaughtUp = { check: 'caught-up', instance: 'R1' } as const;
     expect([

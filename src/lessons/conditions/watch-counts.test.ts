@@ -20,14 +20,14 @@ const commitReturnedNote = (waitedUs: number): AuroraNote => ({
   waitedUs,
 });
 
-it('meets a bound with the number itself or a greater one', () => {
+it('matches a lower bound with an equal or greater number', () => {
   const slow = { type: 'commit-returned', waitedUs: { atLeast: 5_000 } } as const;
   expect(
     [4_999, 5_000, 5_001].map((waitedUs) => matchesPattern(commitReturnedNote(waitedUs), slow)),
   ).toEqual([false, true, true]);
 });
 
-it('counts how few of many are of a kind', () => {
+it('limits the fraction of notes that match a subset pattern', () => {
   const fewSlowCommits: StoryCondition = {
     subset: { type: 'commit-returned', waitedUs: { atLeast: 5_000 } },
     among: { type: 'commit-returned' },

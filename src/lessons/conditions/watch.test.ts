@@ -27,13 +27,13 @@ const watchAfterCommits = (waits: readonly number[]): PatternWatch =>
     createPatternWatch([returned]),
   );
 
-it('finds the median and the 99th percentile of what notes tell', () => {
+it('computes the median and p99 of a note field', () => {
   const [matches] = watchAfterCommits(Array.from({ length: 100 }, (_, i) => 100 - i));
   expect(matches && noteFieldQuantile(matches, 'waitedUs', 0.5)).toBe(50);
   expect(matches && noteFieldQuantile(matches, 'waitedUs', 0.99)).toBe(99);
 });
 
-it('takes ranks of the latest thousand only', () => {
+it('computes quantiles over the latest 1,000 notes only', () => {
   const [matches] = watchAfterCommits([
     ...Array<number>(1_000).fill(9),
     ...Array<number>(1_000).fill(1),
@@ -42,12 +42,12 @@ it('takes ranks of the latest thousand only', () => {
   expect(matches?.count).toBe(2_000);
 });
 
-it('knows no median of nothing', () => {
+it('returns an undefined quantile when no note has matched', () => {
   const [matches] = createPatternWatch([returned]);
   expect(matches && noteFieldQuantile(matches, 'waitedUs', 0.5)).toBeUndefined();
 });
 
-it('holds a rank against a limit, and never when nothing was told', () => {
+it('compares a quantile with its limit, and is false when no note has matched', () => {
   const within = (atMostUs: number, waits: readonly number[]): boolean =>
     evaluateCondition(
       { quantile: 0.5, of: returned, field: 'waitedUs', atMostUs },

@@ -15,8 +15,8 @@ const marked = (text: string, after?: string): readonly string[] =>
 
 const plain = (text: string): string => proseToPlainText(text, new Map());
 
-describe('automatic term marks', () => {
-  it('mark the first use of each term', () => {
+describe('automatic term marking', () => {
+  it('marks the first use of each term', () => {
     expect(marked('Segments gossip. A segment evicts no commit record.')).toEqual([
       'Segments → segment',
       'gossip → gossip',
@@ -25,7 +25,7 @@ describe('automatic term marks', () => {
     ]);
   });
 
-  it('prefer the longest term, even where it is not marked again', () => {
+  it('prefers the longest term, even on a repeated use that is left unmarked', () => {
     expect(marked('The volume durable LSN (VDL), a page version, a page version')).toEqual([
       'volume durable LSN (VDL) → VDL',
       'page version → page version',
@@ -36,12 +36,12 @@ describe('automatic term marks', () => {
     ]);
   });
 
-  it('leave a term to its explicit mark or to the text above', () => {
+  it('skips a term that is marked explicitly or used in the preceding text', () => {
     expect(marked('A segment is one [[copy|segment]].')).toEqual(['copy → segment']);
     expect(marked('An ack from a segment', 'Six segments')).toEqual(['ack → acknowledgement']);
   });
 
-  it('change no word of the story', () => {
+  it('does not change the text of the story', () => {
     for (const text of CHAPTERS.flatMap(({ steps }) => steps.flatMap(stepTexts))) {
       const words = (pieces: ReturnType<typeof parseProse>): string =>
         pieces.map((piece) => (piece.kind === 'figure' ? piece.name : piece.text)).join('');
@@ -73,7 +73,7 @@ describe.each(LINKED)('the chapter that question "%s" links to', (_, chapter) =>
     expect(texts.flatMap(glossaryTermsUsedIn).filter((term) => !defined.has(term))).toEqual([]);
   });
 
-  it('lets every key term explain itself in each step', () => {
+  it('marks every caption term in each step that uses it', () => {
     for (const { intro, outcome } of chapter.steps) {
       const explained = [...glossaryTermsUsedIn(intro), ...glossaryTermsUsedIn(outcome)];
       const used = splitAtTerms(plain(`${intro} ${outcome}`)).flatMap(({ term }) => term ?? []);

@@ -7,13 +7,13 @@ import { GLOSSARY, glossaryAnchor, isTermKey } from './glossary.ts';
 const STEPS = CHAPTERS.flatMap(({ id, steps }) => steps.map((step) => `#ch=${id}.${step.id}`));
 
 describe.each(Object.entries(GLOSSARY))('the entry "%s"', (_, entry) => {
-  it('is two sentences that spell out its abbreviation', () => {
+  it('has two sentences and spells out its own abbreviation', () => {
     expect(entry.definition.split(/(?<=\.”?) (?=[A-Z])/)).toHaveLength(2);
     if ('acronym' in entry && /^\w+$/.test(entry.acronym))
       expect(entry.definition).toContain(`(${entry.acronym})`);
   });
 
-  it('uses no abbreviation that it does not spell out', () => {
+  it('spells out every abbreviation that it uses', () => {
     const used = entry.definition.match(/\b(?:LSN|SCL|PGCL|VCL|VDL|MTR|PG|AZ)\b/g) ?? [];
     const spelledOut = (name: string) =>
       entry.definition.includes(`(${name})`) ||

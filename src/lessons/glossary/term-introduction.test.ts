@@ -73,7 +73,7 @@ function usesBeforeIntroduction(term: TermKey): readonly Passage[] {
   return passagesBefore(chapter, step).filter(({ text }) => found.some((each) => each.test(text)));
 }
 
-it('finds the step that introduces every term that the story marks, and no other', () => {
+it('finds an introducing step for exactly the terms that the story marks', () => {
   const introduced = TERMS.filter((term) => findTermIntroduction(term) !== null);
   expect(introduced).toEqual(TERMS.filter((term) => MARKED.has(term)));
   expect(findTermIntroduction('gossip')).toMatchObject({
@@ -82,7 +82,7 @@ it('finds the step that introduces every term that the story marks, and no other
   });
 });
 
-describe('no word of the glossary is said before the step that introduces it', () => {
+describe('no glossary term is used before the step that introduces it', () => {
   it.each(TERMS)('%s', (term) => {
     expect(usesBeforeIntroduction(term)).toEqual([]);
   });

@@ -28,14 +28,14 @@ const EXHIBIT_SECTIONS: Readonly<Record<number, Readonly<Record<string, string>>
 const SOURCES = readFileSync('docs/sources.md', 'utf8');
 const ids = [...PAPER_GUIDE, ...SYSTEM_COMPARISONS].map(({ id }) => id);
 
-describe('the guide to the papers', () => {
-  it('has unique anchors, and one for each section', () => {
+describe('the paper guide', () => {
+  it('has unique anchors, including one for each section', () => {
     expect(ids).toEqual([...new Set(ids)]);
     for (const { paper, section } of PAPER_GUIDE)
       expect(ids).toContain(sectionAnchor(paper, section));
   });
 
-  it.each([2017, 2018])('lists each exhibit of %i under its section', (year) => {
+  it.each([2017, 2018])('lists each figure and table of the %i paper under its section', (year) => {
     const listed = PAPER_GUIDE.filter(({ paper }) => paper === year).flatMap(
       ({ section, exhibits = [] }) => exhibits.map((exhibit) => `${exhibit} §${section}`),
     );
@@ -51,12 +51,12 @@ describe('the guide to the papers', () => {
     expect([...covered]).toEqual(cited);
   });
 
-  it('cites other systems only from docs/sources.md', () => {
+  it('cites only URLs from docs/sources.md for other systems', () => {
     const urls = SYSTEM_COMPARISONS.flatMap(({ sources }) => sources.map(({ url }) => url));
     expect(urls.filter((url) => !SOURCES.includes(url))).toEqual([]);
   });
 
-  it.each(PAPER_GUIDE)('$id opens the run that it names', async ({ fragment, target }) => {
+  it.each(PAPER_GUIDE)('opens the target of row $id', async ({ fragment, target }) => {
     // Simulating up to each start time would take seconds, so the time is checked in the link instead.
     const hash = fragment.replace(/&t=[^&]*/, '');
     const { store, player, questions } = (await createTestApp({ hash })).app;
@@ -92,7 +92,7 @@ it('shows the description of a scenario that a row opens', async () => {
   expect(store.getState().describedScenario?.id).toBe('figure-3-counted');
 });
 
-describe('the runs that only the guide uses', () => {
+describe('the guide-only runs', () => {
   async function notesUntil({ run }: PositionedRun, untilMs: number) {
     const { app, api } = await createPausedTestApp();
     app.player.open(run, endOfInstant(millis(untilMs)));

@@ -25,12 +25,12 @@ function runWithActs({ opening: { run } }: Puzzle, acts: TimedActs): Run {
   return { ...run, interventions: [...run.interventions, ...userInterventions] };
 }
 
-it('gives every puzzle a name of its own', () => {
+it('gives every puzzle a unique id', () => {
   expect(new Set(PUZZLES.map(({ id }) => id)).size).toBe(PUZZLES.length);
 });
 
 describe.each(PUZZLES.map((puzzle) => [puzzle.id, puzzle] as const))('puzzle %s', (_, puzzle) => {
-  it('can be solved, and its solution be shared', () => {
+  it('is solved by its solution, also after a round trip through a link', () => {
     const run = runWithActs(puzzle, puzzle.solution);
     const { solvedAt, violation } = judge(puzzle, run);
     expect(violation).toBeNull();
@@ -41,19 +41,22 @@ describe.each(PUZZLES.map((puzzle) => [puzzle.id, puzzle] as const))('puzzle %s'
     expect(judge(puzzle, decoded.value.link.run)).toEqual({ solvedAt, violation: null });
   });
 
-  it.each(puzzle.nearMisses)('is not solved by what breaks $breaks', ({ acts, violates }) => {
-    const { solvedAt, violation } = judge(puzzle, runWithActs(puzzle, acts));
-    expect(solvedAt).toBeNull();
-    expect(violation?.rule ?? null).toBe(violates);
-  });
+  it.each(puzzle.nearMisses)(
+    'rejects a near miss (broken rule: $violates)',
+    ({ acts, violates }) => {
+      const { solvedAt, violation } = judge(puzzle, runWithActs(puzzle, acts));
+      expect(solvedAt).toBeNull();
+      expect(violation?.rule ?? null).toBe(violates);
+    },
+  );
 
-  it('is not solved by nothing, nor before its solution has shown', () => {
+  it('is unsolved with no acts, and before the solution is applied', () => {
     expect(judge(puzzle, puzzle.opening.run).solvedAt).toBeNull();
     const early = judge(puzzle, runWithActs(puzzle, puzzle.solution), puzzle.opening.at);
     expect(early).toEqual({ solvedAt: null, violation: null });
   });
 
-  it('is told shortly and plainly', () => {
+  it('keeps its texts short and free of "!", "simply", and "just"', () => {
     const { title, goal, rules, hints } = puzzle;
     for (const text of [title, goal, ...hints, ...rules.map(({ message }) => message)]) {
       expect(wordCount(text)).toBeLessThanOrEqual(70);
@@ -62,21 +65,24 @@ describe.each(PUZZLES.map((puzzle) => [puzzle.id, puzzle] as const))('puzzle %s'
   });
 });
 
-describe('a run that is not of the puzzle', () => {
+describe('a run that does not start from the puzzle’s setup', () => {
   const [puzzle] = PUZZLES;
   const { run } = puzzle!.opening;
 
   it.each([
-    ['another seed', { ...run, seed: run.seed + 1 }],
+    ['a different seed', { ...run, seed: run.seed + 1 }],
     [
-      'another cluster',
+      'different cluster settings',
       {
         ...run,
         scenario: { ...run.scenario, config: { ...run.scenario.config, allocationLimit: 20 } },
       },
     ],
-    ['an act before it opens', runWithActs({ ...puzzle! }, [[1, { op: 'crash', target: 'A1' }]])],
-  ])('is not judged: %s', (_, otherRun) => {
+    [
+      'an act before the puzzle starts',
+      runWithActs({ ...puzzle! }, [[1, { op: 'crash', target: 'A1' }]]),
+    ],
+  ])('is rejected: %s', (_, otherRun) => {
     expect(judge(puzzle!, otherRun).violation).toMatchObject({ rule: null });
   });
 });

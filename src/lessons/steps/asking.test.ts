@@ -47,7 +47,7 @@ const commitReturned: NotePattern = { type: 'commit-returned' };
 const commitQueued: NotePattern = { type: 'commit-queued' };
 const write = { label: '', acts: [insertOrder(7, 'tea')], autoplay: true };
 
-it('a step can wait until some time has passed since something happened, whenever that was', () => {
+it('a step can wait for a given time to elapse after a note', () => {
   const later: StoryCondition = { since: commitReturned, elapsedUs: millis(5) };
   const { done, end, watch, view } = simulateSingleStep({ action: write, until: later });
   expect(done).toBe(true);
@@ -59,7 +59,7 @@ it('a step can wait until some time has passed since something happened, wheneve
   ).toBe(false);
 });
 
-it('a figure can tell how long something took, and nothing until it is over', () => {
+it('a duration placeholder has no value until its end note is seen', () => {
   const placeholders = { took: { from: commitQueued, to: commitReturned } } as const;
   const { watch, step } = simulateSingleStep({
     action: write,
@@ -73,7 +73,7 @@ it('a figure can tell how long something took, and nothing until it is over', ()
   expect(resolvePlaceholders(early.step, early.watch).has('took')).toBe(false);
 });
 
-it('a write has two lists of members to satisfy while a copy is being replaced', () => {
+it('a write must satisfy two write sets while a segment is being replaced', () => {
   const action = {
     label: '',
     autoplay: true,
@@ -90,7 +90,7 @@ it('a write has two lists of members to satisfy while a copy is being replaced',
   );
 });
 
-it('a transaction is open that has written and was not told to commit', () => {
+it('a transaction counts as open if it has written but not committed', () => {
   const open: StoryCondition = { check: 'open transactions', atLeast: 1 };
   const replied: StoryCondition = { noted: { type: 'replied' } };
   const uncommittedWrite = {
@@ -105,7 +105,7 @@ it('a transaction is open that has written and was not told to commit', () => {
   expect(evaluateCondition(open, committed.watch, committed.view, context)).toBe(false);
 });
 
-it('a failover is under way from the first heartbeat that is missed', () => {
+it('a failover counts as in progress from the first missed heartbeat', () => {
   const action = { ...write, acts: [{ op: 'crash', target: 'W' } as const] };
   const { done, view } = simulateSingleStep({
     action,
@@ -115,7 +115,7 @@ it('a failover is under way from the first heartbeat that is missed', () => {
   expect(view.control.failover?.phase).toBe('detecting');
 });
 
-it('what a crash cut off is undone some time after the volume is open', () => {
+it('transactions interrupted by a crash are undone only after the volume opens', () => {
   const undone: StoryCondition = { check: 'undone', instance: 'W' };
   const context = { selected: [], violated: [] };
   const isUndoneAfter = (id: string): boolean => {

@@ -12,7 +12,7 @@ it.each([
   [['s05.count'], null],
   [undefined, null],
   [{}, null],
-])('reads %j', (text, stepRef) => {
+])('parses %j', (text, stepRef) => {
   expect(parseStepRef(text)).toEqual(stepRef);
   if (stepRef) expect(formatStepRef(stepRef)).toBe(text);
 });

@@ -7,7 +7,7 @@ import FOUND from './found.json' with { type: 'json' };
  * Regression tests for runs in which fuzzing once found a violation. Each run is stored as a link
  * instead of a seed, so that changes to schedule generation do not affect it.
  */
-it.each(FOUND)('$profile stays mended: $says', ({ link, profile, healedUs }) => {
+it.each(FOUND)('$profile does not regress: $says', ({ link, profile, healedUs }) => {
   const decoded = decodeLink(link);
   if (!decoded.ok) throw new Error(decoded.problem);
   const { run, at } = decoded.value.link;

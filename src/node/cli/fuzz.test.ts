@@ -20,9 +20,9 @@ import { executeRunCommand } from './run.ts';
 
 const mutatedTask = { faults: 'network', mutations: ['three-writes'] } as const;
 
-it('a failing run comes with a link that shows it, at the moment it fails', () => {
+it('reports a failure with a link that reproduces it and opens at the violation', () => {
   const [failed] = runFuzzBatch({ ...mutatedTask, from: 1, to: 1 }).failed;
-  if (failed === undefined) throw new Error('nobody noticed');
+  if (failed === undefined) throw new Error('expected a failing seed');
   const failure = shrinkFailedSeed(mutatedTask, failed);
   const url = encodeFailureLink(failure);
   const decoded = decodeLink(url);
@@ -30,14 +30,14 @@ it('a failing run comes with a link that shows it, at the moment it fails', () =
   if (!decoded.ok) return;
   expect(decoded.value.link.at).toEqual(failure.violation.at);
   const command = parseCommandLine(['run', url]);
-  if (!command.ok || command.value.name !== 'run') throw new Error('not understood');
+  if (!command.ok || command.value.name !== 'run') throw new Error('failed to parse the command');
   const result = executeRunCommand(command.value);
   if (!result.ok) throw new Error(result.problem);
   const { violations } = result.value.report;
   expect(violations.map(({ invariant }) => invariant)).toContain(failure.violation.invariant);
 });
 
-it('a log goes on with the same command, and with no other', () => {
+it('resumes a log only with the same options or an extended seed range', () => {
   const folder = mkdtempSync(join(tmpdir(), 'redoscope-'));
   const path = join(folder, 'log.json');
   const log = (to: number, faults = 'all') =>
@@ -62,7 +62,7 @@ it('a log goes on with the same command, and with no other', () => {
   rmSync(folder, { recursive: true });
 });
 
-it('totals add up batch by batch', () => {
+it('sums totals across batches', () => {
   const batch = runFuzzBatch({ faults: 'network', mutations: [], from: 1, to: 4 });
   const totals = addBatchToTotals(
     addBatchToTotals(EMPTY_FUZZ_TOTALS, batch),
@@ -80,7 +80,7 @@ it.each([
   ['fuzz --endless --faults swarm --table', { to: 4_294_967_295, faults: 'swarm', table: true }],
   ['fuzz --endless --seeds 1..9 --log a.json', { to: 9, log: 'a.json' }],
   ['fuzz --mutation three-writes', { mutations: ['three-writes'] }],
-])('understands "%s"', (line, expected) => {
+])('parses "%s"', (line, expected) => {
   expect(parseCommandLine(line.split(' '))).toMatchObject({
     ok: true,
     value: { name: 'fuzz', ...expected },
@@ -90,9 +90,10 @@ it.each([
 describe('--engine', () => {
   const parse = (line: string) => parseCommandLine(line.split(' '));
 
-  it('reaches the workers, the shard header and the link of a failure', () => {
+  it('is passed on to the workers, the shard header and the link of a failure', () => {
     const command = parse('fuzz --seeds 1 --faults network --mutation three-writes --engine 6');
-    if (!command.ok || command.value.name !== 'fuzz') throw new Error('not understood');
+    if (!command.ok || command.value.name !== 'fuzz')
+      throw new Error('failed to parse the command');
     const job = createFuzzJob(command.value);
     expect(job.argv.slice(-2)).toEqual(['--engine', '6']);
     const task = job.requestFor({ from: 1, to: 1 }).setup as FuzzTask;
@@ -113,7 +114,7 @@ describe('--engine', () => {
     });
   });
 
-  it('does not continue the log of another engine', () => {
+  it('does not resume a log written for another engine version', () => {
     const folder = mkdtempSync(join(tmpdir(), 'redoscope-'));
     const params = { from: 1, to: 40, faults: 'all', mutations: [] };
     const log = (overrides = {}) =>

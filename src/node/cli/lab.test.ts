@@ -14,14 +14,17 @@ import { SINGLE_SHARD, shardPieces } from './shards/shard.ts';
 const runLab = (input: string, query: string) =>
   executeLabCommand({ name: 'lab', input, ask: query, workers: null, share: null });
 
-it.each(['which', 'constructor', 'toString'])('has no question "%s"', async (question) => {
-  expect(await runLab('first-write', question)).toEqual({
-    ok: false,
-    problem: `The Lab has no experiment named "${question}". Choose one of rules, broken, quorum, recovery, throughput.`,
-  });
-});
+it.each(['which', 'constructor', 'toString'])(
+  'rejects the unknown experiment "%s"',
+  async (question) => {
+    expect(await runLab('first-write', question)).toEqual({
+      ok: false,
+      problem: `The Lab has no experiment named "${question}". Choose one of rules, broken, quorum, recovery, throughput.`,
+    });
+  },
+);
 
-it('says what of a link it could not take as it was', async () => {
+it('prints the warnings from loading a link', async () => {
   const consoleError = vi.spyOn(console, 'error').mockImplementation(() => undefined);
   const at = { timeUs: 0, n: 0 };
   const link = encodeLink({ run: DEFAULT_RUN, at, play: false, title: '', ui: {} });
@@ -30,7 +33,7 @@ it('says what of a link it could not take as it was', async () => {
   consoleError.mockRestore();
 });
 
-it('joins the results of an older engine as its answer, and says when some are missing', async () => {
+it('joins results from an older engine, and reports when some are missing', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'redoscope-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const question = jobFromArgv(['lab', 'first-write', '--ask', 'rules?of=4/6&runs=20&ms=10'], 4);
@@ -52,7 +55,7 @@ it('joins the results of an older engine as its answer, and says when some are m
   expect(await joinFrom(1)).toMatchObject({ value: { isComplete: false } });
 });
 
-it('refuses a setting that it cannot take, but joins results that passed over it', async () => {
+it('rejects an invalid setting, but joins existing results that ignored it', async () => {
   const labArgv = ['lab', 'first-write', '--ask', 'quorum?node=45d'];
   const rejected = { ok: false, problem: expect.stringContaining('"node" must be one of 30d, ') };
   expect(await runLab('first-write', 'quorum?node=45d')).toEqual(rejected);

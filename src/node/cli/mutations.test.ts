@@ -28,7 +28,7 @@ function scheduleFromLink(link: string, healedUs: number | null): FuzzSchedule {
 /** Runs a link with the `run` command and returns the IDs of the violated invariants. */
 function violatedInvariants(url: string): readonly string[] {
   const command = parseCommandLine(['run', url]);
-  if (!command.ok || command.value.name !== 'run') throw new Error('The link is not understood.');
+  if (!command.ok || command.value.name !== 'run') throw new Error('Failed to parse the link.');
   const result = executeRunCommand(command.value);
   if (!result.ok) throw new Error(result.problem);
   return result.value.report.violations.map(({ invariant }) => invariant);
@@ -43,9 +43,9 @@ function expectPassesWithoutMutation(schedule: FuzzSchedule): void {
   expect(runSchedule(unmutated).violations).toEqual([]);
 }
 
-describe('a rule broken on purpose', () => {
+describe('a protocol mutation', () => {
   it.each(CAUGHT)(
-    '$mutation is noticed by $invariant in the run that fuzzing found, and only by the fault of the rule',
+    '$mutation violates $invariant in its recorded run, which passes without the mutation',
     ({ mutation, invariant, healedUs, link }) => {
       expect(findMutation(mutation)?.caughtBy).toContain(invariant);
       const schedule = scheduleFromLink(link, healedUs);
@@ -61,13 +61,13 @@ describe('a rule broken on purpose', () => {
   );
 
   it.each(CAUGHT.filter(({ invariant }) => invariant.startsWith('H')))(
-    '$mutation breaks only rules of the client history',
+    '$mutation violates only client history invariants',
     ({ link }) => {
       expect(violatedInvariants(link).filter((id) => !id.startsWith('H'))).toEqual([]);
     },
   );
 
-  it('is every one of them', () => {
+  it('always has a recorded run', () => {
     expect(CAUGHT.map(({ mutation }) => mutation).toSorted()).toEqual(
       PROTOCOL_MUTATIONS.map(({ id }) => id).toSorted(),
     );

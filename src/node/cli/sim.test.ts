@@ -47,7 +47,7 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(folder, { recursive: true }));
 
-describe('the command line', () => {
+describe('command-line parsing', () => {
   it.each([
     ['', /^Missing command/],
     ['dance', /^"dance" is not a command/],
@@ -105,12 +105,12 @@ describe('the command line', () => {
     ['run quiet --engine-only=yes', /^--engine-only does not take a value/],
     ['run -- quiet --seed', /but got "quiet" and "--seed"/],
     ['run quiet --engine 07', /^--engine takes a version/],
-  ])('answers "%s" with a sentence', (line, message) => {
+  ])('rejects "%s" with an error message', (line, message) => {
     expect(parseLine(line)).toMatch(message);
     expect(parseLine(line)).toMatch(/\.$/);
   });
 
-  it('understands every option', () => {
+  it('parses the options of each command', () => {
     expect(parseLine('run quiet --until 50ms --seed 9 --trace out.jsonl --engine-only')).toEqual({
       name: 'run',
       input: 'quiet',
@@ -165,13 +165,13 @@ describe('the command line', () => {
     expect(parseLine(line)).toMatchObject(expected);
   });
 
-  it('keeps no option from the previous command line', () => {
+  it('does not carry options over from the previous command line', () => {
     expect(parseLine('run quiet --seed 3')).toMatchObject({ seed: 3 });
     expect(parseLine('run quiet')).toMatchObject({ seed: null });
   });
 
   it.each([undefined, ...createProgram().commands.map((command) => command.name())])(
-    'prints the help of %s to standard error, with a valid example',
+    'prints the help for %s to standard error, with a valid example',
     (topic) => {
       const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
       printHelp(topic);
@@ -183,7 +183,7 @@ describe('the command line', () => {
     },
   );
 
-  it('lists what can be named', () => {
+  it('lists all presets, fault profiles, mutations and invariants', () => {
     const { presets, faults, mutations, invariants } = executeListCommand();
     expect(presets).toHaveLength(PRESETS.length);
     expect(faults).toHaveLength(FAULT_PROFILES.length);
@@ -192,8 +192,8 @@ describe('the command line', () => {
   });
 });
 
-describe('a run from the command line', () => {
-  it('reports what happened, the same every time', () => {
+describe('the run command', () => {
+  it('prints a deterministic report', () => {
     const report = withoutTimings(runReport('first-write', '--until', '30ms'));
     expect(report).toMatchObject({
       scenario: 'first-write',
@@ -212,7 +212,7 @@ describe('a run from the command line', () => {
     );
   });
 
-  it('is the same from a preset, a link and a file', () => {
+  it('gives the same report for a preset, a link and a file', () => {
     const link = encodeLink({ run: DEFAULT_RUN, at: null, play: false, title: '', ui: {} });
     const path = join(folder, 'default.json');
     writeFileSync(path, serializeScenarioFile(DEFAULT_RUN));
@@ -222,7 +222,7 @@ describe('a run from the command line', () => {
     }
   });
 
-  it('writes a trace with a line for each event', () => {
+  it('writes a trace with one line per event', () => {
     const path = join(folder, 'trace.jsonl');
     const report = runReport('busy', '--until', '20ms', '--trace', path);
     const lines = readFileSync(path, 'utf8').trimEnd().split('\n');
@@ -230,7 +230,7 @@ describe('a run from the command line', () => {
     expect(JSON.parse(lines[0] ?? '')).toMatchObject({ format: 'redoscope-trace', version: 1 });
   });
 
-  it('refuses what it cannot read, in a sentence', () => {
+  it('returns an error message for unreadable input or an unwritable trace file', () => {
     const path = join(folder, 'bad.json');
     writeFileSync(path, '{}');
     expect(runReport(path)).toMatch(/bad\.json: This is not a scenario file/);
@@ -251,12 +251,12 @@ it.each([
     `https://guard.example/?url=${encodeURIComponent('https://host/path/#v1.j.eyJzYyI6InF1aWV0Iiwic2VlZCI6MSwiZXYiOjN9')}&data=5`,
   ],
   [null, 'http://localhost:4173/#v1.j.eyJzYyI6InF1aWV0Iiwic2VlZCI6MSwiZXYiOjN9'],
-])('finds where Redoscope is published, %s, in %s', (page, link) => {
+])('extracts the public base URL %s from %s', (page, link) => {
   expect(loadScenarioInput(link)).toMatchObject({ ok: true, value: { page } });
 });
 
-describe('a comparison from the command line', () => {
-  it('reports both sides beside what was published', () => {
+describe('the compare command', () => {
+  it('reports both systems along with the published results', () => {
     const compared = executeCompareCommand({
       name: 'compare',
       input: 'first-write',
@@ -282,7 +282,7 @@ describe('a comparison from the command line', () => {
     });
   });
 
-  it('says what it cannot read', () => {
+  it('rejects an unknown scenario', () => {
     const compared = executeCompareCommand({
       name: 'compare',
       input: 'no-such',
@@ -293,11 +293,11 @@ describe('a comparison from the command line', () => {
   });
 });
 
-describe('a sequence diagram from the command line', () => {
+describe('the sequence command', () => {
   const draw = (input: string, subject: SequenceDiagramScope) =>
     executeSequenceCommand({ name: 'sequence', input, seed: null, subject });
 
-  it('is of a transaction, with a link to the moment it is answered in', () => {
+  it('draws a transaction, with a link to the position of its commit', () => {
     const drawn = draw('first-write', { kind: 'transaction', txn: 9 });
     const diagram = drawn.ok ? drawn.value.diagram : drawn.problem;
     expect(diagram).toMatch(/^%% Redoscope: First write, seed 41/);
@@ -307,7 +307,7 @@ describe('a sequence diagram from the command line', () => {
     expect(decoded).toMatchObject({ ok: true, value: { link: { at: { timeUs: 1_335 } } } });
   });
 
-  it('is of a stretch of time', () => {
+  it('draws a time range', () => {
     const drawn = draw('first-write', { kind: 'range', fromUs: 0, toUs: millis(2) });
     expect(drawn).toMatchObject({
       ok: true,
@@ -315,7 +315,7 @@ describe('a sequence diagram from the command line', () => {
     });
   });
 
-  it('says what it cannot draw', () => {
+  it('rejects an unknown scenario or transaction', () => {
     expect(draw('no-such', { kind: 'transaction', txn: 9 })).toMatchObject({ ok: false });
     expect(draw('quiet', { kind: 'transaction', txn: 999_999 })).toMatchObject({
       problem: expect.stringContaining('999999'),
@@ -323,15 +323,16 @@ describe('a sequence diagram from the command line', () => {
   });
 });
 
-describe('a run for another tool', () => {
+describe('the export command', () => {
   const runExport = (line: string) => {
     const command = parseCommandLine(`export ${line}`.split(' '));
-    if (!command.ok || command.value.name !== 'export') throw new Error('no export');
+    if (!command.ok || command.value.name !== 'export')
+      throw new Error('expected an export command');
     const result = executeExportCommand(command.value);
     return result.ok ? result.value : result.problem;
   };
 
-  it('is written to a file, of the stretch asked for', () => {
+  it('writes the requested time range to a file', () => {
     const path = join(folder, 'busy.log');
     runExport(`busy --as shiviz --from 3ms --to 5ms --seed 7 --out ${path}`);
     const lines = readFileSync(path, 'utf8').trimEnd().split('\n');
@@ -341,7 +342,7 @@ describe('a run for another tool', () => {
     expect(times.filter((ms) => ms < 3 || ms > 5)).toEqual([]);
   });
 
-  it('is cut where the tool takes no more, and says how to have the rest', () => {
+  it('truncates at the event limit of the format, and explains how to export the rest', () => {
     const { remarks } = runExport('busy --as shiviz') as { readonly remarks: readonly string[] };
     expect(remarks).toEqual([
       expect.stringMatching(
@@ -350,44 +351,44 @@ describe('a run for another tool', () => {
     ]);
   });
 
-  it('is refused when there is nothing to write, or nowhere', () => {
+  it('rejects an unknown scenario, a reversed time range and an unwritable file', () => {
     expect(runExport('no-such --as perfetto')).toContain('no-such');
     expect(runExport('quiet --as perfetto --from 3ms --to 2ms')).toMatch(/ends before it begins/);
     expect(runExport(`quiet --as perfetto --to 1ms --out ${folder}`)).toMatch(/cannot be written/);
   });
 });
 
-describe('the program', () => {
+describe('the CLI process', () => {
   const sim = (...args: readonly string[]) =>
     spawnSync(process.execPath, ['--import', 'tsx', 'src/node/cli/sim.ts', ...args], {
       encoding: 'utf8',
     });
 
-  it('prints JSON and ends with 0', () => {
+  it('prints JSON and exits with 0', () => {
     const { status, stdout, stderr } = sim('run', 'quiet', '--until', '5ms');
     expect([status, stderr]).toEqual([0, '']);
     expect(JSON.parse(stdout)).toMatchObject({ scenario: 'quiet', violations: [] });
   }, 60_000);
 
-  it('ends quietly when nobody reads on', () => {
+  it('exits silently when its output pipe is closed', () => {
     const command = `"${process.execPath}" --import tsx src/node/cli/sim.ts export busy --as perfetto --to 20ms`;
     const { stderr } = spawnSync(`${command} | head -c 9`, { encoding: 'utf8', shell: true });
     expect(stderr).toBe('');
   }, 60_000);
 
-  it('ends with 2 and a sentence on standard error when asked for nonsense', () => {
+  it('exits with 2 and prints an error message for an invalid option value', () => {
     const { status, stdout, stderr } = sim('fuzz', '--faults', 'rain');
     expect([status, stdout]).toEqual([2, '']);
     expect(stderr).toMatch(/^Unknown fault profile "rain"/);
   }, 60_000);
 
-  it('does not repeat all of a long word that it refuses', () => {
+  it('truncates a long argument in an error message', () => {
     const { status, stderr } = sim('fuzz', '--seeds', 'x'.repeat(20_000));
     expect([status, stderr.length < 1_100]).toEqual([2, true]);
     expect(stderr).toMatch(/a range like 1\.\.1000, not "x+…x+"\.\n$/);
   }, 60_000);
 
-  it('does nothing where it could not write down what came of it', () => {
+  it('exits before fuzzing if the log file cannot be written', () => {
     const log = join(folder, 'missing', 'log.json');
     const { status, stdout, stderr } = sim('fuzz', '--seeds', '1', '--log', log);
     expect([status, stdout]).toEqual([2, '']);

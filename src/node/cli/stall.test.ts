@@ -41,7 +41,7 @@ function expectLinkIn(text: string): void {
 }
 
 describe('a rollback along a circular undo chain', () => {
-  it.each([76, 207])('stalls engine 6 and ends in engine 7: seed %i', (seed) => {
+  it.each([76, 207])('stalls in engine 6 and terminates in engine 7: seed %i', (seed) => {
     expect(failuresOf(seed, 6).map(({ invariant }) => invariant)).toEqual(['stall']);
     expect(failuresOf(seed, 7).map(({ invariant }) => invariant)).not.toContain('stall');
   });
@@ -75,7 +75,7 @@ describe('a stalled run is reported with its seed and link', () => {
     120_000,
   );
 
-  it('by the search for a broken rule, which skips the seed', () => {
+  it('by the search for violations, which skips the seed', () => {
     const setup = { rule: RULE, engine: 6 } as const;
     const batch = FIND_VIOLATIONS_EXPERIMENT.runBatch(setup, 207, 208);
     const search = FIND_VIOLATIONS_EXPERIMENT.merge(

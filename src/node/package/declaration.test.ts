@@ -5,7 +5,7 @@ import { generateDeclarationFile } from './declaration.testkit.ts';
 
 const oneOf = (names: readonly string[]): string => names.map((name) => `'${name}'`).join(' | ');
 
-it('the types that programs see are those that were promised', async () => {
+it('the public types match the checked-in declaration file', async () => {
   const declaration = generateDeclarationFile('src/node/package/redoscope.ts', {
     MutationName: oneOf(PROTOCOL_MUTATIONS.map(({ id }) => id)),
     IntegerKind: oneOf(Object.keys(INTEGER_MAX_VALUES)),

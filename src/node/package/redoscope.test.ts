@@ -6,7 +6,7 @@ import { DEFAULT_RUN } from '../../scenario/presets.ts';
 import { open } from './redoscope.ts';
 
 describe('open', () => {
-  it('reads presets, links, files and what run() gave as the same run', () => {
+  it('loads the same run from a link, a file or the result of run()', () => {
     const first = open('busy');
     first.seek(5_000);
     first.intervene({ op: 'crash', target: 'B2' });
@@ -29,12 +29,12 @@ describe('open', () => {
     }
   });
 
-  it('stands where a demonstration stands', () => {
+  it('starts a demonstration at its opening position', () => {
     expect(open('failover').position().timeUs).toBeGreaterThan(0);
     expect(open('quiet').position()).toEqual({ timeUs: 0, n: 0 });
   });
 
-  it('says what could not be taken as it was', () => {
+  it('reports adjusted values in remarks', () => {
     const file = serializeScenarioFile({ ...DEFAULT_RUN, seed: 1 }).replace(
       '"seed": 1',
       '"seed": -1',
@@ -48,14 +48,14 @@ describe('open', () => {
     ['{}', /not a scenario file/],
     [{ id: 'quiet', config: { replicas: 'many' } }, /replicas/],
     [new Uint8Array([7]), /not a link or a preset/],
-  ])('refuses %j with a sentence', (source, message) => {
+  ])('rejects %j with a TypeError', (source, message) => {
     expect(() => open(source)).toThrow(TypeError);
     expect(() => open(source)).toThrow(message);
   });
 });
 
 describe('an open run', () => {
-  it('goes either way by time, by position and by steps', () => {
+  it('moves forward and backward by time, by position and by step', () => {
     const run = open('first-write');
     run.seek(3_000);
     const hash = run.hash();
@@ -69,7 +69,7 @@ describe('an open run', () => {
     expect([run.step('event', -1), run.hash()]).toEqual([false, open('first-write').hash()]);
   });
 
-  it('does what it is asked to, here or elsewhere, and nothing that makes no sense', () => {
+  it('applies interventions at the current or a given position, and rejects invalid input', () => {
     const run = open('quiet');
     run.seek(3_000);
     expect(run.intervene({ op: 'crash', target: 'B2' })).toBe('B2 killed at 3.000 ms');
@@ -88,7 +88,7 @@ describe('an open run', () => {
     { op: 'crash-zone', az: 'C' },
     { op: 'slow', target: 'C1', on: true },
     { op: 'write', count: 1 },
-  ] as const)('shows what it says that %j did, and lets no time pass', (act) => {
+  ] as const)('reflects %j in its state immediately, without advancing time', (act) => {
     const run = open('quiet');
     run.seek(3_000);
     run.intervene(act);
@@ -98,7 +98,7 @@ describe('an open run', () => {
     expect(run.state()).toEqual(later.state());
   });
 
-  it('tells its events one by one, in data and in words', () => {
+  it('lists, filters and narrates its events', () => {
     const run = open('busy');
     run.seek(20_000);
     const all = [...run.events()];
@@ -118,7 +118,7 @@ describe('an open run', () => {
       expect(() => run.narrate(invalidEvent as never)).toThrow(/^.{1,70} is not an event\./);
   });
 
-  it('finds the rules that do not hold', () => {
+  it('reports invariant violations', () => {
     const run = open({ id: 'busy', config: { mutations: ['commit-at-four-acks'] } });
     run.seek(10_000);
     expect(run.violations()).toEqual([]);

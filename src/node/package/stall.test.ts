@@ -3,7 +3,7 @@ import { DEFAULT_RUN } from '../../scenario/presets.ts';
 import { scheduleForSeed } from '../../verify/fuzz/batch.ts';
 import { open } from './redoscope.ts';
 
-it('throws with the seed and link of a stalled run, which stays usable', () => {
+it('throws an error with the seed and link when a run stalls, and stays usable', () => {
   const task = { faults: 'reading', mutations: ['2017-eviction-as-printed'], engine: 6 } as const;
   const { config, seed, interventions } = scheduleForSeed(task, 207);
   const run = open({ scenario: { ...DEFAULT_RUN.scenario, config }, seed, interventions });

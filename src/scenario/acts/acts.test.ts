@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { ACT_OPS, actFieldSpecs, isFault, timelineFlagText } from './acts.ts';
 
-it('a flag says in words what was done, to whom, and which way', () => {
+it('a timeline flag names the act, its target and its direction', () => {
   expect([
     timelineFlagText({ op: 'lose', target: 'C2' }),
     timelineFlagText({ op: 'restore-volume', toUs: 900_000 }),
@@ -23,7 +23,7 @@ it('a flag says in words what was done, to whom, and which way', () => {
   ]);
 });
 
-it('what breaks something is told from what mends it', () => {
+it('isFault distinguishes faults from repairs', () => {
   expect(isFault({ op: 'corrupt', target: '0/c', page: 4 })).toBe(true);
   expect(isFault({ op: 'slow', target: 'B2', on: true })).toBe(true);
   expect(isFault({ op: 'slow', target: 'B2', on: false })).toBe(false);
@@ -33,7 +33,7 @@ it('what breaks something is told from what mends it', () => {
   expect(isFault({ op: 'grow' })).toBe(false);
 });
 
-it('docs/scenario.md lists every act with what it takes', () => {
+it('docs/scenario.md lists every act with its fields', () => {
   const text = readFileSync('docs/scenario.md', 'utf8');
   const [, table = ''] = text.split('## Interventions');
   const codeSpansIn = (cell = ''): readonly string[] =>

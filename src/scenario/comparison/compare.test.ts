@@ -36,7 +36,7 @@ const WRITES = {
   statementsPerTransaction: 1,
 };
 
-it('a few slow disks: four of six hardly notice, the chain of mirrors waits for each of them', () => {
+it('disk latency spikes barely affect Aurora, but raise tail latency on mirrored MySQL', () => {
   const changes = { tailPpm: 10_000, tailUs: millis(20), workload: { ...WRITES, perSecond: 100 } };
   const { aurora, mysql } = comparePreset('first-write', changes, seconds(12));
   expect(aurora.commitUs.p99 / aurora.commitUs.p50).toBeLessThan(1.7);
@@ -44,7 +44,7 @@ it('a few slow disks: four of six hardly notice, the chain of mirrors waits for 
   expect(mysql.commitUs.p50 / aurora.commitUs.p50).toBeGreaterThan(5);
 });
 
-it('one slow disk: Aurora goes on as before, mirrored MySQL is as slow as it', () => {
+it('one slow disk barely affects Aurora, but slows down mirrored MySQL', () => {
   const slow: Act = { op: 'slow', target: 'B1', on: true };
   const before = comparePreset('first-write', { workload: WRITES }, seconds(1));
   const after = comparePreset('first-write', { workload: WRITES }, seconds(1), [[0, slow]]);
@@ -52,7 +52,7 @@ it('one slow disk: Aurora goes on as before, mirrored MySQL is as slow as it', (
   expect(after.mysql.commitUs.p50 / before.mysql.commitUs.p50).toBeGreaterThan(1.5);
 });
 
-it('losing a zone: Aurora commits on, a step slower; MySQL stops until it gives its standby up', () => {
+it('after an AZ fails, Aurora keeps committing, while MySQL stalls until it drops its standby', () => {
   const acts: readonly (readonly [number, Act])[] = [[seconds(1), { op: 'crash-zone', az: 'B' }]];
   const { aurora, mysql } = comparePreset('no-replicas', { workload: WRITES }, seconds(4), acts);
   expect(aurora.transactions).toBeGreaterThan(1_300);
@@ -60,7 +60,7 @@ it('losing a zone: Aurora commits on, a step slower; MySQL stops until it gives 
   expect(mysql.transactions).toBeLessThan(450);
 });
 
-it('I/Os for a transaction fall below one on Aurora as the load rises, at no cost when it is low', () => {
+it('Aurora’s I/Os per transaction fall below one as load rises, with no added latency at low load', () => {
   const perTransaction = (perSecond: number): SystemComparison['aurora'] =>
     comparePreset(
       'latency-check',
@@ -76,7 +76,7 @@ it('I/Os for a transaction fall below one on Aurora as the load rises, at no cos
   expect(lowLoad.commitUs.p50).toBeLessThan(1_100);
 });
 
-it('at the published load the sender is never idle, and the two come out about even at this size', () => {
+it('at the published load, Aurora sends batches at the published rate, and both systems need similar I/Os per transaction', () => {
   const { aurora, mysql } = compareWithMysql(PAPER_LOAD_DEMO.run, millis(200));
   // Table 1 reports 27,378,000 transactions in 1,800 s, at 0.95 I/Os each.
   expect(aurora.ios / 0.2 / ((27_378_000 * 0.95) / 1_800)).toBeCloseTo(1, 1);
@@ -85,7 +85,7 @@ it('at the published load the sender is never idle, and the two come out about e
   expect(mysql.iosPerTransaction).toBeLessThan(2);
 });
 
-it('the redo log is to the pages of a group as 256 MB are to 10 GB', () => {
+it('MySQL’s redo log is scaled to a protection group in the ratio of 256 MB to 10 GB', () => {
   const { config } = findPreset('busy')!;
   const { aurora } = comparePreset('busy', { workload: WRITES }, millis(300));
   // Each transaction writes three records, and each record is sent to six segments.
@@ -94,7 +94,7 @@ it('the redo log is to the pages of a group as 256 MB are to 10 GB', () => {
   expect(logBytes / (config.pagesPerGroup * 16_384) / 0.0256).toBeCloseTo(1, 1);
 });
 
-it('for the same transactions mirrored MySQL writes many times the bytes, and answers fewer', () => {
+it('under the same load, mirrored MySQL writes many times more bytes and commits fewer transactions', () => {
   const { aurora, mysql } = comparePreset('busy', {}, seconds(1));
   expect(aurora.transactions).toBeGreaterThan(1.5 * mysql.transactions);
   expect(mysql.bytesPerTransaction).toBeGreaterThan(10 * aurora.bytesPerTransaction);
@@ -106,7 +106,7 @@ it('for the same transactions mirrored MySQL writes many times the bytes, and an
   );
 });
 
-it('where each transaction changes several pages Aurora needs fewer I/Os, as published; a small one, more', () => {
+it('Aurora needs fewer I/Os than MySQL for multi-page transactions, as published, but more for small ones', () => {
   const { run } = findPresetRun('many-pages')!;
   for (const seed of [1, 2, 3]) {
     const { aurora, mysql } = compareWithMysql({ ...run, seed }, run.scenario.lengthUs);
@@ -118,7 +118,7 @@ it('where each transaction changes several pages Aurora needs fewer I/Os, as pub
   expect(small.aurora.iosPerTransaction).toBeGreaterThan(2 * small.mysql.iosPerTransaction);
 });
 
-it('the many-pages result holds over a longer run, and a count of messages agrees', () => {
+it('the many-pages result holds over a longer run, and matches an independent count of messages', () => {
   const run = manyPagesRun({ seed: 1, transactions: 160 });
   const { aurora, mysql } = compareWithMysql(run, run.scenario.lengthUs);
   expect(countIosFromMessages(run, run.scenario.lengthUs)).toEqual({
@@ -135,7 +135,7 @@ it('at the same rate but one transaction at a time, Aurora needs more I/Os than 
   expect(aurora.iosPerTransaction).toBeGreaterThan(1.2 * mysql.iosPerTransaction);
 });
 
-it('recovery takes Aurora the same however long it had been running: there is no checkpoint', () => {
+it('Aurora’s recovery time does not depend on uptime, because it has no checkpoint', () => {
   const recovery = (crashUs: number): SystemComparison =>
     comparePreset('no-replicas', { workload: WRITES }, crashUs + seconds(3), [
       [crashUs, { op: 'crash', target: 'W' }],
@@ -150,7 +150,7 @@ it('recovery takes Aurora the same however long it had been running: there is no
   expect(Math.abs(second / first - 1)).toBeLessThan(0.3);
 });
 
-it('every act that means something to a pair of mirrored instances has its counterpart there', () => {
+it('toMysqlAct maps each act to its equivalent on mirrored MySQL, or to null', () => {
   const rows: readonly (readonly [Act, unknown])[] = [
     [
       { op: 'crash', target: 'W' },

@@ -21,7 +21,7 @@ const ISOLATE = interventionAt(12, { op: 'isolate', target: 'B2', on: true });
 const ZONE = interventionAt(14, { op: 'crash-zone', az: 'C' });
 const CRASH = interventionAt(16, { op: 'crash', target: 'W' });
 
-it('every act is either done there at the same place of the run, or told to have no counterpart', () => {
+it('each intervention is either applied to MySQL at the same position or listed as Aurora-only', () => {
   const run = runOf([SLOW, ISOLATE, ZONE, CRASH]);
   expect(mysqlInterventions(run)).toEqual([
     { at: SLOW.at, act: { op: 'slow', target: 'ebsB', on: true } },
@@ -30,7 +30,7 @@ it('every act is either done there at the same place of the run, or told to have
   expect(auroraOnlyInterventions(run)).toEqual([ISOLATE, ZONE]);
 });
 
-it('says why, for everything that has no counterpart', () => {
+it('explains why an act has no MySQL equivalent', () => {
   expect(whyNoMysqlCounterpart(ISOLATE.act)).toBe('its network faults are not simulated');
   expect(whyNoMysqlCounterpart(ZONE.act)).toBe('it has nothing in AZ C');
   expect(whyNoMysqlCounterpart({ op: 'slow', target: 'C2', on: true })).toBe(
@@ -44,7 +44,7 @@ it('says why, for everything that has no counterpart', () => {
   expect(whyNoMysqlCounterpart({ op: 'grow' })).toMatch(/^its volumes/);
 });
 
-it('what two runs have in common stays computed: the same acts are the same there', () => {
+it('runs that share interventions reuse their common MySQL history', () => {
   const [first] = mysqlInterventions(runOf([SLOW]));
   const forked = runOf([SLOW, CRASH]);
   expect(mysqlInterventions(forked)[0]).toBe(first);
@@ -59,7 +59,7 @@ it('what two runs have in common stays computed: the same acts are the same ther
   expect(timeline.hash()).toBe(freshTimeline.hash());
 });
 
-it('every preset has its twin', () => {
+it('every preset runs on mirrored MySQL', () => {
   for (const scenario of PRESETS) {
     const timeline = openMysqlTimeline({ scenario, seed: 1, interventions: [] });
     timeline.seek({ timeUs: millis(20), n: 0 });
@@ -67,7 +67,7 @@ it('every preset has its twin', () => {
   }
 });
 
-it('as large a volume as there can be is no hindrance', () => {
+it('mirrored MySQL runs with the maximum volume size', () => {
   const { scenario } = runOf([]);
   const config = { ...scenario.config, groups: 13_108, maxGroups: 13_108 };
   const timeline = openMysqlTimeline({ ...runOf([]), scenario: { ...scenario, config } });
@@ -75,7 +75,7 @@ it('as large a volume as there can be is no hindrance', () => {
   expect(timeline.count).toBeGreaterThan(50);
 });
 
-it('runs of older engines keep their mirrored side, with its large redo log', () => {
+it('older engine versions keep their recorded MySQL behavior, with the large redo log', () => {
   const busy = findPreset('busy')!;
   const isAsRecorded = ([2, 3, 4, 5] as const).map((engine) => {
     const scenario = { ...busy, config: { ...busy.config, engine } };

@@ -37,19 +37,19 @@ function meterEvents(...events: readonly AuroraEvent[]): UsageMeter {
 }
 
 describe('write I/Os', () => {
-  it('are units of 4 KB: one for anything up to that, more for more', () => {
+  it('are counted in 4 KB units, rounded up', () => {
     expect([0, 1, 1_024, 4_096, 4_097, 8_192, 10_000].map(billedWriteIos)).toEqual([
       0, 1, 1, 1, 2, 2, 3,
     ]);
   });
 
-  it('are shared by records that leave together, and not by those that leave apart', () => {
+  it('are shared only by records in the same batch', () => {
     expect(meterEvents(event([record(1, 60), record(2, 3_000)])).writeIos).toBe(1);
     expect(meterEvents(event([record(1, 60)]), event([record(2, 3_000)])).writeIos).toBe(2);
     expect(meterEvents(event([record(1, 3_000), record(2, 3_000)])).writeIos).toBe(2);
   });
 
-  it('are billed once for all six copies, and not again for what is sent again', () => {
+  it('are billed once for all six copies, and not again for retries', () => {
     const first = event([record(1, 100), record(2, 100)]);
     expect(meterEvents(first).writeIos).toBe(1);
     expect(meterEvents(first).logBytes).toBe(200);
@@ -60,13 +60,13 @@ describe('write I/Os', () => {
   });
 });
 
-it('read I/Os are pages that came from storage, to whichever instance', () => {
+it('read I/Os count the pages that any instance reads from storage', () => {
   const pageRead = (instance: string): AuroraEvent =>
     event([], { notes: [{ type: 'page-admitted', instance }, { type: 'page-requested' }] });
   expect(meterEvents(pageRead('W'), pageRead('R1'), pageRead('R2')).readIos).toBe(3);
 });
 
-it('what a run used is what its events say, each instance and copy included', () => {
+it('the metered usage of a run matches the batches that it sent', () => {
   const timeline = createTimeline(DEFAULT_RUN);
   const usage = new UsageMeter();
   let batches = 0;
@@ -87,12 +87,12 @@ it('what a run used is what its events say, each instance and copy included', ()
   expect(batches).toBeGreaterThan(20);
 });
 
-describe('a month like the run', () => {
+describe('the monthly bill', () => {
   const noUsage = { fromUs: 0, writeIos: 0, readIos: 0, logBytes: 0 };
   const cluster = { usage: noUsage, untilUs: seconds(1), volumeBytes: 100e9, instances: 2 };
   const prices = pricesWithOverrides({});
 
-  it('has 730 hours of its rate, at 0.20 dollars a million, or none', () => {
+  it('extrapolates I/Os to 730 hours, at 0.20 USD per million or free with I/O-Optimized', () => {
     // 100 writes and 50 reads in 2 s are 50 and 25 per second. A month has 2,628,000 s.
     const usage = { ...noUsage, writeIos: 100, readIos: 50 };
     const { writes, reads } = estimateMonthlyBill(
@@ -105,7 +105,7 @@ describe('a month like the run', () => {
     expect([writes.optimized, reads.optimized]).toEqual([0, 0]);
   });
 
-  it('counts from where its accounts begin', () => {
+  it('extrapolates from the time when metering began', () => {
     const usage = { ...noUsage, fromUs: seconds(4), writeIos: 100 };
     const { writes } = estimateMonthlyBill(
       { ...cluster, usage, untilUs: seconds(5) },
@@ -114,7 +114,7 @@ describe('a month like the run', () => {
     expect(writes.amount).toBeCloseTo(262_800_000);
   });
 
-  it('costs 0.10 or 0.225 dollars for each GB, and 30 % more for instances', () => {
+  it('charges 0.10 or 0.225 USD per GB, and 30 percent more for I/O-Optimized instances', () => {
     const { lines, total } = estimateMonthlyBill(cluster, prices);
     const { storage, instances } = lines;
     expect(storage.standard).toBeCloseTo(10);
@@ -126,7 +126,7 @@ describe('a month like the run', () => {
     expect(total.optimized).toBeCloseTo(515.98);
   });
 
-  it('has backup free for one day, and up to the size of the volume', () => {
+  it('includes free backup for one day, and up to the size of the volume', () => {
     // 0.5 MB per second is 43.2 GB per day.
     const usage = { ...noUsage, logBytes: 500_000 };
     const backupLine = (backupDays: number, changed = usage) =>
@@ -141,13 +141,13 @@ describe('a month like the run', () => {
     expect(backupLine(7, { ...noUsage, logBytes: 5_000_000 }).amount).toBeCloseTo(600);
   });
 
-  it('is free of nonsense before anything has happened', () => {
+  it('charges only fixed costs when no time has elapsed', () => {
     const { total } = estimateMonthlyBill({ ...cluster, untilUs: 0 }, prices);
     expect(total.standard).toBeCloseTo(389.6);
   });
 });
 
-it('what a person typed takes the place of a published price, if it can be one', () => {
+it('a valid override replaces the published price, and an invalid one is ignored', () => {
   expect(pricesWithOverrides({ ios: 0.24, storage: -1, backupDays: 40, nonsense: 3 })).toEqual({
     ...pricesWithOverrides({}),
     ios: 0.24,

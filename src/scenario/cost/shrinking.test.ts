@@ -4,7 +4,7 @@ import { createScriptedCluster } from '../../sql/integration/cluster.testkit.ts'
 import { billedVolumeBytes, UsageMeter } from './usage.ts';
 
 it.each(['DROP TABLE orders', 'TRUNCATE orders'])(
-  'after %s the pages given back are not billed, until they are taken again',
+  'after %s, freed pages are not billed until they are reused',
   async (removal) => {
     const { cluster } = await createScriptedCluster([
       [100, removal],

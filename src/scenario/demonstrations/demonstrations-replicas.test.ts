@@ -4,7 +4,7 @@ import { DemonstrationRunner } from './demonstration.testkit.ts';
 describe('a replica that falls behind', () => {
   const demo = new DemonstrationRunner('fallen-behind').runToMs(7_500);
 
-  it('keeps its cache after a moment, and loses it after two seconds', () => {
+  it('keeps its cache after a short partition, but loses it after a two-second partition', () => {
     const [resumed] = demo.notesOfType('stream-resumed').filter(({ replica }) => replica === 'R1');
     const [behind] = demo.notesOfType('fallen-behind');
     expect(resumed?.atUs).toBeLessThan(2_500_000);
@@ -13,7 +13,7 @@ describe('a replica that falls behind', () => {
     expect(behind?.lagUs).toBeGreaterThan(1_000_000);
   });
 
-  it('comes back without a byte of data copied, and commits never waited', () => {
+  it('rejoins without copying any data, and never delays commits', () => {
     const after = demo.view.instances.find(({ id }) => id === 'R1');
     expect(after?.state).toBe('open');
     expect(demo.view.volume.vdl - (after?.readPoint ?? 0)).toBeLessThan(20);

@@ -7,8 +7,8 @@ const commitsIn = (demo: DemonstrationRunner, fromMs: number, toMs: number) =>
     .notesOfType('commit-returned')
     .filter(({ atUs }) => atUs > fromMs * 1_000 && atUs <= toMs * 1_000);
 
-describe('a zone is lost', () => {
-  it('and commits go on, at the pace of the slowest of four', () => {
+describe('the loss of an AZ', () => {
+  it('lets commits continue at the pace of the slowest remaining segment', () => {
     const demo = new DemonstrationRunner('zone-lost').runToMs(1_500);
     const waits = (fromMs: number, toMs: number) =>
       commitsIn(demo, fromMs, toMs).map(({ waitedUs }) => waitedUs);
@@ -17,10 +17,10 @@ describe('a zone is lost', () => {
   });
 });
 
-describe('a zone and one more', () => {
+describe('the loss of an AZ and one more node', () => {
   const demo = new DemonstrationRunner('zone-and-one').runToMs(5_000);
 
-  it('stops writes, not reads, until a repair brings them back', () => {
+  it('stops writes but not reads, until a repair restores the write quorum', () => {
     const [regained] = demo.notesOfType('write-quorum-regained');
     const filled = demo.notesOfType('hydrated').map(({ segment }) => segment);
     expect(filled).toContain('0/h@B3');
@@ -37,8 +37,8 @@ describe('a zone and one more', () => {
 const membershipSteps = (demo: DemonstrationRunner) =>
   demo.notesOfType('membership').map(({ epoch, step, write }) => [epoch, step, write]);
 
-describe('a suspect', () => {
-  it('that comes back keeps its place', () => {
+describe('a segment suspected of failure', () => {
+  it('stays a member if it returns', () => {
     const demo = new DemonstrationRunner('suspect-returns').runToMs(3_000);
     expect(membershipSteps(demo).map(([epoch, , write]) => [epoch, write])).toEqual([
       [2, '4/6 of abcdef AND 4/6 of abcdeg'],
@@ -46,7 +46,7 @@ describe('a suspect', () => {
     ]);
   });
 
-  it('that is lost gives it to the new copy once that is filled', () => {
+  it('is replaced once the new segment is hydrated', () => {
     const demo = new DemonstrationRunner('suspect-replaced').runToMs(3_000);
     expect(membershipSteps(demo).map(([epoch, , write]) => [epoch, write])).toEqual([
       [2, '4/6 of abcdef AND 4/6 of abcdeg'],
@@ -58,7 +58,7 @@ describe('a suspect', () => {
     expect(commitsIn(demo, 200, 3_000).length).toBeGreaterThan(350);
   });
 
-  it('has a successor that counts as a copy only once it is filled', () => {
+  it('has a replacement that does not count as a copy until it is hydrated', () => {
     const demo = new DemonstrationRunner('suspect-replaced').runToMs(600);
     const places = () => demo.view.groups[0]?.places ?? [];
     const labels = new Set<string>();
@@ -75,7 +75,7 @@ describe('a suspect', () => {
     expect(demo.runToMs(3_000).view.groups[0]?.healthy).toBe(6);
   });
 
-  it('may be followed by a second: four quorums at once, and writes go on', () => {
+  it('can be followed by a second failure, and writes continue with four quorums at once', () => {
     const demo = new DemonstrationRunner('second-failure').runToMs(4_000);
     const dual = demo
       .notesOfType('membership')
@@ -89,15 +89,15 @@ describe('a suspect', () => {
 });
 
 describe('a hot disk', () => {
-  it('loses its copy to a colder node by the same steps', () => {
+  it('has its segment moved to a less busy node by a membership change', () => {
     const demo = new DemonstrationRunner('hot-disk').runToMs(3_000);
     expect(membershipSteps(demo)).toHaveLength(2);
     expect(demo.view.groups[0]?.segments.map(({ host }) => host)).toContain('B3');
   });
 });
 
-describe('a zone is patched', () => {
-  it('one node after another, and no commit waits for it', () => {
+describe('patching an AZ', () => {
+  it('restarts one node at a time without delaying commits', () => {
     const demo = new DemonstrationRunner('patched-zone').runToMs(3_000);
     const order = demo.notesOfType('patch').map(({ host, state }) => `${host} ${state}`);
     expect(order).toEqual(['B1 begun', 'B1 done', 'B2 begun', 'B2 done', 'B3 begun', 'B3 done']);
@@ -107,8 +107,8 @@ describe('a zone is patched', () => {
   });
 });
 
-describe('full and tail copies', () => {
-  it('write on without a zone, and only full ones are asked for pages', () => {
+describe('full and tail segments', () => {
+  it('accept writes with an AZ down, and only full segments serve pages', () => {
     const demo = new DemonstrationRunner('full-and-tail').runToMs(1_000);
     expect(commitsIn(demo, 310, 1_000).length).toBeGreaterThan(80);
     const servingSegments = new Set(
@@ -119,7 +119,7 @@ describe('full and tail copies', () => {
     );
   });
 
-  it('cannot be read without the three full ones', () => {
+  it('lose both quorums when all three full segments are down', () => {
     const demo = new DemonstrationRunner('full-copies-lost').runToMs(1_000);
     expect(demo.notesOfType('read-quorum-lost').map(({ group }) => group)).toEqual([0]);
     expect(demo.notesOfType('write-quorum-lost').map(({ group }) => group)).toEqual([0]);
@@ -127,10 +127,10 @@ describe('full and tail copies', () => {
   });
 });
 
-describe('a zone is given up for long', () => {
+describe('a long AZ outage', () => {
   const demo = new DemonstrationRunner('zone-given-up').runToMs(3_000);
 
-  it('once the other four are complete; then three of four are enough', () => {
+  it('changes the write quorum to 3 of 4 once the other four segments are complete', () => {
     expect(demo.notesOfType('membership').map(({ write }) => write)).toEqual([
       '4/6 of abcdef AND 3/4 of abcd',
       '3/4 of abcd',

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { DemonstrationRunner } from './demonstration.testkit.ts';
 
-describe('growth', () => {
+describe('volume growth', () => {
   const demo = new DemonstrationRunner('growth');
 
-  it('adds groups under load, and no statement fails', () => {
+  it('adds protection groups under load without failing any statement', () => {
     expect(demo.view.groups).toHaveLength(2);
     demo.runToMs(3_000);
     expect(demo.view.groups.length).toBeGreaterThan(3);
@@ -12,7 +12,7 @@ describe('growth', () => {
     expect(demo.notesOfType('commit-returned').length).toBeGreaterThanOrEqual(480);
   });
 
-  it('mixes the pages of three databases in its groups', () => {
+  it('mixes the pages of three databases within protection groups', () => {
     const writers = new Map<number, Set<number | null>>();
     for (const { records, session } of demo.notesOfType('mtr-closed'))
       for (const { group } of records)
@@ -23,10 +23,10 @@ describe('growth', () => {
   });
 });
 
-describe('a damaged page', () => {
+describe('a corrupt page', () => {
   const demo = new DemonstrationRunner('damaged-page').runToMs(3_000);
 
-  it('is found by its checksum, fetched from a peer and never answered', () => {
+  it('is detected by its checksum, repaired from a peer and never served', () => {
     const [damaged] = demo.notesOfType('block-damaged');
     const [bad] = demo.notesOfType('block-bad');
     const [repaired] = demo.notesOfType('block-repaired');
@@ -45,10 +45,10 @@ describe('a damaged page', () => {
   });
 });
 
-describe('back to a point in time', () => {
+describe('point-in-time restore', () => {
   const demo = new DemonstrationRunner('restore').runToMs(5_000);
 
-  it('gives a volume of its own without what was committed later', () => {
+  it('creates a separate volume without the later commits', () => {
     const [restored] = demo.notesOfType('volume-restored');
     expect(restored?.atUs).toBeGreaterThan(2_000_000);
     const [reply] = demo.events.flatMap(({ envelope }) =>

@@ -14,12 +14,12 @@ const repliesTo = (demo: DemonstrationRunner, client: string): readonly QueryRep
 const keysOf = (reply: QueryReply | undefined): readonly unknown[] =>
   reply?.result?.kind === 'rows' ? reply.result.rows.map(([id]) => id) : [];
 
-describe('the writer crashes', () => {
+describe('recovery from a writer crash', () => {
   const demo = new DemonstrationRunner('crash-recovery').runToMs(2_000);
   const [points] = demo.notesOfType('recovery-points');
   const [range] = demo.notesOfType('range-recorded');
 
-  it('with records above a hole: they are annulled, and new LSNs begin above them', () => {
+  it('annuls the records above a gap, and allocates new LSNs above them', () => {
     expect(points?.annulled).toBe(6);
     expect(range?.above).toBe(points?.vdl);
     const [opened] = demo.notesOfType('volume-opened');
@@ -30,7 +30,7 @@ describe('the writer crashes', () => {
     ).toBeGreaterThan(3);
   });
 
-  it('and nothing acknowledged is among them', () => {
+  it('annuls no acknowledged commit', () => {
     const before = demo
       .notesOfType('commit-returned')
       .filter(({ atUs }) => atUs < (points?.atUs ?? 0));
@@ -38,7 +38,7 @@ describe('the writer crashes', () => {
     expect(before.filter(({ lsn }) => lsn > (points?.vdl ?? 0))).toEqual([]);
   });
 
-  it('and what was cut off is undone while new work runs', () => {
+  it('undoes interrupted transactions while new ones run', () => {
     const [undone] = demo.notesOfType('rolled-back');
     expect(undone?.session).toBeLessThan(0);
     const compensating = new Set(
@@ -71,7 +71,7 @@ describe('failover', () => {
     expect(demo.view.volume.epoch).toBe(2);
   });
 
-  it('and clients find the new writer, which has a warm cache', () => {
+  it('lets clients reconnect and commit on the new writer', () => {
     const [opened] = demo.notesOfType('volume-opened');
     const commits = demo
       .notesOfType('commit-returned')
@@ -97,11 +97,11 @@ describe('failover without a replica', () => {
   });
 });
 
-describe('the old writer that lives on', () => {
+describe('a zombie writer', () => {
   const demo = new DemonstrationRunner('zombie').runToMs(3_000);
   const [raised] = demo.notesOfType('epoch-raised');
 
-  it('is refused by storage and fenced; it commits nothing under its old epoch', () => {
+  it('is rejected by storage and fenced, and no acknowledged commit is lost', () => {
     expect(demo.notesOfType('fenced').map(({ instance }) => instance)).toEqual(['W']);
     const refused = [
       ...demo.notesOfType('refused').filter(({ sender }) => sender === 'W'),
@@ -117,8 +117,8 @@ describe('the old writer that lives on', () => {
   });
 });
 
-describe('a replica that lags', () => {
-  it('shows an older moment than the other, and whole mini-transactions only', () => {
+describe('a lagging replica', () => {
+  it('reads an older snapshot than the other replica, but only whole mini-transactions', () => {
     const demo = new DemonstrationRunner('replica-lag').runToMs(260);
     const lag = (replica: string) =>
       demo
@@ -137,7 +137,7 @@ describe('a replica that lags', () => {
 });
 
 describe('a long query on a replica', () => {
-  it('holds the read point of the whole volume, and lets it go when it ends', () => {
+  it('holds back the minimum read point of the volume until it ends', () => {
     const demo = new DemonstrationRunner('long-query').runToMs(4_900);
     const held = demo.view.volume;
     expect(held.vdl - held.pgmrpl).toBeGreaterThan(500);
@@ -151,8 +151,8 @@ describe('a long query on a replica', () => {
   });
 });
 
-describe('written here, not yet seen there', () => {
-  it('a replica may answer without a row whose commit was returned before', () => {
+describe('a stale read on a replica', () => {
+  it('can miss a row whose commit was already acknowledged', () => {
     const demo = new DemonstrationRunner('unread-own-write').runToMs(900);
     const commit = demo.notesOfType('commit-returned').find(({ session }) => session === 101);
     const query = demo.notesOfType('statement').find(({ session }) => session === 102);

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { DemonstrationRunner, quantile } from './demonstration.testkit.ts';
 
-describe('one transaction, two groups', () => {
+describe('a transaction that spans two protection groups', () => {
   const demo = new DemonstrationRunner('two-groups').runToMs(100);
 
-  it('is answered once both groups have four copies of everything', () => {
+  it('commits only after all its records reach a write quorum in both groups', () => {
     const groups = new Set(
       demo.notesOfType('mtr-closed').flatMap(({ records }) => records.map((r) => r.group)),
     );
@@ -31,7 +31,7 @@ describe('one transaction, two groups', () => {
 describe('a lost packet', () => {
   const demo = new DemonstrationRunner('lost-packet').runToMs(900);
 
-  it('costs the commit nothing, and gossip mends the copy', () => {
+  it('does not block the commit, and gossip fills the gap', () => {
     expect(demo.events.filter(({ envelope }) => envelope.lost !== null)).toHaveLength(1);
     expect(demo.notesOfType('commit-returned')).toHaveLength(2);
     expect(demo.notesOfType('gap-found').map(({ segment }) => segment)).toContain('1/c');
@@ -62,7 +62,7 @@ function figurePoints(id: string): {
 }
 
 describe('Figure 3 of the 2018 paper', () => {
-  it('has by SCL the points that its text defines', () => {
+  it('gives the consistency points that the text defines, when counting by SCL', () => {
     expect(figurePoints('figure-3')).toEqual({
       pgcl: [103, 102],
       vcl: 103,
@@ -73,20 +73,20 @@ describe('Figure 3 of the 2018 paper', () => {
     });
   });
 
-  it('has record by record the points that it prints', () => {
+  it('gives the consistency points that the figure shows, when counting per record', () => {
     expect(figurePoints('figure-3-counted')).toMatchObject({ pgcl: [103, 104], vcl: 104 });
   });
 });
 
-describe('complete, not durable', () => {
-  it('stops VDL at the last consistency point below VCL, with the numbers of its title', () => {
+describe('a log that is complete but not durable', () => {
+  it('stops the VDL at the last consistency point below the VCL, at the LSNs in its title', () => {
     const { volume } = new DemonstrationRunner('complete-not-durable').runToMs(20).view;
     expect(volume).toMatchObject({ vcl: 1007, vdl: 1000, allocated: 1100 });
   });
 });
 
 describe('a slow node', () => {
-  it('leaves commits as fast as they were', () => {
+  it('barely affects commit latency', () => {
     const commits = new DemonstrationRunner('slow-node')
       .runToMs(1_000)
       .notesOfType('commit-returned');
@@ -100,7 +100,7 @@ describe('a slow node', () => {
 describe('the allocation limit', () => {
   const demo = new DemonstrationRunner('allocation-limit');
 
-  it('stops the writer twenty records above the durable point', () => {
+  it('stalls the writer 20 LSNs above the VDL', () => {
     const { volume } = demo.runToMs(399).view;
     expect(demo.notesOfType('allocation-stalled').length).toBeGreaterThan(0);
     expect(volume.allocated - volume.vdl).toBeGreaterThan(15);
@@ -108,7 +108,7 @@ describe('the allocation limit', () => {
     expect(demo.notesOfType('commit-returned').filter(({ atUs }) => atUs > 20_000)).toEqual([]);
   });
 
-  it('lets it go on when the copies are back', () => {
+  it('lets the writer resume when the segments reconnect', () => {
     demo.runToMs(1_000);
     expect(demo.notesOfType('commit-returned').length).toBeGreaterThan(50);
     expect(demo.notesOfType('allocation-resumed').length).toBeGreaterThan(0);

@@ -14,17 +14,17 @@ const RUN: Run = {
 const AT = { timeUs: 12_850, n: 0 };
 const LINK = `https://example.org/redoscope/${encodeLink({ run: RUN, at: AT, play: false, title: '', ui: {} })}`;
 
-describe('a file that somebody has edited', () => {
+describe('a hand-edited scenario file', () => {
   const text = serializeScenarioFile(RUN, '', {
     at: null,
     rateUs: null,
     page: 'https://example.org/*a*/,}',
   });
 
-  it('opens with comments and a comma after the last', () => {
+  it('may contain comments and trailing commas', () => {
     const edited = `// Mine\n${text}`
       .replace('"B1"', '"B1", /* or B2, "C1" */')
-      .replace('"seed": 7,', '"seed": 7, // lucky');
+      .replace('"seed": 7,', '"seed": 7, // a comment');
     expect(parseScenarioFile(edited)).toEqual(parseScenarioFile(text));
     expect(parseScenarioFile(edited).ok).toBe(true);
   });
@@ -34,7 +34,7 @@ describe('a file that somebody has edited', () => {
     ['"seed": 7,', '"seed": seven,'],
     ['"seed": 7,', "'seed': 7,"],
     ['"seed": 7,', '"seed" 7,'],
-  ])('has its line named where %s became %s', (original, replacement) => {
+  ])('is rejected with the line number when %s becomes %s', (original, replacement) => {
     const line = text.split('\n').findIndex((each) => each.includes(original)) + 1;
     expect(parseScenarioFile(text.replace(original, replacement))).toEqual({
       ok: false,
@@ -42,13 +42,13 @@ describe('a file that somebody has edited', () => {
     });
   });
 
-  it('is refused where a text never ends', () => {
+  it('is rejected if a string is unterminated', () => {
     expect(parseScenarioFile(`{"format": "redoscope-scenario", ${'"\\'.repeat(300_000)}`).ok).toBe(
       false,
     );
   });
 
-  it('is told which field is missing', () => {
+  it('is rejected with the name of a missing field', () => {
     expect(parseScenarioFile(text.replace('"target"', '"tagret"'))).toEqual({
       ok: false,
       problem: 'Action 1 is missing "target".',
@@ -56,8 +56,8 @@ describe('a file that somebody has edited', () => {
   });
 });
 
-describe('an export that is brought back opens its run', () => {
-  it('a trace, however long', () => {
+describe('a run can be reopened from an export', () => {
+  it('a trace of any length', () => {
     const trace = `${formatTraceHeader(RUN)}\r\n${'{"i":1}\n'.repeat(200_000)}`;
     expect(parseScenarioFile(trace)).toMatchObject({ value: { run: RUN, at: null } });
   });

@@ -21,13 +21,13 @@ const BYTE_ORDER_MARK = '\ufeff';
 const ENCODINGS: Readonly<Record<string, (text: string) => Buffer>> = {
   'UTF-8': utf8,
   'UTF-8 with a byte-order mark': (text) => utf8(BYTE_ORDER_MARK + text),
-  'UTF-16, little end first': utf16le,
-  'UTF-16, little end first, with its mark': (text) => utf16le(BYTE_ORDER_MARK + text),
-  'UTF-16, big end first': utf16be,
-  'UTF-16, big end first, with its mark': (text) => utf16be(BYTE_ORDER_MARK + text),
+  'UTF-16, little-endian': utf16le,
+  'UTF-16, little-endian with a byte-order mark': (text) => utf16le(BYTE_ORDER_MARK + text),
+  'UTF-16, big-endian': utf16be,
+  'UTF-16, big-endian with a byte-order mark': (text) => utf16be(BYTE_ORDER_MARK + text),
 };
 
-describe('a scenario file opens whatever an editor has saved it in', () => {
+describe('a scenario file is decoded from', () => {
   it.each(Object.keys(ENCODINGS))('%s', (name) => {
     fc.assert(
       fc.property(arbitraryRun, fc.constantFrom('\n', '\r\n', '\r'), (run, lineEnd) => {
@@ -41,7 +41,7 @@ describe('a scenario file opens whatever an editor has saved it in', () => {
     );
   });
 
-  it('Windows-1252, with its own quotes and letters', () => {
+  it('Windows-1252, including curly quotes and accented letters', () => {
     const bytes = Buffer.from('7b2274223a22446fe9c020932096a0802094227d', 'hex');
     expect(decodeFileText(bytes)).toEqual({
       text: '{"t":"DoéÀ “ –\u00a0€ ”"}',
@@ -49,7 +49,7 @@ describe('a scenario file opens whatever an editor has saved it in', () => {
     });
   });
 
-  it.each([true, false])('four bytes a character, little end first: %s', (isLittleEndian) => {
+  it.each([true, false])('UTF-32 (little-endian: %s)', (isLittleEndian) => {
     expect(decodeFileText(utf32(`${BYTE_ORDER_MARK}{"t":"é"}`, isLittleEndian)).text).toBe(
       '{"t":"é"}',
     );

@@ -18,7 +18,7 @@ const noViewState = { at: null, rateUs: null, page: null };
 const minimalFile = { format: 'redoscope-scenario', version: 1, preset: 'first-write' };
 
 describe('a scenario file', () => {
-  it('gives back the run it was made of, and what the laboratory is asked about it', () => {
+  it('round-trips a run and its Lab query', () => {
     fc.assert(
       fc.property(arbitraryRun, fc.string({ maxLength: 80 }), (run, lab) => {
         expect(parsed(serializeScenarioFile(run, lab))).toEqual({
@@ -32,7 +32,7 @@ describe('a scenario file', () => {
     );
   });
 
-  it('opens again with far more rows than anybody reads', async () => {
+  it('can be reopened when it contains thousands of rows', async () => {
     const rows = Array.from({ length: 200 }, (_, i) => `(${i}, 'a pen')`).join();
     const parsedSql = await parseSql(`INSERT INTO orders VALUES ${rows}`);
     if (!parsedSql.ok) throw new Error(parsedSql.problem);
@@ -47,7 +47,7 @@ describe('a scenario file', () => {
     });
   });
 
-  it('says only what differs from its preset, in words a person can change', () => {
+  it('stores only the differences from its preset, in an editable form', () => {
     const { scenario } = DEFAULT_RUN;
     const config = { ...scenario.config, replicas: 1 };
     const at = { timeUs: 12_850, n: 3 };
@@ -81,7 +81,7 @@ describe('a scenario file', () => {
     `);
   });
 
-  it('keeps the engine that it was made with, and takes none for a setting', () => {
+  it('preserves its engine version, and rejects an engine inside config', () => {
     const old = parsed({ ...minimalFile, engine: 2 });
     if (typeof old === 'string') throw new Error(old);
     expect(old.run.scenario.config.engine).toBe(2);
@@ -89,7 +89,7 @@ describe('a scenario file', () => {
     expect(parsed({ ...minimalFile, config: { engine: 2 } })).toMatch(/"engine"/);
   });
 
-  it('needs no more than a preset', () => {
+  it('requires only a format, a version and a preset', () => {
     expect(parsed(minimalFile)).toEqual({
       run: { ...DEFAULT_RUN, seed: 1 },
       adjusted: [],
@@ -99,7 +99,7 @@ describe('a scenario file', () => {
     });
   });
 
-  it('means the same in whatever order its fields are written', () => {
+  it('accepts its fields in any order', () => {
     const interventions = [{ target: 'B2', op: 'crash', at: '1ms' }];
     expect(parsed({ interventions, ...minimalFile })).toMatchObject({
       run: { interventions: [{ act: { op: 'crash', target: 'B2' } }] },
@@ -107,7 +107,7 @@ describe('a scenario file', () => {
     });
   });
 
-  it('brings numbers into range and lists them', () => {
+  it('has out-of-range numbers clamped and reported', () => {
     expect(parsed({ ...minimalFile, config: { replicas: 99 } })).toMatchObject({
       adjusted: ['The configuration: replicas was adjusted from 99 to 15.'],
     });
@@ -115,7 +115,7 @@ describe('a scenario file', () => {
 
   const act = (fields: object) => ({ ...minimalFile, interventions: [{ at: '1ms', ...fields }] });
   it.each<[string, unknown, RegExp]>([
-    ['no JSON', 'scenario: yes', /not a scenario file/],
+    ['invalid JSON', 'scenario: yes', /not a scenario file/],
     ['another format', { ...minimalFile, format: 'x' }, /not a scenario file/],
     [
       'a newer version',
@@ -126,13 +126,13 @@ describe('a scenario file', () => {
     ['an unknown preset', { ...minimalFile, preset: 'nope' }, /Unknown scenario "nope"/],
     ['an unknown field', { ...minimalFile, colour: 'red' }, /"colour"/],
     ['an unknown act', act({ op: 'explode' }), /"explode".*crash/],
-    ['an act without target', act({ op: 'crash' }), /"target"/],
-    ['an act with too much', act({ op: 'crash', target: 'B2', hard: true }), /"hard"/],
-    ['an unreadable moment', act({ at: 'noon', op: 'crash', target: 'B2' }), /"noon" is not/],
-    ['no moment to open at', { ...minimalFile, at: 'noon' }, /"noon" is not/],
-    ['a script for an address', { ...minimalFile, page: 'javascript:alert(1)' }, /"page"/],
+    ['an act without a target', act({ op: 'crash' }), /"target"/],
+    ['an act with an extra field', act({ op: 'crash', target: 'B2', hard: true }), /"hard"/],
+    ['an invalid act time', act({ at: 'noon', op: 'crash', target: 'B2' }), /"noon" is not/],
+    ['an invalid opening position', { ...minimalFile, at: 'noon' }, /"noon" is not/],
+    ['a javascript: URL as its page', { ...minimalFile, page: 'javascript:alert(1)' }, /"page"/],
     ['too much text', ' '.repeat(2_000_000), /too large/],
-  ])('with %s is refused in a sentence', (_, file, problem) => {
+  ])('with %s is rejected with an error message', (_, file, problem) => {
     expect(parsed(file)).toMatch(problem);
   });
 });
@@ -140,7 +140,7 @@ describe('a scenario file', () => {
 describe('docs/scenario.md', () => {
   const text = readFileSync('docs/scenario.md', 'utf8');
 
-  it('shows a file that can be read, and the same run as a link', () => {
+  it('shows a valid file, and a link to the same run', () => {
     const [, file = ''] = /```json\n([\s\S]*?)```/.exec(text) ?? [];
     const [, payload = ''] = /`(\{"sc":.*?\})`\./.exec(text) ?? [];
     const fromFile = parsed(file);
@@ -149,7 +149,7 @@ describe('docs/scenario.md', () => {
     expect(fromLink).toMatchObject({ value: { run: (fromFile as { run: object }).run } });
   });
 
-  it('names every setting', () => {
+  it('documents every setting', () => {
     const { workload, volume: _, ...config } = clusterSettingsOf(DEFAULT_RUN.scenario.config);
     const settings = [...Object.keys(config), ...Object.keys(workload).map((k) => `workload.${k}`)];
     expect(settings.filter((name) => !text.includes(`\`${name}\``))).toEqual([]);

@@ -183,7 +183,9 @@ export class TraceRecomputer {
     const previous = this.#ackedScl.get(memberOf(segment)) ?? this.#initialScl(segment);
     this.#ackedScl.set(memberOf(segment), Math.max(previous, scl));
     const actualScl = this.#sclOf(segment);
-    return scl <= actualScl ? null : `${segment} said ${scl} and is complete only to ${actualScl}`;
+    return scl <= actualScl
+      ? null
+      : `${segment} acknowledged ${scl} but is complete only to ${actualScl}`;
   }
 
   #sclOf(segment: string): number {
@@ -202,7 +204,7 @@ export class TraceRecomputer {
   #adoptMembership({ actor, group, epoch }: TraceNote): string | null {
     if (actor !== 'W') return null;
     const write = this.#writeSetsByEpoch.get(`${group} ${epoch}`);
-    if (write === undefined) return `nobody decided epoch ${epoch} of group ${group}`;
+    if (write === undefined) return `no membership note for epoch ${epoch} of group ${group}`;
     this.#pgcl(group);
     this.#writeSets.set(group, parseWriteSet(write));
     return null;

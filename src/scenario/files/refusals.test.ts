@@ -6,7 +6,7 @@ const errorFor = (act: object): string => {
   const read = parseScenarioFile(
     JSON.stringify({ ...file, interventions: [{ at: '1ms', ...act }] }),
   );
-  return read.ok ? 'taken' : read.problem;
+  return read.ok ? 'accepted' : read.problem;
 };
 
 it.each([
@@ -19,6 +19,6 @@ it.each([
   [{ op: 'partition', from: [], to: ['W'], on: true }, 'must have at least 1 entry, but has 0.'],
   [{ op: 'restore-volume', toUs: -1 }, 'must be at least 0, but is -1.'],
   [{ op: 'restore-volume', toUs: 0.5 }, 'must be a whole number, but is 0.5.'],
-])('%j is refused in words', (act, part) => {
+])('rejects %j with a specific error message', (act, part) => {
   expect(errorFor(act)).toContain(part);
 });

@@ -14,8 +14,8 @@ const runWithTitle = (title: string) => ({
   scenario: { ...DEFAULT_RUN.scenario, title },
 });
 
-describe('a run in a web page', () => {
-  it('is read as it was written, with its moment, by whatever line ends the page came', () => {
+describe('a run embedded in an HTML page', () => {
+  it('round-trips with its view state, with any line endings', () => {
     fc.assert(
       fc.property(arbitraryRun, fc.constantFrom('\n', '\r\n', '\r'), (run, lineEnd) => {
         const page = embedScenarioInHtml(
@@ -37,7 +37,7 @@ describe('a run in a web page', () => {
     '& &lt; &amp;lt;',
     '\u2028\u2029 “é” 漢字 😀 \ud800',
     '__ICON__ /* script */',
-  ])('keeps a text in its place: %s', (title) => {
+  ])('escapes text so that it stays inside its script tag: %s', (title) => {
     const page = embedScenarioInHtml(TEMPLATE, serializeScenarioFile(runWithTitle(title)));
     expect(parseScenarioFile(page)).toMatchObject({ value: { run: runWithTitle(title) } });
     const [before, after] = page.split(extractScenarioFromHtml(page));
@@ -45,7 +45,7 @@ describe('a run in a web page', () => {
     expect(extractScenarioFromHtml(page)).toMatch(/^[\n -;=-~]+$/);
   });
 
-  it('is not written where it could not be opened', () => {
+  it('is rejected if it would be too large to reopen', () => {
     const text = '漢'.repeat(200_000);
     const act = { op: 'sql', session: 101, endpoint: 'cluster', statements: [], text } as const;
     const large = { ...DEFAULT_RUN, interventions: [{ at: viewState.at, act }] };
@@ -54,7 +54,7 @@ describe('a run in a web page', () => {
     });
   });
 
-  it('takes the place of another', () => {
+  it('replaces a previously embedded run', () => {
     const first = embedScenarioInHtml(TEMPLATE, serializeScenarioFile(runWithTitle('One')));
     expect(embedScenarioInHtml(first, serializeScenarioFile(runWithTitle('Two')))).toBe(
       embedScenarioInHtml(TEMPLATE, serializeScenarioFile(runWithTitle('Two'))),
@@ -64,7 +64,7 @@ describe('a run in a web page', () => {
   it.each([
     ['another web page', '<!doctype html><title>Shop</title>'],
     ['the page without a run', TEMPLATE],
-  ])('is missed in %s', (_, page) => {
+  ])('is reported as missing from %s', (_, page) => {
     expect(parseScenarioFile(page)).toMatchObject({
       ok: false,
       problem: expect.stringMatching(/^This HTML file contains no run/),
@@ -82,6 +82,6 @@ it.each([
   ['file:///home/me/dist/index.html', null],
   ['#v1.d.abc', null],
   ['https://', null],
-])('the page of "%s" is published at %s', (text, page) => {
+])('the public base URL of "%s" is %s', (text, page) => {
   expect(findPublicBaseUrl(text)).toBe(page);
 });

@@ -99,17 +99,17 @@ describe('a trace', () => {
     ['the loss of a zone', runOf('first-write', zone), 200],
     ['crashes and dropped messages', runOf('first-write', node), 200],
     ['single records', runOf('latency-check'), 1_000],
-    ['a member that is replaced', demonstrationRun('suspect-replaced'), 3_000],
-    ['a second failure in the middle of it', demonstrationRun('second-failure'), 4_000],
+    ['a segment replacement', demonstrationRun('suspect-replaced'), 3_000],
+    ['a second failure during a replacement', demonstrationRun('second-failure'), 4_000],
   ])(
-    'is enough to recompute every point and commit of %s',
+    'is enough to recompute every consistency point and commit of %s',
     (_, run, untilMs) => {
       expect(disagreements(linesOf(run, untilMs))).toEqual([]);
     },
     60_000,
   );
 
-  it('that claims too much is caught', () => {
+  it('fails the check if it overstates the VDL', () => {
     const lines = linesOf(runOf('first-write'), 50);
     const tampered = lines.map((line) =>
       line.replace(/("type":"vdl","from":\d+,"to":)(\d+)/, '$11'),
@@ -117,7 +117,7 @@ describe('a trace', () => {
     expect(disagreements(tampered)).not.toEqual([]);
   });
 
-  it('begins with everything that decides what follows', () => {
+  it('starts with a header that fully determines the run', () => {
     const run = runOf('first-write', node);
     expect(JSON.parse(formatTraceHeader(run))).toEqual({
       format: 'redoscope-trace',
@@ -127,7 +127,7 @@ describe('a trace', () => {
     });
   });
 
-  it('looks as docs/trace.md shows it', () => {
+  it('matches the example in docs/trace.md', () => {
     const text = readFileSync('docs/trace.md', 'utf8');
     const [, example = ''] = /```json\n([\s\S]*?)```/.exec(text) ?? [];
     const [header = '', ...event] = example.split('\n');
@@ -138,7 +138,7 @@ describe('a trace', () => {
     expect(JSON.parse(lines[exampleEvent.i] ?? '')).toEqual(exampleEvent);
   });
 
-  it('has every event in order, and every message both where it is sent and where it arrives', () => {
+  it('lists every event in order, and every message both when sent and when delivered', () => {
     const events = eventsOf(linesOf(runOf('lossy'), 200)) as readonly Line[];
     expect(events.map(({ i }) => i)).toEqual(events.map((_, index) => index + 1));
     const sent = new Map(events.flatMap((event) => event.sent.map((each) => [each.id, each])));
@@ -150,7 +150,7 @@ describe('a trace', () => {
     expect(arrived.some(({ lost }) => lost !== undefined)).toBe(true);
   });
 
-  it('tells which records a batch carries, without repeating them', () => {
+  it('lists the LSNs in a batch without repeating the records', () => {
     const events = eventsOf(linesOf(runOf('first-write'), 50)) as readonly Line[];
     const writes = events.flatMap(({ sent }) => sent).filter(({ type }) => type === 'WRITE');
     expect(writes.length).toBeGreaterThan(0);
@@ -160,7 +160,7 @@ describe('a trace', () => {
     }
   });
 
-  it('tells who keeps a group wherever that is told, and by which epochs a request goes', () => {
+  it('includes the full membership in membership messages, and the epochs in copy requests', () => {
     const replaced = [at(10, { op: 'replace', target: '0/f', reason: 'hot' })];
     const events = eventsOf(linesOf(runOf('first-write', replaced), 600)) as readonly Line[];
     const sent = events.flatMap((event) => event.sent);

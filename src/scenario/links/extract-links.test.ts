@@ -31,13 +31,13 @@ const surround = (before: string, after: string): Transform => {
 
 const TRANSFORMS: Readonly<Record<string, Transform>> = {
   // Email
-  'broken into lines': (text, at) => wrapLines(text, at),
-  'broken into flowed lines': (text, at) => wrapLines(text, at, ' '),
-  'quoted in an answer': (text, at) => `> ${wrapLines(text, at, '', '> ')}`,
+  'line-wrapped': (text, at) => wrapLines(text, at),
+  'wrapped as format=flowed': (text, at) => wrapLines(text, at, ' '),
+  'quoted in a reply': (text, at) => `> ${wrapLines(text, at, '', '> ')}`,
   'quoted twice': (text, at) => `>> ${wrapLines(text, at, '', '>> ')}`,
   'quoted-printable': (text, at) => wrapLines(text.replaceAll('=', '=3D'), at, '='),
   'in angle brackets': surround('<', '>'),
-  'behind a guard': (text) =>
+  'wrapped by a link scanner': (text) =>
     `https://guard.example/?url=${encodeURIComponent(text)}&data=05%7C02&reserved=0`,
   // Chat
   'at the end of a sentence': surround('Look at this: ', '.'),
@@ -50,24 +50,25 @@ const TRANSFORMS: Readonly<Record<string, Transform>> = {
   'in bold': surround('**', '**'),
   'in italics': surround('_', '_'),
   'as Markdown': surround('[the moment](', ')'),
-  'as Markdown with its address': (text) => `[${text}](${text})`,
+  'as Markdown with the URL as its text': (text) => `[${text}](${text})`,
   'escaped for Markdown': (text) => text.replace(/[_*~[\]()#-]/g, '\\$&'),
   'in HTML': (text) => `<a href="${text.replaceAll('&', '&amp;')}">`,
-  'in HTML, by numbers': (text) => text.replace(/[&#=_]/g, (char) => `&#${char.charCodeAt(0)};`),
+  'with numeric HTML entities': (text) =>
+    text.replace(/[&#=_]/g, (char) => `&#${char.charCodeAt(0)};`),
   'with a zero-width space': (text, at) => insertAt(text, at, '\u200b'),
   'with a soft hyphen': (text, at) => insertAt(text, at, '\u00ad'),
-  'with marks of direction': surround('\u2068', '\u2069'),
+  'with bidirectional isolates': surround('\u2068', '\u2069'),
   'followed by a byte-order mark': surround('\ufeff', '\ufeff'),
   // Trackers and address bars
   'with a tracker before its fragment': (text) => text.replace(/#(?=v1)/, '?fbclid=IwAR0_x-1#'),
-  'with a tracker behind it': surround('', '?fbclid=IwAR0_x-1'),
-  'with a campaign behind it': surround('', '&utm_source=news&utm_medium=mail'),
-  'with a text to find': surround('', ':~:text=six%20copies'),
+  'with a tracker appended': surround('', '?fbclid=IwAR0_x-1'),
+  'with UTM parameters appended': surround('', '&utm_source=news&utm_medium=mail'),
+  'with a text fragment appended': surround('', ':~:text=six%20copies'),
   'with & escaped': (text) => text.replaceAll('&', '%26'),
   'with = escaped': (text) => text.replaceAll('=', '%3D'),
   'with _ escaped': (text) => text.replaceAll('_', '%5F'),
   'with # escaped': (text) => text.replaceAll('#', '%23'),
-  'escaped as a whole': (text) => encodeURIComponent(text),
+  'fully URL-encoded': (text) => encodeURIComponent(text),
   'joined by an address bar': (text, at) => `${wrapLines(text, at, '', '> ')}`.replaceAll('\n', ''),
   'escaped for a shell': (text) => text.replace(/[&#=?()<>;]/g, '\\$&'),
 };
@@ -77,7 +78,8 @@ const TRANSFORMS: Readonly<Record<string, Transform>> = {
  * shell or a program.
  */
 const FINAL_TRANSFORMS: typeof TRANSFORMS = {
-  'broken for a shell': (text, at) => (text.includes('\n') ? text : wrapLines(text, at, '\\')),
+  'with shell line continuations': (text, at) =>
+    text.includes('\n') ? text : wrapLines(text, at, '\\'),
   'in JSON': (text) =>
     text.includes('\n')
       ? text
@@ -110,7 +112,7 @@ function expectRoundTrip(link: LinkContent, steps: readonly Step[]): void {
   expect(opened).toMatchObject({ ok: true, value: { link, adjusted: [] } });
 }
 
-describe('a forwarded link opens the same moment', () => {
+describe('a forwarded link decodes to the same run and position', () => {
   it.each([...transformNames, ...finalTransformNames])('%s', (name) => {
     fc.assert(
       fc.property(arbitraryLink, arbitraryPosition, (link, at) =>
@@ -120,11 +122,11 @@ describe('a forwarded link opens the same moment', () => {
     );
   });
 
-  it('after several programs, one after another', () => {
+  it('after several transforms in sequence', () => {
     fc.assert(fc.property(arbitraryLink, arbitrarySteps, expectRoundTrip), { numRuns: 300 });
   });
 
-  it('as it was written', () => {
+  it('when it is unchanged', () => {
     fc.assert(
       fc.property(arbitraryLink, (link) => {
         const fragment = encodeLink(link);
@@ -145,7 +147,7 @@ it.each([
   ['#ch=s07', '#ch=s07'],
   ['Read https://a.example/#ch=s07.', '#ch=s07'],
   ['#ch%3Ds07&utm_source=mail', '#ch=s07'],
-])('%j is a step of the story, or a chapter', (text, fragment) =>
+])('extracts a Story step or chapter from %j', (text, fragment) =>
   expect(findLinkInText(text)).toBe(fragment),
 );
 
@@ -163,7 +165,9 @@ it.each([
   ['#q=writer?fbclid=x', 'writer'],
   ['#q = writer', 'writer'],
   ['#q=nowhere', 'nowhere'],
-])('%j asks a question', (text, question) => expect(findLinkInText(text)).toBe(`#q=${question}`));
+])('extracts a question from %j', (text, question) =>
+  expect(findLinkInText(text)).toBe(`#q=${question}`),
+);
 
 it.each([
   '#top',
@@ -174,7 +178,7 @@ it.each([
   '#fbclid=IwAR0_x-1',
   'https://a.example/',
   'No link at all.',
-])('%j is nothing of ours', (text) => expect(findLinkInText(text)).toBe(''));
+])('finds no link in %j', (text) => expect(findLinkInText(text)).toBe(''));
 
 it.each([
   ['#v', /cut off/],
@@ -186,11 +190,11 @@ it.each([
   ['#V1.D.I0YNAAI', /damaged/],
   ['#ch=', /damaged/],
   ['#ch=nowhere', /damaged/],
-])('%j is what is left of a link, and says so', (text, problem) => {
+])('reports %j as a truncated or damaged link', (text, problem) => {
   expect(decodeLink(text)).toMatchObject({ ok: false, problem: expect.stringMatching(problem) });
 });
 
-it('a text of any length is read in no time that somebody would notice', () => {
+it('scans text of the maximum length without hanging', () => {
   for (const part of [
     '#',
     '<',
@@ -214,6 +218,6 @@ it('a text of any length is read in no time that somebody would notice', () => {
 it.each([
   'https://urldefense.proofpoint.com/v2/url?u=https-3A__example.org_redoscope_-23v1.d.a-2Db-5Fc-26t-3D12.850ms&d=DwMFaQ&c=x-y_z&e=',
   'https://urldefense.com/v3/__https://example.org/redoscope/*v1.d.a-b_c&t=12.850ms__;Iw!!AbC!dE_f-g$',
-])('takes a link out of Proofpoint’s: %s', (wrappedUrl) => {
+])('extracts a link from the Proofpoint URL %s', (wrappedUrl) => {
   expect(findLinkInText(wrappedUrl)).toBe('#v1.d.a-b_c&t=12.850ms');
 });

@@ -39,14 +39,11 @@ function decodeGoldenLink(link: string): object {
 
 // Match partially, because the preset supplies any settings that were added after the link was
 // created.
-it.each(golden)(
-  'the link "$says" means for ever what it meant when it was made',
-  ({ link, value }) => {
-    expect(decodeGoldenLink(link)).toMatchObject(value);
-  },
-);
+it.each(golden)('the golden link "$says" decodes to its original value', ({ link, value }) => {
+  expect(decodeGoldenLink(link)).toMatchObject(value);
+});
 
-it('every preset has a golden link, so none can change', () => {
+it('every preset is pinned by a golden link', () => {
   const pinnedIds = golden.map(({ value }) => value.run.scenario.id);
   expect(PRESETS.map(({ id }) => id).filter((id) => !pinnedIds.includes(id))).toEqual([]);
 });

@@ -31,7 +31,7 @@ const jsonLink = (payload: unknown): string =>
 const validPayload = { sc: 'first-write', seed: 7, ev: 1 };
 
 describe('a link', () => {
-  it('gives back the run it was made of', () => {
+  it('round-trips its run', () => {
     fc.assert(
       fc.property(arbitraryLink, (link) => {
         expect(decodeOrError(encodeLink(link))).toEqual({
@@ -44,7 +44,7 @@ describe('a link', () => {
     );
   });
 
-  it('is played by the engine that it was made with, or by the nearest that there is', () => {
+  it('uses the engine version that created it, or the nearest supported one', () => {
     const engines = [1, 2, 3, 4, 5, 6, 7].map((ev) => {
       const opened = decodeLink(jsonLink({ ...validPayload, ev }));
       return opened.ok && opened.value.link.run.scenario.config.engine;
@@ -52,7 +52,7 @@ describe('a link', () => {
     expect(engines).toEqual([2, 2, 3, 4, 5, 6, 7]);
   });
 
-  it('may name an instance that only a failover makes', () => {
+  it('can target an instance that exists only after a failover', () => {
     const iv = [[1, 1, 'crash', 'W2']];
     const interventions = [{ at: { timeUs: 1, n: 1 }, act: { op: 'crash', target: 'W2' } }];
     expect(decodeOrError(jsonLink({ ...validPayload, iv }))).toMatchObject({
@@ -60,7 +60,7 @@ describe('a link', () => {
     });
   });
 
-  it('never throws, whatever it is', () => {
+  it('never throws when decoding arbitrary text', () => {
     const anything = fc.oneof(fc.string(), fc.webFragments(), fc.base64String());
     const codec = fc.constantFrom('', '#', '#v1.', '#v1.j.', '#v1.z.', '#v1.d.', '#v9.q.');
     fc.assert(
@@ -72,7 +72,7 @@ describe('a link', () => {
     );
   });
 
-  it('never throws on plain data of any shape', () => {
+  it('never throws when decoding arbitrary JSON', () => {
     fc.assert(
       fc.property(fc.jsonValue(), (payload) => {
         expect(decodeLink(jsonLink(payload)).ok).toBe(false);
@@ -92,32 +92,32 @@ describe('a link', () => {
     expect(DEFAULT_RUN.scenario.id).toBe('first-write');
   });
 
-  it('opens the very volume of its preset, whose first pages are known', () => {
+  it("reuses its preset's volume object, whose initial pages are cached", () => {
     const read = decodeLink(jsonLink({ ...validPayload, cfg: { replicas: 1 } }));
     const { volume } = DEFAULT_RUN.scenario.config;
     expect(read.ok && read.value.link.run.scenario.config.volume).toBe(volume);
   });
 
-  it('may come as a whole address, and leaves foreign parameters alone', () => {
+  it('can be a full URL, and ignores unrelated parameters', () => {
     const url = `https://example.org/x/?embed=1${jsonLink(validPayload)}&t=12.850ms.3&play=1&utm=a`;
     expect(decodeOrError(url)).toMatchObject({
       link: { run: { seed: 7 }, at: { timeUs: 12_850, n: 3 }, play: true },
     });
   });
 
-  it('opens at the beginning when its moment cannot be read, and says so', () => {
+  it('opens at the beginning with a warning if its time is invalid', () => {
     expect(decodeOrError(`${jsonLink(validPayload)}&t=soon`)).toMatchObject({
       link: { at: null },
       adjusted: [expect.stringMatching(/"soon" is not a valid time.*beginning instead\.$/)],
     });
   });
 
-  it('for 30 interventions of mixed kinds stays within 600 characters', () => {
+  it('stays within 600 characters for 30 mixed interventions', () => {
     const { length } = encodeLink(mixedInterventionsLink(30));
     expect(length).toBeLessThanOrEqual(600);
   });
 
-  it('tells of a run that is too large what fits, and says so', () => {
+  it('keeps the interventions that fit and warns if the run is too large', () => {
     const text = (i: number) => `INSERT INTO orders VALUES (${i}, '${noise(i)}')`;
     const interventions = Array.from({ length: 40 }, (_, i) => ({
       at: { timeUs: 1_000 * i, n: 0 },
@@ -132,7 +132,7 @@ describe('a link', () => {
     });
   });
 
-  it('of a scenario that is too large tells its preset, and says so', () => {
+  it('falls back to the preset and warns if the scenario is too large', () => {
     const { scenario } = DEFAULT_RUN;
     const [database] = scenario.config.volume.databases;
     const [table] = database!.tables;
@@ -146,11 +146,11 @@ describe('a link', () => {
     expect(decodeOrError(encoded)).toMatchObject({ link: DEFAULT_LINK, adjusted: [/too large/] });
   });
 
-  it('for the default run stays within 40 characters', () => {
+  it('stays within 40 characters for the default run', () => {
     expect(encodeLink(DEFAULT_LINK).length).toBeLessThanOrEqual(40);
   });
 
-  it('can be written by hand, unpacked', () => {
+  it('can be written by hand as uncompressed JSON', () => {
     const iv = [
       [12_850, 3, 'crash', 'B2'],
       [1_000, -1, 'slow', 'C1', true],
@@ -168,7 +168,7 @@ describe('a link', () => {
     });
   });
 
-  it('brings numbers into range and lists them', () => {
+  it('clamps out-of-range numbers and lists the adjustments', () => {
     const cfg = { replicas: 40, workload: { perSecond: 0.2 } };
     expect(decodeOrError(jsonLink({ ...validPayload, seed: -1, cfg }))).toMatchObject({
       link: {
@@ -182,29 +182,29 @@ describe('a link', () => {
     });
   });
 
-  it('keeps a title as text', () => {
+  it('keeps HTML in a title as plain text', () => {
     const title = '<img src=x onerror=alert(1)>';
     expect(decodeOrError(jsonLink({ ...validPayload, title }))).toMatchObject({ link: { title } });
   });
 });
 
-describe('a bad link says what is wrong', () => {
+describe('the error message for an invalid link', () => {
   const validLink = encodeLink(mixedInterventionsLink(10));
   it.each<[string, string, RegExp]>([
     [
-      'of the future',
+      'with a newer format version',
       '#v3.q.whatever',
       /newer version of Redoscope \(format v3; this version reads v1\)\. Reload/,
     ],
-    ['of the future, cut', '#v3.', /newer version/],
+    ['with a newer format version, truncated', '#v3.', /newer version/],
     ['with a changed character', `${validLink.slice(0, 30)}!${validLink.slice(31)}`, /damaged/],
     ['with an unknown codec', '#v1.q.abc', /damaged/],
-    ['that is no link', '#introduction', /not a link to a run/],
-    ['that is a step of the story', '#ch=s05.count', /Story.*browser/],
+    ['that is an unrelated fragment', '#introduction', /not a link to a run/],
+    ['that is a Story step', '#ch=s05.count', /Story.*browser/],
     ['that is a question', '#q=writer', /questions.*browser/],
-    ['cut in its middle', validLink.slice(0, validLink.length - 20), /cut off/],
-    ['cut at its start', '#v1.d', /cut off/],
-    ['cut, unpacked', jsonLink(JSON.stringify(validPayload).slice(0, -4)), /cut off/],
+    ['truncated in its payload', validLink.slice(0, validLink.length - 20), /cut off/],
+    ['truncated in its prefix', '#v1.d', /cut off/],
+    ['with truncated JSON', jsonLink(JSON.stringify(validPayload).slice(0, -4)), /cut off/],
     ['of 100 kB', `#v1.j.${'A'.repeat(100_000)}`, /too large/],
     [
       'with an unknown scenario',
@@ -212,7 +212,7 @@ describe('a bad link says what is wrong', () => {
       /Unknown scenario "nope".*first-write/,
     ],
     [
-      'with an instance that no failover makes',
+      'with an instance that no failover creates',
       jsonLink({ ...validPayload, iv: [[1, 1, 'crash', 'W1']] }),
       /"W1" is not in this cluster/,
     ],
@@ -222,33 +222,29 @@ describe('a bad link says what is wrong', () => {
       /"explode"/,
     ],
     [
-      'with an act too long',
+      'with too many values for an act',
       jsonLink({ ...validPayload, iv: [[1, 1, 'crash', 'B2', 3]] }),
       /takes 1 value/,
     ],
-    [
-      'for a host that is not there',
-      jsonLink({ ...validPayload, iv: [[1, 1, 'crash', 'B9']] }),
-      /"B9"/,
-    ],
+    ['with an unknown host', jsonLink({ ...validPayload, iv: [[1, 1, 'crash', 'B9']] }), /"B9"/],
     [
       'with an unknown setting',
       jsonLink({ ...validPayload, cfg: { warp: 1 } }),
       /"warp".*not a known field/,
     ],
-    ['with an unknown part', jsonLink({ ...validPayload, extra: 1 }), /"extra"/],
+    ['with an unknown field', jsonLink({ ...validPayload, extra: 1 }), /"extra"/],
     [
       'with text for a number',
       jsonLink({ ...validPayload, cfg: { groups: 'x' } }),
       /"groups".*number/,
     ],
     [
-      'with a fraction of time',
+      'with a fractional time',
       jsonLink({ ...validPayload, iv: [[0.5, 1, 'write', 1]] }),
       /must be/,
     ],
     [
-      'after more than a day',
+      'with an act after the one-day limit',
       jsonLink({ ...validPayload, iv: [[1e12, 1, 'write', 1]] }),
       /one-day limit/,
     ],
@@ -266,7 +262,7 @@ describe('a bad link says what is wrong', () => {
     expect(decodeOrError(url)).toMatch(problem);
   });
 
-  it('never shows more of it than a line', () => {
+  it('stays short even if the input is long', () => {
     const long = 'x'.repeat(5_000);
     for (const payload of [
       { ...validPayload, sc: long },
@@ -279,15 +275,15 @@ describe('a bad link says what is wrong', () => {
   });
 });
 
-describe('a hostile link', () => {
-  it('is not inflated beyond the cap', () => {
+describe('a malicious link', () => {
+  it('is not decompressed beyond the size limit', () => {
     const bomb = deflateSync(new Uint8Array(40_000_000), { level: 9 });
     const url = `#v1.z.${toBase64Url(bomb)}`;
     expect(url.length).toBeLessThan(64 * 1024);
     expect(decodeOrError(url)).toMatch(/too large/);
   });
 
-  it('reaches no prototype', () => {
+  it('cannot pollute prototypes', () => {
     const payload =
       '{"sc":"first-write","seed":1,"ev":1,"cfg":{"__proto__":{"polluted":1}},"ui":{"__proto__":{"polluted":1}},"own":{"constructor":{"prototype":{"polluted":1}}}}';
     const opened = decodeOrError(jsonLink(payload));
@@ -296,7 +292,7 @@ describe('a hostile link', () => {
     expect(JSON.stringify(opened)).not.toContain('polluted');
   });
 
-  it('cannot nest without end', () => {
+  it('is rejected if it is nested too deeply', () => {
     const deep = `${'['.repeat(9_000)}${']'.repeat(9_000)}`;
     expect(decodeLink(jsonLink(`{"sc":"first-write","seed":1,"ev":1,"iv":${deep}}`)).ok).toBe(
       false,
@@ -304,21 +300,21 @@ describe('a hostile link', () => {
   });
 });
 
-describe('around links', () => {
-  it('the dictionary of version 1 never changes', () => {
+describe('link utilities', () => {
+  it('the version 1 dictionary is unchanged', () => {
     expect(createHash('sha256').update(DEFLATE_DICTIONARY).digest('hex').slice(0, 16)).toBe(
       'd30c6bfadebd0d87',
     );
   });
 
-  it('only an engine that is yet to come is announced', () => {
+  it('only a newer engine version produces a warning', () => {
     expect([1, 2, ENGINE_VERSION].map(newerEngineWarning)).toEqual([null, null, null]);
     expect(newerEngineWarning(ENGINE_VERSION + 1)).toBe(
       `This run was made with a newer simulator (version ${ENGINE_VERSION + 1}; this is version ${ENGINE_VERSION}), so it may play differently.`,
     );
   });
 
-  it('the meter tells who may cut a link', () => {
+  it('the length rating warns when apps may truncate a link', () => {
     expect(rateLinkLength('x'.repeat(2_000))).toEqual({
       characters: 2_000,
       advice: 'Short enough to paste anywhere.',
@@ -329,7 +325,7 @@ describe('around links', () => {
     );
   });
 
-  it('every preset is its own shortest description', () => {
+  it('every preset has a link shorter than 60 characters', () => {
     for (const scenario of PRESETS) {
       const run = { ...DEFAULT_RUN, scenario };
       expect(encodeLink({ ...DEFAULT_LINK, run }).length).toBeLessThan(60);

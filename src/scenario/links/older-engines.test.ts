@@ -23,7 +23,7 @@ function runOf(link: string): Run {
  * Covers every preset and one run per fault profile, each with the hash that engine version 2
  * produces. `sim run LINK --until 30ms` prints the hash. These hashes must never change.
  */
-it.each(RUNS)('engine 2 plays "$says" as it always did', ({ link, untilMs, hash }) => {
+it.each(RUNS)('engine 2 reproduces the recorded hash of "$says"', ({ link, untilMs, hash }) => {
   const timeline = createTimeline(runOf(link));
   timeline.seek(endOfInstant(millis(untilMs)));
   expect(timeline.hash()).toBe(hash);
@@ -41,7 +41,7 @@ it.each(
     // Engine 6 produces the same hashes as engine 5 for these runs.
     { ...run, engine: 6 as const, hash: BY_ENGINE_5[k] },
   ]),
-)('engine $engine plays "$says" as it always did', ({ link, untilMs, engine, hash }) => {
+)('engine $engine reproduces the recorded hash of "$says"', ({ link, untilMs, engine, hash }) => {
   const run = runOf(link);
   const config = { ...run.scenario.config, engine };
   const timeline = createTimeline({ ...run, scenario: { ...run.scenario, config } });
@@ -54,7 +54,7 @@ it.each([
   [2, ANSWERED_BY_2],
   [5, ANSWERED_BY_5],
   [6, ANSWERED_BY_6],
-])('engine %d answers statements as it always did', (_, recorded) => {
+])('engine %d reproduces the recorded statement results', (_, recorded) => {
   const timeline = createTimeline(runOf(recorded.link));
   const untilUs = millis(recorded.untilMs);
   const answers: string[] = [];
@@ -72,7 +72,7 @@ it.each([
   expect(timeline.hash()).toBe(recorded.hash);
 });
 
-it('a run keeps its engine under other settings, until somebody wants the one of today', () => {
+it('reconfiguring a run keeps its engine version unless the version is changed explicitly', () => {
   const run = runOf(RUNS[0]?.link ?? '');
   const { config } = run.scenario;
   const engines = [{ replicas: 1 }, { engine: ENGINE_VERSION }].map((changes) => {

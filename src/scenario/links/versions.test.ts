@@ -7,7 +7,7 @@ const FORMAT_V3 = defineFormat({
   upgrades: [(value) => `${value} to 2`, (value) => `${value} to 3`],
 });
 
-it('an old version is brought up to date one step at a time', () => {
+it('upgrades an old version one step at a time', () => {
   expect(upgradeToCurrentVersion(FORMAT_V3, 1, 'from 1')).toEqual({
     ok: true,
     value: 'from 1 to 2 to 3',
@@ -19,11 +19,11 @@ it('an old version is brought up to date one step at a time', () => {
   expect(upgradeToCurrentVersion(FORMAT_V3, 3, 'is 3')).toEqual({ ok: true, value: 'is 3' });
 });
 
-it('a version without an upgrader is found when the program loads', () => {
+it('throws when a format is defined with a missing upgrade', () => {
   expect(() => defineFormat({ label: 'link', version: 2, upgrades: [] })).toThrow(/upgrader/);
 });
 
-it('a version from the future says what to do', () => {
+it('asks the user to reload for a newer format version', () => {
   for (const format of [LINK_FORMAT, FILE_FORMAT]) {
     expect(upgradeToCurrentVersion(format, 3, null)).toMatchObject({
       problem: expect.stringMatching(
@@ -33,6 +33,6 @@ it('a version from the future says what to do', () => {
   }
 });
 
-it.each([0, -1, 1.5, Number.NaN])('%s is no version', (version) => {
+it.each([0, -1, 1.5, Number.NaN])('rejects %s as a version number', (version) => {
   expect(upgradeToCurrentVersion(LINK_FORMAT, version, null).ok).toBe(false);
 });

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { fromBase64Url, toBase64Url } from './base64url.ts';
 
-it('base64url gives back every sequence of bytes', () => {
+it('base64url round-trips any byte sequence', () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 100 }), (bytes) => {
       expect(fromBase64Url(toBase64Url(bytes))).toEqual(bytes);
@@ -10,7 +10,7 @@ it('base64url gives back every sequence of bytes', () => {
   );
 });
 
-it('base64url is the one everybody means', () => {
+it('base64url matches the Node.js encoding', () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 100 }), (bytes) => {
       expect(toBase64Url(bytes)).toBe(Buffer.from(bytes).toString('base64url'));
@@ -19,6 +19,6 @@ it('base64url is the one everybody means', () => {
 });
 
 it.each(['A', 'AB=', 'A B', 'AAAAA', 'é', '//', 'AB'])(
-  'base64url refuses "%s", which no bytes make',
+  'base64url rejects the invalid input "%s"',
   (text) => expect(fromBase64Url(text)).toBeNull(),
 );

@@ -33,7 +33,7 @@ export function parseSequenceDiagram(diagram: string): ParsedDiagram {
   const comments = lines.filter((line) => line.startsWith('%% '));
   const [head, numbered, ...rest] = lines.filter((line) => !line.startsWith('%% '));
   if (head !== 'sequenceDiagram') throw new Error(`begins with "${head}"`);
-  if (numbered !== 'autonumber') throw new Error(`goes on with "${numbered}"`);
+  if (numbered !== 'autonumber') throw new Error(`expected autonumber, got "${numbered}"`);
   const parser = new DiagramParser();
   for (const line of rest) parser.read(line);
   return { comments, ...parser.result() };
@@ -143,7 +143,7 @@ class DiagramParser {
   }
 
   #assertDeclared(name: string): void {
-    if (!this.#participants.includes(name)) throw new Error(`nobody declared ${name}`);
+    if (!this.#participants.includes(name)) throw new Error(`undeclared participant: ${name}`);
     if (this.#openBlocks.includes('box')) throw new Error(`${name} is drawn in a box`);
   }
 

@@ -204,17 +204,17 @@ const checkTransactionDiagrams = memoizeByRun((id) => {
 });
 
 describe('a sequence diagram', () => {
-  it('is tried on at least twenty runs', () => expect(RUN_IDS.length).toBeGreaterThanOrEqual(20));
+  it('is tested on at least twenty runs', () => expect(RUN_IDS.length).toBeGreaterThanOrEqual(20));
 
-  it.each(RUN_IDS)('of a stretch of %s is Mermaid, and true', (id) => {
+  it.each(RUN_IDS)('for a time range of %s is valid Mermaid and matches the run', (id) => {
     checkRangeDiagram(id);
   });
 
-  it.each(RUN_IDS)('of transactions of %s shows each whole', (id) => {
+  it.each(RUN_IDS)('for a transaction of %s shows the complete transaction', (id) => {
     checkTransactionDiagrams(id);
   });
 
-  it('is tried on losses, and on durable notes with their numbers', { timeout: 60_000 }, () => {
+  it('is tested on enough lost messages and durable notes', { timeout: 60_000 }, () => {
     const all = RUN_IDS.flatMap((id) => [checkRangeDiagram(id), checkTransactionDiagrams(id)]);
     const sum = (key: keyof Coverage): number => all.reduce((total, each) => total + each[key], 0);
     expect(sum('lost')).toBeGreaterThan(50);
@@ -223,7 +223,7 @@ describe('a sequence diagram', () => {
     expect(sum('durable')).toBeGreaterThan(sum('transactions') * 0.9);
   });
 
-  it('counts the copies of every group that a write touches', () => {
+  it('counts the acks of every protection group that a write touches', () => {
     const { runner } = runPastOpeningPosition('first-write');
     const { items } = buildAndParse(runner, { kind: 'transaction', txn: 9 });
     expect(expectEnoughAcks(items, runner)).toBe(1);
@@ -240,7 +240,7 @@ describe('a sequence diagram', () => {
     );
   });
 
-  it('shows how a copy that missed a record comes by it', () => {
+  it('shows a segment receiving a missed record through gossip', () => {
     const { items } = buildAndParse(new DemonstrationRunner('lost-packet').runToMs(200), {
       kind: 'transaction',
       txn: 9,
@@ -257,7 +257,7 @@ describe('a sequence diagram', () => {
     expect(indexes).toEqual(indexes.toSorted((a, b) => a - b));
   });
 
-  it('stays below what Mermaid reads, and says what it left out', () => {
+  it("stays within Mermaid's size limit and reports what was truncated", () => {
     const runner = new DemonstrationRunner('busy').runToMs(400);
     const { comments, items } = buildAndParse(runner, {
       kind: 'range',
@@ -268,12 +268,12 @@ describe('a sequence diagram', () => {
     expect(items.at(-1)).toMatchObject({ kind: 'note', text: comments.at(-1)?.slice(3) });
   });
 
-  it('has a head that never grows beyond it, whatever the run is called and whoever takes part', () => {
+  it('keeps its header within the size limit despite a long title, a long link and many clients', () => {
     const { runner, toUs } = runPastOpeningPosition('first-write');
     const queryEvent = runner.events.find(({ envelope }) => envelope.type === 'QUERY')!;
     const events = Array.from({ length: 2_000 }, (_, i) => ({
       ...queryEvent,
-      envelope: { ...queryEvent.envelope, order: i, from: `somebody${i}` },
+      envelope: { ...queryEvent.envelope, order: i, from: `client${i}` },
     }));
     const scenario = { ...runner.run.scenario, title: 'long '.repeat(12_000) };
     const link = `#${'x'.repeat(60_000)}`;
@@ -283,12 +283,12 @@ describe('a sequence diagram', () => {
     expect(text.length).toBeLessThan(MAX_DIAGRAM_CHARACTERS);
     const { comments, items } = parseSequenceDiagram(text);
     expect(comments).toContainEqual(
-      expect.stringMatching(/^%% Merged into one participant: somebody0, .* and more$/),
+      expect.stringMatching(/^%% Merged into one participant: client0, .* and more$/),
     );
     expect(arrowsOf(items).length).toBeGreaterThan(100);
   });
 
-  it('says what was typed to the letter, and takes none of it for Mermaid', () => {
+  it('shows SQL text verbatim, without Mermaid interpreting it', () => {
     const { items } = buildAndParse(runWithInjectionStrings(), {
       kind: 'range',
       fromUs: 0,
@@ -298,13 +298,13 @@ describe('a sequence diagram', () => {
     expect(labels).toEqual(expect.arrayContaining([...MERMAID_INJECTION_STRINGS]));
   });
 
-  it('of a stretch without messages is still a diagram', () => {
+  it('is valid for a time range with no messages', () => {
     const { runner } = runPastOpeningPosition('quiet');
     const { items } = buildAndParse(runner, { kind: 'range', fromUs: 1, toUs: 1 });
     expect(items).toEqual([{ kind: 'note', over: 'W', text: 'nothing was sent' }]);
   });
 
-  it('refuses in a sentence', () => {
+  it('returns an error for an unknown transaction or a reversed range', () => {
     const { runner } = runPastOpeningPosition('quiet');
     const build = (scope: SequenceDiagramScope) =>
       buildSequenceDiagram(runner.events, runner.run, SAMPLE_LINK, scope);
@@ -315,7 +315,7 @@ describe('a sequence diagram', () => {
   });
 });
 
-describe('a text in a diagram', () => {
+describe('text in a diagram', () => {
   it.each([
     ["SET a = '#1;'", "SET a = '#35;1#59;'"],
     ['the END of it, not endless', 'the #69;ND of it, not endless'],
@@ -323,17 +323,17 @@ describe('a text in a diagram', () => {
     ['a %% b <br/>', 'a #37;#37; b #60;br/#62;'],
     ['wrap: a $$ &lt;', '#119;rap: a #36;#36; #38;lt#59;'],
     ['style: #1;', '#115;tyle: #35;1#59;'],
-  ])('%j is written %j', (text, escaped) => expect(escapeMermaidText(text)).toBe(escaped));
+  ])('%j is escaped as %j', (text, escaped) => expect(escapeMermaidText(text)).toBe(escaped));
 });
 
 describe('a comment in a diagram', () => {
-  it('is one line, and never settings', () => {
+  it('is a single line and never a directive', () => {
     expect(mermaidComment('a\n%%{init: {}}%%')).toBe('%% a %% {init: {}}%%');
   });
 });
 
-describe('the lifelines', () => {
-  it('share one for all clients where there are too many, and drop replicas next', () => {
+describe('lifeline assignment', () => {
+  it('merges clients and then omits replicas when there are too many participants', () => {
     const hosts = ['A1', 'A2', 'B1', 'B2', 'C1', 'C2'];
     const replicas = Array.from({ length: 10 }, (_, i) => `R${i + 1}`);
     const lifelines = assignLifelines(['app1', 'app2', 'W', ...replicas, ...hosts]);

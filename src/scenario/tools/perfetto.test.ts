@@ -34,8 +34,8 @@ function slicesOf({
   });
 }
 
-describe('a trace for Perfetto', () => {
-  it('has a track for each machine, grouped by Availability Zone', () => {
+describe('a Perfetto trace', () => {
+  it('has a track for each node, grouped by Availability Zone', () => {
     const { tracks } = traceOf(new DemonstrationRunner('first-write').runToMs(2));
     const groups = tracks.filter(({ parent }) => parent === 0);
     const tracksByGroup = groups.map(({ uuid, name }) => [
@@ -54,7 +54,7 @@ describe('a trace for Perfetto', () => {
     );
   });
 
-  it('shows what took time as long as it took, in nanoseconds', () => {
+  it('gives disk writes and commit waits their simulated durations, in nanoseconds', () => {
     const runner = new DemonstrationRunner('busy').runToMs(12);
     const intervals = slicesOf(traceOf(runner)).map(({ atNs, tookNs }) => `${atNs} ${tookNs}`);
     const stored = runner
@@ -71,7 +71,7 @@ describe('a trace for Perfetto', () => {
     );
   });
 
-  it('has an arrow for every message that arrived, from where it was sent', () => {
+  it('has a flow from sender to receiver for every message that crosses the network', () => {
     const property = fc.property(faultyRunArbitrary, (runner) => {
       const trace = traceOf(runner);
       slicesOf(trace);
@@ -98,7 +98,7 @@ describe('a trace for Perfetto', () => {
     fc.assert(property, { numRuns: 12 });
   });
 
-  it('counts records that are not yet durable, down to none', () => {
+  it('has a counter of non-durable records that reaches zero', () => {
     const runner = new DemonstrationRunner('first-write').runToMs(2);
     const { tracks, events } = traceOf(runner);
     const track = tracks.find(({ name }) => name === 'W: records not yet durable')?.uuid;
@@ -106,7 +106,7 @@ describe('a trace for Perfetto', () => {
     expect(samples.map(({ atNs, value }) => [atNs, value])).toEqual([[1_335_000, 0]]);
   });
 
-  it('has nothing at the same place as something else, where it could not be seen', () => {
+  it('never places two instant events at the same time on one track', () => {
     const runner = new DemonstrationRunner('crash-recovery').runToMs(260);
     const instants = traceOf(runner).events.filter(({ type }) => type === 'instant');
     const positions = instants.map(({ track, atNs }) => `${track} ${atNs}`);
@@ -114,8 +114,8 @@ describe('a trace for Perfetto', () => {
   });
 });
 
-describe('protocol buffers', () => {
-  it('hold whole numbers of any size, texts, and messages within messages', () => {
+describe('the protobuf writer', () => {
+  it('round-trips safe integers, strings and nested messages', () => {
     const integers = fc.maxSafeNat();
     const strings = fc.string({ unit: fc.constantFrom('a', 'µ', '–', '🙂') });
     const property = fc.property(integers, integers, strings, (a, b, text) => {

@@ -62,8 +62,8 @@ const predecessorsByClock = (
     i !== ownIndex && (a.clock[a.host] ?? 0) <= (clock[a.host] ?? 0) ? [i] : [],
   );
 
-describe('a log for ShiViz', () => {
-  it('has a clock above another exactly where the run says that one came of the other', () => {
+describe('a ShiViz log', () => {
+  it("has vector clocks that match the run's happens-before relation", () => {
     const property = fc.property(faultyRunArbitrary, fc.nat(6), (runner, fromMs) => {
       const entries = parseLog(
         buildShivizLog(nodeEventsOf(runner, millis(fromMs)), runner.run, SAMPLE_LINK),
@@ -76,7 +76,7 @@ describe('a log for ShiViz', () => {
     fc.assert(property, { numRuns: 12 });
   });
 
-  it('counts the events of each machine from 1, also of one that restarts', () => {
+  it("numbers each node's events consecutively from 1, even across restarts", () => {
     const property = fc.property(faultyRunArbitrary, fc.nat(6), (runner, fromMs) => {
       const counts = new Map<string, number>();
       const log = buildShivizLog(nodeEventsOf(runner, millis(fromMs)), runner.run, SAMPLE_LINK);
@@ -88,7 +88,7 @@ describe('a log for ShiViz', () => {
     fc.assert(property, { numRuns: 12 });
   });
 
-  it('has every message between machines where it arrived, and what nobody took elsewhere', () => {
+  it('logs each message at its receiver, or at "dropped" if it was not accepted', () => {
     const property = fc.property(faultyRunArbitrary, (runner) => {
       const entries = parseLog(
         buildShivizLog(nodeEventsOf(runner), runner.run, SAMPLE_LINK),
@@ -103,7 +103,7 @@ describe('a log for ShiViz', () => {
     fc.assert(property, { numRuns: 12 });
   });
 
-  it('tells events as the event list does, with where to open the run', () => {
+  it('describes events as the event list does, and links to the run', () => {
     const runner = new DemonstrationRunner('first-write').runToMs(2);
     const log = buildShivizLog(nodeEventsOf(runner), runner.run, SAMPLE_LINK);
     expect(log.split('\n').slice(2, 4)).toEqual([
@@ -115,7 +115,7 @@ describe('a log for ShiViz', () => {
     );
   });
 
-  it('has one line for each event, whatever people typed', () => {
+  it('has one line per event, even if user input contains line breaks', () => {
     const runner = runWithInjectionStrings();
     const events = nodeEventsOf(runner);
     expect(parseLog(buildShivizLog(events, runner.run, SAMPLE_LINK), runner)).toHaveLength(

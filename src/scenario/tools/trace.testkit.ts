@@ -36,7 +36,7 @@ export function decodeProtobufFields(bytes: Uint8Array): readonly ProtobufField[
       const eight = readBytes(8);
       const view = new DataView(eight.buffer, eight.byteOffset);
       fields.push({ fieldNumber, value: view.getBigUint64(0, true) });
-    } else throw new Error(`Nobody writes the type ${key % 8} any more.`);
+    } else throw new Error(`Unsupported wire type ${key % 8}.`);
   }
   return fields;
 }

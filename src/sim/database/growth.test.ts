@@ -21,7 +21,7 @@ function fillUp(harness: DatabaseHarness, from: number): number {
 }
 
 describe('a full volume that may grow', () => {
-  it('makes the statement wait for a group, and lets it go on when there is one', () => {
+  it('blocks the statement until a protection group is added', () => {
     const harness = new DatabaseHarness({ groups: 3, maxGroups: 4 }).open(1);
     const rows = fillUp(harness, 10_000);
     expect(harness.sessionOf(1).waiting?.wait).toEqual({ reason: 'volume-growth', groups: 3 });
@@ -36,7 +36,7 @@ describe('a full volume that may grow', () => {
     expect(harness.log.some(({ page }) => groupOf(harness.db.layout, page) === 3)).toBe(true);
   });
 
-  it('refuses only at its limit, and says which', () => {
+  it('fails only at the group limit, and names the limit in the error', () => {
     const harness = new DatabaseHarness({ groups: 3, maxGroups: 4 }).open(1);
     fillUp(harness, 10_000);
     harness.grow();
@@ -48,7 +48,7 @@ describe('a full volume that may grow', () => {
     );
   });
 
-  it('keeps every page where it was', () => {
+  it('keeps every page in its original group', () => {
     const harness = new DatabaseHarness({ groups: 3, maxGroups: 9 }).open(1);
     const before = [0, 15, 16, 31].map((page) => groupOf(harness.db.layout, page));
     harness.set(onVolumeGrown(harness.db, 9));
@@ -57,7 +57,7 @@ describe('a full volume that may grow', () => {
     expect(onVolumeGrown(harness.db, 5)).toBe(harness.db);
   });
 
-  it('finds the undo of a group that it got by growing after a crash', () => {
+  it('recovers the undo in an added group after a crash', () => {
     const harness = new DatabaseHarness({ groups: 3, maxGroups: 5, cache: 60 }).open(1);
     const rows = fillUp(harness, 10_000);
     harness.grow();
@@ -79,7 +79,7 @@ describe('a full volume that may grow', () => {
     harness.runOk(1, insert([30_000]));
   });
 
-  it('gives a table that waits for its root page a page of the new group', () => {
+  it('lets a blocked CREATE TABLE finish once a group is added', () => {
     const harness = new DatabaseHarness({ groups: 3, maxGroups: 4 }).open(1);
     fillUp(harness, 10_000);
     harness.close(1);
@@ -91,7 +91,7 @@ describe('a full volume that may grow', () => {
     expect(harness.run(2)).toMatchObject({ kind: 'done' });
   });
 
-  it('rolls back a transaction whose last statement could not get a page', () => {
+  it('rolls back a transaction whose last statement could not allocate a page', () => {
     const harness = new DatabaseHarness({ groups: 3 }).open(1);
     fillUp(harness, 10_000);
     harness.runOk(1, begin);
@@ -138,7 +138,7 @@ function runAndGrowIfNeeded(harness: DatabaseHarness, statement: Statement): voi
 }
 
 describe('several databases', () => {
-  it('share one volume page by page, also in a group that it got by growing', () => {
+  it('share the pages of each protection group, including added groups', () => {
     const harness = new DatabaseHarness({
       groups: 1,
       maxGroups: 3,

@@ -28,7 +28,7 @@ function harnessAfterConcurrentUpdate(isolation: IsolationLevel | null): Databas
 }
 
 describe('a transaction that reads the same row twice', () => {
-  it('sees the same at REPEATABLE READ, which is what a session begins with', () => {
+  it('sees the same value at REPEATABLE READ, which is the default', () => {
     for (const isolation of [null, 'repeatable-read'] as const) {
       const harness = harnessAfterConcurrentUpdate(isolation);
       expect(itemOf(harness, 1, 5)).toBe('first');
@@ -37,7 +37,7 @@ describe('a transaction that reads the same row twice', () => {
     }
   });
 
-  it('sees what was committed meanwhile at READ COMMITTED', () => {
+  it('sees newly committed values at READ COMMITTED', () => {
     const harness = harnessAfterConcurrentUpdate('read-committed');
     expect(itemOf(harness, 1, 5)).toBe('second');
     harness.runOk(2, update(5, 'third'));
@@ -50,7 +50,7 @@ describe('a transaction that reads the same row twice', () => {
   });
 });
 
-it('a level holds from the next transaction on, for its own session', () => {
+it('a new isolation level applies to the session’s next transaction', () => {
   const harness = harnessAfterConcurrentUpdate(null);
   expect(harness.runOk(1, setIsolation('read-committed'))).toMatchObject({
     says: 'Isolation level set to READ COMMITTED, starting with the next transaction.',
@@ -65,7 +65,7 @@ it('a level holds from the next transaction on, for its own session', () => {
   expect(itemOf(harness, 2, 5)).toBe('third');
 });
 
-it('at READ COMMITTED nobody sees what is not committed', () => {
+it('READ COMMITTED does not show uncommitted changes', () => {
   const harness = new DatabaseHarness().open(1, 2);
   harness.runOk(2, put(5, 'first'));
   harness.runOk(1, setIsolation('read-committed'));

@@ -78,8 +78,8 @@ function subtreePages(pages: ReadonlyMap<PageNo, Page>, no: PageNo): readonly Pa
   return [no, ...children.flatMap(({ page }) => subtreePages(pages, page))];
 }
 
-describe('a table that is dropped', () => {
-  it('gives its pages back, and they are taken again', () => {
+describe('dropping or truncating a table', () => {
+  it('frees its pages for reuse', () => {
     const harness = new DatabaseHarness().open(1);
     const before = allocatedPages(harness);
     for (let i = 0; i < 6; i++) {
@@ -92,7 +92,7 @@ describe('a table that is dropped', () => {
     expect(catalogBodyOf(harness.rebuildPage(CATALOG_PAGE)).dropped).toEqual([]);
   });
 
-  it('waits for who has changed its rows, and leaves those alone who come too late', () => {
+  it('waits for transactions that changed its rows, and fails an UPDATE queued behind the DROP', () => {
     const harness = new DatabaseHarness().open(1, 2, 3);
     harness.runOk(1, begin);
     harness.runOk(1, update(1000, 'x'));
@@ -110,9 +110,9 @@ describe('a table that is dropped', () => {
   });
 
   it.each<[what: string, statement: Statement]>([
-    ['a SELECT that locks', { ...allOf('orders'), lock: 'update' }],
-    ['a change of some rows', { kind: 'delete', table: tableName('orders'), where: [], limit: 1 }],
-  ])('leaves %s alone that waits behind it', (_, statement) => {
+    ['a locking SELECT', { ...allOf('orders'), lock: 'update' }],
+    ['a DELETE with LIMIT', { kind: 'delete', table: tableName('orders'), where: [], limit: 1 }],
+  ])('fails %s that is queued behind the DROP', (_, statement) => {
     const harness = new DatabaseHarness().open(1, 2, 3);
     harness.runOk(1, begin);
     harness.runOk(1, update(1000, 'x'));
@@ -126,7 +126,7 @@ describe('a table that is dropped', () => {
     expect(harness.db.locks).toBeNull();
   });
 
-  it('goes on for a SELECT under way, whatever becomes of its pages', () => {
+  it('lets a SELECT that is already running finish', () => {
     const harness = new DatabaseHarness({ cache: 16 }).open(1, 2);
     harness.set(submitStatement(harness.db, 1, select()));
     while (harness.step(1).kind !== 'miss' || harness.misses < 5);
@@ -141,19 +141,22 @@ describe('a table that is dropped', () => {
   });
 
   it.each<[string, readonly Statement[]]>([
-    ['emptied', [truncate('orders')]],
-    ['made anew', [drop('orders'), create('orders')]],
-  ])('or %s is not taken for empty by who reads as of before', (_, changes) => {
-    const harness = new DatabaseHarness().open(1, 2);
-    harness.runOk(1, begin);
-    harness.runOk(1, select());
-    for (const change of changes) harness.runOk(2, change);
-    expect(harness.runFailing(1, countOf('orders'))).toContain('was created or truncated after');
-    harness.runOk(1, commit);
-    expect(harness.runOk(1, countOf('orders'))).toMatchObject({ rows: [[0]] });
-  });
+    ['truncated', [truncate('orders')]],
+    ['recreated', [drop('orders'), create('orders')]],
+  ])(
+    'gives an older read view an error, not an empty result, when the table was %s',
+    (_, changes) => {
+      const harness = new DatabaseHarness().open(1, 2);
+      harness.runOk(1, begin);
+      harness.runOk(1, select());
+      for (const change of changes) harness.runOk(2, change);
+      expect(harness.runFailing(1, countOf('orders'))).toContain('was created or truncated after');
+      harness.runOk(1, commit);
+      expect(harness.runOk(1, countOf('orders'))).toMatchObject({ rows: [[0]] });
+    },
+  );
 
-  it('ends the transaction before it, as CREATE does', () => {
+  it('implicitly commits the open transaction, as CREATE does', () => {
     const harness = new DatabaseHarness().open(1);
     harness.runOk(1, begin);
     harness.runOk(1, insert([5, 'x']));
@@ -181,7 +184,7 @@ const operation: fc.Arbitrary<Operation> = fc.oneof(
   { weight: 1, arbitrary: fc.constant('crash' as const) },
 );
 
-it('every page is free or of one tree, whatever is created, dropped and cut off', {
+it('every page is free or belongs to exactly one tree after any sequence of DDL, purges and crashes', {
   timeout: 60_000,
 }, () => {
   fc.assert(

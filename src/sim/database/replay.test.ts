@@ -316,31 +316,37 @@ const operationSequence = fc.array(operationArbitrary, {
   size: 'max',
 });
 
-it('every page equals its redo, and every SELECT what was committed at its read view', LONG, () => {
-  let selects = 0;
-  fc.assert(
-    fc.property(operationSequence, fc.constantFrom(16, 20, 40), (operations, cache) => {
-      const run = new RandomRun(cache);
-      for (const each of operations) run.apply(each);
-      run.finish();
-      selects += run.selects;
-      const { harness } = run;
-      for (const id of SESSIONS) expect(harness.isBusy(id)).toBe(false);
-      expect(harness.db.locks).toBeNull();
-      expect(harness.db.waiting).toEqual([]);
-      if (!get(harness.db.sessions, 1)) harness.open(1);
-      expect(harness.runOk(1, select())).toMatchObject({ rows: run.oracle.at(harness.lsn, null) });
-      for (const leaf of harness.leaves()) {
-        const rows = leaf.body.kind === 'leaf' ? leaf.body.rows : [];
-        expect(rows.length).toBeLessThanOrEqual(MAX_LEAF_ROWS);
-      }
-    }),
-    { numRuns: 12 },
-  );
-  expect(selects).toBeGreaterThan(20);
-});
+it(
+  'every page matches its redo log, and every SELECT returns the rows committed at its read view',
+  LONG,
+  () => {
+    let selects = 0;
+    fc.assert(
+      fc.property(operationSequence, fc.constantFrom(16, 20, 40), (operations, cache) => {
+        const run = new RandomRun(cache);
+        for (const each of operations) run.apply(each);
+        run.finish();
+        selects += run.selects;
+        const { harness } = run;
+        for (const id of SESSIONS) expect(harness.isBusy(id)).toBe(false);
+        expect(harness.db.locks).toBeNull();
+        expect(harness.db.waiting).toEqual([]);
+        if (!get(harness.db.sessions, 1)) harness.open(1);
+        expect(harness.runOk(1, select())).toMatchObject({
+          rows: run.oracle.at(harness.lsn, null),
+        });
+        for (const leaf of harness.leaves()) {
+          const rows = leaf.body.kind === 'leaf' ? leaf.body.rows : [];
+          expect(rows.length).toBeLessThanOrEqual(MAX_LEAF_ROWS);
+        }
+      }),
+      { numRuns: 12 },
+    );
+    expect(selects).toBeGreaterThan(20);
+  },
+);
 
-it('a page rebuilt to any LSN is the page the writer had then', LONG, () => {
+it('a page rebuilt to any LSN matches the writer’s cached page at that LSN', LONG, () => {
   fc.assert(
     fc.property(operationSequence, (operations) => {
       const pageVersions = new Map<string, Page>();

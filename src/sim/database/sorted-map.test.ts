@@ -13,7 +13,7 @@ function entriesOf(map: SortedMap<number, number>): readonly (readonly [number, 
   return entries;
 }
 
-it('a sorted map holds what a Map would, in key order, and is never deep', () => {
+it('a sorted map has the same entries as a Map, in key order, and stays balanced', () => {
   fc.assert(
     fc.property(fc.array(change, { maxLength: 120 }), (changes) => {
       const model = new Map<number, number>();

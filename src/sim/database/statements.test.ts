@@ -49,7 +49,7 @@ const withStock = (): DatabaseHarness => {
 };
 
 describe('a statement', () => {
-  it('may name its columns; the others take their defaults', () => {
+  it('uses defaults for the columns that an INSERT omits', () => {
     const harness = withStock();
     harness.runOk(1, insert([1, 'pen', 5], [2]));
     harness.runOk(1, {
@@ -70,7 +70,7 @@ describe('a statement', () => {
     });
   });
 
-  it('sets a column to NULL, and not to its default, when it says so', () => {
+  it('distinguishes SET to NULL from SET to DEFAULT', () => {
     const harness = withStock();
     harness.runOk(1, {
       ...createStock,
@@ -94,7 +94,7 @@ describe('a statement', () => {
     expect(harness.runOk(1, { ...selectAll(), table: shelf })).toMatchObject({ rows: [[1, 5]] });
   });
 
-  it('counts, limits, and picks columns', () => {
+  it('supports COUNT, LIMIT and column lists', () => {
     const harness = withStock();
     harness.runOk(1, insert([1, 'a', 5], [2, 'b', 6], [3, 'c', 7]));
     const query = selectAll([{ column: 'n', is: '>', value: 5 }]);
@@ -105,7 +105,7 @@ describe('a statement', () => {
     });
   });
 
-  it('orders, renames, leaves out, and makes one row of all', () => {
+  it('supports ORDER BY, aliases, OFFSET, DISTINCT and aggregates', () => {
     const harness = withStock();
     harness.runOk(1, insert([1, 'b', 5], [2, 'a', null], [3, 'b', -7], [4, 'a', 5]));
     const runSelect = (parts: Partial<Select>) => harness.runOk(1, { ...selectAll(), ...parts });
@@ -146,7 +146,7 @@ describe('a statement', () => {
     ).toBe('SUM needs a numeric column, but name is VARCHAR(5).');
   });
 
-  it('reads and writes several databases of one volume', () => {
+  it('reads and writes several databases in one volume', () => {
     const harness = new DatabaseHarness().open(1);
     harness.runOk(1, { kind: 'create-database', name: 'bank', ifMissing: false });
     harness.runOk(1, { kind: 'use', database: 'bank' });
@@ -168,7 +168,7 @@ describe('a statement', () => {
     });
   });
 
-  it('that creates is one transaction of one mini-transaction', () => {
+  it('creates a table in a single mini-transaction', () => {
     const harness = new DatabaseHarness().open(1);
     const done = harness.run(1, createStock);
     expect(harness.log.map(({ kind }) => kind)).toEqual(['data', 'data', 'commit']);
@@ -194,21 +194,25 @@ describe('a statement', () => {
     ],
     ['text for a number', insert([1, 'a', 'b']), 'Column n is INT: give it a whole number from'],
     [
-      'a text too long',
+      'a string that is too long',
       insert([1, 'abcdef']),
       'Column name holds at most 5 characters, but this value has 6.',
     ],
     [
-      'a number too large',
+      'an out-of-range number',
       insert([2 ** 31]),
       'Column id is INT: give it a whole number from -2147483648 to 2147483647.',
     ],
     [
-      'a sum too large',
+      'an out-of-range sum',
       update([{ column: 'n', of: 'n', plus: 2_147_483_647 }], []),
       'Column n is INT: give it a whole number',
     ],
-    ['NULL where it may not be', insert([1, null]), 'Column name cannot be NULL: give it a value.'],
+    [
+      'NULL in a NOT NULL column',
+      insert([1, null]),
+      'Column name cannot be NULL: give it a value.',
+    ],
     [
       'a missing key',
       { kind: 'insert', table: stock, columns: ['n'], rows: [[1]], onDuplicate: [] },
@@ -221,12 +225,12 @@ describe('a statement', () => {
       'Column ID is listed twice',
     ],
     [
-      'a new primary key',
+      'a change to the primary key',
       update([{ column: 'id', value: 5 }], []),
       'The primary key cannot be changed',
     ],
     [
-      'text added to',
+      'arithmetic on a text column',
       update([{ column: 'name', of: 'n', plus: 1 }], []),
       'Only numbers can be added',
     ],
@@ -242,11 +246,11 @@ describe('a statement', () => {
       'Database SHOP already exists',
     ],
     [
-      'a table without its key',
+      'an unknown primary key column',
       { ...createStock, name: { database: null, table: 't' }, primaryKey: 'no' },
       'Primary key column no does not exist',
     ],
-  ])('is refused for %s', (_, statement, problem) => {
+  ])('is rejected for %s', (_, statement, problem) => {
     const harness = withStock();
     harness.runOk(1, insert([100, 'x', 1]));
     const before = harness.log.length;
@@ -256,7 +260,7 @@ describe('a statement', () => {
     expect(harness.runOk(1, selectAll())).toMatchObject({ rows: [[100, 'x', 1]] });
   });
 
-  it('without a database says which statement chooses one', () => {
+  it('reports that no tables are available in an empty database', () => {
     const harness = new DatabaseHarness();
     harness.open(1);
     harness.runOk(1, { kind: 'create-database', name: 'empty', ifMissing: true });
@@ -412,7 +416,7 @@ const statement: fc.Arbitrary<Statement> = fc.oneof(
   { weight: 1, arbitrary: fc.constantFrom(begin, commit, rollback) },
 );
 
-it('statements of one session do what they would do to a map', { timeout: 60_000 }, () => {
+it('a single session’s statements match the reference model', { timeout: 60_000 }, () => {
   fc.assert(
     fc.property(fc.array(statement, { maxLength: 40, size: 'max' }), (statements) => {
       const harness = withStock();

@@ -37,7 +37,7 @@ const keysOf = (harness: DatabaseHarness): readonly (readonly unknown[])[] =>
 describe('the default volume', () => {
   const { pages, nextLsn, nextTxn } = bootstrapVolume(DEFAULT_VOLUME);
 
-  it('begins at LSN 1001 with nothing to undo', () => {
+  it('starts at LSN 1001 with empty undo pages', () => {
     expect(nextLsn).toBe(1001);
     expect(nextTxn).toBeLessThan(1001);
     expect(pages.every(({ lsn }) => lsn === 1000)).toBe(true);
@@ -46,7 +46,7 @@ describe('the default volume', () => {
     }
   });
 
-  it('has 120 orders, six to a leaf, over four protection groups', () => {
+  it('has 120 orders, six per leaf, in four protection groups', () => {
     const leaves = pages.filter(({ body }) => body.kind === 'leaf');
     expect(leaves.map(({ body }) => body.kind === 'leaf' && body.rows.length)).toEqual(
       Array.from({ length: 20 }, () => 6),
@@ -55,7 +55,7 @@ describe('the default volume', () => {
   });
 
   it.each([DEFAULT_LAYOUT, { groups: 1, pagesPerGroup: 31 }])(
-    'is in $groups group(s) what its statements make',
+    'matches the volume built from its statements with $groups group(s)',
     (layout) => {
       // Cloning the specification bypasses the cache and the prebuilt pages, so the statements
       // actually run.
@@ -65,7 +65,7 @@ describe('the default volume', () => {
   );
 });
 
-it('a volume of its own may begin with values that have to be converted', () => {
+it('a custom volume converts its initial values to the column types', () => {
   const volume = structuredClone(DEFAULT_VOLUME);
   const [table] = volume.databases[0]?.tables ?? [];
   if (table === undefined) throw new Error('the default volume has a table');
@@ -77,7 +77,7 @@ it('a volume of its own may begin with values that have to be converted', () => 
 });
 
 describe('a leaf', () => {
-  it('splits when a ninth row comes, as one mini-transaction', () => {
+  it('splits in one mini-transaction when a ninth row is inserted', () => {
     const harness = new DatabaseHarness().open(1);
     harness.runOk(1, insert([1001], [1002]));
     const records = harness.log.length;
@@ -108,7 +108,7 @@ describe('a leaf', () => {
     expect(keys.flat()).toHaveLength(270);
   });
 
-  it('of the root splits without the root changing its page', () => {
+  it('that is the root splits without changing the root’s page number', () => {
     const harness = new DatabaseHarness().open(1);
     harness.runOk(1, createTable('t'));
     const rootOf = () => harness.db && tableOf(harness, 't')?.root;
@@ -158,7 +158,7 @@ function fill(harness: DatabaseHarness): string {
 }
 
 describe('a full volume', () => {
-  it('refuses in a sentence, and the transaction can roll back', () => {
+  it('rejects the INSERT with a clear error, and the transaction can roll back', () => {
     const harness = new DatabaseHarness({ groups: 3 }).open(1);
     const before = harness.runOk(1, select(1000, 2190));
     expect(fill(harness)).toMatchInlineSnapshot(
@@ -184,7 +184,7 @@ describe('undo space', () => {
     for (let i = 0; i < times; i++) harness.runOk(id, update(1000, `v${i}`));
   };
 
-  it('that nobody needs is emptied by purge, and a deleted row goes with it', () => {
+  it('is purged, along with delete-marked rows, once no read view needs it', () => {
     const harness = new DatabaseHarness().open(1);
     harness.runOk(1, remove(1010));
     const present = () => keysOf(harness).flat().includes(1010);
@@ -205,7 +205,7 @@ describe('undo space', () => {
     expect(harness.runOk(2, select(1000, 1000))).toEqual(before);
   });
 
-  it('that is used up makes a statement wait until purge has been', () => {
+  it('blocks a statement when it is full, until purge frees a page', () => {
     const harness = new DatabaseHarness().open(1, 2);
     harness.runOk(2, begin);
     harness.runOk(2, select(1000, 1000));
@@ -218,7 +218,7 @@ describe('undo space', () => {
     expect(harness.run(1).kind).toBe('done');
   });
 
-  it('that one transaction has used up ends its statement, not the world', () => {
+  it('fails only the current statement when one transaction has filled it', () => {
     const harness = new DatabaseHarness().open(1);
     harness.runOk(1, begin);
     for (let i = 0; i < 96; i++) harness.runOk(1, update(1000, `v${i}`));
@@ -233,12 +233,12 @@ describe('undo space', () => {
 describe('the buffer cache', () => {
   const page = (no: number, lsn: number) => ({ ...emptyPage(no), lsn });
 
-  it('gives up the page used longest ago', () => {
+  it('evicts the least recently used page', () => {
     const cache = [1, 2, 3].reduce((all, no) => putPage(all, page(no, 0)), emptyCache(3));
     expect(findEvictionVictim(touchPage(cache, 1), 0, [])?.no).toBe(2);
   });
 
-  it('never gives up a page that is not durable: page LSN at or below the VDL', () => {
+  it('evicts only pages whose LSN is at or below the VDL', () => {
     const cache = [page(1, 7), page(2, 5), page(3, 6)].reduce(putPage, emptyCache(3));
     expect(findEvictionVictim(cache, 4, [])).toBeNull();
     expect(findEvictionVictim(cache, 5, [])?.no).toBe(2);
@@ -246,7 +246,7 @@ describe('the buffer cache', () => {
     expect(evictToFit(cache, 2, 5, [])).toBeNull();
   });
 
-  it('makes a statement wait for the VDL when no page may go', () => {
+  it('makes a statement wait for the VDL when no page can be evicted', () => {
     const harness = new DatabaseHarness({ cache: 16 }).open(1);
     harness.runOk(1, begin);
     harness.set(submitStatement(harness.db, 1, { ...deleteAll }));
@@ -261,14 +261,14 @@ describe('the buffer cache', () => {
     expect(harness.run(1).kind).toBe('done');
   });
 
-  it('smaller than the table is enough for a SELECT of all of it', () => {
+  it('supports a full scan of a table that is larger than the cache', () => {
     const harness = new DatabaseHarness({ cache: 16 }).open(1);
     const result = harness.runOk(1, select());
     expect(result.kind === 'rows' && result.rows.length).toBe(120);
     expect(harness.misses).toBeGreaterThan(20);
   });
 
-  it('keeps its own image of a page when a second copy arrives', () => {
+  it('keeps the cached page when an older copy arrives from storage', () => {
     const harness = new DatabaseHarness().open(1);
     harness.runOk(1, update(1000, 'new'));
     const [own] = cachedPages(harness.db.cache).filter(({ lsn }) => lsn > 1000);
@@ -283,8 +283,8 @@ const deleteAll: Statement = {
   where: [],
 };
 
-describe('a mini-transaction that gets no LSNs', () => {
-  it('leaves no trace and is asked for again', () => {
+describe('a mini-transaction that is not assigned LSNs', () => {
+  it('changes nothing and is produced again on retry', () => {
     const harness = new DatabaseHarness().open(1);
     harness.set(submitStatement(harness.db, 1, insert([5, 'x'])));
     let progress = advanceStatement(harness.db, 1, { vdl: harness.vdl });
@@ -304,7 +304,7 @@ describe('a mini-transaction that gets no LSNs', () => {
 });
 
 describe('a replica', () => {
-  it('reads as of its VDL with nothing but pages and a commit history', () => {
+  it('reads at its VDL using only pages and a commit history', () => {
     const harness = new DatabaseHarness().open(1);
     harness.runOk(1, update(1000, 'first'));
     const vdl = harness.vdl;
@@ -327,7 +327,7 @@ describe('a replica', () => {
     });
   });
 
-  it('that joins late does not see what was taken back above its VDL', () => {
+  it('that attaches late does not see changes that were rolled back above its VDL', () => {
     const harness = new DatabaseHarness().open(1);
     harness.runOk(1, begin);
     harness.runOk(1, update(1000, 'never'));
@@ -340,7 +340,7 @@ describe('a replica', () => {
     expect(read).toMatchObject({ result: { rows: [[1000, 'book']] } });
   });
 
-  it('asks for every page it lacks', () => {
+  it('requests every page that it lacks', () => {
     const harness = new DatabaseHarness();
     const started = startReplicaRead(select(1000, 1000), 'shop', EVAL_CONTEXT);
     if (!started.ok) throw new Error(started.problem);
@@ -358,7 +358,7 @@ describe('a replica', () => {
     expect(read.kind).toBe('done');
   });
 
-  it('sends writes to the writer', () => {
+  it('rejects writes and points to the writer endpoint', () => {
     expect(startReplicaRead(insert([1]), 'shop', EVAL_CONTEXT)).toEqual({
       ok: false,
       problem: 'This is a read replica: send writes to the writer endpoint.',

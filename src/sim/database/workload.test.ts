@@ -60,7 +60,7 @@ class WorkloadDriver {
 }
 
 describe('the workload', () => {
-  it('is the same for the same luck', () => {
+  it('generates the same transaction from the same random number', () => {
     expect(generateTransaction(options, 42)).toEqual(generateTransaction(options, 42));
   });
 
@@ -69,7 +69,7 @@ describe('the workload', () => {
     expect(Math.min(...keys.flatMap(keysOf))).toBeGreaterThanOrEqual(1000);
   });
 
-  it('reads and writes in the share that is asked for', () => {
+  it('produces the configured share of reads', () => {
     const transactions = Array.from({ length: 5_000 }, (_, i) =>
       generateTransaction(options, randomOf(i)),
     );
@@ -77,7 +77,7 @@ describe('the workload', () => {
     expect(reads / 5_000).toBeCloseTo(0.2, 1);
   });
 
-  it('sends everything to a few keys at the highest skew', () => {
+  it('accesses only a few keys at maximum skew', () => {
     const skewed = { ...options, readPermille: 0, skewPermille: 1000 };
     const transactions = Array.from({ length: 500 }, (_, i) =>
       generateTransaction(skewed, randomOf(i)),
@@ -96,11 +96,11 @@ describe('the workload', () => {
     }
   });
 
-  it('gives every row of the default volume an item', () => {
+  it('returns an item name for the largest 32-bit value', () => {
     expect(orderItemName(0xffff_ffff)).toMatch(/^[a-z]+$/);
   });
 
-  it('runs for ever in a volume that does not grow', { timeout: 60_000 }, () => {
+  it('runs 20,000 transactions without allocating a page', { timeout: 60_000 }, () => {
     const harness = new DatabaseHarness({ cache: 40, frozen: false }).open(...CONNECTIONS);
     const load = new WorkloadDriver(harness, 20_000);
     while (load.step()) {

@@ -215,7 +215,7 @@ describe('a timeline', () => {
   );
   const walk = fc.array(fc.tuple(move, place, place), { maxLength: 30, size: 'max' });
 
-  it('stands after any walk through time where a straight run would', () => {
+  it('matches a forward-only run after any sequence of seeks, steps and edits', () => {
     fc.assert(
       fc.property(walk, (moves) => {
         const checker = new TimelineChecker();
@@ -229,7 +229,7 @@ describe('a timeline', () => {
     );
   }, 120_000);
 
-  it('goes to any position inside a tie, either way', () => {
+  it('seeks to any position among simultaneous events, in both directions', () => {
     const reference = new ReferenceRun(FAULTS);
     reference.countAt(endOf(900));
     const timeline = createTimeline(FAULTS, SMALL_RETENTION);
@@ -245,7 +245,7 @@ describe('a timeline', () => {
     }
   });
 
-  it('steps back through the whole run and forward again over the same moments', () => {
+  it('passes through the same states when stepping back to the start and forward again', () => {
     const timeline = createTimeline(FAULTS, SMALL_RETENTION);
     timeline.seek(endOf(600));
     const moments: string[] = [];
@@ -260,7 +260,7 @@ describe('a timeline', () => {
     }
   });
 
-  it('comes back exactly to any moment of a run long enough to thin its keyframes', () => {
+  it('restores any position exactly after its keyframes have been thinned', () => {
     const reference = new Kernel(toyModel(), SEED, FAULTS);
     const timeline = createTimeline(FAULTS, SMALL_RETENTION);
     const moments: (readonly [Position, string])[] = [];
@@ -276,7 +276,7 @@ describe('a timeline', () => {
     expect(timeline.edgeCount).toBe(6_000);
   });
 
-  it('recomputes accounts it let go of, and stays where it is', () => {
+  it('recomputes evicted events without changing its position', () => {
     const reference = new ReferenceRun(FAULTS);
     const timeline = createTimeline(FAULTS, SMALL_RETENTION);
     timeline.seek(endOf(1_500));
@@ -290,7 +290,7 @@ describe('a timeline', () => {
     expect(timeline.eventAt(0)).toBeNull();
   });
 
-  it('knows the furthest moment it computed, and keeps it when going back', () => {
+  it('tracks the furthest computed position and keeps it when seeking back', () => {
     const timeline = createTimeline(FAULTS, SMALL_RETENTION);
     expect(timeline.advanceTo(endOf(400), 10)).toBe(false);
     expect([timeline.count, timeline.edgeCount]).toEqual([10, 10]);
@@ -307,7 +307,7 @@ describe('a timeline', () => {
     expect(comparePositions(timeline.edge, edge)).toBeLessThan(0);
   });
 
-  it('forked while it is in the past leaves no hole in what it tells', () => {
+  it('returns the complete event history after a fork made from a past position', () => {
     const timeline = createTimeline(FAULTS, SMALL_RETENTION);
     timeline.seek(endOf(1_200));
     timeline.seek({ timeUs: 60, n: 0 });
@@ -319,7 +319,7 @@ describe('a timeline', () => {
     expect(timeline.eventsBetween(...all)).toEqual(reference.between(...all));
   });
 
-  it('keeps the account of a landmark as long as the run, and no longer', () => {
+  it('keeps landmark events after cache eviction, and drops those discarded by a fork', () => {
     const isLandmark = ({ count }: SimEvent<ToySystem>): boolean => count % 50 === 7;
     const timeline = new Timeline(
       toyModel(),
@@ -343,7 +343,7 @@ describe('a timeline', () => {
     expect(counts()).toEqual(before.filter((count) => count <= timeline.edgeCount));
   });
 
-  it('is the same with the memory it really has', () => {
+  it('matches a forward-only run with the default retention policy', () => {
     const timeline = createTimeline(FAULTS);
     const reference = new ReferenceRun(FAULTS);
     timeline.seek(endOf(3_000));

@@ -8,7 +8,7 @@ import type { BaselineEvent } from './baseline-event.ts';
 
 // These are compile-time assertions: `tsc` fails if code that reads one system's events accepts the
 // other system's.
-it('what happened on one system is refused by readers of the other', () => {
+it('Aurora events and MySQL events have incompatible types', () => {
   expectTypeOf(new AuroraCommitHistory().read).parameter(0).toEqualTypeOf<AuroraEvent>();
   expectTypeOf(new MysqlCommitHistory().read).parameter(0).toEqualTypeOf<BaselineEvent>();
   expectTypeOf<BaselineEvent>().not.toExtend<AuroraEvent>();

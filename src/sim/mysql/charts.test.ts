@@ -261,14 +261,14 @@ const RUNS: readonly (readonly [
   ],
 ];
 
-it('the charts are those written out here', () => {
+it('the state machines have exactly the listed transitions', () => {
   const configured = [...NAMES].flatMap(([machine, name]) =>
     configuredRows(name, machine.config as Node),
   );
   expect([...new Set(configured)].toSorted()).toEqual([...new Set(EXPECTED)].toSorted());
 });
 
-it('every transition of every chart is taken', () => {
+it('the runs exercise every transition of every state machine', () => {
   const taken = new Set<string>();
   for (const [overrides, acts, untilUs] of RUNS)
     for (const each of transitionsTaken(createBaselineTimeline(overrides, acts), untilUs))
@@ -276,7 +276,7 @@ it('every transition of every chart is taken', () => {
   expect(EXPECTED.filter((each) => !taken.has(each))).toEqual([]);
 }, 120_000);
 
-it('the fast driver and XState’s own agree, and a run can be sought', () => {
+it('the fast driver matches the XState interpreter, and seeking reproduces the same state', () => {
   for (const [overrides, acts] of RUNS.slice(0, 4)) {
     const run = acts.map(([timeUs, act]) => ({ at: { timeUs, n: 0 }, act }));
     const fast = createBaselineTimeline(overrides, acts);

@@ -32,15 +32,15 @@ const redoWriteLatenciesUs = (
     .map(({ tookUs }) => tookUs)
     .toSorted((a, b) => a - b);
 
-describe('a write through both mirrors and the standby', () => {
+describe('a mirrored block write', () => {
   // The reference values are the p50, p90, p99 and p99.9, in microseconds, of 200,000 independent
   // samples of the same hops.
   it.each([
     ['healthy', {}, [3_790, 5_270, 7_080, 9_060]],
-    ['1 % of block I/Os 20 ms longer', { tailPpm: 10_000 }, [3_840, 5_650, 24_500, 27_100]],
-    ['5 % of block I/Os 20 ms longer', { tailPpm: 50_000 }, [4_080, 23_800, 43_400, 45_900]],
+    ['1% of block I/Os delayed by 20 ms', { tailPpm: 10_000 }, [3_840, 5_650, 24_500, 27_100]],
+    ['5% of block I/Os delayed by 20 ms', { tailPpm: 50_000 }, [4_080, 23_800, 43_400, 45_900]],
   ] as const)(
-    '%s, takes what its hops add up to',
+    'takes the sum of its hop latencies: %s',
     (_, overrides, reference) => {
       const latenciesUs = redoWriteLatenciesUs({ tailUs: 20_000, ...overrides });
       expect(latenciesUs.length).toBeGreaterThan(9_900);
@@ -55,7 +55,7 @@ describe('a write through both mirrors and the standby', () => {
     60_000,
   );
 
-  it('does its steps one after the other: each begins where the one before ends', () => {
+  it('runs its steps in sequence, each starting when the previous one ends', () => {
     const writes = notesOfType(createBaselineTimeline({}), seconds(1), 'write-done');
     expect(writes.length).toBeGreaterThan(100);
     for (const { hops, tookUs, atUs } of writes) {
@@ -75,7 +75,7 @@ describe('a write through both mirrors and the standby', () => {
   });
 
   it.each(['ebsA', 'mirrorA', 'ebsB', 'mirrorB'] as const)(
-    'is as slow as its slowest party: %s ten times slower slows every write',
+    'waits for its slowest volume: a tenfold slowdown of %s more than doubles the median latency',
     (target) => {
       const slow = redoWriteLatenciesUs({}, [[0, { op: 'slow', target, on: true }]], seconds(30));
       expect(valueAtPermille(slow, 500)).toBeGreaterThan(2 * 3_790);
@@ -83,7 +83,7 @@ describe('a write through both mirrors and the standby', () => {
     60_000,
   );
 
-  it('waits while one of the four volumes is down, and goes on when it is back', () => {
+  it('stalls while any of the four volumes is down, and resumes when the volume restarts', () => {
     for (const target of ['ebsA', 'mirrorA', 'ebsB', 'mirrorB']) {
       const notes = notesOfType(
         createBaselineTimeline({}, [
@@ -100,7 +100,7 @@ describe('a write through both mirrors and the standby', () => {
   }, 60_000);
 });
 
-it('every kind of block is written, and every byte is counted once', () => {
+it('writes every kind of block and counts each byte once', () => {
   const timeline = createBaselineTimeline({}, [
     [
       0,
@@ -135,7 +135,7 @@ it('every kind of block is written, and every byte is counted once', () => {
   for (const [kind, bytes] of sums) expect(counters.written[kind as BlockKind]?.bytes).toBe(bytes);
 });
 
-it('a page is written in its place only when its double-write is on all four volumes', () => {
+it('writes a page in place only after its double-write is on all four volumes', () => {
   const steps: string[] = [];
   for (const [note] of notesUntil(createBaselineTimeline({}), seconds(2))) {
     if (note.type === 'flush-begun') steps.push('flush');

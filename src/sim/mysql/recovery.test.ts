@@ -87,7 +87,7 @@ function runInsertsWithFaults(
   return { acknowledged, visible };
 }
 
-describe('what a client was told is not lost', () => {
+describe('acknowledged commits', () => {
   it.each([
     [
       'a crash and a restart',
@@ -98,17 +98,17 @@ describe('what a client was told is not lost', () => {
       {},
     ],
     [
-      'the loss of zone A and a take-over',
+      'the loss of zone A and a failover',
       [[400_000, { op: 'crash-zone', az: 'A' }]],
       { failoverTimeoutUs: 300_000 },
     ],
     [
-      'the loss of zone B, given up',
+      'the loss of zone B and a standby timeout',
       [[400_000, { op: 'crash-zone', az: 'B' }]],
       { standbyTimeoutUs: 100_000 },
     ],
     [
-      'zone B away and back, then zone A lost',
+      'an outage of zone B followed by the loss of zone A',
       [
         [200_000, { op: 'crash-zone', az: 'B' }],
         [350_000, { op: 'restore-zone', az: 'B' }],
@@ -117,7 +117,7 @@ describe('what a client was told is not lost', () => {
       { standbyTimeoutUs: 50_000, failoverTimeoutUs: 300_000 },
     ],
     [
-      'a take-over, the old one back, and a take-over the other way',
+      'a failover, a restart of the old instance, and a failback',
       [
         [200_000, { op: 'crash-zone', az: 'A' }],
         [2_500_000, { op: 'restore-zone', az: 'A' }],
@@ -136,7 +136,7 @@ describe('what a client was told is not lost', () => {
       {},
     ],
   ] as const)(
-    'by %s',
+    'survive %s',
     (_, faults, overrides) => {
       const { acknowledged, visible } = runInsertsWithFaults(
         faults as readonly (readonly [number, BaselineAct])[],
@@ -150,7 +150,7 @@ describe('what a client was told is not lost', () => {
   );
 });
 
-it('a transaction that the crash cut off is rolled back', () => {
+it('rolls back a transaction that a crash interrupted', () => {
   const timeline = createBaselineTimeline({ workload: NO_WORKLOAD }, [
     [0, sql(101, [{ kind: 'begin' }, insert(1), insert(2)])],
     [100_000, sql(102, [insert(3)])],
@@ -176,7 +176,7 @@ function recoveryAfter(activeUs: number) {
   return recovered!;
 }
 
-it('recovery takes as long as there is log since the last checkpoint', () => {
+it('recovery time grows with the amount of redo since the last checkpoint', () => {
   const short = recoveryAfter(seconds(2));
   const long = recoveryAfter(seconds(12));
   expect(long.records).toBeGreaterThan(5 * short.records);
@@ -187,7 +187,7 @@ it('recovery takes as long as there is log since the last checkpoint', () => {
   expect(long.tookUs).toBeGreaterThan(1.8 * short.tookUs);
 }, 60_000);
 
-it('a take-over waits for silence, and the new active instance serves the old one’s clients', () => {
+it('failover waits for the heartbeat timeout, then the promoted instance serves the existing clients', () => {
   const timeline = createBaselineTimeline({ failoverTimeoutUs: seconds(2) }, [
     [seconds(1), { op: 'crash-zone', az: 'A' }],
   ]);

@@ -11,7 +11,7 @@ import {
 
 const BUSY = { ...BASELINE_TEST_CONFIG.workload, perSecond: 3_000 };
 
-it('a full redo log stops changes until a checkpoint has made room', () => {
+it('a full redo log stalls writes until a checkpoint frees space', () => {
   const timeline = createBaselineTimeline({ logCapacity: 200, connections: 32, workload: BUSY });
   const kinds = new Map<string, number>();
   for (const [{ type }] of notesUntil(timeline, seconds(1)))
@@ -21,7 +21,7 @@ it('a full redo log stops changes until a checkpoint has made room', () => {
   expect(kinds.get('commit-returned')).toBeGreaterThan(800);
 });
 
-it('a mini-transaction that is larger than the redo log gets through when that is empty', () => {
+it('a mini-transaction larger than the redo log is accepted when the log is empty', () => {
   const commits = notesOfType(
     createBaselineTimeline({ logCapacity: 1 }),
     seconds(2),
@@ -30,7 +30,7 @@ it('a mini-transaction that is larger than the redo log gets through when that i
   expect(commits.length).toBeGreaterThan(20);
 });
 
-it('an open read view stops commits only if undo may not grow', () => {
+it('an open read view stalls commits only if undo cannot grow', () => {
   const read = { op: 'sql', session: 101, statements: [begin, select()], text: '' } as const;
   const lateCommits = (undoLimit: number): number => {
     const timeline = createBaselineTimeline({ groups: 1, pagesPerGroup: 31, undoLimit }, [
@@ -43,7 +43,7 @@ it('an open read view stops commits only if undo may not grow', () => {
   expect(lateCommits(BASELINE_TEST_CONFIG.undoLimit)).toBeGreaterThan(100);
 });
 
-it('a cache full of dirty pages makes readers wait for writes', () => {
+it('a cache full of dirty pages makes reads wait for page flushes', () => {
   const workload = {
     ...BASELINE_TEST_CONFIG.workload,
     readPermille: 500,
@@ -55,7 +55,7 @@ it('a cache full of dirty pages makes readers wait for writes', () => {
   expect(notesOfType(large, seconds(1), 'cache-full')).toEqual([]);
 });
 
-it('the more commits there are at once, the more of them share a write', () => {
+it('group commit needs fewer I/Os per commit at a higher commit rate', () => {
   const iosPerCommit = (perSecond: number): number => {
     const workload = { ...BASELINE_TEST_CONFIG.workload, perSecond };
     const timeline = createBaselineTimeline({ connections: 64, workload });
@@ -72,7 +72,7 @@ it('the more commits there are at once, the more of them share a write', () => {
   expect(iosPerCommit(3_000)).toBeLessThan(0.5);
 });
 
-it('a commit waits for its redo and then for its binary log: two chains of five steps', () => {
+it('a commit waits for two mirrored writes in sequence: the redo log, then the binlog', () => {
   const workload = { ...BASELINE_TEST_CONFIG.workload, perSecond: 20 };
   const waits = notesOfType(createBaselineTimeline({ workload }), seconds(20), 'commit-returned')
     .map(({ waitedUs }) => waitedUs)
@@ -80,7 +80,7 @@ it('a commit waits for its redo and then for its binary log: two chains of five 
   expect(Math.abs(valueAtPermille(waits, 500) / (2 * 3_790) - 1)).toBeLessThan(0.1);
 });
 
-it('a volume’s bandwidth is a limit: few I/Os a second make a queue', () => {
+it('a low IOPS limit queues writes and raises the p99 commit latency', () => {
   const p99 = (iops: number): number => {
     const timeline = createBaselineTimeline({
       iops,

@@ -42,7 +42,7 @@ describe('ALTER TABLE', () => {
       'ADD seen TIMESTAMP NOT NULL DEFAULT NOW() ON UPDATE CURRENT_TIMESTAMP',
       ['2000-01-01 00:00:00'],
     ],
-  ])('%s', async (clauses, values) => {
+  ])('fills in existing rows after %s', async (clauses, values) => {
     expect(await runAndGetLastOutcome(`ALTER TABLE \`shop\`.orders ${clauses}`, FIRST)).toEqual([
       [1000, 'book', ...values],
     ]);
@@ -73,20 +73,20 @@ describe('ALTER TABLE', () => {
     ['ADD a', 'ends unexpectedly'],
     ['', 'ends unexpectedly'],
     [`ADD (${Array.from({ length: 31 }, (_, i) => `c${i} INT`)})`, 'the limit is 32 per table'],
-  ])('refuses %s, and changes nothing', async (clauses, cause) => {
+  ])('rejects %s without writing redo', async (clauses, cause) => {
     const { world, one } = openTwoSessions();
     expect(await one(`ALTER TABLE orders ${clauses}`)).toContain(cause);
     expect(world.log).toEqual([]);
   });
 
-  it('reads the catalogue alone, and writes one record', async () => {
+  it('reads only the catalog page and writes one redo record', async () => {
     const { world, one } = openTwoSessions();
     await one(ADD);
     expect(world.misses).toBe(1);
     expect(world.log).toMatchObject([{ page: CATALOG_PAGE, kind: 'commit' }]);
   });
 
-  it('shows in DESCRIBE and SHOW CREATE TABLE', async () => {
+  it('shows the new column in DESCRIBE and SHOW CREATE TABLE', async () => {
     expect(await runAndGetLastOutcome(ADD, 'DESCRIBE orders')).toContainEqual([
       'n',
       'int',
@@ -100,7 +100,7 @@ describe('ALTER TABLE', () => {
     );
   });
 
-  it('warns of a column that every INSERT has to name', async () => {
+  it('warns that a NOT NULL column without a default is required in every INSERT', async () => {
     const { one } = openTwoSessions();
     expect(await one('ALTER TABLE orders ADD n INT NOT NULL')).toContain(
       'INSERT must now give a value for n',
@@ -122,7 +122,7 @@ describe('ALTER TABLE', () => {
 });
 
 describe('a page of an altered table', () => {
-  it('keeps its version when it is read, and goes to the newest with its first write', async () => {
+  it('keeps its schema version when read, and is upgraded to the latest version on its first write', async () => {
     const { world, one } = openTwoSessions();
     await one(ADD, 'SELECT * FROM orders', 'UPDATE orders SET n = 1 WHERE id < 1020');
     await one('ALTER TABLE orders ADD m INT', 'DELETE FROM orders WHERE id = 2190');
@@ -136,11 +136,11 @@ describe('a page of an altered table', () => {
     [`${FIRST} AND n = 7 FOR UPDATE`, 7],
     [`UPDATE orders SET n = n + 1 WHERE n = 7 ORDER BY n, id LIMIT 1; ${FIRST}`, 8],
     [`INSERT INTO orders VALUES (1000) ON DUPLICATE KEY UPDATE n = n + 2; ${FIRST}`, 9],
-  ])('has the new column for %s', async (sql, n) => {
+  ])('exposes the new column to %s', async (sql, n) => {
     expect(await runAndGetLastOutcome(ADD, sql)).toEqual([[1000, 'book', n]]);
   });
 
-  it('hands its version to both halves of a split, and is new after TRUNCATE', async () => {
+  it('passes its schema version to both halves of a split, and has the latest version after TRUNCATE', async () => {
     const { world, one } = openTwoSessions();
     await one(ADD, 'INSERT INTO orders VALUES (1), (2)', 'ALTER TABLE orders ADD m INT');
     await one('INSERT INTO orders VALUES (3)');
@@ -150,8 +150,8 @@ describe('a page of an altered table', () => {
   });
 });
 
-describe('what began before an ALTER', () => {
-  it('reads its own columns to its end, and is told why', async () => {
+describe('a transaction that began before an ALTER', () => {
+  it('sees the old columns until it ends, and gets an explanation if it selects a new one', async () => {
     const { one, two } = openTwoSessions();
     await two('BEGIN', FIRST);
     await one(ADD, "UPDATE orders SET item = 'cup', n = 1 WHERE id = 1000");
@@ -161,7 +161,7 @@ describe('what began before an ALTER', () => {
   });
 
   it.each(['ROLLBACK', 'a crash'])(
-    'is taken back by %s on a page that has gone forward',
+    'is undone by %s on a page that has since been upgraded',
     async (end) => {
       const { world, one, two } = openTwoSessions();
       await two('BEGIN', "UPDATE orders SET item = 'cup' WHERE id = 1000");
@@ -173,7 +173,7 @@ describe('what began before an ALTER', () => {
     },
   );
 
-  it('writes on with the columns that it knows, and takes no page back', async () => {
+  it('continues writing with the old columns without downgrading the page', async () => {
     const { world, one } = openTwoSessions();
     await one(ADD);
     world.set(submitStatement(world.db, 2, put(1001, 'cup')));

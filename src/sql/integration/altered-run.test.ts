@@ -28,7 +28,7 @@ it.each([
   [30, 7, BEFORE],
   [90, 7, AFTER],
 ] as const)(
-  'a column added under load is at replicas, outlives the writer, and is restored as of %d ms (engine %d)',
+  'a column added under load reaches replicas, survives a writer crash, and is correct in a restore to %d ms (engine %d)',
   (toMs, engine, restored) => {
     // In engine 7 and later, the ALTER would abort a replica transaction that has already read the
     // table.
@@ -64,7 +64,7 @@ it.each([
   },
 );
 
-it('the ALTER is told, and each page that the workload brings forward', () => {
+it('the narration describes the ALTER and each page that the workload upgrades', () => {
   const lookups = { hostOf: () => 'A1', groupOf: () => 0, writer: 'W' } as const;
   const sentences: string[] = [];
   new TestCluster(testConfig(), [actAt(5, sqlAct(101, [ALTER]))])
@@ -79,7 +79,7 @@ it('the ALTER is told, and each page that the workload brings forward', () => {
   ]);
 });
 
-it('mirrored MySQL adds it too, and writes the table’s metadata', () => {
+it('mirrored MySQL adds the column and writes the table metadata', () => {
   const timeline = createBaselineTimeline({}, [
     [millis(10), { op: 'sql', session: 101, statements: [ALTER, FIRST], text: '' }],
   ]);
@@ -94,6 +94,6 @@ it('mirrored MySQL adds it too, and writes the table’s metadata', () => {
   );
 });
 
-it('every rule holds while columns are added at random', () => {
+it('all invariants hold while columns are added at random', () => {
   expect(runFuzzBatch({ faults: 'schemas', mutations: [], from: 1, to: 5 }).failed).toEqual([]);
 });

@@ -135,7 +135,9 @@ async function queryRedoscope(world: DatabaseHarness, sql: string, session = 1):
   return result?.kind === 'rows' ? normalizeRows(result.rows) : [];
 }
 
-it('answers as SQLite does, whatever is asked of whatever rows', { timeout: 60_000 }, async () => {
+it('returns the same results as SQLite for random queries on random rows', {
+  timeout: 60_000,
+}, async () => {
   const create = 'CREATE TABLE stock (id INT PRIMARY KEY, name VARCHAR(9)';
   const property = fc.asyncProperty(
     table,
@@ -186,7 +188,7 @@ const round = fc.tuple(
   fc.constantFrom('COMMIT', 'ROLLBACK'),
 );
 
-it('answers as SQLite does while columns are added between changes', async () => {
+it('returns the same results as SQLite when columns are added between writes', async () => {
   const rounds = fc.array(round, { minLength: 1, maxLength: 4 });
   const keys = fc.uniqueArray(key, { minLength: 12, maxLength: MAX_ROWS });
   const property = fc.asyncProperty(keys, rounds, async (ids, all) => {
@@ -260,7 +262,7 @@ function isRejectedBy(sqlite: Database, sql: string): boolean {
   }
 }
 
-it('writes and refuses as SQLite does, in transactions with savepoints', async () => {
+it('accepts and rejects the same writes as SQLite in transactions with savepoints', async () => {
   const transaction = fc.tuple(
     fc.array(step, { maxLength: 8 }).filter(setsEachOnce),
     fc.constantFrom('COMMIT', 'ROLLBACK'),

@@ -44,7 +44,7 @@ describe.each(['W', 'R1'])('the buffer cache of %s', (id) => {
     expect(await fetchedAfter([[100, 'ALTER SYSTEM CRASH NODE', 104, id]])).toBeGreaterThan(0);
   });
 
-  it('is lost with the host', async () => {
+  it('is lost when the host crashes', async () => {
     expect(await fetchedAfter(crashAndRestart(id))).toBeGreaterThan(0);
   });
 });
@@ -85,7 +85,7 @@ it('a change that recovery truncates does not survive in the cache', async () =>
   expect(replies.at(-1)).toEqual([['tea']]);
 });
 
-it('a replica applies to its surviving cache what was committed while it restarted', async () => {
+it('a restarted replica updates its surviving cache with the commits it missed', async () => {
   const { cluster, replies } = await createScriptedCluster([
     [1, ADD],
     [50, READ, 102, 'R1'],
@@ -102,7 +102,7 @@ it('a replica applies to its surviving cache what was committed while it restart
   });
 });
 
-it('a replica that restarts for lagging keeps only pages that are still current', async () => {
+it('a replica that restarts because of lag keeps only the pages that are still current', async () => {
   const { cluster, replies } = await createScriptedCluster(
     [
       [1, ADD],

@@ -65,19 +65,19 @@ describe('SET aurora_replica_read_consistency', () => {
     ["SET SESSION aurora_replica_read_consistency='GLOBAL'", 'global'],
     ['set @@session.aurora_replica_read_consistency := eventual;', 'eventual'],
     ['SET @@aurora_replica_read_consistency = DEFAULT', ''],
-  ] as const)('reads %s', async (text, level) => {
+  ] as const)('parses %s', async (text, level) => {
     const statement = { kind: 'set-consistency', level } as const;
     for (const each of [text, printStatement(statement)])
       expect(await parseSql(each)).toEqual({ ok: true, value: [statement] });
   });
 
-  it('names the levels to who gives another', async () => {
+  it('lists the valid levels when given an invalid one', async () => {
     expect(await parseSql(set('strong'))).toMatchObject({
       problem: expect.stringContaining("'session'"),
     });
   });
 
-  it('is not for runs of older engines', async () => {
+  it('is rejected by older engine versions', async () => {
     const { replies } = await runSteps(
       '',
       [
@@ -110,27 +110,30 @@ describe('a read after a write', () => {
     [26, READ],
   ];
 
-  it.each(OWN)('in its transaction finds at %s %j, and others nothing', async (level, rows) => {
-    const { replies } = await runSteps(level, [
-      [20, `BEGIN; ${ADD}; ${READ}`],
-      [40, READ],
-      [50, READ, 'R1', 102],
-    ]);
-    expect(replies.slice(1)).toEqual([ADDED, rows, ['tea'], []]);
-  });
+  it.each(OWN)(
+    'in the same transaction, at level %s, returns %j while other sessions see nothing',
+    async (level, rows) => {
+      const { replies } = await runSteps(level, [
+        [20, `BEGIN; ${ADD}; ${READ}`],
+        [40, READ],
+        [50, READ, 'R1', 102],
+      ]);
+      expect(replies.slice(1)).toEqual([ADDED, rows, ['tea'], []]);
+    },
+  );
 
-  it.each(OWN)('whose stream is late finds at %s %j', async (level, rows) => {
+  it.each(OWN)('at level %s returns %j when the redo stream is delayed', async (level, rows) => {
     expect((await runSteps(level, ownCommit)).replies).toEqual([ADDED, rows]);
   });
 
   it.each([
     ['session', []],
     ['global', ['tea']],
-  ])('of somebody else finds at %s %j', async (level, rows) => {
+  ])('by another session, at level %s, returns %j', async (level, rows) => {
     expect((await runSteps(level, othersCommit)).replies).toEqual([ADDED, rows]);
   });
 
-  it('waits from its arrival until the replica shows the commit', async () => {
+  it('waits from its arrival until the commit is visible on the replica', async () => {
     const { cluster } = await runSteps('session', ownCommit);
     const waitedUs =
       cluster.notesOf('commit-noticed').find(({ replica }) => replica === 'R1')!.atUs -
@@ -141,7 +144,7 @@ describe('a read after a write', () => {
   it.each([
     ['session', ownCommit],
     ['global', othersCommit],
-  ])('that does not wait at %s is caught by the checker', async (level, steps) => {
+  ])('that skips its wait at level %s is caught by the checker', async (level, steps) => {
     const rules = lazyReplicaForwarding.module;
     lazyReplicaForwarding.load({
       ...rules,
@@ -159,7 +162,7 @@ describe('a read after a write', () => {
   });
 });
 
-describe('a session that forwards', () => {
+describe('a session with write forwarding', () => {
   it.each([
     ['DROP TABLE orders', 'DDL'],
     ['ALTER TABLE orders ADD COLUMN n INT', 'DDL'],
@@ -168,13 +171,13 @@ describe('a session that forwards', () => {
     [`START TRANSACTION READ ONLY; ${ADD}`, 'READ ONLY'],
     [`BEGIN; ${set('global')}`, 'inside a transaction'],
     [`${set('')}; ${ADD}`, 'SET aurora_replica_read_consistency'],
-  ])('is refused %s', async (text, cause) => {
+  ])('rejects %s', async (text, cause) => {
     const { last, cluster } = await runSteps('session', [[20, text]]);
     expect(last).toContain(cause);
     expect(cluster.notesOf('forwarded')).toEqual([]);
   });
 
-  it('writes into its own database, and knows the number it was given', async () => {
+  it('writes to its current database and receives the generated LAST_INSERT_ID', async () => {
     const { last } = await runSteps('session', [
       [
         20,
@@ -187,7 +190,7 @@ describe('a session that forwards', () => {
     expect(last).toEqual([1]);
   });
 
-  it('has both ways through the replica in the diagram of its transaction', async () => {
+  it('includes the forwarded request and its reply in the transaction diagram', async () => {
     const { cluster } = await runSteps('session', [[20, ADD]], 19);
     const events: AuroraEvent[] = [];
     cluster.watch((each) => events.push(each)).runTo(30);
@@ -201,13 +204,13 @@ describe('a session that forwards', () => {
     expect(types).toEqual(expect.arrayContaining(['QUERY', 'FORWARD', 'FORWARDED', 'REPLY']));
   });
 
-  it('commits with a second BEGIN', async () => {
+  it('commits implicitly on a second BEGIN', async () => {
     expect(
       (await runSteps('session', [[20, `BEGIN; ${ADD}; BEGIN; ROLLBACK; ${READ}`]])).last,
     ).toEqual(['tea']);
   });
 
-  it('waits for a row for as long as another has locked it', async () => {
+  it('waits for a row lock for as long as another session holds it', async () => {
     const { replies } = await runSteps(
       'session',
       [
@@ -223,7 +226,7 @@ describe('a session that forwards', () => {
   it.each([
     ['R1', 'W'],
     ['W', 'R1'],
-  ])('writes once when %s is not heard by %s for a while', async (from, to) => {
+  ])('writes exactly once when messages from %s to %s are temporarily lost', async (from, to) => {
     const { replies, cluster } = await runSteps('session', [
       [20, partition(from, to)],
       [20, ADD],
@@ -233,7 +236,7 @@ describe('a session that forwards', () => {
     expect(cluster.notesOf('commit-returned')).toHaveLength(1);
   });
 
-  it('does not wait for ever for undo space that its own read view holds in engine 6', async () => {
+  it('times out in engine 6 when waiting for undo space that its own read view holds', async () => {
     const change = "UPDATE orders SET item = 'tea' WHERE id = 1010";
     const others = Array.from(
       { length: 50 },
@@ -249,7 +252,7 @@ describe('a session that forwards', () => {
     expect(cluster.notesOf('commit-returned')).toHaveLength(others.length);
   });
 
-  it('is told when the outcome is unknown', async () => {
+  it('reports an unknown outcome when the writer never replies', async () => {
     expect(
       (
         await runSteps(
@@ -264,7 +267,7 @@ describe('a session that forwards', () => {
     ).toContain('may have committed');
   });
 
-  it('gives up a read that the replica cannot serve', async () => {
+  it('times out a read when the replica cannot catch up', async () => {
     const zones = (['B', 'C'] as const).flatMap((az) =>
       [1, 2, 3, 4].map((n): Step => [15, { op: 'crash', target: `${az}${n}` }]),
     );
@@ -273,7 +276,7 @@ describe('a session that forwards', () => {
     ).toContain('waiting for the replica to catch up');
   });
 
-  it('cannot reach into its transaction at another instance', async () => {
+  it('cannot continue its transaction on another instance', async () => {
     expect(
       (
         await runSteps('session', [
@@ -291,11 +294,11 @@ describe('a session that forwards', () => {
   it.each<[string, Step[], number]>([
     ['the replica restarts', restart('R1'), 3_000],
     ['the writer restarts', restart('W'), 3_000],
-    ['another replica takes over', [[40, { op: 'promote', target: 'R2' }]], 9_000],
-    ['its replica takes over', [[40, { op: 'promote', target: 'R1' }]], 9_000],
+    ['another replica is promoted', [[40, { op: 'promote', target: 'R2' }]], 9_000],
+    ['its replica is promoted', [[40, { op: 'promote', target: 'R1' }]], 9_000],
     ['it is idle', [], 61_000],
     [
-      'the replica restarts unheard',
+      'the replica restarts while partitioned from the writer',
       [[35, partition('R1', 'W')], ...restart('R1'), [60, partition('R1', 'W', false)]],
       61_000,
     ],

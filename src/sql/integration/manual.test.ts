@@ -11,7 +11,7 @@ import { createScriptedCluster } from './cluster.testkit.ts';
 const set = (item: string, id = 1_000) => `UPDATE orders SET item = '${item}' WHERE id = ${id}`;
 
 describe('UPDATE Statement: “If you set a column to the value it currently has, MySQL notices this and does not update it.”', () => {
-  it('writes no log, and says so', async () => {
+  it('writes no redo and reports that the row was unchanged', async () => {
     const upsert = "INSERT INTO orders VALUES (1000, 'x') ON DUPLICATE KEY UPDATE item = 'a'";
     const { cluster, replies } = await createScriptedCluster([
       [1, set('a')],
@@ -23,7 +23,7 @@ describe('UPDATE Statement: “If you set a column to the value it currently has
     expect(replies).toEqual(['1 row updated.', same, same]);
   });
 
-  it('locks the row nevertheless', async () => {
+  it('still locks the row', async () => {
     const { cluster } = await createScriptedCluster([
       [1, `${set('a')}; BEGIN; ${set('a')}`],
       [100, set('b'), 102],
@@ -32,7 +32,7 @@ describe('UPDATE Statement: “If you set a column to the value it currently has
   });
 });
 
-it('an upsert says what it did, and a key of text how it is compared', async () => {
+it('an upsert reports its row counts, and CREATE TABLE reports how a text primary key is compared', async () => {
   const upsert = (rows: string) =>
     `INSERT INTO orders VALUES ${rows} ON DUPLICATE KEY UPDATE item = VALUES(item)`;
   const script = ["(1, 'a')", "(1, 'b')", "(1, 'c'), (2, 'c'), (2, 'c')"].map(upsert);
@@ -63,7 +63,7 @@ describe('innodb_lock_wait_timeout: “The default value is 50 seconds.”', () 
     expect(Math.floor((replyTimesMs[4] ?? 0) / 100)).toBe(501);
   });
 
-  it('can be set, also for locking reads, and counts anew for each wait', async () => {
+  it('can be changed, applies to locking reads, and restarts for each wait', async () => {
     const lock = 'SELECT id FROM orders WHERE id = 1010 FOR UPDATE';
     const { cluster, replies, replyTimesMs } = await createScriptedCluster([
       [1, HOLD],
@@ -77,7 +77,7 @@ describe('innodb_lock_wait_timeout: “The default value is 50 seconds.”', () 
     expect([replies.at(-1), Math.floor((replyTimesMs.at(-1) ?? 0) / 100)]).toEqual([TIMED_OUT, 33]);
   });
 
-  it('holds for the application that waits for a person', async () => {
+  it('applies to workload transactions blocked by a console session', async () => {
     const { cluster } = await createScriptedCluster([
       [1, 'BEGIN; SELECT * FROM orders FOR UPDATE'],
       [100, { op: 'write', count: 4 }],
@@ -86,7 +86,7 @@ describe('innodb_lock_wait_timeout: “The default value is 50 seconds.”', () 
     expect(cluster.runTo(51_000).notesOf('statement-failed').length).toBeGreaterThan(0);
   });
 
-  it('does not hold for DROP, which waits for a lock of another kind', async () => {
+  it('does not apply to DROP, which waits for a different kind of lock', async () => {
     const { cluster, replies } = await createScriptedCluster([
       [1, HOLD],
       [100, 'DROP TABLE orders', 102],
@@ -95,7 +95,7 @@ describe('innodb_lock_wait_timeout: “The default value is 50 seconds.”', () 
     expect(replies).toHaveLength(2);
   });
 
-  it('holds on mirrored MySQL', async () => {
+  it('applies on mirrored MySQL', async () => {
     const act = async (session: number, text: string) => {
       const parsed = await parseSql(text);
       return { op: 'sql', session, statements: parsed.ok ? parsed.value : [], text } as const;
@@ -112,7 +112,7 @@ describe('innodb_lock_wait_timeout: “The default value is 50 seconds.”', () 
   });
 });
 
-it('a run in which nobody types is that of engine 5', () => {
+it('a run without console statements is identical in engines 5 and 6', () => {
   const workload = { perSecond: 5_000, skewPermille: 900, statementsPerTransaction: 4 };
   const [before, now] = ([5, 6] as const).map((engine) =>
     new TestCluster(testConfig({ engine, workload }), []).runTo(100),

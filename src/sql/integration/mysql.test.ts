@@ -64,7 +64,7 @@ async function simulatedResults(): Promise<readonly string[]> {
   );
 }
 
-it('answers as a MySQL server did', async () => {
+it('returns the same results as the recorded MySQL server', async () => {
   expect(transcript(await simulatedResults())).toBe(RECORDED);
   // Set MYSQL="mysql -u root" to also check the transcript against a real server.
   const client = process.env['MYSQL'];

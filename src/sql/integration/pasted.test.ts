@@ -4,30 +4,30 @@ import { parseSql } from '../parse-sql.ts';
 const CLEAN = "SELECT * FROM orders WHERE item = 'a pen'";
 const TWO = `${CLEAN}; COMMIT`;
 
-describe('SQL from elsewhere reads as if it were typed', () => {
+describe('pasted SQL parses the same as typed SQL', () => {
   it.each([
     ['curly quotes', 'SELECT * FROM orders WHERE item = ‘a pen’', CLEAN],
-    ['two closing ones', 'SELECT * FROM orders WHERE item = ’a pen’', CLEAN],
-    ['German ones', 'SELECT * FROM orders WHERE item = „a pen“', CLEAN],
-    ['double ones', 'SELECT * FROM orders WHERE item = “a pen”', CLEAN],
+    ['two closing curly quotes', 'SELECT * FROM orders WHERE item = ’a pen’', CLEAN],
+    ['German quotes', 'SELECT * FROM orders WHERE item = „a pen“', CLEAN],
+    ['double curly quotes', 'SELECT * FROM orders WHERE item = “a pen”', CLEAN],
     ['an apostrophe', 'SELECT ‘it’s’', "SELECT 'it’s'"],
-    ['other spaces', "\ufeffSELECT\u00a0*\u2003FROM orders\u200b WHERE item = 'a pen'", CLEAN],
-    ['a fence', `\`\`\`sql\r\n${CLEAN};\r\n\`\`\`\r\n`, CLEAN],
-    ['a fence in one line', `\`\`\`${CLEAN}\`\`\``, CLEAN],
+    ['Unicode spaces', "\ufeffSELECT\u00a0*\u2003FROM orders\u200b WHERE item = 'a pen'", CLEAN],
+    ['a code fence', `\`\`\`sql\r\n${CLEAN};\r\n\`\`\`\r\n`, CLEAN],
+    ['a one-line code fence', `\`\`\`${CLEAN}\`\`\``, CLEAN],
     ['\\G', `${CLEAN}\\G\nCOMMIT\\g`, TWO],
     [
-      'a terminal',
+      'terminal prompts and output',
       "mysql> SELECT * FROM orders\n    -> WHERE item = 'a pen';\n+----+\n| it's |\n1 row in set (0.00 sec)\n\nmysql> COMMIT;\nQuery OK",
       TWO,
     ],
     [
-      'one without arrows',
+      'no continuation prompts',
       "MariaDB [shop]> SELECT * FROM orders\n  WHERE item = 'a pen';\nEmpty set",
       CLEAN,
     ],
-    ['texts in a row', "SELECT 'a' 'b'\n'c''d'", "SELECT 'abc''d'"],
+    ['adjacent string literals', "SELECT 'a' 'b'\n'c''d'", "SELECT 'abc''d'"],
     [
-      'a dump',
+      'dump boilerplate',
       `/*!40101 SET NAMES utf8 */;\nSET NAMES utf8mb4; SET @OLD=@@SQL_MODE, SQL_MODE=''; SET FOREIGN_KEY_CHECKS = 0;
       SET autocommit=1; LOCK TABLES \`orders\` WRITE; ALTER TABLE orders DISABLE KEYS; ${TWO}; UNLOCK TABLES;`,
       TWO,
@@ -42,14 +42,14 @@ describe('SQL from elsewhere reads as if it were typed', () => {
       'CREATE TABLE t (id INT PRIMARY KEY, a VARCHAR(9) CHARACTER SET latin1 COLLATE latin1_swedish_ci NOT NULL) DEFAULT CHARSET=latin1',
       'CREATE TABLE t (id INT PRIMARY KEY, a VARCHAR(9) NOT NULL)',
     ],
-  ])('%s', async (_, pasted, typed) => {
+  ])('with %s', async (_, pasted, typed) => {
     const clean = await parseSql(typed);
     expect(clean.ok).toBe(true);
     expect(await parseSql(pasted)).toEqual(clean);
   });
 
   it.each(['BEGIN;', 'USE shop;', '-- A post.', '(1)'])(
-    'finds no fence in a text after %s',
+    'ignores a code fence inside a string literal after %s',
     async (first) => {
       const read = await parseSql(
         `${first}\nINSERT INTO t VALUES ('Run:\n\`\`\`sql\nDELETE FROM t\n\`\`\`\n');`,
@@ -58,7 +58,7 @@ describe('SQL from elsewhere reads as if it were typed', () => {
     },
   );
 
-  it('leaves what stands in straight quotes as it is', async () => {
+  it('leaves text in straight quotes unchanged', async () => {
     const value = '‘a’\u00a0“b” mysql>\n```js\nx\n```\n';
     expect(await parseSql(`SELECT '${value}'`)).toMatchObject({
       value: [{ columns: [{ value }] }],
@@ -82,6 +82,6 @@ it.each([
   ['LOCK TABLES orders WRITE', 'LOCK TABLES is not supported'],
   ['CREATE TABLE t (id INT PRIMARY KEY, a TEXT COLLATE utf8mb4_bin)', 'COLLATE utf8mb4_bin is not'],
   ['mysql> SELECT *\n    -> FRUM orders;', 'line 2, column'],
-])('%s is refused with its cause', async (text, part) => {
+])('rejects %s with an explanation', async (text, part) => {
   expect(await parseSql(text)).toEqual({ ok: false, problem: expect.stringContaining(part) });
 });

@@ -27,7 +27,7 @@ async function outcomeOf(text: string): Promise<string> {
   return failure ? `refused: ${failure.problem}` : `answered: ${JSON.stringify(replies.slice(2))}`;
 }
 
-it('whatever is pasted is answered, or refused with its cause', async () => {
+it('every pasted sample either runs or is rejected with a specific explanation', async () => {
   const outcomes: string[] = [];
   for (const text of PASTES) outcomes.push(`${text}\n=> ${await outcomeOf(text)}\n`);
   expect(outcomes.filter((each) => GENERIC_ERROR.test(each))).toEqual([]);

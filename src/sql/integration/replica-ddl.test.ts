@@ -40,7 +40,7 @@ describe('DDL on the writer', () => {
     ['has not read yet', 'BEGIN', 7],
     ['read the table in an earlier transaction', `BEGIN; ${READ}; COMMIT; BEGIN`, 7],
     ['runs in engine 6', `BEGIN; ${READ}`, 6],
-  ])('spares a transaction that %s', async (_, before, engine) => {
+  ])('does not end a transaction that %s', async (_, before, engine) => {
     const { cluster, replies } = await createScriptedCluster(
       [
         [1, `${ADD}; CREATE TABLE other (id INT PRIMARY KEY)`],
@@ -54,7 +54,7 @@ describe('DDL on the writer', () => {
     expect(replies.slice(-2)).toEqual([[['tea']], 'Transaction committed.']);
   });
 
-  it('interrupts a running SELECT at once, also outside a transaction', async () => {
+  it('interrupts a running SELECT immediately, even outside a transaction', async () => {
     const congest =
       'ALTER SYSTEM SIMULATE 100 PERCENT DISK CONGESTION BETWEEN 30 AND 31 MILLISECONDS FOR INTERVAL 1 SECOND';
     const { cluster, replies } = await createScriptedCluster(
@@ -67,7 +67,7 @@ describe('DDL on the writer', () => {
     expect(replies.at(-1)).toEqual([]);
   });
 
-  it('is reported for a system query too', async () => {
+  it('reports the lost connection even if the next statement is a system query', async () => {
     const { cluster, replies } = await createScriptedCluster([
       onR1(50, `BEGIN; ${READ}`),
       [100, ALTER],
@@ -77,7 +77,7 @@ describe('DDL on the writer', () => {
     expect(replies.at(-1)).toEqual(lostTo('ALTER TABLE'));
   });
 
-  it('rolls back what the transaction forwarded to the writer', async () => {
+  it('rolls back the writes that the transaction forwarded to the writer', async () => {
     const { cluster, replies } = await createScriptedCluster([
       onR1(10, `${FORWARD}; BEGIN; ${READ}; ${ADD}`),
       [100, ALTER],
@@ -104,7 +104,7 @@ describe('DDL on the writer', () => {
   });
 });
 
-it('every invariant holds while DDL meets transactions on replicas', () => {
+it('all invariants hold when DDL runs concurrently with replica transactions', () => {
   expect(
     runFuzzBatch({ faults: 'replica-sessions', mutations: [], from: 1, to: 3 }).failed,
   ).toEqual([]);

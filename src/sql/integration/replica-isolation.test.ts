@@ -33,7 +33,7 @@ describe('the isolation level on a replica', () => {
     [`${ON}; ${READ_COMMITTED}`, 'rum', 'READ-COMMITTED'],
     [`${READ_COMMITTED}; ${ON}`, 'tea', 'REPEATABLE-READ'],
     [`${ON}; ${READ_COMMITTED}; SET ${VARIABLE} = OFF`, 'tea', 'REPEATABLE-READ'],
-  ])('after %s', async (setup, secondRead, level) => {
+  ])('is correct after %s', async (setup, secondRead, level) => {
     expect(await afterSetup(setup)).toMatchObject({ secondRead, level });
   });
 
@@ -41,7 +41,7 @@ describe('the isolation level on a replica', () => {
     expect((await afterSetup(READ_COMMITTED)).replies[1]).toContain(`SET ${VARIABLE} = ON`);
   });
 
-  it('needs no variable in engine 6, which does not have it', async () => {
+  it('does not depend on the variable in engine 6, which lacks it', async () => {
     expect(await afterSetup(READ_COMMITTED, 6)).toMatchObject({ secondRead: 'rum' });
     expect((await afterSetup(ON, 6)).replies[1]).toContain('older version of the simulator');
     expect((await afterSetup(`SELECT @@${VARIABLE}`, 6)).replies[1]).toContain('is not simulated');
@@ -58,7 +58,7 @@ describe('the isolation level on a replica', () => {
 });
 
 describe(VARIABLE, () => {
-  it('belongs to one session on one replica', async () => {
+  it('is scoped to one session on one replica', async () => {
     const show = `SHOW VARIABLES LIKE '${VARIABLE}'`;
     const { cluster, replies } = await createScriptedCluster([
       [1, `${ON}; SELECT @@${VARIABLE}, @@GLOBAL.${VARIABLE}; ${show}`, 102, 'R1'],
@@ -83,7 +83,7 @@ describe(VARIABLE, () => {
     [`SET ${VARIABLE} = 0`, false],
     [`SET ${VARIABLE} = false`, false],
     [`SET ${VARIABLE} = DEFAULT`, false],
-  ])('%s is parsed, printed and kept in files', async (text, on) => {
+  ])('%s is parsed, printed, and accepted by the file schema', async (text, on) => {
     const statement = { kind: 'set-read-committed', on } as const;
     const parsed = { ok: true, value: [statement] };
     expect(await parseSql(text)).toEqual(parsed);
@@ -95,7 +95,7 @@ describe(VARIABLE, () => {
     [`SET ${VARIABLE} = 2`, 'ON or OFF'],
     [`SET GLOBAL ${VARIABLE} = ON`, 'set it in each session'],
     ['SET sort_buffer_size = 1', VARIABLE],
-  ])('%s is refused with its cause', async (text, part) => {
+  ])('rejects %s with an explanation', async (text, part) => {
     expect(await parseSql(text)).toEqual({ ok: false, problem: expect.stringContaining(part) });
   });
 });

@@ -70,7 +70,7 @@ describe.each(['W', 'R1'])('replica_host_status on %s', (endpoint) => {
   });
 
   it.each([partition('W', 'R1'), partition('R1', 'W')])(
-    'advances it again after %j heals',
+    'advances the timestamp again after %j heals',
     async (fault) => {
       const steps: ScriptStep[] = [
         [500, fault],
@@ -92,7 +92,7 @@ describe.each(['W', 'R1'])('replica_host_status on %s', (endpoint) => {
     expect(await statusAt(endpoint, steps, [20])).toEqual([[0, 20]]);
   });
 
-  it('does not take a slow replica for a dead one', async () => {
+  it('does not mistake a slow replica for a dead one', async () => {
     const slow: Act = { op: 'slow', target: 'R1', on: true };
     expect(await statusAt(endpoint, [[1, slow]], [9])).toEqual([[0, 9]]);
   });

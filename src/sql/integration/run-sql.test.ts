@@ -188,11 +188,11 @@ const REJECTED: readonly (readonly [sql: string, part: string])[] = [
   ['UPDATE orders, items SET orders.id = 1', 'JOIN is not supported in Redoscope'],
 ];
 
-it.each(ACCEPTED)('%s', async (sql) => {
+it.each(ACCEPTED)('accepts %s', async (sql) => {
   expect(await parseSql(sql)).toMatchObject({ ok: true });
 });
 
-it.each(REJECTED)('%s', async (sql, part) => {
+it.each(REJECTED)('rejects %s', async (sql, part) => {
   const parsed = await parseSql(sql);
   expect(parsed.ok ? parsed.value : parsed.problem).toContain(part);
 });

@@ -39,7 +39,7 @@ it.each([
   simulate('100 PERCENT READ REPLICA FAILURE TO ALL'),
   simulate('50 PERCENT DISK FAILURE NODE 3'),
   simulate('50 PERCENT DISK CONGESTION BETWEEN 30 AND 100 MILLISECONDS IN DISK 0'),
-])('%s is read, printed and kept in files', async (text) => {
+])('%s is parsed, printed, and accepted by the file schema', async (text) => {
   const parsed = await parseSql(text);
   const [statement] = parsed.ok ? parsed.value : [];
   assert(statement?.kind === 'system');
@@ -54,11 +54,11 @@ it.each([
   ['ALTER SYSTEM SIMULATE 1 PERCENT DISK FAILURE FOR INTERVAL 1 YEAR', 'to 1 DAY'],
   [simulate('1 PERCENT DISK CONGESTION BETWEEN 9 AND 2 MILLISECONDS'), 'shorter delay first'],
   ['SELECT * FROM information_schema.tables', 'use SHOW TABLES'],
-])('%s is refused with its cause', async (text, part) => {
+])('rejects %s with an explanation', async (text, part) => {
   expect(await parseSql(text)).toEqual({ ok: false, problem: expect.stringContaining(part) });
 });
 
-it('each instance and session tells of itself', async () => {
+it('system variables reflect the current instance and session', async () => {
   const query =
     'SELECT @@aurora_server_id, @@innodb_read_only, @@aurora_replica_read_consistency, @@tx_isolation';
   const { cluster, replies } = await createScriptedCluster([
@@ -75,7 +75,7 @@ it('each instance and session tells of itself', async () => {
   ]);
 });
 
-it('replica_host_status has the lag that each replica measured', async () => {
+it('replica_host_status reports the lag that each replica measured', async () => {
   const query =
     'SELECT server_id, replica_lag_in_milliseconds FROM information_schema.replica_host_status';
   const { cluster, replies } = await createScriptedCluster([
@@ -93,7 +93,7 @@ it('replica_host_status has the lag that each replica measured', async () => {
   expect(replies.slice(1)).toEqual([[['W', '0.000'], first, second], [second]]);
 });
 
-it('the lag grows while a replica says nothing, and is gone when it has caught up', async () => {
+it('replica lag grows while a replica is unresponsive, and returns to zero when it catches up', async () => {
   const { cluster, replies } = await createScriptedCluster([
     [1, `${simulate('100 PERCENT READ REPLICA FAILURE TO R1', 10)}; ${ADD}`],
     [9_000, LAG],
@@ -103,7 +103,7 @@ it('the lag grows while a replica says nothing, and is gone when it has caught u
   expect(replies.slice(2).map((rows) => Math.round(Number(rows) / 1_000))).toEqual([9, 0]);
 });
 
-it('the lag is there before a replica has told it by itself', async () => {
+it('replica lag is available before the replica has sent its own report', async () => {
   const { cluster, replies, replyTimesMs } = await createScriptedCluster([
     [1, ADD],
     [20, LAG],
@@ -114,7 +114,7 @@ it('the lag is there before a replica has told it by itself', async () => {
   expect(replyTimesMs[1]).toBeLessThan(25);
 });
 
-it('a replica with an old read view that has missed the end of the stream lags, and catches up', async () => {
+it('a replica with an old read view reports lag after missing the end of the redo stream, then catches up', async () => {
   const { cluster, replies } = await createScriptedCluster([
     [1, `BEGIN; ${READ}`, 102, 'R1'],
     [20, ADD],
@@ -129,7 +129,7 @@ it('a replica with an old read view that has missed the end of the stream lags, 
   expect(Number(replies.at(-1))).toBeGreaterThan(1_000);
 });
 
-it('a restored volume says where to ask for variables', async () => {
+it('a restored volume rejects a query for variables and says where to run it', async () => {
   const { cluster, replies } = await createScriptedCluster(
     [
       [200, { op: 'restore-volume', toUs: millis(100) }],
@@ -144,7 +144,7 @@ it('a restored volume says where to ask for variables', async () => {
 describe('ALTER SYSTEM CRASH', () => {
   const detection = { ...testConfig().detection, on: true };
 
-  it('ends connections and open transactions, and the writer is back without a failover', async () => {
+  it('ends connections and open transactions, and the writer restarts without a failover', async () => {
     const { cluster, replies } = await createScriptedCluster(
       [
         [1, `${ADD}; BEGIN; DELETE FROM orders WHERE id = 7; ALTER SYSTEM CRASH INSTANCE; COMMIT`],
@@ -162,7 +162,7 @@ describe('ALTER SYSTEM CRASH', () => {
     expect(cluster.notesOf('failover')).toEqual([]);
   });
 
-  it('meets the replica that is asked, which has no dispatcher', async () => {
+  it('crashes the replica that receives it, and rejects DISPATCHER on a replica', async () => {
     const { cluster, replies } = await createScriptedCluster([
       [1, 'ALTER SYSTEM CRASH DISPATCHER', 101, 'R1'],
       [10, 'ALTER SYSTEM CRASH NODE', 101, 'R1'],
@@ -178,7 +178,7 @@ describe('ALTER SYSTEM CRASH', () => {
 });
 
 describe('ALTER SYSTEM SIMULATE', () => {
-  it('a third of the disks fail, and writes go on', async () => {
+  it('writes continue when a third of the disks fail', async () => {
     const { cluster, replies, replyTimesMs } = await createScriptedCluster(
       [[1, `${simulate('33 PERCENT DISK FAILURE IN DISK 0')}; ${ADD}`]],
       { groups: 1, pagesPerGroup: 31 },
@@ -199,7 +199,7 @@ describe('ALTER SYSTEM SIMULATE', () => {
     expect(new Set(after.groups[0]?.segments.map(({ scl }) => scl)).size).toBe(1);
   });
 
-  it('all of them fail, and a write waits until that is over, also when its instance was asked twice', async () => {
+  it('a write waits until a total disk failure ends, even if a shorter failure overlaps it', async () => {
     const all = '100 PERCENT DISK FAILURE';
     const { cluster, replyTimesMs } = await createScriptedCluster([
       [1, `${simulate(all, 2)}; ${simulate(all)}; ${ADD}`],
@@ -221,7 +221,7 @@ describe('ALTER SYSTEM SIMULATE', () => {
     });
   });
 
-  it('congestion delays a commit by what was asked for', async () => {
+  it('disk congestion delays a commit by the requested time', async () => {
     const congestion = simulate('100 PERCENT DISK CONGESTION BETWEEN 30 AND 40 MILLISECONDS');
     const { cluster, replyTimesMs } = await createScriptedCluster([
       [1, `${READ}; ${congestion}`],
@@ -235,7 +235,7 @@ describe('ALTER SYSTEM SIMULATE', () => {
     expect(usual).toBeLessThan(10);
   });
 
-  it('a replica that fails sees nothing new, and catches up afterwards', async () => {
+  it('a failed replica serves stale rows, and catches up after the fault ends', async () => {
     const { cluster, replies } = await createScriptedCluster([
       [1, `${simulate("100 PERCENT READ REPLICA FAILURE TO 'r1'")}; ${ADD}`],
       [500, READ, 102, 'R1'],
@@ -246,7 +246,7 @@ describe('ALTER SYSTEM SIMULATE', () => {
     expect(replies.slice(2)).toEqual([[], [['tea']], [['tea']]]);
   });
 
-  it('a failing replica that becomes the writer is heard by the others', async () => {
+  it("a replica's simulated failure ends when it is promoted to writer", async () => {
     const { cluster, replies } = await createScriptedCluster([
       [1, simulate('100 PERCENT READ REPLICA FAILURE TO R1', 20)],
       [100, { op: 'promote', target: 'R1' }],
@@ -260,7 +260,7 @@ describe('ALTER SYSTEM SIMULATE', () => {
     [simulate('100 PERCENT READ REPLICA FAILURE TO R1', 5)],
     [{ op: 'crash', target: 'R1' } as const],
   ])(
-    'says that writes of engine 6 wait while a silent replica holds back purge: %j',
+    'the status reports blocked writes in engine 6 while an unresponsive replica holds back purge: %j',
     async (fault) => {
       const small = { engine: 6, groups: 1, pagesPerGroup: 31 } as const;
       const workload = { ...testConfig().workload, on: true };
@@ -290,13 +290,13 @@ describe('ALTER SYSTEM SIMULATE', () => {
     ['50 PERCENT DISK FAILURE IN NODE 99', 'There is no node 99: the highest index is'],
     ['50 PERCENT READ REPLICA FAILURE TO "reader"', 'Available replicas: R1, R2'],
     ['0 PERCENT DISK FAILURE', 'No fault was injected'],
-  ])('%s begins nothing, and says why', async (fault, part) => {
+  ])('%s injects no fault and explains why', async (fault, part) => {
     const { cluster, replies } = await createScriptedCluster([[1, simulate(fault)]]);
     expect(cluster.runTo(100).notesOf('simulated-fault')).toEqual([]);
     expect(replies).toEqual([expect.stringContaining(part)]);
   });
 
-  it('is left out of what mirrored MySQL is asked', async () => {
+  it('is removed from the statements sent to mirrored MySQL', async () => {
     const parsed = await parseSql(`ALTER SYSTEM CRASH; ${ADD}`);
     const statements = parsed.ok ? parsed.value : [];
     const act = { op: 'sql', session: 101, endpoint: 'W', text: '' } as const;

@@ -24,7 +24,7 @@ describe('a column', () => {
     ['DATETIME', "'2024-02-29 12:30'", '2024-02-29 12:30:00'],
     ['DATETIME(3)', "'2024-02-29T12:30:05.1239'", '2024-02-29 12:30:05.123'],
     ['TIMESTAMP', 'NOW()', '2000-01-01 00:00:00'],
-  ])('of %s keeps %s as %s', async (type, input, stored) => {
+  ])('of type %s stores %s as %s', async (type, input, stored) => {
     const create = `CREATE TABLE t (id INT PRIMARY KEY, a ${type})`;
     expect(
       await runAndGetLastOutcome(create, `INSERT INTO t VALUES (1, ${input})`, 'SELECT a FROM t'),
@@ -42,7 +42,7 @@ describe('a column', () => {
     ['DATE', "'2023-02-29'", "give it a valid value in the format '2024-12-31'"],
     ['DATETIME', "'2024-02-29 24:00'", "in the format '2024-12-31 23:59:59'"],
     ['CHAR(2)', "'abc'", 'holds at most 2 characters'],
-  ])('of %s refuses %s', async (type, input, problem) => {
+  ])('of type %s rejects %s', async (type, input, problem) => {
     const create = `CREATE TABLE t (id INT PRIMARY KEY, a ${type})`;
     expect(await runAndGetLastOutcome(create, `INSERT INTO t VALUES (1, ${input})`)).toContain(
       problem,
@@ -66,7 +66,7 @@ describe('a column', () => {
     ],
     ["a INT DEFAULT 'x'", 'Invalid DEFAULT. Column a is INT'],
     ['a INT, KEY (b)', 'Key column b does not exist'],
-  ])('defined as %s is refused', async (column, problem) => {
+  ])('defined as %s is rejected', async (column, problem) => {
     expect(await runAndGetLastOutcome(`CREATE TABLE t (id INT PRIMARY KEY, ${column})`)).toContain(
       problem,
     );
@@ -81,7 +81,7 @@ const CREATE = `CREATE TABLE customers (
   PRIMARY KEY (id)
 ) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COMMENT='who buys'`;
 
-it('a table is described as it was defined', async () => {
+it('DESCRIBE and SHOW CREATE TABLE reproduce the table definition', async () => {
   expect(await runAndGetLastOutcome(CREATE, 'DESCRIBE customers')).toEqual([
     ['id', 'int unsigned', 'NO', 'PRI', null, 'auto_increment'],
     ['name', 'varchar(100)', 'NO', '', null, ''],
@@ -98,7 +98,7 @@ it('a table is described as it was defined', async () => {
   ]);
 });
 
-it('DEFAULT is the time where that is the default, in SET as in VALUES', async () => {
+it('DEFAULT gives the current time for a CURRENT_TIMESTAMP column, in both SET and VALUES', async () => {
   const rows = await runAndGetLastOutcome(
     CREATE,
     "INSERT INTO customers (name, changed) VALUES ('a', NULL), ('b', DEFAULT)",
@@ -108,7 +108,7 @@ it('DEFAULT is the time where that is the default, in SET as in VALUES', async (
   expect(rows).toEqual([['2000-01-01 00:00:00'], ['2000-01-01 00:00:00']]);
 });
 
-it('what a table is made without is said', async () => {
+it('CREATE TABLE reports the indexes and collation that it ignores', async () => {
   const create = 'CREATE TABLE t (id INT PRIMARY KEY, a INT, INDEX i (a)) COLLATE=utf8mb4_bin';
   expect(await runAndGetLastOutcome(create)).toBe(
     'Table t created. Ignored KEY (a): Redoscope indexes only the primary key, so other lookups scan the table. Ignored COLLATE utf8mb4_bin: text comparisons are case- and accent-insensitive.',
@@ -118,7 +118,7 @@ it('what a table is made without is said', async () => {
 describe('AUTO_INCREMENT', () => {
   const insert = "INSERT INTO customers (name) VALUES ('a')";
 
-  it('goes on above what it gave and above keys that were given', async () => {
+  it('continues above the highest generated or explicit key', async () => {
     const outcomes = await runSqlTexts(new DatabaseHarness().open(1), [
       CREATE,
       "INSERT INTO customers (name) VALUES ('a'), ('b')",
@@ -136,7 +136,7 @@ describe('AUTO_INCREMENT', () => {
     ]);
   });
 
-  it('leaves a gap where a transaction is taken back, and survives a crash', async () => {
+  it('leaves a gap after a rollback, and survives a crash', async () => {
     const world = new DatabaseHarness().open(1);
     await runSqlTexts(world, [
       CREATE,
@@ -154,7 +154,7 @@ describe('AUTO_INCREMENT', () => {
   });
 });
 
-describe('a row whose key is there', () => {
+describe('inserting into a table with an existing row', () => {
   it.each<[text: string, message: string, rows: StatementOutcome]>([
     [
       "INSERT IGNORE INTO t VALUES (1, 'new', 5), (2, 'b', 5)",
@@ -178,7 +178,7 @@ describe('a row whose key is there', () => {
         [2, 'b', null],
       ],
     ],
-  ])('%s', async (text, message, rows) => {
+  ])('handles %s', async (text, message, rows) => {
     const create = 'CREATE TABLE t (id INT PRIMARY KEY, a VARCHAR(9), n INT)';
     const first = "INSERT INTO t VALUES (1, 'old', 1)";
     const outcomes = await runSqlTexts(new DatabaseHarness().open(1), [
@@ -191,7 +191,7 @@ describe('a row whose key is there', () => {
   });
 });
 
-it('a decimal in a WHERE is one', async () => {
+it('a decimal literal in WHERE is compared as a decimal', async () => {
   const create = 'CREATE TABLE t (id INT PRIMARY KEY, a DECIMAL(10,2))';
   const rows = 'INSERT INTO t VALUES (1, 19.99), (2, 5)';
   expect(await runAndGetLastOutcome(create, rows, 'SELECT id FROM t WHERE a > 9.99')).toEqual([
@@ -202,7 +202,7 @@ it('a decimal in a WHERE is one', async () => {
   ]);
 });
 
-it('decimals are added exactly, and columns copied', async () => {
+it('UPDATE adds decimals exactly and copies values between columns', async () => {
   const create = 'CREATE TABLE t (id INT PRIMARY KEY, a DECIMAL(15,2), b TEXT, c DECIMAL(9,1))';
   const set = 'UPDATE t SET a = a - 0.1, b = a, c = a + 0.25';
   expect(
@@ -216,7 +216,7 @@ it('decimals are added exactly, and columns copied', async () => {
 });
 
 describe('a transaction', () => {
-  it('goes back to a savepoint, and keeps what was before', async () => {
+  it('rolls back to a savepoint and keeps the earlier changes', async () => {
     const outcomes = await runSqlTexts(new DatabaseHarness().open(1), [
       'START TRANSACTION',
       "INSERT INTO orders VALUES (1, 'a')",
@@ -233,7 +233,7 @@ describe('a transaction', () => {
     ]);
   });
 
-  it('READ ONLY writes nothing, and a CONSISTENT SNAPSHOT is taken at once', async () => {
+  it('rejects writes if READ ONLY, and takes a CONSISTENT SNAPSHOT immediately', async () => {
     const world = new DatabaseHarness().open(1, 2);
     await runSqlTexts(world, ['START TRANSACTION WITH CONSISTENT SNAPSHOT, READ ONLY']);
     world.runOk(2, { kind: 'delete', table: { database: null, table: 'orders' }, where: [] });
@@ -260,7 +260,7 @@ it.each<[string, StatementOutcome]>([
   ['TRUNCATE orders', 'Table orders truncated.'],
   ['/* all */ ROLLBACK -- of it\n WORK', 'Transaction rolled back.'],
   ['CREATE TABLE t (id SERIAL, done BOOL)', 'Table t created.'],
-])('%s', async (text, expected) => {
+])('runs %s', async (text, expected) => {
   expect(await runAndGetLastOutcome(text)).toEqual(expected);
 });
 
@@ -271,6 +271,6 @@ it.each([
   ],
   ["GRANT SELECT ON shop.* TO 'ann'", 'GRANT is not supported in Redoscope: users and privileges'],
   ['COMMIT WORK; SELECT * FORT orders', 'Syntax error near “FORT orders” at line 1, column 23'],
-])('%s is refused', async (text, problem) => {
+])('rejects %s', async (text, problem) => {
   expect(await runAndGetLastOutcome(text)).toContain(problem);
 });

@@ -66,7 +66,7 @@ const countCommits = (world: World): number => buildClusterView(world).counters.
 const formatStatus = (status: ClusterStatus | null): string =>
   status
     ? `${status.headline} [${status.action?.label ?? '-'}]${status.isWaiting ? ' …' : ''}${status.blocksWrites ? ' !' : ''}`
-    : 'all is well';
+    : 'healthy';
 
 /**
  * Summarizes the cluster state that a waiting user can see, so that changes can be detected by
@@ -174,10 +174,16 @@ export function createRandomlyFaultedCluster(seed: number): StatusTestCluster {
  * null if the status is accurate.
  */
 function findStatusError(cluster: StatusTestCluster, status: ClusterStatus | null): string | null {
-  if (status?.isWaiting && !cluster.changesOverTime()) return 'time does not help';
-  if (!status?.blocksWrites) return cluster.commitsOrReportsBlock() ? null : 'writes do not go on';
+  if (status?.isWaiting && !cluster.changesOverTime())
+    return 'the status says to wait, but nothing changes';
+  if (!status?.blocksWrites)
+    return cluster.commitsOrReportsBlock()
+      ? null
+      : 'writes are blocked, but the status does not say so';
   const isRestored = buildClusterView(cluster.world).restored?.state === 'open';
-  return status.isWaiting || status.action || isRestored ? null : 'nothing is proposed';
+  return status.isWaiting || status.action || isRestored
+    ? null
+    : 'writes are blocked, but no action is suggested';
 }
 
 /**
@@ -194,5 +200,5 @@ export function findMisleadingAdvice(cluster: StatusTestCluster): string | null 
     if (status.action) cluster.act([status.action.act]);
     cluster.advance(status.action ? POLL_INTERVAL_US : 4 * POLL_INTERVAL_US);
   }
-  return 'it never ends';
+  return 'the suggested actions never unblock writes';
 }

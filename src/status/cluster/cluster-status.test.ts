@@ -18,8 +18,8 @@ function expectAccurateAdvice(seed: number): void {
   expect(findMisleadingAdvice(cluster), `${seed}\n${cluster.transcript.join('\n')}`).toBeNull();
 }
 
-describe('what a cluster waits for', () => {
-  it('is the fourth copy when a zone, one more copy and the writer are gone', () => {
+describe('the cluster status', () => {
+  it('reports that a fourth segment is needed after losing a zone, another segment and the writer', () => {
     const config = { ...SIX_COPIES_PRESET.config, replicas: 2 };
     const cluster = new StatusTestCluster(config, 114);
     cluster.advance(millis(10));
@@ -56,7 +56,7 @@ describe('what a cluster waits for', () => {
     expect(cluster.commitsOrReportsBlock()).toBe(true);
   });
 
-  it('is copies that catch up when writes need them, and nobody once they confirm', () => {
+  it('reports blocked writes while required segments catch up, and not after they acknowledge', () => {
     const cluster = new StatusTestCluster(SIX_COPIES_PRESET.config, 114);
     cluster.advance(millis(10));
     cluster.act([
@@ -77,11 +77,14 @@ describe('what a cluster waits for', () => {
     expect(cluster.status()).toMatchObject({ headline: 'Writes continue with four segments.' });
   });
 
-  it.each(REGRESSION_SEEDS)('is freed by doing what is said, in trouble %i', (seed) => {
-    expectAccurateAdvice(seed);
-  });
+  it.each(REGRESSION_SEEDS)(
+    'suggests actions that unblock writes for regression seed %i',
+    (seed) => {
+      expectAccurateAdvice(seed);
+    },
+  );
 
-  it('is freed by doing what is said, whatever happens', () => {
+  it('suggests actions that unblock writes after random faults', () => {
     for (let seed = 5_000; seed < 5_050; seed++) expectAccurateAdvice(seed);
   });
 });

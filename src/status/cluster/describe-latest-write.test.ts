@@ -5,7 +5,7 @@ import { millis } from '../../sim/engine/time.ts';
 import { StatusTestCluster } from './advice-fuzzer.testkit.ts';
 import { describeLatestWrite } from './describe-latest-write.ts';
 
-it('tells a write from nothing to all six copies, each time what is so', () => {
+it('describes each stage of a write until all six segments have it', () => {
   const { config } = SIX_COPIES_PRESET;
   const cluster = new StatusTestCluster(
     { ...config, workload: { ...config.workload, on: false } },

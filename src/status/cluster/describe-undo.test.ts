@@ -13,7 +13,7 @@ function statusWithUndo(entries: number, isAtLimit: boolean) {
   return describeClusterStatus({ ...view, instances }, config.detection);
 }
 
-it('reports undo that has grown only once it is at its limit', () => {
+it('reports undo growth only when it reaches the limit', () => {
   expect(statusWithUndo(500, false)).toBeNull();
   expect(statusWithUndo(992, true)).toMatchObject({
     headline: 'Writes fail: undo has reached its size limit.',

@@ -23,7 +23,7 @@ const instance = (overrides: object) =>
     ...overrides,
   }) as unknown as InstanceView;
 
-it('of all that is true of a machine, the gravest is how it stands', () => {
+it('a node reports the most severe status that applies', () => {
   const worst = { slow: true, isolated: true, dropNext: true, cutFrom: ['W'], patching: true };
   const statuses = [
     host({ ...worst, state: 'lost' }),
@@ -89,7 +89,7 @@ it('a blocked failover is not labeled as choosing a writer', () => {
   expect(serviceStatusLabel(view, 'control')?.variants).toContain('failover blocked');
 });
 
-it('what is cut off runs and answers nobody', () => {
+it('a partitioned node is running but unreachable', () => {
   const cut = host({ isolated: true });
   expect([isDownOrDestroyed(cut), isNodeReachable(cut), isNodeReachable(host({}))]).toEqual([
     false,

@@ -42,22 +42,22 @@ describe('a COMMIT after a failover', () => {
   const rules = async (untilMs: number, overrides?: ConfigOverrides) =>
     (await violationsOf(steps, untilMs, overrides)).map(({ invariant }) => invariant);
 
-  it('is a violation in engine 6 at once, and again when the row is missing', async () => {
+  it('violates H1 immediately in engine version 6, and H2 when the row is found missing', async () => {
     expect(await rules(5_900, { engine: 6 })).toEqual(['H1']);
     expect(await rules(7_000, { engine: 6 })).toEqual(['H1', 'H2']);
   });
 
-  it('is none in the current engine', async () => {
+  it('violates no rule in the current engine version', async () => {
     expect(await rules(7_000)).toEqual([]);
   });
 
-  it('is found by fuzzing engine 6', () => {
+  it('produces a violation when engine version 6 is fuzzed', () => {
     const task = { faults: 'user-failover', mutations: [], shows: ['H1'], from: 1, to: 100 };
     expect(runFuzzBatch({ ...task, engine: 6 }, true).failed).toHaveLength(1);
   });
 });
 
-describe('the late reply to a statement that the client gave up', () => {
+describe('a late reply to a statement that the client abandoned', () => {
   const detection = { ...idleConfig().detection, endpointUs: 20_000 };
   // Session 101 waits for a row lock on W and abandons the statement after the failover. It then
   // sends W another statement just as the lock is released.
@@ -70,7 +70,7 @@ describe('the late reply to a statement that the client gave up', () => {
     [200, "REPLACE INTO orders VALUES (2, 'c')", 101, 'W'],
   ];
 
-  it('is taken for the reply to the next statement in engine 6', async () => {
+  it('is mistaken for the reply to the next statement in engine version 6', async () => {
     const violations = await violationsOf(steps, 300, { detection, engine: 6 });
     expect(violations).toMatchObject([{ invariant: 'H1' }]);
   });
@@ -89,7 +89,7 @@ describe('the late reply to a statement that the client gave up', () => {
   });
 });
 
-it.each(USER_SESSION_PROFILES)('$id breaks no rule', ({ id }) => {
+it.each(USER_SESSION_PROFILES)('$id violates no rule', ({ id }) => {
   expect(runFuzzBatch({ faults: id, mutations: [], from: 1, to: 15 }).failed).toEqual([]);
 });
 
@@ -140,7 +140,7 @@ const FAULTS: readonly Act[] = [
   { op: 'isolate', target: 'R1', on: true },
 ];
 
-it('raises no false alarm for random SQL from three sessions', async () => {
+it('reports no false positives for random SQL from three sessions', async () => {
   for (let seed = 1; seed <= Number(process.env['SEEDS'] ?? 12); seed++) {
     const rng = new SeededRng(seed);
     const random = Array.from({ length: 120 }, (): ScriptStep => {

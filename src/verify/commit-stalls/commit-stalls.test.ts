@@ -33,7 +33,7 @@ for (
 
 function configOf(id: string): ClusterConfig {
   const config = configs.get(id);
-  if (config === undefined) throw new Error(`no settings are named ${id}`);
+  if (config === undefined) throw new Error(`no configuration is named ${id}`);
   return config;
 }
 
@@ -130,7 +130,7 @@ it.each(['crash A1', 'crash zone C'])('the volume grows within the bound after %
   expect(stallViolations(oldConfig, faultsNamed(oldConfig, name), millis(600))).toHaveLength(1);
 });
 
-describe('progress is promised', () => {
+describe('the progress guarantee', () => {
   const unguaranteedKinds = (overrides: Partial<ClusterConfig>): readonly string[] => {
     const config = { ...BASE_CONFIG, ...overrides };
     const faults = listSingleFaults(config).filter((fault) => !isProgressGuaranteed(config, fault));
@@ -138,7 +138,7 @@ describe('progress is promised', () => {
   };
   const zones = ['crash zone', 'lose zone', 'isolate zone'];
 
-  it('exactly where every group keeps a write quorum', () => {
+  it('applies exactly when every protection group keeps a write quorum', () => {
     expect(unguaranteedKinds({})).toEqual([]);
     expect(unguaranteedKinds({ quorumModel: '2/3' })).toEqual([]);
     expect(unguaranteedKinds({ quorumModel: '3/4' })).toEqual(zones);
@@ -146,12 +146,12 @@ describe('progress is promised', () => {
     expect(unguaranteedKinds({ quorumModel: '6/6' })).toEqual([...nodes, ...zones]);
   });
 
-  it('never with a rule that is broken on purpose', () => {
+  it('does not apply when a protocol mutation is enabled', () => {
     expect(unguaranteedKinds({ mutations: ['three-writes'] })).toContain('no fault');
   });
 });
 
-it('the fuzzer finds commit stalls in engine 6, and none in engine 7', () => {
+it('the fuzzer finds commit stalls in engine version 6 and none in the current version', () => {
   const task = { faults: 'single-fault', mutations: [], from: 1, to: 6 };
   const [failed] = runFuzzBatch({ ...task, engine: 6 }, true).failed;
   expect(failed?.violation.invariant).toBe(COMMIT_STALL_INVARIANT_ID);

@@ -7,21 +7,21 @@ import { runSchedule } from './run-schedule.ts';
 
 const task = { faults: 'network', mutations: [] } as const;
 
-describe('a schedule', () => {
-  it('is the same whenever its seed is asked for, and another for another seed', () => {
+describe('a fuzz schedule', () => {
+  it('is identical for the same seed and differs between seeds', () => {
     expect(scheduleForSeed(task, 7)).toEqual(scheduleForSeed(task, 7));
     expect(scheduleForSeed(task, 7)).not.toEqual(scheduleForSeed(task, 8));
     expect(runSchedule(scheduleForSeed(task, 7))).toEqual(runSchedule(scheduleForSeed(task, 7)));
   });
 
-  it('has commits, a fault that mattered, and thousands of events', () => {
+  it('usually has commits, a fault that takes effect, and thousands of events', () => {
     const { runs, full, events } = runFuzzBatch({ ...task, from: 1, to: 30 });
     expect(runs).toBe(30);
     expect(full).toBeGreaterThan(25);
     expect(events.toSorted((a, b) => a - b)[15]).toBeGreaterThan(2_000);
   });
 
-  it('breaks things in time, and heals them before anything is demanded', () => {
+  it('orders its interventions by time, and heals only if its profile does', () => {
     for (const { id, heals = true } of FAULT_PROFILES) {
       const { interventions, healedUs, endUs } = scheduleForSeed({ faults: id, mutations: [] }, 3);
       const times = interventions.map(({ at }) => at.timeUs);
@@ -32,14 +32,14 @@ describe('a schedule', () => {
   });
 });
 
-describe('the profiles', () => {
-  it('play every row of the fault matrix for which anything is claimed', () => {
+describe('the fault profiles', () => {
+  it('cover every row of the fault matrix that has a guarantee', () => {
     const rows = new Set(FAULT_PROFILES.flatMap((profile) => profile.matrixRows));
     const claimed = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 15].map((row) => `F${row}`);
     expect(claimed.filter((row) => !rows.has(row))).toEqual([]);
   });
 
-  it('excuse only what has a name', () => {
+  it('ignore only known invariants, and only if they do not heal', () => {
     const ids: readonly string[] = [...INVARIANTS, ...LIVENESS_PROPERTIES].map(({ id }) => id);
     for (const { ignoredInvariants = [], heals = true } of FAULT_PROFILES) {
       expect(ignoredInvariants.filter((id) => !ids.includes(id) && id !== 'I34')).toEqual([]);
@@ -48,11 +48,11 @@ describe('the profiles', () => {
   });
 });
 
-describe('a failure', () => {
-  it('is made smaller and still fails alike', () => {
+describe('a fuzz failure', () => {
+  it('shrinks to a smaller schedule that violates the same invariant', () => {
     const mutatedTask = { faults: 'network', mutations: ['three-writes'] } as const;
     const [failed] = runFuzzBatch({ ...mutatedTask, from: 1, to: 1 }).failed;
-    if (failed === undefined) throw new Error('nobody noticed');
+    if (failed === undefined) throw new Error('the mutation was not detected');
     const { schedule, violation } = shrinkFailedSeed(mutatedTask, failed);
     expect(violation.invariant).toBe(failed.violation.invariant);
     const { violations } = runSchedule(schedule);
@@ -66,18 +66,18 @@ describe('a failure', () => {
 it.each([
   ['statements wait for a vCPU', 'overload'],
   ['queries inject faults', 'injection'],
-])('no rule is broken while %s', (_, faults) => {
+])('no invariant is violated while %s', (_, faults) => {
   expect(runFuzzBatch({ faults, mutations: [], from: 1, to: 15 }).failed).toEqual([]);
 });
 
-it('a read that times out at a promoted replica does not shift the replies of its connection', () => {
+it('a read that times out on a promoted replica does not misalign later replies on its connection', () => {
   expect(
     runFuzzBatch({ faults: 'az-plus-one', mutations: [], from: 6_328, to: 6_328 }).failed,
   ).toEqual([]);
 });
 
 it.each([2_507, 4_356, 5_851])(
-  'a forwarding session does not read its own failed statement: seed %d',
+  'a forwarding session does not see the changes of its own failed statement (seed %d)',
   (seed) => {
     expect(
       runFuzzBatch({ faults: 'user-forwarding', mutations: [], from: seed, to: seed }).failed,

@@ -38,28 +38,31 @@ function invariantsViolatedBy(mutation: MutationName): readonly string[] {
   return checker.violations.map(({ invariant }) => invariant);
 }
 
-describe('members that come and go', () => {
-  it.each(MEMBERSHIP_SCRIPTS)('keep to every invariant for %s ms of a script', (ms, script) => {
-    const cluster = script();
-    const checker = withChecker(cluster);
-    cluster.runTo(ms);
-    checker.runPeriodicChecks();
-    expect(checker.violations).toEqual([]);
-  });
+describe('membership changes', () => {
+  it.each(MEMBERSHIP_SCRIPTS)(
+    'satisfy every invariant in a scripted run of %s ms',
+    (ms, script) => {
+      const cluster = script();
+      const checker = withChecker(cluster);
+      cluster.runTo(ms);
+      checker.runPeriodicChecks();
+      expect(checker.violations).toEqual([]);
+    },
+  );
 
-  it('are filled before they count for reads (I29)', () => {
+  it('violate I29 if an empty segment counts toward a read quorum', () => {
     expect(invariantsViolatedBy('count-empty-member')).toContain('I29');
   });
 
-  it('are complete before they take a place (I29)', () => {
+  it('violate I29 if the old segment is retired before the new one is hydrated', () => {
     expect(invariantsViolatedBy('retire-before-hydrated')).toContain('I29');
   });
 
-  it('are not erased before others have recorded that they are gone (I30)', () => {
+  it('violate I30 if the old segment is erased before the new membership is recorded', () => {
     expect(invariantsViolatedBy('erase-before-recorded')).toContain('I30');
   });
 
-  it('have all of it once a change that nothing disturbs is over', () => {
+  it('complete and erase the old segment without violations when no fault occurs', () => {
     const cluster = new TestCluster(fastCopyConfig(), REPLACE_SEGMENT);
     const checker = withChecker(cluster);
     cluster.runTo(2_000);
@@ -71,7 +74,7 @@ describe('members that come and go', () => {
   });
 });
 
-describe('the map of the volume (I32)', () => {
+describe('the volume geometry invariant (I32)', () => {
   const [geometry] = MEMBERSHIP_INVARIANTS.filter(({ id }) => id === 'I32');
   const { checks } = geometry!;
   const createLedger = (): Ledger => new Ledger(new TestCluster(testConfig()).kernel);
@@ -80,7 +83,7 @@ describe('the map of the volume (I32)', () => {
       ? checks.notes!.geometry!(note, createLedger())
       : checks.notes!['group-founded']!(note, createLedger());
 
-  it('gets its next group at its end, under the next epoch', () => {
+  it('requires a new protection group to be appended in the next epoch', () => {
     const founded = { type: 'group-founded', segments: 6 } as const;
     expect(checkNote({ ...founded, group: 4, epoch: 2 })).toBeNull();
     expect(checkNote({ ...founded, group: 1, epoch: 2 })?.says).toBe(
@@ -89,13 +92,13 @@ describe('the map of the volume (I32)', () => {
     expect(checkNote({ ...founded, group: 4, epoch: 3 })?.says).toContain('from 1 to 3');
   });
 
-  it('counts a change of the quorum model once', () => {
+  it('requires a change of quorum model to increment the epoch by one', () => {
     const changed = { type: 'geometry', az: 'C', state: 'given up' } as const;
     expect(checkNote({ ...changed, epoch: 2 })).toBeNull();
     expect(checkNote({ ...changed, epoch: 1 })?.says).toContain('from 1 to 1');
   });
 
-  it('is followed by segments, writers and every page', () => {
+  it('detects segments, writers and redo records that disagree with the geometry', () => {
     const cluster = new TestCluster(testConfig()).runTo(30);
     const ledger = new Ledger(cluster.kernel);
     const segment = cluster.segment('1/a');
@@ -124,7 +127,7 @@ describe('the map of the volume (I32)', () => {
     );
   });
 
-  it('grows in a run as it says', () => {
+  it('holds when the volume grows', () => {
     const cluster = new TestCluster(testConfig(), [actAt(10, { op: 'grow' })]);
     const checker = withChecker(cluster);
     cluster.runTo(200);
@@ -133,8 +136,8 @@ describe('the map of the volume (I32)', () => {
   });
 });
 
-describe('a change of members (L4)', () => {
-  it('is open until it has gone forwards or back', () => {
+describe('membership change liveness (L4)', () => {
+  it('is unmet while a change is stalled, and met once it completes', () => {
     const cluster = new TestCluster(fastCopyConfig(), [
       ...REPLACE_SEGMENT,
       actAt(120, { op: 'control', on: false }),
@@ -150,7 +153,7 @@ describe('a change of members (L4)', () => {
     expect(cluster.notesOf('membership').at(-1)?.step).toBe('forward');
   });
 
-  it('ends in a group that is added while a zone is given up, too', () => {
+  it('is met for a protection group added during a long-term zone outage', () => {
     const cluster = new TestCluster(fastCopyConfig({ groups: 3 }), [
       actAt(10, { op: 'grow' }),
       actAt(10, { op: 'extended-loss', az: 'C', on: true }),

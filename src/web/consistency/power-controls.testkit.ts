@@ -45,18 +45,18 @@ function landingClickOutcomes(
 
 export const POWER_CONTROLS: readonly PowerControl[] = [
   {
-    name: 'simple stage',
+    name: 'landing page',
     outcomesFor: (subject) => landingClickOutcomes(subject, subject.view.groups[0]!),
   },
   {
-    name: 'simple stage: small plate',
+    name: 'landing page: small node card',
     outcomesFor: (subject) =>
       subject.kind === 'node'
         ? landingClickOutcomes(subject, findGroupNotOnHost(subject.view, subject.id))
         : [],
   },
   {
-    name: 'power switch of the workbench',
+    name: 'workbench power switch',
     outcomesFor: ({ kind, id, view }) =>
       kind === 'segment' ? [] : [clickOutcomeOf(powerMenuAction(view, id))],
   },

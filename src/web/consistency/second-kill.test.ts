@@ -39,7 +39,7 @@ const INTERFACES: Readonly<Record<string, () => Promise<ActInterface>>> = {
     };
     return { perform, run: () => app.player.run() };
   },
-  'the package': async () => {
+  'the package API': async () => {
     const run = open('first-write');
     return { perform: async (act) => run.intervene(act), run: () => run.run() };
   },
@@ -54,9 +54,9 @@ const REPEATED_ACTS: readonly (readonly [Act, string])[] = [
   [{ op: 'grow' }, 'A protection group is already being added.'],
 ];
 
-describe.each(Object.entries(INTERFACES))('by %s', (_, setUp) => {
+describe.each(Object.entries(INTERFACES))('through %s', (_, setUp) => {
   it.each(REPEATED_ACTS)(
-    '%j done twice says so and adds nothing to the run',
+    'repeating %j explains why it has no effect and adds no intervention',
     async (act, message) => {
       const { perform, run } = await setUp();
       await perform(act);

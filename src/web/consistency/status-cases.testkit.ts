@@ -75,10 +75,10 @@ const CRASH_AND_RESTART: readonly TimedAct[] = [
 ];
 
 const NODE_SETUPS: readonly StatusSetup[] = [
-  { label: 'well', acts: [] },
-  { label: 'lost', acts: [[5, { op: 'lose', target: 'A1' }]] },
+  { label: 'healthy', acts: [] },
+  { label: 'destroyed', acts: [[5, { op: 'lose', target: 'A1' }]] },
   {
-    label: 'lost, cut off before',
+    label: 'partitioned, then destroyed',
     acts: [
       [4, isolate('A1')],
       [5, { op: 'lose', target: 'A1' }],
@@ -96,7 +96,7 @@ const NODE_SETUPS: readonly StatusSetup[] = [
   },
   { label: 'down', acts: [[5, crash('A1')]] },
   {
-    label: 'down, slow before',
+    label: 'slow, then down',
     acts: [
       [4, slow('A1')],
       [5, crash('A1')],
@@ -107,9 +107,9 @@ const NODE_SETUPS: readonly StatusSetup[] = [
     acts: CRASH_AND_RESTART,
     until: hostMatches(({ state }) => state === 'restarting'),
   },
-  { label: 'cut off', acts: [[5, isolate('A1')]] },
+  { label: 'partitioned', acts: [[5, isolate('A1')]] },
   {
-    label: 'cut off and slow',
+    label: 'partitioned and slow',
     acts: [
       [4, slow('A1')],
       [5, isolate('A1')],
@@ -117,13 +117,13 @@ const NODE_SETUPS: readonly StatusSetup[] = [
   },
   { label: 'slow', acts: [[5, slow('A1')]] },
   {
-    label: 'slow and partly cut off',
+    label: 'slow and partly partitioned',
     acts: [
       [4, slow('A1')],
       [5, partition('A1', 'W')],
     ],
   },
-  { label: 'partly cut off', acts: [[5, partition('A1', 'W')]] },
+  { label: 'partly partitioned', acts: [[5, partition('A1', 'W')]] },
   {
     label: 'catching up',
     acts: CRASH_AND_RESTART,
@@ -137,7 +137,7 @@ const NODE_SETUPS: readonly StatusSetup[] = [
 ];
 
 const WRITER_SETUPS: readonly StatusSetup[] = [
-  { label: 'well', acts: [] },
+  { label: 'healthy', acts: [] },
   { label: 'down', acts: [[5, crash('W')]] },
   {
     label: 'restarting',
@@ -155,10 +155,10 @@ const WRITER_SETUPS: readonly StatusSetup[] = [
     ],
     until: instanceMatches('W', ({ state }) => state === 'recovering'),
   },
-  { label: 'cut off', acts: [[5, isolate('W')]] },
-  { label: 'partly cut off', acts: [[5, partition('W', 'control')]] },
+  { label: 'partitioned', acts: [[5, isolate('W')]] },
+  { label: 'partly partitioned', acts: [[5, partition('W', 'control')]] },
   {
-    label: 'replaced while it was cut off',
+    label: 'replaced while partitioned',
     acts: [[5, isolate('W')]],
     until: instanceMatches('W', ({ role }) => role === 'zombie'),
     changes: FAST_DETECTION,
@@ -171,7 +171,7 @@ const WRITER_SETUPS: readonly StatusSetup[] = [
 ];
 
 const REPLICA_SETUPS: readonly StatusSetup[] = [
-  { label: 'well', acts: [] },
+  { label: 'healthy', acts: [] },
   { label: 'down', acts: [[5, crash('R1')]] },
   {
     label: 'attaching',
@@ -181,9 +181,9 @@ const REPLICA_SETUPS: readonly StatusSetup[] = [
     ],
     until: instanceMatches('R1', ({ state }) => state === 'attaching'),
   },
-  { label: 'cut off', acts: [[5, isolate('R1')]] },
+  { label: 'partitioned', acts: [[5, isolate('R1')]] },
   {
-    label: 'taking over',
+    label: 'being promoted',
     acts: [[5, { op: 'promote', target: 'R1' }]],
     until: instanceMatches('R1', ({ state }) => state === 'recovering'),
   },
@@ -197,10 +197,10 @@ const NEW_INSTANCE_SETUP: StatusSetup = {
 };
 
 const ZONE_SETUPS: readonly StatusSetup[] = [
-  { label: 'well', acts: [] },
+  { label: 'healthy', acts: [] },
   { label: 'down', acts: [[5, { op: 'crash-zone', az: 'A' }]] },
   { label: 'partly down', acts: [[5, crash('A1')]] },
-  { label: 'cut off', acts: [[5, { op: 'isolate-zone', az: 'A', on: true }]] },
+  { label: 'partitioned', acts: [[5, { op: 'isolate-zone', az: 'A', on: true }]] },
   {
     label: 'restarting',
     acts: [
@@ -212,9 +212,9 @@ const ZONE_SETUPS: readonly StatusSetup[] = [
 ];
 
 const SEGMENT_SETUPS: readonly StatusSetup[] = [
-  { label: 'well', acts: [] },
+  { label: 'healthy', acts: [] },
   { label: 'down', acts: [[5, crash('A1')]] },
-  { label: 'cut off', acts: [[5, isolate('A1')]] },
+  { label: 'partitioned', acts: [[5, isolate('A1')]] },
   {
     label: 'catching up',
     acts: CRASH_AND_RESTART,
@@ -229,14 +229,14 @@ const SEGMENT_SETUPS: readonly StatusSetup[] = [
 ];
 
 const GROUP_SETUPS: readonly StatusSetup[] = [
-  { label: 'well', acts: [] },
-  { label: 'short of one', acts: [[5, crash('A1')]] },
+  { label: 'healthy', acts: [] },
+  { label: 'missing one segment', acts: [[5, crash('A1')]] },
   { label: 'without a write quorum', acts: ['A1', 'A2', 'B1'].map((id) => [5, crash(id)]) },
   { label: 'without a read quorum', acts: ['A1', 'A2', 'B1', 'B2'].map((id) => [5, crash(id)]) },
 ];
 
 const CONTROL_PLANE_SETUPS: readonly StatusSetup[] = [
-  { label: 'well', acts: [] },
+  { label: 'healthy', acts: [] },
   { label: 'down', acts: [[5, { op: 'control', on: false }]] },
 ];
 
@@ -251,8 +251,8 @@ const restoredVolumeSetup = (
 });
 
 const RESTORED_VOLUME_SETUPS: readonly StatusSetup[] = [
-  restoredVolumeSetup('being made', (view) => view.restored !== null),
-  restoredVolumeSetup('well', (view) => view.restored?.state === 'open'),
+  restoredVolumeSetup('being restored', (view) => view.restored !== null),
+  restoredVolumeSetup('healthy', (view) => view.restored?.state === 'open'),
 ];
 
 /** Shorter than the duration of any status, so that polling misses none. */
@@ -268,7 +268,7 @@ function runUntilStatus({ label, acts, until = () => true, changes }: StatusSetu
     const view = buildClusterView(cluster.runTo(ms).kernel);
     if (until(view)) return view;
   }
-  throw new Error(`A run never comes to what is ${label}.`);
+  throw new Error(`The run never reached this status: ${label}.`);
 }
 
 const casesOf = (

@@ -45,7 +45,7 @@ function expectedStatus({
     ? { name: group.health, label: groupStatusText(view, group) }
     : serviceStatus(view, id);
   if (status) return status;
-  throw new Error(`Nobody knows how ${id} stands.`);
+  throw new Error(`No status found for ${id}.`);
 }
 
 /** The statuses in which a segment, zone or service keeps working. */
@@ -81,7 +81,7 @@ const displayMismatches = (subject: EntityInView): readonly string[] =>
     const text = display.textFor(subject);
     return text === null || matchesStatus(text, display, subject)
       ? []
-      : [`${display.name} says “${text}”, and it is ${expectedStatus(subject).name}`];
+      : [`${display.name} says “${text}”, but the status is ${expectedStatus(subject).name}`];
   });
 
 /** Returns a message for each power control whose action differs from that of `clickActionFor`. */
@@ -98,12 +98,12 @@ function controlMismatches(subject: EntityInView): readonly string[] {
     const all = outcomesFor(subject);
     return all.length === 0 || all.some(isExpected)
       ? []
-      : [`${name} does ${JSON.stringify(all[0])}, and not: ${JSON.stringify(expected)}`];
+      : [`${name} does ${JSON.stringify(all[0])}, expected ${JSON.stringify(expected)}`];
   });
 }
 
 it.each(STATUS_CASES)(
-  'of $kind $id, $is, all faces say and do the same',
+  'all displays and controls agree on $kind $id ($label)',
   ({ kind, id, buildView }) => {
     const subject = { kind, id, view: buildView() };
     expect([...displayMismatches(subject), ...controlMismatches(subject)]).toEqual([]);

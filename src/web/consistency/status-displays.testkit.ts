@@ -109,14 +109,14 @@ export const findGroupNotOnHost = ({ groups }: ClusterView, host: string): Group
 
 export const STATUS_DISPLAYS: readonly StatusDisplay[] = [
   {
-    name: 'simple stage: plate',
+    name: 'landing page: node card',
     kinds: ['node'],
     omits: 'trifles',
     usesLabel: true,
     textFor: ({ id, view }) => badgeText(landingScene(view), id),
   },
   {
-    name: 'simple stage: small plate',
+    name: 'landing page: small node card',
     kinds: ['node'],
     omits: 'the living',
     textFor: ({ id, view }) => {
@@ -125,7 +125,7 @@ export const STATUS_DISPLAYS: readonly StatusDisplay[] = [
     },
   },
   {
-    name: 'simple stage: writer',
+    name: 'landing page: writer',
     kinds: ['instance'],
     omits: 'trifles',
     usesLabel: true,
@@ -137,7 +137,7 @@ export const STATUS_DISPLAYS: readonly StatusDisplay[] = [
         : null,
   },
   {
-    name: 'simple stage: sentence',
+    name: 'landing page: caption',
     kinds: ['node', 'instance', 'zone', 'group'],
     omits: 'anything',
     textFor: ({ kind, id, view }) => {
@@ -151,7 +151,7 @@ export const STATUS_DISPLAYS: readonly StatusDisplay[] = [
     },
   },
   {
-    name: 'Share: what is dead',
+    name: 'share card: down nodes',
     kinds: ['node', 'instance'],
     omits: 'the living',
     textFor: ({ id, view }) => {
@@ -167,19 +167,19 @@ export const STATUS_DISPLAYS: readonly StatusDisplay[] = [
     textFor: ({ id, view }) => badgeText(workbenchScene(view), id),
   },
   {
-    name: 'stage: mark of a service',
+    name: 'stage: service badge',
     kinds: ['service'],
     omits: 'trifles',
     textFor: ({ id, view }) => badgeText(workbenchScene(view), id),
   },
   {
-    name: 'stage: badge of a copy, in its node',
+    name: 'stage: segment badge',
     kinds: ['segment'],
     omits: 'anything',
     textFor: ({ id, view }) => badgeText(workbenchScene(view), id),
   },
   {
-    name: 'stage: name that is read out',
+    name: 'stage: accessible name',
     kinds: ['node', 'instance', 'zone', 'segment', 'service'],
     omits: 'trifles',
     usesLabel: true,
@@ -196,7 +196,7 @@ export const STATUS_DISPLAYS: readonly StatusDisplay[] = [
     },
   },
   {
-    name: 'table of the cluster',
+    name: 'cluster table',
     kinds: ['node'],
     omits: 'trifles',
     usesLabel: true,
@@ -216,7 +216,7 @@ export const STATUS_DISPLAYS: readonly StatusDisplay[] = [
     },
   },
   {
-    name: 'Fleet: copy, and its table',
+    name: 'Fleet: segment state',
     kinds: ['segment'],
     omits: 'trifles',
     usesLabel: true,
@@ -232,14 +232,14 @@ export const STATUS_DISPLAYS: readonly StatusDisplay[] = [
     textFor: ({ id, view }) => describeGroup(fleetFromView(view), Number(id)),
   },
   {
-    name: 'status that is read out: group',
+    name: 'screen reader announcement: group',
     kinds: ['group'],
     omits: 'trifles',
     textFor: ({ view }) =>
       statusAnnouncement(view, { shownUs: 0, state: 'paused', workload: LIGHT_WORKLOAD }),
   },
   {
-    name: 'status that is read out',
+    name: 'screen reader announcement',
     kinds: ['node', 'instance', 'zone'],
     omits: 'the living',
     textFor: ({ id, view }) => {

@@ -11,8 +11,8 @@ const RUN = 'v1.j.eyJzYyI6InF1aWV0In0';
 const LINK = `https://host/a"b/index.html?x=1&y=2#${RUN}&t=2.500ms&simple=1`;
 const DEFAULT_OPTIONS: EmbedCodeOptions = { show: 'controls', theme: 'system', autoplay: false };
 
-describe('the code of an embedded run', () => {
-  it('says no more than what was chosen', () => {
+describe('the embed code', () => {
+  it('includes only non-default options', () => {
     const link = `https://host/path/#${RUN}&t=2.500ms`;
     expect(customElementEmbedCode(link, DEFAULT_OPTIONS)).toBe(
       `<script async src="https://host/path/redo-scope.js"></script> <redo-scope src="https://host/path/#${RUN}&amp;t=2.500ms"></redo-scope>`,
@@ -25,14 +25,14 @@ describe('the code of an embedded run', () => {
     );
   });
 
-  it('keeps an address in its attribute, and finds the script beside the page', () => {
+  it('escapes the URL in its attribute and loads the script from the page’s directory', () => {
     const code = customElementEmbedCode(LINK, DEFAULT_OPTIONS);
     expect(code).toContain('src="https://host/a%22b/redo-scope.js"');
     expect(code).toContain('src="https://host/a&quot;b/index.html?x=1&amp;y=2#');
     expect(code).not.toContain('simple=1');
   });
 
-  it('makes an address that is read as it was meant', () => {
+  it('produces an iframe URL that parses back to the same options', () => {
     const url = iframeUrl(LINK, { show: 'picture', theme: 'light', autoplay: true });
     const { run, show, theme, plays, problems } = parseEmbedParams(url.slice(url.indexOf('#')));
     expect({ run, show, theme, plays, problems }).toEqual({

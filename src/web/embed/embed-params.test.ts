@@ -13,13 +13,13 @@ const DEFAULT_PARAMS = {
   problems: [],
 };
 
-describe('the address of an embedded run', () => {
-  it('needs no more than the run', () => {
+describe('parseEmbedParams', () => {
+  it('uses defaults when no options are given', () => {
     expect(parseEmbedParams(`#${RUN}&embed=1`)).toEqual(DEFAULT_PARAMS);
     expect(parseEmbedParams('#embed=1')).toEqual({ ...DEFAULT_PARAMS, run: '' });
   });
 
-  it('says what is shown, in which colours, of which stretch, and whether it plays', () => {
+  it('parses the display mode, theme, time range and autoplay, even from an escaped URL', () => {
     const fragment = `#${RUN}&t=2.5ms&play=1&embed=1&simple=1&show=picture&theme=dark&until=4ms`;
     const expected = {
       ...DEFAULT_PARAMS,
@@ -37,7 +37,7 @@ describe('the address of an embedded run', () => {
     expect(parseEmbedParams(fragment.replaceAll('&', '&#038;'))).toEqual(expected);
   });
 
-  it('lets the later of two count, so that what is said beside a link comes before what it says', () => {
+  it('uses the last of duplicate parameters, so that embed options override the link', () => {
     const parsed = parseEmbedParams(`#${RUN}&t=1ms&play=1&embed=1&t=2ms&autoplay=0`);
     expect(parsed).toEqual({ ...DEFAULT_PARAMS, from: allOf(2_000) });
     expect(parseEmbedParams(`#${RUN}&embed=1&autoplay=true`)).toEqual({
@@ -46,7 +46,7 @@ describe('the address of an embedded run', () => {
     });
   });
 
-  it('takes no stretch that ends before the first run begins', () => {
+  it('rejects an end time before the start of the default run', () => {
     const { until, problems } = parseEmbedParams('#embed=1&until=2ms');
     expect([until, problems.length]).toEqual([null, 1]);
     expect(parseEmbedParams('#embed=1&until=3ms').until).toEqual(allOf(3_000));
@@ -62,7 +62,7 @@ describe('the address of an embedded run', () => {
     ['toString=1', 'Unknown embed parameter "toString". Use show, theme, t, until, or autoplay.'],
     ['t=soon', 't: "soon" is not a valid time. Use a form like 12.850ms, 1.5s, or 400us.'],
     ['t=5ms&until=5ms', 'until: the end time must be after the start time.'],
-  ])('says what is wrong with %s', (parameter, problem) => {
+  ])('reports a problem for %s', (parameter, problem) => {
     const { problems, until, show } = parseEmbedParams(`#${RUN}&embed=1&${parameter}`);
     expect({ problems, until, show }).toEqual({
       problems: [problem],

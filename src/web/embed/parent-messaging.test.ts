@@ -52,8 +52,8 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-describe('the page around a run', () => {
-  it('hears that it is ready, where it stands and what it says; again, if it came too late', async () => {
+describe('the parent page', () => {
+  it('receives the ready, at and step events, and again on request', async () => {
     const { first, heard: received, ask: send } = await setUpEmbed();
     expect(first.map(({ type }) => type)).toEqual(['ready', 'at', 'step']);
     await send({ type: 'ready', id: 1 });
@@ -61,7 +61,7 @@ describe('the page around a run', () => {
   });
 
   it.each([{ type: 'seek', at: 5_000 }, { type: 'play' }, { type: 'pause' }])(
-    'is answered with a sentence: %j',
+    'receives the caption in response to %j',
     async (request) => {
       const { heard: received, ask: send } = await setUpEmbed();
       await send({ ...request, id: 7 });
@@ -69,7 +69,7 @@ describe('the page around a run', () => {
     },
   );
 
-  it('has its requests done in their order', async () => {
+  it('has its requests executed in order', async () => {
     const { ask: send, told: receivedOfType } = await setUpEmbed();
     // In a browser, each message is delivered in a separate task.
     const crash = send(CRASH);
@@ -78,7 +78,7 @@ describe('the page around a run', () => {
     expect(receivedOfType('act')).toMatchObject([{ says: 'B1 killed at 2.450 ms' }]);
   });
 
-  it('hears of an act, of what came of it and of nothing in between, and then the answer', async () => {
+  it('receives an act, then only the resulting state, then the response', async () => {
     const { heard: received, ask: send } = await setUpEmbed();
     await send(CRASH);
     expect(received).toMatchObject([
@@ -89,7 +89,7 @@ describe('the page around a run', () => {
     ]);
   });
 
-  it('hears at once that it plays, and then every station of a write', async () => {
+  it('receives the start of playback immediately, then every stage of a write', async () => {
     const { frames, ask: send, told: receivedOfType } = await setUpEmbed();
     await send({ type: 'play', rateUs: 1_000 });
     expect(receivedOfType('at')).toMatchObject([{ playing: true }]);
@@ -102,7 +102,7 @@ describe('the page around a run', () => {
     expect(stages.join()).toContain('asked,sent,stored,durable,answered');
   });
 
-  it('hears no sentence of what a long way passes, and can end it', async () => {
+  it('receives no step events during a long seek, and can cancel the seek', async () => {
     const { frames, player, ask: send, told: receivedOfType } = await setUpEmbed();
     frames.costMs = 9;
     const longSeek = send({ type: 'seek', at: 600_000_000 });

@@ -205,7 +205,7 @@ function* sampleStates(seed: number, script: Script, config?: Partial<ClusterCon
   }
 }
 
-it('draws what the caption says, in every state of the first screen', () => {
+it('draws a picture that matches the caption in every state of the landing page', () => {
   const reached = new Set<CaptionState>();
   for (const seed of SEEDS)
     for (const [script, config] of scriptsFor(seed))
@@ -265,7 +265,7 @@ const STEP_CHECKS: Record<string, Check> = {
   'Page returned': showsRead,
 };
 
-it('draws what the caption says, at every step of a write and of the read that follows', async () => {
+it('draws a picture that matches the caption at every step of a write and the following read', async () => {
   const reached = new Set<string>();
   for (const seed of SEEDS) {
     const { player, reader: tracker } = openRun(seed);

@@ -61,7 +61,7 @@ function startRun(acts: readonly TimedAct[], settings: QuorumSettings = {}) {
     says(): string {
       const view = buildClusterView(world);
       const [group] = view.groups;
-      if (!group) throw new Error('there is no group');
+      if (!group) throw new Error('the volume has no protection group');
       const quorumStatus = groupQuorumStatus(view, group, write);
       const applied = interventions.filter(({ at }) => at.timeUs <= world.position.timeUs);
       const lostCommitLsn = findLostCommitLsn(events.toReversed());
@@ -74,9 +74,9 @@ function startRun(acts: readonly TimedAct[], settings: QuorumSettings = {}) {
 const WRITES_CONTINUE = /writes continue|just enough|Aurora sends/;
 const WRITES_STOP = /writes stop|below the read quorum|nodes are down/;
 
-describe('the sentence', () => {
+describe('the landing caption', () => {
   it.each(COMBINATIONS.map((downHosts) => [downHosts]))(
-    'says of %j dead what the engine then does',
+    'predicts whether writes continue with %j down',
     (downHosts) => {
       const run = startRun(downHosts.map((host) => [3, 'crash', host]));
       run.runTo(7);
@@ -86,7 +86,7 @@ describe('the sentence', () => {
     },
   );
 
-  it.each([1, 2, 3, 6])('tells %d copies that are cut off from dead ones', (count) => {
+  it.each([1, 2, 3, 6])('describes %d partitioned nodes as partitioned, not down', (count) => {
     const run = startRun(HOSTS.slice(0, count).map((host) => [3, 'isolate', host]));
     run.runTo(7);
     expect(run.says()).toMatch(/^(A1 is|Availability Zone A is|\w+ nodes are) partitioned: /);
@@ -101,18 +101,21 @@ describe('the sentence', () => {
       ['2 of 3', { quorumModel: '2/3' }, ['A1'], WRITES_CONTINUE],
       ['2 of 3', { quorumModel: '2/3' }, ['A1', 'B1'], WRITES_STOP],
     ],
-  )('is as true under %s', (_name, settings, downHosts, expected) => {
-    const run = startRun(
-      downHosts.map((host) => [3, 'crash', host]),
-      settings,
-    );
-    run.runTo(9);
-    const caption = run.says();
-    expect(caption).toMatch(expected);
-    expect(run.runTo(30) > 0).toBe(WRITES_CONTINUE.test(caption));
-  });
+  )(
+    'predicts whether writes continue with a quorum of %s',
+    (_name, settings, downHosts, expected) => {
+      const run = startRun(
+        downHosts.map((host) => [3, 'crash', host]),
+        settings,
+      );
+      run.runTo(9);
+      const caption = run.says();
+      expect(caption).toMatch(expected);
+      expect(run.runTo(30) > 0).toBe(WRITES_CONTINUE.test(caption));
+    },
+  );
 
-  it('tells of a zone, of who comes back, and of all being there again', () => {
+  it('describes a zone outage, the restart, and the full recovery', () => {
     const run = startRun([
       [3, 'crash-zone', 'C'],
       [7, 'restore-zone', 'C'],
@@ -125,7 +128,7 @@ describe('the sentence', () => {
     expect(run.says()).toBe('All six nodes are up again.');
   });
 
-  it('knows a zone that is cut off, and its return', () => {
+  it('describes a zone partition and the reconnection', () => {
     const run = startRun([
       [3, 'isolate-zone', 'C'],
       [7, 'connect-zone', 'C'],
@@ -136,13 +139,13 @@ describe('the sentence', () => {
     expect(run.says()).toBe('All six nodes are up again.');
   });
 
-  it('says that a writer lives which is cut off', () => {
+  it('describes a partitioned writer as still running', () => {
     const run = startRun([[3, 'isolate', 'W']]);
     run.runTo(10);
     expect(run.says()).toBe('The writer is running, but partitioned.');
   });
 
-  it('follows a fail-over, which loses nothing', () => {
+  it('describes each phase of a failover, in which no commit is lost', () => {
     const run = startRun([[3, 'crash', 'W']]);
     run.runTo(10);
     expect(run.says()).toBe('The writer is down. Storage still has the data.');
@@ -160,13 +163,13 @@ describe('the sentence', () => {
     [{}, 'Aurora sends each redo record to six storage nodes.'],
     [{ quorumModel: '2/3' }, 'What if the write quorum were 2 of 3?'],
     [{ quorumModel: '6/6' }, 'What if the write quorum were 6 of 6?'],
-  ])('knows the rule before the first write: %j', (settings, expected) => {
+  ])('describes the quorum settings before the first write: %j', (settings, expected) => {
     const run = startRun([], settings);
     run.runTo(0.1);
     expect(run.says()).toBe(expected);
   });
 
-  it('says that a writer starts which was brought back, and makes no more of it', () => {
+  it('describes a restarting writer, then returns to the initial caption', () => {
     const run = startRun([
       [3, 'crash', 'W'],
       [5, 'restore', 'W'],
@@ -177,7 +180,7 @@ describe('the sentence', () => {
     expect(run.says()).toBe('Aurora sends each redo record to six storage nodes.');
   });
 
-  it('says what three answers of six can cost', () => {
+  it('reports a lost commit with a write quorum of 3 of 6', () => {
     const [first, others] = [HOSTS.slice(3), HOSTS.slice(0, 3)];
     const run = startRun(
       [

@@ -60,12 +60,12 @@ function noteTypesUntil(player: RunPlayer, timeUs: number): readonly string[] {
   return counts.flatMap((count) => player.eventAt(count)?.notes.map(({ type }) => type) ?? []);
 }
 
-describe.each(HOST_SUBSETS.map((downHosts) => [downHosts]))('with %j dead', (downHosts) => {
-  it('a page that nobody has in memory is read as long as one copy lives, and that is said', () => {
+describe.each(HOST_SUBSETS.map((downHosts) => [downHosts]))('with %j down', (downHosts) => {
+  it('an uncached page can be read if any node is up, and the caption agrees', () => {
     const player = runWithHostsDown(downHosts);
     const caption = captionText(player);
     const readAct = findRowUncachedOnReplica(player)?.readAct;
-    if (!readAct) throw new Error('a replica has every page');
+    if (!readAct) throw new Error('every page is already cached on the replica');
     player.intervene(readAct);
     const isRead = noteTypesUntil(player, millis(60)).includes('page-admitted');
     expect(isRead).toBe(downHosts.length < 6);
@@ -74,8 +74,8 @@ describe.each(HOST_SUBSETS.map((downHosts) => [downHosts]))('with %j dead', (dow
   });
 });
 
-describe.each([2, 3, 4, 5])('with %d dead', (count) => {
-  it('a new writer learns from three what is safe, and needs four to write, and that is said', () => {
+describe.each([2, 3, 4, 5])('with %d nodes down', (count) => {
+  it('a new writer needs three nodes to recover and four to write, and the caption agrees', () => {
     const player = runWithHostsDown(HOSTS.slice(0, count));
     expect(/below the read quorum of three/.test(captionText(player))).toBe(count > 3);
     player.intervene({ op: 'crash', target: 'W' });

@@ -89,8 +89,8 @@ const WRITERS: readonly (readonly [label: string, id: string, player: () => RunP
   ['Writer R1', 'R1', () => runAt(seconds(9), [{ op: 'crash', target: 'W' }])],
 ];
 
-describe.each(WRITERS)('“%s”', (label, id, player) => {
-  it.each(SIZES.map((size) => [size]))('stands in its own button at %j', (size) => {
+describe.each(WRITERS)('the label “%s”', (label, id, player) => {
+  it.each(SIZES.map((size) => [size]))('fits inside its hit target at %j', (size) => {
     const { items, spots: hitTargets, text } = pictureOf(player(), size);
     expect(`${text('writer-name')} ${text('writer-detail') ?? ''}`.trim()).toBe(label);
     const name = boundingBox(items, ['writer-name', 'icon-power']);
@@ -104,7 +104,7 @@ describe.each(WRITERS)('“%s”', (label, id, player) => {
 });
 
 it.each(SIZES.map((size) => [size]))(
-  'a zone’s name has its power sign in its button at %j',
+  'fits each zone’s name and power icon inside its hit target at %j',
   (size) => {
     const { items, spots: hitTargets } = pictureOf(runAt(millis(3.5)), size);
     for (const az of ['A', 'B', 'C']) {
@@ -122,10 +122,10 @@ it.each(SIZES.map((size) => [size]))(
   },
 );
 
-it('whoever asks for a page is in the picture, by the name in the sentence', () => {
+it('draws the instance that reads a page, with the same name as in the caption', () => {
   const player = runAt(millis(12));
   const readAct = findRowUncachedOnReplica(player)?.readAct;
-  if (!readAct) throw new Error('a replica has every page');
+  if (!readAct) throw new Error('every page is already cached on the replica');
   player.intervene(readAct);
   player.seek({ timeUs: millis(13), n: 0 });
   const { read: state, text } = pictureOf(player, [1_280, 720], true);
@@ -133,7 +133,7 @@ it('whoever asks for a page is in the picture, by the name in the sentence', () 
   expect(stepCaption(state)?.headline).toContain('R1');
 });
 
-describe('the number in the middle', () => {
+describe('the count at the center of the quorum', () => {
   const HOSTS = ['A1', 'A2', 'B1', 'B2', 'C1', 'C2'];
   const count = (downCount: number) => {
     const acts = HOSTS.slice(0, downCount).map((target): Act => ({ op: 'crash', target }));
@@ -148,7 +148,7 @@ describe('the number in the middle', () => {
     [2, '4 durable'],
     [3, '3 nodes up'],
     [6, '0 nodes up'],
-  ])('does not count the dead: %d of them', (downCount, label) =>
+  ])('excludes nodes that are down (%d down)', (downCount, label) =>
     expect(count(downCount)).toBe(label),
   );
 });

@@ -29,13 +29,13 @@ describe.each([
   ['papers.html', papers],
   ['glossary.html', glossary],
 ])('%s', (_, html) => {
-  it('has unique anchors, and its links to them resolve', () => {
+  it('has unique anchors and no broken in-page links', () => {
     const ids = captures(html, / id="([^"]*)"/g);
     expect(ids).toEqual([...new Set(ids)]);
     expect(captures(html, / href="#([^"]*)"/g).filter((id) => !ids.includes(id))).toEqual([]);
   });
 
-  it('links back to the app and needs no script', () => {
+  it('links back to the app and contains no scripts', () => {
     expect(html).toContain('href="./"');
     expect(html).not.toMatch(/<script|undefined/);
   });
@@ -59,7 +59,7 @@ it('links terms in the guide to their glossary entries', () => {
   expect(linked.filter((id) => elementOf(glossary, id) === '')).toEqual([]);
 });
 
-it('shows each glossary entry at its anchor, with its source and its run', () => {
+it('shows each glossary entry at its anchor, with its source and a link to its run', () => {
   for (const key of Object.keys(GLOSSARY).filter(isTermKey)) {
     const { term, definition, source, demoLink } = GLOSSARY[key];
     expectEntry(glossary, glossaryAnchor(key), [term, definition, source.label, `./${demoLink}`]);

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { DisplayItem, Scene } from '../../graphics/scene/drawing/display-list.ts';
 import { ThemeVariables } from './theme-variables.ts';
 
-describe('a picture for both themes', () => {
+describe('ThemeVariables.mergeThemes', () => {
   const scene = (actors: readonly DisplayItem[]): Scene => ({
     width: 10,
     height: 10,
@@ -21,7 +21,7 @@ describe('a picture for both themes', () => {
     fill,
   });
 
-  it('has each pair of colours once, and what one theme lacks is not seen in it', () => {
+  it('declares each color pair once, and makes an item transparent in the theme that lacks it', () => {
     const variables = new ThemeVariables();
     const { background, actors } = variables.mergeThemes(
       scene([dot('a', '#111'), dot('b', '#111'), dot('light', '#222')]),
@@ -34,7 +34,7 @@ describe('a picture for both themes', () => {
     );
   });
 
-  it('has an item twice where the themes differ in more than its colours', () => {
+  it('keeps both versions of an item that differs between themes in more than color', () => {
     const glow = (fill: string, alpha: number): DisplayItem => ({
       kind: 'glow',
       id: 'a',
@@ -59,7 +59,7 @@ describe('a picture for both themes', () => {
     );
   });
 
-  it('hides a weave that one theme lacks', () => {
+  it('makes a weave transparent in the theme that lacks it', () => {
     const weave: DisplayItem = {
       kind: 'weave',
       id: 'a',
@@ -78,7 +78,7 @@ describe('a picture for both themes', () => {
     expect(variables.css).toContain('light-dark(#111,transparent)');
   });
 
-  it('cannot be made where the themes have the same things in another order', () => {
+  it('throws if the themes have the same items in a different order', () => {
     const [a, b] = [dot('a', '#111'), dot('b', '#111')];
     expect(() => new ThemeVariables().mergeThemes(scene([a, b]), scene([b, a]))).toThrow('order');
   });

@@ -91,7 +91,7 @@ describe('the transcript', () => {
   });
 
   it.each(CHAPTERS.map((chapter) => [chapter.id, chapter] as const))(
-    'tells every step of %s in full',
+    'includes the full text of every step of %s',
     (id, { question, steps }) => {
       expect(visibleText).toContain(question);
       for (const step of steps) {
@@ -107,12 +107,15 @@ describe('the transcript', () => {
 
   it.each([
     [
-      'corrections',
+      'misconceptions',
       MISCONCEPTIONS.flatMap(({ claim, correction, source }) => [claim, correction, source]),
     ],
-    ['words', Object.values(GLOSSARY).flatMap(({ term, definition }) => [term, definition])],
+    [
+      'glossary terms',
+      Object.values(GLOSSARY).flatMap(({ term, definition }) => [term, definition]),
+    ],
     ['puzzles', PUZZLES.flatMap(({ title, goal }) => [title, goal])],
-  ])('has all %s', (_, texts) => {
+  ])('includes all %s', (_, texts) => {
     expect(texts.filter((text) => !visibleText.includes(text))).toEqual([]);
   });
 
@@ -123,17 +126,17 @@ describe('the transcript', () => {
     expect(links).toContain('./papers.html');
   });
 
-  it('refers to each correction where the run shows it', () => {
+  it('links to each misconception from exactly one step', () => {
     const linkedIds = captureAll(/class="corrects"[^>]*>[^<]*<a href="#read-(\d+)"/g);
     const inOrder = linkedIds.toSorted((a, b) => Number(a) - Number(b));
     expect(inOrder).toEqual(MISCONCEPTIONS.map(({ id }) => id));
   });
 
-  it('leaves no figure open, and no mark of how the story is written', () => {
+  it('contains no unresolved placeholders, term markup, or invalid values', () => {
     expect(visibleText).not.toMatch(/\{\w+\}|\[\[|\]\]|undefined|NaN/);
   });
 
-  it('names every place once, and every link leads somewhere', () => {
+  it('has unique ids and no broken links', () => {
     expect(ids.toSorted()).toEqual([...new Set(ids)].toSorted());
     const anchorLinks = links.filter((link) => link.startsWith('#')).map((link) => link.slice(1));
     expect(anchorLinks.filter((id) => !ids.includes(id))).toEqual([]);
@@ -149,38 +152,41 @@ describe('the transcript', () => {
     expect(missingIds).toEqual([]);
   });
 
-  it('has a picture with its words and time for every step', () => {
+  it('has a figure with alt text and a timestamp for every step', () => {
     const steps = CHAPTERS.flatMap((chapter) => chapter.steps);
     expect(captureAll(/role="img" aria-label="([^"]+)"/g)).toHaveLength(steps.length);
     expect(captureAll(/<time>(\d[^<]*)<\/time>/g)).toHaveLength(steps.length);
   });
 
-  it('is drawn in colours and fonts that it declares, and runs nothing', () => {
+  it('declares every CSS variable that it uses, and contains no scripts', () => {
     const used = new Set(captureAll(/var\((--\w+)\)/g));
     expect([...used].filter((name) => !css.includes(`${name}:`))).toEqual([]);
     expect(body).not.toMatch(/<script|javascript:| on\w+="/);
   });
 
-  it.each(['light', 'dark'] as const)('has every picture as it is painted %s', (theme) => {
-    expect(pictures.length).toBeGreaterThan(0);
-    const differing = pictures.filter((picture) => {
-      const expected = JSON.stringify(visibleContent(theme, picture[theme]));
-      return expected !== JSON.stringify(visibleContent(theme, picture.merged));
-    });
-    expect(differing).toHaveLength(0);
-  });
+  it.each(['light', 'dark'] as const)(
+    'preserves the appearance of every figure in the %s theme',
+    (theme) => {
+      expect(pictures.length).toBeGreaterThan(0);
+      const differing = pictures.filter((picture) => {
+        const expected = JSON.stringify(visibleContent(theme, picture[theme]));
+        return expected !== JSON.stringify(visibleContent(theme, picture.merged));
+      });
+      expect(differing).toHaveLength(0);
+    },
+  );
 
-  it('is closed wherever it is opened', () => {
+  it('closes every tag that it opens', () => {
     expect(unclosedTags(body)).toEqual([]);
     expect(unclosedTags('<p><b></p>')).not.toEqual([]);
   });
 
-  it('is light enough to be fetched as a whole', () => {
+  it('stays under 1.5 MB, and 250 KB gzipped', () => {
     expect(body.length).toBeLessThan(1_500_000);
     expect(gzipSync(body).length).toBeLessThan(250_000);
   });
 
-  it('is the same however often it is written', () => {
+  it('renders a chapter deterministically', () => {
     const render = (): string =>
       chapterHtml(CHAPTERS[0]!, { variables: new ThemeVariables(), shared: new SvgFragmentPool() });
     expect(render()).toBe(render());

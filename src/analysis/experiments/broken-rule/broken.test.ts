@@ -26,14 +26,14 @@ function runSearch(rule: MutationName, batchSize: number): ViolationSearchResult
 }
 
 describe('a broken rule', () => {
-  it('is found by the same seeds, however many are tried at once', () => {
+  it('is detected by the same seeds for any batch size', () => {
     const one = runSearch('three-writes', 1);
     expect(one.failed.length).toBeGreaterThan(0);
     expect(runSearch('three-writes', 7)).toEqual(one);
     expect(runSearch('three-writes', 64)).toEqual(one);
   });
 
-  it('is told as the acts that lead to a loss, beside the same acts with the rule in place', () => {
+  it('yields a counterexample with the acts that lose a commit, and a control run with the rule in place', () => {
     const rule = 'three-writes';
     const setup = { rule, seeds: runSearch(rule, 8).failed } as const;
     const counterexample = SHRINK_FAILURES_EXPERIMENT.merge(
@@ -66,7 +66,7 @@ describe('a broken rule', () => {
     });
   });
 
-  it.each(PROTOCOL_MUTATIONS)('is to blame alone for what goes wrong: $id', ({ id }) => {
+  it.each(PROTOCOL_MUTATIONS)('causes no violations once the rule is restored: $id', ({ id }) => {
     for (let seed = 1; seed <= 5; seed++) {
       const schedule = scheduleWithBrokenRule(id, seed);
       const control = {
@@ -78,13 +78,13 @@ describe('a broken rule', () => {
     }
   });
 
-  it('stands once in the list', () => {
+  it('is listed under exactly one impact category', () => {
     const listed = MUTATIONS_BY_IMPACT.flatMap(({ rules }) => rules.map(({ id }) => id));
     expect(listed.toSorted()).toEqual(PROTOCOL_MUTATIONS.map(({ id }) => id).toSorted());
   });
 });
 
-it('looks by the rules of the engine that a link was made with, back to the fourth', () => {
+it('searches with the engine version of the link, but never one older than version 4', () => {
   const schedules = ([2, 4, 5] as const).map((engine) =>
     scheduleWithBrokenRule('three-writes', 1, engine),
   );

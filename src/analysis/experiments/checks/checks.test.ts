@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { estimateWriteAvailability } from './availability-model.ts';
 import { delayCdf, expectedMaxDelayUs, HOP_DELAYS } from './latency-model.ts';
 
-it('calculations import nothing but each other', () => {
+it('the cross-check calculations import only each other', () => {
   const sources = import.meta.glob<string>(['./*.ts', '!./*.test.ts'], {
     query: '?raw',
     import: 'default',
@@ -12,14 +12,14 @@ it('calculations import nothing but each other', () => {
   for (const text of Object.values(sources)) expect(text).not.toMatch(/from '(?!\.\/)/);
 });
 
-it('a hop has its median, its 99th percentile and its mean', () => {
+it('a hop delay has the expected median, p99 and mean', () => {
   const cdf = delayCdf(HOP_DELAYS.blockVolume);
   expect(cdf(600)).toBeCloseTo(0.5, 3);
   expect(cdf(2_500)).toBeCloseTo(0.99, 3);
   expect(expectedMaxDelayUs(1, cdf) / HOP_DELAYS.blockVolume.meanUs).toBeCloseTo(1, 2);
 });
 
-it('four volumes that are each up nine tenths of the time are all up as often as the product says', () => {
+it('four volumes that are each 90% available have a combined availability of 0.9^4', () => {
   const failureRates = { nodeMtbfMs: 4_500, zoneMtbfMs: 0, losesDisk: false };
   const fleet = {
     rule: 'mysql',

@@ -35,7 +35,7 @@ const sweep = defineSweep({
 });
 const defaults = sweep.parseSettings(new Map());
 
-it('has an answer once every point has a seed, and the same in any pieces', () => {
+it('reports once every point has one seed, and merges batches of any size', () => {
   expect(sweep.report(defaults, sweep.runBatch(defaults, 1, 1))).toBeNull();
   expect(sweep.report(defaults, sweep.runBatch(defaults, 1, 2))).toEqual(
     runSweep(sweep, 'seeds=1'),
@@ -47,7 +47,7 @@ it('has an answer once every point has a seed, and the same in any pieces', () =
   ]);
 });
 
-it('is judged by its worst point', () => {
+it('bases the cross-check verdict on the worst point', () => {
   expect(runSweep(sweep, 'seeds=1').check.verdict).toBe('agrees');
   expect(runSweep(sweep, '').check).toEqual({
     verdict: 'differs',
@@ -55,7 +55,7 @@ it('is judged by its worst point', () => {
   });
 });
 
-it('passes over settings that it does not have', () => {
+it('ignores unknown settings and invalid values', () => {
   const { settings } = parseExperimentQuery('sums?seeds=7&constructor=1');
   expect(sweep.parseSettings(settings)).toEqual(defaults);
 });

@@ -4,7 +4,7 @@ import { QUORUM_EXPERIMENT } from './quorum-experiment.ts';
 import { buildQuorumReport } from './quorum-report.ts';
 import { failureTimesFromParams, parseQuorumParams } from './quorum-settings.ts';
 
-it('agrees with the simulation of the same failures, and not with that of others', () => {
+it('agrees with a simulation of the same failure rates, and differs from one of other rates', () => {
   const defaults = failureTimesFromParams(parseQuorumParams(new Map()));
   const { initialResult, merge, runBatch } = QUORUM_EXPERIMENT;
   const samples = merge(initialResult(defaults), runBatch(defaults, 1, 40));

@@ -36,7 +36,7 @@ describe('a quorum', () => {
     ['full-tail', 1, 2, 3],
     ['mysql', 0, 2, 4],
   ] as const)(
-    'of %s is lost with a zone and %i nodes for writes, %i for reads; data with %i copies',
+    'of %s loses writes after a zone plus %i nodes, reads after a zone plus %i nodes, and data after %i nodes',
     (rule, writes, reads, data) => {
       expect(minNodeFailuresForLoss(rule, 'writes', 1)).toBe(writes);
       expect(minNodeFailuresForLoss(rule, 'reads', 1)).toBe(reads);
@@ -44,7 +44,7 @@ describe('a quorum', () => {
     },
   );
 
-  it('of 2 of 3 is gone after a zone and a node, where 4 of 6 goes on (SIGMOD’17 §2.1)', () => {
+  it('of 2 of 3 is lost after a zone plus one node, which 4 of 6 survives (SIGMOD’17 §2.1)', () => {
     const reads = (rule: QuorumRuleId) =>
       calculateLossRisks(rule, DEFAULT_FAILURES, 6_400).reads.perYear;
     // A one-hour zone outage occurs three times in ten years, and a failure of any of the other
@@ -55,7 +55,7 @@ describe('a quorum', () => {
   });
 });
 
-it('gives nothing a chance above 1', () => {
+it('never reports a probability above 1', () => {
   const worst = failures(30 / 365.25, 30 / 365.25, DAY_US, HOUR_US);
   for (const { id } of QUORUM_RULES)
     for (const { chance } of Object.values(calculateLossRisks(id, worst, 6_400)))
@@ -72,7 +72,7 @@ const SMALL_FLEETS = [
 
 describe('the Markov chain', () => {
   it.each(SMALL_FLEETS)(
-    'of %s agrees with every state of its fleet',
+    'of %s agrees with a brute-force enumeration of a small fleet',
     (rule, zoneOf, write, groups) => {
       const slow = failures(0.5, 0.5, 5 * DAY_US, 3 * DAY_US);
       const risks = calculateLossRisks(rule, slow, groups);
@@ -96,7 +96,7 @@ describe('the Markov chain', () => {
     ['2/3', 'reads', failures(1, 1, HOUR_US, seconds(600)), 500, 200],
     ['2/3', 'data', failures(1 / 12, 1 / 12, DAY_US, HOUR_US), 3, 1_000],
   ] as const)(
-    'of %s agrees on %s with fleets played out',
+    'of %s agrees on lost %s with a simulation of the whole fleet',
     (rule, loss, failureTimes, groups, years) => {
       const { timesPerYear, chance } = calculateLossRisks(rule, failureTimes, groups)[loss];
       const times = simulateFleetYears(rule, loss, toAnnualRates(failureTimes), { groups, years });
@@ -124,11 +124,11 @@ const simulateBatches = (
 
 describe('the simulation', () => {
   it.each([
-    ['as the page begins', DEFAULT_FAILURES],
-    ['where everything fails often', failures(1 / 12, 1 / 12, DAY_US, HOUR_US)],
-    ['where nodes fail often', failures(1 / 12, 1_000, HOUR_US, seconds(10))],
-    ['where hardly anything fails', failures(30, 1_000, seconds(60), seconds(1))],
-  ])('agrees with the chain, %s', (_, failureTimes) => {
+    ['with the default settings', DEFAULT_FAILURES],
+    ['when nodes and zones fail often', failures(1 / 12, 1 / 12, DAY_US, HOUR_US)],
+    ['when only nodes fail often', failures(1 / 12, 1_000, HOUR_US, seconds(10))],
+    ['when failures are rare', failures(30, 1_000, seconds(60), seconds(1))],
+  ])('agrees with the Markov chain %s', (_, failureTimes) => {
     const samples = simulateBatches(failureTimes, [[1, 60]]);
     const estimates = QUORUM_RULES.flatMap(({ id }) => {
       const exact = calculateLossRisks(id, failureTimes, 6_400);
@@ -146,7 +146,7 @@ describe('the simulation', () => {
       expect(Math.abs(exact - value)).toBeLessThan(2 * (high - value));
   });
 
-  it('finds the same bits however its parts are shared out', () => {
+  it('gives bit-identical results however the jobs are batched', () => {
     const atOnce = simulateBatches(DEFAULT_FAILURES, [[1, 30]]);
     expect(
       simulateBatches(DEFAULT_FAILURES, [

@@ -11,14 +11,14 @@ function measureGrowth(over: string) {
   return { aurora: aurora!, mysql: mysql!, check };
 }
 
-it('grows with the log for MySQL alone, as calculated', () => {
+it('recovery time grows with the log only for MySQL, and matches the calculation', () => {
   const { aurora, mysql, check } = measureGrowth('log');
   expect(Math.abs(aurora.times - 1)).toBeLessThan(0.2);
   expect(mysql.times).toBeGreaterThan(4);
   expect(check).toMatchObject({ verdict: 'agrees' });
 }, 60_000);
 
-it('about doubles with a hundred times the groups, all of which are read', () => {
+it('Aurora reads from every group, and takes about twice as long with 100 times as many groups', () => {
   const { aurora, check } = measureGrowth('volume');
   expect(aurora.times).toBeCloseTo(2, 0);
   expect(aurora.why).toContain('1,201 pages read');

@@ -4,7 +4,7 @@ import type { Act } from '../../../sim/aurora/intervention.ts';
 import { millis } from '../../../sim/engine/time.ts';
 import { measureAuroraOutcome } from './aurora-outcome.ts';
 
-describe('commits that wait', () => {
+describe('delayed commits', () => {
   const countDelayedCommits = (...extraActs: readonly (readonly [ms: number, act: Act])[]) => {
     const acts = [
       ...['A1', 'A2', 'B1'].map((target) => [20, { op: 'crash', target }] as const),
@@ -17,12 +17,12 @@ describe('commits that wait', () => {
     ).length;
   };
 
-  it('are counted whichever replica goes down meanwhile', () => {
+  it('are still counted when a replica goes down', () => {
     expect(countDelayedCommits()).toBeGreaterThan(3);
     expect(countDelayedCommits([40, { op: 'crash', target: 'R1' }])).toBe(countDelayedCommits());
   });
 
-  it('are let go of when their writer goes down', () => {
+  it('are discarded when their writer goes down', () => {
     expect(countDelayedCommits([40, { op: 'crash', target: 'W' }])).toBe(0);
   });
 });

@@ -24,17 +24,17 @@ function runAndCrossCheck(engine: EngineVersion, settings: string) {
 // Under 6 of 6, any delay in a repair shows up directly as time without writes.
 const FREQUENT_FAILURES = 'of=6/6&node=3000&ms=1000';
 
-it('no timer keeps writes from being possible as long as counting copies says', () => {
+it('write availability matches the calculation, because no timer delays repairs', () => {
   expect(runAndCrossCheck(5, FREQUENT_FAILURES).check).toMatchObject({ verdict: 'agrees' });
 }, 60_000);
 
-it('engine 4 keeps its answer, and is told to wait for rounds', () => {
+it('engine version 4 keeps its result, and the cross-check mentions its slow repair rounds', () => {
   const { check, rules } = runAndCrossCheck(4, FREQUENT_FAILURES);
   expect(rules[0]?.writable.value).toMatchInlineSnapshot(`0.25375105`);
   expect(check).toEqual({ verdict: 'differs', says: expect.stringContaining('every 200 ms') });
 }, 60_000);
 
-it('says where there is no calculation', () => {
+it('explains why no calculation applies', () => {
   const setup = { run: DEFAULT_RUN, asked: parseRulesParams(new Map([['fails', 'by-hand']])) };
   expect(crossCheckAvailability(setup, {}, estimateAvailabilityByRule(setup))).toEqual({
     verdict: 'none',

@@ -44,7 +44,7 @@ function availability(run: Run, rule: QuorumRuleId) {
   );
 }
 
-describe('a rule', () => {
+describe('a quorum rule', () => {
   // Group 0 is on A1, A2, B1, B2, C1 and C2; groups 1 and 3 are on the other nodes.
   it.each([
     ['4/6', ['A1', 'A2', 'B1'], [0.2, 1]],
@@ -59,11 +59,14 @@ describe('a rule', () => {
     ['mysql', ['C1'], [1, 1]],
     ['mysql', ['A2'], [0.2, 1]],
     ['mysql', ['A1'], [0.2, 0.2]],
-  ] as const)('%s without %j stops writes and reads where it should', (rule, hosts, parts) => {
-    expect(availability(runWithActs(...crashes(...hosts)), rule)).toEqual(parts);
-  });
+  ] as const)(
+    '%s has the expected write and read availability with %j down',
+    (rule, hosts, parts) => {
+      expect(availability(runWithActs(...crashes(...hosts)), rule)).toEqual(parts);
+    },
+  );
 
-  it('loses an answered write with all copies that had it', () => {
+  it('loses an acknowledged write only when every segment that holds it is destroyed', () => {
     const lose = (...hosts: string[]) =>
       runWithActs(...hosts.map((target) => [50, { op: 'lose', target }] as const));
     const lost = (run: Run, rule: QuorumRuleId): number => {
@@ -77,7 +80,7 @@ describe('a rule', () => {
   });
 });
 
-describe('failures at random', () => {
+describe('random failures', () => {
   const rates = {
     nodeMtbfUs: millis(500),
     zoneMtbfUs: null,
@@ -89,7 +92,7 @@ describe('failures at random', () => {
       generateRandomFailures(each, 4, seed, millis(1_000)).filter(({ act }) => act.op === 'crash'),
     ).flat().length;
 
-  it('come as often as they should, and each is mended', () => {
+  it('occur at the configured rate, and every crash is followed by a restore', () => {
     // Twelve nodes, each up for 500 ms on average and then down for 50 ms, over 200 one-second
     // runs.
     expect(countCrashes(rates) / (12 * 200 * (1_000 / 550))).toBeCloseTo(1, 1);
@@ -100,7 +103,7 @@ describe('failures at random', () => {
   });
 });
 
-describe('an estimate', () => {
+describe('a confidence interval', () => {
   /**
    * Returns synthetic results whose commit latencies are correlated within each run, with a true
    * median of 1,000.
@@ -120,7 +123,7 @@ describe('an estimate', () => {
     return { samples, examples: new Map(), worst: null, standstills: [] };
   }
 
-  it('lies where it says 95 times in 100', () => {
+  it('contains the true value 95% of the time', () => {
     const statistics = Array.from(
       { length: 400 },
       (_, seed) => computeRuleStatistics(syntheticResult(seed), 1_000)!,
@@ -133,13 +136,13 @@ describe('an estimate', () => {
     expect(coveragePercent('p50Us', 1_000)).toBeGreaterThan(92);
   });
 
-  it('leaves room for what has not happened yet', () => {
+  it('allows for outages that have not been observed', () => {
     const { readable } = computeRuleStatistics(syntheticResult(1), 1_000)!;
     expect(readable).toEqual({ value: 1, low: 1 - 3 / 200, high: 1 });
   });
 });
 
-it('says for how long writes were possible where nobody wrote', () => {
+it('reports write availability even when there is no workload', () => {
   const { scenario } = runWithActs();
   const { config } = scenario;
   const workload = { ...config.workload, on: false };
@@ -156,17 +159,17 @@ it('says for how long writes were possible where nobody wrote', () => {
   });
 });
 
-describe('the comparison', () => {
+describe('the rules experiment', () => {
   const setup = { run: DEFAULT_RUN, asked: settings('of=4/6,6/6&runs=24&ms=300&node=600') };
   const { initialResult, merge, runBatch } = QUORUM_RULES_EXPERIMENT;
   const fullResult = merge(initialResult(setup), runBatch(setup, 1, 24));
 
-  it('is the same in one piece or in several', () => {
+  it('gives the same result in one batch or in several', () => {
     const parts = [runBatch(setup, 1, 5), runBatch(setup, 6, 23), runBatch(setup, 24, 24)];
     expect(parts.reduce(merge, initialResult(setup))).toEqual(fullResult);
   });
 
-  it('shows a hundred commits, the shortest first, each of which is in its run', () => {
+  it('returns 100 example commits in ascending order of latency, each reproducible from its seed', () => {
     const dots = latencyPercentileDots(fullResult['6/6']!);
     expect(dots).toHaveLength(100);
     const waits = dots.map(({ waitedUs }) => waitedUs ?? Number.POSITIVE_INFINITY);
@@ -181,7 +184,7 @@ describe('the comparison', () => {
     }
   });
 
-  it('reports the worst commit with a link that opens its moment', () => {
+  it('reports the slowest commit with a link to the moment it was queued', () => {
     const [report] = buildRulesReport(setup, fullResult);
     const { seed, queuedUs, link } = report!.worst!;
     const opened = decodeLink(link);

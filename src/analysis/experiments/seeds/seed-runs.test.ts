@@ -21,8 +21,8 @@ const runSeeds = (run: Run, from = 1, to = 10) =>
   MULTI_SEED_EXPERIMENT.runBatch({ run, slices }, from, to);
 const latencySummary = (run: Run) => summarizeLatencies(runSeeds(run).spread, slices);
 
-describe('a run on many seeds', () => {
-  it('is counted the same in one piece or in several', () => {
+describe('the multi-seed experiment', () => {
+  it('gives the same result in one batch or in several', () => {
     const singleBatch = runSeeds(DEFAULT_RUN, 1, 6);
     const { spread } = runSeeds(DEFAULT_RUN, 1, 2);
     mergeLatencyHistograms(spread, runSeeds(DEFAULT_RUN, 3, 6).spread);
@@ -30,7 +30,7 @@ describe('a run on many seeds', () => {
     expect(singleBatch.broken).toBe(0);
   });
 
-  it('orders acknowledgements: each comes later than the one before, and the fourth is the quorum', () => {
+  it('reports ack latencies in arrival order, with the fourth ack completing the quorum', () => {
     const { acks, quorums, waits } = latencySummary(DEFAULT_RUN);
     const medians = acks.map(({ p50Us }) => p50Us);
     expect(medians).toHaveLength(6);
@@ -40,7 +40,7 @@ describe('a run on many seeds', () => {
     expect(waits.all!.p50Us).toBeLessThan(waits.all!.p95Us);
   });
 
-  it('replays what was done: with three copies away commits wait in every seed', () => {
+  it('replays the interventions: with three segments down, commits block on every seed', () => {
     const crashes = (['A1', 'B1', 'C1'] as const).map(
       (target) => [30, { op: 'crash', target }] as const,
     );
@@ -49,12 +49,12 @@ describe('a run on many seeds', () => {
     expect(waits.bands.every(({ fromUs }) => fromUs < millis(40))).toBe(true);
   });
 
-  it('says in how many seeds an act found nothing to do', () => {
+  it('counts the seeds on which an act was refused', () => {
     const twice = runWith([10, { op: 'crash', target: 'B2' }], [20, { op: 'crash', target: 'B2' }]);
     expect([...runSeeds(twice).refused]).toEqual([[millis(20), 10]]);
   });
 
-  it('leaves out what was done after the stretch', () => {
+  it('ignores interventions after the measured interval', () => {
     const later = runWith([61, { op: 'crash-zone', az: 'A' }]);
     expect(runSeeds(later)).toEqual(runSeeds(DEFAULT_RUN));
   });

@@ -3,7 +3,7 @@ import { runSweep } from '../curves/sweep.testkit.ts';
 import { THROUGHPUT_EXPERIMENT } from './throughput-experiment.ts';
 
 it.each(['reads', 'writes'])(
-  '%s double with the size until clients limit them, as calculated',
+  '%s double with instance size until limited by connections, matching the calculation',
   (load) => {
     const { answer, check, curves } = runSweep(
       THROUGHPUT_EXPERIMENT,
@@ -26,7 +26,7 @@ it.each(['reads', 'writes'])(
   60_000,
 );
 
-it('has table 3 beside writes only, and blames no bound that is far', () => {
+it('shows Table 3 only for writes, and names no single bottleneck when both bounds are far off', () => {
   const measured = { perSecond: 1_000, iosPerTransaction: 1 };
   const runs = [50, 200, 500, 5_000].map((x) => ({ x, measured }));
   const report = (load: string) =>

@@ -54,7 +54,7 @@ const submissionsIn = (events: Iterable<AuroraEvent | BaselineEvent>): readonly 
       : [],
   );
 
-describe('the same work on both systems', () => {
+describe('the same workload on Aurora and mirrored MySQL', () => {
   const acts = fc.constantFrom<Act>(
     { op: 'write', count: 3 },
     { op: 'read', target: 'R1' },
@@ -70,7 +70,7 @@ describe('the same work on both systems', () => {
     selector: ([ms]) => ms,
   });
 
-  it('clients are given the same statements at the same times, whatever is done, and every time', () => {
+  it('submits the same statements at the same times, for any faults and on every replay', () => {
     fc.assert(
       fc.property(scripts, fc.integer({ min: 0, max: 1_000 }), (script, seed) => {
         const run = runOf(
@@ -87,7 +87,7 @@ describe('the same work on both systems', () => {
     );
   });
 
-  it('what the mirrored database has committed is found on the cluster, each commit once', () => {
+  it('matches each MySQL commit with exactly one Aurora commit', () => {
     const { aurora, mysql } = readBothHistories(runOf('first-write'), millis(600));
     const keys = new Map(aurora.all.map(({ txn }) => [aurora.keyOf(txn), txn]));
     expect(mysql.all.length).toBeGreaterThan(100);
@@ -103,7 +103,7 @@ describe('the same work on both systems', () => {
     expect(mysql.all.some(({ key, txn }) => keys.get(key) !== txn)).toBe(true);
   });
 
-  it('a commit of several statements is found by the one that ends it', () => {
+  it('keys a multi-statement transaction by its last statement', () => {
     const begin = { kind: 'begin' } as const;
     const commit = { kind: 'commit' } as const;
     const update = (id: number): Statement => ({
@@ -126,7 +126,7 @@ describe('the same work on both systems', () => {
     expect(mysql.all.map(({ text }) => text)[0]).toBe('COMMIT');
   });
 
-  it('after a crash and a restart, answers belong to what was asked', () => {
+  it('keeps commit keys distinct after a crash and restart', () => {
     const acts: readonly (readonly [number, Act])[] = [
       [200, { op: 'crash', target: 'W' }],
       [260, { op: 'restore', target: 'W' }],
@@ -140,7 +140,7 @@ describe('the same work on both systems', () => {
   });
 });
 
-describe('what was not read', () => {
+describe('a history that starts mid-run', () => {
   /**
    * Reads the first 300 ms into two histories: one from the start, and one that skips the first 100
    * events.
@@ -168,15 +168,15 @@ describe('what was not read', () => {
       () =>
         readFullAndPartial(openMysqlTimeline(runOf('first-write')), () => new MysqlCommitHistory()),
     ],
-  ] as const)('from the beginning is not the whole of %s', (_, read) => {
+  ] as const)('is marked as incomplete for %s', (_, read) => {
     const [full, partial] = read();
     expect(partial.all.length).toBeGreaterThan(0);
     expect([full.isComplete, partial.isComplete]).toEqual([true, false]);
   });
 });
 
-describe('what a mirrored commit waits for', () => {
-  it('its steps follow each other without a pause, from its group to its answer', () => {
+describe('the commit path of mirrored MySQL', () => {
+  it('consists of consecutive hops from the start of the group commit to the acknowledgment', () => {
     const { mysql } = readBothHistories(runOf('first-write'), millis(400));
     for (const { groupStartUs, queuedUs, returnedUs, waitedUs, path } of mysql.all) {
       expect(path.map(({ block }) => block)).toEqual(['redo', 'binlog']);

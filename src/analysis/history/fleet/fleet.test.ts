@@ -50,7 +50,7 @@ function bruteForceHistogram(
 const histogramOf = (fleet: StorageFleet) => computeHostLossImpact(fleet, () => false).histogram;
 
 describe('the fleet of a run', () => {
-  it('has the six hosts of each group and nothing missing', () => {
+  it('has six healthy segments per group, on the same hosts as in the run', () => {
     const view = runWith();
     const fleet = fleetFromView(view);
     expect(fleet.groupCount).toBe(view.groups.length);
@@ -63,7 +63,7 @@ describe('the fleet of a run', () => {
     expect(histogramOf(fleet)).toEqual([0, 0, 0, 0, 0, 0, view.groups.length]);
   });
 
-  it('tells what the loss of a host leaves before and after it is lost alike', () => {
+  it('predicts the same impact for a host loss as an actual crash has', () => {
     const expected = computeHostLossImpact(fleetFromView(runWith()), ({ id }) => id === 'A1');
     const fleet = fleetFromView(runWith([{ op: 'crash', target: 'A1' }]));
     expect(histogramOf(fleet)).toEqual(expected.histogram);
@@ -71,7 +71,7 @@ describe('the fleet of a run', () => {
     expect(fleet.hosts.find(({ id }) => id === 'A1')?.downReason).toBe('down');
   });
 
-  it('shows an isolated host as out of reach and a copy on its way as being filled', () => {
+  it('marks the segments of a partitioned host as isolated, and replacement segments as filling', () => {
     const partitioned = fleetFromView(runWith([{ op: 'isolate', target: 'B2', on: true }]));
     const states = [...Array(partitioned.groupCount).keys()].flatMap((g) =>
       [0, 1, 2, 3, 4, 5]
@@ -94,11 +94,11 @@ describe('the fleet of a run', () => {
   });
 });
 
-describe('the fleet at scale', () => {
+describe('an extrapolated fleet', () => {
   const healthyView = runWith();
 
   it.each(VOLUME_SIZE_PRESETS.map(({ groups }) => groups))(
-    'keeps six copies of each of %i groups on six hosts, two in each zone',
+    'places each of %i groups on six distinct hosts, two in each zone',
     (groups) => {
       const fleet = extrapolateFleet(healthyView, groups);
       expect(fleet.groupCount).toBe(groups);
@@ -114,7 +114,7 @@ describe('the fleet at scale', () => {
   );
 
   it.each(VOLUME_SIZE_PRESETS.map(({ groups }) => groups))(
-    'counts what losses leave of %i groups as brute force does',
+    'computes the impact of host losses on %i groups as a brute-force count does',
     (groups) => {
       const fleet = extrapolateFleet(healthyView, groups);
       const losses: readonly ((host: FleetHost) => boolean)[] = [
@@ -131,7 +131,7 @@ describe('the fleet at scale', () => {
     },
   );
 
-  it('has down what is down in the run, by zone and number', () => {
+  it('marks the same zones and hosts as down as the run does', () => {
     const view = runWith([
       { op: 'crash-zone', az: 'C' },
       { op: 'crash', target: 'A1' },
@@ -147,7 +147,7 @@ describe('the fleet at scale', () => {
     expect(fleet.readsOk.every((ok) => ok === 1)).toBe(true);
   });
 
-  it('counts four of six as quorum, three of four where a zone was given up', () => {
+  it('counts only four segments per group once a zone is excluded from the quorum', () => {
     const view = runWith([{ op: 'extended-loss', az: 'C', on: true }], seconds(2));
     expect(view.groups[0]?.copies).toBe(4);
     const fleet = extrapolateFleet(view, 64);
@@ -156,7 +156,7 @@ describe('the fleet at scale', () => {
   });
 });
 
-describe('healing at scale', () => {
+describe('repair in an extrapolated fleet', () => {
   /**
    * Simulates a cluster under load and, at successive times, yields its own fleet and an
    * extrapolation to 1,024 groups.
@@ -182,7 +182,7 @@ describe('healing at scale', () => {
       fleet.segmentAt(Math.floor(at / SLOTS_PER_GROUP), at % SLOTS_PER_GROUP),
     ).filter((segment) => segment?.status.name === status);
 
-  it('goes through a zone that is back as it does in the run, the first groups first', () => {
+  it('catches up a restored zone at the same pace as the run, lowest groups first', () => {
     const acts = [
       [5, { op: 'crash-zone', az: 'C' }],
       [105, { op: 'restore-zone', az: 'C' }],
@@ -203,7 +203,7 @@ describe('healing at scale', () => {
     expect([...fractions].at(-1)).toBe(0);
   });
 
-  it('has none that the run has not, where that has grown', () => {
+  it('shows no repairs that the run does not have, even after the volume has grown', () => {
     const acts = [
       [5, { op: 'grow' }],
       [100, { op: 'grow' }],
@@ -215,7 +215,7 @@ describe('healing at scale', () => {
     expect(segmentsWithStatus(first!.large, 'down')).toHaveLength(32);
   });
 
-  it('moves the copies of a dead node to others once the run has, and touches no other', () => {
+  it('moves only the segments of a destroyed node, and only once the run has moved them', () => {
     const fleets = [...fleetsOf([[5, { op: 'lose', target: 'B1' }]], 2_000)];
     const down = fleets.map(({ large }) => segmentsWithStatus(large, 'down').length);
     expect([down[0], down.at(-1)]).toEqual([32, 0]);

@@ -122,8 +122,8 @@ function expectAgreement(events: readonly AuroraEvent[]): PageOwnerIndex {
   return index;
 }
 
-describe('whose pages are', () => {
-  it('knows every page of the volume that a run begins with', () => {
+describe('PageOwnerIndex', () => {
+  it('accounts for every page of the initial volume', () => {
     const owners = expectAgreement([]);
     expect(owners.ownerOf(CATALOG_PAGE)).toEqual({ kind: 'catalogue' });
     for (let group = 0; group < IDLE_CONFIG.groups; group++) {
@@ -143,7 +143,7 @@ describe('whose pages are', () => {
     }
   });
 
-  it('agrees with a walk of all trees after tables were created and their pages were split', async () => {
+  it('matches a walk of all B-trees after table creation and page splits', async () => {
     const { events } = simulateUntil(2_000, await secondDatabase());
     const owners = expectAgreement(events);
     const groups = Array.from({ length: GROUPS }, (_, group) => owners.groupPages(group));
@@ -161,14 +161,14 @@ describe('whose pages are', () => {
       ]);
   });
 
-  it('agrees at every moment in between', async () => {
+  it('matches after every event that changes ownership', async () => {
     const { events } = simulateUntil(2_000, await secondDatabase());
     const ownershipEvents = events.filter(changesPageOwnership);
     expect(ownershipEvents.length).toBeGreaterThan(15);
     for (const { count } of ownershipEvents) expectAgreement(events.slice(0, count));
   });
 
-  it('agrees long after the accounts of most events are gone', async () => {
+  it('matches after most events have been evicted from the event cache', async () => {
     const acts = await secondDatabase();
     const memory = { spacing: 384, denseWindow: 1_000, density: 8, pageSize: 64, pages: 2 };
     const model = createAuroraModel(IDLE_CONFIG);
@@ -182,7 +182,7 @@ describe('whose pages are', () => {
       expect(fromLandmarks.groupPages(group)).toEqual(all.groupPages(group));
   });
 
-  it('takes back what a lost writer had given and recovery cancelled', async () => {
+  it('undoes a crashed writer’s allocations that recovery annulled', async () => {
     const acts = await secondDatabase();
     const split = simulateUntil(200, acts).events.filter(changesPageOwnership).at(3)!;
     const crash: Intervention = {

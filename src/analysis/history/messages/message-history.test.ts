@@ -4,8 +4,8 @@ import { causalConeOfEvent, causalConeOfMessage } from './causal-cone.ts';
 import { findNextPatternEvent } from './message-patterns.ts';
 import { interventionAt, recordRun } from './recorded-run.testkit.ts';
 
-describe('the history of messages', () => {
-  it('has under way what the cluster has under way, and no more', () => {
+describe('MessageHistory', () => {
+  it('has exactly the same messages in flight as the cluster view', () => {
     const { history, view } = recordRun(61);
     const inFlight = history.messages.filter(
       ({ arrivedN, lost, dueUs }) => arrivedN === null && (lost === null || dueUs > view.timeUs),
@@ -14,7 +14,7 @@ describe('the history of messages', () => {
     expect(inFlight.map(({ order }) => order)).toEqual(view.flights.map(({ id }) => id));
   });
 
-  it('has every message after what it answers, and in order of sending', () => {
+  it('lists messages in sending order, each arriving after it was sent', () => {
     const { history } = recordRun(60);
     const sent = history.messages.map(({ sentUs }) => sentUs);
     expect(sent).toEqual(sent.toSorted((a, b) => a - b));
@@ -24,14 +24,14 @@ describe('the history of messages', () => {
     }
   });
 
-  it('says of a lost message why, and never that it arrived', () => {
+  it('records why a message was lost, and never marks it as arrived', () => {
     const { history } = recordRun(200, [interventionAt(5, { op: 'drop-next', target: '0/e' })]);
     const lost = history.messages.filter((message) => message.lost !== null);
     expect(lost.map(({ to, lost }) => [to, lost])).toEqual([['0/e', 'dropped by the user']]);
     expect(lost.every(({ arrivedN, reach }) => arrivedN === null && reach < 1)).toBe(true);
   });
 
-  it('has six copies of each batch on their way to six members, and their acknowledgements', () => {
+  it('records six copies of a redo batch, and an ack from each segment', () => {
     const { history } = recordRun(60);
     const [batch] = history.messages.filter(({ kind }) => kind === 'redo');
     const batchCopies = history.messages.filter(
@@ -46,7 +46,7 @@ describe('the history of messages', () => {
     expect(acks.every(({ txns }) => txns.length > 0)).toBe(true);
   });
 
-  it('finds slow what a slow host sends', () => {
+  it('flags the messages of a slow host as slow', () => {
     const { history } = recordRun(300, [
       interventionAt(60, { op: 'slow', target: 'B2', on: true }),
     ]);
@@ -55,7 +55,7 @@ describe('the history of messages', () => {
     expect(onSlowHost.length).toBeGreaterThan(slow.length / 2);
   });
 
-  it('has the fourth acknowledgement of every commit seal it, and the late ones follow', () => {
+  it('marks only the fourth ack of each commit as completing the quorum', () => {
     const { history } = recordRun(60);
     const done = history.commits.filter(({ returned }) => returned !== null);
     expect(done.length).toBeGreaterThan(10);
@@ -69,7 +69,7 @@ describe('the history of messages', () => {
     }
   });
 
-  it('has waits broken and instances down when the writer goes away', () => {
+  it('records the outage of a crashed writer, and the reopening of the volume', () => {
     const { history } = recordRun(900, [
       interventionAt(20, { op: 'crash', target: 'W' }),
       interventionAt(400, { op: 'restore', target: 'W' }),
@@ -80,7 +80,7 @@ describe('the history of messages', () => {
     expect(history.events.map(({ action }) => action)).toContain('open');
   });
 
-  it('keeps no more than it promises', () => {
+  it('keeps the number of messages within its limit', () => {
     const { history } = recordRun(3_000);
     expect(history.messages.length).toBeLessThanOrEqual(3_750);
     expect(history.messages.length).toBeGreaterThanOrEqual(3_000);
@@ -88,7 +88,7 @@ describe('the history of messages', () => {
 });
 
 describe('the causal cone', () => {
-  it('of a commit returned is the statement, four copies written and their acknowledgements', () => {
+  it('of an acknowledged commit contains the query, four redo messages and four acks', () => {
     const { history } = recordRun(60);
     const [returned] = history.events.filter(({ action }) => action === 'return');
     const commit = history.commits.find(({ lsn }) => lsn === returned!.lsn);
@@ -113,7 +113,7 @@ describe('the causal cone', () => {
     );
   });
 
-  it('holds nothing that is later than what it explains', () => {
+  it('of a message contains no event later than that message', () => {
     const { history } = recordRun(60);
     for (const message of history.messages.slice(-40)) {
       const { lastEvent } = causalConeOfMessage(history.messages, message);
@@ -123,8 +123,8 @@ describe('the causal cone', () => {
   });
 });
 
-describe('patterns', () => {
-  it('are found in both directions, and not where there are none', () => {
+describe('the message pattern search', () => {
+  it('finds patterns in both directions, and returns null when there is none', () => {
     const { eventSource } = recordRun(60);
     const first = findNextPatternEvent(eventSource, 'Quorum write', 0, 1);
     const second = findNextPatternEvent(eventSource, 'Quorum write', first!.count, 1);
@@ -136,7 +136,7 @@ describe('patterns', () => {
     ).toBeNull();
   });
 
-  it('tell gap repair after a lost batch, and recovery after a crash', () => {
+  it('finds gap repair after a lost batch, and recovery after a crash', () => {
     const gap = recordRun(700, [interventionAt(5, { op: 'drop-next', target: '0/e' })]);
     expect(findNextPatternEvent(gap.eventSource, 'Gap repair', 0, 1)).not.toBeNull();
     const crash = recordRun(1_500, [

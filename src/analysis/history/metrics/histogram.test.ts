@@ -14,19 +14,19 @@ const histogramOf = (values: readonly number[]): Histogram => {
 };
 
 describe('a histogram', () => {
-  it('knows small values exactly', () => {
+  it('represents small values exactly', () => {
     for (let value = 0; value < 64; value++)
       expect(histogramQuantiles(histogramOf([value]), [0.5])).toEqual([value]);
   });
 
-  it('knows any value to one part in sixty', () => {
+  it('represents any value with a relative error of at most 1/60', () => {
     for (let value = 64; value < 2 ** 31; value = Math.ceil(value * 1.37)) {
       const [found = 0] = histogramQuantiles(histogramOf([value]), [0.5]) ?? [];
       expect(Math.abs(found - value) / value).toBeLessThanOrEqual(1 / 60);
     }
   });
 
-  it('finds what parts of all values lie below', () => {
+  it('computes quantiles', () => {
     const counts = histogramOf(Array.from({ length: 1_000 }, (_, i) => 1_000 + i));
     const [low = 0, median = 0, high = 0] = histogramQuantiles(counts, [0.05, 0.5, 0.95]) ?? [];
     expect(Math.abs(low - 1_050)).toBeLessThan(20);
@@ -34,7 +34,7 @@ describe('a histogram', () => {
     expect(Math.abs(high - 1_950)).toBeLessThan(40);
   });
 
-  it('is the same counted in one or in two', () => {
+  it('gives the same counts when merged from two parts', () => {
     const values = Array.from({ length: 500 }, (_, i) => (i * 7_919) % 10_007);
     const merged = histogramOf(values.slice(0, 200));
     mergeHistogram(merged, histogramOf(values.slice(200)));
@@ -42,7 +42,7 @@ describe('a histogram', () => {
     expect(totalCount(merged)).toBe(500);
   });
 
-  it('says when there is nothing', () => {
+  it('returns null quantiles when empty', () => {
     expect(histogramQuantiles(new Map(), [0.5])).toBeNull();
   });
 });

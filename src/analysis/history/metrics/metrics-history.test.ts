@@ -34,8 +34,8 @@ const act = (timeMs: number, action: Intervention['act']): Intervention => ({
   act: action,
 });
 
-describe('what is measured of commits', () => {
-  it('has every commit that returned, each with its acknowledgements in order', () => {
+describe('commit metrics', () => {
+  it('include every acknowledged commit, with its acks in order', () => {
     const { history, view } = simulateUntil(300);
     expect(history.commits.length).toBe(view.counters.commits);
     expect(history.commits.length).toBeGreaterThan(50);
@@ -52,7 +52,7 @@ describe('what is measured of commits', () => {
     expect(history.commits.slice(0, 40).every(({ acks }) => acks.length === 6)).toBe(true);
   });
 
-  it('counts what was sent: each boxcar to six copies, answered by each', () => {
+  it('count six messages per redo batch, and an ack for nearly all of them', () => {
     const { history } = simulateUntil(300);
     const { writes, acks, streams, bytes } = history.sent;
     expect(writes % 6).toBe(0);
@@ -63,7 +63,7 @@ describe('what is measured of commits', () => {
     expect(inOrder).toEqual(inOrder.toSorted((a, b) => a - b));
   });
 
-  it('keeps what a copy that is down owes as not acknowledged', () => {
+  it('include no acks from a node that is down', () => {
     const { history } = simulateUntil(200, [act(20, { op: 'crash', target: 'B2' })]);
     const later = history.commits.filter(({ queuedUs }) => queuedUs > millis(30));
     const onB2 = later.flatMap(({ acks }) => acks).filter(({ host }) => host === 'B2');
@@ -72,8 +72,8 @@ describe('what is measured of commits', () => {
   });
 });
 
-describe('how far things have come', () => {
-  it('agrees with the writer and its replicas', () => {
+describe('LSN progress', () => {
+  it('matches the state of the writer and the replicas', () => {
     const { history, view } = simulateUntil(300);
     const last = history.lsnProgress.at(-1)!;
     expect(last).toMatchObject({
@@ -88,7 +88,7 @@ describe('how far things have come', () => {
     }
   });
 
-  it('never has VDL above VCL, nor either above what was given out', () => {
+  it('keeps the VDL at or below the VCL, and the VCL at or below the allocated LSN', () => {
     const { history } = simulateUntil(300);
     for (const { allocated, vcl, vdl } of history.lsnProgress.filter(({ vdl }) => vdl > 0)) {
       expect(vdl).toBeLessThanOrEqual(vcl);
@@ -96,7 +96,7 @@ describe('how far things have come', () => {
     }
   });
 
-  it('follows the volume through a recovery', () => {
+  it('matches the volume after a recovery', () => {
     const { history, view } = simulateUntil(1_500, [
       act(20, { op: 'crash', target: 'W' }),
       act(400, { op: 'restore', target: 'W' }),
@@ -108,14 +108,14 @@ describe('how far things have come', () => {
   });
 });
 
-describe('healthy copies of the worst group', () => {
+describe('the healthy segment count of the worst group', () => {
   const faults: readonly (readonly [string, readonly Intervention[]])[] = [
     ['nothing', []],
     ['a host', [act(20, { op: 'crash', target: 'B2' }), act(300, { op: 'restore', target: 'B2' })]],
     ['a zone', [act(20, { op: 'crash-zone', az: 'C' }), act(300, { op: 'restore-zone', az: 'C' })]],
-    ['a lonely host', [act(20, { op: 'isolate', target: 'A1', on: true })]],
+    ['the connection to a host', [act(20, { op: 'isolate', target: 'A1', on: true })]],
   ];
-  it.each(faults)('are as many as the cluster shows when %s is lost', (_, interventions) => {
+  it.each(faults)('matches the cluster view when %s is lost', (_, interventions) => {
     let instantCount = 0;
     simulateUntil(600, interventions, (history, world) => {
       if (instantCount++ % 20 > 0 || history.segmentHealth.length === 0) return;
@@ -124,7 +124,7 @@ describe('healthy copies of the worst group', () => {
     });
   });
 
-  it('are told from what the cluster shows where accounts begin late', () => {
+  it('is taken from the cluster view when the history starts mid-run', () => {
     const world = new Kernel(createAuroraModel(config), 1, [
       act(20, { op: 'crash', target: 'B2' }),
     ]);
@@ -139,7 +139,7 @@ describe('healthy copies of the worst group', () => {
     expect(history.segmentHealth[0]!.at).toEqual(world.position);
   });
 
-  it('come back when a copy is made anew elsewhere', () => {
+  it('recovers when a lost segment is rebuilt on another node', () => {
     const { history, view } = simulateUntil(14_000, [act(20, { op: 'lose', target: 'B2' })]);
     expect(Math.min(...view.groups.map(({ healthy }) => healthy))).toBe(6);
     const counts = history.segmentHealth.map(({ healthy }) => healthy);

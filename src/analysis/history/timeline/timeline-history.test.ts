@@ -64,7 +64,7 @@ const ZONE_AND_NODE_FAILURES = script(
 );
 
 describe('availability', () => {
-  it('is what the view says of the quorums after each event', () => {
+  it('matches the quorum state in the cluster view after each event', () => {
     let status = initialVolumeStatus(CONFIG);
     let checkCount = 0;
     for (const [event, view] of simulate(ZONE_AND_NODE_FAILURES, 3_000)) {
@@ -78,7 +78,7 @@ describe('availability', () => {
     expect(checkCount).toBeGreaterThan(10);
   });
 
-  it('goes from yes to waiting to lost and back when a zone and two nodes go and come', () => {
+  it('goes from yes to waits to lost and back as a zone and two nodes fail and recover', () => {
     const levels = buildHistory(ZONE_AND_NODE_FAILURES, 3_000).availability.map(
       ({ writes }) => writes,
     );
@@ -86,7 +86,7 @@ describe('availability', () => {
     expect(changes).toEqual(['yes', 'waits', 'lost', 'waits', 'yes']);
   });
 
-  it('waits while nobody has the volume open, and knows who opened it', () => {
+  it('reports that writes wait while there is no writer, and records which instance opens the volume', () => {
     const history = buildHistory(script([20, { op: 'crash', target: 'W' }]), 3_000);
     const writes = history.availability.map(({ writes, stallReason }) => [writes, stallReason]);
     expect(writes).toContainEqual(['waits', 'no writer']);
@@ -100,7 +100,7 @@ describe('availability', () => {
     expect(new Set(reads)).toEqual(new Set(['yes']));
   });
 
-  it('can be taken up from a look at the cluster, also after a repair', () => {
+  it('can be computed from a cluster view, even after a repair', () => {
     const lost = script([20, { op: 'lose', target: 'B2' }]);
     let status = initialVolumeStatus(CONFIG);
     let end: ClusterView | null = null;
@@ -116,8 +116,8 @@ describe('availability', () => {
   });
 });
 
-describe('what is forgotten', () => {
-  it('from a fork on is as if it had never been read', () => {
+describe('discarded events', () => {
+  it('leave no trace after the history is truncated at a fork', () => {
     const history = buildHistory(ZONE_AND_NODE_FAILURES, 3_000);
     const shorter = buildHistory(ZONE_AND_NODE_FAILURES, 9.999);
     history.truncateFrom(millis(10));
@@ -128,7 +128,7 @@ describe('what is forgotten', () => {
     expect(history.keyEvents.count).toBeGreaterThan(3);
   });
 
-  it('is said, and what it led to is looked at', () => {
+  it('are recorded as a gap, and the state after the gap is read from the view', () => {
     const history = new TimelineHistory(CONFIG);
     const gap = { fromUs: millis(2), toUs: millis(12) };
     const events = [...simulate(ZONE_AND_NODE_FAILURES, 12)];
@@ -141,8 +141,8 @@ describe('what is forgotten', () => {
   });
 });
 
-describe('thinned times', () => {
-  it('keep every second, then every fourth, and how many there were', () => {
+describe('DownsampledTimestamps', () => {
+  it('keeps every second timestamp, then every fourth, and tracks the total count', () => {
     const times = new DownsampledTimestamps(8);
     for (let at = 1; at <= 16; at++) times.add(at * 10);
     expect(times.count).toBe(16);

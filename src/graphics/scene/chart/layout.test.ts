@@ -103,9 +103,9 @@ function crossings(layout: ChartLayout): readonly string[] {
   );
 }
 
-describe('the layout of a chart', () => {
+describe('layoutChart', () => {
   for (const machine of MACHINES) {
-    it(`has every transition of ${machine.id} as an arrow`, () => {
+    it(`draws every transition of ${machine.id} as an arrow`, () => {
       const [view] = viewsOfAllStates(machine);
       const { arrows, boxes } = layoutChart(view!, 'whole');
       const drawn = arrows.flatMap(({ from, to, events }) =>
@@ -120,7 +120,7 @@ describe('the layout of a chart', () => {
       );
     });
 
-    it(`lets no arrow of ${machine.id} cross words, and fits the inspector`, () => {
+    it(`routes no arrow of ${machine.id} through text, and fits the inspector`, () => {
       for (const view of viewsOfAllStates(machine)) {
         expect(crossings(layoutChart(view, 'whole'))).toEqual([]);
         const here = layoutChart(view, 'here', 268);
@@ -129,7 +129,7 @@ describe('the layout of a chart', () => {
       }
     });
 
-    it(`keeps what is inside a state of ${machine.id} inside, and everything on the page`, () => {
+    it(`keeps the states of ${machine.id} inside their parents and everything within bounds`, () => {
       for (const view of viewsOfAllStates(machine)) {
         const { boxes, arrows, widthPx, heightPx } = layoutChart(view, 'whole');
         for (const { path, x, y, w, h } of boxes) {
@@ -147,7 +147,7 @@ describe('the layout of a chart', () => {
   }
 
   it.each(['whole', 'here'] as const)(
-    'puts a storage node, %s, where it was looked at',
+    'matches the snapshot for a storage node at detail level %s',
     (detail) => {
       const view = viewsOfAllStates(storageNodeMachine).find(({ active }) =>
         active.includes('up'),
@@ -168,7 +168,7 @@ describe('the layout of a chart', () => {
     },
   );
 
-  it('puts regions side by side', () => {
+  it('places parallel regions side by side', () => {
     const [view] = viewsOfAllStates(storageNodeMachine);
     const { boxes } = layoutChart(view!, 'whole');
     const [speed, link] = ['up.speed', 'up.link'].map(
@@ -178,7 +178,7 @@ describe('the layout of a chart', () => {
     expect(speed!.x + speed!.w).toBeLessThan(link!.x);
   });
 
-  it('folds what is not lit, and leads its arrows to what hides their ends', () => {
+  it('collapses inactive states and points arrows at the collapsed parent', () => {
     const view = viewsOfAllStates(writerMachine).find(({ active }) =>
       active.includes('restarting'),
     )!;
@@ -188,7 +188,7 @@ describe('the layout of a chart', () => {
     expect(arrows.every(({ isActive }) => isActive)).toBe(true);
   });
 
-  it('is the same each time, and its arrows are paths', () => {
+  it('is deterministic and produces valid arrow paths', () => {
     const [view] = viewsOfAllStates(writerMachine);
     expect(layoutChart(view!, 'whole')).toEqual(layoutChart(view!, 'whole'));
     for (const arrow of layoutChart(view!, 'whole').arrows)

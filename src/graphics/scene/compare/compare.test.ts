@@ -91,7 +91,7 @@ const pictureOf = (moment: ComparisonMoment, size?: PictureSize) =>
   buildComparisonPicture(moment, null, testViewport(size));
 
 describe('the same transaction on both systems', () => {
-  it('waits for two messages on Aurora, and for twelve on the chain of mirrors', () => {
+  it('takes 2 hops on Aurora and 12 on mirrored MySQL', () => {
     const { moment } = momentAt(300);
     const { aurora, mysql } = moment.transaction as Required<ComparedTransaction> & {
       mysql: ComparedTransaction['aurora'];
@@ -102,7 +102,7 @@ describe('the same transaction on both systems', () => {
     expect(aurora.quorum?.copies).toBe(4);
   });
 
-  it('of the six copies one decides: the fourth to answer, at the very end of the wait', () => {
+  it('has only the segment that sends the fourth ack on its critical path', () => {
     const { aurora } = momentAt(300).moment.transaction!;
     const critical = aurora.bars.filter((bar) => bar.critical);
     expect(new Set(critical.map(({ lane }) => lane)).size).toBe(1);
@@ -112,12 +112,12 @@ describe('the same transaction on both systems', () => {
     expect(acks.filter(({ toUs }) => toUs <= aurora.quorum!.atUs)).toHaveLength(4);
   });
 
-  it('counts both ways also when the record is no longer kept', () => {
+  it('counts two hops even after the redo record has been evicted', () => {
     const commit = momentAt(300).both.aurora.all[0]!;
     expect(auroraWaterfall(commit, null, [], millis(300)).hops).toBe(2);
   });
 
-  it('no answer is drawn before it has come', () => {
+  it('shows no ack before it arrives', () => {
     const { both, view } = momentAt(300);
     const commit = both.aurora.all.find(({ acks, quorumUs }) => acks[5]!.atUs > quorumUs!)!;
     const record = both.aurora.recordOf(commit.lsn);
@@ -128,7 +128,7 @@ describe('the same transaction on both systems', () => {
     expect(at(millis(300)).filter(({ kind }) => kind === 'back')).toHaveLength(6);
   });
 
-  it('is the one asked for, also before MySQL has answered it', () => {
+  it('is the selected transaction, even before MySQL has committed it', () => {
     const { both, nowUs } = momentAt(300);
     const latest = both.aurora.all.at(-1)!;
     expect(commitPairAt(both, nowUs, latest.txn)).toEqual({ aurora: latest, mysql: null });
@@ -148,8 +148,8 @@ const withoutOldestCommits = (mysql: MysqlCommitHistory): CommitHistories['mysql
   findByKey: (key) => mysql.findByKey(key),
 });
 
-describe('what both cost', () => {
-  it('counts what the instance writes for a commit, and what a commit waits', () => {
+describe('commit statistics', () => {
+  it('report I/Os, bytes and latency per commit', () => {
     const { both, nowUs } = momentAt(500);
     const { aurora, mysql } = commitStatsAt(both, nowUs);
     expect(aurora.ios).toBeCloseTo(6, 0);
@@ -176,7 +176,7 @@ describe('what both cost', () => {
     expect(early.mysql).toMatchObject({ commits: 0, ios: null, p50Us: null });
   });
 
-  it('a slow disk is nothing to Aurora and everything to MySQL', () => {
+  it("show that a slow disk barely affects Aurora but more than doubles MySQL's latency", () => {
     const slow: Act = { op: 'slow', target: 'B1', on: true };
     const { both, nowUs } = momentAt(800, [[300, slow]]);
     const { aurora, mysql } = latencyChangesAt(both, millis(300), nowUs);
@@ -185,8 +185,8 @@ describe('what both cost', () => {
   });
 });
 
-describe('the picture', () => {
-  it('has six trips above the clock and twelve hops below, each of which can be pointed at', () => {
+describe('the comparison picture', () => {
+  it('has hit targets for 6 round trips above the time axis and 12 hops below it', () => {
     const { hitTargets, description } = pictureOf(momentAt(300).moment);
     const hops = hitTargets.filter(({ name }) => name.startsWith('MySQL'));
     const trips = hitTargets.filter((target) => !hops.includes(target));
@@ -195,7 +195,7 @@ describe('the picture', () => {
     expect(description).toBe('One parallel round trip versus 12 sequential hops.');
   });
 
-  it('has both on one clock', () => {
+  it('draws both systems on the same time scale', () => {
     const { moment } = momentAt(300);
     const { hitTargets } = pictureOf(moment);
     const bars = [...moment.transaction!.mysql!.bars, ...moment.transaction!.aurora.bars];
@@ -210,16 +210,16 @@ describe('the picture', () => {
     for (const scale of scales) expect(scale).toBeCloseTo(scales[0]!, 6);
   });
 
-  it.each(VIEWPORT_SIZES)('can be read in $widthPx × $heightPx', (size) => {
+  it.each(VIEWPORT_SIZES)('is legible at $widthPx × $heightPx', (size) => {
     for (const ms of [37, 100.5, 300])
       expect(findIllegibleTexts(pictureOf(momentAt(ms).moment, size).scene)).toEqual([]);
   });
 
-  it('is as it was looked at', () => {
+  it('matches the snapshot', () => {
     expect(serializeScene(pictureOf(momentAt(100.5).moment).scene)).toMatchSnapshot();
   });
 
-  it('no two items have one name', () => {
+  it('has unique item IDs', () => {
     const ids = sceneItems(pictureOf(momentAt(300).moment).scene).map(({ id }) => id);
     expect(ids.filter((id, i) => ids.indexOf(id) !== i)).toEqual([]);
   });
@@ -230,7 +230,7 @@ describe('the picture', () => {
     { op: 'crash', target: 'B1' },
     { op: 'crash', target: 'W' },
     { op: 'slow', target: 'B1', on: true },
-  ])('says that one has stopped just when it answers nothing more: %o', (act) => {
+  ])('reports a system as stopped exactly when its commits stop: %o', (act) => {
     const { moment } = momentAt(140, [[100, act]]);
     const { both } = momentAt(220, [[100, act]]);
     expect(moment.stopped).toEqual({
@@ -241,14 +241,14 @@ describe('the picture', () => {
     expect(description.includes('stopped')).toBe(sceneTexts(scene).includes('stopped'));
   });
 
-  it('says nothing of a MySQL that has not been computed so far', () => {
+  it('does not mention MySQL until its simulation has caught up', () => {
     const { moment, view } = momentAt(140, [[100, { op: 'crash', target: 'W' }]]);
     expect(pictureOf({ ...moment, stopped: findStoppedSystems(view, null) }).description).toBe(
       'Writes have stopped on Aurora.',
     );
   });
 
-  it('steps back while it is being computed', () => {
+  it('is dimmed while the MySQL simulation is catching up', () => {
     const { scene } = pictureOf({ ...momentAt(100.5).moment, isBehind: true });
     expect(Math.max(...scene.actors.map(({ alpha = 1 }) => alpha))).toBe(0.5);
   });

@@ -10,13 +10,13 @@ describe('the level of detail', () => {
     [401, 800, 2],
     [20, 119, 2],
     [20, 15, 3],
-  ] as const)('of %i messages whose hop lasts %i ms is %i', (inFlight, hopMs, level) => {
+  ] as const)('for %i messages with a %i ms hop is %i', (inFlight, hopMs, level) => {
     expect(chooseDetailLevel(inFlight, hopMs, false, 0)).toBe(level);
   });
-  it('shows nothing that moves when motion is reduced', () => {
+  it('is static when reduced motion is requested', () => {
     expect(chooseDetailLevel(1, 800, true, 0)).toBe(3);
   });
-  it('grows finer again only with a fifth to spare', () => {
+  it('returns to a finer level only with a 20% margin', () => {
     expect(chooseDetailLevel(55, 800, false, 1)).toBe(1);
     expect(chooseDetailLevel(49, 800, false, 1)).toBe(0);
     expect(chooseDetailLevel(20, 130, false, 2)).toBe(2);

@@ -26,7 +26,7 @@ const FIGURE_TEXT: FigureText = {
     {
       symbol: null,
       name: '',
-      description: 'several words that have to be told on more than one line',
+      description: 'several words that have to be wrapped on more than one line',
     },
   ],
 };
@@ -37,8 +37,8 @@ const buildFigure = (transparent = false): ExportFigure =>
 const textsOf = ({ parts }: ExportFigure): readonly TextItem[] =>
   parts.flatMap(({ items }) => items.filter((item) => item.kind === 'text'));
 
-describe('a plate', () => {
-  it('tells title, caption, facts, legend and link around the picture', () => {
+describe('an exported figure', () => {
+  it('includes the title, caption, facts, legend and link', () => {
     const texts = textsOf(buildFigure()).map(({ text }) => text);
     for (const part of ['First write: Cluster', 'Three zones.', 'Redo', 'a solid line'])
       expect(texts).toContain(part);
@@ -46,7 +46,7 @@ describe('a plate', () => {
     expect(texts.some((text) => text.startsWith('https://example.test/#v1.d.'))).toBe(true);
   });
 
-  it('keeps its parts one below another, inside of itself', () => {
+  it('stacks its parts vertically within its bounds', () => {
     const { parts, width, height } = buildFigure();
     for (const [i, part] of parts.entries()) {
       const next = parts[i + 1];
@@ -56,7 +56,7 @@ describe('a plate', () => {
     }
   });
 
-  it('lets no text run out of its part', () => {
+  it('keeps each text within the width of its part', () => {
     for (const { w, items } of buildFigure().parts) {
       for (const item of items) {
         if (item.kind === 'text') expect(item.x + item.w).toBeLessThanOrEqual(w);
@@ -64,12 +64,12 @@ describe('a plate', () => {
     }
   });
 
-  it('cuts a link that no picture has room for, and says so', () => {
+  it('truncates a long link with an ellipsis', () => {
     const last = textsOf(buildFigure()).at(-1);
     expect(last?.text).toMatch(/…$/);
   });
 
-  it('has no ground of its own where it is to be transparent', () => {
+  it('has no background when transparent', () => {
     expect(buildFigure().background).not.toBeNull();
     const transparentFigure = buildFigure(true);
     expect(transparentFigure.background).toBeNull();
@@ -77,8 +77,8 @@ describe('a plate', () => {
   });
 });
 
-describe('a wrapped text', () => {
-  it('loses no word and no order', () => {
+describe('wrapText', () => {
+  it('keeps all words in order', () => {
     const text = 'one two three four five six seven';
     const lines = wrapText(text, '12px X', 80, estimateTextWidth);
     expect(lines.length).toBeGreaterThan(1);

@@ -20,7 +20,7 @@ const labelRequest = fc.record({
   priority: fc.integer({ min: 0, max: 400 }),
 });
 
-it('labels never overlap, are never clipped and never cover what stands', () => {
+it('keeps labels inside the area and clear of obstacles and each other', () => {
   fc.assert(
     fc.property(fc.array(labelRequest, { maxLength: 60 }), (requests) => {
       const placed = placeLabels(requests, area, [obstacle], estimateTextWidth);
@@ -34,7 +34,7 @@ it('labels never overlap, are never clipped and never cover what stands', () => 
   );
 });
 
-it('the label that matters most gets its place', () => {
+it('places the label with the highest priority first', () => {
   const at = { anchors: [{ x: 100, y: 100 }], fill: '#fff', clearance: 10 };
   const requests = [
     { ...at, id: 'a', text: '1041', priority: 1 },
@@ -45,14 +45,14 @@ it('the label that matters most gets its place', () => {
   expect(first?.x).toBe(110);
 });
 
-it('leaves out what matters less than it has to, whatever room there is', () => {
+it('omits labels below the minimum priority even if they fit', () => {
   const at = { anchors: [{ x: 100, y: 100 }], fill: '#fff', clearance: 10 };
   const requests = [42, 142].map((priority) => ({ ...at, id: `${priority}`, text: 'x', priority }));
   const placed = placeLabels(requests, area, [], estimateTextWidth, { minPriority: 60 });
   expect(placed.map(({ request: { id } }) => id)).toEqual(['142']);
 });
 
-it('says a thing once', () => {
+it('places duplicate text only once', () => {
   const requests = [1, 2].map((k) => ({
     id: String(k),
     text: '1042',
@@ -64,7 +64,7 @@ it('says a thing once', () => {
   expect(placeLabels(requests, area, [], estimateTextWidth)).toHaveLength(1);
 });
 
-it('a cut text fits and says that it is cut', () => {
+it('truncates text to fit and ends it with an ellipsis', () => {
   fc.assert(
     fc.property(
       fc.string({ maxLength: 40 }),

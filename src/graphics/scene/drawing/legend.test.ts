@@ -11,7 +11,7 @@ describe.each([
   ['the space-time diagram', SPACETIME_LEGEND],
   ['the fleet', FLEET_LEGEND],
 ])('the legend of %s', (_, entries) => {
-  it('tells every mark by a picture of its own, different from all others', () => {
+  it('draws a distinct symbol for each entry', () => {
     for (const theme of ['dark', 'light'] as const) {
       const pictures = entries.map((entry) =>
         renderSceneSvg(buildLegendSymbolScene(entry, theme, estimateTextWidth)),
@@ -20,7 +20,7 @@ describe.each([
     }
   });
 
-  it('has a name and a sentence for each', () => {
+  it('has a unique name and a description for each entry', () => {
     expect(new Set(entries.map(({ name }) => name)).size).toBe(entries.length);
     for (const { description } of entries) expect(description.length).toBeGreaterThan(8);
   });

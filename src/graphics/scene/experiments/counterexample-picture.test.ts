@@ -31,8 +31,8 @@ const pictureOf = (acts: number, partedUs: number, widthPx: number) => {
   return buildCounterexamplePicture(counterexample, null, testViewport({ widthPx, heightPx: 380 }));
 };
 
-describe('the picture of a broken rule', () => {
-  it('has an act once before the runs part, and on both tracks after it', () => {
+describe('the counterexample picture', () => {
+  it('draws an act once before the runs diverge, and on both tracks afterward', () => {
     const { hitTargets } = pictureOf(4, 25, 760);
     expect(hitTargets.filter(({ step: { kind } }) => kind === 'act')).toHaveLength(2 + 2 * 2);
     expect(hitTargets.filter(({ run }) => run === 'whole')).toHaveLength(2 + 1);
@@ -44,12 +44,15 @@ describe('the picture of a broken rule', () => {
     [3, 5, 390],
     [9, 2_000, 390],
     [9, 45, 320],
-  ])('keeps to its room with %i acts, parted at %i µs, in %i px', (acts, partedUs, widthPx) => {
-    const { scene } = pictureOf(acts, partedUs, widthPx);
-    expect(findIllegibleTexts(scene)).toEqual([]);
-  });
+  ])(
+    'is legible with %i acts, diverging at %i µs, at a width of %i px',
+    (acts, partedUs, widthPx) => {
+      const { scene } = pictureOf(acts, partedUs, widthPx);
+      expect(findIllegibleTexts(scene)).toEqual([]);
+    },
+  );
 
-  it('tells where the difference begins, and not what both runs do', () => {
+  it('labels the first difference, but not events common to both runs', () => {
     const texts = sceneTexts(pictureOf(4, 25, 760).scene);
     expect(texts).toContain('event at 500');
     expect(texts).not.toContain('event at 600');

@@ -46,7 +46,7 @@ describe.each([
   [900, 540],
 ])('a chart of %i × %i', (widthPx, heightPx) => {
   it.each([DOUBLING, DIVERGING])(
-    'keeps its words apart, and reads each point: $scale',
+    'is legible and describes every point on a $scale scale',
     (report) => {
       const { scene, hitTargets } = buildCurvesPicture(
         report,
@@ -67,7 +67,7 @@ it('labels calibrated points, and only those', () => {
   expect(describeCurvePointById(DIVERGING, 'Aurora, 100 vCPUs')).not.toContain('calibrated');
 });
 
-it('calls published only what is', () => {
+it('distinguishes published values from derived ones', () => {
   expect(describeCurvePointById(DOUBLING, 'Aurora, 16 vCPUs')).toContain('300,000 derived');
   expect(describeCurvePointById(DOUBLING, 'Aurora, 32 vCPUs')).toContain('600,000 published');
 });

@@ -36,35 +36,32 @@ const ROWS = [
   row('mysql', 'Mirrored MySQL', [3e4, 1e-3, 1e-3]),
 ];
 
-describe.each(['writes', 'reads', 'data'] as const)(
-  'the picture of how often %s are lost',
-  (loss) => {
-    it.each([...VIEWPORT_SIZES, { widthPx: 390, heightPx: 200 }])(
-      'can be read at $widthPx × $heightPx, the rarest last',
-      (size) => {
-        const picture = buildQuorumRiskPicture(ROWS, { loss, cursor: null }, testViewport(size));
-        expect(findIllegibleTexts(picture.scene)).toEqual([]);
-        for (const target of picture.hitTargets)
-          expect(hitTargetAt(picture, 1, target.y + target.h / 2)?.id).toBe(target.id);
-        const rates = picture.hitTargets.map(
-          ({ id }) => ROWS.find((each) => each.id === id)!.risks[loss].perYear,
-        );
-        expect(rates).toEqual(ROWS.map(({ risks }) => risks[loss].perYear).sort((a, b) => b - a));
-      },
-    );
+describe.each(['writes', 'reads', 'data'] as const)('the risk chart for losing %s', (loss) => {
+  it.each([...VIEWPORT_SIZES, { widthPx: 390, heightPx: 200 }])(
+    'is legible at $widthPx × $heightPx and lists the safest rule last',
+    (size) => {
+      const picture = buildQuorumRiskPicture(ROWS, { loss, cursor: null }, testViewport(size));
+      expect(findIllegibleTexts(picture.scene)).toEqual([]);
+      for (const target of picture.hitTargets)
+        expect(hitTargetAt(picture, 1, target.y + target.h / 2)?.id).toBe(target.id);
+      const rates = picture.hitTargets.map(
+        ({ id }) => ROWS.find((each) => each.id === id)!.risks[loss].perYear,
+      );
+      expect(rates).toEqual(ROWS.map(({ risks }) => risks[loss].perYear).sort((a, b) => b - a));
+    },
+  );
 
-    it('has the figures of the answer', () => {
-      const texts = sceneTexts(
-        buildQuorumRiskPicture(ROWS, { loss, cursor: null }, testViewport()).scene,
-      ).join('|');
-      const figures = summarizeRisks(ROWS, loss).match(/[\d.,]+( billion)? years/g)!;
-      expect(figures).toHaveLength(2);
-      for (const figure of figures) expect(texts).toContain(figure);
-    });
-  },
-);
+  it('shows the same figures as the summary', () => {
+    const texts = sceneTexts(
+      buildQuorumRiskPicture(ROWS, { loss, cursor: null }, testViewport()).scene,
+    ).join('|');
+    const figures = summarizeRisks(ROWS, loss).match(/[\d.,]+( billion)? years/g)!;
+    expect(figures).toHaveLength(2);
+    for (const figure of figures) expect(texts).toContain(figure);
+  });
+});
 
-describe('words', () => {
+describe('risk text', () => {
   it.each([
     [4e4, '4.6 times an hour'],
     [400, '1.1 times a day'],
@@ -74,11 +71,11 @@ describe('words', () => {
     [7.7e-6, 'once in 130,000 years'],
     [5.3e-8, 'once in 19 million years'],
     [1e-12, 'less than once in 10 billion years'],
-  ])('say how often %d a year is: %s', (perYear, expected) => {
+  ])('formats a rate of %d per year as %s', (perYear, expected) => {
     expect(formatFrequency(perYear)).toBe(expected);
   });
 
-  it('say how long something lasts', () => {
+  it('formats durations', () => {
     expect([1, 100, 3_480, 1e4, 1e6].map((s) => formatDurationFromYears(s / 31_557_600))).toEqual([
       '1 s',
       '1.7 min',
@@ -88,7 +85,7 @@ describe('words', () => {
     ]);
   });
 
-  it('keep small numbers apart from none', () => {
+  it('does not round small numbers to zero', () => {
     expect([0, 0.2243, 38_400, 2.31e-13].map(formatSignificantDigits)).toEqual([
       '0',
       '0.224',
@@ -97,7 +94,7 @@ describe('words', () => {
     ]);
   });
 
-  it('answer from the figures', () => {
+  it('summarizes the risks of 2 of 3 and 4 of 6', () => {
     expect(summarizeRisks(ROWS, 'reads')).toBe(
       'With 2 of 3, losing an AZ and one more node breaks the read quorum once in 5.3 years. With 4 of 6: once in 130,000 years.',
     );

@@ -52,9 +52,9 @@ const rows = (changes: Partial<RuleResultRow> = {}): readonly RuleResultRow[] =>
     ...changes,
   }));
 
-describe.each(VIEWPORT_SIZES)('the picture of four rules at $widthPx × $heightPx', (size) => {
+describe.each(VIEWPORT_SIZES)('the comparison of four rules at $widthPx × $heightPx', (size) => {
   it.each(['standstills', 'waits'] as const)(
-    'can be read, and has its %s where they can be pressed',
+    'is legible, and each of its %s bars can be clicked',
     (metric) => {
       const { scene, hitTargets, hitTest } = buildRuleComparisonPicture(
         rows(),
@@ -69,8 +69,8 @@ describe.each(VIEWPORT_SIZES)('the picture of four rules at $widthPx × $heightP
   );
 });
 
-describe('icicles', () => {
-  it('hang on one scale, above the figure that the verdict has', () => {
+describe('duration bars', () => {
+  it('share one scale, and are labeled with the availability from the summary', () => {
     const { hitTargets, scene } = buildRuleComparisonPicture(
       rows(),
       { metric: 'standstills', cursor: null },
@@ -82,7 +82,7 @@ describe('icicles', () => {
     expect(sceneTexts(scene).filter((text) => text.includes('99.4%'))).toHaveLength(4);
   });
 
-  it('are the worst of the runs that share a place: one that lost a write, else the longest', () => {
+  it('show the worst run at each position: one that lost a write, or else the longest outage', () => {
     const seeds = (row: RuleResultRow, maxPositions: number) =>
       buildDurationBars(row, 'standstills', maxPositions).bars.map(({ example }) => example.seed);
     const [safe, lossy] = rows();
@@ -93,7 +93,7 @@ describe('icicles', () => {
     ]);
   });
 
-  it('are waits where writes never stopped', () => {
+  it('show latency if writes never stopped', () => {
     expect([rows(), rows({ outages: [] })].map(chooseDurationMetric)).toEqual([
       'standstills',
       'waits',
@@ -101,7 +101,7 @@ describe('icicles', () => {
   });
 });
 
-describe('the verdict', () => {
+describe('the rule comparison summary', () => {
   const resultsOf = (...all: readonly Partial<RuleStatistics>[]) =>
     all.map((changes, i) => ({ name: NAMES[i]!, stats: createStats(changes) }));
   const alwaysWritable = { writable: { value: 1, low: 0.99, high: 1 } };
@@ -133,7 +133,7 @@ describe('the verdict', () => {
       'Writes were always available, but no client wrote.',
     ],
     [resultsOf({}), false, 'With 4 of 6, writes were available 99.4% of the time.'],
-  ] as const)('%#: says what sets rules apart most', (rules, isSignificant, expected) => {
+  ] as const)('%#: reports the most important difference', (rules, isSignificant, expected) => {
     expect(summarizeRuleComparison(rules, () => isSignificant)).toBe(expected);
   });
 });

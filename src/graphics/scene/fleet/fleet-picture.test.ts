@@ -85,9 +85,9 @@ function cameraOn(fleet: StorageFleet, group: number, k: number) {
   return { k, x: DEFAULT_SIZE.widthPx / 2 - k * x, y: DEFAULT_SIZE.heightPx / 2 - k * y };
 }
 
-describe('the honeycomb', () => {
+describe('the hex grid', () => {
   it.each([1, 4, 16, 64, 13_108])(
-    'keeps %i cells inside its room and finds each again',
+    'fits %i cells in the viewport and finds each by position',
     (count) => {
       const grid = fleetHexGrid(count, DEFAULT_SIZE);
       expect(visibleCells(grid, DEFAULT_SIZE.widthPx, DEFAULT_SIZE.heightPx)).toHaveLength(count);
@@ -100,28 +100,31 @@ describe('the honeycomb', () => {
     },
   );
 
-  it('knows which sector a direction leads to', () => {
+  it('maps a direction to its sector', () => {
     [...'abcdef'].forEach((slot, k) => {
       const { x, y } = sectorCenter(slot, DETAILED_HEXAGON);
       expect(sectorIndexAt(x, y)).toBe(k);
     });
   });
 
-  it.each([...'wide tall small'.split(' ')])('writes no label on another, in a %s room', (kind) => {
-    const sizes = { wide: [980, 420], tall: [360, 500], small: [366, 180] } as const;
-    const [widthPx, heightPx] = sizes[kind as keyof typeof sizes];
-    const acts: readonly Act[] = [
-      { op: 'crash-zone', az: 'C' },
-      { op: 'lose', target: 'A1' },
-    ];
-    for (const groups of [1, 2, 4, 9, 16]) {
-      const fleet = fleetFromView(viewAfter(acts, seconds(3), groups));
-      expect(collisions(drawItems(fleet, {}, { widthPx, heightPx }))).toEqual([]);
-    }
-  });
+  it.each([...'wide tall small'.split(' ')])(
+    'has no overlapping labels in a %s viewport',
+    (kind) => {
+      const sizes = { wide: [980, 420], tall: [360, 500], small: [366, 180] } as const;
+      const [widthPx, heightPx] = sizes[kind as keyof typeof sizes];
+      const acts: readonly Act[] = [
+        { op: 'crash-zone', az: 'C' },
+        { op: 'lose', target: 'A1' },
+      ];
+      for (const groups of [1, 2, 4, 9, 16]) {
+        const fleet = fleetFromView(viewAfter(acts, seconds(3), groups));
+        expect(collisions(drawItems(fleet, {}, { widthPx, heightPx }))).toEqual([]);
+      }
+    },
+  );
 
   it.each(VOLUME_SIZE_PRESETS.map(({ groups }) => groups))(
-    'writes no label on another at %i groups',
+    'has no overlapping labels with %i groups',
     (groups) => {
       const fleet = extrapolateFleet(viewAfter([{ op: 'crash', target: 'A1' }]), groups);
       const max = maxFleetZoom(groups, DEFAULT_SIZE);
@@ -133,7 +136,7 @@ describe('the honeycomb', () => {
   );
 });
 
-describe('what a hexagon tells', () => {
+describe("a group's hexagon", () => {
   const degraded = fleetFromView(
     viewAfter([
       { op: 'crash-zone', az: 'C' },
@@ -141,7 +144,7 @@ describe('what a hexagon tells', () => {
     ]),
   );
 
-  it('hatches every copy that is down, and only those', () => {
+  it('hatches exactly the segments that are down', () => {
     const hatched = matchingIds(drawItems(degraded), /hatch/);
     const down = degraded.statusCodes.filter(
       (state) => state === slotStatusCode(SLOT_STATUSES.down),
@@ -151,7 +154,7 @@ describe('what a hexagon tells', () => {
     expect(hatched).not.toContain('PG 0.hatch b');
   });
 
-  it('closes the outline where writes go on and breaks it where they wait', () => {
+  it('has a closed outline if writes continue and a broken one if they are blocked', () => {
     const items = drawItems(degraded);
     const blocked = [...degraded.writesOk.keys()].filter((group) => degraded.writesOk[group] === 0);
     expect(blocked.length).toBeGreaterThan(0);
@@ -159,7 +162,7 @@ describe('what a hexagon tells', () => {
     expect(matchingIds(items, /\.seal$/)).toHaveLength(degraded.groupCount - blocked.length);
   });
 
-  it('outlines exactly the sectors that a node carries', () => {
+  it('outlines exactly the segments that a highlighted node holds', () => {
     const { scene } = buildFleetPicture(
       degraded,
       displayOptions({ hosts: new Set(['B1']) }),
@@ -172,7 +175,7 @@ describe('what a hexagon tells', () => {
     expect(matchingIds(scene.front, /^carried/)).toEqual(groups.map((group) => `carried ${group}`));
   });
 
-  it('tells of a copy, its host and its state, and what it stands for', () => {
+  it('hit tests to a segment, described by its host and state, or to the group', () => {
     const picture = buildFleetPicture(degraded, displayOptions(), DEFAULT_SIZE, estimateTextWidth);
     const { x, y } = cellOfGroup(picture.layout.grid, 0);
     const at = sectorCenter('a', { ...DETAILED_HEXAGON, r: picture.layout.grid.r });
@@ -185,7 +188,7 @@ describe('what a hexagon tells', () => {
   });
 });
 
-describe('the stripes of a hexagon', () => {
+describe('page stripes', () => {
   const pages = { pagesPerGroup: IDLE_CONFIG.pagesPerGroup };
   const start = bootstrapVolume(IDLE_CONFIG.volume, IDLE_CONFIG);
   /** The fixture adds a second database, which owns two table pages in each group. */
@@ -215,7 +218,7 @@ describe('the stripes of a hexagon', () => {
     });
   }
 
-  it('has one for every page that is taken, each database with its own shape', () => {
+  it('show every allocated page, with a different shape for each database', () => {
     const items = drawItems(shared, {}, size);
     for (let group = 0; group < shared.groupCount; group++) {
       const groupPages = shared.pages(group)!;
@@ -233,7 +236,7 @@ describe('the stripes of a hexagon', () => {
     }
   });
 
-  it.each([16, 31])('lie on no label and on no sector with %i pages a group', (pagesPerGroup) => {
+  it.each([16, 31])('overlap no label or sector with %i pages per group', (pagesPerGroup) => {
     const groups = pagesPerGroup === 31 ? 2 : 4;
     const config = { ...IDLE_CONFIG, groups, pagesPerGroup };
     const all = new PageOwnerIndex(bootstrapVolume(IDLE_CONFIG.volume, config), config, []);
@@ -270,7 +273,7 @@ describe('the stripes of a hexagon', () => {
     [524, 290],
     [524, 240],
     [460, 300],
-  ])('lie on no label and on no sector in a room of %i × %i either', (widthPx, heightPx) => {
+  ])('overlap no label or sector in a %i × %i viewport', (widthPx, heightPx) => {
     const pictureSize = { widthPx, heightPx };
     const { grid } = buildFleetPicture(
       shared,
@@ -296,13 +299,13 @@ describe('the stripes of a hexagon', () => {
     }
   });
 
-  it('are left out where they would find no room, and where nobody knows', () => {
+  it('are omitted if they do not fit or if page owners are unknown', () => {
     const small = { widthPx: 366, heightPx: 200 };
     expect(matchingIds(drawItems(shared, {}, small), /pages of/)).toEqual([]);
     expect(matchingIds(drawItems(fleetFromView(viewAfter()), {}, size), /pages of/)).toEqual([]);
   });
 
-  it('are told in words', () => {
+  it('have a text description', () => {
     const picture = buildFleetPicture(shared, displayOptions(), size, estimateTextWidth);
     const { x, y } = cellOfGroup(picture.layout.grid, 0);
     const { databases, free } = shared.pages(0)!;
@@ -321,9 +324,9 @@ describe('the stripes of a hexagon', () => {
   });
 });
 
-describe('the number of items', () => {
+describe('the number of display items', () => {
   it.each(VOLUME_SIZE_PRESETS.map(({ groups }) => groups))(
-    'stays small at %i groups, however close',
+    'stays small with %i groups at any zoom',
     (groups) => {
       const acts: readonly Act[] = [
         { op: 'crash-zone', az: 'C' },
@@ -340,8 +343,8 @@ describe('the number of items', () => {
   );
 });
 
-describe('the matrix', () => {
-  it('has six places for each group, each on the row of its host', () => {
+describe('the placement matrix', () => {
+  it('has six cells per group, each in the row of its host', () => {
     const fleet = extrapolateFleet(viewAfter(), 64);
     const items = drawItems(fleet, { form: 'matrix' });
     expect(matchingIds(items, /^copy/)).toHaveLength(64 * 6);

@@ -70,8 +70,8 @@ const NODE_FAULTS: readonly Act[] = [
 ];
 
 const MOMENTS = {
-  'a page that is asked for': momentAt(9, [], createLandingRun(), true),
-  'copies that are away': momentAt(3.5, NODE_FAULTS),
+  'a page read': momentAt(9, [], createLandingRun(), true),
+  'unavailable nodes': momentAt(3.5, NODE_FAULTS),
   'a writer that is down': momentAt(3.5, [{ op: 'crash', target: 'W' }]),
   'three copies': momentAt(3.5, [], {
     ...createLandingRun(),
@@ -80,23 +80,26 @@ const MOMENTS = {
       config: { ...createLandingRun().scenario.config, quorumModel: '2/3' },
     },
   }),
-  'more machines': momentAt(9, [{ op: 'crash', target: 'A4' }], {
+  'extra storage nodes': momentAt(9, [{ op: 'crash', target: 'A4' }], {
     ...createLandingRun(),
     scenario: findPreset('busy') ?? createLandingRun().scenario,
   }),
 };
 
-describe('the simple stage', () => {
-  it.each([[PHONE], [SCREEN]])('in the middle of a write at %j', (size) => {
+describe('the landing scene', () => {
+  it.each([[PHONE], [SCREEN]])('matches the snapshot in the middle of a write at %j', (size) => {
     expect(serializeScene(sceneOf(writing, size))).toMatchSnapshot();
   });
 
-  it.each(Object.entries(MOMENTS))('with %s is otherwise', (_, moment) => {
-    expect(diffScenes(sceneOf(writing, SCREEN), sceneOf(moment, SCREEN))).toMatchSnapshot();
-  });
+  it.each(Object.entries(MOMENTS))(
+    'with %s differs from a normal write as in the snapshot',
+    (_, moment) => {
+      expect(diffScenes(sceneOf(writing, SCREEN), sceneOf(moment, SCREEN))).toMatchSnapshot();
+    },
+  );
 
   it.each([[PHONE], [SCREEN]])(
-    'keeps each tag clear of the nodes and near its mark at %j',
+    'keeps each tag clear of the nodes and near its message at %j',
     (size) => {
       const { cards, writer } = layoutLanding(size[0], size[1]);
       const frames = Array.from(
@@ -115,12 +118,12 @@ describe('the simple stage', () => {
     },
   );
 
-  it('says less of copies that are away on a phone', () => {
-    const faulted = MOMENTS['copies that are away'];
+  it('shows less detail for unavailable nodes on a phone', () => {
+    const faulted = MOMENTS['unavailable nodes'];
     expect(diffScenes(sceneOf(writing, PHONE), sceneOf(faulted, PHONE))).toMatchSnapshot();
   });
 
-  it.each(Object.entries(MOMENTS))('with %s is the same on a light ground', (_, moment) => {
+  it.each(Object.entries(MOMENTS))('with %s has the same items in the light theme', (_, moment) => {
     expect(findThemeMismatches(sceneOf(moment, SCREEN), sceneOf(moment, SCREEN, 'light'))).toEqual(
       [],
     );

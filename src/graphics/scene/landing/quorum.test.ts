@@ -5,7 +5,7 @@ import { sceneColors } from '../theme/scene-colors.ts';
 import { CARD_SLOTS, layoutLanding } from './layout.ts';
 import { drawQuorumHexagon } from './quorum.ts';
 
-it('fills as many sectors as it counts answers, also for copies that answered and died', () => {
+it('fills one sector per counted ack, including those of nodes that failed after acknowledging', () => {
   const colors = sceneColors('light');
   const pen = new Pen(colors, estimateTextWidth);
   const slots = CARD_SLOTS.map((slot, k) => ({

@@ -34,7 +34,7 @@ const anyLayout = fc
 function namedBoxes(layout: ClusterLayout): readonly (readonly [string, Rect])[] {
   const { x, y, r } = layout.hexagon;
   return [
-    ['the group at hand', rect(x - r * 0.866, y - r, 2 * r * 0.866, 2 * r)],
+    ['the focused group', rect(x - r * 0.866, y - r, 2 * r * 0.866, 2 * r)],
     ...layout.zones.map(({ az, header }) => [`name of ${az}`, header] as const),
     ...[...layout.instances].map(([id, { rect: box }]) => [id, box] as const),
     ...layout.stacks.map(({ az, rect: box }) => [`more ${az}`, box] as const),
@@ -53,7 +53,7 @@ const expectNoViolations = (findViolations: (layout: ClusterLayout) => readonly 
     }),
   );
 
-describe('what stands beside the cluster', () => {
+describe('a service', () => {
   const serviceTargetIds = (hasStatus: boolean, selected: string | null, widthPx = 1088) => {
     const services = ['control', 'S3', 'restored'].map((id) => ({ id, hasStatus }));
     const topology = { ...clusterTopologyOf(idleClusterView()), services };
@@ -62,13 +62,10 @@ describe('what stands beside the cluster', () => {
     return layout.hitTargets.filter(({ entity }) => entity.kind === 'service').map(({ id }) => id);
   };
 
-  it.each([390, 724, 1088])(
-    'can be pressed at a width of %i while it has something to tell',
-    (w) => {
-      expect(serviceTargetIds(true, null, w)).toEqual(['control', 'S3', 'restored']);
-    },
-  );
-  it('is out of sight while it has not, unless it is selected', () => {
+  it.each([390, 724, 1088])('has a hit target at a width of %i while it has a status', (w) => {
+    expect(serviceTargetIds(true, null, w)).toEqual(['control', 'S3', 'restored']);
+  });
+  it('is hidden while it has no status, unless it is selected', () => {
     expect(serviceTargetIds(false, null)).toEqual([]);
     expect(serviceTargetIds(false, 'S3')).toEqual(['S3']);
   });
@@ -82,7 +79,7 @@ describe('a layout', () => {
     });
   });
 
-  it('lets nothing overlap', () => {
+  it('has no overlapping elements', () => {
     expectNoViolations((layout) =>
       pairs(namedBoxes(layout)).flatMap(([[a, box], [b, near]]) =>
         overlaps(box, near) ? [`${a} and ${b}`] : [],
@@ -90,7 +87,7 @@ describe('a layout', () => {
     );
   });
 
-  it('keeps the logs of a node inside it, and apart from one another', () => {
+  it("keeps each node's log tracks inside the node and apart from each other", () => {
     expectNoViolations((layout) =>
       [...layout.hosts.values()].flatMap(({ rect: box, visibleSegments }) => [
         ...visibleSegments
@@ -103,7 +100,7 @@ describe('a layout', () => {
     );
   });
 
-  it('makes every spot large enough for what presses it', () => {
+  it('makes every hit target large enough for its pointer type', () => {
     const min = ({ w, h }: Rect): number => Math.min(w, h);
     expectNoViolations(({ hitTargets, narrow }) =>
       hitTargets.filter((box) => min(box) < (narrow ? 44 : 24)).map(({ id }) => id),
@@ -118,13 +115,13 @@ describe('a layout', () => {
     );
   });
 
-  it('leaves room for what flies between the group and the nodes', () => {
+  it('leaves space for messages between the hexagon and the nodes', () => {
     expectNoViolations(({ hexagon: { y, r }, nodesY }) =>
       nodesY - y - r < 12 ? [`${nodesY - y - r} px are left`] : [],
     );
   });
 
-  it('is the same for the same input and stands on whole pixels', () => {
+  it('is deterministic and uses whole pixels', () => {
     fc.assert(
       fc.property(fc.constantFrom(...SIZES), fc.integer({ min: 0, max: 15 }), (size, replicas) => {
         const layout = layoutOf(size, 4, replicas);
@@ -137,8 +134,8 @@ describe('a layout', () => {
   });
 });
 
-describe('what can be pressed', () => {
-  it('comes in grid order: client, zones, instances, groups, then nodes row by row', () => {
+describe('hit targets', () => {
+  it('are in grid order: client, AZs, instances, groups, then nodes row by row', () => {
     const ids = layoutOf([1088, 692], 4, 2).hitTargets.filter(
       ({ entity }) => entity.kind !== 'segment',
     );
@@ -146,7 +143,7 @@ describe('what can be pressed', () => {
       'clients A B C W R1 R2 0 1 2 3 A1 A2 B1 B2 C1 C2 A3 A4 B3 B4 C3 C4',
     );
   });
-  it('is at most 25 buttons where there is one group', () => {
+  it('need at most 25 buttons for a cluster with one group', () => {
     const view = idleClusterView({ hostsPerZone: 2, replicas: 2, groups: 1 });
     const size = { widthPx: 1088, heightPx: 692 };
     const { hitTargets } = layoutCluster(clusterTopologyOf(view), size, {
@@ -157,7 +154,7 @@ describe('what can be pressed', () => {
       hitTargets.length + hitTargets.filter(({ powerButton }) => powerButton).length,
     ).toBeLessThanOrEqual(25);
   });
-  it('takes a finger from group to group on the large hexagon', () => {
+  it('include one on the large hexagon that selects the next group on touch screens', () => {
     const { hitTargets } = layoutOf([390, 508], 2, 2);
     expect(hitTargets.filter(({ entity }) => entity.kind === 'group').map(({ id }) => id)).toEqual([
       '1',
@@ -165,8 +162,8 @@ describe('what can be pressed', () => {
   });
 });
 
-describe('a crowd', () => {
-  it('piles up the instances that find no room, and loses none', () => {
+describe('a crowded layout', () => {
+  it('stacks the instances that do not fit, without duplicating any or hiding the writer', () => {
     fc.assert(
       fc.property(anyLayout, (layout) => {
         const hidden = layout.stacks.flatMap((stack) => stack.hidden);

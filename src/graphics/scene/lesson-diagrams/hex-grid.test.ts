@@ -17,8 +17,8 @@ function polygonArea(points: readonly number[]): number {
   return Math.abs(sum) / 2;
 }
 
-describe('a honeycomb around a large hexagon', () => {
-  it.each(VIEWPORTS)('has exactly as many small ones as it is asked for', (viewport) => {
+describe('a hex grid around a large hexagon', () => {
+  it.each(VIEWPORTS)('has the requested number of cells', (viewport) => {
     for (const count of [26_214, 13_107, 6_399, 500]) {
       const { area, unusedAreas, gap, r } = layoutHexGrid(viewport, count);
       const usedArea = unusedAreas.reduce((sum, { w, h }) => sum - w * h, area.w * area.h);
@@ -30,13 +30,13 @@ describe('a honeycomb around a large hexagon', () => {
     }
   });
 
-  it.each(VIEWPORTS)('stays between the head of the page and its words', (viewport) => {
+  it.each(VIEWPORTS)('stays between the page header and the caption', (viewport) => {
     const { y, h } = layoutHexGrid(viewport, 26_214).area;
     expect(y).toBeGreaterThanOrEqual(viewport.top);
     expect(y + h).toBeLessThanOrEqual(viewport.captionY);
   });
 
-  it.each(VIEWPORTS)('gives every group a place of its own, however many there are', (viewport) => {
+  it.each(VIEWPORTS)('gives every group its own position, for any number of groups', (viewport) => {
     const grid = layoutHexGrid(viewport, 26_214);
     for (const count of [1, 15, 400, 26_214]) {
       const hexagons = layoutGroupHexagons(grid, viewport, count);

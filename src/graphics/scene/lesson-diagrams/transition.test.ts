@@ -24,7 +24,7 @@ const frameOf = (boxes: Record<string, Rect>): DiagramFrame => ({
 const groupFrame = frameOf({ group: box(100, 100, 200), B1: box(120, 120, 20) });
 const nodeFrame = frameOf({ group: box(900, 0, 40), B1: box(0, 0, 800) });
 
-describe('between two pictures', () => {
+describe('a transition between two diagrams', () => {
   /** Returns the bounds of an entity from the old diagram at the given progress. */
   const at = (progress: number, of: string): Rect => {
     const found = transitionLayers(groupFrame, nodeFrame, progress).find(({ items }) =>
@@ -35,18 +35,18 @@ describe('between two pictures', () => {
     return box(Math.round(scale * x + dx), Math.round(scale * y + dy), Math.round(scale * w));
   };
 
-  it('begins with everything where it was, and ends with it where it is to be', () => {
+  it('starts with each entity at its old position and ends with it at its new one', () => {
     expect(at(0, 'B1')).toEqual(groupFrame.boxes['B1']);
     expect(at(1, 'B1')).toEqual(nodeFrame.boxes['B1']);
     expect(at(1, 'group')).toEqual(nodeFrame.boxes['group']);
   });
 
-  it('moves what is in one of them only with the largest thing that is in both', () => {
+  it('moves unshared items together with the largest shared entity', () => {
     const [ground] = transitionLayers(groupFrame, nodeFrame, 1);
     expect(ground).toMatchObject({ scale: 40 });
   });
 
-  it('goes back the same way', () => {
+  it('is symmetric in reverse', () => {
     const forward = transitionLayers(groupFrame, nodeFrame, 0.3).flatMap(({ scale }) => scale);
     const backward = transitionLayers(nodeFrame, groupFrame, 0.7).flatMap(({ scale }) => scale);
     expect([...backward].map((k) => k.toFixed(6)).sort()).toEqual(
@@ -54,7 +54,7 @@ describe('between two pictures', () => {
     );
   });
 
-  it('lets the old one go and the new one come', () => {
+  it('fades the old diagram out and the new one in', () => {
     const opacities = (progress: number) =>
       transitionLayers(groupFrame, nodeFrame, progress).map((p) => p.opacity);
     expect(new Set(opacities(0))).toEqual(new Set([1, 0]));

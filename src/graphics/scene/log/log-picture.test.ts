@@ -51,8 +51,8 @@ const RECOVERED = [
   interventionAt(40, { op: 'restore', target: 'W' }),
 ];
 
-describe('the log as rulers', () => {
-  it('has one column a record of the group and folds those of others', () => {
+describe('the log view', () => {
+  it('has one column per record of the group and collapses those of other groups', () => {
     const { columns } = logAt(40, { group: 0 }).layout;
     const recordGroups = columns.flatMap((column) =>
       column.kind === 'record' ? column.entry.group : [],
@@ -63,21 +63,21 @@ describe('the log as rulers', () => {
       if (column.kind === 'others') expect(columns[i + 1]?.kind).not.toBe('others');
   });
 
-  it('has six rulers, also for all groups', () => {
+  it('has six tracks, whether it shows one group or all', () => {
     const names = (group: LogDisplayOptions['group']) =>
       logAt(10, { group }).layout.tracks.map(({ name }) => name);
     expect(names(0)).toEqual(['A1', 'A2', 'B1', 'B2', 'C1', 'C2']);
     expect(names('all')).toHaveLength(6);
   });
 
-  it('shows the newest records, and older ones when read further back', () => {
+  it('shows the latest records, and older ones when scrolled back', () => {
     const now = logAt(300).layout;
     expect(now.to).toBe(now.columns.length);
     expect(now.from).toBeGreaterThan(0);
     expect(logAt(300, { scrollColumns: 10 }).layout.to).toBe(now.to - 10);
   });
 
-  it('draws the line behind the last safe record and before the next', () => {
+  it('draws the VDL line between the last durable record and the next', () => {
     for (const untilMs of [1.2, 8, 20.4, 61]) {
       const picture = logAt(untilMs);
       const [line] = itemsMatching(picture, /^safe$/);
@@ -87,7 +87,7 @@ describe('the log as rulers', () => {
     }
   });
 
-  it.each(VIEWPORT_SIZES)('can be read in $widthPx × $heightPx', (size) => {
+  it.each(VIEWPORT_SIZES)('is legible at $widthPx × $heightPx', (size) => {
     const down = [interventionAt(100, { op: 'crash', target: 'A1' })];
     for (const group of [0, 'all'] as const) {
       expect(findIllegibleTexts(logAt(160, { group }, down, size).scene)).toEqual([]);
@@ -95,7 +95,7 @@ describe('the log as rulers', () => {
     }
   });
 
-  it('marks a record that a copy misses, and later that gossip brought it', () => {
+  it('marks a missing record, and later shows that gossip filled the gap', () => {
     const dropped = [interventionAt(5, { op: 'drop-next', target: '0/e' })];
     expect(itemsMatching(logAt(40, { group: 0 }, dropped), /^0\/e\.missing/)).toHaveLength(1);
     const repaired = logAt(300, { group: 0, columnPx: 6 }, dropped);
@@ -103,7 +103,7 @@ describe('the log as rulers', () => {
     expect(itemsMatching(repaired, /^0\/e\.gossip/).length).toBeGreaterThan(0);
   });
 
-  it('hatches what a recovery annulled, with its bounds', () => {
+  it('hatches an annulled range and labels it with its LSNs', () => {
     const { scene, layout } = logAt(200, {}, RECOVERED);
     const [range] = layout.view.volume.ranges;
     expect(layout.columns.filter(({ kind }) => kind === 'cancelled')).toHaveLength(1);
@@ -112,11 +112,11 @@ describe('the log as rulers', () => {
     );
   });
 
-  it('says of a group that the volume has not grown to that it is not there', () => {
+  it('reports that a group beyond the end of the volume does not exist yet', () => {
     expect(logAt(5, { group: 9 }).description).toBe('PG 9 does not exist yet.');
   });
 
-  it('brings a dead node back by its sign of power', () => {
+  it('has a power button that restarts a crashed node', () => {
     const { hitTargets } = logAt(20, { group: 0 }, [
       interventionAt(5, { op: 'crash', target: 'B1' }),
     ]);
@@ -124,7 +124,7 @@ describe('the log as rulers', () => {
     expect(action?.act).toEqual({ op: 'restore', target: 'B1' });
   });
 
-  it('tells what lies under the pointer and under the cursor', () => {
+  it('describes the record under the pointer and under the keyboard cursor', () => {
     const picture = logAt(40, { group: 0 });
     const [first] = picture.hitTargets;
     expect(hitTargetAt(picture, first!.x + 1, 200)?.name).toMatch(

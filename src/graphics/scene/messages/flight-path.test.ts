@@ -17,7 +17,7 @@ const anyFlight = fc.constantFrom(...flights);
 const anyFraction = fc.double({ min: 0, max: 1, noNaN: true });
 
 describe('a message in flight', () => {
-  it('is where its share of the time says, and nowhere else', () => {
+  it('has a time fraction that grows linearly from its send time to its due time', () => {
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 9_999 }), anyFraction, (durationUs, fraction) => {
         const one = makeFlightView({
@@ -33,7 +33,7 @@ describe('a message in flight', () => {
     );
   });
 
-  it('covers equal lengths in equal times, whatever its curve', () => {
+  it('moves at a constant speed along any curve', () => {
     fc.assert(
       fc.property(anyFlight, fc.integer({ min: 0, max: 9 }), (one, k) => {
         const at = (fraction: number) =>
@@ -48,7 +48,7 @@ describe('a message in flight', () => {
     );
   });
 
-  it('never goes back', () => {
+  it('never moves backward', () => {
     fc.assert(
       fc.property(anyFlight, anyFraction, anyFraction, (one, a, b) => {
         const at = (fraction: number) =>
@@ -58,7 +58,7 @@ describe('a message in flight', () => {
     );
   });
 
-  it('has a tail of places where it was', () => {
+  it('has a tail that passes through its earlier positions', () => {
     const one = makeFlightView({ id: 1, kind: 'redo', from: 'W', to: '0/e', toHost: 'C1' });
     const head = flightPositionAt(one, layout, 12_800);
     const points = trailPoints(head, 12_800);
@@ -67,13 +67,13 @@ describe('a message in flight', () => {
     expect(points.slice(-2)).toEqual([before.x, before.y]);
   });
 
-  it('has no tail before it left', () => {
+  it('has no tail at the time it is sent', () => {
     const one = makeFlightView({ id: 1, kind: 'redo', from: 'W', to: '0/e', toHost: 'C1' });
     const points = trailPoints(flightPositionAt(one, layout, one.sentUs), one.sentUs);
     expect(points).toHaveLength(2);
   });
 
-  it('goes only part of the way when it is lost, and is doomed only at the end', () => {
+  it('stops partway when it is lost, and is marked as lost only near the end', () => {
     const lost = makeFlightView({
       id: 1,
       kind: 'redo',
@@ -103,7 +103,7 @@ function polylinesCross(a: readonly number[], b: readonly number[]): boolean {
   return false;
 }
 
-describe('the ways', () => {
+describe('message routes', () => {
   const sizes = [
     [1440, 692],
     [1088, 692],
@@ -118,7 +118,7 @@ describe('the ways', () => {
     ),
   );
   it.each(cases)(
-    'from the group below %s to %i nodes a zone never cross at %j',
+    'never cross with writer %s and %i nodes per zone at size %j',
     (writerId, nodes, size) => {
       const view = idleClusterView({
         hostsPerZone: nodes,
@@ -147,7 +147,7 @@ describe('the ways', () => {
       }
     },
   );
-  it('are the same for a record and its acknowledgement', () => {
+  it('are the same for a redo record and its ack', () => {
     const out = makeFlightView({ id: 1, kind: 'redo', from: 'W', to: '0/d', toHost: 'B2' });
     const back = makeFlightView({ id: 2, kind: 'ack', from: '0/d', to: 'W', fromHost: 'B2' });
     const start = flightPositionAt(out, layout, out.sentUs).at;

@@ -27,7 +27,7 @@ const displayOptions = (expanded: MetricsDisplayOptions['expanded']): MetricsDis
   selected: null,
 });
 
-describe('the charts as a display list', () => {
+describe('the display list of the metrics charts', () => {
   let plots: readonly Plot[];
   let chartData: MetricsChartData;
   let draw: (widthPx: number, heightPx: number) => Scene;
@@ -47,7 +47,7 @@ describe('the charts as a display list', () => {
       renderChartGrid({ ...chartData, bill: BILL }, testViewport({ widthPx, heightPx })).scene;
   });
 
-  it('has every chart with its finding, and every mark of each', () => {
+  it('contains the name and marks of every chart, and the bill', () => {
     const { actors } = draw(900, 700);
     const texts = actors.flatMap((item) => (item.kind === 'text' ? [item.text] : []));
     for (const { name } of plots) expect(texts.some((text) => text.startsWith(name))).toBe(true);
@@ -59,12 +59,12 @@ describe('the charts as a display list', () => {
     expect(drawn).toBe(marks.length);
   });
 
-  it('gives every item a name of its own', () => {
+  it('gives every item a unique ID', () => {
     const ids = draw(900, 700).actors.map(({ id }) => id);
     expect(new Set(ids).size).toBe(ids.length);
   });
 
-  it('draws no mark outside of the axes of its chart, and no chart outside of the picture', () => {
+  it('clips every mark to an area inside the picture', () => {
     const { actors, width, height } = draw(900, 700);
     for (const item of actors) {
       if (item.kind !== 'path') continue;
@@ -76,7 +76,7 @@ describe('the charts as a display list', () => {
     }
   });
 
-  it('is as it was looked at', () => {
+  it('matches the snapshot', () => {
     expect(
       serializeScene(
         renderMetricsPicture(chartData, displayOptions('answers'), testViewport()).scene,
@@ -85,7 +85,7 @@ describe('the charts as a display list', () => {
   });
 
   it.each(VIEWPORT_SIZES)(
-    'shows each chart whole, and all at once, in $widthPx × $heightPx',
+    'keeps all text legible for each expanded chart and for the grid at $widthPx × $heightPx',
     (size) => {
       for (const expanded of [...plots.map(({ id }) => id), 'all'] as const) {
         const { scene } = renderMetricsPicture(
@@ -99,27 +99,24 @@ describe('the charts as a display list', () => {
     },
   );
 
-  it.each(VIEWPORT_SIZES)(
-    'truncates no finding and no cost line in $widthPx × $heightPx',
-    (size) => {
-      const bill = {
-        ...BILL,
-        finding: describeCostComparison({ standard: 1_742, optimized: 1_774 }),
-      };
-      const { actors } = renderMetricsPicture(
-        { ...chartData, bill },
-        displayOptions('all'),
-        testViewport(size),
-      ).scene;
-      const lines = actors.flatMap((item) =>
-        item.kind === 'text' && /head 0|bill/.test(item.id) ? item.text : [],
-      );
-      expect(lines.join(' ')).toContain(bill.finding);
-      expect(lines.filter((text) => text.endsWith('…'))).toEqual([]);
-    },
-  );
+  it.each(VIEWPORT_SIZES)('truncates no summary or cost line at $widthPx × $heightPx', (size) => {
+    const bill = {
+      ...BILL,
+      finding: describeCostComparison({ standard: 1_742, optimized: 1_774 }),
+    };
+    const { actors } = renderMetricsPicture(
+      { ...chartData, bill },
+      displayOptions('all'),
+      testViewport(size),
+    ).scene;
+    const lines = actors.flatMap((item) =>
+      item.kind === 'text' && /head 0|bill/.test(item.id) ? item.text : [],
+    );
+    expect(lines.join(' ')).toContain(bill.finding);
+    expect(lines.filter((text) => text.endsWith('…'))).toEqual([]);
+  });
 
-  it('reads a point of the large chart, and opens a small one', () => {
+  it('hit-tests to a data point in the large chart, and to the whole chart in a small one', () => {
     const { hitTest } = renderMetricsPicture(chartData, displayOptions('answers'), testViewport());
     expect(hitTest?.(500, 200)?.name).toMatch(/^At .*: Transaction \d+ committed in/);
     expect(hitTest?.(200, VIEWPORT_SIZES[0].heightPx - 20)).toMatchObject({
@@ -128,10 +125,13 @@ describe('the charts as a display list', () => {
     });
   });
 
-  it.each([390, 688, 1_400])('in %i pixels of width is as high as it has to be', (widthPx) => {
-    const { height, actors } = draw(widthPx, 100);
-    expect(height).toBeGreaterThan(500);
-    const lowest = Math.max(...actors.map((item) => ('y' in item ? item.y : 0)));
-    expect(lowest).toBeLessThanOrEqual(height);
-  });
+  it.each([390, 688, 1_400])(
+    'grows tall enough to fit every chart at a width of %i pixels',
+    (widthPx) => {
+      const { height, actors } = draw(widthPx, 100);
+      expect(height).toBeGreaterThan(500);
+      const lowest = Math.max(...actors.map((item) => ('y' in item ? item.y : 0)));
+      expect(lowest).toBeLessThanOrEqual(height);
+    },
+  );
 });

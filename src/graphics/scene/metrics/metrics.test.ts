@@ -36,7 +36,7 @@ const pointsOf = (plot: Plot, kind: PlotMark['kind'], series: PlotMark['series']
     .filter((mark) => mark.kind === kind && mark.series === series)
     .flatMap(({ points }): readonly (readonly number[])[] => points);
 
-describe('the charts of a calm run', () => {
+describe('the charts of a run without faults', () => {
   let history: MetricsHistory;
   let plots: Readonly<Record<Plot['id'], Plot>>;
   beforeAll(() => {
@@ -45,7 +45,7 @@ describe('the charts of a calm run', () => {
     plots = Object.fromEntries(all.map((plot) => [plot.id, plot])) as typeof plots;
   });
 
-  it('say what they find, in words and figures that agree with what they draw', () => {
+  it('have summaries that agree with the plotted data', () => {
     const waits = history.commits.map(({ waitedUs }) => waitedUs).toSorted((a, b) => a - b);
     const medianUs = waits[Math.floor(waits.length / 2)]!;
     const [, reportedMedianMs] = /^Commit latency: median ([\d.]+) ms, p99 [\d.]+ ms$/.exec(
@@ -63,7 +63,7 @@ describe('the charts of a calm run', () => {
     );
   });
 
-  it('have a dot and a bar for every commit, and the bar is cut at each acknowledgement', () => {
+  it('have a dot and a bar for every commit, with the bar split at each ack', () => {
     const { commits } = history;
     expect(pointsOf(plots.latency, 'dots', 'commit')).toHaveLength(commits.length);
     const quorumCaps = pointsOf(plots.fan, 'caps', 'seal');
@@ -79,7 +79,7 @@ describe('the charts of a calm run', () => {
     expect(late.find(([timeUs]) => timeUs === queuedUs)?.[1]).toBe(ms);
   });
 
-  it('read every point out and know where in the run it is', () => {
+  it('give every point a description and a position in the run', () => {
     for (const { points, name } of Object.values(plots)) {
       expect(points.length, name).toBeGreaterThan(0);
       expect(points.length, name).toBeLessThanOrEqual(300);
@@ -96,7 +96,7 @@ describe('the charts of a calm run', () => {
   });
 
   it.each(['answers', 'latency', 'fan', 'frontier', 'lag', 'copies', 'traffic'] as const)(
-    'keep to their axes, but for bars that are marked as cut: %s',
+    'keep all marks except bars within the axis range: %s',
     (id) => {
       for (const { domain, marks, ticks } of plots[id].panels) {
         const [from, to] = domain;
@@ -112,13 +112,13 @@ describe('the charts of a calm run', () => {
 const valuesOf = ({ points }: PlotMark): readonly number[] =>
   points.flatMap(([, ...values]: readonly number[]) => values);
 
-describe('the charts of a run in trouble', () => {
+describe('the charts of a run with crashed nodes', () => {
   const crash = (ms: number, target: string): Intervention => ({
     at: { timeUs: millis(ms), n: 0 },
     act: { op: 'crash', target },
   });
 
-  it('tell that writes wait, and for how long', () => {
+  it('report that commits are waiting, and for how long', () => {
     const history = recordMetrics(['A1', 'B1', 'C1'].map((host) => crash(300, host)));
     const range = computeTimeRange(history, times, 'auto');
     const pendingCommits = [{ txn: 7, sinceUs: millis(310) }];
@@ -133,7 +133,7 @@ describe('the charts of a run in trouble', () => {
     expect(pointsOf(copies!, 'line', 'copies').map(([, healthy]) => healthy)).toContain(3);
   });
 
-  it('show five parts of a bar while one copy is away', () => {
+  it('show fewer late acks while one segment is down', () => {
     const history = recordMetrics([crash(100, 'A1')]);
     const [, , fan] = buildMetricsPlots(
       history,
@@ -145,8 +145,8 @@ describe('the charts of a run in trouble', () => {
   });
 });
 
-describe('the stretch of time that is shown', () => {
-  it('holds some thirty commits unless somebody asks for another', () => {
+describe('the displayed time range', () => {
+  it('holds about 30 commits or more by default, and starts at zero when set to all', () => {
     const history = recordMetrics();
     const { fromUs, toUs } = computeTimeRange(history, times, 'auto');
     const inside = history.commits.filter(({ queuedUs }) => queuedUs >= fromUs);
@@ -156,7 +156,7 @@ describe('the stretch of time that is shown', () => {
     expect(computeTimeRange(history, times, 'all').fromUs).toBe(0);
   });
 
-  it('stays at the edge while the present is in it, and goes back with it', () => {
+  it('stays at the end of the run while the current time is visible, and otherwise follows the current time', () => {
     const history = recordMetrics();
     const at = (nowUs: number) => computeTimeRange(history, { nowUs, edgeUs: UNTIL_US }, 100_000);
     expect(at(millis(350))).toEqual(at(UNTIL_US));
@@ -165,13 +165,13 @@ describe('the stretch of time that is shown', () => {
     expect(early.dataEndUs).toBe(early.toUs);
   });
 
-  it('begins with what held before it', () => {
+  it('includes the last sample before its start', () => {
     const samples = [0, 10, 20, 30].map((timeUs) => ({ at: { timeUs } }));
     const found = samplesInRange(samples, { fromUs: 15, toUs: 25, dataEndUs: 25 });
     expect(found.map(({ at }) => at.timeUs)).toEqual([10, 20]);
   });
 
-  it('is thinned to the highest of neighbours', () => {
+  it('is downsampled to the maximum of each bucket', () => {
     const many = Array.from({ length: 1_000 }, (_, i) => (i === 501 ? 9 : i % 3));
     const few = downsampleByMax(many, (value) => value);
     expect(few.length).toBeLessThanOrEqual(300);
@@ -179,15 +179,15 @@ describe('the stretch of time that is shown', () => {
   });
 });
 
-describe('figures', () => {
-  it('have about three digits and one unit', () => {
+describe('chart numbers', () => {
+  it('are formatted with about three digits and one unit', () => {
     expect([0.934, 12.34, 456.7].map(formatThreeDigits)).toEqual(['0.93', '12.3', '457']);
     expect([930, 12_340, 1_280_000].map(formatLatency)).toEqual(['0.93 ms', '12.3 ms', '1.28 s']);
     expect(formatTimeTicks([320_000, 340_000])).toEqual(['320', '340 ms']);
     expect(formatTimeTicks([800_000, 1_000_000, 1_200_000])).toEqual(['0.8', '1.0', '1.2 s']);
   });
 
-  it('stand on round axes', () => {
+  it('are placed on axes with round ticks', () => {
     expect(axisFromZero([1.21], 0.5, 4)).toEqual({ domain: [0, 1.5], ticks: [0, 0.5, 1, 1.5] });
     expect(axisFromZero([], 4, 2)).toEqual({ domain: [0, 4], ticks: [0, 2, 4] });
   });

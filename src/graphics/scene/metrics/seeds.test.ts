@@ -40,8 +40,8 @@ const plot = (id: Plot['id']): Plot => ({
 const plotWithSeeds = (id: Plot['id']): Plot =>
   overlaySeedBands([plot(id)], { summary, count: 1_000 })[0]!;
 
-describe('other seeds', () => {
-  it('are a shade and a line for each stretch of slices that have something to show', () => {
+describe('results from other seeds', () => {
+  it('are drawn as one band for each series of consecutive time slices with data', () => {
     const [panel] = plotWithSeeds('latency').panels;
     const areas = panel!.marks.filter(({ series }) => series === 'seeds');
     expect(areas.map(({ points }) => points)).toEqual([
@@ -59,12 +59,12 @@ describe('other seeds', () => {
     expect(panel!.marks.flatMap(({ label }) => label ?? [])).toEqual(['seeds']);
   });
 
-  it('never make what this run did smaller than a third', () => {
+  it('enlarge the axis by a factor of three at most', () => {
     expect(plotWithSeeds('latency').panels[0]!.domain).toEqual([0, 6]);
     expect(plotWithSeeds('fan').panels[0]!.domain).toEqual([0, 2]);
   });
 
-  it('say how many they are and what they found', () => {
+  it('are summarized with the seed count and percentiles', () => {
     expect(plotWithSeeds('latency').seedSummary).toBe(
       'Over 1,000 seeds: median 1.00 ms, p95 2.00 ms, p99 3.00 ms',
     );
@@ -76,12 +76,12 @@ describe('other seeds', () => {
     );
   });
 
-  it('leave alone what they say nothing about', () => {
+  it('leave a plot unchanged if they have no data for it', () => {
     for (const id of ['lag', 'copies', 'frontier', 'traffic'] as const)
       expect(plotWithSeeds(id)).toEqual(plot(id));
   });
 
-  it('are rows of a table as well', () => {
+  it('are also available as table rows', () => {
     const rows = seedTableRows({ summary, count: 1_000 });
     expect(rows.map(([name]) => name)).toEqual([
       'Commit latency',

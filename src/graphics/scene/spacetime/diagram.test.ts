@@ -55,7 +55,7 @@ function diagramAt(
 const diagramItems = ({ scene }: SpacetimeDiagram) => sceneItems(scene);
 
 describe('the space-time diagram', () => {
-  it('has the writer between the zones, and a lane for each copy in its zone', () => {
+  it("puts the writer between the storage lanes, and each segment's lane in its zone", () => {
     const { all: lanes, bands, writerId } = diagramAt(20).diagram.layout.lanes;
     const segmentLanes = lanes.filter(({ kind }) => kind === 'member');
     expect(segmentLanes.map(({ name }) => name).sort()).toEqual('A1 A2 B1 B2 C1 C2'.split(' '));
@@ -65,7 +65,7 @@ describe('the space-time diagram', () => {
     expect(new Set(segmentLanes.map(({ y }) => y < middle)).size).toBe(2);
   });
 
-  it.each(VIEWPORT_SIZES)('can be read in $widthPx × $heightPx', (size) => {
+  it.each(VIEWPORT_SIZES)('keeps all text legible at $widthPx × $heightPx', (size) => {
     const faults = [
       interventionAt(0.5, { op: 'drop-next', target: '0/e' }),
       interventionAt(7, { op: 'crash', target: 'B1' }),
@@ -77,11 +77,11 @@ describe('the space-time diagram', () => {
         ).toEqual([]);
   });
 
-  it('says so before anything has happened', () => {
+  it('reports that nothing has happened at the start of a run', () => {
     expect(diagramAt(0).diagram.description).toBe('Nothing has happened yet.');
   });
 
-  it('has every line run to the right, and end at the present when it is under way', () => {
+  it('draws every line left to right, and ends in-flight lines at the current time', () => {
     const { layout } = diagramAt(1.2).diagram;
     const lines = layout.messages.map((visible) => messageLineOf(layout, visible));
     for (const { x0, x1 } of lines) expect(x1).toBeGreaterThanOrEqual(x0);
@@ -89,7 +89,7 @@ describe('the space-time diagram', () => {
     expect(new Set(ends)).toEqual(new Set([layout.xOf(layout.options.nowUs)]));
   });
 
-  it('keeps one scale, to the microsecond', () => {
+  it('draws the duration of every message to the same scale', () => {
     const { layout } = diagramAt(2, { group: 'all', collapseIdle: false, pxPerMs: 400 }).diagram;
     expect(layout.messages.length).toBeGreaterThan(10);
     for (const visible of layout.messages) {
@@ -99,7 +99,7 @@ describe('the space-time diagram', () => {
     }
   });
 
-  it('ends a lost message in a cross with its reason', () => {
+  it('ends a lost message with a cross and the reason for the loss', () => {
     const { history, diagram } = diagramAt(2, { group: 2 }, [
       interventionAt(0.5, { op: 'drop-next', target: '2/e' }),
     ]);
@@ -110,7 +110,7 @@ describe('the space-time diagram', () => {
     expect(sceneTexts(diagram.scene)).toContain('dropped by the user');
   });
 
-  it('has a sail for each of the four answers that counted, and their parts make the whole wait', () => {
+  it('shades the four round trips of the quorum, and breaks the commit latency into parts that add up', () => {
     const { diagram } = diagramAt(2, { group: 'all' });
     const { write } = diagram.layout;
     expect(diagramItems(diagram).filter(({ id }) => id.startsWith('sail '))).toHaveLength(4);
@@ -121,7 +121,7 @@ describe('the space-time diagram', () => {
     );
   });
 
-  it('tells the deeds of an opened pill one by one, within the picture', () => {
+  it('lists the events of an expanded pill on a card inside the viewport', () => {
     const wide = { collapseIdle: false, pxPerMs: 3 };
     const recovered = [
       interventionAt(20, { op: 'crash', target: 'W' }),
@@ -144,21 +144,21 @@ describe('the space-time diagram', () => {
     expect(card.kind === 'rect' && card.y + card.h).toBeLessThanOrEqual(DEFAULT_SIZE.heightPx);
   });
 
-  it('has in ink what could have mattered to the write, and not the answers that came after', () => {
+  it("includes the quorum's acks in the write's causal cone, but not the late acks", () => {
     const { write, cone } = diagramAt(3, { group: 'all' }).diagram.layout;
     expect(write?.roundTrips).toHaveLength(6);
     for (const { ack, role } of write!.roundTrips)
       expect(cone?.messages.has(ack!.order)).toBe(role !== 'late');
   });
 
-  it('shows the cone of what is selected, but not of what is not to be seen', () => {
+  it('shows the causal cone of the selection only if the selection is visible', () => {
     const coneFor = (selected: SpacetimeDisplayOptions['selected']) =>
       diagramAt(2, { group: 2, selected }).diagram.layout.cone;
     expect(coneFor({ kind: 'segment', id: '2/c' })).not.toEqual(coneFor(null));
     expect(coneFor({ kind: 'record', id: '999999' })).toEqual(coneFor(null));
   });
 
-  it('finds with the pointer what is drawn there, and tells it', () => {
+  it('hit-tests and describes the message or lane under the pointer', () => {
     const { diagram } = diagramAt(61);
     const { layout } = diagram;
     const visible = layout.messages.find(({ message }) => message.kind === 'redo');
@@ -172,14 +172,14 @@ describe('the space-time diagram', () => {
     });
   });
 
-  it('describes an ack by its batch, since a segment with a gap is not complete up to it', () => {
+  it('describes an ack by its batch, since the batch can be above the SCL of a segment with a gap', () => {
     const { messages } = diagramAt(61).diagram.layout.history;
     const ack = messages.find(({ kind }) => kind === 'ack')!;
     expect(describePayload({ ...ack, first: 1058, last: 1060, count: 3 })).toBe('LSN 1058–1060 ×3');
     expect(describePayload({ ...ack, first: 1040, last: 1040, count: 0 })).toBe('SCL 1040');
   });
 
-  it('reads every end and deed of a lane in order', () => {
+  it('lists and describes the cursor stops of a lane in order', () => {
     const { diagram } = diagramAt(61, { pxPerMs: 20 });
     const stops = cursorStopsOnLane(diagram.layout, 'W');
     expect(stops.length).toBeGreaterThan(50);
@@ -191,7 +191,7 @@ describe('the space-time diagram', () => {
   });
 });
 
-describe('runs of the same deed', () => {
+describe('consecutive events of the same kind', () => {
   const lane = { id: 'x' } as SpacetimeDiagram['layout']['lanes']['all'][number];
   const other = { id: 'y' } as typeof lane;
   const event = (n: number) => ({
@@ -199,7 +199,7 @@ describe('runs of the same deed', () => {
     lane,
   });
 
-  it('fold, unless a message comes or goes in between', () => {
+  it('form one streak unless the lane sends or receives a message between them', () => {
     const events = [1, 3, 5, 9].map(event);
     expect(
       groupEventStreaks({ events, messages: [] }).map((streak) => streak.events.length),

@@ -18,8 +18,8 @@ const anyActivePeriods = fc
 
 const anyScale = fc.double({ min: 0.0005, max: 1.5, noNaN: true });
 
-describe('the axis of time', () => {
-  it('never turns back, and tells the moment of every place', () => {
+describe('the time axis', () => {
+  it('is strictly increasing, and maps each pixel back to its time', () => {
     fc.assert(
       fc.property(
         anyActivePeriods,
@@ -42,7 +42,7 @@ describe('the axis of time', () => {
     );
   });
 
-  it('is the same built at once as built on, while time goes on and the last stir grows', () => {
+  it('is the same whether built at once or incrementally as the last period grows', () => {
     fc.assert(
       fc.property(anyActivePeriods, anyScale, (periods, pxPerUs) => {
         const growing: { fromUs: number; toUs: number }[] = [];
@@ -63,7 +63,7 @@ describe('the axis of time', () => {
     );
   });
 
-  it('gives the same room to the same time wherever something happens', () => {
+  it('keeps the full scale during activity and collapses the idle time around it', () => {
     const axis = buildTimeAxis(
       [{ fromUs: 9_000, toUs: 11_000 }],
       { fromUs: 0, toUs: 60_000 },
@@ -79,7 +79,7 @@ describe('the axis of time', () => {
     expect(axis.lengthPx).toBeLessThan(300);
   });
 
-  it('does not jump while idle time goes on', () => {
+  it('changes length smoothly as an idle period grows', () => {
     const lengths = Array.from(
       { length: 200 },
       (_, i) =>
@@ -90,7 +90,7 @@ describe('the axis of time', () => {
       expect(Math.abs(lengths[i]! - lengths[i - 1]!)).toBeLessThan(2);
   });
 
-  it('cuts nothing when it is not to fold, and ticks at round moments', () => {
+  it('has one interval with round ticks when idle time is not collapsed', () => {
     const axis = buildTimeAxis([], { fromUs: 0, toUs: 50_000 }, 0.01, false);
     expect(axisIntervalsBetween(axis, 0, axis.lengthPx)).toHaveLength(1);
     expect(timeAxisTicks(axis, 0, 500, 100)).toEqual([0, 10_000, 20_000, 30_000, 40_000, 50_000]);

@@ -24,18 +24,18 @@ const pairs = messageColorNames.flatMap((a, at) =>
   messageColorNames.slice(at + 1).map((b) => [a, b] as const),
 );
 
-describe('the arithmetic of these tests', () => {
-  it('knows the published contrast of black on white', () => {
+describe('the color math helpers', () => {
+  it('match published contrast ratios', () => {
     expect(contrastRatio('#000000', '#FFFFFF')).toBeCloseTo(21, 10);
     expect(contrastRatio('#FFFFFF', '#777777')).toBeCloseTo(4.48, 2);
   });
-  it('finds no difference between a colour and itself, and the full scale from black to white', () => {
+  it('give a difference of 0 for equal colors and 100 for black and white', () => {
     expect(colorDifference('#4F95FF', '#4F95FF', 'normal')).toBe(0);
     expect(colorDifference('#000000', '#FFFFFF', 'normal')).toBeCloseTo(100, 2);
   });
 });
 
-describe.each(themes)('colours of the %s theme', (theme) => {
+describe.each(themes)('colors of the %s theme', (theme) => {
   const color = resolveThemeColors(theme);
   const minContrast = (name: ColorName): number =>
     Math.min(...backgrounds.map((background) => contrastRatio(color[name], color[background])));
@@ -43,29 +43,29 @@ describe.each(themes)('colours of the %s theme', (theme) => {
   it.each([
     ...textColors,
     ...messageColorNames.map((messageColor) => `${messageColor}Text` as const),
-  ])('%s can be read on every ground', (name) => {
+  ])('%s has a contrast of at least 4.5 on every background', (name) => {
     expect(minContrast(name)).toBeGreaterThanOrEqual(4.5);
   });
-  it.each(controls)('%s can be seen on every ground', (name) => {
+  it.each(controls)('%s has a contrast of at least 3 on every background', (name) => {
     expect(minContrast(name)).toBeGreaterThanOrEqual(3);
   });
   it.each(messageColorNames)(
-    'a %s mark can be seen on every ground by its stroke',
+    'the %s stroke has a contrast of at least 3 on every background',
     (messageColor) => {
       expect(minContrast(`${messageColor}Stroke`)).toBeGreaterThanOrEqual(3);
     },
   );
-  it.each(foregroundPairs)('%s can be read on %s', (foreground, background) => {
+  it.each(foregroundPairs)('%s has a contrast of at least 4.5 on %s', (foreground, background) => {
     expect(contrastRatio(color[foreground], color[background])).toBeGreaterThanOrEqual(4.5);
   });
-  describe.each(COLOR_VISION_TYPES)('seen with %s vision', (vision) => {
-    it.each(pairs)('%s and %s marks cannot be confused', (a, b) => {
+  describe.each(COLOR_VISION_TYPES)('with %s vision', (vision) => {
+    it.each(pairs)('%s and %s are distinguishable', (a, b) => {
       expect(colorDifference(color[a], color[b], vision)).toBeGreaterThanOrEqual(12);
     });
   });
 });
 
-it('the closest two marks are as far apart as they were chosen to be', () => {
+it('keeps the expected minimum difference between message colors in every theme', () => {
   const closest = themes.map((theme) => {
     const color = resolveThemeColors(theme);
     return COLOR_VISION_TYPES.map((vision) =>
@@ -84,7 +84,7 @@ it('the closest two marks are as far apart as they were chosen to be', () => {
   ]);
 });
 
-it('monochrome has no hue in anything that carries meaning', () => {
+it('uses only grays for meaningful colors in the monochrome palette', () => {
   const color = resolveThemeColors('dark monochrome');
   const names = [
     ...messageColorNames.flatMap(
@@ -95,6 +95,6 @@ it('monochrome has no hue in anything that carries meaning', () => {
     expect(color[name]).toMatch(/^#(..)\1\1$/);
 });
 
-it('no text is smaller than 13 px', () => {
+it('has no type style smaller than 13 px', () => {
   expect(Math.min(...Object.values(typeScale).map(({ size }) => size))).toBe(13);
 });

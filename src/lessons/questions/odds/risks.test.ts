@@ -73,21 +73,21 @@ function lossesPerYear(
   return GROUPS * sum(transitionsFrom(healthy).map(([to, rate]) => rate * lossProbabilityFrom(to)));
 }
 
-describe('how often data is lost', () => {
+describe('annual data loss rates', () => {
   it.each([
     [3, 4],
     [0, 4],
     [3, 0],
     [7, 7],
     [1, 2],
-  ])('agrees with what leads to a loss, sliders at %i and %i', (nodeStep, zone) => {
+  ])('match an independent Markov model with the sliders at %i and %i', (nodeStep, zone) => {
     const { three, six } = annualLossRatesFor([nodeStep, zone]);
     const years = [NODE_MTBF_YEARS[nodeStep] ?? 0, ZONE_MTBF_YEARS[zone] ?? 0] as const;
     expect(three / lossesPerYear(1, 2, ...years)).toBeCloseTo(1, 2);
     expect(six / lossesPerYear(2, 3, ...years)).toBeCloseTo(1, 2);
   });
 
-  it('is asked of a machine that fails once a year, and a zone once in ten, until somebody chooses', () => {
+  it('default to one failure per node per year and one per AZ every ten years', () => {
     expect(failureRateSliders([])).toMatchObject([{ selectedIndex: 3 }, { selectedIndex: 4 }]);
     expect(annualLossRatesFor([])).toBe(annualLossRatesFor([3, 4]));
   });

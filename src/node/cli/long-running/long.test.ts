@@ -13,7 +13,7 @@ import { bundledCliPath } from './program.testkit.ts';
 
 const PROGRESS = /^(\d+)% done, [\d,]+ events$/m;
 
-describe('a command that plays a run', () => {
+describe('a command that simulates a run', () => {
   /**
    * Runs a command with a fake clock that advances by `msPerClockRead` on every read, and returns
    * the lines printed to standard error.
@@ -39,7 +39,7 @@ describe('a command that plays a run', () => {
     'run busy --until 100ms --engine-only',
     'export busy --as shiviz --from 99ms --to 100ms',
     'sequence busy --from 99ms --to 100ms',
-  ])('tells how far it is where it takes long: %s', (line) => {
+  ])('reports progress when it is slow: %s', (line) => {
     const percentages = captureStderr(line, 10_000).map((words) =>
       Number(PROGRESS.exec(words)?.[1]),
     );
@@ -49,13 +49,13 @@ describe('a command that plays a run', () => {
     ).toEqual(percentages);
   });
 
-  it('tells of a comparison, too', () => {
+  it('reports progress for a comparison', () => {
     expect(captureStderr('compare busy --until 100ms', 10_000)).toContainEqual(
       expect.stringMatching(PROGRESS),
     );
   });
 
-  it('tells nothing where it is soon done', () => {
+  it('reports no progress when it finishes quickly', () => {
     expect(captureStderr('run busy --until 100ms --engine-only', 1)).toEqual([]);
   });
 });
@@ -75,7 +75,7 @@ describe.skipIf(process.platform === 'win32')('Ctrl+C', () => {
     // own.
     const child = spawn(process.execPath, words, { detached: true });
     const { pid } = child;
-    if (pid === undefined) throw new Error('It did not begin.');
+    if (pid === undefined) throw new Error('The CLI failed to start.');
     onTestFinished(() => void child.kill('SIGKILL'));
     let [stdout, stderr] = ['', ''];
     child.stdout.on('data', (text) => {
@@ -89,7 +89,7 @@ describe.skipIf(process.platform === 'win32')('Ctrl+C', () => {
     return { status, signal, stdout, stderr };
   }
 
-  it('ends a run without a report, and leaves a trace that can be read', async () => {
+  it('stops a run without a report, and leaves a readable trace', async () => {
     const path = join(folder, 'trace.jsonl');
     const outcome = await runAndInterrupt('run busy --until 3000s --trace', PROGRESS, path);
     expect(outcome).toMatchObject({ signal: 'SIGINT', stdout: '' });
@@ -97,7 +97,7 @@ describe.skipIf(process.platform === 'win32')('Ctrl+C', () => {
     expect(JSON.parse(events.at(-1) ?? '')).toMatchObject({ i: events.length });
   }, 120_000);
 
-  it('ends a question to the laboratory, and those who work on it', async () => {
+  it('stops a Lab experiment and its workers', async () => {
     const outcome = await runAndInterrupt(
       'lab busy --ask rules?runs=10000 --workers 1',
       /^[1-9]\d* of /m,
@@ -106,7 +106,7 @@ describe.skipIf(process.platform === 'win32')('Ctrl+C', () => {
     expect(outcome.stderr).toMatch(/^(\d+ of \d+ done\n)+$/);
   }, 120_000);
 
-  it('ends fuzzing while its worker does not respond', async () => {
+  it('stops fuzzing even if a worker is unresponsive', async () => {
     // This script is preloaded into every process. It makes a worker loop forever on its first
     // request.
     const hang = `process.send && process.on('message', () => { console.error('stuck'); for (;;); })`;
@@ -118,7 +118,7 @@ describe.skipIf(process.platform === 'win32')('Ctrl+C', () => {
     expect(JSON.parse(outcome.stdout).runs).toBe(0);
   }, 120_000);
 
-  it('ends fuzzing with a report of the seeds that are done', async () => {
+  it('stops fuzzing and reports the completed seeds', async () => {
     const outcome = await runAndInterrupt(
       'fuzz --endless --faults network --workers 1',
       /^\d+ runs, /m,

@@ -40,7 +40,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 const range = (from: number, to: number) =>
   Array.from({ length: to - from + 1 }, (_, i) => from + i);
 
-describe('a shard', () => {
+describe('sharding', () => {
   it.each([
     [1, 1],
     [10, 3],
@@ -48,46 +48,54 @@ describe('a shard', () => {
     [2_400, 100],
     [30_003, 64],
     [5, 8],
-  ])('has its own of %i parts, as one of %i', (size, total) => {
+  ])('assigns each of %i parts to exactly one of %i shards', (size, total) => {
     const parts = range(1, total).flatMap((number) =>
       [...shardPieces(size, { number, total })].flatMap(({ from, to }) => range(from, to)),
     );
     expect(parts).toEqual(range(1, size));
   });
 
-  it('is as large as the others, and cut where the whole is', () => {
+  it('keeps shard sizes within one piece of each other', () => {
     const sizes = range(1, 7).map((number) => [...shardPieces(1_000, { number, total: 7 })].length);
     expect(Math.max(...sizes) - Math.min(...sizes)).toBe(1);
   });
 
-  it.each(['0/3', '4/3', '3', '1/0', '-1/3', '1/1000000', 'a/b'])('is not "%s"', (text) => {
-    expect(parseShard(text)).toMatchObject({ ok: false, problem: expect.stringContaining(text) });
-  });
+  it.each(['0/3', '4/3', '3', '1/0', '-1/3', '1/1000000', 'a/b'])(
+    'rejects the shard "%s"',
+    (text) => {
+      expect(parseShard(text)).toMatchObject({ ok: false, problem: expect.stringContaining(text) });
+    },
+  );
 });
 
-describe('files of results', () => {
+describe('results files', () => {
   const FUZZ = 'fuzz --seeds 3..7 --faults network --mutation three-writes';
   const RULES = 'lab first-write --ask rules?runs=22&ms=20&load=400&node=20';
 
-  it.each([FUZZ, RULES])('give the answer of one machine in any order: %s', async (line) => {
-    const job = jobFromLine(line);
-    const singleBatch = runBatchInProcess(job.requestFor({ from: 1, to: job.size }));
-    const expected = JSON.stringify(job.buildReport([singleBatch.data]));
-    const [a, b, c] = [1, 2, 3].map((number) => writeShardFile(`${number}.jsonl`, job, number, 3));
-    const overlapping = writeShardFile('half.jsonl', job, 2, 2);
-    for (const files of [
-      [a, b, c],
-      [c, overlapping, a, b, a],
-      [overlapping, a, b],
-    ]) {
-      const joined = await executeJoinCommand(files as string[], jobFromArgv);
-      if (!joined.ok) throw new Error(joined.problem);
-      expect(joined.value.isComplete).toBe(true);
-      expect(JSON.stringify(joined.value.report)).toBe(expected);
-    }
-  });
+  it.each([FUZZ, RULES])(
+    'join in any order into the same report as a single machine: %s',
+    async (line) => {
+      const job = jobFromLine(line);
+      const singleBatch = runBatchInProcess(job.requestFor({ from: 1, to: job.size }));
+      const expected = JSON.stringify(job.buildReport([singleBatch.data]));
+      const [a, b, c] = [1, 2, 3].map((number) =>
+        writeShardFile(`${number}.jsonl`, job, number, 3),
+      );
+      const overlapping = writeShardFile('half.jsonl', job, 2, 2);
+      for (const files of [
+        [a, b, c],
+        [c, overlapping, a, b, a],
+        [overlapping, a, b],
+      ]) {
+        const joined = await executeJoinCommand(files as string[], jobFromArgv);
+        if (!joined.ok) throw new Error(joined.problem);
+        expect(joined.value.isComplete).toBe(true);
+        expect(JSON.stringify(joined.value.report)).toBe(expected);
+      }
+    },
+  );
 
-  it('name what is missing by the command that makes it', async () => {
+  it('list the commands that produce their missing results', async () => {
     const job = jobFromLine('lab first-write --ask quorum?groups=1');
     const path = join(folder, "it's one.jsonl");
     writeFileSync(path, formatResultsLine(createResultsHeader(job.argv, { number: 2, total: 2 })));
@@ -101,7 +109,7 @@ describe('files of results', () => {
     ]);
   });
 
-  it('may be put together, in UTF-16 as PowerShell does, and named with a star', async () => {
+  it('can be concatenated, encoded as UTF-16 by PowerShell, and matched by a wildcard', async () => {
     const job = jobFromLine('fuzz --seeds 1..3 --faults network');
     const [one, two] = [1, 2].map((number) =>
       readFileSync(writeShardFile(`part${number}`, job, number, 3), 'utf8'),
@@ -129,7 +137,7 @@ describe('files of results', () => {
     });
   });
 
-  it('may have gone through jq -S, which sorts fields and spreads lines', async () => {
+  it('can be reformatted by jq -S, which sorts keys and pretty-prints', async () => {
     const path = writeShardFile('plain', jobFromLine('fuzz --seeds 1..2 --faults network'), 1, 1);
     const sorted = (_: string, value: unknown) =>
       value?.constructor === Object ? Object.fromEntries(Object.entries(value).sort()) : value;
@@ -141,13 +149,13 @@ describe('files of results', () => {
     expect(joined).toEqual(await executeJoinCommand([path], jobFromArgv));
   });
 
-  it('are named as the shells of the system want it', () => {
+  it('have their paths quoted for the shell of the platform', () => {
     expect(quoteForShell('results\\2.jsonl', 'win32')).toBe('results\\2.jsonl');
     expect(quoteForShell('my results\\2.jsonl', 'win32')).toBe('"my results\\2.jsonl"');
     expect(quoteForShell('my results/2.jsonl', 'linux')).toBe("'my results/2.jsonl'");
   });
 
-  it('are refused by name where they answer something else, or nothing', async () => {
+  it('are rejected by name if they come from another command or hold no results', async () => {
     const header = (line: string) =>
       formatResultsLine(createResultsHeader(jobFromLine(line).argv, SINGLE_SHARD));
     const [a, b, c] = ['a', 'b', 'c'].map((name) => join(folder, name)) as [string, string, string];
@@ -177,7 +185,7 @@ describe('files of results', () => {
   });
 });
 
-it('results of an older engine are joined by its rules, also where some are missing', async () => {
+it('joins results from an older engine using that engine, even if some are missing', async () => {
   const job = jobFromArgv(['fuzz', '--seeds', '859989..859990'], 4);
   if (!job.ok) throw new Error(job.problem);
   const path = writeShardFile('older.jsonl', job.value, 1, 2);
@@ -192,11 +200,11 @@ it('results of an older engine are joined by its rules, also where some are miss
   });
 });
 
-describe('the program', () => {
+describe('the CLI process', () => {
   const sim = (line: string) =>
     spawnSync(process.execPath, [bundledCliPath(), ...line.split(' ')], { encoding: 'utf8' });
 
-  it('goes on with a file where it was cut', () => {
+  it('resumes a truncated results file', () => {
     const path = join(folder, 'cut.jsonl');
     const share = `fuzz --seeds 1..3 --faults network --workers 1 --results ${path}`;
     const job = jobFromLine(share);
@@ -213,7 +221,7 @@ describe('the program', () => {
   }, 120_000);
 });
 
-describe('a recipe', () => {
+describe('a cluster recipe in the docs', () => {
   /**
    * Reads a recipe and scales it down to four seeds and two shards, with results in the working
    * directory.
@@ -231,7 +239,7 @@ describe('a recipe', () => {
     ['slurm', recipe('slurm.sh'), { SLURM_ARRAY_TASK_ID: '2', SLURM_CPUS_PER_TASK: '1' }],
     ['kubernetes', extractScript(recipe('kubernetes.yaml')), { JOB_COMPLETION_INDEX: '1' }],
   ])(
-    'does the shard it is told to: %s',
+    'runs its assigned shard: %s',
     async (name, script, environment) => {
       const cwd = mkdtempSync(join(folder, name));
       mkdirSync(join(cwd, 'results'));
@@ -247,7 +255,7 @@ describe('a recipe', () => {
     120_000,
   );
 
-  it('stands beside a file as it is written', () => {
+  it('shows a results header that matches the real format', () => {
     const header = createResultsHeader(jobFromLine('fuzz --seeds 1..1000000').argv, {
       number: 3,
       total: 100,

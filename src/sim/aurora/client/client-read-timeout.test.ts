@@ -14,8 +14,8 @@ const COLD = { replicas: 1, cachePages: 16 } as const;
 
 const isolate = (ms: number, on: boolean) => actAt(ms, { op: 'isolate', target: 'R1', on });
 
-describe('a read at a replica that cannot reach storage', () => {
-  it('times out for the workload, which reads at the writer until the replica is back', () => {
+describe('a read on a replica that cannot reach storage', () => {
+  it('times out for the workload, which reads from the writer until the replica recovers', () => {
     const workload = { readPermille: 700, skewPermille: 0 };
     const cluster = new TestCluster(testConfig({ ...COLD, workload }), [
       isolate(10, true),
@@ -33,7 +33,7 @@ describe('a read at a replica that cannot reach storage', () => {
     expect(reads('W', 2_400, 2_500)).toBe(0);
   });
 
-  it('keeps a console session waiting, with its statements for the writer', () => {
+  it('blocks a console session, including its queued statements for the writer', () => {
     const acts = [isolate(10, true), actAt(20, sqlAct(101, [select()], 'R1'))];
     const cluster = new TestCluster(idleConfig(COLD), [
       ...acts,

@@ -85,18 +85,21 @@ describe.each(WRITER_REPLACEMENTS)('after %s', (name, faults) => {
   // until the partition heals.
   const endpoints = name === 'a partition' ? [CLUSTER_ENDPOINT] : [CLUSTER_ENDPOINT, 'W'];
 
-  it.each(endpoints)('COMMIT at %s loses the connection and the row', (endpoint) => {
-    const replies = repliesAt(
-      [1_900, 3_000],
-      [
-        sqlAt(1, [begin, insert([7, 'tea'])], endpoint),
-        ...faults,
-        sqlAt(1_000, [commit], endpoint),
-        sqlAt(2_000, [selectOrders(7)]),
-      ],
-    );
-    expect(replies).toMatchObject([LOST, NO_ROWS]);
-  });
+  it.each(endpoints)(
+    'COMMIT on %s reports a lost connection, and the row is not committed',
+    (endpoint) => {
+      const replies = repliesAt(
+        [1_900, 3_000],
+        [
+          sqlAt(1, [begin, insert([7, 'tea'])], endpoint),
+          ...faults,
+          sqlAt(1_000, [commit], endpoint),
+          sqlAt(2_000, [selectOrders(7)]),
+        ],
+      );
+      expect(replies).toMatchObject([LOST, NO_ROWS]);
+    },
+  );
 
   it('a forwarded transaction is not reported as committed', () => {
     const forward: Statement = { kind: 'set-consistency', level: 'session' };
@@ -117,7 +120,7 @@ describe('the cluster endpoint', () => {
   it.each([
     ['an idle connection', [sqlAt(1, [selectOrders(7)])]],
     ['a new connection', []],
-  ])('leads %s to the new writer, not to the demoted one', (_, before) => {
+  ])('routes %s to the new writer, not to the demoted one', (_, before) => {
     const [reply] = repliesAt(
       [2_000],
       [...before, actAt(50, promote('R1')), sqlAt(1_000, [begin, insert([7, 'tea']), commit])],
@@ -126,7 +129,7 @@ describe('the cluster endpoint', () => {
   });
 });
 
-it('a retried statement does not wait forever at a writer that was partitioned and replaced', () => {
+it('a retried statement does not wait forever on a writer that was partitioned and replaced', () => {
   const [reply] = repliesAt(
     [3_000],
     [
@@ -202,7 +205,7 @@ describe('a transaction stays on the instance where it began', () => {
   });
 });
 
-it('a new connection does not inherit the transaction of one that the client abandoned', () => {
+it('a new connection does not inherit the transaction of an abandoned connection', () => {
   const cluster = new TestCluster(idleConfig({ detection: FAST_DETECTION }), [
     sqlAt(1, [begin, insert([7, 'tea'])]),
   ]).runTo(50);

@@ -15,7 +15,7 @@ import { onMemberJoined } from './control-membership.ts';
 const isCatchingUp = ({ state }: TimestampedNote<'segment-state'>): boolean =>
   state === 'catching up';
 
-describe('a word that a new member has begun, which comes a second time', () => {
+describe('a duplicate JOINED message', () => {
   const replace = actAt(20, { op: 'replace', target: '0/f', reason: 'hot' });
   const cluster = new TestCluster(testConfig({ copyMbps: 800_000 }), [replace]).runTo(2_000);
   const control = getControlPlane(cluster.kernel).context;
@@ -29,20 +29,20 @@ describe('a word that a new member has begun, which comes a second time', () => 
       random: 0,
     });
 
-  it('erases nothing when it has become a member', () => {
+  it('does not erase a segment that has become a member', () => {
     const { subject, step } = cluster.notesOf('membership').at(-1)!;
     expect(step).toBe('forward');
     expect(resendJoined(subject!)[1]).toEqual([]);
   });
 
-  it('erases one that nobody waits for', () => {
+  it('erases a segment that is neither a member nor a candidate', () => {
     const [erase] = resendJoined('0/z@C4')[1];
     expect(erase).toMatchObject({ to: '0/z@C4', message: { type: 'ERASE' } });
   });
 });
 
-describe('a writer that was started in the place of another', () => {
-  it('hears of every step, though nobody writes and refuses it', () => {
+describe('a replacement writer', () => {
+  it('learns of every membership change even when it sends no writes', () => {
     const detection = {
       on: true,
       heartbeatUs: 2_000,
@@ -61,8 +61,8 @@ describe('a writer that was started in the place of another', () => {
   });
 });
 
-describe('two new members that ask each other what they missed', () => {
-  it('do not take the other, who has nothing either, for somebody who knows', () => {
+describe('two new members that gossip with each other', () => {
+  it('do not treat a reply from an empty peer as having caught up', () => {
     const cluster = new TestCluster(idleConfig({ segmentBytes: 1_000_000 }), [
       actAt(20, { op: 'replace', target: '0/f', reason: 'hot' }),
       actAt(20, { op: 'replace', target: '0/d', reason: 'hot' }),

@@ -16,7 +16,7 @@ function replacedAfterMs(engine: 4 | 5): readonly number[] {
     .map(({ atUs }, i) => atUs / 1_000 - 50 * i);
 }
 
-it('a new copy counts when it is complete, not at the next round of the control plane', () => {
+it('a replacement completes as soon as it has caught up, without waiting for the next repair round', () => {
   expect(replacedAfterMs(5).map((ms) => ms < 40)).toEqual([true, true]);
   expect(replacedAfterMs(4).map((ms) => ms > 200)).toEqual([true, true]);
 });

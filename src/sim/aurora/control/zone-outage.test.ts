@@ -27,8 +27,8 @@ const RESTORE_A: Act = { op: 'restore-zone', az: 'A' };
 const volumeOpeners = (testCluster: TestCluster) =>
   testCluster.notesOf('volume-opened').map(({ instance }) => instance);
 
-describe('AZ+1, where the AZ is that of the writer', () => {
-  it.each(['lose', 'crash'] as const)('heals in about ten seconds after "%s B1"', (op) => {
+describe("losing the writer's AZ plus one more node", () => {
+  it.each(['lose', 'crash'] as const)('recovers in about ten seconds after "%s B1"', (op) => {
     const testCluster = idleCluster([
       actAt(1, CRASH_A),
       actAt(2, { op, target: 'B1' }),
@@ -38,7 +38,7 @@ describe('AZ+1, where the AZ is that of the writer', () => {
     expect(testCluster.runTo(18_000).notesOf('commit-returned')).toHaveLength(4);
   });
 
-  it('waits without a spare node, and recovers when the node returns', () => {
+  it('waits if there is no spare node, and recovers when the node returns', () => {
     const faults = [actAt(1, CRASH_A), actAt(2, { op: 'crash', target: 'B1' })];
     const restore = actAt(30_000, { op: 'restore', target: 'B1' });
     const testCluster = idleCluster([...faults, restore], {
@@ -51,7 +51,7 @@ describe('AZ+1, where the AZ is that of the writer', () => {
   });
 });
 
-it('a writer that restarts in place recovers from a read quorum, after repair', () => {
+it('a writer that restarts in place with only a read quorum recovers after repair', () => {
   const crashes = ['A1', 'B1', 'C1', 'W'].map((target) => actAt(1, { op: 'crash', target }));
   const testCluster = idleCluster([...crashes, actAt(2, { op: 'restore', target: 'W' })]).runTo(
     15_000,
@@ -64,7 +64,7 @@ describe('a cluster without replicas whose AZ is down', () => {
     idleCluster(interventions, { replicas: 0 });
 
   it.each<Act>([CRASH_A, { op: 'isolate-zone', az: 'A', on: true }])(
-    'starts no instance there after $op',
+    'launches no instance in that AZ after $op',
     (outage) => {
       const testCluster = withoutReplicas(actAt(1, outage)).runTo(140_000);
       expect(instanceIds(testCluster.kernel)).toEqual(['W']);
@@ -76,7 +76,7 @@ describe('a cluster without replicas whose AZ is down', () => {
     },
   );
 
-  it('cannot restart the writer before the AZ', () => {
+  it('cannot restart the writer until the AZ is restored', () => {
     const testCluster = withoutReplicas(
       actAt(1, CRASH_A),
       actAt(10, { op: 'restore', target: 'W' }),
@@ -85,13 +85,13 @@ describe('a cluster without replicas whose AZ is down', () => {
     expect(testCluster.notesOf('instance-not-started')).toMatchObject([{ reason: 'zone-down' }]);
   });
 
-  it.each([20_000, 20_950])('has its own writer back when the AZ returns at %d ms', (ms) => {
+  it.each([20_000, 20_950])('keeps its original writer when the AZ is restored at %d ms', (ms) => {
     const testCluster = withoutReplicas(actAt(1, CRASH_A), actAt(ms, RESTORE_A)).runTo(30_000);
     expect(volumeOpeners(testCluster)).toEqual(['W']);
     expect(instanceIds(testCluster.kernel)).toEqual(['W']);
   });
 
-  it.each([2, 20_000])('gets a writer that the user creates elsewhere at %d ms', (ms) => {
+  it.each([2, 20_000])('promotes an instance that the user adds in another AZ at %d ms', (ms) => {
     const testCluster = withoutReplicas(
       actAt(1, CRASH_A),
       actAt(ms, { op: 'add-instance', az: 'C' }),
@@ -104,7 +104,7 @@ describe('a cluster without replicas whose AZ is down', () => {
     );
   });
 
-  it('gives up an instance that was being created there', () => {
+  it('abandons an instance that was launching in that AZ', () => {
     const testCluster = withoutReplicas(
       actAt(1, { op: 'crash', target: 'W' }),
       actAt(10_000, CRASH_A),
@@ -137,7 +137,7 @@ describe('adding an instance', () => {
   it.each([
     ['zone-down', 0, [actAt(1, { op: 'crash-zone', az: 'B' })]],
     ['limit', 15, []],
-  ] as const)('is refused for the reason %s', (reason, replicas, faults) => {
+  ] as const)('is rejected with the reason %s', (reason, replicas, faults) => {
     const testCluster = idleCluster([...faults, actAt(2, { op: 'add-instance', az: 'B' })], {
       replicas,
     }).runTo(10);

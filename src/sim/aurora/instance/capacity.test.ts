@@ -7,8 +7,8 @@ import {
   testConfig,
 } from '../integration/test-cluster.testkit.ts';
 
-describe('the one sender of an instance', () => {
-  it('delays no commit while it is free', () => {
+describe("an instance's single redo sender", () => {
+  it('adds no commit latency while it is idle', () => {
     const waits = (engine: 4 | 5) =>
       new TestCluster(rawLogConfig({ engine }))
         .runTo(200)
@@ -18,7 +18,7 @@ describe('the one sender of an instance', () => {
     expect(waits(5)).toEqual(waits(4));
   });
 
-  it('takes 0.95 I/Os a transaction at the rate of SIGMOD’17 Table 1, and six at a low one', () => {
+  it('uses 0.95 I/Os per transaction at the rate of SIGMOD’17 Table 1, and six at a low rate', () => {
     const ios = (perSecond: number) => {
       const testCluster = new TestCluster(rawLogConfig({ workload: { perSecond } })).runTo(200);
       return (
@@ -29,7 +29,7 @@ describe('the one sender of an instance', () => {
     expect(ios(27_378_000 / 1_800)).toBeCloseTo(0.95, 1);
   });
 
-  it('is shared by all groups', () => {
+  it('is shared by all protection groups', () => {
     const workload = { perSecond: 8_000, readPermille: 0, skewPermille: 0 };
     const batches = (engine: 4 | 5) =>
       new TestCluster(
@@ -54,11 +54,11 @@ describe.each(['W', 'R1'])('the vCPUs of %s', (target) => {
     return (replies.at(-1)?.atUs ?? 0) - (replies[0]?.atUs ?? 0);
   };
 
-  it.each([1, 2])('do 600,000 / 32 reads a second each, when they are %i', (vcpus) => {
+  it.each([1, 2])('each serve 600,000 / 32 reads per second with a vCPU count of %i', (vcpus) => {
     expect(640e6 / tookUs(vcpus) / vcpus / (600_000 / 32)).toBeCloseTo(1, 1);
   });
 
-  it('are endless in runs of engine 4', () => {
+  it('are unlimited in engine version 4', () => {
     expect(tookUs(1, 4)).toBe(tookUs(32, 4));
   });
 });

@@ -195,9 +195,9 @@ function runRecovery(order: readonly Arrival[], read: typeof OLD_EPOCHS, waitsFo
 }
 
 describe.each([
-  ['that comes at a moment', false],
-  ['that was there before and waits for the disk until that moment', true],
-])('a record of the old writer %s', (_, waitsForDisk) => {
+  ['that arrives during recovery', false],
+  ['that arrives before recovery but is persisted during it', true],
+])('a record from the old writer %s', (_, waitsForDisk) => {
   const orders = arrivalOrders();
 
   it('is lost in 22 of 216 orders when the epoch is raised after the read', () => {
@@ -206,7 +206,7 @@ describe.each([
     expect(all.filter(({ lost }) => lost)).toHaveLength(22);
   });
 
-  it('is never lost when the read carries the epoch, and only 64 outcomes are left', () => {
+  it('is never lost when the read carries the new epoch, which leaves 64 distinct outcomes', () => {
     const all = orders.map((order) => runRecovery(order, NEW_EPOCHS, waitsForDisk));
     expect(all.filter(({ lost }) => lost)).toEqual([]);
     expect(new Set(all.map(({ acks }) => acks)).size).toBe(64);
@@ -257,7 +257,7 @@ function countUnsafeQuorums(
   }).length;
 }
 
-describe('how durability is counted and how recovery believes it', () => {
+describe('the durability rule combined with the recovery rule', () => {
   const RULES = [
     ['scl', 'max-scl', true],
     ['scl', 'union', true],
@@ -266,7 +266,7 @@ describe('how durability is counted and how recovery believes it', () => {
   ] as const;
   const masks = fc.array(fc.nat(63), { minLength: 1, maxLength: 6 });
 
-  it.each(RULES)('counted by %s and recovered by %s: safe is %s', (pgclRule, rule, safe) => {
+  it.each(RULES)('durability by %s with recovery by %s is safe: %s', (pgclRule, rule, safe) => {
     const cases = fc.sample(masks, { numRuns: 4_000, seed: 1 });
     const unsafeCount = cases
       .map((each) => countUnsafeQuorums(each, pgclRule, rule))
@@ -274,7 +274,7 @@ describe('how durability is counted and how recovery believes it', () => {
     expect(unsafeCount === 0).toBe(safe);
   });
 
-  it('two records are enough for the unsafe pair: four copies each, two of them the same', () => {
+  it('can lose data under the unsafe pair with only two records whose write quorums share two segments', () => {
     expect(countUnsafeQuorums([0b001111, 0b111100], 'perRecord', 'max-scl')).toBeGreaterThan(0);
     expect(countUnsafeQuorums([0b001111, 0b111100], 'perRecord', 'union')).toBe(0);
   });

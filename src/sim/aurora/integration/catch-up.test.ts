@@ -8,7 +8,7 @@ vi.setConfig({ testTimeout: 60_000 });
 const stopWorkload = { op: 'workload', workload: { ...testConfig().workload, on: false } } as const;
 
 describe('gossip', () => {
-  it('fills what was lost on the way, without the writer sending it again', () => {
+  it('fills gaps left by lost messages without a resend from the writer', () => {
     const cluster = new TestCluster(
       rawLogConfig({ lossPpm: 50_000, workload: { perSecond: 200 } }),
       [actAt(300, { op: 'loss', ppm: 0 }), actAt(300, stopWorkload)],
@@ -29,7 +29,7 @@ describe('gossip', () => {
     expect(filled.every(({ byBlocks }) => !byBlocks)).toBe(true);
   });
 
-  it('falls silent when all six have everything', () => {
+  it('stops once all six segments are complete', () => {
     const lossy = rawLogConfig({ lossPpm: 50_000, workload: { perSecond: 100 } });
     const cluster = new TestCluster(lossy, [actAt(200, stopWorkload)]).runTo(2_000);
     const requestCount = cluster.notesOf('gossip-asked').length;
@@ -39,8 +39,8 @@ describe('gossip', () => {
   });
 });
 
-describe('a storage node that comes back', () => {
-  it('is restarting, then up; its segments catch up and are complete', () => {
+describe('a restored storage node', () => {
+  it('restarts, comes up, and its segments catch up until they are complete', () => {
     const cluster = new TestCluster(rawLogConfig({ workload: { perSecond: 200 } }), [
       actAt(100, { op: 'crash', target: 'C1' }),
       actAt(300, { op: 'restore', target: 'C1' }),
@@ -62,7 +62,7 @@ describe('a storage node that comes back', () => {
     expect(cluster.segment('0/e').scl).toBeGreaterThan(scl + 30);
   });
 
-  it('after more than a minute is given base pages, because the log is gone', () => {
+  it('receives base pages after more than a minute down, because its peers have discarded the log', () => {
     // Failure detection is off so that the segment is not replaced while its node is down.
     const detection = { ...testConfig().detection, on: false };
     const cluster = new TestCluster(rawLogConfig({ detection, workload: { perSecond: 8 } }), [

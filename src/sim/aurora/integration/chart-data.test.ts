@@ -80,9 +80,9 @@ const rowsFromChart = (chart: Chart): readonly string[] =>
     ),
   ]);
 
-describe('a chart as data', () => {
+describe('chartOf', () => {
   for (const machine of MACHINES)
-    it(`has every state and every transition of ${machine.id}, ${machine.config.initial} first`, () => {
+    it(`includes every state and transition of ${machine.id}, starting in ${machine.config.initial}`, () => {
       const chart = chartOf(machine);
       expect([...rowsFromChart(chart)].toSorted()).toEqual(
         [...rowsFromConfig(machine.config as StateConfig)].toSorted(),
@@ -90,7 +90,7 @@ describe('a chart as data', () => {
       expect(chart.root.initial).toBe(machine.config.initial);
     });
 
-  it('leads only to states that there are', () => {
+  it('has no transition to an unknown state', () => {
     const unknownTargets = (chart: Chart): readonly (string | null)[] => {
       const states = flattenChartStates(chart);
       const known = [null, ...states.map(({ path }) => path)];
@@ -101,11 +101,11 @@ describe('a chart as data', () => {
     expect(MACHINES.map(chartOf).flatMap(unknownTargets)).toEqual([]);
   });
 
-  it('is made once for a machine', () => {
+  it('is cached per machine', () => {
     expect(chartOf(segmentMachine)).toBe(chartOf(segmentMachine));
   });
 
-  it('is lit where an actor stands, in each of its regions', () => {
+  it('lists the active states of an actor in each parallel region', () => {
     const { machine, input } = actorSpecFor(buildCluster(testConfig()), 'A1');
     expect(activeStatePaths(startMachine(machine, input).snapshot.value)).toEqual([
       'up',

@@ -235,15 +235,15 @@ const BY_STATE = CHARTS.flatMap(([machine, table]) => {
   return values.map((value) => [machine.id, value, machine] as const);
 });
 
-describe('the charts', () => {
+describe('the state charts', () => {
   it.each(CHARTS.map(([machine, table]) => [machine.id, machine, table] as const))(
-    '%s: is the table, neither more nor less',
+    '%s has exactly the expected transitions',
     (id, machine, table) => {
       expect(rowsIn(id, machine.config as Node).toSorted()).toEqual(rowsOf(id, table).toSorted());
     },
   );
 
-  it('take every one of their transitions in some scripted run', () => {
+  it('take every transition in at least one scripted scenario', () => {
     const coverage = new Coverage();
     for (const [ms, script] of [
       ...CHART_COVERAGE_SCRIPTS,
@@ -260,7 +260,7 @@ describe('the charts', () => {
     expect(EXPECTED.filter((row) => !coverage.taken.has(row))).toEqual([]);
   });
 
-  it.each(BY_STATE)('%s in state %j takes nothing else', (id, value, machine) => {
+  it.each(BY_STATE)('%s in state %j ignores all other events', (id, value, machine) => {
     const machineRows = EXPECTED.filter((row) => row.startsWith(`${id}: `)).map(
       (row) => row.split(': ')[1]!,
     );

@@ -49,22 +49,26 @@ const contextsOf = (cluster: TestCluster): unknown =>
     }),
   );
 
-describe('a run of the whole cluster', () => {
-  it.each([1, 2])('with seed %i is the same whichever driver interprets its charts', (seed) => {
-    const config = testConfig(unreliableNetwork(10_000));
-    const compiled = new TestCluster(config, acts, { seed, driver: createCompiledDriver() }).runTo(
-      160,
-    );
-    const interpreted = new TestCluster(config, acts, {
-      seed,
-      driver: createInterpretedDriver(),
-    }).runTo(160);
-    expect(compiled.kernel.hash()).toBe(interpreted.kernel.hash());
-    expect(compiled.kernel.count).toBe(interpreted.kernel.count);
-    expect(JSON.stringify(contextsOf(compiled))).toBe(JSON.stringify(contextsOf(interpreted)));
-  });
+describe('a full cluster simulation', () => {
+  it.each([1, 2])(
+    'with seed %i gives the same result under the compiled and interpreted drivers',
+    (seed) => {
+      const config = testConfig(unreliableNetwork(10_000));
+      const compiled = new TestCluster(config, acts, {
+        seed,
+        driver: createCompiledDriver(),
+      }).runTo(160);
+      const interpreted = new TestCluster(config, acts, {
+        seed,
+        driver: createInterpretedDriver(),
+      }).runTo(160);
+      expect(compiled.kernel.hash()).toBe(interpreted.kernel.hash());
+      expect(compiled.kernel.count).toBe(interpreted.kernel.count);
+      expect(JSON.stringify(contextsOf(compiled))).toBe(JSON.stringify(contextsOf(interpreted)));
+    },
+  );
 
-  it('never changes a context, a message or a note once it has been handed out', () => {
+  it('never mutates a context, message or note after emitting it', () => {
     const baseline = new TestCluster(testConfig(unreliableNetwork(10_000)), acts).runTo(160);
     const frozen = new TestCluster(testConfig(unreliableNetwork(10_000)), acts);
     frozen.watch(({ envelope, notes, sent }) => {

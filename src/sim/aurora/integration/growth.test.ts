@@ -68,11 +68,11 @@ function clusterWithInserts(
   return { trial: cluster, replies };
 }
 
-describe('a volume that is filled by three databases', () => {
+describe('a volume filled by three databases', () => {
   const { trial: cluster, replies } = clusterWithInserts(30);
   cluster.runTo(4_000);
 
-  it('grows group by group, and every statement gets through', () => {
+  it('grows one protection group at a time without failing any statement', () => {
     expect(replies.filter(({ problem }) => problem !== null)).toEqual([]);
     expect(replies).toHaveLength(90);
     expect(cluster.notesOf('group-founded').map(({ group }) => group)).toEqual(
@@ -81,7 +81,7 @@ describe('a volume that is filled by three databases', () => {
     expect(cluster.writer.groups.length).toBeGreaterThan(2);
   });
 
-  it('has each new group on six hosts, two in each zone', () => {
+  it('places each new group on six storage nodes, two per AZ', () => {
     for (const { hosts } of cluster.notesOf('growth-placed')) {
       expect(new Set(hosts).size).toBe(6);
       for (const zone of ['A', 'B', 'C'])
@@ -89,14 +89,14 @@ describe('a volume that is filled by three databases', () => {
     }
   });
 
-  it('raises the geometry epoch by one for each, and the writer presents it', () => {
+  it('increments the geometry epoch for each new group, and the writer uses the latest epoch', () => {
     const epochs = cluster.notesOf('group-founded').map(({ epoch }) => epoch);
     expect(epochs).toEqual(epochs.map((_, i) => i + 2));
     for (const { epochs: presented } of cluster.writer.groups)
       expect(presented.geometry).toBe(epochs.at(-1));
   });
 
-  it('mixes pages of all three databases in one group, and keeps what was written', () => {
+  it('stores pages of all three databases in one group and loses no rows', () => {
     const used = new Map<number, Set<string>>();
     for (const { records } of cluster.notesOf('mtr-closed'))
       for (const { group, delta } of records) {
@@ -115,7 +115,7 @@ describe('a volume that is filled by three databases', () => {
     expect(rows).toMatchObject(NAMES.map(() => ({ kind: 'rows', rows: [[180]] })));
   });
 
-  it('is known to replicas from the stream, which read the new groups as well', () => {
+  it('announces new groups through the redo stream, so replicas can read from them', () => {
     const reading = clusterWithInserts(30, { replicas: 1, cachePages: 60 }, [
       actAt(4_000, sqlAct(111, [count('blog')], 'R1')),
     ]);
@@ -127,8 +127,8 @@ describe('a volume that is filled by three databases', () => {
   });
 });
 
-describe('growth', () => {
-  it('ends at the limit with a sentence', () => {
+describe('volume growth', () => {
+  it('stops at the group limit with an error message', () => {
     const { trial: cluster, replies } = clusterWithInserts(60, { maxGroups: 2 });
     cluster.runTo(6_000);
     const problems = replies.flatMap(({ problem }) => problem ?? []);
@@ -137,7 +137,7 @@ describe('growth', () => {
       expect(problem).toContain('reached its limit of 2 protection groups');
   });
 
-  it('waits while the control plane is away, and with it the statement', () => {
+  it('blocks statements that need a new group while the control plane is down', () => {
     const { trial: cluster, replies } = clusterWithInserts(30, {}, [
       actAt(5, { op: 'control', on: false }),
       actAt(3_000, { op: 'control', on: true }),
@@ -151,7 +151,7 @@ describe('growth', () => {
     expect(replies).toHaveLength(90);
   });
 
-  it('goes round hosts that do not answer', () => {
+  it('avoids storage nodes that do not respond', () => {
     const { trial: cluster } = clusterWithInserts(30, {}, [
       actAt(5, { op: 'crash', target: 'B3' }),
     ]);
@@ -162,7 +162,7 @@ describe('growth', () => {
   });
 
   it.each([2, 4])(
-    'grows while an AZ is down, and fills its %d nodes when it returns',
+    'continues while an AZ with %d nodes is down, and fills its segments when it is restored',
     (hostsPerZone) => {
       const outage = [
         actAt(5, { op: 'crash-zone', az: 'C' }),
@@ -181,7 +181,7 @@ describe('growth', () => {
     },
   );
 
-  it('grows past a dead node that has no spare, and never founds a segment on a lost disk', () => {
+  it('continues past a failed node that has no spare, and never creates a segment on a lost disk', () => {
     const { trial: cluster } = clusterWithInserts(30, { hostsPerZone: 2 }, [
       actAt(5, { op: 'crash', target: 'C1' }),
       actAt(1_000, { op: 'lose', target: 'C1' }),
@@ -194,7 +194,7 @@ describe('growth', () => {
     expect(cluster.runTo(4_000).stateOf(late ?? '')).toBe('absent');
   });
 
-  it('takes another host when one that had answered is lost before the others have', () => {
+  it('picks another node if one is lost after it responds but before the others do', () => {
     const detection = { ...idleConfig().detection, on: true, segmentUs: 50_000 };
     const cluster = new TestCluster(idleConfig({ groups: 1, pagesPerGroup: 31, detection }), [
       actAt(10, { op: 'isolate', target: 'C3', on: true }),
@@ -209,7 +209,7 @@ describe('growth', () => {
     expect(members.map((id) => cluster.stateOf(id))).toEqual(members.map(() => 'complete'));
   });
 
-  it('can be asked for by hand, and the new hosts carry the new segments through a crash', () => {
+  it('can be requested manually, and a new segment goes down when its node crashes', () => {
     const cluster = new TestCluster(idleConfig({ maxGroups: 6 }), [
       actAt(10, { op: 'grow' }),
     ]).runTo(500);
@@ -224,7 +224,7 @@ describe('growth', () => {
     expect(crashed.stateOf(member!)).toBe('down');
   });
 
-  it('is found again by the writer that recovers the volume', () => {
+  it('survives crash recovery of the writer', () => {
     const { trial: cluster, replies } = clusterWithInserts(30, { replicas: 0 }, [
       actAt(4_000, { op: 'crash', target: 'W' }),
       actAt(4_100, { op: 'restore', target: 'W' }),
@@ -239,25 +239,28 @@ describe('growth', () => {
   });
 });
 
-describe('a group that is founded while another claims the volume', () => {
+describe('a protection group created during a failover', () => {
   const steps = Array.from({ length: 14 }, (_, i) => i / 20);
 
-  it.each(steps)('refuses the writer of before, asked for after %d ms', (ms) => {
-    const cluster = new TestCluster(idleConfig({ groups: 1, pagesPerGroup: 31, replicas: 1 }), [
-      actAt(10, { op: 'promote', target: 'R1' }),
-      actAt(10 + ms, { op: 'grow' }),
-    ]);
-    const isFounded = (): boolean => cluster.notesOf('group-founded').length > 0;
-    expect(cluster.runUntil(isFounded, 1)).toBe(true);
-    const { volumeEpoch, repair } = getControlPlane(cluster.kernel).context;
-    const members = membersOf(currentMembership(repair, 1));
-    const behind = members.filter((id) => cluster.segment(id).epochs.volume < volumeEpoch);
-    expect(behind).toEqual([]);
-  });
+  it.each(steps)(
+    'has the new volume epoch when growth is requested %d ms after the promotion',
+    (ms) => {
+      const cluster = new TestCluster(idleConfig({ groups: 1, pagesPerGroup: 31, replicas: 1 }), [
+        actAt(10, { op: 'promote', target: 'R1' }),
+        actAt(10 + ms, { op: 'grow' }),
+      ]);
+      const isFounded = (): boolean => cluster.notesOf('group-founded').length > 0;
+      expect(cluster.runUntil(isFounded, 1)).toBe(true);
+      const { volumeEpoch, repair } = getControlPlane(cluster.kernel).context;
+      const members = membersOf(currentMembership(repair, 1));
+      const behind = members.filter((id) => cluster.segment(id).epochs.volume < volumeEpoch);
+      expect(behind).toEqual([]);
+    },
+  );
 });
 
-describe('a writer that is refused for an old map', () => {
-  it('asks the control plane for the new one, and only then', () => {
+describe('a writer whose write is rejected', () => {
+  it('requests the new geometry from the control plane only if its geometry epoch is stale', () => {
     const { writer } = new TestCluster(idleConfig()).runTo(50);
     const refusal = (geometry: number) => ({
       type: 'REFUSED',

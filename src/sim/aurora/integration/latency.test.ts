@@ -40,14 +40,14 @@ function commitLatencies(
   return latencies;
 }
 
-describe('a commit’s latency over the whole write path, against an independent calculation', () => {
+describe('end-to-end commit latency, compared with an independent calculation', () => {
   it.each([
     ['healthy', {}, false, 1_030, 1_510],
     ['1 % of disk writes 20 ms late', { tailPpm: 10_000, tailUs: 20_000 }, false, 1_030, 1_540],
     ['5 % of disk writes 20 ms late', { tailPpm: 50_000, tailUs: 20_000 }, false, 1_060, 1_750],
-    ['a whole zone gone', {}, true, 1_290, 2_330],
+    ['one AZ down', {}, true, 1_290, 2_330],
   ] as const)(
-    '%s: median and 99th percentile within 5 %',
+    '%s: median and p99 are within 5%',
     (_, overrides, zoneDown, medianUs, p99Us) => {
       const all = Array.from({ length: RUNS }, (_, seed) =>
         commitLatencies(overrides, zoneDown, seed),
@@ -62,7 +62,7 @@ describe('a commit’s latency over the whole write path, against an independent
   );
 });
 
-it.each(['W', 'R1'])('%s soon reads no more from a node that has become slow', (reader) => {
+it.each(['W', 'R1'])('%s soon stops reading from a storage node that becomes slow', (reader) => {
   const nearestNode = reader === 'W' ? 'A1' : 'B1';
   const cluster = testConfig({
     cachePages: 16,

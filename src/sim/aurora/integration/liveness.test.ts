@@ -25,9 +25,12 @@ function unfinishedWork(testCluster: TestCluster): readonly string[] {
     writer.volume.vdl < writer.prevVolumeLsn,
     `VDL ${writer.volume.vdl} of ${writer.prevVolumeLsn}`,
   );
-  reportIf(writer.commits.length > 0, `${writer.commits.length} commits wait`);
-  reportIf(writer.stalled.length > 0, `${writer.stalled.length} sessions stand at the limit`);
-  reportIf(writer.reads.length > 0, `${writer.reads.length} pages are asked for`);
+  reportIf(writer.commits.length > 0, `${writer.commits.length} commits are pending`);
+  reportIf(
+    writer.stalled.length > 0,
+    `${writer.stalled.length} sessions are stalled at the allocation limit`,
+  );
+  reportIf(writer.reads.length > 0, `${writer.reads.length} page reads are pending`);
   for (const { members, points } of writer.groups)
     for (const id of members) {
       const { scl } = testCluster.segment(id);
@@ -72,8 +75,8 @@ const arbitraryScenario = arbitraryConfig.chain((changes) => {
   });
 });
 
-describe('once everything is back and the load has stopped', () => {
-  it('all that was issued is durable everywhere, and every commit is answered', () => {
+describe('after all faults are healed and the load has stopped', () => {
+  it('every issued record becomes durable on all segments and every commit is acknowledged', () => {
     fc.assert(
       fc.property(arbitraryScenario, ({ changes, seed, faults, requests }) => {
         const config = testConfig(changes);

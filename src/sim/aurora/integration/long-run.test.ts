@@ -4,7 +4,7 @@ import { millis } from '../../engine/time.ts';
 import { createAuroraModel } from '../aurora.ts';
 import { idleConfig } from './test-cluster.testkit.ts';
 
-it('chance takes no more memory the more pages are read', () => {
+it('the random number state does not grow with the number of page reads', () => {
   const workload = { on: true, perSecond: 400, readPermille: 800, skewPermille: 0 };
   const config = idleConfig({ cachePages: 16, replicas: 1 });
   const run = new Kernel(

@@ -10,7 +10,7 @@ const slowAndPartitioned = [
   actAt(2, { op: 'isolate', target: 'B2', on: true }),
 ] as const;
 
-it('a host that is slow and cut off says so in its chart as in its flags', () => {
+it('a slow, partitioned storage node shows both faults in its chart state and its flags', () => {
   const cluster = new TestCluster(idleConfig(), slowAndPartitioned).runTo(3);
   expect(cluster.stateOf('B2')).toBe('up › slow · isolated');
   expect(hostView(cluster.kernel, 'B2')).toMatchObject({ slow: true, isolated: true });
@@ -23,7 +23,7 @@ it.each([
     actAt(4, { op: 'crash-zone', az: 'B' }),
     actAt(5, { op: 'restore-zone', az: 'B' }),
   ],
-])('a host brought back %s comes back whole', (_, crash, restore) => {
+])('a storage node restored %s restarts without its earlier faults', (_, crash, restore) => {
   const cluster = new TestCluster(idleConfig(), [...slowAndPartitioned, crash, restore]).runTo(4);
   expect(hostView(cluster.kernel, 'B2')).toMatchObject({ state: 'down' });
   cluster.runTo(100);
@@ -31,14 +31,14 @@ it.each([
   expect(hostView(cluster.kernel, 'B2')).toMatchObject({ slow: false, isolated: false });
 });
 
-it('a host that never went down is made whole by restoring it, in its chart as in its flags', () => {
+it('restoring a running storage node clears its faults in both its chart state and its flags', () => {
   const restore = actAt(4, { op: 'restore-zone', az: 'B' });
   const cluster = new TestCluster(idleConfig(), [...slowAndPartitioned, restore]).runTo(5);
   expect(cluster.stateOf('B2')).toBe('up › normal · connected');
   expect(hostView(cluster.kernel, 'B2')).toMatchObject({ slow: false, isolated: false });
 });
 
-it('what is done to a host that is starting holds once it is up, in its chart as in its flags', () => {
+it('faults injected while a storage node is restarting are in effect once it is up', () => {
   const cluster = new TestCluster(idleConfig(), [
     actAt(1, { op: 'crash', target: 'B2' }),
     actAt(2, { op: 'restore', target: 'B2' }),
@@ -51,24 +51,27 @@ it('what is done to a host that is starting holds once it is up, in its chart as
 
 it.each([
   [
-    'each by itself',
+    'one at a time',
     [
       actAt(5, { op: 'slow', target: 'B2', on: false }),
       actAt(6, { op: 'isolate', target: 'B2', on: false }),
     ],
   ],
-  ['by restoring it', [actAt(5, { op: 'restore', target: 'B2' })]],
-])('what is undone while a host is starting, %s, is undone once it is up', (_, undone) => {
-  const cluster = new TestCluster(idleConfig(), [
-    actAt(1, { op: 'crash', target: 'B2' }),
-    actAt(2, { op: 'restore', target: 'B2' }),
-    actAt(3, { op: 'slow', target: 'B2', on: true }),
-    actAt(4, { op: 'isolate', target: 'B2', on: true }),
-    ...undone,
-  ]).runTo(100);
-  expect(cluster.stateOf('B2')).toBe('up › normal · connected');
-  expect(hostView(cluster.kernel, 'B2')).toMatchObject({ slow: false, isolated: false });
-});
+  ['by a restore', [actAt(5, { op: 'restore', target: 'B2' })]],
+])(
+  'faults cleared %s while a storage node is restarting stay cleared once it is up',
+  (_, undone) => {
+    const cluster = new TestCluster(idleConfig(), [
+      actAt(1, { op: 'crash', target: 'B2' }),
+      actAt(2, { op: 'restore', target: 'B2' }),
+      actAt(3, { op: 'slow', target: 'B2', on: true }),
+      actAt(4, { op: 'isolate', target: 'B2', on: true }),
+      ...undone,
+    ]).runTo(100);
+    expect(cluster.stateOf('B2')).toBe('up › normal · connected');
+    expect(hostView(cluster.kernel, 'B2')).toMatchObject({ slow: false, isolated: false });
+  },
+);
 
 /** Detects instance failures ten times faster than the default. */
 const FAST_DETECTION = {
@@ -77,7 +80,7 @@ const FAST_DETECTION = {
   instanceUs: 500_000,
 };
 
-it('an instance made in the writer’s place goes down with its zone, and comes back with it', () => {
+it('an instance launched to replace the writer goes down and restarts with its AZ', () => {
   const cluster = new TestCluster(idleConfig({ replicas: 0, detection: FAST_DETECTION }), [
     actAt(100, { op: 'crash', target: 'W' }),
     actAt(20_000, { op: 'crash-zone', az: 'A' }),
@@ -91,7 +94,7 @@ it('an instance made in the writer’s place goes down with its zone, and comes 
   expect(cluster.stateOf('W2')).toBe('restarting');
 });
 
-describe('a zone that is cut off', () => {
+describe('a partitioned AZ', () => {
   const zoneHosts = ['C1', 'C2', 'C3', 'C4'];
   const partition = (ms: number, on: boolean) => actAt(ms, { op: 'isolate-zone', az: 'C', on });
   const isolated = (cluster: TestCluster) =>
@@ -103,7 +106,7 @@ describe('a zone that is cut off', () => {
       cluster.kernel.network.cluster.placeOf,
     ).lost;
 
-  it('lives on as an island, and comes back as a whole', () => {
+  it('keeps its internal connectivity, and reconnects all of its nodes at once', () => {
     const cluster = new TestCluster(idleConfig(), [
       partition(1, true),
       partition(100, false),
@@ -123,7 +126,7 @@ describe('a zone that is cut off', () => {
     expect(cluster.kernel.network.isolated).toEqual([]);
   });
 
-  it('is no island any more once one of its machines is reconnected', () => {
+  it('stops being partitioned as a unit once one of its nodes is reconnected', () => {
     const reconnect = actAt(2, { op: 'isolate', target: 'C1', on: false });
     const cluster = new TestCluster(idleConfig(), [partition(1, true), reconnect]).runTo(3);
     expect(isolated(cluster)).toEqual(zoneHosts.slice(1));

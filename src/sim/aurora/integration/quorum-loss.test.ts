@@ -26,13 +26,13 @@ const config = testConfig({
 const groupsOf = (notes: readonly TimestampedNote[]): readonly number[] =>
   notes.map((note) => ('group' in note ? (note.group as number) : -1));
 
-describe('a volume that loses a zone and one host more', () => {
+describe('a volume that loses one AZ plus one storage node', () => {
   const testCluster = new TestCluster(config, [
     ...actOnHosts('crash', 300, [...ZONE_C, 'B1']),
     ...actOnHosts('restore', 2_000, [...ZONE_C, 'B1']),
   ]);
 
-  it('waits with its writes, and says in which groups', () => {
+  it('stalls writes and reports which groups lost their write quorum', () => {
     testCluster.runTo(1_900);
     const lost = groupsOf(testCluster.notesOf('write-quorum-lost')).toSorted();
     expect(lost).toEqual([0, 2]);
@@ -42,7 +42,7 @@ describe('a volume that loses a zone and one host more', () => {
     expect(lastCommit.atUs).toBeLessThan(500_000);
   });
 
-  it('goes on when the copies are back', () => {
+  it('resumes writes when the segments are restored', () => {
     testCluster.runTo(4_000);
     expect(groupsOf(testCluster.notesOf('write-quorum-regained')).toSorted()).toEqual([0, 2]);
     for (const { waitedUs } of testCluster.notesOf('write-quorum-regained'))
@@ -53,8 +53,8 @@ describe('a volume that loses a zone and one host more', () => {
   });
 });
 
-describe('a volume with two copies of each group left', () => {
-  it('has no read quorum either until more are back', () => {
+describe('a volume with two segments left in each group', () => {
+  it('also loses its read quorum until more segments are restored', () => {
     const testCluster = new TestCluster(config, [
       ...actOnHosts('crash', 300, ZONES_B_AND_C),
       ...actOnHosts('restore', 1_500, ['B1', 'B2', 'B3', 'B4']),
@@ -74,7 +74,7 @@ describe('a volume with two copies of each group left', () => {
 });
 
 describe('a healthy volume', () => {
-  it('says nothing of quorums, not even on a network that loses messages', () => {
+  it('reports no quorum loss, even on a lossy network', () => {
     const testCluster = new TestCluster(
       testConfig({ lossPpm: 50_000, workload: { perSecond: 400 } }),
     ).runTo(2_000);

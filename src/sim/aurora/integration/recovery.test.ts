@@ -3,7 +3,7 @@ import { FAST_DETECTION } from './charts-instances.testkit.ts';
 import { actAt, TestCluster, testConfig } from './test-cluster.testkit.ts';
 
 describe('a writer that crashes and is restored', () => {
-  it('opens the volume in the next epoch, above what it annulled, phase by phase', () => {
+  it('goes through each recovery phase and opens the volume in the next epoch, above the truncation range', () => {
     const cluster = new TestCluster(testConfig(), [
       actAt(200, { op: 'crash', target: 'W' }),
       actAt(300, { op: 'restore', target: 'W' }),
@@ -28,8 +28,8 @@ describe('a writer that crashes and is restored', () => {
   });
 });
 
-describe('a writer that the control plane misses', () => {
-  it('is replaced by the first replica, and is a reader when it comes back', () => {
+describe('a writer that stops sending heartbeats', () => {
+  it('is replaced by the first replica, and rejoins as a replica when it is restored', () => {
     const cluster = new TestCluster(testConfig({ detection: FAST_DETECTION }), [
       actAt(200, { op: 'crash', target: 'W' }),
       actAt(2_300, { op: 'restore', target: 'W' }),

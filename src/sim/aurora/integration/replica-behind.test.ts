@@ -44,22 +44,25 @@ const cachedPageCount = (cluster: TestCluster): number =>
 const isCurrent = (cluster: TestCluster): boolean =>
   cluster.writer.volume.vdl - cluster.replica('R1').vdl < 20;
 
-describe('a replica that missed part of the stream', () => {
-  it.each([20, 1_000, 10_000])('for %i ms is given it, and keeps its cache', (ms) => {
-    const cluster = withPartitionedReplica(200, 200 + ms);
-    attachChecker(cluster);
-    cluster.runTo(199);
-    const pages = cachedPageCount(cluster);
-    expect(pages).toBeGreaterThan(10);
-    cluster.runTo(1_700 + ms);
-    expect(cluster.stateOf('R1')).toBe('following');
-    expect(isCurrent(cluster)).toBe(true);
-    expect(cluster.notesOf('stream-resumed')).toHaveLength(1);
-    expect(cluster.notesOf('fallen-behind')).toEqual([]);
-    expect(cachedPageCount(cluster)).toBeGreaterThanOrEqual(pages);
-  });
+describe('a replica that missed part of the redo stream', () => {
+  it.each([20, 1_000, 10_000])(
+    'for %i ms receives the missing records and keeps its cache',
+    (ms) => {
+      const cluster = withPartitionedReplica(200, 200 + ms);
+      attachChecker(cluster);
+      cluster.runTo(199);
+      const pages = cachedPageCount(cluster);
+      expect(pages).toBeGreaterThan(10);
+      cluster.runTo(1_700 + ms);
+      expect(cluster.stateOf('R1')).toBe('following');
+      expect(isCurrent(cluster)).toBe(true);
+      expect(cluster.notesOf('stream-resumed')).toHaveLength(1);
+      expect(cluster.notesOf('fallen-behind')).toEqual([]);
+      expect(cachedPageCount(cluster)).toBeGreaterThanOrEqual(pages);
+    },
+  );
 
-  it('for longer than the limit restarts, drops its outdated pages, and says so', () => {
+  it('for longer than the lag limit restarts, drops its stale pages, and reports that it fell behind', () => {
     const cluster = withPartitionedReplica(200, 3_000, [], { replicaBehindUs: seconds(2) });
     attachChecker(cluster);
     expect(cluster.runUntil(() => cluster.notesOf('fallen-behind').length > 0)).toBe(true);
@@ -76,7 +79,7 @@ describe('a replica that missed part of the stream', () => {
     expect(isCurrent(cluster)).toBe(true);
   });
 
-  it('is not waited for longer than that: the writer keeps no stream for it', () => {
+  it('for longer than the lag limit no longer has the stream buffered for it by the writer', () => {
     const cluster = withPartitionedReplica(200, 20_000, [], { replicaBehindUs: seconds(2) });
     cluster.runTo(2_000);
     expect(cluster.writer.streamParts.length).toBeGreaterThan(100);
@@ -84,14 +87,14 @@ describe('a replica that missed part of the stream', () => {
     expect(cluster.writer.streamParts.length).toBeLessThan(50);
   });
 
-  it('keeps nothing back when all replicas have everything', () => {
+  it('needs only a small buffer on the writer while all replicas are up to date', () => {
     const cluster = new TestCluster(testConfig({ replicas: 2, workload: LOAD }));
     cluster.runTo(5_000);
     expect(cluster.writer.streamParts.length).toBeLessThan(60);
   });
 });
 
-describe('a transaction on a replica that was cut off', () => {
+describe('a transaction on a replica that was partitioned from the writer', () => {
   const reading = [
     actAt(100, sqlAct(101, [begin, selectOrders(1_000, 1_200)], 'R1')),
     actAt(8_000, sqlAct(101, [selectOrders(1_000, 1_200)], 'R1')),
@@ -106,7 +109,7 @@ describe('a transaction on a replica that was cut off', () => {
     return problems;
   }
 
-  it('for a moment goes on with the read view it had', () => {
+  it('keeps its read view after a short partition', () => {
     const cluster = withPartitionedReplica(200, 700, reading);
     const problems = collectProblems(cluster);
     const snapshots = new SnapshotReadChecker(cluster);
@@ -115,7 +118,7 @@ describe('a transaction on a replica that was cut off', () => {
     expect(snapshots.checkedInReusedView).toBe(1);
   });
 
-  it('for so long that its read point counts no more is over, and is told so', () => {
+  it('fails with an error if the partition outlasts the replica’s read point', () => {
     const cluster = withPartitionedReplica(200, 6_000, reading);
     const problems = collectProblems(cluster);
     cluster.runTo(5_000);
@@ -126,7 +129,7 @@ describe('a transaction on a replica that was cut off', () => {
   });
 });
 
-it('a replica that storage refuses an old page asks the writer where to go on', () => {
+it('a replica reattaches to the writer when storage rejects its read as too old', () => {
   const reads = Array.from({ length: 200 }, (_, i) =>
     actAt(3_000 + i * 20, { op: 'read', target: 'R1' }),
   );
@@ -145,7 +148,7 @@ it('a replica that storage refuses an old page asks the writer where to go on', 
   expect(isCurrent(cluster)).toBe(true);
 });
 
-it('fifteen replicas attach, and come back after a crash, without a page being copied', () => {
+it('fifteen replicas reattach after a crash without copying any pages', () => {
   const names = Array.from({ length: 15 }, (_, i) => `R${i + 1}`);
   const cluster = new TestCluster(testConfig({ replicas: 15, workload: LOAD }), [
     ...names.map((target) => actAt(300, { op: 'crash', target })),
@@ -170,7 +173,7 @@ it('fifteen replicas attach, and come back after a crash, without a page being c
   expect(cluster.notesOf('page-requested').length).toBeLessThan(requestCount + 20);
 });
 
-it('replicas keep their caches when the writer restarts, as the recovered volume has them', () => {
+it('replicas keep their cached pages across a writer restart if the pages match the recovered volume', () => {
   const cluster = new TestCluster(testConfig(), [
     actAt(100, { op: 'crash', target: 'W' }),
     actAt(200, { op: 'restore', target: 'W' }),

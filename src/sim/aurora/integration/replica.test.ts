@@ -87,8 +87,8 @@ const delivery = <M extends { readonly type: string }>(message: M): Delivery<M> 
 const armed = (effects: readonly Effect[]) =>
   effects.flatMap((effect) => (effect.kind === 'arm' ? [effect.timer] : []));
 
-describe('the stream at a replica', () => {
-  it('is applied in whole mini-transactions, and only up to the VDL it has been told', () => {
+describe('the redo stream at a replica', () => {
+  it('is applied in whole mini-transactions, and only up to the VDL received from the writer', () => {
     let replica = freshReplica();
     const steps = parts.map((message) => {
       [replica] = onRedoStream(replica, delivery(message));
@@ -105,7 +105,7 @@ describe('the stream at a replica', () => {
     expect(cachedPages(replica.cache).map(({ no, lsn }) => [no, lsn])).toEqual([[0, 6]]);
   });
 
-  it('gives the same in whatever order its parts arrive, some of them twice', () => {
+  it('gives the same result when its messages are reordered or duplicated', () => {
     const inOrder = parts.reduce(
       (replica, m) => onRedoStream(replica, delivery(m))[0],
       freshReplica(),
@@ -132,13 +132,13 @@ describe('the stream at a replica', () => {
     records: log.slice(0, 3),
   };
 
-  it('goes on with all of its parts that overtook the answer to attaching', () => {
+  it('continues with the messages that arrived before the attach response', () => {
     const outOfOrder = parts.slice(1, 4);
     const [replica] = onAttachResponse({ ...freshReplica(), outOfOrder }, delivery(attachResponse));
     expect([replica.sequence, replica.vdl, replica.outOfOrder]).toEqual([4, 4, []]);
   });
 
-  it('that has a hole already when the replica attaches is waited for, but not for ever', () => {
+  it('starts the gap timer if there is already a gap when the replica attaches', () => {
     const [replica, effects] = onAttachResponse(
       { ...freshReplica(), outOfOrder: parts.slice(3) },
       delivery(attachResponse),
@@ -148,8 +148,8 @@ describe('the stream at a replica', () => {
   });
 });
 
-describe('a replica that was cut off', () => {
-  it.each([50, 900, 4_000])('for %i ms attaches again and follows on', (ms) => {
+describe('a replica that was partitioned', () => {
+  it.each([50, 900, 4_000])('for %i ms reattaches and resumes following the writer', (ms) => {
     const cluster = new TestCluster(testConfig({ replicas: 1, workload: { perSecond: 40 } }), [
       actAt(100, { op: 'isolate', target: 'R1', on: true }),
       actAt(100 + ms, { op: 'isolate', target: 'R1', on: false }),
@@ -162,7 +162,7 @@ describe('a replica that was cut off', () => {
     expect(cluster.writer.volume.vdl - cluster.replica('R1').vdl).toBeLessThan(20);
   });
 
-  it('finds out what it missed although the writer has nothing more to say', () => {
+  it('catches up even if the writer has become idle', () => {
     const cluster = new TestCluster(testConfig({ replicas: 1, workload: { perSecond: 40 } }), [
       actAt(100, { op: 'isolate', target: 'R1', on: true }),
       actAt(200, { op: 'workload', workload: { ...testConfig().workload, on: false } }),
@@ -172,7 +172,7 @@ describe('a replica that was cut off', () => {
     expect(cluster.replica('R1').vdl).toBe(cluster.writer.volume.vdl);
   });
 
-  it('holds back collection for two seconds and no longer', () => {
+  it('holds back garbage collection for at most two seconds', () => {
     const cluster = new TestCluster(testConfig({ replicas: 2, workload: { perSecond: 40 } }), [
       actAt(100, { op: 'isolate', target: 'R1', on: true }),
     ]);

@@ -74,14 +74,14 @@ const runSessions = (
   overrides?: ConfigOverrides,
 ) => new SessionReplies(sqlRequests, acts, overrides);
 
-describe('statements on console sessions', () => {
-  it('insert a row whose missing value takes its default, and find it again', () => {
+describe('console sessions', () => {
+  it('insert a row with a default value and read it back', () => {
     const orders = insert([123]);
     const replies = runSessions([[1, 101, [orders, selectOrders(123)]]]).repliesAt(50, 101);
     expect(replies).toEqual(['1 row inserted.', [[123, null]]]);
   });
 
-  it('refuse a second row with the same key, and say so', () => {
+  it('reject a duplicate key with an error message', () => {
     const run = runSessions([
       [1, 101, [insert([7, 'bell'])]],
       [20, 102, [insert([7, 'drum'])]],
@@ -91,7 +91,7 @@ describe('statements on console sessions', () => {
     expect(run.repliesOf(102)).toEqual([expect.stringMatching(/7.*\.$/), [[7, 'bell']]]);
   });
 
-  it('make a database and a table of their own, and use them', () => {
+  it('create and use their own database and table', () => {
     const table = { database: null, table: 'pets' };
     const make: readonly Statement[] = [
       { kind: 'create-database', name: 'zoo', ifMissing: false },
@@ -130,7 +130,7 @@ describe('statements on console sessions', () => {
     ]);
   });
 
-  it('of a transaction that is rolled back leave nothing', () => {
+  it('see no changes from a rolled-back transaction', () => {
     const body = [
       begin,
       put(5, 'comb'),
@@ -155,7 +155,7 @@ describe('statements on console sessions', () => {
 });
 
 describe('row locks', () => {
-  it('make a second writer wait until the first commits, and then go on', () => {
+  it('block a second transaction until the first commits', () => {
     const run = runSessions([
       [1, 101, [begin, update(1_000, 'anvil')]],
       [20, 102, [update(1_000, 'bell')]],
@@ -171,7 +171,7 @@ describe('row locks', () => {
     expect([first, second]).toEqual([101, 102]);
   });
 
-  it('that wait for each other end with the younger transaction rolled back and told', () => {
+  it('resolve a deadlock by rolling back the younger transaction with an error', () => {
     const run = runSessions([
       [1, 101, [begin, update(1_000, 'anvil')]],
       [10, 102, [begin, update(1_010, 'bell')]],
@@ -209,7 +209,7 @@ describe('a writer that crashes', () => {
   // At this time, the commit of session 103 is in the log, but no ack can have arrived yet.
   const acts = [actAt(40.9, { op: 'crash', target: 'W' })];
 
-  it('tells clients that wait, refuses later statements with a sentence, and does nothing more', () => {
+  it('fails pending and later statements with an error, and writes nothing more', () => {
     const run = runSessions(sqlRequests, acts);
     run.cluster.runTo(40.8);
     expect([...run.cluster.writer.commits].map(({ session }) => session)).toEqual([103]);
@@ -232,14 +232,14 @@ describe('a writer that crashes', () => {
 });
 
 describe('a replica', () => {
-  it('refuses to write, with a sentence', () => {
+  it('rejects writes with an error message', () => {
     const run = runSessions([[1, 101, [put(3, 'bell')], 'R1']]);
     expect(run.repliesAt(30, 101)).toEqual([
       "This is a read replica: send writes to the writer endpoint. To forward writes from this replica, run SET aurora_replica_read_consistency = 'session'.",
     ]);
   });
 
-  it('shows a commit a little after the writer has answered it, never half of it', () => {
+  it('shows a transaction atomically, shortly after it commits on the writer', () => {
     const both = [begin, put(3, 'bell'), put(2_185, 'comb'), commit];
     const reads = Array.from(
       { length: 40 },
@@ -253,7 +253,7 @@ describe('a replica', () => {
     for (const { lagUs } of views) expect(lagUs).toBeGreaterThan(0);
   });
 
-  it('that crashes tells its clients, and serves again after it has attached', () => {
+  it('returns an error while it is down, and serves reads again after it reattaches', () => {
     const run = runSessions(
       [
         [1, 101, [put(3, 'bell')]],
@@ -270,12 +270,12 @@ describe('a replica', () => {
   });
 });
 
-describe('bare records beside statements', () => {
+describe('raw log records mixed with SQL statements', () => {
   const everyMs = Array.from({ length: 100 }, (_, i) =>
     actAt(i / 2, { op: 'records', groups: [0] }),
   );
 
-  it('answer no connection that asked for something else', () => {
+  it('send no reply to a session that is running SQL', () => {
     const sqlRequests: SqlRequest = [
       2,
       1,
@@ -286,7 +286,7 @@ describe('bare records beside statements', () => {
     expect(replies.at(-1)).toEqual([]);
   });
 
-  it('are called by numbers that no transaction has', () => {
+  it('use transaction IDs that do not collide with those of SQL transactions', () => {
     // After a recovery, transaction IDs start from the next LSN.
     const restart = [
       actAt(1, { op: 'crash', target: 'W' }),
@@ -305,7 +305,7 @@ describe('bare records beside statements', () => {
     expect(new Set(txns).size).toBe(txns.length);
   });
 
-  it('leave the old versions that a rollback needs', () => {
+  it('preserve the old row versions that a rollback needs', () => {
     const changed: SqlRequest = [1, 101, [begin, put(123, 'bell'), put(125, 'comb')]];
     const rolledBack: SqlRequest = [30, 101, [rollback, selectOrders(123)]];
     const replies = runSessions([changed, rolledBack], everyMs, { groups: 1, pagesPerGroup: 31 });

@@ -53,8 +53,8 @@ describe('a SELECT', () => {
   }, 60_000);
 });
 
-describe('a long statement on a replica', () => {
-  it('keeps PGMRPL at its read view until it ends, and sees nothing newer', () => {
+describe('a long-running statement on a replica', () => {
+  it('holds the PGMRPL at its read view until it ends, and sees no newer changes', () => {
     // Every storage node is slowed down so that the statement keeps running while the writer moves
     // ahead.
     const hosts = ['A', 'B', 'C'].flatMap((zone) => [1, 2, 3, 4].map((n) => `${zone}${n}`));
@@ -106,7 +106,7 @@ const logLengths = (cluster: TestCluster): readonly number[] =>
   );
 
 it.each(['R1', 'W'])(
-  'what was written while a read view at %s was open is collected everywhere once it has ended',
+  'records written while a read view was open at %s are garbage-collected on all segments after it closes',
   (reader) => {
     const cluster = readWhileWritten(reader).runTo(2_900);
     const { db, groups } = cluster.writer;

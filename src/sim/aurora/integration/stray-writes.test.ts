@@ -205,7 +205,7 @@ class Figure {
    * Runs one gossip exchange. Returns `'filled'` if the peer sent a fill, the reason if the peer
    * rejected the request, or null if it did not reply.
    */
-  gossip(requester: string, target: string): StaleEpochRefusal['reason'] | 'taught' | null {
+  gossip(requester: string, target: string): StaleEpochRefusal['reason'] | 'filled' | null {
     const { id, scl, epochs, ranges } = this.segment(requester);
     const message = { type: 'GOSSIP', segment: id, scl, epochs, ranges } as const;
     const effects = this.#applyResult(
@@ -218,14 +218,14 @@ class Figure {
       requester,
       onGossipFill(this.segment(requester), delivery(fill, idOf(target))),
     );
-    return 'taught';
+    return 'filled';
   }
 }
 
 const RECOVERED_VDL = 104;
 
-describe('a batch of the old writer that arrives after the recovery of Figure 3', () => {
-  it('is refused by a member that has promised the new epoch, and nothing is stored', () => {
+describe('a batch from the old writer that arrives after the recovery in Figure 3', () => {
+  it('is rejected by a segment that has adopted the new epoch, and is not stored', () => {
     const figure = new Figure();
     const range = figure.recover(['D1', 'E1', 'F1', 'C2', 'D2', 'E2']);
     expect(range).toEqual({ epoch: 2, above: RECOVERED_VDL, upTo: 124 });
@@ -237,7 +237,7 @@ describe('a batch of the old writer that arrives after the recovery of Figure 3'
     expect(figure.heldLsns('D1')).toEqual([101, 103]);
   });
 
-  it('is stored by one that was not told yet, which discards it when it learns', () => {
+  it('is stored by a segment still in the old epoch, which discards it on truncation', () => {
     const figure = new Figure();
     const range = figure.recover(['A1', 'B1', 'D1', 'C2', 'D2', 'E2']);
     // A1 and B1 hold LSN 105, so the volume is complete to 105, but the last consistency point is
@@ -254,17 +254,17 @@ describe('a batch of the old writer that arrives after the recovery of Figure 3'
     expect(figure.deliverStrayWrite('F1', 105)).toBe('stale-volume-epoch');
   });
 
-  it('goes as well when the member learns from a peer, before it takes or gives anything', () => {
+  it('is also discarded when the segment receives the truncation range by gossip', () => {
     const figure = new Figure();
     const range = figure.recover(['D1', 'E1', 'A1', 'C2', 'D2', 'E2']);
     for (const member of ['D1', 'E1', 'A1']) figure.annul(member, range);
     expect(figure.deliverStrayWrite('F1', 103)).toBeNull();
     expect(figure.deliverStrayWrite('F1', 105)).toBeNull();
-    expect(figure.gossip('F1', 'D1')).toBe('taught');
+    expect(figure.gossip('F1', 'D1')).toBe('filled');
     expect([figure.segment('F1').scl, figure.heldLsns('F1')]).toEqual([103, [101, 103]]);
   });
 
-  it('is not given on to a peer that knows the range', () => {
+  it('is not gossiped to a peer that has the truncation range', () => {
     const figure = new Figure();
     const range = figure.recover(['D1', 'E1', 'F1', 'C2', 'D2', 'E2']);
     figure.annul('D1', range);
@@ -275,7 +275,7 @@ describe('a batch of the old writer that arrives after the recovery of Figure 3'
   });
 });
 
-describe('whatever else arrives of the old writer', () => {
+describe('delayed writes from the old writer', () => {
   const PAIRS = combinationsOfThree(groupMembers(1)).flatMap((one) =>
     combinationsOfThree(groupMembers(2)).map((two) => [...one, ...two]),
   );
@@ -293,7 +293,7 @@ describe('whatever else arrives of the old writer', () => {
     return { above, vdl: figure.vdl };
   }
 
-  it('never lets it acknowledge more than the recovery keeps, whichever 20 × 20 quorums answered', () => {
+  it('never advance its VDL past what recovery keeps, for all 20 × 20 read quorums', () => {
     const outcomes = PAIRS.map(deliverAllRecords);
     expect(outcomes).toHaveLength(400);
     expect(outcomes.filter(({ above, vdl }) => vdl > above)).toEqual([]);

@@ -82,7 +82,7 @@ function apply(rows: Map<Key, readonly Value[]>, { key, values, deleted }: Row):
 const restoredVolumeOf = (cluster: TestCluster): RestoredVolume =>
   cluster.kernel.actor('restored')?.context as RestoredVolume;
 
-describe('a restore', () => {
+describe('a point-in-time restore', () => {
   const small = { segmentBytes: 1_000_000, backupEveryUs: 50_000 };
   const restored = (toMs: number, atMs: number) => {
     const cluster = new TestCluster(testConfig({ ...small, workload: { perSecond: 500 } }), [
@@ -99,7 +99,7 @@ describe('a restore', () => {
     [300, 900],
     [700, 800],
     [5, 400],
-  ])('to %d ms has every page as it was at one durable point before', (toMs, atMs) => {
+  ])('to %d ms restores every page as of a single VDL at or before that time', (toMs, atMs) => {
     const { trial: cluster, book: ledger, volume } = restored(toMs, atMs);
     const { vdl, atUs } = volume.mark!;
     expect(atUs).toBeLessThanOrEqual(millis(toMs));
@@ -108,13 +108,13 @@ describe('a restore', () => {
       expect(getRestoredPage(volume, no)).toEqual(ledger.pageAt(no, vdl));
   });
 
-  it('answers what was committed at its point, and hides what was open there', () => {
+  it('returns rows committed by the restore point and hides transactions that were still open', () => {
     const { book: ledger, volume } = restored(600, 900);
     const reply = ledger.replies.find(({ session }) => session === 101);
     expect(reply?.result).toMatchObject({ kind: 'rows', rows: ledger.rowsAt(volume.mark!.vdl) });
   });
 
-  it('is within milliseconds of the time asked for, or says that it is the latest there is', () => {
+  it('is within milliseconds of the requested time, or reports that it used the latest restorable time', () => {
     const early = restored(500, 1_000);
     expect(millis(500) - early.volume.mark!.atUs).toBeLessThan(30_000);
     expect(early.trial.notesOf('restore-begun')[0]?.isLatest).toBe(false);
@@ -123,7 +123,7 @@ describe('a restore', () => {
     expect(late.volume.mark!.atUs).toBeGreaterThan(millis(800));
   });
 
-  it('reaches the last commit once the volume has been quiet for a while', () => {
+  it('includes the last commit once the volume has been idle for a while', () => {
     const cluster = new TestCluster(idleConfig(small), [
       actAt(10, { op: 'write', count: 3 }),
       actAt(600, { op: 'restore-volume', toUs: millis(600) }),
@@ -133,7 +133,7 @@ describe('a restore', () => {
     expect(objectStoreView(cluster.kernel, cluster.writer.volume.vdl)?.behind).toBe(0);
   });
 
-  it('takes the time that 10 GB take', () => {
+  it('takes as long as copying a 10 GB segment', () => {
     const cluster = new TestCluster(idleConfig(), [
       actAt(10, { op: 'write', count: 1 }),
       actAt(3_000, { op: 'restore-volume', toUs: millis(3_000) }),
@@ -144,7 +144,7 @@ describe('a restore', () => {
     expect(cluster.stateOf('restored')).toBe('ready');
   });
 
-  it('refuses to change anything', () => {
+  it('creates a read-only volume', () => {
     const cluster = new TestCluster(idleConfig(small), [
       actAt(10, { op: 'restore-volume', toUs: 0 }),
       actAt(30, sqlAct(102, [update(1_000, 'anvil')], 'restored')),
@@ -156,7 +156,7 @@ describe('a restore', () => {
     expect(getRestoredPage(restoredVolumeOf(cluster), 4)).toEqual(ledger.pageAt(4, 9_999));
   });
 
-  it('before there is one, and while it is put together, answers nothing', () => {
+  it('rejects queries before it starts and while it is in progress', () => {
     const cluster = new TestCluster(idleConfig({ ...small, segmentBytes: 100_000_000 }), [
       actAt(10, sqlAct(101, [selectOrders(1_000)], 'restored')),
       actAt(20, { op: 'restore-volume', toUs: 0 }),
@@ -172,7 +172,7 @@ describe('a restore', () => {
 });
 
 describe('the object store', () => {
-  it('keeps the newest log, and snapshots that lie the further apart the older they are', () => {
+  it('keeps the recent log, and spaces snapshots further apart as they age', () => {
     const cluster = new TestCluster(rawLogConfig({ workload: { perSecond: 200 } })).runTo(60_000);
     const { context: store } = getObjectStore(cluster.kernel);
     expect(store.records).toBeLessThan(512 + 256 + 300);
@@ -188,7 +188,7 @@ describe('the object store', () => {
     expect(cluster.writer.volume.vdl - vdl).toBeLessThan(400);
   });
 
-  it('restores older moments from the snapshots, page by page as they were', () => {
+  it('restores every page correctly from an older snapshot', () => {
     const cluster = new TestCluster(
       testConfig({ segmentBytes: 1_000_000, workload: { perSecond: 600 } }),
       [actAt(6_000, { op: 'restore-volume', toUs: millis(4_000) })],
@@ -206,7 +206,7 @@ describe('the object store', () => {
       expect(getRestoredPage(volume, no)).toEqual(ledger.pageAt(no, vdl));
   });
 
-  it('that nobody can reach keeps log from being collected, and nothing else', () => {
+  it('blocks garbage collection, but not commits, while it is unreachable', () => {
     const hosts = ['A', 'B', 'C'].flatMap((zone) => [1, 2].map((n) => `${zone}${n}`));
     const partition = (on: boolean) => ({ op: 'partition', from: hosts, to: ['S3'], on }) as const;
     const cluster = new TestCluster(
@@ -223,7 +223,7 @@ describe('the object store', () => {
     expect(cluster.segment('0/a').floor).toBeGreaterThan(2_000);
   });
 
-  it('has every record that a segment drops', () => {
+  it('has every record that a segment garbage-collects', () => {
     const cluster = new TestCluster(
       testConfig({ backupEveryUs: 100_000, workload: { perSecond: 800 } }),
     );
@@ -243,8 +243,8 @@ describe('the object store', () => {
   });
 });
 
-describe('a block that goes bad', () => {
-  it('is never returned, is noticed by the read, and comes back from a peer', () => {
+describe('a corrupted page', () => {
+  it('is detected on read, never returned, and repaired from a peer', () => {
     const page = 24;
     const cluster = new TestCluster(
       idleConfig({ groups: 4, cachePages: 16, builtPages: 1, replicas: 0, scrubEveryUs: 0 }),
@@ -273,7 +273,7 @@ describe('a block that goes bad', () => {
     }
   });
 
-  it('is found by scrubbing although nobody reads it', () => {
+  it('is found by scrubbing even if it is never read', () => {
     const cluster = new TestCluster(idleConfig({ replicas: 0, scrubEveryUs: 500_000 }), [
       actAt(10, { op: 'corrupt', target: '2/d', page: 35 }),
     ]).runTo(2_000);
@@ -284,7 +284,7 @@ describe('a block that goes bad', () => {
     expect(cluster.notesOf('scrubbed').at(-1)?.bad).toBe(0);
   });
 
-  it('waits for a peer when all of them are away', () => {
+  it('stays corrupted while all peers are down, and is repaired once they are restored', () => {
     const others = ['A', 'B', 'C'].flatMap((zone) => [1, 2, 3, 4].map((n) => `${zone}${n}`));
     const hosts = others.filter((host) => host !== 'A1');
     const cluster = new TestCluster(idleConfig({ replicas: 0, scrubEveryUs: 100_000 }), [
@@ -311,7 +311,7 @@ describe('background work', () => {
     workload: { perSecond: 2_500, skewPermille: 500 },
   } as const;
 
-  it('is put off by a busy disk, and slows reads and writes down when it has waited too long', () => {
+  it('is deferred while the disk is busy, and throttles reads and writes once it is overdue', () => {
     const slow = (ms: number, on: boolean) => actAt(ms, { op: 'slow', target: 'B1', on });
     const cluster = new TestCluster(testConfig(busy), [slow(50, true), slow(1_500, false)]);
     cluster.runTo(1_500);
@@ -323,7 +323,7 @@ describe('background work', () => {
     expect(throttled.at(-1)?.on).toBe(false);
   });
 
-  it('takes its turn on every host that keeps up, and every step is counted', () => {
+  it('runs without throttling on nodes that keep up, and counts each step', () => {
     const cluster = new TestCluster(testConfig({ ...busy, scrubEveryUs: 200_000 })).runTo(2_500);
     expect(cluster.notesOf('throttled')).toEqual([]);
     for (const slot of ['a', 'b', 'c', 'd', 'e', 'f'] as const)
@@ -331,7 +331,7 @@ describe('background work', () => {
         expect(cluster.segment(`0/${slot}`).stepCounts[step]).toBeGreaterThan(0);
   });
 
-  it('of one host that cannot keep up is not noticed by commits', () => {
+  it('that throttles one node barely affects commit latency', () => {
     const medianCommitLatency = (cluster: TestCluster): number => {
       const waits = cluster.notesOf('commit-returned').map(({ waitedUs }) => waitedUs);
       return waits.toSorted((a, b) => a - b)[Math.floor(waits.length / 2)] ?? 0;

@@ -11,11 +11,11 @@ it.each([
   [60_000_000, '01:00.0'],
   [91_240_000, '01:31.2'],
   [3_600_000_000, '60:00.0'],
-])('%d µs is shown as %s', (us, text) => {
+])('formats %d µs as %s', (us, text) => {
   expect(formatClockTime(us)).toBe(text);
 });
 
-it('is read aloud with its unit in full', () => {
+it('spells out the unit for screen readers', () => {
   expect(formatSpokenClockTime(12_850)).toBe('12.850 milliseconds');
   expect(formatSpokenClockTime(1_284_000)).toBe('1.284 seconds');
 });

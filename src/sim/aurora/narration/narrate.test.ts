@@ -18,19 +18,19 @@ const sentences = (event: AuroraEvent): readonly string[] =>
   narrateEvent(event, TEST_LOOKUPS).map(({ sentence }) => sentence);
 
 describe('narration', () => {
-  it('does not tell an intervention as a message from outside to outside', () => {
+  it('describes an intervention as a user action, not as a message', () => {
     const envelope = { type: 'INTERVENTION', from: 'outside', to: 'outside' } as const;
     expect(sentences(eventWithNotes([], envelope))).toEqual(['The user acts on the cluster']);
   });
 
-  it('does not tell what an act posts as a message of somebody called outside', () => {
+  it('describes a message sent by a user action as a command', () => {
     const envelope = { type: 'HOST_LOST', from: 'outside', to: 'control' } as const;
     expect(sentences(eventWithNotes([], envelope))).toEqual([
       'Control plane receives a command: storage node destroyed',
     ]);
   });
 
-  it('tells an ordinary run in plain words', () => {
+  it('produces the expected sentence for every note type', () => {
     const lines = Object.values(TYPICAL_NOTES).flatMap((note) => sentences(eventWithNotes([note])));
     expect(lines).toMatchInlineSnapshot(`
       [
@@ -153,7 +153,7 @@ describe('narration', () => {
       expect(sentence.length).toBeLessThanOrEqual(MAX_SENTENCE_LENGTH);
   });
 
-  it('calls the writer by its part, and nobody else: not the one that it followed', () => {
+  it('calls only the current writer "Writer", not its predecessor', () => {
     const after = { ...TEST_LOOKUPS, writer: 'R1' };
     const closed = TYPICAL_NOTES['mtr-closed'];
     const crashed = { ...TYPICAL_NOTES.instance, state: 'down' } as const;
@@ -172,7 +172,7 @@ describe('narration', () => {
     ]);
   });
 
-  it('says of compensating records what they take back', () => {
+  it('names the transaction that compensation records undo', () => {
     const closed = TYPICAL_NOTES['mtr-closed'];
     const records = closed.records.map((each) => ({ ...each, kind: 'clr' as const }));
     const [narration] = narrateEvent(eventWithNotes([{ ...closed, records }]), TEST_LOOKUPS);
@@ -192,7 +192,7 @@ describe('narration', () => {
     expect(longest?.sentence.length).toBeLessThanOrEqual(MAX_SENTENCE_LENGTH);
   });
 
-  it('knows a copy that joined later by its node, and a new writer as an instance', () => {
+  it('names a replacement segment after its node, and treats a new writer as an instance', () => {
     const lost = eventWithNotes([], {
       type: 'ACK',
       message: { type: 'ACK' },
@@ -208,7 +208,7 @@ describe('narration', () => {
   });
 
   it.each(Object.entries(TYPICAL_NOTES))(
-    'says why of %s, by which rule, and who says so',
+    'gives a reason, a rule and a source for %s',
     (_, note) => {
       for (const narration of narrateEvent(eventWithNotes([note]), TEST_LOOKUPS)) {
         expect(narration.why).toMatch(/^\S.*\.$/);
@@ -218,7 +218,7 @@ describe('narration', () => {
     },
   );
 
-  it('cites a paper only for what the papers say', () => {
+  it('cites a paper only for behavior that the papers describe', () => {
     const sourceOf = (type: string, notes: readonly AuroraNote[] = []) =>
       narrateEvent(eventWithNotes(notes, { type }), TEST_LOOKUPS)[0]?.source;
     for (const type of ['TICK', 'SUBMIT', 'QUERY', 'REPLY', 'DISK', 'DISK_READY', 'PURGE', 'PROBE'])
@@ -239,7 +239,7 @@ describe('narration', () => {
       expect(sourceOf('', [TYPICAL_NOTES[type]])).toBe(UNPUBLISHED_SOURCE_LABEL);
   });
 
-  it('never repeats a popular mistake', () => {
+  it('avoids common misconceptions about Aurora', () => {
     const all = [...Object.values(TYPICAL_NOTES), ...Object.values(EXTREME_NOTES)];
     const text = JSON.stringify([
       all.map((n) => narrateEvent(eventWithNotes([n]), TEST_LOOKUPS)),
@@ -248,7 +248,7 @@ describe('narration', () => {
     expect(text).not.toMatch(/no replication lag|broadcast|does not use WAL|all nodes/i);
   });
 
-  it('tells the acknowledgement that completes the quorum from the others', () => {
+  it('distinguishes the ack that completes the write quorum from the others', () => {
     const ack = TYPICAL_NOTES.acked;
     const pgcl = { type: 'pgcl', group: 0, from: 1041, to: 1042 } as const;
     expect(sentences(eventWithNotes([{ ...ack, copies: 3 }]))).toEqual([
@@ -265,14 +265,14 @@ describe('narration', () => {
     ]);
   });
 
-  it('does not call a record durable because another group moved', () => {
+  it('does not report a write quorum when the PGCL of a different group advances', () => {
     const pgcl = { type: 'pgcl', group: 1, from: 1041, to: 1042 } as const;
     expect(sentences(eventWithNotes([TYPICAL_NOTES.acked, pgcl]))[0]).not.toMatch(
       /write quorum reached/,
     );
   });
 
-  it('marks acknowledgements short of the quorum as minor beats', () => {
+  it('marks acks before the write quorum as minor key events', () => {
     const [narration] = narrateEvent(
       eventWithNotes([{ ...TYPICAL_NOTES.acked, copies: 2 }]),
       TEST_LOOKUPS,
@@ -280,7 +280,7 @@ describe('narration', () => {
     expect(narration).toMatchObject({ beat: 'ack', level: 'beat', minor: true });
   });
 
-  it('says where records went, and which records a lost message carried', () => {
+  it('names the route and LSNs of a dropped message', () => {
     const lost = eventWithNotes([], {
       type: 'WRITE',
       message: { type: 'WRITE', records: [sampleLogRecord(1040), sampleLogRecord(1042)] } as never,
@@ -297,7 +297,7 @@ describe('narration', () => {
     expect(keyEventKindOf(lost)).toBe('lost');
   });
 
-  it('tells of a message that nobody would take', () => {
+  it('reports a message that its recipient ignores', () => {
     const refused = {
       ...eventWithNotes([], { type: 'WRITE', from: 'W', to: '0/c' }),
       accepted: false,
@@ -305,7 +305,7 @@ describe('narration', () => {
     expect(sentences(refused)).toEqual(['B2 ignores the redo batch from Writer']);
   });
 
-  it('has a line for every event, if only for those who want everything', () => {
+  it('produces at least a trace line for every event', () => {
     expect(narrateEvent(eventWithNotes([]), TEST_LOOKUPS)).toMatchObject([
       { level: 'trace', beat: null },
     ]);
@@ -313,7 +313,7 @@ describe('narration', () => {
     expect(sentences(timer)).toEqual(['Timer fires on B2: gossip now']);
   });
 
-  it('names what each account is about, without repeating itself', () => {
+  it('lists the entities that a line refers to, without duplicates', () => {
     const [narration] = narrateEvent(
       eventWithNotes([TYPICAL_NOTES['gossip-filled']]),
       TEST_LOOKUPS,
@@ -330,8 +330,8 @@ describe('narration', () => {
   });
 });
 
-describe('beats', () => {
-  it('are named by the furthest thing an event led to', () => {
+describe('key events', () => {
+  it('take their kind from the last qualifying note', () => {
     const { acked, pgcl, vdl } = TYPICAL_NOTES;
     expect(keyEventKindOf(eventWithNotes([acked]))).toBe('ack');
     expect(keyEventKindOf(eventWithNotes([acked, pgcl, vdl]))).toBe('volume-durable');
@@ -341,21 +341,21 @@ describe('beats', () => {
     expect(keyEventKindOf(eventWithNotes([TYPICAL_NOTES['gossip-asked']]))).toBeNull();
   });
 
-  it('count as a commit only when a client is answered', () => {
+  it('count as a commit only when the client receives the acknowledgment', () => {
     expect(isCommitEvent(eventWithNotes([TYPICAL_NOTES['commit-queued']]))).toBe(false);
     expect(isCommitEvent(eventWithNotes([TYPICAL_NOTES['commit-returned']]))).toBe(true);
   });
 });
 
-describe('rules', () => {
-  it('cite only what the list of sources has', () => {
+describe('published rules', () => {
+  it('cite only sources listed in docs/sources.md', () => {
     const cited = Object.values(PUBLISHED_RULES).map(({ source }) => source);
     expect(cited.filter((source) => !sourcesListed().includes(source))).toEqual([]);
   });
 });
 
-describe('words', () => {
-  it('give a span in the unit a person would choose', () => {
+describe('formatting', () => {
+  it('shows a duration in the most readable unit', () => {
     expect([120, 999, 3_400, 999_999, 1_284_000].map(formatDuration)).toEqual([
       '120 µs',
       '999 µs',
@@ -364,7 +364,7 @@ describe('words', () => {
       '1.28 s',
     ]);
   });
-  it('give a rate as a percentage', () => {
+  it('shows a rate as a percentage', () => {
     expect([0, 1, 100, 20_000, 1_000_000].map(formatPpmAsPercent)).toEqual([
       '0%',
       '0.0001%',

@@ -6,7 +6,7 @@ import { type ReplicaStatus, replicaStatusOf } from './replica-status.ts';
 const statusOf = (cluster: TestCluster, id = 'R1'): ReplicaStatus =>
   replicaStatusOf(cluster.replica(id), cluster.kernel.position.timeUs);
 
-it('a replica tells how far it is, how late, and how fast its stream comes', () => {
+it('a replica reports its LSNs, lag and stream rate', () => {
   const cluster = new TestCluster(testConfig({ workload: { perSecond: 500, readPermille: 0 } }));
   cluster.runTo(3_000);
   const status = statusOf(cluster);
@@ -25,7 +25,7 @@ it('a replica tells how far it is, how late, and how fast its stream comes', () 
   expect(status.streamKibPerSecond).toBeLessThan(400);
 });
 
-it('a stream that has fallen silent has no speed', () => {
+it('the stream rate drops to zero when the writer is idle', () => {
   const cluster = new TestCluster(testConfig({ workload: { perSecond: 500 } }), [
     actAt(2_000, { op: 'workload', workload: { ...testConfig().workload, on: false } }),
   ]);
@@ -35,7 +35,7 @@ it('a stream that has fallen silent has no speed', () => {
   expect(statusOf(cluster).streamKibPerSecond).toBe(0);
 });
 
-it('a transaction counts as active until it ends, and its view as the oldest', () => {
+it('an open transaction counts as active and holds the oldest read view until it ends', () => {
   const cluster = new TestCluster(testConfig(), [
     actAt(100, sqlAct(101, [begin, selectOrders(1_000)], 'R1')),
     actAt(500, sqlAct(101, [commit], 'R1')),
@@ -48,7 +48,7 @@ it('a transaction counts as active until it ends, and its view as the oldest', (
   expect(statusOf(cluster).activeTransactions).toBe(0);
 });
 
-it('each commit is noticed once, and before a read view includes it', () => {
+it('a replica notes each commit once, before any read view includes it', () => {
   const cluster = new TestCluster(testConfig({ replicas: 1, workload: { readPermille: 0 } }));
   const noticed = new Set<number>();
   let readViewLsn = 0;

@@ -59,7 +59,7 @@ function readDuringUpdates(first: readonly Statement[]): readonly Intervention[]
 }
 
 describe('a transaction on a replica', () => {
-  it('sees one moment at REPEATABLE READ, the default, until it ends', () => {
+  it('sees a single snapshot until it ends at REPEATABLE READ, the default', () => {
     const cluster = new TestCluster(idleConfig(), readDuringUpdates([begin]));
     const replies = collectReplies(cluster, 'you1');
     cluster.runTo(400);
@@ -73,7 +73,7 @@ describe('a transaction on a replica', () => {
     ]);
   });
 
-  it('sees each statement’s own moment at READ COMMITTED', () => {
+  it('sees a new snapshot for each statement at READ COMMITTED', () => {
     const cluster = new TestCluster(
       idleConfig(),
       readDuringUpdates([allowReadCommitted, setIsolation('read-committed'), begin]),
@@ -83,7 +83,7 @@ describe('a transaction on a replica', () => {
     expect(replies.slice(3)).toEqual(['one', 'two', 'three', 'Transaction committed.', 'three']);
   });
 
-  it('is refused writes with a sentence, and goes on', () => {
+  it('stays open after a write is rejected', () => {
     const cluster = new TestCluster(idleConfig(), [
       actAt(0, sqlAct(102, [put(5, 'one')])),
       actAt(50, sqlAct(101, [begin, selectOrders(5)], 'R1')),
@@ -102,7 +102,7 @@ describe('a transaction on a replica', () => {
     expect(cluster.notesOf('mtr-closed').every(({ session }) => session !== 101)).toBe(true);
   });
 
-  it('that a crash cut off says so once, and the session starts anew', () => {
+  it('reports an error once after a crash, and the session then continues', () => {
     const cluster = new TestCluster(idleConfig(), [
       actAt(0, sqlAct(102, [put(5, 'one')])),
       actAt(50, sqlAct(101, [begin, selectOrders(5)], 'R1')),
@@ -121,7 +121,7 @@ describe('a transaction on a replica', () => {
 });
 
 describe('an idle transaction on a replica', () => {
-  it('holds back PGMRPL, collection and purge of the whole volume until it ends', () => {
+  it('holds back the PGMRPL, garbage collection and purge for the whole volume until it ends', () => {
     const busy = { perSecond: 200, readPermille: 0, skewPermille: 900 };
     const cluster = new TestCluster(testConfig({ replicas: 1, workload: busy }), [
       actAt(100, sqlAct(101, [begin, selectOrders(1_000)], 'R1')),
@@ -148,7 +148,7 @@ describe('an idle transaction on a replica', () => {
   });
 
   it.each(['R1', 'W'])(
-    'that filled all undo in engine 6 lets writers go on when it ends: on %s',
+    'unblocks writers when it ends after filling the undo space in engine 6 (on %s)',
     (endpoint) => {
       const cluster = new TestCluster(
         testConfig({ engine: 6, replicas: 1, workload: { perSecond: 400 } }),
@@ -165,7 +165,7 @@ describe('an idle transaction on a replica', () => {
     },
   );
 
-  it('is given up with its replica, so that a dead one does not stop the writer for ever', () => {
+  it('is released when its replica crashes, so it cannot block the writer forever', () => {
     const cluster = new TestCluster(testConfig({ replicas: 1, workload: { perSecond: 400 } }), [
       actAt(100, sqlAct(101, [begin, selectOrders(1_000)], 'R1')),
       actAt(3_000, { op: 'crash', target: 'R1' }),
@@ -176,7 +176,7 @@ describe('an idle transaction on a replica', () => {
     expect(cluster.writer.volume.vdl).toBeGreaterThan(stalledAt + 100);
   });
 
-  it('holds nothing at READ COMMITTED', () => {
+  it('does not hold back the PGMRPL at READ COMMITTED', () => {
     const cluster = new TestCluster(testConfig({ replicas: 1, workload: { perSecond: 200 } }), [
       actAt(
         100,
@@ -227,7 +227,7 @@ const LENGTH_MS = 250;
 const timed = (act: fc.Arbitrary<Act>): fc.Arbitrary<Intervention> =>
   fc.tuple(fc.nat(LENGTH_MS * 20), act).map(([n, each]) => actAt(n / 20, each));
 
-describe('a SELECT in a transaction, at the writer or a replica', () => {
+describe('a SELECT inside a transaction on the writer or a replica', () => {
   it('sees exactly the transactions committed at its read view', () => {
     let reusedViewCount = 0;
     const run = fc.record({

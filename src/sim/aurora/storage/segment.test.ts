@@ -105,7 +105,7 @@ const backgroundTurn = (step: BackgroundStep, atUs = 0): Delivery<DiskDoneMessag
 describe('a segment', () => {
   const records = chainOf([3, 5, 9, 10, 14]);
 
-  it('is complete to the last record that follows without a gap', () => {
+  it('advances its SCL only to the last record before a gap', () => {
     const [a, b, c, d, e] = records as [LogRecord, LogRecord, LogRecord, LogRecord, LogRecord];
     let segment = storeRecords(emptySegment(), [b]);
     expect([segment.scl, heldLsns(segment)]).toEqual([0, [5]]);
@@ -117,7 +117,7 @@ describe('a segment', () => {
     expect([segment.scl, heldLsns(segment), segment.aboveGap]).toEqual([14, [3, 5, 9, 10, 14], []]);
   });
 
-  it('ends up the same however often, in whatever order and company its records come', () => {
+  it('reaches the same state however its records are ordered, batched or duplicated', () => {
     const chain = chainOf(Array.from({ length: 30 }, (_, i) => 3 * i + (i % 2) + 1));
     const one = storeRecords(emptySegment(), chain);
     const batches = fc.array(fc.subarray(chain), { maxLength: 12 });
@@ -135,14 +135,14 @@ describe('a segment', () => {
     );
   });
 
-  it('does not change when it is given what it has', () => {
+  it('ignores records that it already has', () => {
     const once = storeRecords(emptySegment(), records);
     const twice = storeRecords(once, records);
     expect(twice.log).toBe(once.log);
     expect({ ...twice, stepCounts: [] }).toEqual({ ...once, stepCounts: [] });
   });
 
-  it('goes on at once with what waited above base pages that close its gap', () => {
+  it('appends held records as soon as base pages from a peer fill the gap', () => {
     const [, , , , e] = records as [LogRecord, LogRecord, LogRecord, LogRecord, LogRecord];
     const peer = {
       ...storeRecords(emptySegment(0, 'b'), records.slice(0, 4)),
@@ -171,8 +171,8 @@ describe('a segment', () => {
   });
 });
 
-describe('coalescing and collecting', () => {
-  it('leave the page at every read point from the floor on as it was', () => {
+describe('coalescing and garbage collection', () => {
+  it('preserve every page at every read point from the floor upward', () => {
     const lsns = Array.from({ length: 60 }, (_, i) => i + 1);
     const page = fc.array(fc.nat(PAGES - 1), { minLength: 60, maxLength: 60 });
     const step = fc.oneof(
@@ -228,7 +228,7 @@ describe('coalescing and collecting', () => {
     }
   }
 
-  it('never drop log that a member lacks before it has lacked it for a minute', () => {
+  it('retain log records for a lagging peer for one minute', () => {
     const segment = {
       ...storeRecords(emptySegment(), chainOf([1, 2, 3, 4])),
       pgmrpl: 4,
@@ -270,8 +270,8 @@ const committedLsns = (effects: readonly Effect[]): readonly Lsn[] =>
     return [(effect.note as NoteOf<'commit-returned'>).lsn];
   });
 
-describe('the golden trace through real segments and the writer', () => {
-  it('moves SCLs, PGCLs, VCL and VDL step by step, and answers T1 and T2 when VDL covers them', () => {
+describe('the golden trace, run through real segments and the writer', () => {
+  it('advances the SCLs, PGCLs, VCL and VDL at each step, and acknowledges T1 and T2 when the VDL reaches them', () => {
     const cpl = new Set([2, 3, 6]);
     const groups = { 1: chainOf([1, 3, 5], 1, () => 0), 2: chainOf([2, 4, 6], 2, () => 0) };
     const log = [...groups[1], ...groups[2]]
@@ -324,7 +324,7 @@ describe('the golden trace through real segments and the writer', () => {
   });
 });
 
-describe('a page that was mended with an image from above the floor', () => {
+describe('a page repaired with an image from above the floor', () => {
   const collected = (segment: Segment, lsn: Lsn) =>
     collectGarbage({ ...segment, pgmrpl: lsn, allCompleteTo: lsn }, backgroundTurn('collect'))[0];
   const intact = collected(storeRecords(emptySegment(), chainOf([1, 2, 5, 6, 9])), 2);
@@ -344,12 +344,12 @@ describe('a page that was mended with an image from above the floor', () => {
     return onGossipRequest(segment, delivery(request))[1];
   };
 
-  it('is not there as of before, while one that was never used is empty', () => {
+  it('is unavailable at older LSNs, whereas an unused page is empty', () => {
     expect(materializePage(repaired, 1, 6)).toBeNull();
     expect(materializePage(repaired, 3, 6)).toEqual(emptyPage(3));
   });
 
-  it('is handed to no peer as of the floor', () => {
+  it('is not sent to a peer as of the floor', () => {
     const request = { type: 'FETCH_BLOCK', segment: '0/b', page: 1, lsn: 1 } as const;
     expect(onFetchBlockRequest(repaired, delivery(request))[1]).toMatchObject([
       { message: { image: null } },
@@ -357,12 +357,12 @@ describe('a page that was mended with an image from above the floor', () => {
     expect(gossipResponse(repaired)).toMatchObject([{ message: { blocks: null } }]);
   });
 
-  it('gets no base from collection, which goes on', () => {
+  it('keeps its image and does not block garbage collection', () => {
     const next = collected(repaired, 6);
     expect([next.floor, next.pages[1]?.versions]).toEqual([6, [image]]);
   });
 
-  it('is handed on again when the floor has reached it', () => {
+  it('is sent to peers again once the floor reaches it', () => {
     const pages = expect.arrayContaining([image]);
     expect(gossipResponse(collected(repaired, 9))).toMatchObject([
       { message: { blocks: { pages } } },

@@ -33,7 +33,7 @@ const MACHINES = [
   loadGeneratorMachine,
 ];
 
-it('of every event of every chart it is known who sends it', () => {
+it('lists a sender for every event of every state chart', () => {
   const eventsWithoutSender = MACHINES.flatMap((machine) =>
     flattenChartStates(chartOf(machine))
       .flatMap(({ transitions }) => transitions)
@@ -59,7 +59,7 @@ function senderOf({ from, to, timer }: AuroraEnvelope): EventSender {
   return SENDER_BY_ACTOR_ID[from] ?? (/^[ABC]\d/.test(from) ? 'node' : 'client');
 }
 
-it('nobody else sends it in runs in which everything happens', () => {
+it('lists every sender that occurs in the chart coverage scripts', () => {
   const unlistedSenders = new Set<string>();
   for (const [ms, script] of [
     ...CHART_COVERAGE_SCRIPTS,

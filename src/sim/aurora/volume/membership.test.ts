@@ -137,7 +137,7 @@ describe('the write and read sets of SIGMOD’18 §4.1', () => {
   const two = withReplacement(one, 'f', '0/g@C3');
   const both = withReplacement(two, 'e', '0/h@C4');
 
-  it('print as the paper has them, epoch by epoch', () => {
+  it('match the paper’s expressions in each epoch', () => {
     const print = (quorum: SegmentQuorum): string =>
       'k' in quorum
         ? `${quorum.k}/${quorum.of.length} of ${formatMemberSet(quorum.of)}`
@@ -166,7 +166,7 @@ describe('the write and read sets of SIGMOD’18 §4.1', () => {
     );
   });
 
-  it('have 15 minimal write sets while one member changes: five of four, ten of five', () => {
+  it('have 15 minimal write sets during one replacement: five of size 4 and ten of size 5', () => {
     const sets = minimalQuorumSets(writeQuorumOf(two)).map(formatMemberSet);
     expect(sets.length).toBe(15);
     expect(sets.filter((set) => set.length === 4).toSorted()).toEqual([
@@ -180,7 +180,7 @@ describe('the write and read sets of SIGMOD’18 §4.1', () => {
     expect(sets).toContain('abcfg');
   });
 
-  it('have 15 while two change: ABCD, eight of five, six of six', () => {
+  it('have 15 minimal write sets during two replacements: ABCD, eight of size 5 and six of size 6', () => {
     const sets = minimalQuorumSets(writeQuorumOf(both)).map(formatMemberSet);
     expect([4, 5, 6].map((size) => sets.filter((set) => set.length === size).length)).toEqual([
       1, 8, 6,
@@ -189,11 +189,11 @@ describe('the write and read sets of SIGMOD’18 §4.1', () => {
   });
 });
 
-describe('a step that a write quorum of both sets has recorded', () => {
+describe('a membership change recorded by a write quorum of both member sets', () => {
   const one = initialMembershipOf('4/6');
   const two = withReplacement(one, 'f', '0/g@C3');
 
-  it('leaves a writer of before two members at most that still listen to it', () => {
+  it('leaves at most two segments that accept the old membership epoch', () => {
     const before = quorumMembers(writeQuorumOf(one));
     const staleMemberCounts = minimalQuorumSets(writeQuorumOf(two)).map(
       (recorded) => before.filter((id) => !recorded.includes(id)).length,
@@ -201,22 +201,22 @@ describe('a step that a write quorum of both sets has recorded', () => {
     expect(Math.max(...staleMemberCounts)).toBe(2);
   });
 
-  it('needs nothing more for records written since, whichever way it ends', () => {
+  it('keeps new writes readable whether it is completed or canceled', () => {
     for (const keep of ['new', 'old'] as const)
       expect(
         disjointQuorumPairs(writeQuorumOf(two), readQuorumOf(endReplacement(two, 'f', keep))),
       ).toEqual([]);
   });
 
-  it('leaves every older record on four of the new six, once the new member has it', () => {
+  it('leaves every older record on four of the six new members once the replacement is hydrated', () => {
     const after = writeQuorumOf(endReplacement(two, 'f', 'new'));
     for (const held of minimalQuorumSets(writeQuorumOf(one)))
       expect(satisfiesQuorum(after, (id) => id === '0/g@C3' || held.includes(id))).toBe(true);
   });
 });
 
-describe('why a new member does not count before it is hydrated', () => {
-  it('10 of 450 pairs of an old write and a read with the empty member miss each other', () => {
+describe('counting a read quorum before hydration', () => {
+  it('makes 10 of 450 pairs of old write sets and read sets disjoint if the new member is empty', () => {
     const write = writeQuorumOf(initialMembershipOf('4/6'));
     const early = readQuorumOf(withReplacement(initialMembershipOf('4/6'), 'f', '0/g@C3', true));
     expect(minimalQuorumSets(write).length * minimalQuorumSets(early).length).toBe(450);
@@ -227,7 +227,7 @@ describe('why a new member does not count before it is hydrated', () => {
     expect(disjointQuorumPairs(write, late)).toEqual([]);
   });
 
-  it('6 of 90 pairs of an old write and a 2/4 read miss each other, none with 3/4', () => {
+  it('makes 6 of 90 pairs of old write sets and 2/4 read sets disjoint, but none with 3/4 reads', () => {
     const write = writeQuorumOf(initialMembershipOf('4/6'));
     const survivors = readQuorumOf(
       completeModelChange(beginModelChange(initialMembershipOf('4/6'), '3/4', ZONE_C_SLOTS)),
@@ -268,14 +268,14 @@ function tolerance(
   return [survived(zones), survived(zonePlusOneLosses)];
 }
 
-describe('what each model survives', () => {
+describe('fault tolerance of each quorum model', () => {
   it.each([
     ['4/6', ['3 of 3', '0 of 12'], ['3 of 3', '12 of 12']],
     ['full-tail', ['3 of 3', '0 of 12'], ['3 of 3', '12 of 12']],
     ['6/6', ['0 of 3', '0 of 12'], ['3 of 3', '12 of 12']],
     ['2/3', ['3 of 3', '0 of 6'], ['3 of 3', '0 of 6']],
     ['3/4', ['0 of 2', '0 of 4'], ['2 of 2', '0 of 4']],
-  ] as const)('%s: a zone, and a zone and one more', (model, writes, reads) => {
+  ] as const)('%s: survives the expected AZ and AZ+1 failures', (model, writes, reads) => {
     expect(tolerance(model, writeQuorumOf)).toEqual(writes);
     expect(tolerance(model, readQuorumOf)).toEqual(reads);
   });
@@ -294,7 +294,7 @@ describe('full and tail segments', () => {
     }
   });
 
-  it('let reads go on after 19 of the 20 losses of three, and writes after one', () => {
+  it('keep a read quorum in 19 of the 20 three-segment failures, and a write quorum in one', () => {
     const readable = tripleFailures.filter((lost) => survivesLoss(readQuorumOf(membership), lost));
     const writable = tripleFailures.filter((lost) => survivesLoss(writeQuorumOf(membership), lost));
     expect([tripleFailures.length, readable.length]).toEqual([20, 19]);
@@ -302,7 +302,7 @@ describe('full and tail segments', () => {
     expect(writable).toEqual([['b', 'd', 'f']]);
   });
 
-  it('would lose a write by the three full ones if any three could be read', () => {
+  it('would miss a write to the three full segments if any three formed a read quorum', () => {
     const broken = initialMembership(
       { quorumModel: 'full-tail', mutations: ['three-of-any-with-tails'] },
       0,
@@ -312,35 +312,45 @@ describe('full and tail segments', () => {
   });
 });
 
-describe('in every configuration that a change passes through', () => {
+describe('quorums during a membership change', () => {
   const expectOverlap = (one: SegmentQuorum, other: SegmentQuorum, what: string): void => {
     expect(disjointQuorumPairs(one, other), what).toEqual([]);
   };
 
-  it.each(MODELS)('%s: every write meets every read and every other write', (model) => {
-    const seen = new Set<string>();
-    for (const membership of transitionsOf(model).flat()) {
-      const key = JSON.stringify([writeQuorumOf(membership), readQuorumOf(membership)]);
-      if (seen.has(key)) continue;
-      seen.add(key);
-      expectOverlap(writeQuorumOf(membership), readQuorumOf(membership), `${key} write and read`);
-      expectOverlap(writeQuorumOf(membership), writeQuorumOf(membership), `${key} write and write`);
-    }
-    expect(seen.size).toBeGreaterThan(6);
-  });
+  it.each(MODELS)(
+    '%s: every write set overlaps every read set and every other write set',
+    (model) => {
+      const seen = new Set<string>();
+      for (const membership of transitionsOf(model).flat()) {
+        const key = JSON.stringify([writeQuorumOf(membership), readQuorumOf(membership)]);
+        if (seen.has(key)) continue;
+        seen.add(key);
+        expectOverlap(writeQuorumOf(membership), readQuorumOf(membership), `${key} write and read`);
+        expectOverlap(
+          writeQuorumOf(membership),
+          writeQuorumOf(membership),
+          `${key} write and write`,
+        );
+      }
+      expect(seen.size).toBeGreaterThan(6);
+    },
+  );
 
-  it.each(MODELS)('%s: every write before a step meets every write after it', (model) => {
-    const seen = new Set<string>();
-    for (const [before, after] of transitionsOf(model)) {
-      const key = JSON.stringify([writeQuorumOf(before), writeQuorumOf(after)]);
-      if (seen.has(key)) continue;
-      seen.add(key);
-      expectOverlap(writeQuorumOf(before), writeQuorumOf(after), key);
-    }
-    expect(seen.size).toBeGreaterThan(6);
-  });
+  it.each(MODELS)(
+    '%s: every write set before a step overlaps every write set after it',
+    (model) => {
+      const seen = new Set<string>();
+      for (const [before, after] of transitionsOf(model)) {
+        const key = JSON.stringify([writeQuorumOf(before), writeQuorumOf(after)]);
+        if (seen.has(key)) continue;
+        seen.add(key);
+        expectOverlap(writeQuorumOf(before), writeQuorumOf(after), key);
+      }
+      expect(seen.size).toBeGreaterThan(6);
+    },
+  );
 
-  it('four healthy members go on writing through a change of the two others', () => {
+  it('four healthy members form a write quorum while the other two are replaced', () => {
     const both = withReplacement(
       withReplacement(initialMembershipOf('4/6'), 'f', '0/g@C3'),
       'e',
@@ -350,7 +360,7 @@ describe('in every configuration that a change passes through', () => {
     expect(satisfiesQuorum(writeQuorumOf(both), (id) => !lost.includes(id))).toBe(true);
   });
 
-  it('three copies as a write quorum would miss each other', () => {
+  it('a write quorum of three allows disjoint write sets', () => {
     const broken = initialMembership({ quorumModel: '4/6', mutations: ['three-writes'] }, 0);
     expect(disjointQuorumPairs(writeQuorumOf(broken), writeQuorumOf(broken)).length).toBe(20);
   });

@@ -34,9 +34,9 @@ function controlPlanePlacement(
   return hostsByGroup;
 }
 
-describe('the hosts of a volume that grows', () => {
+describe('assignHostPairs', () => {
   it.each([2, 3, 4, 5, 8])(
-    'are those the control plane chooses, with %i in each zone',
+    'matches the control plane’s placement with %i hosts per zone',
     (perZone) => {
       const pairs = assignHostPairs(30, perZone);
       const predicted = controlPlanePlacement(30, perZone).map((_, group) =>
@@ -53,15 +53,18 @@ describe('the hosts of a volume that grows', () => {
     [64, 4],
     [1_024, 64],
     [13_108, 820],
-  ])('are two in each zone for %i groups, and share the load', (groups, perZone) => {
-    const pairs = assignHostPairs(groups, perZone);
-    const loads = new Array<number>(perZone).fill(0);
-    for (let group = 0; group < groups; group++) {
-      const [one, two] = [pairs[group * 2]!, pairs[group * 2 + 1]!];
-      expect(one).not.toBe(two);
-      loads[one]!++;
-      loads[two]!++;
-    }
-    expect(Math.max(...loads) - Math.min(...loads)).toBeLessThanOrEqual(1);
-  });
+  ])(
+    'gives each of %i groups two distinct hosts per zone and balances the load',
+    (groups, perZone) => {
+      const pairs = assignHostPairs(groups, perZone);
+      const loads = new Array<number>(perZone).fill(0);
+      for (let group = 0; group < groups; group++) {
+        const [one, two] = [pairs[group * 2]!, pairs[group * 2 + 1]!];
+        expect(one).not.toBe(two);
+        loads[one]!++;
+        loads[two]!++;
+      }
+      expect(Math.max(...loads) - Math.min(...loads)).toBeLessThanOrEqual(1);
+    },
+  );
 });

@@ -80,8 +80,8 @@ class PointsTracker {
   }
 }
 
-describe('the points of two groups, step by step', () => {
-  it('follow the golden trace: holes hold back SCL, groups hold back VCL, MTR ends make VDL', () => {
+describe('the consistency points of two groups', () => {
+  it('follow the golden trace: gaps limit the SCL, groups limit the VCL, and the VDL stops at MTR ends', () => {
     const points = new PointsTracker([
       record(1, 1),
       record(2, 2, true),
@@ -140,10 +140,10 @@ describe('Figure 3 of the 2018 paper', () => {
       for (const [slot, held] of cells[group] ?? []) points.store(group, held, slot);
     return [points.groups.get(1)!.pgcl, points.groups.get(2)!.pgcl, points.volume.vcl];
   };
-  it('gives 103, 102 and 103 by the definition, the fourth largest SCL', () => {
+  it('gives PGCLs 103 and 102 and VCL 103 when the PGCL is the fourth largest SCL', () => {
     expect(read('scl')).toEqual([103, 102, 103]);
   });
-  it('gives the 103, 104 and 104 of its text when each record is counted by itself', () => {
+  it('gives the paper’s PGCLs 103 and 104 and VCL 104 when acks are counted per record', () => {
     expect(read('perRecord')).toEqual([103, 104, 104]);
   });
 });
@@ -161,7 +161,7 @@ describe('VDL', () => {
     );
     expect([points.volume.vcl, points.volume.vdl]).toEqual([1007, 1000]);
   });
-  it('is not held back by a group that has nothing outstanding', () => {
+  it('is not held back by a group that has no outstanding records', () => {
     const points = new PointsTracker([record(1, 1, true), record(2, 2, true), record(3, 2, true)]);
     points.store(1, [1], 'abcd');
     points.store(2, [2, 3], 'cdef');

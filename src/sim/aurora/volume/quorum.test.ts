@@ -33,8 +33,8 @@ const azPlusOneFailure: readonly Intervention[] = [
 const restoreExtraHosts = (ms: number): readonly Intervention[] =>
   EXTRA_HOSTS.map((target) => actAt(ms, { op: 'restore', target }));
 
-describe('four of six', () => {
-  it('commits go on without a whole Availability Zone', () => {
+describe('the 4/6 write quorum', () => {
+  it('keeps committing after an Availability Zone fails', () => {
     const cluster = new TestCluster(writeOnlyConfig(), [
       actAt(100, { op: 'crash-zone', az: 'C' }),
     ]).runTo(400);
@@ -44,7 +44,7 @@ describe('four of six', () => {
     expect(queued.filter(({ txn }) => !returned.has(txn))).toEqual([]);
   });
 
-  it('without a zone and one more node commits wait, reads go on, and the limit stops writers', () => {
+  it('blocks commits after an AZ+1 failure, serves reads, and stalls at the LSN allocation limit', () => {
     const reads = Array.from({ length: 8 }, (_, i) =>
       actAt(
         160 + 20 * i,
@@ -76,7 +76,7 @@ describe('four of six', () => {
     ).toBeGreaterThan(0);
   });
 
-  it('answers every waiting commit once the fourth member is back', () => {
+  it('completes every waiting commit once a fourth segment is back', () => {
     const cluster = new TestCluster(writeOnlyConfig({ allocationLimit: 20, connections: 12 }), [
       ...azPlusOneFailure,
       ...restoreExtraHosts(400),
@@ -90,7 +90,7 @@ describe('four of six', () => {
     expect(cluster.notesOf('commit-returned').some(({ atUs }) => atUs > 800_000)).toBe(true);
   });
 
-  it('hides a node that is ten times slower', () => {
+  it('masks the latency of a node that is ten times slower', () => {
     const waits = (acts: readonly Intervention[]): number =>
       median(
         new TestCluster(writeOnlyConfig({ workload: { perSecond: 400 } }), acts)
@@ -104,7 +104,7 @@ describe('four of six', () => {
 });
 
 describe('a write batch', () => {
-  it('goes to the six segments of its group and to nobody else', () => {
+  it('is sent only to the six segments of its group', () => {
     const cluster = new TestCluster(testConfig());
     let batches = 0;
     cluster.watch(({ envelope, sent }) => {
@@ -122,7 +122,7 @@ describe('a write batch', () => {
     expect(cluster.notesOf('batch-sent').length).toBe(batches);
   });
 
-  it('takes along what is issued while it waits for the network, and nothing waits for company', () => {
+  it('includes records issued while it is queued, but never waits to fill up', () => {
     const cluster = new TestCluster(writeOnlyConfig({ workload: { perSecond: 4_000 } }));
     const waits: number[] = [];
     cluster.watch(({ timeUs, envelope }) => {
@@ -143,7 +143,7 @@ describe('a write batch', () => {
       expect(atUs - (issuedAtByLsn.get(first) ?? 0)).toBeLessThan(longestUs);
   });
 
-  it('is sent again when no member can have it, until it is durable', () => {
+  it('is resent until it is durable if no segment received it', () => {
     const cluster = new TestCluster(rawLogConfig({ workload: { perSecond: 50 } }), [
       actAt(100, { op: 'isolate', target: 'W', on: true }),
       actAt(1_000, { op: 'isolate', target: 'W', on: false }),
@@ -161,7 +161,7 @@ describe('a write batch', () => {
 });
 
 describe('replicas and commits', () => {
-  it('no commit waits for a replica: without all of them each returns in the same microsecond', () => {
+  it('commits return at the same microsecond when all replicas are isolated', () => {
     const isolation = ['R1', 'R2'].map((target) => actAt(20, { op: 'isolate', target, on: true }));
     const returned = (acts: readonly Intervention[]) =>
       new TestCluster(writeOnlyConfig(), acts).runTo(300).notesOf('commit-returned');
@@ -171,7 +171,7 @@ describe('replicas and commits', () => {
   });
 });
 
-describe('the same run with one change', () => {
+describe('two runs that differ only in their interventions', () => {
   /**
    * Returns the delay and loss of every message, keyed by sender, receiver, type and sequence
    * number.
@@ -195,7 +195,7 @@ describe('the same run with one change', () => {
     return seen;
   }
 
-  it('gives the n-th message of a kind on a link the same delay and the same loss', () => {
+  it('give the n-th message of a type on a link the same delay and loss', () => {
     const one = messageOutcomes([]);
     const other = messageOutcomes([
       actAt(120, { op: 'crash', target: 'C3' }),

@@ -46,7 +46,7 @@ describe('recovery from the state of Figure 3', () => {
   ] as const;
 
   it.each(ROWS)(
-    'answered by %s and %s, by %s: C %i and %i, VCL %i, VDL %i, annulled up to %i, next LSN %i',
+    'responses from %s and %s, rule %s: groups complete to %i and %i, VCL %i, VDL %i, annulled up to %i, next LSN %i',
     (one, two, rule, c1, c2, vcl, vdl, upTo, nextLsn) => {
       const recovered = recover(one.split(' '), two.split(' '), rule);
       expect(recovered.groups.map(({ completeLsn }) => completeLsn)).toEqual([c1, c2]);
@@ -57,7 +57,7 @@ describe('recovery from the state of Figure 3', () => {
     },
   );
 
-  it('keeps what nobody acknowledged when it was complete, and no record above its VDL', () => {
+  it('keeps complete but unacknowledged records, and annuls those above the VDL', () => {
     const recovered = recover(['A1', 'E1', 'F1'], ['C2', 'D2', 'E2'], 'union');
     expect(recovered.groups.map(({ tail }) => tail)).toEqual([103, 104]);
     expect(recovered.groups.map(({ surviving }) => surviving.map(({ lsn }) => lsn))).toEqual([
@@ -67,33 +67,33 @@ describe('recovery from the state of Figure 3', () => {
     expect(recovered.annulled.map(({ lsn }) => lsn)).toEqual([105, 107]);
   });
 
-  it('depends on who answered: over all 20 × 20 read quorums, by union', () => {
+  it('finds different VCLs across the 20 × 20 read quorums with the union rule', () => {
     expect(countRecoveredVcls('union')).toEqual({ 104: 20, 105: 19, 107: 361 });
   });
 
-  it('depends on who answered: over all 20 × 20 read quorums, by the greatest SCL', () => {
+  it('finds different VCLs across the 20 × 20 read quorums with the max-scl rule', () => {
     expect(countRecoveredVcls('max-scl')).toEqual({ 103: 80, 104: 64, 106: 96, 107: 160 });
   });
 
-  it('never lies below what the matching rule of PGCL had acknowledged', () => {
+  it('never finds a VCL below the one acknowledged under the corresponding PGCL rule', () => {
     expect(Math.min(...Object.keys(countRecoveredVcls('union')).map(Number))).toBe(104);
     expect(Math.min(...Object.keys(countRecoveredVcls('max-scl')).map(Number))).toBe(103);
   });
 });
 
 describe('a truncation range', () => {
-  it('begins again at the end of the highest range before, which a writer may have used', () => {
+  it('extends past the previous range, because an earlier writer may have allocated LSNs above it', () => {
     const first = nextTruncationRange(2, 104, [], 20);
     expect(nextTruncationRange(3, 104, [first], 20)).toEqual({ epoch: 3, above: 104, upTo: 144 });
     expect(nextTruncationRange(3, 130, [first], 20)).toEqual({ epoch: 3, above: 130, upTo: 150 });
   });
 
-  it('is as long as the limit on LSNs, so that it covers whatever was under way', () => {
+  it('spans the LSN allocation limit, so it covers every in-flight record', () => {
     const range = nextTruncationRange(2, 1_000, [], 10_000_000);
     expect(range).toEqual({ epoch: 2, above: 1_000, upTo: 10_001_000 });
   });
 
-  it('annuls records of older epochs above its lower end, and none of its own epoch', () => {
+  it('annuls records of older epochs above its lower bound, and none of its own epoch', () => {
     const ranges = [
       { epoch: 2, above: 104, upTo: 124 },
       { epoch: 3, above: 126, upTo: 150 },
@@ -129,7 +129,7 @@ const storedLogArbitrary = fc
   });
 
 describe('recovery from any read quorums', () => {
-  it('finds at least what a write quorum of SCLs had made durable, and ends at a consistency point', () => {
+  it('recovers at least the previous VDL and ends at a consistency point', () => {
     fc.assert(
       fc.property(storedLogArbitrary, fc.nat(19), fc.nat(19), ({ records, masks }, one, two) => {
         const heldBy = (slot: number, group: number): readonly LogRecord[] =>

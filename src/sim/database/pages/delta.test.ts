@@ -51,8 +51,8 @@ const applyDeltas = (page: Page | undefined, ...changes: readonly PageDelta[]): 
     page ?? emptyPage(9),
   );
 
-describe('a change to a page', () => {
-  it('says what it does in plain words', () => {
+describe('a page delta', () => {
+  it('has a readable description', () => {
     expect(deltas.map(describeDelta).join('\n')).toMatchInlineSnapshot(`
       "new leaf page with 2 rows
       new branch page with 1 child
@@ -74,13 +74,13 @@ describe('a change to a page', () => {
     `);
   });
 
-  it('is described in 60 characters at most, whatever its names', () => {
+  it('is described in at most 60 characters, even with long names', () => {
     const name = 'n'.repeat(64);
     const long: PageDelta = { kind: 'add-table', database: name, table: { ...table, name } };
     expect(describeDelta(long).length).toBeLessThanOrEqual(60);
   });
 
-  it('is a record of 50 bytes and more, that grows with what it carries', () => {
+  it('takes at least 50 bytes, and more for a larger payload', () => {
     for (const delta of deltas) expect(deltaBytes(delta)).toBeGreaterThanOrEqual(50);
     const wide = { ...row(1), values: [1, 'a long text about a book'] };
     expect(deltaBytes({ kind: 'put-row', row: wide })).toBeGreaterThan(
@@ -88,7 +88,7 @@ describe('a change to a page', () => {
     );
   });
 
-  it('stamps its LSN on the page, and on an end mark', () => {
+  it('sets its LSN on the page and on a transaction end mark', () => {
     expect(applyDelta(undefined, 3, 1042, { kind: 'end', txn: 7, outcome: 'committed' })).toEqual({
       no: 3,
       lsn: 1042,
@@ -96,7 +96,7 @@ describe('a change to a page', () => {
     });
   });
 
-  it('keeps rows in key order and one to a key', () => {
+  it('keeps rows sorted by key, with one row per key', () => {
     const page = applyDeltas(
       undefined,
       { kind: 'put-row', row: row(3) },
@@ -107,7 +107,7 @@ describe('a change to a page', () => {
     expect(page.body).toEqual({ kind: 'leaf', rows: [row(1), row(2), row(3, true)] });
   });
 
-  it('cut from a leaf or a branch drops what a split moved away', () => {
+  it('removes the keys that a split moved out of a leaf or a branch', () => {
     const children = [
       { from: null, page: 1 },
       { from: 5, page: 2 },
@@ -122,7 +122,7 @@ describe('a change to a page', () => {
     expect(added.body).toMatchObject({ children: [{}, { page: 2 }, { page: 4 }, { page: 3 }] });
   });
 
-  it('applies to any page without throwing, and always alike', () => {
+  it('applies to any page deterministically and without throwing', () => {
     fc.assert(
       fc.property(fc.array(fc.constantFrom(...deltas), { maxLength: 30 }), (changes) => {
         expect(applyDeltas(undefined, ...changes)).toEqual(applyDeltas(undefined, ...changes));
@@ -131,7 +131,7 @@ describe('a change to a page', () => {
   });
 });
 
-it('one change applied to two pages makes two images', () => {
+it('applying one delta to two pages produces two distinct images', () => {
   const reset: PageDelta = { kind: 'reset-undo' };
   expect([1, 2].map((no) => applyDelta(undefined, no, 100, reset).no)).toEqual([1, 2]);
 });

@@ -22,7 +22,7 @@ function toPrebuiltPage({ no, body }: Page): PrebuiltPage {
   return { no, rows: [from, from + body.rows.length] };
 }
 
-it('first-pages.json says what running the statements makes', async () => {
+it('first-pages.json matches the pages built by running the statements', async () => {
   const layouts = LAYOUTS.map((layout) => {
     const pages = bootstrapVolume(VOLUME_CLONE, layout).pages.map((page) =>
       JSON.stringify(toPrebuiltPage(page)),

@@ -18,7 +18,7 @@ const RARE_LETTERS = 'ĿŀƾǄǅǆǱǲǳʣʦˡͺҐґ';
 
 const compareCodeUnits = (a: string, b: string): number => Number(a > b) - Number(a < b);
 
-it('has all of ASCII in the order of the collation', () => {
+it('orders all printable ASCII characters as the Unicode collation does', () => {
   const ascii = characters(0x20, 0x7f);
   for (const a of ascii)
     for (const b of ascii)
@@ -27,7 +27,7 @@ it('has all of ASCII in the order of the collation', () => {
       );
 });
 
-it('takes the same Latin, Greek and Cyrillic letters for equal, but for a few that are rare', () => {
+it('treats the same Latin, Greek and Cyrillic letters as equal as Unicode does, except for a few rare ones', () => {
   const letters = characters(0x20, 0x500).filter((letter) => !RARE_LETTERS.includes(letter));
   const mismatches = letters.filter((a) =>
     letters.some(
@@ -43,7 +43,7 @@ it.each([
   ['Ćwikła', 'cwikla'],
   ['ΟΔΟΣ', 'οδός'],
   ['Ёлка', 'елка'],
-])('%s is %s', (a, b) => {
+])('%s equals %s', (a, b) => {
   expect(collationKey(a)).toBe(collationKey(b));
   expect(matchesLike(a, b, true)).toBe(a !== 'Straße' && a !== 'Ærø');
 });
@@ -53,6 +53,6 @@ it.each([
   ['й', 'и'],
   ['🍰', '🍣'],
   ['', ' '],
-])('“%s” is not “%s”', (a, b) => {
+])('“%s” does not equal “%s”', (a, b) => {
   expect(collationKey(a)).not.toBe(collationKey(b));
 });

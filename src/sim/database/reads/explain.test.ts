@@ -24,7 +24,7 @@ const leafPageOf = (harness: DatabaseHarness, key: number): number | undefined =
   harness.leaves().find((leaf) => rowsOf(leaf).some((row) => row.key === key))?.no;
 
 describe('EXPLAIN', () => {
-  it('leads down the tree to the page that has the row, and says who wrote it last', () => {
+  it("lists the path from the root to the row's leaf, and the last transaction that wrote the row", () => {
     const harness = new DatabaseHarness().open(1);
     harness.runOk(1, insert([1001, 'a pen']));
     const path = explain(harness, whereId('=', 1001));
@@ -38,7 +38,7 @@ describe('EXPLAIN', () => {
     });
   });
 
-  it('fetches the pages it lacks, and says which', () => {
+  it('fetches uncached pages and reports them as read from storage', () => {
     const harness = new DatabaseHarness().open(1);
     expect(
       explain(harness, whereId('=', 1010)).every(({ readFrom }) => readFrom === 'storage'),
@@ -48,7 +48,7 @@ describe('EXPLAIN', () => {
     );
   });
 
-  it('names the page where a row would be that is not there', () => {
+  it('lists the leaf that would hold a missing row', () => {
     const harness = new DatabaseHarness().open(1);
     harness.runOk(1, insert([1001, 'a pen']));
     const page = leafPageOf(harness, 1001);
@@ -57,7 +57,7 @@ describe('EXPLAIN', () => {
     expect(explain(harness, whereId('=', 1001)).at(-1)).toMatchObject(expected);
   });
 
-  it('names each page of a range once, in the order of the keys, through a cache that is too small', () => {
+  it('lists each page of a range once, in key order, even if the cache is too small', () => {
     const harness = new DatabaseHarness({ cache: 16 }).open(1);
     const leaves = harness.leaves();
     const all = explain(harness);
@@ -73,7 +73,7 @@ describe('EXPLAIN', () => {
     expect(rangeLeaves.length).toBeLessThan(leaves.length);
   });
 
-  it('goes to each key of a list, and names a page once that has several', () => {
+  it('visits each key of a list, and lists a leaf with several of the keys only once', () => {
     const harness = new DatabaseHarness().open(1);
     const [first, , third] = harness.leaves();
     const keys = [...rowsOf(first!).slice(0, 2), ...rowsOf(third!).slice(0, 1)].map(
@@ -87,7 +87,7 @@ describe('EXPLAIN', () => {
     ]);
   });
 
-  it('is refused for what is not there', () => {
+  it('fails for a table that does not exist', () => {
     const harness = new DatabaseHarness().open(1);
     const of = { kind: 'delete', table: { database: null, table: 'parcels' }, where: [] } as const;
     expect(harness.runFailing(1, { kind: 'explain', of })).toContain(

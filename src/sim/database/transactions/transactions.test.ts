@@ -23,7 +23,7 @@ const submit = (harness: DatabaseHarness, id: number, statement: Statement): voi
   harness.set(submitStatement(harness.db, id, statement));
 
 describe('a transaction', () => {
-  it('of one row is three records in one protection group: undo, data, commit', () => {
+  it('writes three records to one protection group for a single row: undo, data, commit', () => {
     const harness = new DatabaseHarness().open(1);
     harness.runOk(1, insert([1234, 'book']));
     expect(harness.log.map(({ kind }) => kind)).toEqual(['undo', 'data', 'commit']);
@@ -31,7 +31,7 @@ describe('a transaction', () => {
     expect(harness.cpls).toEqual([1002, 1003]);
   });
 
-  it('tells its commit LSN, which is that of its commit record', () => {
+  it('reports the LSN of its commit record as its commit LSN', () => {
     const harness = new DatabaseHarness().open(1);
     const done = harness.run(1, insert([123]));
     const record = harness.log.at(-1);
@@ -39,7 +39,7 @@ describe('a transaction', () => {
     expect(done).toMatchObject({ kind: 'done', commit: { txn: record?.txn, lsn: record?.lsn } });
   });
 
-  it('that only reads commits nothing', () => {
+  it('writes no commit record if it only reads', () => {
     const harness = new DatabaseHarness().open(1);
     harness.runOk(1, begin);
     harness.runOk(1, select(1000, 1020));
@@ -47,7 +47,7 @@ describe('a transaction', () => {
     expect(harness.log).toEqual([]);
   });
 
-  it('sees its own changes, and others do not until it has committed', () => {
+  it('sees its own changes, which other sessions see only after it commits', () => {
     const harness = new DatabaseHarness().open(1, 2);
     harness.runOk(1, begin);
     harness.runOk(1, insert([5, 'mine']));
@@ -57,7 +57,7 @@ describe('a transaction', () => {
     expect(rowsOf(harness, 2, 5, 5)).toEqual([[5, 'mine']]);
   });
 
-  it('that is committed but not durable is not seen by a SELECT', () => {
+  it('is invisible to a SELECT until its commit is durable', () => {
     const harness = new DatabaseHarness().open(1, 2);
     harness.runOk(2, select(5, 5));
     submit(harness, 1, insert([5, 'soon']));
@@ -78,7 +78,7 @@ describe('a transaction', () => {
     expect(rowsOf(harness, 1, 5, 5)).toEqual([[5, 'late']]);
   });
 
-  it('rolled back leaves the table as it was', () => {
+  it('leaves the table unchanged when it is rolled back', () => {
     const harness = new DatabaseHarness().open(1);
     const before = harness.runOk(1, select());
     harness.runOk(1, begin);
@@ -91,7 +91,7 @@ describe('a transaction', () => {
     expect(harness.log.at(-1)).toMatchObject({ kind: 'clr', delta: { kind: 'end' } });
   });
 
-  it('begun anew commits the one before', () => {
+  it('is committed implicitly by another BEGIN', () => {
     const harness = new DatabaseHarness().open(1, 2);
     harness.runOk(1, begin);
     harness.runOk(1, insert([5, 'kept']));
@@ -100,7 +100,7 @@ describe('a transaction', () => {
     expect(rowsOf(harness, 2, 5, 5)).toEqual([[5, 'kept']]);
   });
 
-  it('whose connection closes is rolled back', () => {
+  it('is rolled back when its connection closes', () => {
     const harness = new DatabaseHarness().open(1, 2);
     harness.runOk(1, begin);
     harness.runOk(1, insert([5, 'lost']));
@@ -112,7 +112,7 @@ describe('a transaction', () => {
 });
 
 describe('a statement that fails', () => {
-  it('is undone, and its transaction goes on', () => {
+  it('is rolled back while its transaction stays open', () => {
     const harness = new DatabaseHarness().open(1);
     harness.runOk(1, begin);
     harness.runOk(1, insert([5, 'kept']));
@@ -123,7 +123,7 @@ describe('a statement that fails', () => {
     expect(rowsOf(harness, 1, 5, 7)).toEqual([[5, 'kept']]);
   });
 
-  it('outside a transaction is undone with its transaction', () => {
+  it('rolls back its whole transaction in autocommit mode', () => {
     const harness = new DatabaseHarness().open(1);
     harness.runFailing(1, insert([6, 'a'], [1000, 'c']));
     expect(harness.log.map(({ kind }) => kind)).toEqual(['undo', 'data', 'clr', 'clr']);
@@ -133,7 +133,7 @@ describe('a statement that fails', () => {
 });
 
 describe('a row lock', () => {
-  it('makes others wait in their order, until its transaction has ended', () => {
+  it('blocks other writers until its transaction ends, then is granted in FIFO order', () => {
     const harness = new DatabaseHarness().open(1, 2, 3);
     harness.runOk(1, begin);
     harness.runOk(1, update(1000, 'one'));
@@ -153,7 +153,7 @@ describe('a row lock', () => {
     expect(rowsOf(harness, 1, 1000, 1000)).toEqual([[1000, 'three']]);
   });
 
-  it('of a key that is not there yet keeps a second INSERT waiting, then fails it', () => {
+  it('on a new key blocks a second INSERT, which then fails as a duplicate', () => {
     const harness = new DatabaseHarness().open(1, 2);
     harness.runOk(1, begin);
     harness.runOk(1, insert([5, 'first']));
@@ -162,7 +162,7 @@ describe('a row lock', () => {
     expect(describeProgress(harness.run(2))).toContain('already has a row with id 5');
   });
 
-  it('that was waited for is free again when its row was rolled back', () => {
+  it('lets a waiting INSERT succeed when the first INSERT is rolled back', () => {
     const harness = new DatabaseHarness().open(1, 2);
     harness.runOk(1, begin);
     harness.runOk(1, insert([5, 'first']));
@@ -173,7 +173,7 @@ describe('a row lock', () => {
     expect(rowsOf(harness, 1, 5, 5)).toEqual([[5, 'second']]);
   });
 
-  it('never stops a SELECT', () => {
+  it('never blocks a plain SELECT', () => {
     const harness = new DatabaseHarness().open(1, 2);
     harness.runOk(1, begin);
     harness.runOk(1, update(1000, 'hidden'));
@@ -191,7 +191,7 @@ describe('a deadlock', () => {
     return harness;
   };
 
-  it('rolls back the transaction that began later, with a sentence', () => {
+  it('rolls back the younger transaction with an error message', () => {
     const harness = twoLockHolders();
     expect(harness.run(2, update(1000, 'b')).kind).toBe('wait');
     const found = harness.run(1, update(1010, 'a'));
@@ -210,7 +210,7 @@ describe('a deadlock', () => {
     ]);
   });
 
-  it('can have the one that notices it as its victim', () => {
+  it('can have the session that detects it as its victim', () => {
     const harness = twoLockHolders();
     expect(harness.run(1, update(1010, 'a')).kind).toBe('wait');
     expect(harness.run(2, update(1000, 'b'))).toMatchObject({ kind: 'deadlock', victim: 2 });
@@ -218,7 +218,7 @@ describe('a deadlock', () => {
     expect(harness.runnableSessions()).toEqual([1]);
   });
 
-  it('is found in a ring of three', () => {
+  it('is detected in a cycle of three sessions', () => {
     const harness = new DatabaseHarness().open(1, 2, 3);
     for (const id of [3, 1, 2]) harness.runOk(id, begin);
     for (const id of [1, 2, 3]) harness.runOk(id, put(id, 'own'));
@@ -229,11 +229,11 @@ describe('a deadlock', () => {
 });
 
 describe('after a crash', () => {
-  it('what was committed and durable is there, and what was cut off is rolled back', () => {
+  it('durable commits survive and interrupted transactions are rolled back', () => {
     const harness = new DatabaseHarness().open(1, 2);
     harness.runOk(1, begin);
-    harness.runOk(1, update(1000, 'cut off'));
-    harness.runOk(1, insert([5, 'cut off'], [1995, 'cut off']));
+    harness.runOk(1, update(1000, 'interrupted'));
+    harness.runOk(1, insert([5, 'interrupted'], [1995, 'interrupted']));
     harness.runOk(2, insert([7, 'kept']));
     const sessions = harness.crash();
     expect(sessions).toEqual([-1]);
@@ -250,7 +250,7 @@ describe('after a crash', () => {
     expect(harness.crash()).toEqual([]);
   });
 
-  it('a rollback that was itself cut off is finished', () => {
+  it('an interrupted rollback is completed', () => {
     const harness = new DatabaseHarness().open(1);
     harness.runOk(1, begin);
     harness.runOk(1, insert([5, 'x'], [6, 'x'], [7, 'x']));
@@ -283,7 +283,7 @@ describe('SELECT … FOR UPDATE', () => {
     lock,
   });
 
-  it('reads the newest versions, not those of the read view, and holds their locks to the end', () => {
+  it('reads the newest versions instead of the read view, and holds its locks until commit', () => {
     const harness = new DatabaseHarness().open(1, 2, 3);
     harness.runOk(1, begin);
     expect(rowsOf(harness, 1, 1000, 1000)).toEqual([[1000, 'book']]);
@@ -299,7 +299,7 @@ describe('SELECT … FOR UPDATE', () => {
     expect(harness.run(2)).toMatchObject({ kind: 'done' });
   });
 
-  it('waits for who has changed a row of its range', () => {
+  it('waits for a transaction that has changed a row in its range', () => {
     const harness = new DatabaseHarness().open(1, 2);
     harness.runOk(1, begin);
     harness.runOk(1, update(1010, 'lamp'));
@@ -317,7 +317,7 @@ describe('SELECT … FOR UPDATE', () => {
     });
   });
 
-  it('outside of a transaction locks nothing for longer than it takes, and writes nothing', () => {
+  it('releases its locks at once and writes no records in autocommit mode', () => {
     const harness = new DatabaseHarness().open(1, 2);
     expect(harness.run(1, lockingSelect(1000, 1020))).toMatchObject({ kind: 'done', commit: null });
     expect(harness.log).toEqual([]);

@@ -4,7 +4,7 @@ import { EMPTY_UNDO_BODY, type Page, type UndoEntry } from '../pages/page.ts';
 import { EMPTY_COMMIT_HISTORY, withActiveTxn } from '../reads/commit-history.ts';
 import { visibleVersion } from '../reads/read-view.ts';
 
-it('reports a circular undo chain as damage', () => {
+it('reports a circular undo chain as corruption', () => {
   const row: Row = { key: 7, values: [7], txn: 5, undo: { page: 2, slot: 0 }, deleted: false };
   const entry: UndoEntry = {
     ...{ txn: 5, root: 9, key: 7, deletes: false, nth: 0, previous: null, home: 2 },

@@ -86,7 +86,7 @@ describe('the drivers', () => {
     60_000,
   );
 
-  it('accept a step that changes nothing, and no event that the chart does not name', () => {
+  it('accept a no-op transition but not an event without a transition', () => {
     for (const driver of [createInterpretedDriver(), createCompiledDriver()]) {
       const { snapshot, context } = startMachine(allFeaturesMachine, undefined);
       const accepted = (type: string) =>
@@ -97,7 +97,7 @@ describe('the drivers', () => {
     }
   });
 
-  it('give a rule the very event, whatever the driver', () => {
+  it('pass the original event object to the rule', () => {
     const received: EventObject[] = [];
     const recordEvent = (c: TestContext, e: EventObject): RuleResult<TestContext> => {
       received.push(e);
@@ -123,7 +123,7 @@ describe('the drivers', () => {
     }
   });
 
-  it('leave alone what the chart decides without them', () => {
+  it('skip XState for transitions that need no interpretation', () => {
     let referenceCalls = 0;
     const reference = createInterpretedDriver();
     const driver = createCompiledDriver((...args) => {
@@ -136,7 +136,7 @@ describe('the drivers', () => {
     expect(referenceCalls).toBe(0);
   });
 
-  it('go the way they know without asking again', () => {
+  it('call XState only the first time a transition is taken', () => {
     let referenceCalls = 0;
     const reference = createInterpretedDriver();
     const driver = createCompiledDriver((...args) => {
@@ -155,7 +155,7 @@ describe('the drivers', () => {
     expect(context).toMatchObject({ n: 6 });
   });
 
-  it('turn `after` into timers of the kernel', () => {
+  it('convert `after` into kernel timers', () => {
     const alarm = createMachine({
       id: 'alarm',
       initial: 'quiet',
@@ -174,7 +174,7 @@ describe('the drivers', () => {
     expect(rung.snapshot.value).toBe('ringing');
   });
 
-  it('refuse an action that is neither a step nor a timer', () => {
+  it('reject an action that is neither a rule nor a timer', () => {
     const machine = createMachine({ on: { SHOUT: { actions: 'shout' } } });
     const { snapshot, context } = startMachine(machine, undefined);
     expect(() => createCompiledDriver()(machine, snapshot, context, { type: 'SHOUT' })).toThrow(

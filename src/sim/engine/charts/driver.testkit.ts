@@ -245,7 +245,7 @@ const historyMachine = createMachine({
  * when that is valid.
  */
 export const TEST_CHARTS: readonly (readonly [string, AnyStateMachine])[] = [
-  ['everything at once', allFeaturesMachine],
+  ['all features combined', allFeaturesMachine],
   [
     'a guard',
     minimalMachine({
@@ -255,41 +255,35 @@ export const TEST_CHARTS: readonly (readonly [string, AnyStateMachine])[] = [
   ],
   ['a target', minimalMachine({ PLAIN: { target: 'b', actions: ruleAction(appendEvent) } })],
   [
-    'a target that is the state itself',
+    'a self-transition',
     minimalMachine({ PLAIN: { target: 'a', actions: ruleAction(emitEffect) } }),
   ],
-  ['a guard before a target', guardedMachine],
-  ['parallel states that move alone', parallelMachine],
-  [
-    'a target that has something to do on entry',
-    machineWithTarget({ entry: ruleAction(emitEffect) }),
-  ],
-  [
-    'a target that has something to do on exit',
-    machineWithTarget({ exit: ruleAction(emitEffect) }),
-  ],
+  ['a guarded transition with a target', guardedMachine],
+  ['independent parallel regions', parallelMachine],
+  ['a target with an entry action', machineWithTarget({ entry: ruleAction(emitEffect) })],
+  ['a target with an exit action', machineWithTarget({ exit: ruleAction(emitEffect) })],
   ['a target with a timer', machineWithTarget({ after: { 30: 'a' } })],
   [
-    'a target that moves on at once',
+    'a target with an eventless transition',
     machineWithTarget({ always: { guard: everyThird, target: 'a' } }),
   ],
-  ['a target that ends it', machineWithTarget({ type: 'final' })],
+  ['a final target state', machineWithTarget({ type: 'final' })],
   [
-    'a target that begins with an action',
+    'a target with an initial action',
     machineWithTarget({
       initial: { target: 'c', actions: ruleAction(emitEffect) },
       states: { c: { on: { PLAIN: { actions: ruleAction(appendEvent) } } } },
     }),
   ],
-  ['a target that is remembered', historyMachine],
+  ['a history state', historyMachine],
   [
     'two actions',
     minimalMachine({ PLAIN: { actions: [ruleAction(appendEvent), ruleAction(emitEffect)] } }),
   ],
-  ['an action that is no step', minimalMachine({ PLAIN: { actions: assign({ n: 3 }) } })],
+  ['an action that is not a rule', minimalMachine({ PLAIN: { actions: assign({ n: 3 }) } })],
   ['no action', minimalMachine({ PLAIN: {}, BOTH: { actions: ruleAction(appendEvent) } })],
   [
-    'two candidates',
+    'two candidate transitions',
     minimalMachine({
       PLAIN: [
         { guard: everyThird, actions: ruleAction(appendEvent) },
@@ -298,14 +292,14 @@ export const TEST_CHARTS: readonly (readonly [string, AnyStateMachine])[] = [
     }),
   ],
   [
-    'an always',
+    'an eventless transition',
     minimalMachine(
       { PLAIN: { actions: ruleAction(appendEvent) } },
       { always: { guard: ({ context }: { context: TestContext }) => context.n > 1, target: 'b' } },
     ),
   ],
   ['a wildcard', minimalMachine({ '*': { actions: ruleAction(appendEvent) } })],
-  ['a wildcard below a name', minimalMachine({ 'FAMILY.*': { actions: ruleAction(appendEvent) } })],
+  ['a partial wildcard', minimalMachine({ 'FAMILY.*': { actions: ruleAction(appendEvent) } })],
 ];
 
 /** The event types handled by the machines in `TEST_CHARTS`. */

@@ -21,7 +21,7 @@ describe('an append log', () => {
     return [items.reduce((grown, item) => grown.push(item), log), [...plain, ...items]];
   }
 
-  it('is a plain array in every version, however the versions branch', () => {
+  it('matches a plain array in every version, however the versions branch', () => {
     fc.assert(
       fc.property(fc.array(op, { maxLength: 40, size: 'max' }), (ops) => {
         let next = 0;
@@ -41,7 +41,7 @@ describe('an append log', () => {
     );
   });
 
-  it('pushed twice from the same version grows two logs that know nothing of each other', () => {
+  it('produces independent logs when one version is pushed to several times', () => {
     for (const length of [0, 1, 63, 64, 65, 128]) {
       const common = AppendLog.of(Array.from({ length }, (_, i) => i));
       const one = common.push(-1).push(-2);
@@ -55,7 +55,7 @@ describe('an append log', () => {
     expect(AppendLog.empty().length).toBe(0);
   });
 
-  it('finds where a condition starts to hold', () => {
+  it('finds the first entry that satisfies a predicate', () => {
     fc.assert(
       fc.property(fc.nat(300), fc.nat(300), fc.nat(310), (length, dropped, bound) => {
         const plain = Array.from({ length }, (_, i) => i).slice(dropped);
@@ -68,7 +68,7 @@ describe('an append log', () => {
     );
   });
 
-  it('looks like its entries to a digest', () => {
+  it('serializes to JSON as an array of its entries', () => {
     expect(JSON.stringify({ log: AppendLog.of([1, 2, 3]).drop(1) })).toBe('{"log":[2,3]}');
   });
 });
@@ -84,7 +84,7 @@ describe('a copy-on-write array', () => {
     { weight: 2, arbitrary: fc.record({ type: fc.constant('restore' as const), which: fc.nat() }) },
   );
 
-  it('is a plain array, and a saved state stays what it was', () => {
+  it('matches a plain array and never modifies a saved snapshot', () => {
     fc.assert(
       fc.property(fc.array(op, { maxLength: 80, size: 'max' }), (ops) => {
         const array = new CowArray<number>();
@@ -115,7 +115,7 @@ describe('a copy-on-write array', () => {
     );
   });
 
-  it('shares with a saved state whatever was not written since', () => {
+  it('shares unmodified chunks with a saved snapshot', () => {
     const array = new CowArray<number>();
     for (let i = 0; i < 320; i++) array.set(i, i);
     const before = array.save();
@@ -126,7 +126,7 @@ describe('a copy-on-write array', () => {
 });
 
 describe('a vector', () => {
-  it('is a plain array in every version', () => {
+  it('matches a plain array in every version', () => {
     const changes = fc.array(
       fc.record({ version: fc.nat(), at: fc.integer({ min: -2, max: 140 }) }),
     );
@@ -148,7 +148,7 @@ describe('a vector', () => {
     );
   });
 
-  it('looks like its items to a digest', () => {
+  it('serializes to JSON as an array of its items', () => {
     expect(JSON.stringify(Vector.of(['a', 'b']).with(1, 'c'))).toBe('["a","c"]');
   });
 });

@@ -11,13 +11,13 @@ import {
   toyAct,
 } from './kernel.testkit.ts';
 
-describe('an action from outside', () => {
+describe('an intervention', () => {
   const threeTimers = respondByType({
     GO: [armTimerA(5), arm('b', 5, { type: 'B' }), arm('c', 5, { type: 'C' })],
   });
   const kill = (timeUs: number, n: number) => toyAct(timeUs, n, 'KILL', 'it');
 
-  it('happens between the very events that its position names', () => {
+  it('runs at exactly its position among the events of a microsecond', () => {
     const at = (n: number) => runAndListReceived(createScriptedKernel(threeTimers, [kill(5, n)]));
     expect(at(0)).toEqual(['GO 0', 'A 5', 'B 5', 'C 5', 'KILL 5']);
     const orderOf = (n: number) =>
@@ -31,7 +31,7 @@ describe('an action from outside', () => {
     expect(orderOf(99)).toEqual(['GO', 'A', 'B', 'C', 'INTERVENTION', 'KILL']);
   });
 
-  it('can share its microsecond with others, which keep their order', () => {
+  it('keeps its order among other interventions in the same microsecond', () => {
     const kernel = createScriptedKernel(threeTimers, [
       kill(5, 1),
       kill(5, 1),
@@ -56,7 +56,7 @@ describe('an action from outside', () => {
     expect([kernel.applied, kernel.network]).toEqual([4, 4]);
   });
 
-  it('happens at its time when nothing else does, even after everything', () => {
+  it('runs at its scheduled time even if no other event is due then or later', () => {
     const kernel = createScriptedKernel(threeTimers, [kill(3, 0), kill(50, 7)]);
     const times = runEvents(kernel, 20).map(({ timeUs, envelope }) => `${timeUs} ${envelope.type}`);
     expect(times).toEqual([
@@ -72,7 +72,7 @@ describe('an action from outside', () => {
     expect(kernel.nextUs()).toBeNull();
   });
 
-  it('that is due earlier than the one before it waits for that one', () => {
+  it('waits for the preceding intervention even if it is scheduled earlier', () => {
     const kernel = createScriptedKernel(threeTimers, [kill(4, 0), kill(2, 0)]);
     const times = runEvents(kernel, 20).map(({ timeUs, envelope }) => `${timeUs} ${envelope.type}`);
     const late = createScriptedKernel(threeTimers, [kill(4, 0), kill(2, 0)]);
@@ -81,7 +81,7 @@ describe('an action from outside', () => {
     expect(times.slice(1, 5)).toEqual(['4 INTERVENTION', '4 INTERVENTION', '4 KILL', '4 KILL']);
   });
 
-  it('is told with its own facts', () => {
+  it('is recorded as an event with its own notes', () => {
     const events = runEvents(createToyKernel(FAULT_SCHEDULE), 500);
     const interventions = events.filter(({ envelope }) => envelope.type === 'INTERVENTION');
     expect(interventions.slice(0, 2).map(({ notes, accepted }) => [notes, accepted])).toEqual([

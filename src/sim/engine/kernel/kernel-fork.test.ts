@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { createToyKernel, FAULT_SCHEDULE, runEvents, toyAct } from './kernel.testkit.ts';
 
 describe('a fork', () => {
-  it('has the same future where nothing else is done, event by event', () => {
+  it('produces the same events as the original run, given the same interventions', () => {
     fc.assert(
       fc.property(fc.integer({ min: 0, max: 300 }), (before) => {
         const kernel = createToyKernel(FAULT_SCHEDULE.slice(0, 2));
@@ -17,7 +17,7 @@ describe('a fork', () => {
     );
   });
 
-  it('leaves the run alone, wherever each of them goes', () => {
+  it('does not affect the original run', () => {
     const kernel = createToyKernel(FAULT_SCHEDULE);
     const control = createToyKernel(FAULT_SCHEDULE);
     runEvents(kernel, 120);
@@ -33,7 +33,7 @@ describe('a fork', () => {
     expect(fork.hash()).not.toBe(kernel.hash());
   });
 
-  it('forgets what was planned for later', () => {
+  it("drops the original run's future interventions", () => {
     const kernel = createToyKernel([
       toyAct(90, 0, 'KILL', 'S1'),
       toyAct(5_000_000, 0, 'KILL', 'S2'),

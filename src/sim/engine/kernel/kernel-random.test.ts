@@ -6,7 +6,7 @@ import { kernelDigest, type ToySystem, toyModel } from '../toy.testkit.ts';
 import { createToyKernel, runEvents, toyAct } from './kernel.testkit.ts';
 import { Kernel } from './kernel.ts';
 
-describe('chance', () => {
+describe('randomness', () => {
   /**
    * Returns each message's delay, loss and random value, keyed by sender, receiver, type and
    * ordinal.
@@ -24,7 +24,7 @@ describe('chance', () => {
     return out;
   }
 
-  it('deals the n-th message of a kind on a link the same, whatever is killed elsewhere', () => {
+  it('gives the n-th message of a type on a link the same values, regardless of faults elsewhere', () => {
     const baseline = messageOutcomes(runEvents(createToyKernel(), 3_000));
     const killed = messageOutcomes(
       runEvents(
@@ -38,7 +38,7 @@ describe('chance', () => {
       expect(`${key}: ${killed.get(key)}`).toBe(`${key}: ${baseline.get(key)}`);
   });
 
-  it('is not changed by which actors were asked about before', () => {
+  it('is not affected by earlier actor lookups', () => {
     const queried = createToyKernel();
     for (let i = 0; i < 50; i++) queried.actor(`X${i}`);
     const control = createToyKernel();
@@ -47,7 +47,7 @@ describe('chance', () => {
     expect(kernelDigest(queried)).toBe(kernelDigest(control));
   });
 
-  it('draws the delay, the loss and the choice of one message apart', () => {
+  it("uses separate values for a message's delay, its loss and the receiver's choice", () => {
     const drawn: number[][] = [];
     const model: ReturnType<typeof toyModel> = {
       ...toyModel(),
@@ -73,7 +73,7 @@ describe('chance', () => {
     return randomAt(directory.link(directory.entry('W'), 'S0', 'WRITE').key, 0);
   }
 
-  it('loses about as many messages as the network says', () => {
+  it('loses messages at about the configured rate', () => {
     const sent = runEvents(createToyKernel(), 5_000).flatMap((event) => event.sent);
     const lost = sent.filter((envelope) => envelope.lost !== null).length;
     expect(lost / sent.length).toBeGreaterThan(0.015);

@@ -25,7 +25,7 @@ function loopsOnTimer(type: string) {
   return type === 'GO' ? [armTimerA(5)] : [];
 }
 
-describe('a loop inside one event', () => {
+describe('an endless loop inside one event', () => {
   it('is reported with the seed, the position and the actor', () => {
     expect(stallOf(createScriptedKernel(loopsOnTimer))).toMatchObject({
       seed: 1,
@@ -76,7 +76,7 @@ describe('endless events at one instant', () => {
     expect(kernel.count).toBe(11);
   });
 
-  it('are not suspected once time advances', () => {
+  it('are not reported if time advances', () => {
     expect(runEvents(busyKernel(MAX_EVENTS_PER_INSTANT, 1), 3)).toHaveLength(3);
   });
 });

@@ -9,7 +9,7 @@ import {
 } from './kernel.testkit.ts';
 
 describe('a timer', () => {
-  it('fires once, when it is due, and is armed no longer', () => {
+  it('fires once when due and is then removed', () => {
     const kernel = createScriptedKernel(respondByType({ GO: [armTimerA(5)] }));
     const armed = () => kernel.actor('it')?.timers.map(({ name }) => name);
     kernel.step();
@@ -21,7 +21,7 @@ describe('a timer', () => {
     );
   });
 
-  it('never fires once it is disarmed, by its name or with all others', () => {
+  it('never fires after it is disarmed by name or by wildcard', () => {
     const b = arm('b', 2, { type: 'B' });
     expect(
       runAndListReceived(
@@ -45,7 +45,7 @@ describe('a timer', () => {
     ).toEqual(['GO 0', 'B 2', 'A 5']);
   });
 
-  it('armed anew runs anew, and only the last arming counts', () => {
+  it('restarts when it is armed again, and only the latest deadline applies', () => {
     const b = arm('b', 4, { type: 'B' });
     expect(
       runAndListReceived(
@@ -64,14 +64,14 @@ describe('a timer', () => {
     ).toEqual(['GO 0', 'A 3', 'B 4', 'A 5']);
   });
 
-  it('of an actor leaves the timers of others alone', () => {
+  it('is not affected when another actor disarms its own timers', () => {
     const kernel = createScriptedKernel((type) =>
       type === 'GO' ? [armTimerA(5), send('other', { type: 'B' })] : [disarm('*')],
     );
     expect(runAndListReceived(kernel)).toEqual(['GO 0', 'A 5']);
   });
 
-  it('that was disarmed is not under way', () => {
+  it('is not pending after it is disarmed', () => {
     const kernel = createScriptedKernel(
       respondByType({ GO: [armTimerA(5), arm('b', 2, { type: 'B' })], B: [disarm('a')] }),
     );
@@ -82,7 +82,7 @@ describe('a timer', () => {
     expect(kernel.nextUs()).toBeNull();
   });
 
-  it('runs for a number, a draw from a table or a draw from a range', () => {
+  it('accepts a fixed delay, a latency table or a range', () => {
     expect(
       runAndListReceived(
         createScriptedKernel(respondByType({ GO: [armTimerA({ table: 'disk' })] })),
@@ -99,7 +99,7 @@ describe('a timer', () => {
     expect(fired).toMatch(/^A 5\d$/);
   });
 
-  it('may not run for a fraction of a microsecond, nor backwards', () => {
+  it('rejects a fractional or negative delay', () => {
     for (const delay of [0.5, -1, Number.NaN])
       expect(() =>
         runAndListReceived(createScriptedKernel(respondByType({ GO: [armTimerA(delay)] }))),

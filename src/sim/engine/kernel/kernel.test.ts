@@ -23,7 +23,7 @@ const isDuplicate = (before: Envelope<Message> | undefined, envelope: Envelope<M
   before?.message === envelope.message && before.to === envelope.to;
 
 describe('a run', () => {
-  it('is the same every time, to the last bit', () => {
+  it('is deterministic, with either driver', () => {
     const one = createToyKernel(FAULT_SCHEDULE);
     const other = createToyKernel(FAULT_SCHEDULE);
     expect(runEvents(one, 3_000)).toEqual(runEvents(other, 3_000));
@@ -38,7 +38,7 @@ describe('a run', () => {
     expect(kernelDigest(interpreted)).toBe(kernelDigest(one));
   });
 
-  it('differs with its seed and with what is done to it', () => {
+  it('changes with its seed and its interventions', () => {
     const hashes = [
       createToyKernel(),
       createToyKernel([], 2),
@@ -52,7 +52,7 @@ describe('a run', () => {
     expect(hashes[0]).toMatch(/^[0-9a-f]{16}$/);
   });
 
-  it('orders its events by time and, in a tie, by scheduling', () => {
+  it('orders events by time and breaks ties by scheduling order', () => {
     const events = runEvents(createToyKernel(FAULT_SCHEDULE), 3_000);
     let ties = 0;
     events.forEach((event, i) => {
@@ -69,7 +69,7 @@ describe('a run', () => {
     expect(ties).toBeGreaterThan(500);
   });
 
-  it('has a hash that sees the kind of a note and the numbers in it', () => {
+  it("has a hash that depends on each note's type and numeric fields", () => {
     const hashOf = (note: Effect) => {
       const kernel = createScriptedKernel(() => [note]);
       kernel.step();
@@ -85,7 +85,7 @@ describe('a run', () => {
 });
 
 describe('a delivery', () => {
-  it('is marked where the chart does not accept it, and changes nothing there', () => {
+  it('is marked as not accepted and has no effect if the machine has no transition for it', () => {
     const kernel = createToyKernel(FAULT_SCHEDULE);
     const lastContexts = new Map<string, unknown>();
     const contextOf = ({ envelope }: SimEvent<SystemTypes>) => kernel.actor(envelope.to)?.context;
@@ -104,7 +104,7 @@ describe('a delivery', () => {
     expect(rejected).toBeLessThan(1_000);
   });
 
-  it('of a lost message is an event that its receiver never sees', () => {
+  it('of a lost message is recorded but never reaches the receiver', () => {
     const lost = runEvents(createToyKernel(FAULT_SCHEDULE), 2_000).filter(
       ({ envelope }) => envelope.lost !== null,
     );
@@ -114,7 +114,7 @@ describe('a delivery', () => {
     ).toBe(true);
   });
 
-  it('that is refused leaves another hash than one that is accepted', () => {
+  it('produces a different hash when rejected than when accepted', () => {
     const rejectingModel: SystemModel<ScriptedSystem> = {
       network: 0,
       initialMessages: [{ to: 'it', message: { type: 'GO' } }],
@@ -128,7 +128,7 @@ describe('a delivery', () => {
     expect(kernels[0]?.hash()).not.toBe(kernels[1]?.hash());
   });
 
-  it('arms what a receiver asks for at its birth, and for no other', () => {
+  it("arms a newly created receiver's initial timers, for that actor only", () => {
     const machine = createMachine({
       initial: 'young',
       states: { young: { after: { 30: 'old' } }, old: {} },
@@ -149,14 +149,14 @@ describe('a delivery', () => {
     expect(timers.every(({ name }) => /^(persist|gossip)/.test(name))).toBe(true);
   });
 
-  it('hands the network on as each message left it', () => {
+  it('carries the network state from one message to the next', () => {
     const kernel = createToyKernel(FAULT_SCHEDULE);
     const sent = runEvents(kernel, 1_000).flatMap((event) => event.sent);
     const duplicates = sent.filter((envelope, i) => isDuplicate(sent[i - 1], envelope));
     expect(kernel.network.sentCount).toBe(sent.length - duplicates.length);
   });
 
-  it('lets a message arrive twice where the network says so', () => {
+  it('happens twice if the network duplicates the message', () => {
     const events = runEvents(createToyKernel(FAULT_SCHEDULE), 1_000);
     const sent = events.flatMap((event) => event.sent);
     const duplicates = sent.filter((envelope, i) => isDuplicate(sent[i - 1], envelope));
@@ -166,7 +166,7 @@ describe('a delivery', () => {
     expect(twice.length).toBeGreaterThan(0);
   });
 
-  it('brings its receiver into being, but no other actor', () => {
+  it('creates its receiver on demand, and no other actor', () => {
     const kernel = createToyKernel();
     expect(kernel.actorIds()).toEqual([]);
     kernel.step();
@@ -188,8 +188,8 @@ describe('a delivery', () => {
   });
 });
 
-describe('time', () => {
-  it('passes between events when it is let, and never backwards', () => {
+describe('simulated time', () => {
+  it('can be advanced between events, but never backward', () => {
     const kernel = createScriptedKernel(respondByType({ GO: [armTimerA(10)] }));
     runEvents(kernel, 1);
     kernel.advanceClock(4);
@@ -199,7 +199,7 @@ describe('time', () => {
     expect(runEvents(kernel, 1)[0]).toMatchObject({ timeUs: 10, n: 1, count: 2 });
   });
 
-  it('reaches a position exactly where the next event lies at or before it', () => {
+  it("is compared with the next event's exact position by hasEventBy", () => {
     const kernel = createScriptedKernel(
       respondByType({ GO: [armTimerA(10), arm('b', 10, { type: 'B' })] }),
     );
@@ -217,7 +217,7 @@ describe('time', () => {
 });
 
 describe('a keyframe', () => {
-  it('brings back everything, and stays good after the run went on', () => {
+  it('restores the complete state, even after the run has continued', () => {
     const kernel = createToyKernel(FAULT_SCHEDULE);
     const moments = Array.from({ length: 12 }, () => {
       runEvents(kernel, 97);

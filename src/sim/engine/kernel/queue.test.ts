@@ -26,7 +26,7 @@ const drain = (queue: EnvelopeQueue<Envelope<Message>>): readonly Envelope<Messa
   return out;
 };
 
-it('a queue gives the earliest first, and equal times in the order of scheduling', () => {
+it('a queue pops the earliest envelope first and breaks ties by scheduling order', () => {
   fc.assert(
     fc.property(fc.array(fc.nat(20), { maxLength: 100, size: 'max' }), (times) => {
       const envelopes = times.map(createEnvelope);
@@ -39,7 +39,7 @@ it('a queue gives the earliest first, and equal times in the order of scheduling
   );
 });
 
-it('a queue is a sorted list under any mix of pushing, popping, saving and restoring', () => {
+it('a queue matches a sorted list under any sequence of push, pop, save and restore', () => {
   const op = fc.oneof(
     { weight: 4, arbitrary: fc.nat(30) },
     { weight: 2, arbitrary: fc.constant('pop' as const) },

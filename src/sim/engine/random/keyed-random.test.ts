@@ -31,12 +31,12 @@ function chiSquare(
 /** The chi-square value that uniform draws exceed about once in 10,000 trials. */
 const chiSquareLimit = (buckets: number): number => buckets - 1 + 4 * Math.sqrt(2 * (buckets - 1));
 
-describe('chance', () => {
+describe('keyed randomness', () => {
   const streams = ['W>0/c:WRITE', 'W>0/d:WRITE', 'W:tick', 'R1>W:READ'];
   const drawsOf = (name: string) =>
     Array.from({ length: 64_000 }, (_, ordinal) => randomAt(hashText(name), ordinal));
 
-  it.each(streams)('draws evenly along the stream of %s', (name) => {
+  it.each(streams)('is uniform within the stream %s', (name) => {
     const draws = drawsOf(name);
     expect(chiSquare(draws, 64, (random) => random >>> 26)).toBeLessThan(chiSquareLimit(64));
     expect(chiSquare(draws, 64, (random) => random & 63)).toBeLessThan(chiSquareLimit(64));
@@ -45,12 +45,12 @@ describe('chance', () => {
     );
   });
 
-  it('draws evenly across streams whose names differ in one letter', () => {
+  it('is uniform across streams with similar names', () => {
     const draws = Array.from({ length: 64_000 }, (_, i) => randomAt(hashText(`${i}/c`), 0));
     expect(chiSquare(draws, 64, (random) => random >>> 26)).toBeLessThan(chiSquareLimit(64));
   });
 
-  it('shows no trace of one draw in the next, nor of one purpose in another', () => {
+  it('has no correlation between consecutive values or between derived values', () => {
     const draws = drawsOf('W>0/c:WRITE');
     const pair = (a: number, b: number) => (a >>> 29) * 8 + (b >>> 29);
     const consecutive = draws.map((random, i) => pair(random, draws[i + 1] ?? 0));
@@ -72,7 +72,7 @@ describe('chance', () => {
     );
   });
 
-  it('stays below its limit and reaches both ends', () => {
+  it('keeps randomIntBelow under its limit and reaches both ends of the range', () => {
     fc.assert(
       fc.property(word, fc.integer({ min: 1, max: 10_000_000 }), (random, limit) => {
         const value = randomIntBelow(random, limit);
@@ -83,7 +83,7 @@ describe('chance', () => {
     expect(randomIntBelow(0xffff_ffff, 6)).toBe(5);
   });
 
-  it('gives these very bits, on every machine', () => {
+  it('produces the same exact values on every platform', () => {
     expect([hashText(''), hashText('W'), hashText('0/c')]).toMatchInlineSnapshot(`
       [
         2872998923,
@@ -120,8 +120,8 @@ describe('chance', () => {
   });
 });
 
-describe('a directory', () => {
-  it('keys a link by its names, whatever was mentioned before', () => {
+describe('an actor directory', () => {
+  it("derives a link's key from the seed and its names, regardless of registration order", () => {
     const one = new ActorDirectory(5);
     const other = new ActorDirectory(5);
     for (let i = 0; i < 1_000; i++) other.link(other.entry(`x${i}`), 'y', `kind ${i}`);
@@ -131,7 +131,7 @@ describe('a directory', () => {
     expect(keyIn(new ActorDirectory(6))).not.toBe(keyIn(one));
   });
 
-  it('never mistakes one link for another, however many kinds there are', () => {
+  it('keeps links distinct even with many message types', () => {
     const directory = new ActorDirectory(1);
     const link = (from: string, to: string, kind: number) =>
       directory.link(directory.entry(from), to, `kind ${kind}`);
@@ -144,7 +144,7 @@ describe('a directory', () => {
     expect(link('b', 'a', 7).key).not.toBe(link('a', 'b', 7).key);
   });
 
-  it('knows no number of an actor that nobody mentioned', () => {
+  it('has no index for an unregistered actor', () => {
     const directory = new ActorDirectory(1);
     expect(directory.indexOf('W')).toBeUndefined();
     expect(directory.entry('W').index).toBe(directory.indexOf('W'));
@@ -166,7 +166,7 @@ describe('a quantile table', () => {
     expect(ranks.every((rank, i) => i === 0 || rank > (ranks[i - 1] ?? 1))).toBe(true);
   });
 
-  it('gives the value at the rank that the luck stands for', () => {
+  it('returns the value at the rank that the random number represents', () => {
     fc.assert(
       fc.property(word, (random) => {
         expect(
@@ -185,7 +185,7 @@ describe('a quantile table', () => {
     expect(sampleDurationUs([0, 10], 2 ** 27 * 0.16)).toBe(2);
   });
 
-  it('never gives less for more luck', () => {
+  it('is monotonic in the random number', () => {
     const values = fc.array(fc.nat(1_000), {
       minLength: QUANTILE_COUNT,
       maxLength: QUANTILE_COUNT,
@@ -200,7 +200,7 @@ describe('a quantile table', () => {
     );
   });
 
-  it('leaves no gap where one octave of ranks meets the next', () => {
+  it('is continuous at the boundaries between octaves', () => {
     for (let octave = 1; octave < 16; octave++) {
       const edge = 2 ** 32 - 2 ** (32 - octave);
       expect(sampleDurationUs(table, edge)).toBe(table[octave * 16]);

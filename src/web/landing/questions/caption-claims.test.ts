@@ -99,7 +99,7 @@ async function openWithSeed(name: QuestionScreenName, seed: number): Promise<Tes
 const CASES = SCREEN_NAMES.flatMap((name) => SEEDS.map((seed) => [name, seed] as const));
 
 it.each(CASES)(
-  'matches the run and the picture along the suggested actions: %s, seed %i',
+  'each caption matches the run and the picture when following the suggested actions: %s, seed %i',
   async (name, seed) => {
     const question = await openWithSeed(name, seed);
     const appliedActions: string[] = [];
@@ -119,23 +119,26 @@ it.each(CASES)(
 function randomAct({ hosts, instances }: ClusterView, randomInt: (sides: number) => number): Act {
   const nodes = [...hosts, ...instances];
   const target = nodes[randomInt(nodes.length)];
-  if (!target) throw new Error('every cluster has machines');
+  if (!target) throw new Error('expected the cluster to have a node or instance');
   const { id, az, state } = target;
   const isDead = state === 'down';
   if (randomInt(6) === 0) return { op: isDead ? 'restore-zone' : 'crash-zone', az };
   return { op: isDead ? 'restore' : 'crash', target: id };
 }
 
-it.each(CASES)('says only what is so, whatever somebody does: %s, seed %i', async (name, seed) => {
-  const question = await openWithSeed(name, seed);
-  const { questions, player } = question;
-  const randomInt = createRng(seed);
-  const appliedActions: string[] = [];
-  for (let step = 0; step < RANDOM_STEPS; step++) {
-    const action = randomInt(2) === 0 ? questions.caption()?.action : undefined;
-    const act = randomAct(player.view(), randomInt);
-    appliedActions.push(action?.label ?? JSON.stringify(act));
-    await (action ? questions.runAction(action) : questions.act(act));
-    playAndCheck(question, appliedActions);
-  }
-});
+it.each(CASES)(
+  'each caption matches the run and the picture under random kills and restarts: %s, seed %i',
+  async (name, seed) => {
+    const question = await openWithSeed(name, seed);
+    const { questions, player } = question;
+    const randomInt = createRng(seed);
+    const appliedActions: string[] = [];
+    for (let step = 0; step < RANDOM_STEPS; step++) {
+      const action = randomInt(2) === 0 ? questions.caption()?.action : undefined;
+      const act = randomAct(player.view(), randomInt);
+      appliedActions.push(action?.label ?? JSON.stringify(act));
+      await (action ? questions.runAction(action) : questions.act(act));
+      playAndCheck(question, appliedActions);
+    }
+  },
+);

@@ -14,8 +14,8 @@ async function setUp() {
   return { player, store, drawn: () => exportSequenceDiagram({ player, store, link: LINK }) };
 }
 
-describe('the sequence diagram at hand', () => {
-  it('is of the last milliseconds, and says how to have another', async () => {
+describe('exportSequenceDiagram', () => {
+  it('covers the last few milliseconds by default, with a hint on selecting a transaction', async () => {
     const { description, name, text } = (await setUp()).drawn();
     expect(description).toMatch(
       /^The diagram shows all messages from .*7.* to .*12.*\. To diagram a single transaction/,
@@ -25,13 +25,13 @@ describe('the sequence diagram at hand', () => {
     expect(text).toContain(`%% ${LINK}`);
   });
 
-  it('is of the loop where there is one', async () => {
+  it('covers the loop range if one is set', async () => {
     const { player, drawn } = await setUp();
     player.setLoop({ fromUs: millis(2), toUs: millis(4) });
     expect(drawn().text).toContain('%% From 2.000ms to 4.000ms');
   });
 
-  it('is of the transaction that is selected, or followed', async () => {
+  it('covers the selected or followed transaction', async () => {
     const { store, drawn } = await setUp();
     store.getState().select({ kind: 'transaction', id: '9' });
     expect(drawn()).toMatchObject({ name: 'transaction 9' });
@@ -40,7 +40,7 @@ describe('the sequence diagram at hand', () => {
     expect(drawn().text).toContain('committed transaction 10 at LSN 1006');
   });
 
-  it('is of a part, and says which, where all would have the run computed once more', async () => {
+  it('truncates a range that would require recomputing the whole run, and reports where it ends', async () => {
     const { player, store, drawn } = await setUp();
     player.seek(endOfInstant(LONG_US));
     player.setLoop({ fromUs: 0, toUs: LONG_US });
@@ -53,7 +53,7 @@ describe('the sequence diagram at hand', () => {
     expect(text).toContain('committed transaction 10 at LSN 1006');
   });
 
-  it('says when nothing is kept of it', async () => {
+  it('falls back to a time range if the transaction has no recorded writes', async () => {
     const { store, drawn } = await setUp();
     store.getState().followTxn(999_999);
     expect(drawn().description).toMatch(

@@ -18,15 +18,15 @@ const table = (rows: ExportedTable['rows']): ExportedTable => ({
 
 const BOM = '\ufeff';
 
-describe('a table as CSV', () => {
-  it('says that it is UTF-8 where spreadsheets would take its letters for others', () => {
+describe('toCsv', () => {
+  it('adds a byte order mark only if the text is not ASCII', () => {
     expect(toCsv(table([[1, 'a']])).startsWith(BOM)).toBe(true);
     const columns = [{ key: 'n', heading: 'Number' }];
     expect(toCsv({ ...table([[1]]), columns }).startsWith(BOM)).toBe(false);
     expect(toCsv({ ...table([['R1 → A1']]), columns }).lastIndexOf(BOM)).toBe(0);
   });
 
-  it('begins with the names of its columns, and tells its link beside the first row', () => {
+  it('starts with the column headings and puts the link in the first row', () => {
     const rows = [
       [1, 'a'],
       [2, 'b'],
@@ -41,29 +41,32 @@ describe('a table as CSV', () => {
   });
 
   it.each(['=1+1', '+1', '-1', '@cmd', '\tx', '\rx', '\nx', '＝1+1', '＠cmd'])(
-    'gives a spreadsheet nothing to carry out: %j',
+    'escapes a cell that a spreadsheet would run as a formula: %j',
     (text) => {
       expect(toCsv(table([[1, text]]))).toMatch(`\n1,`);
       expect(toCsv(table([[1, text]])).replaceAll('"', '')).toContain(`1,'${text}`);
     },
   );
 
-  it.each([';', '\t', '\n'])('nor where it takes %j for the end of a cell', (end) => {
-    expect(toCsv(table([[1, `a${end}=1+1`]]))).toContain(`a${end}'=1+1`);
-    expect(toCsv(table([[1, `a${end}\r\nb`]]))).toContain(`a${end}\r\nb`);
-  });
+  it.each([';', '\t', '\n'])(
+    'escapes a formula after %j, which a spreadsheet may treat as a separator',
+    (end) => {
+      expect(toCsv(table([[1, `a${end}=1+1`]]))).toContain(`a${end}'=1+1`);
+      expect(toCsv(table([[1, `a${end}\r\nb`]]))).toContain(`a${end}\r\nb`);
+    },
+  );
 
-  it('leaves numbers numbers, and what is unknown empty', () => {
+  it('leaves numbers unescaped and writes null as an empty cell', () => {
     expect(toCsv(table([[-5, null]])).split('\n')[1]).toBe(`-5,,${LINK}`);
   });
 
-  it('keeps commas, quotes and line ends inside their cell', () => {
+  it('quotes cells that contain commas, quotes or newlines', () => {
     expect(toCsv(table([[1, 'a, "b"\nc']]))).toContain('"a, ""b""\nc"');
   });
 });
 
-describe('a table as JSON', () => {
-  it('begins with its link, and says what each column means', () => {
+describe('toJson', () => {
+  it('starts with the link and includes the column headings', () => {
     const text = toJson(table([[1, '=1']]));
     const data = JSON.parse(text);
     expect(Object.keys(data)[0]).toBe('link');

@@ -18,8 +18,8 @@ async function playerAt(timeUs: number) {
   return app.player;
 }
 
-describe('events as a table', () => {
-  it('are those up to the present moment, each of them, in order', async () => {
+describe('buildEventsTable', () => {
+  it('lists every event up to the playhead, in order', async () => {
     const player = await playerAt(12_850);
     const table = buildEventsTable(player, LINK);
     const events = columnOf(table, 'event').map(Number);
@@ -31,7 +31,7 @@ describe('events as a table', () => {
     expect(columnOf(table, 'beat')).toContain('commit-returned');
   });
 
-  it('say which are not kept any more', async () => {
+  it('reports that earlier events have been evicted', async () => {
     const player = await playerAt(5_000);
     const evictedPlayer = { ...player, cachedRange: () => ({ from: 11, to: player.count() }) };
     const table = buildEventsTable(
@@ -44,7 +44,7 @@ describe('events as a table', () => {
     );
   });
 
-  it('say so when there is none', async () => {
+  it('reports that there are no events yet', async () => {
     const player = await playerAt(0);
     const emptyPlayer = { ...player, count: () => 0, cachedRange: () => ({ from: 1, to: 0 }) };
     const { rows, range } = buildEventsTable({ ...emptyPlayer, run: player.run }, LINK);
@@ -52,8 +52,8 @@ describe('events as a table', () => {
   });
 });
 
-describe('metrics as a table', () => {
-  it('have a row for every commit that was answered', async () => {
+describe('buildCommitsTable', () => {
+  it('has one row per acknowledged commit', async () => {
     const player = await playerAt(60_000);
     const table = buildCommitsTable(player, LINK);
     expect(table.rows).toHaveLength(player.view().counters.commits);
@@ -66,7 +66,7 @@ describe('metrics as a table', () => {
     expect(columnOf(table, 'quorumUs')).toEqual(columnOf(table, 'ack4Us'));
   });
 
-  it('are as wide in every row as their heads', async () => {
+  it('has one cell per column in every row, as does the events table', async () => {
     const player = await playerAt(20_000);
     for (const { columns, rows } of [
       buildEventsTable(player, LINK),
@@ -76,7 +76,7 @@ describe('metrics as a table', () => {
   });
 });
 
-it('the bill as a table has what was used so far, and a month at the prices that were typed', async () => {
+it("buildCostTable reports the usage so far and the monthly cost at the user's prices", async () => {
   const player = await playerAt(60_000);
   const table = buildCostTable(player, LINK, { ios: 1_000 });
   const [writes, reads, storage] = table.rows;

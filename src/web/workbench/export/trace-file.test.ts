@@ -11,8 +11,8 @@ const playerAt = async (ms: number) => {
   return app.player;
 };
 
-describe('a file for another tool', () => {
-  it('has what happened up to this moment', async () => {
+describe('buildTraceFile', () => {
+  it('includes the events up to the playhead', async () => {
     const file = buildTraceFile(await playerAt(12), LINK, 'shiviz');
     expect(file?.description).toMatch(
       /^Saved for ShiViz: all events from 0\.000 ms to 1[01]\.\d+ ms\.$/,
@@ -20,14 +20,14 @@ describe('a file for another tool', () => {
     expect(file?.content).toContain(`# ${LINK}\n`);
   });
 
-  it('has the newest where not everything fits', async () => {
+  it('keeps the most recent events if there are more than the viewer accepts', async () => {
     const { description = '', content = '' } =
       buildTraceFile(await playerAt(400), LINK, 'shiviz') ?? {};
     expect(description).toMatch(/from [1-9]\d+\.\d+ ms to 39\d\.\d+ ms\.$/);
     expect(String(content).trimEnd().split('\n')).toHaveLength(2_004);
   });
 
-  it('has the loop where there is one', async () => {
+  it('covers the loop range if one is set', async () => {
     const player = await playerAt(12);
     player.setLoop({ fromUs: millis(2), toUs: millis(4) });
     expect(buildTraceFile(player, LINK, 'perfetto')?.description).toMatch(
@@ -35,7 +35,7 @@ describe('a file for another tool', () => {
     );
   });
 
-  it('reads no more of a long loop than is at hand', async () => {
+  it('reads only the recent events of a long loop range', async () => {
     const player = await playerAt(2_000);
     player.setLoop({ fromUs: 0, toUs: millis(2_000) });
     vi.spyOn(player, 'cachedRange').mockReturnValue({
@@ -49,7 +49,7 @@ describe('a file for another tool', () => {
     expect(readCount).toBeLessThan(player.count() / 2);
   });
 
-  it('is there however far somebody has gone back in a long run', async () => {
+  it('exports events even if the playhead is far before the cached range', async () => {
     const player = await playerAt(12);
     vi.spyOn(player, 'cachedRange').mockReturnValue({ from: 1_000_000, to: 1_032_000 });
     expect(buildTraceFile(player, LINK, 'shiviz')?.description).toMatch(
@@ -57,7 +57,7 @@ describe('a file for another tool', () => {
     );
   });
 
-  it('is none where nothing happens', async () => {
+  it('returns null if the range has no events', async () => {
     const player = await playerAt(12);
     player.setLoop({ fromUs: 10, toUs: 200 });
     expect(buildTraceFile(player, LINK, 'perfetto')).toBeNull();

@@ -53,13 +53,13 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-it('a version that waits is newer if it is another one than that on screen', async () => {
+it("reports an update if the waiting worker's version differs from the page's", async () => {
   stubBrowser(new FakeWaitingWorker('3'));
   await registerServiceWorker(store);
   expect(store.getState().updateAvailable).toBe(true);
 });
 
-it('the version on screen is not newer than itself, although it waits to be kept', async () => {
+it('reports no update if the waiting worker has the same version as the page', async () => {
   const waiting = new FakeWaitingWorker('2');
   stubBrowser(waiting);
   await registerServiceWorker(store);
@@ -67,13 +67,13 @@ it('the version on screen is not newer than itself, although it waits to be kept
   expect(store.getState().updateAvailable).toBe(false);
 });
 
-it('reloads at once where nothing waits', async () => {
+it('reloads immediately if no worker is waiting', async () => {
   stubBrowser(null);
   await activateUpdateAndReload();
   expect(reload).toHaveBeenCalledTimes(1);
 });
 
-it('reloads where it may not even be asked what waits', async () => {
+it('reloads even if looking up the registration fails', async () => {
   stubBrowser(new FakeWaitingWorker('3'));
   Object.assign(serviceWorker, { getRegistration: () => Promise.reject(new Error('no')) });
   await reloadPage();
@@ -81,14 +81,14 @@ it('reloads where it may not even be asked what waits', async () => {
 });
 
 it.each([
-  ['answers for the page', () => serviceWorker.dispatchEvent(new Event('controllerchange'))],
-  ['is at work', (waiting: FakeWaitingWorker) => waiting.transitionTo('activated')],
+  ['takes control of the page', () => serviceWorker.dispatchEvent(new Event('controllerchange'))],
+  ['is activated', (waiting: FakeWaitingWorker) => waiting.transitionTo('activated')],
   [
-    'was given up for a newer one',
+    'is replaced by a newer worker',
     (waiting: FakeWaitingWorker) => waiting.transitionTo('redundant'),
   ],
-  ['is not heard of', () => vi.advanceTimersByTime(4_000)],
-])('reloads when what waited %s', async (_, trigger) => {
+  ['times out', () => vi.advanceTimersByTime(4_000)],
+])('reloads when the waiting worker %s', async (_, trigger) => {
   vi.useFakeTimers();
   const waiting = new FakeWaitingWorker('3');
   stubBrowser(waiting);

@@ -9,41 +9,41 @@ function keyEventsAt(times: readonly number[], max?: number): DownsampledTimesta
   return keyEvents;
 }
 
-describe('a track in time', () => {
-  it('ends at a round number that leaves some room', () => {
+describe('a linear scale', () => {
+  it('ends at a round number with some headroom', () => {
     expect([0, 19_000, 20_000, 47_000, 48_000, 1_900_000].map(timelineEndUs)).toEqual([
       20_000, 20_000, 50_000, 50_000, 100_000, 2_000_000,
     ]);
   });
 
-  it('has each microsecond as wide as any other', () => {
+  it('maps time to position proportionally', () => {
     const scale = linearScale(20_000);
     expect([scale.toFraction(5_000), scale.toUs(0.5)]).toEqual([0.25, 10_000]);
   });
 });
 
-describe('a track in beats', () => {
-  it('has each beat as wide as any other, however far apart they are', () => {
+describe('a key event scale', () => {
+  it('spaces key events evenly, regardless of the time between them', () => {
     const scale = keyEventScale(keyEventsAt([100, 200, 1_000_000]), 2_000_000);
     const fractions = [0, 100, 200, 1_000_000, 2_000_000].map(scale.toFraction);
     expect(fractions).toEqual([0, 0.05, 0.1, 0.15, 0.2]);
     expect(scale.toUs(0.125)).toBe(500_100);
   });
 
-  it('has the room that is left for futures that were left', () => {
+  it('uses the remaining width for abandoned branches', () => {
     const scale = keyEventScale(keyEventsAt([100]), 200, 1_200);
     expect([200, 700, 1_200].map(scale.toFraction)).toEqual([0.1, 0.55, 1]);
     expect([0.1, 0.55, 1].map(scale.toUs)).toEqual([200, 700, 1_200]);
     expect(keyEventScale(keyEventsAt([100]), 200).toUs(0.55)).toBe(200);
   });
 
-  it('gives several beats of one moment their room, too', () => {
+  it('gives each of several simultaneous key events its own slot', () => {
     const scale = keyEventScale(keyEventsAt([100, 100, 100]), 300);
     expect([scale.toFraction(99), scale.toFraction(100)]).toEqual([0.0495, 0.15]);
     expect([0.05, 0.1, 0.15].map(scale.toUs)).toEqual([100, 100, 100]);
   });
 
-  it('leads from a moment to its place and back, also when beats were let go of', () => {
+  it('converts from time to position and back, even after downsampling', () => {
     const times = fc.array(fc.integer({ min: 1, max: 1_000_000 }), {
       minLength: 1,
       maxLength: 200,

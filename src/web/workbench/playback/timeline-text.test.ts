@@ -10,7 +10,7 @@ const available: VolumeAvailability = {
 };
 const degradedGroup = (healthy: number) => ({ group: 0, healthy, copies: 6 });
 
-it('bands say what waits and what for', () => {
+it('describes what is blocked or unavailable, and why', () => {
   const descriptions = [
     available,
     { ...available, worst: degradedGroup(5) },

@@ -33,15 +33,15 @@ function adjustmentsFor(changed: ClusterConfig): readonly string[] {
   return result.value.adjustments;
 }
 
-describe('the switches of a scenario', () => {
-  it('cover every setting but tables and broken rules', () => {
+describe('scenario settings', () => {
+  it('cover every configuration field except tables and protocol mutations', () => {
     expect(allSettings.map(({ id }) => id).toSorted()).toEqual(
       settingPaths(clusterSettingsOf(config)).toSorted(),
     );
   });
 
   it.each(numberSettings.map((setting) => [setting.label, setting] as const))(
-    '%s: takes exactly what a link may hold',
+    '%s: has the same range as the link schema',
     (_, { write, min, max, read }) => {
       expect(read(write(config, min))).toBe(min);
       expect(adjustmentsFor(write(config, min))).toEqual([]);
@@ -52,7 +52,7 @@ describe('the switches of a scenario', () => {
   );
 
   it.each(choiceSettings.map((setting) => [setting.label, setting] as const))(
-    '%s: offers what a link may hold',
+    '%s: offers only options that the link schema accepts',
     (_, { options, write, read }) => {
       for (const { value } of options) {
         const result = reconfigureRun(DEFAULT_RUN, write(config, value));
@@ -61,7 +61,7 @@ describe('the switches of a scenario', () => {
     },
   );
 
-  it('are told what a text should be', () => {
+  it('parse numeric input and report the valid range on error', () => {
     const replicas = numberSettings.find(({ id }) => id === 'replicas')!;
     const loss = numberSettings.find(({ id }) => id === 'lossPpm')!;
     expect(parseNumberSetting(replicas, ' 3 ')).toEqual({ value: 3 });

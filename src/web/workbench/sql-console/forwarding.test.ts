@@ -5,7 +5,7 @@ it.each([
   ['a write to a replica', 'R1', 'DELETE FROM orders WHERE id = 1010', true],
   ['another error on a replica', 'R1', 'DESCRIBE parcels', false],
   ['an error on the writer', 'cluster', 'DELETE FROM parcels', false],
-])('marks whether forwarding would help %s', async (_, endpoint, text, canForward) => {
+])('records whether write forwarding would fix %s', async (_, endpoint, text, canForward) => {
   const { player, store, sqlRunner } = (await createPausedTestApp()).app;
   const { activeSession, setEndpoint, setDraft } = store.getState();
   setEndpoint(activeSession, endpoint);

@@ -47,7 +47,7 @@ INSERT INTO feeding VALUES (1,'2024-01-01');
 CREATE VIEW all_animals AS SELECT * FROM animal;
 `.replaceAll('\n', '\r\n');
 
-it('takes the tables of a dump that fit, and names all else', async () => {
+it('imports the supported tables of a dump and lists what it skipped', async () => {
   const { toast, rows } = await importAndQuery('zoo.sql', DUMP, 'SELECT * FROM animal');
   expect(rows).toEqual([
     [1, 'Owl; (tawny), old', 2],
@@ -65,7 +65,7 @@ it('takes the tables of a dump that fit, and names all else', async () => {
   });
 });
 
-it('takes types and keys that are not here as the nearest that are, and says so', async () => {
+it('converts unsupported types and keys to the closest supported ones and reports the changes', async () => {
   const dump = `CREATE TABLE orders (
     id int NOT NULL AUTO_INCREMENT, year year DEFAULT NULL, note longtext COMMENT 'a float, unique',
     state enum('new','a)b') NOT NULL DEFAULT 'new', code char(2) COLLATE utf8mb4_bin UNIQUE,
@@ -83,7 +83,7 @@ it('takes types and keys that are not here as the nearest that are, and says so'
   );
 });
 
-it('takes keys that a dump adds afterwards, and loses no column or digit without a word', async () => {
+it('applies keys added by ALTER TABLE and does not silently drop columns or digits', async () => {
   const dump = `CREATE TABLE city (id int NOT NULL, keyé decimal(36,18), f double, note text);
     INSERT INTO city (id, keyé, f) VALUES (0, 1.5, 6.626e-34), (4, 2, 1);
     ALTER TABLE city ADD PRIMARY KEY (id), ADD KEY by_f (f);
@@ -102,7 +102,7 @@ it('takes keys that a dump adds afterwards, and loses no column or digit without
   );
 });
 
-it('goes on after a table that the database refuses', async () => {
+it('continues after a table that the database rejects', async () => {
   const dump = `CREATE TABLE a (id INT PRIMARY KEY); INSERT INTO a VALUES (1), (1);
     CREATE TABLE b (id INT PRIMARY KEY); INSERT INTO b VALUES (2);`;
   const { toast, rows } = await importAndQuery('two.sql', dump, 'SELECT * FROM b');
@@ -115,7 +115,7 @@ it('goes on after a table that the database refuses', async () => {
   });
 });
 
-it.each([',', ';', '\t'])('gives the cells of a sheet back, separated by %j', async (separator) => {
+it.each([',', ';', '\t'])('preserves CSV cell values with the separator %j', async (separator) => {
   const csv =
     'name|zip|price|name\r\n"O\'Neil, \\ ""Jo"""|01234|1.50|\r\nÅsa|99999|20.25|x\r\n\r\n';
   const { rows } = await importAndQuery(
@@ -129,7 +129,7 @@ it.each([',', ';', '\t'])('gives the cells of a sheet back, separated by %j', as
   ]);
 });
 
-it('takes schema and data from two files that use one database', async () => {
+it('imports schema and data from two files that use the same database', async () => {
   const { app } = await createPausedTestApp();
   await importTables(app, 'schema.sql', 'USE `zoo`; CREATE TABLE t (id INT PRIMARY KEY);');
   await importTables(app, 'data.sql', 'USE zoo; INSERT INTO t VALUES (1); INSERT u VALUES (1);');
@@ -139,7 +139,7 @@ it('takes schema and data from two files that use one database', async () => {
   });
 });
 
-it('takes another database where a table of the file is there already', async () => {
+it('uses a new database if a table in the file already exists', async () => {
   const dump = `DROP TABLE IF EXISTS orders; CREATE TABLE Orders (id INT PRIMARY KEY); INSERT INTO Orders VALUES (1);`;
   const { toast, rows } = await importAndQuery('shop.sql', dump, 'SELECT * FROM orders');
   expect([toast?.text, rows]).toEqual([
@@ -148,7 +148,7 @@ it('takes another database where a table of the file is there already', async ()
   ]);
 });
 
-it('takes a sheet again that was mended, and offers to look at it', async () => {
+it('imports an edited CSV file into a new database and drafts a query for it', async () => {
   const { app } = await createPausedTestApp();
   for (const text of ['id\n1', 'id\n1\n2', 'id\n1\n2\n3'])
     await importTables(app, 'my t.csv', text);
@@ -160,7 +160,7 @@ it('takes a sheet again that was mended, and offers to look at it', async () => 
 const csvWithRows = (rows: number): string =>
   ['id,word', ...Array.from({ length: rows }, (_, i) => `${i + 1},word ${i}`)].join('\n');
 
-it('has room for as many rows as it says, and names the limit beyond', async () => {
+it('imports up to the row limit and reports the limit when it is exceeded', async () => {
   const { toast, rows } = await importAndQuery(
     't.csv',
     csvWithRows(MAX_IMPORT_ROWS),
@@ -176,7 +176,7 @@ it('has room for as many rows as it says, and names the limit beyond', async () 
   });
 });
 
-it('keeps rows in their order, and says when a table is made twice', async () => {
+it('preserves row order and warns when a table is created twice', async () => {
   const create = 'CREATE TABLE t (id INT AUTO_INCREMENT PRIMARY KEY, a TEXT, n INT);';
   const dump = `${create} ${create} INSERT INTO t (a) VALUES ('x');
     INSERT INTO t (a, n) VALUES ('y', 1); INSERT INTO t (a) VALUES ('z');`;

@@ -152,7 +152,7 @@ function StepActionPrompt({ current, controller }: StepPanelProps) {
   }
   if (progress.done) return null;
   return (
-    <div key="deed" className={styles['action']}>
+    <div key="action" className={styles['action']}>
       <p className={styles['instruction']}>
         <Lightbulb className={styles['icon']} aria-hidden="true" /> {step.action.label}
       </p>

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { CaptionTrack, formatWebVtt } from './captions.ts';
 
 describe('captions', () => {
-  it('passes over a sentence that would be gone before anybody has read it', () => {
+  it('skips captions that would be on screen too briefly to read', () => {
     const captions = new CaptionTrack();
     const shown = [
       captions.textAt(0, 'One.'),
@@ -18,14 +18,14 @@ describe('captions', () => {
     ]);
   });
 
-  it('leaves out where nothing is said', () => {
+  it('omits cues with empty text', () => {
     const captions = new CaptionTrack();
     captions.textAt(0, '');
     captions.textAt(2, 'Now.');
     expect(captions.cues(4)).toEqual([{ fromS: 2, toS: 4, text: 'Now.' }]);
   });
 
-  it('writes WebVTT, in which text stays text', () => {
+  it('escapes cue text and the note in WebVTT output', () => {
     const cues = [{ fromS: 0, toS: 61.5, text: 'A < B & C --> D' }];
     expect(formatWebVtt(cues, 'a --> b\n\n00:00')).toBe(
       'WEBVTT\n\nNOTE a b 00:00\n\n00:00:00.000 --> 00:01:01.500\nA &lt; B &amp; C --&gt; D\n',

@@ -4,7 +4,7 @@ import { EncoderWatchdog } from './encoder-watchdog.ts';
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-it('waits for a slow encoder as long as frames come, also where it leaves some out', async () => {
+it('keeps waiting for a slow encoder that makes progress, even if it drops frames', async () => {
   const watchdog = new EncoderWatchdog(new AbortController().signal);
   const onSettled = vi.fn();
   void watchdog.guard(watchdog.waitForFrames(10)).then(() => onSettled('reached'), onSettled);
@@ -18,7 +18,7 @@ it('waits for a slow encoder as long as frames come, also where it leaves some o
   expect(vi.getTimerCount()).toBe(0);
 });
 
-it('gives up 20 seconds after the last frame', async () => {
+it('times out 20 seconds after the last frame', async () => {
   const watchdog = new EncoderWatchdog(new AbortController().signal);
   const onSettled = vi.fn();
   watchdog.waitForFrames(10).catch(onSettled);

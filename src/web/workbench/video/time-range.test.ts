@@ -16,7 +16,7 @@ function playersAt(id: string, atMs: number) {
   return { player, offscreen: createOffscreenPlayer(run) };
 }
 
-it('is the write under way, from before its statement to after its commit', async () => {
+it('suggests the write in progress, from before its statement to after its commit', async () => {
   const { player, offscreen } = playersAt('first-write', 4.2);
   const { fromUs, toUs } = await suggestVideoTimeRange(player, offscreen);
   const isCommit = (await import('../../../sim/aurora/narration/key-events.ts')).isCommitEvent;
@@ -27,7 +27,7 @@ it('is the write under way, from before its statement to after its commit', asyn
   expect(player.position().timeUs).toBe(millis(4.2));
 });
 
-it('begins with what was done shortly before', async () => {
+it('starts the range before a recent intervention', async () => {
   const { player, offscreen } = playersAt('first-write', 4.2);
   player.seek(endOfInstant(millis(1)));
   player.intervene({ op: 'crash', target: 'B1' });
@@ -36,13 +36,13 @@ it('begins with what was done shortly before', async () => {
   expect((await suggestVideoTimeRange(player, offscreen)).fromUs).toBeLessThan(millis(1));
 });
 
-it('is the loop where there is one', async () => {
+it('suggests the loop range if one is set', async () => {
   const { player, offscreen } = playersAt('first-write', 4.2);
   player.setLoop({ fromUs: 2_000, toUs: 3_000 });
   expect(await suggestVideoTimeRange(player, offscreen)).toEqual({ fromUs: 2_000, toUs: 3_000 });
 });
 
-it('is offered to the microsecond, however late in the run', () => {
+it('round-trips a range with microsecond precision, even late in the run', () => {
   const range = { fromUs: 91_234_567, toUs: 91_234_999 };
   const input = {
     from: formatTimeInput(range.fromUs),

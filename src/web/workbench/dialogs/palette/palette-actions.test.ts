@@ -4,7 +4,7 @@ import { DEFAULT_RUN } from '../../../../scenario/presets.ts';
 import { buildClusterView } from '../../../../sim/aurora/view/cluster-view.ts';
 import { findEntityInQuery } from './palette-actions.ts';
 
-describe('what is typed into the palette', () => {
+describe('findEntityInQuery', () => {
   const view = buildClusterView(createWorld(DEFAULT_RUN));
 
   it.each([
@@ -14,7 +14,7 @@ describe('what is typed into the palette', () => {
     ['b22', null],
     ['crash', null],
     ['', null],
-  ])('names a machine or none: %s', (text, subject) => {
+  ])('returns the node or instance that the query names, or null: %s', (text, subject) => {
     expect(findEntityInQuery(view, text)).toEqual(subject);
   });
 });

@@ -19,16 +19,16 @@ const ENTRIES = [
 
 const rankedNames = (query: string) => rankEntries(query, ENTRIES).map(({ name }) => name);
 
-it('puts the best answer first, and leaves out mere letters beside words', () => {
+it('ranks the best match first and omits entries that match only scattered letters', () => {
   expect(rankedNames('quorum')).toEqual(['Quorum', 'Pause on a lost quorum']);
 });
 
-it('finds nothing rather than scattered letters', () => {
+it('returns no results if only scattered letters match', () => {
   expect(rankedNames('qsts')).toEqual([]);
   expect(rankedNames('xyzzyx')).toEqual([]);
 });
 
-it('says why a line matched, unless its name shows that', () => {
+it('gives a match reason unless the name itself matched', () => {
   const entries = [
     createEntry('Fencing'),
     createEntry('Epoch', { keywords: ['term', 'fencing token'] }),
@@ -43,13 +43,13 @@ it('says why a line matched, unless its name shows that', () => {
   ]);
 });
 
-it('has an act first only where its words were typed', () => {
+it('ranks an action first only if the query matches whole words', () => {
   expect(rankedNames('cra')).toEqual(['What a crash costs', 'Crash B2']);
   expect(rankedNames('crash')).toEqual(['Crash B2', 'What a crash costs']);
   expect(rankedNames('node failure')).toEqual(['Crash B2']);
 });
 
-it('has nothing rather than an act of which only letters were typed', () => {
+it('returns no results if the only match is a partly typed action', () => {
   expect(rankedNames('hb2')).toEqual([]);
   expect(rankedNames('nod')).toEqual([]);
 });

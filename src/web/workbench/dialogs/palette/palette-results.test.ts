@@ -178,7 +178,7 @@ it.each([
   ['control plane', 'see service control'],
   ['object store', 'see service S3'],
   ['copy on b1', 'see segment 0/c'],
-])('“%s” finds %s first', (query, item) => {
+])('query “%s” ranks %s first', (query, item) => {
   expect(topEntryId(query)).toBe(item);
 });
 
@@ -186,24 +186,27 @@ it.each([
   ['Table 1', ['SIGMOD 2017 §3.2']],
   ['Figure 4', ['SIGMOD 2017 §3.3', 'SIGMOD 2018 §2.4']],
   ['fig. 4 2018', ['SIGMOD 2018 §2.4']],
-])('“%s” finds only the sections that have it', (query, sections) => {
-  expect([
-    ...new Set(rankEntries(query, entriesFor(query)).map(({ category }) => category)),
-  ]).toEqual(sections);
-});
+])(
+  'query “%s” matches only the paper sections that contain that table or figure',
+  (query, sections) => {
+    expect([
+      ...new Set(rankEntries(query, entriesFor(query)).map(({ category }) => category)),
+    ]).toEqual(sections);
+  },
+);
 
-it.each(['cockroach', 'kafka', 'mongo atlas', 'table 99'])('“%s” finds nothing', (query) => {
+it.each(['cockroach', 'kafka', 'mongo atlas', 'table 99'])('query “%s” has no results', (query) => {
   expect(rankEntries(query, entriesFor(query))).toEqual([]);
 });
 
 it.each(['clone', 'czone', 'rplc', 'kz', 'giv', 'isol', 'corru'])(
-  '“%s” does nothing to the run',
+  'query “%s” does not rank an entry that changes the run first',
   (query) => {
     expect(rankEntries(query, entriesFor(query))[0]?.changesRun).toBeFalsy();
   },
 );
 
-it('has other words only for what there is, and each thing once', () => {
+it('has unique entry IDs, and keywords only for entries that exist', () => {
   const items = entriesFor('anything').map(({ id }) => id);
   expect(new Set(items).size).toBe(items.length);
   const keywordIds = [...Object.keys(COMMAND_KEYWORDS), ...Object.keys(CHAPTER_KEYWORDS)];

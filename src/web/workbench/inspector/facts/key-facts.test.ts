@@ -19,7 +19,7 @@ const ENTITIES: readonly (readonly [kind: EntityRef['kind'], id: string])[] = [
   ['record', '1041'],
 ];
 
-it.each(ENTITIES)('of a %s (%s) a few facts come first', (kind, id) => {
+it.each(ENTITIES)('a %s (%s) has one to four distinct key facts with valid values', (kind, id) => {
   const facts = entityKeyFacts(view, { kind, id });
   expect(facts.length).toBeGreaterThan(0);
   expect(facts.length).toBeLessThanOrEqual(4);
@@ -27,7 +27,7 @@ it.each(ENTITIES)('of a %s (%s) a few facts come first', (kind, id) => {
   for (const { value } of facts) expect(value).not.toMatch(/^$|NaN|undefined/);
 });
 
-it('clients that wait for long are told before a replica that lags', () => {
+it('the volume summary shows a long client wait instead of replica lag', () => {
   const labels = (sinceUs: number): string | undefined => {
     const clients = view.clients.map((each) => ({
       ...each,
@@ -38,7 +38,7 @@ it('clients that wait for long are told before a replica that lags', () => {
   expect([labels(900), labels(7_000_000)]).toEqual(['Max replica lag', 'Max client wait']);
 });
 
-it('what is safe is unknown while somebody opens the volume, until the copies have told', () => {
+it('the volume summary shows no LSNs during recovery until the VDL is determined', () => {
   const lsnsDuringRecovery = (vdl: number | null): readonly (string | undefined)[] => {
     const recovery = {
       ...({ phase: 'polling', sinceUs: 0, epoch: 2, groups: [], hangs: false } as const),
@@ -62,7 +62,7 @@ it.each([
   ['node', 'A2', ['Kill A2', 'Restore speed of A2', 'Partition A2 from the network']],
   ['instance', 'R1', ['Kill R1', 'Promote R1 to writer', 'Partition R1 from the network']],
   ['segment', '0/a', ['Kill A1', 'Replace this segment of PG 0', 'Corrupt page 7 of PG 0 on A1']],
-] as const)('what is wanted most of a %s comes first', (kind, id, expected) => {
+] as const)('the most common actions for a %s are listed first', (kind, id, expected) => {
   const labels = menuActionsFor(view, { kind, id }).map(({ label }) => label);
   expect(labels.slice(0, 3)).toEqual(expected);
   expect(new Set(labels).size).toBe(labels.length);

@@ -25,10 +25,10 @@ const CASES: readonly (readonly [
   expectedText: string,
 ])[] = [
   ['complete', view, completeSegment, 'SCL 1042, durable to 1042'],
-  ['ahead of what is safe', durableTo(1_039), completeSegment, 'SCL 1042, durable to 1039'],
-  ['late', view, laggingSegment, 'SCL 1039, durable to 1042, later records missing'],
+  ['ahead of the VDL', durableTo(1_039), completeSegment, 'SCL 1042, durable to 1039'],
+  ['lagging', view, laggingSegment, 'SCL 1039, durable to 1042, later records missing'],
   [
-    'with a gap',
+    'split by a gap',
     view,
     { ...laggingSegment, ahead: [{ first: 1_041, last: 1_042 }] },
     'SCL 1039, durable to 1042, 2 records after a gap, later records missing',
@@ -40,7 +40,7 @@ const CASES: readonly (readonly [
     'SCL 1030, durable to 1042, later records missing',
   ],
   [
-    'after a recovery',
+    'truncated by recovery',
     truncatedView,
     completeSegment,
     'SCL 1042, durable to 1042, LSNs 1043–2041 truncated',
@@ -53,13 +53,13 @@ const CASES: readonly (readonly [
   ],
 ];
 
-describe.each(CASES)('the log of a copy that is %s', (_, clusterView, segment, expectedText) => {
+describe.each(CASES)('a segment log that is %s', (_, clusterView, segment, expectedText) => {
   const log = segmentLogWindow(clusterView, segment);
   const layout = layoutLogRuler(log, 'group 0');
 
-  it('is told in words', () => expect(describeSegmentLog(log)).toBe(expectedText));
+  it('has the expected text description', () => expect(describeSegmentLog(log)).toBe(expectedText));
 
-  it('stands on its ruler, in order', () => {
+  it('has its ticks in order and within the ruler', () => {
     expect(layout.ticks).toEqual(layout.ticks.toSorted((a, b) => a - b));
     for (const at of [...layout.ticks, ...layout.breaks]) {
       expect(at).toBeGreaterThan(0);
@@ -67,14 +67,14 @@ describe.each(CASES)('the log of a copy that is %s', (_, clusterView, segment, e
     }
   });
 
-  it('has its points named', () => {
+  it('labels the SCL, the VDL and truncated ranges', () => {
     const labelTexts = layout.labels.map(({ text }) => text);
     for (const point of expectedText.split(', ').filter((each) => /^SCL| to |truncated/.test(each)))
       expect(labelTexts).toContain(point.replace(/^LSNs \d+–\d+ /, ''));
   });
 });
 
-it('a change that only its disk has is told from one that the writer knows of', () => {
+it('distinguishes records that are only stored from those acknowledged to the writer', () => {
   const segment = { ...completeSegment, ackedScl: 1_040 };
   const { ticks } = segmentLogWindow(durableTo(1_039), segment);
   expect(ticks.slice(-4).map(({ status }) => status)).toEqual([

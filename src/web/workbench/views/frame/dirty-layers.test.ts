@@ -14,7 +14,7 @@ function sceneOf({ groundX = 0, actorsX = 0, frontX = 0 }) {
 
 const BASE_SCENE = sceneOf({});
 
-it('has nothing painted of a scene that was drawn anew and is the same', () => {
+it('marks no layer dirty when a rebuilt scene is identical', () => {
   expect(findDirtyLayers(BASE_SCENE, sceneOf({}))).toEqual({
     ground: false,
     actors: false,
@@ -22,7 +22,7 @@ it('has nothing painted of a scene that was drawn anew and is the same', () => {
   });
 });
 
-it('finds one number that differs, in any layer', () => {
+it('detects a single changed number in any layer', () => {
   expect(findDirtyLayers(BASE_SCENE, sceneOf({ groundX: 1 })).ground).toBe(true);
   expect(findDirtyLayers(BASE_SCENE, sceneOf({ actorsX: 1 })).actors).toBe(true);
   expect(findDirtyLayers(BASE_SCENE, sceneOf({ frontX: 1 }))).toMatchObject({
@@ -31,7 +31,7 @@ it('finds one number that differs, in any layer', () => {
   });
 });
 
-it('leaves alone what stands beside a scrolling part, until that changes', () => {
+it('repaints the front layer of a scrolling scene only when it changes', () => {
   const scrollArea = rect(50, 0, 100, 100);
   const isFrontDirty = (offsets: Parameters<typeof sceneOf>[0]) =>
     findDirtyLayers(BASE_SCENE, { ...sceneOf(offsets), scrollArea }).front;

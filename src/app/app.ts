@@ -140,6 +140,7 @@ export function createApp(
 ): AppServices {
   const store = createWiredStore(platform);
   const { player, frames, stats } = playing;
+  const core = { player, store, frames };
   const announcements = new AnnouncementBus();
   const { announce } = announcements;
   const reducedMotion = (): boolean => {
@@ -153,26 +154,12 @@ export function createApp(
     onChange: () => feed.refresh(),
   });
   const verdict = (): CheckerVerdict => checker.verdict;
-  const feed: SummaryFeed = new SummaryFeed({ player, store, frames, verdict });
-  const story: StoryLoader = new StoryLoader({
-    player,
-    store,
-    frames,
-    verdict,
-    reducedMotion,
-    announce,
-  });
+  const feed: SummaryFeed = new SummaryFeed({ ...core, verdict });
+  const story: StoryLoader = new StoryLoader({ ...core, verdict, reducedMotion, announce });
   const questions = new QuestionController({ player, store, reducedMotion });
-  const links = new LinkSync({
-    player,
-    store,
-    frames,
-    story,
-    questions,
-    address: platform.addressBar,
-  });
+  const links = new LinkSync({ ...core, story, questions, address: platform.addressBar });
   const sqlRunner = new SqlRunner({ player, store, parse: platform.parse ?? parseSqlLazily });
-  const actionPreview = new ActPreviewer({ player, store, frames, announce });
+  const actionPreview = new ActPreviewer({ ...core, announce });
   playing.setHooks({
     scenarios: () => PRESETS,
     reducedMotion,
@@ -187,7 +174,7 @@ export function createApp(
   feed.onRefresh(() => sqlRunner.refresh());
   feed.onRefresh(() => focusLatestWriteGroup(player, store));
   feed.onRefresh(() => hideStaleDescription(player, store));
-  feed.onRefresh(createAnnouncer({ player, store, frames, feed, say: announce }));
+  feed.onRefresh(createAnnouncer({ ...core, feed, say: announce }));
   // Refresh the story last. A screen reader speaks the latest announcement, and a story step's
   // outcome matters more than the event that completed the step.
   feed.onRefresh(() => story.refresh());

@@ -46,13 +46,13 @@ interface BranchContext {
 }
 
 /** Returns a label for the first act in which `run` differs from `other`. */
-function describeDivergence(run: Run, other: Run, describe: BranchContext['describe']): string {
+function describeDivergence(run: Run, other: Run, labelOf: BranchContext['describe']): string {
   const firstDifferent = run.interventions.find(
     (intervention, i) => intervention !== other.interventions[i],
   );
-  if (firstDifferent) return describe(firstDifferent);
+  if (firstDifferent) return labelOf(firstDifferent);
   const omitted = other.interventions[run.interventions.length];
-  return omitted ? `Without “${describe(omitted)}”` : 'Same actions';
+  return omitted ? `Without “${labelOf(omitted)}”` : 'Same actions';
 }
 
 function withBranch(

@@ -343,6 +343,20 @@ describe('the number of display items', () => {
   );
 });
 
+describe('a fleet drawn as a texture', () => {
+  it('draws each degraded group of a row at its own position', () => {
+    const fleet = extrapolateFleet(viewAfter(), 6_400);
+    // Every fifth group loses the same slot, so each row has several identical outliers.
+    for (let group = 0; group < fleet.groupCount; group += 5)
+      fleet.reachableMasks[group] = 0b111110;
+    const rows = drawItems(fleet).flatMap((item) =>
+      item.kind === 'path' && item.id.startsWith('odd') ? [item.d.split('M').slice(1)] : [],
+    );
+    expect(Math.max(...rows.map((outlines) => outlines.length))).toBeGreaterThan(6);
+    for (const outlines of rows) expect(new Set(outlines).size).toBe(outlines.length);
+  });
+});
+
 describe('the placement matrix', () => {
   it('has six cells per group, each in the row of its host', () => {
     const fleet = extrapolateFleet(viewAfter(), 64);

@@ -8,9 +8,10 @@ export interface PublishedValue {
   readonly isDerived: boolean;
 }
 
+/** One point of a curve. `redoscope lab` prints it as JSON, so its field names are public. */
 export interface CurvePoint {
   readonly x: number;
-  /** The mean over all seeds. `min` and `max` give the range. */
+  /** The mean over all seeds. `least` and `most` give the range. */
   readonly simulated: number;
   readonly least: number;
   readonly most: number;

@@ -8,11 +8,15 @@ function measureGrowth(over: string) {
   const [aurora, mysql] = curves
     .map(curveEndpoints)
     .map(([first, last]) => ({ times: last.simulated / first.simulated, why: last.why }));
-  return { aurora: aurora!, mysql: mysql!, check };
+  return { aurora: aurora!, mysql: mysql!, check, curves };
 }
 
 it('recovery time grows with the log only for MySQL, and matches the calculation', () => {
-  const { aurora, mysql, check } = measureGrowth('log');
+  const { aurora, mysql, check, curves } = measureGrowth('log');
+  // `redoscope lab` prints each point as JSON, so these keys are public.
+  expect(Object.keys(curves[0]!.points[0]!).sort().join(' ')).toBe(
+    'calculated least most published simulated why x',
+  );
   expect(Math.abs(aurora.times - 1)).toBeLessThan(0.2);
   expect(mysql.times).toBeGreaterThan(4);
   expect(check).toMatchObject({ verdict: 'agrees' });

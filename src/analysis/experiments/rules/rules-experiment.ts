@@ -64,7 +64,7 @@ export interface RuleSample {
 
 /** The aggregated results of all runs under one rule. */
 export interface QuorumRuleResult {
-  /** Independent samples, to which seeds are assigned round-robin. */
+  /** The runs are divided among these samples by seed, so that each gives an independent estimate. */
   readonly samples: readonly RuleSample[];
   /**
    * The first commit seen in each latency bucket. Unacknowledged commits use

@@ -1,8 +1,8 @@
 /**
  * The views of a run other than the cluster diagram: log, fleet, spacetime, metrics, compare and
  * lab. Each has its own folder and loads on demand. Every view has a picture and an equivalent
- * table; `view-table.tsx` selects the table, including the cluster diagram's. The `frame` folder
- * holds the parts that the views share, such as the canvas, the side panel and the data table.
+ * data table, which `view-table.tsx` renders. The `frame` folder holds the parts that the views
+ * share, such as the canvas and the side panel.
  */
 import { useEffect } from 'react';
 import type { ViewTab } from '../../../app/store/views.ts';

@@ -67,7 +67,7 @@ test('a tap kills a node on a narrow screen', async ({ visitor, site }) => {
 test('a question can be completed and leads to the next question', async ({ visitor, site }) => {
   await visitor.open(`${site.url}#q=write`);
   await visitor.expectText('#stage [aria-haspopup=dialog]', 'What does a write send?');
-  const [action, answered] = ['[data-is=deed]', '[data-answered=true]'];
+  const [action, answered] = ['[data-is=action]', '[data-answered=true]'];
   for (let actions = 0; ; actions++) {
     await visitor.waitUntilSettled();
     await visitor.expectText(`${action}, ${answered}`, /\w/);

@@ -7,7 +7,7 @@ import type { Page } from '@playwright/test';
 export const QUESTION_BUDGET = { controls: 14, words: 70 } as const;
 
 export const questionCaption = (page: Page) => page.locator('#says');
-export const actionButton = (page: Page) => page.locator('[data-is=deed]');
+export const actionButton = (page: Page) => page.locator('[data-is=action]');
 export const nextButton = (page: Page) => page.locator('#playback button').last();
 
 export const countControls = (page: Page): Promise<number> =>

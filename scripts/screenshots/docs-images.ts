@@ -31,7 +31,7 @@ async function answerQuestion(page: Page): Promise<void> {
   await nextButton.waitFor();
   await waitUntilPaused(page);
   while ((await nextButton.getAttribute('data-answered')) !== 'true') {
-    await page.locator('[data-is=deed]').press('Enter');
+    await page.locator('[data-is=action]').press('Enter');
     await waitUntilPaused(page);
   }
 }

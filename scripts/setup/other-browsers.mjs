@@ -26,16 +26,16 @@ function main() {
   if (missingBrowsers().length > 0 && isDebian && (isRoot || inCi))
     aptInstall(['--no-install-recommends', ...packages()], isRoot ? [] : ['sudo', '-n']);
   if (missingBrowsers().length === 0) {
-    console.log(`The main journeys also in: ${installedOtherBrowsers().join(', ')}`);
+    console.log(`Cross-browser tests also run in: ${installedOtherBrowsers().join(', ')}`);
     return;
   }
   const names = missingBrowsers().map(([name]) => name);
   const missingText = `${names.join(' and ')} (on Debian: apt-get install ${packages().join(' ')})`;
   if (isRequired) {
-    console.error(`Could not be installed: ${missingText}.`);
+    console.error(`Could not install ${missingText}.`);
     process.exit(1);
   }
-  console.log(`Left out: the journeys in ${missingText}.`);
+  console.log(`Skipping the cross-browser tests in ${missingText}.`);
 }
 
 if (isMain(import.meta.url)) main();

@@ -126,7 +126,7 @@ function updateButton(node: HTMLButtonElement, { name, action, x, y, w, h }: Hit
   if (node.dataset['said'] === cacheKey) return;
   node.dataset['said'] = cacheKey;
   node.style.cssText = css;
-  node.dataset['tone'] = action ? (action.on ? 'mends' : 'kills') : 'tells';
+  node.dataset['tone'] = action ? (action.on ? 'restore' : 'kill') : 'info';
   node.ariaLabel = name;
   node.ariaDescription = reason;
   node.ariaDisabled = String(reason !== '');

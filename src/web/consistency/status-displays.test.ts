@@ -67,8 +67,8 @@ function matchesStatus(
 ): boolean {
   const { name, icon, label } = expectedStatus(subject);
   const statusNames = statusNamesInText(text);
-  if (omits === 'the living') return statusNames.length > 0 === ['down', 'lost'].includes(name);
-  if (statusNames.length === 0) return omits !== 'trifles' || isWorking(subject, name);
+  if (omits === 'all but down') return statusNames.length > 0 === ['down', 'lost'].includes(name);
+  if (statusNames.length === 0) return omits !== 'minor' || isWorking(subject, name);
   const hasExpectedLabel = !usesLabel || name === 'well' || text.includes(label ?? name);
   // A narrow badge shows only the icon, or only the current recovery phase.
   const isAbridged = text === `(${icon})` || text === 'raising the epoch';

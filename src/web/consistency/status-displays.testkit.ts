@@ -37,11 +37,11 @@ export interface StatusDisplay {
   readonly kinds: readonly EntityKind[];
   /**
    * The statuses that the display may omit:
-   * - `trifles`: minor statuses, in which the entity keeps working.
+   * - `minor`: minor statuses, in which the entity keeps working.
    * - `anything`: any status.
-   * - `the living`: every status except down and destroyed.
+   * - `all but down`: every status except down and destroyed.
    */
-  readonly omits: 'trifles' | 'anything' | 'the living';
+  readonly omits: 'minor' | 'anything' | 'all but down';
   /** True if the display shows the status's own label rather than a paraphrase. */
   readonly usesLabel?: true;
   /**
@@ -111,14 +111,14 @@ export const STATUS_DISPLAYS: readonly StatusDisplay[] = [
   {
     name: 'landing page: node card',
     kinds: ['node'],
-    omits: 'trifles',
+    omits: 'minor',
     usesLabel: true,
     textFor: ({ id, view }) => badgeText(landingScene(view), id),
   },
   {
     name: 'landing page: small node card',
     kinds: ['node'],
-    omits: 'the living',
+    omits: 'all but down',
     textFor: ({ id, view }) => {
       const { actors } = landingScene(view, findGroupNotOnHost(view, id).id);
       return actors.some((item) => item.id === `${id}.down`) ? 'dead' : '';
@@ -127,7 +127,7 @@ export const STATUS_DISPLAYS: readonly StatusDisplay[] = [
   {
     name: 'landing page: writer',
     kinds: ['instance'],
-    omits: 'trifles',
+    omits: 'minor',
     usesLabel: true,
     textFor: ({ id, view }) =>
       layoutInstanceCard(landingMomentOf(view), LANDING_LAYOUT, estimateTextWidth)?.id === id
@@ -153,7 +153,7 @@ export const STATUS_DISPLAYS: readonly StatusDisplay[] = [
   {
     name: 'share card: down nodes',
     kinds: ['node', 'instance'],
-    omits: 'the living',
+    omits: 'all but down',
     textFor: ({ id, view }) => {
       const name = id === 'W' ? /writer/ : new RegExp(`\\b${id}\\b`);
       return name.test(formatDownNodes(view)) ? 'dead' : '';
@@ -162,14 +162,14 @@ export const STATUS_DISPLAYS: readonly StatusDisplay[] = [
   {
     name: 'stage: badge',
     kinds: ['node', 'instance', 'zone'],
-    omits: 'trifles',
+    omits: 'minor',
     usesLabel: true,
     textFor: ({ id, view }) => badgeText(workbenchScene(view), id),
   },
   {
     name: 'stage: service badge',
     kinds: ['service'],
-    omits: 'trifles',
+    omits: 'minor',
     textFor: ({ id, view }) => badgeText(workbenchScene(view), id),
   },
   {
@@ -181,14 +181,14 @@ export const STATUS_DISPLAYS: readonly StatusDisplay[] = [
   {
     name: 'stage: accessible name',
     kinds: ['node', 'instance', 'zone', 'segment', 'service'],
-    omits: 'trifles',
+    omits: 'minor',
     usesLabel: true,
     textFor: ({ kind, id, view }) => entityAccessibleName(view, { kind, id }),
   },
   {
     name: 'inspector',
     kinds: ['node', 'instance', 'zone', 'segment', 'group', 'service'],
-    omits: 'trifles',
+    omits: 'minor',
     usesLabel: true,
     textFor: ({ kind, id, view }) => {
       const facts = entityDetails(view, { kind, id });
@@ -198,14 +198,14 @@ export const STATUS_DISPLAYS: readonly StatusDisplay[] = [
   {
     name: 'cluster table',
     kinds: ['node'],
-    omits: 'trifles',
+    omits: 'minor',
     usesLabel: true,
     textFor: ({ id, view }) => String(clusterTableRows(view).find(([name]) => name === id)?.[2]),
   },
   {
     name: 'Fleet: list of nodes',
     kinds: ['node', 'zone'],
-    omits: 'trifles',
+    omits: 'minor',
     usesLabel: true,
     textFor: ({ kind, id, view }) => {
       const fleet = fleetFromView(view);
@@ -218,7 +218,7 @@ export const STATUS_DISPLAYS: readonly StatusDisplay[] = [
   {
     name: 'Fleet: segment state',
     kinds: ['segment'],
-    omits: 'trifles',
+    omits: 'minor',
     usesLabel: true,
     textFor: ({ view }) => {
       const fleet = fleetFromView(view);
@@ -228,20 +228,20 @@ export const STATUS_DISPLAYS: readonly StatusDisplay[] = [
   {
     name: 'Fleet: group',
     kinds: ['group'],
-    omits: 'trifles',
+    omits: 'minor',
     textFor: ({ id, view }) => describeGroup(fleetFromView(view), Number(id)),
   },
   {
     name: 'screen reader announcement: group',
     kinds: ['group'],
-    omits: 'trifles',
+    omits: 'minor',
     textFor: ({ view }) =>
       statusAnnouncement(view, { shownUs: 0, state: 'paused', workload: LIGHT_WORKLOAD }),
   },
   {
     name: 'screen reader announcement',
     kinds: ['node', 'instance', 'zone'],
-    omits: 'the living',
+    omits: 'all but down',
     textFor: ({ id, view }) => {
       const names = { W: 'the writer', A: 'Availability Zone A' } as Readonly<
         Record<string, string>

@@ -51,7 +51,7 @@ function stepHtml({ id }: Chapter, recorded: RecordedStep, context: FigureRender
 <h3 id="${anchor}-title">${escapeXml(step.title)}</h3>
 <p>${proseHtml(step.intro)}</p>
 ${step.prediction ? predictionHtml(step.prediction) : ''}
-<p class="deed"><span>Action</span> ${proseHtml(step.action.label)}.</p>
+<p class="action"><span>Action</span> ${proseHtml(step.action.label)}.</p>
 <p class="out">${proseHtml(step.outcome, resolvePlaceholders(step, watch))}</p>
 ${figureHtml(id, recorded, context)}
 ${misconceptionLinksHtml(related)}

@@ -139,7 +139,7 @@ export class QuestionCaptionBox {
     // next button in the bar.
     const className = `${landingStyles['button']} ${landingStyles[isAnswered ? 'line' : 'filled']} ${styles['action']}`;
     const primary = action && createButton(className, () => this.#submit(), action.label);
-    if (primary) primary.dataset['is'] = 'deed';
+    if (primary) primary.dataset['is'] = 'action';
     this.#actionsForm.replaceChildren(
       ...(this.#input ? [this.#input] : []),
       ...(primary ? [primary] : []),

@@ -156,7 +156,7 @@ test('the page, the lab workers and the transcript work after the server stops',
   await visitor.expectText('main', 'Simulated: 20 runs of 100 ms');
   await visitor.goto(`${site.url}transcript.html`);
   const underline = () => {
-    const word = document.querySelector('.word');
+    const word = document.querySelector('.term');
     return word && getComputedStyle(word).textDecorationStyle;
   };
   await expectPoll(() => visitor.evaluate(underline)).toBe('dotted');

@@ -1,8 +1,8 @@
 import { createButton, createElement, createIcon } from '../../graphics/host/dom.ts';
 import { markGlossaryTerms } from '../../graphics/host/terms.ts';
 import type { CaptionTerm } from '../../text/terms.ts';
+import styles from './landing.module.css';
 import type { Caption } from './landing-caption.ts';
-import styles from './simple.module.css';
 
 /** A link shown at the end of the caption's second line. */
 export type CaptionLink = readonly [label: string, onClick: () => void];
@@ -12,8 +12,8 @@ export type CaptionLink = readonly [label: string, onClick: () => void];
  * to preserve keyboard focus.
  */
 export class CaptionBox {
-  readonly root = createElement('section', styles['words']);
-  readonly #headline = createElement('h2', styles['says']);
+  readonly root = createElement('section', styles['caption']);
+  readonly #headline = createElement('h2', styles['headline']);
   readonly #detail = createElement('span', undefined);
   readonly #prompt = createElement('span', undefined);
   readonly #link = createButton(styles['link'], () => this.#onLinkClick?.());
@@ -25,7 +25,10 @@ export class CaptionBox {
     this.#headline.id = 'says';
     this.#headline.tabIndex = -1;
     const action = createElement('span', styles['prompt'], this.#prompt, ' ', this.#link);
-    this.root.append(this.#headline, createElement('p', styles['act'], this.#detail, ' ', action));
+    this.root.append(
+      this.#headline,
+      createElement('p', styles['detail'], this.#detail, ' ', action),
+    );
   }
 
   get says(): string {

@@ -1,8 +1,8 @@
 import type { EntityRef } from '../../app/store/app-store.ts';
 import { createButton, createElement, createIcon, createSvg } from '../../graphics/host/dom.ts';
 import { hexagonLogoPaths } from '../../graphics/scene/drawing/hexagon.ts';
+import styles from './landing.module.css';
 import type { PageShell } from './landing-page.ts';
-import styles from './simple.module.css';
 
 /** Callbacks through which the landing page opens other parts of the app. */
 export interface HeaderActions {

@@ -22,12 +22,12 @@ import type { GroupId } from '../../sim/aurora/volume/record.ts';
 import { endOfInstant } from '../../sim/engine/time.ts';
 import { AutoFastForward } from './auto-fast-forward.ts';
 import { CaptionBox, type CaptionLink } from './caption-box.ts';
+import styles from './landing.module.css';
 import { landingCaption } from './landing-caption.ts';
 import { deriveLandingState, type LandingState } from './landing-state.ts';
 import { createLandingPicture, type LandingHitTarget } from './picture.ts';
 import { LandingPlaybackBar } from './playback-bar.ts';
 import { QuorumSelect } from './quorum-select.ts';
-import styles from './simple.module.css';
 import type { RecordOriginCaption } from './stepping/origins.ts';
 import type { Stepper } from './stepping/stepping.ts';
 import { TimelineMarks } from './timeline-marks.ts';
@@ -130,7 +130,7 @@ export class LandingPage {
     // uses the same ones.
     const regions = { header, stage, playback: this.#bar.root };
     for (const [id, region] of Object.entries(regions)) Object.assign(region, { id, tabIndex: -1 });
-    this.root = createElement('div', styles['simple'], ...Object.values(regions));
+    this.root = createElement('div', styles['landing'], ...Object.values(regions));
     container.append(this.root);
     this.#host = new PictureHost(stage, {
       onInvalidate: () => this.#applyLayout(),

@@ -1,7 +1,7 @@
 import type { RunPlayer } from '../../app/run/run-player.ts';
 import { createButton, createElement, createIcon, createSvg } from '../../graphics/host/dom.ts';
 import { formatClockTime } from '../../sim/aurora/narration/clock-text.ts';
-import styles from './simple.module.css';
+import styles from './landing.module.css';
 import type { StepProgress } from './stepping/stepping.ts';
 
 /**
@@ -46,7 +46,7 @@ export class LandingPlaybackBar {
   readonly #backButton: HTMLButtonElement;
   readonly #stepButton: HTMLButtonElement;
   readonly #questionsButton: HTMLButtonElement;
-  readonly #stepList = createElement('ol', styles['rail']);
+  readonly #stepList = createElement('ol', styles['steps']);
   readonly #slider = createElement('input', undefined);
   readonly #clockText = new Text();
   readonly #clock = createElement('output', styles['clock'], this.#clockText);
@@ -76,7 +76,7 @@ export class LandingPlaybackBar {
     Object.assign(this.#slider, { type: 'range', min: '0', step: '1' });
     this.#slider.ariaLabel = 'Time';
     this.#slider.addEventListener('input', () => this.#seekToEvent(Number(this.#slider.value)));
-    this.#marks.children[0]?.setAttribute('class', styles['broke'] ?? '');
+    this.#marks.children[0]?.setAttribute('class', styles['fault'] ?? '');
     this.#marks.children[1]?.setAttribute('class', styles['committed'] ?? '');
     this.#marks.setAttribute('preserveAspectRatio', 'none');
     const time = createElement('div', styles['time'], this.#marks, this.#slider);

@@ -4,7 +4,7 @@ import type { LandingLayout } from '../../graphics/scene/landing/layout.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { ClusterConfig } from '../../sim/aurora/settings/config.ts';
 import { endOfInstant } from '../../sim/engine/time.ts';
-import styles from './simple.module.css';
+import styles from './landing.module.css';
 
 type QuorumConfig = Pick<ClusterConfig, 'quorumModel' | 'mutations'>;
 

@@ -6,8 +6,8 @@ import {
   seekProgressText,
 } from '../../app/selectors/seek-text.ts';
 import { createButton, createElement } from '../../graphics/host/dom.ts';
+import landingStyles from './landing.module.css';
 import styles from './seek-progress-banner.module.css';
-import landingStyles from './simple.module.css';
 
 /**
  * A banner that shows the progress of a long seek, with a button that stops it at the current

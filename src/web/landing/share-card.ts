@@ -4,7 +4,7 @@ import { createButton, createElement, createIcon } from '../../graphics/host/dom
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import { currentWriter, isDownOrDestroyed } from '../../status/components/nodes.ts';
 import { formatList } from '../../text/format.ts';
-import styles from './simple.module.css';
+import styles from './landing.module.css';
 
 /** Callbacks from the share card to the rest of the app. */
 export interface ShareCardCallbacks {

@@ -10,10 +10,10 @@ export function misconceptionListHtml(hrefOf: (misconception: Misconception) => 
   const items = MISCONCEPTIONS.map((misconception) => {
     const { id, claim, verdict, correction: correctionText, source } = misconception;
     return `<li id="read-${id}" data-verdict="${verdict}">
-<p class="said">“${escapeXml(claim)}”</p>
+<p class="quote">“${escapeXml(claim)}”</p>
 <p><strong>${VERDICT_LABELS[verdict]}.</strong> ${escapeXml(correctionText)}</p>
 <p class="source"><a class="run" href="${hrefOf(misconception)}" aria-label="Show me: misconception ${id}">Show me</a> <span>Source: ${escapeXml(source)}</span></p>
 </li>`;
   });
-  return `<ol class="read">\n${items.join('\n')}\n</ol>`;
+  return `<ol class="misconceptions">\n${items.join('\n')}\n</ol>`;
 }

@@ -18,7 +18,7 @@ function rowHtml(row: PaperGuideRow, linkTerms: TermLinker): string {
   const { id, section, exhibits = [], claim, caveat, glyph, fragment } = row;
   const note = caveat ? `<p class="caveat">${escapeXml(caveat)}</p>` : '';
   return `<li id="${id}">${glyphSvg(glyph)}
-<div><p class="place">${[`§${section}`, ...exhibits].join(' · ')}</p><p class="claim">${linkTerms(claim)}</p>${note}</div>
+<div><p class="location">${[`§${section}`, ...exhibits].join(' · ')}</p><p class="claim">${linkTerms(claim)}</p>${note}</div>
 <a class="run" href="./${escapeXml(fragment)}" aria-label="Run it: ${escapeXml(claim)}">Run it</a></li>`;
 }
 

@@ -19,9 +19,9 @@ import { START_POSITION } from '../../sim/engine/time.ts';
 import { createOpenInAppLink } from '../embed/embed-chrome.ts';
 import { mountOlderEngineNotice } from '../embed/older-engine.ts';
 import { createBrandBlock } from '../landing/header.ts';
+import styles from '../landing/landing.module.css';
 import { LandingPage } from '../landing/landing-page.ts';
 import { SeekProgressBanner } from '../landing/seek-progress-banner.ts';
-import styles from '../landing/simple.module.css';
 import { createLandingPlayer } from '../landing/start.ts';
 import { installTermPopover } from '../landing/terms/term-popover.ts';
 

@@ -35,7 +35,7 @@ export function chapterHtml(chapter: Chapter, context: FigureRenderContext): str
 <header>
 <p class="number">Chapter ${chapterNumberOf(chapter)}</p>
 <h2 id="${id}-title">${escapeXml(title)}</h2>
-<p class="asks">${escapeXml(question)}</p>
+<p class="subtitle">${escapeXml(question)}</p>
 <p class="open"><a href="${stepUrl(id, steps[0].id)}">Run chapter ${chapterNumberOf(chapter)} yourself</a> (about ${formatCount(minutes, 'minute')})</p>
 </header>
 ${recordedSteps.map((recorded) => stepHtml(chapter, recorded, context)).join('\n')}
@@ -52,7 +52,7 @@ function stepHtml({ id }: Chapter, recorded: RecordedStep, context: FigureRender
 <p>${proseHtml(step.intro)}</p>
 ${step.prediction ? predictionHtml(step.prediction) : ''}
 <p class="action"><span>Action</span> ${proseHtml(step.action.label)}.</p>
-<p class="out">${proseHtml(step.outcome, resolvePlaceholders(step, watch))}</p>
+<p class="outcome">${proseHtml(step.outcome, resolvePlaceholders(step, watch))}</p>
 ${figureHtml(id, recorded, context)}
 ${misconceptionLinksHtml(related)}
 </article>`;
@@ -62,9 +62,9 @@ function predictionHtml({ question, choices }: PredictionQuiz): string {
   const options = choices.map(({ text }) => `<li>${proseHtml(text)}</li>`).join('');
   const answers = choices.map(
     ({ text, feedback, correct }) =>
-      `<dt${correct ? ' class="right"' : ''}>${proseHtml(text)}${correct ? ' <em>Correct.</em>' : ''}</dt><dd>${proseHtml(feedback)}</dd>`,
+      `<dt${correct ? ' class="correct"' : ''}>${proseHtml(text)}${correct ? ' <em>Correct.</em>' : ''}</dt><dd>${proseHtml(feedback)}</dd>`,
   );
-  return `<div class="guess">
+  return `<div class="prediction">
 <p class="question">${proseHtml(question)}</p>
 <ul>${options}</ul>
 <details><summary>Show the answer</summary><dl>${answers.join('')}</dl></details>
@@ -95,6 +95,6 @@ const misconceptionLinksHtml = (related: readonly Misconception[]): string =>
   related
     .map(
       ({ id, claim, verdict }) =>
-        `<p class="corrects" data-verdict="${verdict}">Common misconception: “${escapeXml(claim)}” <a href="#read-${id}">${VERDICT_LABELS[verdict]}: see why</a></p>`,
+        `<p class="misconception" data-verdict="${verdict}">Common misconception: “${escapeXml(claim)}” <a href="#read-${id}">${VERDICT_LABELS[verdict]}: see why</a></p>`,
     )
     .join('\n');

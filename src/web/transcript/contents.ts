@@ -27,7 +27,7 @@ function chapterItemHtml(chapter: Chapter | typeof PUZZLES_CHAPTER): string {
   const { id, title, question: questionText } = chapter;
   const number = `<span class="number">${chapterNumberOf(chapter)}</span>`;
   const link = `<a href="#${id}">${escapeXml(title)}</a>`;
-  const question = `<span class="asks">${escapeXml(questionText)}</span>`;
+  const question = `<span class="subtitle">${escapeXml(questionText)}</span>`;
   return `<li>${number} ${link} ${question}${'steps' in chapter ? stepLinksHtml(chapter) : ''}</li>`;
 }
 

@@ -12,7 +12,7 @@ export const puzzlesChapterHtml =
 <header>
 <p class="number">Chapter ${chapterNumberOf(PUZZLES_CHAPTER)}</p>
 <h2 id="${CHAPTER_ID}-title">${TITLE}</h2>
-<p class="asks">${QUESTION}</p>
+<p class="subtitle">${QUESTION}</p>
 <p class="open"><a href="./">Open Redoscope</a> to solve them. The simulator checks your solution.</p>
 </header>
 ${PUZZLES.map(puzzleHtml).join('\n')}

@@ -21,12 +21,12 @@ function pieceHtml(piece: ProseToken, figures: ReadonlyMap<string, string>): str
   if (piece.kind === 'term') {
     const html = escapeXml(piece.text);
     return isTermKey(piece.term)
-      ? `<a class="word" href="#${glossaryAnchor(piece.term)}">${html}</a>`
+      ? `<a class="term" href="#${glossaryAnchor(piece.term)}">${html}</a>`
       : html;
   }
   const value = figures.get(piece.name);
   if (value === undefined) throw new Error(`No run told the figure {${piece.name}}.`);
-  return `<b class="told">${escapeXml(value)}</b>`;
+  return `<b class="value">${escapeXml(value)}</b>`;
 }
 
 /** Returns alt text that describes the cluster's state. */

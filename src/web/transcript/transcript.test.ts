@@ -65,7 +65,7 @@ const NO_PLACEHOLDER_VALUES: ReadonlyMap<string, string> = new Map();
 /** Returns the visible text of a step, with "…" in place of each value taken from the run. */
 function articleText(id: string): string {
   const [article = ''] = body.match(new RegExp(`<article [^>]*id="${id}".*?</article>`, 's')) ?? [];
-  return textOf(article.replace(/<b class="told">[^<]*<\/b>/g, '…'));
+  return textOf(article.replace(/<b class="value">[^<]*<\/b>/g, '…'));
 }
 
 /** Matches HTML void elements, which have no closing tag. */
@@ -127,7 +127,7 @@ describe('the transcript', () => {
   });
 
   it('links to each misconception from exactly one step', () => {
-    const linkedIds = captureAll(/class="corrects"[^>]*>[^<]*<a href="#read-(\d+)"/g);
+    const linkedIds = captureAll(/class="misconception"[^>]*>[^<]*<a href="#read-(\d+)"/g);
     const inOrder = linkedIds.toSorted((a, b) => Number(a) - Number(b));
     expect(inOrder).toEqual(MISCONCEPTIONS.map(({ id }) => id));
   });

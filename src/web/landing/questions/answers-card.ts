@@ -8,9 +8,9 @@ import { createQuestionViewport } from '../../../graphics/scene/lesson-diagrams/
 import { adjacentQuestionScreen, type QuestionName } from '../../../lessons/questions/names.ts';
 import { QUESTION_SUMMARIES } from '../../../lessons/questions/question-text.ts';
 import type { CaptionTerm } from '../../../text/terms.ts';
+import landingStyles from '../landing.module.css';
 import type { PageDisplayOptions, PageShell } from '../landing-page.ts';
 import { createQrCodeSvg } from '../qr-code.ts';
-import landingStyles from '../simple.module.css';
 import styles from './answers-card.module.css';
 import { createQuestionGlyph } from './glyphs.ts';
 import { listenForPresenterKeys } from './presenter-keys.ts';
@@ -82,7 +82,7 @@ export class AnswersCard {
     for (const [id, region] of Object.entries(regions)) Object.assign(region, { id, tabIndex: -1 });
     this.root = createElement(
       'div',
-      `${landingStyles['simple']} ${questionStyles['page']} ${styles['answers']}`,
+      `${landingStyles['landing']} ${questionStyles['page']} ${styles['answers']}`,
       ...Object.values(regions),
     );
     new ResizeObserver(([seen]) => {

@@ -11,7 +11,7 @@ import {
   questionScreenTitle,
 } from '../../../lessons/questions/question-text.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
-import landingStyles from '../simple.module.css';
+import landingStyles from '../landing.module.css';
 import styles from './questions.module.css';
 
 /**

@@ -4,7 +4,7 @@ import { type QuestionScreenName, questionNumber } from '../../../lessons/questi
 import type { QuestionAction, QuestionCaption } from '../../../lessons/questions/question.ts';
 import { questionScreenTitle, relatedChapterId } from '../../../lessons/questions/question-text.ts';
 import type { CaptionTerm } from '../../../text/terms.ts';
-import landingStyles from '../simple.module.css';
+import landingStyles from '../landing.module.css';
 import styles from './questions.module.css';
 import { type FieldOfKind, QuestionSliders } from './sliders.ts';
 

@@ -8,7 +8,7 @@ import {
   QUESTION_SUMMARIES,
   questionScreenTitle,
 } from '../../../lessons/questions/question-text.ts';
-import landingStyles from '../simple.module.css';
+import landingStyles from '../landing.module.css';
 import { createQuestionGlyph } from './glyphs.ts';
 import styles from './question-list.module.css';
 import { createReferenceLinks } from './reference-links.ts';

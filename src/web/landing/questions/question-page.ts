@@ -42,8 +42,8 @@ import type {
   QuestionRenderer,
 } from '../../../lessons/questions/question.ts';
 import { parseStepRef } from '../../../lessons/steps/step-ref.ts';
+import landingStyles from '../landing.module.css';
 import type { LandingPage, PageDisplayOptions, PageShell } from '../landing-page.ts';
-import landingStyles from '../simple.module.css';
 import { fallbackCaption } from './fallback-caption.ts';
 import { listenForPresenterKeys } from './presenter-keys.ts';
 import { QuestionNavBar } from './question-bar.ts';
@@ -134,7 +134,7 @@ export class QuestionPage {
     for (const [id, region] of Object.entries(regions)) Object.assign(region, { id, tabIndex: -1 });
     this.root = createElement(
       'div',
-      `${landingStyles['simple']} ${styles['page']}`,
+      `${landingStyles['landing']} ${styles['page']}`,
       ...Object.values(regions),
       this.#list.root,
     );

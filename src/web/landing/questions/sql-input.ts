@@ -3,7 +3,7 @@ import { type SqlRunner, UNDONE_OUTCOME } from '../../../app/replies/sql-runner.
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import type { AppStore, SqlOutcome } from '../../../app/store/app-store.ts';
 import { createElement } from '../../../graphics/host/dom.ts';
-import landingStyles from '../simple.module.css';
+import landingStyles from '../landing.module.css';
 import styles from './questions.module.css';
 
 interface SqlInputDeps {

@@ -33,7 +33,7 @@ export function RedoRecordTable({ records }: { readonly records: readonly LogRec
         </tbody>
       </table>
       {visible.length < records.length ? (
-        <button type="button" className={styles['to']} onClick={() => setShowsAll(true)}>
+        <button type="button" className={styles['link']} onClick={() => setShowsAll(true)}>
           Show {records.length - visible.length} more
         </button>
       ) : null}

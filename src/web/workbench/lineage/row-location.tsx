@@ -67,7 +67,7 @@ function SinglePageLocation({ leaf, branches, view }: SinglePageLocationProps) {
     <StepList label="Row location">
       {branches.length > 0 ? (
         <StepListItem title="B+tree path">
-          <p className={styles['things']}>
+          <p className={styles['entities']}>
             {branches.map(({ page }) => (
               <EntityLink key={page} kind="page" id={page}>
                 page {page}
@@ -98,7 +98,7 @@ function SinglePageLocation({ leaf, branches, view }: SinglePageLocationProps) {
             </EntityLink>
           }
         >
-          <p className={styles['things']}>
+          <p className={styles['entities']}>
             {hostsOf(view, group).map((host) => (
               <EntityLink key={host.id} kind="node" id={host.id} isBadge>
                 {host.id} <UnhealthyStatusBadge status={nodeStatusWithSegments(view, host)} />
@@ -108,7 +108,7 @@ function SinglePageLocation({ leaf, branches, view }: SinglePageLocationProps) {
         </StepListItem>
       ) : null}
       <StepListItem title={cachingInstances.length > 0 ? 'Cached on' : 'Not in any buffer cache'}>
-        <p className={styles['things']}>
+        <p className={styles['entities']}>
           {cachingInstances.map((id) => (
             <EntityLink key={id} kind="instance" id={id} isBadge>
               {id}

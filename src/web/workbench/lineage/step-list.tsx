@@ -21,7 +21,7 @@ interface StepListProps {
 
 /** A vertical list of connected steps. */
 export const StepList = ({ label, children }: StepListProps) => (
-  <ol className={styles['way']} aria-label={label}>
+  <ol className={styles['steps']} aria-label={label}>
     {children}
   </ol>
 );
@@ -37,7 +37,7 @@ interface StepListItemProps {
 }
 
 export const StepListItem = ({ title, completed, failed, time, children }: StepListItemProps) => (
-  <li className={styles['stop']} data-passed={completed} data-failed={failed || undefined}>
+  <li className={styles['step']} data-passed={completed} data-failed={failed || undefined}>
     <div className={styles['head']}>
       <h3>{title}</h3>
       {time}
@@ -94,7 +94,7 @@ export function EntityLink({ kind, id, isBadge = false, children }: EntityLinkPr
   return (
     <button
       type="button"
-      className={styles[isBadge ? 'machine' : 'to']}
+      className={styles[isBadge ? 'host' : 'link']}
       onPointerEnter={onEnter}
       onPointerLeave={onLeave}
       onFocus={onEnter}

@@ -118,7 +118,7 @@ const GroupAcks = ({ group, acks, startUs }: GroupAcksProps) => (
     <EntityLink kind="group" id={group}>
       PG {group}
     </EntityLink>
-    <ol className={styles['answers']}>
+    <ol className={styles['acks']}>
       {acks.map(({ segment, host, at, completesQuorum }) => (
         <li key={segment} data-seals={completesQuorum || undefined}>
           <EntityLink kind="node" id={host} isBadge>

@@ -41,7 +41,7 @@ export function QuorumMeter({
       </p>
       {meter ? (
         <>
-          <ul className={styles['who']} aria-label="Segments">
+          <ul className={styles['segments']} aria-label="Segments">
             {meter.slots.map(({ member, host, state }) => (
               <li key={member} className={classNames(styles['slot'], styles[state])}>
                 {host}

@@ -42,7 +42,7 @@ test('writes continue with five nodes, stop with three, and resume when a node r
   site,
 }) => {
   await visitor.open(site.url);
-  await visitor.expectText('#says', HEALTHY_CAPTION);
+  await visitor.expectText('#headline', HEALTHY_CAPTION);
   expect(await countCanvasColors(visitor)).toBeGreaterThan(50);
   for (const [action, caption] of [
     ['Kill A1', FIVE_NODES_CAPTION],
@@ -51,7 +51,7 @@ test('writes continue with five nodes, stop with three, and resume when a node r
     ['Restart B1', 'B1 is back: writes continue.'],
   ] as const) {
     await visitor.click(action);
-    await visitor.expectText('#says', caption);
+    await visitor.expectText('#headline', caption);
   }
   await visitor.click('All tools');
   await visitor.expectText('[aria-label=Views] [aria-selected=true]', 'Cluster');
@@ -61,7 +61,7 @@ test('a tap kills a node on a narrow screen', async ({ visitor, site }) => {
   await visitor.tab.resize(500, 844);
   await visitor.open(site.url);
   await visitor.tap('Kill A1');
-  await expectPoll(() => visitor.textOf('#says, [role=menu]')).toBe(FIVE_NODES_CAPTION);
+  await expectPoll(() => visitor.textOf('#headline, [role=menu]')).toBe(FIVE_NODES_CAPTION);
 });
 
 test('a question can be completed and leads to the next question', async ({ visitor, site }) => {
@@ -73,9 +73,9 @@ test('a question can be completed and leads to the next question', async ({ visi
     await visitor.expectText(`${action}, ${answered}`, /\w/);
     if ((await visitor.count(answered)) > 0) break;
     expect(actions).toBeLessThan(8);
-    const before = await visitor.textOf('#says');
+    const before = await visitor.textOf('#headline');
     await visitor.click(await visitor.textOf(action));
-    await expectPoll(() => visitor.textOf('#says')).not.toBe(before);
+    await expectPoll(() => visitor.textOf('#headline')).not.toBe(before);
   }
   await visitor.click('Where do pages come from?');
   await visitor.expectText('#stage [aria-haspopup=dialog]', 'Where do pages come from?');
@@ -87,7 +87,7 @@ test('a shared link opens the same moment in the browser and in Node', async ({
 }) => {
   await visitor.open(site.url);
   await visitor.click('Kill B1');
-  await visitor.expectText('#says', FIVE_NODES_CAPTION);
+  await visitor.expectText('#headline', FIVE_NODES_CAPTION);
   await visitor.click('Share');
   await visitor.expectText('[role=dialog] h2', /./);
   expect(await visitor.textOf('[role=dialog] h2')).toBe('Link copied');
@@ -105,7 +105,7 @@ test('a shared link opens the same moment in the browser and in Node', async ({
   await visitor.click('Share');
   await expectPoll(() => visitor.count('[role=dialog][hidden] input')).toBe(1);
   await visitor.open(link);
-  await visitor.expectText('#says', FIVE_NODES_CAPTION);
+  await visitor.expectText('#headline', FIVE_NODES_CAPTION);
   expect(await readFingerprint()).toEqual(shared);
   const inNode = open(link);
   expect([inNode.hash(), inNode.position()]).toEqual(shared);
@@ -183,9 +183,9 @@ test('a run embedded in a cross-origin article responds to both scripts and clic
     await visitor.tab.switchToFrame(
       () => document.querySelector('redo-scope')!.shadowRoot!.querySelector('iframe')!,
     );
-    await visitor.expectText('#says', FIVE_NODES_CAPTION);
+    await visitor.expectText('#headline', FIVE_NODES_CAPTION);
     await visitor.click('Kill A1');
-    await visitor.expectText('#says', 'Four nodes left: just enough for a write quorum.');
+    await visitor.expectText('#headline', 'Four nodes left: just enough for a write quorum.');
   } finally {
     host.close();
   }

@@ -283,7 +283,7 @@ test('a deck that adds its listener late can control a run on a hidden slide', a
   const run = `<iframe src="${baseURL}/#t=12.850ms&embed=1" width="900" height="480"></iframe>`;
   await openArticle(page, host, `<section hidden>${run}</section>`);
   const frame = page.frameLocator('iframe');
-  await expect(frame.locator('#says')).toHaveText(HEALTHY_CAPTION);
+  await expect(frame.locator('#headline')).toHaveText(HEALTHY_CAPTION);
   const received = await page.evaluateHandle((origin) => {
     const all: unknown[] = [];
     addEventListener('message', ({ data }) => all.push(data));

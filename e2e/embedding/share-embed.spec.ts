@@ -37,7 +37,7 @@ test('embed code can be configured by keyboard, previewed and copied', async ({
   await expectAccessible(page);
   const openLink = page.getByRole('link', { name: 'Open in Redoscope' });
   const [appPage] = await Promise.all([context.waitForEvent('page'), openLink.click()]);
-  await expect(appPage.locator('#says')).toHaveText('Five nodes left: writes continue.');
+  await expect(appPage.locator('#headline')).toHaveText('Five nodes left: writes continue.');
   await expect(appPage.getByRole('button', { name: 'All tools' })).toBeVisible();
   await appPage.close();
 });

@@ -73,7 +73,9 @@ test('a run saved as a web page plays from disk and can be reopened in the app',
   const link = await page.evaluate(() => window.redoscope!.url());
   expect(runHtmlCommand(link)).toBe(readFileSync(path, 'utf8'));
   const standalone = await openOffline(browser, path);
-  await expect(standalone.page.locator('#says')).toHaveText('Five nodes left: writes continue.');
+  await expect(standalone.page.locator('#headline')).toHaveText(
+    'Five nodes left: writes continue.',
+  );
   await expect(standalone.page).toHaveTitle(`${TITLE}: Redoscope`);
   expect(await readFingerprint(standalone.page)).toEqual(await readFingerprint(page));
   // The saved page has no server to link to, so it shows no links, Share button or All tools
@@ -83,7 +85,7 @@ test('a run saved as a web page plays from disk and can be reopened in the app',
 
   await nodeButton(standalone.page, 'C1').focus();
   await standalone.page.keyboard.press('Enter');
-  await expect(standalone.page.locator('#says')).toHaveText(
+  await expect(standalone.page.locator('#headline')).toHaveText(
     'Four nodes left: just enough for a write quorum.',
   );
   await page.evaluate(() => window.redoscope!.intervene({ op: 'crash', target: 'C1' }));
@@ -158,7 +160,7 @@ test('a saved page links back to its original URL, and works by touch in a sandb
   const framed = await openOffline(browser, hostPath, { hasTouch: true, isMobile: true });
   const frame = framed.page.frameLocator('iframe');
   await frame.getByRole('button', { name: 'Kill A1' }).tap();
-  await expect(frame.locator('#says')).toHaveText('Five nodes left: writes continue.');
+  await expect(frame.locator('#headline')).toHaveText('Five nodes left: writes continue.');
   // A sandboxed frame cannot open other pages, so the link is hidden.
   await expect(frame.getByRole('link')).toHaveCount(0);
   expect(framed.pageErrors).toEqual([]);

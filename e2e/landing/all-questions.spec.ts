@@ -12,7 +12,7 @@ test('the question list opens from the title, remembers answered questions, and 
   await page.goto('/#q=writer');
   await page.getByRole('button', { name: 'Kill the writer' }).click();
   await page.getByRole('button', { name: 'Finish recovery' }).click();
-  await expect(page.locator('#says')).toHaveText(
+  await expect(page.locator('#headline')).toHaveText(
     'Failover: R1 is promoted, and no commit is lost.',
   );
   const question = questionButton(page, 'What if the writer crashes?');
@@ -103,7 +103,7 @@ test('Try your own does not show the result of a statement from another question
 
 test('the sliders work by keyboard, and the assumptions open with one click', async ({ page }) => {
   await page.goto('/#q=odds');
-  const caption = page.locator('#says');
+  const caption = page.locator('#headline');
   await expect(caption).toHaveText('With three copies, data is lost once in 81 years.');
   const failureRateSlider = page.getByRole('slider', { name: 'Each node fails' });
   await failureRateSlider.press('ArrowLeft');
@@ -130,7 +130,7 @@ test('on a phone in landscape, the caption is beside the picture', async ({ page
   for (const name of ['write', 'odds', 'three']) {
     await page.goto(`/#q=${name}`);
     const picture = await page.locator('#stage').getByRole('img').first().boundingBox();
-    const caption = await page.locator('#says').boundingBox();
+    const caption = await page.locator('#headline').boundingBox();
     const action = await page.locator('#stage').getByRole('button').last().boundingBox();
     if (!picture || !caption || !action)
       throw new Error('the picture, caption or button is not visible');

@@ -12,7 +12,7 @@ import { readStateWhilePlaying, waitUntilSettled } from '../page-api.ts';
 
 test.use(FIRST_VISIT);
 
-const caption = (page: Page) => page.locator('#says');
+const caption = (page: Page) => page.locator('#headline');
 const nodeButton = (page: Page, name: string) =>
   page.getByRole('button', { name: new RegExp(`^(Kill|Restart|Reconnect) ${name}$`) });
 
@@ -363,7 +363,7 @@ test.describe('on a phone', () => {
         return items.find((item) => item.id === id)!;
       }, part);
       await page.touchscreen.tap(x + 4, y - 4);
-      await expect(page.locator('#says')).toHaveText(expectedCaption);
+      await expect(page.locator('#headline')).toHaveText(expectedCaption);
     });
   }
 

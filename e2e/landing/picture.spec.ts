@@ -3,7 +3,7 @@ import { expect, FIRST_VISIT, test } from '../fixtures.ts';
 
 test.use(FIRST_VISIT);
 
-const caption = (page: Page) => page.locator('#says');
+const caption = (page: Page) => page.locator('#headline');
 const cluster = (page: Page) => page.getByRole('group', { name: 'Cluster' });
 const button = (page: Page, name: string) =>
   cluster(page).getByRole('button', { name, exact: true });

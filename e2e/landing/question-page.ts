@@ -6,7 +6,7 @@ import type { Page } from '@playwright/test';
  */
 export const QUESTION_BUDGET = { controls: 14, words: 70 } as const;
 
-export const questionCaption = (page: Page) => page.locator('#says');
+export const questionCaption = (page: Page) => page.locator('#headline');
 export const actionButton = (page: Page) => page.locator('[data-is=action]');
 export const nextButton = (page: Page) => page.locator('#playback button').last();
 

@@ -87,7 +87,7 @@ test('in presentation mode, Page Down advances from the first question to the se
   for (let i = 0; i < 3; i++) await page.keyboard.press('PageDown');
   await expect(questionCaption(page)).toContainText('Three nodes left');
   await page.keyboard.press('PageDown');
-  await expect(page.locator('[data-hall]')).toBeVisible();
+  await expect(page.locator('[data-projector]')).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(questionTitle(page)).toContainText(QUESTIONS.write);
 });

@@ -13,7 +13,7 @@ const summaryTable = (page: Page) =>
   page.getByRole('table', { name: 'Both systems over the run so far' });
 const paragraphWith = (page: Page, text: string) => page.getByRole('paragraph').getByText(text);
 const HOPS_CAPTION = 'One parallel round trip versus 12 sequential hops.';
-const readout = (page: Page) => page.locator('#view-reading');
+const readout = (page: Page) => page.locator('#view-readout');
 
 /** Returns one row of the comparison table: Aurora's value, then MySQL's. */
 async function readSummaryRow(page: Page, name: RegExp): Promise<readonly string[]> {

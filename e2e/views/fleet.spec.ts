@@ -5,7 +5,7 @@ import { advanceMs, expandSection, openWarmedUpRun } from '../workbench-page.ts'
 
 const hexGrid = (page: Page) =>
   page.getByRole('group', { name: 'Fleet: one hexagon per protection group' });
-const readout = (page: Page) => page.locator('#view-reading');
+const readout = (page: Page) => page.locator('#view-readout');
 const statistic = (page: Page, name: string) =>
   page.getByRole('term').filter({ hasText: name }).locator('+ dd');
 const sizeSelect = (page: Page) => page.getByLabel('Volume size');

@@ -25,7 +25,7 @@ test('Search opens the recovery experiment, whose data points and cross-check ar
   ).toBeVisible();
   await page.getByRole('group', { name: /^Recovery/ }).focus();
   await page.keyboard.press('End');
-  await expect(page.locator('#view-reading')).toHaveText(
+  await expect(page.locator('#view-readout')).toHaveText(
     /^Mirrored MySQL, 4,000 .* records replayed/,
   );
   await page.getByText('Cross-check agrees').press('Enter');

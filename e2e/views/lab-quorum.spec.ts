@@ -18,7 +18,7 @@ const linkTo = (lab: string): string =>
   encodeLink({ run: DEFAULT_RUN, at: null, play: false, title: '', ui: { view: 'lab', lab } });
 
 const picture = (page: Page) => page.getByRole('group', { name: /^Lose a quorum/ });
-const readout = (page: Page) => page.locator('#view-reading');
+const readout = (page: Page) => page.locator('#view-readout');
 const answer = (page: Page) =>
   page.getByRole('paragraph').getByText(/^With 2 of 3, losing an AZ and one more node breaks/);
 const slider = (page: Page, name: string) => page.getByRole('slider', { name });

@@ -31,7 +31,7 @@ const linkWithSettings = (settings: string, run: Run = DEFAULT_RUN): string =>
 const LINK = linkWithSettings(SETTINGS);
 
 const picture = (page: Page) => page.getByRole('group', { name: /^Compare rules/ });
-const readout = (page: Page) => page.locator('#view-reading');
+const readout = (page: Page) => page.locator('#view-readout');
 
 test.beforeEach(async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });

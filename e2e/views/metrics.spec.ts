@@ -8,7 +8,7 @@ async function openMetricsView(page: Page): Promise<void> {
   await waitForViewReady(page);
 }
 const chart = (page: Page) => page.getByRole('group', { name: /^Metrics: / });
-const readout = (page: Page) => page.locator('#view-reading');
+const readout = (page: Page) => page.locator('#view-readout');
 const paragraphWith = (page: Page, text: RegExp) => page.getByRole('paragraph').getByText(text);
 const metricButton = (page: Page, name: string) =>
   page.getByRole('button', { name: new RegExp(`^${name}`) });

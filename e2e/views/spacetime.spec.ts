@@ -12,7 +12,7 @@ const diagram = { name: 'Space-time: messages between instances and storage node
 
 test('arrow keys move between marks and describe them, and Enter selects', async ({ page }) => {
   const picture = page.getByRole('group', diagram);
-  const readout = page.locator('#view-reading');
+  const readout = page.locator('#view-readout');
   await picture.focus();
   await picture.press('ArrowLeft');
   await expect(readout).toContainText(/\d+\.\d{3} ms, the writer|the writer.* \d+\.\d{3} ms/);
@@ -40,7 +40,7 @@ test('the focus moves to the main view when the focused element is removed, even
 });
 
 test('pattern buttons seek to a match, or report that there is none', async ({ page }) => {
-  const readout = page.locator('#view-reading');
+  const readout = page.locator('#view-readout');
   const timeUs = () => evaluateWhenSettled(page, () => window.redoscope!.time());
   await page.getByRole('button', { name: 'Quorum write', exact: true }).click();
   await expect(readout).toHaveText(/^Quorum write: the writer .*commit.* \d+/);

@@ -45,7 +45,7 @@ export class HitTargetButtons<S extends HitTarget> {
     root.addEventListener('keydown', (event) => this.#moveFocus(event));
     root.addEventListener('focusout', () => this.#showDisabledReason());
     const onFirstInteraction = (): void => {
-      container.dataset['awake'] = '';
+      container.dataset['interacted'] = '';
       this.#hasInteracted = true;
       this.#render();
     };
@@ -123,8 +123,8 @@ function updateButton(node: HTMLButtonElement, { name, action, x, y, w, h }: Hit
   const css = `left:${x}px;top:${y}px;width:${w}px;height:${h}px`;
   const reason = action?.reason ?? '';
   const cacheKey = `${name}${reason}${css}`;
-  if (node.dataset['said'] === cacheKey) return;
-  node.dataset['said'] = cacheKey;
+  if (node.dataset['rendered'] === cacheKey) return;
+  node.dataset['rendered'] = cacheKey;
   node.style.cssText = css;
   node.dataset['tone'] = action ? (action.on ? 'restore' : 'kill') : 'info';
   node.ariaLabel = name;

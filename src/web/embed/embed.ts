@@ -140,7 +140,7 @@ function mountStage(
   const notifier = new EmbedNotifier(player, () => stage.says, problems);
   // A click can change the caption without changing the player's position.
   new MutationObserver(() => notifier.scheduleFlush()).observe(
-    stage.root.querySelector('#says') as Node,
+    stage.root.querySelector('#headline') as Node,
     {
       childList: true,
     },

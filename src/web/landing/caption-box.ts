@@ -22,7 +22,7 @@ export class CaptionBox {
 
   constructor() {
     this.#headline.ariaLive = 'polite';
-    this.#headline.id = 'says';
+    this.#headline.id = 'headline';
     this.#headline.tabIndex = -1;
     const action = createElement('span', styles['prompt'], this.#prompt, ' ', this.#link);
     this.root.append(

@@ -123,7 +123,7 @@ export class LandingPage {
       back: () => this.#stepper?.controller.back(),
       openQuestions,
     });
-    stage.setAttribute('aria-labelledby', 'says');
+    stage.setAttribute('aria-labelledby', 'headline');
     this.#story.id = STORY_PANEL_ID;
     this.#story.hidden = true;
     // These IDs are the targets of the keyboard shortcuts that move between regions. The workbench

@@ -37,10 +37,10 @@ const WIDE_DESIGN: DesignBounds = { w: 1_440, top: 72, bottom: 628 };
 const PHONE_DESIGN: DesignBounds = { w: 390, top: 60, bottom: 480 };
 
 /**
- * Where the caption goes: below the picture, below it in large type for a lecture hall, or beside
+ * Where the caption goes: below the picture, below it in large type for a projector, or beside
  * it.
  */
-export type CaptionPlacement = 'below' | 'hall' | 'beside';
+export type CaptionPlacement = 'below' | 'projector' | 'beside';
 
 export function createQuestionViewport(
   widthPx: number,
@@ -50,7 +50,7 @@ export function createQuestionViewport(
   const narrow = widthPx < NARROW_WIDTH_PX;
   const isShort = heightPx < SHORT_HEIGHT_PX;
   const design = narrow ? PHONE_DESIGN : WIDE_DESIGN;
-  const top = placement === 'hall' ? 12 : narrow || isShort ? 56 : 72;
+  const top = placement === 'projector' ? 12 : narrow || isShort ? 56 : 72;
   const defaultCaptionPx = narrow ? 356 : isShort ? 246 : 266;
   const captionPx = {
     below: defaultCaptionPx,

@@ -90,7 +90,7 @@ export class AnswersCard {
       this.root.toggleAttribute('data-narrow', createQuestionViewport(width, height).narrow);
     }).observe(this.root);
     listenForPresenterKeys({
-      isOn: () => this.root.isConnected && 'hall' in this.root.dataset,
+      isOn: () => this.root.isConnected && 'projector' in this.root.dataset,
       onward: () => navigate(1),
       back: () => navigate(-1),
       leave: () => void commands.find(({ id }) => id === 'presenting')?.run(),
@@ -99,13 +99,13 @@ export class AnswersCard {
 
   /** In presentation mode, shows only the answers and hides the controls. */
   setDisplayOptions({ isPresenting }: Pick<PageDisplayOptions, 'isPresenting'>): void {
-    this.root.toggleAttribute('data-hall', isPresenting);
+    this.root.toggleAttribute('data-projector', isPresenting);
   }
 
   /** Creates the printed sheet's heading, with a URL and a QR code that lead back to the app. */
   #createHeading(): HTMLElement {
     const title = createElement('h2', undefined, this.says);
-    title.id = 'says';
+    title.id = 'headline';
     const address = `${location.host}${location.pathname}#q=1`;
     const invitation = createElement(
       'p',

@@ -101,7 +101,7 @@ export class QuestionNavBar {
           isTimeline ? landingStyles['time'] : undefined,
           ...(isTimeline ? [this.#slider] : []),
         );
-        section.dataset['is'] = isTimeline ? 'here' : i > currentIndex ? 'ahead' : 'over';
+        section.dataset['is'] = isTimeline ? 'current' : i > currentIndex ? 'upcoming' : 'past';
         return section;
       },
     );

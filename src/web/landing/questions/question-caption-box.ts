@@ -66,7 +66,7 @@ export class QuestionCaptionBox {
       this.#title,
     );
     list.ariaHasPopup = 'dialog';
-    this.#headline.id = 'says';
+    this.#headline.id = 'headline';
     this.#headline.tabIndex = -1;
     this.#headline.ariaLive = 'polite';
     const lines = createElement('div', undefined, this.#headline, this.#detail);

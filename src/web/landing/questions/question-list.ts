@@ -70,7 +70,7 @@ export class QuestionListDialog {
       mark.ariaLabel = 'answered';
       row.append(mark);
     }
-    row.dataset['is'] = isCurrent ? 'here' : isSeen ? 'seen' : 'ahead';
+    row.dataset['is'] = isCurrent ? 'current' : isSeen ? 'seen' : 'upcoming';
     return row;
   }
 

@@ -129,7 +129,7 @@ export class QuestionPage {
       navigate: (direction) => this.#navigate(direction),
       skip: () => void questions.skipToNextEvent(),
     });
-    stage.setAttribute('aria-labelledby', 'says');
+    stage.setAttribute('aria-labelledby', 'headline');
     const regions = { header, stage, playback: this.#bar.root };
     for (const [id, region] of Object.entries(regions)) Object.assign(region, { id, tabIndex: -1 });
     this.root = createElement(
@@ -173,7 +173,7 @@ export class QuestionPage {
   setDisplayOptions({ isPresenting }: Pick<PageDisplayOptions, 'isPresenting'>): void {
     if (this.#isPresenting === isPresenting) return;
     this.#isPresenting = isPresenting;
-    this.root.toggleAttribute('data-hall', isPresenting);
+    this.root.toggleAttribute('data-projector', isPresenting);
     this.#applyLayout();
   }
 
@@ -226,7 +226,7 @@ export class QuestionPage {
     const isLandscape =
       this.root.clientWidth >= LANDSCAPE_BREAKPOINT.minWidthPx &&
       heightPx < LANDSCAPE_BREAKPOINT.maxHeightPx;
-    const captionPlacement = this.#isPresenting ? 'hall' : isLandscape ? 'beside' : 'below';
+    const captionPlacement = this.#isPresenting ? 'projector' : isLandscape ? 'beside' : 'below';
     this.#viewport = createQuestionViewport(widthPx, heightPx, captionPlacement);
     const { narrow, captionY } = this.#viewport;
     this.root.toggleAttribute('data-narrow', narrow);

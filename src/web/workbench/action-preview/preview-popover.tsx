@@ -14,7 +14,7 @@ const VIEWPORT_MARGIN_PX = 8;
 const findRequesterElement = ({
   controlId,
 }: Pick<ActionPreviewState, 'controlId'>): HTMLElement | null =>
-  document.querySelector(`[data-asks="${CSS.escape(controlId)}"]`);
+  document.querySelector(`[data-preview-id="${CSS.escape(controlId)}"]`);
 
 /** Shows the action preview in a top-layer popover next to the hovered or focused control. */
 export function PreviewPopover() {

@@ -11,7 +11,7 @@ import type { Act } from '../../../sim/aurora/intervention.ts';
 import { useAppState, usePage } from '../hooks/page.ts';
 
 /** The DOM ID of the element that shows the preview. At most one such element exists at a time. */
-export const PREVIEW_ELEMENT_ID = 'foreseen';
+export const PREVIEW_ELEMENT_ID = 'action-preview';
 
 /**
  * Where a preview is shown: in the caption bar ('stage'), which keeps the diagram uncovered; in the
@@ -27,7 +27,7 @@ export const previewPlacementOf = (requester: string): string =>
 const CLOSE_DELAY_MS = 250;
 
 interface PreviewTriggerProps {
-  readonly 'data-asks': string;
+  readonly 'data-preview-id': string;
   readonly 'aria-describedby': string | undefined;
   onPointerEnter(event: PointerEvent): void;
   onPointerLeave(event: PointerEvent): void;
@@ -70,7 +70,7 @@ export function useActionPreview(act: Act | null, placement: PreviewPlacement = 
     [requesterId, actionPreview],
   );
   const props: PreviewTriggerProps = {
-    'data-asks': requesterId,
+    'data-preview-id': requesterId,
     'aria-describedby': isDescribed ? PREVIEW_ELEMENT_ID : undefined,
     onPointerEnter: ({ pointerType }) => {
       if (pointerType !== 'touch') requestPreview(false);

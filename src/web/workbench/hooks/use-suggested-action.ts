@@ -13,7 +13,7 @@ export function useSuggestedAction(): ViewAction | null {
   const run = (): void => {
     intervene(action.act);
     // The button disappears once the cluster is unblocked, so move focus to the caption.
-    document.getElementById('telling')?.focus();
+    document.getElementById('caption')?.focus();
   };
   return { label: action.label, run };
 }

@@ -51,7 +51,7 @@ export function PageFrame({
         {description}
         <RegionErrorBoundary name="Main view">{stage}</RegionErrorBoundary>
       </main>
-      <section className={styles['caption']} aria-label="Caption" id="telling" tabIndex={-1}>
+      <section className={styles['caption']} aria-label="Caption" id="caption" tabIndex={-1}>
         <RegionErrorBoundary name="Caption">{caption}</RegionErrorBoundary>
       </section>
       {panels}

@@ -120,7 +120,7 @@ const GroupAcks = ({ group, acks, startUs }: GroupAcksProps) => (
     </EntityLink>
     <ol className={styles['acks']}>
       {acks.map(({ segment, host, at, completesQuorum }) => (
-        <li key={segment} data-seals={completesQuorum || undefined}>
+        <li key={segment} data-completes-quorum={completesQuorum || undefined}>
           <EntityLink kind="node" id={host} isBadge>
             {host}
           </EntityLink>

@@ -30,7 +30,7 @@ export function PlaybackBar() {
     <div
       className={styles['playback']}
       data-arrangement={useLayoutMode()}
-      data-awaits={awaits || undefined}
+      data-awaiting={awaits || undefined}
     >
       <PlayButton />
       <StepButton />

@@ -56,7 +56,7 @@ export function ClusterView() {
       ref={element}
       className={styles['viewport']}
       data-slim={(viewport && viewport.heightPx < MIN_HEIGHT_PX) || undefined}
-      data-kill={killMode ? (hasKilled ? 'goes on' : 'invites') : undefined}
+      data-kill={killMode ? (hasKilled ? 'active' : 'prompt') : undefined}
     >
       {layout ? (
         <OverlayGrid

@@ -21,22 +21,22 @@ export function PredictionForm({ prediction, controller, precedingText }: Predic
   const selected = choice === null ? null : (prediction.choices[choice] ?? null);
   return (
     <section className={styles['prediction']} aria-label="Your prediction">
-      <p className={styles['prompt']} id="story-asks">
+      <p className={styles['prompt']} id="prediction-question">
         <StoryText text={prediction.question} precedingText={precedingText} />
       </p>
-      <ul aria-labelledby="story-asks">
+      <ul aria-labelledby="prediction-question">
         {prediction.choices.map(({ text, correct }, i) => (
           <li key={text}>
             <button
               type="button"
               className={styles['choice']}
               aria-pressed={choice === i}
-              data-right={(choice !== null && correct) || undefined}
+              data-correct={(choice !== null && correct) || undefined}
               onClick={() => controller.choosePrediction(i)}
             >
               <span>{text}</span>
               {choice !== null && correct ? (
-                <Check className={styles['icon']} data-good aria-label="Correct" />
+                <Check className={styles['icon']} data-success aria-label="Correct" />
               ) : null}
               {choice === i && !correct ? (
                 <X className={styles['icon']} aria-label="Incorrect" />

@@ -29,7 +29,7 @@ export function PuzzleList() {
                 <span className={storyStyles['subtitle']}>{puzzle.goal}</span>
               </span>
               {completed.includes(puzzleProgressKey(puzzle)) ? (
-                <Check className={storyStyles['icon']} data-good aria-label="solved" />
+                <Check className={storyStyles['icon']} data-success aria-label="solved" />
               ) : null}
             </button>
           </li>

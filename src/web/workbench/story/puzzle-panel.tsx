@@ -63,7 +63,7 @@ function PuzzleResult({ result }: { readonly result: PuzzleVerdict | null }) {
   return (
     <div className={styles['outcome']}>
       <p role="status" data-solved={solved !== null || undefined}>
-        {solved ? <Check className={storyStyles['icon']} data-good aria-hidden="true" /> : null}
+        {solved ? <Check className={storyStyles['icon']} data-success aria-hidden="true" /> : null}
         {result?.violation ? <X className={storyStyles['icon']} aria-hidden="true" /> : null}{' '}
         {result ? describeResult(result, isPlaying) : ''}
       </p>

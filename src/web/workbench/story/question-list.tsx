@@ -72,7 +72,7 @@ function ContinueStoryButton() {
   const location = last === null ? null : parseStepRef(last);
   if (!location) return null;
   return (
-    <button type="button" data-begun onClick={() => void story.open()}>
+    <button type="button" data-continue onClick={() => void story.open()}>
       Continue chapter {chapterNumberOf({ id: location.chapter })}
     </button>
   );

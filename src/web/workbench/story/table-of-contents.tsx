@@ -69,7 +69,7 @@ function ChapterItem({
           <span className={styles['subtitle']}>{chapter.question}</span>
         </span>
         {isCompleted ? (
-          <Check className={styles['icon']} data-good aria-label="completed" />
+          <Check className={styles['icon']} data-success aria-label="completed" />
         ) : (
           <span className={styles['number']}>{chapter.minutes} min</span>
         )}
@@ -94,7 +94,7 @@ function PuzzlesItem({ completed }: { readonly completed: readonly string[] }) {
           <span className={styles['subtitle']}>{PUZZLES_CHAPTER.question}</span>
         </span>
         {solved === PUZZLES.length ? (
-          <Check className={styles['icon']} data-good aria-label="all solved" />
+          <Check className={styles['icon']} data-success aria-label="all solved" />
         ) : (
           <span className={styles['number']}>
             {solved} of {PUZZLES.length} solved

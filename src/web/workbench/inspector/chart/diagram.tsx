@@ -160,8 +160,8 @@ function Arrows({ layout: { arrows, widthPx, heightPx }, focusedPath, taken }: A
           <g
             key={`${arrow.from} ${arrow.to}`}
             className={styles['arrow']}
-            data-lit={arrow.isActive || undefined}
-            data-looked={arrow.from === focusedPath || undefined}
+            data-active={arrow.isActive || undefined}
+            data-focused={arrow.from === focusedPath || undefined}
             data-taken={isTaken || undefined}
           >
             <path className={styles['line']} d={roundedArrowPath(arrow)} />
@@ -179,7 +179,7 @@ function TransitionLabels({ layout: { labels, boxes } }: { readonly layout: Char
       {labels.map(({ from, to, lines, x, y, side, isActive, w }) => (
         <span
           key={`${from} ${to}`}
-          data-lit={isActive || undefined}
+          data-active={isActive || undefined}
           data-side={side}
           style={{
             insetInlineStart: x,

@@ -59,7 +59,7 @@ function FullChartContent({
         <IconButton label="Zoom to fit" icon={Scan} kind="plain" onClick={fit} />
         <span className={styles['percent']}>{Math.round(zoom * 100)}%</span>
         <ul className={styles['legend']} aria-label="Legend">
-          <li data-is="lit">current state</li>
+          <li data-is="active">current state</li>
           <li data-is="taken">last transition</li>
           <li data-is="initial">initial state</li>
         </ul>

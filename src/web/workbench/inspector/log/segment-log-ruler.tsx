@@ -45,7 +45,7 @@ export function SegmentLogRuler({ view, segment, showsGroup }: SegmentLogRulerPr
       ))}
       <line className={styles['baseline']} x1="0" x2="100%" y1={BASELINE_Y} y2={BASELINE_Y} />
       {layout.labels.map(({ kind, row, at, text, anchor }) => (
-        <g key={`${kind} ${at}`} data-of={kind}>
+        <g key={`${kind} ${at}`} data-kind={kind}>
           {kind !== 'complete' && kind !== 'safe' ? null : (
             <line x1={`${at}%`} x2={`${at}%`} y1={POINTER_Y[row][0]} y2={POINTER_Y[row][1]} />
           )}
@@ -71,11 +71,11 @@ function Tick({ status, at }: TickProps) {
   const x = `${at}%`;
   if (status === 'safe' || status === 'missing') {
     const height = status === 'safe' ? 17 : 8;
-    return <line data-stands={status} x1={x} x2={x} y1={BASELINE_Y - height} y2={BASELINE_Y} />;
+    return <line data-status={status} x1={x} x2={x} y1={BASELINE_Y - height} y2={BASELINE_Y} />;
   }
   return (
     <rect
-      data-stands={status}
+      data-status={status}
       x={x}
       y={BASELINE_Y - PENDING_TICK_HEIGHT_PX}
       height={PENDING_TICK_HEIGHT_PX}

@@ -106,7 +106,7 @@ export function ViewCanvas<P extends Picture>(props: ViewCanvasProps<P>) {
         data-pans={props.onPan !== undefined}
         role="group"
         aria-label={props.label}
-        aria-describedby="view-reading"
+        aria-describedby="view-readout"
         data-keys="stage"
         tabIndex={0}
         onKeyDown={onKey}
@@ -120,7 +120,7 @@ export function ViewCanvas<P extends Picture>(props: ViewCanvasProps<P>) {
       />
       <p
         className={styles['readout']}
-        id="view-reading"
+        id="view-readout"
         aria-live={hovered ? 'off' : 'polite'}
         data-low={(hovered !== null && hovered.y + hovered.h < READOUT_HEIGHT_PX) || undefined}
         data-hint={readout === null || undefined}

@@ -1,7 +1,7 @@
 /**
  * Shared Playwright fixtures for the end-to-end tests, which run against the production build.
  * Specs import `test` from here, so that any console error, uncaught exception or cross-origin
- * request fails them. A test that expects errors checks the `complaints` fixture and then empties
+ * request fails them. A test that expects errors checks the `pageErrors` fixture and then empties
  * it.
  *
  * Tests open the workbench unless they use `FIRST_VISIT`, which opens the landing page.
@@ -24,11 +24,11 @@ interface Fixtures {
    * Console errors, uncaught exceptions and cross-origin requests. Must be empty when the test
    * ends.
    */
-  readonly complaints: string[];
+  readonly pageErrors: string[];
   /**
    * Opens a URL in a new browser context, as a second user would, and waits until the app is ready.
    */
-  readonly elsewhere: (url: string, options?: BrowserContextOptions) => Promise<Page>;
+  readonly openInNewContext: (url: string, options?: BrowserContextOptions) => Promise<Page>;
 }
 
 function collectPageErrors(
@@ -52,21 +52,21 @@ function collectPageErrors(
 /** A test that fails on console errors, uncaught errors and requests to any other origin. */
 export const test = base.extend<Fixtures>({
   host: ['', { option: true }],
-  complaints: [
+  pageErrors: [
     async ({ context, baseURL, host }, use) => {
-      const complaints: string[] = [];
-      collectPageErrors(context, [new URL(baseURL ?? '').origin, host], complaints);
-      await use(complaints);
-      expect(complaints).toEqual([]);
+      const pageErrors: string[] = [];
+      collectPageErrors(context, [new URL(baseURL ?? '').origin, host], pageErrors);
+      await use(pageErrors);
+      expect(pageErrors).toEqual([]);
     },
     { auto: true },
   ],
-  elsewhere: async ({ browser, baseURL, complaints }, use) => {
+  openInNewContext: async ({ browser, baseURL, pageErrors }, use) => {
     const contexts: BrowserContext[] = [];
     await use(async (url, options) => {
       const context = await browser.newContext(options);
       contexts.push(context);
-      collectPageErrors(context, [new URL(baseURL ?? '').origin], complaints);
+      collectPageErrors(context, [new URL(baseURL ?? '').origin], pageErrors);
       const page = await context.newPage();
       await page.goto(url);
       await page.evaluate(() => window.redoscope?.ready);

@@ -66,7 +66,7 @@ beforeEach(async () => {
   vi.resetModules();
   stores.clear();
   network.mockReset();
-  vi.stubGlobal('__KEPT__', [
+  vi.stubGlobal('__PRECACHE__', [
     ['./', false],
     ['transcript.html', false],
     ['assets/index-1a.js', true],

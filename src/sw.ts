@@ -13,7 +13,7 @@ type PrecacheEntry = readonly [href: string, hashed: boolean];
  * The files to precache. The build injects this list, along with `__VERSION__`, a hash of their
  * contents.
  */
-declare const __KEPT__: readonly PrecacheEntry[];
+declare const __PRECACHE__: readonly PrecacheEntry[];
 declare const __VERSION__: string;
 
 interface WorkerExtendableEvent extends Event {
@@ -43,7 +43,7 @@ interface Worker {
 
 /** Maps the absolute URL of each precached file to whether it contains a content hash. */
 const precachedFiles = new Map<string, boolean>();
-for (const [href, hashed] of __KEPT__)
+for (const [href, hashed] of __PRECACHE__)
   precachedFiles.set(new URL(href, location.href).href, hashed);
 
 const worker = self as unknown as Worker;

@@ -1,5 +1,5 @@
 # Runs all tests. Except for pull requests, it then publishes the tested build on GitHub Pages.
-# Once, in the repository's settings: Pages, Source, "GitHub Actions".
+# One-time setup: in the repository settings, set Pages > Source to "GitHub Actions".
 name: Test and publish
 
 on:
@@ -10,7 +10,7 @@ on:
 
 permissions: {}
 
-# Of several that wait, only the newest is published; none is cut off in the middle.
+# Only the newest queued run is published, and a deployment in progress is never canceled.
 # Each pull request has its own group, in which a new push cancels the previous run.
 concurrency:
   group: ${{ github.event_name == 'pull_request' && github.ref || 'pages' }}

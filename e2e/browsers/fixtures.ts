@@ -48,34 +48,34 @@ const openTab = async (browser: string, home: string) =>
  * A test that runs in the browser named by its project. It fails on page errors and saves a
  * screenshot on failure.
  */
-export const test = base.extend<{ site: TestSite; visitor: BrowserUser }, { regular: BrowserUser }>(
-  {
-    regular: [
-      // biome-ignore lint/correctness/noEmptyPattern: the empty pattern tells Playwright that no other fixture is needed
-      async ({}, use, { project }) => {
-        const home = mkdtempSync(join(tmpdir(), 'redoscope-'));
-        const tab = await openTab(project.name, home);
-        await use(new BrowserUser(tab, home));
-        await tab.close();
-        rmSync(home, { recursive: true, maxRetries: 10 });
-      },
-      { scope: 'worker', timeout: 2 * BROWSER_TIMEOUT_MS },
-    ],
-    // biome-ignore lint/correctness/noEmptyPattern: Playwright requires a destructuring pattern
-    site: async ({}, use) => {
-      const site = await serveAtNewOrigin();
-      await use(site);
-      await site.close();
+export const test = base.extend<
+  { site: TestSite; visitor: BrowserUser },
+  { workerUser: BrowserUser }
+>({
+  workerUser: [
+    // biome-ignore lint/correctness/noEmptyPattern: the empty pattern tells Playwright that no other fixture is needed
+    async ({}, use, { project }) => {
+      const home = mkdtempSync(join(tmpdir(), 'redoscope-'));
+      const tab = await openTab(project.name, home);
+      await use(new BrowserUser(tab, home));
+      await tab.close();
+      rmSync(home, { recursive: true, maxRetries: 10 });
     },
-    // Depends on `site` only for teardown order: the browser must leave the page before the server
-    // closes.
-    visitor: async ({ regular, site: _ }, use, info) => {
-      const { tab } = regular;
-      await tab.resize(1440, 900);
-      await use(regular);
-      if (info.status !== 'passed')
-        writeFileSync(info.outputPath('end.png'), await tab.screenshot());
-      await regular.leave();
-    },
+    { scope: 'worker', timeout: 2 * BROWSER_TIMEOUT_MS },
+  ],
+  // biome-ignore lint/correctness/noEmptyPattern: Playwright requires a destructuring pattern
+  site: async ({}, use) => {
+    const site = await serveAtNewOrigin();
+    await use(site);
+    await site.close();
   },
-);
+  // Depends on `site` only for teardown order: the browser must leave the page before the server
+  // closes.
+  visitor: async ({ workerUser, site: _ }, use, info) => {
+    const { tab } = workerUser;
+    await tab.resize(1440, 900);
+    await use(workerUser);
+    if (info.status !== 'passed') writeFileSync(info.outputPath('end.png'), await tab.screenshot());
+    await workerUser.leave();
+  },
+});

@@ -59,8 +59,10 @@ test.describe('killing a node', () => {
     await expect(downNode(page, 'B2')).toBeFocused();
   });
 
-  test('works by touch with the inspector button, and Undo reverts it', async ({ elsewhere }) => {
-    const page = await elsewhere('/', {
+  test('works by touch with the inspector button, and Undo reverts it', async ({
+    openInNewContext,
+  }) => {
+    const page = await openInNewContext('/', {
       hasTouch: true,
       isMobile: true,
       viewport: { width: 390, height: 844 },

@@ -68,7 +68,7 @@ test('the latest result stays visible when the window becomes narrow', async ({ 
 
 test('a statement is saved in the link, which reproduces its effect in another browser', async ({
   page,
-  elsewhere,
+  openInNewContext,
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPage(page);
@@ -78,7 +78,7 @@ test('a statement is saved in the link, which reproduces its effect in another b
     const { url, hash } = window.redoscope!;
     return { link: url(), hash: hash() };
   });
-  const other = await elsewhere(link, { reducedMotion: 'reduce' });
+  const other = await openInNewContext(link, { reducedMotion: 'reduce' });
   expect(await evaluateWhenSettled(other, () => window.redoscope!.hash())).toBe(hash);
   await runSql(other, SELECT);
   await expect(sqlResult(other, SELECT).getByRole('row', { name: '123 book' })).toBeVisible();

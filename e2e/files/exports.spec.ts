@@ -305,7 +305,7 @@ test('a scenario file saved from the dialog opens the same run', async ({ page }
 test('a shared link opens paused in another browser, with the same time, view and state', async ({
   page,
   context,
-  elsewhere,
+  openInNewContext,
 }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await openWarmedUpRun(page);
@@ -321,7 +321,7 @@ test('a shared link opens paused in another browser, with the same time, view an
     ).toBeVisible();
   });
   const link = await shareDialog(page).getByRole('textbox', { name: 'Link' }).inputValue();
-  const other = await elsewhere(link);
+  const other = await openInNewContext(link);
   expect(await readFingerprint(other)).toEqual(await readFingerprint(page));
   await expect(viewTab(other, 'Log')).toHaveAttribute('aria-selected', 'true');
   await expect(other.getByRole('heading', { name: 'C1' })).toBeVisible();

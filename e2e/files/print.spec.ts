@@ -93,7 +93,7 @@ test('the printed sheet is white, has readable text of at least 9 pt, and has no
 
 test('if the print module fails to load, printing shows an error and the page keeps working', async ({
   page,
-  complaints,
+  pageErrors,
 }) => {
   await page.route('**/assets/idle-*.js', (route) => route.abort());
   await page.addInitScript(() => {
@@ -105,8 +105,8 @@ test('if the print module fails to load, printing shows an error and the page ke
   await expect(notices).toContainText('Printing could not be loaded. Reload the page to print.');
   await expect(page.getByRole('main', { name: 'Main view' })).toBeVisible();
   expect(await page.evaluate(() => 'printed' in window)).toBe(false);
-  expect(complaints.every((each) => /Failed to|idle-/.test(each))).toBe(true);
-  complaints.length = 0;
+  expect(pageErrors.every((each) => /Failed to|idle-/.test(each))).toBe(true);
+  pageErrors.length = 0;
 });
 
 test('the print command prints the sheet and pauses playback', async ({ page }) => {

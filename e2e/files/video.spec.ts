@@ -264,13 +264,13 @@ test('a video export with a stalled encoder can be canceled without an error', a
   await expect(page.getByText('could not be created')).toHaveCount(0);
 });
 
-test('shows an error if the video library fails to load', async ({ page, complaints }) => {
+test('shows an error if the video library fails to load', async ({ page, pageErrors }) => {
   await page.route('**/assets/src-*.js', (route) => route.abort());
   await openWarmedUpRun(page);
   await page.getByRole('button', { name: 'Share', exact: true }).click();
   await shareDialog(page).getByRole('tab', { name: 'Video' }).click();
   await expect(page.getByText('The dialog could not be opened. Reload').first()).toBeVisible();
-  expect(complaints.splice(0).filter((each) => !/ERR_FAILED|Failed to fetch/.test(each))).toEqual(
+  expect(pageErrors.splice(0).filter((each) => !/ERR_FAILED|Failed to fetch/.test(each))).toEqual(
     [],
   );
 });

@@ -205,7 +205,7 @@ test('the write quorum selector shows the same moment under a different quorum',
 test('Share copies a link immediately, and the link opens the same state', async ({
   page,
   context,
-  elsewhere,
+  openInNewContext,
 }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.goto('/');
@@ -227,7 +227,7 @@ test('Share copies a link immediately, and the link opens the same state', async
   await page.getByRole('button', { name: 'Share' }).click();
   await card.getByRole('button', { name: 'Close' }).click();
   await expect(card).toBeHidden();
-  const other = await elsewhere(link);
+  const other = await openInNewContext(link);
   await expect(nodeButton(other, 'B2')).toHaveAccessibleName('Restart B2');
 });
 

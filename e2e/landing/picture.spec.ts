@@ -55,7 +55,7 @@ test('a disabled button explains why it is disabled', async ({ page }) => {
   await expect(button(page, 'Kill A1')).toHaveAttribute('aria-disabled', 'false');
 });
 
-test('a drawing error is reported once, and the run continues', async ({ page, complaints }) => {
+test('a drawing error is reported once, and the run continues', async ({ page, pageErrors }) => {
   await page.addInitScript(() => {
     for (const { prototype } of [CanvasRenderingContext2D, OffscreenCanvasRenderingContext2D]) {
       const { fillText } = prototype;
@@ -76,7 +76,7 @@ test('a drawing error is reported once, and the run continues', async ({ page, c
   await expect(note).toBeVisible();
   await button(page, 'Kill A1').click();
   await expect(caption(page)).toHaveText('Five nodes left: writes continue.');
-  await expect.poll(() => complaints.splice(0)).toEqual(['uncaught: drawing failed']);
+  await expect.poll(() => pageErrors.splice(0)).toEqual(['uncaught: drawing failed']);
   // The picture tries to draw again when the run advances.
   await name('Redoscope');
   await expect(note).toHaveCount(0);
@@ -88,5 +88,5 @@ test('a drawing error is reported once, and the run continues', async ({ page, c
   await note.getByRole('button', { name: 'Try again' }).click();
   await expect(note).toHaveCount(0);
   await expect(page.locator('canvas[data-surface]')).toBeVisible();
-  await expect.poll(() => complaints.splice(0)).toEqual(['uncaught: drawing failed']);
+  await expect.poll(() => pageErrors.splice(0)).toEqual(['uncaught: drawing failed']);
 });

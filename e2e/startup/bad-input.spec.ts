@@ -94,7 +94,7 @@ test('a damaged, truncated, oversized, too new or hostile link shows an error an
 
 test('a link still opens after percent-encoding and trailing punctuation, and an unrelated fragment is ignored', async ({
   page,
-  elsewhere,
+  openInNewContext,
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openPage(page, `${link.replaceAll('_', '%5F')}%26t%3D5.000ms%26simple%3D1).`);
@@ -106,7 +106,7 @@ test('a link still opens after percent-encoding and trailing punctuation, and an
   });
   await expect(page.getByRole('main', { name: 'Link problem' })).toHaveCount(0);
   expect(await readFingerprint(page)).toMatchObject({ position: { timeUs: 5_000 } });
-  const other = await elsewhere('/#top');
+  const other = await openInNewContext('/#top');
   expect(await other.evaluate(() => window.redoscope!.run().scenario.id)).toBe('one-group');
   await expect(other.getByRole('main', { name: 'Link problem' })).toHaveCount(0);
 });

@@ -43,12 +43,12 @@ test.describe('on a touch screen', () => {
   for (const size of PHONES) testNoLayoutShift(size);
 });
 
-test('shows an error if the rest of the page fails to load', async ({ page, complaints }) => {
+test('shows an error if the rest of the page fails to load', async ({ page, pageErrors }) => {
   await page.route('**/assets/mount-*.js', (route) => route.abort());
   await page.goto('./');
   await expect(page.getByRole('alert')).toHaveText(/could not be loaded. Please reload it/);
   await expect(page.locator('canvas').first()).toBeVisible();
   // The only expected errors are the browser's own messages about the failed request.
-  expect(complaints.every((each) => each.includes('Failed to load resource'))).toBe(true);
-  complaints.length = 0;
+  expect(pageErrors.every((each) => each.includes('Failed to load resource'))).toBe(true);
+  pageErrors.length = 0;
 });

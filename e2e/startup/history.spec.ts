@@ -49,7 +49,7 @@ test('a new link opens even while the page has a URL update pending', async ({ p
 
 test('a view whose chunk was removed by a new build offers a reload that keeps the run', async ({
   page,
-  complaints,
+  pageErrors,
 }) => {
   await openPage(page, linkWithSeed(11));
   await waitForIdleModules(page);
@@ -66,6 +66,6 @@ test('a view whose chunk was removed by a new build offers a reload that keeps t
   await reload.click();
   await expect(page.getByRole('group', { name: /^Log: / })).toBeVisible();
   expect(await describeRun(page)).toBe('first-write 11 0');
-  expect(complaints.every((each) => /Failed to|Unable to|log-view|404/.test(each))).toBe(true);
-  complaints.length = 0;
+  expect(pageErrors.every((each) => /Failed to|Unable to|log-view|404/.test(each))).toBe(true);
+  pageErrors.length = 0;
 });

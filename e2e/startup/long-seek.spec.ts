@@ -24,10 +24,10 @@ const stopButton = (page: Page) => page.getByRole('button', { name: 'Stop here' 
 
 test('a link far into a run shows seek progress and can be stopped', async ({
   page,
-  elsewhere,
+  openInNewContext,
 }) => {
   const link = await createDistantLink(page);
-  const otherPage = await elsewhere('about:blank');
+  const otherPage = await openInNewContext('about:blank');
   await otherPage.goto(link);
   await expect(progressBar(otherPage)).toBeVisible();
   await expectAccessible(otherPage);

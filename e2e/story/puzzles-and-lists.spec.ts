@@ -19,7 +19,7 @@ async function openPuzzle(page: Page, title: RegExp): Promise<void> {
 
 test('a puzzle can be solved, stays solved, and its solution can be shared', async ({
   page,
-  elsewhere,
+  openInNewContext,
 }) => {
   await openWarmedUpRun(page);
   await openPuzzle(page, /Catch up without a writer/);
@@ -37,7 +37,9 @@ test('a puzzle can be solved, stays solved, and its solution can be shared', asy
   await expect(puzzle.getByRole('status')).toContainText('Solved at');
   await expect(puzzle.getByRole('button', { name: 'Copy link to my solution' })).toBeVisible();
 
-  const otherPage = await elsewhere(await evaluateWhenSettled(page, () => window.redoscope!.url()));
+  const otherPage = await openInNewContext(
+    await evaluateWhenSettled(page, () => window.redoscope!.url()),
+  );
   await openPuzzle(otherPage, /Catch up without a writer/);
   const shared = panelRegion(otherPage, 'Catch up without a writer');
   await expect(shared.getByRole('status')).toContainText('Solved at');

@@ -62,12 +62,17 @@ test('a step can be completed by hand, and the story can resume after another ru
   await expect(first.getByRole('heading', { name: 'Result' })).toBeFocused();
 });
 
-test('a link created at a story step opens the same step and run', async ({ page, elsewhere }) => {
+test('a link created at a story step opens the same step and run', async ({
+  page,
+  openInNewContext,
+}) => {
   await openWarmedUpRun(page);
   await openChapter(page, /^5\b.*Four of six/);
   await panel(page).getByRole('button', { name: 'Show me' }).click();
   await expect(panel(page).getByText(/^The fourth ack/)).toBeVisible();
-  const otherPage = await elsewhere(await evaluateWhenSettled(page, () => window.redoscope!.url()));
+  const otherPage = await openInNewContext(
+    await evaluateWhenSettled(page, () => window.redoscope!.url()),
+  );
   await expect(panel(otherPage).getByText(/^The fourth ack/)).toBeVisible();
   const hashes = await Promise.all(
     [page, otherPage].map((each) => evaluateWhenSettled(each, () => window.redoscope!.hash())),
@@ -87,7 +92,7 @@ test('story progress persists across page loads', async ({ page }) => {
 
 test('if the chapters fail to load, the panel shows an error and can retry', async ({
   page,
-  complaints,
+  pageErrors,
 }) => {
   await page.route('**/assets/chapters-*.js', (route) => route.abort());
   await openWarmedUpRun(page);
@@ -99,8 +104,8 @@ test('if the chapters fail to load, the panel shows an error and can retry', asy
   await panel(page).getByRole('button', { name: 'Try again' }).click();
   await expect(panel(page).getByRole('button', { name: /^5\b.*Four of six/ })).toBeVisible();
   // The only expected errors are the browser's own messages about the aborted request.
-  expect(complaints.filter((each) => !/ERR_FAILED/.test(each))).toEqual([]);
-  complaints.length = 0;
+  expect(pageErrors.filter((each) => !/ERR_FAILED/.test(each))).toEqual([]);
+  pageErrors.length = 0;
 });
 
 test('a question opens in the simple view, and All tools returns to the story', async ({

@@ -111,7 +111,7 @@ test('a link copied after each of two hundred events opens at that event', async
 
 test('links to individual events open at those events in a new browser context', async ({
   page,
-  elsewhere,
+  openInNewContext,
 }) => {
   await page.setViewportSize(SMALL_VIEWPORT);
   await openPage(page);
@@ -122,7 +122,7 @@ test('links to individual events open at those events in a new browser context',
   expect(ties.length).toBeGreaterThan(3);
   const sample = [steps[0]!, ...ties.slice(0, 3), ties.at(-1)!, steps[59]!];
   for (const { link, hash, position } of sample) {
-    const other = await elsewhere(link, { viewport: SMALL_VIEWPORT });
+    const other = await openInNewContext(link, { viewport: SMALL_VIEWPORT });
     await expect(button(other, 'Play')).toBeVisible();
     expect(await readFingerprint(other)).toEqual({ hash, position });
     await other.close();
@@ -206,7 +206,7 @@ test('the timeline keys pause playback and match the step commands', async ({ pa
 test('a copied link opens paused with the same time, selection and state', async ({
   page,
   context,
-  elsewhere,
+  openInNewContext,
 }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.emulateMedia({ reducedMotion: 'no-preference' });
@@ -226,7 +226,7 @@ test('a copied link opens paused with the same time, selection and state', async
   await expect(page.getByText('Link copied')).toBeVisible();
   const link = await page.evaluate(() => navigator.clipboard.readText());
 
-  const other = await elsewhere(link, { viewport: { width: 1440, height: 900 } });
+  const other = await openInNewContext(link, { viewport: { width: 1440, height: 900 } });
   await expect(button(other, 'Play')).toBeVisible();
   await expect(other.getByRole('heading', { name: 'B2' })).toBeVisible();
   await expect(other.getByText(shown!).first()).toBeVisible();

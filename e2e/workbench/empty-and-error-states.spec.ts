@@ -117,7 +117,7 @@ test('several out-of-range settings produce one notice that lists them', async (
 test('an internal engine error shows a card with Copy report and Step back', async ({
   page,
   context,
-  complaints,
+  pageErrors,
 }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await openWarmedUpRun(page);
@@ -147,13 +147,13 @@ test('an internal engine error shows a card with Copy report and Step back', asy
     before.position.timeUs + 100_000,
   );
   // The invariant checker runs its own copy of the engine and hits the same error.
-  expect(complaints.every((each) => each.includes('VDL above VCL'))).toBe(true);
-  complaints.length = 0;
+  expect(pageErrors.every((each) => each.includes('VDL above VCL'))).toBe(true);
+  pageErrors.length = 0;
 });
 
 test('a view that fails to draw shows an error card while playback continues', async ({
   page,
-  complaints,
+  pageErrors,
 }) => {
   await openWarmedUpRun(page);
   await tab(page, 'Log').click();
@@ -183,13 +183,13 @@ test('a view that fails to draw shows an error card while playback continues', a
   await expect(card).toBeHidden();
   await expect(page.getByText(/^The durable LSN \(VDL\) is \d+/).first()).toBeVisible();
   // The injected error is logged. No other error is allowed.
-  expect(complaints.every((each) => each.includes('injected drawing failure'))).toBe(true);
-  complaints.length = 0;
+  expect(pageErrors.every((each) => each.includes('injected drawing failure'))).toBe(true);
+  pageErrors.length = 0;
 });
 
 test('a dialog that fails to load shows a notice, and other dialogs still open', async ({
   page,
-  complaints,
+  pageErrors,
 }) => {
   await page.route('**/assets/share-*.js', (route) => route.abort());
   await openWarmedUpRun(page);
@@ -200,8 +200,8 @@ test('a dialog that fails to load shows a notice, and other dialogs still open',
   );
   await page.keyboard.press('?');
   await expect(page.getByRole('dialog', { name: 'Keyboard' })).toBeVisible();
-  expect(complaints.every((each) => /Failed to|share-/.test(each))).toBe(true);
-  complaints.length = 0;
+  expect(pageErrors.every((each) => /Failed to|share-/.test(each))).toBe(true);
+  pageErrors.length = 0;
 });
 
 test('a protection group without records shows which pages will appear there', async ({ page }) => {

@@ -185,8 +185,10 @@ test('the layout does not shift while the page loads', async ({ page }) => {
   expect(shift).toBeLessThan(0.02);
 });
 
-test('at 200% zoom, F6 reaches every region and no content is cut off', async ({ elsewhere }) => {
-  const page = await elsewhere('/', {
+test('at 200% zoom, F6 reaches every region and no content is cut off', async ({
+  openInNewContext,
+}) => {
+  const page = await openInNewContext('/', {
     viewport: { width: 720, height: 450 },
     deviceScaleFactor: 2,
     reducedMotion: 'reduce',

@@ -27,7 +27,7 @@ test.beforeEach(async ({ page }) => {
 
 test('applying settings restarts the run, is saved in the link, and can be undone', async ({
   page,
-  elsewhere,
+  openInNewContext,
 }) => {
   await seek(page, 20_000);
   const before = await readRun(page);
@@ -67,7 +67,7 @@ test('applying settings restarts the run, is saved in the link, and can be undon
   });
   const { instances } = await readState(page);
   expect(instances.filter(({ role }) => role === 'replica')).toHaveLength(4);
-  const otherPage = await elsewhere(url);
+  const otherPage = await openInNewContext(url);
   expect(await readRun(otherPage)).toEqual(run);
 
   await undo.click();

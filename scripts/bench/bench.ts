@@ -30,7 +30,7 @@ const browserSuites = {
 const suiteNames = ['engine', ...Object.keys(browserSuites)];
 const { only = 'all' } = values;
 if (!['all', 'page', ...suiteNames].includes(only))
-  throw new Error(`--only is one of page, ${suiteNames}`);
+  throw new Error(`--only must be one of page, ${suiteNames}`);
 /** True if `--only` includes the suite. The value `page` selects every suite except the engine. */
 const isSelected = (suite: string): boolean =>
   only === 'all' || only === suite || (only === 'page' && suite !== 'engine');

@@ -93,15 +93,15 @@ export async function benchmarkEmbeds(site: ServedSite): Promise<readonly Result
   const frameRow = (label: string, { intervalsMs, taskMsPerSecond }: FrameSample): ResultRow => ({
     label,
     budget: '60 frames/s',
-    measured: `p50 ${formatNumber(quantile(intervalsMs, 0.5))} ms, p95 ${formatNumber(quantile(intervalsMs, 0.95))} ms, longest ${formatNumber(quantile(intervalsMs, 1))} ms, ${formatNumber(taskMsPerSecond)} ms/s`,
+    measured: `p50 ${formatNumber(quantile(intervalsMs, 0.5))} ms, p95 ${formatNumber(quantile(intervalsMs, 0.95))} ms, max ${formatNumber(quantile(intervalsMs, 1))} ms, ${formatNumber(taskMsPerSecond)} ms/s`,
     passes: quantile(intervalsMs, 0.5) <= 17.5,
   });
   return [
-    frameRow('One run in an article: from frame to frame, main thread', single),
-    frameRow(`${EMBED_COUNT} runs in an article`, playing),
-    frameRow(`${EMBED_COUNT} runs, scrolled through`, scrolled),
+    frameRow('One embed in an article: frame interval, main thread', single),
+    frameRow(`${EMBED_COUNT} embeds in an article`, playing),
+    frameRow(`${EMBED_COUNT} embeds, while scrolling`, scrolled),
     resultRow(
-      `${EMBED_COUNT} runs out of sight: main thread`,
+      `${EMBED_COUNT} embeds off screen: main thread`,
       '≤ 10 ms/s',
       offscreenLoad,
       'ms/s',

@@ -57,7 +57,7 @@ async function measureInBrowser(folder: string) {
     await page.addScriptTag({ type: 'module', path });
     await page.waitForFunction(() => window.engineSpeeds !== undefined);
     const speeds = await page.evaluate(() => window.engineSpeeds?.());
-    if (speeds === undefined) throw new Error('the engine is not in the page');
+    if (speeds === undefined) throw new Error('the engine benchmark did not load in the page');
     return { ...speeds, version: browser.version() };
   } finally {
     await browser.close();
@@ -68,7 +68,7 @@ async function measureInBrowser(folder: string) {
 function budgetedThroughputRow(runtime: string, eventsPerSecond: readonly number[]): ResultRow {
   const speed = summarizeSamples(eventsPerSecond);
   return {
-    label: `Engine in ${runtime}, with accounts and keyframes`,
+    label: `Engine in ${runtime}, with event cache and keyframes`,
     budget: '≥ 450 000 events/s, aim 600 000',
     measured: formatWithRange(speed, 'events/s'),
     passes: speed.median >= 450_000,
@@ -96,15 +96,15 @@ export async function benchmarkEngine(
   const worst = Math.max(stepMs.forward.max, stepMs.back.max);
   return [
     budgetedThroughputRow(`Chromium ${inBrowser.version}`, inBrowser.withHistory),
-    throughputRow('The kernel alone, without history', inBrowser.kernelOnly),
+    throughputRow('Kernel only, without history', inBrowser.kernelOnly),
     budgetedThroughputRow(`Node ${process.versions.node}`, metrics.withHistory.byWallTime),
-    throughputRow('The same by processor time', metrics.withHistory.byCpuTime),
-    throughputRow('The kernel alone, without history', metrics.kernelOnly.byWallTime),
-    throughputRow('The same by processor time', metrics.kernelOnly.byCpuTime),
-    throughputRow('The kernel with every rule looking on', metrics.withChecker.byWallTime),
-    throughputRow('The same by processor time', metrics.withChecker.byCpuTime),
+    throughputRow('Same, by CPU time', metrics.withHistory.byCpuTime),
+    throughputRow('Kernel only, without history', metrics.kernelOnly.byWallTime),
+    throughputRow('Same, by CPU time', metrics.kernelOnly.byCpuTime),
+    throughputRow('Kernel with all invariants checked', metrics.withChecker.byWallTime),
+    throughputRow('Same, by CPU time', metrics.withChecker.byCpuTime),
     {
-      label: 'Heap that a million events with history add',
+      label: 'Heap growth per million events, with history',
       budget: '< 200 MB',
       measured: `${formatNumber(metrics.megabytesAfterMillion)} MB`,
       passes: metrics.megabytesAfterMillion < 200,
@@ -116,7 +116,7 @@ export async function benchmarkEngine(
       passes: ratio <= 1.5,
     },
     {
-      label: 'The whole view over as many groups',
+      label: 'Full view, same group counts',
       budget: '',
       measured: `${byGroups.map(({ viewMs }) => formatNumber(viewMs)).join(', ')} ms`,
       passes: null,
@@ -128,9 +128,9 @@ export async function benchmarkEngine(
       passes: seekMs.p50 <= 3 && seekMs.p95 <= 15,
     },
     {
-      label: 'Step one event, either way',
+      label: 'Step one event, forward or back',
       budget: '≤ 8 ms',
-      measured: `${formatNumber(step)} ms, at worst ${formatNumber(worst)} ms`,
+      measured: `${formatNumber(step)} ms, max ${formatNumber(worst)} ms`,
       passes: step <= 8,
     },
     {

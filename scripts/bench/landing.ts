@@ -31,22 +31,28 @@ async function benchmarkLoad(site: ServedSite): Promise<readonly ResultRow[]> {
   const script = gzippedScriptKb(site, earlyRequests);
   return [
     latencyBudgetRow(
-      'Simple stage: live picture',
+      'Landing page: live picture',
       500,
       timings.map(({ pictureMs }) => pictureMs),
     ),
     latencyBudgetRow(
-      'Simple stage: total blocking time',
+      'Landing page: total blocking time',
       50,
       timings.map(({ blockedMs }) => blockedMs),
     ),
     {
-      label: 'Simple stage: requests before the picture',
+      label: 'Landing page: requests before the picture',
       budget: '≤ 12',
       measured: String(requests),
       passes: requests <= 12,
     },
-    resultRow('Simple stage: script before it', '≤ 140 kB gzip', script, 'kB', script <= 140),
+    resultRow(
+      'Landing page: script before the picture',
+      '≤ 140 kB gzip',
+      script,
+      'kB',
+      script <= 140,
+    ),
   ];
 }
 
@@ -54,7 +60,7 @@ async function benchmarkPlayback(site: ServedSite): Promise<readonly ResultRow[]
   const benchPage = await openBenchPage(site);
   // Playback starts automatically. Wait for the modules that load when the browser is idle.
   await benchPage.page.waitForTimeout(3_000);
-  const rows = await benchmarkFrameRate('Simple stage, playing', benchPage);
+  const rows = await benchmarkFrameRate('Landing page, playing', benchPage);
   await closeBenchPage(benchPage);
   return rows;
 }
@@ -71,8 +77,8 @@ async function benchmarkStepping(site: ServedSite): Promise<readonly ResultRow[]
   const states = await measureStepLatency(benchPage);
   await closeBenchPage(benchPage);
   return [
-    latencyBudgetRow('Simple stage: Step painted', 16, paints),
-    latencyBudgetRow('Simple stage: state there after Step', 8, states),
+    latencyBudgetRow('Landing page: Step painted', 16, paints),
+    latencyBudgetRow('Landing page: state updated after Step', 8, states),
   ];
 }
 

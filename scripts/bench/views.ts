@@ -89,7 +89,7 @@ async function benchmarkLargestFleet(site: ServedSite): Promise<readonly ResultR
   const medianIntervalMs = quantileOf(frames, 0.5);
   return [
     {
-      label: 'Fleet of 13,108 groups, dragged: time from frame to frame',
+      label: 'Fleet of 13,108 groups, dragged: frame interval',
       budget: '60 frames/s',
       measured: `p50 ${formatNumber(medianIntervalMs)} ms, p95 ${formatNumber(quantileOf(frames, 0.95))} ms`,
       passes: medianIntervalMs <= 17.5,

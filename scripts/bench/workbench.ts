@@ -72,7 +72,7 @@ async function benchmarkLoad(site: ServedSite): Promise<readonly ResultRow[]> {
       pluck(({ pictureMs }) => pictureMs),
     ),
     latencyBudgetRow(
-      'Live cluster, and the whole page around it',
+      'Live cluster and the rest of the page',
       500,
       pluck(({ liveMs }) => liveMs),
     ),
@@ -88,13 +88,13 @@ async function benchmarkPlayback(site: ServedSite): Promise<readonly ResultRow[]
   const benchPage = await openBenchPage(site);
   await benchPage.page.evaluate(() => window.redoscope?.play());
   await benchPage.page.waitForTimeout(2_000);
-  const rows = await benchmarkFrameRate('Default page', benchPage);
+  const rows = await benchmarkFrameRate('Workbench', benchPage);
   const growth = await measureHeapGrowth(benchPage);
   await closeBenchPage(benchPage);
   return [
     ...rows,
     resultRow(
-      'Default page: heap growth',
+      'Workbench: heap growth',
       '≤ 0.1 MB/min once history is full',
       growth,
       'MB/min',

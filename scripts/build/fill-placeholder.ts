@@ -8,6 +8,6 @@ export function fillPlaceholder(
   content: string,
 ): string {
   const parts = text.split(placeholder);
-  if (parts.length === 1) throw new Error(`there is no ${placeholder} to be filled`);
+  if (parts.length === 1) throw new Error(`placeholder ${placeholder} was not found`);
   return parts.join(content);
 }

@@ -23,7 +23,7 @@ const urlOf = (name: string): string => (name === 'index.html' ? './' : name);
  * contents. `index.html` gets the same version hash.
  */
 export const precacheManifestPlugin: Plugin = {
-  name: 'kept-files',
+  name: 'precache-manifest',
   apply: 'build',
   // Must run after Vite has emitted `index.html`.
   enforce: 'post',
@@ -35,7 +35,7 @@ export const precacheManifestPlugin: Plugin = {
     const built = Object.values(bundle).filter(
       ({ fileName }) => fileName !== SERVICE_WORKER_FILE && fileName !== ELEMENT_SCRIPT_FILE,
     );
-    if (page?.type !== 'asset') this.error('the page is not there to be kept');
+    if (page?.type !== 'asset') this.error('cannot precache index.html: it is not in the bundle');
     const hash = createHash('sha256');
     const manifest: (readonly [address: string, hashed: boolean])[] = [];
     for (const file of built) {
@@ -51,7 +51,7 @@ export const precacheManifestPlugin: Plugin = {
     const version = hash.digest('hex').slice(0, 16);
     // The app requests the standalone page with its own version hash as the query string.
     manifest.push([`${STANDALONE_PAGE_FILE}?${version}`, true]);
-    const codeWithManifest = fillPlaceholder(worker.code, '__KEPT__', JSON.stringify(manifest));
+    const codeWithManifest = fillPlaceholder(worker.code, '__PRECACHE__', JSON.stringify(manifest));
     worker.code = fillPlaceholder(codeWithManifest, '__VERSION__', JSON.stringify(version));
     page.source = fillPlaceholder(String(page.source), '__VERSION__', version);
   },

@@ -26,10 +26,11 @@ async function buildStandalonePage(): Promise<string> {
       rolldownOptions: { input: 'src/web/standalone/main.ts', output: { codeSplitting: false } },
     },
   });
-  if (!('output' in bundled)) throw new Error('the standalone page is not one bundle');
+  if (!('output' in bundled))
+    throw new Error('the standalone page did not produce a single bundle');
   const [{ code }, styles, ...others] = bundled.output;
   if (styles?.type !== 'asset' || others.length > 0)
-    throw new Error('the standalone page is not one script and one style sheet');
+    throw new Error('the standalone page must have exactly one script and one style sheet');
   // Escape non-ASCII characters, so that the script's CSP hash stays valid if the page is served in
   // another encoding.
   const script = code.replace(
@@ -38,7 +39,7 @@ async function buildStandalonePage(): Promise<string> {
   );
   const style = String(styles.source);
   if (/<!--|<\/script/i.test(script) || /<\/style|[^\0-\x7f]/i.test(style))
-    throw new Error('the script or the style of the standalone page cannot stand in it');
+    throw new Error('the script or style sheet of the standalone page cannot be inlined safely');
   const icon = readFileSync('public/favicon.svg', 'base64');
   const parts = {
     __SCRIPT_HASH__: cspHash(script),

@@ -9,7 +9,7 @@ const STUB_ID = `\0${STUBBED_MODULE}`;
  * animation is a function of simulated time.
  */
 export const stubD3TransitionPlugin: Plugin = {
-  name: 'without-transitions',
+  name: 'stub-d3-transition',
   enforce: 'pre',
   apply: 'build',
   resolveId: (id) => (id === STUBBED_MODULE ? STUB_ID : null),

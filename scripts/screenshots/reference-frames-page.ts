@@ -45,7 +45,7 @@ function mountSurface(widthPx: number, heightPx: number) {
 
 window.draw = async ({ frameName, theme, widthPx, heightPx }) => {
   const frame = referenceFrames().find(({ name }) => name === frameName);
-  if (!frame) throw new Error(`There is no plate ${frameName}.`);
+  if (!frame) throw new Error(`Unknown reference frame: ${frameName}.`);
   const weights = ['400', '500', '650', '700'].map((w) => `${w} 14px "Inter Variable"`);
   await Promise.all(
     [...weights, '500 12px "JetBrains Mono Variable"'].map((f) => document.fonts.load(f, 'A→×…–')),

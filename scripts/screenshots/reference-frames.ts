@@ -115,7 +115,7 @@ async function printFrameTimes(page: Page): Promise<void> {
         flights,
         events,
       ] as const);
-      const label = `${flights} flights${events ? ', an event a frame' : ''}`;
+      const label = `${flights} flights${events ? ', one event per frame' : ''}`;
       console.log(`${label}: build ${buildMs.toFixed(2)} ms, paint ${paintMs.toFixed(2)} ms`);
     }
   }

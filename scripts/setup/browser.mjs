@@ -55,7 +55,7 @@ const canLaunch = (/** @type {string} */ path) =>
 export function ensureBrowser() {
   const override = process.env['CHROMIUM'];
   if (override && !existsSync(override)) {
-    console.error(`CHROMIUM names ${override}, which does not exist.`);
+    console.error(`CHROMIUM is set to ${override}, which does not exist.`);
     process.exit(1);
   }
   if (isRoot && isDebian && !override && !findOnPath([HEADLESS_SHELL]))

@@ -73,7 +73,7 @@ test('the printed transcript is dark on white, shows its answers, and does not s
       getComputedStyle(document.querySelector(selector) as Element);
     return {
       paper: styleOf('body').backgroundColor,
-      ink: styleOf('.step p').color,
+      textColor: styleOf('.step p').color,
       picture: styleOf('figure').breakInside,
       chapter: styleOf('.chapter').breakBefore,
       smallest: Math.min(
@@ -85,7 +85,7 @@ test('the printed transcript is dark on white, shows its answers, and does not s
   });
   expect(styles).toEqual({
     paper: 'rgb(255, 255, 255)',
-    ink: 'rgb(20, 26, 42)',
+    textColor: 'rgb(20, 26, 42)',
     picture: 'avoid',
     chapter: 'page',
     // 9 pt is 12 px.

@@ -60,7 +60,7 @@ window.draw = async ({ frameName, theme, widthPx, heightPx }) => {
     frame.view,
     frame.shownUs,
     layout,
-    { ...frame.look, theme },
+    { ...frame.options, theme },
     surface.measure,
   );
   surface.paint(scene, ALL_LAYERS);
@@ -97,7 +97,7 @@ window.time = async (flights, events) => {
     { coarsePointer: false, focusGroup: 0 },
   );
   const options = {
-    ...referenceFrames()[0]!.look,
+    ...referenceFrames()[0]!.options,
     lod: flights > 60 ? (1 as const) : (0 as const),
   };
   const builder = createClusterSceneBuilder(surface.measure);

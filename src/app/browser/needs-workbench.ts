@@ -5,7 +5,7 @@ const WORKBENCH_DEFAULTS = {
   tab: 'cluster',
   asTable: false,
   legend: false,
-  chartAsked: null,
+  chartRequest: null,
   followedTxn: null,
   storyPage: 'questions',
   puzzle: null,

@@ -48,7 +48,7 @@ describe('skipping to what happens next', () => {
   it('completes a failover in a few key presses', async () => {
     const { player, act, press, situation: status } = await setUp();
     act({ op: 'crash', target: 'W' });
-    expect(status()).toMatchObject({ awaits: true, awaited: null });
+    expect(status()).toMatchObject({ isAwaiting: true, awaited: null });
     await press(6);
     expect(currentWriter(player.view())).toMatchObject({ id: 'R1', state: 'open' });
     expect(player.position().timeUs).toBeGreaterThan(5_000_000);
@@ -73,7 +73,7 @@ describe('skipping to what happens next', () => {
     const config = { ...scenario.config, hostsPerZone: 2 };
     player.open({ scenario: { ...scenario, config }, seed, interventions: [] });
     act({ op: 'crash', target: 'B1' }, { op: 'crash-zone', az: 'C' }, { op: 'crash', target: 'W' });
-    for (let presses = 0; status().awaits; presses++) {
+    for (let presses = 0; status().isAwaiting; presses++) {
       expect(presses).toBeLessThan(8);
       await press();
     }
@@ -104,7 +104,7 @@ describe('skipping to what happens next', () => {
     act(STOP_WORKLOAD);
     expect(skip.enabled()).toBe('No events are pending. Send a write or a read first.');
     act({ op: 'crash', target: 'B1' }, { op: 'crash-zone', az: 'C' });
-    expect(status()).toMatchObject({ awaits: false, awaited: 'B1' });
+    expect(status()).toMatchObject({ isAwaiting: false, awaited: 'B1' });
     const before = player.position();
     await press();
     expect(player.position()).toEqual(before);

@@ -54,8 +54,8 @@ const skipCommand = (player: RunPlayer, store: AppStore): Command => ({
   keys: ['J'],
   keywords: ['fast forward', 'jump ahead', 'wait'],
   enabled: () => {
-    const { awaits, awaited, action } = store.getState().summary.status;
-    if (awaits || hasControlMessageInFlight(player)) return true;
+    const { isAwaiting, awaited, action } = store.getState().summary.status;
+    if (isAwaiting || hasControlMessageInFlight(player)) return true;
     if (awaited && action) return `The cluster cannot recover on its own. ${action.label} first.`;
     const hasPendingWork =
       currentWorkload(player).on || player.view().clients.some(isAwaitingReply);
@@ -68,9 +68,10 @@ const skipCommand = (player: RunPlayer, store: AppStore): Command => ({
     // If the user submitted SQL, skip to its reply rather than to another client's commit.
     const isConsoleWaiting = (): boolean =>
       player.view().clients.some((client) => client.kind === 'console' && isAwaitingReply(client));
-    const awaits = (): boolean => store.getState().summary.status.awaits || isConsoleWaiting();
-    return awaits()
-      ? skipToEvent(player, isStatusChangeOrConsoleReply, awaits)
+    const isAwaiting = (): boolean =>
+      store.getState().summary.status.isAwaiting || isConsoleWaiting();
+    return isAwaiting()
+      ? skipToEvent(player, isStatusChangeOrConsoleReply, isAwaiting)
       : skipToEvent(
           player,
           (event) => isStatusChangeOrConsoleReply(event) || isCommitEvent(event),

@@ -105,7 +105,7 @@ export class DryRunRecorder {
 
   get last(): DryRunSample {
     const last = this.samples.at(-1);
-    if (last === undefined) throw new Error('a run is looked at before it is played on');
+    if (last === undefined) throw new Error('the recorder must observe the run before it advances');
     return last;
   }
 

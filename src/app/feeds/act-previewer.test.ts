@@ -30,7 +30,7 @@ async function setUp() {
     go: advance,
     answered: waitForResult,
     player,
-    said: announcements,
+    announcements,
     address,
   };
 }
@@ -50,7 +50,7 @@ it('computes a preview after a delay and keeps it until the request is canceled'
 });
 
 it('stops computing and announces nothing when the request is canceled early', async () => {
-  const { foresight: previewer, now: preview, go: advance, said: announcements } = await setUp();
+  const { foresight: previewer, now: preview, go: advance, announcements } = await setUp();
   previewer.request({ ...REQUEST, shouldAnnounce: true });
   await advance(2);
   previewer.cancel('a');
@@ -65,7 +65,7 @@ it('announces the preview when it was requested from the keyboard', async () => 
     foresight: previewer,
     now: preview,
     answered: waitForResult,
-    said: announcements,
+    announcements,
   } = await setUp();
   previewer.request({ ...REQUEST, shouldAnnounce: true });
   await waitForResult();

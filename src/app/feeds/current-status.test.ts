@@ -19,7 +19,7 @@ it('reports the progress of the latest write, and names the selected node', asyn
     headline: 'Three acks received. The write quorum needs one more.',
     detail: '',
     action: null,
-    awaits: false,
+    isAwaiting: false,
     awaited: null,
   });
   const last = player.eventAt(player.count())?.notes.find(({ type }) => type === 'acked');

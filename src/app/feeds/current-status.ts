@@ -63,14 +63,14 @@ function computeStatus(
       headline,
       detail,
       action,
-      awaits: isWaiting,
+      isAwaiting: isWaiting,
       awaited: (blocksWrites && action?.target) || null,
     };
   }
   const headline = isFast
     ? `Writes continue. All ${spellCount(view.groups[0]?.copies ?? 0, 'segment')} are available.`
     : describeLatestWrite(view, selectedNodeAck(player, selection));
-  return { headline, detail: '', action: null, awaits: false, awaited: null };
+  return { headline, detail: '', action: null, isAwaiting: false, awaited: null };
 }
 
 /**

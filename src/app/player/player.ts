@@ -148,7 +148,8 @@ export class TimelinePlayer implements RunPlayer {
     this.state() === 'paused' && this.#playback.replayPosition() !== null;
   undoLabels = (): readonly string[] => undoLabels(this.#history, this.#describeIntervention);
   redoLabels = (): readonly string[] => redoLabels(this.#history, this.#describeIntervention);
-  inspect = <Seen>(look: (world: World) => Seen): Seen => this.#playhead.timeline.inspect(look);
+  inspect = <Result>(read: (world: World) => Result): Result =>
+    this.#playhead.timeline.inspect(read);
   fork = (act: Act | null): RunFork =>
     this.#playhead.timeline.fork(act === null ? [] : [{ at: this.position(), act }]);
   eventAt = (count: number): AuroraEvent | null =>

@@ -242,7 +242,7 @@ export class QuestionController {
     const cached = this.#moment;
     if (cached?.view === view && cached.write === write && cached.page === page) return cached;
     const group = view.groups[lastWrittenGroupId(view) ?? 0] ?? view.groups[0];
-    if (!group) throw new Error('every volume has a group');
+    if (!group) throw new Error('the volume has no protection group');
     this.#moment = {
       run: player.run(),
       view,

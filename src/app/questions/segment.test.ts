@@ -32,7 +32,7 @@ it.each(PRESETS.map(({ id }) => id))(
     const moment = questions.moment();
     const group = moment.view.groups.at(-1);
     const segment = group?.segments.at(-1);
-    if (!group || !segment) throw new Error('every volume has a group');
+    if (!group || !segment) throw new Error('the volume has no protection group');
     const pages = Array.from(
       { length: group.lastPage - group.firstPage + 1 },
       (_, i) => group.firstPage + i,

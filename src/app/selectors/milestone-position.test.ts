@@ -21,5 +21,5 @@ it('returns null for a milestone that has not been reached', async () => {
   const { app, api } = await createPausedTestApp();
   await api.seek(5_000);
   expect(milestonePosition(app.player, { kind: 'durability', lsn: 9_999 })).toBeNull();
-  expect(milestonePosition(app.player, { kind: 'answer', txn: 9_999 })).toBeNull();
+  expect(milestonePosition(app.player, { kind: 'reply', txn: 9_999 })).toBeNull();
 });

@@ -15,7 +15,7 @@ type EventSource = Pick<RunPlayer, 'cachedRange' | 'eventAt'>;
 export type WriteMilestone =
   | { readonly kind: 'sending'; readonly lsn: Lsn }
   | { readonly kind: 'durability'; readonly lsn: Lsn }
-  | { readonly kind: 'answer'; readonly txn: TxnId };
+  | { readonly kind: 'reply'; readonly txn: TxnId };
 
 /** How many events to search after the record was created or the transaction began. */
 const MAX_LOOKAHEAD_EVENTS = 30_000;
@@ -25,7 +25,7 @@ const MAX_LOOKAHEAD_EVENTS = 30_000;
  */
 export function milestonePosition(player: EventSource, milestone: WriteMilestone): Position | null {
   const startQuery =
-    milestone.kind === 'answer'
+    milestone.kind === 'reply'
       ? txnStartComparator(milestone.txn)
       : recordLsnComparator(milestone.lsn);
   const startEvent = runToCompletion(findEvent(player, startQuery));
@@ -49,7 +49,7 @@ function reachesMilestone({ notes, sent }: AuroraEvent, milestone: WriteMileston
         type === 'WRITE' && message.records.some(({ lsn }) => lsn === milestone.lsn),
     );
   return notes.some((note) =>
-    milestone.kind === 'answer'
+    milestone.kind === 'reply'
       ? note.type === 'commit-returned' && note.txn === milestone.txn
       : note.type === 'vdl' && note.from < milestone.lsn && milestone.lsn <= note.to,
   );

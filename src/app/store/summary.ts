@@ -32,7 +32,7 @@ export interface StatusSummary {
   readonly detail: string;
   readonly action: SuggestedAction | null;
   /** True if the status will change without user action as time advances. */
-  readonly awaits: boolean;
+  readonly isAwaiting: boolean;
   /**
    * The node, instance or Availability Zone that must be restored for writes to resume, or null if
    * there is none.
@@ -44,7 +44,7 @@ const EMPTY_STATUS: StatusSummary = {
   headline: '',
   detail: '',
   action: null,
-  awaits: false,
+  isAwaiting: false,
   awaited: null,
 };
 

@@ -88,7 +88,7 @@ export interface UiSlice {
   readonly selection: EntityRef | null;
   readonly hover: EntityRef | null;
   /** The entity whose statechart has been requested but is not shown yet. */
-  readonly chartAsked: EntityRef | null;
+  readonly chartRequest: EntityRef | null;
   readonly focusGroup: GroupId | 'all';
   /**
    * True if the user chose the focused protection group. Otherwise, the focus follows the latest
@@ -183,7 +183,7 @@ export const uiSlice: SliceCreator<UiSlice> = (set, get) => ({
   sliderSteps: [],
   selection: null,
   hover: null,
-  chartAsked: null,
+  chartRequest: null,
   focusGroup: 0,
   focusPinned: false,
   followedTxn: null,
@@ -212,7 +212,7 @@ export const uiSlice: SliceCreator<UiSlice> = (set, get) => ({
   },
   requestChart: (subject) => {
     if (subject) get().select(subject);
-    set({ chartAsked: subject });
+    set({ chartRequest: subject });
   },
   // Most pointer moves stay on the same entity, so notify subscribers only when it changes.
   setHover: (hover) => {

@@ -164,7 +164,7 @@ export class StoryController {
    */
   show(): void {
     const { player } = this.#deps;
-    if (this.#state() === 'away') this.restartStep();
+    if (this.#state() === 'diverged') this.restartStep();
     this.#autoplay.stop();
     const attempt = this.#attempt;
     if (!attempt) return;
@@ -261,7 +261,7 @@ export class StoryController {
       this.#updateActiveStep({ skippedAnimation: false, figures: new Map() });
     }
     if (this.#hasDiverged(attempt)) this.#markDiverged();
-    else if (this.#state() === 'away')
+    else if (this.#state() === 'diverged')
       this.#chart.send({ type: 'RETURN', isCompleted: attempt.completion !== null });
     if (this.#state() === 'waiting' && player.state() !== 'seeking') {
       const { progress } = attempt.reader.readToPlayhead(player);
@@ -276,8 +276,8 @@ export class StoryController {
    * user chose.
    */
   #markDiverged(): void {
-    if (this.#state() === 'away') return;
-    this.#chart.send({ type: 'STRAY' });
+    if (this.#state() === 'diverged') return;
+    this.#chart.send({ type: 'DIVERGE' });
     this.#deps.store.getState().setAutoplay(false);
   }
 
@@ -383,7 +383,7 @@ export class StoryController {
         : undefined;
     attempt.completion = stepCompletionAt(player.run(), found?.at ?? player.position());
     this.#cancelHint?.();
-    this.#chart.send({ type: 'MET' });
+    this.#chart.send({ type: 'COMPLETE' });
     this.#updateActiveStep({ figures: resolvePlaceholders(attempt.step, progress) });
     store.getState().markStepDone(formatStepRef(storyLocationOf(attempt)));
     this.#scheduleAutoplay();
@@ -433,7 +433,7 @@ export class StoryController {
     const { story } = this.#deps.store.getState();
     if (!story) return;
     const done = this.#state() === 'done';
-    const hasLeftRun = this.#state() === 'away';
+    const hasLeftRun = this.#state() === 'diverged';
     if (done !== story.done || hasLeftRun !== story.hasLeftRun)
       this.#updateActiveStep({ done, hasLeftRun });
   }

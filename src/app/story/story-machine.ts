@@ -2,14 +2,14 @@ import { setup } from 'xstate';
 
 /**
  * The state of the current story step: none is open (`closed`), its condition is not met yet
- * (`waiting`), it is completed (`done`), or the user has left its run (`away`).
+ * (`waiting`), it is completed (`done`), or the user has left its run (`diverged`).
  */
 export const storyMachine = setup({
   types: {
     events: {} as
       | { readonly type: 'OPEN' }
-      | { readonly type: 'MET' }
-      | { readonly type: 'STRAY' }
+      | { readonly type: 'COMPLETE' }
+      | { readonly type: 'DIVERGE' }
       | { readonly type: 'RETURN'; readonly isCompleted: boolean }
       | { readonly type: 'UNDONE' }
       | { readonly type: 'CLOSE' },
@@ -19,9 +19,9 @@ export const storyMachine = setup({
   on: { OPEN: '.waiting', CLOSE: '.closed' },
   states: {
     closed: {},
-    waiting: { on: { MET: 'done', STRAY: 'away' } },
-    done: { on: { STRAY: 'away', UNDONE: 'waiting' } },
-    away: {
+    waiting: { on: { COMPLETE: 'done', DIVERGE: 'diverged' } },
+    done: { on: { DIVERGE: 'diverged', UNDONE: 'waiting' } },
+    diverged: {
       on: {
         RETURN: [
           { guard: ({ event }) => event.isCompleted, target: 'done' },

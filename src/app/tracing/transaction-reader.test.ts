@@ -9,7 +9,7 @@ import type { TransactionTrace } from './transaction-trace.ts';
 
 function traceOf(player: RunPlayer, txn: number): TransactionTrace {
   const lookup = runToCompletion(new TransactionReader(player, txn).read());
-  if (lookup.kind !== 'told') throw new Error(`transaction ${txn} is ${lookup.kind}`);
+  if (lookup.kind !== 'found') throw new Error(`transaction ${txn} is ${lookup.kind}`);
   return lookup.trace;
 }
 
@@ -80,8 +80,8 @@ describe('TransactionReader', () => {
     const [first] = acknowledgedCommits(app.player);
     const kindOf = (txn: number) =>
       runToCompletion(new TransactionReader(app.player, txn).read()).kind;
-    expect([kindOf(1), kindOf(999_999)]).toEqual(['older', 'unknown']);
+    expect([kindOf(1), kindOf(999_999)]).toEqual(['before-run', 'unknown']);
     await api.seek(0);
-    expect(kindOf(first!.txn)).toBe('ahead');
+    expect(kindOf(first!.txn)).toBe('future');
   });
 });

@@ -12,15 +12,15 @@ import type { TransactionTrace } from './transaction-trace.ts';
 import { createTraceTarget, TransactionTracer } from './transaction-tracer.ts';
 
 /**
- * The result of looking up a transaction at the playhead: its trace (`told`), or the reason there
+ * The result of looking up a transaction at the playhead: its trace (`found`), or the reason there
  * is none.
  */
 export type TransactionLookup =
-  | { readonly kind: 'told'; readonly trace: TransactionTrace }
+  | { readonly kind: 'found'; readonly trace: TransactionTrace }
   /** The transaction begins after the playhead. */
-  | { readonly kind: 'ahead'; readonly at: Position }
+  | { readonly kind: 'future'; readonly at: Position }
   /** The transaction predates the run. Its changes are part of the initial volume. */
-  | { readonly kind: 'older' }
+  | { readonly kind: 'before-run' }
   /** The transaction does not begin in the computed part of the run. */
   | { readonly kind: 'unknown' };
 
@@ -61,14 +61,14 @@ export class TransactionReader {
   *read(): SlicedTask<TransactionLookup> {
     const run = this.#player.run();
     const { config } = run.scenario;
-    if (this.#txn < bootstrapVolume(config.volume, config).nextTxn) return { kind: 'older' };
+    if (this.#txn < bootstrapVolume(config.volume, config).nextTxn) return { kind: 'before-run' };
     if (run !== this.#run) this.#startEvent = 'not yet';
     this.#run = run;
     if (this.#startEvent === 'not yet') yield* this.#findStart();
     if (typeof this.#startEvent === 'string') return { kind: 'unknown' };
     const { count, timeUs, n } = this.#startEvent;
-    if (count > this.#player.count()) return { kind: 'ahead', at: { timeUs, n } };
-    return { kind: 'told', trace: yield* this.#trace() };
+    if (count > this.#player.count()) return { kind: 'future', at: { timeUs, n } };
+    return { kind: 'found', trace: yield* this.#trace() };
   }
 
   *#findStart(): SlicedTask {

@@ -55,10 +55,10 @@ export interface SegmentAck {
 
 /**
  * How a transaction ended without an acknowledged commit. `lost` means that recovery truncated its
- * records. `unheard` means that the writer failed before replying, although the commit may be
+ * records. `no reply` means that the writer failed before replying, although the commit may be
  * durable.
  */
-export type TransactionFailure = 'rolled back' | 'lost' | 'unheard';
+export type TransactionFailure = 'rolled back' | 'lost' | 'no reply';
 
 /** The progress of one transaction along the write path. */
 export interface TransactionTrace {

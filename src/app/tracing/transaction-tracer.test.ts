@@ -218,10 +218,10 @@ describe('TransactionTracer', () => {
       upTo: 9_999,
     });
     expect(traceNotes(begun, mtrClosed(17, record(1_040)), rolledBack).failure).toBe('rolled back');
-    expect(traceNotes(...WRITE, down).failure).toBe('unheard');
+    expect(traceNotes(...WRITE, down).failure).toBe('no reply');
     expect(traceNotes(...WRITE, down, truncated(1_041)).failure).toBe('lost');
     // The commit record survives recovery, but the client never receives an acknowledgment.
-    expect(traceNotes(...WRITE, down, truncated(1_042)).failure).toBe('unheard');
+    expect(traceNotes(...WRITE, down, truncated(1_042)).failure).toBe('no reply');
     expect(traceNotes(...WRITE, vdl(1_042), returned, down, truncated(1_042)).failure).toBeNull();
   });
 });

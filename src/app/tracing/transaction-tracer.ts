@@ -297,7 +297,7 @@ export class TransactionTracer {
    */
   #onInstanceLost(instance: ActorId): void {
     const isInProgress = this.#records.length > 0 && this.#endEventIndex === null;
-    if (isInProgress && instance === this.#instance) this.#failure = 'unheard';
+    if (isInProgress && instance === this.#instance) this.#failure = 'no reply';
   }
 
   #onRangeAnnulled({ above, upTo }: NoteOf<'range-recorded'>): void {

@@ -167,15 +167,15 @@ describe('a link', () => {
     app.player.setRate(5_000);
     app.store.getState().select({ kind: 'node', id: 'B2' });
     app.store.getState().updateSettings({ theme: 'dark' });
-    const openLinkWith = async (include: { look: boolean; rate: boolean; theme: boolean }) => {
+    const openLinkWith = async (include: { view: boolean; rate: boolean; theme: boolean }) => {
       const link = app.links.currentLink({ include });
       return (await createTestApp({ hash: link.slice(link.indexOf('#')) })).app;
     };
-    const minimal = await openLinkWith({ look: false, rate: false, theme: false });
+    const minimal = await openLinkWith({ view: false, rate: false, theme: false });
     expect(minimal.store.getState().selection).toBeNull();
     expect(minimal.store.getState().settings.theme).toBe('system');
     expect(minimal.player.rateUs()).not.toBe(5_000);
-    const full = await openLinkWith({ look: true, rate: true, theme: true });
+    const full = await openLinkWith({ view: true, rate: true, theme: true });
     expect(full.store.getState().selection).toEqual({ kind: 'node', id: 'B2' });
     expect(full.store.getState().settings.theme).toBe('dark');
     expect(full.player.rateUs()).toBe(5_000);

@@ -63,7 +63,7 @@ export interface LinkSyncDeps {
 /** Selects what a link includes in addition to the run. */
 export interface LinkIncludeFlags {
   /** The view, the selection, the focused protection group and the Fleet view's settings. */
-  readonly look: boolean;
+  readonly view: boolean;
   /** The playback rate. */
   readonly rate: boolean;
   readonly theme: boolean;
@@ -87,7 +87,7 @@ interface FragmentOptions {
   readonly include: LinkIncludeFlags;
 }
 
-const DEFAULT_INCLUDES: LinkIncludeFlags = { look: true, rate: true, theme: false };
+const DEFAULT_INCLUDES: LinkIncludeFlags = { view: true, rate: true, theme: false };
 
 /**
  * Shows one toast for all the settings in a link or file that were out of range and had to be
@@ -331,7 +331,7 @@ export class LinkSync {
   #encodeFragment(at: Position | null, { title, play, include }: FragmentOptions): string {
     const { player } = this.#deps;
     const ui: LinkUiSettings = {
-      ...(include.look ? linkUiFromState(this.#deps.store.getState()) : {}),
+      ...(include.view ? linkUiFromState(this.#deps.store.getState()) : {}),
       ...(include.rate ? { rate: player.rateUs() } : {}),
       ...(include.theme ? { theme: this.#deps.store.getState().settings.theme } : {}),
     };

@@ -29,7 +29,7 @@ const sceneOf = (frame: ReferenceFrame, size: readonly [number, number]): Scene 
     frame.view,
     frame.shownUs,
     layoutOf(frame, size),
-    frame.look,
+    frame.options,
     estimateTextWidth,
   );
 
@@ -135,7 +135,7 @@ describe('the display list of', () => {
 
   it('every reference frame is the same in the light theme, except for these items', () => {
     const others = referenceFrames().map((frame) => {
-      const light = { ...frame, look: { ...frame.look, theme: 'light' } } as const;
+      const light = { ...frame, options: { ...frame.options, theme: 'light' } } as const;
       const ids = findThemeMismatches(sceneOf(frame, [1088, 692]), sceneOf(light, [1088, 692]));
       return `${frame.name}: ${ids.join(', ')}`;
     });
@@ -150,9 +150,9 @@ describe('the cluster scene builder', () => {
 
   it('reuses the ground and actors layers between events', () => {
     const builder = createClusterSceneBuilder(estimateTextWidth);
-    const a = builder.frame(first.view, first.shownUs, layout, first.look);
+    const a = builder.frame(first.view, first.shownUs, layout, first.options);
     const b = builder.frame(first.view, first.shownUs + 16, layout, {
-      ...first.look,
+      ...first.options,
       dashOffsetPx: 3,
     });
     expect(a.dirty).toEqual({ ground: true, actors: true, front: true, patches: null });
@@ -163,9 +163,9 @@ describe('the cluster scene builder', () => {
 
   it('repaints only the changed node and the items that overlap it', () => {
     const builder = createClusterSceneBuilder(estimateTextWidth);
-    builder.frame(first.view, first.shownUs, layout, first.look);
+    builder.frame(first.view, first.shownUs, layout, first.options);
     const hosts = first.view.hosts.map((h) => (h.id === 'B4' ? { ...h, slow: true } : h));
-    const { scene, dirty } = builder.frame({ ...first.view, hosts }, 12_900, layout, first.look);
+    const { scene, dirty } = builder.frame({ ...first.view, hosts }, 12_900, layout, first.options);
     expect(dirty.ground).toBe(false);
     expect(dirty.patches).toHaveLength(1);
     const owners = new Set(dirty.patches?.[0]?.items.map(({ of }) => of));
@@ -174,7 +174,7 @@ describe('the cluster scene builder', () => {
       { ...first.view, hosts },
       12_900,
       layout,
-      first.look,
+      first.options,
       estimateTextWidth,
     );
     expect(scene.actors).toEqual(uncached.actors);
@@ -182,8 +182,8 @@ describe('the cluster scene builder', () => {
 
   it('repaints no static layer if an event changed nothing visible', () => {
     const builder = createClusterSceneBuilder(estimateTextWidth);
-    builder.frame(first.view, first.shownUs, layout, first.look);
-    const { dirty } = builder.frame({ ...first.view }, 12_900, layout, first.look);
+    builder.frame(first.view, first.shownUs, layout, first.options);
+    const { dirty } = builder.frame({ ...first.view }, 12_900, layout, first.options);
     expect(dirty).toEqual({ ground: false, actors: false, front: true, patches: [] });
   });
 
@@ -193,9 +193,9 @@ describe('the cluster scene builder', () => {
       .slice(0, 4)
       .map((each) => each.view);
     for (const view of [...views, ...views.toReversed()]) {
-      const { scene } = builder.frame(view, view.timeUs, layout, first.look);
+      const { scene } = builder.frame(view, view.timeUs, layout, first.options);
       expect(scene).toEqual(
-        renderClusterScene(view, view.timeUs, layout, first.look, estimateTextWidth),
+        renderClusterScene(view, view.timeUs, layout, first.options, estimateTextWidth),
       );
     }
   });
@@ -211,25 +211,25 @@ describe('the cluster scene builder', () => {
 
   it('returns the same scene as renderClusterScene', () => {
     const builder = createClusterSceneBuilder(estimateTextWidth);
-    builder.frame(first.view, first.shownUs, layout, first.look);
-    const { scene } = builder.frame(first.view, first.shownUs + 40, layout, first.look);
+    builder.frame(first.view, first.shownUs, layout, first.options);
+    const { scene } = builder.frame(first.view, first.shownUs + 40, layout, first.options);
     expect(scene).toEqual(
-      renderClusterScene(first.view, first.shownUs + 40, layout, first.look, estimateTextWidth),
+      renderClusterScene(first.view, first.shownUs + 40, layout, first.options, estimateTextWidth),
     );
   });
 
   it('rebuilds the actors after its cache is cleared', () => {
     const builder = createClusterSceneBuilder(estimateTextWidth);
-    builder.frame(first.view, first.shownUs, layout, first.look);
+    builder.frame(first.view, first.shownUs, layout, first.options);
     builder.clearCache();
-    expect(builder.frame(first.view, first.shownUs, layout, first.look).dirty.actors).toBe(true);
+    expect(builder.frame(first.view, first.shownUs, layout, first.options).dirty.actors).toBe(true);
   });
 });
 
 describe('following a transaction', () => {
   const first = referenceFrames()[0]!;
-  const options = { ...first.look, followedTxn: 17 };
-  const scene = sceneOf({ ...first, look: options }, [1088, 692]);
+  const options = { ...first.options, followedTxn: 17 };
+  const scene = sceneOf({ ...first, options: options }, [1088, 692]);
   const opacityOf = (id: string) => scene.actors.find((item) => item.id === id)?.alpha ?? 1;
 
   it('dims unrelated items to 0.45 opacity', () => {

@@ -316,14 +316,14 @@ export interface ReferenceFrame {
   readonly name: string;
   readonly view: ClusterView;
   readonly shownUs: number;
-  readonly look: DisplayOptions;
+  readonly options: DisplayOptions;
 }
 
 export const stillFrame = (name: string, view: ClusterView): ReferenceFrame => ({
   name,
   view,
   shownUs: view.timeUs,
-  look: DEFAULT_DISPLAY_OPTIONS,
+  options: DEFAULT_DISPLAY_OPTIONS,
 });
 
 /** Returns all reference frames. The first three are the most important. */
@@ -336,19 +336,19 @@ export function referenceFrames(): readonly ReferenceFrame[] {
       name: '1-first-write',
       view: first,
       shownUs: first.timeUs,
-      look: { ...DEFAULT_DISPLAY_OPTIONS, changed: new Set(['acked:0/c']) },
+      options: { ...DEFAULT_DISPLAY_OPTIONS, changed: new Set(['acked:0/c']) },
     },
     {
       name: '2-zone-down',
       view: zoneOutage,
       shownUs: zoneOutage.timeUs,
-      look: { ...DEFAULT_DISPLAY_OPTIONS, changed: new Set(['acked:0/d', 'commits']) },
+      options: { ...DEFAULT_DISPLAY_OPTIONS, changed: new Set(['acked:0/d', 'commits']) },
     },
     {
       name: '3-page-rebuild',
       view: page,
       shownUs: page.timeUs + 6,
-      look: { ...DEFAULT_DISPLAY_OPTIONS, followedRead: { instance: 'R1', page: 7 } },
+      options: { ...DEFAULT_DISPLAY_OPTIONS, followedRead: { instance: 'R1', page: 7 } },
     },
     stillFrame('4-states', allStatesView()),
     stillFrame('5-crowd', largeClusterView()),
@@ -359,7 +359,7 @@ export function referenceFrames(): readonly ReferenceFrame[] {
     stillFrame('10-troubles', mixedFaultsView()),
     {
       ...stillFrame('11-all-groups', mixedFaultsView()),
-      look: { ...DEFAULT_DISPLAY_OPTIONS, focusGroup: 'all' },
+      options: { ...DEFAULT_DISPLAY_OPTIONS, focusGroup: 'all' },
     },
   ];
 }

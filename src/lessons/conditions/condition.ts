@@ -75,7 +75,7 @@ export type StateCondition =
   /** Tests the number of commits that have not returned to their clients yet. */
   | { readonly check: 'waiting'; readonly atLeast: number }
   /** True if a pending commit has been waiting for at least this long. */
-  | { readonly check: 'commit-waits'; readonly atLeastUs: Micros }
+  | { readonly check: 'commit-waiting'; readonly atLeastUs: Micros }
   /** True if the segment has every record that any segment of its group has, with no gaps. */
   | { readonly check: 'complete'; readonly segment: string }
   | { readonly check: 'slow-nodes'; readonly atLeast: number };

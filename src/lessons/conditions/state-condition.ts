@@ -46,7 +46,7 @@ export function evaluateStateCondition(condition: StateCondition, view: ClusterV
       return findInstance(view, condition.instance)?.readPoint === view.volume.vdl;
     case 'waiting':
       return countWaitingCommits(view) >= condition.atLeast;
-    case 'commit-waits':
+    case 'commit-waiting':
       return longestCommitWaitUs(view) >= condition.atLeastUs;
     case 'complete':
       return isSegmentComplete(view, condition.segment);

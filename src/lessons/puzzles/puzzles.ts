@@ -41,7 +41,7 @@ const STOP_COMMITS: Puzzle = {
     [],
     50,
   ),
-  solvedWhen: { check: 'commit-waits', atLeastUs: 500_000 },
+  solvedWhen: { check: 'commit-waiting', atLeastUs: 500_000 },
   rules: [
     {
       id: 'nodes-only',

@@ -5,7 +5,7 @@ import type { QuestionName } from './names.ts';
  * The style of one part of an icon. The styles use the same colors and strokes as the full-size
  * pictures.
  */
-export type GlyphStyle = 'line' | 'full' | 'dead' | 'empty' | 'change' | 'trips' | 'page';
+export type GlyphStyle = 'line' | 'full' | 'dead' | 'empty' | 'redo' | 'trips' | 'page';
 type GlyphPart = readonly [style: GlyphStyle, path: string, transform?: string];
 
 interface GlyphShape {
@@ -35,7 +35,7 @@ const REDO_MARKER_POSITIONS = [
 const HEX_GRID_CELLS: readonly (readonly [GlyphStyle, offset: string])[] = [
   ['full', '0 0'],
   ['full', '10.2 -17.8'],
-  ['change', '20.5 0'],
+  ['redo', '20.5 0'],
   ['full', '10.2 17.8'],
   ['full', '-10.2 17.8'],
   ['line', '-20.5 0'],
@@ -55,21 +55,21 @@ export const QUESTION_GLYPHS: Readonly<Record<QuestionName, GlyphShape>> = {
     left: -31,
     parts: [
       ['line', hexagonPath(11)],
-      ['change', REDO_MARKER_POSITIONS.map(([x, y]) => rectPath(x - 4, y - 4, 8, 8)).join('')],
+      ['redo', REDO_MARKER_POSITIONS.map(([x, y]) => rectPath(x - 4, y - 4, 8, 8)).join('')],
     ],
   },
   page: {
     left: -21,
     parts: [
       ['line', 'M-21 -28h31l11 11v45h-42z'],
-      ['change', rectPath(-15, -8, 30, 7) + rectPath(-15, 10, 30, 7)],
+      ['redo', rectPath(-15, -8, 30, 7) + rectPath(-15, 10, 30, 7)],
     ],
   },
   reader: {
     left: -34,
     parts: [
       ['line', 'M-34 14h68M-28 14v-9M-16 14v-9M-4 14v-9M-4 -18v14M24 -18v14'],
-      ['change', [5.5, 13.5, 21.5].map((x) => rectPath(x, -1, 5, 15)).join('')],
+      ['redo', [5.5, 13.5, 21.5].map((x) => rectPath(x, -1, 5, 15)).join('')],
     ],
   },
   writer: {
@@ -107,7 +107,7 @@ export const QUESTION_GLYPHS: Readonly<Record<QuestionName, GlyphShape>> = {
     left: -27,
     parts: [
       ['line', hexagonPath(31) + hexagonPath(19)],
-      ['change', hexagonPath(8)],
+      ['redo', hexagonPath(8)],
     ],
   },
   mysql: {

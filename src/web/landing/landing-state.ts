@@ -25,7 +25,7 @@ export function deriveLandingState(
   details: Pick<LandingMoment, 'page' | 'selectedLsn' | 'stepping'>,
 ): LandingState {
   const group = view.groups[requestedGroup ?? lastWrittenGroupId(view) ?? 0] ?? view.groups[0];
-  if (!group) throw new Error('every volume has a group');
+  if (!group) throw new Error('the volume has no protection group');
   const { write } = lifecycles;
   const quorumStatus = groupQuorumStatus(view, group, write);
   const { writeQuorum, isWriteStalled } = quorumStatus;

@@ -7,7 +7,7 @@ import {
 } from '../../lessons/questions/glyph-shapes.ts';
 import type { QuestionName } from '../../lessons/questions/names.ts';
 
-type GlyphPath = readonly [ink: GlyphStyle | 'ack' | 'gray', path: string, transform?: string];
+type GlyphPath = readonly [style: GlyphStyle | 'ack' | 'gray', path: string, transform?: string];
 
 const pillPath = (x: number, y: number, w: number, r = 8): string =>
   `M${x + r} ${y}h${w - 2 * r}a${r} ${r} 0 0 1 0 ${2 * r}h${2 * r - w}a${r} ${r} 0 0 1 0 ${-2 * r}z`;
@@ -29,14 +29,14 @@ const EXTRA_GLYPHS: Readonly<Record<Exclude<GuideGlyphName, QuestionName>, reado
     ],
     bars: [
       ['gray', rectPath(-32, -19, 64, 14)],
-      ['change', rectPath(-32, 5, 9, 14)],
+      ['redo', rectPath(-32, 5, 9, 14)],
       ['line', 'M-33 -27v54'],
     ],
     curve: [
       ['line', 'M-30 -26v52h62'],
       ['trips', 'M-22 17L-6 11L10 -2L26 -22'],
       [
-        'change',
+        'redo',
         circlePath(-22, 17, 3) +
           circlePath(-6, 11, 3) +
           circlePath(10, -2, 3) +
@@ -45,7 +45,7 @@ const EXTRA_GLYPHS: Readonly<Record<Exclude<GuideGlyphName, QuestionName>, reado
     ],
     batch: [
       ['line', `${pillPath(-19, -13, 55, 13)}M-36 -6h11M-32 6h7`],
-      ['change', squaresPath(-5, 10, [-10, 3.5, 17])],
+      ['redo', squaresPath(-5, 10, [-10, 3.5, 17])],
     ],
     acks: [
       ['ack', [-17, 0, 17].map((y) => circlePath(-27, y, 5) + circlePath(-11, y, 5)).join('')],
@@ -54,7 +54,7 @@ const EXTRA_GLYPHS: Readonly<Record<Exclude<GuideGlyphName, QuestionName>, reado
       ['line', 'M0 -28v56'],
     ],
     gap: [
-      ['change', squaresPath(-9, 13, [-33, -15.5, 20])],
+      ['redo', squaresPath(-9, 13, [-33, -15.5, 20])],
       ['dead', rectPath(2, -9, 13, 13)],
       ['line', 'M-35 12h70'],
     ],
@@ -73,7 +73,7 @@ const EXTRA_GLYPHS: Readonly<Record<Exclude<GuideGlyphName, QuestionName>, reado
     ],
     tails: [
       ['full', segmentSectorsPath('ace')],
-      ['change', segmentSectorsPath('bdf', 30)],
+      ['redo', segmentSectorsPath('bdf', 30)],
     ],
     versions: [
       ['line', 'M-8 -21v-8h34v42h-8M-16 -13v-8h34v42h-8'],

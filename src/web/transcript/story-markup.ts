@@ -25,7 +25,7 @@ function pieceHtml(piece: ProseToken, figures: ReadonlyMap<string, string>): str
       : html;
   }
   const value = figures.get(piece.name);
-  if (value === undefined) throw new Error(`No run told the figure {${piece.name}}.`);
+  if (value === undefined) throw new Error(`The run produced no value for {${piece.name}}.`);
   return `<b class="value">${escapeXml(value)}</b>`;
 }
 

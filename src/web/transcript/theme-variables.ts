@@ -57,7 +57,9 @@ export class ThemeVariables {
         merged.push(...this.#mergeOrSplit(light, dark));
         next++;
       } else if (inDark.has(light.id)) {
-        throw new Error(`The themes of a picture have ${light.id} in another order.`);
+        throw new Error(
+          `The light and dark themes draw ${light.id} in a different order.`,
+        );
       } else merged.push(this.#mergeItem(light, makeInvisible(light)));
     }
     takeDark();

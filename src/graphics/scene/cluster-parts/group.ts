@@ -30,10 +30,10 @@ import {
 } from './quorum-sets.ts';
 
 const SECTOR_STYLES: Readonly<Record<MemberSector['state'], SegmentAppearance>> = {
-  acked: 'safe',
+  acked: 'acked',
   stored: 'stored',
   sent: 'sent',
-  missing: 'waits',
+  missing: 'pending',
   down: 'dead',
   struck: 'empty',
 };
@@ -139,7 +139,7 @@ function drawIdleGroup(
   isSmall: boolean,
 ): void {
   const idleStyle = ({ state }: SegmentView): SegmentAppearance =>
-    state === 'absent' ? 'empty' : 'rest';
+    state === 'absent' ? 'empty' : 'idle';
   const sectors = segmentSectorsOf({ view, group }, idleStyle).map((sector, k) => {
     return { ...sector, id: group.segments[k]?.id ?? sector.host };
   });

@@ -151,7 +151,7 @@ function drawName(pen: Pen, place: HostLayout, displayState: NodeDisplayState): 
   const pad = paddingOf(place);
   const fill = nameColor(displayState, pen.colors);
   const y = box.y + Math.min(isSmall ? 21 : 28, box.h * 0.5 + 6);
-  const face = isSmall || box.h < 60 ? 'countSmall' : 'plate';
+  const face = isSmall || box.h < 60 ? 'countSmall' : 'cardTitle';
   const nameWidth = pen.text('name', id, box.x + pad, y, { face, fill });
   const isBelow = !isSmall && visibleSegments.length < 2 && box.h >= 80;
   const x = box.x + pad + (isBelow ? 0 : nameWidth + 7);

@@ -225,7 +225,7 @@ function drawOutcome(
   const strokes = sign.map((by, k) => by * r * 0.3 + (k % 2 ? y : x));
   pen.lines(`${run} sign`, 'mark', strokes, { stroke, width: r / 8 });
   const style = {
-    face: r < 30 ? 'name' : 'plate',
+    face: r < 30 ? 'name' : 'cardTitle',
     fill: isBroken ? failText : ackText,
     align: 'right',
   } as const;

@@ -165,7 +165,7 @@ function drawValueLabels(
   const { simulated, published } = point;
   // Curves rise to the right, so a label above a point is shifted left to stay clear of the line.
   const [belowPx, offsetPx] = isLarge ? [32, 12] : [25, 12];
-  const face = isLarge ? 'plate' : 'name';
+  const face = isLarge ? 'cardTitle' : 'name';
   const drawValue = (name: string, value: number, isBelow: boolean, fill: string): void => {
     const text = formatCurveValue(value);
     // Keep the first point's label clear of the axis labels.

@@ -138,7 +138,7 @@ function drawRule(
   pen.circle('behind', 'mark', at.x, at.y, r, { fill: band });
   drawQuorumRuleIcon(pen, row.slots, at, r);
   const [large, small] =
-    r < 30 ? [canvasFonts.name, canvasFonts.dense] : [canvasFonts.plate, canvasFonts.client];
+    r < 30 ? [canvasFonts.name, canvasFonts.dense] : [canvasFonts.cardTitle, canvasFonts.client];
   const frequency = formatShortFrequency(row.risks[loss]);
   const years = isCompact
     ? `${row.name}: ${frequency || 'almost never'}`

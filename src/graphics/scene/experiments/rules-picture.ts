@@ -179,7 +179,7 @@ function drawFooter(
   const maxWidth = isNarrow ? inside.w + 12 : inside.x + inside.w + 16 - x;
   const style = { maxWidth, align: isNarrow ? 'center' : 'left' } as const;
   const face = isNarrow ? 'dense' : 'client';
-  pen.text('name', name, x, y, { ...style, face: isNarrow ? 'name' : 'plate', fill: text });
+  pen.text('name', name, x, y, { ...style, face: isNarrow ? 'name' : 'cardTitle', fill: text });
   const [availability, median] = [
     formatPercentWithMargin(writable, false),
     formatLatencyEstimate(p50Us),

@@ -32,7 +32,7 @@ const ICON_PX = 18;
 const DETAIL_FACE = createCanvasFont('ui', 12, 600);
 
 const nameFace = ({ h }: Rect): CanvasFont =>
-  h >= 52 ? canvasFonts.plate : canvasFonts.countSmall;
+  h >= 52 ? canvasFonts.cardTitle : canvasFonts.countSmall;
 
 export function layoutInstanceCard(
   { view, page, write, stepping }: LandingMoment,

@@ -167,9 +167,9 @@ export function drawNodeCard(pen: Pen, card: NodeCard, box: Rect, layout: Landin
   const pad = cardPadding(box);
   const up = card.downStatus === null;
   drawCardFrame(pen, box, up, hatchOpacity(card));
-  const face = small || low ? 'countSmall' : 'plate';
+  const face = small || low ? 'countSmall' : 'cardTitle';
   const fill = up ? colors.text : colors.failText;
-  pen.text('name', card.name, box.x + pad, box.y + pad + (face === 'plate' ? 15 : 12), {
+  pen.text('name', card.name, box.x + pad, box.y + pad + (face === 'cardTitle' ? 15 : 12), {
     face,
     fill,
   });

@@ -45,7 +45,7 @@ const slotLabelColor = (state: SlotState, colors: SceneColors): string =>
   state === 'acked' ? colors.onAck : state === 'down' ? colors.failText : colors.faint;
 
 function countFace(r: number): CanvasFontName {
-  if (r >= 120) return 'countStage';
+  if (r >= 120) return 'countLargest';
   if (r >= 90) return 'countHuge';
   return r >= 66 ? 'countLarge' : 'count';
 }

@@ -47,7 +47,12 @@ function layoutInstance(
 }
 
 const rowRect = (x: number, w: number, metrics: LayoutMetrics): Rect =>
-  rect(Math.round(x), Math.round(metrics.rowY - metrics.capsule / 2), w, metrics.capsule);
+  rect(
+    Math.round(x),
+    Math.round(metrics.rowY - metrics.instanceHeight / 2),
+    w,
+    metrics.instanceHeight,
+  );
 
 /**
  * Centers the writer in its AZ, and places the AZ's other instances beside it, toward the outside
@@ -69,7 +74,7 @@ function layoutAroundWriter(
   // On a phone, both fit only if the writer moves off center, so reserve space on one side instead
   // of two.
   const reservedPx = isAlone ? 0 : (metrics.narrow ? 1 : 2) * (neighborWidth + gap);
-  const w = Math.min(metrics.lead, availablePx - reservedPx);
+  const w = Math.min(metrics.writerWidth, availablePx - reservedPx);
   const outer = isLast ? 1 : -1;
   const shift = metrics.narrow && !isAlone ? (-outer * (neighborWidth + gap)) / 2 : 0;
   const box = rowRect(band.x + band.w / 2 + shift - w / 2, w, metrics);
@@ -107,7 +112,7 @@ function layoutInRow(
     ),
   );
   const count = Math.min(zoneInstances.length, capacity);
-  const w = Math.min(metrics.other, Math.floor(availablePx / Math.max(1, count)) - gap);
+  const w = Math.min(metrics.replicaWidth, Math.floor(availablePx / Math.max(1, count)) - gap);
   const start = band.x + (band.w - count * (w + gap) + gap) / 2;
   const rectAt = (k: number): Rect => rowRect(start + k * (w + gap), w, metrics);
   const visibleCount = zoneInstances.length > count ? count - 1 : count;

@@ -13,75 +13,72 @@ const SIZE_PRESETS = {
     zoneGap: 5,
     pad: 4,
     gap: 4,
-    tray: 6,
-    /**
-     * `rowY` is the center of the instance row and `capsule` its height. `lead` is the writer's
-     * width, and `other` is a replica's.
-     */
+    multiRowGap: 6,
+    /** The vertical center of the instance row. */
     rowY: 106,
-    capsule: 38,
-    lead: 112,
-    other: 84,
+    instanceHeight: 38,
+    writerWidth: 112,
+    replicaWidth: 84,
     /**
-     * `drop` is the distance from the instance row to the top of the hexagon, and `r` is the
-     * hexagon's radius.
+     * `hexagonOffset` is the distance from the instance row to the top of the hexagon, and `r` is
+     * the hexagon's radius.
      */
-    drop: 30,
+    hexagonOffset: 30,
     r: 50,
     /** The distance from the top of the writer up to its client. */
     client: 21,
     node: 104,
     /** The height of a node if there are several rows of nodes. `node` applies to a single row. */
     nodes: 66,
-    foot: 30,
+    bottomMargin: 30,
   },
   flat: {
     zoneGap: 8,
     pad: 8,
     gap: 8,
-    tray: 16,
+    multiRowGap: 16,
     rowY: 62,
-    capsule: 28,
-    lead: 116,
-    other: 92,
-    drop: 18,
+    instanceHeight: 28,
+    writerWidth: 116,
+    replicaWidth: 92,
+    hexagonOffset: 18,
     r: 28,
     client: 12,
     node: 46,
     nodes: 46,
-    foot: 8,
+    bottomMargin: 8,
   },
   low: {
     zoneGap: 8,
     pad: 16,
     gap: 8,
-    tray: 20,
+    multiRowGap: 20,
     rowY: 86,
-    capsule: 44,
-    lead: 156,
-    other: 120,
-    drop: 34,
+    instanceHeight: 44,
+    writerWidth: 156,
+    replicaWidth: 120,
+    hexagonOffset: 34,
     r: 84,
     client: 20,
     node: 84,
     nodes: 76,
-    foot: 34,
+    bottomMargin: 34,
   },
   tall: {
     zoneGap: 8,
     pad: 16,
     gap: 8,
-    tray: 20,
+    multiRowGap: 20,
     rowY: 108,
-    capsule: 50,
-    lead: 156,
-    other: 120,
-    drop: 44,
+    instanceHeight: 50,
+    writerWidth: 156,
+    replicaWidth: 120,
+    hexagonOffset: 44,
     r: 100,
     client: 32,
     node: 100,
     nodes: 92,
-    foot: 52,
+    bottomMargin: 52,
   },
 } as const;
 
@@ -109,7 +106,7 @@ const COMPACT_MESSAGE_GAP_PX = 28;
 const COMPACT_NODE_PX = 48;
 const MIN_HEXAGON_RADIUS_PX = 18;
 /** Tighter spacing for phones shorter than `COMPACT_HEIGHT_PX`. */
-const COMPACT_OVERRIDES = { foot: 14, drop: 24 } as const;
+const COMPACT_OVERRIDES = { bottomMargin: 14, hexagonOffset: 24 } as const;
 
 function chooseSizePreset({ widthPx, heightPx }: LayoutSize): SizePresetName {
   if (heightPx < FLAT_HEIGHT_PX) return 'flat';
@@ -145,9 +142,9 @@ export function computeLayoutMetrics(
   const zoneWidth = Math.floor((widthPx - 2 * size.zoneGap) / 3);
   const inner = zoneWidth - 2 * size.pad;
   const rowGap = narrow || name === 'flat' ? 4 : 12;
-  const top = size.rowY + size.drop;
+  const top = size.rowY + size.hexagonOffset;
   const availableHeight =
-    heightPx - size.foot - top - 2 * MIN_HEXAGON_RADIUS_PX - COMPACT_MESSAGE_GAP_PX;
+    heightPx - size.bottomMargin - top - 2 * MIN_HEXAGON_RADIUS_PX - COMPACT_MESSAGE_GAP_PX;
   const { cols, rows } = chooseNodeGrid(
     maxNodesPerZone(topology),
     inner,
@@ -164,7 +161,7 @@ export function computeLayoutMetrics(
     MOUSE_TARGET_PX,
     ideal,
   );
-  const nodesY = heightPx - size.foot - rows * (node + rowGap) + rowGap;
+  const nodesY = heightPx - size.bottomMargin - rows * (node + rowGap) + rowGap;
   const r = Math.floor((nodesY - MIN_MESSAGE_GAP_PX - top) / 2);
   return {
     ...size,
@@ -175,7 +172,7 @@ export function computeLayoutMetrics(
     rowGap,
     node,
     nodesY,
-    gap: rows > 1 ? size.tray : size.gap,
+    gap: rows > 1 ? size.multiRowGap : size.gap,
     r: clamp(r, MIN_HEXAGON_RADIUS_PX, rows > 1 ? Math.min(size.r, 92) : size.r),
   };
 }

@@ -57,7 +57,7 @@ function layoutHexagon(
   const [left, end] = [first?.x ?? 0, last ? right(last) : metrics.zoneWidth];
   return {
     x: clamp(x, left + half, end - half),
-    y: metrics.rowY + metrics.drop + metrics.r,
+    y: metrics.rowY + metrics.hexagonOffset + metrics.r,
     r: metrics.r,
   };
 }
@@ -83,7 +83,9 @@ function layoutRebuildAreas(
   const bottomY = metrics.nodesY - 8;
   const below = y + r + 8;
   const top = Math.round(
-    bottomY - below >= MIN_REBUILD_HEIGHT_PX ? below : metrics.rowY + metrics.capsule / 2 + 6,
+    bottomY - below >= MIN_REBUILD_HEIGHT_PX
+      ? below
+      : metrics.rowY + metrics.instanceHeight / 2 + 6,
   );
   return new Map(
     zones.map(({ az, band }) => {

@@ -184,7 +184,7 @@ export function drawGroupDiagram(
     sectors.forEach(({ appearance, host }, i) => {
       const samples = wires[i]?.samples ?? [];
       const stroke =
-        appearance === 'safe'
+        appearance === 'acked'
           ? { stroke: colors.ackStroke, width: 2 }
           : appearance === 'dead'
             ? { stroke: colors.ghost, width: 1.25, dash: [2, 5] }

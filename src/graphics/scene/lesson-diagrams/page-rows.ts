@@ -21,10 +21,10 @@ export interface PageDisplay {
   readonly title: string;
   readonly lines: readonly PageRowDisplay[];
   /**
-   * `stored` is the version on disk, `asked` is a page that has been requested, and `made` is a
-   * reconstructed page.
+   * `stored` is the version on disk, `requested` is a page that a reader is waiting for, and
+   * `materialized` is a reconstructed page.
    */
-  readonly state: 'stored' | 'asked' | 'made';
+  readonly state: 'stored' | 'requested' | 'materialized';
 }
 
 /**
@@ -37,7 +37,7 @@ export function pageOutlineStroke(
   scale: number,
 ): StrokeStyle {
   if (state === 'stored') return { stroke: colors.lineStrong, width: 1.5 };
-  const dash = state === 'asked' ? { dash: [7, 5] } : {};
+  const dash = state === 'requested' ? { dash: [7, 5] } : {};
   return { stroke: colors.pageStroke, width: Math.max(2, 2.75 * scale), ...dash };
 }
 

@@ -54,7 +54,7 @@ export function createQuestionViewport(
   const defaultCaptionPx = narrow ? 356 : isShort ? 246 : 266;
   const captionPx = {
     below: defaultCaptionPx,
-    hall: PRESENTATION_CAPTION_RATIO * heightPx,
+    projector: PRESENTATION_CAPTION_RATIO * heightPx,
     beside: 0,
   }[placement];
   const captionY = Math.max(top + 120, heightPx - captionPx);

@@ -25,13 +25,13 @@ export interface Hexagon extends Point {
  * segment that has been copied.
  */
 export type SegmentAppearance =
-  | 'safe'
+  | 'acked'
   | 'stored'
   | 'sent'
-  | 'waits'
-  | 'rest'
+  | 'pending'
+  | 'idle'
   | 'full'
-  | 'change'
+  | 'redo'
   | 'page'
   | 'empty'
   | 'dead'
@@ -55,7 +55,7 @@ export interface SegmentSector {
  */
 export const segmentSectorsOf = (
   { view, group }: { readonly view: ClusterView; readonly group: GroupView },
-  appearanceOf: (segment: SegmentView) => SegmentAppearance = () => 'rest',
+  appearanceOf: (segment: SegmentView) => SegmentAppearance = () => 'idle',
 ): readonly SegmentSector[] =>
   group.segments.slice(0, 6).map((segment) => {
     const { slot, host } = segment;
@@ -87,13 +87,13 @@ export function segmentStyle(appearance: SegmentAppearance, colors: SceneColors)
   if (typeof appearance === 'number')
     return { fill: colors.surface, stroke: colors.pageStroke, width: 2 };
   const styles: Readonly<Record<Exclude<SegmentAppearance, number>, PaintStyle>> = {
-    safe: { fill: colors.ack },
+    acked: { fill: colors.ack },
     stored: { stroke: colors.ackStroke, width: 2 },
     sent: { stroke: colors.redoStroke, width: 1.75 },
-    waits: { stroke: colors.lineStrong, width: 1.5 },
-    rest: { fill: colors.raised, stroke: colors.lineStrong, width: 1.25 },
+    pending: { stroke: colors.lineStrong, width: 1.5 },
+    idle: { fill: colors.raised, stroke: colors.lineStrong, width: 1.25 },
     full: { fill: colors.text },
-    change: { fill: colors.redo, stroke: colors.redoStroke, width: 1.25 },
+    redo: { fill: colors.redo, stroke: colors.redoStroke, width: 1.25 },
     page: { fill: colors.page },
     empty: { stroke: colors.lineStrong, width: 1.75, dash: [1, 5] },
     dead: { stroke: colors.failStroke, width: 1.75, dash: [5, 4] },
@@ -105,13 +105,13 @@ function labelColor(appearance: SegmentAppearance, colors: SceneColors): string 
   // Above 75%, the filled part of the sector lies behind the label.
   if (typeof appearance === 'number') return appearance > 0.75 ? colors.onPage : colors.text;
   switch (appearance) {
-    case 'safe':
+    case 'acked':
       return colors.onAck;
     case 'page':
       return colors.onPage;
     case 'full':
       return colors.stage;
-    case 'change':
+    case 'redo':
       return colors.onRedo;
     case 'dead':
       return colors.failText;

@@ -90,7 +90,7 @@ const MIN_SECTORS_RADIUS_PX = 11;
  * `full` if all of a group's pages are allocated, `change` if it is the newly added group, and
  * `rest` otherwise.
  */
-export type GroupAppearance = Extract<SegmentAppearance, 'full' | 'change' | 'rest'>;
+export type GroupAppearance = Extract<SegmentAppearance, 'full' | 'redo' | 'idle'>;
 
 /**
  * Draws one of the groups around the large one. If it is too small for sectors, it is a solid
@@ -157,7 +157,7 @@ export function drawVolumeGroups(
   view: ClusterView,
   appearances: readonly GroupAppearance[],
 ): void {
-  const appearanceOf = ({ group }: PlacedGroup): GroupAppearance => appearances[group.id] ?? 'rest';
+  const appearanceOf = ({ group }: PlacedGroup): GroupAppearance => appearances[group.id] ?? 'idle';
   const sectors = segmentSectorsOf({ view, group: large.group }, () => appearanceOf(large));
   drawGroupHexagon(pen, large.hexagon, sectors, { value: '10', caption: 'GB' });
   for (const each of others)

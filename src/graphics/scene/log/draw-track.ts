@@ -77,7 +77,7 @@ export function drawLogTrack(
     pen.lines('gone', 'state', [endX, y, right, y], dashed);
   }
   pen.text('name', track.name, narrow ? 8 : 24, y, {
-    face: rowPx < 24 ? 'name' : narrow ? 'clientName' : 'plate',
+    face: rowPx < 24 ? 'name' : narrow ? 'clientName' : 'cardTitle',
     fill: isUnavailable ? colors.failText : colors.text,
     maxWidth: left - 10,
   });

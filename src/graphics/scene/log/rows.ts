@@ -4,7 +4,7 @@ import type { ClusterView, SegmentView } from '../../../sim/aurora/view/view.ts'
 /** A row of the log table, which shows each record's state at the writer or at one segment. */
 export type LogTableRow = { readonly name: string; readonly detail: string } & (
   | { readonly kind: 'writer' }
-  | { readonly kind: 'copy'; readonly segment: SegmentView }
+  | { readonly kind: 'segment'; readonly segment: SegmentView }
 );
 
 /** Returns a row for the writer, followed by a row for each segment of the displayed groups. */
@@ -18,43 +18,43 @@ export const logTableRows = (
     .flatMap(({ id, segments }) =>
       segments.map((segment): LogTableRow => {
         const detail = `(${group === 'all' ? `PG ${id}, ` : ''}segment ${segment.member})`;
-        return { kind: 'copy', name: segment.host, detail, segment };
+        return { kind: 'segment', name: segment.host, detail, segment };
       }),
     ),
 ];
 
 /**
- * The state of a record at one segment. `elsewhere` means that it belongs to another group, and
- * `waits` that it has not been sent yet.
+ * The state of a record at one segment. `other-group` means that it belongs to another group, and
+ * `unsent` that it has not been sent yet.
  */
 export type RecordCellState =
-  | 'elsewhere'
+  | 'other-group'
   | 'annulled'
   | 'acknowledged'
   | 'stored'
   | 'gap'
   | 'sent'
-  | 'waits';
+  | 'unsent';
 
 export function recordCellState(segment: SegmentView, entry: RedoRecordHistory): RecordCellState {
-  if (entry.group !== segment.group) return 'elsewhere';
+  if (entry.group !== segment.group) return 'other-group';
   if (entry.annulled) return 'annulled';
   const { lsn } = entry;
   const isAfterGap = segment.ahead.some(({ first, last }) => lsn >= first && lsn <= last);
   if (lsn <= segment.scl || isAfterGap)
     return segment.ackedScl >= lsn || entry.acked.has(segment.id) ? 'acknowledged' : 'stored';
-  if (entry.sentUs === null) return 'waits';
+  if (entry.sentUs === null) return 'unsent';
   return segment.highest > lsn ? 'gap' : 'sent';
 }
 
 const CELL_STATE_LABELS: Readonly<Record<RecordCellState, string>> = {
-  elsewhere: 'in another protection group',
+  'other-group': 'in another protection group',
   annulled: 'truncated by crash recovery',
   acknowledged: 'acknowledged',
   stored: 'stored',
   gap: 'missing (a gap)',
   sent: 'sent, not stored yet',
-  waits: 'not sent yet',
+  unsent: 'not sent yet',
 };
 
 /**
@@ -73,6 +73,6 @@ export function describeRecordOnSegment(segment: SegmentView, entry: RedoRecordH
 
 /** Describes a record's state in one row of the log table. */
 export function describeLogCell(row: LogTableRow, entry: RedoRecordHistory): string {
-  if (row.kind === 'copy') return describeRecordOnSegment(row.segment, entry);
+  if (row.kind === 'segment') return describeRecordOnSegment(row.segment, entry);
   return entry.sentUs === null ? 'waiting in a batch' : 'sent';
 }

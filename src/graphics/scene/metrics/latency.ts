@@ -14,11 +14,11 @@ const MAX_LINE_POINTS = 80;
 const PERCENTILE_LINES: readonly {
   readonly quantile: number;
   readonly label: string;
-  readonly ink: PlotSeriesKind;
+  readonly series: PlotSeriesKind;
 }[] = [
-  { quantile: 0.5, label: 'median', ink: 'median' },
-  { quantile: 0.95, label: 'p95', ink: 'high' },
-  { quantile: 0.99, label: 'p99', ink: 'highest' },
+  { quantile: 0.5, label: 'median', series: 'median' },
+  { quantile: 0.95, label: 'p95', series: 'high' },
+  { quantile: 0.99, label: 'p99', series: 'highest' },
 ];
 
 /** A commit that has not returned to the client yet. */
@@ -70,7 +70,7 @@ export function commitLatencyPlot(
             points: sampled.map((commit) => [returnTimeUs(commit), usToMs(commit.waitedUs)]),
           },
           { kind: 'rings', series: 'waiting', label: null, points: waitingPoints },
-          ...PERCENTILE_LINES.map(({ label, ink: series }, i) => ({
+          ...PERCENTILE_LINES.map(({ label, series }, i) => ({
             kind: 'line' as const,
             series,
             label,

@@ -114,7 +114,7 @@ describe('the space-time diagram', () => {
     const { diagram } = diagramAt(2, { group: 'all' });
     const { write } = diagram.layout;
     expect(diagramItems(diagram).filter(({ id }) => id.startsWith('sail '))).toHaveLength(4);
-    expect(write?.roundTrips.filter(({ role }) => role === 'decides')).toHaveLength(1);
+    expect(write?.roundTrips.filter(({ role }) => role === 'completes-quorum')).toHaveLength(1);
     const { durableUs, closedUs } = write!.commit;
     expect(commitLatencyBreakdown(write!).reduce((sum, [, us]) => sum + us, 0)).toBe(
       durableUs! - closedUs,

@@ -41,14 +41,19 @@ export function drawRoundTripAreas(pen: Pen, layout: SpacetimeLayout): void {
       inbound.y1,
     ];
     const gradient = { fill: pen.colors.redo, fade: pen.colors.ack };
-    const opacity = role === 'decides' ? 2 * ROUND_TRIP_OPACITY : ROUND_TRIP_OPACITY;
+    const opacity = role === 'completes-quorum' ? 2 * ROUND_TRIP_OPACITY : ROUND_TRIP_OPACITY;
     pen.withOwner(`sail ${redo?.to}`, opacity, () =>
       pen.poly('cloth', 'edge', corners, gradient, true),
     );
   }
 }
 
-const ROLE_DRAW_ORDER: readonly SegmentRoundTrip['role'][] = ['late', 'open', 'counted', 'decides'];
+const ROLE_DRAW_ORDER: readonly SegmentRoundTrip['role'][] = [
+  'late',
+  'open',
+  'counted',
+  'completes-quorum',
+];
 
 /**
  * Draws the followed write in color: the client's query, the round trip to each segment, and the
@@ -82,7 +87,7 @@ function drawRoundTrip(
   const line = (stroke: string): StrokeStyle =>
     isLate
       ? { stroke: colors.lineStrong, width: 1.25, dash: [6, 4] }
-      : { stroke, width: role === 'decides' ? 3 : 2 };
+      : { stroke, width: role === 'completes-quorum' ? 3 : 2 };
   const hollow = { fill: colors.surface, stroke: colors.lineStrong, width: 1.5 };
   const half = isLate ? size * 0.8 : size;
   if (outbound) pen.lines('there', 'flight', lineCoords(outbound), line(colors.redoStroke));

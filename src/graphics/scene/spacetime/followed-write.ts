@@ -89,7 +89,7 @@ function quorumRoleOf(
 ): SegmentRoundTrip['role'] {
   if (quorumUs === null) return receivedAck ? 'counted' : 'open';
   if (!receivedAck || receivedAck.atUs > quorumUs) return 'late';
-  if (receivedAck.completesQuorum) return 'decides';
+  if (receivedAck.completesQuorum) return 'completes-quorum';
   // Two acks can arrive in the same microsecond, so compare their order rather than their times.
   const deciding = acks.findIndex(({ completesQuorum }) => completesQuorum);
   return deciding >= 0 && acks.indexOf(receivedAck) > deciding ? 'late' : 'counted';

@@ -54,9 +54,9 @@ export interface SegmentRoundTrip {
   readonly slot: string;
   /**
    * The ack's part in the write quorum. It is still awaited (`open`), counted toward the quorum
-   * (`counted`), completed the quorum (`decides`), or was not needed (`late`).
+   * (`counted`), completed the quorum (`completes-quorum`), or was not needed (`late`).
    */
-  readonly role: 'open' | 'counted' | 'decides' | 'late';
+  readonly role: 'open' | 'counted' | 'completes-quorum' | 'late';
 }
 
 /** The commit that the diagram highlights, with its messages. */

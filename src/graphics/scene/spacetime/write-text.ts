@@ -79,7 +79,7 @@ export function commitLatencyBreakdown({
   commit,
   roundTrips,
 }: FollowedWrite): readonly (readonly [string, Micros])[] {
-  const { redo, ack } = roundTrips.find(({ role }) => role === 'decides') ?? {};
+  const { redo, ack } = roundTrips.find(({ role }) => role === 'completes-quorum') ?? {};
   if (!redo || !ack || redo.lost !== null || commit.durableUs === null) return [];
   const parts = [
     ['Batching', redo.sentUs - commit.closedUs],

@@ -31,8 +31,8 @@ export const canvasFonts = {
   count: createCanvasFont('ui', scale.chapter.size, 700),
   countLarge: createCanvasFont('ui', scale.hero.size, 700),
   countHuge: createCanvasFont('ui', 44, 700),
-  countStage: createCanvasFont('ui', 56, 700),
-  plate: createCanvasFont('ui', 20, 650),
+  countLargest: createCanvasFont('ui', 56, 700),
+  cardTitle: createCanvasFont('ui', 20, 650),
   client: createCanvasFont('ui', 15, 500),
   clientName: createCanvasFont('ui', 15, 650),
 } as const;

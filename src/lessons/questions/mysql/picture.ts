@@ -279,7 +279,7 @@ function drawQuorumMarker(
     ({ slot, host }): SegmentSector => ({
       slot,
       host,
-      appearance: quorumHosts.includes(host) ? 'safe' : 'waits',
+      appearance: quorumHosts.includes(host) ? 'acked' : 'pending',
     }),
   );
   drawGroupHexagon(pen, quorumMarkerHexagon(layout), sectors, { value: '', hasQuorum: true });

@@ -37,17 +37,17 @@ function segmentAppearance(
   const recovering = findRecoveringInstance(view);
   if (recovering) {
     const groupRecovery = recovering.recovery?.groups.find((each) => each.id === group.id);
-    return groupRecovery?.answered.includes(id) ? 'safe' : 'rest';
+    return groupRecovery?.answered.includes(id) ? 'acked' : 'idle';
   }
   const meterSlot = group.meter?.slots.find((slot) => slot.host === host);
   const appearanceByState = {
-    acked: 'safe',
+    acked: 'acked',
     stored: 'stored',
     sent: 'sent',
-    missing: 'waits',
+    missing: 'pending',
     down: 'dead',
   } as const;
-  return meterSlot ? appearanceByState[meterSlot.state] : 'rest';
+  return meterSlot ? appearanceByState[meterSlot.state] : 'idle';
 }
 
 const currentSectors = (moment: QuestionMoment): readonly SegmentSector[] =>
@@ -56,7 +56,7 @@ const currentSectors = (moment: QuestionMoment): readonly SegmentSector[] =>
 function centerLabelOf(moment: QuestionMoment): HexagonCenterLabel {
   const { group, view } = moment;
   const replyCount = currentSectors(moment).filter(
-    ({ appearance }) => appearance === 'safe',
+    ({ appearance }) => appearance === 'acked',
   ).length;
   const recovery = findRecoveringInstance(view)?.recovery;
   if (recovery)

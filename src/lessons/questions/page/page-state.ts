@@ -122,6 +122,6 @@ function chooseFocus(
   if (next && nearest)
     return { segment: nearest, page: next.row.page, requesterId: next.row.replica };
   const [first] = group.segments;
-  if (!first) throw new Error('every group has copies');
+  if (!first) throw new Error('the protection group has no segments');
   return { segment: first.id, page: null };
 }

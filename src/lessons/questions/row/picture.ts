@@ -54,8 +54,8 @@ function sectorsAt(
       ({ kind, toHost, group: to }) => kind === 'redo' && toHost === host && to === group.id,
     );
   return segmentSectorsOf({ view, group }, (segment) => {
-    if (holders.includes(segment)) return 'change';
-    return isInFlight(segment.host) ? 'sent' : 'waits';
+    if (holders.includes(segment)) return 'redo';
+    return isInFlight(segment.host) ? 'sent' : 'pending';
   });
 }
 
@@ -63,7 +63,7 @@ function sectorsAt(
 const PLACEHOLDER_SECTORS: readonly SegmentSector[] = [...'abcdef'].map((slot) => ({
   slot,
   host: '',
-  appearance: 'waits',
+  appearance: 'pending',
 }));
 
 function drawGroupCells(pen: Pen, { groupCells, row }: RowScene, { view }: QuestionMoment): void {
@@ -102,13 +102,17 @@ function drawRowLocation(pen: Pen, layout: RowScene, moment: QuestionMoment): vo
   }
   drawGroupCells(pen, layout, moment);
   if (!row) {
-    const placeholderPage = { title: 'page ?', lines: [], state: 'asked' } as const;
+    const placeholderPage = { title: 'page ?', lines: [], state: 'requested' } as const;
     pen.withOwner('page', 1, () => drawPageWithRows(pen, pageBox, placeholderPage));
     drawGroupHexagon(pen, zoomedGroup, PLACEHOLDER_SECTORS, { value: 'PG ?' });
     return;
   }
   const { leaf, group } = row;
-  const page = { title: `page ${leaf.no}`, lines: pageLinesOf(row), state: 'made' } as const;
+  const page = {
+    title: `page ${leaf.no}`,
+    lines: pageLinesOf(row),
+    state: 'materialized',
+  } as const;
   pen.withOwner(pageBoxKey(leaf.no), 1, () => drawPageWithRows(pen, pageBox, page));
   drawGroupHexagon(pen, zoomedGroup, sectorsAt(moment, row), { value: `PG ${group.id}` });
 }

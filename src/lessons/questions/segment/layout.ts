@@ -70,7 +70,7 @@ export function layoutSegmentPicture(
     segments.some(({ id }) => id === focus.segment),
   );
   const segment = groupView?.segments.find(({ id }) => id === focus.segment);
-  if (!groupView || !segment) throw new Error(`no copy is called ${focus.segment}`);
+  if (!groupView || !segment) throw new Error(`unknown segment: ${focus.segment}`);
   const nodeLayout = layoutStorageNode(viewport, focus.requesterId !== undefined);
   const contents = inspect((world) => segmentContentsView(world, focus.segment));
   const rebuild =

@@ -150,7 +150,7 @@ export function describePageContents(
         oldText: old && old.text !== line.text ? old.text : null,
       };
     }),
-    state: materialized.lsn > stored.lsn ? 'made' : isRequested ? 'asked' : 'stored',
+    state: materialized.lsn > stored.lsn ? 'materialized' : isRequested ? 'requested' : 'stored',
     changes,
   };
 }

@@ -50,7 +50,7 @@ export type { SegmentFocus } from './layout.ts';
 function drawReconstructedPage(pen: Pen, layout: SegmentPictureLayout): void {
   const { visiblePages, pageBox } = layout;
   for (const page of visiblePages) {
-    if (page.state === 'made') {
+    if (page.state === 'materialized') {
       const storedPageBox = {
         ...pageBox,
         x: pageBox.x - pageBox.w * 0.034,
@@ -78,7 +78,11 @@ const groupSectors = (
     const isDead = node !== undefined && isDownOrDestroyed(node);
     // Identify sectors by slot, because in this picture the node's id refers to the frame around
     // the whole segment.
-    return { slot, host: slot, appearance: isDead ? 'dead' : id === segment.id ? 'page' : 'waits' };
+    return {
+      slot,
+      host: slot,
+      appearance: isDead ? 'dead' : id === segment.id ? 'page' : 'pending',
+    };
   });
 
 function drawActors(pen: Pen, layout: SegmentPictureLayout, moment: QuestionMoment): void {
@@ -99,7 +103,7 @@ function drawActors(pen: Pen, layout: SegmentPictureLayout, moment: QuestionMome
   );
   // A replica reads as of its own read point, so the finished page may leave out the newest records.
   const isFinished =
-    focus.page !== null && visiblePages[0]?.state === 'made' && layout.rebuild === null;
+    focus.page !== null && visiblePages[0]?.state === 'materialized' && layout.rebuild === null;
   const rulerRecords = changes.map(({ lsn, isApplied }) => ({
     lsn,
     at: contents.indexOfLsn(lsn),

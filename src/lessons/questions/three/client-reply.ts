@@ -9,7 +9,7 @@ const CROSS_PATH = 'M-3.4 -3.4 3.4 3.4M3.4 -3.4 -3.4 3.4';
 
 /** The color, icon and label for each reply that a client can receive. */
 const REPLY_STYLES = {
-  waits: ['redo', '', 'waiting'],
+  waiting: ['redo', '', 'waiting'],
   committed: ['ack', CHECK_PATH, '“committed”'],
   found: ['ack', CHECK_PATH, '“row found”'],
   missing: ['fail', CROSS_PATH, '“no such row”'],

@@ -50,7 +50,7 @@ const layoutPartition = (moment: QuestionMoment, viewport: QuestionViewport): Pa
 /** Returns the hexagon's sectors, highlighting the segments that hold the new row. */
 function sectorsAt(moment: QuestionMoment): readonly SegmentSector[] {
   const holders = segmentsHoldingCommit(moment);
-  return segmentSectorsOf(moment, (segment) => (holders.includes(segment) ? 'safe' : 'empty'));
+  return segmentSectorsOf(moment, (segment) => (holders.includes(segment) ? 'acked' : 'empty'));
 }
 
 /**
@@ -59,7 +59,7 @@ function sectorsAt(moment: QuestionMoment): readonly SegmentSector[] {
  * row.
  */
 function clientReplyAt(id: string, moment: QuestionMoment): ClientReplyKind | null {
-  if (id === 'W') return moment.write?.stages.length === 5 ? 'committed' : 'waits';
+  if (id === 'W') return moment.write?.stages.length === 5 ? 'committed' : 'waiting';
   if (currentWriter(moment.view)?.id !== id) return null;
   const reachable = segmentsReachableFrom(id, moment);
   return segmentsHoldingCommit(moment).some((segment) => reachable.includes(segment))
@@ -103,7 +103,7 @@ function drawPartitionSide(
     const dead = isDownOrDestroyed(instance);
     sectors.forEach(({ slot, appearance, host }, i) => {
       if (dead || !slots.includes(slot)) return;
-      const stroke = appearance === 'safe' ? colors.ackStroke : colors.lineStrong;
+      const stroke = appearance === 'acked' ? colors.ackStroke : colors.lineStrong;
       const samples = wires[i]?.samples ?? [];
       pen.withOwner(host, 1, () => pen.poly('string', 'edge', samples, { stroke, width: 1.5 }));
     });

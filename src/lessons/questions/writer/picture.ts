@@ -36,7 +36,7 @@ import { segmentsReportedToRecovery } from './recovery-progress.ts';
  */
 function sectorsAt(moment: QuestionMoment): readonly SegmentSector[] {
   const responders = segmentsReportedToRecovery(moment);
-  return segmentSectorsOf(moment, ({ id }) => (responders.includes(id) ? 'safe' : 'rest'));
+  return segmentSectorsOf(moment, ({ id }) => (responders.includes(id) ? 'acked' : 'idle'));
 }
 
 function centerLabelOf(moment: QuestionMoment): HexagonCenterLabel {

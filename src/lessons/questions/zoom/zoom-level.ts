@@ -11,7 +11,7 @@ import type { QuestionMoment } from '../question.ts';
 export type ZoomLevel =
   | { readonly kind: 'volume' }
   | { readonly kind: 'group'; readonly group: GroupId }
-  | { readonly kind: 'copy'; readonly segment: SegmentId }
+  | { readonly kind: 'segment'; readonly segment: SegmentId }
   | { readonly kind: 'page'; readonly segment: SegmentId; readonly page: PageNo };
 
 const VOLUME_LEVEL_QUESTIONS: readonly QuestionScreenName[] = ['growth', 'row'];
@@ -44,7 +44,7 @@ export function initialZoomLevel(name: QuestionScreenName, moment: QuestionMomen
   if (VOLUME_LEVEL_QUESTIONS.includes(name)) return { kind: 'volume' };
   const { group } = moment;
   const segment = name === 'page' ? pickSegment(moment, group, null) : undefined;
-  return segment ? { kind: 'copy', segment: segment.id } : { kind: 'group', group: group.id };
+  return segment ? { kind: 'segment', segment: segment.id } : { kind: 'group', group: group.id };
 }
 
 /**
@@ -85,9 +85,9 @@ export function zoomLevelBelow(
     }
     case 'group': {
       const segment = pickSegment(moment, groupByIdOrCurrent(moment, level.group), entityKey);
-      return segment ? { kind: 'copy', segment: segment.id } : null;
+      return segment ? { kind: 'segment', segment: segment.id } : null;
     }
-    case 'copy': {
+    case 'segment': {
       const { segment } = level;
       const page = entityKey?.startsWith('page')
         ? trailingNumber(entityKey)
@@ -103,8 +103,8 @@ export function zoomLevelBelow(
 export function zoomLevelAbove(level: ZoomLevel, moment: QuestionMoment): ZoomLevel | null {
   switch (level.kind) {
     case 'page':
-      return { kind: 'copy', segment: level.segment };
-    case 'copy': {
+      return { kind: 'segment', segment: level.segment };
+    case 'segment': {
       const segment = allSegments(moment).find(({ id }) => id === level.segment);
       return { kind: 'group', group: segment?.group ?? moment.group.id };
     }

@@ -32,7 +32,7 @@ function zoomCaption(level: ZoomLevel, moment: QuestionMoment): QuestionCaption 
         withGroup(level.group, moment),
         'Zoom in on a node to see its segment, or use its power icon to kill it.',
       );
-    case 'copy':
+    case 'segment':
       return {
         headline: `${host}’s segment holds a redo log and the pages built from it.`,
         detail: `It has every redo record of its protection group up to LSN ${segment?.scl ?? 0}, which is its SCL.`,
@@ -64,7 +64,7 @@ function createZoomRenderer(level: ZoomLevel, measure: MeasureText): QuestionRen
         return draw(cached.focused, viewport, display);
       };
     }
-    case 'copy':
+    case 'segment':
       return createSegmentRenderer(measure, () => ({ segment: level.segment, page: null }));
     case 'page':
       return createSegmentRenderer(measure, () => ({ segment: level.segment, page: level.page }));

@@ -90,10 +90,10 @@ export class AnswersCard {
       this.root.toggleAttribute('data-narrow', createQuestionViewport(width, height).narrow);
     }).observe(this.root);
     listenForPresenterKeys({
-      isOn: () => this.root.isConnected && 'projector' in this.root.dataset,
-      onward: () => navigate(1),
+      isActive: () => this.root.isConnected && 'projector' in this.root.dataset,
+      next: () => navigate(1),
       back: () => navigate(-1),
-      leave: () => void commands.find(({ id }) => id === 'presenting')?.run(),
+      exit: () => void commands.find(({ id }) => id === 'presenting')?.run(),
     });
   }
 

@@ -63,16 +63,16 @@ export function enableLandingPresenterKeys(
   { player, store, openSecondQuestion }: PresenterKeyDeps,
 ): void {
   listenForPresenterKeys({
-    isOn: () => {
+    isActive: () => {
       const { presenting, story } = store.getState();
       return presenting && story === null && landingPage.root.isConnected;
     },
-    onward: () => {
+    next: () => {
       const next = player.view().hosts.find(isNodeReachable);
       if (landingPage.isReadyToAdvance() || !next) openSecondQuestion();
       else player.executeAct({ op: 'crash', target: next.id });
     },
     back: () => player.undo(),
-    leave: () => store.getState().setPresenting(false),
+    exit: () => store.getState().setPresenting(false),
   });
 }

@@ -1,28 +1,28 @@
 interface PresenterKeyHandlers {
   /** True if presenter keys are currently active. */
-  isOn(): boolean;
-  onward(): void;
+  isActive(): boolean;
+  next(): void;
   back(): void;
-  leave(): void;
+  exit(): void;
 }
 
-type PresenterCommand = Exclude<keyof PresenterKeyHandlers, 'isOn'>;
+type PresenterCommand = Exclude<keyof PresenterKeyHandlers, 'isActive'>;
 
 /**
  * Maps keys to commands. Covers both the keys that presentation remotes send and those convenient
  * on a keyboard.
  */
 const COMMAND_BY_KEY: Readonly<Record<string, PresenterCommand>> = {
-  ' ': 'onward',
-  Enter: 'onward',
-  ArrowRight: 'onward',
-  ArrowDown: 'onward',
-  PageDown: 'onward',
+  ' ': 'next',
+  Enter: 'next',
+  ArrowRight: 'next',
+  ArrowDown: 'next',
+  PageDown: 'next',
   ArrowLeft: 'back',
   ArrowUp: 'back',
   PageUp: 'back',
   Backspace: 'back',
-  Escape: 'leave',
+  Escape: 'exit',
 };
 
 function commandForKey({
@@ -44,7 +44,7 @@ export function listenForPresenterKeys(handlers: PresenterKeyHandlers): void {
   addEventListener(
     'keydown',
     (event) => {
-      const command = handlers.isOn() ? commandForKey(event) : undefined;
+      const command = handlers.isActive() ? commandForKey(event) : undefined;
       if (!command) return;
       // Prevent the browser and the app's other shortcuts from also handling the key.
       event.preventDefault();

@@ -162,10 +162,10 @@ export class QuestionPage {
       (direction, at) => void questions.zoom(direction, at && entityIdAt(this.#lastFrame, at)),
     );
     listenForPresenterKeys({
-      isOn: () => this.#isShown && this.#isPresenting,
-      onward: () => this.#presenterNext(),
+      isActive: () => this.#isShown && this.#isPresenting,
+      next: () => this.#presenterNext(),
       back: () => this.#presenterBack(),
-      leave: () => store.getState().setPresenting(false),
+      exit: () => store.getState().setPresenting(false),
     });
   }
 

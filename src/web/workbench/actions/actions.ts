@@ -98,7 +98,7 @@ function unsortedActionsFor(view: ClusterView, { kind, id }: EntityRef): readonl
           label: 'Follow this write',
           effect: { follow: Number(id) },
         },
-        goToAction('Go to the client’s reply', { kind: 'answer', txn: Number(id) }),
+        goToAction('Go to the client’s reply', { kind: 'reply', txn: Number(id) }),
       ];
     case 'record':
       return [

@@ -61,10 +61,10 @@ const PHONE_MAX_LENGTH = 52;
 function useCaption() {
   const tab = useAppState((state) => state.tab);
   const viewCaption = useAppState((state) => state.viewCaption);
-  const { headline, action, awaits } = useRunSummary((summary) => summary.status);
+  const { headline, action, isAwaiting } = useRunSummary((summary) => summary.status);
   const suggestedAction = useSuggestedAction();
   // The Lab view shows separate runs, so the status of this run is irrelevant there.
-  const needsAttention = tab !== 'lab' && (action !== null || awaits);
+  const needsAttention = tab !== 'lab' && (action !== null || isAwaiting);
   if (viewCaption)
     return {
       ...viewCaption,

@@ -40,7 +40,7 @@ function glyphRows(theme: Theme, glyphs?: readonly string[]): readonly LegendRow
   return CLUSTER_LEGEND_ROWS.filter(([glyph]) => glyphs?.includes(glyph) ?? true).map(
     ([glyph, name, description]) => {
       const shape = glyphShape(glyph);
-      const style = shape && styles[shape.look];
+      const style = shape && styles[shape.style];
       return { symbol: shape && style ? { d: shape.d, ...style } : null, name, description };
     },
   );

@@ -27,7 +27,7 @@ export const PageContext = createContext<PageServices | null>(null);
 
 export function usePage(): PageServices {
   const page = useContext(PageContext);
-  if (!page) throw new Error('usePage needs a PageContext above it');
+  if (!page) throw new Error('usePage must be called inside a PageContext provider');
   return page;
 }
 

@@ -68,7 +68,7 @@ export function SelectionInspector({
 function useChartRequest({ kind, id }: EntityRef, show: () => void): void {
   const { store } = usePage();
   const isRequested = useAppState(
-    ({ chartAsked }) => chartAsked?.kind === kind && chartAsked.id === id,
+    ({ chartRequest }) => chartRequest?.kind === kind && chartRequest.id === id,
   );
   useEffect(() => {
     if (!isRequested) return;

@@ -22,7 +22,7 @@ export function TransactionTimeline({ txn }: { readonly txn: TxnId }) {
   switch (lookup?.kind) {
     case undefined:
       return <p aria-busy="true">Finding the start of this transaction…</p>;
-    case 'older':
+    case 'before-run':
       return (
         <p>
           This transaction finished before the run started. Its writes are part of the initial data.
@@ -30,13 +30,13 @@ export function TransactionTimeline({ txn }: { readonly txn: TxnId }) {
       );
     case 'unknown':
       return <p>No transaction with this ID has started yet.</p>;
-    case 'ahead':
+    case 'future':
       return (
         <p>
           This transaction starts at <TimestampLink at={lookup.at} sinceUs={null} />.
         </p>
       );
-    case 'told':
+    case 'found':
       return <TimelineStages lifecycle={lookup.trace} />;
   }
 }
@@ -44,7 +44,7 @@ export function TransactionTimeline({ txn }: { readonly txn: TxnId }) {
 const FAILURE_LABELS: Readonly<Record<TransactionFailure, string>> = {
   'rolled back': 'Rolled back: later redo records undo its changes',
   lost: 'Lost when the writer failed, and never reported as committed',
-  unheard: 'The writer failed before it could reply to the client',
+  'no reply': 'The writer failed before it could reply to the client',
 };
 
 function TimelineStages({ lifecycle }: { readonly lifecycle: TransactionTrace }) {

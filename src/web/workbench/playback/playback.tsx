@@ -25,12 +25,12 @@ const SpeedMenu = lazyPopup(async () => (await import('./speed-menu.tsx')).Speed
 export function PlaybackBar() {
   // Highlights the skip button when the cluster only needs time to pass, for example to finish a
   // restart.
-  const awaits = useRunSummary(({ status }) => status.awaits);
+  const isAwaiting = useRunSummary(({ status }) => status.isAwaiting);
   return (
     <div
       className={styles['playback']}
       data-arrangement={useLayoutMode()}
-      data-awaiting={awaits || undefined}
+      data-awaiting={isAwaiting || undefined}
     >
       <PlayButton />
       <StepButton />

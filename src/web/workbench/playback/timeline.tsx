@@ -29,7 +29,7 @@ export function TimelineTrack() {
   const edgeUs = useRunSummary((summary) => summary.edge.timeUs);
   const loop = useRunSummary((summary) => summary.loop);
   const acts = useRunSummary((summary) => summary.interventions);
-  const isStalled = useRunSummary(({ status }) => status.awaited !== null && !status.awaits);
+  const isStalled = useRunSummary(({ status }) => status.awaited !== null && !status.isAwaiting);
   const branches = useAbandonedBranches();
   const timeline = feed.data();
   const scale = useScale(timeline, edgeUs, branches);

@@ -45,7 +45,7 @@ const EMPTY_PROGRESS = {
 export function FollowedTransactionBar({ txn }: { readonly txn: TxnId }) {
   const { store } = usePage();
   const lookup = useTransactionHistory(txn);
-  const { stages, currentStage } = lookup?.kind === 'told' ? lookup.trace : EMPTY_PROGRESS;
+  const { stages, currentStage } = lookup?.kind === 'found' ? lookup.trace : EMPTY_PROGRESS;
   const startUs = stages.find(({ doneAt }) => doneAt !== null)?.doneAt?.timeUs ?? null;
   return (
     <section className={styles['strip']} aria-label={`Following transaction ${txn}`}>

@@ -142,7 +142,7 @@ function StepActionPrompt({ current, controller }: StepPanelProps) {
     return (
       // A distinct key stops React from reusing this button as "Show me", which would silently keep
       // the focus.
-      <div key="away" className={styles['diverged']} role="status">
+      <div key="diverged" className={styles['diverged']} role="status">
         <p className={styles['instruction']}>The simulation no longer matches this step.</p>
         <Button kind="primary" icon={RotateCcw} onClick={() => controller.restartStep()}>
           Return to the story

@@ -8,7 +8,7 @@ import { formatTimeInput, parseTimeRangeInput } from './video-options.ts';
 
 function playersAt(id: string, atMs: number) {
   const scenario = PRESETS.find((preset) => preset.id === id);
-  if (!scenario) throw new Error(`no preset is called ${id}`);
+  if (!scenario) throw new Error(`unknown preset: ${id}`);
   const run: Run = { scenario, seed: 41, interventions: [] };
   const player = createOffscreenPlayer(run);
   player.setRate(millis(1));

@@ -45,7 +45,7 @@ export function ShareEmbedTab() {
   });
   const [kind, setKind] = useState<keyof typeof SNIPPET_BUILDERS>('element');
   const clipboard = useClipboard();
-  const link = links.currentLink({ include: { look: false, rate: true, theme: false } });
+  const link = links.currentLink({ include: { view: false, rate: true, theme: false } });
   if (isPartialLink(link)) return <LinkTooLargeNotice />;
   const frameUrl = iframeUrl(link, options);
   const copy = (snippetKind: keyof typeof SNIPPET_BUILDERS): void => {

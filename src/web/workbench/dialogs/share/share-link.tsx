@@ -25,7 +25,7 @@ const START_OPTIONS: readonly (readonly [LinkStart, string])[] = [
 ];
 
 const INCLUDE_OPTIONS: readonly (readonly [keyof LinkIncludeFlags, string])[] = [
-  ['look', 'view and selection'],
+  ['view', 'view and selection'],
   ['rate', 'speed'],
   ['theme', 'theme'],
 ];
@@ -43,7 +43,7 @@ export function ShareLinkTab() {
   const [start, setStart] = useState<LinkStart>(question ? 'question' : 'paused');
   const [extras, setExtras] = useState<LinkExtras>({
     title: '',
-    look: true,
+    view: true,
     rate: true,
     theme: false,
   });

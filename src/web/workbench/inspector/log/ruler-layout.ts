@@ -5,7 +5,7 @@ import type { SegmentLogWindow } from './segment-log.ts';
 interface RulerLabel {
   readonly at: number;
   readonly row: 'above' | 'below';
-  readonly kind: 'complete' | 'safe' | 'annulled' | 'first' | 'title';
+  readonly kind: 'complete' | 'durable' | 'annulled' | 'first' | 'title';
   readonly text: string;
   /** Whether the text starts or ends at `at`. */
   readonly anchor: 'start' | 'end';
@@ -28,7 +28,7 @@ const MIN_SLOTS = 14;
 /** The width of one character as a percentage of the ruler, on the narrowest panel. */
 const CHAR_WIDTH_PERCENT = 2.9;
 
-const POINT_LABELS = { complete: 'SCL', safe: 'durable to' } as const;
+const POINT_LABELS = { complete: 'SCL', durable: 'durable to' } as const;
 
 /** Returns a label's estimated left and right edges. */
 function labelExtent({ at, text, anchor }: RulerLabel): readonly [from: number, to: number] {
@@ -61,13 +61,13 @@ export function layoutLogRuler(
     const row = kind === 'complete' || kind === 'title' ? 'above' : 'below';
     return { kind, row, at, text, anchor: at > text.length * CHAR_WIDTH_PERCENT ? 'end' : 'start' };
   };
-  const point = (of: 'complete' | 'safe', index: number): readonly RulerLabel[] => {
+  const point = (of: 'complete' | 'durable', index: number): readonly RulerLabel[] => {
     const tick = ticks[index];
     return tick ? [makeLabel(of, percentAt(index), `${POINT_LABELS[of]} ${tick.lsn}`)] : [];
   };
   const candidates = [
     ...point('complete', sclIndex),
-    ...point('safe', vdlIndex),
+    ...point('durable', vdlIndex),
     ...breaks.flatMap(({ annulled, after }): readonly RulerLabel[] => {
       const at = percentAt(after) + step / 2;
       return annulled

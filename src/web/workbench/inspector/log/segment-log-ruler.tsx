@@ -46,7 +46,7 @@ export function SegmentLogRuler({ view, segment, showsGroup }: SegmentLogRulerPr
       <line className={styles['baseline']} x1="0" x2="100%" y1={BASELINE_Y} y2={BASELINE_Y} />
       {layout.labels.map(({ kind, row, at, text, anchor }) => (
         <g key={`${kind} ${at}`} data-kind={kind}>
-          {kind !== 'complete' && kind !== 'safe' ? null : (
+          {kind !== 'complete' && kind !== 'durable' ? null : (
             <line x1={`${at}%`} x2={`${at}%`} y1={POINTER_Y[row][0]} y2={POINTER_Y[row][1]} />
           )}
           <text x={`${at}%`} y={TEXT_Y[row]} textAnchor={anchor}>
@@ -69,8 +69,8 @@ interface TickProps {
  */
 function Tick({ status, at }: TickProps) {
   const x = `${at}%`;
-  if (status === 'safe' || status === 'missing') {
-    const height = status === 'safe' ? 17 : 8;
+  if (status === 'durable' || status === 'missing') {
+    const height = status === 'durable' ? 17 : 8;
     return <line data-status={status} x1={x} x2={x} y1={BASELINE_Y - height} y2={BASELINE_Y} />;
   }
   return (

@@ -78,6 +78,6 @@ it('distinguishes records that are only stored from those acknowledged to the wr
   const segment = { ...completeSegment, ackedScl: 1_040 };
   const { ticks } = segmentLogWindow(durableTo(1_039), segment);
   expect(ticks.slice(-4).map(({ status }) => status)).toEqual([
-    ...['safe', 'answered', 'stored', 'stored'],
+    ...['durable', 'acked', 'stored', 'stored'],
   ]);
 });

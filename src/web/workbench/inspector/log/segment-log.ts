@@ -10,13 +10,13 @@ import type { LsnRange } from '../../../../sim/aurora/volume/record.ts';
 import type { Lsn } from '../../../../sim/database/ids.ts';
 
 /**
- * A redo record and its status on one segment: durable ('safe'), acknowledged to the writer
- * ('answered'), stored but not yet acknowledged ('stored'), stored after a gap ('ahead'), or
+ * A redo record and its status on one segment: 'durable', acknowledged to the writer
+ * ('acked'), stored but not yet acknowledged ('stored'), stored after a gap ('ahead'), or
  * 'missing'.
  */
 interface LogTick {
   readonly lsn: Lsn;
-  readonly status: 'safe' | 'answered' | 'stored' | 'ahead' | 'missing';
+  readonly status: 'durable' | 'acked' | 'stored' | 'ahead' | 'missing';
 }
 
 /**
@@ -68,8 +68,8 @@ function recentGroupLsns({ groups, volume }: ClusterView, segment: SegmentView):
 function recordStatus({ volume }: ClusterView, segment: SegmentView, lsn: Lsn): LogTick['status'] {
   if (segment.ahead.some(({ first, last }) => first <= lsn && lsn <= last)) return 'ahead';
   if (segment.scl < lsn) return 'missing';
-  if (lsn <= volume.vdl) return 'safe';
-  return segment.ackedScl >= lsn ? 'answered' : 'stored';
+  if (lsn <= volume.vdl) return 'durable';
+  return segment.ackedScl >= lsn ? 'acked' : 'stored';
 }
 
 export function segmentLogWindow(view: ClusterView, segment: SegmentView): SegmentLogWindow {

@@ -70,12 +70,12 @@ test('an article with a strict CSP can embed and control two runs', async ({
     const says = await scope.intervene({ op: 'crash', target: 'B1' });
     const refused = await scope.intervene({ op: 'explode' }).catch(({ message }) => message);
     const nowhere = await scope.seek('soon').catch(({ message }) => message);
-    return { told: events, says, refused, nowhere };
+    return { events, says, refused, nowhere };
   });
   expect(received.says).toBe('B1 killed at 12.000 ms');
   expect(received.refused).toMatch(/explode/);
   expect(received.nowhere).toMatch(/^"soon" is not a valid time/);
-  expect(received.told).toContainEqual([
+  expect(received.events).toContainEqual([
     'act',
     {
       at: { timeUs: 12_000, n: expect.any(Number) },
@@ -84,7 +84,7 @@ test('an article with a strict CSP can embed and control two runs', async ({
       undone: false,
     },
   ]);
-  expect(received.told).toContainEqual([
+  expect(received.events).toContainEqual([
     'step',
     { says: 'Five nodes left: writes continue.', write: expect.anything(), page: null },
   ]);

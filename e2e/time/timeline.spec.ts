@@ -91,13 +91,15 @@ test('a step back names the event that it undid, and restores the state, time an
   await openRun(page, WRITING);
   await seek(page, 5_000);
   await page.keyboard.press(']');
-  const before = { ...(await readFingerprint(page)), said: await readSliderText(page) };
+  const before = { ...(await readFingerprint(page)), sliderText: await readSliderText(page) };
   await pressKeys(page, '.');
   await withTimersHeld(page, async () => {
     await page.keyboard.press(',');
     await expect(page.getByText(/^Stepped back over: /)).toBeVisible();
   });
-  expect({ ...(await readFingerprint(page)), said: await readSliderText(page) }).toEqual(before);
+  expect({ ...(await readFingerprint(page)), sliderText: await readSliderText(page) }).toEqual(
+    before,
+  );
   await expect(page.getByText(/^Stepped back over: /)).toBeHidden();
 });
 

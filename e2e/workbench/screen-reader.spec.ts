@@ -10,12 +10,13 @@ async function recordAnnouncements(page: Page): Promise<() => Promise<readonly s
   await page.evaluate(() => {
     const region = document.querySelector('[role=status][aria-label=Simulation]')!;
     const announcements: string[] = [];
-    Object.assign(window, { said: announcements });
+    Object.assign(window, { announcements });
     new MutationObserver(() => {
       if (region.textContent) announcements.push(region.textContent);
     }).observe(region, { childList: true, characterData: true, subtree: true });
   });
-  return () => page.evaluate(() => (window as unknown as { said: readonly string[] }).said);
+  return () =>
+    page.evaluate(() => (window as unknown as { announcements: readonly string[] }).announcements);
 }
 
 test('the accessible grid gives the name, status and contents of each component', async ({

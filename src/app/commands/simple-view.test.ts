@@ -6,10 +6,10 @@ it('toggles between the workbench and the landing page, and saves the choice for
   const command = app.commands.find(({ id }) => id === 'simple')!;
   const snapshot = () => {
     const { settings, isLanding } = app.store.getState();
-    return { simple: isLanding, kept: settings.simple, next: command.title() };
+    return { isLanding, stored: settings.simple, next: command.title() };
   };
   void command.run();
-  expect(snapshot()).toEqual({ simple: true, kept: true, next: 'Show all tools' });
+  expect(snapshot()).toEqual({ isLanding: true, stored: true, next: 'Show all tools' });
   void command.run();
-  expect(snapshot()).toEqual({ simple: false, kept: false, next: 'Show the simple view' });
+  expect(snapshot()).toEqual({ isLanding: false, stored: false, next: 'Show the simple view' });
 });

@@ -25,10 +25,10 @@ async function setUp() {
     for (let i = 0; i < 5_000 && preview()?.result?.done !== true; i++) await advance(1);
   };
   return {
-    foresight: actionPreview,
-    now: preview,
-    go: advance,
-    answered: waitForResult,
+    previewer: actionPreview,
+    preview,
+    advance,
+    waitForResult,
     player,
     announcements,
     address,
@@ -36,7 +36,7 @@ async function setUp() {
 }
 
 it('computes a preview after a delay and keeps it until the request is canceled', async () => {
-  const { foresight: previewer, now: preview, answered: waitForResult } = await setUp();
+  const { previewer, preview, waitForResult } = await setUp();
   previewer.request(REQUEST);
   expect(preview()).toEqual({ controlId: 'a', act: CRASH, result: null });
   await waitForResult();
@@ -50,7 +50,7 @@ it('computes a preview after a delay and keeps it until the request is canceled'
 });
 
 it('stops computing and announces nothing when the request is canceled early', async () => {
-  const { foresight: previewer, now: preview, go: advance, announcements } = await setUp();
+  const { previewer, preview, advance, announcements } = await setUp();
   previewer.request({ ...REQUEST, shouldAnnounce: true });
   await advance(2);
   previewer.cancel('a');
@@ -61,25 +61,14 @@ it('stops computing and announces nothing when the request is canceled early', a
 });
 
 it('announces the preview when it was requested from the keyboard', async () => {
-  const {
-    foresight: previewer,
-    now: preview,
-    answered: waitForResult,
-    announcements,
-  } = await setUp();
+  const { previewer, preview, waitForResult, announcements } = await setUp();
   previewer.request({ ...REQUEST, shouldAnnounce: true });
   await waitForResult();
   expect(announcements).toContain(preview()?.result?.sentences.join(' '));
 });
 
 it('recomputes the preview when the run changes', async () => {
-  const {
-    foresight: previewer,
-    now: preview,
-    answered: waitForResult,
-    go: advance,
-    player,
-  } = await setUp();
+  const { previewer, preview, waitForResult, advance, player } = await setUp();
   previewer.request(REQUEST);
   await waitForResult();
   const first = preview()?.result;
@@ -93,7 +82,7 @@ it('recomputes the preview when the run changes', async () => {
 });
 
 it('is not postponed during playback by a stale preview of an earlier cluster state', async () => {
-  const { foresight: previewer, now: preview, answered: waitForResult, player } = await setUp();
+  const { previewer, preview, waitForResult, player } = await setUp();
   previewer.request(REQUEST);
   await waitForResult();
   previewer.cancel('a');
@@ -108,7 +97,7 @@ it('is not postponed during playback by a stale preview of an earlier cluster st
 });
 
 it('checks for health changes during playback without serializing the cluster', async () => {
-  const { foresight: previewer, answered: waitForResult, go: advance, player } = await setUp();
+  const { previewer, waitForResult, advance, player } = await setUp();
   player.play();
   previewer.request(REQUEST);
   await waitForResult();
@@ -121,13 +110,7 @@ it('checks for health changes during playback without serializing the cluster', 
 });
 
 it('recomputes the preview when a node fails during playback', async () => {
-  const {
-    foresight: previewer,
-    now: preview,
-    answered: waitForResult,
-    go: advance,
-    player,
-  } = await setUp();
+  const { previewer, preview, waitForResult, advance, player } = await setUp();
   player.play();
   previewer.request(REQUEST);
   await waitForResult();
@@ -141,13 +124,7 @@ it('recomputes the preview when a node fails during playback', async () => {
 });
 
 it('does not change the run, its history, or the URL', async () => {
-  const {
-    foresight: previewer,
-    answered: waitForResult,
-    go: advance,
-    player,
-    address,
-  } = await setUp();
+  const { previewer, waitForResult, advance, player, address } = await setUp();
   // The URL is updated after a delay, so wait for it to settle.
   await advance(80);
   const before = [player.run(), player.hash(), player.canUndo(), player.edge(), address.hash];

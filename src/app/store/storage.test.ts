@@ -5,12 +5,12 @@ import { createSettingsStorage, type KeyValueStorage } from './storage.ts';
 
 function memoryStorage(
   initial: Record<string, string> = {},
-): KeyValueStorage & { readonly kept: Map<string, string> } {
-  const kept = new Map(Object.entries(initial));
+): KeyValueStorage & { readonly entries: Map<string, string> } {
+  const entries = new Map(Object.entries(initial));
   return {
-    kept,
-    getItem: (key) => kept.get(key) ?? null,
-    setItem: (key, value) => void kept.set(key, value),
+    entries,
+    getItem: (key) => entries.get(key) ?? null,
+    setItem: (key, value) => void entries.set(key, value),
   };
 }
 

@@ -119,8 +119,8 @@ describe.each(frameCases)('$name', ({ frame, size }) => {
 describe('the display list of', () => {
   const snapshotCases = referenceFrames()
     .slice(0, 3)
-    .flatMap((frame) => SIZES.slice(1, 4).map((size) => ({ plate: frame, size })));
-  it.each(snapshotCases)('$plate.name at $size', ({ plate: frame, size }) => {
+    .flatMap((frame) => SIZES.slice(1, 4).map((size) => ({ frame, size })));
+  it.each(snapshotCases)('$frame.name at $size', ({ frame, size }) => {
     const scene = sceneOf(frame, size);
     expect(serializeScene(scene)).toMatchSnapshot();
   });

@@ -44,7 +44,7 @@ async function setUpEmbed() {
       requests.map((request) => onMessage({ source: parent, data: { redoscope: 1, ...request } })),
     );
   const receivedOfType = (type: string) => received.filter((message) => message['type'] === type);
-  return { frames, player, first, heard: received, ask: send, told: receivedOfType };
+  return { frames, player, first, received, send, receivedOfType };
 }
 
 afterEach(() => {
@@ -54,7 +54,7 @@ afterEach(() => {
 
 describe('the parent page', () => {
   it('receives the ready, at and step events, and again on request', async () => {
-    const { first, heard: received, ask: send } = await setUpEmbed();
+    const { first, received, send } = await setUpEmbed();
     expect(first.map(({ type }) => type)).toEqual(['ready', 'at', 'step']);
     await send({ type: 'ready', id: 1 });
     expect(received).toEqual([...first, { redoscope: 1, type: 'answer', id: 1, says: '0 down' }]);
@@ -63,14 +63,14 @@ describe('the parent page', () => {
   it.each([{ type: 'seek', at: 5_000 }, { type: 'play' }, { type: 'pause' }])(
     'receives the caption in response to %j',
     async (request) => {
-      const { heard: received, ask: send } = await setUpEmbed();
+      const { received, send } = await setUpEmbed();
       await send({ ...request, id: 7 });
       expect(received.at(-1)).toEqual({ redoscope: 1, type: 'answer', id: 7, says: '0 down' });
     },
   );
 
   it('has its requests executed in order', async () => {
-    const { ask: send, told: receivedOfType } = await setUpEmbed();
+    const { send, receivedOfType } = await setUpEmbed();
     // In a browser, each message is delivered in a separate task.
     const crash = send(CRASH);
     await Promise.resolve();
@@ -79,7 +79,7 @@ describe('the parent page', () => {
   });
 
   it('receives an act, then only the resulting state, then the response', async () => {
-    const { heard: received, ask: send } = await setUpEmbed();
+    const { received, send } = await setUpEmbed();
     await send(CRASH);
     expect(received).toMatchObject([
       { type: 'act' },
@@ -90,7 +90,7 @@ describe('the parent page', () => {
   });
 
   it('receives the start of playback immediately, then every stage of a write', async () => {
-    const { frames, ask: send, told: receivedOfType } = await setUpEmbed();
+    const { frames, send, receivedOfType } = await setUpEmbed();
     await send({ type: 'play', rateUs: 1_000 });
     expect(receivedOfType('at')).toMatchObject([{ playing: true }]);
     for (let frame = 0; frame < 250; frame++) {
@@ -103,7 +103,7 @@ describe('the parent page', () => {
   });
 
   it('receives no step events during a long seek, and can cancel the seek', async () => {
-    const { frames, player, ask: send, told: receivedOfType } = await setUpEmbed();
+    const { frames, player, send, receivedOfType } = await setUpEmbed();
     frames.costMs = 9;
     const longSeek = send({ type: 'seek', at: 600_000_000 });
     for (let frame = 0; frame < 20; frame++) {

@@ -55,7 +55,7 @@ function pictureOf(
     displayOptions,
   );
   const items = [...scene.ground, ...scene.actors];
-  return { read: state, items, spots: hitTargets, text: (id: string) => textOf(items, id) };
+  return { state, items, hitTargets, text: (id: string) => textOf(items, id) };
 }
 
 const textOf = (items: readonly DisplayItem[], id: string): string | undefined =>
@@ -91,7 +91,7 @@ const WRITERS: readonly (readonly [label: string, id: string, player: () => RunP
 
 describe.each(WRITERS)('the label “%s”', (label, id, player) => {
   it.each(SIZES.map((size) => [size]))('fits inside its hit target at %j', (size) => {
-    const { items, spots: hitTargets, text } = pictureOf(player(), size);
+    const { items, hitTargets, text } = pictureOf(player(), size);
     expect(`${text('writer-name')} ${text('writer-detail') ?? ''}`.trim()).toBe(label);
     const name = boundingBox(items, ['writer-name', 'icon-power']);
     expect(
@@ -106,7 +106,7 @@ describe.each(WRITERS)('the label “%s”', (label, id, player) => {
 it.each(SIZES.map((size) => [size]))(
   'fits each zone’s name and power icon inside its hit target at %j',
   (size) => {
-    const { items, spots: hitTargets } = pictureOf(runAt(millis(3.5)), size);
+    const { items, hitTargets } = pictureOf(runAt(millis(3.5)), size);
     for (const az of ['A', 'B', 'C']) {
       const name = boundingBox(
         items,
@@ -128,7 +128,7 @@ it('draws the instance that reads a page, with the same name as in the caption',
   if (!readAct) throw new Error('every page is already cached on the replica');
   player.intervene(readAct);
   player.seek({ timeUs: millis(13), n: 0 });
-  const { read: state, text } = pictureOf(player, [1_280, 720], true);
+  const { state, text } = pictureOf(player, [1_280, 720], true);
   expect([text('writer-name'), text('writer-detail')]).toEqual(['R1', 'read replica']);
   expect(stepCaption(state)?.headline).toContain('R1');
 });

@@ -191,7 +191,8 @@ describe('layoutChart', () => {
   it('is deterministic and produces valid arrow paths', () => {
     const [view] = viewsOfAllStates(writerMachine);
     expect(layoutChart(view!, 'whole')).toEqual(layoutChart(view!, 'whole'));
+    // The first and last lines are horizontal.
     for (const arrow of layoutChart(view!, 'whole').arrows)
-      expect(roundedArrowPath(arrow)).toMatch(/^M[\d.]+,[\d.]+H[\d.]+Q.*H[\d.]+$/);
+      expect(roundedArrowPath(arrow)).toMatch(/^M[\d.]+,([\d.]+)L[\d.]+,\1Q.*,([\d.]+)L[\d.]+,\2$/);
   });
 });

@@ -6,6 +6,7 @@
  * side. Arrows run in vertical lanes, in the gutters to the left and right of the states. Text
  * widths are estimated from character counts, so the layout needs no DOM.
  */
+import { path as createPath } from 'd3-path';
 import type { ChartView } from '../../../sim/aurora/view/view-chart.ts';
 import {
   buildStateTree,
@@ -365,10 +366,12 @@ export function roundedArrowPath({ points }: Pick<ChartArrow, 'points'>): string
     Math.abs(b[0] - a[0]),
     Math.abs(d[0] - c[0]),
   );
-  return [
-    `M${a[0]},${a[1]}H${b[0] - out * r}`,
-    `Q${b[0]},${b[1]} ${b[0]},${b[1] + down * r}`,
-    `V${c[1] - down * r}Q${c[0]},${c[1]} ${c[0] - out * r},${c[1]}`,
-    `H${d[0]}`,
-  ].join('');
+  const arrow = createPath();
+  arrow.moveTo(a[0], a[1]);
+  arrow.lineTo(b[0] - out * r, a[1]);
+  arrow.quadraticCurveTo(b[0], b[1], b[0], b[1] + down * r);
+  arrow.lineTo(b[0], c[1] - down * r);
+  arrow.quadraticCurveTo(c[0], c[1], c[0] - out * r, c[1]);
+  arrow.lineTo(d[0], c[1]);
+  return arrow.toString();
 }

@@ -67,6 +67,7 @@ function buildArcs(
     const [x, w] = [xOf(fromUs), xOf(toUs) - xOf(fromUs)];
     const h = Math.abs(heightPx) * Math.sqrt((toUs - fromUs) / longestUs);
     const isAbove = heightPx > 0;
+    // d3-path draws only circular arcs, and this one is elliptical.
     const [from, to, rx, ry] = [x, x + w, w / 2, h].map((px) => px.toFixed(1));
     const d = `M${from} ${y}A${rx} ${ry} 0 0 ${isAbove ? 1 : 0} ${to} ${y}`;
     return { bars, isLate: toUs > endUs, d, x, y: isAbove ? y - h : y, w, h };

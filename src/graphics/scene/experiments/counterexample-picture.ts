@@ -1,4 +1,5 @@
 import { cumsum } from 'd3-array';
+import { path } from 'd3-path';
 import type {
   Counterexample,
   CounterexampleStep,
@@ -78,14 +79,14 @@ export function buildCounterexamplePicture(
   const stepPx = (endX - endR - MARGIN_PX) / (ends.at(-1) ?? 1);
   const middleOf = (i: number): number =>
     MARGIN_PX + ((ends[i] ?? 0) - (widths[i] ?? 0) / 2) * stepPx;
-  const [fromX, toX] = [-0.5, 0.5].map(
+  const [fromX = 0, toX = 0] = [-0.5, 0.5].map(
     (by) => middleOf(common.length) + by * FORK_WIDTH_RATIO * stepPx,
   );
   const middle = heightPx / 2;
   const trackOffsetPx = Math.min(heightPx * 0.27, middle - 72);
   const sizes = { stepPx, widthPx, r: clamp(stepPx * 0.36, 6, 18) };
   ground.rect('ground', 'band', rect(0, 0, widthPx, heightPx), 0, { fill: colors.band });
-  ground.lines('common', 'ruler', [0, middle, fromX ?? 0, middle], {
+  ground.lines('common', 'ruler', [0, middle, fromX, middle], {
     stroke: colors.text,
     width: 2.5,
   });
@@ -98,12 +99,12 @@ export function buildCounterexamplePicture(
   }));
   const after = (['whole', 'broken'] as const).flatMap((run) => {
     const track = { ...sizes, run, y: middle + (run === 'whole' ? -trackOffsetPx : trackOffsetPx) };
-    const bend = `C${toX} ${middle} ${fromX} ${track.y} ${toX} ${track.y}`;
+    const branch = path();
+    branch.moveTo(fromX, middle);
+    branch.bezierCurveTo(toX, middle, fromX, track.y, toX, track.y);
+    branch.lineTo(endX, track.y);
     const stroke = run === 'whole' ? colors.text : colors.failStroke;
-    ground.path(run, 'ruler', `M${fromX} ${middle}${bend}L${endX} ${track.y}`, [0, 0, 1], {
-      stroke,
-      width: 2.5,
-    });
+    ground.path(run, 'ruler', branch.toString(), [0, 0, 1], { stroke, width: 2.5 });
     const end = lines.find(({ kind }) => kind === (run === 'broken' ? 'loss' : 'kept'));
     return [
       ...drawSteps(pen, placedSteps, track),

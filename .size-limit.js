@@ -40,7 +40,7 @@ function filesOf(...names) {
 const firstChunk = 'first';
 /** The chunks that every visit then loads in the background, in load order. */
 const backgroundChunks = [
-  ...['workbench', 'mount', 'links', 'narration', 'panels'],
+  ...['workbench', 'mount', 'links', 'narration', 'scales', 'panels'],
   ...['src/app/selectors/run-checker.ts', 'idle'],
 ];
 

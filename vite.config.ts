@@ -5,6 +5,7 @@ import { BROWSER_TARGETS } from './scripts/build/browsers.ts';
 import { elementIifePlugin } from './scripts/build/element-iife.ts';
 import { ELEMENT_SCRIPT_FILE, SERVICE_WORKER_FILE } from './scripts/build/file-names.ts';
 import { linkPreviewPlugin } from './scripts/build/link-preview.ts';
+import { numericD3ScalesPlugin } from './scripts/build/numeric-d3-scales.ts';
 import { precacheManifestPlugin } from './scripts/build/precache-manifest.ts';
 import { listSlowTests } from './scripts/build/slow-tests.ts';
 import { standalonePagePlugin } from './scripts/build/standalone-page.ts';
@@ -41,6 +42,9 @@ const STARTUP_CHUNKS: Readonly<Record<string, RegExp>> = {
   // A separate chunk, because a question needs these modules and can load without the workbench.
   volume:
     /src\/(graphics\/scene\/fleet\/(hex-grid|shapes)|sim\/aurora\/settings\/volume-limits)\.ts$/,
+  // d3-scale and its dependencies. `panels` needs one of them, d3-array, and some questions need the
+  // scales without `panels`.
+  scales: /node_modules\/d3-scale\//,
   workbench: /src\/web\/workbench\/start\.ts$/,
   mount: /src\/web\/workbench\/mount\.tsx$/,
   narration:
@@ -90,6 +94,7 @@ export default defineConfig(({ isSsrBuild }) => ({
   plugins: [
     react(),
     stubD3TransitionPlugin,
+    numericD3ScalesPlugin,
     trimXstate,
     swcCompress,
     devHtmlPlugin,

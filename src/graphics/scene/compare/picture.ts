@@ -6,7 +6,9 @@
  * into arcs, which this file draws on a shared time axis. `commit-stats.ts` computes I/Os and
  * latency over the whole run.
  */
+
 import { max } from 'd3-array';
+import { scaleLinear } from 'd3-scale';
 import { clamp, overlaps, rect } from '../drawing/geometry.ts';
 import { createSceneLayers, NARROW_VIEWPORT_PX } from '../drawing/layers.ts';
 import type { Pen } from '../drawing/pen.ts';
@@ -61,7 +63,7 @@ export function buildComparisonPicture(
     MIN_AXIS_US,
     (max(bars, ({ toUs }) => toUs) ?? 0) * (transaction?.mysql ? 1 : 4),
   );
-  const xOf = (us: Micros): number => edgePx + (us / lengthUs) * (widthPx - 2 * edgePx);
+  const xOf = scaleLinear([0, lengthUs], [edgePx, widthPx - edgePx]);
   const axis = { ...viewport, y: Math.round(heightPx * 0.48), lengthUs, narrow, xOf };
   const trips = transaction
     ? roundTripArcs(transaction.aurora, { ...axis, heightPx: heightPx * 0.4 })

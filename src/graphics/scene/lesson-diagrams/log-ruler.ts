@@ -1,3 +1,4 @@
+import { scaleLinear } from 'd3-scale';
 import { clamp } from '../drawing/geometry.ts';
 import type { Pen } from '../drawing/pen.ts';
 import type { Lsn } from '../drawing/view-types.ts';
@@ -19,6 +20,8 @@ export interface LogRuler {
   readonly records: number;
   readonly afterGap: number;
   readonly scale: number;
+  /** Returns the x coordinate of the record at log index `at`. */
+  recordX(at: number): number;
 }
 
 interface LogRulerOptions
@@ -40,15 +43,13 @@ const MIN_TICK_GAP_PX = 5;
  */
 export function layoutLogRuler({ firstVisible, capacity, ...log }: LogRulerOptions): LogRuler {
   const end = log.records + log.afterGap + SPARE_SLOTS;
-  const widthPx = log.right - log.left;
   const first = Math.max(0, Math.min(firstVisible - 1, end - capacity));
   const zoomSteps = Math.max(0, Math.ceil(4 * Math.log2((end - first) / capacity)));
-  return { ...log, first, step: widthPx / (capacity * 2 ** (zoomSteps / 4)) };
+  const slots = capacity * 2 ** (zoomSteps / 4);
+  // Each record is centered in its slot.
+  const recordX = scaleLinear([first - 0.5, first - 0.5 + slots], [log.left, log.right]);
+  return { ...log, first, step: (log.right - log.left) / slots, recordX };
 }
-
-/** Returns the x coordinate of the record at log index `at`. */
-export const rulerRecordX = ({ left, first, step }: LogRuler, at: number): number =>
-  left + (at - first + 0.5) * step;
 
 /** Returns the size of a highlighted record's bar. */
 export const recordBarSize = ({
@@ -66,8 +67,8 @@ export function drawLogRuler(pen: Pen, ruler: LogRuler): void {
   const stored: number[] = [];
   const behindGap: number[] = [];
   const free: number[] = [];
-  for (let at = first; rulerRecordX(ruler, at) < right; at += stride) {
-    const x = rulerRecordX(ruler, at);
+  for (let at = first; ruler.recordX(at) < right; at += stride) {
+    const x = ruler.recordX(at);
     if (at < records) stored.push(x, y, x, y - 20 * scale);
     else if (at > records && at <= records + afterGap) behindGap.push(x, y, x, y - 20 * scale);
     else free.push(x, y, x, y - 8 * scale);
@@ -100,7 +101,7 @@ export function drawRulerRecords(
   const face = createCanvasFont('mono', size, 600);
   let nextLabelX = 0;
   for (const { at, lsn, isUnused } of records) {
-    const x = rulerRecordX(ruler, at);
+    const x = ruler.recordX(at);
     pen.withOwner(`record-${lsn}`, 1, () => {
       const box = { x: x - w / 2, y: y - h, w, h };
       const fill = isUnused ? colors.surface : colors.redo;

@@ -1,5 +1,6 @@
 import { easeSinInOut } from 'd3-ease';
 import { interpolateNumber, quantize } from 'd3-interpolate';
+import { scaleLinear } from 'd3-scale';
 import type { Point } from '../../../graphics/scene/drawing/display-list.ts';
 import type { QuestionViewport } from '../../../graphics/scene/lesson-diagrams/question-viewport.ts';
 
@@ -60,7 +61,6 @@ export function layoutRaceTimeAxis(
 ): RaceTimeAxis {
   const design = narrow ? PHONE_DESIGN : WIDE_DESIGN;
   const [startX, endX] = [toScreen(design.from, 0).x, toScreen(design.to, 0).x];
-  const interpolateX = interpolateNumber(startX, endX);
   return {
     scale,
     narrow,
@@ -75,9 +75,7 @@ export function layoutRaceTimeAxis(
     labelFontPx: Math.max(13, Math.round(design.labelFont * scale)),
     markerRadius: Math.max(15, design.marker * scale),
     lengthUs,
-    // Interpolate directly, because importing d3-scale would exceed this question's bundle size
-    // limit.
-    xAt: (us) => interpolateX(us / lengthUs),
+    xAt: scaleLinear([0, lengthUs], [startX, endX]),
   };
 }
 

@@ -1,4 +1,4 @@
-import { interpolateNumber } from 'd3-interpolate';
+import { scaleLog } from 'd3-scale';
 import type { MeasureText, Point, Rect } from '../../../graphics/scene/drawing/display-list.ts';
 import { clamp } from '../../../graphics/scene/drawing/geometry.ts';
 import { hexagonPath } from '../../../graphics/scene/drawing/hexagon.ts';
@@ -66,10 +66,7 @@ const sectorsForSlots = (name: string, slots: string): readonly SegmentSector[] 
 function layoutOdds(moment: QuestionMoment, viewport: QuestionViewport): OddsLayout {
   const { narrow, scale, toScreen, widthPx } = viewport;
   const [from, decade, y, top] = narrow ? [34, 31.5, 372, 216] : [150, 112, 508, 286];
-  // Interpolate directly, because `scaleLog` would load d3-array, which is bundled with the
-  // workbench's panels.
-  const decadeX = interpolateNumber(toScreen(from, 0).x, toScreen(from + decade, 0).x);
-  const x = (years: number): number => decadeX(Math.log10(years));
+  const x = scaleLog([1, 10], [toScreen(from, 0).x, toScreen(from + decade, 0).x]);
   const r = Math.min(MAX_HEXAGON_RADIUS_PX, (narrow ? 52 : 100) * scale);
   const createMarker = (name: string, slots: string, perYear: number): RiskMarker => {
     // An expected time that is off the scale is pinned just beyond the last landmark.

@@ -1,3 +1,4 @@
+import { scaleLinear } from 'd3-scale';
 import type { Point, Rect } from '../../../graphics/scene/drawing/display-list.ts';
 import {
   centeredRect,
@@ -89,11 +90,16 @@ export function layoutReplicaLag({ narrow, scale, toScreen }: QuestionViewport):
 }
 
 /**
- * Returns the log's scale in pixels per microsecond, reduced if necessary so that a lag of `lagUs`
- * fits within `maxGapPx`.
+ * Returns a scale from a commit's age in microseconds to its x coordinate on the log. It zooms out
+ * if necessary, so that a lag of `lagUs` fits within `maxGapPx`.
  */
-export const pxPerUs = ({ pxPerMs, maxGapPx }: ReplicaLagLayout, lagUs: number): number =>
-  Math.min(pxPerMs / 1_000, maxGapPx / Math.max(1, lagUs));
+export function logAgeScale(
+  { endX, pxPerMs, maxGapPx }: ReplicaLagLayout,
+  lagUs: number,
+): (ageUs: number) => number {
+  const spanUs = Math.max(lagUs, (1_000 * maxGapPx) / pxPerMs);
+  return scaleLinear([0, spanUs], [endX, endX - maxGapPx]);
+}
 
 /** Returns the box of an instance centered at `x`, above the log. */
 export const instanceBoxAt = (

@@ -31,7 +31,7 @@ import {
 import {
   instanceBoxAt,
   layoutReplicaLag,
-  pxPerUs,
+  logAgeScale,
   type ReplicaLagLayout,
   routeToStorage,
 } from './layout.ts';
@@ -54,14 +54,14 @@ interface ReplicaLagScene {
  */
 interface LogScrollState {
   readonly nowUs: number;
-  readonly usToPx: number;
   readonly replicaX: number;
+  xAtAge(ageUs: number): number;
 }
 
 function logScrollAt({ layout, history }: ReplicaLagScene, nowUs: number): LogScrollState {
   const lagUs = history ? animatedReplicaLagUs(history, nowUs) : 0;
-  const usToPx = pxPerUs(layout, lagUs);
-  return { nowUs, usToPx, replicaX: layout.endX - Math.max(layout.minGapPx, lagUs * usToPx) };
+  const xAtAge = logAgeScale(layout, lagUs);
+  return { nowUs, xAtAge, replicaX: Math.min(layout.endX - layout.minGapPx, xAtAge(lagUs)) };
 }
 
 const instanceAppearance = (instance: InstanceView, isWriter: boolean) => ({
@@ -136,7 +136,7 @@ function drawActors(pen: Pen, { layout, writer }: ReplicaLagScene, moment: Quest
  * Draws the log with a tick for each commit. Commits above the replica's read point are highlighted
  * as bars.
  */
-function drawLog(pen: Pen, scene: ReplicaLagScene, { nowUs, usToPx }: LogScrollState): void {
+function drawLog(pen: Pen, scene: ReplicaLagScene, { nowUs, xAtAge }: LogScrollState): void {
   const { colors } = pen;
   const { layout, history, widthPx } = scene;
   const { endX, rulerY: y, commitBar } = layout;
@@ -145,7 +145,7 @@ function drawLog(pen: Pen, scene: ReplicaLagScene, { nowUs, usToPx }: LogScrollS
   const appliedTicks: number[] = [];
   const { w, h } = commitBar;
   for (const { lsn, atUs } of history?.commits ?? []) {
-    const x = endX - (nowUs - atUs) * usToPx;
+    const x = xAtAge(nowUs - atUs);
     if (x < -w) break;
     if (lsn > (history?.replica.readPoint ?? 0)) {
       const box = { x: x - w / 2, y: y - h, w, h };

@@ -4,7 +4,6 @@ import {
   type LogRuler,
   layoutLogRuler,
   recordBarSize,
-  rulerRecordX,
 } from '../../../graphics/scene/lesson-diagrams/log-ruler.ts';
 import {
   maxVisibleRows,
@@ -120,7 +119,7 @@ export function drawRedoConnectors(
   const { w, h } = recordBarSize(ruler);
   const connectorEnds = page.changes.flatMap((change) => {
     const row = rowBoxes[change.line ?? -1];
-    const from = { x: rulerRecordX(ruler, contents.indexOfLsn(change.lsn)), y: ruler.y - h };
+    const from = { x: ruler.recordX(contents.indexOfLsn(change.lsn)), y: ruler.y - h };
     return row ? [{ change, from, rowY: center(row).y }] : [];
   });
   const size = {

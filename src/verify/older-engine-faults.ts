@@ -36,7 +36,8 @@ export const olderEngineNotice = (fault: OlderEngineFault): string =>
  * True if this engine version has the known faults. They are preserved so that shared links always
  * replay the same run.
  */
-const hasKnownFaults = (engine: EngineVersion): boolean => !engineHasRule(engine, 'undo grows');
+const hasKnownFaults = (engine: EngineVersion): boolean =>
+  !engineHasRule(engine, 'the undo log can grow');
 
 /**
  * Detects the first point at which a run of engine versions 2 to 6 behaves differently from Aurora.

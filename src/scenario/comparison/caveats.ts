@@ -23,7 +23,7 @@ export interface IoComparisonCaveats {
 }
 
 export const ioComparisonCaveats = (engine: EngineVersion): IoComparisonCaveats => ({
-  putIn: engineHasRule(engine, 'one sender')
+  putIn: engineHasRule(engine, 'groups share one batch sender')
     ? `Aurora’s I/Os per commit are calibrated, not predicted: at every load they follow from a limit of ${formatNumber(batchesPerSecond)} batches per second, taken from the paper.`
     : `This run uses engine version ${engine}, which does not limit Aurora’s batch rate and gives MySQL far too large a redo log.`,
   left: `The remaining difference comes from load and size. In the paper, ${formatNumber(transactionsPerSecond)} transactions per second filled Aurora’s batches, and with 100 GB of data MySQL’s commits rarely shared a page write.`,

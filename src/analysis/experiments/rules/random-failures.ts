@@ -28,7 +28,7 @@ export interface RandomFailureConfig {
  * give the same results.
  */
 export const supportsFastRepairRounds = ({ engine }: ClusterConfig): boolean =>
-  engineHasRule(engine, 'repair waits for no round');
+  engineHasRule(engine, 'repair proceeds between rounds');
 
 /** Speeds up failure detection and repair to match the experiment's exaggerated failure rates. */
 export const withFastRepair = (config: ClusterConfig): ClusterConfig => ({

@@ -82,7 +82,10 @@ const isGroupCreatedEvent = ({ notes }: AuroraEvent): boolean =>
 /** Returns the caption shown while an insert is in progress. */
 function growingCaption({ view, run }: QuestionMoment): QuestionCaption {
   const downHost = view.hosts.find(isDownOrDestroyed);
-  const growsOnQuorum = engineHasRule(run.scenario.config.engine, 'a write quorum founds a group');
+  const growsOnQuorum = engineHasRule(
+    run.scenario.config.engine,
+    'a write quorum can create a group',
+  );
   if (view.control.growing && downHost && growsOnQuorum) {
     return {
       headline: `The new protection group waits for ${downHost.id}.`,

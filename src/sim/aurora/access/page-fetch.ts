@@ -134,7 +134,7 @@ export const timedOutSegments = (
   { type }: { readonly type: string },
   engine: EngineVersion,
 ): readonly SegmentId[] =>
-  type === 'OVERDUE' && engineHasRule(engine, 'silence counts as slow')
+  type === 'OVERDUE' && engineHasRule(engine, 'pending reads count toward latency')
     ? read.attempts.map(({ segment }) => segment)
     : [];
 

@@ -81,7 +81,10 @@ export function onMemberJoined(
   if (work === undefined || pending === undefined) {
     // This may be a duplicate message from a segment that has since become a member, or a former
     // member. Such a segment must not be erased.
-    const mustRetain = engineHasRule(repair.settings.engine, 'a late word erases no former member')
+    const mustRetain = engineHasRule(
+      repair.settings.engine,
+      'erasure waits for the recorded removal',
+    )
       ? mustRetainSegment(repair, group, segment)
       : findSlotAssignment(currentMembership(repair, group), segment) !== undefined;
     return [control, mustRetain ? [] : [sendErase(segment)]];

@@ -119,4 +119,4 @@ export const isZoneAvailableFor = (
 ): boolean => !unavailableZones.includes(zoneOfInstance(instance));
 
 export const canCreateGroupOnQuorum = ({ repair }: ControlPlaneState): boolean =>
-  engineHasRule(repair.settings.engine, 'a write quorum founds a group');
+  engineHasRule(repair.settings.engine, 'a write quorum can create a group');

@@ -196,7 +196,8 @@ function isFalseSuspicion(
   if (reason !== 'suspected' || joined || waitedRounds < REPAIR_TIMEOUT_ROUNDS) return false;
   const report = reports.find((each) => each.segment === segment);
   const isNewReport =
-    report !== priorReport || !engineHasRule(repair.settings.engine, 'old words clear nobody');
+    report !== priorReport ||
+    !engineHasRule(repair.settings.engine, 'only a new report clears a suspect');
   return isNewReport && (report?.hasBasePages ?? false);
 }
 

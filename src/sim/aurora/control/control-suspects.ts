@@ -124,7 +124,10 @@ export function requestReplacements(
       ...current,
       replacements: [...current.replacements, pending],
     });
-    if (work !== undefined && engineHasRule(repair.settings.engine, 'repair waits for no round'))
+    if (
+      work !== undefined &&
+      engineHasRule(repair.settings.engine, 'repair proceeds between rounds')
+    )
       repair = advanceCandidateSearch(repair, group, pending.slot, effects);
   }
   return [repair === control.repair ? control : { ...control, repair }, effects];

@@ -91,7 +91,7 @@ function setConsistencyLevel(
   level: ReadConsistency | '',
 ): readonly Effect[] {
   const { txn, isolation } = replicaSessionOf(replica, id);
-  if (!engineHasRule(replica.settings.engine, 'writes forwarded'))
+  if (!engineHasRule(replica.settings.engine, 'replicas forward writes'))
     return rejectStatement(replica, id, ENGINE_TOO_OLD_ERROR);
   if (txn !== null) return rejectStatement(replica, id, IN_TRANSACTION_ERROR);
   if (level === '') {

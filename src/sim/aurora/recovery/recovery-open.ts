@@ -171,7 +171,7 @@ export function openRecoveredVolume(
   const next = cloneWriter(writer);
   next.db = db;
   next.recovery = null;
-  if (engineHasRule(writer.settings.engine, 'caches outlive the writer'))
+  if (engineHasRule(writer.settings.engine, 'replica caches survive a failover'))
     next.recoveredRecords = requireRecoveredPoints(writer).groups.flatMap(({ records }) => records);
   next.replicas = otherInstances.map(
     (other): ReplicaLink => ({

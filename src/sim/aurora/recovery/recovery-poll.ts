@@ -131,7 +131,7 @@ export function onRecoveryReadResponse(
   // Responses from former members can make the count match the group size without forming a read
   // quorum.
   const mayDecide =
-    hasReadQuorums || !engineHasRule(writer.settings.engine, 'the read quorum is of now');
+    hasReadQuorums || !engineHasRule(writer.settings.engine, 'recovery polls new members');
   if (allResponded && mayDecide) effects.push(arm('grace', 0, signal('GRACE_OVER')));
   else if (hasReadQuorums && !recovery.hasReadQuorums)
     effects.push(arm('grace', GRACE_PERIOD_US, signal('GRACE_OVER')));
@@ -192,7 +192,7 @@ function pollIfQuorumLost(adopted: Writer): RuleResult<Writer> {
   const isLost =
     recovery?.hasReadQuorums &&
     recovery.points === null &&
-    engineHasRule(adopted.settings.engine, 'the read quorum is of now') &&
+    engineHasRule(adopted.settings.engine, 'recovery polls new members') &&
     !everyGroupSatisfies(adopted, recovery.polls, hasReadQuorum);
   if (!isLost) return [adopted, []];
   const next = cloneWriter(adopted);
@@ -246,7 +246,7 @@ export function computeRecoveryPoints(
   const responses = [...writer.groups].map((group, id) => {
     const groupPoll = recovery.polls[id];
     const eligible = groupPoll === undefined ? [] : eligibleResponses(group, groupPoll);
-    return engineHasRule(settings.engine, 'pages tell what is durable')
+    return engineHasRule(settings.engine, 'recovery derives a VDL from base pages')
       ? eligible.map(withHintFromPages)
       : eligible;
   });

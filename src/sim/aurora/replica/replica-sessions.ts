@@ -99,7 +99,8 @@ export function executeOnReplica(
   const started = startReplicaRead(statement, existing.database, { atUs, lastId: 0 });
   if (!started.ok) {
     const suggestsForwarding =
-      id >= FIRST_CONSOLE_SESSION && engineHasRule(replica.settings.engine, 'writes forwarded');
+      id >= FIRST_CONSOLE_SESSION &&
+      engineHasRule(replica.settings.engine, 'replicas forward writes');
     const problem = started.problem + (suggestsForwarding ? FORWARDING_HINT : '');
     effects.push(
       note({ type: 'statement-failed', instance: replica.id, session: id, problem }),

@@ -247,7 +247,9 @@ export function sendReplicaFeedback(replica: Replica): RuleResult<Replica> {
     replica: replica.id,
     sequence: replica.sequence,
     readPoint: oldestReadPoint(replica),
-    ...(engineHasRule(replica.settings.engine, 'lag is reported') && { lagUs: replica.lagUs }),
+    ...(engineHasRule(replica.settings.engine, 'replicas report their lag') && {
+      lagUs: replica.lagUs,
+    }),
   };
   const holdsOldReadPoint = feedback.readPoint < replica.vdl;
   const effects: Effect[] = [send(replica.writer, feedback)];
@@ -331,7 +333,7 @@ function cacheAfterAttach(
   { cache, groups, settings }: Replica,
   { tails, records }: ReplicaAttachResponse,
 ): PageCache {
-  if (!engineHasRule(settings.engine, 'caches outlive the writer'))
+  if (!engineHasRule(settings.engine, 'replica caches survive a failover'))
     return emptyCache(cache.capacity);
   const cachedTails = [...groups].map(({ tail }) => tail);
   const groupLogs = tails.map((tail, id) => ({

@@ -22,45 +22,45 @@ const RULE_INTRODUCED_IN = {
    * The writer sends its minimum read point to idle groups, so that they can garbage-collect their
    * logs.
    */
-  'read floor told to idle groups': 3,
+  'idle groups receive the minimum read point': 3,
   /** When the volume gets a new writer, replicas update their caches instead of discarding them. */
-  'caches outlive the writer': 3,
+  'replica caches survive a failover': 3,
   /**
    * The time that a read spends waiting on a segment counts toward that segment's latency, even if
    * another segment responds first.
    */
-  'silence counts as slow': 3,
+  'pending reads count toward latency': 3,
   /**
    * If no segment has received a VDL, recovery derives a lower bound from the segments' base pages.
    */
-  'pages tell what is durable': 4,
+  'recovery derives a VDL from base pages': 4,
   /**
    * A segment that joined and was then replaced is erased only after its removal is recorded, even
    * if a delayed message from it arrives.
    */
-  'a late word erases no former member': 4,
+  'erasure waits for the recorded removal': 4,
   /**
    * A suspected segment is cleared only by a new report, because the data that it reported earlier
    * may since have been lost.
    */
-  'old words clear nobody': 4,
+  'only a new report clears a suspect': 4,
   /**
    * A writer that receives new groups out of order requests the geometry again instead of skipping
    * a group.
    */
-  'groups are taken in their order': 4,
+  'new groups are adopted in order': 4,
   /**
    * Repair proceeds without waiting for the next periodic round: a replacement segment reports as
    * soon as it has caught up, and a second suspect is handled immediately.
    */
-  'repair waits for no round': 5,
+  'repair proceeds between rounds': 5,
   /**
    * If a segment has no version of a page that is old enough, the page is treated as unavailable
    * rather than empty.
    */
-  'no version is no page': 5,
+  'a missing page version is unavailable': 5,
   /** An instance sends the batches of all groups sequentially, through a single sender. */
-  'one sender': 5,
+  'groups share one batch sender': 5,
   /** A statement waits while all vCPUs of its instance are busy. */
   'sessions share vCPUs': 5,
   /**
@@ -72,22 +72,22 @@ const RULE_INTRODUCED_IN = {
    * A replica forwards the writes of sessions that enable forwarding, and suggests forwarding when
    * it rejects a write.
    */
-  'writes forwarded': 5,
+  'replicas forward writes': 5,
   /**
    * A freed page is read before it is reused, so that its next record links back to its last one.
    */
-  'free pages are read': 5,
+  'freed pages are read before reuse': 5,
   /**
    * If a membership change breaks a recovery's read quorum before the VDL is computed, recovery
    * polls the new segments.
    */
-  'the read quorum is of now': 5,
+  'recovery polls new members': 5,
   /** SQL statements behave as the MySQL manual specifies. See `sim/database/mysql-semantics.ts`. */
-  'statements by the manual': 6,
+  'statements follow MySQL semantics': 6,
   /** A replica reports its lag to the writer. */
-  'lag is reported': 6,
+  'replicas report their lag': 6,
   /** A replica whose feedback shows no progress in the redo stream still counts as unresponsive. */
-  'repeated feedback is silence': 6,
+  'feedback without progress is ignored': 6,
   /**
    * A transaction belongs to one connection on one instance. No other connection or instance can
    * continue it.
@@ -101,7 +101,7 @@ const RULE_INTRODUCED_IN = {
    */
   'rollback checks undo order': 7,
   /** The undo log grows while purge is held back, instead of blocking writes. */
-  'undo grows': 7,
+  'the undo log can grow': 7,
   /**
    * A segment drops some of the page versions that accumulate while garbage collection is held
    * back.
@@ -118,7 +118,7 @@ const RULE_INTRODUCED_IN = {
    * The volume can grow while an AZ is down. The missing segments are created when their nodes are
    * restored.
    */
-  'a write quorum founds a group': 7,
+  'a write quorum can create a group': 7,
   /** With write forwarding, a session never reads the partial changes of its own failed statement. */
   'reads wait for a statement rollback': 7,
   /** Recovery recounts its quorums when a protection group's membership changes. */

@@ -40,7 +40,7 @@ export interface InstanceSettings
  * cannot grow.
  */
 export const maxUndoEntriesFor = (engine: EngineVersion): number =>
-  engineHasRule(engine, 'undo grows') ? MAX_UNDO_ENTRIES : 0;
+  engineHasRule(engine, 'the undo log can grow') ? MAX_UNDO_ENTRIES : 0;
 
 /**
  * Returns the options with which a writer opens a volume of `groups` protection groups, at startup
@@ -58,12 +58,12 @@ export const databaseOptionsFor = (
   cacheCapacityPages: settings.cachePages,
   checksUndoOrder: engineHasRule(settings.engine, 'rollback checks undo order'),
   evictsAsPrinted: hasMutation(settings.mutations, '2017-eviction-as-printed'),
-  readsFreePages: engineHasRule(settings.engine, 'free pages are read'),
-  byManual: engineHasRule(settings.engine, 'statements by the manual'),
+  readsFreePages: engineHasRule(settings.engine, 'freed pages are read before reuse'),
+  byManual: engineHasRule(settings.engine, 'statements follow MySQL semantics'),
 });
 
 /** Returns the value comparison rules to store in the catalog of a new volume. */
 export const comparisonOptionsFor = (engine: EngineVersion): ComparisonOptions => ({
   ...(engine > 2 && { collated: true }),
-  ...(engineHasRule(engine, 'statements by the manual') && { exactTimes: true }),
+  ...(engineHasRule(engine, 'statements follow MySQL semantics') && { exactTimes: true }),
 });

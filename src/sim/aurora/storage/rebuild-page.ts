@@ -40,7 +40,8 @@ export const hasOnlyNewerVersions = (
   stored: StoredPage | undefined,
   lsn: Lsn,
 ): boolean =>
-  versionIndexAt(stored, lsn) === -1 && engineHasRule(maintenance.engine, 'no version is no page');
+  versionIndexAt(stored, lsn) === -1 &&
+  engineHasRule(maintenance.engine, 'a missing page version is unavailable');
 
 /**
  * Returns the newest stored version at or below LSN `upTo`, or null if that version fails its

@@ -59,7 +59,7 @@ export function onSegmentMembership(
 export function reportIfReplacement(segment: Segment): readonly Effect[] {
   const { membership, id, maintenance } = segment;
   const isNew = findSlotAssignment(membership, id)?.replacement?.segment === id;
-  return isNew && engineHasRule(maintenance.engine, 'repair waits for no round')
+  return isNew && engineHasRule(maintenance.engine, 'repair proceeds between rounds')
     ? [send(CONTROL_PLANE_ID, membershipReportOf(segment))]
     : NO_EFFECTS;
 }

@@ -71,7 +71,7 @@ export function adoptGeometry(
   // Geometry messages can arrive out of order. Groups must be appended in order, so if one would be
   // skipped, the writer requests the current geometry instead.
   const skipsGroup = newGroups[0]?.membership.group !== writer.groups.length;
-  if (skipsGroup && engineHasRule(writer.settings.engine, 'groups are taken in their order'))
+  if (skipsGroup && engineHasRule(writer.settings.engine, 'new groups are adopted in order'))
     return [writer, [requestGeometry(writer, false)]];
   const effects: Effect[] = [disarm('grow')];
   const next = cloneWriter(writer);

@@ -32,7 +32,7 @@ export function sendPointsToIdleGroups(
     if (floor < group.durableTail) pinned.add(id);
     return false;
   });
-  if (engineHasRule(writer.settings.engine, 'read floor told to idle groups'))
+  if (engineHasRule(writer.settings.engine, 'idle groups receive the minimum read point'))
     next.pinnedGroups = [...pinned];
   if (next.groupsToNotify.length > 0)
     effects.push(arm('points', POINTS_UPDATE_DELAY_US, signal('TELL_POINTS')));

@@ -24,7 +24,7 @@ export const BATCH_SEND_US = 415;
  */
 export function scheduleFlush(writer: Mutable<Writer>, group: GroupId, atUs: Micros): Effect {
   const extraUs = Math.max(0, writer.senderFreeUs - atUs);
-  if (engineHasRule(writer.settings.engine, 'one sender'))
+  if (engineHasRule(writer.settings.engine, 'groups share one batch sender'))
     writer.senderFreeUs = atUs + extraUs + BATCH_SEND_US;
   const message: FlushTimer = { type: 'FLUSH', group };
   return arm(`flush ${group}`, { table: 'build', extraUs }, message);

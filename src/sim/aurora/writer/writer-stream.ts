@@ -182,7 +182,7 @@ function nextSilentSinceUs(
   // so feedback without progress does not reset the timeout.
   const isStuck =
     sequence <= link.sequence &&
-    engineHasRule(writer.settings.engine, 'repeated feedback is silence');
+    engineHasRule(writer.settings.engine, 'feedback without progress is ignored');
   return isStuck ? (link.silentSinceUs ?? atUs) : atUs;
 }
 
@@ -247,7 +247,10 @@ function attachAtVdl(
   };
   const firstUnsentLsn = outbox[0]?.lsn ?? Number.MAX_SAFE_INTEGER;
   const sent = volume.pending.slice(0).filter(({ lsn }) => lsn < firstUnsentLsn);
-  const includesDurable = engineHasRule(writer.settings.engine, 'caches outlive the writer');
+  const includesDurable = engineHasRule(
+    writer.settings.engine,
+    'replica caches survive a failover',
+  );
   const attached: ReplicaAttachResponse = {
     type: 'ATTACHED',
     epoch,

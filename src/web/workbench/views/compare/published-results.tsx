@@ -36,7 +36,7 @@ export function PublishedResults({ getCommits }: { getCommits(): CommitHistories
   const isPaperLoad = id === PAPER_LOAD_DEMO.run.scenario.id;
   const otherLoad = isPaperLoad ? findPresetRun('many-pages') : PAPER_LOAD_DEMO;
   const { putIn, left } = ioComparisonCaveats(config.engine);
-  const isCalibrated = engineHasRule(config.engine, 'one sender');
+  const isCalibrated = engineHasRule(config.engine, 'groups share one batch sender');
   const formatIos = (side: ComparedSystem, ios: number | null): string =>
     formatOrDash(
       ios,

@@ -36,14 +36,14 @@ export const FAULT_NARRATORS: NoteNarrators<FaultNote['type']> = {
       reason === 'limit'
         ? 'A cluster can have at most 15 replicas. The simulator allows five in each Availability Zone.'
         : 'The Availability Zone is unavailable. Restart or reconnect it, or use another one.',
-    rule: PUBLISHED_RULES.ownFault,
+    rule: PUBLISHED_RULES.injectedFault,
     refs: {},
   }),
   'drop-armed': ({ target }, { nameOf }) => ({
     glyph: 'setting',
     sentence: `Next message to ${nameOf(target)} will be dropped`,
     why: 'This injected fault shows how a gap in the log is detected and filled.',
-    rule: PUBLISHED_RULES.ownFault,
+    rule: PUBLISHED_RULES.injectedFault,
     refs: { hosts: [target] },
   }),
   'loss-rate': ({ ppm }) => ({
@@ -53,7 +53,7 @@ export const FAULT_NARRATORS: NoteNarrators<FaultNote['type']> = {
         ? 'Network stops dropping messages'
         : `Network drops ${formatPpmAsPercent(ppm)} of messages`,
     why: 'The rate applies to every link. The seed determines which messages are dropped.',
-    rule: PUBLISHED_RULES.ownFault,
+    rule: PUBLISHED_RULES.injectedFault,
     refs: {},
   }),
   'duplicate-rate': ({ ppm }) => ({
@@ -63,7 +63,7 @@ export const FAULT_NARRATORS: NoteNarrators<FaultNote['type']> = {
         ? 'Network stops duplicating messages'
         : `Network duplicates ${formatPpmAsPercent(ppm)} of messages`,
     why: 'A duplicate redo record is harmless: storage recognizes it by its LSN.',
-    rule: PUBLISHED_RULES.ownFault,
+    rule: PUBLISHED_RULES.injectedFault,
     refs: {},
   }),
   partition: ({ from, to, state }, context) => ({
@@ -76,7 +76,7 @@ export const FAULT_NARRATORS: NoteNarrators<FaultNote['type']> = {
       state === 'mended'
         ? 'Messages dropped during the partition are gone. Retries and gossip make up for them.'
         : 'Both sides keep running. Messages in the other direction are not affected.',
-    rule: PUBLISHED_RULES.ownFault,
+    rule: PUBLISHED_RULES.injectedFault,
     refs: { hosts: [...from, ...to] },
   }),
   'simulated-fault': ({ is, state, targets, forUs }) => {
@@ -92,7 +92,7 @@ export const FAULT_NARRATORS: NoteNarrators<FaultNote['type']> = {
       why: isOver
         ? 'The fault has expired. Segments and replicas that missed redo records now catch up.'
         : why,
-      rule: PUBLISHED_RULES.ownFault,
+      rule: PUBLISHED_RULES.injectedFault,
       refs: {},
     };
   },
@@ -103,7 +103,7 @@ export const FAULT_NARRATORS: NoteNarrators<FaultNote['type']> = {
       state === 'up'
         ? 'Failover, repair and volume growth are possible again.'
         : 'Reads and writes continue. Only failover, repair and volume growth need the control plane.',
-    rule: PUBLISHED_RULES.ownFault,
+    rule: PUBLISHED_RULES.injectedFault,
     refs: {},
   }),
   workload: ({ on, perSecond }) => ({
@@ -114,7 +114,7 @@ export const FAULT_NARRATORS: NoteNarrators<FaultNote['type']> = {
     why: on
       ? 'The load is spread over all application sessions.'
       : 'Sessions finish the transactions that they have started.',
-    rule: PUBLISHED_RULES.ownFault,
+    rule: PUBLISHED_RULES.injectedFault,
     refs: {},
   }),
 };

@@ -45,7 +45,7 @@ export const MAINTENANCE_NARRATORS: NoteNarrators<MaintenanceNote['type']> = {
     glyph: 'fail',
     sentence: `A bit flips in page ${page} (LSN ${lsn}) on the disk of ${hostOf(segment)}`,
     why: 'The corruption is silent: only the page’s checksum reveals it.',
-    rule: PUBLISHED_RULES.ownFault,
+    rule: PUBLISHED_RULES.injectedFault,
     refs: { segments: [segment], pages: [page], lsns: [singleLsnRange(lsn)] },
   }),
   'block-bad': describeCorruptBlock,
@@ -67,7 +67,7 @@ export const MAINTENANCE_NARRATORS: NoteNarrators<MaintenanceNote['type']> = {
     glyph: 'wait',
     sentence: `${nameOf(host)} defers ${formatCount(waiting, 'background job')}: its disk is busy`,
     why: `Reads and writes have priority, and the disk queue holds ${formatCount(queue, 'request')}.`,
-    rule: PUBLISHED_RULES.yields,
+    rule: PUBLISHED_RULES.backgroundYields,
     refs: { hosts: [host] },
   }),
   throttled: ({ host, on, waiting }, { nameOf }) => ({

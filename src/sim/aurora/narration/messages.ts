@@ -14,7 +14,7 @@ import { PUBLISHED_RULES, type PublishedRule } from './rules.ts';
  * simulator's own design.
  */
 const RULE_BY_MESSAGE_TYPE: Readonly<Record<string, PublishedRule>> = {
-  WRITE: PUBLISHED_RULES.onlyLog,
+  WRITE: PUBLISHED_RULES.redoOnly,
   ACK: PUBLISHED_RULES.groupDurable,
   READ_PAGE: PUBLISHED_RULES.oneSegment,
   PAGE: PUBLISHED_RULES.readPoint,
@@ -120,7 +120,7 @@ function messageLine(
 ): NarrationLine {
   const published =
     envelope.lost === null ? RULE_BY_MESSAGE_TYPE[envelope.type] : PUBLISHED_RULES.messages;
-  const { text, source } = published ?? PUBLISHED_RULES.ownWay;
+  const { text, source } = published ?? PUBLISHED_RULES.simulatorDesign;
   return {
     beat: level === 'beat' ? 'lost' : null,
     level,

@@ -21,7 +21,7 @@ export const RECOVERY_NARRATORS: NoteNarrators<RecoveryNote['type']> = {
     glyph: 'setting',
     sentence: `${hostOf(segment)} moves from volume epoch ${from} to ${to}`,
     why: `From now on, it rejects any request with epoch ${from} or lower, which fences the old writer.`,
-    rule: PUBLISHED_RULES.promiseOnRead,
+    rule: PUBLISHED_RULES.fenceOnRecoveryRead,
     refs: { segments: [segment] },
   }),
   truncated: ({ segment, above, upTo, dropped, sclFrom, sclTo }, { hostOf }) => ({
@@ -83,7 +83,7 @@ export const RECOVERY_NARRATORS: NoteNarrators<RecoveryNote['type']> = {
       undo > 0
         ? `The next LSN is ${next}. The writer rolls back ${formatCount(undo, 'interrupted transaction')} in the background.`
         : `The next LSN is ${next}. There are no interrupted transactions to roll back.`,
-    rule: PUBLISHED_RULES.undoBehind,
+    rule: PUBLISHED_RULES.onlineUndo,
     refs: { instances: [instance], lsns: [singleLsnRange(next)] },
   }),
   fenced: ({ instance, epoch, known }, { nameOf }) => ({
@@ -152,7 +152,7 @@ const RECOVERY_PHASE_TEXT: Readonly<Record<RecoveryPhase, PhaseText>> = {
   polling: {
     phrase: 'asks every protection group where its redo log ends',
     why: 'The VCL and VDL were only in the old writer’s memory. Recovery recomputes them from a read quorum of each protection group.',
-    rule: PUBLISHED_RULES.promiseOnRead,
+    rule: PUBLISHED_RULES.fenceOnRecoveryRead,
   },
   truncating: {
     phrase: 'truncates the redo log after the VDL',
@@ -167,7 +167,7 @@ const RECOVERY_PHASE_TEXT: Readonly<Record<RecoveryPhase, PhaseText>> = {
   opening: {
     phrase: 'reads the catalog and the undo pages',
     why: 'The undo pages list the interrupted transactions, which keep their locks until they are rolled back.',
-    rule: PUBLISHED_RULES.undoBehind,
+    rule: PUBLISHED_RULES.onlineUndo,
   },
 };
 

@@ -47,7 +47,7 @@ export const PUBLISHED_RULES = {
     "SIGMOD'17 §4.1",
     'The records of a mini-transaction have contiguous LSNs and take effect atomically. The last one is a consistency point.',
   ),
-  onlyLog: rule(
+  redoOnly: rule(
     "SIGMOD'17 §3.2",
     'The writer sends only redo records to storage. It never writes pages.',
   ),
@@ -135,7 +135,7 @@ export const PUBLISHED_RULES = {
     "SIGMOD'18 §4.2",
     'If a segment is missing redo that its peers no longer have, it copies whole pages first, then catches up from the log.',
   ),
-  materialise: rule(
+  materialize: rule(
     "SIGMOD'17 §3.2",
     'Stored pages are only a cache of applied redo. A node materializes a page when its chain of redo records grows long.',
   ),
@@ -171,7 +171,7 @@ export const PUBLISHED_RULES = {
     "SIGMOD'17 §3.3",
     'Storage nodes continuously verify page checksums. A corrupted page is never returned, and is replaced with a peer’s copy.',
   ),
-  yields: rule(
+  backgroundYields: rule(
     "SIGMOD'17 §3.3",
     'Background work uses the disk only when reads and writes leave spare capacity.',
   ),
@@ -239,7 +239,7 @@ export const PUBLISHED_RULES = {
     "SIGMOD'18 §2.4",
     'Opening the volume raises its epoch, and storage rejects requests with an older one. There is no lease to wait out.',
   ),
-  promiseOnRead: rule(
+  fenceOnRecoveryRead: rule(
     UNPUBLISHED_SOURCE_LABEL,
     'Recovery’s first request carries the new epoch, so the old writer cannot make more records durable during recovery.',
   ),
@@ -255,7 +255,7 @@ export const PUBLISHED_RULES = {
     UNPUBLISHED_SOURCE_LABEL,
     'Before it serves queries, a recovered writer copies the surviving records to a write quorum of every protection group.',
   ),
-  undoBehind: rule(
+  onlineUndo: rule(
     "SIGMOD'17 §4.3",
     'The volume opens without redo replay. Unfinished transactions are rolled back while the database is already online.',
   ),
@@ -307,7 +307,7 @@ export const PUBLISHED_RULES = {
     "SIGMOD'18 §4.2",
     'In a protection group with full and tail segments, only the full segments store pages. Tail segments store only redo records.',
   ),
-  ownFault: rule(
+  injectedFault: rule(
     UNPUBLISHED_SOURCE_LABEL,
     'The user or the scenario chose this fault or setting, to show its effects.',
   ),
@@ -319,7 +319,7 @@ export const PUBLISHED_RULES = {
     "SIGMOD'18 §2.3",
     'Messages can be delayed, duplicated or lost. Receiving one twice does no harm.',
   ),
-  ownWay: rule(
+  simulatorDesign: rule(
     UNPUBLISHED_SOURCE_LABEL,
     'Aurora’s messages and timeouts are not published in this detail, so this step is the simulator’s own design.',
   ),

@@ -51,7 +51,7 @@ export const STORAGE_NARRATORS: NoteNarrators<StorageNote['type']> = {
     glyph: 'page',
     sentence: `${hostOf(segment)} coalesces ${formatCount(records, 'redo record')} into page ${page}, at LSN ${to}`,
     why: `It stores a newer version of the page than the one at LSN ${from}, so later reads apply fewer records.`,
-    rule: PUBLISHED_RULES.materialise,
+    rule: PUBLISHED_RULES.materialize,
     refs: { segments: [segment], pages: [page], lsns: [singleLsnRange(to)] },
   }),
   collected: ({ segment, floor, records }, { hostOf }) => ({

@@ -42,7 +42,7 @@ export const WRITE_PATH_NARRATORS: NoteNarrators<WritePathNote['type']> = {
     glyph: 'redo',
     sentence: `${nameOf(reporter)} sends ${formatLsnRange(first, last)} to the segments of ${groupLabel(group)}`,
     why: `The batch has ${formatCount(records, 'redo record')} (${formatCount(bytes, 'byte')}), and goes only to this protection group.`,
-    rule: records === 1 ? PUBLISHED_RULES.onlyLog : PUBLISHED_RULES.boxcar,
+    rule: records === 1 ? PUBLISHED_RULES.redoOnly : PUBLISHED_RULES.boxcar,
     refs: { groups: [group], lsns: [{ first, last }], instances: [reporter] },
   }),
   acked: describeAck,
@@ -114,7 +114,7 @@ function describeMiniTransaction(
       glyph: 'undo',
       sentence: `${nameOf(reporter)} undoes ${txnDisplayName(txn)}: ${formatLsnRange(first, last)}, ${describePageLocation(pages, groups)}`,
       why: `A rollback erases nothing: it writes the old values back with ${formatCount(records.length, 'compensation record')}.`,
-      rule: PUBLISHED_RULES.undoBehind,
+      rule: PUBLISHED_RULES.onlineUndo,
       refs,
     };
   return {

@@ -133,13 +133,14 @@ export const clientMachine = setup({
   types: {} as { context: MysqlClient; events: ClientEvent; input: MysqlClient },
   actions: protocolActions,
   guards: {
-    refused: ({ context, event }) =>
+    shouldRedirect: ({ context, event }) =>
       event.type === 'REPLY' &&
       event.message.elsewhere &&
       hasMoreStatements(context, event.message),
-    more: ({ context, event }) =>
+    hasMoreStatements: ({ context, event }) =>
       event.type === 'REPLY' && hasMoreStatements(context, event.message),
-    lastOne: ({ context }) => context.queue.every(({ batch }) => batch === context.current?.batch),
+    isLastBatch: ({ context }) =>
+      context.queue.every(({ batch }) => batch === context.current?.batch),
   },
 }).createMachine({
   id: 'client',
@@ -151,12 +152,12 @@ export const clientMachine = setup({
       on: {
         SUBMIT: { actions: ruleAction(onSubmit) },
         REPLY: [
-          { guard: 'refused', target: 'looking', actions: ruleAction(onReply) },
-          { guard: 'more', actions: ruleAction(onReply) },
+          { guard: 'shouldRedirect', target: 'looking', actions: ruleAction(onReply) },
+          { guard: 'hasMoreStatements', actions: ruleAction(onReply) },
           { target: 'idle', actions: ruleAction(onReply) },
         ],
         TIMEOUT: [
-          { guard: 'lastOne', target: 'idle', actions: ruleAction(onTimeout) },
+          { guard: 'isLastBatch', target: 'idle', actions: ruleAction(onTimeout) },
           { actions: ruleAction(onTimeout) },
         ],
       },

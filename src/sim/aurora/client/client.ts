@@ -217,15 +217,15 @@ export const clientMachine = setup({
   types: {} as { context: Client; events: ClientEvent; input: ClientInput },
   actions: protocolActions,
   guards: {
-    isLate: ({ context, event }) => isLateReply(context, event),
-    isForeign: ({ context, event }) => !isExpectedReply(context, event),
-    isConnectionGone: ({ context, event }) =>
+    isLateReply: ({ context, event }) => isLateReply(context, event),
+    isUnexpectedReply: ({ context, event }) => !isExpectedReply(context, event),
+    isStaleConnection: ({ context, event }) =>
       isExpectedReply(context, event) && isStaleConnection(context, event.message),
-    isToRetry: ({ context, event }) =>
+    shouldRetry: ({ context, event }) =>
       isExpectedReply(context, event) && shouldRetryOnNewWriter(context, event.message),
-    hasMore: ({ context, event }) =>
+    hasMoreStatements: ({ context, event }) =>
       event.type === 'REPLY' && queueAfterReply(context, event.message).length > 0,
-    isHopeless: ({ context, event }) =>
+    hasConnectTimedOut: ({ context, event }) =>
       event.type === 'LOOK_UP' && hasConnectTimedOut(context, event.atUs),
   },
 }).createMachine({
@@ -236,7 +236,7 @@ export const clientMachine = setup({
     idle: {
       on: {
         SUBMIT: { target: 'waiting', actions: ruleAction(submit) },
-        REPLY: { guard: 'isLate', actions: ruleAction(dropLateReply) },
+        REPLY: { guard: 'isLateReply', actions: ruleAction(dropLateReply) },
         PATIENCE_OVER: { actions: ruleAction(onReplyTimeout) },
         SIMULATION: { actions: ruleAction(endInjectedFault) },
       },
@@ -245,10 +245,10 @@ export const clientMachine = setup({
       on: {
         SUBMIT: { actions: ruleAction(submit) },
         REPLY: [
-          { guard: 'isForeign', actions: ruleAction(dropLateReply) },
-          { guard: 'isConnectionGone', actions: ruleAction(resendOnNewConnection) },
-          { guard: 'isToRetry', target: 'reconnecting', actions: ruleAction(startReconnect) },
-          { guard: 'hasMore', actions: ruleAction(onReply) },
+          { guard: 'isUnexpectedReply', actions: ruleAction(dropLateReply) },
+          { guard: 'isStaleConnection', actions: ruleAction(resendOnNewConnection) },
+          { guard: 'shouldRetry', target: 'reconnecting', actions: ruleAction(startReconnect) },
+          { guard: 'hasMoreStatements', actions: ruleAction(onReply) },
           { target: 'idle', actions: ruleAction(onReply) },
         ],
         PATIENCE_OVER: { actions: ruleAction(onReplyTimeout) },
@@ -260,9 +260,13 @@ export const clientMachine = setup({
     reconnecting: {
       on: {
         SUBMIT: { actions: ruleAction(submit) },
-        REPLY: { guard: 'isLate', actions: ruleAction(dropLateReply) },
+        REPLY: { guard: 'isLateReply', actions: ruleAction(dropLateReply) },
         LOOK_UP: [
-          { guard: 'isHopeless', target: 'waiting', actions: ruleAction(failWithConnectTimeout) },
+          {
+            guard: 'hasConnectTimedOut',
+            target: 'waiting',
+            actions: ruleAction(failWithConnectTimeout),
+          },
           { actions: ruleAction(retryEndpointLookup) },
         ],
         ENDPOINT: { target: 'waiting', actions: ruleAction(resendToResolvedWriter) },

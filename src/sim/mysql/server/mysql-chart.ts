@@ -119,9 +119,10 @@ const chart = setup({
   types: {} as { context: MysqlInstance; events: MysqlEvent; input: MysqlInstance },
   actions: protocolActions,
   guards: {
-    alone: ({ context }) => context.role === 'active' && context.standby !== 'in sync',
+    isActiveWithoutSyncedStandby: ({ context }) =>
+      context.role === 'active' && context.standby !== 'in sync',
     isActive: ({ event }) => event.type === 'ROLE' && event.message.role === 'active',
-    awaited: ({ context, event }) =>
+    isUnconfirmedWrite: ({ context, event }) =>
       event.type === 'STAGED' && context.unconfirmed.includes(event.message.io),
   },
 });
@@ -131,7 +132,11 @@ const downState = chart.createStateConfig({
   on: {
     QUERY: { actions: ruleAction(rejectQuery) },
     RESTORE: [
-      { guard: 'alone', target: 'recovering', actions: ruleAction(startRecovery) },
+      {
+        guard: 'isActiveWithoutSyncedStandby',
+        target: 'recovering',
+        actions: ruleAction(startRecovery),
+      },
       { target: 'starting', actions: ruleAction(startRoleRequests) },
     ],
   },
@@ -154,7 +159,7 @@ const createInstanceMachine = (initial: 'open' | 'standing by') =>
           RAW: { actions: ruleAction(commitRawRecord) },
           WRITTEN: { actions: ruleAction(onLocalWriteAck) },
           STAGED: [
-            { guard: 'awaited', actions: ruleAction(onResyncWriteAck) },
+            { guard: 'isUnconfirmedWrite', actions: ruleAction(onResyncWriteAck) },
             { actions: ruleAction(onStandbyWriteAck) },
           ],
           PAGE_READ: { actions: ruleAction(onPageRead) },

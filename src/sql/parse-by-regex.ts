@@ -25,8 +25,8 @@ const STATEMENT_PATTERNS: readonly (readonly [
     '(commit|rollback) work',
     ([verb]) => ({ kind: verb?.toLowerCase() === 'commit' ? 'commit' : 'rollback' }),
   ],
-  ['set (.+)', ([words = '']) => parseSetStatement(words)],
-  ['alter system ?(.*)', ([words = '']) => parseAlterSystem(words)],
+  ['set (.+)', ([rest = '']) => parseSetStatement(rest)],
+  ['alter system ?(.*)', ([rest = '']) => parseAlterSystem(rest)],
   [
     `show(?: (global)| session| local)? variables(?:(?: like| where variable_name(?: like| ?=)) ?${QUOTED})?`,
     ([global, like]) => ({
@@ -84,8 +84,8 @@ const STATEMENT_PATTERNS: readonly (readonly [
   ],
 ];
 
-const REGEX_PARSERS = STATEMENT_PATTERNS.map(([words, parse]) => ({
-  regex: new RegExp(`^${words}$`, 'is'),
+const REGEX_PARSERS = STATEMENT_PATTERNS.map(([pattern, parse]) => ({
+  regex: new RegExp(`^${pattern}$`, 'is'),
   parse,
 }));
 

@@ -95,7 +95,7 @@ function parseSeparately(parser: SqlParser, text: string): Result<readonly unkno
       continue;
     }
     const parsed = isHandledByRegex(piece.normalized)
-      ? ok([{ type: 'plain', words: piece.normalized }])
+      ? ok([{ type: 'unparsed', text: piece.normalized }])
       : (parseAlterByClause(parser, piece.text) ?? parseWithFallbacks(parser, piece.text));
     if (!parsed.ok) return parsed;
     trees.push(...parsed.value);

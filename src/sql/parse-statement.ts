@@ -29,8 +29,8 @@ export const SUPPORTED_STATEMENTS_TEXT =
 export function astToStatement(node: unknown): Statement {
   if (!isAstNode(node)) return rejectSql('No SQL statement found.');
   switch (node['type']) {
-    case 'plain':
-      return parseByRegex(stringField(node, 'words') ?? '');
+    case 'unparsed':
+      return parseByRegex(stringField(node, 'text') ?? '');
     case 'select':
       return parseSelect(node);
     case 'explain':

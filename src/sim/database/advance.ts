@@ -91,7 +91,7 @@ export function advanceStatement(
     const session = sessionOf(db, id);
     if (session.work === null) throw new InvariantError(`session ${id} is idle`);
     const step = runPhase(db, session, session.work, getPage, readPoint.atUs ?? 0);
-    if (step.kind !== 'on') return finalizeProgress(step, id, used, needed);
+    if (step.kind !== 'continue') return finalizeProgress(step, id, used, needed);
     db = step.db;
   }
 }
@@ -151,7 +151,7 @@ function runPhase(
       return runInsert(db, session, phase, getPage);
     case 'change':
       return runUpdateOrDelete(db, session, phase, getPage);
-    case 'pick':
+    case 'collect':
       return lazyWriteStatements.module.pickRowsToChange(db, session, phase, getPage);
     case 'lock':
       return lazyWriteStatements.module.runLockingRead(db, session, phase, getPage);
@@ -185,7 +185,7 @@ function runRead(
   const view: ReadView = { lsn: phase.lsn, ownTxn: session.txn?.id ?? null, history: db.history };
   const progress = stepRead(phase.read, getPage, view);
   switch (progress.kind) {
-    case 'on':
+    case 'continue':
       return continueStep(withReadPhase(db, session, phase.lsn, progress.work));
     case 'miss':
       return pageMissStep(

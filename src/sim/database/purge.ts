@@ -89,7 +89,7 @@ function planRowRemoval(
   const path = descendToLeaf((no) => peekPage(db.cache, no), root, key);
   if (path.kind === 'miss') return path.page;
   const row = path.kind === 'path' ? findRowInLeaf(path.leaf, key) : undefined;
-  if (path.kind === 'damage' || row === undefined || !isSameUndoPointer(row.undo, pointer))
+  if (path.kind === 'corruption' || row === undefined || !isSameUndoPointer(row.undo, pointer))
     return null;
   // A dropped table's pages may have been reused by another table whose row has the same key and a
   // stale undo pointer.

@@ -92,7 +92,7 @@ export type StatementPhase =
   | ChangePhase
   /** An UPDATE or DELETE with ORDER BY or LIMIT collects its rows before it changes them. */
   | {
-      readonly kind: 'pick';
+      readonly kind: 'collect';
       readonly order: readonly SortKey[];
       readonly limit: number | null;
       readonly found: readonly (readonly Value[])[];

@@ -287,5 +287,5 @@ function planChange(
   if (orderBy.length === 0 && limit === null) return ok(change);
   const order = lazyQueries.module.planOrderBy(table, orderBy);
   if (!order.ok) return order;
-  return ok({ kind: 'pick', order: order.value, limit, found: [], rest, onward: change });
+  return ok({ kind: 'collect', order: order.value, limit, found: [], rest, onward: change });
 }

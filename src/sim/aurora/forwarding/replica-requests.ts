@@ -126,9 +126,9 @@ export function dispatchStatement(
   updateReplicaSession(replica, id, {});
   const route = routeStatement(query.message.statement, replicaSessionOf(replica, id), forwarder);
   switch (route.to) {
-    case 'nobody':
+    case 'rejected':
       return [replica, [...effects, ...rejectStatement(replica, id, route.problem)]];
-    case 'here':
+    case 'local':
       return runLocally(replica, forwarder, query, effects);
     case 'read':
       return awaitReadView(replica, forwarder, query, effects);

@@ -4,13 +4,13 @@ import type { ForwardingSession } from '../replica/forwarding-session-state.ts';
 import type { ReplicaSession } from '../replica/replica.ts';
 
 /**
- * Where a forwarding session's statement runs. `here` runs locally at once, `read` runs locally
- * once the consistency level is met, `writer` is forwarded, and `nobody` is rejected.
+ * Where a forwarding session's statement runs. `local` runs locally at once, `read` runs locally
+ * once the consistency level is met, `writer` is forwarded, and `rejected` is rejected.
  */
 type StatementRoute =
-  | { readonly to: 'here' | 'read' }
+  | { readonly to: 'local' | 'read' }
   | { readonly to: 'writer'; readonly statement: Statement }
-  | { readonly to: 'nobody'; readonly problem: string };
+  | { readonly to: 'rejected'; readonly problem: string };
 
 export const REPEATABLE_READ_REQUIRED_ERROR =
   'Write forwarding requires REPEATABLE READ. It does not work with READ COMMITTED.';
@@ -20,9 +20,9 @@ const DDL_ERROR = 'DDL statements are not forwarded: send this one to the writer
 const READ_ONLY_ERROR =
   'Cannot forward writes in a READ ONLY transaction: COMMIT or ROLLBACK first.';
 
-const LOCAL_ROUTE: StatementRoute = { to: 'here' };
+const LOCAL_ROUTE: StatementRoute = { to: 'local' };
 const READ_ROUTE: StatementRoute = { to: 'read' };
-const rejectedRoute = (problem: string): StatementRoute => ({ to: 'nobody', problem });
+const rejectedRoute = (problem: string): StatementRoute => ({ to: 'rejected', problem });
 
 /**
  * Chooses a statement's route. DML and locking reads are forwarded as whole statements (AWS

@@ -56,7 +56,7 @@ export function stepExplainScan(
   getPage: GetPage,
 ): { readonly scan: ExplainScan; readonly stop: PageMiss | PageCorruption | null } {
   const leaf = readLeafRows(getPage, scan.table, range);
-  if (leaf.kind === 'damage') return { scan, stop: leaf };
+  if (leaf.kind === 'corruption') return { scan, stop: leaf };
   if (leaf.kind === 'miss') {
     return { scan: { ...scan, fetched: [...scan.fetched, leaf.page] }, stop: leaf };
   }

@@ -16,11 +16,14 @@ export const pageMiss = (page: PageNo): PageMiss => ({ kind: 'miss', page });
 
 /** An inconsistency in a B+tree or an undo chain. Only a damaged redo log can cause one. */
 export interface PageCorruption {
-  readonly kind: 'damage';
+  readonly kind: 'corruption';
   readonly problem: string;
 }
 
-export const pageCorruption = (problem: string): PageCorruption => ({ kind: 'damage', problem });
+export const pageCorruption = (problem: string): PageCorruption => ({
+  kind: 'corruption',
+  problem,
+});
 
 /**
  * An MVCC snapshot. It includes the rows committed at or below `lsn` (a VDL) and the writes of

@@ -89,7 +89,7 @@ export type ReadProgress =
   | { readonly kind: 'done'; readonly result: QueryResult }
   | { readonly kind: 'failed'; readonly problem: string };
 
-type ReadStep = ReadProgress | { readonly kind: 'on'; readonly work: ReadState };
+type ReadStep = ReadProgress | { readonly kind: 'continue'; readonly work: ReadState };
 
 export const INSTANCE_ONLY_ERROR = 'This statement runs only on the writer or a read replica.';
 
@@ -143,7 +143,7 @@ export function advanceRead(start: ReadState, getPage: GetPage, view: ReadView):
   for (let steps = 0; ; steps++) {
     checkLoopLimit(steps, 'a read');
     const step = stepRead(work, getPage, view);
-    if (step.kind !== 'on') return step;
+    if (step.kind !== 'continue') return step;
     work = step.work;
   }
 }
@@ -164,13 +164,13 @@ export function stepRead(work: ReadState, getPage: GetPage, view: ReadView): Rea
     case 'explain': {
       const survey = lazyQueries.module.startExplainScan(statement, catalog, database);
       return survey.ok
-        ? { kind: 'on', work: { ...work, survey: survey.value } }
+        ? { kind: 'continue', work: { ...work, survey: survey.value } }
         : { kind: 'failed', problem: survey.problem };
     }
     case 'select': {
       const scan = startScan(statement, catalog, database, view);
       return scan.ok
-        ? { kind: 'on', work: { statement, database, scan: scan.value } }
+        ? { kind: 'continue', work: { statement, database, scan: scan.value } }
         : { kind: 'failed', problem: scan.problem };
     }
     default:
@@ -195,21 +195,21 @@ function stepScan(work: ReadState, scan: Scan, getPage: GetPage, view: ReadView)
     return { kind: 'done', result: scanResult(scan) };
   }
   const step = scanLeaf(scan, scan.rest, getPage, view);
-  if (step.stop?.kind === 'damage') return { kind: 'failed', problem: step.stop.problem };
+  if (step.stop?.kind === 'corruption') return { kind: 'failed', problem: step.stop.problem };
   const { statement, database } = work;
   const next = { statement, database, scan: step.scan };
   return step.stop
     ? { kind: 'miss', page: step.stop.page, work: next }
-    : { kind: 'on', work: next };
+    : { kind: 'continue', work: next };
 }
 
 function stepExplain(work: ReadState, before: ExplainScan, getPage: GetPage): ReadStep {
   if (before.rest === null)
     return { kind: 'done', result: lazyQueries.module.explainResult(before) };
   const { scan, stop } = lazyQueries.module.stepExplainScan(before, before.rest, getPage);
-  if (stop?.kind === 'damage') return { kind: 'failed', problem: stop.problem };
+  if (stop?.kind === 'corruption') return { kind: 'failed', problem: stop.problem };
   const next = { ...work, survey: scan };
-  return stop ? { kind: 'miss', page: stop.page, work: next } : { kind: 'on', work: next };
+  return stop ? { kind: 'miss', page: stop.page, work: next } : { kind: 'continue', work: next };
 }
 
 /**

@@ -83,7 +83,7 @@ function undoEntry(
   const path = descendToLeaf(getPage, entry.root, entry.key);
   if (path.kind === 'miss') return pageMissStep(db, path);
   const row = path.kind === 'path' ? findRowInLeaf(path.leaf, entry.key) : undefined;
-  if (path.kind === 'damage' || row === undefined || !isSameUndoPointer(row.undo, pointer)) {
+  if (path.kind === 'corruption' || row === undefined || !isSameUndoPointer(row.undo, pointer)) {
     return continueStep(next);
   }
   const draft: DraftRecord = {

@@ -72,13 +72,15 @@ export type StatementProgress =
     };
 
 /**
- * The result of one execution step: `on` if execution can continue at once, or an outcome that the
+ * The result of one execution step: `continue` if execution can continue at once, or an outcome that the
  * caller must handle.
  */
-export type StatementStep = { readonly kind: 'on'; readonly db: Database } | StatementProgress;
+export type StatementStep =
+  | { readonly kind: 'continue'; readonly db: Database }
+  | StatementProgress;
 
 /** Returns a step that continues the statement without involving the caller. */
-export const continueStep = (db: Database): StatementStep => ({ kind: 'on', db });
+export const continueStep = (db: Database): StatementStep => ({ kind: 'continue', db });
 
 /** Returns a step that requests an uncached page. */
 export const pageMissStep = (db: Database, { page }: PageMiss): StatementStep => ({

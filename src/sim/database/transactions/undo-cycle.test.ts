@@ -13,7 +13,7 @@ it('reports a circular undo chain as corruption', () => {
   const page: Page = { no: 2, lsn: 1, body: { ...EMPTY_UNDO_BODY, entries: [entry] } };
   const view = { lsn: 1, ownTxn: null, history: withActiveTxn(EMPTY_COMMIT_HISTORY, 5) };
   expect(visibleVersion(view, row, () => page)).toEqual({
-    kind: 'damage',
+    kind: 'corruption',
     problem: 'The undo records of row 7 form a cycle.',
   });
 });

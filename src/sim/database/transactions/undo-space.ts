@@ -8,7 +8,7 @@ import { type GetPage, type PageMiss, pageMiss } from '../reads/read-view.ts';
 import { get } from '../sorted-map.ts';
 
 export interface UndoSpace {
-  readonly kind: 'room';
+  readonly kind: 'available';
   readonly page: Page;
   /** True if the page is full, so its chain must grow by one page. */
   readonly needsOverflow: boolean;
@@ -50,12 +50,12 @@ export function findUndoSpace(
     const no = undoPageOf(db.layout, group, (offset + i) % UNDO_PAGES_PER_GROUP);
     const page = getPage(no);
     if (page === undefined) return pageMiss(no);
-    if (!isUndoPageFull(db, page)) return { kind: 'room', page, needsOverflow: false };
+    if (!isUndoPageFull(db, page)) return { kind: 'available', page, needsOverflow: false };
   }
   const inUse = canUndoGrow(db) ? getPage(start) : undefined;
   return inUse === undefined
     ? { kind: 'full' }
-    : { kind: 'room', page: inUse, needsOverflow: true };
+    : { kind: 'available', page: inUse, needsOverflow: true };
 }
 
 /**

@@ -129,9 +129,9 @@ function addTableWithRoot(
 ): StatementStep {
   const allocation = allocatePages(db, getPage, 1);
   if (allocation.kind === 'miss') return pageMissStep(db, allocation);
-  if (allocation.kind === 'learned')
+  if (allocation.kind === 'free-space-update')
     return continueStep(databaseWith(db, { free: allocation.free }));
-  const [root] = allocation.kind === 'taken' ? allocation.pages : [];
+  const [root] = allocation.kind === 'allocated' ? allocation.pages : [];
   if (allocation.kind === 'full' || root === undefined) return onVolumeFull(db, session);
   const leaf: DraftRecord = {
     page: root,

@@ -134,9 +134,9 @@ function truncateTable(
 ): StatementStep {
   const allocation = allocatePages(db, getPage, 1);
   if (allocation.kind === 'miss') return pageMissStep(db, allocation);
-  if (allocation.kind === 'learned')
+  if (allocation.kind === 'free-space-update')
     return continueStep(databaseWith(db, { free: allocation.free }));
-  const [to] = allocation.kind === 'taken' ? allocation.pages : [];
+  const [to] = allocation.kind === 'allocated' ? allocation.pages : [];
   if (allocation.kind === 'full' || to === undefined) return onVolumeFull(db, session);
   const schema = tables[0]?.schema;
   const leaf: DraftRecord = {

@@ -57,7 +57,7 @@ export function runInsert(
   if (wait !== null) return waitForRowLock(db, txnSession.id, wait);
   const path = descendToLeaf(getPage, table.root, key);
   if (path.kind === 'miss') return pageMissStep(db, path);
-  if (path.kind === 'damage') return failStatement(db, txnSession, path.problem);
+  if (path.kind === 'corruption') return failStatement(db, txnSession, path.problem);
   const row = findRowInLeaf(path.leaf, key) ?? null;
   if (row === null && path.leaf.body.rows.length >= MAX_LEAF_ROWS)
     return lazyPageSplit.module.splitForInsert(db, txnSession, path, key, getPage);

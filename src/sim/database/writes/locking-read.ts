@@ -76,7 +76,7 @@ export function runLockingRead(
   const { id } = opened.session;
   const leaf = readLeafRows(getPage, table, rest);
   if (leaf.kind === 'miss') return pageMissStep(opened.db, leaf);
-  if (leaf.kind === 'damage') return failStatement(opened.db, opened.session, leaf.problem);
+  if (leaf.kind === 'corruption') return failStatement(opened.db, opened.session, leaf.problem);
   let { db } = opened;
   const all: (readonly Value[])[] = [...found];
   for (const { key, values, deleted } of leaf.rows) {

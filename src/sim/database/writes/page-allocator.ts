@@ -30,7 +30,7 @@ const UNKNOWN = -1;
  * count of each group.
  */
 export interface PageAllocation {
-  readonly kind: 'taken';
+  readonly kind: 'allocated';
   readonly pages: readonly PageNo[];
   readonly drafts: readonly DraftRecord[];
   readonly free: readonly number[];
@@ -41,7 +41,7 @@ export interface PageAllocation {
  * retries.
  */
 export interface FreeSpaceUpdate {
-  readonly kind: 'learned';
+  readonly kind: 'free-space-update';
   readonly free: readonly number[];
 }
 
@@ -119,7 +119,7 @@ export function allocatePages(
     pages.push(group * layout.pagesPerGroup + index);
   }
   const unread = pages.find((no) => mayBeReusedPage(db, catalog, no) && getPage(no) === undefined);
-  return unread === undefined ? { kind: 'taken', pages, drafts, free } : pageMiss(unread);
+  return unread === undefined ? { kind: 'allocated', pages, drafts, free } : pageMiss(unread);
 }
 
 /**
@@ -154,7 +154,7 @@ function readSpaceMap(db: Database, getPage: GetPage, group: number): FreeSpaceU
   const used = page.body.kind === 'space' ? page.body.used : initialSpaceBitmap(group);
   const free = db.free.slice();
   free[group] = countFreePages(db.layout, used);
-  return { kind: 'learned', free };
+  return { kind: 'free-space-update', free };
 }
 
 /** Sets a group's free page count, padding the array with `UNKNOWN` as needed. */

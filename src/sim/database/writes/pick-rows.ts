@@ -14,7 +14,7 @@ import {
 } from '../transactions/mini-transaction.ts';
 import { failStatement } from '../transactions/outcome.ts';
 
-type PickPhase = Extract<StatementPhase, { readonly kind: 'pick' }>;
+type PickPhase = Extract<StatementPhase, { readonly kind: 'collect' }>;
 
 /**
  * Scans one more leaf to select the rows of an UPDATE or DELETE that has ORDER BY or LIMIT. No row
@@ -40,7 +40,7 @@ export function pickRowsToChange(
   const { db, session: txnSession } = ensureTransaction(before, session, false);
   const leaf = readLeafRows(getPage, table, rest);
   if (leaf.kind === 'miss') return pageMissStep(db, leaf);
-  if (leaf.kind === 'damage') return failStatement(db, txnSession, leaf.problem);
+  if (leaf.kind === 'corruption') return failStatement(db, txnSession, leaf.problem);
   for (const row of leaf.rows) {
     const wait = findRowLockConflict(db, txnSession.id, table, row.key);
     if (wait !== null) return waitForRowLock(db, txnSession.id, wait);

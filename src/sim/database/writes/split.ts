@@ -47,7 +47,7 @@ export function splitForInsert(
       return pageMissStep(db, plan);
     case 'full':
       return onVolumeFull(db, session);
-    case 'learned':
+    case 'free-space-update':
       return continueStep(databaseWith(db, { free: plan.free }));
     case 'split':
       return miniTransactionStep(
@@ -78,7 +78,7 @@ function planSplit(
   const page = pathPages[at] ?? path.leaf;
   const parent = pathPages[at - 1];
   const allocation = allocatePages(db, getPage, parent === undefined ? 2 : 1);
-  if (allocation.kind !== 'taken') return allocation;
+  if (allocation.kind !== 'allocated') return allocation;
   const halves = splitHalves(page, splitPoint(path, page, key));
   const drafts =
     parent === undefined

@@ -51,7 +51,7 @@ export function runUpdateOrDelete(
   const { db, session: txnSession } = ensureTransaction(before, session, false);
   const leaf = readLeafRows(getPage, phase.table, phase.rest);
   if (leaf.kind === 'miss') return pageMissStep(db, leaf);
-  if (leaf.kind === 'damage') return failStatement(db, txnSession, leaf.problem);
+  if (leaf.kind === 'corruption') return failStatement(db, txnSession, leaf.problem);
   for (const row of leaf.rows) {
     const wait = findRowLockConflict(db, txnSession.id, phase.table, row.key);
     if (wait !== null) return waitForRowLock(db, txnSession.id, wait);

@@ -42,7 +42,7 @@ export const toMysqlConfig = (config: ClusterConfig): BaselineConfig => ({
   workload: config.workload,
   volume: config.volume,
   comparing: comparisonOptionsFor(config.engine),
-  byManual: engineHasRule(config.engine, 'statements follow MySQL semantics'),
+  mysqlSemantics: engineHasRule(config.engine, 'statements follow MySQL semantics'),
 });
 
 /**

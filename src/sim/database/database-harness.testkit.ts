@@ -39,7 +39,7 @@ export interface DatabaseHarnessOptions {
    * Whether to deep-freeze every state to catch mutation. Disable it only to speed up long tests.
    */
   readonly frozen?: boolean;
-  readonly byManual?: boolean;
+  readonly mysqlSemantics?: boolean;
   /** The maximum number of entries in undo overflow pages. By default, undo cannot grow. */
   readonly undoLimit?: number;
 }
@@ -57,7 +57,7 @@ export class DatabaseHarness {
     readonly pagesPerGroup: number;
     readonly cacheCapacityPages: number;
     readonly maxGroups: number;
-    readonly byManual: boolean;
+    readonly mysqlSemantics: boolean;
     readonly undoLimit: number;
   };
   lsn: Lsn;
@@ -77,7 +77,7 @@ export class DatabaseHarness {
     cache = 40,
     volume = DEFAULT_VOLUME,
     frozen = true,
-    byManual = false,
+    mysqlSemantics = false,
     undoLimit = 0,
   }: DatabaseHarnessOptions = {}) {
     this.#frozen = frozen;
@@ -87,7 +87,7 @@ export class DatabaseHarness {
       pagesPerGroup: 16,
       cacheCapacityPages: cache,
       maxGroups,
-      byManual,
+      mysqlSemantics,
       undoLimit,
     };
     this.#base = new Map(built.pages.map((page) => [page.no, page]));

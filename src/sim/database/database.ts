@@ -54,7 +54,7 @@ export interface Database {
    */
   readonly readsFreePages: boolean;
   /** See `usesMysqlSemantics`. */
-  readonly byManual: boolean;
+  readonly mysqlSemantics: boolean;
   /**
    * True if a rollback stops at an undo entry that is not older than the previous one. This guards
    * against a cycle in the undo chain.
@@ -99,7 +99,7 @@ export interface DatabaseOptions extends VolumeLayout {
   readonly undoEntries?: number;
   readonly undoLimit?: number;
   readonly readsFreePages?: boolean;
-  readonly byManual?: boolean;
+  readonly mysqlSemantics?: boolean;
 }
 
 export interface DatabaseBootState {
@@ -134,7 +134,7 @@ export function openDatabase(options: DatabaseOptions, boot: DatabaseBootState):
     undoEntries: options.undoEntries ?? UNDO_ENTRIES_PER_PAGE,
     undoLimit: options.undoLimit ?? 0,
     readsFreePages: options.readsFreePages ?? false,
-    byManual: options.byManual ?? false,
+    mysqlSemantics: options.mysqlSemantics ?? false,
     cache: warm.reduce(putPage, emptyCache(cacheCapacityPages, evictsAsPrinted)),
     checksUndoOrder: options.checksUndoOrder ?? false,
     vdl: boot.vdl,
@@ -184,7 +184,7 @@ export const cloneDatabase = (db: Database): Mutable<Database> => ({
   undoEntries: db.undoEntries,
   undoLimit: db.undoLimit,
   readsFreePages: db.readsFreePages,
-  byManual: db.byManual,
+  mysqlSemantics: db.mysqlSemantics,
   checksUndoOrder: db.checksUndoOrder,
   cache: db.cache,
   vdl: db.vdl,

@@ -7,5 +7,5 @@ import { FIRST_CONSOLE_SESSION } from './statements/connections.ts';
  * deviate from it. This applies only to console sessions. The built-in workload always writes a row
  * even if its value is unchanged, so that measurements do not depend on the random values.
  */
-export const usesMysqlSemantics = ({ byManual }: Database, id: SessionId): boolean =>
-  byManual && id >= FIRST_CONSOLE_SESSION;
+export const usesMysqlSemantics = ({ mysqlSemantics }: Database, id: SessionId): boolean =>
+  mysqlSemantics && id >= FIRST_CONSOLE_SESSION;

@@ -119,7 +119,7 @@ export function runStartPhase(
       const context = {
         atUs,
         lastId: session.lastId,
-        byManual: usesMysqlSemantics(db, session.id),
+        mysqlSemantics: usesMysqlSemantics(db, session.id),
       };
       return startWrite(db, session, statement, getPage, context);
     }

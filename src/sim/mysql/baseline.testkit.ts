@@ -12,7 +12,7 @@ import type { BaselineNote, BaselineNoteOf, BaselineNoteType } from './notes.ts'
 /** A light write-only workload on the default volume. */
 export const BASELINE_TEST_CONFIG: BaselineConfig = {
   comparing: { collated: true },
-  byManual: true,
+  mysqlSemantics: true,
   source: 'sql',
   ...DEFAULT_LAYOUT,
   ...BASELINE_DEFAULTS,

@@ -113,7 +113,7 @@ function initialInstanceState(
   boot: InitialVolume,
   zone: Zone,
 ): MysqlInstance {
-  const { groups, pagesPerGroup, cachePages, undoEntries, undoLimit, byManual } = config;
+  const { groups, pagesPerGroup, cachePages, undoEntries, undoLimit, mysqlSemantics } = config;
   const { logCapacity, flushEveryUs, flushBatchPages, failoverTimeoutUs, standbyTimeoutUs } =
     config;
   const id = INSTANCE_IDS[zone];
@@ -124,7 +124,7 @@ function initialInstanceState(
     cacheCapacityPages: cachePages,
     undoEntries,
     undoLimit,
-    byManual,
+    mysqlSemantics,
   };
   const pages = initialCachePages(config, boot.pages);
   const db = openDatabase(options, { nextTxn: boot.nextTxn, vdl: lsn, pages });
@@ -139,7 +139,7 @@ function initialInstanceState(
       cachePages,
       undoEntries,
       undoLimit,
-      byManual,
+      mysqlSemantics,
       logCapacity,
       flushEveryUs,
       flushBatchPages,

@@ -54,7 +54,7 @@ export interface BaselineConfig {
    * True if statements follow the MySQL manual (see `usesMysqlSemantics`). It matches the Aurora
    * cluster's setting.
    */
-  readonly byManual: boolean;
+  readonly mysqlSemantics: boolean;
 }
 
 /** Defaults for parameters that the papers and product manuals do not specify (protocol choice). */

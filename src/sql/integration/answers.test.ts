@@ -269,7 +269,9 @@ it('accepts and rejects the same writes as SQLite in transactions with savepoint
   );
   const property = fc.asyncProperty(fc.array(transaction, { maxLength: 3 }), async (all) => {
     const script = all.flatMap(([steps, end]) => ['BEGIN', ...steps, end]);
-    const world = new DatabaseHarness({ frozen: false, byManual: true }).open(CONSOLE_SESSION);
+    const world = new DatabaseHarness({ frozen: false, mysqlSemantics: true }).open(
+      CONSOLE_SESSION,
+    );
     const sqlite = new Database();
     try {
       for (const sql of ['CREATE TABLE t (id INT PRIMARY KEY, a BIGINT, b BIGINT)', ...script]) {

@@ -59,7 +59,7 @@ export const databaseOptionsFor = (
   checksUndoOrder: engineHasRule(settings.engine, 'rollback checks undo order'),
   evictsAsPrinted: hasMutation(settings.mutations, '2017-eviction-as-printed'),
   readsFreePages: engineHasRule(settings.engine, 'freed pages are read before reuse'),
-  byManual: engineHasRule(settings.engine, 'statements follow MySQL semantics'),
+  mysqlSemantics: engineHasRule(settings.engine, 'statements follow MySQL semantics'),
 });
 
 /** Returns the value comparison rules to store in the catalog of a new volume. */

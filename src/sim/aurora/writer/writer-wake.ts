@@ -45,8 +45,8 @@ export function wakeSessions({ db, volume }: Writer, effects: Effect[]): void {
  * tables.
  */
 export function onReadViewClosed(writer: Mutable<Writer>, effects: Effect[]): void {
-  const { waiting, dropped, byManual, undoOverflow } = writer.db;
-  if (waiting.length > 0 || undoOverflow > 0 || (byManual && dropped.length > 0))
+  const { waiting, dropped, mysqlSemantics, undoOverflow } = writer.db;
+  if (waiting.length > 0 || undoOverflow > 0 || (mysqlSemantics && dropped.length > 0))
     schedulePurge(writer, effects);
   onMinReadPointAdvanced(writer, effects);
 }

@@ -79,7 +79,10 @@ function planAssignment(
   // `id = id` is allowed because it is the usual way to make an upsert do nothing.
   const isSelfAssignment =
     'of' in assignment && assignment.plus === 0 && isSameName(assignment.of, assignment.column);
-  if (column === undefined || (at.value === table.key && !(context.byManual && isSelfAssignment))) {
+  if (
+    column === undefined ||
+    (at.value === table.key && !(context.mysqlSemantics && isSelfAssignment))
+  ) {
     return err(`The primary key cannot be changed: delete the row and insert a new one.`);
   }
   if ('term' in assignment) {
@@ -125,31 +128,37 @@ function planColumnCopy(
  * Returns the row's values after applying the SET clause, or an error if a value does not fit its
  * column. `inserted` is the row that VALUES(col) refers to.
  *
- * With `byManual` (MySQL semantics), each assignment sees the results of the earlier ones, and the
+ * With `mysqlSemantics`, each assignment sees the results of the earlier ones, and the
  * result is null if the row is unchanged.
  */
 export function applySetClause(
   table: Table,
   row: Row,
   setters: readonly PlannedAssignment[],
-  byManual: boolean,
+  mysqlSemantics: boolean,
   inserted: readonly Value[] = row.values,
 ): Result<readonly Value[] | null> {
   const values = row.values.slice();
   for (const setter of setters) {
-    const next = evaluateSetter(table, setter, byManual, byManual ? values : row.values, inserted);
+    const next = evaluateSetter(
+      table,
+      setter,
+      mysqlSemantics,
+      mysqlSemantics ? values : row.values,
+      inserted,
+    );
     if (!next.ok) return next;
     values[setter.column] = next.value;
   }
   const isSame = ({ column, renews }: PlannedAssignment) =>
     renews || values[column] === row.values[column];
-  return ok(byManual && setters.every(isSame) ? null : values);
+  return ok(mysqlSemantics && setters.every(isSame) ? null : values);
 }
 
 function evaluateSetter(
   table: Table,
   setter: PlannedAssignment,
-  byManual: boolean,
+  mysqlSemantics: boolean,
   row: readonly Value[],
   inserted: readonly Value[],
 ): Result<Value> {
@@ -161,7 +170,10 @@ function evaluateSetter(
       ? ok(copiedValue(table, setter, setter.inserted ? inserted : row))
       : lazyQueries.module.evaluateSetExpression(table, term, row, inserted);
   if (!input.ok) return input;
-  return toStoredValue(column, byManual ? coerceToColumnType(column, input.value) : input.value);
+  return toStoredValue(
+    column,
+    mysqlSemantics ? coerceToColumnType(column, input.value) : input.value,
+  );
 }
 
 function copiedValue(

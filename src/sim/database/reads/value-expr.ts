@@ -13,7 +13,7 @@ export interface EvalContext {
    * True if the statement follows the MySQL manual, false for the behavior of older engine
    * versions. See `usesMysqlSemantics`.
    */
-  readonly byManual?: boolean;
+  readonly mysqlSemantics?: boolean;
 }
 
 /**
@@ -45,7 +45,7 @@ export function evaluateForColumn(
   expr: ValueExpr | undefined,
   context: EvalContext,
 ): Value | undefined {
-  if (context.byManual && (typeof expr === 'string' || typeof expr === 'number'))
+  if (context.mysqlSemantics && (typeof expr === 'string' || typeof expr === 'number'))
     return coerceToColumnType(column, expr);
   const value = evaluateValueExpr(expr, context);
   return value === undefined && column.stamps

@@ -149,12 +149,12 @@ function onDuplicateKey(
       `Table ${table.name} already has a row with ${name} ${row.key}: use a different key, or UPDATE that row.`,
     );
   }
-  const byManual = usesMysqlSemantics(db, session.id);
+  const mysqlSemantics = usesMysqlSemantics(db, session.id);
   const values = applySetClause(
     table,
     padRowToSchema(row, table.schema),
     setters,
-    byManual,
+    mysqlSemantics,
     newValues,
   );
   if (!values.ok) return failStatement(db, session, values.problem);
@@ -163,6 +163,6 @@ function onDuplicateKey(
     const nextPhase = advanceToNextRow(phase, phase.skipped + 1);
     return continueStep(withSession(next, withPhase(sessionOf(next, session.id), nextPhase)));
   }
-  const counted = byManual ? { ...phase, updated: phase.updated + 1 } : phase;
+  const counted = mysqlSemantics ? { ...phase, updated: phase.updated + 1 } : phase;
   return writeInsertedRow(db, session, counted, path, row, values.value, getPage);
 }

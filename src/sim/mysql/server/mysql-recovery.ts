@@ -59,14 +59,14 @@ export function crashInstance(mysql: MysqlInstance): RuleResult<MysqlInstance> {
 const sessionOf = ({ session }: WaitingCommit): WaitingCommit['session'] => session;
 
 const emptyDatabase = ({ setup }: MysqlInstance, lsn: number, pages: readonly Page[] = []) => {
-  const { groups, pagesPerGroup, cachePages, undoEntries, undoLimit, byManual } = setup;
+  const { groups, pagesPerGroup, cachePages, undoEntries, undoLimit, mysqlSemantics } = setup;
   const options = {
     groups,
     pagesPerGroup,
     cacheCapacityPages: cachePages,
     undoEntries,
     undoLimit,
-    byManual,
+    mysqlSemantics,
   };
   return openDatabase(options, { nextTxn: lsn + 1, vdl: lsn, pages });
 };

@@ -119,7 +119,7 @@ interface MysqlSetup {
   readonly cachePages: number;
   readonly undoEntries: number;
   readonly undoLimit: number;
-  readonly byManual: boolean;
+  readonly mysqlSemantics: boolean;
   readonly logCapacity: number;
   readonly flushEveryUs: Micros;
   readonly flushBatchPages: number;

@@ -12,8 +12,8 @@ const integerSchema = (min: number, max: number) =>
 
 const FIELD_SCHEMAS = {
   zone: v.picklist(AZS),
-  switch: v.boolean(),
-  machines: v.pipe(v.array(nameSchema), v.minLength(1), v.maxLength(64)),
+  boolean: v.boolean(),
+  names: v.pipe(v.array(nameSchema), v.minLength(1), v.maxLength(64)),
   groups: v.pipe(v.array(integerSchema(0, 1_000_000)), v.minLength(1), v.maxLength(500)),
   reason: v.picklist(['suspected', 'hot']),
   statements: v.pipe(v.array(statementSchema), v.maxLength(50)),
@@ -24,7 +24,7 @@ const FIELD_SCHEMAS = {
 function fieldSchema(field: ActFieldSpec): v.GenericSchema {
   if (typeof field === 'string') return FIELD_SCHEMAS[field];
   if ('min' in field) return integerSchema(field.min, field.max);
-  return field.includes('anybody') ? v.nullable(nameSchema) : nameSchema;
+  return field.includes('nullable') ? v.nullable(nameSchema) : nameSchema;
 }
 
 /**

@@ -6,10 +6,10 @@ import { isControlPlaneUp } from '../../status/components/services.ts';
 import { currentDisplayName } from './current-name.ts';
 
 /**
- * The kinds of entity that an act's target can name. `'anybody'` means that the target may also be
+ * The kinds of entity that an act's target can name. `'nullable'` means that the target may also be
  * null.
  */
-export type ActTargetType = 'host' | 'instance' | 'segment' | 'zone' | 'endpoint' | 'anybody';
+export type ActTargetType = 'host' | 'instance' | 'segment' | 'zone' | 'endpoint' | 'nullable';
 
 /**
  * The type of an act's field: the name of an entity of one of the listed kinds, a bounded integer,
@@ -19,8 +19,8 @@ export type ActFieldSpec =
   | readonly ActTargetType[]
   | { readonly min: number; readonly max: number }
   | 'zone'
-  | 'switch'
-  | 'machines'
+  | 'boolean'
+  | 'names'
   | 'groups'
   | 'reason'
   | 'statements'

@@ -132,7 +132,7 @@ export const NETWORK_ACTS = {
     ],
   },
   isolate: {
-    fields: { target: NODE_OR_INSTANCE, on: 'switch' },
+    fields: { target: NODE_OR_INSTANCE, on: 'boolean' },
     describe: ({ target, on }, nameOf) =>
       `${nameOf(target)} ${on ? 'partitioned from the network' : 'reconnected'}`,
     flagText: ({ target, on }) => `${target} ${on ? 'partitioned' : 'reconnected'}`,
@@ -150,7 +150,7 @@ export const NETWORK_ACTS = {
     ],
   },
   'isolate-zone': {
-    fields: { az: 'zone', on: 'switch' },
+    fields: { az: 'zone', on: 'boolean' },
     describe: ({ az, on }) => `Availability Zone ${az} ${on ? 'partitioned' : 'reconnected'}`,
     flagText: ({ az, on }) => `AZ ${az} ${on ? 'partitioned' : 'reconnected'}`,
     isFault: ({ on }) => on,
@@ -167,7 +167,7 @@ export const NETWORK_ACTS = {
     ],
   },
   partition: {
-    fields: { from: 'machines', to: 'machines', on: 'switch' },
+    fields: { from: 'names', to: 'names', on: 'boolean' },
     describe: ({ from, to, on }, nameOf) =>
       `${formatActorList(from, nameOf)} ${on ? 'partitioned from' : 'reconnected to'} ${formatActorList(to, nameOf)}`,
     flagText: ({ from, on }) => `${from[0] ?? ''} ${on ? 'partitioned' : 'reconnected'}`,

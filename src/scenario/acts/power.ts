@@ -178,7 +178,7 @@ export const POWER_ACTS = {
     whyNoCounterpart: noZoneCReason,
   },
   slow: {
-    fields: { target: NODE_OR_INSTANCE, on: 'switch' },
+    fields: { target: NODE_OR_INSTANCE, on: 'boolean' },
     describe: ({ target, on }, nameOf) =>
       `${nameOf(target)} ${on ? 'slowed down 10×' : 'restored to normal speed'}`,
     flagText: ({ target, on }) => `${target} ${on ? 'slowed down' : 'speed restored'}`,
@@ -196,7 +196,7 @@ export const POWER_ACTS = {
     ],
   },
   control: {
-    fields: { on: 'switch' },
+    fields: { on: 'boolean' },
     describe: ({ on }) => `Control plane ${on ? 'restarted' : 'killed'}`,
     flagText: ({ on }) => `control plane ${on ? 'restarted' : 'killed'}`,
     isFault: ({ on }) => !on,
@@ -206,7 +206,7 @@ export const POWER_ACTS = {
     ],
   },
   promote: {
-    fields: { target: ['instance', 'anybody'] },
+    fields: { target: ['instance', 'nullable'] },
     describe: ({ target }, nameOf) =>
       `Failover ${target === null ? '' : `to ${nameOf(target)} `}started`,
     flagText: ({ target }) => (target === null ? 'failover' : `promote ${target}`),

@@ -189,7 +189,7 @@ export const VOLUME_ACTS = {
     ],
   },
   'extended-loss': {
-    fields: { az: 'zone', on: 'switch' },
+    fields: { az: 'zone', on: 'boolean' },
     describe: ({ az, on }) =>
       `Availability Zone ${az} ${on ? 'excluded from the quorum' : 'included in the quorum'}`,
     flagText: ({ az, on }) => `AZ ${az} ${on ? 'excluded' : 'included'}`,

@@ -226,7 +226,7 @@ const MEMBERSHIP_CHECKS = checksOfKind('membership');
 const SEGMENT_CHECKS = checksOfKind('segment');
 const WRITER_CHECKS = checksOfKind('writer');
 const REPLICA_CHECKS = checksOfKind('replica');
-const PERIODIC_CHECKS = checksOfKind('seldom');
+const PERIODIC_CHECKS = checksOfKind('periodic');
 
 /** Indexes the checks of one kind by the note type or message type that they inspect. */
 function checksByType<S>(kind: 'notes' | 'arrived' | 'sent'): ChecksByType<S> {

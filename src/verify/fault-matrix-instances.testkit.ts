@@ -69,7 +69,7 @@ export const INSTANCE_FAULT_CASES: readonly FaultCase[] = [
       actAt(380, { op: 'restore', target: 'W' }),
     ],
     writes: 'wait',
-    reads: 'go on',
+    reads: 'continue',
     readInstances: ['R1'],
     untilMs: 250,
     assertions: {
@@ -127,7 +127,7 @@ export const INSTANCE_FAULT_CASES: readonly FaultCase[] = [
       ];
     },
     readInstances: ['R1'],
-    reads: 'go on',
+    reads: 'continue',
     assertions: {
       'only the newest epoch commits, and the old writer is fenced': (run) => {
         expectOnlyNewestEpochCommits(run);
@@ -154,8 +154,8 @@ export const INSTANCE_FAULT_CASES: readonly FaultCase[] = [
       actAt(FAULT_END_MS, { op: 'slow', target: 'R1', on: false }),
       actAt(FAULT_END_MS, { op: 'restore', target: 'R2' }),
     ],
-    writes: 'go on',
-    reads: 'go on',
+    writes: 'continue',
+    reads: 'continue',
     readInstances: ['W'],
     assertions: {
       'no commit waits for the replicas (I24)': ({ cluster }, seed) =>
@@ -186,8 +186,8 @@ export const INSTANCE_FAULT_CASES: readonly FaultCase[] = [
       actAt(160, { op: 'grow' }),
       actAt(FAULT_END_MS, { op: 'control', on: true }),
     ],
-    writes: 'go on',
-    reads: 'go on',
+    writes: 'continue',
+    reads: 'continue',
     assertions: {
       'no membership change or volume growth happens during the outage': ({ cluster }) => {
         expect(filterByTimeRange(cluster.notesOf('membership'), 0, FAULT_END_MS)).toEqual([]);
@@ -205,7 +205,7 @@ export const INSTANCE_FAULT_CASES: readonly FaultCase[] = [
       actAt(FAULT_END_MS, { op: 'control', on: true }),
     ],
     writes: 'wait',
-    reads: 'go on',
+    reads: 'continue',
     readInstances: ['R1'],
     assertions: {
       'no instance opens the volume until the service restarts': (run) =>

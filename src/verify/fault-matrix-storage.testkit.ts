@@ -59,8 +59,8 @@ export const STORAGE_FAULT_CASES: readonly FaultCase[] = [
       actAt(FAULT_END_MS, { op: 'duplicate', ppm: 0 }),
       actAt(FAULT_END_MS, { op: 'slow', target: 'B1', on: false }),
     ],
-    writes: 'go on',
-    reads: 'go on',
+    writes: 'continue',
+    reads: 'continue',
     assertions: {
       'gossip fills the gaps': ({ cluster }) => {
         expect(cluster.notesOf('gap-found').length).toBeGreaterThan(5);
@@ -78,8 +78,8 @@ export const STORAGE_FAULT_CASES: readonly FaultCase[] = [
         ...actOnTargetsAt(FAULT_END_MS, 'restore', targets),
       ];
     },
-    writes: 'go on',
-    reads: 'go on',
+    writes: 'continue',
+    reads: 'continue',
     assertions: {
       'acknowledged records are on disk after the restart': ({ cluster }, seed) => {
         const [slot = 'a'] = ['a', 'b', 'd'][seed % 3] ?? 'a';
@@ -104,7 +104,7 @@ export const STORAGE_FAULT_CASES: readonly FaultCase[] = [
       ];
     },
     writes: 'wait',
-    reads: 'go on',
+    reads: 'continue',
   },
   {
     id: 'F3',
@@ -112,8 +112,8 @@ export const STORAGE_FAULT_CASES: readonly FaultCase[] = [
     overrides: { detection: detectionWithTimeout(40_000) },
     interventions: (seed) =>
       actOnTargetsAt(FAULT_START_MS, 'lose', hostsOfSlots(['c', 'cf', 'ab'][seed % 3] ?? 'c')),
-    writes: 'go on',
-    reads: 'go on',
+    writes: 'continue',
+    reads: 'continue',
     assertions: {
       'each is replaced by a hydrated segment': ({ cluster }, seed) => {
         const lost = [...(['c', 'cf', 'ab'][seed % 3] ?? 'c')].map((slot) => `0/${slot}`);
@@ -133,8 +133,8 @@ export const STORAGE_FAULT_CASES: readonly FaultCase[] = [
       actAt(FAULT_START_MS, { op: 'crash-zone', az: 'C' }),
       actAt(FAULT_END_MS, { op: 'restore-zone', az: 'C' }),
     ],
-    writes: 'go on',
-    reads: 'go on',
+    writes: 'continue',
+    reads: 'continue',
     assertions: {
       'each commit is acknowledged by all four remaining segments': (run) => {
         const acked = run.cluster.notesOf('acked');
@@ -158,7 +158,7 @@ export const STORAGE_FAULT_CASES: readonly FaultCase[] = [
       ...actOnTargetsAt(2_000, 'restore', hostsOfSlots('a')),
     ],
     writes: 'wait',
-    reads: 'go on',
+    reads: 'continue',
     loadStopMs: 2_200,
     assertions: {
       'writes resume after a repair, before the failed nodes restart': (run) => {
@@ -269,8 +269,8 @@ export const STORAGE_FAULT_CASES: readonly FaultCase[] = [
           page,
         }),
       ),
-    writes: 'go on',
-    reads: 'go on',
+    writes: 'continue',
+    reads: 'continue',
     assertions: {
       'corrupt pages are detected by checksum and repaired from a peer': ({ cluster }) => {
         const name = ({ segment, page }: { segment: string; page: number }) => `${segment} ${page}`;

@@ -15,7 +15,7 @@ const LATER = 10_000;
 
 function expectWrites({ writes, isPermanent }: FaultCase, run: FaultCaseRun): void {
   const { fromMs, untilMs } = run;
-  if (writes === 'go on') {
+  if (writes === 'continue') {
     for (let ms = fromMs; ms + 100 <= untilMs; ms += 100)
       expect(run.commitsBetween(ms, ms + 100).length, `from ${ms} ms on`).toBeGreaterThan(4);
     return;
@@ -28,9 +28,9 @@ function expectWrites({ writes, isPermanent }: FaultCase, run: FaultCaseRun): vo
 
 function expectReads({ reads }: FaultCase, run: FaultCaseRun): void {
   const { sent, succeeded } = run.readCounts;
-  if (reads === 'go on') expect(succeeded).toBe(sent);
+  if (reads === 'continue') expect(succeeded).toBe(sent);
   if (reads === 'from caches') expect(succeeded).toBeGreaterThan(0);
-  expect(run.pagesFromStorage.length > 0).toBe(reads === 'go on');
+  expect(run.pagesFromStorage.length > 0).toBe(reads === 'continue');
 }
 
 describe.each(ROWS)('$id: $fault', (row) => {

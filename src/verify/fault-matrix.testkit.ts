@@ -28,8 +28,8 @@ const FIRST_READ_SESSION = 110;
 const READ_INTERVAL_MS = 15;
 
 /** The expected behavior of writes and of reads while a fault is active. */
-type ExpectedWrites = 'go on' | 'wait';
-type ExpectedReads = 'go on' | 'from caches' | 'none';
+type ExpectedWrites = 'continue' | 'wait';
+type ExpectedReads = 'continue' | 'from caches' | 'none';
 
 /**
  * A row of the fault matrix: a kind of failure, the interventions that cause it, and the expected

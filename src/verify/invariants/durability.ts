@@ -24,7 +24,7 @@ export const DURABILITY_INVARIANTS: readonly Invariant[] = [
     checks: {
       notes: { vdl: ({ from, to }, ledger) => checkReadQuorumCoverage(ledger, from, to) },
       opened: ({ vdl }, ledger) => checkReadQuorumCoverage(ledger, ledger.cluster.firstLsn, vdl),
-      seldom: (ledger) =>
+      periodic: (ledger) =>
         checkReadQuorumCoverage(ledger, ledger.cluster.firstLsn, ledger.latestIncarnation.vdl),
     },
   },

@@ -74,7 +74,7 @@ export interface InvariantChecks {
   readonly writer?: (writer: Writer, incarnation: WriterIncarnation, ledger: Ledger) => CheckResult;
   readonly replica?: (replica: Replica, ledger: Ledger) => CheckResult;
   /** An expensive check that runs only periodically and at the end of a run. */
-  readonly seldom?: (ledger: Ledger) => CheckResult;
+  readonly periodic?: (ledger: Ledger) => CheckResult;
 }
 
 /** A property of the protocol that must hold at every point of every run. */

@@ -37,7 +37,7 @@ export const READ_INVARIANTS: readonly Invariant[] = [
           );
         },
       },
-      seldom: (ledger) => checkStoredPage(ledger),
+      periodic: (ledger) => checkStoredPage(ledger),
     },
   },
   {
@@ -94,7 +94,7 @@ export const READ_INVARIANTS: readonly Invariant[] = [
         'volume-opened': ({ instance }, ledger) =>
           ledger.writerState(instance)?.boot === 1 ? null : checkCacheCurrent(ledger, instance),
       },
-      seldom: (ledger) => checkAllCachesCurrent(ledger),
+      periodic: (ledger) => checkAllCachesCurrent(ledger),
     },
   },
   {

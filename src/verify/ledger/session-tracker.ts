@@ -18,8 +18,8 @@ interface TrackedSession {
    * view.
    */
   globalCommitLsn: Lsn;
-  /** `viewing` means that the transaction has taken its read view, which it keeps until it ends. */
-  transaction: 'none' | 'begun' | 'viewing';
+  /** Once a transaction has taken its read view, it keeps that view until it ends. */
+  transaction: 'none' | 'started' | 'has-read-view';
 }
 
 /** Tracks the sessions that have set a read consistency level on a replica. */
@@ -35,7 +35,7 @@ export class SessionConsistencyTracker {
     const tracked = this.get(to, session);
     if (tracked) {
       tracked.query = query;
-      if (tracked.transaction !== 'viewing') tracked.globalCommitLsn = maxAckedLsn;
+      if (tracked.transaction !== 'has-read-view') tracked.globalCommitLsn = maxAckedLsn;
     } else if (statement.kind === 'set-consistency') {
       const fresh: TrackedSession = {
         level: '',
@@ -54,8 +54,8 @@ export class SessionConsistencyTracker {
     const { statement } = tracked.query;
     if (commit !== null) tracked.ownCommitLsn = commit.lsn;
     // A SELECT may take the transaction's read view even if it fails.
-    if (statement.kind === 'select' && !statement.lock && tracked.transaction === 'begun')
-      tracked.transaction = 'viewing';
+    if (statement.kind === 'select' && !statement.lock && tracked.transaction === 'started')
+      tracked.transaction = 'has-read-view';
     if (result !== null) applySuccessfulQuery(tracked);
   }
 
@@ -67,7 +67,8 @@ export class SessionConsistencyTracker {
 
 function applySuccessfulQuery(tracked: TrackedSession): void {
   const { statement } = tracked.query;
-  if (statement.kind === 'begin') tracked.transaction = statement.snapshot ? 'viewing' : 'begun';
+  if (statement.kind === 'begin')
+    tracked.transaction = statement.snapshot ? 'has-read-view' : 'started';
   if (statement.kind === 'commit' || statement.kind === 'rollback') tracked.transaction = 'none';
   if (statement.kind !== 'set-consistency') return;
   tracked.level = statement.level;

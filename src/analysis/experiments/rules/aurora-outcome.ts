@@ -33,7 +33,7 @@ export function measureAuroraOutcome(run: Run, untilUs: Micros): RunOutcome {
     if (after === status) continue;
     status = after;
     const { writes } = computeAvailability(status, config);
-    writable.set(writes === 'yes', event.timeUs);
+    writable.set(writes === 'available', event.timeUs);
     readable.set(writes !== 'lost', event.timeUs);
   }
   return {

@@ -89,7 +89,13 @@ export const SLOTS_PER_GROUP = SLOTS.length;
  * The health levels of a group, worst first: no read quorum, no write quorum, two or more segments
  * missing but still writable, one segment missing, and none missing.
  */
-const HEALTH_LEVELS = ['at risk', 'waits', 'short', 'one short', 'whole'] as const;
+const HEALTH_LEVELS = [
+  'no read quorum',
+  'no write quorum',
+  'several missing',
+  'one missing',
+  'complete',
+] as const;
 type GroupHealth = (typeof HEALTH_LEVELS)[number];
 
 type FleetData = Omit<StorageFleet, 'health' | 'reachableMasks' | 'repairingMasks' | 'segmentAt'>;
@@ -143,13 +149,13 @@ function healthOf(
   { healthyCounts, writesOk, readsOk, statusCodes }: FleetData,
   group: number,
 ): GroupHealth {
-  if (readsOk[group] === 0) return 'at risk';
-  if (writesOk[group] === 0) return 'waits';
+  if (readsOk[group] === 0) return 'no read quorum';
+  if (writesOk[group] === 0) return 'no write quorum';
   let missing = -(healthyCounts[group] ?? 0);
   for (let index = group * SLOTS_PER_GROUP; index < (group + 1) * SLOTS_PER_GROUP; index++)
     missing += IS_INCLUDED_BY_CODE[statusCodes[index] ?? 0] ?? 0;
-  if (missing === 0) return 'whole';
-  return missing === 1 ? 'one short' : 'short';
+  if (missing === 0) return 'complete';
+  return missing === 1 ? 'one missing' : 'several missing';
 }
 
 const EXCLUDED_STATUSES: readonly SlotStatus['name'][] = ['none', 'not counted', 'replaced'];

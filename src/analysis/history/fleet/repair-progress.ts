@@ -8,7 +8,7 @@ import { segmentStatus } from '../../../status/components/segments.ts';
  * The repair states of a segment, from most to least advanced. `moved` means that a complete
  * replacement exists on another node.
  */
-const REPAIR_STATES = ['well', 'moved', 'catching up', 'filling', 'away'] as const;
+const REPAIR_STATES = ['well', 'moved', 'catching up', 'filling', 'unreachable'] as const;
 export type SegmentRepairState = (typeof REPAIR_STATES)[number];
 
 /**
@@ -30,7 +30,7 @@ function repairStateOf(
     return segmentStatus(view, current).name === 'catching up' ? 'catching up' : 'well';
   const slotView = view.groups[current.group]?.places.find(({ segment }) => segment === current.id);
   if (slotView === undefined || slotView.replacement?.hydrated) return 'moved';
-  return slotView.replacement ? 'filling' : 'away';
+  return slotView.replacement ? 'filling' : 'unreachable';
 }
 
 const sortByProgress = (states: readonly SegmentRepairState[]): readonly SegmentRepairState[] =>

@@ -50,8 +50,8 @@ function buildHistory(interventions: readonly Intervention[], untilMs: number): 
 function availabilityInView({ groups }: ClusterView): readonly [string, number] {
   const readable = groups.every(({ readsOk }) => readsOk);
   const writable = groups.every(({ writesOk }) => writesOk);
-  const waiting = readable ? 'waits' : 'lost';
-  return [writable ? 'yes' : waiting, Math.min(...groups.map(({ healthy }) => healthy))];
+  const waiting = readable ? 'blocked' : 'lost';
+  return [writable ? 'available' : waiting, Math.min(...groups.map(({ healthy }) => healthy))];
 }
 
 const ZONE_AND_NODE_FAILURES = script(
@@ -83,21 +83,21 @@ describe('availability', () => {
       ({ writes }) => writes,
     );
     const changes = levels.filter((level, i) => level !== levels[i - 1]);
-    expect(changes).toEqual(['yes', 'waits', 'lost', 'waits', 'yes']);
+    expect(changes).toEqual(['available', 'blocked', 'lost', 'blocked', 'available']);
   });
 
   it('reports that writes wait while there is no writer, and records which instance opens the volume', () => {
     const history = buildHistory(script([20, { op: 'crash', target: 'W' }]), 3_000);
     const writes = history.availability.map(({ writes, stallReason }) => [writes, stallReason]);
-    expect(writes).toContainEqual(['waits', 'no writer']);
-    expect(writes.at(-1)).toEqual(['yes', null]);
+    expect(writes).toContainEqual(['blocked', 'no writer']);
+    expect(writes.at(-1)).toEqual(['available', null]);
     expect(history.epochs).toEqual([{ epoch: 2, atUs: expect.any(Number), writer: 'R1' }]);
     const done = history.incidents.filter(({ toUs }) => toUs !== null);
     expect(done.map(({ kind, id }) => `${kind} ${id}`)).toEqual(
       expect.arrayContaining(['failover W', 'recovery R1']),
     );
     const reads = history.availability.map((each) => each.reads);
-    expect(new Set(reads)).toEqual(new Set(['yes']));
+    expect(new Set(reads)).toEqual(new Set(['available']));
   });
 
   it('can be computed from a cluster view, even after a repair', () => {
@@ -109,7 +109,7 @@ describe('availability', () => {
       if (event.timeUs > millis(3_990)) end ??= view();
     }
     const fromView = computeAvailability(volumeStatusFromView(end!, CONFIG), CONFIG);
-    expect(fromView.writes).toBe('yes');
+    expect(fromView.writes).toBe('available');
     expect(computeAvailability(status, CONFIG)).toEqual(fromView);
     const reconfigured = [...status.memberships.values()].filter(({ epoch }) => epoch > 1);
     expect(reconfigured.length).toBeGreaterThan(0);
@@ -135,7 +135,7 @@ describe('discarded events', () => {
     for (const [event] of events) if (event.timeUs < gap.fromUs) history.read(event);
     history.skipGap(gap, events.at(-1)![1]());
     expect(history.gaps).toEqual([gap]);
-    expect(history.availability.map(({ writes }) => writes)).toEqual(['yes', 'lost']);
+    expect(history.availability.map(({ writes }) => writes)).toEqual(['available', 'lost']);
     const down = history.incidents.map(({ id }) => id);
     expect(down).toEqual(expect.arrayContaining(['A1', 'B2', 'C1', 'C']));
   });

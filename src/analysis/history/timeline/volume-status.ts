@@ -47,7 +47,7 @@ export type ClusterTopology = Pick<
 export interface VolumeStatus {
   readonly memberships: ReadonlyMap<GroupId, Membership>;
   /** Segments that are down, absent, or retired from their group. */
-  readonly gone: ReadonlySet<SegmentId>;
+  readonly unavailable: ReadonlySet<SegmentId>;
   readonly isolated: ReadonlySet<HostId>;
   /** Segments with a simulated disk failure. */
   readonly failing: ReadonlySet<ActorId>;
@@ -70,7 +70,7 @@ export function initialVolumeStatus(topology: ClusterTopology): VolumeStatus {
   const replicas = Array.from({ length: topology.replicas }, (_, index) => replicaId(index));
   return {
     memberships: new Map(groups.map((group) => [group, initialMembership(topology, group)])),
-    gone: new Set(),
+    unavailable: new Set(),
     isolated: new Set(),
     failing: new Set(),
     stuck: new Set(),
@@ -90,7 +90,7 @@ export function volumeStatusFromView(view: ClusterView, topology: ClusterTopolog
   const running = instances.filter(isUp);
   return {
     memberships: new Map(groups.map((group) => [group.id, membershipFromView(group, topology)])),
-    gone: new Set(segments.flatMap(({ id, state }) => (isUnavailable(state) ? [id] : []))),
+    unavailable: new Set(segments.flatMap(({ id, state }) => (isUnavailable(state) ? [id] : []))),
     isolated: new Set(hosts.flatMap(({ id, isolated }) => (isolated ? [id] : []))),
     failing: new Set(
       segments.flatMap(({ id, simulated }) => (simulated === 'disk-failure' ? [id] : [])),
@@ -150,7 +150,7 @@ function applyNote(
 ): VolumeStatus {
   switch (note.type) {
     case 'segment-state':
-      return withSetMember(before, 'gone', note.segment, isUnavailable(note.state));
+      return withSetMember(before, 'unavailable', note.segment, isUnavailable(note.state));
     case 'node':
       return applyNodeNote(before, note);
     case 'simulated-fault':
@@ -208,7 +208,7 @@ function withoutInstance(before: VolumeStatus, instance: ActorId): VolumeStatus 
   return after.writer === instance ? { ...after, writer: null } : after;
 }
 
-type SetName = 'gone' | 'isolated' | 'stuck' | 'serving';
+type SetName = 'unavailable' | 'isolated' | 'stuck' | 'serving';
 type MemberOf<N extends SetName> = VolumeStatus[N] extends ReadonlySet<infer M> ? M : never;
 
 function withSetMember<N extends SetName>(
@@ -288,12 +288,12 @@ function applyReplacementStep(
 
 /**
  * The availability of reads or writes:
- * - `yes`: they can proceed.
- * - `waits`: they are blocked until a failed component recovers.
+ * - `available`: they can proceed.
+ * - `blocked`: they are blocked until a failed component recovers.
  * - `lost`: for writes, a group has no read quorum, so the durable point cannot be determined. For
  *   reads, a group has no reachable full segment.
  */
-export type AvailabilityLevel = 'yes' | 'waits' | 'lost';
+export type AvailabilityLevel = 'available' | 'blocked' | 'lost';
 
 /** The availability of the whole volume, which is that of its least available group. */
 export interface VolumeAvailability {
@@ -309,10 +309,10 @@ export interface VolumeAvailability {
    * Why writes are blocked even if all segments are healthy: there is no writer, or the writer gets
    * too few acks. Null otherwise.
    */
-  readonly stallReason: 'no writer' | 'not heard' | null;
+  readonly stallReason: 'no writer' | 'too few acks' | null;
 }
 
-const SEVERITY: Readonly<Record<AvailabilityLevel, number>> = { yes: 0, waits: 1, lost: 2 };
+const SEVERITY: Readonly<Record<AvailabilityLevel, number>> = { available: 0, blocked: 1, lost: 2 };
 const worseLevel = (a: AvailabilityLevel, b: AvailabilityLevel): AvailabilityLevel =>
   SEVERITY[a] >= SEVERITY[b] ? a : b;
 
@@ -322,11 +322,12 @@ export function computeAvailability(
   { hostsPerZone }: ClusterTopology,
 ): VolumeAvailability {
   const isReachable = (id: SegmentId): boolean =>
-    !status.gone.has(id) &&
+    !status.unavailable.has(id) &&
     !status.failing.has(id) &&
     !status.isolated.has(hostOfSegment(hostsPerZone, id));
-  let writes: AvailabilityLevel = status.writer === null || status.stuck.size > 0 ? 'waits' : 'yes';
-  let reads: AvailabilityLevel = status.serving.size === 0 ? 'waits' : 'yes';
+  let writes: AvailabilityLevel =
+    status.writer === null || status.stuck.size > 0 ? 'blocked' : 'available';
+  let reads: AvailabilityLevel = status.serving.size === 0 ? 'blocked' : 'available';
   let worst: VolumeAvailability['worst'] = null;
   for (const membership of status.memberships.values()) {
     const group = groupAvailability(membership, isReachable);
@@ -340,7 +341,7 @@ export function computeAvailability(
 
 function writeStallReason({ writer, stuck }: VolumeStatus): VolumeAvailability['stallReason'] {
   if (writer === null) return 'no writer';
-  return stuck.size > 0 ? 'not heard' : null;
+  return stuck.size > 0 ? 'too few acks' : null;
 }
 
 function groupAvailability(membership: Membership, isReachable: (id: SegmentId) => boolean) {
@@ -355,11 +356,15 @@ function groupAvailability(membership: Membership, isReachable: (id: SegmentId) 
   );
   const hasWriteQuorum = satisfiesQuorum(writeQuorumOf(membership), isReachable);
   const hasReadQuorum = satisfiesQuorum(readQuorumOf(membership), isReachable);
-  const writes: AvailabilityLevel = hasWriteQuorum ? 'yes' : hasReadQuorum ? 'waits' : 'lost';
+  const writes: AvailabilityLevel = hasWriteQuorum
+    ? 'available'
+    : hasReadQuorum
+      ? 'blocked'
+      : 'lost';
   return {
     healthy,
     copies: included.length,
     writes,
-    reads: readable ? ('yes' as const) : ('lost' as const),
+    reads: readable ? ('available' as const) : ('lost' as const),
   };
 }

@@ -183,8 +183,8 @@ function paintLevel(
   level: AvailabilityLevel,
   colors: ThemeColors,
 ): void {
-  if (level === 'yes') return;
-  if (level === 'waits') painter.hatch(lane, fromUs, toUs, colors.redoText);
+  if (level === 'available') return;
+  if (level === 'blocked') painter.hatch(lane, fromUs, toUs, colors.redoText);
   else painter.fill(lane, fromUs, toUs, colors.failText, 2);
 }
 

@@ -3,8 +3,8 @@ import type { VolumeAvailability } from '../../../analysis/history/timeline/volu
 import { describeAvailability } from './timeline-text.ts';
 
 const available: VolumeAvailability = {
-  writes: 'yes',
-  reads: 'yes',
+  writes: 'available',
+  reads: 'available',
   worst: null,
   stallReason: null,
 };
@@ -14,11 +14,11 @@ it('describes what is blocked or unavailable, and why', () => {
   const descriptions = [
     available,
     { ...available, worst: degradedGroup(5) },
-    { ...available, writes: 'waits', worst: degradedGroup(3) } as const,
-    { ...available, writes: 'waits', stallReason: 'no writer' } as const,
-    { ...available, writes: 'waits', stallReason: 'not heard' } as const,
+    { ...available, writes: 'blocked', worst: degradedGroup(3) } as const,
+    { ...available, writes: 'blocked', stallReason: 'no writer' } as const,
+    { ...available, writes: 'blocked', stallReason: 'too few acks' } as const,
     { ...available, writes: 'lost', worst: degradedGroup(2) } as const,
-    { ...available, writes: 'waits', reads: 'waits', stallReason: 'no writer' } as const,
+    { ...available, writes: 'blocked', reads: 'blocked', stallReason: 'no writer' } as const,
     { ...available, writes: 'lost', reads: 'lost', worst: degradedGroup(0) } as const,
   ].map(describeAvailability);
   expect(descriptions).toEqual([

@@ -25,11 +25,11 @@ export function describeAvailability({
     return `writes unavailable, data at risk: ${segmentsText ?? 'too few segments'}`;
   const reasons = {
     'no writer': 'no writer is available',
-    'not heard': 'too few segments respond',
+    'too few acks': 'too few segments respond',
   };
   const reason = stallReason === null ? (segmentsText ?? '') : reasons[stallReason];
-  if (reads === 'waits') return 'reads and writes blocked: no instance is available';
-  if (writes === 'waits') return `writes blocked: ${reason}`;
+  if (reads === 'blocked') return 'reads and writes blocked: no instance is available';
+  if (writes === 'blocked') return `writes blocked: ${reason}`;
   return segmentsText === null ? '' : `writes continue: ${segmentsText}`;
 }
 
@@ -119,7 +119,7 @@ function availabilityLandmarks({ availability }: TimelineData): readonly Timelin
     const { fromUs, writes, reads } = change;
     if (!before || (before.writes === writes && before.reads === reads)) return [];
     const text =
-      writes === 'yes' && reads === 'yes'
+      writes === 'available' && reads === 'available'
         ? 'reads and writes resume'
         : describeAvailability(change);
     return [{ key: `level ${fromUs}`, atUs: fromUs, text }];

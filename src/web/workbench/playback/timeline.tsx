@@ -126,7 +126,9 @@ function useValueText(track: TimelineData | null, shownUs: number): string {
   const sentence = useRunSummary((summary) => summary.caption);
   const level = track && availabilityAt(track, shownUs);
   const availability =
-    level && (level.writes !== 'yes' || level.reads !== 'yes') ? describeAvailability(level) : '';
+    level && (level.writes !== 'available' || level.reads !== 'available')
+      ? describeAvailability(level)
+      : '';
   return [formatSpokenClockTime(shownUs), sentence, availability]
     .filter((part) => part !== '')
     .join(', ');

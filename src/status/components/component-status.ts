@@ -11,6 +11,7 @@ type StatusIcon =
   | 'cross'
   | 'ban'
   | 'wrench'
+  // A circular arrow, for a component that is starting or catching up.
   | 'catching'
   | 'unlink'
   | 'hourglass'
@@ -24,15 +25,15 @@ export interface ComponentStatus<Name extends string = string> {
   readonly name: Name;
   /** Null for a healthy component. */
   readonly icon: StatusIcon | null;
-  readonly tone: 'well' | 'warn' | 'fail';
+  readonly tone: 'healthy' | 'warn' | 'fail';
   /** The status label, which is the same on every screen. */
   readonly label: string;
 }
 
 type StatusDefinition = readonly [
-  sign: StatusIcon | null,
+  icon: StatusIcon | null,
   tone: ComponentStatus['tone'],
-  expert: string,
+  label: string,
 ];
 
 /** Builds a table of statuses, keyed by name. */

@@ -45,7 +45,7 @@ it('a node reports the most severe status that applies', () => {
     'drops next',
     'fenced',
     'recovering',
-    'well',
+    'healthy',
   ]);
   expect(nodeStatus(host({}), true).name).toBe('catching up');
 });

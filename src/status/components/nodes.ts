@@ -22,10 +22,10 @@ const NODE_STATUSES = defineStatusTable({
   failing: ['unlink', 'fail', 'simulated failure'],
   congested: ['hourglass', 'warn', 'congested'],
   slow: ['hourglass', 'warn', 'slow'],
-  'partly cut off': ['unlink', 'warn', 'partly partitioned'],
+  'partly partitioned': ['unlink', 'warn', 'partly partitioned'],
   'catching up': ['catching', 'warn', 'catching up'],
   'drops next': ['drop', 'warn', 'drops next message'],
-  well: [null, 'well', 'healthy'],
+  healthy: [null, 'healthy', 'healthy'],
 });
 
 export type NodeStatus = (typeof NODE_STATUSES)[keyof typeof NODE_STATUSES];
@@ -68,7 +68,7 @@ const STATUS_RULES: readonly (readonly [
   [NODE_STATUSES.attaching, ({ state }) => state === 'attaching'],
   [NODE_STATUSES.congested, ({ simulated }) => simulated === 'disk-congestion'],
   [NODE_STATUSES.slow, ({ slow }) => slow === true],
-  [NODE_STATUSES['partly cut off'], ({ cutFrom }) => cutFrom.length > 0],
+  [NODE_STATUSES['partly partitioned'], ({ cutFrom }) => cutFrom.length > 0],
   [NODE_STATUSES['catching up'], (_, isBehind) => isBehind],
   [NODE_STATUSES['drops next'], ({ dropNext }) => dropNext === true],
 ];
@@ -78,7 +78,7 @@ const STATUS_RULES: readonly (readonly [
  * missing records.
  */
 export const nodeStatus = (node: NodeOrInstanceView, isBehind = false): NodeStatus =>
-  STATUS_RULES.find(([, matches]) => matches(node, isBehind))?.[0] ?? NODE_STATUSES.well;
+  STATUS_RULES.find(([, matches]) => matches(node, isBehind))?.[0] ?? NODE_STATUSES.healthy;
 
 /**
  * Any value with a `state` field: the view of a node, instance or segment, or a note about a node,

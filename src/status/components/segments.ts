@@ -5,15 +5,15 @@ import { laggingSegments } from './segment-lag.ts';
 
 /** The statuses of a segment, in priority order. The first one that applies is shown. */
 export const SEGMENT_STATUSES = defineStatusTable({
-  replaced: ['ban', 'well', 'replaced'],
+  replaced: ['ban', 'healthy', 'replaced'],
   down: ['cross', 'fail', 'down'],
   isolated: ['unlink', 'fail', 'partitioned'],
-  'to come': ['copy', 'well', 'being created'],
-  filling: ['copy', 'warn', 'being repaired'],
+  pending: ['copy', 'healthy', 'being created'],
+  hydrating: ['copy', 'warn', 'being repaired'],
   suspected: ['question', 'warn', 'suspect'],
   damaged: ['warning', 'fail', 'corrupted'],
   'catching up': ['catching', 'warn', 'catching up'],
-  well: [null, 'well', 'up to date'],
+  healthy: [null, 'healthy', 'up to date'],
 });
 
 export type SegmentStatus = (typeof SEGMENT_STATUSES)[keyof typeof SEGMENT_STATUSES];
@@ -26,11 +26,11 @@ export function segmentStatus(
   if (state === 'down') return SEGMENT_STATUSES.down;
   if (findHostView(view, host)?.isolated || simulated === 'disk-failure')
     return SEGMENT_STATUSES.isolated;
-  if (state === 'absent') return SEGMENT_STATUSES['to come'];
-  if (state === 'hydrating') return SEGMENT_STATUSES.filling;
+  if (state === 'absent') return SEGMENT_STATUSES.pending;
+  if (state === 'hydrating') return SEGMENT_STATUSES.hydrating;
   if (state === 'suspected') return SEGMENT_STATUSES.suspected;
   if (damage.length > 0) return SEGMENT_STATUSES.damaged;
-  return state === 'catching up' ? SEGMENT_STATUSES['catching up'] : SEGMENT_STATUSES.well;
+  return state === 'catching up' ? SEGMENT_STATUSES['catching up'] : SEGMENT_STATUSES.healthy;
 }
 
 /**

@@ -3,8 +3,8 @@ import { defineStatusTable } from './component-status.ts';
 
 const SERVICE_STATUSES = defineStatusTable({
   down: ['cross', 'fail', 'down'],
-  'being made': ['copy', 'warn', 'restoring'],
-  well: [null, 'well', 'available'],
+  restoring: ['copy', 'warn', 'restoring'],
+  healthy: [null, 'healthy', 'available'],
 });
 
 export type ServiceStatus = (typeof SERVICE_STATUSES)[keyof typeof SERVICE_STATUSES];
@@ -18,7 +18,9 @@ export const isControlPlaneUp = ({ control }: ClusterView): boolean =>
  */
 export function serviceStatus(view: ClusterView, id: string): ServiceStatus | null {
   if (id === 'control')
-    return isControlPlaneUp(view) ? SERVICE_STATUSES.well : SERVICE_STATUSES.down;
-  if (id === 'S3') return view.store && SERVICE_STATUSES.well;
-  return view.restored && SERVICE_STATUSES[view.restored.state === 'open' ? 'well' : 'being made'];
+    return isControlPlaneUp(view) ? SERVICE_STATUSES.healthy : SERVICE_STATUSES.down;
+  if (id === 'S3') return view.store && SERVICE_STATUSES.healthy;
+  return (
+    view.restored && SERVICE_STATUSES[view.restored.state === 'open' ? 'healthy' : 'restoring']
+  );
 }

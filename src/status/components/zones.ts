@@ -8,7 +8,7 @@ const ZONE_STATUSES = defineStatusTable({
   restarting: ['catching', 'warn', 'restarting'],
   isolated: ['unlink', 'fail', 'partitioned'],
   'partly down': ['cross', 'fail', 'partly down'],
-  well: [null, 'well', 'up'],
+  healthy: [null, 'healthy', 'up'],
 });
 
 export type ZoneStatus = (typeof ZONE_STATUSES)[keyof typeof ZONE_STATUSES];
@@ -26,7 +26,7 @@ export function zoneStatus(view: ClusterView, { az, state }: ZoneView): ZoneStat
     return zoneHosts.some(isDownOrDestroyed) ? ZONE_STATUSES.down : ZONE_STATUSES.restarting;
   if (zoneHosts.length > 0 && zoneHosts.every(({ isolated }) => isolated))
     return ZONE_STATUSES.isolated;
-  return state === 'up' ? ZONE_STATUSES.well : ZONE_STATUSES[state];
+  return state === 'up' ? ZONE_STATUSES.healthy : ZONE_STATUSES[state];
 }
 
 /** True if none of the zone's storage nodes is running. */

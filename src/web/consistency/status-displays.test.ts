@@ -49,7 +49,7 @@ function expectedStatus({
 }
 
 /** The statuses in which a segment, zone or service keeps working. */
-const MINOR_STATUSES = new Set(['catching up', 'damaged', 'suspected', 'partly down', 'well']);
+const MINOR_STATUSES = new Set(['catching up', 'damaged', 'suspected', 'partly down', 'healthy']);
 
 /**
  * True if the entity keeps working in its current status, in which case a display may omit that
@@ -69,7 +69,7 @@ function matchesStatus(
   const statusNames = statusNamesInText(text);
   if (omits === 'all but down') return statusNames.length > 0 === ['down', 'lost'].includes(name);
   if (statusNames.length === 0) return omits !== 'minor' || isWorking(subject, name);
-  const hasExpectedLabel = !usesLabel || name === 'well' || text.includes(label ?? name);
+  const hasExpectedLabel = !usesLabel || name === 'healthy' || text.includes(label ?? name);
   // A narrow badge shows only the icon, or only the current recovery phase.
   const isAbridged = text === `(${icon})` || text === 'raising the epoch';
   return statusNames.includes(name) && (hasExpectedLabel || isAbridged);

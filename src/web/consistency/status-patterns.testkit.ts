@@ -4,9 +4,9 @@
  */
 const STATUS_PATTERNS: readonly (readonly [pattern: RegExp, ...names: string[]])[] = [
   [/drops next|next message|\(drop\)/, 'drops next'],
-  [/partly partitioned/, 'partly cut off'],
+  [/partly partitioned/, 'partly partitioned'],
   [/(?<!partly )partitioned|unreachable|cannot be reached/i, 'isolated'],
-  [/\(unlink\)/, 'isolated', 'partly cut off'],
+  [/\(unlink\)/, 'isolated', 'partly partitioned'],
   [/destroyed/i, 'lost'],
   [/patch|updat|\(wrench\)/i, 'patching'],
   [/partly (down|dead)/, 'partly down'],
@@ -23,8 +23,8 @@ const STATUS_PATTERNS: readonly (readonly [pattern: RegExp, ...names: string[]])
   [/catching up|behind|missed/i, 'catching up'],
   [/suspect|about to be replaced/i, 'suspected'],
   [/corrupt|bad page/, 'damaged'],
-  [/being made|copying|restoring/i, 'being made'],
-  [/healthy|up to date/i, 'well'],
+  [/being made|copying|restoring/i, 'restoring'],
+  [/healthy|up to date/i, 'healthy'],
   [/writes? (go on|continue)|are enough|quorum intact/i, 'writes continue'],
   [/writes? (will )?(waits?|stop|(are )?blocked)/i, 'writes wait'],
   [

@@ -243,7 +243,7 @@ function partitionCaption(context: CaptionContext): LandingCaption | null {
  * failure that the six copies are designed to tolerate.
  */
 function findOnlyDownZone(view: ClusterView): string | null {
-  const unhealthyZones = view.zones.filter((zone) => zoneStatus(view, zone).name !== 'well');
+  const unhealthyZones = view.zones.filter((zone) => zoneStatus(view, zone).name !== 'healthy');
   const [only] = downZoneIds(view);
   return unhealthyZones.length === 1 && only ? only : null;
 }

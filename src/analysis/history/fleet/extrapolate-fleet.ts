@@ -99,8 +99,8 @@ export function extrapolateFleet(
 }
 
 const STATUS_CODE_AFTER_REPAIR: Readonly<Partial<Record<SegmentRepairState, number>>> = {
-  moved: slotStatusCode(SLOT_STATUSES.well),
-  filling: slotStatusCode(SLOT_STATUSES.filling),
+  moved: slotStatusCode(SLOT_STATUSES.healthy),
+  hydrating: slotStatusCode(SLOT_STATUSES.hydrating),
   'catching up': slotStatusCode(SLOT_STATUSES['catching up']),
 };
 
@@ -145,7 +145,7 @@ function pickReplacementHost(
   return free[group % free.length];
 }
 
-const { well: HEALTHY, isolated: ISOLATED, down: DOWN } = SLOT_STATUSES;
+const { healthy: HEALTHY, isolated: ISOLATED, down: DOWN } = SLOT_STATUSES;
 const EXCLUDED_STATUS_CODE = slotStatusCode(SLOT_STATUSES['not counted']);
 
 type ExtrapolatedHost = FleetHost & { readonly status: SlotStatus };

@@ -40,7 +40,7 @@ function bruteForceHistogram(
   for (let group = 0; group < fleet.groupCount; group++) {
     const copies = Array.from({ length: SLOTS_PER_GROUP }, (_, k) => fleet.segmentAt(group, k));
     const left = copies.filter(
-      (segment) => segment?.status.name === 'well' && !isLost(segment.host),
+      (segment) => segment?.status.name === 'healthy' && !isLost(segment.host),
     ).length;
     tally[left]!++;
   }
@@ -58,7 +58,7 @@ describe('the fleet of a run', () => {
       for (let k = 0; k < SLOTS_PER_GROUP; k++) {
         const segment = fleet.segmentAt(group.id, k);
         expect(segment?.host.id).toBe(group.segments[k]?.host);
-        expect(segment?.status.name).toBe('well');
+        expect(segment?.status.name).toBe('healthy');
       }
     expect(histogramOf(fleet)).toEqual([0, 0, 0, 0, 0, 0, view.groups.length]);
   });
@@ -85,7 +85,7 @@ describe('the fleet of a run', () => {
     const replacements = [...Array(filling.groupCount).keys()].flatMap((g) =>
       [0, 1, 2, 3, 4, 5]
         .map((k) => filling.segmentAt(g, k))
-        .filter((segment) => segment?.status.name === 'filling'),
+        .filter((segment) => segment?.status.name === 'hydrating'),
     );
     expect(replacements.length).toBeGreaterThan(0);
     for (const segment of replacements) expect(segment?.host.id).not.toBe('B2');

@@ -24,8 +24,8 @@ import type { GroupPages } from './page-owners.ts';
  */
 export const SLOT_STATUSES = {
   ...defineStatusTable({
-    none: [null, 'well', 'no segment'],
-    'not counted': ['ban', 'well', 'excluded from the quorum'],
+    none: [null, 'healthy', 'no segment'],
+    'not counted': ['ban', 'healthy', 'excluded from the quorum'],
   }),
   ...SEGMENT_STATUSES,
 };
@@ -119,7 +119,7 @@ export function createFleet(data: FleetData): StorageFleet {
 }
 
 const REACHABLE_STATUSES: readonly SlotStatus['name'][] = [
-  'well',
+  'healthy',
   'catching up',
   'suspected',
   'damaged',
@@ -131,7 +131,7 @@ const IS_REACHABLE_BY_CODE = STATUS_BY_CODE.map(({ name }) =>
   REACHABLE_STATUSES.includes(name) ? 1 : 0,
 );
 const IS_REPAIRING_BY_CODE = STATUS_BY_CODE.map(({ name }) =>
-  name === 'catching up' || name === 'filling' ? 1 : 0,
+  name === 'catching up' || name === 'hydrating' ? 1 : 0,
 );
 
 /** Returns a bitmask of the group's slots whose segment is reachable. */
@@ -231,11 +231,11 @@ function slotHostAndStatus(
 ) {
   const member = group.segments.find(({ id }) => id === segment);
   const host = member?.host ?? '';
-  const { 'not counted': notCounted, down, filling, well } = SLOT_STATUSES;
+  const { 'not counted': notCounted, down, hydrating, healthy } = SLOT_STATUSES;
   if (struck) return { host, status: notCounted };
   const status = member ? segmentStatus(view, member) : down;
   if (replacement === null || !isDownOrPartitioned(status)) return { host, status };
-  return { host: replacement.host, status: replacement.hydrated ? well : filling };
+  return { host: replacement.host, status: replacement.hydrated ? healthy : hydrating };
 }
 
 /** The number of groups with each count of healthy segments, indexed from 0 to 6. */

@@ -8,7 +8,7 @@ import { segmentStatus } from '../../../status/components/segments.ts';
  * The repair states of a segment, from most to least advanced. `moved` means that a complete
  * replacement exists on another node.
  */
-const REPAIR_STATES = ['well', 'moved', 'catching up', 'filling', 'unreachable'] as const;
+const REPAIR_STATES = ['healthy', 'moved', 'catching up', 'hydrating', 'unreachable'] as const;
 export type SegmentRepairState = (typeof REPAIR_STATES)[number];
 
 /**
@@ -27,10 +27,10 @@ function repairStateOf(
   current: SegmentView,
 ): SegmentRepairState {
   if (isNodeReachable(host))
-    return segmentStatus(view, current).name === 'catching up' ? 'catching up' : 'well';
+    return segmentStatus(view, current).name === 'catching up' ? 'catching up' : 'healthy';
   const slotView = view.groups[current.group]?.places.find(({ segment }) => segment === current.id);
   if (slotView === undefined || slotView.replacement?.hydrated) return 'moved';
-  return slotView.replacement ? 'filling' : 'unreachable';
+  return slotView.replacement ? 'hydrating' : 'unreachable';
 }
 
 const sortByProgress = (states: readonly SegmentRepairState[]): readonly SegmentRepairState[] =>

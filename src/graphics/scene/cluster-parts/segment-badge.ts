@@ -38,7 +38,7 @@ export function drawSegmentBadge(
     x -= pen.text('kind', kind, x, y, { face: 'dense', fill: colors.pageText, align: 'right' }) + 5;
   }
   if (icon === null || isDownOrPartitioned(status) || status.name === 'catching up') return end - x;
-  const fill = { warn: colors.warnText, fail: colors.failText, well: colors.muted }[tone];
+  const fill = { warn: colors.warnText, fail: colors.failText, healthy: colors.muted }[tone];
   const text = badgeText(segment);
   if (text && pen.measure(text, canvasFonts.dense.font) + ICON_PX + 4 <= availablePx / 2)
     x -= pen.text('state', text, x, y, { face: 'dense', fill, align: 'right' }) + 3;

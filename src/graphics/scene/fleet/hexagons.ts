@@ -129,7 +129,7 @@ function drawMember(pen: Pen, layout: FleetLayout, cell: HexCell, segment: Fleet
   const scale = layout.grid.r / UNIT_RADIUS;
   const at = [cell.x, cell.y, scale] as const;
   const percent = repairPercent(layout, cell.group, slot);
-  if (status.name === 'filling')
+  if (status.name === 'hydrating')
     pen.path(
       `filled ${slot}`,
       'state',
@@ -164,7 +164,7 @@ function drawMember(pen: Pen, layout: FleetLayout, cell: HexCell, segment: Fleet
 /** Returns the status text under a sector's host name, or an empty string for a healthy segment. */
 function badgeText({ name, icon, label }: SlotStatus, percent: number | null): string {
   if (icon === null) return '';
-  return name === 'filling' && percent !== null ? `${percent}%` : label;
+  return name === 'hydrating' && percent !== null ? `${percent}%` : label;
 }
 
 /**
@@ -250,8 +250,8 @@ export function sectorStyle(
   switch (name) {
     case 'catching up':
       return { fill: repairFill(colors), stroke: colors.pageStroke, width: 1.25, ...dashed(8, 3) };
-    case 'to come':
-    case 'filling':
+    case 'pending':
+    case 'hydrating':
       return { stroke: colors.pageText, width: 1.5, ...dashed(1, 3) };
     case 'suspected':
       return { stroke: colors.warnText, width: 1.5, ...dashed(5, 3) };

@@ -47,7 +47,7 @@ export const FLEET_LEGEND: readonly LegendEntry[] = [
   {
     name: 'Up to date',
     description: 'a healthy segment, labeled with its storage node',
-    draw: sectorSymbol(SEGMENT_STATUSES.well),
+    draw: sectorSymbol(SEGMENT_STATUSES.healthy),
   },
   {
     name: 'Catching up',
@@ -57,7 +57,7 @@ export const FLEET_LEGEND: readonly LegendEntry[] = [
   {
     name: 'Being repaired',
     description: 'a replacement segment; it cannot serve reads until the copy is complete',
-    draw: sectorSymbol(SEGMENT_STATUSES.filling),
+    draw: sectorSymbol(SEGMENT_STATUSES.hydrating),
   },
   {
     name: 'Suspect',

@@ -60,7 +60,7 @@ function backupLagLabel({ store, timeUs }: ClusterView): ServiceStatusLabel | nu
 function restoredVolumeLabel(view: ClusterView): ServiceStatusLabel | null {
   const { restored } = view;
   if (restored === null) return null;
-  if (serviceStatus(view, 'restored')?.name === 'well')
+  if (serviceStatus(view, 'restored')?.name === 'healthy')
     return {
       variants: [`restored as of ${formatShortDuration(restored.asOfUs)}`, 'restored'],
       tone: 'busy',

@@ -74,7 +74,7 @@ const instanceLabel = ({ id, role }: InstanceView): string => {
 
 function instanceText(instance: InstanceView): string {
   const { tone, label } = nodeStatus(instance);
-  return `${instanceLabel(instance)}${tone === 'well' ? '' : ` (${label})`}`;
+  return `${instanceLabel(instance)}${tone === 'healthy' ? '' : ` (${label})`}`;
 }
 
 function EndpointSelect({ session }: { readonly session: SqlSession }) {

@@ -60,8 +60,8 @@ export function findPaletteActions(
 function defaultTargets(view: ClusterView, query: string): readonly EntityRef[] {
   if (query.trim() === '') return [];
   const { hosts, instances, zones } = view;
-  const zone = zones.findLast((each) => zoneStatus(view, each).tone === 'well') ?? zones[0];
-  const host = hosts.findLast((each) => nodeStatus(each).tone === 'well');
+  const zone = zones.findLast((each) => zoneStatus(view, each).tone === 'healthy') ?? zones[0];
+  const host = hosts.findLast((each) => nodeStatus(each).tone === 'healthy');
   const writer = instances.find(({ role }) => role === 'writer');
   const replica = instances.find(({ role }) => role === 'replica');
   return [

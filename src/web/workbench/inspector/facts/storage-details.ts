@@ -204,13 +204,13 @@ function describeSegment(view: ClusterView, segment: SegmentView): string {
       return findHostView(view, segment.host)?.segments.includes(segment.id)
         ? 'Its data is still on the storage node’s disk.'
         : 'Its data was lost with the storage node’s disk.';
-    case 'filling':
+    case 'hydrating':
       return `This segment is ${segment.percent ?? 0}% copied. It counts toward the write quorum, but not yet the read quorum.`;
     case 'suspected':
       return 'A replacement segment is being built. This one can still rejoin if it recovers first.';
     case 'replaced':
       return 'This segment has been replaced. It is no longer in any quorum and rejects requests.';
-    case 'to come':
+    case 'pending':
       return 'This segment has not been created yet.';
     default:
   }
@@ -228,8 +228,8 @@ function gapsText({ ahead, scl }: SegmentView): string {
 const UNREADABLE_STATUSES: readonly SegmentStatus['name'][] = [
   'replaced',
   'down',
-  'to come',
-  'filling',
+  'pending',
+  'hydrating',
 ];
 
 /**

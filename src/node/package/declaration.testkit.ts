@@ -142,7 +142,7 @@ class DeclarationCollector {
       ? { ...declaration, text: `type ${name} = ${override};`, uses: [] }
       : declaration;
     if (/\btypeof /.test(text))
-      throw new Error(`${name} of ${path} is computed from values: say what it comes to.`);
+      throw new Error(`${name} of ${path} is computed from values: declare its type explicitly.`);
     this.collected.set(name, { path, comment, text, uses });
     for (const used of uses) this.add(path, used);
   }

@@ -28,7 +28,7 @@ const ESCAPED_TEXT = /^(?:[^#;<>%&$\n]|#\d+;)+$/;
 
 /** Parses a diagram. Throws at the first line that is not valid in the supported subset. */
 export function parseSequenceDiagram(diagram: string): ParsedDiagram {
-  if (!diagram.endsWith('\n')) throw new Error('it does not end with a line break');
+  if (!diagram.endsWith('\n')) throw new Error('missing final line break');
   const lines = diagram.slice(0, -1).split('\n');
   const comments = lines.filter((line) => line.startsWith('%% '));
   const [head, numbered, ...rest] = lines.filter((line) => !line.startsWith('%% '));

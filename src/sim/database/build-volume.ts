@@ -43,7 +43,7 @@ export function buildVolumePages(
   const options = { ...layout, cacheCapacityPages };
   let db = openSession(openDatabase(options, { nextTxn: 1, vdl: 0 }), BUILDER_SESSION);
   for (const statement of statements) db = runToCompletion(db, statement);
-  assert(db.nextTxn <= lsn + 1, 'a volume may not begin with more transactions than LSNs');
+  assert(db.nextTxn <= lsn + 1, 'a new volume has more transactions than LSNs');
   const pages = cachedPages(db.cache)
     .filter(({ body }) => body.kind !== 'free')
     .map((page) => toSnapshotPage(page, lsn));

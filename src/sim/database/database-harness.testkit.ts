@@ -194,7 +194,8 @@ export class DatabaseHarness {
   /** Runs a statement that must succeed. */
   runOk(id: SessionId, statement: Statement): QueryResult {
     const progress = this.run(id, statement);
-    if (progress.kind !== 'done') throw new Error(`not done but ${describeProgress(progress)}`);
+    if (progress.kind !== 'done')
+      throw new Error(`expected success, got ${describeProgress(progress)}`);
     this.makeDurable();
     return progress.result;
   }
@@ -203,7 +204,7 @@ export class DatabaseHarness {
   runFailing(id: SessionId, statement: Statement): string {
     const progress = this.run(id, statement);
     if (progress.kind !== 'failed')
-      throw new Error(`not refused but ${describeProgress(progress)}`);
+      throw new Error(`expected a failure, got ${describeProgress(progress)}`);
     this.makeDurable();
     return progress.problem;
   }

@@ -125,8 +125,8 @@ export const MIN_CACHE_PAGES = 16;
  */
 export function openDatabase(options: DatabaseOptions, boot: DatabaseBootState): Database {
   const { groups, pagesPerGroup, cacheCapacityPages, evictsAsPrinted } = options;
-  assert(cacheCapacityPages >= MIN_CACHE_PAGES, 'a buffer cache holds at least 16 pages');
-  assert(pagesPerGroup > 5 && pagesPerGroup <= 32, 'a group has 6 to 32 pages');
+  assert(cacheCapacityPages >= MIN_CACHE_PAGES, 'a buffer cache must hold at least 16 pages');
+  assert(pagesPerGroup > 5 && pagesPerGroup <= 32, 'a group must have 6 to 32 pages');
   const warm = (boot.pages ?? []).slice(0, cacheCapacityPages);
   return {
     layout: { groups, pagesPerGroup },

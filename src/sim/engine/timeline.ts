@@ -296,7 +296,7 @@ export class Timeline<S extends SystemTypes> {
    */
   #lastKeyframe(condition: (keyframe: Keyframe<S['network']>) => boolean): Keyframe<S['network']> {
     const keyframe = this.#keyframes.findLast(condition) ?? this.#keyframes[0];
-    assert(keyframe, 'the start of a run is always kept');
+    assert(keyframe, 'the initial keyframe is missing');
     const replayKeyframe = this.#replayKeyframes.findLast(condition);
     return replayKeyframe && replayKeyframe.count > keyframe.count ? replayKeyframe : keyframe;
   }

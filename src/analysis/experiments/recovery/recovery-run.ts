@@ -119,7 +119,7 @@ export function measureAuroraRecovery(crash: CrashSetup): RecoveryMeasurement {
     const opened = event.notes.find((note) => note.type === 'volume-opened');
     if (opened) return { tookUs: opened.tookUs, records: 0, pages: pages.size };
   }
-  throw new Error(`Aurora did not open again after ${JSON.stringify(crash)}`);
+  throw new Error(`Aurora did not reopen after ${JSON.stringify(crash)}`);
 }
 
 /**
@@ -139,5 +139,5 @@ export function measureMysqlRecovery(crash: CrashSetup): RecoveryMeasurement {
     const opened = event.notes.find((note) => note.type === 'recovered');
     if (opened) return { tookUs: opened.tookUs, records: opened.records, pages: opened.pages };
   }
-  throw new Error(`MySQL did not open again after ${JSON.stringify(crash)}`);
+  throw new Error(`MySQL did not reopen after ${JSON.stringify(crash)}`);
 }

@@ -86,11 +86,11 @@ function runUntilReplies(kernel: Kernel<AuroraSystem>, minReplies: number): Thro
   let ios = 0;
   while (replies < minReplies) {
     const event = kernel.step();
-    assert(event !== null, 'clients have more to ask');
+    assert(event !== null, 'the benchmark ran out of events');
     for (const { type, message } of event.sent) {
       if (type === 'WRITE') ios++;
       if (type !== 'REPLY') continue;
-      assert(message.problem === null, 'no statement of the benchmark fails');
+      assert(message.problem === null, 'a benchmark statement failed');
       replies++;
     }
   }

@@ -228,7 +228,7 @@ function runToRecoveryPhase(phase: string): TestCluster {
     actAt(110, { op: 'restore', target: 'W' }),
   ]);
   if (!testCluster.runUntil(() => testCluster.stateOf('W') === `recovering › ${phase}`, 2))
-    throw new Error(`the writer never was ${phase}`);
+    throw new Error(`the writer never reached ${phase}`);
   return testCluster;
 }
 

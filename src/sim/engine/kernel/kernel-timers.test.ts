@@ -103,11 +103,11 @@ describe('a timer', () => {
     for (const delay of [0.5, -1, Number.NaN])
       expect(() =>
         runAndListReceived(createScriptedKernel(respondByType({ GO: [armTimerA(delay)] }))),
-      ).toThrow('a whole number');
+      ).toThrow('a non-negative integer');
     expect(() =>
       runAndListReceived(
         createScriptedKernel(respondByType({ GO: [send('it', { type: 'A' })] }), [], 1.5),
       ),
-    ).toThrow('a whole number');
+    ).toThrow('a non-negative integer');
   });
 });

@@ -193,7 +193,7 @@ export class Kernel<S extends SystemTypes> {
   }
 
   #tick(atUs: Micros): void {
-    assert(atUs >= this.#nowUs, 'time may not run backwards');
+    assert(atUs >= this.#nowUs, 'simulated time must not decrease');
     this.#n = atUs > this.#nowUs ? 1 : this.#n + 1;
     this.#nowUs = atUs;
     this.#count++;
@@ -273,7 +273,7 @@ export class Kernel<S extends SystemTypes> {
             effect.timer === '*' ? NO_TIMERS : withoutTimer(this.#timers, effect.timer);
           break;
         case 'affect':
-          assert(this.#model.affect !== undefined, 'this network takes no orders');
+          assert(this.#model.affect !== undefined, 'the model does not support affect effects');
           this.#applyResult(this.#model.affect(this.#network, effect.message));
           break;
         case 'note':
@@ -365,7 +365,7 @@ export class Kernel<S extends SystemTypes> {
     timer: string | null,
     lost: string | null,
   ): Envelope<Message> {
-    assert(Number.isInteger(atUs) && atUs >= this.#nowUs, 'a delay is a whole number from 0');
+    assert(Number.isInteger(atUs) && atUs >= this.#nowUs, 'a delay must be a non-negative integer');
     return {
       order: this.#order++,
       type: message.type,

@@ -13,7 +13,7 @@ const FALSE_CLAIMS: readonly RegExp[] = [
   /does(?: not|n['’]t) use (?:a )?(?:wal|write-ahead)/i,
   /without (?:a )?(?:wal|write-ahead log)/i,
   /shared buffer cache|buffer cache is shared/i,
-  /three acknowledgements (?:make|are enough)/i,
+  /three acknowledge?ments (?:make|are enough)/i,
 ];
 
 /** Returns the paths of the source files that may contain user-visible text. */

@@ -257,11 +257,11 @@ export function closeSession(db: Database, id: SessionId): Database {
     const unlocked = releaseLocks(next, id);
     return databaseWith(unlocked, { sessions: remove(unlocked.sessions, id) });
   }
-  const onward: StatementPhase = {
+  const nextPhase: StatementPhase = {
     kind: 'reply',
     result: { kind: 'done', changed: 0, says: 'Connection closed.' },
   };
-  const phase: StatementPhase = { kind: 'undo', to: null, whole: true, onward };
+  const phase: StatementPhase = { kind: 'undo', to: null, endsTransaction: true, nextPhase };
   const work: ActiveStatement = {
     statement: { kind: 'rollback' },
     phase,

@@ -145,7 +145,7 @@ const ROLLBACK_REPLY: StatementPhase = {
 };
 const ROLLBACK_WORK: ActiveStatement = {
   statement: { kind: 'rollback' },
-  phase: { kind: 'undo', to: null, whole: true, onward: ROLLBACK_REPLY },
+  phase: { kind: 'undo', to: null, endsTransaction: true, nextPhase: ROLLBACK_REPLY },
   savepoint: null,
   commit: null,
 };

@@ -97,7 +97,7 @@ export type StatementPhase =
       readonly limit: number | null;
       readonly found: readonly (readonly Value[])[];
       readonly rest: KeyRange | null;
-      readonly onward: ChangePhase;
+      readonly nextPhase: ChangePhase;
     }
   /** A locking SELECT, which locks each row that it finds. */
   | {
@@ -108,7 +108,7 @@ export type StatementPhase =
       readonly found: readonly (readonly Value[])[];
       readonly rest: KeyRange | null;
     }
-  | { readonly kind: 'commit'; readonly onward: StatementPhase }
+  | { readonly kind: 'commit'; readonly nextPhase: StatementPhase }
   | {
       readonly kind: 'undo';
       /** The sequence number (`nth`) of the undo entry that was rolled back last. */
@@ -116,8 +116,8 @@ export type StatementPhase =
       /** The undo entries after this one are rolled back. Null rolls back all of them. */
       readonly to: UndoPointer | null;
       /** True if the rollback ends the transaction, and false for a partial rollback. */
-      readonly whole: boolean;
-      readonly onward: StatementPhase;
+      readonly endsTransaction: boolean;
+      readonly nextPhase: StatementPhase;
     }
   | { readonly kind: 'reply'; readonly result: QueryResult }
   | { readonly kind: 'fail'; readonly problem: string };

@@ -88,11 +88,11 @@ export function runStartPhase(
     case 'commit':
       return enterPhase(db, session, {
         kind: 'commit',
-        onward: replyPhase('Transaction committed.'),
+        nextPhase: replyPhase('Transaction committed.'),
       });
     case 'rollback': {
-      const onward = replyPhase('Transaction rolled back.');
-      return enterPhase(db, session, { kind: 'undo', to: null, whole: true, onward });
+      const nextPhase = replyPhase('Transaction rolled back.');
+      return enterPhase(db, session, { kind: 'undo', to: null, endsTransaction: true, nextPhase });
     }
     case 'select':
       if (statement.lock)
@@ -140,7 +140,7 @@ const enterPhase = (db: Database, session: Session, phase: StatementPhase): Stat
 
 /** BEGIN, CREATE, ALTER, DROP and TRUNCATE commit an open transaction first. */
 const commitFirst = (db: Database, session: Session): StatementStep =>
-  enterPhase(db, session, { kind: 'commit', onward: { kind: 'start' } });
+  enterPhase(db, session, { kind: 'commit', nextPhase: { kind: 'start' } });
 
 function startTransaction(
   db: Database,
@@ -287,5 +287,5 @@ function planChange(
   if (orderBy.length === 0 && limit === null) return ok(change);
   const order = lazyQueries.module.planOrderBy(table, orderBy);
   if (!order.ok) return order;
-  return ok({ kind: 'collect', order: order.value, limit, found: [], rest, onward: change });
+  return ok({ kind: 'collect', order: order.value, limit, found: [], rest, nextPhase: change });
 }

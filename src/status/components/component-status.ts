@@ -11,7 +11,8 @@ type StatusIcon =
   | 'cross'
   | 'ban'
   | 'wrench'
-  // A circular arrow, for a component that is starting or catching up.
+  // A circular arrow, for a component that is starting or catching up. The name is part of
+  // the IDs of display items.
   | 'catching'
   | 'unlink'
   | 'hourglass'

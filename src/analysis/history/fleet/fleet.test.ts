@@ -71,7 +71,7 @@ describe('the fleet of a run', () => {
     expect(fleet.hosts.find(({ id }) => id === 'A1')?.downReason).toBe('down');
   });
 
-  it('marks the segments of a partitioned host as isolated, and replacement segments as filling', () => {
+  it('marks the segments of a partitioned host as isolated, and replacement segments as hydrating', () => {
     const partitioned = fleetFromView(runWith([{ op: 'isolate', target: 'B2', on: true }]));
     const states = [...Array(partitioned.groupCount).keys()].flatMap((g) =>
       [0, 1, 2, 3, 4, 5]
@@ -81,16 +81,18 @@ describe('the fleet of a run', () => {
     expect(states.length).toBeGreaterThan(0);
     for (const segment of states) expect(segment?.status.name).toBe('isolated');
     const repaired = runWith([{ op: 'lose', target: 'B2' }], seconds(4));
-    const filling = fleetFromView(repaired);
-    const replacements = [...Array(filling.groupCount).keys()].flatMap((g) =>
+    const repairingFleet = fleetFromView(repaired);
+    const replacements = [...Array(repairingFleet.groupCount).keys()].flatMap((g) =>
       [0, 1, 2, 3, 4, 5]
-        .map((k) => filling.segmentAt(g, k))
+        .map((k) => repairingFleet.segmentAt(g, k))
         .filter((segment) => segment?.status.name === 'hydrating'),
     );
     expect(replacements.length).toBeGreaterThan(0);
     for (const segment of replacements) expect(segment?.host.id).not.toBe('B2');
-    for (const { id, segments } of filling.hosts)
-      expect(computeHostLossImpact(filling, (host) => host.id === id).segments).toBe(segments);
+    for (const { id, segments } of repairingFleet.hosts)
+      expect(computeHostLossImpact(repairingFleet, (host) => host.id === id).segments).toBe(
+        segments,
+      );
   });
 });
 

@@ -219,5 +219,8 @@ it('a new connection does not inherit the transaction of an abandoned connection
     random: 0,
   } as const;
   const [writer] = startLocalStatement(cluster.writer, delivery);
-  expect(sessionOf(writer.db, 101).work?.phase).toMatchObject({ kind: 'undo', whole: true });
+  expect(sessionOf(writer.db, 101).work?.phase).toMatchObject({
+    kind: 'undo',
+    endsTransaction: true,
+  });
 });

@@ -35,7 +35,7 @@ export function runCommit(
   phase: CommitPhase,
   getPage: GetPage,
 ): StatementStep {
-  return writeEndMark(db, session, phase.onward, 'committed', getPage);
+  return writeEndMark(db, session, phase.nextPhase, 'committed', getPage);
 }
 
 /**
@@ -53,9 +53,9 @@ export function runUndo(
 ): StatementStep {
   const { txn } = session;
   if (txn === null || isSameUndoPointer(txn.last, phase.to) || txn.last === null) {
-    return phase.whole
-      ? writeEndMark(db, session, phase.onward, 'rolled-back', getPage)
-      : continueStep(withSession(db, withPhase(session, phase.onward)));
+    return phase.endsTransaction
+      ? writeEndMark(db, session, phase.nextPhase, 'rolled-back', getPage)
+      : continueStep(withSession(db, withPhase(session, phase.nextPhase)));
   }
   return undoEntry(db, session, phase, txn, txn.last, getPage);
 }

@@ -18,7 +18,7 @@ export function finishStatement(
   const reply: StatementPhase = { kind: 'reply', result };
   const commits = session.txn !== null && !session.txn.explicit;
   return continueStep(
-    withSession(db, withPhase(session, commits ? { kind: 'commit', onward: reply } : reply)),
+    withSession(db, withPhase(session, commits ? { kind: 'commit', nextPhase: reply } : reply)),
   );
 }
 
@@ -30,7 +30,12 @@ export function failStatement(db: Database, session: Session, problem: string): 
   const fail: StatementPhase = { kind: 'fail', problem };
   if (session.txn === null) return continueStep(withSession(db, withPhase(session, fail)));
   const to = session.txn.explicit ? (session.work?.savepoint ?? null) : null;
-  const undo: StatementPhase = { kind: 'undo', to, whole: !session.txn.explicit, onward: fail };
+  const undo: StatementPhase = {
+    kind: 'undo',
+    to,
+    endsTransaction: !session.txn.explicit,
+    nextPhase: fail,
+  };
   return continueStep(withSession(db, withPhase(session, undo)));
 }
 
@@ -41,7 +46,7 @@ export function failStatement(db: Database, session: Session, problem: string): 
 export function abortTransaction(db: Database, id: SessionId, problem: string): Database {
   const next = wakeSession(db, id);
   const fail: StatementPhase = { kind: 'fail', problem };
-  const undo: StatementPhase = { kind: 'undo', to: null, whole: true, onward: fail };
+  const undo: StatementPhase = { kind: 'undo', to: null, endsTransaction: true, nextPhase: fail };
   return withSession(next, withPhase(sessionOf(next, id), undo));
 }
 

@@ -45,6 +45,6 @@ export function runSavepointStatement(
     );
   }
   const nextPhase = replyPhase(`Rolled back to savepoint ${name}.`);
-  const undo: StatementPhase = { kind: 'undo', to: found.at, whole: false, onward: nextPhase };
+  const undo: StatementPhase = { kind: 'undo', to: found.at, endsTransaction: false, nextPhase };
   return enterPhase(withSavepoints(txn.savepoints.slice(0, at + 1)), undo);
 }

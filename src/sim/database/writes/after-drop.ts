@@ -31,7 +31,7 @@ export function onDropOrTruncate(db: Database, delta: PageDelta): Database {
  */
 function targetRootOf(phase: StatementPhase | undefined): PageNo | null {
   if (phase === undefined) return null;
-  if (phase.kind === 'collect') return phase.onward.table.root;
+  if (phase.kind === 'collect') return phase.nextPhase.table.root;
   return 'table' in phase ? phase.table.root : null;
 }
 

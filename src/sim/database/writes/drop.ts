@@ -164,8 +164,8 @@ function commitRemoval(
   message: string,
 ): StatementStep {
   const txn = db.nextTxn;
-  const onward = { kind: 'reply', result: messageResult(message) } as const;
-  const done = withPhase(session, { kind: 'commit', onward });
+  const nextPhase = { kind: 'reply', result: messageResult(message) } as const;
+  const done = withPhase(session, { kind: 'commit', nextPhase });
   const next = databaseWith(withSession(db, done), { nextTxn: txn + 1 });
   const records = changes.map((delta, i): DraftRecord => {
     const isLast = i === changes.length - 1;

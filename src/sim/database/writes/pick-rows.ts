@@ -27,15 +27,15 @@ export function pickRowsToChange(
   phase: PickPhase,
   getPage: GetPage,
 ): StatementStep {
-  const { rest, onward, order, limit, found } = phase;
-  const { table, checks } = onward;
+  const { rest, nextPhase, order, limit, found } = phase;
+  const { table, checks } = nextPhase;
   if (rest === null) {
     const picked = sortRows(found, order).slice(0, limit ?? undefined);
     const ranges = picked.reduceRight<KeyRange | null>((next, row) => {
       const key = primaryKeyOf(table, row);
       return { from: key, fromOpen: false, to: key, toOpen: false, next };
     }, null);
-    return continueStep(withSession(before, withPhase(session, { ...onward, rest: ranges })));
+    return continueStep(withSession(before, withPhase(session, { ...nextPhase, rest: ranges })));
   }
   const { db, session: txnSession } = ensureTransaction(before, session, false);
   const leaf = readLeafRows(getPage, table, rest);

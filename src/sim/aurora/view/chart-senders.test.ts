@@ -44,7 +44,7 @@ it('lists a sender for every event of every state chart', () => {
 });
 
 const SENDER_BY_ACTOR_ID: Readonly<Record<string, EventSender>> = {
-  outside: 'person',
+  outside: 'user',
   [CONTROL_PLANE_ID]: 'control',
   [LOAD_GENERATOR_ID]: 'application',
   [OBJECT_STORE_ID]: 'store',
@@ -52,7 +52,7 @@ const SENDER_BY_ACTOR_ID: Readonly<Record<string, EventSender>> = {
 };
 
 function senderOf({ from, to, timer }: AuroraEnvelope): EventSender {
-  if (timer !== null) return 'clock';
+  if (timer !== null) return 'timer';
   if (from === to) return 'self';
   if (isSegment(from)) return 'segment';
   if (isInstanceId(from)) return 'instance';

@@ -1,10 +1,9 @@
 /**
- * The source of a state chart event: the user (`person`), a timer (`clock`), the actor itself, or
- * another kind of actor.
+ * The source of a state chart event: the user, a timer, the actor itself, or another kind of actor.
  */
 export type EventSender =
-  | 'person'
-  | 'clock'
+  | 'user'
+  | 'timer'
   | 'self'
   | 'segment'
   | 'instance'
@@ -23,16 +22,16 @@ type EventsBySender = Readonly<Partial<Record<EventSender, string>>>;
  */
 const EVENTS_BY_MACHINE: Readonly<Record<string, EventsBySender>> = {
   'storage node': {
-    person: 'CRASH RESTORE SLOW NORMAL ISOLATE CONNECT LOSE',
-    clock: 'DISK_READY BACKGROUND_READY STARTED',
+    user: 'CRASH RESTORE SLOW NORMAL ISOLATE CONNECT LOSE',
+    timer: 'DISK_READY BACKGROUND_READY STARTED',
     // The node resends itself the commands that it received while restarting.
     self: 'SLOW NORMAL ISOLATE CONNECT',
     segment: 'DISK GONE READY',
     control: 'HOST CARRY TAKE_DOWN HEALTH_CHECK',
   },
   segment: {
-    person: 'CORRUPT',
-    clock:
+    user: 'CORRUPT',
+    timer:
       'APPLY_NEXT GOSSIP_TICK COALESCE BACK_UP COLLECT SCRUB REPAIR_AGAIN COPY_AGAIN PART_DONE RETIRE_AGAIN',
     self: 'CAUGHT_UP COPIED RETIRED',
     node: 'DISK_DONE FOUND HOST_DOWN HOST_UP JOIN LOST',
@@ -43,11 +42,11 @@ const EVENTS_BY_MACHINE: Readonly<Record<string, EventsBySender>> = {
     store: 'STAGED',
   },
   instance: {
-    clock:
+    timer:
       'RUN FLUSH OVERDUE SEND_STREAM PROBE PURGE RESEND READY_AGAIN START_OVER TELL_POINTS ASK_AGAIN_TO_GROW WATCH RECOVERY_AGAIN GRACE_OVER TRUNCATION_DONE COMPLETED OPENED HEARTBEAT_DUE REGISTER_DUE FEEDBACK_DUE STREAM_GAP ATTACH_AGAIN FORWARD_DUE PATCH',
     // The initial `HEARTBEAT_DUE` is injected from outside when a run starts, so it is listed under
-    // `person`.
-    person: 'CRASH RESTORE HEARTBEAT_DUE PATCH',
+    // `user`.
+    user: 'CRASH RESTORE HEARTBEAT_DUE PATCH',
     segment: 'ACK PAGE READ_REFUSED REFUSED RECOVERY_STATE TRUNCATED ASK_MEMBERSHIP MEMBERSHIP',
     instance: 'ATTACH ATTACHED RESUMED FALLEN_BEHIND STREAM FEEDBACK FORWARD FORWARDED',
     client: 'QUERY',
@@ -59,29 +58,28 @@ const EVENTS_BY_MACHINE: Readonly<Record<string, EventsBySender>> = {
     application: 'RAW',
   },
   client: {
-    person: 'SUBMIT',
+    user: 'SUBMIT',
     application: 'SUBMIT',
-    clock: 'PATIENCE_OVER LOOK_UP SIMULATION READ_TIMEOUT',
+    timer: 'PATIENCE_OVER LOOK_UP SIMULATION READ_TIMEOUT',
     self: 'REPLY',
     instance: 'REPLY',
     restored: 'REPLY',
     control: 'ENDPOINT',
   },
   'control plane': {
-    clock: 'WATCH ASK_AGAIN GROW_AGAIN ROUND RECONNECTED PATCH_NEXT HOST_MISSED HEALTH_CHECK_DUE',
-    person:
-      'PROMOTE GROW REPLACE PATCH EXTENDED_LOSS CONTROL_DOWN CONTROL_UP HOST_LOST WATCH ADD_INSTANCE ZONE_STATUS',
+    timer: 'WATCH ASK_AGAIN GROW_AGAIN ROUND RECONNECTED PATCH_NEXT HOST_MISSED HEALTH_CHECK_DUE',
+    user: 'PROMOTE GROW REPLACE PATCH EXTENDED_LOSS CONTROL_DOWN CONTROL_UP HOST_LOST WATCH ADD_INSTANCE ZONE_STATUS',
     segment: 'HOSTED JOINED RECORDED RETIRING',
     node: 'PATCHED HEALTHY',
     instance:
       'REGISTER OPEN_VOLUME RECORD_RANGE VOLUME_READY RESOLVE HEARTBEAT ASK_GEOMETRY SUSPECT ANSWERS',
     client: 'RESOLVE',
   },
-  'object store': { person: 'RESTORE_VOLUME', segment: 'STAGE' },
-  'restored volume': { clock: 'BUILD', self: 'READY', client: 'QUERY', store: 'RESTORE' },
+  'object store': { user: 'RESTORE_VOLUME', segment: 'STAGE' },
+  'restored volume': { timer: 'BUILD', self: 'READY', client: 'QUERY', store: 'RESTORE' },
   application: {
-    person: 'BURST READ_ONCE SET_WORKLOAD RAW',
-    clock: 'TICK',
+    user: 'BURST READ_ONCE SET_WORKLOAD RAW',
+    timer: 'TICK',
     control: 'ENDPOINT',
     instance: 'REPLY',
   },

@@ -13,8 +13,8 @@ import type { LastActorEvent } from './last-event.ts';
 
 /** The heading for each kind of event sender, in display order. */
 export const SENDER_LABELS: Readonly<Record<EventSender, string>> = {
-  person: 'The user',
-  clock: 'Its own timers',
+  user: 'The user',
+  timer: 'Its own timers',
   self: 'Itself',
   segment: 'Segments',
   instance: 'Instances',

@@ -79,6 +79,7 @@ export const isSameExceptRunCount = (a: RulesExperimentParams, b: RulesExperimen
 /** The run that the experiment is based on, and the experiment's settings. */
 export interface RulesExperimentSetup {
   readonly run: Run;
+  /** The experiment's parameters. The CLI's JSON report uses the same key. */
   readonly asked: RulesExperimentParams;
 }
 

@@ -72,8 +72,8 @@ export type StatementProgress =
     };
 
 /**
- * The result of one execution step: `continue` if execution can continue at once, or an outcome that the
- * caller must handle.
+ * The result of one execution step: `continue` if execution can continue at once, or an outcome
+ * that the caller must handle.
  */
 export type StatementStep =
   | { readonly kind: 'continue'; readonly db: Database }

@@ -5,7 +5,7 @@ import type { Key, Lsn, PageNo, Row } from '../../sim/database/ids.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import type { Position } from '../../sim/engine/time.ts';
 
-/** The stages of a page read, in order. */
+/** The stages of a page read, in order. The names are public, because embed messages report them. */
 export const PAGE_READ_STAGES = ['asked', 'base', 'built', 'returned'] as const;
 
 /**

@@ -5,7 +5,7 @@ import type { Lsn, SessionId } from '../../sim/database/ids.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import type { Micros, Position } from '../../sim/engine/time.ts';
 
-/** The stages of a write, in order. */
+/** The stages of a write, in order. The names are public, because embed messages report them. */
 export const WRITE_STAGES = ['asked', 'sent', 'stored', 'durable', 'answered'] as const;
 
 /** The progress of one write, from the client's statement until the client receives the reply. */

@@ -6,7 +6,10 @@ import { stationaryDistribution, type TransitionRateMatrix } from './stationary.
  * are indexed by that number.
  */
 export interface GroupLossExposure {
-  /** The fraction of total time with this many zones down and no loss. */
+  /**
+   * The fraction of total time with this many zones down and no loss. Results files store it under
+   * this key.
+   */
   readonly well: number;
   /** The number of losses per year caused by a node failure while this many zones are down. */
   readonly byNodePerYear: number;

@@ -73,6 +73,7 @@ describe('the code blocks in the docs', () => {
   const RUNNERS: readonly { language: string; page?: string; limit?: number; test: string }[] = [
     { language: 'sh', test: 'src/docs-commands.test.ts' },
     { language: 'sql', test: 'src/docs-data.test.ts' },
+    { language: 'diff', page: 'docs/CONTRIBUTING.md', test: 'src/docs-contributing.test.ts' },
     { language: 'json', page: 'docs/scenario.md', test: 'src/docs-data.test.ts' },
     { language: 'json', page: 'docs/trace.md', limit: 1, test: 'src/scenario/files/trace.test.ts' },
     {

@@ -1,4 +1,4 @@
-import { spawn } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'vite';
@@ -82,6 +82,25 @@ const throughputRow = (label: string, eventsPerSecond: readonly number[]): Resul
   measured: formatWithRange(summarizeSamples(eventsPerSecond), 'events/s'),
   passes: null,
 });
+
+/** Compares the compiled state machines with XState's interpreter. */
+export async function benchmarkDrivers(folder: string): Promise<readonly ResultRow[]> {
+  const file = await bundleEngine(folder, new URL('./engine-drivers.ts', import.meta.url), true);
+  const { compiled, interpreted }: Record<'compiled' | 'interpreted', number[]> = JSON.parse(
+    execFileSync(process.execPath, [file], { encoding: 'utf8' }),
+  );
+  const speedup = summarizeSamples(compiled).median / summarizeSamples(interpreted).median;
+  return [
+    throughputRow('Kernel with compiled machines, by CPU time', compiled),
+    throughputRow('Kernel with interpreted machines, by CPU time', interpreted),
+    {
+      label: 'Speedup from compiling the machines',
+      budget: '',
+      measured: `${formatNumber(speedup)}×`,
+      passes: null,
+    },
+  ];
+}
 
 export async function benchmarkEngine(
   folder: string,

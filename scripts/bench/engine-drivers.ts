@@ -1,0 +1,36 @@
+/**
+ * Measures the kernel's events per second of CPU time with compiled and with interpreted state
+ * machines, and prints the samples as JSON. `engine.ts` bundles this file and runs it in its own process.
+ */
+import '../../src/scenario/load-all-modules.ts';
+import { DEFAULT_RUN } from '../../src/scenario/presets.ts';
+import { createAuroraModel } from '../../src/sim/aurora/aurora.ts';
+import {
+  type ChartDriver,
+  createCompiledDriver,
+  createInterpretedDriver,
+} from '../../src/sim/engine/charts/driver.ts';
+import { Kernel } from '../../src/sim/engine/kernel/kernel.ts';
+
+const EVENTS = 100_000;
+const RUNS = 7;
+
+const { config } = DEFAULT_RUN.scenario;
+const busyConfig = { ...config, workload: { ...config.workload, perSecond: 2_000 } };
+
+function eventsPerCpuSecond(driver: ChartDriver): number {
+  const kernel = new Kernel(createAuroraModel(busyConfig), 1, [], driver);
+  const before = process.cpuUsage();
+  for (let i = 0; i < EVENTS; i++) kernel.step();
+  const { user, system } = process.cpuUsage(before);
+  return (EVENTS * 1_000_000) / (user + system);
+}
+
+const compiled: number[] = [];
+const interpreted: number[] = [];
+// Alternate the drivers, so that background load affects both equally.
+for (let i = 0; i < RUNS; i++) {
+  compiled.push(eventsPerCpuSecond(createCompiledDriver()));
+  interpreted.push(eventsPerCpuSecond(createInterpretedDriver()));
+}
+console.log(JSON.stringify({ compiled, interpreted }));

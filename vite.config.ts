@@ -11,8 +11,8 @@ import { listSlowTests } from './scripts/build/slow-tests.ts';
 import { standalonePagePlugin } from './scripts/build/standalone-page.ts';
 import { staticPagesPlugin } from './scripts/build/static-pages.ts';
 import { stubD3TransitionPlugin } from './scripts/build/stub-d3-transition.ts';
-import { swcCompress } from './scripts/build/swc-compress.ts';
-import { trimXstate } from './scripts/build/trim-xstate.ts';
+import { swcCompressPlugin } from './scripts/build/swc-compress.ts';
+import { trimXstatePlugin } from './scripts/build/trim-xstate.ts';
 
 /**
  * Adapts index.html to the dev server. Removes the Content Security Policy, which would block the
@@ -95,8 +95,8 @@ export default defineConfig(({ isSsrBuild }) => ({
     react(),
     stubD3TransitionPlugin,
     numericD3ScalesPlugin,
-    trimXstate,
-    swcCompress,
+    trimXstatePlugin,
+    swcCompressPlugin,
     devHtmlPlugin,
     staticPagesPlugin,
     linkPreviewPlugin,

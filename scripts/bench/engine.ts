@@ -2,7 +2,7 @@ import { execFileSync, spawn } from 'node:child_process';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'vite';
-import { swcCompress } from '../build/swc-compress.ts';
+import { swcCompressPlugin } from '../build/swc-compress.ts';
 import { launchBrowser } from './bench-page.ts';
 import type { EngineMetrics } from './engine-measurements.ts';
 import { formatNumber, formatWithRange, type ResultRow, summarizeSamples } from './table.ts';
@@ -15,7 +15,7 @@ async function bundleEngine(folder: string, entry: URL, ssr: boolean): Promise<s
     logLevel: 'error',
     publicDir: false,
     // Minify as the production build does, so that the browser measures the code that users get.
-    plugins: [swcCompress],
+    plugins: [swcCompressPlugin],
     ssr: { noExternal: true },
     build: {
       ssr,

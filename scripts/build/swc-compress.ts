@@ -14,7 +14,7 @@ const TOP_LEVEL_FUNCTION = /^(?:function\*? |(?:const|var) (?=[\w$]+ = \())([\w$
  * Runs SWC's compressor on each chunk before Vite's own minifier. Unlike that minifier, it inlines top-level constants
  * and functions that are used only once, so the chunk has fewer names and compresses better.
  */
-export const swcCompress: Plugin = {
+export const swcCompressPlugin: Plugin = {
   name: 'swc-compress',
   apply: (_, { command, isSsrBuild }) => command === 'build' && !isSsrBuild,
   async renderChunk(code, { modules }, { sourcemap }) {

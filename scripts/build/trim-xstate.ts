@@ -24,7 +24,7 @@ const UNUSED_FUNCTIONS: readonly string[] = [
  * Replaces the bodies of `UNUSED_METHODS` and `UNUSED_FUNCTIONS` with a `throw` in the browser
  * build, so that the bundler can drop their code and their helpers.
  */
-export const trimXstate: Plugin = {
+export const trimXstatePlugin: Plugin = {
   name: 'trim-xstate',
   apply: (_, { command, isSsrBuild }) => command === 'build' && !isSsrBuild,
   transform: {

@@ -9,7 +9,7 @@ import {
 } from '../../src/graphics/scene/cluster/cluster-scene.ts';
 import type { Scene } from '../../src/graphics/scene/drawing/display-list.ts';
 import { idleClusterView, makeFlightView } from '../../src/graphics/scene/fixtures.testkit.ts';
-import { clusterTopologyOf, layoutCluster } from '../../src/graphics/scene/layout/layout.ts';
+import { layoutCluster, layoutTopologyOf } from '../../src/graphics/scene/layout/layout.ts';
 import { referenceFrames } from '../../src/graphics/scene/reference-frames.testkit.ts';
 import type { Theme } from '../../src/graphics/scene/theme/palettes.ts';
 
@@ -52,7 +52,7 @@ window.draw = async ({ frameName, theme, widthPx, heightPx }) => {
   );
   const surface = mountSurface(widthPx, heightPx);
   const layout = layoutCluster(
-    clusterTopologyOf(frame.view),
+    layoutTopologyOf(frame.view),
     { widthPx, heightPx },
     { coarsePointer: widthPx < 560, focusGroup: 0 },
   );
@@ -92,7 +92,7 @@ window.time = async (flights, events) => {
     }),
   };
   const layout = layoutCluster(
-    clusterTopologyOf(view),
+    layoutTopologyOf(view),
     { widthPx: 792, heightPx: 640 },
     { coarsePointer: false, focusGroup: 0 },
   );

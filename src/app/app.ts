@@ -16,7 +16,7 @@ import { openWorkbenchWhenNeeded } from './browser/needs-workbench.ts';
 import { hideStaleDescription } from './browser/scenario-description.ts';
 import { warnWhenSettingsNotSaved } from './browser/storage-warning.ts';
 import type { FrameScheduler } from './clock/frame-scheduler.ts';
-import type { Command, PageShell } from './commands/command.ts';
+import type { Command, CommandShell } from './commands/command.ts';
 import { createCommands } from './commands/commands.ts';
 import {
   type ConsoleApi,
@@ -50,8 +50,8 @@ export interface Platform {
   readonly storage: () => KeyValueStorage | null;
   /** Returns the system's reduced-motion preference. The user's motion setting can override it. */
   readonly reducedMotion: () => boolean;
-  readonly focus: Pick<PageShell, 'focusRegion' | 'focusFilter' | 'focusedEntity'>;
-  readonly page: Pick<PageShell, 'print' | 'reload'>;
+  readonly focus: Pick<CommandShell, 'focusRegion' | 'focusFilter' | 'focusedEntity'>;
+  readonly page: Pick<CommandShell, 'print' | 'reload'>;
   /** Overrides the default SQL parser, which is loaded lazily when the first statement runs. */
   readonly parse?: ParseSql;
   /** The object on which the console API is installed. In a browser, this is `window`. */
@@ -182,7 +182,7 @@ export function createApp(
   const loaded = new Promise<void>((resolve) => {
     resolveLoaded = resolve;
   });
-  const shell: PageShell = {
+  const shell: CommandShell = {
     ...platform.focus,
     ...platform.page,
     announce,

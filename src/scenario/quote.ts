@@ -1,10 +1,10 @@
 const MAX_QUOTE_LENGTH = 60;
 
-export const truncateText = (text: string): string =>
+export const truncateForQuote = (text: string): string =>
   text.length > MAX_QUOTE_LENGTH ? `${text.slice(0, MAX_QUOTE_LENGTH)}…` : text;
 
 /** Quotes an untrusted value for an error message, truncating it if it is long. */
-export const quoteValue = (value: unknown): string => `"${truncateText(stringify(value))}"`;
+export const quoteValue = (value: unknown): string => `"${truncateForQuote(stringify(value))}"`;
 
 function stringify(value: unknown): string {
   if (typeof value === 'string') return value;

@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import { err, ok, type Result } from '../sim/engine/result.ts';
 import { plural } from '../text/format.ts';
 import { deepDiff, isNestedTooDeeply, isRecord } from './json-values.ts';
-import { quoteValue, truncateText } from './quote.ts';
+import { quoteValue, truncateForQuote } from './quote.ts';
 
 /** A value that passed validation, with one sentence for each adjustment made to it. */
 export interface Validated<T> {
@@ -38,7 +38,7 @@ function describeIssue(issue: v.BaseIssue<unknown>, label: string): string {
   if (issue.expected === 'never') return `${subject} is not a known field.`;
   // Valibot reports a missing field as an issue with its key.
   if (issue.path?.at(-1)?.origin === 'key') return `${label} is missing ${quoteValue(path)}.`;
-  const received = truncateText(issue.received);
+  const received = truncateForQuote(issue.received);
   if (!issue.type.endsWith('_length'))
     return `${subject} must be ${describeExpected(issue)}, but is ${received}.`;
   const limit = Number(issue.requirement);
@@ -62,7 +62,7 @@ function describeExpected({ type, expected }: v.BaseIssue<unknown>): string {
   if (expected === null) return 'valid';
   return (
     TYPE_LABELS.get(expected) ??
-    truncateText(expected).replace(/^<=/, 'at most ').replace(/^>=/, 'at least ')
+    truncateForQuote(expected).replace(/^<=/, 'at most ').replace(/^>=/, 'at least ')
   );
 }
 
@@ -70,7 +70,7 @@ function describeExpected({ type, expected }: v.BaseIssue<unknown>): string {
 function describeAdjustments(input: unknown, output: unknown, label: string): readonly string[] {
   return changedLeaves(input, deepDiff(input, output), '').map(
     ({ path, from, to }) =>
-      `${label}: ${path} was adjusted from ${truncateText(`${from}`)} to ${to}.`,
+      `${label}: ${path} was adjusted from ${truncateForQuote(`${from}`)} to ${to}.`,
   );
 }
 

@@ -4,7 +4,7 @@ import { AZS, type Az } from '../../sim/aurora/volume/topology.ts';
 import type { SessionId } from '../../sim/database/ids.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 import { endOfInstant } from '../../sim/engine/time.ts';
-import { isPausedOrAwaiting, playUntilReply } from '../replies/play-until-reply.ts';
+import { isPausedOrWaiting, playUntilReply } from '../replies/play-until-reply.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 import type { AppStore, EntityRef } from '../store/app-store.ts';
 
@@ -59,7 +59,7 @@ export function flushImmediateEvents(player: RunPlayer): void {
 export function performActWithToast(player: RunPlayer, store: AppStore, act: Act): void {
   const { toast } = store.getState();
   const [branchBefore, run] = [player.branches()[0], player.run()];
-  const wasPaused = isPausedOrAwaiting(player);
+  const wasPaused = isPausedOrWaiting(player);
   let message = '';
   player.batch(() => {
     message = player.intervene(act);

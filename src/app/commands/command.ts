@@ -42,7 +42,7 @@ export interface Command {
 }
 
 /** Operations that the UI provides to commands, which have no access to the DOM. */
-export interface PageShell {
+export interface CommandShell {
   /** Moves keyboard focus to the next (1) or previous (-1) region of the page. */
   focusRegion(direction: 1 | -1): void;
   /** Moves keyboard focus to the filter field of the Events panel. */
@@ -63,6 +63,6 @@ export interface PageShell {
 export interface CommandContext {
   readonly player: RunPlayer;
   readonly store: AppStore;
-  readonly shell: PageShell;
+  readonly shell: CommandShell;
   readonly story: Pick<StoryLoader, 'open' | 'navigate'>;
 }

@@ -1,4 +1,4 @@
-import { isPausedOrAwaiting, playUntilReply } from '../replies/play-until-reply.ts';
+import { isPausedOrWaiting, playUntilReply } from '../replies/play-until-reply.ts';
 import { isClickToKillActive } from '../store/ui-state.ts';
 import { flushImmediateEvents } from './acts.ts';
 import { alwaysEnabled } from './always-enabled.ts';
@@ -67,7 +67,7 @@ const historyCommands = ({ player, store }: CommandContext): readonly Command[] 
     keys: ['Ctrl+Shift+Z'],
     enabled: () => player.canRedo() || 'There is nothing to redo.',
     run: () => {
-      const wasPaused = isPausedOrAwaiting(player);
+      const wasPaused = isPausedOrWaiting(player);
       player.batch(() => {
         player.redo();
         const last = player.run().interventions.at(-1);

@@ -42,7 +42,7 @@ function collectPreviews(player: RunPlayer, act: Act): readonly ActPreview[] {
 const previewText = (player: RunPlayer, act: Act): string =>
   collectPreviews(player, act).at(-1)?.sentences.join(' ') ?? '';
 
-const leastHealthyGroup = ({ groups }: ClusterView) =>
+const minHealthyGroup = ({ groups }: ClusterView) =>
   groups.reduce((a, b) => (b.healthy < a.healthy ? b : a));
 
 const commits = (player: RunPlayer): number => player.view().counters.commits;
@@ -56,7 +56,7 @@ describe('a dry run predicts the actual outcome', () => {
       const prediction = previewText(player, crash(target));
       player.intervene(crash(target));
       await advance(player, 50_000);
-      const { healthy, copies, writesOk, readsOk } = leastHealthyGroup(player.view());
+      const { healthy, copies, writesOk, readsOk } = minHealthyGroup(player.view());
       const before = commits(player);
       await advance(player, 300_000);
       const writesContinue = commits(player) > before;
@@ -77,11 +77,11 @@ describe('a dry run predicts the actual outcome', () => {
     );
     player.intervene({ op: 'crash-zone', az: 'B' });
     await advance(player, 50_000);
-    expect(leastHealthyGroup(player.view())).toMatchObject({ healthy: 4, writesOk: true });
+    expect(minHealthyGroup(player.view())).toMatchObject({ healthy: 4, writesOk: true });
     const prediction = previewText(player, crash('C1'));
     player.intervene(crash('C1'));
     await advance(player, 50_000);
-    expect(leastHealthyGroup(player.view())).toMatchObject({ healthy: 3, writesOk: false });
+    expect(minHealthyGroup(player.view())).toMatchObject({ healthy: 3, writesOk: false });
     expect(prediction).toMatch(/would have 3 of 6 segments: writes would be blocked/);
   });
 
@@ -142,7 +142,7 @@ describe('a dry run predicts the actual outcome', () => {
     expect(replacementCount()).toBe(2);
     player.seek(endOf(fromUs + Number(endSeconds) * 1_000_000 + 1_500_000));
     await player.settled();
-    expect(leastHealthyGroup(player.view()).healthy).toBe(6);
+    expect(minHealthyGroup(player.view()).healthy).toBe(6);
   });
 
   it('of a node restart: when its segments are available again', async () => {

@@ -1,7 +1,7 @@
 import { formatSpokenClockTime } from '../../sim/aurora/narration/clock-text.ts';
 import type { ClusterView } from '../../sim/aurora/view/view.ts';
 import type { WorkloadConfig } from '../../sim/database/workload.ts';
-import { groupStatusText, minHealthyGroup } from '../../status/components/groups.ts';
+import { findLeastHealthyGroup, groupStatusText } from '../../status/components/groups.ts';
 import { isActiveWriter } from '../../status/components/nodes.ts';
 import { formatCount, formatList } from '../../text/format.ts';
 import type { PlayerState } from '../run/player-interface.ts';
@@ -48,7 +48,7 @@ export interface AnnouncerResult {
 
 /** Summarizes cluster health as a string. A change in this string triggers an announcement. */
 function healthSummary(view: ClusterView): string {
-  const group = minHealthyGroup(view);
+  const group = findLeastHealthyGroup(view);
   const down = downComponentNames(view);
   return [
     ...(group ? [segmentAvailabilityText(group), groupStatusText(view, group)] : []),
@@ -90,7 +90,7 @@ function playbackAnnouncement(previous: AnnouncerState, { view }: AnnouncerInput
  * and writes cannot proceed.
  */
 function healthSentences(view: ClusterView, changed: boolean): readonly string[] {
-  const group = minHealthyGroup(view);
+  const group = findLeastHealthyGroup(view);
   if (!group) return [];
   const includeStatus = changed && !(group.writesOk && view.instances.some(isActiveWriter));
   return [
@@ -164,7 +164,7 @@ export function statusAnnouncement(
   view: ClusterView,
   { shownUs, state, workload }: PlaybackStatus,
 ): string {
-  const group = minHealthyGroup(view);
+  const group = findLeastHealthyGroup(view);
   const replica = slowestReplica(view);
   const down = downComponentNames(view);
   const waiting = view.instances.reduce((sum, i) => sum + i.waitingCommits.length, 0);

@@ -4,7 +4,7 @@ import type { Statement } from '../../sim/database/statements/statement.ts';
 import type { ActorId } from '../../sim/engine/effect.ts';
 
 /** The endpoint on which a transaction began, and the instance that served it. */
-export interface OpenTransaction {
+export interface OpenTransactionRoute {
   readonly endpoint: ActorId;
   readonly instance: ActorId;
 }
@@ -13,11 +13,11 @@ const ENDS_TRANSACTION_PATTERN = /^(?:commit|rollback)$|^(?:create|alter|drop|tr
 
 /** Returns the session's open transaction after a reply, or null if there is none. */
 export function openTransactionAfterReply(
-  open: OpenTransaction | null,
+  open: OpenTransactionRoute | null,
   statement: Statement | undefined,
   reply: QueryReply,
-  current: OpenTransaction,
-): OpenTransaction | null {
+  current: OpenTransactionRoute,
+): OpenTransactionRoute | null {
   if (reply.lost || reply.endsTransaction || ENDS_TRANSACTION_PATTERN.test(statement?.kind ?? ''))
     return null;
   return statement?.kind === 'begin' && reply.problem === null ? current : open;
@@ -28,8 +28,8 @@ interface SqlFailure {
   /** The replies received so far. The last reply is the failure. */
   readonly replies: readonly QueryReply[];
   readonly from: ActorId;
-  readonly before: OpenTransaction | null;
-  readonly after: OpenTransaction | null;
+  readonly before: OpenTransactionRoute | null;
+  readonly after: OpenTransactionRoute | null;
 }
 
 function failureCause({ act, from, before }: SqlFailure, reply: QueryReply): string {

@@ -16,7 +16,7 @@ import type { ResultTable, SqlOutcome, SqlResponseInfo } from '../store/app-stor
 import type { ReplicaWait } from '../store/sql-sessions.ts';
 import {
   describeSqlFailure,
-  type OpenTransaction,
+  type OpenTransactionRoute,
   openTransactionAfterReply,
 } from './sql-failure-text.ts';
 
@@ -39,7 +39,7 @@ interface Connection {
    * The open transaction, or null. Unlike `inTransaction`, this accounts for transactions ended by
    * a deadlock or a DDL statement.
    */
-  openTxn: OpenTransaction | null;
+  openTxn: OpenTransactionRoute | null;
   /** True if the last reply had to wait for a page read from storage. */
   fetched: boolean;
 }

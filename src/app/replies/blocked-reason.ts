@@ -1,7 +1,7 @@
 import type { ClientView, ClusterView, InstanceView } from '../../sim/aurora/view/view.ts';
 import { CLUSTER_ENDPOINT } from '../../sim/aurora/volume/topology.ts';
 import { clientOfSession, sessionOfClient } from '../../sim/database/statements/connections.ts';
-import { minHealthyGroup } from '../../status/components/groups.ts';
+import { findLeastHealthyGroup } from '../../status/components/groups.ts';
 import {
   currentWriter,
   findInstanceView,
@@ -69,7 +69,7 @@ function findServingInstance(client: ClientView, view: ClusterView): InstanceVie
 
 /** Explains why a write cannot complete. Returns null if it will complete without user action. */
 function writeBlockedReason(instance: InstanceView | undefined, view: ClusterView): string | null {
-  const worst = minHealthyGroup(view);
+  const worst = findLeastHealthyGroup(view);
   if (worst && needsManualRecovery(view))
     return `${segmentAvailabilityText(worst)}, too few for a write quorum. Restart or reconnect a storage node, then resume playback.`;
   // A client that is still connected to the old writer reconnects to the new one automatically.

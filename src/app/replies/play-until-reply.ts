@@ -21,7 +21,7 @@ const SLOW_REPLY_MESSAGE =
  * True if playback is paused, or is running only to wait for something. In both cases, the caller
  * must use `playUntilReply` to get a reply.
  */
-export const isPausedOrAwaiting = (player: RunPlayer): boolean =>
+export const isPausedOrWaiting = (player: RunPlayer): boolean =>
   !player.isPlaying() || player.isWaiting();
 
 /**
@@ -50,13 +50,13 @@ export async function submitSqlDraft(
   { player, store, sqlRunner }: SqlSubmitDeps,
   session: SessionId,
 ): Promise<void> {
-  const wasPaused = isPausedOrAwaiting(player);
+  const wasPaused = isPausedOrWaiting(player);
   const last = player.run().interventions.at(-1);
   await sqlRunner.run(session);
   const intervention = player.run().interventions.at(-1);
   // Skip this if the user started playback in the meantime, or if the text did not parse and so
   // added no intervention.
-  if (wasPaused && isPausedOrAwaiting(player) && intervention && intervention !== last)
+  if (wasPaused && isPausedOrWaiting(player) && intervention && intervention !== last)
     playUntilReply(player, store, intervention.act);
 }
 

@@ -1,5 +1,5 @@
 import { beforeEach, expect, it } from 'vitest';
-import { openMysqlTimeline } from '../../scenario/comparison/mirrored.ts';
+import { createMysqlTimeline } from '../../scenario/comparison/mirrored.ts';
 import { createTimeline } from '../../scenario/open.ts';
 import { DEFAULT_RUN, PRESETS } from '../../scenario/presets.ts';
 import { buildClusterView } from '../../sim/aurora/view/cluster-view.ts';
@@ -44,7 +44,7 @@ const seek = (ms: number): void => {
 
 /** Returns MySQL's commit count at the player's current time, computed on a new timeline. */
 function recomputedCommitCount(): number {
-  const timeline = openMysqlTimeline(player.run());
+  const timeline = createMysqlTimeline(player.run());
   timeline.seek(endOfInstant(player.shownUs()));
   return buildBaselineView(timeline.kernel).counters.commits;
 }

@@ -1,8 +1,8 @@
 import { MysqlCommitHistory } from '../../analysis/history/commits/mysql-commits.ts';
 import {
+  createMysqlTimeline,
   type MysqlTimeline,
   mysqlInterventions,
-  openMysqlTimeline,
 } from '../../scenario/comparison/mirrored.ts';
 import type { Run } from '../../scenario/run.ts';
 import { endOfInstant, type Micros } from '../../sim/engine/time.ts';
@@ -126,7 +126,7 @@ export class MirroredMysqlRun {
     const before = this.#run;
     this.#run = run;
     if (this.#timeline === null || before === null || !hasSameScenarioAndSeed(before, run)) {
-      this.#timeline = openMysqlTimeline(run);
+      this.#timeline = createMysqlTimeline(run);
       this.#resetCommits(0);
     } else if (before !== run) {
       this.#timeline.setInterventions(mysqlInterventions(run));

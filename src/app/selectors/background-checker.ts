@@ -1,7 +1,7 @@
 import type { Run } from '../../scenario/run.ts';
 import type { FrameScheduler } from '../clock/frame-scheduler.ts';
 import type { RunPlayer } from '../run/run-player.ts';
-import type { EngineFaultChecker } from './engine-fault-checker.ts';
+import type { OlderEngineFaultChecker } from './engine-fault-checker.ts';
 import { type CheckerVerdict, EMPTY_VERDICT } from './verdict.ts';
 
 /** The checker's compute budget per slice during playback. `IDLE_BUDGET_MS` applies otherwise. */
@@ -12,7 +12,7 @@ const SLICE_INTERVAL_MS = 12;
 /** The delay after a user action, so that checking does not slow down a series of steps. */
 const INTERACTION_DELAY_MS = 100;
 
-type CheckerClass = new (run: Run) => EngineFaultChecker;
+type CheckerClass = new (run: Run) => OlderEngineFaultChecker;
 
 interface CheckerDeps {
   readonly player: RunPlayer;
@@ -28,7 +28,7 @@ interface CheckerDeps {
 export class BackgroundChecker {
   readonly #deps: CheckerDeps;
   #Checker: CheckerClass | null = null;
-  #checker: EngineFaultChecker | null = null;
+  #checker: OlderEngineFaultChecker | null = null;
   #verdict: CheckerVerdict = EMPTY_VERDICT;
   #cancelTimer: (() => void) | null = null;
 

@@ -16,7 +16,7 @@ type InvariantObserver = Pick<InvariantChecker, 'observe' | 'invariantCount' | '
  * over if the part already checked changes. The invariant checker is optional, which keeps its code
  * out of embeds and exported pages.
  */
-export class EngineFaultChecker {
+export class OlderEngineFaultChecker {
   readonly #createChecker: ((kernel: World) => InvariantObserver) | undefined;
   #run: Run;
   #kernel: World;

@@ -3,7 +3,7 @@ import { createClusterSceneBuilder, renderClusterScene } from './cluster/cluster
 import type { DisplayItem, Rect, Scene, TextItem } from './drawing/display-list.ts';
 import { encloses, insetRect, overlaps, rect } from './drawing/geometry.ts';
 import { idleClusterView } from './fixtures.testkit.ts';
-import { clusterTopologyOf, layoutCluster } from './layout/layout.ts';
+import { layoutCluster, layoutTopologyOf } from './layout/layout.ts';
 import { hexagonShapeFor } from './lesson-diagrams/segments.ts';
 import { estimateTextWidth } from './measure.testkit.ts';
 import { type ReferenceFrame, referenceFrames, stillFrame } from './reference-frames.testkit.ts';
@@ -19,7 +19,7 @@ const SIZES = [
 
 const layoutOf = ({ view }: ReferenceFrame, [widthPx, heightPx]: readonly [number, number]) =>
   layoutCluster(
-    clusterTopologyOf(view),
+    layoutTopologyOf(view),
     { widthPx, heightPx },
     { coarsePointer: widthPx < 560, focusGroup: 0 },
   );

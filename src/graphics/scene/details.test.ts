@@ -13,9 +13,9 @@ import {
 } from './cluster-parts/segment-track.ts';
 import { changeKeysOf } from './drawing/change-keys.ts';
 import { DEFAULT_DISPLAY_OPTIONS } from './drawing/display-options.ts';
-import { formatLsnRange, formatShortDuration } from './drawing/quantity-text.ts';
+import { formatLsnRangeWithCount, formatShortDuration } from './drawing/quantity-text.ts';
 import { idleClusterView } from './fixtures.testkit.ts';
-import { clusterTopologyOf, layoutCluster } from './layout/layout.ts';
+import { layoutCluster, layoutTopologyOf } from './layout/layout.ts';
 import { estimateTextWidth } from './measure.testkit.ts';
 import { bundleFlights } from './messages/flights.ts';
 import { rebuildAnimationAt } from './messages/rebuild-animation.ts';
@@ -25,7 +25,7 @@ import { allStatesView } from './states.testkit.ts';
 
 const view = idleClusterView();
 const layout = layoutCluster(
-  clusterTopologyOf(view),
+  layoutTopologyOf(view),
   { widthPx: 792, heightPx: 640 },
   { coarsePointer: false, focusGroup: 0 },
 );
@@ -169,8 +169,8 @@ describe('a page rebuild', () => {
 describe('label formatting', () => {
   it('picks a unit for durations and adds a count to LSN ranges', () => {
     expect([250, 3_400, 12_000_000].map(formatShortDuration)).toEqual(['250 µs', '3.4 ms', '12 s']);
-    expect(formatLsnRange(1040, 1042, 3)).toBe('1040–1042 ×3');
-    expect(formatLsnRange(1042, 1042, 1)).toBe('1042');
-    expect(formatLsnRange(null, null, 1)).toBe('');
+    expect(formatLsnRangeWithCount(1040, 1042, 3)).toBe('1040–1042 ×3');
+    expect(formatLsnRangeWithCount(1042, 1042, 1)).toBe('1042');
+    expect(formatLsnRangeWithCount(null, null, 1)).toBe('');
   });
 });

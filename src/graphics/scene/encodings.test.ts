@@ -7,13 +7,13 @@ import { DEFAULT_DISPLAY_OPTIONS } from './drawing/display-options.ts';
 import { MESSAGE_GLYPHS } from './drawing/glyphs.ts';
 import { hexagonLogoPaths } from './drawing/hexagon.ts';
 import { idleClusterView, makeFlightView } from './fixtures.testkit.ts';
-import { clusterTopologyOf, layoutCluster } from './layout/layout.ts';
+import { layoutCluster, layoutTopologyOf } from './layout/layout.ts';
 import { estimateTextWidth } from './measure.testkit.ts';
 import { flightPositionAt } from './messages/flight-path.ts';
 
 const base = idleClusterView();
 const layout = layoutCluster(
-  clusterTopologyOf(base),
+  layoutTopologyOf(base),
   { widthPx: 792, heightPx: 640 },
   { coarsePointer: false, focusGroup: 0 },
 );

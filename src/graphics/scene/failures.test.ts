@@ -18,7 +18,7 @@ import {
   zombieWriterView,
 } from './failures.testkit.ts';
 import { idleClusterView, makeFlightView } from './fixtures.testkit.ts';
-import { clusterTopologyOf, layoutCluster } from './layout/layout.ts';
+import { layoutCluster, layoutTopologyOf } from './layout/layout.ts';
 import { estimateTextWidth } from './measure.testkit.ts';
 import { messageRoute } from './messages/routes.ts';
 
@@ -26,7 +26,7 @@ const base = idleClusterView();
 
 function draw(view: ClusterView, options: DisplayOptions = DEFAULT_DISPLAY_OPTIONS) {
   const layout = layoutCluster(
-    clusterTopologyOf(view),
+    layoutTopologyOf(view),
     { widthPx: 1088, heightPx: 692 },
     {
       coarsePointer: false,
@@ -373,7 +373,7 @@ describe('background traffic', () => {
     const statusView = promotingView();
     const { actors } = draw(statusView);
     const layout = layoutCluster(
-      clusterTopologyOf(statusView),
+      layoutTopologyOf(statusView),
       { widthPx: 1088, heightPx: 692 },
       { coarsePointer: false, focusGroup: 0 },
     );

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { clusterTopologyOf, layoutCluster } from '../../graphics/scene/layout/layout.ts';
+import { layoutCluster, layoutTopologyOf } from '../../graphics/scene/layout/layout.ts';
 import { DEFAULT_LINK, decodeLink, encodeLink } from '../../scenario/links/link.ts';
 import { createCheckerObserver } from '../../web/transcript/checker-observer.ts';
 import { highlightKeysOf } from '../../web/workbench/stage/accessible-names.ts';
@@ -83,7 +83,7 @@ describe.each(SIMULATED_CHAPTERS.map((each) => [each.chapter.id, each] as const)
       (_id, { step, view }) => {
         const viewport = { widthPx: 1_088, heightPx: 692 };
         const options = { coarsePointer: false, focusGroup: 'all' } as const;
-        const { hitTargets } = layoutCluster(clusterTopologyOf(view), viewport, options);
+        const { hitTargets } = layoutCluster(layoutTopologyOf(view), viewport, options);
         // The hexagon always shows the focused group, but it has no hit target when the volume has
         // only one group.
         const availableKeys = [...hitTargets.flatMap(highlightKeysOf), 'group:0'];

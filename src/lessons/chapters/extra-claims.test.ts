@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { changesPageOwnership } from '../../analysis/history/fleet/page-allocation.ts';
 import { PageOwnerIndex } from '../../analysis/history/fleet/page-owners.ts';
-import { openMysqlTimeline } from '../../scenario/comparison/mirrored.ts';
+import { createMysqlTimeline } from '../../scenario/comparison/mirrored.ts';
 import { createTimeline } from '../../scenario/open.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { AuroraNote } from '../../sim/aurora/notes/notes.ts';
@@ -146,7 +146,7 @@ interface TimedNote<N> {
 
 /** Returns every note that the MySQL model emits up to the end of a step. */
 function mysqlNotes({ end }: SimulatedStep): readonly TimedNote<BaselineNote>[] {
-  const timeline = openMysqlTimeline(end.run);
+  const timeline = createMysqlTimeline(end.run);
   const emitted: TimedNote<BaselineNote>[] = [];
   while ((timeline.nextUs() ?? Number.POSITIVE_INFINITY) <= end.at.timeUs) {
     const { notes, timeUs } = timeline.stepForward()!;

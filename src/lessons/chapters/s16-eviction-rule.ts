@@ -7,7 +7,7 @@ import {
   userSessionId,
 } from '../../scenario/demonstrations/demonstration.ts';
 import type { MutationName } from '../../sim/aurora/settings/mutations.ts';
-import { crashAllActs, selectOrder } from '../setup/lesson-acts.ts';
+import { crashActs, selectOrder } from '../setup/lesson-acts.ts';
 import { openingWithTimedActs } from '../setup/openings.ts';
 import type { Chapter } from '../steps/step.ts';
 
@@ -34,7 +34,7 @@ const fullCacheOpening = (mutations: readonly MutationName[]) =>
     },
     [
       [1, sqlAct(userSessionId(2), 'cluster', insertOrderStatement(7, 'pen'))],
-      ...crashAllActs(['B2', 'C1', 'C2']).map((act) => [20, act] as const),
+      ...crashActs(['B2', 'C1', 'C2']).map((act) => [20, act] as const),
     ],
     25,
   );

@@ -3,7 +3,7 @@ import { WRITE_DEMO_SCRIPTS } from '../../scenario/demonstrations/demonstrations
 import type { PositionedRun } from '../../scenario/preset-run.ts';
 import type { MutationName } from '../../sim/aurora/settings/mutations.ts';
 import { hostIds } from '../../sim/aurora/volume/topology.ts';
-import { crashAllActs } from '../setup/lesson-acts.ts';
+import { crashActs } from '../setup/lesson-acts.ts';
 import { openingWithTimedActs } from '../setup/openings.ts';
 import type { Chapter } from '../steps/step.ts';
 
@@ -35,7 +35,7 @@ function figure3Opening(mutations: readonly MutationName[]): PositionedRun {
  * Crashes the writer and three of the six nodes of protection group 2, then restarts the writer.
  */
 const crashAndRestartWriter = [
-  ...crashAllActs(['W', 'A1', 'A2', 'C2']),
+  ...crashActs(['W', 'A1', 'A2', 'C2']),
   { op: 'restore', target: 'W' } as const,
 ] as const;
 

@@ -1,6 +1,6 @@
 import { NO_FAILURE_DETECTION } from '../../scenario/demonstrations/demonstration.ts';
 import type { MutationName } from '../../sim/aurora/settings/mutations.ts';
-import { crashAllActs, insertOrder, partitionActs } from '../setup/lesson-acts.ts';
+import { crashActs, insertOrder, partitionActs } from '../setup/lesson-acts.ts';
 import { openingWithTimedActs, type TimedActs } from '../setup/openings.ts';
 import type { Chapter } from '../steps/step.ts';
 
@@ -42,7 +42,7 @@ const replaceSegment = { op: 'replace', target: '0/f', reason: 'suspected' } as 
 
 /** Crashes everything on the writer's side, ends the partition and restarts the writer. */
 const crashWriterSideAndRecover = [
-  ...crashAllActs(WRITER_SIDE),
+  ...crashActs(WRITER_SIDE),
   ...partitionActs(WRITER_SIDE, ISOLATED_SIDE, false),
   { op: 'restore', target: 'W' } as const,
 ];

@@ -4,7 +4,7 @@ interface SourceLink {
 }
 
 /** How Aurora differs from another system. None of these systems is simulated. */
-export interface SystemComparison {
+export interface RelatedSystemComparison {
   /** The comparison's anchor in `papers.html`. */
   readonly id: string;
   readonly title: string;
@@ -13,7 +13,7 @@ export interface SystemComparison {
   readonly sources: readonly SourceLink[];
 }
 
-export const SYSTEM_COMPARISONS: readonly SystemComparison[] = [
+export const RELATED_SYSTEM_COMPARISONS: readonly RelatedSystemComparison[] = [
   {
     id: 'raft-paxos',
     title: 'Raft or Paxos replication',

@@ -7,7 +7,7 @@ import { findPresetRun, type PositionedRun } from '../../scenario/preset-run.ts'
 import type { LogRecord } from '../../sim/aurora/volume/record.ts';
 import { endOfInstant, millis } from '../../sim/engine/time.ts';
 import { formatStepRef } from '../steps/step-ref.ts';
-import { SYSTEM_COMPARISONS } from './comparisons.ts';
+import { RELATED_SYSTEM_COMPARISONS } from './comparisons.ts';
 import { PAPER_GUIDE } from './guide.ts';
 import { sectionAnchor } from './papers.ts';
 import { ONLINE_DDL_RUN, ZERO_DOWNTIME_PATCH_RUN } from './scripts.ts';
@@ -26,7 +26,7 @@ const EXHIBIT_SECTIONS: Readonly<Record<number, Readonly<Record<string, string>>
 };
 
 const SOURCES = readFileSync('docs/sources.md', 'utf8');
-const ids = [...PAPER_GUIDE, ...SYSTEM_COMPARISONS].map(({ id }) => id);
+const ids = [...PAPER_GUIDE, ...RELATED_SYSTEM_COMPARISONS].map(({ id }) => id);
 
 describe('the paper guide', () => {
   it('has unique anchors, including one for each section', () => {
@@ -52,7 +52,7 @@ describe('the paper guide', () => {
   });
 
   it('cites only URLs from docs/sources.md for other systems', () => {
-    const urls = SYSTEM_COMPARISONS.flatMap(({ sources }) => sources.map(({ url }) => url));
+    const urls = RELATED_SYSTEM_COMPARISONS.flatMap(({ sources }) => sources.map(({ url }) => url));
     expect(urls.filter((url) => !SOURCES.includes(url))).toEqual([]);
   });
 

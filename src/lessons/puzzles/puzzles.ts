@@ -7,7 +7,7 @@ import {
   userSessionId,
 } from '../../scenario/demonstrations/demonstration.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
-import { crashAllActs, insertOrder, partitionActs } from '../setup/lesson-acts.ts';
+import { crashActs, insertOrder, partitionActs } from '../setup/lesson-acts.ts';
 import { openingWithTimedActs, type TimedActs } from '../setup/openings.ts';
 import type { Puzzle } from './puzzle.ts';
 
@@ -55,11 +55,11 @@ const STOP_COMMITS: Puzzle = {
     'Select a node: the Inspect panel lists its protection groups under Details. Find three nodes that share a group.',
     'Kill A1, B1, and C1. That leaves PG 0 and PG 2 with three segments each, and every later commit waits for them.',
   ],
-  solution: scheduleAt(60, crashAllActs(['A1', 'B1', 'C1'])),
+  solution: scheduleAt(60, crashActs(['A1', 'B1', 'C1'])),
   nearMisses: [
-    { acts: scheduleAt(60, crashAllActs(['A1', 'B2', 'C3'])), violates: null },
-    { acts: scheduleAt(60, crashAllActs(['A1', 'B2', 'C3', 'C1'])), violates: 'three' },
-    { acts: scheduleAt(60, crashAllActs(['W'])), violates: 'nodes-only' },
+    { acts: scheduleAt(60, crashActs(['A1', 'B2', 'C3'])), violates: null },
+    { acts: scheduleAt(60, crashActs(['A1', 'B2', 'C3', 'C1'])), violates: 'three' },
+    { acts: scheduleAt(60, crashActs(['W'])), violates: 'nodes-only' },
     { acts: [[60, { op: 'crash-zone', az: 'C' }]], violates: 'nodes-only' },
   ],
 };
@@ -143,7 +143,7 @@ const LAGGING_REPLICA: Puzzle = {
   ],
   solution: scheduleAt(250, slowDownActs('W')),
   nearMisses: [
-    { acts: scheduleAt(250, crashAllActs(['A1', 'B1', 'C1'])), violates: null },
+    { acts: scheduleAt(250, crashActs(['A1', 'B1', 'C1'])), violates: null },
     { acts: scheduleAt(250, slowDownActs('A1', 'B1', 'C1')), violates: null },
     { acts: scheduleAt(250, slowDownActs('R1')), violates: 'no-replica' },
     { acts: scheduleAt(250, partitionActs(['W'], ['R1'])), violates: 'no-replica' },
@@ -197,7 +197,7 @@ const TRUNCATE_THREE_RECORDS: Puzzle = {
       ],
       violates: null,
     },
-    { acts: scheduleAt(10, crashAllActs(['A1'])), violates: 'nodes-stay' },
+    { acts: scheduleAt(10, crashActs(['A1'])), violates: 'nodes-stay' },
   ],
 };
 
@@ -207,7 +207,7 @@ const TWO_SLOW_NODES: Puzzle = {
   goal: 'Node C1 is down. Slow down two other nodes at the same time, and keep p99 commit latency under 5 ms for 300 commits.',
   opening: openingWithTimedActs(
     { ...NO_FAILURE_DETECTION, replicas: 0, workload: steadyWorkload(400, { readPermille: 0 }) },
-    scheduleAt(10, crashAllActs(['C1'])),
+    scheduleAt(10, crashActs(['C1'])),
     50,
   ),
   solvedWhen: {
@@ -257,7 +257,7 @@ const CATCH_UP_WITHOUT_WRITER: Puzzle = {
     SINGLE_GROUP_CONFIG,
     [
       ...scheduleAt(1, partitionActs(['C1'], NODES_OUTSIDE_ZONE_C)),
-      ...scheduleAt(5, crashAllActs(['C1', 'C2'])),
+      ...scheduleAt(5, crashActs(['C1', 'C2'])),
       [10, insertOrder(7, 'tea')],
       [12, sqlAct(userSessionId(2), 'cluster', insertOrderStatement(8, 'pot'))],
       [30, { op: 'crash', target: 'W' }],

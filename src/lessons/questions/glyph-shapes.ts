@@ -5,8 +5,8 @@ import type { QuestionName } from './names.ts';
  * The style of one part of an icon. The styles use the same colors and strokes as the full-size
  * pictures.
  */
-export type GlyphStyle = 'line' | 'full' | 'dead' | 'empty' | 'redo' | 'trips' | 'page';
-type GlyphPart = readonly [style: GlyphStyle, path: string, transform?: string];
+export type QuestionGlyphStyle = 'line' | 'full' | 'dead' | 'empty' | 'redo' | 'trips' | 'page';
+type GlyphPart = readonly [style: QuestionGlyphStyle, path: string, transform?: string];
 
 interface GlyphShape {
   /**
@@ -32,7 +32,7 @@ const REDO_MARKER_POSITIONS = [
   [-13.5, 23.5],
   [-27, 0],
 ] as const;
-const HEX_GRID_CELLS: readonly (readonly [GlyphStyle, offset: string])[] = [
+const HEX_GRID_CELLS: readonly (readonly [QuestionGlyphStyle, offset: string])[] = [
   ['full', '0 0'],
   ['full', '10.2 -17.8'],
   ['redo', '20.5 0'],

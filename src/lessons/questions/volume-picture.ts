@@ -4,8 +4,8 @@ import {
   drawVolumeCapacity,
   drawVolumeGroups,
   type GroupAppearance,
-  layoutVolume,
-  type VolumeLayout,
+  layoutVolumeDiagram,
+  type VolumeDiagramLayout,
   volumeBoxes,
 } from '../../graphics/scene/lesson-diagrams/volume.ts';
 import {
@@ -47,7 +47,10 @@ const groupAppearances = (moment: QuestionMoment): readonly GroupAppearance[] =>
   });
 
 /** Storage node targets come last so that they lie on top of their protection group's target. */
-function volumeHitTargets(volume: VolumeLayout, { view }: QuestionMoment): readonly HitTarget[] {
+function volumeHitTargets(
+  volume: VolumeDiagramLayout,
+  { view }: QuestionMoment,
+): readonly HitTarget[] {
   const boxes = volumeBoxes(volume, view);
   return [...groupHitTargets(boxes), ...powerHitTargets(view, boxes)];
 }
@@ -62,7 +65,7 @@ export const createVolumeRenderer = (
 ): QuestionRenderer =>
   createLayeredRenderer(measure, {
     layout: (moment, viewport) =>
-      layoutVolume(
+      layoutVolumeDiagram(
         { view: moment.view, large: focusGroupOf(moment), maxGroups: CURRENT_VOLUME_LIMIT.groups },
         viewport,
       ),

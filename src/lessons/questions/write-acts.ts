@@ -52,8 +52,11 @@ const insertStatement = (firstId: number, items: readonly string[]): Statement =
  * Returns an act that inserts one `orders` row per item, with consecutive ids starting at
  * `firstId`.
  */
-export const insertRowsAct = (endpoint: ActorId, firstId: number, items: readonly string[]): Act =>
-  consoleSqlAct(endpoint, insertStatement(firstId, items));
+export const consoleInsertOrdersAct = (
+  endpoint: ActorId,
+  firstId: number,
+  items: readonly string[],
+): Act => consoleSqlAct(endpoint, insertStatement(firstId, items));
 
 /** Returns an act that runs `statementCount` INSERT statements of `rowsPerStatement` rows each. */
 export function bulkInsertAct(

@@ -90,7 +90,7 @@ export const dropNextMessageTo = (...targets: readonly string[]): readonly Act[]
   targets.map((target) => ({ op: 'drop-next', target }));
 
 /** Crashes several storage nodes or instances at the same time. */
-export const crashAllActs = (targets: readonly string[]): readonly Act[] =>
+export const crashActs = (targets: readonly string[]): readonly Act[] =>
   targets.map((target) => ({ op: 'crash', target }));
 
 /**

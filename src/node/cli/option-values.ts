@@ -101,7 +101,7 @@ export const parseExportFormat = (text: string | undefined): TraceViewer =>
   Object.entries(TRACE_VIEWERS).find(([id]) => id === text)?.[1] ??
   throwUsageError('Specify a format: --as perfetto or --as shiviz.');
 
-export function parseSequenceSubject(options: {
+export function parseSequenceScope(options: {
   txn?: number;
   from?: Micros;
   to?: Micros;

@@ -111,7 +111,7 @@ export const CLI_COMMANDS = [
       .option(...SEED_OPTION),
     'first-write --txn 9',
     ({ seed = null, ...options }, input) => {
-      return { name: 'sequence', input, seed, subject: values.parseSequenceSubject(options) };
+      return { name: 'sequence', input, seed, subject: values.parseSequenceScope(options) };
     },
   ),
   defineCommand(

@@ -32,7 +32,7 @@ export function whyCannotRestart(view: ClusterView, id: string): string | null {
 }
 
 /** Returns the action that crashes a running node or instance, or restarts one that is down. */
-export function togglePower(view: ClusterView, node: NodeOrInstanceView): ClickAction {
+export function powerClickAction(view: ClusterView, node: NodeOrInstanceView): ClickAction {
   const { id: target } = node;
   if (isNodeRestarting(node))
     return inProgressAction(
@@ -47,7 +47,7 @@ export function togglePower(view: ClusterView, node: NodeOrInstanceView): ClickA
 }
 
 /** Returns the action that crashes an Availability Zone, or restarts it if it is down. */
-export function toggleZonePower(view: ClusterView, zone: ZoneView): ClickAction {
+export function zonePowerClickAction(view: ClusterView, zone: ZoneView): ClickAction {
   const { az } = zone;
   const { name } = zoneStatus(view, zone);
   if (name === 'restarting') return inProgressAction(`Availability Zone ${az}`);
@@ -65,10 +65,10 @@ export function clickActionFor(view: ClusterView, id: string): ClickAction {
   if (zone)
     return zoneStatus(view, zone).name === 'isolated'
       ? repairAction({ op: 'isolate-zone', az: zone.az, on: false })
-      : toggleZonePower(view, zone);
+      : zonePowerClickAction(view, zone);
   const node = findNodeOrInstance(view, id);
   if (!node) return { act: null, reason: `${id} is not part of this cluster.`, on: false };
   return nodeStatus(node).name === 'isolated'
     ? repairAction({ op: 'isolate', target: node.id, on: false })
-    : togglePower(view, node);
+    : powerClickAction(view, node);
 }

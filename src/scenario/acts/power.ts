@@ -22,7 +22,7 @@ import {
   NODE_OR_INSTANCE,
   notRunningReason,
 } from './act-definition.ts';
-import { togglePower, toggleZonePower } from './click-action.ts';
+import { powerClickAction, zonePowerClickAction } from './click-action.ts';
 import { currentDisplayName } from './current-name.ts';
 import { whyCannotAddInstance } from './preconditions.ts';
 
@@ -30,7 +30,7 @@ export function killOrRestartAction(view: ClusterView, target: ActorId | null): 
   const node = findNodeOrInstance(view, target);
   if (!node) return disabledAction('Kill', NO_SELECTION_MESSAGE);
   const name = currentDisplayName(view, node.id);
-  const toggle = togglePower(view, node);
+  const toggle = powerClickAction(view, node);
   const isDiskLost = nodeStatus(node).name === 'lost';
   const shortTitle = toggle.on ? 'Restart' : 'Kill';
   return {
@@ -43,7 +43,7 @@ export function killOrRestartAction(view: ClusterView, target: ActorId | null): 
 export function killOrRestartZoneAction(view: ClusterView, id: string | null): Action {
   const zone = findZoneView(view, id);
   if (!zone) return disabledAction('Kill an Availability Zone', NO_ZONE_SELECTED_MESSAGE);
-  const toggle = toggleZonePower(view, zone);
+  const toggle = zonePowerClickAction(view, zone);
   const shortTitle = toggle.on ? 'Restart' : 'Kill';
   return { title: `${shortTitle} Availability Zone ${zone.az}`, shortTitle, ...toggle };
 }

@@ -15,7 +15,7 @@ import type { Timeline } from '../../sim/engine/timeline.ts';
 import type { BaselineNote } from '../../sim/mysql/notes.ts';
 import { createTimeline } from '../open.ts';
 import type { Run } from '../run.ts';
-import { openMysqlTimeline } from './mirrored.ts';
+import { createMysqlTimeline } from './mirrored.ts';
 
 /**
  * Totals for one kind of write: the number of requests, the I/Os that a volume counts for them, and
@@ -159,7 +159,7 @@ function countMessage(tally: Tally, message: AuroraMessage): void {
  */
 function measureMysql(run: Run, untilUs: Micros, onEvent?: EventObserver): SystemStats {
   const tally = newTally();
-  for (const { notes, sent } of stepUntil(openMysqlTimeline(run), untilUs, onEvent)) {
+  for (const { notes, sent } of stepUntil(createMysqlTimeline(run), untilUs, onEvent)) {
     for (const { message } of sent) if (message.type === 'PAGE_READ') tally.reads++;
     for (const note of notes) countNote(tally, note);
   }

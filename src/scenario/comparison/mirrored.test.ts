@@ -4,7 +4,7 @@ import { millis } from '../../sim/engine/time.ts';
 import { whyNoMysqlCounterpart } from '../acts/acts.ts';
 import { findPreset, PRESETS } from '../presets.ts';
 import type { Run } from '../run.ts';
-import { auroraOnlyInterventions, mysqlInterventions, openMysqlTimeline } from './mirrored.ts';
+import { auroraOnlyInterventions, createMysqlTimeline, mysqlInterventions } from './mirrored.ts';
 
 const interventionAt = (ms: number, act: Act): Intervention => ({
   at: { timeUs: millis(ms), n: 2 },
@@ -48,20 +48,20 @@ it('runs that share interventions reuse their common MySQL history', () => {
   const [first] = mysqlInterventions(runOf([SLOW]));
   const forked = runOf([SLOW, CRASH]);
   expect(mysqlInterventions(forked)[0]).toBe(first);
-  const timeline = openMysqlTimeline(runOf([SLOW, ISOLATE]));
+  const timeline = createMysqlTimeline(runOf([SLOW, ISOLATE]));
   timeline.seek({ timeUs: millis(60), n: 0 });
   timeline.setInterventions(mysqlInterventions(forked));
   // The timeline has to rewind to the crash, where the two runs diverge.
   expect(timeline.position.timeUs).toBeLessThanOrEqual(CRASH.at.timeUs);
   timeline.seek({ timeUs: millis(60), n: 0 });
-  const freshTimeline = openMysqlTimeline(forked);
+  const freshTimeline = createMysqlTimeline(forked);
   freshTimeline.seek({ timeUs: millis(60), n: 0 });
   expect(timeline.hash()).toBe(freshTimeline.hash());
 });
 
 it('every preset runs on mirrored MySQL', () => {
   for (const scenario of PRESETS) {
-    const timeline = openMysqlTimeline({ scenario, seed: 1, interventions: [] });
+    const timeline = createMysqlTimeline({ scenario, seed: 1, interventions: [] });
     timeline.seek({ timeUs: millis(20), n: 0 });
     expect(timeline.position.timeUs).toBe(millis(20));
   }
@@ -70,7 +70,7 @@ it('every preset runs on mirrored MySQL', () => {
 it('mirrored MySQL runs with the maximum volume size', () => {
   const { scenario } = runOf([]);
   const config = { ...scenario.config, groups: 13_108, maxGroups: 13_108 };
-  const timeline = openMysqlTimeline({ ...runOf([]), scenario: { ...scenario, config } });
+  const timeline = createMysqlTimeline({ ...runOf([]), scenario: { ...scenario, config } });
   timeline.seek({ timeUs: millis(20), n: 0 });
   expect(timeline.count).toBeGreaterThan(50);
 });
@@ -79,7 +79,7 @@ it('older engine versions keep their recorded MySQL behavior, with the large red
   const busy = findPreset('busy')!;
   const isAsRecorded = ([2, 3, 4, 5] as const).map((engine) => {
     const scenario = { ...busy, config: { ...busy.config, engine } };
-    const timeline = openMysqlTimeline({ scenario, seed: 41, interventions: [] });
+    const timeline = createMysqlTimeline({ scenario, seed: 41, interventions: [] });
     for (let i = 0; i < 5_000; i++) timeline.stepForward();
     return timeline.hash() === '47467f9b2bbfba33';
   });

@@ -8,7 +8,7 @@ import { VOLUME_IDS } from '../../sim/mysql/topology.ts';
 import { formatTraceLine } from '../files/trace.ts';
 import { createWorld } from '../open.ts';
 import type { Run } from '../run.ts';
-import { openMysqlTimeline } from './mirrored.ts';
+import { createMysqlTimeline } from './mirrored.ts';
 
 interface IoCounts {
   readonly ios: number;
@@ -41,7 +41,7 @@ function recountAurora(run: Run, untilUs: Micros): IoCounts {
  * clients.
  */
 function recountMysql(run: Run, untilUs: Micros): IoCounts {
-  const { kernel } = openMysqlTimeline(run);
+  const { kernel } = createMysqlTimeline(run);
   const count = { ios: 0, transactions: 0 };
   for (let event = kernel.step(); event && event.timeUs <= untilUs; event = kernel.step()) {
     const { message, to } = event.envelope;

@@ -13,7 +13,7 @@ import { err, ok, type Result } from '../../sim/engine/result.ts';
 import { endOfInstant, type Micros } from '../../sim/engine/time.ts';
 import { formatCount } from '../../text/format.ts';
 import { formatPosition } from '../position.ts';
-import { formatTruncatedList, truncateText } from '../quote.ts';
+import { formatTruncatedList, truncateForQuote } from '../quote.ts';
 import type { Run } from '../run.ts';
 import { formatLsnSpan } from './arrows.ts';
 import { mermaidComment } from './mermaid-escape.ts';
@@ -149,7 +149,7 @@ class DiagramBuilder {
     const { scenario, seed } = this.#run;
     const selected = steps.reduce((sum, step) => sum + messageCountOf(step), 0);
     const comments = [
-      `Redoscope: ${truncateText(scenario.title)}, seed ${seed}, all times simulated`,
+      `Redoscope: ${truncateForQuote(scenario.title)}, seed ${seed}, all times simulated`,
       this.#title,
       this.#link.length > MAX_LINK_LENGTH
         ? 'The link to the run is too long to include here'

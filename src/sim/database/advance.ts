@@ -100,7 +100,7 @@ export function advanceStatement(
  * Arms the lock wait timeout for a session that has started to wait for a row lock. A wait can time
  * out only if it involves a console session or the session has set its own timeout.
  */
-export function armLockWaitTimeout(
+export function armLockWaitTimeoutIfEnabled(
   db: Database,
   id: SessionId,
   atUs: Micros,

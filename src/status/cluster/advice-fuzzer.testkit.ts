@@ -16,7 +16,7 @@ const driver = createCompiledDriver();
 
 const FAULT_GENERATORS: readonly f.FaultGenerator[] = [
   ...[f.crashHost, f.crashHost, f.crashHost, f.restoreHost, f.destroyHost, f.destroyRestartingHost],
-  ...[f.crashWriter, f.crashWriter, f.crashInstance, f.restoreInstance, f.crashReplica],
+  ...[f.crashWriter, f.crashWriter, f.crashRandomInstance, f.restoreRandomInstance, f.crashReplica],
   ...[
     f.crashZone,
     f.crashZone,
@@ -32,7 +32,7 @@ const FAULT_GENERATORS: readonly f.FaultGenerator[] = [
     f.patchHostOrZone,
     f.toggleExtendedZoneLoss,
     f.growVolume,
-    f.corruptPage,
+    f.corruptRandomPage,
   ],
   ...[
     f.toggleSlowNode,

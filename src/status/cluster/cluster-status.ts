@@ -9,7 +9,7 @@
  */
 import type { FailureDetectionConfig } from '../../sim/aurora/settings/config.ts';
 import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
-import { minHealthyGroup } from '../components/groups.ts';
+import { findLeastHealthyGroup } from '../components/groups.ts';
 import { classifyWriter } from './classify.ts';
 import { describeClientReconnect } from './describe-clients.ts';
 import { describeFailoverReadiness } from './describe-failover-readiness.ts';
@@ -36,7 +36,7 @@ export function describeClusterStatus(
   const group =
     maxShortfall > 0
       ? view.groups[shortfalls.indexOf(maxShortfall)]
-      : (selectedGroup ?? minHealthyGroup(view));
+      : (selectedGroup ?? findLeastHealthyGroup(view));
   if (!group) return null;
   const context = { view, detection, writer, group, quorumShortfall: maxShortfall };
   const simulated = describeInjectedFault(context);

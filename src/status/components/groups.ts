@@ -27,7 +27,7 @@ export const groupHealthScore = ({ readsOk, writesOk, healthy }: GroupHealth): n
  * Returns the least healthy protection group, which determines the health of the whole volume. Ties
  * go to the first group.
  */
-export function minHealthyGroup(view: ClusterView): GroupView | null {
+export function findLeastHealthyGroup(view: ClusterView): GroupView | null {
   let worst: GroupView | null = null;
   for (const group of view.groups) {
     if (worst === null || groupHealthScore(group) < groupHealthScore(worst)) worst = group;

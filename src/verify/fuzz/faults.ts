@@ -55,8 +55,8 @@ export const destroyRestartingHost: FaultGenerator = (rng, cluster) => {
 };
 export const crashWriter = onRandomTarget(writerOnly, crash);
 export const restoreWriter = onRandomTarget(writerOnly, restore);
-export const crashInstance = onRandomTarget(allInstanceIds, crash);
-export const restoreInstance = onRandomTarget(allInstanceIds, restore);
+export const crashRandomInstance = onRandomTarget(allInstanceIds, crash);
+export const restoreRandomInstance = onRandomTarget(allInstanceIds, restore);
 export const crashReplica = onRandomTarget(replicaIds, crash);
 export const restoreReplica = onRandomTarget(replicaIds, restore);
 
@@ -187,7 +187,7 @@ export const growVolume: FaultGenerator = () => [{ op: 'grow' }];
 export const restoreVolume: FaultGenerator = (rng) => [
   { op: 'restore-volume', toUs: millis(rng.below(100)) },
 ];
-export const corruptPage: FaultGenerator = (rng, cluster) => [
+export const corruptRandomPage: FaultGenerator = (rng, cluster) => [
   {
     op: 'corrupt',
     target: randomSegment(rng, cluster),

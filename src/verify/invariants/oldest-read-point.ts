@@ -1,4 +1,4 @@
-import { oldestReadPoint as oldestOfReplica } from '../../sim/aurora/replica/replica-stream.ts';
+import { oldestReplicaReadPoint as oldestOfReplica } from '../../sim/aurora/replica/replica-stream.ts';
 import { getStorageNode } from '../../sim/aurora/view/view-actors.ts';
 import type { Lsn } from '../../sim/database/ids.ts';
 import { oldestReadPoint as oldestOfDatabase } from '../../sim/database/purge.ts';

@@ -10,7 +10,7 @@ import { layoutInstanceCard } from '../../graphics/scene/landing/instance-card.t
 import type { LandingMoment } from '../../graphics/scene/landing/landing-moment.ts';
 import { createLandingScene } from '../../graphics/scene/landing/landing-scene.ts';
 import { layoutLanding } from '../../graphics/scene/landing/layout.ts';
-import { clusterTopologyOf, layoutCluster } from '../../graphics/scene/layout/layout.ts';
+import { layoutCluster, layoutTopologyOf } from '../../graphics/scene/layout/layout.ts';
 import { estimateTextWidth } from '../../graphics/scene/measure.testkit.ts';
 import { LIGHT_WORKLOAD } from '../../scenario/demonstrations/base-config.ts';
 import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
@@ -71,7 +71,7 @@ function badgeText(scene: Scene, id: string): string {
 }
 
 function workbenchScene(view: ClusterView): Scene {
-  const layout = layoutCluster(clusterTopologyOf(view), VIEWPORT, {
+  const layout = layoutCluster(layoutTopologyOf(view), VIEWPORT, {
     coarsePointer: false,
     focusGroup: 0,
   });

@@ -4,7 +4,7 @@ import {
   replayWithCurrentEngine,
 } from '../../app/run/current-engine.ts';
 import { BackgroundChecker } from '../../app/selectors/background-checker.ts';
-import { EngineFaultChecker } from '../../app/selectors/engine-fault-checker.ts';
+import { OlderEngineFaultChecker } from '../../app/selectors/engine-fault-checker.ts';
 import { createButton, createElement } from '../../graphics/host/dom.ts';
 import styles from './embed.module.css';
 
@@ -35,5 +35,5 @@ export function mountOlderEngineNotice(
     else notice.remove();
   };
   const checker: BackgroundChecker = new BackgroundChecker({ player, frames, onChange });
-  checker.setCheckerClass(EngineFaultChecker);
+  checker.setCheckerClass(OlderEngineFaultChecker);
 }

@@ -1,13 +1,17 @@
 import type { GuideGlyphName } from '../../lessons/papers/paper-claim.ts';
 import {
-  type GlyphStyle,
   QUESTION_GLYPHS,
+  type QuestionGlyphStyle,
   rectPath,
   segmentSectorsPath,
 } from '../../lessons/questions/glyph-shapes.ts';
 import type { QuestionName } from '../../lessons/questions/names.ts';
 
-type GlyphPath = readonly [style: GlyphStyle | 'ack' | 'gray', path: string, transform?: string];
+type GlyphPath = readonly [
+  style: QuestionGlyphStyle | 'ack' | 'gray',
+  path: string,
+  transform?: string,
+];
 
 const pillPath = (x: number, y: number, w: number, r = 8): string =>
   `M${x + r} ${y}h${w - 2 * r}a${r} ${r} 0 0 1 0 ${2 * r}h${2 * r - w}a${r} ${r} 0 0 1 0 ${-2 * r}z`;

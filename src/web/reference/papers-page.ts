@@ -1,6 +1,9 @@
 import { escapeXml } from '../../graphics/render/escape-xml.ts';
 import { APPENDIX_TITLES, MISCONCEPTIONS_INTRO } from '../../lessons/contents.ts';
-import { SYSTEM_COMPARISONS, type SystemComparison } from '../../lessons/papers/comparisons.ts';
+import {
+  RELATED_SYSTEM_COMPARISONS,
+  type RelatedSystemComparison,
+} from '../../lessons/papers/comparisons.ts';
 import { PAPER_GUIDE, type PaperGuideRow } from '../../lessons/papers/guide.ts';
 import { PAPERS, type PaperYear } from '../../lessons/papers/papers.ts';
 import { plural } from '../../text/format.ts';
@@ -36,7 +39,7 @@ ${rows.map((row) => rowHtml(row, linkTerms)).join('\n')}
 </section>`;
 }
 
-const comparisonHtml = ({ id, title, text, sources }: SystemComparison): string =>
+const comparisonHtml = ({ id, title, text, sources }: RelatedSystemComparison): string =>
   `<article id="${id}">
 <h3>${escapeXml(title)}</h3>
 <p>${createTermLinker()(text)}</p>
@@ -64,7 +67,7 @@ ${misconceptionListHtml(({ shownIn }) => `./#ch=${shownIn}`)}
 <h2 id="other-systems-title">${COMPARISONS_TITLE}</h2>
 <p class="subtitle">Redoscope does not simulate these systems. Statements about Aurora come from the two papers.</p>
 <div class="systems">
-${SYSTEM_COMPARISONS.map(comparisonHtml).join('\n')}
+${RELATED_SYSTEM_COMPARISONS.map(comparisonHtml).join('\n')}
 </div>
 </section>`,
   );

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { escapeXml } from '../../graphics/render/escape-xml.ts';
 import { MISCONCEPTIONS } from '../../lessons/articles/misconceptions.ts';
 import { GLOSSARY, glossaryAnchor, isTermKey } from '../../lessons/glossary/glossary.ts';
-import { SYSTEM_COMPARISONS } from '../../lessons/papers/comparisons.ts';
+import { RELATED_SYSTEM_COMPARISONS } from '../../lessons/papers/comparisons.ts';
 import { PAPER_GUIDE } from '../../lessons/papers/guide.ts';
 import { glossaryPage } from './glossary-page.ts';
 import { papersPage } from './papers-page.ts';
@@ -49,7 +49,7 @@ it('shows each row of the guide with a link to its run', () => {
 it('shows each misconception and each comparison with its sources', () => {
   for (const { id, claim, correction, source, shownIn } of MISCONCEPTIONS)
     expectEntry(papers, `read-${id}`, [claim, correction, source, `./#ch=${shownIn}`]);
-  for (const { id, title, text, sources } of SYSTEM_COMPARISONS)
+  for (const { id, title, text, sources } of RELATED_SYSTEM_COMPARISONS)
     expectEntry(papers, id, [title, text, ...sources.map(({ url }) => url)]);
 });
 

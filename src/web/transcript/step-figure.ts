@@ -10,7 +10,7 @@ import {
 } from '../../graphics/scene/drawing/display-options.ts';
 import type { Viewport } from '../../graphics/scene/drawing/picture.ts';
 import { buildFleetPicture } from '../../graphics/scene/fleet/fleet-picture.ts';
-import { clusterTopologyOf, layoutCluster } from '../../graphics/scene/layout/layout.ts';
+import { layoutCluster, layoutTopologyOf } from '../../graphics/scene/layout/layout.ts';
 import { renderLogPicture } from '../../graphics/scene/log/log-picture.ts';
 import { renderChartGrid } from '../../graphics/scene/metrics/metrics-picture.ts';
 import { buildMetricsPlots } from '../../graphics/scene/metrics/plots.ts';
@@ -114,7 +114,7 @@ function buildClusterFigure(
   theme: ColorScheme,
   viewport: Viewport,
 ): Scene {
-  const layout = layoutCluster(clusterTopologyOf(view), viewport, {
+  const layout = layoutCluster(layoutTopologyOf(view), viewport, {
     coarsePointer: false,
     focusGroup: group,
   });

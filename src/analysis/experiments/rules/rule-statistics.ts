@@ -1,5 +1,5 @@
 import type { Micros } from '../../../sim/engine/time.ts';
-import { histogramEntries, totalCount } from '../../history/metrics/histogram.ts';
+import { histogramEntries, histogramValueCount } from '../../history/metrics/histogram.ts';
 import { STUDENT_T_95 } from '../samples.ts';
 import { mergeSamples, type QuorumRuleResult, type RuleSample } from './rules-experiment.ts';
 
@@ -41,7 +41,8 @@ const standardErrorOfSum = (differences: readonly number[]): number => {
   return Math.sqrt((squares * differences.length) / (differences.length - 1));
 };
 
-const countCommits = ({ waits, unanswered }: RuleSample): number => totalCount(waits) + unanswered;
+const countCommits = ({ waits, unanswered }: RuleSample): number =>
+  histogramValueCount(waits) + unanswered;
 
 type HistogramEntries = ReturnType<typeof histogramEntries>;
 

@@ -2,7 +2,7 @@ import type { AuroraEnvelope, AuroraEvent } from '../../../sim/aurora/aurora-eve
 import type { LogRecord } from '../../../sim/aurora/volume/record.ts';
 import { recordBytes } from '../../../sim/aurora/volume/record-bytes.ts';
 import type { Micros, Position } from '../../../sim/engine/time.ts';
-import { type CommitLifecycle, CommitTracker } from './commit-tracker.ts';
+import { type CommitLifecycle, CommitLifecycleTracker } from './commit-tracker.ts';
 
 /** Cumulative message counts since the first event that was read. */
 export interface MessageTraffic {
@@ -43,7 +43,7 @@ const MAX_COMMITS = 1_000;
  * traffic at that time.
  */
 export class AckedCommitHistory {
-  readonly #tracker = new CommitTracker();
+  readonly #tracker = new CommitLifecycleTracker();
   #all: AckedCommit[] = [];
   #fromUs: Micros = 0;
   #stored = 0;

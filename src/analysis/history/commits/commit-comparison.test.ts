@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
-import { openMysqlTimeline } from '../../../scenario/comparison/mirrored.ts';
+import { createMysqlTimeline } from '../../../scenario/comparison/mirrored.ts';
 import { createTimeline } from '../../../scenario/open.ts';
 import { findPreset } from '../../../scenario/presets.ts';
 import type { Run } from '../../../scenario/run.ts';
@@ -42,7 +42,7 @@ function readBothHistories(run: Run, untilUs: number) {
   const aurora = new AuroraCommitHistory();
   const mysql = new MysqlCommitHistory();
   for (const event of eventsUntil(createTimeline(run), untilUs)) aurora.read(event);
-  for (const event of eventsUntil(openMysqlTimeline(run), untilUs)) mysql.read(event);
+  for (const event of eventsUntil(createMysqlTimeline(run), untilUs)) mysql.read(event);
   return { aurora, mysql };
 }
 
@@ -78,10 +78,12 @@ describe('the same workload on Aurora and mirrored MySQL', () => {
           script.toSorted(([a], [b]) => a - b),
           seed,
         );
-        const submissions = submissionsIn(eventsUntil(openMysqlTimeline(run), millis(70)));
+        const submissions = submissionsIn(eventsUntil(createMysqlTimeline(run), millis(70)));
         expect(submissions.length).toBeGreaterThan(10);
         expect(submissionsIn(eventsUntil(createTimeline(run), millis(70)))).toEqual(submissions);
-        expect(submissionsIn(eventsUntil(openMysqlTimeline(run), millis(70)))).toEqual(submissions);
+        expect(submissionsIn(eventsUntil(createMysqlTimeline(run), millis(70)))).toEqual(
+          submissions,
+        );
       }),
       { numRuns: 12 },
     );
@@ -166,7 +168,10 @@ describe('a history that starts mid-run', () => {
     [
       'mirrored MySQL',
       () =>
-        readFullAndPartial(openMysqlTimeline(runOf('first-write')), () => new MysqlCommitHistory()),
+        readFullAndPartial(
+          createMysqlTimeline(runOf('first-write')),
+          () => new MysqlCommitHistory(),
+        ),
     ],
   ] as const)('is marked as incomplete for %s', (_, read) => {
     const [full, partial] = read();

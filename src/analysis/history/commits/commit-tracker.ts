@@ -82,7 +82,7 @@ const MAX_AWAITING_ACKS = 128;
  * Tracks each commit through its acks, its write quorum and the VDL, until the client is
  * acknowledged.
  */
-export class CommitTracker {
+export class CommitLifecycleTracker {
   #all: MutableCommit[] = [];
   /** Commits that have been neither acknowledged nor interrupted, by LSN. */
   readonly #pending = new Map<Lsn, MutableCommit>();

@@ -272,5 +272,5 @@ export function computeHostLossImpact(
   return { histogram, segments, minCopies: histogram.findIndex((count) => count > 0) };
 }
 
-export const hostsInZone = (fleet: StorageFleet, az: Az): readonly FleetHost[] =>
+export const fleetHostsInZone = (fleet: StorageFleet, az: Az): readonly FleetHost[] =>
   fleet.hosts.filter((host) => host.az === az);

@@ -45,7 +45,10 @@ const NODE_STATES: Readonly<Record<NoteOf<'node'>['state'], string>> = {
  * Describes a note as an event local to one actor. Returns null if the note is already visible as a
  * message, or is not worth showing.
  */
-export function describeLocalEvent(note: AuroraNote, actor: ActorId): LocalEventDescription | null {
+export function describeNoteAsLocalEvent(
+  note: AuroraNote,
+  actor: ActorId,
+): LocalEventDescription | null {
   return (
     describeStorageNote(note) ??
     describeWriteNote(note) ??

@@ -13,10 +13,10 @@ import type { TxnId } from '../../../sim/database/ids.ts';
 import type { ActorId } from '../../../sim/engine/effect.ts';
 import type { Micros } from '../../../sim/engine/time.ts';
 import { isDownOrDestroyed, isUp, type WithNodeState } from '../../../status/components/nodes.ts';
-import { type CommitLifecycle, CommitTracker } from '../commits/commit-tracker.ts';
+import { type CommitLifecycle, CommitLifecycleTracker } from '../commits/commit-tracker.ts';
 import { type CausalCone, causalConeOfEvent, causalConeOfMessage } from './causal-cone.ts';
 import { networkDistance } from './distance.ts';
-import { describeLocalEvent } from './local-events.ts';
+import { describeNoteAsLocalEvent } from './local-events.ts';
 import { MedianDelayTracker } from './median-delay.ts';
 import type { ActorLocalEvent, NodeOutage, SentMessage } from './message.ts';
 
@@ -55,7 +55,7 @@ export class MessageHistory {
   /** The longest transit time of any message so far. */
   #maxTransitUs = 0;
   readonly #inFlight = new Map<number, MutableMessage>();
-  readonly #commits = new CommitTracker();
+  readonly #commits = new CommitLifecycleTracker();
   readonly #delays = new MedianDelayTracker();
   /**
    * Caches causal cones, because the diagram requests them on every frame and past events do not
@@ -213,7 +213,7 @@ export class MessageHistory {
     if (note.type === 'node') this.#trackOutage(note.host, note, atUs);
     if (note.type === 'instance') this.#trackOutage(note.instance, note, atUs);
     if (note.type === 'volume-opened') this.#trackOutage(note.instance, { state: 'up' }, atUs);
-    const description = describeLocalEvent(note, actor);
+    const description = describeNoteAsLocalEvent(note, actor);
     if (description === null) return;
     this.#markActive(atUs, atUs);
     this.#events.push({ id, n, atUs, actor, lsn: null, page: null, ...description });

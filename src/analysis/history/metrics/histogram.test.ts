@@ -3,8 +3,8 @@ import {
   addToHistogram,
   type Histogram,
   histogramQuantiles,
+  histogramValueCount,
   mergeHistogram,
-  totalCount,
 } from './histogram.ts';
 
 const histogramOf = (values: readonly number[]): Histogram => {
@@ -39,7 +39,7 @@ describe('a histogram', () => {
     const merged = histogramOf(values.slice(0, 200));
     mergeHistogram(merged, histogramOf(values.slice(200)));
     expect(merged).toEqual(histogramOf(values));
-    expect(totalCount(merged)).toBe(500);
+    expect(histogramValueCount(merged)).toBe(500);
   });
 
   it('returns null quantiles when empty', () => {

@@ -37,7 +37,7 @@ export function mergeHistogram(histogram: Histogram, source: Histogram): void {
 }
 
 /** Returns the number of values in the histogram. */
-export function totalCount(histogram: Histogram): number {
+export function histogramValueCount(histogram: Histogram): number {
   let total = 0;
   for (const count of histogram.values()) total += count;
   return total;
@@ -62,7 +62,7 @@ export function histogramQuantiles(
   histogram: Histogram,
   levels: readonly number[],
 ): readonly number[] | null {
-  const total = totalCount(histogram);
+  const total = histogramValueCount(histogram);
   if (total === 0) return null;
   const values = histogramEntries(histogram);
   return levels.map((level) => {

@@ -1,6 +1,6 @@
 import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { Micros, Position } from '../../../sim/engine/time.ts';
-import { type CommitLifecycle, CommitTracker } from '../commits/commit-tracker.ts';
+import { type CommitLifecycle, CommitLifecycleTracker } from '../commits/commit-tracker.ts';
 import { addToHistogram, type Histogram, mergeHistogram } from './histogram.ts';
 
 /**
@@ -81,7 +81,7 @@ export const simulationEndUs = ({ toUs }: TimeSlices): Micros => toUs + LATE_ACK
 export class LatencyCollector {
   readonly #slices: TimeSlices;
   readonly #histograms: LatencyHistograms;
-  readonly #tracker = new CommitTracker();
+  readonly #tracker = new CommitLifecycleTracker();
   readonly #ackedCommits: CommitLifecycle[] = [];
 
   constructor(slices: TimeSlices, latencies: LatencyHistograms) {

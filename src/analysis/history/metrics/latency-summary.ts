@@ -1,5 +1,10 @@
 import type { Micros } from '../../../sim/engine/time.ts';
-import { type Histogram, histogramQuantiles, mergeHistogram, totalCount } from './histogram.ts';
+import {
+  type Histogram,
+  histogramQuantiles,
+  histogramValueCount,
+  mergeHistogram,
+} from './histogram.ts';
 import type { LatencyHistograms, TimeSlices } from './latency-histograms.ts';
 
 /** The percentiles of a latency distribution, in microseconds. */
@@ -65,7 +70,7 @@ function mergeAll(series: readonly Histogram[]): Histogram {
 function percentilesOf(histogram: Histogram): LatencyPercentiles | null {
   const [p5Us = 0, p50Us = 0, p95Us = 0, p99Us = 0] =
     histogramQuantiles(histogram, [0.05, 0.5, 0.95, 0.99]) ?? [];
-  const count = totalCount(histogram);
+  const count = histogramValueCount(histogram);
   return count === 0 ? null : { p5Us, p50Us, p95Us, p99Us, count };
 }
 

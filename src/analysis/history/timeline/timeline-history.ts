@@ -17,11 +17,11 @@ import { isZoneDown } from '../../../status/components/zones.ts';
 import { DownsampledTimestamps } from './downsampled-times.ts';
 import { SpanTracker, type TimeSpan } from './spans.ts';
 import {
-  type ClusterTopology,
   computeAvailability,
   initialVolumeStatus,
   type VolumeAvailability,
   type VolumeStatus,
+  type VolumeTopologyConfig,
   volumeStatusAfterEvent,
   volumeStatusFromView,
 } from './volume-status.ts';
@@ -81,12 +81,12 @@ export class TimelineHistory implements TimelineData {
   readonly commits = new DownsampledTimestamps();
   readonly keyEvents = new DownsampledTimestamps();
   readonly #spans = new SpanTracker<IncidentKind>();
-  readonly #topology: ClusterTopology;
+  readonly #topology: VolumeTopologyConfig;
   #changes: StatusChange[];
   #epochs: VolumeEpochMarker[] = [];
   #gaps: HistoryGap[] = [];
 
-  constructor(topology: ClusterTopology) {
+  constructor(topology: VolumeTopologyConfig) {
     this.#topology = topology;
     const status = initialVolumeStatus(topology);
     this.#changes = [{ fromUs: 0, status, ...computeAvailability(status, topology) }];

@@ -36,7 +36,7 @@ import type { ActorId } from '../../../sim/engine/effect.ts';
 import { isUp } from '../../../status/components/nodes.ts';
 
 /** The cluster settings that determine the members and quorums of each protection group. */
-export type ClusterTopology = Pick<
+export type VolumeTopologyConfig = Pick<
   ClusterConfig,
   'hostsPerZone' | 'groups' | 'quorumModel' | 'mutations' | 'replicas'
 >;
@@ -65,7 +65,7 @@ export interface VolumeStatus {
 }
 
 /** Returns the status at the start of a run, when all segments and instances are healthy. */
-export function initialVolumeStatus(topology: ClusterTopology): VolumeStatus {
+export function initialVolumeStatus(topology: VolumeTopologyConfig): VolumeStatus {
   const groups = Array.from({ length: topology.groups }, (_, group) => group);
   const replicas = Array.from({ length: topology.replicas }, (_, index) => replicaId(index));
   return {
@@ -84,7 +84,10 @@ export function initialVolumeStatus(topology: ClusterTopology): VolumeStatus {
  * Derives the status from a cluster view. Pending quorum model changes are omitted, because the
  * view does not expose them.
  */
-export function volumeStatusFromView(view: ClusterView, topology: ClusterTopology): VolumeStatus {
+export function volumeStatusFromView(
+  view: ClusterView,
+  topology: VolumeTopologyConfig,
+): VolumeStatus {
   const { groups, hosts, instances, control } = view;
   const segments = groups.flatMap((group) => group.segments);
   const running = instances.filter(isUp);
@@ -104,7 +107,7 @@ export function volumeStatusFromView(view: ClusterView, topology: ClusterTopolog
 
 function membershipFromView(
   { id, membershipEpoch, places }: GroupView,
-  topology: ClusterTopology,
+  topology: VolumeTopologyConfig,
 ): Membership {
   const away = places.flatMap(({ slot, struck }) => (struck ? [slot] : []));
   const model =
@@ -135,7 +138,7 @@ function membershipFromView(
 export function volumeStatusAfterEvent(
   before: VolumeStatus,
   { envelope, notes }: AuroraEvent,
-  topology: ClusterTopology,
+  topology: VolumeTopologyConfig,
 ) {
   let after = before;
   if (envelope.type === 'EXTENDED_LOSS') after = { ...after, excludedZone: envelope.message.az };
@@ -146,7 +149,7 @@ export function volumeStatusAfterEvent(
 function applyNote(
   before: VolumeStatus,
   note: AuroraNote,
-  topology: ClusterTopology,
+  topology: VolumeTopologyConfig,
 ): VolumeStatus {
   switch (note.type) {
     case 'segment-state':
@@ -319,7 +322,7 @@ const worseLevel = (a: AvailabilityLevel, b: AvailabilityLevel): AvailabilityLev
 /** Computes the volume's read and write availability from its status. */
 export function computeAvailability(
   status: VolumeStatus,
-  { hostsPerZone }: ClusterTopology,
+  { hostsPerZone }: VolumeTopologyConfig,
 ): VolumeAvailability {
   const isReachable = (id: SegmentId): boolean =>
     !status.unavailable.has(id) &&

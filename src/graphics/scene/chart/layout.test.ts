@@ -16,11 +16,11 @@ import {
   flattenChartStates,
 } from '../../../sim/aurora/view/view-chart.ts';
 import {
-  type ChartLayout,
-  layoutChart,
+  layoutStatechart,
   roundedArrowPath,
   STATE_HEADER_HEIGHT_PX,
   STATE_LINE_HEIGHT_PX,
+  type StatechartLayout,
 } from './layout.ts';
 
 const MACHINES = [
@@ -65,7 +65,7 @@ interface Rect {
 }
 
 /** Returns the bounds of all text: state names, internal events and transition labels. */
-const textBoundsOf = ({ boxes, labels }: ChartLayout): readonly Rect[] => [
+const textBoundsOf = ({ boxes, labels }: StatechartLayout): readonly Rect[] => [
   ...boxes.map(({ name, x, y, w }) => ({
     name,
     x: x + 1,
@@ -93,7 +93,7 @@ const isCrossed = (rect: Rect, [x1, y1]: Point, [x2, y2]: Point): boolean =>
   Math.min(y1, y2) < rect.y + rect.h &&
   Math.max(y1, y2) > rect.y;
 
-function crossings(layout: ChartLayout): readonly string[] {
+function crossings(layout: StatechartLayout): readonly string[] {
   return layout.arrows.flatMap(({ points, lines }) =>
     points.slice(1).flatMap((point, i) => {
       return textBoundsOf(layout)
@@ -107,7 +107,7 @@ describe('layoutChart', () => {
   for (const machine of MACHINES) {
     it(`draws every transition of ${machine.id} as an arrow`, () => {
       const [view] = viewsOfAllStates(machine);
-      const { arrows, boxes } = layoutChart(view!, 'whole');
+      const { arrows, boxes } = layoutStatechart(view!, 'whole');
       const drawn = arrows.flatMap(({ from, to, events }) =>
         events.map((e) => `${from} ${e} ${to}`),
       );
@@ -122,8 +122,8 @@ describe('layoutChart', () => {
 
     it(`routes no arrow of ${machine.id} through text, and fits the inspector`, () => {
       for (const view of viewsOfAllStates(machine)) {
-        expect(crossings(layoutChart(view, 'whole'))).toEqual([]);
-        const here = layoutChart(view, 'here', 268);
+        expect(crossings(layoutStatechart(view, 'whole'))).toEqual([]);
+        const here = layoutStatechart(view, 'here', 268);
         expect(crossings(here)).toEqual([]);
         expect(here.widthPx).toBeLessThanOrEqual(292);
       }
@@ -131,7 +131,7 @@ describe('layoutChart', () => {
 
     it(`keeps the states of ${machine.id} inside their parents and everything within bounds`, () => {
       for (const view of viewsOfAllStates(machine)) {
-        const { boxes, arrows, widthPx, heightPx } = layoutChart(view, 'whole');
+        const { boxes, arrows, widthPx, heightPx } = layoutStatechart(view, 'whole');
         for (const { path, x, y, w, h } of boxes) {
           const outer = boxes.find((box) => path.startsWith(`${box.path}.`));
           const bounds = outer ?? { x: 0, y: 0, w: widthPx, h: heightPx };
@@ -152,7 +152,7 @@ describe('layoutChart', () => {
       const view = viewsOfAllStates(storageNodeMachine).find(({ active }) =>
         active.includes('up'),
       )!;
-      const { widthPx, heightPx, boxes, labels, arrows } = layoutChart(view, detail);
+      const { widthPx, heightPx, boxes, labels, arrows } = layoutStatechart(view, detail);
       const lines = [
         `${widthPx} × ${heightPx}`,
         ...boxes.map(
@@ -170,7 +170,7 @@ describe('layoutChart', () => {
 
   it('places parallel regions side by side', () => {
     const [view] = viewsOfAllStates(storageNodeMachine);
-    const { boxes } = layoutChart(view!, 'whole');
+    const { boxes } = layoutStatechart(view!, 'whole');
     const [speed, link] = ['up.speed', 'up.link'].map(
       (path) => boxes.find((b) => b.path === path)!,
     );
@@ -182,7 +182,7 @@ describe('layoutChart', () => {
     const view = viewsOfAllStates(writerMachine).find(({ active }) =>
       active.includes('restarting'),
     )!;
-    const { boxes, arrows } = layoutChart(view, 'here');
+    const { boxes, arrows } = layoutStatechart(view, 'here');
     expect(boxes.find(({ path }) => path === 'recovering')?.hiddenCount).toBe(5);
     expect(arrows.map(({ to }) => to).toSorted()).toEqual(['attaching', 'down', 'recovering']);
     expect(arrows.every(({ isActive }) => isActive)).toBe(true);
@@ -190,9 +190,9 @@ describe('layoutChart', () => {
 
   it('is deterministic and produces valid arrow paths', () => {
     const [view] = viewsOfAllStates(writerMachine);
-    expect(layoutChart(view!, 'whole')).toEqual(layoutChart(view!, 'whole'));
+    expect(layoutStatechart(view!, 'whole')).toEqual(layoutStatechart(view!, 'whole'));
     // The first and last lines are horizontal.
-    for (const arrow of layoutChart(view!, 'whole').arrows)
+    for (const arrow of layoutStatechart(view!, 'whole').arrows)
       expect(roundedArrowPath(arrow)).toMatch(/^M[\d.]+,([\d.]+)L[\d.]+,\1Q.*,([\d.]+)L[\d.]+,\2$/);
   });
 });

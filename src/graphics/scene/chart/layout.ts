@@ -1,7 +1,7 @@
 /**
  * Lays out an actor's XState machine as a statechart diagram for the inspector.
  *
- * `tree.ts` selects the states and transitions to show. `layoutChart` measures that tree bottom-up
+ * `tree.ts` selects the states and transitions to show. `layoutStatechart` measures that tree bottom-up
  * and places it top-down: child states are stacked vertically, and parallel regions sit side by
  * side. Arrows run in vertical lanes, in the gutters to the left and right of the states. Text
  * widths are estimated from character counts, so the layout needs no DOM.
@@ -53,7 +53,7 @@ export interface ChartArrow extends TransitionGroup {
 }
 
 /** The positions of a statechart's states, labels and arrows. The layout is deterministic. */
-export interface ChartLayout {
+export interface StatechartLayout {
   readonly widthPx: number;
   readonly heightPx: number;
   readonly boxes: readonly StateBox[];
@@ -97,12 +97,12 @@ interface MeasuredState {
  * Lays out a statechart, with states stacked vertically, parallel regions side by side, and arrows
  * in the side gutters.
  */
-export function layoutChart(
+export function layoutStatechart(
   view: ChartView,
   detail: ChartDetail,
   minWidthPx = 0,
   taken: TakenTransition | null = null,
-): ChartLayout {
+): StatechartLayout {
   const root = buildStateTree(view, detail, taken);
   const visiblePaths = new Set(collectPaths(root));
   const transitions = collectTransitions(root).map((transition) => ({

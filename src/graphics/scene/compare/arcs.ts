@@ -7,7 +7,7 @@ import type { CommitWaterfall, WaterfallBar } from './waterfall.ts';
  * An arc that represents an Aurora round trip (above the time axis) or a MySQL hop (below it), with
  * its bounding box and the bars it covers.
  */
-export interface LatencyArc extends Rect {
+export interface WaterfallArc extends Rect {
   readonly bars: readonly WaterfallBar[];
   /** True if the arc ends after the write quorum was reached, so the commit did not wait for it. */
   readonly isLate: boolean;
@@ -28,7 +28,7 @@ interface ArcBaseline {
 export const roundTripArcs = (
   waterfall: CommitWaterfall,
   baseline: ArcBaseline,
-): readonly LatencyArc[] =>
+): readonly WaterfallArc[] =>
   buildArcs(
     groups(transferBars(waterfall), ({ lane }) => lane)
       .map(([, bars]) => bars)
@@ -38,7 +38,10 @@ export const roundTripArcs = (
   );
 
 /** Returns one arc for each hop of a MySQL commit. */
-export const hopArcs = (waterfall: CommitWaterfall, baseline: ArcBaseline): readonly LatencyArc[] =>
+export const hopArcs = (
+  waterfall: CommitWaterfall,
+  baseline: ArcBaseline,
+): readonly WaterfallArc[] =>
   buildArcs(
     transferBars(waterfall).map((bar) => [bar]),
     waterfall.waitedUs,
@@ -56,7 +59,7 @@ function buildArcs(
   barGroups: readonly (readonly WaterfallBar[])[],
   endUs: Micros,
   { y, heightPx, xOf }: ArcBaseline,
-): readonly LatencyArc[] {
+): readonly WaterfallArc[] {
   const spans = barGroups.map((bars) => ({
     bars,
     fromUs: bars[0]?.fromUs ?? 0,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { AuroraCommitHistory } from '../../../analysis/history/commits/aurora-commits.ts';
 import { MysqlCommitHistory } from '../../../analysis/history/commits/mysql-commits.ts';
-import { openMysqlTimeline } from '../../../scenario/comparison/mirrored.ts';
+import { createMysqlTimeline } from '../../../scenario/comparison/mirrored.ts';
 import { createTimeline } from '../../../scenario/open.ts';
 import { findPreset } from '../../../scenario/presets.ts';
 import type { Run } from '../../../scenario/run.ts';
@@ -58,7 +58,7 @@ function momentAt(ms: number, acts: readonly (readonly [ms: number, act: Act])[]
 function simulateBoth(ms: number, acts: readonly (readonly [ms: number, act: Act])[]) {
   const run = runOf(acts);
   const [aurora, mysql] = [new AuroraCommitHistory(), new MysqlCommitHistory()];
-  const [cluster, pair] = [createTimeline(run), openMysqlTimeline(run)];
+  const [cluster, pair] = [createTimeline(run), createMysqlTimeline(run)];
   readTo(cluster, ms, aurora);
   readTo(pair, ms, mysql);
   const both = { aurora, mysql };

@@ -17,7 +17,7 @@ import { drawQuorumBadge } from '../drawing/quorum-badge.ts';
 import type { Micros } from '../drawing/view-types.ts';
 import { formatLatency, niceTickStep } from '../metrics/axis-format.ts';
 import { canvasFonts, createCanvasFont } from '../theme/fonts.ts';
-import { hopArcs, type LatencyArc, roundTripArcs } from './arcs.ts';
+import { hopArcs, roundTripArcs, type WaterfallArc } from './arcs.ts';
 import {
   type ComparedSystem,
   type ComparisonMoment,
@@ -92,14 +92,14 @@ export function buildComparisonPicture(
   return { scene, moment, hitTargets, description: comparisonHeadline(moment) };
 }
 
-const arcHitTarget = ({ bars, x, y, w, h }: LatencyArc, txn = 0): HitTarget => ({
+const arcHitTarget = ({ bars, x, y, w, h }: WaterfallArc, txn = 0): HitTarget => ({
   id: bars[0]?.id ?? '',
   name: `${bars.map(({ description }) => description).join('. ')} (simulated).`,
   entity: { kind: 'transaction', id: String(txn) },
   ...rect(x, y, w, h),
 });
 
-function drawRoundTrips(pen: Pen, trips: readonly LatencyArc[]): void {
+function drawRoundTrips(pen: Pen, trips: readonly WaterfallArc[]): void {
   const { colors } = pen;
   for (const { bars, d, isLate } of trips) {
     const [{ id = '', critical = false } = {}] = bars;
@@ -117,7 +117,7 @@ function drawRoundTrips(pen: Pen, trips: readonly LatencyArc[]): void {
 
 const STEP_NAMES = ['EBS', 'mirror', 'standby', 'EBS', 'mirror', 'ack'];
 
-function drawHops(pen: Pen, hops: readonly LatencyArc[], { narrow, widthPx }: TimeAxis): void {
+function drawHops(pen: Pen, hops: readonly WaterfallArc[], { narrow, widthPx }: TimeAxis): void {
   const { colors } = pen;
   const face = narrow ? canvasFonts.name : canvasFonts.clientName;
   const occupied = hops.map(({ x, y, w, h }) => rect(x + w * 0.12, y, w * 0.76, h * 0.9));
@@ -128,7 +128,8 @@ function drawHops(pen: Pen, hops: readonly LatencyArc[], { narrow, widthPx }: Ti
     occupied.push(rect(box.x - 4, box.y, w + 8, box.h));
     pen.text(name, text, box.x, box.y + face.size, { face, fill: colors.redoText });
   };
-  const isBinlogHop = ({ bars }: LatencyArc): boolean => bars[0]?.id.startsWith('binlog') ?? false;
+  const isBinlogHop = ({ bars }: WaterfallArc): boolean =>
+    bars[0]?.id.startsWith('binlog') ?? false;
   for (const arc of hops) {
     const [{ id = '', lane = 0 } = {}] = arc.bars;
     pen.path(
@@ -157,7 +158,7 @@ function drawHops(pen: Pen, hops: readonly LatencyArc[], { narrow, widthPx }: Ti
 function drawTimeAxis(
   pen: Pen,
   { y, widthPx, lengthUs, narrow, xOf }: TimeAxis,
-  trips: readonly LatencyArc[],
+  trips: readonly WaterfallArc[],
 ): void {
   const { colors } = pen;
   pen.lines('clock', 'ruler', [0, y, widthPx, y], { stroke: colors.text, width: 2 });
@@ -240,7 +241,7 @@ function drawLatencyLabel(
   side: ComparedSystem,
   moment: ComparisonMoment,
   axis: TimeAxis,
-  adjacentArcs: readonly LatencyArc[],
+  adjacentArcs: readonly WaterfallArc[],
 ): void {
   const { colors } = pen;
   const { widthPx, heightPx, narrow } = axis;

@@ -8,7 +8,7 @@ import type { Pen } from './pen.ts';
  * The appearance of one kind of message. Shape, fill and line style distinguish the kinds without
  * relying on color.
  */
-export interface GlyphStyle {
+export interface MessageGlyphStyle {
   readonly shape:
     | 'square'
     | 'ring'
@@ -29,7 +29,7 @@ export interface GlyphStyle {
   readonly radiusPx: number;
 }
 
-export const MESSAGE_GLYPHS: Readonly<Record<FlightKind, GlyphStyle>> = {
+export const MESSAGE_GLYPHS: Readonly<Record<FlightKind, MessageGlyphStyle>> = {
   redo: { shape: 'square', filled: true, line: 'solid', color: 'redo', radiusPx: 4.5 },
   ack: { shape: 'ring', filled: false, line: 'thin', color: 'ack', radiusPx: 4.5 },
   stream: { shape: 'square', filled: false, line: 'dotted', color: 'redo', radiusPx: 4 },
@@ -57,7 +57,7 @@ interface GlyphColors {
 }
 
 /** Resolves a glyph's color name to theme colors. */
-export function glyphColors(colors: SceneColors, color: GlyphStyle['color']): GlyphColors {
+export function glyphColors(colors: SceneColors, color: MessageGlyphStyle['color']): GlyphColors {
   switch (color) {
     case 'redo':
       return {
@@ -113,7 +113,7 @@ const CHECK_PATH = 'M-2.6 0.2 -0.8 2.2 2.8 -2';
  */
 function drawUndoGlyph(
   pen: Pen,
-  { filled, color }: GlyphStyle,
+  { filled, color }: MessageGlyphStyle,
   x: number,
   y: number,
   r: number,

@@ -10,7 +10,11 @@ export function formatShortDuration(us: Micros): string {
 }
 
 /** Formats an LSN range and its record count: `1042`, or `1040–1042 ×3`. */
-export function formatLsnRange(first: Lsn | null, last: Lsn | null, count: number): string {
+export function formatLsnRangeWithCount(
+  first: Lsn | null,
+  last: Lsn | null,
+  count: number,
+): string {
   if (first === null || last === null) return count > 1 ? `×${count}` : '';
   if (first === last) return String(last);
   return count > 1 ? `${first}–${last} ×${count}` : `${first}–${last}`;

@@ -66,10 +66,10 @@ export function buildCurvesPicture(
 }
 
 function yAxisOf(report: CurvesReport) {
-  const values = allPoints(report).flatMap(({ least, most, published }) => [
-    least,
-    most,
-    published?.value ?? most,
+  const values = allPoints(report).flatMap(({ least: min, most: max, published }) => [
+    min,
+    max,
+    published?.value ?? max,
   ]);
   if (report.scale === 'linear') return axisFromZero(values, 1, 5);
   const domain = [Math.min(...values) / 1.4, Math.max(...values) * 1.2];
@@ -134,10 +134,10 @@ function drawCurve(
   const line = points.flatMap((point) => [x(point.x), y(point.simulated)]);
   pen.poly(name, 'mark', line, { stroke, width: 3 });
   return points.map((point) => {
-    const { simulated, least, most, published } = point;
+    const { simulated, least: min, most: max, published } = point;
     const id = curvePointId(report, name, point);
     const [px, py] = [x(point.x), y(simulated)];
-    pen.lines(`${id} seeds`, 'ruler', [px, y(least), px, y(most)], { stroke, width: 1.5 });
+    pen.lines(`${id} seeds`, 'ruler', [px, y(min), px, y(max)], { stroke, width: 1.5 });
     if (published)
       drawPublishedMarker(pen, `${id} paper`, published.isDerived, px, y(published.value));
     drawMarker(pen, id, index, px, py);

@@ -5,13 +5,17 @@ import type {
   WriteOutage,
 } from '../../../analysis/experiments/rules/rules-experiment.ts';
 import type { Micros } from '../drawing/view-types.ts';
-import { describePercentileDot, describeWriteOutage, type RuleResult } from './rules-text.ts';
+import {
+  describePercentileDot,
+  describeWriteOutage,
+  type QuorumRuleOutcome,
+} from './rules-text.ts';
 
 /**
  * The results of one quorum rule, including the runs that had write outages and a percentile sample
  * of its commits.
  */
-export interface RuleResultRow extends RuleResult {
+export interface QuorumRuleOutcomeRow extends QuorumRuleOutcome {
   readonly id: string;
   /** The letters of the slots that hold a segment under this rule. Empty for mirrored MySQL. */
   readonly slots: readonly string[];
@@ -27,7 +31,7 @@ export interface RuleResultRow extends RuleResult {
 export type DurationMetric = 'standstills' | 'waits';
 
 /** Chooses outages if any rule had one, and latency otherwise, to match the text summary. */
-export const chooseDurationMetric = (rows: readonly RuleResultRow[]): DurationMetric =>
+export const chooseDurationMetric = (rows: readonly QuorumRuleOutcomeRow[]): DurationMetric =>
   rows.some(({ outages }) => outages.length > 0) ? 'standstills' : 'waits';
 
 export interface DurationBar {
@@ -50,7 +54,7 @@ export interface DurationBar {
  * position, the worst is shown.
  */
 export function buildDurationBars(
-  row: RuleResultRow,
+  row: QuorumRuleOutcomeRow,
   metric: DurationMetric,
   maxPositions: number,
 ) {

@@ -21,7 +21,7 @@ import {
   buildDurationBars,
   type DurationBar,
   type DurationMetric,
-  type RuleResultRow,
+  type QuorumRuleOutcomeRow,
 } from './duration-bars.ts';
 import { drawQuorumRuleIcon } from './rule-icon.ts';
 import { formatLatencyEstimate, formatPercentWithMargin } from './rules-text.ts';
@@ -55,7 +55,7 @@ const HIT_RADIUS_PX = 12;
  * each column, and show the write outages or commit latencies that clients experienced.
  */
 export function buildRuleComparisonPicture(
-  rows: readonly RuleResultRow[],
+  rows: readonly QuorumRuleOutcomeRow[],
   options: RuleComparisonOptions,
   viewport: Viewport,
 ): RuleComparisonPicture {
@@ -160,7 +160,7 @@ function drawDurationBar(
  */
 function drawFooter(
   pen: Pen,
-  { name, slots, stats }: RuleResultRow,
+  { name, slots, stats }: QuorumRuleOutcomeRow,
   metric: DurationMetric,
   inside: Rect,
 ): void {

@@ -8,7 +8,7 @@ import { formatCount, formatList, formatNumber } from '../../../text/format.ts';
 import { formatLatency } from '../metrics/axis-format.ts';
 
 /** A quorum rule's name and the statistics that clients observed under it. */
-export interface RuleResult {
+export interface QuorumRuleOutcome {
   readonly name: string;
   readonly stats: RuleStatistics;
 }
@@ -60,7 +60,8 @@ export const formatPercentWithInterval = ({ value, low, high }: IntervalEstimate
 const formatLossyRuns = ({ lossyRuns, runs }: RuleStatistics): string =>
   `in ${formatNumber(lossyRuns)} of ${formatCount(runs, 'run')}`;
 
-const writeUnavailability = ({ stats }: RuleResult): number => 1 - (stats.writable.value ?? 0);
+const writeUnavailability = ({ stats }: QuorumRuleOutcome): number =>
+  1 - (stats.writable.value ?? 0);
 
 /**
  * True if `a` has more lossy runs than `b` by over two standard deviations, which is unlikely if
@@ -77,7 +78,7 @@ const NOISE_CAVEAT = 'This could be noise.';
  * availability by more than chance.
  */
 export function summarizeRuleComparison(
-  results: readonly RuleResult[],
+  results: readonly QuorumRuleOutcome[],
   differsSignificantly: (a: RuleStatistics, b: RuleStatistics) => boolean,
 ): string {
   const [first] = results;
@@ -98,12 +99,12 @@ export function summarizeRuleComparison(
   );
 }
 
-const describeLostCommits = ({ name, stats }: RuleResult): string =>
+const describeLostCommits = ({ name, stats }: QuorumRuleOutcome): string =>
   stats.lossyRuns === 0
     ? ''
     : ` With ${name}, ${formatCount(stats.lossyRuns, 'run')} lost acknowledged commits.`;
 
-function describeLatencies(results: readonly RuleResult[]): string {
+function describeLatencies(results: readonly QuorumRuleOutcome[]): string {
   if (results.every(({ stats }) => stats.commits === 0))
     return 'Writes were always available, but no client wrote.';
   const waits = results.map(
@@ -112,7 +113,7 @@ function describeLatencies(results: readonly RuleResult[]): string {
   return `Writes were always available. Median latency: ${formatList(waits)}.`;
 }
 
-function describeAvailability(best: RuleResult, worst: RuleResult): string {
+function describeAvailability(best: QuorumRuleOutcome, worst: QuorumRuleOutcome): string {
   const { writable } = best.stats;
   const availability = `With ${best.name}, writes were available ${formatPercentWithMargin(writable, false)} of the time`;
   if (best === worst) return `${availability}.`;

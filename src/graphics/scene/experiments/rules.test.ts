@@ -4,7 +4,11 @@ import type {
   RuleStatistics,
 } from '../../../analysis/experiments/rules/rule-statistics.ts';
 import { findIllegibleTexts, sceneTexts, testViewport, VIEWPORT_SIZES } from '../texts.testkit.ts';
-import { buildDurationBars, chooseDurationMetric, type RuleResultRow } from './duration-bars.ts';
+import {
+  buildDurationBars,
+  chooseDurationMetric,
+  type QuorumRuleOutcomeRow,
+} from './duration-bars.ts';
 import { buildRuleComparisonPicture } from './rules-picture.ts';
 import { summarizeRuleComparison } from './rules-text.ts';
 
@@ -30,7 +34,7 @@ const createStats = (changes: Partial<RuleStatistics> = {}): RuleStatistics => (
 
 const NAMES = ['4 of 6', '2 of 3', 'Full and tail', 'Mirrored MySQL'];
 
-const rows = (changes: Partial<RuleResultRow> = {}): readonly RuleResultRow[] =>
+const rows = (changes: Partial<QuorumRuleOutcomeRow> = {}): readonly QuorumRuleOutcomeRow[] =>
   NAMES.map((name, i) => ({
     id: String(i),
     name,
@@ -83,7 +87,7 @@ describe('duration bars', () => {
   });
 
   it('show the worst run at each position: one that lost a write, or else the longest outage', () => {
-    const seeds = (row: RuleResultRow, maxPositions: number) =>
+    const seeds = (row: QuorumRuleOutcomeRow, maxPositions: number) =>
       buildDurationBars(row, 'standstills', maxPositions).bars.map(({ example }) => example.seed);
     const [safe, lossy] = rows();
     expect([seeds(safe!, 300), seeds(safe!, 10), seeds(lossy!, 10)]).toEqual([

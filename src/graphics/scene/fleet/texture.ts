@@ -23,7 +23,7 @@ import { sectorsPath, TINY_HEXAGON, UNIT_RADIUS } from './shapes.ts';
 export function drawFleetTexture(pen: Pen, layout: FleetLayout): void {
   const { grid, size } = layout;
   const span = visibleCellRange(grid, size.widthPx, size.heightPx);
-  const common = mostCommonAppearance(layout);
+  const common = maxCommonAppearance(layout);
   drawRowBars(pen, layout, span, common);
   drawCellBorders(pen, layout, common);
   const rows = new Map<string, HexCell[]>();
@@ -84,7 +84,7 @@ const hasSameSectors = (appearance: number, common: number): boolean =>
 const appearanceColor = ({ healthColors, colors }: FleetLayout, appearance: number): string =>
   healthColors.fill[appearance % 8] ?? colors.page;
 
-function mostCommonAppearance(layout: FleetLayout): number {
+function maxCommonAppearance(layout: FleetLayout): number {
   const counts = new Uint32Array(64 * 8);
   for (let group = 0; group < layout.fleet.groupCount; group++) {
     const appearance = appearanceKey(layout, group);

@@ -45,7 +45,7 @@ function drawWriteStatus(
 }
 
 /** Draws the client and, below it, the instance that it is connected to. */
-export function drawClient(pen: Pen, moment: LandingMoment, layout: LandingLayout): void {
+export function drawLandingClient(pen: Pen, moment: LandingMoment, layout: LandingLayout): void {
   const { colors } = pen;
   const { client, writer, narrow, short } = layout;
   const { x, y } = client;

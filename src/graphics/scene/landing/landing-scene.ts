@@ -20,7 +20,7 @@ import type { Lsn } from '../drawing/view-types.ts';
 import { PathBuilder } from '../messages/route.ts';
 import { sceneColors } from '../theme/scene-colors.ts';
 import { type AckTally, tallyAcks } from './ack-tally.ts';
-import { drawClient } from './client.ts';
+import { drawLandingClient } from './client.ts';
 import { drawQuorumRipple, drawVisibleFlights, type LandingRoutes } from './flights.ts';
 import type { LandingDisplayOptions, LandingMoment } from './landing-moment.ts';
 import { CARD_SLOTS, type LandingLayout } from './layout.ts';
@@ -149,7 +149,7 @@ export function buildActorLayer(
     });
   }
   drawOtherHosts(pen, layoutOtherHosts(moment.view, hosts, layout), layout);
-  drawClient(pen, moment, layout);
+  drawLandingClient(pen, moment, layout);
   const slots = cards.map((card) => ({
     slot: card.segment.slot,
     name: card.name,

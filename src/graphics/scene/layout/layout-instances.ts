@@ -2,7 +2,7 @@ import type { Az } from '../../../sim/aurora/volume/topology.ts';
 import type { Rect } from '../drawing/display-list.ts';
 import { bottom, rect, right } from '../drawing/geometry.ts';
 import { type LayoutMetrics, TOUCH_TARGET_PX } from './layout-metrics.ts';
-import type { ClusterTopology, InstanceLayout, InstanceStackLayout } from './layout-types.ts';
+import type { InstanceLayout, InstanceStackLayout, LayoutTopology } from './layout-types.ts';
 
 /** The minimum width of an instance that shows only its name. */
 const NAME_ONLY_WIDTH_PX = 56;
@@ -134,7 +134,7 @@ function layoutInRow(
 export function layoutInstances(
   az: Az,
   band: Rect,
-  { instances, writerId, zones }: ClusterTopology,
+  { instances, writerId, zones }: LayoutTopology,
   metrics: LayoutMetrics,
   selected: string | null,
 ): ZoneInstancesLayout {

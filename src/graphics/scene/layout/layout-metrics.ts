@@ -1,5 +1,5 @@
 import { clamp } from '../drawing/geometry.ts';
-import type { ClusterTopology, LayoutSize } from './layout-types.ts';
+import type { LayoutSize, LayoutTopology } from './layout-types.ts';
 
 /**
  * The minimum size of a hit target for touch input. `MOUSE_TARGET_PX` is the minimum for a mouse.
@@ -126,12 +126,12 @@ function chooseNodeGrid(count: number, width: number, height: number, gap: numbe
   return { cols: Math.max(1, cols), rows: Math.max(1, rowsIn(Math.max(1, cols))) };
 }
 
-function maxNodesPerZone({ zones, hosts }: ClusterTopology): number {
+function maxNodesPerZone({ zones, hosts }: LayoutTopology): number {
   return Math.max(1, ...zones.map((az) => hosts.filter((host) => host.az === az).length));
 }
 
 export function computeLayoutMetrics(
-  topology: ClusterTopology,
+  topology: LayoutTopology,
   viewport: LayoutSize,
 ): LayoutMetrics {
   const { widthPx, heightPx } = viewport;

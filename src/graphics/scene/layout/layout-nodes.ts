@@ -3,9 +3,9 @@ import type { Rect } from '../drawing/display-list.ts';
 import { bottom, rect, right } from '../drawing/geometry.ts';
 import { splitIntoSpans } from '../drawing/spans.ts';
 import { type LayoutMetrics, TOUCH_TARGET_PX } from './layout-metrics.ts';
-import type { ClusterTopology, HostLayout, LayoutOptions, SegmentLayout } from './layout-types.ts';
+import type { HostLayout, LayoutOptions, LayoutTopology, SegmentLayout } from './layout-types.ts';
 
-type Host = ClusterTopology['hosts'][number];
+type Host = LayoutTopology['hosts'][number];
 
 /**
  * The height reserved for a node's name. `TRACK_HEIGHT_PX` bounds the height of each log track

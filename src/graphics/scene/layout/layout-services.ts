@@ -1,7 +1,7 @@
 import type { Rect } from '../drawing/display-list.ts';
 import { rect, right } from '../drawing/geometry.ts';
 import { type LayoutMetrics, TOUCH_TARGET_PX } from './layout-metrics.ts';
-import type { ClusterTopology, ServiceLayout, ZoneLayout } from './layout-types.ts';
+import type { LayoutTopology, ServiceLayout, ZoneLayout } from './layout-types.ts';
 
 const GAP_PX = 8;
 
@@ -10,7 +10,7 @@ const GAP_PX = 8;
  * one AZ, from the last AZ to the first. On a phone, they are icons in the client's row.
  */
 export function layoutServices(
-  services: ClusterTopology['services'],
+  services: LayoutTopology['services'],
   selected: string | null,
   zones: readonly ZoneLayout[],
   client: Rect,

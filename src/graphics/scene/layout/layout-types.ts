@@ -9,7 +9,7 @@ import { servicesWithStatusLabel } from './service-status-label.ts';
  * The parts of a cluster that determine its layout. Two views of a cluster with the same structure
  * have equal topologies.
  */
-export interface ClusterTopology {
+export interface LayoutTopology {
   /**
    * The instance that is recovering the volume, or else the writer. The focused group's hexagon is
    * drawn below it.
@@ -150,7 +150,7 @@ export interface ClusterLayout {
   readonly groups: readonly GroupHexagonLayout[];
   readonly hosts: ReadonlyMap<HostId, HostLayout>;
   readonly segments: ReadonlyMap<SegmentId, SegmentLayout>;
-  readonly replacementSlots: ClusterTopology['replacementSlots'];
+  readonly replacementSlots: LayoutTopology['replacementSlots'];
   /** The top of the storage nodes. Messages in flight stay above it. */
   readonly nodesY: number;
   /**
@@ -168,7 +168,7 @@ export const findWriterLayout = ({
   [...instances.values()].find(({ isWriter }) => isWriter);
 
 /** Extracts the parts of a view that determine the layout. */
-export function clusterTopologyOf(view: ClusterView): ClusterTopology {
+export function layoutTopologyOf(view: ClusterView): LayoutTopology {
   const withStatus = servicesWithStatusLabel(view);
   const ids = [
     'control',

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { Rect } from '../drawing/display-list.ts';
 import { encloses, overlaps, rect } from '../drawing/geometry.ts';
 import { idleClusterView } from '../fixtures.testkit.ts';
-import { type ClusterLayout, clusterTopologyOf, layoutCluster } from './layout.ts';
+import { type ClusterLayout, layoutCluster, layoutTopologyOf } from './layout.ts';
 
 const SIZES = [
   [320, 300],
@@ -20,7 +20,7 @@ function layoutOf(size: readonly [number, number], hostsPerZone: number, replica
   const [widthPx, heightPx] = size;
   const view = idleClusterView({ hostsPerZone, replicas, groups: 4 });
   const options = { coarsePointer: widthPx < 560, focusGroup: 0 };
-  return layoutCluster(clusterTopologyOf(view), { widthPx, heightPx }, options);
+  return layoutCluster(layoutTopologyOf(view), { widthPx, heightPx }, options);
 }
 
 /** Generates random layouts. The shortest viewports have space for at most four nodes per AZ. */
@@ -56,7 +56,7 @@ const expectNoViolations = (findViolations: (layout: ClusterLayout) => readonly 
 describe('a service', () => {
   const serviceTargetIds = (hasStatus: boolean, selected: string | null, widthPx = 1088) => {
     const services = ['control', 'S3', 'restored'].map((id) => ({ id, hasStatus }));
-    const topology = { ...clusterTopologyOf(idleClusterView()), services };
+    const topology = { ...layoutTopologyOf(idleClusterView()), services };
     const options = { coarsePointer: widthPx < 560, focusGroup: 0, selected };
     const layout = layoutCluster(topology, { widthPx, heightPx: 640 }, options);
     return layout.hitTargets.filter(({ entity }) => entity.kind === 'service').map(({ id }) => id);
@@ -146,7 +146,7 @@ describe('hit targets', () => {
   it('need at most 25 buttons for a cluster with one group', () => {
     const view = idleClusterView({ hostsPerZone: 2, replicas: 2, groups: 1 });
     const size = { widthPx: 1088, heightPx: 692 };
-    const { hitTargets } = layoutCluster(clusterTopologyOf(view), size, {
+    const { hitTargets } = layoutCluster(layoutTopologyOf(view), size, {
       coarsePointer: false,
       focusGroup: 0,
     });
@@ -176,7 +176,7 @@ describe('a crowded layout', () => {
   it('shows the focused group where a host holds more segments than fit', () => {
     const view = idleClusterView({ hostsPerZone: 2, replicas: 0, groups: 40 });
     const options = { coarsePointer: false, focusGroup: 33 };
-    const layout = layoutCluster(clusterTopologyOf(view), { widthPx: 724, heightPx: 507 }, options);
+    const layout = layoutCluster(layoutTopologyOf(view), { widthPx: 724, heightPx: 507 }, options);
     expect(layout.segments.has('33/a')).toBe(true);
     expect(layout.groups.map(({ id }) => id)).toContain(33);
     expect(

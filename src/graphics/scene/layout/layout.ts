@@ -1,7 +1,7 @@
 /**
  * Computes the position of everything in the cluster scene, without drawing anything.
  *
- * `layoutCluster` takes a `ClusterTopology` (the structure of a cluster, without its changing
+ * `layoutCluster` takes a `LayoutTopology` (the structure of a cluster, without its changing
  * state) and a viewport size, and returns a `ClusterLayout` in CSS pixels. `layout-metrics.ts`
  * chooses the dimensions for the viewport, the files beside it place the instances, nodes, groups
  * and services, and `layout-hit-targets.ts` derives the clickable areas.
@@ -17,13 +17,13 @@ import { layoutNodes } from './layout-nodes.ts';
 import { layoutServices } from './layout-services.ts';
 import type {
   ClusterLayout,
-  ClusterTopology,
   HexagonLayout,
   HostLayout,
   InstanceLayout,
   InstanceStackLayout,
   LayoutOptions,
   LayoutSize,
+  LayoutTopology,
   ZoneLayout,
 } from './layout-types.ts';
 
@@ -103,7 +103,7 @@ const MIN_REBUILD_HEIGHT_PX = 120;
  * it. The result depends only on the arguments.
  */
 export function layoutCluster(
-  topology: ClusterTopology,
+  topology: LayoutTopology,
   viewport: LayoutSize,
   options: LayoutOptions,
 ): ClusterLayout {
@@ -153,9 +153,9 @@ export function layoutCluster(
 
 export type {
   ClusterLayout,
-  ClusterTopology,
   GridHitTarget,
   LayoutOptions,
   LayoutSize,
+  LayoutTopology,
 } from './layout-types.ts';
-export { clusterTopologyOf } from './layout-types.ts';
+export { layoutTopologyOf } from './layout-types.ts';

@@ -1,6 +1,6 @@
 import type { Point } from '../drawing/display-list.ts';
 import { pointBetween, polar } from '../drawing/geometry.ts';
-import { type HexGrid, hexRadiusThrough } from './hex-grid.ts';
+import { hexRadiusThrough, type VolumeHexGrid } from './hex-grid.ts';
 import type { QuestionViewport } from './question-viewport.ts';
 import type { Hexagon } from './segments.ts';
 
@@ -25,7 +25,7 @@ function pointOnHexagon(origin: Point, r: number, sides: number): Point {
  */
 function positionsWithSpacing(
   spacingPx: number,
-  grid: HexGrid,
+  grid: VolumeHexGrid,
   viewport: QuestionViewport,
   maxCount: number,
 ): readonly Hexagon[] {
@@ -58,7 +58,7 @@ function positionsWithSpacing(
  * smaller otherwise.
  */
 export function layoutGroupHexagons(
-  grid: HexGrid,
+  grid: VolumeHexGrid,
   viewport: QuestionViewport,
   count: number,
 ): readonly Hexagon[] {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { layoutGroupHexagons } from './group-positions.ts';
-import { layoutHexGrid } from './hex-grid.ts';
+import { layoutVolumeHexGrid } from './hex-grid.ts';
 import { createQuestionViewport } from './question-viewport.ts';
 
 const VIEWPORTS = [
@@ -20,7 +20,7 @@ function polygonArea(points: readonly number[]): number {
 describe('a hex grid around a large hexagon', () => {
   it.each(VIEWPORTS)('has the requested number of cells', (viewport) => {
     for (const count of [26_214, 13_107, 6_399, 500]) {
-      const { area, unusedAreas, gap, r } = layoutHexGrid(viewport, count);
+      const { area, unusedAreas, gap, r } = layoutVolumeHexGrid(viewport, count);
       const usedArea = unusedAreas.reduce((sum, { w, h }) => sum - w * h, area.w * area.h);
       const rows = Math.round(area.h / (1.5 * r));
       // Every other row is offset by half a cell, so its end cells are cut off.
@@ -31,13 +31,13 @@ describe('a hex grid around a large hexagon', () => {
   });
 
   it.each(VIEWPORTS)('stays between the page header and the caption', (viewport) => {
-    const { y, h } = layoutHexGrid(viewport, 26_214).area;
+    const { y, h } = layoutVolumeHexGrid(viewport, 26_214).area;
     expect(y).toBeGreaterThanOrEqual(viewport.top);
     expect(y + h).toBeLessThanOrEqual(viewport.captionY);
   });
 
   it.each(VIEWPORTS)('gives every group its own position, for any number of groups', (viewport) => {
-    const grid = layoutHexGrid(viewport, 26_214);
+    const grid = layoutVolumeHexGrid(viewport, 26_214);
     for (const count of [1, 15, 400, 26_214]) {
       const hexagons = layoutGroupHexagons(grid, viewport, count);
       expect(hexagons).toHaveLength(count);

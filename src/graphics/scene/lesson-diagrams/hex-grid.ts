@@ -14,7 +14,7 @@ const CLEARANCE_RATIO = 1.34;
 const MARGIN_PX = 8;
 
 /** A grid of `count` small hexagons around a large one. */
-export interface HexGrid {
+export interface VolumeHexGrid {
   readonly large: Hexagon;
   /** The radius of the hexagonal area around the large hexagon that is kept clear. */
   readonly clearR: number;
@@ -106,13 +106,13 @@ function rowsBounds(rows: readonly HexRow[], centerX: number, r: number): Rect {
 }
 
 const BISECTION_STEPS = 20;
-const gridCache = new WeakMap<QuestionViewport, HexGrid>();
+const gridCache = new WeakMap<QuestionViewport, VolumeHexGrid>();
 
 /**
  * Returns a grid of `count` small hexagons around a large one, using bisection to find the largest
  * cell size that fits.
  */
-export function layoutHexGrid(viewport: QuestionViewport, count: number): HexGrid {
+export function layoutVolumeHexGrid(viewport: QuestionViewport, count: number): VolumeHexGrid {
   const cached = gridCache.get(viewport);
   if (cached?.count === count) return cached;
   const { widthPx, top, captionY, narrow, scale } = viewport;

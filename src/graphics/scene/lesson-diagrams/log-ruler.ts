@@ -41,7 +41,11 @@ const MIN_TICK_GAP_PX = 5;
  * Lays out a ruler that reaches back to `firstVisible`. It zooms out in discrete steps, so that the
  * ticks rarely move.
  */
-export function layoutLogRuler({ firstVisible, capacity, ...log }: LogRulerOptions): LogRuler {
+export function layoutLessonLogRuler({
+  firstVisible,
+  capacity,
+  ...log
+}: LogRulerOptions): LogRuler {
   const end = log.records + log.afterGap + SPARE_SLOTS;
   const first = Math.max(0, Math.min(firstVisible - 1, end - capacity));
   const zoomSteps = Math.max(0, Math.ceil(4 * Math.log2((end - first) / capacity)));

@@ -6,7 +6,7 @@ import type { Pen } from '../drawing/pen.ts';
 import { SQRT_3 } from '../fleet/hex-grid.ts';
 import { CLOSED_OUTLINE_PATH, COMPACT_HEXAGON, sectorsPath, UNIT_RADIUS } from '../fleet/shapes.ts';
 import { layoutGroupHexagons } from './group-positions.ts';
-import { type HexGrid, layoutHexGrid } from './hex-grid.ts';
+import { layoutVolumeHexGrid, type VolumeHexGrid } from './hex-grid.ts';
 import type { QuestionViewport } from './question-viewport.ts';
 import {
   drawGroupHexagon,
@@ -28,15 +28,15 @@ interface PlacedGroup {
  * The layout of a volume: one group drawn large, the others around it, and a grid that shows the
  * capacity for more.
  */
-export interface VolumeLayout {
-  readonly grid: HexGrid;
+export interface VolumeDiagramLayout {
+  readonly grid: VolumeHexGrid;
   readonly large: PlacedGroup;
   readonly others: readonly PlacedGroup[];
   /** The position of the next group to be added. */
   readonly next: Hexagon | undefined;
 }
 
-export interface VolumeLayoutInput {
+export interface VolumeDiagramInput {
   readonly view: ClusterView;
   /** The group to draw large. */
   readonly large: GroupView;
@@ -44,11 +44,11 @@ export interface VolumeLayoutInput {
   readonly maxGroups: number;
 }
 
-export function layoutVolume(
-  { view, large, maxGroups }: VolumeLayoutInput,
+export function layoutVolumeDiagram(
+  { view, large, maxGroups }: VolumeDiagramInput,
   viewport: QuestionViewport,
-): VolumeLayout {
-  const grid = layoutHexGrid(viewport, maxGroups - 1);
+): VolumeDiagramLayout {
+  const grid = layoutVolumeHexGrid(viewport, maxGroups - 1);
   const others = view.groups.filter((group) => group !== large);
   const positions = layoutGroupHexagons(grid, viewport, others.length + 1);
   return {
@@ -66,7 +66,7 @@ export function layoutVolume(
 const CELL_FILL_RATIO = 0.8;
 
 /** Draws the volume's capacity as thousands of empty hexagons, using a single repeating pattern. */
-export function drawVolumeCapacity(pen: Pen, { grid }: VolumeLayout): void {
+export function drawVolumeCapacity(pen: Pen, { grid }: VolumeDiagramLayout): void {
   const { large, r, area, unusedAreas, gap } = grid;
   const background = { fill: pen.colors.stage };
   const [tileW, tileH] = [SQRT_3 * r, 3 * r];
@@ -153,7 +153,7 @@ function drawPendingGroup(pen: Pen, at: Hexagon): void {
  */
 export function drawVolumeGroups(
   pen: Pen,
-  { large, others, next }: VolumeLayout,
+  { large, others, next }: VolumeDiagramLayout,
   view: ClusterView,
   appearances: readonly GroupAppearance[],
 ): void {
@@ -172,7 +172,7 @@ export function drawVolumeGroups(
  * between diagrams.
  */
 export const volumeBoxes = (
-  { large, others }: VolumeLayout,
+  { large, others }: VolumeDiagramLayout,
   view: ClusterView,
 ): Readonly<Record<string, Rect>> => ({
   ...Object.fromEntries(

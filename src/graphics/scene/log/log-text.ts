@@ -3,7 +3,7 @@ import type { RedoRecordHistory } from '../../../analysis/history/log-history.ts
 import { findRecoveringInstance } from '../../../status/components/nodes.ts';
 import { capitalize, formatCount, plural, spellCount } from '../../../text/format.ts';
 
-import { formatLsnRange } from '../drawing/quantity-text.ts';
+import { formatLsnRangeWithCount } from '../drawing/quantity-text.ts';
 import type { LogLayout } from './log-layout.ts';
 import { describeRecordOnSegment, recordCellState } from './rows.ts';
 
@@ -45,7 +45,7 @@ export function describeLogCursor(layout: LogLayout, row: number, column: number
   const current = layout.columns[column];
   if (current === undefined) return '';
   if (current.kind === 'others')
-    return `${formatCount(current.count, 'redo record')} of other protection groups, LSN ${formatLsnRange(current.first, current.last, 1)}`;
+    return `${formatCount(current.count, 'redo record')} of other protection groups, LSN ${formatLsnRangeWithCount(current.first, current.last, 1)}`;
   if (current.kind === 'cancelled')
     return `LSNs ${current.first} to ${current.last} were truncated by crash recovery`;
   const { entry } = current;

@@ -6,7 +6,7 @@ import { glyphColors, MESSAGE_GLYPHS } from '../drawing/glyphs.ts';
 import { isFlightHighlighted } from '../drawing/highlight.ts';
 import { type LabelRequest, placeLabels } from '../drawing/labels.ts';
 import type { Pen } from '../drawing/pen.ts';
-import { formatLsnRange } from '../drawing/quantity-text.ts';
+import { formatLsnRangeWithCount } from '../drawing/quantity-text.ts';
 import type { ClusterLayout } from '../layout/layout-types.ts';
 import type { SceneColors } from '../theme/scene-colors.ts';
 import type { FlightBundle } from './flights.ts';
@@ -47,7 +47,7 @@ const MAX_ANCHORS = 3;
 const labelTextOf = ({ kind, label, first, last, count }: FlightView): string =>
   kind === 'refusal'
     ? `rejected${label ? `: ${label}` : ''}`
-    : label || formatLsnRange(first, last, count);
+    : label || formatLsnRangeWithCount(first, last, count);
 
 /** Messages sent together with the same content have the same key, so they share one label. */
 const bundleKey = ({ kind, from, to, first, last, sentUs, id }: FlightView): string =>

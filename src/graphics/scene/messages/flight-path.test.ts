@@ -1,14 +1,14 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { idleClusterView, makeFlightView } from '../fixtures.testkit.ts';
-import { clusterTopologyOf, layoutCluster } from '../layout/layout.ts';
+import { layoutCluster, layoutTopologyOf } from '../layout/layout.ts';
 import { allStatesView } from '../states.testkit.ts';
 import { flightPositionAt, trailPoints } from './flight-path.ts';
 import { flightPathFraction, flightTimeFraction } from './flight-progress.ts';
 import { segmentWireRoute } from './routes.ts';
 
 const layout = layoutCluster(
-  clusterTopologyOf(idleClusterView()),
+  layoutTopologyOf(idleClusterView()),
   { widthPx: 792, heightPx: 640 },
   { coarsePointer: false, focusGroup: 0 },
 );
@@ -129,7 +129,7 @@ describe('message routes', () => {
         const [widthPx, heightPx] = size;
         const options = { coarsePointer: widthPx < 560, focusGroup: id };
         const placed = layoutCluster(
-          { ...clusterTopologyOf(view), writerId },
+          { ...layoutTopologyOf(view), writerId },
           { widthPx, heightPx },
           options,
         );

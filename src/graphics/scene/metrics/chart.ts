@@ -17,7 +17,7 @@ import type { Plot, PlotPanel, PlotPoint } from './plot.ts';
 import type { TimeRange } from './time-range.ts';
 
 /** A plot with its position, size and scales. */
-export interface ChartLayout extends Rect {
+export interface MetricsChartLayout extends Rect {
   readonly plot: Plot;
   /**
    * A `small` chart shows only its key metric and marks, without axis labels. A `titled` chart adds
@@ -37,12 +37,12 @@ const LINE_HEIGHT_PX = 18;
  */
 const BASELINE_OFFSET_PX = 4;
 
-export function layoutChart(
+export function layoutMetricsChart(
   plot: Plot,
   range: TimeRange,
   box: Rect,
-  size: ChartLayout['size'],
-): ChartLayout {
+  size: MetricsChartLayout['size'],
+): MetricsChartLayout {
   const isSmall = size === 'small';
   const panels = isSmall ? plot.panels.slice(0, 1) : plot.panels;
   const hasLabels = panels.some(
@@ -68,7 +68,7 @@ export function layoutChart(
   };
 }
 
-export function drawChart(pen: Pen, chart: ChartLayout, nowUs: number): void {
+export function drawMetricsChart(pen: Pen, chart: MetricsChartLayout, nowUs: number): void {
   const { plot, size, timeScale, valueScales } = chart;
   pen.rect('ground', 'band', chart, 0, { fill: pen.colors.band });
   drawHeader(pen, chart);
@@ -93,7 +93,7 @@ export function drawChart(pen: Pen, chart: ChartLayout, nowUs: number): void {
   drawNowLine(pen, chart, nowUs, bottom);
 }
 
-function drawHeader(pen: Pen, { plot, size, x, y, w }: ChartLayout): void {
+function drawHeader(pen: Pen, { plot, size, x, y, w }: MetricsChartLayout): void {
   const { text, muted, gossipText } = pen.colors;
   const maxWidth = w - 2 * PADDING_PX;
   if (size === 'small') {
@@ -146,7 +146,7 @@ function drawHeader(pen: Pen, { plot, size, x, y, w }: ChartLayout): void {
 function drawPanel(
   pen: Pen,
   panel: PlotPanel,
-  chart: ChartLayout,
+  chart: MetricsChartLayout,
   y: LinearScale,
   barPx: number,
 ): void {
@@ -189,7 +189,7 @@ function drawPanel(
 function drawMarks(
   pen: Pen,
   { marks }: PlotPanel,
-  { timeScale, size }: ChartLayout,
+  { timeScale, size }: MetricsChartLayout,
   y: LinearScale,
   barPx: number,
 ): void {
@@ -217,7 +217,7 @@ const MAX_ANNOTATIONS = 5;
 function drawAnnotations(
   pen: Pen,
   { annotations = [] }: PlotPanel,
-  { timeScale, x, w }: ChartLayout,
+  { timeScale, x, w }: MetricsChartLayout,
   y: LinearScale,
 ): void {
   const occupied: Rect[] = [];
@@ -252,7 +252,7 @@ const NOW_MARGIN_PX = 4;
 /** Draws a vertical line at the current time and dims the part of the chart after it. */
 function drawNowLine(
   pen: Pen,
-  { timeScale, valueScales }: ChartLayout,
+  { timeScale, valueScales }: MetricsChartLayout,
   nowUs: number,
   bottom: number,
 ): void {
@@ -301,7 +301,7 @@ export const pointIndexAtTime = ({ points }: Plot, timeUs: number): number =>
  * time. Other plots use the nearest point, with horizontal distance weighted more than vertical.
  */
 export function chartReadoutAt(
-  { plot, timeScale, valueScales: [y] }: ChartLayout,
+  { plot, timeScale, valueScales: [y] }: MetricsChartLayout,
   range: TimeRange,
   px: number,
   py: number,
@@ -321,7 +321,7 @@ export function chartReadoutAt(
 export function drawPointHighlight(
   pen: Pen,
   name: string,
-  { timeScale, valueScales: [y] }: ChartLayout,
+  { timeScale, valueScales: [y] }: MetricsChartLayout,
   point: PlotPoint,
   stroke: string,
 ): void {

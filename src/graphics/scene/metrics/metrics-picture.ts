@@ -14,12 +14,12 @@ import type { HitTarget, Picture, Viewport } from '../drawing/picture.ts';
 import { canvasFonts } from '../theme/fonts.ts';
 import { formatLatency } from './axis-format.ts';
 import {
-  type ChartLayout,
   type ChartReadout,
   chartReadoutAt,
-  drawChart,
+  drawMetricsChart,
   drawPointHighlight,
-  layoutChart,
+  layoutMetricsChart,
+  type MetricsChartLayout,
 } from './chart.ts';
 import type { Plot } from './plot.ts';
 import type { TimeRange } from './time-range.ts';
@@ -79,14 +79,19 @@ export function renderMetricsPicture(
     .flatMap((id) => plots.find((plot) => plot.id === id) ?? []);
   const w = (widthPx - GAP_PX) / 2;
   const charts = [
-    layoutChart(
+    layoutMetricsChart(
       expanded,
       range,
       rect(0, 0, widthPx, heightPx - smallPx - (smallPx && GAP_PX)),
       'large',
     ),
     ...others.map((plot, i) =>
-      layoutChart(plot, range, rect(i * (w + GAP_PX), heightPx - smallPx, w, smallPx), 'small'),
+      layoutMetricsChart(
+        plot,
+        range,
+        rect(i * (w + GAP_PX), heightPx - smallPx, w, smallPx),
+        'small',
+      ),
     ),
   ];
   return { ...renderCharts(charts, data, options, viewport), description: `${expanded.summary}.` };
@@ -130,7 +135,7 @@ export function renderChartGrid(
   const size = w < COLUMN_WIDTH_PX * 0.75 || h < MIN_CHART_HEIGHT_PX * 0.7 ? 'small' : 'titled';
   const charts = plots.map((plot, i) => {
     const box = rect((i % columns) * (w + GAP_PX), Math.floor(i / columns) * (h + GAP_PX), w, h);
-    return layoutChart(plot, range, box, size);
+    return layoutMetricsChart(plot, range, box, size);
   });
   const heightPx = rows * (h + GAP_PX) - GAP_PX + billPx;
   return {
@@ -140,7 +145,7 @@ export function renderChartGrid(
 }
 
 function renderCharts(
-  charts: readonly ChartLayout[],
+  charts: readonly MetricsChartLayout[],
   { range, nowUs }: MetricsChartData,
   { readout, selected }: Omit<MetricsDisplayOptions, 'expanded'>,
   viewport: Viewport,
@@ -149,7 +154,7 @@ function renderCharts(
   const { actors: pen, scene } = createSceneLayers(viewport);
   for (const chart of charts)
     pen.withOwner(chart.plot.id, 1, () => {
-      drawChart(pen, chart, nowUs);
+      drawMetricsChart(pen, chart, nowUs);
       const selectedPoint = chart.plot.points.find(({ txn }) => txn !== null && txn === selected);
       if (selectedPoint)
         drawPointHighlight(pen, 'selected', chart, selectedPoint, pen.colors.selected);
@@ -175,7 +180,7 @@ export const describeReadout = ({ point, timeUs }: ChartReadout): string =>
   `At ${formatLatency(timeUs)}: ${point.description}`;
 
 function chartHitTarget(
-  { plot, x, y, w, h }: ChartLayout,
+  { plot, x, y, w, h }: MetricsChartLayout,
   readout: ChartReadout | null,
 ): ChartHitTarget {
   const txn = readout?.point.txn ?? null;

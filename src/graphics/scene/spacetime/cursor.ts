@@ -4,7 +4,7 @@ import type { HitTarget } from '../drawing/picture.ts';
 import type { Micros } from '../drawing/view-types.ts';
 import { entityOfEvent, entityOfMessage } from './hit-test.ts';
 import type { Lane } from './lanes.ts';
-import { describeLocalEvent, describeMessage } from './message-text.ts';
+import { describeLaneEvent, describeMessage } from './message-text.ts';
 import type { SpacetimeLayout } from './spacetime-types.ts';
 
 /**
@@ -67,7 +67,7 @@ export function describeCursorStop(
   { message, event }: CursorStop,
 ): string {
   if (message) return describeMessage(view, message, options.nowUs, history.isSlow(message));
-  return event ? describeLocalEvent(view, event) : '';
+  return event ? describeLaneEvent(view, event) : '';
 }
 
 /** Returns the entity to select when the user activates a cursor stop. */

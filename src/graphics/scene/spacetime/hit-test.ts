@@ -3,7 +3,7 @@ import { rect } from '../drawing/geometry.ts';
 import type { HitTarget } from '../drawing/picture.ts';
 import { groupEventStreaks, MIN_PILL_EVENTS } from './event-marks.ts';
 import { type MessageLine, messageLineOf } from './message-lines.ts';
-import { actorDisplayName, describeEventStreak, describeMessage } from './message-text.ts';
+import { describeEventStreak, describeMessage, spacetimeActorName } from './message-text.ts';
 import type { SpacetimeLayout } from './spacetime-types.ts';
 
 type TargetEntity = HitTarget['entity'];
@@ -42,7 +42,7 @@ export const laneHitTargets = ({ lanes, view, leftPx }: SpacetimeLayout): readon
       name:
         kind === 'others'
           ? `Lane for everything else${nameSuffix}`
-          : `Lane for ${kind === 'instance' ? id : actorDisplayName(view, id)}${nameSuffix}`,
+          : `Lane for ${kind === 'instance' ? id : spacetimeActorName(view, id)}${nameSuffix}`,
       entity,
       ...rect(0, y - lanes.stepPx / 2, leftPx, lanes.stepPx),
     }));

@@ -1,7 +1,7 @@
 import type { ActorLocalEvent, SentMessage } from '../../../analysis/history/messages/message.ts';
 import type { ClusterView, FlightKind } from '../../../sim/aurora/view/view.ts';
 import { formatCount } from '../../../text/format.ts';
-import { formatLsnRange, formatShortDuration } from '../drawing/quantity-text.ts';
+import { formatLsnRangeWithCount, formatShortDuration } from '../drawing/quantity-text.ts';
 import type { Micros } from '../drawing/view-types.ts';
 import { eventKindLabel } from './event-labels.ts';
 
@@ -37,7 +37,7 @@ const SERVICE_NAMES: Readonly<Record<string, string>> = {
 };
 
 /** Returns an actor's display name, such as `PG 0 segment c on B2`, `R1` or `app1`. */
-export function actorDisplayName({ groups, instances }: Actors, actor: string): string {
+export function spacetimeActorName({ groups, instances }: Actors, actor: string): string {
   if (actor === 'W' && instances.some(({ id, role }) => id === actor && role === 'writer'))
     return 'the writer';
   const [group, member] = actor.split('/');
@@ -49,7 +49,7 @@ export function actorDisplayName({ groups, instances }: Actors, actor: string): 
 const recordsText = (first: number | null, last: number | null, count: number): string =>
   first === null || last === null
     ? formatCount(count, 'record')
-    : `LSN ${formatLsnRange(first, last, count)}`;
+    : `LSN ${formatLsnRangeWithCount(first, last, count)}`;
 
 /**
  * Returns a short description of a message's payload, or an empty string if there is nothing useful
@@ -92,7 +92,7 @@ export function describeMessage(
   const { kind, from, to, sentUs, dueUs, lost } = message;
   const payload = describePayload(message);
   const subject = `${MESSAGE_KIND_LABELS[kind]}${payload ? ` (${payload})` : ''}`;
-  const route = `${actorDisplayName(view, from)} to ${actorDisplayName(view, to)}`;
+  const route = `${spacetimeActorName(view, from)} to ${spacetimeActorName(view, to)}`;
   const duration = formatShortDuration(dueUs - sentUs);
   const outcome = {
     'in flight': 'still in flight',
@@ -105,16 +105,16 @@ export function describeMessage(
 }
 
 /** Returns a sentence that gives an event's time, actor and action. */
-export const describeLocalEvent = (view: Actors, { actor, text, atUs }: ActorLocalEvent): string =>
-  `At ${formatTimestampMs(atUs)}, ${actorDisplayName(view, actor)} ${text}.`;
+export const describeLaneEvent = (view: Actors, { actor, text, atUs }: ActorLocalEvent): string =>
+  `At ${formatTimestampMs(atUs)}, ${spacetimeActorName(view, actor)} ${text}.`;
 
 /** Describes a streak by its event count, its duration and its last event. */
 export function describeEventStreak(view: Actors, events: readonly ActorLocalEvent[]): string {
   const [first] = events;
   const last = events.at(-1);
   if (first === undefined || last === undefined) return '';
-  if (events.length === 1) return describeLocalEvent(view, first);
+  if (events.length === 1) return describeLaneEvent(view, first);
   const span =
     last.atUs > first.atUs ? ` within ${formatShortDuration(last.atUs - first.atUs)}` : '';
-  return `${events.length} “${eventKindLabel(first.action)}” events in a row${span}. ${describeLocalEvent(view, last)}`;
+  return `${events.length} “${eventKindLabel(first.action)}” events in a row${span}. ${describeLaneEvent(view, last)}`;
 }

@@ -4,7 +4,7 @@ import { capitalize, plural, spellCount, spellNumber } from '../../../text/forma
 import { formatShortDuration } from '../drawing/quantity-text.ts';
 import type { Micros } from '../drawing/view-types.ts';
 import { isRoutineMark } from './emphasis.ts';
-import { actorDisplayName, messageKindLabel } from './message-text.ts';
+import { messageKindLabel, spacetimeActorName } from './message-text.ts';
 import type { FollowedWrite, SpacetimeLayout } from './spacetime-types.ts';
 
 /**
@@ -28,7 +28,7 @@ function describeMark(
   const nameOf = (actor: string): string => {
     const lane = lanes.forActor(actor);
     if (actor === 'W') return 'the writer';
-    return lane?.kind === 'member' ? lane.name : actorDisplayName(view, actor);
+    return lane?.kind === 'member' ? lane.name : spacetimeActorName(view, actor);
   };
   if ('action' in mark) return capitalize(`${nameOf(mark.actor)} ${mark.text}.`);
   return `${messageKindLabel(mark.kind)} from ${nameOf(mark.from)} to ${nameOf(mark.to)}.`;

@@ -14,9 +14,9 @@ import type { QuestionMoment, QuestionRenderer } from '../question.ts';
 import { type CommitRace, currentCommitRace, type MysqlCommitHop } from './race.ts';
 import {
   arcPointsUpTo,
-  type LatencyArc,
   layoutRaceTimeAxis,
   pointOnArc,
+  type RaceArc,
   type RaceTimeAxis,
 } from './time-axis.ts';
 
@@ -104,13 +104,7 @@ function drawTimeAxis(
  * Draws the part of `arc` completed by `nowUs`, with a message marker at its tip while it is
  * unfinished.
  */
-function drawArc(
-  pen: Pen,
-  axis: RaceTimeAxis,
-  arc: LatencyArc,
-  nowUs: number,
-  style: ArcStyle,
-): void {
+function drawArc(pen: Pen, axis: RaceTimeAxis, arc: RaceArc, nowUs: number, style: ArcStyle): void {
   const points = arcPointsUpTo(axis, arc, nowUs);
   const isFinished = nowUs >= arc.toUs;
   if (isFinished && style.area) {
@@ -139,7 +133,7 @@ function drawAuroraRoundTrips(pen: Pen, { axis, race }: RaceLayout, nowUs: numbe
           : { stroke: colors.lineStrong, width: 1.5, dash: [3, 6] },
       ...(completesQuorum ? { area: { fill: colors.ack, alpha: 0.12 } } : {}),
     };
-    const arc: LatencyArc = { fromUs: 0, toUs: ackUs, side: 'up' };
+    const arc: RaceArc = { fromUs: 0, toUs: ackUs, side: 'up' };
     pen.withOwner(host, 1, () => drawArc(pen, axis, arc, nowUs, style));
   }
 }
@@ -154,7 +148,7 @@ function drawMysqlHops(pen: Pen, { axis, race }: RaceLayout, nowUs: number): voi
       stroke: { stroke: colors.redoStroke, width: axis.narrow ? 2 : 2.75 },
       ...(isAck ? { isAck } : { area: { fill: colors.redo, alpha: 0.16 } }),
     };
-    const arc: LatencyArc = { fromUs, toUs, side: 'down' };
+    const arc: RaceArc = { fromUs, toUs, side: 'down' };
     pen.withOwner(`${block} ${step}`, 1, () => {
       drawArc(pen, axis, arc, nowUs, style);
       if (block === 'redo') drawHopLabel(pen, axis, arc, HOP_LABELS[step]);
@@ -192,12 +186,7 @@ function drawBinlogBracket(pen: Pen, axis: RaceTimeAxis, fromUs: number, toUs: n
 }
 
 /** Labels a hop if its arc is wide enough for the text. Narrow screens get no hop labels. */
-function drawHopLabel(
-  pen: Pen,
-  axis: RaceTimeAxis,
-  { fromUs, toUs }: LatencyArc,
-  name: string,
-): void {
+function drawHopLabel(pen: Pen, axis: RaceTimeAxis, { fromUs, toUs }: RaceArc, name: string): void {
   const [left, right] = [axis.xAt(fromUs), axis.xAt(toUs)];
   const face = createCanvasFont('ui', Math.max(13, axis.labelFontPx - 2), 600);
   if (axis.narrow || pen.measure(name, face.font) + 6 > right - left) return;
@@ -215,7 +204,7 @@ function drawPlaceholderArcs(pen: Pen, { axis }: RaceLayout): void {
   const hopUs = PLACEHOLDER_AXIS_US / MYSQL_HOP_COUNT;
   const dash = [2, 6];
   for (let i = 0; i < 6; i++) {
-    const arc: LatencyArc = { fromUs: 0, toUs: hopUs * (0.8 + i * 0.24), side: 'up' };
+    const arc: RaceArc = { fromUs: 0, toUs: hopUs * (0.8 + i * 0.24), side: 'up' };
     pen.poly(`trip-${i}`, 'edge', arcPointsUpTo(axis, arc, PLACEHOLDER_AXIS_US), {
       stroke: colors.ackStroke,
       width: 1.75,
@@ -224,7 +213,7 @@ function drawPlaceholderArcs(pen: Pen, { axis }: RaceLayout): void {
   }
   const names = Object.values(HOP_LABELS);
   for (let i = 0; i < MYSQL_HOP_COUNT; i++) {
-    const arc: LatencyArc = { fromUs: hopUs * i, toUs: hopUs * (i + 1), side: 'down' };
+    const arc: RaceArc = { fromUs: hopUs * i, toUs: hopUs * (i + 1), side: 'down' };
     pen.withOwner(`step-${i}`, 1, () => {
       pen.poly('way', 'edge', arcPointsUpTo(axis, arc, PLACEHOLDER_AXIS_US), {
         stroke: colors.redoStroke,

@@ -3,7 +3,7 @@ import {
   MysqlCommitHistory,
   type WriteHop,
 } from '../../../analysis/history/commits/mysql-commits.ts';
-import { openMysqlTimeline } from '../../../scenario/comparison/mirrored.ts';
+import { createMysqlTimeline } from '../../../scenario/comparison/mirrored.ts';
 import { createTimeline } from '../../../scenario/open.ts';
 import type { Run } from '../../../scenario/run.ts';
 import type { Act, Intervention } from '../../../sim/aurora/intervention.ts';
@@ -79,7 +79,7 @@ function simulateAuroraCommit(run: Run, fromUs: Micros) {
 
 function simulateMysqlCommit(run: Run, fromUs: Micros) {
   const commits = new MysqlCommitHistory();
-  for (const event of eventsUntilTimeout(openMysqlTimeline(run), fromUs)) {
+  for (const event of eventsUntilTimeout(createMysqlTimeline(run), fromUs)) {
     commits.read(event);
     const last = commits.all.at(-1);
     if (last && last.queuedUs >= fromUs) return last;

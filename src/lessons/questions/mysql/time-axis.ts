@@ -80,13 +80,13 @@ export function layoutRaceTimeAxis(
 }
 
 /** A time interval, drawn as an arc above or below the axis. */
-export interface LatencyArc {
+export interface RaceArc {
   readonly fromUs: number;
   readonly toUs: number;
   readonly side: 'up' | 'down';
 }
 
-function arcOffsetPx(axis: RaceTimeAxis, { fromUs, toUs, side }: LatencyArc): number {
+function arcOffsetPx(axis: RaceTimeAxis, { fromUs, toUs, side }: RaceArc): number {
   const w = axis.xAt(toUs) - axis.xAt(fromUs);
   const { maxHeightPx, maxDepthPx, scale } = axis;
   return side === 'up'
@@ -98,7 +98,7 @@ function arcOffsetPx(axis: RaceTimeAxis, { fromUs, toUs, side }: LatencyArc): nu
  * Returns the point on `arc` directly above or below time `us`. The time is clamped to the arc's
  * interval.
  */
-export function pointOnArc(axis: RaceTimeAxis, arc: LatencyArc, us: number): Point {
+export function pointOnArc(axis: RaceTimeAxis, arc: RaceArc, us: number): Point {
   const fraction = Math.min(1, Math.max(0, (us - arc.fromUs) / (arc.toUs - arc.fromUs)));
   const x = axis.xAt(interpolateNumber(arc.fromUs, arc.toUs)(fraction));
   return { x, y: axis.axisY + arcOffsetPx(axis, arc) * 2 * Math.sqrt(fraction * (1 - fraction)) };
@@ -107,7 +107,7 @@ export function pointOnArc(axis: RaceTimeAxis, arc: LatencyArc, us: number): Poi
 const ARC_SAMPLES = 28;
 
 /** Returns the part of `arc` up to time `us`, as a flat list of x and y coordinates. */
-export function arcPointsUpTo(axis: RaceTimeAxis, arc: LatencyArc, us: number): readonly number[] {
+export function arcPointsUpTo(axis: RaceTimeAxis, arc: RaceArc, us: number): readonly number[] {
   const { fromUs, toUs } = arc;
   const fraction = Math.min(1, Math.max(0, (us - fromUs) / (toUs - fromUs)));
   // Sample at equal angles instead of equal times, so that the steep ends of the arc stay smooth.

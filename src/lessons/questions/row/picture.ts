@@ -22,16 +22,16 @@ import { powerHitTargets } from '../power-hit-targets.ts';
 import type { QuestionMoment, QuestionRenderer } from '../question.ts';
 import { pageBoxKey } from '../segment/page-grid.ts';
 import { layoutRowLocation, type RowLocationLayout, zoomBeamPolygons } from './layout.ts';
-import { locateLastInsertedRow, type RowLocation } from './row-location.ts';
+import { type InsertedRowLocation, locateLastInsertedRow } from './row-location.ts';
 
 interface RowScene extends RowLocationLayout {
   readonly narrow: boolean;
-  readonly row: RowLocation | null;
+  readonly row: InsertedRowLocation | null;
 }
 
 const groupKey = ({ id }: GroupView): string => `group:${id}`;
 
-function pageLinesOf({ leaf, key }: RowLocation): readonly PageRowDisplay[] {
+function pageLinesOf({ leaf, key }: InsertedRowLocation): readonly PageRowDisplay[] {
   return leaf.body.rows.map(({ key: rowKey, values, deleted }) => ({
     key: '',
     text: String(values[1] || '(empty)'),
@@ -47,7 +47,7 @@ function pageLinesOf({ leaf, key }: RowLocation): readonly PageRowDisplay[] {
  */
 function sectorsAt(
   { view }: QuestionMoment,
-  { group, holders }: RowLocation,
+  { group, holders }: InsertedRowLocation,
 ): readonly SegmentSector[] {
   const isInFlight = (host: string): boolean =>
     view.flights.some(

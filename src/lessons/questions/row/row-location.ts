@@ -9,7 +9,7 @@ import { groupOfPage, reconstructLatestPage } from '../latest-page.ts';
 import type { QuestionMoment } from '../question.ts';
 
 /** The leaf page and protection group that hold a row. */
-export interface RowLocation {
+export interface InsertedRowLocation {
   readonly key: number;
   readonly leaf: LeafPage;
   readonly group: GroupView;
@@ -32,7 +32,7 @@ function lastInsertedKey({ run, view }: QuestionMoment): number | null {
  * Finds the most recently inserted row by searching the B+tree as the writer sees it. Returns null
  * until the row is on a page.
  */
-export function locateLastInsertedRow(moment: QuestionMoment): RowLocation | null {
+export function locateLastInsertedRow(moment: QuestionMoment): InsertedRowLocation | null {
   const key = lastInsertedKey(moment);
   if (key === null) return null;
   return moment.inspect((world) => {

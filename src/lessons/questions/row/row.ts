@@ -25,9 +25,9 @@ import type {
   QuestionMoment,
   QuestionOpening,
 } from '../question.ts';
-import { insertRowsAct } from '../write-acts.ts';
+import { consoleInsertOrdersAct } from '../write-acts.ts';
 import { createRowLocationRenderer } from './picture.ts';
-import { locateLastInsertedRow, type RowLocation } from './row-location.ts';
+import { type InsertedRowLocation, locateLastInsertedRow } from './row-location.ts';
 import { INITIAL_ROW_WORDS, primaryKeyForWord } from './word-keys.ts';
 
 const GROUP_COUNT = 7;
@@ -79,7 +79,7 @@ function insertControls(
   const nth = run.interventions.length + 1;
   const actionFor = (input: string): QuestionAction => ({
     label,
-    acts: [insertRowsAct(writer, primaryKeyForWord(input, nth), [input])],
+    acts: [consoleInsertOrdersAct(writer, primaryKeyForWord(input, nth), [input])],
     until: { ...untilCommits(1, millis(20)), lingerUs: 600 },
   });
   const example = EXAMPLE_WORDS[(nth - 1) % EXAMPLE_WORDS.length] ?? '';
@@ -89,7 +89,7 @@ function insertControls(
 
 /** Returns the caption that gives the row's location once the row is durable. */
 function rowLocationCaption(
-  { leaf, group, holders }: RowLocation,
+  { leaf, group, holders }: InsertedRowLocation,
   { view }: QuestionMoment,
 ): QuestionCaption {
   const nodes = spellCount(holders.length, 'storage node');

@@ -2,7 +2,7 @@ import { center, right } from '../../../graphics/scene/drawing/geometry.ts';
 import type { Pen } from '../../../graphics/scene/drawing/pen.ts';
 import {
   type LogRuler,
-  layoutLogRuler,
+  layoutLessonLogRuler,
   recordBarSize,
 } from '../../../graphics/scene/lesson-diagrams/log-ruler.ts';
 import {
@@ -87,7 +87,7 @@ export function layoutSegmentPicture(
     groupView,
     segment,
     contents,
-    ruler: layoutLogRuler({
+    ruler: layoutLessonLogRuler({
       y: nodeLayout.logY,
       left: nodeLayout.frame.x,
       right: right(nodeLayout.frame),

@@ -187,7 +187,7 @@ function describePicture(moment: QuestionMoment): string {
  * Creates the renderer for this question. During the partition it splits the protection group in
  * two, and shows which segments hold the new row.
  */
-export const quorumOfThreePicture = (measure: MeasureText): QuestionRenderer =>
+export const createQuorumOfThreeRenderer = (measure: MeasureText): QuestionRenderer =>
   createLayeredRenderer(measure, {
     layout: layoutPartition,
     drawGround: (pen, { intact }, { narrow, toScreen }) => {

@@ -27,14 +27,14 @@ import type {
   QuestionMoment,
   QuestionOpening,
 } from '../question.ts';
-import { insertRowsAct } from '../write-acts.ts';
+import { consoleInsertOrdersAct } from '../write-acts.ts';
 import {
   isNetworkPartitioned,
   segmentsHoldingCommit,
   segmentsReachableFrom,
   writeQuorumSizeOf,
 } from './group-state.ts';
-import { quorumOfThreePicture } from './picture.ts';
+import { createQuorumOfThreeRenderer } from './picture.ts';
 
 const RATE_US = 500;
 /**
@@ -80,7 +80,7 @@ const openingWithQuorum = (writeQuorum: 3 | 4): QuestionOpening => ({
     seed: 114,
     interventions: [
       ...interventionsAt(PARTITION_AT_US, partitionActs(true)),
-      ...interventionsAt(INSERT_AT_US, [insertRowsAct('W', 7, ['tea'])]),
+      ...interventionsAt(INSERT_AT_US, [consoleInsertOrdersAct('W', 7, ['tea'])]),
       ...(writeQuorum === 3 ? [] : interventionsAt(RECONNECT_AT_US, partitionActs(false))),
     ],
   },
@@ -231,5 +231,5 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
 export const quorumOfThreeQuestion: Question = {
   opening: (run) => openingWithQuorum(run?.scenario.config.mutations.length === 0 ? 4 : 3),
   caption,
-  createRenderer: quorumOfThreePicture,
+  createRenderer: createQuorumOfThreeRenderer,
 };

@@ -79,7 +79,7 @@ function labelObstacles(layout: LandingLayout): readonly Rect[] {
  * Creates the renderer for this question: one write going to six storage nodes, while the page
  * stays on the writer.
  */
-export const writePathPicture = (measure: MeasureText): QuestionRenderer =>
+export const createWritePathRenderer = (measure: MeasureText): QuestionRenderer =>
   createSixNodeRenderer(measure, {
     mapMoment: userWriteMoment,
     draw: drawCachedPage,

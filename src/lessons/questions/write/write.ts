@@ -21,7 +21,7 @@ import type {
   QuestionOpening,
 } from '../question.ts';
 import { updateRowAction } from '../write-acts.ts';
-import { writePathPicture } from './picture.ts';
+import { createWritePathRenderer } from './picture.ts';
 import { latestUserWrite } from './user-write.ts';
 
 /** Simulated microseconds per second of playback. This is slow enough to follow each message. */
@@ -156,4 +156,8 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
 }
 
 /** The question "What does a write send?" */
-export const writePathQuestion: Question = { opening, caption, createRenderer: writePathPicture };
+export const writePathQuestion: Question = {
+  opening,
+  caption,
+  createRenderer: createWritePathRenderer,
+};

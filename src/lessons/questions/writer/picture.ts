@@ -101,7 +101,7 @@ const PHONE_DESIGN = { cy: 352, r: 92, replicasY: 118 };
  * Creates the renderer for this question. Wires connect the writer to the six segments. They
  * disappear when the writer crashes, and the new writer then connects to the same six.
  */
-export const failoverPicture = (measure: MeasureText): QuestionRenderer =>
+export const createFailoverRenderer = (measure: MeasureText): QuestionRenderer =>
   createLayeredRenderer(measure, {
     layout: ({ view }, viewport) =>
       layoutGroupDiagram(view, viewport, viewport.narrow ? PHONE_DESIGN : undefined),

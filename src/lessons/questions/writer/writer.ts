@@ -29,7 +29,7 @@ import type {
   QuestionOpening,
 } from '../question.ts';
 import { updateRowAction } from '../write-acts.ts';
-import { failoverPicture } from './picture.ts';
+import { createFailoverRenderer } from './picture.ts';
 import { failoverDurationUs } from './recovery-progress.ts';
 
 const RATE_US = 500;
@@ -141,4 +141,8 @@ function caption(moment: QuestionMoment): QuestionCaption | null {
 }
 
 /** The question "What if the writer crashes?" */
-export const writerCrashQuestion: Question = { opening, caption, createRenderer: failoverPicture };
+export const writerCrashQuestion: Question = {
+  opening,
+  caption,
+  createRenderer: createFailoverRenderer,
+};

@@ -17,9 +17,9 @@ import {
 import {
   countParts,
   formatShard,
+  type JobRange,
   parseShard,
   type Shard,
-  type ShardPiece,
   SINGLE_SHARD,
   shardPieces,
 } from './shard.ts';
@@ -163,7 +163,7 @@ function findIncompleteShards(
   });
 }
 
-function hasAllPieces(pieces: Iterable<ShardPiece>, lines: MergedResults['lines']): boolean {
+function hasAllPieces(pieces: Iterable<JobRange>, lines: MergedResults['lines']): boolean {
   for (const { from } of pieces) if (!lines.has(from)) return false;
   return true;
 }

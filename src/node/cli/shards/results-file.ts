@@ -1,7 +1,7 @@
 import { createReadStream } from 'node:fs';
 import { ENGINE_VERSION } from '../../../sim/aurora/settings/engine-version.ts';
 import { err, ok, type Result } from '../../../sim/engine/result.ts';
-import { formatShard, type Shard, type ShardPiece } from './shard.ts';
+import { formatShard, type JobRange, type Shard } from './shard.ts';
 
 const FORMAT = 'redoscope-results';
 const VERSION = 1;
@@ -20,7 +20,7 @@ export interface ResultsHeader {
 }
 
 /** A line after the header: the result of one piece, and the CPU time that it took. */
-export interface ResultsLine extends ShardPiece {
+export interface ResultsLine extends JobRange {
   readonly cpuMs: number;
   readonly batch: unknown;
 }

@@ -3,7 +3,7 @@ import { type BatchRequest, isStalledBatch } from '../../../analysis/experiments
 import { StalledRunError, type StallReport } from '../../../scenario/links/stall-link.ts';
 import { err, ok, type Result } from '../../../sim/engine/result.ts';
 import { createResultsHeader, formatResultsLine, readResultsFile } from './results-file.ts';
-import { countParts, type Shard, type ShardPiece, shardPieces } from './shard.ts';
+import { countParts, type JobRange, type Shard, shardPieces } from './shard.ts';
 import type { ShardedJob } from './sharded-job.ts';
 import { childProcessThreads, runBatchesInParallel } from './workers.ts';
 
@@ -68,7 +68,7 @@ function* pendingRequests(
 }
 
 /** The pieces already in a results file, keyed by their first part. */
-type CompletedPieces = ReadonlyMap<number, ShardPiece>;
+type CompletedPieces = ReadonlyMap<number, JobRange>;
 
 const NEWLINE = 0x0a;
 

@@ -12,7 +12,7 @@ export interface Shard {
  * An inclusive range of parts that runs as one batch. Stopping a machine loses only the pieces in
  * progress.
  */
-export interface ShardPiece {
+export interface JobRange {
   readonly from: number;
   readonly to: number;
 }
@@ -46,7 +46,7 @@ export function parseShard(text: string): Result<Shard> {
 export function* shardPieces(
   size: number,
   { number, total }: Shard = SINGLE_SHARD,
-): Generator<ShardPiece> {
+): Generator<JobRange> {
   const pieceSize = Math.min(MAX_PARTS_PER_PIECE, Math.ceil(size / TARGET_PIECE_COUNT));
   const pieces = Math.ceil(size / pieceSize);
   const end = Math.floor((number * pieces) / total);
@@ -54,7 +54,7 @@ export function* shardPieces(
     yield { from: i * pieceSize + 1, to: Math.min(size, (i + 1) * pieceSize) };
 }
 
-export function countParts(pieces: Iterable<ShardPiece>): number {
+export function countParts(pieces: Iterable<JobRange>): number {
   let parts = 0;
   for (const { from, to } of pieces) parts += to - from + 1;
   return parts;

@@ -8,7 +8,7 @@
  * that a single machine would have produced.
  */
 import type { BatchRequest, Experiment } from '../../../analysis/experiments/experiment.ts';
-import type { ShardPiece } from './shard.ts';
+import type { JobRange } from './shard.ts';
 
 /**
  * A job whose parts can run on any machine in any order. Its report is built from the parts'
@@ -22,7 +22,7 @@ export interface ShardedJob {
   readonly argv: readonly string[];
   /** The number of parts. */
   readonly size: number;
-  requestFor(piece: ShardPiece): BatchRequest;
+  requestFor(piece: JobRange): BatchRequest;
   /** Returns the messages to print as soon as a batch completes, such as its failures. */
   remarks(batch: unknown): readonly string[];
   /**

@@ -8,7 +8,7 @@ import type {
   ForwardTimerMessage,
 } from '../messages/messages-forwarding.ts';
 import { note } from '../notes/note.ts';
-import type { ForwardingSession, PendingStatement } from '../replica/forwarding-session-state.ts';
+import type { ForwardingSession, HeldStatement } from '../replica/forwarding-session-state.ts';
 import { cloneReplica, type Replica } from '../replica/replica.ts';
 import { engineHasRule } from '../settings/engine-version.ts';
 import {
@@ -49,7 +49,7 @@ const CATCH_UP_TIMEOUT_ERROR =
 const REPLICA_STOPPED_ERROR =
   'The replica stopped or lost its connection to the writer. Any open transaction is lost.';
 
-const isReadReady = ({ vdl }: Replica, held: PendingStatement | null): boolean =>
+const isReadReady = ({ vdl }: Replica, held: HeldStatement | null): boolean =>
   held?.request === null && held.requiredLsn <= vdl;
 
 /** Wakes the reads that were waiting for the replica's VDL to reach its current value. */
@@ -95,7 +95,7 @@ export function onForwardResponse(
 function relayReplyToClient(
   replica: Mutable<Replica>,
   before: ForwardingSession,
-  { query }: PendingStatement,
+  { query }: HeldStatement,
   { reply, open: openTxn, lastId }: ForwardedStatementResult,
   atUs: Micros,
 ): RuleResult<Replica> {

@@ -36,7 +36,7 @@ export const INSTANCE_TRANSITIONS: Readonly<Record<string, string>> = {
 };
 
 /** The control plane's events that concern the writer. */
-export const CONTROL_TRANSITIONS =
+export const CONTROL_PLANE_EVENTS =
   'ASK_GEOMETRY HOSTED GROW GROW_AGAIN REGISTER OPEN_VOLUME RECORD_RANGE VOLUME_READY RESOLVE HEARTBEAT WATCH PROMOTE ASK_AGAIN RECONNECTED';
 
 export const CLIENT_TRANSITIONS: Readonly<Record<string, string>> = {

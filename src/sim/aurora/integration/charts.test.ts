@@ -17,7 +17,7 @@ import { segmentMachine } from '../storage/segment-chart.ts';
 import { storageNodeMachine } from '../storage/storage-node-chart.ts';
 import {
   CLIENT_TRANSITIONS,
-  CONTROL_TRANSITIONS,
+  CONTROL_PLANE_EVENTS,
   INSTANCE_LIFECYCLE_SCRIPTS,
   INSTANCE_TRANSITIONS,
   injectRareInstanceMessages,
@@ -73,7 +73,7 @@ const CHARTS: readonly (readonly [AnyStateMachine, Readonly<Record<string, strin
   [
     controlMachine,
     {
-      available: `${CONTROL_TRANSITIONS} SUSPECT ANSWERS REPLACE JOINED RECORDED RETIRING ROUND EXTENDED_LOSS
+      available: `${CONTROL_PLANE_EVENTS} SUSPECT ANSWERS REPLACE JOINED RECORDED RETIRING ROUND EXTENDED_LOSS
         PATCH PATCHED PATCH_NEXT HOST_LOST HOST_MISSED ADD_INSTANCE ZONE_STATUS HEALTH_CHECK_DUE HEALTHY
         CONTROL_DOWN→unavailable`,
       unavailable: 'HOST_LOST ZONE_STATUS CONTROL_UP→available',

@@ -37,7 +37,7 @@ const formatFixed = (value: number, unit: number, digits: number): string =>
  * Collapses whitespace and truncates the text to `maxLength` with an ellipsis. User input can be
  * arbitrarily long, unlike the rest of a sentence.
  */
-export const truncateText = (text: string, maxLength: number): string => {
+export const toTruncatedLine = (text: string, maxLength: number): string => {
   const line = text.replace(/\s+/g, ' ').trim();
   return line.length <= maxLength
     ? line
@@ -46,4 +46,4 @@ export const truncateText = (text: string, maxLength: number): string => {
 
 /** Appends `text` to `prefix`, truncating it so that the result fits in `MAX_SENTENCE_LENGTH`. */
 export const appendTruncated = (prefix: string, text: string): string =>
-  prefix + truncateText(text, MAX_SENTENCE_LENGTH - prefix.length);
+  prefix + toTruncatedLine(text, MAX_SENTENCE_LENGTH - prefix.length);

@@ -3,7 +3,7 @@ import type { AuroraEnvelope, AuroraEvent } from '../aurora-event.ts';
 import type { LsnRange } from '../volume/record.ts';
 import { CONTROL_PLANE_ID, RESTORED_INSTANCE_ID, type SegmentId } from '../volume/topology.ts';
 import { actorDisplayName } from './actor-name.ts';
-import { formatLsnRange, MAX_SENTENCE_LENGTH, truncateText } from './format.ts';
+import { formatLsnRange, MAX_SENTENCE_LENGTH, toTruncatedLine } from './format.ts';
 import type { NarrationLevel } from './key-events.ts';
 import type { NarrationLine, NarrationLookups, NarrationRefs } from './narration-line.ts';
 import { expandNarrationRefs } from './refs.ts';
@@ -34,7 +34,7 @@ const isSegment = (actor: string): actor is SegmentId => actor.includes('/');
 const shortActorName = (actor: string, { hostOf, writer }: NarrationLookups): string =>
   actor === CONTROL_PLANE_ID
     ? 'Control plane'
-    : truncateText(isSegment(actor) ? hostOf(actor) : actorDisplayName(actor, writer), 12);
+    : toTruncatedLine(isSegment(actor) ? hostOf(actor) : actorDisplayName(actor, writer), 12);
 
 /**
  * Narrates the delivery of the event's message: dropped, ignored, or received with no notable
@@ -45,7 +45,7 @@ export function narrateMessage(
   lookups: NarrationLookups,
 ): NarrationLine | null {
   const { envelope, accepted, notes } = event;
-  const label = truncateText(messageLabel(envelope), 38);
+  const label = toTruncatedLine(messageLabel(envelope), 38);
   const from = shortActorName(envelope.from, lookups);
   const to = shortActorName(envelope.to, lookups);
   if (envelope.lost !== null) {
@@ -78,7 +78,13 @@ export function narrateMessage(
       : `${to} receives the ${label} from ${from}`;
   const sentence = isTimer ? `Timer fires on ${to}: ${label}` : arrivalText;
   const why = isTimer ? 'It set this timer earlier.' : 'The message causes no notable change.';
-  return messageLine(envelope, lookups, 'trace', truncateText(sentence, MAX_SENTENCE_LENGTH), why);
+  return messageLine(
+    envelope,
+    lookups,
+    'trace',
+    toTruncatedLine(sentence, MAX_SENTENCE_LENGTH),
+    why,
+  );
 }
 
 /**

@@ -9,7 +9,7 @@ import type { ForwardedTransaction, ForwardRequest } from '../messages/messages-
  * A statement that is waiting for the writer's response to `request` or, if `request` is null, for
  * the replica's VDL to reach `requiredLsn`.
  */
-export interface PendingStatement {
+export interface HeldStatement {
   readonly query: Delivery<QueryMessage>;
   readonly request: ForwardRequest | null;
   readonly requiredLsn: Lsn;
@@ -36,5 +36,5 @@ export interface ForwardingSession {
   /** True if the session's last BEGIN specified READ ONLY. */
   readonly readOnly: boolean;
   readonly openTxn: ForwardedTransaction | null;
-  readonly pending: PendingStatement | null;
+  readonly pending: HeldStatement | null;
 }

@@ -1,7 +1,7 @@
 import type { Lsn } from '../../database/ids.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { Replica } from './replica.ts';
-import { oldestReadPoint } from './replica-stream.ts';
+import { oldestReplicaReadPoint } from './replica-stream.ts';
 import { streamKibPerSecondAt } from './stream-rate.ts';
 
 /** A replica's status. Each field corresponds to a column of Aurora's replica status function. */
@@ -35,7 +35,7 @@ export const replicaStatusOf = (replica: Replica, nowUs: Micros): ReplicaStatus 
   durableLsn: replica.writerVdl,
   highestReceivedLsn: replica.highestLsn,
   currentReadLsn: replica.vdl,
-  oldestReadViewLsn: oldestReadPoint(replica),
+  oldestReadViewLsn: oldestReplicaReadPoint(replica),
   lagUs: replica.lagUs,
   replayUs: replica.replayUs,
   streamKibPerSecond: streamKibPerSecondAt(replica.streamRate, nowUs),

@@ -65,7 +65,7 @@ export function onRedoStream(
     next.outOfOrder = [...replica.outOfOrder, message];
     return [next, effects];
   }
-  acceptPartAndDrain(next, message, atUs, effects);
+  acceptMessageAndDrain(next, message, atUs, effects);
   if (next.outOfOrder.length === 0 && replica.outOfOrder.length > 0) effects.push(disarm('gap'));
   applyQueuedRedo(next, atUs, effects);
   scheduleFeedback(next, effects);
@@ -76,19 +76,19 @@ export function onRedoStream(
 const armGapTimer = (): Effect => arm('gap', GAP_TIMEOUT_US, signal('STREAM_GAP'));
 
 /** Accepts a stream message, then any buffered messages that directly follow it. */
-function acceptPartAndDrain(
+function acceptMessageAndDrain(
   replica: Mutable<Replica>,
   stream: RedoStreamMessage,
   atUs: Micros,
   effects: Effect[],
 ): void {
-  acceptStreamPart(replica, stream, atUs, effects);
+  acceptStreamMessage(replica, stream, atUs, effects);
   for (
     let buffered = nextBufferedPart(replica);
     buffered !== undefined;
     buffered = nextBufferedPart(replica)
   )
-    acceptStreamPart(replica, buffered, atUs, effects);
+    acceptStreamMessage(replica, buffered, atUs, effects);
 }
 
 /** Schedules a progress report to the writer, unless one is already scheduled. */
@@ -101,7 +101,7 @@ function scheduleFeedback(replica: Mutable<Replica>, effects: Effect[]): void {
 const nextBufferedPart = (replica: Replica): RedoStreamMessage | undefined =>
   replica.outOfOrder.find(({ sequence }) => sequence === replica.sequence + 1);
 
-function acceptStreamPart(
+function acceptStreamMessage(
   replica: Mutable<Replica>,
   stream: RedoStreamMessage,
   atUs: Micros,
@@ -246,7 +246,7 @@ export function sendReplicaFeedback(replica: Replica): RuleResult<Replica> {
     type: 'FEEDBACK',
     replica: replica.id,
     sequence: replica.sequence,
-    readPoint: oldestReadPoint(replica),
+    readPoint: oldestReplicaReadPoint(replica),
     ...(engineHasRule(replica.settings.engine, 'replicas report their lag') && {
       lagUs: replica.lagUs,
     }),
@@ -264,7 +264,7 @@ export function sendReplicaFeedback(replica: Replica): RuleResult<Replica> {
 }
 
 /** Returns the lowest LSN that any read view or in-flight page read on the replica still needs. */
-export function oldestReadPoint(replica: Replica): Lsn {
+export function oldestReplicaReadPoint(replica: Replica): Lsn {
   let oldest = replica.vdl;
   for (const session of replica.sessions)
     for (const view of activeReadViews(session)) oldest = Math.min(oldest, view);
@@ -308,13 +308,13 @@ export function replayMissedStream(
   atUs: Micros,
   effects: Effect[],
 ): void {
-  for (const part of missed) acceptStreamPart(replica, part, atUs, effects);
+  for (const part of missed) acceptStreamMessage(replica, part, atUs, effects);
   for (
     let buffered = nextBufferedPart(replica);
     buffered !== undefined;
     buffered = nextBufferedPart(replica)
   )
-    acceptStreamPart(replica, buffered, atUs, effects);
+    acceptStreamMessage(replica, buffered, atUs, effects);
   replica.outOfOrder = replica.outOfOrder.filter(({ sequence }) => sequence > replica.sequence);
   replica.writerVdl = Math.max(replica.writerVdl, vdl);
   replica.writerVdlAtUs = Math.max(replica.writerVdlAtUs, vdlAtUs);
@@ -379,7 +379,7 @@ export function onAttachResponse(
   scheduleFeedback(next, effects);
   const first = nextBufferedPart(next);
   if (first !== undefined) {
-    acceptPartAndDrain(next, first, atUs, effects);
+    acceptMessageAndDrain(next, first, atUs, effects);
     applyQueuedRedo(next, atUs, effects);
   }
   if (next.outOfOrder.length > 0) effects.push(armGapTimer());

@@ -69,7 +69,7 @@ export interface ReplicaSession {
   readonly view: Lsn;
 }
 
-interface StreamPartArrival {
+interface StreamMessageArrival {
   readonly lastLsn: Lsn;
   readonly atUs: Micros;
 }
@@ -125,7 +125,7 @@ export interface Replica {
   readonly feedbackArmed: boolean;
   readonly lagUs: Micros;
   /** The arrival time and last LSN of each stream message that is not fully applied yet. */
-  readonly arrivals: AppendLog<StreamPartArrival>;
+  readonly arrivals: AppendLog<StreamMessageArrival>;
   /** How long the most recently applied records waited for the VDL. */
   readonly replayUs: Micros;
   readonly streamRate: StreamRate;

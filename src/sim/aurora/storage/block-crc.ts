@@ -98,7 +98,7 @@ const mixDroppedTrees = (hash: number, dropped: readonly DroppedTree[]): number 
  * Returns a copy of the page with one bit flipped, as a failing disk might produce. The copy
  * differs in one place only and is still a well-formed page.
  */
-export function corruptPage(page: Page): Page {
+export function withFlippedBit(page: Page): Page {
   const { no, lsn, body } = page;
   switch (body.kind) {
     case 'leaf': {

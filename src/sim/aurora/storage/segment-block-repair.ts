@@ -37,7 +37,7 @@ export function corruptStoredPage(
   const stored = segment.pages[index];
   const newest = stored?.versions.at(-1);
   if (stored === undefined || newest === undefined) return [segment, []];
-  const versions = stored.versions.with(-1, lazyChecksums.module.corruptPage(newest));
+  const versions = stored.versions.with(-1, lazyChecksums.module.withFlippedBit(newest));
   const { originals, headLsn, chainLength } = stored;
   const next = cloneSegment(segment);
   next.pages = segment.pages.with(index, { versions, originals, headLsn, chainLength });

@@ -12,7 +12,7 @@ import { worstFaultAffecting } from '../cluster/injected-faults.ts';
 import { lazyInstancePatching } from '../instance/patching.ts';
 import type { Replica, ReplicaSession } from '../replica/replica.ts';
 import { replicaStatusOf } from '../replica/replica-status.ts';
-import { oldestReadPoint as oldestReplicaReadPoint } from '../replica/replica-stream.ts';
+import { oldestReplicaReadPoint } from '../replica/replica-stream.ts';
 import type { PageRebuild, Segment } from '../storage/segment.ts';
 import { leafRowsOf } from '../storage/segment-read.ts';
 import { zoneOfInstance } from '../volume/topology.ts';

@@ -15,7 +15,7 @@ import { cloneWriter, type ReplicaLink, type Writer } from './writer.ts';
  * Messages are not retained for a replica that has been behind for longer than `replicaBehindUs`,
  * which must restart instead.
  */
-export function retainStreamPart(
+export function retainStreamMessage(
   writer: Mutable<Writer>,
   part: RedoStreamMessage,
   atUs: Micros,

@@ -1,4 +1,4 @@
-import { advanceStatement, armLockWaitTimeout } from '../../database/advance.ts';
+import { advanceStatement, armLockWaitTimeoutIfEnabled } from '../../database/advance.ts';
 import { applyMtr } from '../../database/apply-mtr.ts';
 import {
   type Database,
@@ -156,14 +156,14 @@ function stepStatement(
       return;
     case 'wait':
       effects.push(...lockWaitNote(before, session, step.on));
-      writer.db = armLockWaitTimeout(step.db, session, atUs, effects);
+      writer.db = armLockWaitTimeoutIfEnabled(step.db, session, atUs, effects);
       if (step.reason === 'volume-growth')
         lazyWriterGrowth.module.requestVolumeGrowth(writer, effects);
       if (step.on.reason === 'undo-full') scheduleReplicaProbe(writer, effects);
       return;
     case 'deadlock':
       effects.push(deadlockNote(before, step), scheduleSession(step.victim));
-      writer.db = armLockWaitTimeout(step.db, session, atUs, effects);
+      writer.db = armLockWaitTimeoutIfEnabled(step.db, session, atUs, effects);
       break;
     case 'done':
       finishStatement(

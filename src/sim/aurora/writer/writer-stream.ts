@@ -13,7 +13,7 @@ import type { GeometryMessage, NewGroupSpec } from '../messages/messages-growth.
 import { note } from '../notes/note.ts';
 import { engineHasRule } from '../settings/engine-version.ts';
 import type { LogRecord } from '../volume/record.ts';
-import { retainStreamPart, tryResumeStream } from './stream-resume.ts';
+import { retainStreamMessage, tryResumeStream } from './stream-resume.ts';
 import { cloneWriter, type ReplicaLink, type Writer } from './writer.ts';
 import { onReadViewClosed } from './writer-wake.ts';
 
@@ -57,11 +57,11 @@ export function sendStream(
   const next = cloneWriter(writer);
   next.replicas = replicas;
   next.streamArmed = false;
-  return sendStreamPart(next, recipients, atUs);
+  return sendStreamMessage(next, recipients, atUs);
 }
 
 /** Sends the next redo stream message to `recipients`, even if it contains no records. */
-function sendStreamPart(
+function sendStreamMessage(
   writer: Mutable<Writer>,
   recipients: readonly ReplicaLink[],
   atUs: Micros,
@@ -92,7 +92,7 @@ function sendStreamPart(
   writer.replicas = writer.replicas.map((link) =>
     link.silentSinceUs === null ? updateLink(link, link.readPoint, atUs) : link,
   );
-  retainStreamPart(writer, stream, atUs);
+  retainStreamMessage(writer, stream, atUs);
   writer.outbox = [];
   writer.geometryChanged = false;
   writer.sequence = sequence;
@@ -116,7 +116,7 @@ export function streamToAllReplicas(
   atUs: Micros,
   effects: readonly Effect[],
 ): RuleResult<Writer> {
-  const [next, sent] = sendStreamPart(writer, writer.replicas, atUs);
+  const [next, sent] = sendStreamMessage(writer, writer.replicas, atUs);
   return [next, [...effects, ...sent]];
 }
 
@@ -158,7 +158,7 @@ export function probeReplicas(
     silentSinceUs === null ? waiting : atUs - silentSinceUs >= FEEDBACK_TIMEOUT_US,
   );
   if (isSilent) {
-    const [after, effects] = sendStreamPart(next, replicas, atUs);
+    const [after, effects] = sendStreamMessage(next, replicas, atUs);
     const allEffects: Effect[] = [...effects];
     onReadViewClosed(next, allEffects);
     return [after, allEffects];

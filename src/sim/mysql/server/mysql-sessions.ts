@@ -1,4 +1,4 @@
-import { advanceStatement, armLockWaitTimeout } from '../../database/advance.ts';
+import { advanceStatement, armLockWaitTimeoutIfEnabled } from '../../database/advance.ts';
 import { applyMtr } from '../../database/apply-mtr.ts';
 import {
   databaseWith,
@@ -89,11 +89,11 @@ function stepStatement(
       if (step.on.reason === 'cache-full')
         effects.push(noteEffect({ type: 'cache-full', session }));
       scheduleFlush(mysql, effects);
-      mysql.db = armLockWaitTimeout(step.db, session, atUs, effects);
+      mysql.db = armLockWaitTimeoutIfEnabled(step.db, session, atUs, effects);
       return;
     case 'deadlock':
       effects.push(scheduleSession(step.victim));
-      mysql.db = armLockWaitTimeout(step.db, session, atUs, effects);
+      mysql.db = armLockWaitTimeoutIfEnabled(step.db, session, atUs, effects);
       break;
     case 'done':
       finishStatement(mysql, session, step, atUs, effects);

@@ -12,7 +12,7 @@ import {
 import type { ClusterOverrides } from '../cluster.ts';
 import type { SeededRng } from '../seeded-rng.ts';
 import type { FaultProfile } from './profile.ts';
-import { actsAtPermille, crashActs, type TimedActs } from './profile-helpers.ts';
+import { actsAtPermille, crashActs, type PermilleTimedActs } from './profile-helpers.ts';
 
 const REPLICA = replicaId(0);
 
@@ -50,7 +50,7 @@ export const writerPartitionActs = (hosts: readonly string[], on: boolean): read
 /** Builds a sequence of timed acts. Times and waits are in thousandths of the run's length. */
 class ScriptBuilder {
   readonly #rng: SeededRng;
-  readonly acts: TimedActs[] = [];
+  readonly acts: PermilleTimedActs[] = [];
   #atPermille = 0;
 
   constructor(rng: SeededRng) {
@@ -118,7 +118,7 @@ type BeforeCrashActs = (rng: SeededRng, complete: readonly string[]) => readonly
  */
 const divergenceScript =
   (beforeCrash: BeforeCrashActs = () => []) =>
-  (rng: SeededRng, { hostsPerZone }: ClusterConfig): TimedActs => {
+  (rng: SeededRng, { hostsPerZone }: ClusterConfig): PermilleTimedActs => {
     const hosts = SLOTS.map((slot) => initialHostOf(hostsPerZone, 0, slot));
     const script = new ScriptBuilder(rng).wait(5, 20);
     script.maybeAdd(700, { op: 'partition', from: hosts, to: hosts, on: true });

@@ -86,8 +86,8 @@ export const FORWARDING_PROFILE: FaultProfile = {
   faults: [
     dropAtInstance,
     dropAtInstance,
-    f.crashInstance,
-    f.restoreInstance,
+    f.crashRandomInstance,
+    f.restoreRandomInstance,
     f.promoteReplica,
     f.partitionReplicaFromWriter,
     f.toggleIsolation(f.allInstanceIds),

@@ -7,7 +7,7 @@ import {
   crashActs,
   failSegmentHosts,
   NO_OVERRIDES,
-  type TimedActs,
+  type PermilleTimedActs,
 } from './profile-helpers.ts';
 
 /** Profiles for failures of the writer and the replicas (rows F9 to F12 of the fault matrix). */
@@ -22,9 +22,9 @@ export const INSTANCE_PROFILES: readonly FaultProfile[] = [
       { atPermille: rng.between(150, 500), act: { op: 'crash', target: INITIAL_WRITER_ID } },
     ],
     faults: [
-      f.crashInstance,
-      f.crashInstance,
-      f.restoreInstance,
+      f.crashRandomInstance,
+      f.crashRandomInstance,
+      f.restoreRandomInstance,
       f.restoreWriter,
       f.crashHost,
       f.restoreHost,
@@ -65,8 +65,8 @@ export const INSTANCE_PROFILES: readonly FaultProfile[] = [
     faults: [
       f.crashHost,
       f.restoreHost,
-      f.crashInstance,
-      f.restoreInstance,
+      f.crashRandomInstance,
+      f.restoreRandomInstance,
       f.dropNextMessage,
       f.toggleIsolation(f.storageHostIds),
     ],
@@ -90,7 +90,7 @@ export const INSTANCE_PROFILES: readonly FaultProfile[] = [
     lengthMs: [60, 120],
     script: (rng, cluster) => {
       const first = rng.between(150, 400);
-      const crashAt = (atPermille: number): TimedActs => [
+      const crashAt = (atPermille: number): PermilleTimedActs => [
         ...failSegmentHosts(3, 'crash')(rng, cluster).map(({ act }) => ({ atPermille, act })),
         { atPermille, act: { op: 'crash', target: INITIAL_WRITER_ID } },
       ];

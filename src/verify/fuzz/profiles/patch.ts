@@ -26,8 +26,8 @@ export const WRITER_PATCH_PROFILE: FaultProfile = {
     ...[
       patchWriter,
       patchWriter,
-      f.crashInstance,
-      f.restoreInstance,
+      f.crashRandomInstance,
+      f.restoreRandomInstance,
       f.promoteReplica,
       f.toggleControlPlane,
     ],

@@ -44,7 +44,7 @@ const addInstance: f.FaultGenerator = (rng) => [{ op: 'add-instance', az: rng.pi
 const TRANSIENT_FAULTS: readonly f.FaultGenerator[] = [
   ...[
     f.crashHost,
-    f.crashInstance,
+    f.crashRandomInstance,
     f.promoteReplica,
     f.replaceSegment,
     f.toggleControlPlane,

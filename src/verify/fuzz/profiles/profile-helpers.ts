@@ -6,7 +6,7 @@ import * as f from '../faults.ts';
 import type { SeededRng } from '../seeded-rng.ts';
 import type { FaultProfile } from './profile.ts';
 
-export type TimedActs = readonly { readonly atPermille: number; readonly act: Act }[];
+export type PermilleTimedActs = readonly { readonly atPermille: number; readonly act: Act }[];
 
 /** Returns the storage nodes that initially hold the given slots of a random protection group. */
 function hostsOfSlots(
@@ -18,7 +18,7 @@ function hostsOfSlots(
   return slots.map((slot) => initialHostOf(cluster.hostsPerZone, group, slot));
 }
 
-export const actsAtPermille = (atPermille: number, acts: readonly Act[]): TimedActs =>
+export const actsAtPermille = (atPermille: number, acts: readonly Act[]): PermilleTimedActs =>
   acts.map((act) => ({ atPermille, act }));
 
 export const crashActs = (targets: readonly ActorId[]): readonly Act[] =>

@@ -15,7 +15,7 @@ import { millis } from '../../../sim/engine/time.ts';
 import * as f from '../faults.ts';
 import type { SeededRng } from '../seeded-rng.ts';
 import type { FaultProfile } from './profile.ts';
-import { actsAtPermille, type TimedActs } from './profile-helpers.ts';
+import { actsAtPermille, type PermilleTimedActs } from './profile-helpers.ts';
 
 const RARE_TIMINGS_PROFILE: FaultProfile = {
   id: 'odd-moments',
@@ -43,12 +43,12 @@ const RARE_TIMINGS_PROFILE: FaultProfile = {
   faults: [
     f.toggleControlPlane,
     f.replaceSegment,
-    f.corruptPage,
-    f.corruptPage,
+    f.corruptRandomPage,
+    f.corruptRandomPage,
     f.crashHost,
     f.restoreHost,
-    f.crashInstance,
-    f.restoreInstance,
+    f.crashRandomInstance,
+    f.restoreRandomInstance,
   ],
   faultCount: [4, 10],
 };
@@ -62,7 +62,7 @@ const partitionBothWays = (from: readonly ActorId[], to: readonly ActorId[]): re
  * Replaces a segment while its storage node is partitioned from the control plane, so the old
  * segment keeps acting as a member. The node may then restart or be destroyed.
  */
-function staleMemberScript(rng: SeededRng, { hostsPerZone }: ClusterConfig): TimedActs {
+function staleMemberScript(rng: SeededRng, { hostsPerZone }: ClusterConfig): PermilleTimedActs {
   const slot = rng.pick(SLOTS) ?? 'a';
   const host = initialHostOf(hostsPerZone, 0, slot);
   const target = segmentId(0, slot);
@@ -87,7 +87,7 @@ function staleMemberScript(rng: SeededRng, { hostsPerZone }: ClusterConfig): Tim
  * Blocks messages from one zone's storage nodes to the control plane during a segment replacement,
  * so the control plane has to repeat its request to host the new segment.
  */
-function oneWayPartitionScript(rng: SeededRng, { hostsPerZone }: ClusterConfig): TimedActs {
+function oneWayPartitionScript(rng: SeededRng, { hostsPerZone }: ClusterConfig): PermilleTimedActs {
   const slot = rng.pick(SLOTS) ?? 'a';
   const zone = zoneOfHost(initialHostOf(hostsPerZone, 0, slot));
   const hosts = hostIds(hostsPerZone).filter((host) => zoneOfHost(host) === zone);
@@ -109,7 +109,7 @@ function oneWayPartitionScript(rng: SeededRng, { hostsPerZone }: ClusterConfig):
 function isolatedCorruptHostScript(
   rng: SeededRng,
   { hostsPerZone, pagesPerGroup }: ClusterConfig,
-): TimedActs {
+): PermilleTimedActs {
   const slot = rng.pick(SLOTS) ?? 'a';
   const target = initialHostOf(hostsPerZone, 0, slot);
   const damage = Array.from(
@@ -134,7 +134,7 @@ function isolatedCorruptHostScript(
  * Partitions a replica from the other instances and the control plane, then reads from it after the
  * page versions that it needs may have been garbage collected.
  */
-function isolatedReplicaScript(rng: SeededRng, cluster: ClusterConfig): TimedActs {
+function isolatedReplicaScript(rng: SeededRng, cluster: ClusterConfig): PermilleTimedActs {
   const others = [
     INITIAL_WRITER_ID,
     CONTROL_PLANE_ID,
@@ -142,7 +142,7 @@ function isolatedReplicaScript(rng: SeededRng, cluster: ClusterConfig): TimedAct
   ];
   const reads = Array.from(
     { length: 6 },
-    (): TimedActs =>
+    (): PermilleTimedActs =>
       actsAtPermille(rng.between(700, 1_000), [{ op: 'read', target: replicaId(0) }]),
   );
   return [...actsAtPermille(20, partitionBothWays(others, [replicaId(0)])), ...reads.flat()];

@@ -26,7 +26,7 @@ export const ENGINE_RESTARTS_PROFILE: FaultProfile = {
   lengthMs: [200, 500],
   faults: [
     ...[crashEngine, crashEngine, crashEngine, crashEngine, f.promoteReplica, f.setMessageLoss],
-    ...[f.toggleIsolation(f.allInstanceIds), f.crashInstance, f.restoreInstance],
+    ...[f.toggleIsolation(f.allInstanceIds), f.crashRandomInstance, f.restoreRandomInstance],
   ],
   faultCount: [3, 9],
 };

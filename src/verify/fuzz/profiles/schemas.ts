@@ -91,7 +91,7 @@ export const SCHEMA_CHANGE_PROFILE: FaultProfile = {
     f.crashHost,
     f.dropNextMessage,
     f.promoteReplica,
-    f.corruptPage,
+    f.corruptRandomPage,
   ],
   faultCount: [8, 18],
 };

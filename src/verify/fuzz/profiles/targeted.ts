@@ -22,10 +22,10 @@ import {
   writerPartitionActs,
 } from './divergence.ts';
 import type { FaultProfile } from './profile.ts';
-import { actsAtPermille, type TimedActs } from './profile-helpers.ts';
+import { actsAtPermille, type PermilleTimedActs } from './profile-helpers.ts';
 
 /** Drops the next message to some segments, then writes. The fault needs no healing. */
-function dropOneMessageScript(rng: SeededRng): TimedActs {
+function dropOneMessageScript(rng: SeededRng): PermilleTimedActs {
   const missed = rng.sample(SLOTS, rng.below(7));
   const lost = missed.map((slot): Act => ({ op: 'drop-next', target: segmentId(0, slot) }));
   return [
@@ -34,7 +34,7 @@ function dropOneMessageScript(rng: SeededRng): TimedActs {
   ];
 }
 
-function oldWriterScript(rng: SeededRng): TimedActs {
+function oldWriterScript(rng: SeededRng): PermilleTimedActs {
   const writes = Array.from({ length: rng.between(2, 6) }, () =>
     actsAtPermille(rng.between(60, 320), [{ op: 'write', count: rng.between(1, 3) }]),
   );
@@ -46,10 +46,10 @@ function oldWriterScript(rng: SeededRng): TimedActs {
   ];
 }
 
-function blackoutScript(rng: SeededRng): TimedActs {
+function blackoutScript(rng: SeededRng): PermilleTimedActs {
   const atPermille = rng.between(10, 60);
   return AZS.flatMap(
-    (az): TimedActs => [
+    (az): PermilleTimedActs => [
       { atPermille, act: { op: 'crash-zone', az } },
       { atPermille: atPermille + 5, act: { op: 'restore-zone', az } },
     ],
@@ -71,7 +71,7 @@ const OPEN_READ_STATEMENTS: readonly Statement[] = [
  * May delay garbage collection in two ways: by leaving a read transaction open on a replica, and by
  * making the object store unreachable.
  */
-function delayGcScript(rng: SeededRng, cluster: ClusterConfig): TimedActs {
+function delayGcScript(rng: SeededRng, cluster: ClusterConfig): PermilleTimedActs {
   const partitionStore: Act = {
     op: 'partition',
     from: f.storageHostIds(cluster),
@@ -161,7 +161,7 @@ export const TARGETED_PROFILES: readonly FaultProfile[] = [
       clientRequest,
       clientRequest,
       partitionWriterFromHosts,
-      f.corruptPage,
+      f.corruptRandomPage,
       f.toggleSlowNode,
       f.dropNextMessage,
     ],
@@ -174,7 +174,7 @@ export const TARGETED_PROFILES: readonly FaultProfile[] = [
     says: 'Pages are corrupted on disk, and clients then query their rows.',
     overrides: (rng) => ({ ...idleClusterOverrides(rng), cachePages: 16 }),
     lengthMs: [20, 40],
-    faults: [clientRequest, f.corruptPage, f.corruptPage, f.corruptPage],
+    faults: [clientRequest, f.corruptRandomPage, f.corruptRandomPage, f.corruptRandomPage],
     faultCount: [6, 30],
   },
   {

@@ -2,7 +2,7 @@ import type { AppServices } from '../../../app/app.ts';
 import type { QuestionController } from '../../../app/questions/question-controller.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import type { AppStore } from '../../../app/store/app-store.ts';
-import { openStoryList } from '../../../app/story/story-list.ts';
+import { openStoryIndex } from '../../../app/story/story-list.ts';
 import { landingDiagramFrame } from '../../../graphics/scene/lesson-diagrams/landing-frame.ts';
 import { entityIdAt } from '../../../graphics/scene/lesson-diagrams/transition.ts';
 import { isNodeReachable } from '../../../status/components/nodes.ts';
@@ -40,7 +40,7 @@ export function openQuestionList(
     onSelectCurrent: () => landingPage.stopStepping(),
     openStoryList: (page) => {
       questions.saveState();
-      openStoryList(store, story, page);
+      openStoryIndex(store, story, page);
     },
   });
   list.root.addEventListener('close', () => list.root.remove());

@@ -6,7 +6,7 @@ import { questionScreenTitle, relatedChapterId } from '../../../lessons/question
 import type { CaptionTerm } from '../../../text/terms.ts';
 import landingStyles from '../landing.module.css';
 import styles from './questions.module.css';
-import { type FieldOfKind, QuestionSliders } from './sliders.ts';
+import { type QuestionInputOfKind, QuestionSliders } from './sliders.ts';
 
 interface CaptionBoxCallbacks {
   runAction(action: QuestionAction): void;
@@ -154,7 +154,7 @@ export class QuestionCaptionBox {
    * Recreates the text field only if its example changed, so that partly typed text survives a
    * render.
    */
-  #syncInput(textField: FieldOfKind<'text'> | undefined): void {
+  #syncInput(textField: QuestionInputOfKind<'text'> | undefined): void {
     if (textField?.example !== this.#example)
       this.#input = textField ? createTextInput(textField) : null;
     this.#example = textField?.example;
@@ -181,7 +181,7 @@ const createMoreButton = (open: () => void): HTMLButtonElement =>
  * Creates a text field prefilled with an example. The example is selected on focus, so typing
  * replaces it.
  */
-function createTextInput({ label, example }: FieldOfKind<'text'>): HTMLInputElement {
+function createTextInput({ label, example }: QuestionInputOfKind<'text'>): HTMLInputElement {
   const input = createElement('input', styles['input']);
   Object.assign(input, { value: example, maxLength: 40, spellcheck: false, autocomplete: 'off' });
   input.ariaLabel = label;

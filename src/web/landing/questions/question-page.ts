@@ -12,7 +12,7 @@ import type { PlayerHandle } from '../../../app/player/create-player.ts';
 import type { QuestionController } from '../../../app/questions/question-controller.ts';
 import type { SqlRunner } from '../../../app/replies/sql-runner.ts';
 import type { AppStore } from '../../../app/store/app-store.ts';
-import { openStoryList } from '../../../app/story/story-list.ts';
+import { openStoryIndex } from '../../../app/story/story-list.ts';
 import type { StoryLoader } from '../../../app/story/story-loader.ts';
 import { createElement } from '../../../graphics/host/dom.ts';
 import { PictureHost } from '../../../graphics/host/picture-host.ts';
@@ -122,7 +122,7 @@ export class QuestionPage {
       open: (name) => void questions.open(name),
       openStoryList: (page) => {
         questions.saveState();
-        openStoryList(store, story, page);
+        openStoryIndex(store, story, page);
       },
     });
     this.#bar = new QuestionNavBar(playing.player, {

@@ -2,7 +2,7 @@ import { createElement } from '../../../graphics/host/dom.ts';
 import type { QuestionInput } from '../../../lessons/questions/question.ts';
 import styles from './questions.module.css';
 
-export type FieldOfKind<Kind> = Extract<QuestionInput, { readonly kind: Kind }>;
+export type QuestionInputOfKind<Kind> = Extract<QuestionInput, { readonly kind: Kind }>;
 
 /**
  * A question's sliders. The elements are updated in place, so that rendering does not interrupt a
@@ -17,7 +17,7 @@ export class QuestionSliders {
     this.#onChange = onChange;
   }
 
-  render(sliders: readonly FieldOfKind<'slider'>[]): void {
+  render(sliders: readonly QuestionInputOfKind<'slider'>[]): void {
     const labels = sliders.map(({ label }) => label).join();
     if (labels !== this.#labelsKey) {
       this.#labelsKey = labels;
@@ -33,7 +33,7 @@ export class QuestionSliders {
     return createElement('label', undefined, label, createElement('b', undefined), input);
   }
 
-  #updateSlider(i: number, { steps, selectedIndex }: FieldOfKind<'slider'>): void {
+  #updateSlider(i: number, { steps, selectedIndex }: QuestionInputOfKind<'slider'>): void {
     const [value, input] = this.root.children[i]?.children ?? [];
     const valueText = steps[selectedIndex] ?? '';
     if (!value || !(input instanceof HTMLInputElement) || value.textContent === valueText) return;

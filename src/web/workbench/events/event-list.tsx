@@ -2,7 +2,7 @@ import { ArrowDownToLine } from 'lucide-react';
 import { useCallback, useDeferredValue, useLayoutEffect, useRef, useState } from 'react';
 import { useRunSummary } from '../hooks/page.ts';
 import { Button } from '../kit/button.tsx';
-import { EventRow } from './event-row.tsx';
+import { EventListItem } from './event-row.tsx';
 import styles from './events.module.css';
 
 /**
@@ -51,7 +51,7 @@ export function EventList() {
             </li>
           ) : null}
           {events.map((event) => (
-            <EventRow
+            <EventListItem
               key={event.key}
               event={event}
               current={event.key === currentKey}

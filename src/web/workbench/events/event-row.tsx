@@ -21,7 +21,7 @@ interface EventRowProps {
  * One event in the list. The first click seeks to the event, and a second click shows its cause,
  * protocol rule and source.
  */
-export const EventRow = memo(function EventItem(props: EventRowProps) {
+export const EventListItem = memo(function EventItem(props: EventRowProps) {
   const { event, current, open, isTabStop, onToggle } = props;
   const tabIndex = isTabStop ? 0 : -1;
   const { player } = usePage();

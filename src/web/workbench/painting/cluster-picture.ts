@@ -20,9 +20,9 @@ import type {
 } from '../../../graphics/scene/drawing/picture.ts';
 import {
   type ClusterLayout,
-  clusterTopologyOf,
   type LayoutOptions,
   layoutCluster,
+  layoutTopologyOf,
 } from '../../../graphics/scene/layout/layout.ts';
 import type { Theme } from '../../../graphics/scene/theme/palettes.ts';
 import { DisplayOptionsReader, type UserDisplayOptions } from './display-options-reader.ts';
@@ -79,7 +79,7 @@ export class ClusterPicture {
   /** Lays out the current cluster for the given size. Returns null if the size is empty. */
   computeLayout({ widthPx, heightPx }: PictureSize, options: LayoutOptions): ClusterLayout | null {
     if (widthPx < 1 || heightPx < 1) return null;
-    return layoutCluster(clusterTopologyOf(this.#player.view()), { widthPx, heightPx }, options);
+    return layoutCluster(layoutTopologyOf(this.#player.view()), { widthPx, heightPx }, options);
   }
 
   setLayout(layout: ClusterLayout | null): void {

@@ -16,7 +16,7 @@ import { formatPlaybackRate, formatRateDuration } from '../kit/format.ts';
 import { LazyPopupTrigger, lazyPopup } from '../kit/lazy-popup.tsx';
 import { SimulatedBadge } from '../kit/simulated-badge.tsx';
 import styles from './playback.module.css';
-import { SeekProgress } from './seek-progress.tsx';
+import { SeekProgressOverlay } from './seek-progress.tsx';
 import { TimelineTrack } from './timeline.tsx';
 
 const TimeToolsMenu = lazyPopup(async () => (await import('./time-tools-menu.tsx')).TimeToolsMenu);
@@ -38,7 +38,7 @@ export function PlaybackBar() {
       <TimelineTrack />
       <ClockButton />
       <SpeedButton />
-      <SeekProgress />
+      <SeekProgressOverlay />
     </div>
   );
 }

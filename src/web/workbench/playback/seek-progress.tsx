@@ -11,7 +11,7 @@ import { keepFocusInRegion } from '../layout/regions.ts';
 import styles from './seek-progress.module.css';
 
 /** Shows the progress of a long seek, with a button that stops it at the current position. */
-export function SeekProgress() {
+export function SeekProgressOverlay() {
   const { player, announce } = usePage();
   const seeking = useRunSummary((summary) => summary.seeking);
   const label = seeking && seekProgressText(seeking);

@@ -1,7 +1,7 @@
 import { type RefObject, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import type { Camera } from '../../../graphics/render/camera.ts';
 import type { PictureSize } from '../../../graphics/scene/drawing/picture.ts';
-import { type ClusterLayout, clusterTopologyOf } from '../../../graphics/scene/layout/layout.ts';
+import { type ClusterLayout, layoutTopologyOf } from '../../../graphics/scene/layout/layout.ts';
 import { useAppState, usePage, useRunSummary } from '../hooks/page.ts';
 import { IDENTITY_TRANSFORM, useCamera } from '../hooks/use-camera.ts';
 import { useMediaQuery } from '../hooks/use-media.ts';
@@ -25,7 +25,7 @@ const MIN_HEIGHT_PX = 96;
  * The cluster diagram and its overlay buttons. React supplies the layout and display options, and
  * `ClusterPicture` does the painting.
  */
-export function ClusterView() {
+export function ClusterDiagram() {
   const { api } = usePage();
   const element = useRef<HTMLDivElement>(null);
   const { picture, viewport } = useClusterPicture(element);
@@ -107,7 +107,7 @@ function useClusterLayout(picture: ClusterPicture | null) {
   // The view changes on every event but its topology rarely does, so memoize on the serialized
   // topology.
   const view = useRunSummary((summary) => summary.view);
-  const topologyKey = view && JSON.stringify(clusterTopologyOf(view));
+  const topologyKey = view && JSON.stringify(layoutTopologyOf(view));
   return useMemo(() => {
     const options = { coarsePointer, focusGroup, selected };
     return (viewport: PictureSize) =>

@@ -10,7 +10,7 @@ import { isClusterDiagramVisible } from '../../../app/store/ui-state.ts';
 import { useAppState } from '../hooks/page.ts';
 import { lazyComponent } from '../kit/lazy-component.tsx';
 import { ActionMenu } from './action-menu-loader.tsx';
-import { ClusterView } from './cluster-view.tsx';
+import { ClusterDiagram } from './cluster-view.tsx';
 import styles from './stage.module.css';
 
 const ViewContent = lazyComponent(
@@ -40,7 +40,7 @@ export function ClusterStage() {
       aria-labelledby={`views-${tab}-tab`}
       aria-busy={tab !== selectedTab}
     >
-      {isClusterDiagramVisible({ tab, asTable }) ? <ClusterView /> : <ViewContent tab={tab} />}
+      {isClusterDiagramVisible({ tab, asTable }) ? <ClusterDiagram /> : <ViewContent tab={tab} />}
       <FollowedTransactionSlot />
       {legend ? <Legend /> : null}
       <ActionMenu />

@@ -2,8 +2,8 @@ import type { RunPlayer } from '../../../app/run/run-player.ts';
 import { createClusterSceneBuilder } from '../../../graphics/scene/cluster/cluster-scene.ts';
 import {
   type ClusterLayout,
-  clusterTopologyOf,
   layoutCluster,
+  layoutTopologyOf,
 } from '../../../graphics/scene/layout/layout.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { lastWrittenGroupId } from '../../../status/components/groups.ts';
@@ -72,7 +72,7 @@ export function createClusterFrameBuilder(
 function createLayoutCache(viewport: ClusterLayout['viewport']) {
   let last: { readonly key: string; readonly layout: ClusterLayout } | null = null;
   return (view: ClusterView, focusGroup: UserDisplayOptions['focusGroup']): ClusterLayout => {
-    const topology = clusterTopologyOf(view);
+    const topology = layoutTopologyOf(view);
     const key = JSON.stringify([topology, focusGroup]);
     if (last?.key !== key) {
       last = {

@@ -27,13 +27,13 @@ const isolateAndReconnect = (target: ActorId): ReturnType<Disruption> => ({
   end: [{ op: 'isolate', target, on: false }],
 });
 
-export const promoteReplica: Disruption = (rng, cluster) => ({
+export const failOverToReplica: Disruption = (rng, cluster) => ({
   start: f.promoteReplica(rng, cluster),
   end: [],
 });
 
-export const crashWriter: Disruption = () => crashAndRestore(INITIAL_WRITER_ID);
-export const crashReplica: Disruption = (rng, cluster) =>
+export const crashAndRestoreWriter: Disruption = () => crashAndRestore(INITIAL_WRITER_ID);
+export const crashAndRestoreReplica: Disruption = (rng, cluster) =>
   crashAndRestore(randomReplica(rng, cluster));
 export const isolateWriter: Disruption = () => isolateAndReconnect(INITIAL_WRITER_ID);
 export const isolateReplica: Disruption = (rng, cluster) =>

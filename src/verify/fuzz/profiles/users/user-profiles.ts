@@ -16,7 +16,7 @@ import type { ClusterOverrides } from '../../cluster.ts';
 import * as f from '../../faults.ts';
 import type { SeededRng } from '../../seeded-rng.ts';
 import type { FaultProfile } from '../profile.ts';
-import { actsAtPermille, type TimedActs } from '../profile-helpers.ts';
+import { actsAtPermille, type PermilleTimedActs } from '../profile-helpers.ts';
 import * as d from './disruptions.ts';
 import {
   forwardingScript,
@@ -41,7 +41,7 @@ const FAULT_WINDOW_MS = 200;
  */
 const FINAL_READS_MS = 330;
 
-const actsAtMs = (ms: number, acts: readonly Act[]): TimedActs =>
+const actsAtMs = (ms: number, acts: readonly Act[]): PermilleTimedActs =>
   actsAtPermille((ms * 1_000) / LENGTH_MS, acts);
 
 const ROLLBACK: Statement = { kind: 'rollback' };
@@ -78,7 +78,7 @@ function userSessionActs(
   cluster: ClusterConfig,
   session: number,
   user: UserGenerator,
-): TimedActs {
+): PermilleTimedActs {
   const [endpoint, script] = user(rng, cluster);
   const acts = (statements: readonly Statement[], target = endpoint) =>
     statements.map((statement) => sqlAct(session, target, statement));
@@ -122,7 +122,7 @@ function disruptionActs(
  * Reads from the cluster endpoint and from every instance in new sessions. One more read at the end
  * keeps the run going while the others complete.
  */
-function finalReads(cluster: ClusterConfig): TimedActs {
+function finalReads(cluster: ClusterConfig): PermilleTimedActs {
   const reads = [CLUSTER_ENDPOINT, ...f.allInstanceIds(cluster)].map((endpoint, i) =>
     sqlAct(FIRST_FINAL_SESSION + i, endpoint, SELECT_ALL_SESSION_ROWS),
   );
@@ -175,16 +175,16 @@ const createUserProfile = (
 });
 
 const WRITER_FAULTS = [
-  d.crashWriter,
+  d.crashAndRestoreWriter,
   d.restartWriter,
   d.isolateWriter,
   d.crashWriterZone,
   d.alterSystemCrash,
 ] as const;
-const FAILOVERS = [d.promoteReplica, d.promoteBehindPartition, ...WRITER_FAULTS] as const;
+const FAILOVERS = [d.failOverToReplica, d.promoteBehindPartition, ...WRITER_FAULTS] as const;
 const FORWARDING_FAULTS = [
   d.dropForwardedReplies,
-  d.crashReplica,
+  d.crashAndRestoreReplica,
   d.isolateReplica,
   ...FAILOVERS,
 ] as const;
@@ -199,7 +199,7 @@ export const USER_SESSION_PROFILES: readonly FaultProfile[] = [
     {
       users: [clusterEndpointUser, clusterEndpointUser, firstWriterUser, readingUser],
       firstFaults: FAILOVERS,
-      secondFaults: [d.promoteReplica, d.crashReplica, ...FAILOVERS],
+      secondFaults: [d.failOverToReplica, d.crashAndRestoreReplica, ...FAILOVERS],
       overrides: (rng) => ({
         replicas: rng.between(1, 2),
         detectsFailures: rng.chancePermille(500),

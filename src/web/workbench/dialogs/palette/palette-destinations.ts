@@ -1,5 +1,5 @@
 import { openPuzzle } from '../../../../app/story/puzzle-session.ts';
-import { openStoryList } from '../../../../app/story/story-list.ts';
+import { openStoryIndex } from '../../../../app/story/story-list.ts';
 import { chapterNumberOf } from '../../../../lessons/chapters/chapter-number.ts';
 import { CHAPTERS } from '../../../../lessons/chapters/chapters.ts';
 import {
@@ -45,7 +45,7 @@ const PUZZLES_DESTINATION: PaletteDestination = {
   category: `chapter · ${chapterNumberOf(PUZZLES_CHAPTER)}`,
   description: PUZZLES_CHAPTER.question,
   keywords: [`chapter ${chapterNumberOf(PUZZLES_CHAPTER)}`, 'exercises', 'challenges', 'quiz'],
-  open: ({ store, story }) => openStoryList(store, story, 'puzzles'),
+  open: ({ store, story }) => openStoryIndex(store, story, 'puzzles'),
 };
 
 /** The story's chapters in order, the puzzles and the glossary page. */
@@ -61,7 +61,7 @@ const STORY_DESTINATIONS: readonly PaletteDestination[] = [
       description: puzzle.goal,
       keywords: [`puzzle ${i + 1}`],
       open: (page) => {
-        openStoryList(page.store, page.story, 'puzzles');
+        openStoryIndex(page.store, page.story, 'puzzles');
         openPuzzle(page, puzzle);
       },
     }),

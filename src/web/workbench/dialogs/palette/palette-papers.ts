@@ -1,4 +1,4 @@
-import { SYSTEM_COMPARISONS } from '../../../../lessons/papers/comparisons.ts';
+import { RELATED_SYSTEM_COMPARISONS } from '../../../../lessons/papers/comparisons.ts';
 import { PAPER_GUIDE, type PaperGuideRow } from '../../../../lessons/papers/guide.ts';
 import type { PaletteEntry } from './palette-entries.ts';
 
@@ -37,7 +37,7 @@ export const PAPER_GUIDE_ENTRIES: readonly PaletteEntry[] = [
     onSelect: () => location.assign('papers.html'),
   },
   ...PAPER_GUIDE.map(claimEntry),
-  ...SYSTEM_COMPARISONS.map(({ id, title }) => ({
+  ...RELATED_SYSTEM_COMPARISONS.map(({ id, title }) => ({
     id: `system ${id}`,
     name: `How Aurora differs from ${title}`,
     category: 'guide to the papers',

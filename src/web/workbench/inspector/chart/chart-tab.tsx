@@ -16,7 +16,7 @@ import { Button } from '../../kit/button.tsx';
 import { AcceptedEvents } from './accepted-events.tsx';
 import styles from './chart-tab.module.css';
 import { ChartDiagram } from './diagram.tsx';
-import { activeStatePaths, describeLastEvent } from './state-text.ts';
+import { activePathsByRegion, describeLastEvent } from './state-text.ts';
 import { useActorChart } from './use-chart.ts';
 
 interface ChartTabProps {
@@ -35,7 +35,7 @@ export function ChartTab({ view, selection, name }: ChartTabProps) {
   return (
     <div className={styles['tab']}>
       <div ref={container} className={styles['viewport']}>
-        <StatePaths paths={activeStatePaths(chart)} />
+        <StatePaths paths={activePathsByRegion(chart)} />
         <ChartDiagram
           chart={chart}
           detail="here"

@@ -1,12 +1,12 @@
 import { type FocusEvent, type KeyboardEvent, useMemo, useRef, useState } from 'react';
 import {
   type ChartDetail,
-  type ChartLayout,
-  layoutChart,
+  layoutStatechart,
   roundedArrowPath,
   STATE_HEADER_HEIGHT_PX,
   STATE_LINE_HEIGHT_PX,
   type StateBox,
+  type StatechartLayout,
   type TakenTransition,
 } from '../../../../graphics/scene/chart/layout.ts';
 import type { ChartView } from '../../../../sim/aurora/view/view-chart.ts';
@@ -92,12 +92,12 @@ function useLayout(
   detail: ChartDetail,
   minWidthPx: number,
   taken: TakenTransition | null,
-): ChartLayout {
+): StatechartLayout {
   const [from, to] = [taken?.from, taken?.to];
   const stateKey = chart.active.join(' ');
   // biome-ignore lint/correctness/useExhaustiveDependencies: `stateKey`, `from` and `to` compare `chart` and `taken` by value.
   return useMemo(
-    () => layoutChart(chart, detail, minWidthPx, taken),
+    () => layoutStatechart(chart, detail, minWidthPx, taken),
     [chart.chart, stateKey, detail, minWidthPx, from, to],
   );
 }
@@ -144,7 +144,7 @@ function boxForKey(boxes: readonly StateBox[], at: number, key: string): StateBo
 }
 
 interface ArrowsProps {
-  readonly layout: ChartLayout;
+  readonly layout: StatechartLayout;
   readonly focusedPath: string | null;
   readonly taken: TakenTransition | null;
 }
@@ -173,7 +173,7 @@ function Arrows({ layout: { arrows, widthPx, heightPx }, focusedPath, taken }: A
   );
 }
 
-function TransitionLabels({ layout: { labels, boxes } }: { readonly layout: ChartLayout }) {
+function TransitionLabels({ layout: { labels, boxes } }: { readonly layout: StatechartLayout }) {
   return (
     <div aria-hidden="true" className={styles['labels']}>
       {labels.map(({ from, to, lines, x, y, side, isActive, w }) => (

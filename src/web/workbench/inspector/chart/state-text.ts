@@ -31,7 +31,7 @@ const stateName = (path: string): string => stateLabel(path.slice(path.lastIndex
 /**
  * Returns one path of active states per parallel region, from the outermost state to the innermost.
  */
-export function activeStatePaths({ active }: ChartView): readonly (readonly string[])[] {
+export function activePathsByRegion({ active }: ChartView): readonly (readonly string[])[] {
   const innermost = active.filter((path) => !active.some((other) => other.startsWith(`${path}.`)));
   return innermost.map((path) => path.split('.').map(stateLabel));
 }

@@ -1,5 +1,5 @@
 import type { StorageFleet } from '../../../../analysis/history/fleet/fleet.ts';
-import { hostsInZone } from '../../../../analysis/history/fleet/fleet.ts';
+import { fleetHostsInZone } from '../../../../analysis/history/fleet/fleet.ts';
 import { AZS, type Az } from '../../../../sim/aurora/volume/topology.ts';
 import styles from './fleet.module.css';
 import {
@@ -43,7 +43,7 @@ export function LossTargetPicker(props: LossTargetPickerProps) {
             >
               {`AZ ${az}`}
             </TargetButton>
-            {hostsInZone(fleet, az)
+            {fleetHostsInZone(fleet, az)
               .slice(0, nodesPerZone)
               .map((host) => (
                 <TargetButton
@@ -69,7 +69,7 @@ export function LossTargetPicker(props: LossTargetPickerProps) {
 }
 
 const isZoneDown = (fleet: StorageFleet, az: Az): boolean =>
-  hostsInZone(fleet, az).every(({ downReason }) => downReason !== null);
+  fleetHostsInZone(fleet, az).every(({ downReason }) => downReason !== null);
 
 interface TargetButtonProps extends LossTargetPickerProps {
   readonly target: LossTarget;

@@ -1,9 +1,9 @@
 import {
   computeHostLossImpact,
   type FleetHost,
+  fleetHostsInZone,
   type GroupCountsByCopiesLeft,
   type HostLossImpact,
-  hostsInZone,
   type StorageFleet,
 } from '../../../../analysis/history/fleet/fleet.ts';
 import { describeNodeLoss } from '../../../../graphics/scene/fleet/fleet-text.ts';
@@ -22,7 +22,7 @@ export const hostLossTarget = ({ id }: Pick<FleetHost, 'id'>): LossTarget => ({
 
 export const zoneLossTarget = (fleet: StorageFleet, az: Az): LossTarget => ({
   name: `AZ ${az}`,
-  hosts: new Set(hostsInZone(fleet, az).map(({ id }) => id)),
+  hosts: new Set(fleetHostsInZone(fleet, az).map(({ id }) => id)),
 });
 
 /**

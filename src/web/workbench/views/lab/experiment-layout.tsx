@@ -9,7 +9,7 @@ import { CollapsibleSection, PanelNote, ViewPanel } from '../frame/panel.tsx';
 import { PublishCaption } from '../frame/publish-caption.ts';
 import { StalledRunLink } from '../frame/stalled-run-link.tsx';
 import styles from './lab.module.css';
-import { useExportableFinding } from './use-export.ts';
+import { useExportableConclusion } from './use-export.ts';
 
 interface ExperimentLayoutProps {
   /** The question that the experiment answers, in plain language. */
@@ -56,7 +56,7 @@ export function ExperimentLayout(props: ExperimentLayoutProps) {
     assumptions = '',
     check,
   } = props;
-  useExportableFinding(() => ({
+  useExportableConclusion(() => ({
     summary: `${question} ${answer}`,
     note: `${sampleText} ${assumptions}`.trim(),
   }));

@@ -31,5 +31,5 @@ export const useExportableRows = (getValue: () => ExportableTable | null): void 
   useExportProvider('answer', getValue);
 
 /** Makes the experiment's question and answer available for export as text. */
-export const useExportableFinding = (getValue: () => LabConclusion): void =>
+export const useExportableConclusion = (getValue: () => LabConclusion): void =>
   useExportProvider('verdict', getValue);

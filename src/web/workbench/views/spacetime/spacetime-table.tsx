@@ -1,8 +1,8 @@
 import {
-  actorDisplayName,
   deliveryStatusOf,
   describePayload,
   messageKindLabel,
+  spacetimeActorName,
 } from '../../../../graphics/scene/spacetime/message-text.ts';
 import { formatCount } from '../../../../text/format.ts';
 import { useClusterView } from '../../hooks/page.ts';
@@ -39,8 +39,8 @@ export function SpacetimeTable() {
       rows={messages.map((message) => [
         message.order,
         messageKindLabel(message.kind),
-        actorDisplayName(view, message.from),
-        actorDisplayName(view, message.to),
+        spacetimeActorName(view, message.from),
+        spacetimeActorName(view, message.to),
         formatMillis(message.sentUs),
         message.lost === null ? formatMillis(message.dueUs) : 'never',
         message.lost ?? deliveryStatusOf(message, view.timeUs, history.isSlow(message)),

@@ -1,4 +1,4 @@
-import { describeLocalEvent } from '../../../../analysis/history/messages/local-events.ts';
+import { describeNoteAsLocalEvent } from '../../../../analysis/history/messages/local-events.ts';
 import {
   findNextPatternEvent,
   findPatternEndNote,
@@ -6,8 +6,8 @@ import {
 } from '../../../../analysis/history/messages/message-patterns.ts';
 import type { RunPlayer } from '../../../../app/run/run-player.ts';
 import {
-  actorDisplayName,
   formatTimestampMs,
+  spacetimeActorName,
 } from '../../../../graphics/scene/spacetime/message-text.ts';
 import type { AuroraEvent } from '../../../../sim/aurora/aurora-event.ts';
 import { usePage } from '../../hooks/page.ts';
@@ -53,7 +53,7 @@ export function useFindMessagePattern(
     }
     player.pause();
     player.seek({ timeUs: found.timeUs, n: found.n });
-    const actorLabel = actorDisplayName(player.view(), end.actor);
+    const actorLabel = spacetimeActorName(player.view(), end.actor);
     onFound({
       cursor: { lane: end.actor, markId: end.mark },
       text: `${pattern}: ${actorLabel} ${end.says}, at ${formatTimestampMs(found.timeUs)}.${suffix}`,
@@ -100,7 +100,7 @@ async function searchAhead(
  */
 function describePatternEnd(pattern: MessagePattern, event: AuroraEvent) {
   const note = findPatternEndNote(pattern, event);
-  const description = note && describeLocalEvent(note, event.envelope.to);
+  const description = note && describeNoteAsLocalEvent(note, event.envelope.to);
   if (!description) return null;
   const { actor = event.envelope.to, text } = description;
   return { actor, says: text, mark: `e${event.count}.${event.notes.indexOf(note)}` };

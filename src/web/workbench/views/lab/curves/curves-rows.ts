@@ -22,11 +22,11 @@ export const curvesExportRows = ({
     { key: 'kind', heading: 'Kind' },
   ],
   rows: curves.flatMap(({ name, points }) =>
-    points.map(({ x, simulated, least, most, calculated, published, why }) => {
+    points.map(({ x, simulated, least: min, most: max, calculated, published, why }) => {
       const paper = published?.isDerived
         ? [null, published.value]
         : [published?.value ?? null, null];
-      return [name, x, simulated, least, most, calculated, ...paper, why, kind];
+      return [name, x, simulated, min, max, calculated, ...paper, why, kind];
     }),
   ),
   range: basis,

@@ -24,11 +24,11 @@ export const SweepTable = (tab: SweepTab) => (
           ]}
           rows={report.curves.flatMap(({ name, points }) =>
             points.map((point) => {
-              const { simulated, least, most, calculated, published, why } = point;
+              const { simulated, least: min, most: max, calculated, published, why } = point;
               return [
                 curvePointId(report, name, point),
                 formatCurveValue(simulated),
-                `${formatCurveValue(least)} to ${formatCurveValue(most)}`,
+                `${formatCurveValue(min)} to ${formatCurveValue(max)}`,
                 formatCurveValue(calculated),
                 published
                   ? `${formatCurveValue(published.value)} (${provenanceLabel(published)})`

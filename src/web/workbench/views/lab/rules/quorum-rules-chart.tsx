@@ -1,7 +1,7 @@
 /**
  * The "Compare rules" experiment, which runs the same load and failures under several quorum rules
  * over many seeds. The failures are either random or taken from the current run.
- * `use-rules-experiment.ts` runs the experiment and builds one `RuleResultRow` per rule for the
+ * `use-rules-experiment.ts` runs the experiment and builds one `QuorumRuleOutcomeRow` per rule for the
  * chart, the table and the export. `use-rules-cross-check.ts` checks the results against a separate
  * availability estimate.
  */

@@ -1,5 +1,5 @@
 import type { IntervalEstimate } from '../../../../../analysis/experiments/rules/rule-statistics.ts';
-import type { RuleResultRow } from '../../../../../graphics/scene/experiments/duration-bars.ts';
+import type { QuorumRuleOutcomeRow } from '../../../../../graphics/scene/experiments/duration-bars.ts';
 import type { ExportableTable } from '../../../hooks/view-export.ts';
 
 const estimateColumns = (key: string, head: string, unit: string): ExportableTable['columns'] => [
@@ -27,7 +27,7 @@ const estimateCells = ({ value, low, high }: IntervalEstimate) => [value, low, h
  * Converts the comparison to an exportable table, or returns null if there are no results. A
  * latency cell is empty if there were no commits, or too few to bound that percentile.
  */
-export const rulesExportRows = (rows: readonly RuleResultRow[]): ExportableTable | null =>
+export const rulesExportRows = (rows: readonly QuorumRuleOutcomeRow[]): ExportableTable | null =>
   rows.length === 0
     ? null
     : {

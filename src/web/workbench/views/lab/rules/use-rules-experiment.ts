@@ -20,7 +20,7 @@ import {
   type RulesExperimentSetup,
   runConditionsFor,
 } from '../../../../../analysis/experiments/rules/rules-settings.ts';
-import type { RuleResultRow } from '../../../../../graphics/scene/experiments/duration-bars.ts';
+import type { QuorumRuleOutcomeRow } from '../../../../../graphics/scene/experiments/duration-bars.ts';
 import { isFault } from '../../../../../scenario/acts/acts.ts';
 import type { Run } from '../../../../../scenario/run.ts';
 import { useAppState, usePage, useRunSummary } from '../../../hooks/page.ts';
@@ -32,7 +32,7 @@ export interface RulesExperimentState {
   readonly params: RulesExperimentParams;
   readonly state: ExperimentState<RulesExperimentSetup, ResultsByRule>;
   /** The results so far, one row per quorum rule. Empty until there is enough data. */
-  readonly rows: readonly RuleResultRow[];
+  readonly rows: readonly QuorumRuleOutcomeRow[];
   /** The run that the experiment is based on. */
   readonly run: Run;
   update(changes: Readonly<Record<string, string | null>>): void;
@@ -115,10 +115,10 @@ export function useAutoStartExperiment({
 function buildRuleRows(
   setup: RulesExperimentSetup | null,
   result: ResultsByRule | null,
-): readonly RuleResultRow[] {
+): readonly QuorumRuleOutcomeRow[] {
   if (setup === null || result === null) return [];
   const { untilUs } = runConditionsFor(setup);
-  return setup.asked.rules.flatMap((id): RuleResultRow[] => {
+  return setup.asked.rules.flatMap((id): QuorumRuleOutcomeRow[] => {
     const ruleResult = result[id];
     const stats = ruleResult && computeRuleStatistics(ruleResult, untilUs);
     if (!ruleResult || !stats) return [];

@@ -2,17 +2,19 @@ import type { Page } from '@playwright/test';
 
 /**
  * Runs in the page. Timers of 500 ms or more that start after this call are delayed until the
- * window receives an event of type `until`. On a busy machine, seconds can pass between two test
- * commands, and this hides that delay from the page. Playwright's clock would also stop animation
- * frames, and is not available in the Firefox and WebKit tests.
+ * window receives an event of type `until`. This keeps them from firing between two test commands,
+ * which can be seconds apart on a busy machine.
+ *
+ * Playwright's fake clock is not used because it also stops animation frames, and is not available
+ * in the Firefox and WebKit tests.
  */
 export function holdTimers(until: string): void {
   const original = window.setTimeout;
   let isHeld = true;
   const setHeldTimeout = (callback: () => void, ms = 0): number => {
     if (ms < 500) return original(callback, ms);
-    // An interval retries under a single ID, so the page can still cancel the timer with
-    // `clearTimeout`.
+    // Use an interval so that the timer keeps one ID while it is held. The page can then still
+    // cancel it with `clearTimeout`.
     const id = window.setInterval(() => {
       if (isHeld) return;
       clearInterval(id);

@@ -1,13 +1,15 @@
 /**
- * Enforces the layering of `src`. A file may import only from its own layer and from the layers and
- * packages that `layers` lists for it. The layers up to `graphics/scene` may not use the DOM, the
- * clock or randomness, which would make a run irreproducible. Sibling files and folders may not
- * import each other in a cycle.
+ * Enforces the layering of `src`:
+ * - A file may import only from its own layer, and from the layers and packages that `layers` lists
+ *   for it.
+ * - The layers that simulate, analyze or lay out runs (see `bannedIn`) may not use the DOM, the
+ *   clock or randomness, which would make a run irreproducible.
+ * - The deterministic layers also may not use `Math.log` or `**`, because ECMAScript lets the last
+ *   bit of their results vary between JavaScript engines.
+ * - Sibling files and folders may not import each other in a cycle.
  *
  * This test parses the sources itself because import-lint plugins do not support the TypeScript
- * compiler in use, and report success on files that they cannot read. `Math.log` and `**` are
- * banned in deterministic layers because ECMAScript lets their last bit vary between JavaScript
- * engines.
+ * compiler in use, and report success on files that they cannot read.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { posix } from 'node:path';

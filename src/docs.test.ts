@@ -67,8 +67,8 @@ describe('the code blocks in the docs', () => {
   const NOT_EXAMPLES = ['mermaid', 'text'];
 
   /**
-   * The test that runs each kind of example. An entry without `page` covers all pages, and `limit`
-   * restricts it to that many leading blocks.
+   * The test that runs each kind of example. An entry without `page` covers all pages. An entry
+   * with `limit` covers only the first `limit` code blocks.
    */
   const RUNNERS: readonly { language: string; page?: string; limit?: number; test: string }[] = [
     { language: 'sh', test: 'src/docs-commands.test.ts' },

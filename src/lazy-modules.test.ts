@@ -1,6 +1,7 @@
 /**
- * Catches entry points that fail to load a `Lazy` slot, by analyzing the import graph. Other unit
- * tests cannot catch this, because the test setup fills every slot.
+ * Analyzes the import graph to catch entry points that use a `Lazy` slot (a placeholder for a
+ * lazily loaded module) without loading its module. Other unit tests cannot catch this, because the
+ * test setup loads all of these modules.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { posix } from 'node:path';
@@ -94,7 +95,8 @@ function importClosure(entry: string): ReadonlySet<string> {
 function entryPoints(): readonly string[] {
   const entries = new Set(sources.keys());
   const rootOf = (path: string) => path.split('/')[0];
-  // The package is still an entry point when a script imports it.
+  // Ignore imports across top-level folders, so that the npm package still counts as an entry point
+  // even though a script imports it.
   for (const [path, { imports }] of sources)
     for (const target of imports) if (rootOf(target) === rootOf(path)) entries.delete(target);
   for (const { dynamicImports } of sources.values())

@@ -122,6 +122,6 @@ if (/([#&;]|%26)embed/i.test(location.hash)) {
     throw error;
   });
 } else if (simple === true && currentUrlFragment() === '') setTimeout(startLanding);
-// Start in a separate task: with developer tools open, the browser reparses a whole script when it
-// imports another.
+// Start the workbench in a separate task. With developer tools open, a dynamic import makes the
+// browser reparse the whole importing script.
 else setTimeout(startWorkbench);

@@ -41,8 +41,8 @@ const isIntegerLiteral = (node: unknown): boolean =>
   isNode(node) && node.type === 'Literal' && Number.isInteger(node['value']);
 
 /**
- * Returns the names that a node uses and that may be globals (`Date`, `Math.random`), or `**` for
- * an exponentiation that may be inexact.
+ * Returns the possible globals that a syntax node uses, such as `Date` or `Math.random`. Returns
+ * `**` for an exponentiation whose result may be inexact.
  */
 export function globalsUsedBy(node: SyntaxNode): readonly string[] {
   switch (node.type) {

@@ -89,8 +89,9 @@ export class BrowserUser {
     this.tab.click('mouse', findControl, toRegExpSource(name));
 
   /**
-   * Firefox's driver sends touch start and touch end as separate commands. On a busy machine they arrive seconds apart,
-   * which the page would rightly treat as a long press, so its timers are held in between.
+   * Taps a control, holding the page's timers until the touch ends. Firefox's driver sends touch
+   * start and touch end as separate commands. On a busy machine they can arrive seconds apart, and
+   * the page would treat the tap as a long press.
    */
   async tap(name: string | RegExp): Promise<void> {
     await this.tab.evaluate(holdTimers, 'pointerup');

@@ -20,7 +20,6 @@ import { BROWSER_TIMEOUT_MS } from './tab.ts';
  */
 interface TestSite {
   readonly url: string;
-  /** Stops the server. */
   close(): Promise<void>;
 }
 

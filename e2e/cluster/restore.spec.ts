@@ -51,7 +51,7 @@ test('a volume can be restored to a chosen point in time', async ({ page }) => {
   await advanceMs(page, 100);
   const { restored } = await readState(page);
   expect(restored!.asOfUs).toBeLessThanOrEqual(1_234_500);
-  // The restore point is the last commit before the requested time, which should be only slightly
-  // earlier.
+  // The restore point is the last commit before the requested time, so it should be only slightly
+  // earlier than that time.
   expect(restored!.asOfUs).toBeGreaterThan(1_000_000);
 });

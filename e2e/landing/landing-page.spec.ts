@@ -26,7 +26,7 @@ test('the first screen labels its picture and stays within 14 controls and 70 wo
   await page.evaluate(() => window.redoscope!.ready);
   const controls = page.locator('button:visible, input:visible, select:visible, a:visible');
   expect(await controls.count()).toBeLessThanOrEqual(14);
-  // Sample one write every 100 µs, so that the frame with the most text is included.
+  // Sample a frame every 100 µs during one write, so that the frame with the most text is included.
   const frames = await page.evaluate(async () => {
     const { pause, seek, displayList } = window.redoscope!;
     await pause();

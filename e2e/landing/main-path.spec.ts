@@ -45,7 +45,10 @@ const EXAM_ANSWERS = {
 };
 
 const MAX_CLICKS = 45;
-/** The click budget for the same path without the initial steps through a write. */
+/**
+ * The maximum number of clicks for the questions alone, excluding the clicks that step through a
+ * write.
+ */
 const MAX_QUESTION_CLICKS = 36;
 const MAX_NEW_TERMS = 3;
 

@@ -35,8 +35,9 @@ test('Back restores the previous run with its interventions, and Forward restore
 
 test('a new link opens even while the page has a URL update pending', async ({ page }) => {
   await openPage(page, linkWithSeed(11));
-  // The first intervention loads code lazily. Trigger that load here, or the next intervention
-  // could be delayed and apply to the link's run.
+  // The first intervention loads code lazily, so trigger that load here. Otherwise the next
+  // intervention could be delayed until after the new link has opened, and be applied to the wrong
+  // run.
   await page.evaluate(() => window.redoscope!.intervene({ op: 'slow', target: 'A1', on: true }));
   await expect(page).toHaveURL(await page.evaluate(() => window.redoscope!.url()));
   await page.evaluate((link) => {

@@ -221,8 +221,8 @@ test('no update is offered when the page is already the new version but the old 
         ),
       )
       .toBe(true);
-    // The page asked the waiting worker for its version first. Once this test's own query is
-    // answered, the page has its reply too.
+    // Ask the waiting service worker for its version. The page sent the same query earlier, so once
+    // this one is answered, the page has received its reply too.
     const waitingVersion = await page.evaluate(async () => {
       const { port1, port2 } = new MessageChannel();
       const answer = new Promise((resolve) => {

@@ -112,8 +112,8 @@ test('a question opens in the simple view, and All tools returns to the story', 
   page,
 }) => {
   await openWarmedUpRun(page);
-  // Open a chapter first, to check that the question the user clicks takes precedence over the one
-  // linked to that chapter.
+  // Open a chapter first. The question that the user clicks must then open, not the question linked
+  // to that chapter.
   await openChapter(page, /^5\b.*Four of six/);
   await panel(page).getByRole('button', { name: 'All chapters' }).click();
   await panel(page).getByRole('button', { name: 'Questions' }).click();

@@ -47,8 +47,8 @@ test('the same transaction takes more sequential hops on MySQL, and every number
   await expandSection(page, 'Published results');
   const row = (name: string) => page.getByRole('row', { name }).getByRole('cell');
   await expect(row('I/Os per commit, published')).toHaveText(['0.95', '7.4']);
-  // The view explains why the simulated I/O counts rank the systems differently from the paper, and
-  // offers a load where they agree.
+  // The view explains why the simulated I/O counts rank the two systems differently than the paper
+  // does, and offers a workload for which the rankings agree.
   await expect(page.getByText(/calibrated, not predicted.*2,408.*load and size/)).toBeVisible();
   await expect(page.getByText(/capped by the offered load/)).toBeVisible();
   await page.getByRole('button', { name: 'Run the paper’s load' }).click();

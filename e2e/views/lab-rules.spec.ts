@@ -177,7 +177,8 @@ test('switching to another experiment and back keeps the results', async ({ page
   await page.getByRole('tab', { name: 'Lose a quorum' }).click();
   await page.getByRole('tab', { name: 'Compare rules' }).click();
   await expect(page.getByText(/^Simulated: 60 runs/)).toBeVisible();
-  // The 60 results belong to the previous run, so the button must offer to simulate the new run.
+  // The 60 results were computed for the previous scenario, so the button must offer to simulate
+  // the new one.
   await openRun(page, 'quiet');
   await expect(page.getByText(/^These results are from a different run/)).toBeVisible();
   await expect(page.getByRole('button', { name: 'Simulate 60 runs' })).toBeVisible();

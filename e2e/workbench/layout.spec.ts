@@ -141,8 +141,8 @@ for (const [width, height] of [
 }
 
 const SELECTIONS: readonly (readonly [query: string, heading: RegExp])[] = [
-  // This case must come first, because once a component is selected, a command also matches this
-  // query.
+  // This case must come first: once a component is selected, Search also offers a command that
+  // matches this query.
   ['Availability Zone B', /^AZ B/],
   ['W, writer', /^Writer/],
   ['R1, replica', /^R1/],

@@ -27,8 +27,8 @@ export const quantile = (sorted: readonly number[], rank: number): number =>
   sorted[Math.min(sorted.length - 1, Math.floor(rank * sorted.length))] ?? Number.NaN;
 
 /**
- * Formats a number with two decimals below 10, one below 100, and none otherwise: 0.12, 12.3, 12
- * 300.
+ * Formats a number with two decimals below 10, one decimal below 100, and none otherwise. Thousands
+ * are separated by spaces.
  */
 export function formatNumber(value: number): string {
   if (!Number.isFinite(value)) return '–';

@@ -37,7 +37,8 @@ export async function withServedSite<T>(
   const url = server.resolvedUrls?.local[0] ?? '';
   const browser = await launchBrowser();
   try {
-    // Stored settings that predate the landing page make the app open the workbench directly.
+    // Settings from before the landing page existed, such as an empty object, make the app open the
+    // workbench directly.
     return await measure({ browser, url, folder: outDir, settings: '{}' });
   } finally {
     await browser.close();

@@ -1,6 +1,6 @@
 /**
- * The service worker. The file names in this module have no content hash and must never change,
- * because existing installs and links refer to them by URL.
+ * The service worker script. This name and the others in this module have no content hash and must
+ * never change, because existing installs and links refer to them by URL.
  */
 export const SERVICE_WORKER_FILE = 'sw.js';
 

@@ -11,8 +11,8 @@ const cspHash = (text: string): string =>
 
 /**
  * Bundles the self-contained HTML page into which the Share dialog and the CLI embed a run. The
- * page includes its own copy of the engine, so it will replay the run identically in ten years. It
- * uses system fonts, because embedding ours would make it a quarter larger.
+ * page includes its own copy of the engine, so later engine changes cannot affect its replay. It
+ * uses system fonts, because embedding the app's fonts would make the page 25% larger.
  */
 async function buildStandalonePage(): Promise<string> {
   const bundled = await build({

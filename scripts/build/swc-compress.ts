@@ -1,8 +1,8 @@
 import type { Plugin } from 'vite';
 
 /**
- * Code that runs for every event or frame. SWC turns a function with one caller into a closure that is allocated on each
- * call, so it must leave the functions of these modules alone.
+ * Matches the modules that run for every event or frame, whose functions SWC must not inline. SWC
+ * turns a function with one caller into a closure, which would be allocated on every call.
  */
 const HOT_MODULE =
   /\/src\/(graphics|verify|analysis|sim(?!\/aurora\/(backup|control|narration|recovery)\/))\/|\/node_modules\/(react|scheduler|d3)/;
@@ -11,8 +11,9 @@ const HOT_MODULE =
 const TOP_LEVEL_FUNCTION = /^(?:function\*? |(?:const|var) (?=[\w$]+ = \())([\w$]+)/gm;
 
 /**
- * Runs SWC's compressor on each chunk before Vite's own minifier. Unlike that minifier, it inlines top-level constants
- * and functions that are used only once, so the chunk has fewer names and compresses better.
+ * Runs SWC's compressor on each chunk before Vite's own minifier. Unlike Vite's minifier, SWC
+ * inlines top-level constants and functions that are used only once, so the chunk has fewer names
+ * and compresses better.
  */
 export const swcCompressPlugin: Plugin = {
   name: 'swc-compress',

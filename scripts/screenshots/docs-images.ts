@@ -25,7 +25,10 @@ async function waitUntilPaused(page: Page): Promise<void> {
   await page.evaluate(() => new Promise(requestAnimationFrame));
 }
 
-/** Takes each action that the question suggests. Playback pauses at the same event every time. */
+/**
+ * Performs each suggested action until the question is answered. Playback pauses at the same event
+ * on every run, so the image is reproducible.
+ */
 async function answerQuestion(page: Page): Promise<void> {
   const nextButton = page.locator('#playback button[data-answered]');
   await nextButton.waitFor();

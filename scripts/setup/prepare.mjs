@@ -25,7 +25,7 @@ function run(program, args) {
     ...process.env,
     npm_config_global: 'false',
     npm_config_location: 'project',
-    // npm accepts this setting only for global installs.
+    // Unset this option, because npm accepts it only for global installs.
     npm_config_allow_scripts: undefined,
   };
   const { status } = spawnSync(program, args, {

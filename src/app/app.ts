@@ -238,8 +238,8 @@ async function loadDeferredModules(
       import('../sim/aurora/narration/narrate.ts'),
       import('./selectors/timeline-data-reader.ts'),
     ]);
-  // Read the fragment first. After `links.start`, the URL reflects the user's actions so far and
-  // must not be opened as a link.
+  // Read the URL fragment first. After `links.start`, the URL is updated to reflect the user's
+  // actions so far, so it no longer holds the original link.
   const fragment = addressBar.fragment();
   links.start({ ...codec, parseFleetLinkOptions });
   track.setReader(new TimelineDataReader());
@@ -295,8 +295,8 @@ interface AnnouncerDeps {
 }
 
 /**
- * Returns a callback for each summary refresh that sends the next screen reader announcement, if
- * there is one.
+ * Returns a callback to run on each summary refresh. The callback sends the next screen reader
+ * announcement, if there is one.
  */
 function createAnnouncer({ player, store, frames, feed, say }: AnnouncerDeps): () => void {
   const currentInput = (): AnnouncerInput => {

@@ -96,9 +96,12 @@ export const FIELDS_SINCE_ENGINE_5 = {
 };
 
 /**
- * All cluster settings, with the ranges they are clamped to. `groups` is limited by a 128 TiB
- * volume in 10 GB steps, `pagesPerGroup` by what one space map can track, and `replicas` by
- * Aurora's maximum.
+ * The schema of all cluster settings, with the ranges that they are clamped to. Three of the upper
+ * limits have a specific source:
+ *
+ * - `groups`: a 128 TiB volume in 10 GB steps.
+ * - `pagesPerGroup`: the number of pages that one space map can track.
+ * - `replicas`: Aurora's maximum.
  */
 export const configSchema = v.strictObject({
   source: v.picklist(['sql', 'records']),

@@ -4,8 +4,8 @@ import { SIX_COPIES_PRESET } from './six-copies.ts';
 
 const SEED = 114;
 /**
- * Where the landing page's run opens: just before a write begins. At this point the writer has
- * cached every page that the write needs, and the replica is missing one of them.
+ * The position at which the landing page's run opens, just before a write begins. At this point the
+ * writer has cached every page that the write needs, and the replica is missing one of those pages.
  */
 export const LANDING_START_POSITION: Position = { timeUs: 2_450, n: 0 };
 /** The playback speed. At this speed, one write takes about three seconds to watch. */

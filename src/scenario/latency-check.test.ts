@@ -36,8 +36,9 @@ it('commit latency in a healthy cluster matches the sum of its hops', () => {
   const at = (permille: number) =>
     latencies[Math.floor((latencies.length * permille) / 1_000)] ?? 0;
   expect(latencies.length).toBeGreaterThan(900);
-  // The reference values, in microseconds, come from 200,000 samples of the same hops, with a 4 of
-  // 6 quorum and the writer in AZ A.
+  // Each pair is a percentile (in thousandths) and its reference latency in microseconds. The
+  // references come from 200,000 samples of the same hops, with a 4 of 6 quorum and the writer in
+  // AZ A.
   for (const [permille, reference] of [
     [500, 1_030],
     [900, 1_270],

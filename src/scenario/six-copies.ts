@@ -17,8 +17,8 @@ export const SIX_COPIES_PRESET: Scenario = {
     hostsPerZone: 2,
     replicas: 1,
     connections: 1,
-    // The cache is too small to hold every leaf page, so one has to be read from storage, which
-    // reconstructs it from the log.
+    // The cache is too small to hold every leaf page, so a page has to be read from storage, where
+    // it is reconstructed from the log.
     cachePages: 20,
     workload: { ...LIGHT_WORKLOAD, readPermille: 0, skewPermille: 1_000 },
   },

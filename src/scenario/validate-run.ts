@@ -66,7 +66,8 @@ const metadataSchema = v.strictObject({
 
 /**
  * Validates an untrusted run. Returns the run and any adjustments made to it, or the first error
- * found. If given, `actName` replaces "Action N" in messages.
+ * found. Messages refer to an intervention as `actName` if that is given, and otherwise by number,
+ * such as "Action 3".
  */
 export function validateRun(raw: RawRun, actName?: string): Result<Validated<Run>> {
   if (isNestedTooDeeply(raw)) return err(nestedTooDeeplyMessage('The scenario'));

@@ -15,7 +15,10 @@ import { parseIdentifier, parseTableName } from './parse-primitives.ts';
 const RECREATE_TABLE_HINT = 'create a new table and insert the rows into it';
 const PRIMARY_KEY_HINT = `rows are stored in primary key order, so ${RECREATE_TABLE_HINT}`;
 
-/** Matches ALGORITHM and LOCK clauses that request the existing behavior and can be ignored. */
+/**
+ * Matches the ALGORITHM and LOCK clauses that can be ignored, because ADD COLUMN is always instant
+ * and never waits for locks.
+ */
 const NO_OP_CLAUSE = /^(algorithm ?=? ?(instant|inplace|default)|lock ?=? ?(none|default))$/i;
 
 /**

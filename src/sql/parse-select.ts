@@ -97,7 +97,8 @@ function parseLockingClause(node: AstNode): Pick<Select, 'lock'> {
 
 /**
  * Converts the most common SELECT lists, a lone `*` or `COUNT(*)`, to the shorthands 'all' and
- * 'count'. The 'count' shorthand does not support LIMIT 0, so it is not used if `isEmpty` is true.
+ * 'count'. `isEmpty` is true if the query has LIMIT 0, which the 'count' shorthand does not
+ * support.
  */
 function simplifySelectList(columns: readonly SelectItem[], isEmpty: boolean): Select['columns'] {
   const [only, another] = columns;

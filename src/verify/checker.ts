@@ -148,8 +148,8 @@ export class InvariantChecker {
     for (const each of sent) {
       if (each.type === 'ENDPOINT' && each.to === LOAD_GENERATOR_ID)
         this.#history.onEndpointMoved(each.message.writer);
-      // Skip the queries that an instance sends to itself, which it does to replay those held
-      // during a patch.
+      // Skip the queries that an instance sends to itself. They replay client queries that were
+      // held while the instance was being patched.
       else if (each.type === 'QUERY' && each.from !== each.to && each.to !== RESTORED_INSTANCE_ID)
         this.#history.onRequest(each.from, each.to, each.message);
     }

@@ -31,8 +31,8 @@ const slowDisks = { tailPpm: 300_000, tailUs: 3_000 };
 const falseSclConfig = { lossPpm: 100_000, mutations: ['scl-over-holes'] } as const;
 
 /**
- * Restarts the writer. Its recovery must query storage first, and fences readers from the previous
- * epoch.
+ * Crashes and restarts the writer during the fault. The writer must then recover the volume from
+ * storage, which also fences readers from the previous epoch.
  */
 const writerRestart = [
   actAt(FAULT_START_MS + 5, { op: 'crash', target: 'W' }),

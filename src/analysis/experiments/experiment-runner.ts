@@ -218,8 +218,8 @@ export class ExperimentRunner<Setup, Batch, Result> {
   }
 
   /**
-   * Stops with an error. Keeps `setup`, so that a caller that starts the experiment whenever the
-   * setup differs does not retry in a loop.
+   * Stops with an error but keeps `setup`. A caller may restart the experiment whenever `setup`
+   * differs from its own, so clearing it would cause an endless retry loop.
    */
   #fail(stall?: StallReport): void {
     this.#terminateWorkers();

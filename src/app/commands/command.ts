@@ -20,8 +20,8 @@ export interface Command {
   /** Extra search terms for users who do not know the command's title. */
   readonly keywords?: readonly string[] | undefined;
   /**
-   * Shortcuts that work only when focus is on the main diagram or on no element, because a focused
-   * widget may need these keys.
+   * Shortcuts that work only when the main diagram has focus or nothing does, because other widgets
+   * may need these keys.
    */
   readonly stageKeys?: readonly string[];
   /** Shortcuts that work only while the timeline has focus. */

@@ -3,7 +3,7 @@ import { performActWithToast, selectedNodeOrInstance, selectedZone } from './act
 import type { Command, CommandContext } from './command.ts';
 
 /**
- * Creates a command for each action in the group that has a keyboard shortcut. Each command targets
+ * Creates a command for each action in `group` that has a keyboard shortcut. Each command targets
  * the current selection.
  */
 export const entityActionCommands = (

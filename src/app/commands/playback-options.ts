@@ -53,7 +53,10 @@ function timeScaleCommand(store: AppStore): Command {
   };
 }
 
-/** A new loop covers one fifth of the run, but at least twice this duration. */
+/**
+ * The minimum distance from the center of a new loop to either end. Above this minimum, a new loop
+ * covers one fifth of the run.
+ */
 const MIN_LOOP_HALF_WIDTH_US = 1_000;
 
 /**

@@ -108,7 +108,8 @@ function toRawRun(source: { readonly [key: string]: unknown }): Result<RawRun> {
 
 /**
  * Separates the engine version from the rest of a configuration. A complete configuration without a
- * version is treated as engine 2, because `run()` in that release did not include the version.
+ * version is treated as engine version 2, because `run()` in that release did not return the
+ * version.
  */
 function splitEngineVersion(config: unknown): Pick<RawRun, 'engineVersion' | 'changes'> {
   if (!isRecord(config)) return { engineVersion: ENGINE_VERSION, changes: config ?? {} };

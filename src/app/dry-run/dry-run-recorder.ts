@@ -37,8 +37,9 @@ export interface DryRunSample {
   /** The ID of the reachable writer, or null if there is none. */
   readonly writer: string | null;
   /**
-   * The number of replacement segments and the time at which the last one should be hydrated (null
-   * if unknown). The field is null if no repair is in progress.
+   * The repair in progress, or null if there is none. `count` is the number of replacement
+   * segments, and `doneAfterUs` is when the last one should be hydrated, or null if that is
+   * unknown.
    */
   readonly repair: { readonly count: number; readonly doneAfterUs: Micros | null } | null;
   /**

@@ -113,7 +113,10 @@ function detectionDelaysOf({ scenario }: Run): DetectionDelays {
 const isQuiescent = ({ busy, repair, impairedHosts, impairedInstances }: DryRunSample): boolean =>
   !busy && repair === null && impairedHosts === 0 && impairedInstances === 0;
 
-/** True if the baseline has enough commits to compare, or has reached the maximum window. */
+/**
+ * True if the baseline (the fork without the action) has enough commits to compare, or has reached
+ * the maximum window.
+ */
 const hasEnoughToCompare = (baseline: DryRunRecorder): boolean =>
   hasReached(baseline, MAX_WINDOW_US) ||
   (baseline.commits.length >= MIN_COMPARED_COMMITS && baseline.afterUs >= MIN_WINDOW_US);
@@ -145,8 +148,8 @@ function isDryRunComplete(
 }
 
 /**
- * Returns the time up to which a repair must be simulated. If its end time is already known, the
- * dry run does not need to reach it.
+ * Returns the time up to which a repair must be simulated. If the repair's end time can be
+ * predicted, only its first `REPAIR_OBSERVATION_US` is simulated.
  */
 function repairObservationUs({ samples, last }: DryRunRecorder): Micros {
   if (last.repair === null) return 0;

@@ -22,7 +22,10 @@ const MAX_EARLIER_LANDMARKS = 40;
 
 export interface NarrationWindow {
   readonly rows: readonly EventListRow[];
-  /** True if older events were omitted, except for those that changed the cluster's state. */
+  /**
+   * True if some older events were omitted from `rows`. Older events that changed the cluster's
+   * state are still included.
+   */
   readonly clipped: boolean;
 }
 

@@ -39,8 +39,8 @@ function isFailure(note: AuroraNote): boolean {
 
 /**
  * Returns a predicate that is true for events that trigger one of the "Pause on" breakpoints, or
- * null if none is set. The player creates a new predicate for every frame, so a quorum that was
- * already lost does not pause playback.
+ * null if none is set. The player creates a new predicate for every frame. A quorum that is already
+ * lost when the predicate is created does not pause playback again.
  */
 export function createPausePredicate(
   reasons: readonly PauseReason[],

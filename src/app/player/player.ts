@@ -197,8 +197,8 @@ export class TimelinePlayer implements RunPlayer {
   keepPlayingAcross(openRun: () => void): void {
     const keepPlaying = this.#shouldKeepPlaying();
     openRun();
-    // If the player is still at the end of a script, the callback did not open another run, so do
-    // not start playback.
+    // If the player is still at the end of a scripted run, `openRun` did not switch runs, so do not
+    // start playback.
     if (!keepPlaying || this.#fault !== null || this.isAtScriptEnd()) return;
     this.#runGuarded(() => {
       if (this.#tasks.busy) this.#tasks.playWhenDone();

@@ -105,8 +105,8 @@ export class QuestionController {
   #zoomState: { readonly level: ZoomLevel; readonly originalQuestion: Question | null } | null =
     null;
   /**
-   * The active question. Null if there is none, if the first question is showing, or while
-   * switching questions.
+   * The active question. Null if there is none or while switching questions. Also null for the
+   * first question (`copies`), which uses the landing page's default run.
    */
   question: Question | null = null;
 

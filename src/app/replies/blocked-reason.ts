@@ -41,8 +41,9 @@ export function clientBlockedReason(client: ClientView, view: ClusterView): stri
   if (heldBy !== null) {
     const holder = view.clients.find(({ id }) => id === clientOfSession(heldBy));
     if (!holder) return null;
-    // The lock holder may itself be waiting. If it is not, only a console session needs user
-    // action, because an application client always ends its transaction.
+    // If the lock holder is itself waiting, report what blocks the holder. Otherwise, the user
+    // needs to act only if the holder is a console session, because an application client always
+    // ends its transaction.
     if (isAwaitingReply(holder)) return clientBlockedReason(holder, view);
     return holder.kind === 'console'
       ? `Session ${sessionNumber(heldBy)} holds a row lock that this statement needs. Run COMMIT or ROLLBACK in that session.`

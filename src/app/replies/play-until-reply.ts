@@ -54,8 +54,8 @@ export async function submitSqlDraft(
   const last = player.run().interventions.at(-1);
   await sqlRunner.run(session);
   const intervention = player.run().interventions.at(-1);
-  // Skip this if the user started playback in the meantime, or if the text did not parse and so
-  // added no intervention.
+  // Do not wait for a reply if the user started playback in the meantime, or if the text failed to
+  // parse and so added no intervention.
   if (wasPaused && isPausedOrWaiting(player) && intervention && intervention !== last)
     playUntilReply(player, store, intervention.act);
 }

@@ -37,8 +37,8 @@ const PARSER_LOAD_ERROR =
 const NO_STATEMENT_ERROR = 'This text contains no SQL statement.';
 
 /**
- * Exceeds the length of any accepted text, so only rejected text is truncated. Rejected text is
- * restored to the input box in full.
+ * Longer text is truncated in the history. Any text that the console accepts is shorter than this
+ * limit, and rejected text is restored to the input box in full.
  */
 const MAX_HISTORY_CHARS = 4_000;
 const truncateForHistory = (text: string): string =>
@@ -131,8 +131,8 @@ export class SqlRunner {
         store.getState().addEntry(session, { text, endpoint, at, outcome: WAITING }),
         act,
       );
-      // The consistency level applies only on that replica, so later statements must use the same
-      // endpoint.
+      // A session's consistency level applies only on the replica where it was set, so later
+      // statements must use the same endpoint.
       if (act.statements.some(({ kind }) => kind === 'set-consistency'))
         store.getState().setEndpoint(session, endpoint);
     }

@@ -51,8 +51,8 @@ export interface Player {
   count(): number;
   hash(): string;
   /**
-   * Opens a run at position `at`. If `endUs` is given, playback stops there and next restarts from
-   * `at`, until the user changes the run.
+   * Opens a run at position `at`. If `endUs` is given, playback stops at that time, and playing
+   * again restarts from `at`. The end time no longer applies once the user changes the run.
    *
    * A nearby position is reached synchronously. A distant one is computed over several frames in
    * the `seeking` state, and any later command cancels that seek. The same applies to `seek`,

@@ -21,7 +21,8 @@ export const isStatusChangeOrConsoleReply = ({ envelope, notes }: AuroraEvent): 
       (note.type === 'reconnect' && note.state === 'found') ||
       (note.type === 'segment-state' && note.state === 'complete'),
   ) ||
-  // Ignore other refusals: the client reached the wrong instance and will retry on another.
+  // Ignore refusals other than `read-only`. They mean that the client reached the wrong instance
+  // and will retry on another.
   (envelope.type === 'REPLY' &&
     (envelope.message.session ?? 0) >= FIRST_CONSOLE_SESSION &&
     (envelope.message.refused === null || envelope.message.refused === 'read-only'));

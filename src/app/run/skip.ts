@@ -3,8 +3,8 @@ import { endOfInstant, millis } from '../../sim/engine/time.ts';
 import type { RunPlayer } from './run-player.ts';
 
 /**
- * The lengths of the successive seeks. `shouldContinue` is checked after each, and the search ends
- * after the last.
+ * `skipToEvent` searches with successive seeks of these lengths. It checks `shouldContinue` after
+ * each seek, and gives up after the last.
  */
 const STRIDES_US = [2, 8, 32, 128, 512, 2_000, 8_000, 50_000].map(millis);
 

@@ -12,9 +12,11 @@ const CHUNK_SIZE = 64;
 type InvariantObserver = Pick<InvariantChecker, 'observe' | 'invariantCount' | 'violations'>;
 
 /**
- * Replays the run in a separate simulation to detect known bugs of older engine versions. It starts
- * over if the part already checked changes. The invariant checker is optional, which keeps its code
- * out of embeds and exported pages.
+ * Replays the run in a separate simulation to detect known bugs of older engine versions. The
+ * replay starts over if the user edits a part of the run that was already checked.
+ *
+ * Invariants are checked only if the caller passes `createChecker`, so that embeds and exported
+ * pages can omit that code.
  */
 export class OlderEngineFaultChecker {
   readonly #createChecker: ((kernel: World) => InvariantObserver) | undefined;

@@ -18,8 +18,8 @@ export class PageOwnersReader {
     const { config } = player.run().scenario;
     const events = player.landmarks().filter(changesPageOwnership);
     const last = events.at(-1) ?? null;
-    // Changing the past creates new event objects, so comparing the last event is enough to detect
-    // a change in any of them.
+    // Editing the run at an earlier position recreates all later event objects, so comparing the
+    // last event is enough to detect a change in any event.
     if (this.#owners === null || config !== this.#config || last !== this.#last) {
       this.#config = config;
       this.#last = last;

@@ -63,7 +63,8 @@ it('reads a long seek as it progresses, and reports a gap for events it missed',
   expect(gaps).toEqual([{ fromUs: 0, toUs: 2_000_000 }]);
   expect(incidents.map(({ id, fromUs }) => [id, fromUs])).toEqual([['B2', 2_000_000]]);
 
-  // B2 went down inside the gap. A reader that rewinds into the gap must still report it as down.
+  // B2 went down during the gap of unread events. A reader that rewinds into the gap must still
+  // report B2 as down.
   player.seek(positionAt(1_000_000));
   while (player.seekProgress()) frames.advance(16);
   player.intervene({ op: 'crash-zone', az: 'C' });

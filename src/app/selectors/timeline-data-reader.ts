@@ -77,8 +77,8 @@ export class TimelineDataReader {
     const { from, to } = player.cachedRange();
     const oldest = from > Math.max(1, this.#count) ? player.eventAt(from) : null;
     if (oldest && comparePositions(this.#upTo, oldest) < 0) {
-      // Skipping a gap needs the cluster state at its end, and `view()` provides that only when the
-      // playhead is at the edge.
+      // Skipping a gap needs the cluster state at the end of the gap. `view()` returns that state
+      // only when the playhead is at the furthest position computed.
       if (comparePositions(player.position(), edge) < 0) return;
       history.skipGap({ fromUs: this.#upTo.timeUs, toUs: edge.timeUs }, player.view());
     } else for (const event of player.events(this.#upTo, edge)) history.read(event);

@@ -133,8 +133,8 @@ function sanitizeSettings(value: unknown): UserSettings {
   const fields = toRecord(value);
   const { theme, palette, labels, motion, singleKeys, verbosity, pace, timeScale } = fields;
   return {
-    // Settings that lack this field predate the landing page, so their user already knows the
-    // workbench.
+    // If this field is missing, the settings were saved before the landing page existed, so keep
+    // opening the workbench for that user.
     simple: fields['simple'] === true,
     theme: parseChoice(THEMES, theme),
     palette: parseChoice(PALETTE_NAMES, palette),

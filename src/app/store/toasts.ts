@@ -46,9 +46,9 @@ export const toastSlice: SliceCreator<ToastSlice> = (set, get) => {
     toasts: [],
     toast: (text, { tone = 'done', action = null, details = [] } = {}) => {
       const toast: Toast = { id: nextId++, text, tone, action, details };
-      // A new toast with an action replaces older ones, because "Undo" applies only to the latest
-      // action. It also replaces problem toasts without details, since the user has already reacted
-      // to them.
+      // A new toast with an action replaces older toasts with actions, because "Undo" applies only
+      // to the latest change. It also replaces error toasts that have no details, because the user
+      // has already reacted to those.
       const isSuperseded = (t: Toast): boolean =>
         t.action !== null || (t.tone === 'problem' && t.details.length === 0);
       // A repeated message replaces the earlier toast with the same text.

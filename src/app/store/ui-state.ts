@@ -117,7 +117,10 @@ export interface UiSlice {
    * Null while that panel shows something else.
    */
   readonly viewPanel: HTMLElement | null;
-  /** The selection at the time the user opened the Lab, whose experiments use other runs. */
+  /**
+   * The selection at the time the user opened the Lab. The Lab's experiments use other runs, so the
+   * Inspect panel ignores this selection. Null in other views.
+   */
   readonly selectionBeforeLab: EntityRef | null;
   readonly killMode: boolean;
   readonly dialog: DialogName | null;

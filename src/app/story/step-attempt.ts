@@ -56,8 +56,8 @@ export function createStepAttempt(
 }
 
 /**
- * Returns all of the step's acts if any of them has not been applied since the step began.
- * Otherwise, returns none.
+ * Returns the acts to apply for a step: an empty list if all of them have been applied since the
+ * step began, and otherwise the full list.
  */
 export function pendingStepActs(
   { step, priorInterventionCount }: StepAttempt,
@@ -82,8 +82,9 @@ export const isCompletionStillValid = (
 ): boolean => priorInterventions.every((each, i) => deepEqual(interventions[i], each));
 
 /**
- * True if the position is before the attempt's start. A start created by `endOfInstant` is not a
- * real event position, so positions in the same microsecond do not count as earlier.
+ * True if the position is before the attempt's start. If the start is the end of a microsecond (see
+ * `endOfInstant`) rather than a real event, positions within that microsecond do not count as
+ * earlier.
  */
 export const isBeforeAttempt = (position: Position, { start }: StepAttempt): boolean =>
   comparePositions(position, start) < 0 &&

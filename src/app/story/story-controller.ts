@@ -198,7 +198,8 @@ export class StoryController {
     if (this.#attempt !== attempt) return;
     if (isSettled) this.refresh();
     if (this.#state() !== 'waiting') return;
-    // The invariant checker lags behind the playhead, so wait for it to catch up.
+    // The step's condition depends on the invariant checker, which lags behind the playhead. Stay
+    // paused while the checker catches up.
     if (isSettled && needsChecker(attempt.step.until)) return;
     this.#updateActiveStep({ skippedAnimation: false });
     if (isSettled) player.play();

@@ -44,7 +44,10 @@ export class TransactionReader {
   readonly #txn: TxnId;
   #run: Run | null = null;
   #startEvent: AuroraEvent | 'never' | 'not yet' = 'not yet';
-  /** The numbers of the event in which the statement arrived and of the last event read. */
+  /**
+   * The number of the event in which the statement arrived. `#lastReadIndex` is the number of the
+   * last event read.
+   */
   #firstEventIndex = 0;
   #lastReadIndex = 0;
   #tracer: TransactionTracer | null = null;

@@ -45,7 +45,8 @@ export const browserUrl: UrlAdapter = {
   replace: (fragment, view, run) =>
     writeHistory('replaceState', fragment, { view, visit: visitId, run }),
   push: (fragment, view, run, isAnotherRun) => {
-    // On a newly loaded page, the current entry has no state yet. Add it before leaving the entry.
+    // On a newly loaded page, the current history entry has no state yet. Store its state before
+    // pushing the next entry.
     if (currentState().visit === undefined)
       writeHistory('replaceState', currentUrlFragment(), {
         view: 'cluster',

@@ -153,8 +153,8 @@ export class LinkSync {
   }
 
   /**
-   * Opens the link in the address bar. If it is invalid, restores it there in case it was
-   * overwritten.
+   * Opens the link that the address bar contains. If the link is invalid, writes it back to the
+   * address bar, in case a URL update has overwritten it.
    */
   async handleNavigation(fragment: string): Promise<void> {
     const storedRun = this.#deps.address.storedRun();

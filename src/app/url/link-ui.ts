@@ -56,8 +56,9 @@ export function applyLinkUi(
   // If the link has a panel or a selection, open the panel so that it is visible.
   if (panel === 'none') showPanel(null);
   else if (panel || sel) showPanel(PANEL_NAMES.find((name) => name === panel) ?? 'inspect');
-  // A Lab link without settings means the defaults of the `rules` experiment. An empty query would
-  // make the Lab choose its initial settings instead.
+  // A Lab link with no settings and no faults means the `rules` experiment with its defaults. Name
+  // the experiment explicitly, because with an empty query the Lab would choose its own initial
+  // settings.
   const usesDefaultExperiment = view === 'lab' && !interventions.some(({ act }) => isFault(act));
   setLabQuery(String(lab ?? (usesDefaultExperiment ? 'rules' : '')));
   const { groups } = scenario.config;

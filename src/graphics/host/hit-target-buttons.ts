@@ -50,8 +50,8 @@ export class HitTargetButtons<S extends HitTarget> {
       this.#render();
     };
     container.addEventListener('pointermove', onFirstInteraction, { once: true });
-    // Listen on `root`, not the container. Pressing the diagram focuses the container, and a button
-    // created at that moment would swallow the click.
+    // Listen for focus on `root`, not on the container. A pointer press on the diagram focuses the
+    // container, and a button created at that moment would intercept the click.
     root.addEventListener('focusin', onFirstInteraction, { once: true });
   }
 

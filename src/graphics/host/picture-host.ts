@@ -187,7 +187,8 @@ export class PictureHost<S extends HitTarget> {
 
   /** Rebuilds the most recent scene in the given theme. Returns null if nothing has been shown. */
   snapshot(theme: Theme): Scene | null {
-    // Drawing updates the scene builder's cache, which then differs from the canvas.
+    // Building the snapshot updates the scene builder's cache, so the cache no longer matches the
+    // canvas and the next paint must be a full repaint.
     this.#isStale = true;
     return this.#draw?.({ ...this.viewport, theme }).scene ?? null;
   }

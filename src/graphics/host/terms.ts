@@ -2,8 +2,8 @@ import { type CaptionTerm, splitAtTerms } from '../../text/terms.ts';
 import { createElement } from './dom.ts';
 
 /**
- * Uses a span, because a `<button>` cannot wrap across lines. The definition popover finds terms by
- * `data-term`.
+ * Creates a clickable glossary term. It is a span, because a `<button>` cannot wrap across lines.
+ * The definition popover finds terms by `data-term`.
  */
 function createTermElement(term: CaptionTerm, text: string): HTMLElement {
   const span = createElement('span', undefined, text);

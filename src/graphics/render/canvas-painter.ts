@@ -154,7 +154,7 @@ function paintHatch(context: CanvasContext, item: HatchItem): void {
   context.restore();
 }
 
-/** The size up to which pattern tiles are combined into one larger tile. */
+/** Small pattern tiles are combined into one larger tile of up to about this size. */
 const MAX_TILE_PX = 96;
 
 /**

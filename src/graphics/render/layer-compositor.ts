@@ -87,7 +87,8 @@ export class LayerCompositor {
     this.#isStaticCached = false;
     this.#isBackgroundCached = false;
     if (scene.scrollArea) {
-      // The background is visible between the `front` layer and the scroll area.
+      // Only the scroll area is painted below, so a full repaint must first paint the background
+      // outside that area.
       if (isFullRepaint) this.#paintBackground(this.#screen, scene);
       // Clip on full repaints too, because clipped and unclipped lines render in slightly different
       // shades.

@@ -84,8 +84,8 @@ describe.each(SIMULATED_CHAPTERS.map((each) => [each.chapter.id, each] as const)
         const viewport = { widthPx: 1_088, heightPx: 692 };
         const options = { coarsePointer: false, focusGroup: 'all' } as const;
         const { hitTargets } = layoutCluster(layoutTopologyOf(view), viewport, options);
-        // The hexagon always shows the focused group, but it has no hit target when the volume has
-        // only one group.
+        // Add `group:0` explicitly. The picture always shows that group's hexagon, but gives it no
+        // hit target when the volume has only one group.
         const availableKeys = [...hitTargets.flatMap(highlightKeysOf), 'group:0'];
         expect(step.focus.filter((key) => !availableKeys.includes(key))).toEqual([]);
       },

@@ -8,7 +8,7 @@ import { openingWithTimedActs } from '../setup/openings.ts';
 import type { Chapter } from '../steps/step.ts';
 
 const HOSTS_PER_ZONE = 4;
-/** The LSN in this run of the record numbered 104 in Figure 3 of SIGMOD 2018. */
+/** The LSN that this run assigns to record 104 of Figure 3 in SIGMOD 2018. */
 const FIGURE_RECORD_104_LSN = 1005;
 /**
  * The demo script sends the figure's first five records before this time, and the rest after it.

@@ -110,8 +110,8 @@ export type StoryCondition =
   /** True once `elapsedUs` has passed since the first matching note. */
   | { readonly since: NotePattern; readonly elapsedUs: Micros }
   /**
-   * True if at most `maxPermille` notes match `subset` for every thousand that match `among`. This
-   * expresses a percentile limit as a count.
+   * True if the number of notes that match `subset` is at most `maxPermille` per thousand notes
+   * that match `among`. This expresses a limit on a percentile by counting notes.
    */
   | { readonly subset: NotePattern; readonly among: NotePattern; readonly maxPermille: number }
   /** True if the checker has reported a violation of the invariant with this ID. */

@@ -165,7 +165,6 @@ export function noteFieldQuantile(
   return values.sort((a, b) => a - b)[Math.max(0, Math.ceil(quantile * values.length) - 1)];
 }
 
-/** Returns the value of a note's field, given the field's name. */
 export const getNoteField = (note: AuroraNote, field: string): unknown =>
   new Map<string, unknown>(Object.entries(note)).get(field);
 

@@ -25,8 +25,8 @@ const wholeWordPattern = (words: readonly string[], flags: string): RegExp =>
   new RegExp(`(?<![\\w-])(?:${words.map(escapeRegExp).join('|')})s?(?![\\w-])`, flags);
 
 /**
- * Returns the text with marked terms and placeholders removed. A marked word refers to its own
- * term, so it cannot be an early use of another.
+ * Returns the text with its marked terms and placeholders removed. A marked word links to a
+ * specific glossary entry, so it must not be mistaken for an early use of a different term.
  */
 const unmarked = (text: string): string =>
   parseProse(text)

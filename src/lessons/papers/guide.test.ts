@@ -12,7 +12,7 @@ import { PAPER_GUIDE } from './guide.ts';
 import { sectionAnchor } from './papers.ts';
 import { ONLINE_DDL_RUN, ZERO_DOWNTIME_PATCH_RUN } from './scripts.ts';
 
-/** The section of each paper that introduces each figure and table. */
+/** For each paper, maps every figure and table to the section that introduces it. */
 const EXHIBIT_SECTIONS: Readonly<Record<number, Readonly<Record<string, string>>>> = {
   2017: {
     ...{ 'Figure 1': '1', 'Figure 2': '3.1', 'Figure 3': '3.2', 'Figure 4': '3.3' },

@@ -134,8 +134,8 @@ export function startsFromPuzzleSetup({ opening }: Puzzle, run: Run): boolean {
     interventions: interventions.slice(0, length),
   });
   const userActs = run.interventions.slice(length);
-  // Compare only the time, so that an act applied at the instant the puzzle starts counts as coming
-  // after the setup.
+  // Compare times rather than full positions, so that a user's act in the same microsecond as the
+  // puzzle's start counts as coming after the setup.
   const isAfterSetup = userActs.every(({ at }) => opening.at.timeUs <= at.timeUs);
   return isAfterSetup && deepEqual(setupOf(opening.run), setupOf(run));
 }

@@ -4,8 +4,9 @@ import type { HitTarget } from '../../graphics/scene/drawing/picture.ts';
 const GROUP_KEY_PREFIX = 'group:';
 
 /**
- * Returns a zoom-in hit target for each protection group in `boxes`. A target's id is its box key,
- * which the zoom transition also uses.
+ * Returns a hit target for each protection group in `boxes`, which zooms in on that group when
+ * clicked. Each target's id is its key in `boxes`, because the zoom transition identifies the group
+ * by that key.
  */
 export const groupHitTargets = (boxes: Readonly<Record<string, Rect>>): readonly HitTarget[] =>
   Object.entries(boxes).flatMap(([name, rect]) => {

@@ -13,8 +13,9 @@ import type { PauseCondition } from './question.ts';
 export const RESTART_TIMING = { timeoutUs: millis(500), rateUs: 100_000 } as const;
 
 /**
- * Pauses after `count` components have recovered, meaning that a segment is complete or the writer
- * has opened the volume. Restarting an AZ waits for both of its segments.
+ * Pauses playback after `count` components have recovered. A segment has recovered when it is
+ * complete, and the writer when it has opened the volume. An AZ restart needs a `count` of 2, one
+ * for each of the AZ's segments.
  */
 function untilRestarted(count: number): PauseCondition {
   let remaining = count;

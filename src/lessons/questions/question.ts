@@ -36,7 +36,10 @@ export interface PauseCondition {
   readonly lingerUs?: Micros;
   /** Playback rate in simulated microseconds per real second. Defaults to the question's rate. */
   readonly rateUs?: Micros;
-  /** A condition to play to after this one, with its own playback rate. */
+  /**
+   * Once this condition is met, playback continues until `next` is met, at the playback rate of
+   * `next`.
+   */
   readonly next?: PauseCondition;
 }
 
@@ -130,8 +133,8 @@ export type QuestionRenderer = (
 /** A question's run, captions, and picture. */
 export interface Question {
   /**
-   * Returns the run to open, or null to stay in the current run. If a question has several
-   * openings, `run` selects the one that it started from.
+   * Returns the run to open, or null to stay in the current run. Some questions have several
+   * openings. If `run` is given, they return the opening that `run` started from.
    */
   opening(run?: Run): QuestionOpening | null;
   /** Returns the caption for `moment`, or null to fall back to the generic cluster caption. */

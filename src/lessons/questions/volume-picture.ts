@@ -46,7 +46,10 @@ const groupAppearances = (moment: QuestionMoment): readonly GroupAppearance[] =>
     });
   });
 
-/** Storage node targets come last so that they lie on top of their protection group's target. */
+/**
+ * Returns the hit targets of the protection groups and storage nodes. The nodes come last, so that
+ * they lie on top of their group's target.
+ */
 function volumeHitTargets(
   volume: VolumeDiagramLayout,
   { view }: QuestionMoment,

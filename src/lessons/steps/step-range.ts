@@ -7,8 +7,8 @@ import type { Chapter, StoryStep } from './step.ts';
 import { formatStepRef } from './step-ref.ts';
 
 /**
- * Where a step starts and where its condition becomes true, if the user performs only the steps'
- * own actions.
+ * The positions in the run at which a step starts and ends. They assume that the user performs only
+ * the actions that the chapter's steps ask for.
  */
 export interface StoryStepRange {
   readonly start: PositionedRun;

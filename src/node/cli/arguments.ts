@@ -42,7 +42,8 @@ function scanArguments(argv: readonly string[]) {
     program.addOption(new Option(option.flags));
     program.on(`option:${option.name()}`, (value?: string) => options.set(flag, value ?? true));
   }
-  // Commander would read "--trace --engine-only" as a trace file named "--engine-only".
+  // Reject a flag in place of an option's value. Otherwise Commander would read "--trace
+  // --engine-only" as a trace file named "--engine-only".
   for (const [index, arg] of argv.entries()) {
     if (/^-h*-$/.test(arg)) break; // "--" ends the options, even when grouped with -h.
     if (optionsByFlag.get(arg)?.required && /^-./s.test(argv[index + 1] ?? ''))

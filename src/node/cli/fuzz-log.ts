@@ -42,7 +42,8 @@ export class FuzzProgressLog {
   readonly #path: string;
   readonly #params: FuzzLogParams;
   /**
-   * The number of seeds per batch. A seed range that ended in a partial batch cannot be extended.
+   * The number of seeds per batch. A log can be resumed with a longer seed range only if its own
+   * range was a whole number of batches.
    */
   readonly #batchSize: number;
 

@@ -108,8 +108,8 @@ export function createFuzzJob(command: FuzzCommand, engine = ENGINE_VERSION): Sh
     'fuzz',
     ...['--seeds', `${from}..${to}`],
     ...mutations.flatMap((id) => ['--mutation', id]),
-    // If `shows` is set, the fault profile was derived from the mutation, so `--faults` is not
-    // needed.
+    // `shows` is set only if the fault profile was derived from the mutation. The recreated job
+    // derives the same profile, so it needs no `--faults`.
     ...(shows === undefined ? ['--faults', faults] : []),
     ...(command.engine === undefined ? [] : ['--engine', String(command.engine)]),
   ];

@@ -206,8 +206,9 @@ interface ResolvedLabCommand {
 }
 
 /**
- * Loads the run and selects the experiment. If `isJoining` is true, invalid settings are tolerated,
- * because the existing results were produced by ignoring them.
+ * Loads the run and selects the experiment. `isJoining` is true when the `join` command merges
+ * existing results. Invalid settings are then tolerated, because the runs that produced those
+ * results ignored them.
  */
 function resolveLabCommand(
   { input: source, ask, workers }: LabCommand,

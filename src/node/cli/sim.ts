@@ -32,8 +32,8 @@ const EXIT_ERROR = 2;
 const printJson = (value: unknown): void => console.log(JSON.stringify(value, null, 2));
 
 async function main(argv: readonly string[]): Promise<number> {
-  // `Array.prototype.with` was added in Node 20, so this approximates a check for the minimum
-  // supported version.
+  // Check the Node version approximately, by testing for `Array.prototype.with`, which Node 20
+  // added.
   if (!('with' in Array.prototype))
     return reportError(
       `Redoscope needs Node 20.19+ or 22.12+, but this is ${process.versions.node}.`,

@@ -6,8 +6,8 @@ import type { Micros } from '../../sim/engine/time.ts';
 import { createProgressReporter } from './long-running/progress.ts';
 
 /**
- * Yields a run's events up to the time that `untilUs` returns. It is called before each event, so
- * the caller can move the limit.
+ * Yields a run's events up to the time that `untilUs` returns. `untilUs` is called before each
+ * event, so the caller can change the limit while iterating.
  */
 export function* simulateUntil(run: Run, untilUs: () => Micros): Generator<AuroraEvent> {
   const world = createWorld(run);

@@ -323,7 +323,10 @@ type Value = number | string | null;
 
 /** An act together with the position in a run at which it is applied. */
 export interface Intervention {
-  /** The act is applied immediately after this position, as event n + 1 of that microsecond. */
+  /**
+   * The act is applied immediately after this position. If the position is event n of a
+   * microsecond, the act becomes event n + 1.
+   */
   readonly at: Position;
   readonly act: Act;
 }
@@ -405,8 +408,8 @@ export type Act =
       readonly reason: 'suspected' | 'hot';
     }
   /**
-   * Patches the software of a host, of a zone's hosts one at a time, or of the writer, which keeps
-   * its sessions.
+   * Applies a software patch to one storage host, to a zone's hosts one at a time, or to the
+   * writer. A patched writer keeps its sessions.
    */
   | { readonly op: 'patch'; readonly target: ActorId }
   /**
@@ -916,8 +919,9 @@ interface RecoveryView {
     readonly complete: boolean;
   }[];
   /**
-   * True if recovery is stuck because a membership change completed a quorum without a new
-   * response. Occurs only in engine versions before 7.
+   * True if recovery is stuck: a membership change turned the responses already received into a
+   * quorum, but recovery checks for a quorum only when a new response arrives. Occurs only in
+   * engine versions before 7.
    */
   readonly hangs: boolean;
   /** The recovered VCL, or null until the segments' logs have been read. */
@@ -1175,7 +1179,7 @@ interface SegmentView {
   readonly ackedScl: Lsn;
   /**
    * The pages that have several stored versions or unapplied redo records. `lsn` is the LSN of the
-   * latest stored version, and `chain` is the length of the page's redo chain.
+   * latest stored version, and `chain` is the number of redo records newer than that version.
    */
   readonly pages: readonly { readonly page: PageNo; readonly lsn: Lsn; readonly chain: number }[];
   /**
@@ -1276,7 +1280,7 @@ interface FlightView {
   readonly txns: readonly TxnId[];
   readonly page: PageNo | null;
   /**
-   * A short display label. For an ack, this is the ack count that the record would reach if the ack
+   * A short display label. For an ack, it shows how many acks the record would have if this one
    * arrived now, such as `4 of 6`.
    */
   readonly label: string;

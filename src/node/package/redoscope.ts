@@ -117,7 +117,10 @@ export interface Redoscope {
 export function open(source: string | Uint8Array | object): Redoscope {
   const { run, at, remarks } = loadRunSource(source);
   const player = createHeadlessPlayer(run);
-  /** Calls `act`, then throws any error that the player recorded, such as a stall. */
+  /**
+   * Calls the given function, then throws any error that the player recorded, such as a stalled
+   * simulation.
+   */
   const withFaultCheck = <T>(act: () => T): T => {
     const result = act();
     const fault = player.fault();

@@ -43,7 +43,10 @@ export interface Action {
   readonly on: boolean;
 }
 
-/** What an action can be offered for: a kind of entity, an instance's role, or a named service. */
+/**
+ * The kinds of target for which the UI can offer an action: a kind of entity, an instance's role,
+ * or a named service.
+ */
 export type ActionTargetKind =
   | ('node' | 'segment' | 'zone' | 'group' | 'control' | 'S3')
   | ('instance' | InstanceView['role']);

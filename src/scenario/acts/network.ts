@@ -80,8 +80,8 @@ export function toggleZonePartitionAction(view: ClusterView, id: string | null):
 }
 
 /**
- * Heartbeats go only from the instance to the control plane, so the partition needs to block only
- * that direction.
+ * Returns the action that partitions an instance from the control plane, or reconnects it. Only the
+ * direction from the instance to the control plane is blocked, because heartbeats go only that way.
  */
 function toggleControlPartitionAction({ instances }: ClusterView, id: ActorId): Action | null {
   const instance = instances.find((each) => each.id === id);

@@ -34,8 +34,9 @@ export const OFFERED_LOAD_CAVEAT =
   'Commit counts are capped by the offered load: they do not measure capacity.';
 
 /**
- * Returns a caveat for each comparison figure that is an input of the model or follows directly
- * from one, keyed by field name.
+ * Returns caveats for the comparison figures that are not results of the simulation, because they
+ * are inputs of the model or follow directly from its inputs. The keys are the figures' field
+ * names.
  */
 export const calibrationCaveats = (engine: EngineVersion) => ({
   transactions: `${OFFERED_LOAD_CAVEAT} MySQL’s limit depends on the size chosen for its redo log.`,

@@ -154,8 +154,8 @@ function countMessage(tally: Tally, message: AuroraMessage): void {
 }
 
 /**
- * Measures mirrored MySQL. Every write reaches all four volumes, but counts once, because the
- * active instance itself writes only to the first.
+ * Measures mirrored MySQL. Every write reaches all four volumes but counts only once, because the
+ * active instance itself writes only to the first volume.
  */
 function measureMysql(run: Run, untilUs: Micros, onEvent?: EventObserver): SystemStats {
   const tally = newTally();

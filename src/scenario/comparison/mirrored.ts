@@ -6,12 +6,11 @@ import type { BaselineSystem } from '../../sim/mysql/baseline-event.ts';
 import type { Run } from '../run.ts';
 import { toMysqlAct, toMysqlConfig } from './counterpart.ts';
 
-/** The timeline of a run on mirrored MySQL. */
 export type MysqlTimeline = Timeline<BaselineSystem>;
 
 /**
- * Maps each intervention to a single translated object, so that runs that share interventions can
- * reuse the history computed for them.
+ * Caches the MySQL equivalent of each intervention, so that it is always the same object. Runs that
+ * share interventions can then reuse the MySQL history already simulated for them.
  */
 const counterpartCache = new WeakMap<Intervention, BaselineIntervention | null>();
 

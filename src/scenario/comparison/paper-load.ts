@@ -24,7 +24,7 @@ export const PAPER_LOAD_DEMO: PositionedRun = {
       lengthUs: millis(300),
     },
   },
-  // Open early in the run. Later, MySQL lags so far behind that Aurora's matching commits are no
-  // longer retained, and no transaction can be shown on both systems.
+  // Open early in the run. Later on, MySQL lags so far behind that Aurora's commits of the same
+  // transactions have left the retained history, so no transaction could be shown on both systems.
   at: endOfInstant(millis(80)),
 };

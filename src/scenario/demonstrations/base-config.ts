@@ -3,7 +3,10 @@ import { ENGINE_VERSION } from '../../sim/aurora/settings/engine-version.ts';
 import { DEFAULT_LAYOUT, DEFAULT_VOLUME } from '../../sim/database/volume.ts';
 import type { WorkloadConfig } from '../../sim/database/workload.ts';
 
-/** One transaction every 2.5 ms, which is one every 2.5 seconds at the default playback speed. */
+/**
+ * A workload of one transaction every 2.5 ms of simulated time. At the default playback speed, the
+ * user sees one every 2.5 seconds.
+ */
 export const LIGHT_WORKLOAD: WorkloadConfig = {
   on: true,
   perSecond: 400,

@@ -1,6 +1,6 @@
 /**
- * The most bytes worth reading from a file. It exceeds the size of the largest valid scenario in
- * any encoding.
+ * The maximum number of bytes to read from a file. It exceeds the size of the largest valid
+ * scenario in any encoding.
  */
 export const MAX_FILE_BYTES = 4 * 1024 * 1024 + 1;
 

@@ -1,8 +1,9 @@
 import { err, ok, type Result } from '../../sim/engine/result.ts';
 
 const STRING_PATTERN = String.raw`"(?:[^"\\\n]|\\.)*"`;
-// The closing quote is optional, so an unterminated string matches to the end of its line.
-// Otherwise the search would restart from every quote inside it.
+// Both patterns also match string literals, so that text inside a string is skipped. The `?` makes
+// the closing quote optional, so an unterminated string matches to the end of its line. Otherwise
+// the search would restart from every quote inside that string.
 const COMMENTS = new RegExp(String.raw`${STRING_PATTERN}?|//[^\n]*|/\*[^]*?(?:\*/|$)`, 'g');
 const TRAILING_COMMAS = new RegExp(String.raw`${STRING_PATTERN}?|,(?=\s*[\]}])`, 'g');
 

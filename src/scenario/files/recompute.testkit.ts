@@ -48,7 +48,10 @@ export interface ConsistencyPoints {
 }
 
 const groupOf = (segment: string): number => Number(segment.split('/')[0]);
-/** Strips the host from a segment ID, leaving the group and the letter that write sets use. */
+/**
+ * Strips the host from a segment ID, so that `0/g@B4` becomes `0/g`. Write sets identify a segment
+ * by that letter.
+ */
 const memberOf = (segment: string): string => segment.split('@')[0] ?? '';
 
 /** A list of quorums that must all be met, such as `4/6 of abcdef AND 4/6 of abcdeg`. */

@@ -45,8 +45,8 @@ const unwrapProofpointUrls = (text: string): string =>
     .replace(/https:\/\/urldefense\.[\w.]+\/v2\/url\?u=([\w.-]+)\S*/, (_, url: string) =>
       url.replaceAll('_', '/').replaceAll('-', '%'),
     )
-    // Version 3 replaces special characters with "*" and lists them at the end. In a Redoscope
-    // link, the first of them is "#".
+    // Proofpoint's version 3 replaces each special character with "*" and lists the originals at
+    // the end of the URL. In a Redoscope link the first such character is "#", so restore it.
     .replace(/https:\/\/urldefense\.[\w.]+\/v3\/__(\S{1,70000}?)__;\S*/, (_, url: string) =>
       url.replace(/\*(?=v\d+\.|q=|ch=)/, '#'),
     );
@@ -109,8 +109,8 @@ function canonicalFragment(text: string): string {
     /^\S*/.exec(decodeQuotedPrintable(text.slice(start.index + start[0].length))) ?? [];
   const [step] = /^(?:ch=s\d\d(?:\.[a-z\d]+(?:-[a-z\d]+)*)?|q=[a-z\d]+)/i.exec(rest) ?? [];
   if (step !== undefined) return `#${step.toLowerCase()}`;
-  // Stray characters that are not closing punctuation indicate corruption. Keep them so that
-  // decoding reports the link as damaged.
+  // Trailing punctuation is dropped, but other stray characters indicate corruption. They are kept,
+  // so that decoding reports the link as damaged.
   const [body = ''] = /^(?:(?!:~:)[\w!$%*+./:=@^~-])*[\w-]/.exec(rest) ?? [];
   const [, timeParam] = /[&?]t=+([^&?]*)/.exec(rest) ?? [];
   const [at = timeParam] = /^\d+(?:\.\d+)?(?:[muµμ]?s)(?:\.\d+)?/.exec(timeParam ?? '') ?? [];

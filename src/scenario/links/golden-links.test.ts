@@ -37,8 +37,8 @@ function decodeGoldenLink(link: string): object {
   return withHashedVolume(opened.value.link);
 }
 
-// Match partially, because the preset supplies any settings that were added after the link was
-// created.
+// Use a partial match, because a decoded link also contains any settings that were added to its
+// preset after the link was created.
 it.each(golden)('the golden link "$says" decodes to its original value', ({ link, value }) => {
   expect(decodeGoldenLink(link)).toMatchObject(value);
 });

@@ -24,7 +24,6 @@ import { findLinkCandidates, MAX_LINK_TEXT_LENGTH } from './extract-links.ts';
 import { basePresetOf, type LinkContent, parseLinkPayload, toLinkPayload } from './payload.ts';
 import { LINK_FORMAT, upgradeToCurrentVersion } from './versions.ts';
 
-/** The result of decoding a link. */
 export interface DecodedLink {
   readonly link: LinkContent;
   /** Warnings about values that were adjusted or dropped during decoding, one message each. */

@@ -1,6 +1,10 @@
 /**
- * Words that Mermaid interprets anywhere in a line. `end` closes a block. A line with `style` or
- * `classDef` loses its last character if it contains an entity. `wrap:` and `nowrap:` are settings.
+ * Words that Mermaid treats as syntax anywhere in a line.
+ *
+ * - `end` closes a block.
+ * - `style` and `classDef` make Mermaid drop the line's last character if the line contains an
+ *   entity code such as `#35;`.
+ * - `wrap:` and `nowrap:` are settings.
  */
 const RESERVED_WORDS = /\b(?:end|style|classDef|wrap|nowrap)\b/gi;
 

@@ -111,8 +111,8 @@ function expectEnoughAcks(
 }
 
 /**
- * Returns the loss reason of each message lost in a time range. Redo is timed when it is sent, and
- * other messages when they would arrive.
+ * Returns the loss reason of each message lost in a time range. A redo message is in the range if
+ * it was sent in it, and any other message if it would have arrived in it.
  */
 function lossReasons(
   events: readonly AuroraEvent[],

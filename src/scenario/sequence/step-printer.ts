@@ -23,17 +23,19 @@ export interface PrintedStep {
 const SHADED_BLOCK = 'rect rgba(128, 128, 128, 0.15)';
 
 /**
- * Formats steps as Mermaid, in order. A note says "durable (N of 6)" only if N acks have already
- * been drawn. It counts acks for the records in `lastLsnByGroup` or, if that is null, for the most
- * recently acknowledged record.
+ * Formats diagram steps as Mermaid, in order.
+ *
+ * A diagram note says "durable (N of 6)" only if N acks have already been drawn. Acks are counted
+ * for the records in `lastLsnByGroup` or, if that is null, for the most recently acknowledged
+ * record.
  */
 export class MermaidStepPrinter {
   readonly #lifelines: Lifelines;
   readonly #lastLsnByGroup: ReadonlyMap<GroupId, Lsn> | null;
   readonly #ackCounter: QuorumAckCounter;
   /**
-   * The protection group and LSN of the most recently drawn ack, which is the ack that completes a
-   * quorum.
+   * The protection group and LSN of the most recently drawn ack. When a write becomes durable, this
+   * is the ack that completed its quorum.
    */
   #lastAck: readonly [GroupId, Lsn] | null = null;
 

@@ -20,8 +20,10 @@ export interface TransactionFootprint {
   readonly commitLsn: Lsn;
   readonly session: SessionId | null;
   /**
-   * The sequence number of the event that starts the transaction. `replyEvent` is that of the event
-   * that acknowledges the commit, or null if there is none yet.
+   * The sequence number of the event that starts the transaction.
+   *
+   * `replyEvent` is the sequence number of the event that acknowledges the commit, or null if there
+   * is none yet.
    */
   readonly firstEvent: number;
   readonly replyEvent: number | null;
@@ -146,7 +148,8 @@ class MessageCollector {
   }
 
   /**
-   * True for the first stream message to a replica whose VDL makes the transaction visible there.
+   * True if this redo stream message is the first to give its replica a VDL at or above the
+   * transaction's commit LSN, which makes the transaction visible on that replica.
    */
   #announcesDurability({ message, to, lost }: Envelope<RedoStreamMessage>): boolean {
     if (message.vdl < this.#footprint.commitLsn || this.#notifiedReplicas.has(to)) return false;

@@ -71,8 +71,8 @@ export function* toNodeEvents(
 const OUTSIDE = 'outside';
 
 /**
- * Adds each note's duration to its description. There is one description per note, in order,
- * optionally preceded by one for the message.
+ * Adds each note's duration to its description. `descriptions` has one entry per note, in order,
+ * and may start with an extra entry that describes the message's delivery.
  */
 function withDurations(
   descriptions: readonly NarrationLine[],

@@ -10,8 +10,8 @@ export interface TrackSlice {
   /** Equal to `fromNs` for an instant event. */
   readonly toNs: number;
   /**
-   * The `order` of the message received at this slice, or null. `sentIds` lists the messages sent
-   * from it.
+   * The ID (`order`) of the message received at this slice, or null if there is none. `sentIds`
+   * holds the IDs of the messages sent from the slice.
    */
   readonly receivedId: number | null;
   readonly sentIds: readonly number[];
@@ -55,8 +55,9 @@ export function toTrackSlices(events: readonly NodeEvent[]): readonly TrackSlice
 }
 
 /**
- * Prepends an instant line if every line has a duration. Perfetto draws a flow arrow to the start
- * of a slice, so an arrow to a longer slice would show the message arriving too early.
+ * Prepends a zero-duration line if every line has a duration, so that a message's flow arrow can
+ * end there. Perfetto draws the arrow to the start of a slice, so an arrow to a slice with a
+ * duration would show the message arriving too early.
  */
 function ensureInstantLine(lines: readonly EventDescription[]): readonly EventDescription[] {
   const [first] = lines;

@@ -83,8 +83,8 @@ export type Act =
       readonly reason: 'suspected' | 'hot';
     }
   /**
-   * Patches the software of a host, of a zone's hosts one at a time, or of the writer, which keeps
-   * its sessions.
+   * Applies a software patch to one storage host, to a zone's hosts one at a time, or to the
+   * writer. A patched writer keeps its sessions.
    */
   | { readonly op: 'patch'; readonly target: ActorId }
   /**
@@ -99,7 +99,10 @@ export type Act =
 
 /** An act together with the position in a run at which it is applied. */
 export interface Intervention {
-  /** The act is applied immediately after this position, as event n + 1 of that microsecond. */
+  /**
+   * The act is applied immediately after this position. If the position is event n of a
+   * microsecond, the act becomes event n + 1.
+   */
   readonly at: Position;
   readonly act: Act;
 }

@@ -98,7 +98,8 @@ export function advanceStatement(
 
 /**
  * Arms the lock wait timeout for a session that has started to wait for a row lock. A wait can time
- * out only if it involves a console session or the session has set its own timeout.
+ * out only if the waiting session or the lock holder is a console session, or if the waiting
+ * session has set its own timeout.
  */
 export function armLockWaitTimeoutIfEnabled(
   db: Database,
@@ -211,9 +212,9 @@ const endStatement = (db: Database, session: Session): Database =>
     : withSession(db, sessionWith(session, { work: null }));
 
 /**
- * Marks the pages that the step used as recently used. Turns a cache miss into a wait if the page
- * cannot fit beside the other pages that the step needs, because those pages would otherwise keep
- * evicting each other.
+ * Marks the pages that the step accessed as recently used. On a cache miss, makes the session wait
+ * if the missing page does not fit in the cache together with the other pages that the step needs.
+ * Otherwise those pages would keep evicting each other.
  */
 function finalizeProgress(
   progress: StatementProgress,

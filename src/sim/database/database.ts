@@ -91,7 +91,10 @@ export interface Database {
 export interface DatabaseOptions extends VolumeLayout {
   /** The buffer cache capacity. Must be at least 16 pages, so that any mini-transaction fits. */
   readonly cacheCapacityPages: number;
-  /** See `PageCache`. */
+  /**
+   * Enables a deliberate bug: the cache follows the eviction rule as printed in SIGMOD'17 §4.2.3,
+   * which evicts pages at or above the VDL. See `PageCache`.
+   */
   readonly evictsAsPrinted?: boolean;
   readonly checksUndoOrder?: boolean;
   /** The maximum number of protection groups. By default, the volume cannot grow. */

@@ -91,8 +91,8 @@ function planRowRemoval(
   const row = path.kind === 'path' ? findRowInLeaf(path.leaf, key) : undefined;
   if (path.kind === 'corruption' || row === undefined || !isSameUndoPointer(row.undo, pointer))
     return null;
-  // A dropped table's pages may have been reused by another table whose row has the same key and a
-  // stale undo pointer.
+  // Check the row's transaction too. A dropped table's pages may have been reused by another table,
+  // which may have a row with the same key and a stale undo pointer.
   if (row.txn !== txn) return null;
   return {
     page: path.leaf.no,

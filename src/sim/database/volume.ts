@@ -129,9 +129,10 @@ const withCollation = ({ no, lsn, body }: Page, rules: ComparisonOptions): Page 
 const volumeCache = new WeakMap<VolumeSpec, Map<string, InitialVolume>>();
 
 /**
- * Loads the default volume from prebuilt pages, or returns null if none match. Running its
- * statements would take longer than everything else the app does before its first frame. Each
- * statement counts as one transaction.
+ * Loads the default volume from prebuilt pages, or returns null if there are none for this
+ * specification and layout. Running the volume's statements instead would take longer than
+ * everything else the app does before its first frame. Each of those statements still uses up one
+ * transaction ID.
  */
 function loadPrebuiltVolume(spec: VolumeSpec, layout: VolumeLayout): InitialVolume | null {
   if (spec !== DEFAULT_VOLUME) return null;

@@ -23,8 +23,8 @@ export interface WorkloadConfig extends WorkloadOptions {
 const TABLE = { database: 'shop', table: 'orders' } as const;
 const HOT_KEY_COUNT = 4;
 /**
- * The workload inserts and deletes one extra key per this many initial keys, so that a leaf gains
- * at most one row.
+ * The workload inserts and deletes extra keys between the initial ones. There is one extra key for
+ * every `CHURN_KEY_STRIDE` initial keys, so a leaf gains at most one row.
  */
 const CHURN_KEY_STRIDE = 6;
 const CHURN_KEY_COUNT = DEFAULT_KEYS.count / CHURN_KEY_STRIDE;
@@ -37,8 +37,8 @@ const RANGE_ROWS = 5;
 const MAX_STATEMENTS = 20;
 
 /**
- * The `deriveRandom` index for each random decision. Indexes from `burst` upward are used for the
- * transactions of a burst, one each.
+ * The `deriveRandom` index for each random decision. Each transaction of a burst uses its own
+ * index, counting up from `burst`.
  */
 const RANDOM_STREAM = {
   reads: 1,
@@ -122,8 +122,8 @@ function pickKeyIndex({ skewPermille }: WorkloadOptions, draw: number): number {
 const rowIdAt = (key: number): number => DEFAULT_KEYS.first + key * DEFAULT_KEYS.step;
 
 /**
- * Returns a nearby row ID for inserts and deletes. There is one per six initial keys, halfway
- * between two of them.
+ * Returns the ID of the extra row near `key` that the workload inserts and deletes. There is one
+ * such ID per six initial keys, halfway between two adjacent keys.
  */
 const churnRowIdNear = (key: number): number =>
   rowIdAt((Math.floor(key / CHURN_KEY_STRIDE) % CHURN_KEY_COUNT) * CHURN_KEY_STRIDE) +

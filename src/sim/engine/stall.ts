@@ -1,15 +1,21 @@
 /**
- * Guards that stop a run that has stopped making progress. They count events and loop iterations,
+ * Guards that abort a run that is no longer making progress. They count events and loop iterations,
  * never wall-clock time, so a run stalls at the same event on every computer and in every engine
  * version.
  */
 import { InvariantError } from './assert.ts';
 import type { Position } from './time.ts';
 
-/** Far more events than the largest cluster produces in one simulated microsecond. */
+/**
+ * The limit on events in one simulated microsecond. It is far above what the largest cluster
+ * produces.
+ */
 export const MAX_EVENTS_PER_INSTANT = 1_000_000;
 
-/** Far more iterations than it takes to scan the largest table or follow the longest undo chain. */
+/**
+ * The limit on loop iterations within one event. It is far above what it takes to scan the largest
+ * table or follow the longest undo chain.
+ */
 const MAX_LOOP_STEPS = 1_000_000;
 
 /**

@@ -19,14 +19,15 @@ import { comparePositions, type Micros, type Position } from './time.ts';
 /** Controls how many keyframes and events a `Timeline` keeps, trading memory for seek time. */
 export interface RetentionPolicy {
   /**
-   * The number of events between keyframes. This spacing applies within `denseWindow` events of the
-   * edge, in the parts of the run that have been replayed.
+   * The number of events between keyframes in the last `denseWindow` events that have been
+   * computed. Parts of the run that have never been replayed keep fewer keyframes (see
+   * `UNVISITED_KEYFRAME_STRIDE`).
    */
   readonly spacing: number;
   readonly denseWindow: number;
   /**
-   * For events older than `denseWindow`, the gap between keyframes may grow to 1/`density` of their
-   * distance from that window.
+   * Controls how sparse older keyframes become. At a distance of d events before the last
+   * `denseWindow` events, keyframes may be up to d / `density` events apart.
    */
   readonly density: number;
   /** The number of events per page of the event cache. A page is evicted as a unit. */
@@ -67,8 +68,8 @@ const UNVISITED_KEYFRAME_STRIDE = 4;
 const RECENT_EVENT_COUNT = 1_024;
 
 /**
- * The first events of a run are always added to the cache. Few interactive runs are longer than
- * this, and views read events from the start.
+ * The number of events at the start of a run that are always added to the event cache. Few
+ * interactive runs are longer than this, and views read events from the start.
  */
 const INITIAL_CACHED_EVENTS = 8_192;
 
@@ -235,8 +236,8 @@ export class Timeline<S extends SystemTypes> {
   }
 
   /**
-   * The number of the oldest event within the event cache's capacity, counting back from the
-   * furthest computed event. Older events may be slow to recompute.
+   * The oldest event number that the event cache can hold when it is filled with the most recently
+   * computed events. Older events may be slow to recompute.
    */
   get oldestCachedCount(): number {
     const { pageSize, pages } = this.#retention;
@@ -337,8 +338,8 @@ export class Timeline<S extends SystemTypes> {
   #saveKeyframe(isNew: boolean): void {
     const { count } = this.#kernel;
     const { spacing, denseWindow, density } = this.#retention;
-    // Replays before the dense window add no keyframes, so that scanning the whole run does not
-    // fill memory.
+    // A replay saves keyframes only within the last `denseWindow` events, so that scanning the
+    // whole run does not fill memory.
     if (!isNew && count < this.#edgeCount - denseWindow) return;
     const before = this.#keyframes.findLastIndex((keyframe) => keyframe.count <= count);
     if (this.#keyframes[before]?.count !== count)

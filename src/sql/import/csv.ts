@@ -4,8 +4,8 @@ import { type ImportPlan, planImport } from './tables.ts';
 const quoteIdentifier = (name: string): string => `\`${name.replaceAll('`', '')}\``;
 
 /**
- * Values with leading zeros do not match, because they are usually codes, and converting them would
- * drop the zeros.
+ * Matches a cell that can be imported as an integer. Values with leading zeros do not match,
+ * because they are usually codes, and converting them would drop the zeros.
  */
 const INTEGER = /^(?:0|-?[1-9]\d{0,14})$/;
 const DECIMAL = /^-?(?:0|[1-9]\d{0,8})(?:\.(\d{1,6}))?$/;

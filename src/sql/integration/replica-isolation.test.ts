@@ -10,7 +10,10 @@ const ON = `SET ${VARIABLE} = ON`;
 const READ_COMMITTED = 'SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED';
 const READ = 'SELECT item FROM orders WHERE id = 7';
 
-/** Runs `setup` on R1, then reads a row twice in one transaction while the writer changes it. */
+/**
+ * Runs `setup` on replica R1, then reads a row twice in one transaction while the writer changes
+ * the row.
+ */
 async function afterSetup(setup: string, engine: 6 | 7 = 7) {
   const { cluster, replies } = await createScriptedCluster(
     [

@@ -59,8 +59,8 @@ const toSingleQuotedBody = (text: string): string =>
 function mergeAdjacentStrings(texts: string): string {
   const literals = texts.match(new RegExp(STRING_LITERAL, 'gs')) ?? [];
   const text = literals.length === 1 ? texts : `'${literals.map(toSingleQuotedBody).join('')}'`;
-  // The parser supports the u and f backslash escapes, but MySQL does not, so remove their
-  // backslashes.
+  // The parser library decodes the backslash escapes for the letters u and f, but MySQL does not,
+  // so remove those backslashes.
   return text.replace(/\\(.)/gs, (all, letter) => (/[uf]/.test(letter) ? letter : all));
 }
 

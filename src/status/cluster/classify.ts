@@ -31,9 +31,10 @@ export const restartingHostIds = ({ hosts }: ClusterView): readonly string[] =>
   hosts.filter(isNodeRestarting).map(({ id }) => id);
 
 /**
- * Classifies the health of a protection group's storage. A restarting node takes precedence over a
- * lost quorum, because the restart may restore the quorum. A caller that also accounts for
- * partitions between the writer and storage passes its own `hasQuorum`.
+ * Classifies the health of a protection group's storage. If any node is restarting, the result is
+ * `restarting` even without a quorum, because the restart may restore it. `hasQuorum` defaults to
+ * the group's write quorum status; override it to account for partitions between the writer and
+ * storage.
  */
 export function classifyStorage(
   view: ClusterView,

@@ -10,8 +10,9 @@ const UNDO_AT_LIMIT_STATUS: ClusterStatus = {
 };
 
 /**
- * Returns a status if undo has reached its size limit or, before engine 7, is full because purge is
- * waiting for an unresponsive replica. Returns null otherwise.
+ * Returns a status if writes are waiting for undo space, and null otherwise. This happens when undo
+ * reaches its size limit. Before engine version 7, it also happens when purge is waiting for an
+ * unresponsive replica.
  */
 export function describeUndoStall({
   view,

@@ -131,8 +131,9 @@ function describeRecovery(context: StatusContext, instance: InstanceView): Clust
 }
 
 /**
- * Suggests how to make the candidate writer available again or, if the candidate is running, how to
- * restart another instance that is down. Returns null if there is no such instance.
+ * Suggests reconnecting or restarting `candidate`, the instance expected to become the writer. If
+ * it needs neither, suggests restarting another instance that is down. Returns null if no instance
+ * is down.
  */
 function suggestInstanceRestore(
   view: ClusterView,

@@ -113,7 +113,7 @@ export const isNodeReachable = (node: Pick<NodeOrInstanceView, 'state' | 'isolat
 
 /**
  * Returns the running writer or, if there is none, the instance that the cluster endpoint points
- * to. After a failover, the endpoint changes slightly later than the writer.
+ * to. The running writer is preferred because the endpoint is updated slightly after a failover.
  */
 export const currentWriter = (view: ClusterView): InstanceView | undefined =>
   view.instances.find((each) => each.role === 'writer' && isUp(each)) ??

@@ -26,8 +26,8 @@ export interface ClientSnapshot {
   /** The minimum snapshot LSN that the session's consistency level requires. */
   readonly consistencyMinLsn: Lsn;
   /**
-   * The latest time at which the snapshot can have been taken: the first reply that used it.
-   * Infinity until then.
+   * An upper bound on when the snapshot was taken: the time of the first reply that used it, or
+   * Infinity before that reply.
    */
   takenAt: LogicalTime;
   /**
@@ -38,8 +38,8 @@ export interface ClientSnapshot {
 }
 
 /**
- * Checks the rows of a read against its snapshot and returns the anomaly, if any. Also marks as
- * committed every in-doubt transaction without which the rows cannot be explained.
+ * Checks the rows of a read against its snapshot and returns the anomaly, if any. If the rows prove
+ * that an in-doubt transaction committed, also marks that transaction as committed.
  */
 export function checkSnapshotRead(
   commits: CommitTracker,
@@ -106,8 +106,9 @@ const readAnomaly = (
 });
 
 /**
- * Finds the weakest rule that a read violates on its own, by tightening the snapshot bounds one
- * rule at a time. Returns null if the read violates none.
+ * Returns the anomaly for the weakest rule that a read violates, ignoring the transaction's earlier
+ * reads, or null if there is none. It starts with no bounds on the snapshot and tightens them one
+ * rule at a time.
  */
 function classifyAnomaly(
   constraints: readonly RowConstraint[],

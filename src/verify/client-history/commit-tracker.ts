@@ -16,9 +16,7 @@ export interface InDoubtTransaction {
   committedAt: LogicalTime;
   /** True if the client received a success reply. */
   isAcknowledged: boolean;
-  /**
-   * For each instance on which the transaction must be visible, the time from which that applies.
-   */
+  /** Maps an instance to the time from which its reads must include this transaction. */
   readonly visibleSince: Map<ActorId, LogicalTime>;
 }
 
@@ -42,7 +40,8 @@ export class CommitTracker {
   readonly #forwardedFloors = new Map<ActorId, Lsn>();
   readonly #terms: WriterTerm[] = [{ firstLsn: 0, lastLsn: 0 }];
   /**
-   * The writer of the latest term, or null once the cluster endpoint has moved to another instance.
+   * The writer that acknowledged the latest range in `#terms`, or null once the cluster endpoint
+   * has moved to another instance.
    */
   #termWriter: ActorId | null;
 

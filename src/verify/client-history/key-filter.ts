@@ -3,8 +3,8 @@ import type { ComparisonOperator, WhereCondition } from '../../sim/database/stat
 import { hasKey, type KeySet, type TableModel } from './table-model.ts';
 
 /**
- * The primary keys that a WHERE clause can match. `isExact` is true if it matches every existing
- * row in `keys`.
+ * The primary keys that a WHERE clause can match. `isExact` is true if the clause is known to match
+ * every existing row in `keys`.
  */
 export interface KeyFilter {
   readonly keys: KeySet;

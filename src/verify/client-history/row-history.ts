@@ -7,8 +7,8 @@ export type ModelCell = Value | undefined;
 export type RowState = readonly ModelCell[] | null | undefined;
 
 /**
- * The effect of a statement on one row. Given an unknown row, it returns only the facts that hold
- * for every possible prior state.
+ * The effect of a statement on one row. If `before` is unknown (undefined), the result contains
+ * only the values that do not depend on the row's prior state.
  */
 export type RowChange = (before: RowState) => RowState;
 

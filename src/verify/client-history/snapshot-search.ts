@@ -94,8 +94,8 @@ function satisfiesConstraint(
       transaction.sentAt < bounds.takenAt &&
       transaction.committedAt > version.sentAt;
     if (mayBeNewest && areRowStatesCompatible(written, row)) return true;
-    // If the in-doubt transaction committed before this version, the version was applied to a row
-    // state that the history lacks. Recompute it from an unknown row.
+    // If the in-doubt transaction may have committed before this version, the version's prior row
+    // state is unknown. Recompute the version from an unknown row.
     if (transaction.afterLsn < version.lsn) committed = version.change(undefined);
     else isOverwritten ||= bounds.included.includes(transaction);
   }

@@ -137,8 +137,8 @@ function compileAssignment(
 }
 
 /**
- * Returns the state that `writes` leave a row in, regardless of its prior state, or null if they do
- * not touch the row.
+ * Returns a row's state after `writes`, or null if they do not touch the row. Values that depend on
+ * the row's prior state are unknown in the result.
  */
 export function rowAfterWrites(
   writes: readonly ModeledWrite[],

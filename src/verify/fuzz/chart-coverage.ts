@@ -28,7 +28,7 @@ interface ChartTransition {
 }
 
 /**
- * A statechart state, with a count for each event type of the events that left the state unchanged.
+ * A statechart state. `selfLoops` counts, by event type, the events that left this state unchanged.
  */
 interface StateStats {
   readonly machine: AnyStateMachine;

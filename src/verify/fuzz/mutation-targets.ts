@@ -60,8 +60,8 @@ const ALL_INVARIANT_IDS: readonly string[] = [...INVARIANTS, ...LIVENESS_PROPERT
 );
 
 /**
- * Returns all invariant IDs except `invariantIds`. A run that ignores the result continues until
- * one of `invariantIds` is violated.
+ * Returns all invariant IDs except `invariantIds`. Use the result as a schedule's
+ * `ignoredInvariants`, so that the run continues until one of `invariantIds` is violated.
  */
 export const invariantIdsExcept = (invariantIds: readonly string[]): readonly string[] =>
   ALL_INVARIANT_IDS.filter((id) => !invariantIds.includes(id));

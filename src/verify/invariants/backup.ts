@@ -18,8 +18,8 @@ import { type Breach, createBreach } from './invariant.ts';
 import { expectedReadQuorum } from './quorums.ts';
 
 /**
- * Checks that the redo records that a segment discarded, up to `floor`, remain available from the
- * backup and from a full segment in every read quorum.
+ * Checks that the redo records a segment discarded, up to `floor`, are still available. The backup
+ * must have them, and every read quorum must include a full segment that has them.
  */
 export function checkDiscardedLogBackedUp(
   ledger: Ledger,

@@ -17,8 +17,9 @@ export const CONSISTENCY_INVARIANT: Invariant = {
         const viewLsn = ledger.pendingSelects(from).get(session)?.lsn;
         if (viewLsn === undefined || level === '' || level === 'eventual') return null;
         const timeline = ledger.timelineOf(from);
-        // A writer that has not detected its replacement cannot report its successor's commits, so
-        // require only commits on this instance's timeline.
+        // A replaced writer that has not detected the failover never receives its successor's
+        // commits. Require the latest commit only if it is in this instance's own log history (its
+        // timeline).
         const needsGlobalCommit =
           level === 'global' && timeline.record(globalCommitLsn) !== undefined;
         const requiredLsn = Math.max(ownCommitLsn, needsGlobalCommit ? globalCommitLsn : 0);

@@ -70,8 +70,8 @@ function isCompleteTo(ledger: Ledger, segment: SegmentId, lsn: Lsn): boolean {
 }
 
 /**
- * For the per-record PGCL rule: returns the first LSN between the previous and the current PGCL
- * that has not reached a write quorum, or null.
+ * Returns the first LSN between the previous and the current PGCL that has not reached a write
+ * quorum, or null. Used when the writer computes the PGCL per record rather than from SCLs.
  */
 function findFirstLsnWithoutQuorum(
   group: WriterGroup,

@@ -8,9 +8,9 @@ import { type Breach, createBreach } from './invariant.ts';
 import { expectedReadQuorum } from './quorums.ts';
 
 /**
- * Checks that every read quorum holds each untruncated record in (`above`, `upTo`]. A record fails
- * if the segments that lack it form a read quorum. Each group's newest record is checked first,
- * because a segment that is complete up to that record holds all the others.
+ * Checks that every read quorum holds each untruncated record in (`above`, `upTo`]. The check fails
+ * if the segments that lack a record form a read quorum. As a fast path, each group's newest record
+ * is checked first: a segment that is complete up to that record also holds all earlier ones.
  */
 export function checkReadQuorumCoverage(ledger: Ledger, above: Lsn, upTo: Lsn): Breach | null {
   const writer = ledger.writerState(ledger.latestIncarnation.instance);

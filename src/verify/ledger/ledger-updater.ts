@@ -188,8 +188,8 @@ export class LedgerUpdater {
     const incarnation = ledger.addIncarnation(writer);
     this.#hooks.onWriterOpened(incarnation);
     for (const { id, membership, points } of writer.groups) {
-      // Pass LSN 0 because the new writer includes any joining segments from its first write, so
-      // they have nothing extra to catch up on.
+      // Pass LSN 0: the new writer includes any joining segments in all of its writes, so adopting
+      // the membership does not raise the LSN that those segments must catch up to.
       ledger.membershipHistory.onAdopted(membership, 0);
       // Accept the recovered PGCL without checking it. It was established by earlier quorums, whose
       // members may have changed since.
@@ -222,7 +222,8 @@ export class LedgerUpdater {
     if (job.kind === 'write' && isStored) disk.store(job.write.records);
     if (job.kind !== 'fill') return;
     const { blocks } = job.fill;
-    // A full segment cannot adopt the garbage collection point of a peer that sent no base pages.
+    // A full segment can adopt a peer's garbage collection point only if the peer also sent its
+    // base pages. A tail segment needs no pages.
     const usable = blocks !== null && (blocks.pages.length > 0 || this.#isTail(id));
     if (usable) disk.rebase(blocks.floor);
     disk.store(job.fill.records);

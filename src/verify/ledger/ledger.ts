@@ -314,8 +314,8 @@ export class Ledger {
 
   cacheOf(instance: ActorId): PageCache | null {
     const writer = this.writerState(instance);
-    // The cache is not read, and so is not checked, until crash recovery has found the end of the
-    // log.
+    // A recovering writer does not read its cache until it has found the end of the log, so the
+    // cache is not checked before then.
     if (writer?.recovery && writer.recovery.neededPages.length === 0) return null;
     return writer?.db.cache ?? this.replicaState(instance)?.cache ?? null;
   }

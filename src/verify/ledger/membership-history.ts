@@ -47,8 +47,9 @@ export class MembershipHistory {
 
   /**
    * Records that a writer has adopted a membership. Redo records up to `durableLsn` became durable
-   * without the added segments, so those segments must catch up to that LSN. Later records also
-   * reach a write quorum that excludes the old segments.
+   * without the added segments, so those segments must catch up to that LSN. Later records need no
+   * such catch-up, because they must also reach a write quorum that excludes the segments being
+   * replaced.
    */
   onAdopted(membership: Membership, durableLsn: Lsn): void {
     for (const segment of addedSegments(membership)) {

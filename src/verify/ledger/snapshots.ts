@@ -43,8 +43,8 @@ export function recordSnapshotOnReadAdmitted(
   if (tracked === undefined) return;
   recordSelectSnapshot(ledger, replica, tracked.query);
   const selects = ledger.pendingSelects(replica);
-  // At eventual consistency, a read may see any part of its own open transaction, so its result
-  // cannot be checked.
+  // With eventual consistency, a read may see any number of the writes of its own open transaction,
+  // so its result cannot be checked.
   if (tracked.level === 'eventual' && written > vdl && selects.get(session)?.ownTxn)
     selects.delete(session);
 }

@@ -84,8 +84,8 @@ function applyTreeDelta(
 }
 
 /**
- * Pads or trims a row to exactly the columns of `schema`, so that a row with a newer schema version
- * than its page shows up as a mismatch.
+ * Pads or trims a row to exactly the columns of `schema`. Missing columns get their default values.
+ * Trimming makes the page comparison fail if a row has a newer schema version than its page.
  */
 export const padToSchema = (
   values: readonly Value[],

@@ -26,8 +26,8 @@ interface StatusSetup {
   readonly label: string;
   readonly acts: readonly TimedAct[];
   /**
-   * The run stops at the first time after the last act at which this is true. By default, it stops
-   * right after the last act.
+   * The stop condition. After the last act, the cluster runs until this returns true. By default,
+   * it stops right after the last act.
    */
   readonly until?: (view: ClusterView) => boolean;
   readonly changes?: ConfigOverrides;

@@ -13,7 +13,8 @@ const STATUS_PATTERNS: readonly (readonly [pattern: RegExp, ...names: string[]])
   [/(?<!partly )(down|dead)|unavailable|\(cross\)/i, 'down'],
   [/restarting/i, 'restarting'],
   [/(?<!re)starting/i, 'starting'],
-  // A node also restarts at the end of a patch, and a restarting writer also recovers its volume.
+  // "Is restarting" can also describe a node at the end of a patch, or a writer that is recovering
+  // its volume.
   [/\bis restarting\b/i, 'restarting', 'patching', 'recovering'],
   [/\(catching\)/, 'starting', 'restarting', 'attaching', 'recovering', 'catching up'],
   [/attaching/i, 'attaching'],

@@ -21,7 +21,6 @@ const POSITION_THROTTLE_MS = 100;
 export class EmbedNotifier {
   /** Resolves after the `ready` event has been sent. */
   readonly ready: Promise<void>;
-  /** Returns the current caption. */
   readonly caption: () => string;
   readonly #player: RunPlayer;
   readonly #lifecycles: LifecycleTracker;

@@ -14,8 +14,8 @@ const PARAM_VALUES = {
   show: ['controls', 'steps', 'sentence', 'picture'],
   theme: ['system', 'light', 'dark'],
   autoplay: ['0', '1'],
-  // The remaining parameters come from the shared link. Its `play` value applies unless `autoplay`
-  // overrides it.
+  // The remaining parameters are carried over from an ordinary share link. The link's `play` value
+  // applies unless `autoplay` overrides it.
   play: ['0', '1'],
   simple: ['1'],
   part: ['1'],

@@ -281,8 +281,8 @@ it('draws a picture that matches the caption at every step of a write and the fo
     };
     for (let k = 0; k < 9; k++) {
       steps.forward(now());
-      // A step may take two seeks: one until the replica learns of the commit, and one until its
-      // read.
+      // A step may need two seeks: the first to where the replica receives the commit, and the
+      // second to the replica's page read.
       for (let move = 0; move < 3; move++) await player.settled();
       const landingState = now();
       const { labels, reachedCount: count } = steps.stepProgress(landingState, true);

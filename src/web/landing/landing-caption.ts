@@ -177,7 +177,10 @@ const lostCommitCaption = ({ view }: CaptionContext): LandingCaption =>
     'None of the storage nodes in its read quorum had that write.',
   );
 
-/** Returns the caption for a completed failover, or null if W is still the writer. */
+/**
+ * Returns the caption for a completed failover, or null if the original writer (W) is still the
+ * writer.
+ */
 function failoverCaption({ view }: CaptionContext): LandingCaption | null {
   const writer = currentWriter(view)?.id;
   if (writer === 'W') return null;

@@ -293,8 +293,8 @@ export class LandingPage {
   }
 
   /**
-   * True once the user has seen writes stop, which answers the first question, unless the story or
-   * stepping is active.
+   * True if the page can advance to the second question: the user has seen writes stop, and is
+   * neither reading the story nor stepping through a write.
    */
   isReadyToAdvance(): boolean {
     return this.#hasSeenWritesStop && this.#story.hidden === true && !this.#activeStepper();
@@ -335,8 +335,8 @@ export class LandingPage {
   #onTargetClick(target: LandingHitTarget): void {
     const { player } = this.#playerHandle;
     if (target.action?.act) {
-      // The last step's caption would not reflect the act, so leave stepping mode if the user has
-      // reached that step.
+      // If the user has reached the last step, leave stepping mode, because that step's caption
+      // would not show the effect of the act.
       const isFinished = this.#activeStepper()?.stepCaption(this.#currentState())?.isLast;
       player.executeAct(target.action.act);
       if (isFinished) this.stopStepping();

@@ -8,7 +8,6 @@ import styles from './landing.module.css';
 
 /** Callbacks from the share card to the rest of the app. */
 export interface ShareCardCallbacks {
-  /** Called after the card closes. */
   onClose(): void;
   /** Opens the full share dialog on the given tab. */
   openShareDialog(tab: ShareTab): void;

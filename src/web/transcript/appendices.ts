@@ -4,8 +4,8 @@ import { misconceptionListHtml } from '../reference/misconceptions.ts';
 import { appendixSectionHtml } from './section.ts';
 
 /**
- * Anchors of a recap section that earlier releases had. They are kept so that old links land on the
- * link to the paper guide.
+ * The anchors of the recap section in earlier releases. They are kept so that old URLs scroll to
+ * the paragraph that links to the paper guide.
  */
 const LEGACY_ANCHORS = ['recap', 'recap-title', 'recap-writes', 'recap-storage', 'recap-passages'];
 

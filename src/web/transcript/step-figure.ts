@@ -35,8 +35,8 @@ const HEIGHT_PX: Readonly<Record<FigureViewTab, number>> = {
   metrics: 230,
 };
 /**
- * The on-screen hop duration passed to `chooseDetailLevel`. A figure is static, so use a long one
- * that never reduces detail.
+ * How long a message takes to cross the screen, as passed to `chooseDetailLevel`. Figures are not
+ * animated, so use a duration long enough that it never reduces the level of detail.
  */
 const HOP_MS = 1_000;
 

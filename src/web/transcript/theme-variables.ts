@@ -57,9 +57,7 @@ export class ThemeVariables {
         merged.push(...this.#mergeOrSplit(light, dark));
         next++;
       } else if (inDark.has(light.id)) {
-        throw new Error(
-          `The light and dark themes draw ${light.id} in a different order.`,
-        );
+        throw new Error(`The light and dark themes draw ${light.id} in a different order.`);
       } else merged.push(this.#mergeItem(light, makeInvisible(light)));
     }
     takeDark();

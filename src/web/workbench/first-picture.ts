@@ -5,8 +5,8 @@ import { createPageSkeleton } from './skeleton.ts';
 const matchesMedia = (query: string): boolean => matchMedia(query).matches;
 
 /**
- * Renders the page skeleton into `root` and draws the running cluster at its final position. If the
- * URL has a fragment, drawing is skipped until the linked run has loaded.
+ * Renders the page skeleton into `root` and draws the running cluster where the finished page will
+ * show it. If the URL has a fragment, drawing is skipped until the linked run has loaded.
  */
 export function showFirstPicture(root: HTMLElement, app: AppServices): PrerenderedPicture {
   const { page, canvasHost } = createPageSkeleton(app.store.getState().settings);

@@ -96,7 +96,8 @@ export function startWorkbench(root: HTMLElement, landing?: LandingApp): Workben
     ({ mountWorkbench }) => mountWorkbench(root, app, picture, viewExports),
     () => showLoadFailure(root),
   );
-  // Each region reports its own load failure.
+  // Ignore a load failure here, because each page region that needs this chunk reports the failure
+  // itself.
   panels.catch(() => {});
   const openFile = async (file: File): Promise<void> => {
     // Load the file reader on demand. Wait for startup too, so that the file is opened after the

@@ -122,8 +122,8 @@ const DECISIVE_EVENT_KINDS: readonly NarratedKeyEvent['beat'][] = [
 ];
 
 /**
- * Returns steps for the key events most relevant to the violation, chosen separately among the
- * events common to both runs and those unique to each.
+ * Returns steps for the key events most relevant to the violation. It picks separately from three
+ * sets: events in both runs, events only in the broken run, and events only in the control run.
  */
 function keyEventSteps(
   broken: NarratedRun,

@@ -51,8 +51,8 @@ const MAX_SEEDS = 100_000;
 /** The search gives up after simulating this many events in total. */
 const MAX_EVENTS = 5_000_000;
 /**
- * The number of failures to collect, so that the shortest can be chosen. The search stops sooner if
- * finding the others takes more events than finding the first did.
+ * The number of failures to collect, so that the shortest can be chosen. The search also stops once
+ * it has simulated twice as many events as it took to find the first failure.
  */
 const TARGET_FAILURE_COUNT = 3;
 
@@ -66,8 +66,8 @@ export function scheduleWithBrokenRule(
   engine = ENGINE_VERSION,
 ): FuzzSchedule {
   const profile = fuzzTargetForMutation(rule);
-  // Older engine versions fail even with every rule in place: before version 4 in storage, and
-  // before version 7 in interactive SQL sessions.
+  // Older engine versions violate invariants even with every rule in place: versions before 4 have
+  // storage bugs, and versions before 7 have bugs in interactive SQL sessions.
   const minEngine = USER_SESSION_PROFILES.some(({ id }) => id === profile.faults) ? 7 : 4;
   return scheduleForSeed(
     { ...profile, mutations: [rule], engine: supportedEngineVersion(Math.max(minEngine, engine)) },

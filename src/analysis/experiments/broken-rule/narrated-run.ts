@@ -39,8 +39,8 @@ export interface NarratedRun {
 }
 
 /**
- * Simulates a run until `untilUs` and narrates its key events. Omits minor events, which repeat
- * several times for a single step of progress.
+ * Simulates a run until `untilUs` and narrates its key events. Omits the key events marked `minor`,
+ * because several of them describe the same step.
  */
 export function narrateRun(run: Run, untilUs: Micros): NarratedRun {
   const { config } = run.scenario;

@@ -2,9 +2,9 @@ import { HOP_DELAYS } from './latency-model.ts';
 
 /**
  * The parameters of a Monte Carlo model of write availability. The model only counts reachable
- * segments: it has no messages, epochs or timers, and uses its own random number generator. A
- * missing segment is replaced as soon as the failure is detected, its group has a read quorum and
- * its zone has a free node.
+ * segments: it has no messages, epochs or timers, and uses its own random number generator. It
+ * replaces a missing segment as soon as three conditions hold: the failure has been detected, the
+ * group has a read quorum, and the zone has a free node.
  */
 export interface AvailabilityModelParams {
   readonly rule: keyof typeof QUORUM_RULES;

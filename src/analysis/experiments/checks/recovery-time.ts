@@ -19,8 +19,8 @@ export function estimateAuroraRecoveryUs(groups: number, hostsPerZone: number): 
   const pollUs = expectedMaxDelayUs(4 * groups, delayCdf(crossZoneRtt));
   const truncateUs = expectedMaxDelayUs(groups, writeQuorumCdf(crossZoneRtt));
   const catalogUs = sameZoneRtt.meanUs + pageRead.meanUs;
-  // The writer reads from the first of each group's two segments in its zone, and a disk serves one
-  // page at a time.
+  // Each group has two segments in the writer's zone, and the writer reads from the first, so only
+  // half of that zone's disks are used. A disk serves one page at a time.
   const disks = Math.min(groups, hostsPerZone / 2);
   const queue = repeatDelay((UNDO_PAGES_PER_GROUP * groups) / disks, pageRead);
   const undoUs = expectedMaxDelayUs(disks, delayCdf(sumDelays(sameZoneRtt, queue)));

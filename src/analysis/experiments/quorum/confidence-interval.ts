@@ -18,8 +18,8 @@ export interface ConfidenceInterval {
 }
 
 /**
- * An estimate with a larger relative margin rests on too few observations for even its interval to
- * be trusted.
+ * The maximum margin of error, relative to the estimate. A larger margin means that there are too
+ * few observations to trust even the confidence interval.
  */
 const MAX_RELATIVE_ERROR = 0.5;
 

@@ -15,8 +15,8 @@ import { stationaryDistribution, type TransitionRateMatrix } from './stationary.
 /** A fleet's risk of one kind of loss. */
 export interface LossRisk extends LossFrequency {
   /**
-   * The annual rate of first losses. Further losses that occur before the fleet has fully recovered
-   * are not counted separately.
+   * The number of loss incidents per year. Further losses before the fleet has fully recovered
+   * count as part of the same incident.
    */
   readonly perYear: number;
   /** The probability of at least one loss within a year. */

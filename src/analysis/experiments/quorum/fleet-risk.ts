@@ -44,8 +44,9 @@ export function fleetLossFrequency(
   const distribution = zonesDownDistribution(zones, rates);
   let timesPerYear = 0;
   let lostYears = 0;
-  // Each iteration counts the losses that begin with `down` zones down: those caused by the latest
-  // zone failure (carried over from the previous iteration) and those caused by a node failure.
+  // Each iteration counts the losses that begin while `down` zones are down. These are caused
+  // either by a node failure, or by the zone failure that led to this state, whose rate was
+  // computed in the previous iteration.
   let fleetLossRate = 0;
   let groupLossRate = 0;
   for (const [down, { lost, byNodePerYear, byZonePerYear }] of exposures.entries()) {
@@ -65,8 +66,8 @@ export function fleetLossFrequency(
  * loss; the last state is the loss, and is absorbing.
  *
  * The groups share their zones, and are treated as independent given the number of zones that are
- * down. This ignores that they also share the duration of an outage, so losses that would cluster
- * in long outages are spread out, and the result errs toward too many losses.
+ * down. In reality they also share the duration of an outage, so their losses cluster in long
+ * outages. The model spreads those losses out, and therefore overestimates the loss rate.
  */
 export function buildFleetRateMatrix(
   exposures: readonly GroupLossExposure[],

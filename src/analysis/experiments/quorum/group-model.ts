@@ -120,7 +120,7 @@ export function groupModelForRule(rule: QuorumRuleId): ProtectionGroupModel {
 
 /**
  * Returns the minimum number of node failures that can cause `loss` while `zonesDown` zones are
- * down, or null if no number can.
+ * down, or null if node failures cannot cause it.
  */
 export function minNodeFailuresForLoss(
   rule: QuorumRuleId,

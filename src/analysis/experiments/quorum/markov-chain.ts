@@ -43,8 +43,9 @@ interface FailureState {
 }
 
 /**
- * True if the group has a read quorum to rebuild segments from. After data loss, a backup is
- * assumed to replace the quorum, so that the chain can return to the healthy state.
+ * True if the group's destroyed segments can be rebuilt, which normally requires a read quorum.
+ * After data loss, they are assumed to be restored from a backup, so that the chain can return to
+ * the healthy state.
  */
 const canRebuild = (group: ProtectionGroupModel, { down, destroyed }: FailureState): boolean =>
   !group.isLost('reads', down, destroyed) || group.isLost('data', down, destroyed);

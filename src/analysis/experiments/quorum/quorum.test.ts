@@ -47,8 +47,8 @@ describe('a quorum', () => {
   it('of 2 of 3 is lost after a zone plus one node, which 4 of 6 survives (SIGMOD’17 §2.1)', () => {
     const reads = (rule: QuorumRuleId) =>
       calculateLossRisks(rule, DEFAULT_FAILURES, 6_400).reads.perYear;
-    // A one-hour zone outage occurs three times in ten years, and a failure of any of the other
-    // 12,800 nodes during it breaks a quorum.
+    // One-hour zone outages occur three times in ten years. During an outage, a failure of any of
+    // the 12,800 nodes in the other zones breaks a 2 of 3 quorum.
     const nodes = (12_800 * HOUR_US) / YEAR_US;
     expect(reads('2/3')).toBeCloseTo((0.3 * nodes) / (1 + nodes), 1);
     expect(reads('4/6')).toBeLessThan(reads('2/3') / 10_000);
@@ -80,8 +80,9 @@ describe('the Markov chain', () => {
         const exact = solveByEnumeration({ zoneOf, write, groups }, loss, toAnnualRates(slow));
         const frequencyError = risks[loss].timesPerYear / exact.timesPerYear - 1;
         expect(Math.abs(frequencyError)).toBeLessThan(groups === 1 ? 1e-9 : 0.001);
-        // These two values ignore how long a zone has been down, which matters only for outages
-        // that last days, as they do here.
+        // The Markov chain computes `perYear` and `chance` without regard to how long a zone has
+        // been down. The error is noticeable only for outages that last days, as they do in this
+        // test.
         for (const metric of ['perYear', 'chance'] as const) {
           const relativeError = risks[loss][metric] / exact[metric] - 1;
           expect(relativeError).toBeGreaterThan(-1e-9);

@@ -73,7 +73,7 @@ export function simulateGroupFailures(
 }
 
 /**
- * If the next event is a failure with less than this probability, the probability is raised to
+ * If the probability that the next event is a failure is below this threshold, it is raised to
  * `BIASED_FAILURE_PROBABILITY`.
  */
 const BIAS_THRESHOLD = 0.25;

@@ -31,7 +31,10 @@ const CHOICES = {
 } as const;
 type RecoveryParams = SweepParams<typeof CHOICES>;
 
-/** The points of the two sweeps. While one of them varies, the other stays at its first value. */
+/**
+ * The points of the two sweeps. A sweep varies either the transaction count or the group count, and
+ * holds the other at its first value.
+ */
 const TRANSACTION_COUNTS = [100, 1_000, 2_000, 4_000] as const;
 const GROUP_COUNTS = [4, 100, 200, 400] as const;
 

@@ -50,7 +50,7 @@ const crashTimeUs = ({ transactions }: CrashSetup): Micros =>
 
 /**
  * The number of rows that fill one leaf page of a new volume. Pages are assigned to groups
- * round-robin.
+ * round-robin, so this many additional rows reach one more group.
  */
 const ROWS_PER_GROUP = 6;
 

@@ -24,10 +24,7 @@ export interface RunOutcome {
   readonly lost: number;
 }
 
-/**
- * Returns how long to keep simulating for commits that are pending at `untilUs`: until twice that
- * time.
- */
+/** Returns the time at which to stop waiting for commits that were still pending at `untilUs`. */
 export const commitDeadlineUs = (untilUs: Micros): Micros => 2 * untilUs;
 
 /**

@@ -24,8 +24,8 @@ export interface RandomFailureConfig {
 }
 
 /**
- * False for older engine versions, which keep the slower repair rounds so that their links still
- * give the same results.
+ * True if the engine version supports shortening the interval between repair rounds. Older versions
+ * keep their configured interval, so that existing links still give the same results.
  */
 export const supportsFastRepairRounds = ({ engine }: ClusterConfig): boolean =>
   engineHasRule(engine, 'repair proceeds between rounds');

@@ -92,7 +92,8 @@ function estimateLatencyQuantile(
 }
 
 /**
- * Estimates the mean fraction of a run that `durationOf` measures, with its confidence interval.
+ * Estimates the duration that `durationOf` returns as a fraction of the total run time, with its
+ * confidence interval.
  */
 function estimateTimeFraction(
   samples: readonly RuleSample[],

@@ -8,16 +8,17 @@ import type { ResultsByRule } from './rules-experiment.ts';
 import { type RulesExperimentSetup, runConditionsFor } from './rules-settings.ts';
 
 /**
- * The availability model uses fewer runs when each run has more failures, segments and nodes, to
- * stay within `MODEL_WORK_BUDGET`.
+ * The bounds on the number of runs of the availability model. To stay within `MODEL_WORK_BUDGET`,
+ * the model does fewer runs when each run has more failures, segments and nodes.
  */
 const MAX_MODEL_RUNS = 2_000;
 const MIN_MODEL_RUNS = 100;
 const MODEL_WORK_BUDGET = 800_000;
 
 /**
- * The allowed error, relative to the time without writes. The model ignores how a replacement node
- * is chosen, and that at most two slots of a group can change at once.
+ * The allowed error, relative to the time without writes. It covers two details that the model
+ * ignores: how a replacement node is chosen, and the limit of two concurrent slot changes per
+ * group.
  */
 const RELATIVE_TOLERANCE = 0.25;
 
@@ -109,8 +110,8 @@ export function crossCheckAvailability(
     const statistics = ruleResult && computeRuleStatistics(ruleResult, untilUs);
     if (!statistics) return [];
     const simulated = statistics.writable.value ?? 0;
-    // Allow three standard errors plus one entire run without writes, because rare outages are far
-    // from normally distributed.
+    // Allow three standard errors, plus the effect of one run with no write availability at all,
+    // because rare outages are far from normally distributed.
     const samplingError =
       3 * deviation * Math.sqrt(1 / statistics.runs + 1 / runs) + 1 / statistics.runs;
     const tolerance = samplingError + RELATIVE_TOLERANCE * Math.min(mean, 1 - mean);

@@ -36,7 +36,8 @@ export interface MultiSeedResult {
   /** The number of commits still unacknowledged when their run ended. */
   readonly waiting: number;
   /**
-   * Maps the time of each refused act to the number of seeds on which its target had nothing to do.
+   * Maps the time of each refused act to the number of seeds on which it was refused. An act is
+   * refused if no target accepts it, as when crashing a node that is already down.
    */
   readonly refused: ReadonlyMap<Micros, number>;
   /** The number of seeds whose run threw an error. Events after the error are not counted. */

@@ -71,8 +71,8 @@ const TOLERANCE_PERCENT = 15;
 type Bottleneck = 'processors' | 'waiting clients' | 'neither processors nor clients alone';
 
 /**
- * Returns the lower bound as the bottleneck, but only if the measured throughput is within the
- * tolerance of it.
+ * Returns the resource with the lower of the two throughput bounds. If the measured throughput is
+ * more than the tolerance below that bound, reports that neither resource alone is the bottleneck.
  */
 function findBottleneck(
   perSecond: number,

@@ -75,5 +75,8 @@ export class AuroraCommitHistory {
   }
 }
 
-/** Larger than the number of retained commits, so that their keys are still available. */
+/**
+ * The number of transaction keys to retain. It exceeds the number of retained commits, so that each
+ * of those commits still has its key.
+ */
 const MAX_KEYS = 4_000;

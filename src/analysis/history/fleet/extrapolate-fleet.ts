@@ -30,8 +30,8 @@ import {
 import type { RepairProgress, SegmentRepairState } from './repair-progress.ts';
 
 /**
- * The number of segments per host in an extrapolated fleet. No figure is published; we chose this
- * one so that 64 groups fill the run's 12 hosts.
+ * The number of segments per host in an extrapolated fleet. The real figure is not published. This
+ * value is chosen so that 64 groups fill the run's 12 hosts.
  */
 export const SEGMENTS_PER_HOST = 32;
 
@@ -62,9 +62,11 @@ function cachedHostPairs(groups: number, perZone: number): Uint16Array {
 
 /**
  * Extrapolates the run to a volume of `groups` protection groups, using the control plane's
- * placement rule and the run's quorum. Hosts and zones that are unavailable in the run are
- * unavailable here too, matched by name. The same fraction of their segments is shown as repaired
- * as in the run, starting with the lowest-numbered groups.
+ * placement rule and the run's quorum.
+ *
+ * A host or zone that is unavailable in the run is also unavailable in the result, matched by name.
+ * Its segments are shown as repaired in the same proportion as in the run, starting with the
+ * lowest-numbered groups.
  */
 export function extrapolateFleet(
   view: ClusterView,

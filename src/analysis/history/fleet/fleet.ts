@@ -238,7 +238,7 @@ function slotHostAndStatus(
   return { host: replacement.host, status: replacement.hydrated ? healthy : hydrating };
 }
 
-/** The number of groups with each count of healthy segments, indexed from 0 to 6. */
+/** A histogram in which entry i (0 to 6) is the number of groups that have i healthy segments. */
 export type GroupCountsByCopiesLeft = readonly number[];
 
 export interface HostLossImpact {

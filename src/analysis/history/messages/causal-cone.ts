@@ -26,8 +26,8 @@ export function causalConeOfEvent(
   const lastEvent = new Map<ActorId, number>([[actor, n]]);
   const lastEventUs = new Map<ActorId, Micros>([[actor, atUs]]);
   const included = new Set<number>();
-  // Process the latest arrivals first, so that one pass suffices: any message that could add an
-  // actor to the cone is seen before the messages that actor received.
+  // Process the latest arrivals first, so that one pass suffices. A message that adds its sender to
+  // the cone is then processed before the messages that the sender had received earlier.
   const arrived = messages
     .filter(({ arrivedN }) => arrivedN !== null && arrivedN <= n)
     .sort((a, b) => arrivalEventNumber(b) - arrivalEventNumber(a));

@@ -31,8 +31,8 @@ const MAX_ACTIVE_PERIODS = 2_000;
 /** A list is trimmed in bulk once it exceeds its limit by this factor. */
 const TRIM_FACTOR = 1.25;
 /**
- * For a message that takes longer than this, only its sending and arrival count as activity,
- * because there is nothing to show in between.
+ * If a message is in transit for longer than this, only its sending and its arrival count as
+ * activity, because the diagram has nothing to show in between.
  */
 const LONG_TRANSIT_US = 5_000;
 
@@ -179,8 +179,8 @@ export class MessageHistory {
   }
 
   /**
-   * Returns the transactions of a reply or an ack, which `messageContent` does not provide. Returns
-   * null for other messages.
+   * Returns the transactions that a reply or an ack refers to, or null for other messages.
+   * `messageContent` does not provide them for these two message types.
    */
   #txnsOf({ message }: AuroraEnvelope): readonly TxnId[] | null {
     if (message.type === 'REPLY') {

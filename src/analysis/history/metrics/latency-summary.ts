@@ -13,7 +13,6 @@ export interface LatencyPercentiles {
   readonly p50Us: Micros;
   readonly p95Us: Micros;
   readonly p99Us: Micros;
-  /** The number of values measured. */
   readonly count: number;
 }
 

@@ -85,8 +85,8 @@ export class LsnProgressHistory {
     if (this.#samples.length <= 2 * MAX_SAMPLES) return;
     this.#samples = this.#samples.slice(-MAX_SAMPLES);
     this.#fromUs = this.#samples[0]?.at.timeUs ?? 0;
-    // Every lag sample comes with a progress sample, so trimming both together also bounds this
-    // list.
+    // Every lag sample is recorded with a progress sample, so trimming the lags to the same start
+    // time also bounds their number.
     this.#lags = this.#lags.filter(({ at }) => at.timeUs >= this.#fromUs);
   }
 }

@@ -309,8 +309,8 @@ export interface VolumeAvailability {
     readonly copies: number;
   } | null;
   /**
-   * Why writes are blocked even if all segments are healthy: there is no writer, or the writer gets
-   * too few acks. Null otherwise.
+   * The cause of blocked writes apart from segment health: there is no writer, or the writer
+   * receives too few acks. Null if neither applies.
    */
   readonly stallReason: 'no writer' | 'too few acks' | null;
 }

@@ -1,10 +1,10 @@
 /**
  * Lays out an actor's XState machine as a statechart diagram for the inspector.
  *
- * `tree.ts` selects the states and transitions to show. `layoutStatechart` measures that tree bottom-up
- * and places it top-down: child states are stacked vertically, and parallel regions sit side by
- * side. Arrows run in vertical lanes, in the gutters to the left and right of the states. Text
- * widths are estimated from character counts, so the layout needs no DOM.
+ * `tree.ts` selects the states and transitions to show. `layoutStatechart` measures that tree
+ * bottom-up and places it top-down: child states are stacked vertically, and parallel regions sit
+ * side by side. Arrows run in vertical lanes, in the gutters to the left and right of the states.
+ * Text widths are estimated from character counts, so the layout needs no DOM.
  */
 import { path as createPath } from 'd3-path';
 import type { ChartView } from '../../../sim/aurora/view/view-chart.ts';

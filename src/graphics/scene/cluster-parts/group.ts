@@ -84,8 +84,8 @@ function drawMembershipChanges(
 }
 
 /**
- * Fits the center label to the hexagon: hides the number if the hexagon is too small, and enlarges
- * it if there is no caption.
+ * Fits the center label to the hexagon. The number is hidden if the hexagon is too small, and
+ * enlarged if the label has no caption.
  */
 function fitCenterLabel(label: HexagonCenterLabel, { r }: HexagonLayout): HexagonCenterLabel {
   if (r < COUNT_MIN_RADIUS_PX) return { ...label, value: '' };

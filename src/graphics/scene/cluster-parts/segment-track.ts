@@ -15,8 +15,8 @@ import { drawAnnulledRange, isInAnnulledRange } from './annulled.ts';
 const tickCapacity = (w: number): number => (w < 60 ? 8 : 12);
 
 /**
- * Returns the group's latest `count` LSNs, oldest first. They are taken from the group's tail and
- * the records that its segments hold.
+ * Returns the group's latest `count` LSNs, oldest first. They come from the records that its
+ * segments hold, plus the newest record issued for the group.
  */
 export const recentGroupLsns = (group: GroupView, count: number): readonly Lsn[] =>
   knownLsns(group).slice(-count);

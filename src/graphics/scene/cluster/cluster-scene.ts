@@ -65,8 +65,8 @@ function actorChunks(
   const colors = sceneColors(options.theme);
   const highlighted = highlightedOwners(view, options);
   return clusterDrawables(view, layout, options).map(({ node, box, inputs, draw }, k) => {
-    // Dimming also depends on in-flight messages, which `inputs` does not cover, so chunks cannot
-    // be reused while anything is highlighted.
+    // While the user follows a transaction or a read, dimming also depends on the in-flight
+    // messages. `inputs` does not include those, so no chunk can be reused.
     const dependencies = highlighted ? null : inputs;
     const reused = dependencies && reuseIfUnchanged(previous[k], node, dependencies);
     if (reused) return reused;

@@ -26,8 +26,8 @@ const instanceOutlines = (layout: ClusterLayout, id: string): readonly Outline[]
 };
 
 /**
- * Outlines a segment's own rectangle if its node shows several segments, and the whole node
- * otherwise.
+ * Returns a segment's outline: its own rectangle if its node shows several segments, and otherwise
+ * the whole node.
  */
 function segmentOutlines(view: ClusterView, layout: ClusterLayout, id: string): readonly Outline[] {
   const host = view.hosts.find(({ segments }) => segments.includes(id as never));

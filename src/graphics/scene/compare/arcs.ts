@@ -15,8 +15,8 @@ export interface WaterfallArc extends Rect {
 }
 
 /**
- * The time axis that arcs rest on, at `y`. `heightPx` is the height of the widest arc, and a
- * negative value puts the arcs below the axis.
+ * The horizontal time axis on which arcs start and end. `heightPx` is the height of the widest arc;
+ * a negative height puts the arcs below the axis.
  */
 interface ArcBaseline {
   readonly y: number;

@@ -57,8 +57,8 @@ export function buildComparisonPicture(
   const narrow = widthPx < NARROW_VIEWPORT_PX;
   const edgePx = narrow ? 16 : 48;
   const bars = [...(transaction?.aurora.bars ?? []), ...(transaction?.mysql?.bars ?? [])];
-  // Until MySQL commits, stretch the axis so that Aurora's arcs are about as wide as they will be
-  // next to MySQL's.
+  // Until MySQL commits, extend the axis to a longer time span, so that Aurora's arcs keep about
+  // the same width when MySQL's arcs appear.
   const lengthUs = Math.max(
     MIN_AXIS_US,
     (max(bars, ({ toUs }) => toUs) ?? 0) * (transaction?.mysql ? 1 : 4),

@@ -113,8 +113,8 @@ export function auroraWaterfall(
       description: `Aurora, ${description}: ${formatInterval(fromUs, toUs)}`,
     });
     if (arrivedUs === null) return [];
-    // Under load, the history evicts a record before its commit. The disk write time is then
-    // unknown, so one bar covers the whole round trip.
+    // Under load, the history can evict a redo record while it still holds the record's commit. The
+    // time of the disk write is then unknown, so one bar covers the whole round trip.
     const end = storedUs === null ? 'acknowledged' : 'written to disk';
     const sent = bar(
       'there',

@@ -178,8 +178,8 @@ export interface Scene {
   readonly actors: readonly DisplayItem[];
   readonly front: readonly DisplayItem[];
   /**
-   * The area in which `ground` and `actors` scroll on every frame. Painting is clipped to it, so
-   * the `front` items outside it need no repaint.
+   * The area in which the `ground` and `actors` layers scroll on every frame. Those layers are
+   * clipped to this area, so the `front` items outside it need no repaint.
    */
   readonly scrollArea?: Rect;
 }

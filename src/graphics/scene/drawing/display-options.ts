@@ -60,8 +60,8 @@ export const DEFAULT_DISPLAY_OPTIONS: DisplayOptions = {
 const MAX_GLYPHS = 60;
 const MAX_BUNDLED_MESSAGES = 400;
 /**
- * The eye cannot follow a glyph through a shorter hop. A hop shorter than one frame is not visible
- * at all.
+ * The shortest on-screen duration of a hop for which the user can follow an individual glyph. A hop
+ * shorter than `FRAME_MS` is not visible at all.
  */
 const MIN_GLYPH_HOP_MS = 120;
 const FRAME_MS = 16;

@@ -29,8 +29,8 @@ export interface CounterexamplePicture extends Picture {
 
 const MARGIN_PX = 16;
 /**
- * The widths of an event that occurs in only one run, and of the fork, relative to the width of an
- * act.
+ * The horizontal space for an event that occurs in only one run, relative to the space for an act.
+ * `FORK_WIDTH_RATIO` is the same ratio for the fork at which the runs diverge.
  */
 const EVENT_WIDTH_RATIO = 0.4;
 const FORK_WIDTH_RATIO = 0.7;

@@ -153,9 +153,9 @@ function drawCurve(
 }
 
 /**
- * Labels a point's value above its marker, unless another curve's marker is in the way. If the
- * published value is visibly different, it is labeled too, and the lower of the two has its label
- * below.
+ * Labels a point with its simulated value, unless another curve's marker is in the way. If the
+ * published value is visibly different, it gets a label too. Labels go above their markers, except
+ * that the lower of the two values is labeled below.
  */
 function drawValueLabels(
   { pen, report, isLarge, x, y }: CurveChart,

@@ -50,8 +50,8 @@ export interface DurationBar {
 }
 
 /**
- * Builds a rule's bars. Outages use at most `maxPositions` positions, and if several runs share a
- * position, the worst is shown.
+ * Builds the bars for one quorum rule. Outage bars use at most `maxPositions` horizontal positions.
+ * If several runs share a position, the bar shows the worst run.
  */
 export function buildDurationBars(
   row: QuorumRuleOutcomeRow,

@@ -9,8 +9,8 @@ import { formatCount, formatNumber, spellCount } from '../../../text/format.ts';
 /** How often a fleet suffers one kind of loss under a quorum rule. */
 export interface LossRisk {
   /**
-   * Incidents per year. Further losses before the fleet has fully recovered belong to the same
-   * incident, whereas `timesPerYear` counts each of them.
+   * Incidents per year. Losses that occur before the fleet has fully recovered count as one
+   * incident. `timesPerYear` counts each loss separately.
    */
   readonly perYear: number;
   readonly timesPerYear: number;

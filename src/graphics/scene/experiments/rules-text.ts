@@ -64,8 +64,8 @@ const writeUnavailability = ({ stats }: QuorumRuleOutcome): number =>
   1 - (stats.writable.value ?? 0);
 
 /**
- * True if `a` has more lossy runs than `b` by over two standard deviations, which is unlikely if
- * the rules are equally safe.
+ * True if the number of runs that lost commits is higher for `a` than for `b` by more than two
+ * standard deviations. That is unlikely if the two rules are equally safe.
  */
 const losesSignificantlyMore = (a: RuleStatistics, b: RuleStatistics): boolean =>
   a.lossyRuns - b.lossyRuns > 2 * Math.sqrt(a.lossyRuns + b.lossyRuns);

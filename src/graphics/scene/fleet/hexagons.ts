@@ -206,8 +206,8 @@ function drawHostLabel(
 }
 
 /**
- * The width of the narrowest sectors (left and right) as a fraction of the radius. A wider name is
- * omitted from any sector.
+ * The width of the narrowest sectors (left and right), as a fraction of the radius. A host name
+ * wider than this is omitted, whichever sector it belongs to.
  */
 const MIN_SECTOR_WIDTH_RATIO = 0.38;
 
@@ -333,8 +333,8 @@ function drawCenter(pen: Pen, layout: FleetLayout, cell: HexCell): void {
   const stripes = pages && chooseStripeSize(grid.r, pages.size);
   const center = chooseCenterLayout(grid.r, stripes);
   const { numberY, numberFace, countY, countFace, showsDetails } = center;
-  // An extrapolated group has no PGCL or epoch to show, so move the number and count down to center
-  // them.
+  // An extrapolated group has no PGCL or epoch to show, so move its group number and segment count
+  // down to the center.
   const y = cell.y + (showsDetails && group === null ? 12 : 0);
   const fill = healthColors.text[fleet.health[at] ?? 0] ?? '';
   const centered = { align: 'center' } as const;

@@ -71,7 +71,7 @@ const appearanceKey = ({ fleet }: FleetLayout, group: number): number =>
     ? REPAIRING_COLOR_INDEX
     : (fleet.health[group] ?? 0));
 
-/** The color index that follows the five health levels. */
+/** The color index for a group that is being repaired. Indexes 0 to 4 are the health levels. */
 const REPAIRING_COLOR_INDEX = 5;
 
 /**

@@ -5,8 +5,8 @@ import type { LandingMoment } from './landing-moment.ts';
 /** The acks that the hexagon shows. Captions and the screen-reader description use the same count. */
 export type AckTally = Omit<QuorumMeterView, 'lsn'> & {
   /**
-   * Set if the last write is durable but the write quorum has since been lost. `acked` then counts
-   * the nodes that are up.
+   * Set if the last write is durable but too few nodes are left for a write quorum. In that case,
+   * `acked` is the number of healthy nodes instead of the number of acks.
    */
   readonly countsNodes?: true;
 };

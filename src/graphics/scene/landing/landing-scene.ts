@@ -69,7 +69,8 @@ export function recentLsnsOf(segments: readonly SegmentView[]): readonly Lsn[] {
 
 /**
  * Returns the extra labels of the node cards, by host. One node is labeled "storage node" as an
- * example. While stepping, the node that stored the write first shows its LSNs.
+ * example. While the user steps through a write, the first node to store the write is labeled with
+ * its LSNs or SCL.
  */
 function cardLabels(moment: LandingMoment): ReadonlyMap<string | undefined, NodeCardLabel> {
   const { write, stepping } = moment;

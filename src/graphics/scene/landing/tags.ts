@@ -8,7 +8,7 @@ import { flightPosition, type LandingRoutes, routeForFlight, visibleFlights } fr
 import type { LandingDisplayOptions, LandingMoment } from './landing-moment.ts';
 import type { LandingLayout } from './layout.ts';
 
-/** The distance from the center of a message's glyph to the edge of its tag. */
+/** The distance from the center of a message's glyph to the edge of its tag (its text label). */
 const GAP_PX = 15;
 const DIRECTION_COUNT = 24;
 
@@ -25,8 +25,9 @@ function isFree(box: Rect, layout: LandingLayout, occupied: readonly Rect[]): bo
 }
 
 /**
- * Returns the preferred direction of a tag from its message, in radians clockwise from the top.
- * Tags go above, except on the steep wires below the hexagon, where that would cover the trail.
+ * Returns the preferred direction from a message to its tag, in radians clockwise from the top. A
+ * tag goes above its message. On the steep wires below the hexagon it goes to the side, so that it
+ * does not cover the message's trail.
  */
 const preferredAngle = ({ x, y }: Point, { center, r }: LandingLayout): number =>
   y > center.y + r / 2 ? (Math.sign(x - center.x) * Math.PI) / 2 : 0;

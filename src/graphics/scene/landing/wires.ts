@@ -26,8 +26,8 @@ function edgeIntersection(card: Rect, from: Point): Point {
 }
 
 /**
- * Returns a quadratic Bézier route. `PathBuilder` draws only cubic curves, so the control point is
- * converted into two.
+ * Returns a quadratic Bézier route. `PathBuilder` draws only cubic curves, so the quadratic control
+ * point is converted to the two equivalent cubic control points.
  */
 function quadraticRoute(from: Point, control: Point, to: Point): Route {
   const towards = (end: Point): Point => pointBetween(end, control, 2 / 3);

@@ -71,8 +71,8 @@ function layoutAroundWriter(
   const availablePx = band.w - 2 * metrics.pad;
   const neighborWidth = metrics.narrow ? TOUCH_TARGET_PX : WRITER_NEIGHBOR_WIDTH_PX;
   const isAlone = second === undefined;
-  // On a phone, both fit only if the writer moves off center, so reserve space on one side instead
-  // of two.
+  // On a phone, the writer and its neighbor fit only if the writer moves off center, so reserve
+  // space on one side of the writer instead of both.
   const reservedPx = isAlone ? 0 : (metrics.narrow ? 1 : 2) * (neighborWidth + gap);
   const w = Math.min(metrics.writerWidth, availablePx - reservedPx);
   const outer = isLast ? 1 : -1;

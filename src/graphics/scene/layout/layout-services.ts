@@ -6,8 +6,9 @@ import type { LayoutTopology, ServiceLayout, ZoneLayout } from './layout-types.t
 const GAP_PX = 8;
 
 /**
- * Lays out the services that have a status to report or are selected. Each takes the top right of
- * one AZ, from the last AZ to the first. On a phone, they are icons in the client's row.
+ * Lays out the services that have a status to report or are selected. Each service goes in the top
+ * right corner of a different AZ, starting with the last AZ. On a phone, the services are icons in
+ * the client's row.
  */
 export function layoutServices(
   services: LayoutTopology['services'],

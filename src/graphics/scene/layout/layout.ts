@@ -1,10 +1,10 @@
 /**
  * Computes the position of everything in the cluster scene, without drawing anything.
  *
- * `layoutCluster` takes a `LayoutTopology` (the structure of a cluster, without its changing
- * state) and a viewport size, and returns a `ClusterLayout` in CSS pixels. `layout-metrics.ts`
- * chooses the dimensions for the viewport, the files beside it place the instances, nodes, groups
- * and services, and `layout-hit-targets.ts` derives the clickable areas.
+ * `layoutCluster` takes a `LayoutTopology` (the structure of a cluster, without its changing state)
+ * and a viewport size, and returns a `ClusterLayout` in CSS pixels. `layout-metrics.ts` chooses the
+ * dimensions for the viewport, the files beside it place the instances, nodes, groups and services,
+ * and `layout-hit-targets.ts` derives the clickable areas.
  */
 import type { Az } from '../../../sim/aurora/volume/topology.ts';
 import type { Rect } from '../drawing/display-list.ts';

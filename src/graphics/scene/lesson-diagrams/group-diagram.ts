@@ -51,8 +51,8 @@ export interface GroupDiagramLayout {
 }
 
 /**
- * Returns the instance that owns the volume. A recovering instance owns it from the start of
- * recovery, and the old writer until then.
+ * Returns the instance that owns the volume: the instance that is recovering it, if there is one,
+ * or else the current writer.
  */
 const volumeOwner = (view: ClusterView): InstanceView | undefined =>
   findRecoveringInstance(view) ?? currentWriter(view);

@@ -54,8 +54,8 @@ function positionsWithSpacing(
 }
 
 /**
- * Places `count` groups around the large hexagon. They are large enough to tap if they fit, and
- * smaller otherwise.
+ * Places `count` small group hexagons around the large one. They are spaced widely enough to tap if
+ * they all fit, and more tightly otherwise.
  */
 export function layoutGroupHexagons(
   grid: VolumeHexGrid,

@@ -12,8 +12,9 @@ export interface HexRow {
 }
 
 /**
- * Returns the zigzag along the top (`direction` -1) or bottom of a row of hexagons, in steps of
- * half a width and without its end points.
+ * Returns the points of the zigzag edge of a row of hexagons, excluding its two end points.
+ * `direction` is -1 for the top edge and 1 for the bottom edge. The points are half a hexagon width
+ * apart.
  */
 function zigzagPoints(
   from: number,

@@ -11,8 +11,8 @@ export interface InstanceAppearance {
   readonly isWriter: boolean;
   readonly dead: boolean;
   /**
-   * True while the instance is recovering. Its outline is three-quarters closed, as if waiting for
-   * a fourth reply.
+   * True while the instance is recovering. Only three quarters of its outline are then drawn, to
+   * suggest a quorum that still needs a fourth reply.
    */
   readonly isRecovering?: boolean;
   /** True to draw a power icon. */

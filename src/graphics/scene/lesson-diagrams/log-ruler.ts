@@ -90,8 +90,8 @@ export function drawLogRuler(pen: Pen, ruler: LogRuler): void {
 }
 
 /**
- * Draws the given records as bars, labeled with their LSNs where the labels fit. Unused records are
- * hollow.
+ * Draws the given records as bars, labeled with their LSNs where the labels fit. A record that was
+ * not applied to the reconstructed page (`isUnused`) is drawn hollow.
  */
 export function drawRulerRecords(
   pen: Pen,

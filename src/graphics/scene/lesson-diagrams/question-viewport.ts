@@ -77,7 +77,10 @@ export function createQuestionViewport(
   };
 }
 
-/** Returns the y coordinate of the client in the sandbox, where the SQL input is shown above it. */
+/**
+ * Returns the y coordinate of the single client that represents the user in the sandbox. The SQL
+ * input is shown above it.
+ */
 export const singleClientY = ({ narrow, toScreen }: QuestionViewport): number =>
   toScreen(0, narrow ? 124 : 128).y;
 

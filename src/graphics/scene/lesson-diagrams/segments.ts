@@ -39,8 +39,8 @@ export type SegmentAppearance =
 
 export interface SegmentSector {
   /**
-   * The owner ID for the sector's display items. Defaults to `host`, so set it if the storage node
-   * is drawn too.
+   * The owner ID for the sector's display items. Defaults to `host`. Set it if the diagram also
+   * draws the storage node, so that the two have different owner IDs.
    */
   readonly id?: string;
   readonly slot: string;

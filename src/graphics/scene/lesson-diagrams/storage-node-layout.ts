@@ -6,8 +6,8 @@ import { centeredRect, type QuestionViewport } from './question-viewport.ts';
 import type { Hexagon } from './segments.ts';
 
 /**
- * The layout of the inside of a storage node. The node is the frame, with its segment's pages above
- * and its log below.
+ * The layout of the inside of a storage node. The node is drawn as a frame that contains its
+ * segment's pages at the top and its log at the bottom.
  */
 export interface StorageNodeLayout {
   readonly frame: Rect;

@@ -54,8 +54,8 @@ function findAnchor(from: DiagramFrame, to: DiagramFrame): string | null {
 }
 
 /**
- * Splits one diagram into transformed layers. Each shared entity moves to its own new position, and
- * all other items move with the camera's anchor.
+ * Splits one diagram into transformed layers. Each entity that appears in both diagrams moves to
+ * its new position. All other items move with the largest such entity (see `findAnchor`).
  */
 function layersOf(
   frame: DiagramFrame,

@@ -8,8 +8,9 @@ const SECTOR_ANGLES_DEG = [330, 270, 210, 150, 90, 30] as const;
 const HEX_APOTHEM_RATIO = 0.866;
 
 /**
- * The Bézier curve of each mirrored pair of wires, from the nearest pair to the farthest: the start
- * offset, and the offsets of the two control points.
+ * The Bézier curves of the three mirrored pairs of wires, from the pair nearest the writer to the
+ * farthest. `startDx` is the horizontal offset of the start, and `first` and `last` are the offsets
+ * of the two control points.
  */
 const WIRE_CURVES = [
   { startDx: 9, first: [0, 40], last: [-6, -52] },

@@ -101,8 +101,8 @@ export function planLogLayout(
 }
 
 /**
- * Returns the range of columns that fit, ending `scrollColumns` before the latest, and the x offset
- * of each.
+ * Returns the range of columns that fit in `availablePx`, and the x offset of each. The newest
+ * `scrollColumns` columns are scrolled out of view to the right.
  */
 function fitColumns(
   count: number,
@@ -125,8 +125,8 @@ const lastLsnOf = (column: LogColumn): Lsn =>
   column.kind === 'record' ? column.entry.lsn : column.last;
 
 /**
- * Returns the right edge of the last column at or below an LSN, or null if that column is scrolled
- * off to the right.
+ * Returns the x coordinate of the right edge of the last column whose LSN is at most `lsn`. Returns
+ * null if that column is scrolled out of view to the right.
  */
 export function lsnRightEdgeX({ columns, from, to, xOf }: LogLayout, lsn: Lsn): number | null {
   const next = columns[to];

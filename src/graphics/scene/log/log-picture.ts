@@ -77,8 +77,8 @@ function drawAnnulledRanges(pen: Pen, layout: LogLayout, markers: readonly Insta
     pen.hatch(`annulled hatch ${label}`, box, 0, colors.fail, 0.3, 12);
     const w = pen.measure(label, canvasFonts.figure.font);
     const middle = box.x + box.w / 2;
-    // The instance markers tend to be at the end of the range, so shift the label left to avoid
-    // them.
+    // Center the label on the annulled range if possible. Otherwise shift it left, because the
+    // instance markers tend to be at the right end of the range.
     const x = [middle, middle - w / 2, middle - w, middle - 2 * w].find(
       (at) => at > w / 2 && !occupied.some((other) => overlaps(other, rect(at - w / 2, 0, w, 1))),
     );

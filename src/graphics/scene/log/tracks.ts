@@ -45,8 +45,8 @@ export function segmentsCompleteTo(
   for (let i = entries.length - 1; i >= 0 && last.size < groups.length; i--) {
     const entry = entries[i];
     if (!entry || entry.annulled || last.has(entry.group)) continue;
-    // The group's last record at or below `lsn` may have been evicted from `entries`, so use the
-    // next record's backlink.
+    // For a record above `lsn`, use its backlink to the group's previous record. That previous
+    // record may already have been evicted from `entries`.
     const groupLsn = entry.lsn > lsn ? entry.prevSegmentLsn : entry.lsn;
     if (groupLsn <= lsn && (groups.length > 1 || entry.group === groups[0]?.id))
       last.set(entry.group, groupLsn);

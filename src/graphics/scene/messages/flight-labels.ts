@@ -37,8 +37,8 @@ const LABEL_PRIORITY: Partial<Record<FlightView['kind'], number>> = {
  */
 const IMPORTANT_PRIORITY = 60;
 /**
- * The default minimum priority for a label. Routine traffic, such as redo and acks, ranks below it
- * because its glyph is enough.
+ * By default, only messages with at least this priority get a label. Routine traffic, such as redo
+ * and acks, has a lower priority because its glyph is enough to identify it.
  */
 const UNCOMMON_KIND_PRIORITY = 34;
 
@@ -72,8 +72,8 @@ function labelPriority(flight: FlightView, display: DisplayOptions): number {
     matchesEntity(flight, display.hover) ? 200 : 0,
     flight.lost === null ? 0 : 60,
   ];
-  // Send time breaks ties in favor of newer messages. It is scaled below 1 so that it never
-  // outweighs a rank.
+  // The send time breaks ties in favor of newer messages. Its term is scaled to less than 1, so
+  // that it never outweighs a difference in priority.
   return boosts.reduce((sum, step) => sum + step, rank) + (flight.sentUs % 1e9) / 1e10;
 }
 

@@ -121,8 +121,8 @@ function drawBundle(pen: Pen, bundle: FlightBundle, shownUs: Micros, scale: numb
 }
 
 /**
- * Back to front. Background traffic is drawn first, and acks near the end so that other traffic
- * does not cover them.
+ * The order in which message kinds are drawn, from back to front. Background traffic comes first.
+ * Acks come near the end, so that other traffic does not cover them.
  */
 const DRAW_ORDER: readonly FlightView['kind'][] = [
   'heartbeat',

@@ -14,9 +14,11 @@ const elapsedFraction = (from: Micros, to: Micros, at: Micros): number =>
   to <= from ? 1 : Math.max(0, Math.min(1, (at - from) / (to - from)));
 
 /**
- * Returns the state of the animation at `shownUs`. The view does not say when the current step
- * began, so the step's duration is a low estimate based on the elapsed time. A record may therefore
- * pause before it moves, but it never jumps.
+ * Returns the state of the animation at `shownUs`.
+ *
+ * `rebuild` gives the time at which the next redo record is applied, but not the time at which work
+ * on that record began. The duration is therefore estimated, and on the low side, so that a record
+ * may pause before it moves but never jumps.
  */
 export function rebuildAnimationAt(rebuild: PageRebuildView, shownUs: Micros): RebuildAnimation {
   const { phase, startedUs, nextUs, left, done, hit } = rebuild;

@@ -100,8 +100,8 @@ function drawProgress(pen: Pen, rebuild: PageRebuildView, x: number, y: number, 
 }
 
 /**
- * The row spacing for each minimum page height, in pixels. Shorter pages use tighter spacing so
- * that three rows still fit.
+ * The row spacing (`pitch`) for pages that are at least `from` pixels tall. Shorter pages use
+ * tighter spacing so that three rows still fit.
  */
 const ROW_PITCHES = [
   { from: 110, pitch: 17 },

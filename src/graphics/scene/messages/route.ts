@@ -84,7 +84,10 @@ export class PathBuilder {
   }
 }
 
-/** Indexes the list without an `undefined` result. Callers must pass a valid index. */
+/**
+ * Returns `list[k]`, typed as a number instead of possibly `undefined`. The caller must pass a
+ * valid index.
+ */
 const numberAt = (list: readonly number[], k: number): number => list[k] ?? 0;
 
 /** Returns the distance along a polyline to each of its points. */

@@ -80,8 +80,8 @@ export function instancePort(layout: ClusterLayout, instance: string): Point {
 }
 
 /**
- * The writer's routes to segments start at the protection group's hexagon. Routes from any other
- * sender start at its own box.
+ * Returns the route from a sender to a segment. If the sender is the writer, the route starts at
+ * the protection group's hexagon. Otherwise it starts at the sender's own box.
  */
 function routeToSegment(
   layout: ClusterLayout,

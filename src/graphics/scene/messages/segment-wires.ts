@@ -14,9 +14,9 @@ export const HEX_APOTHEM_RATIO = 0.866;
 const GAP_PX = 8;
 
 /**
- * The shape of the wire from a hexagon sector down to its storage node. For a hexagon above the
- * first zone, the first two wires pass around its outer side and beneath it, and the last two pass
- * above all the others.
+ * The shape of the wire from a hexagon sector down to its storage node. If the hexagon is above the
+ * leftmost or rightmost zone, `around` passes around the side that faces the edge of the screen,
+ * and `beneath` passes under the hexagon. `far` and `farthest` pass above all the other wires.
  */
 type WireShape = 'around' | 'beneath' | 'near' | 'next' | 'far' | 'farthest' | 'down';
 const SIDE_ZONE_SHAPES: readonly WireShape[] = [
@@ -72,7 +72,10 @@ function controlOffsets(
   }
 }
 
-/** The zone that the hexagon is above, and the free space on its outer side. */
+/**
+ * The zone above which the hexagon is drawn, and the free space between the hexagon and the edge of
+ * the viewport (`marginPx`).
+ */
 export interface HexagonPosition {
   readonly zone: 'first' | 'middle' | 'last';
   readonly marginPx: number;

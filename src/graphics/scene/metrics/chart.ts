@@ -197,7 +197,8 @@ function drawMarks(
   const [bottom = 0, top = 0] = y.range();
   const clip = rect(left - 4, top - 5, right - left + 8, bottom - top + 6);
   for (const [i, mark] of marks.entries()) {
-    // Small charts omit the dots on a line.
+    // Small charts omit the dots that mark a line's samples, but keep the dots that represent
+    // commits.
     const isHidden = size === 'small' && mark.kind === 'dots' && mark.series !== 'commit';
     if (isHidden || mark.points.length === 0) continue;
     const placement = { id: `${pen.owner}.mark ${i}`, of: pen.owner, x: 0, y: 0, scale: 1, clip };
@@ -280,8 +281,8 @@ function drawNowLine(
 }
 
 /**
- * The data point that the user is inspecting. In a stepwise plot, `timeUs` may be later than the
- * point's own time.
+ * The data point that the user is inspecting, and the time being inspected. In a stepwise plot a
+ * value stays in effect until the next point, so `timeUs` may be later than the point's own time.
  */
 export interface ChartReadout {
   readonly plotId: Plot['id'];

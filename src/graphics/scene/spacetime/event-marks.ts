@@ -52,7 +52,8 @@ export function groupEventStreaks({
 }
 
 /**
- * True if the sorted `ordinals` contain an event number greater than `after` and at most `upTo`.
+ * True if the lane sent or received a message in the event range (`after`, `upTo`]. `ordinals`
+ * holds the sorted numbers of the events in which it did so.
  */
 const hasMessageBetween = (ordinals: readonly number[], after: number, upTo: number): boolean =>
   (ordinals[bisectRight(ordinals, after)] ?? Number.POSITIVE_INFINITY) <= upTo;

@@ -6,7 +6,7 @@ import type { StreakPill } from './event-marks.ts';
 import { describeEventStreak, formatTimestampMs } from './message-text.ts';
 import type { SpacetimeLayout } from './spacetime-types.ts';
 
-/** A streak is identified by the ID of its first event. */
+/** Returns the ID of a pill's event streak, which is the ID of the streak's first event. */
 const streakIdOf = ({ streak }: StreakPill): string => streak.events[0]?.id ?? '';
 
 const PILL_ID_PREFIX = 'pill ';

@@ -116,8 +116,8 @@ function* messageLabelRequests(pen: Pen, layout: SpacetimeLayout): Generator<Lab
 }
 
 /**
- * True if the mark is inside a causal cone. Only such marks keep full opacity while a cone is
- * shown.
+ * True if a causal cone is shown and the mark is inside it. The opacity identifies such marks,
+ * because all marks outside the cone are dimmed.
  */
 const isHighlighted = ({ cone }: SpacetimeLayout, opacity: number): boolean =>
   opacity === 1 && cone !== null;

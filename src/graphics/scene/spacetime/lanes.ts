@@ -45,8 +45,8 @@ type UnplacedLane = Omit<Lane, 'y'>;
 const MAX_REPLICAS = 4;
 const ZONE_GAP_PX = 8;
 /**
- * The height of the `others` lane and the offset of the `clients` lane from the writer's lane, as
- * multiples of the lane spacing.
+ * Both values are multiples of the lane spacing. The first is the height of the `others` lane, and
+ * the second is the distance from the writer's lane to the `clients` lane.
  */
 const OTHERS_LANE_STEPS = 0.6;
 const CLIENTS_OFFSET_STEPS = 0.58;

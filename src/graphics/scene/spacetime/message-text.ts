@@ -60,8 +60,8 @@ export function describePayload({ kind, first, last, count, page, label }: SentM
     return `page ${page}${kind === 'page' && last !== null ? ` as of LSN ${last}` : ''}`;
 
   if (count > 0) return recordsText(first, last, count);
-  // Only an ack without records is described by its SCL. An ack for a batch was handled above,
-  // because the batch can lie beyond a gap and thus above the SCL.
+  // Only an ack that lists no records reaches this line and is described by its SCL. Other acks are
+  // described by their records, which can lie beyond a gap and thus above the SCL.
   if (kind === 'ack' || kind === 'gossip') return `SCL ${last}`;
   if (kind === 'stream') return 'VDL update only';
   return kind === 'query' || kind === 'reply' || kind === 'feedback' ? '' : label;

@@ -53,8 +53,9 @@ export interface SegmentRoundTrip {
   readonly ack: SentMessage | null;
   readonly slot: string;
   /**
-   * The ack's part in the write quorum. It is still awaited (`open`), counted toward the quorum
-   * (`counted`), completed the quorum (`completes-quorum`), or was not needed (`late`).
+   * How the ack contributed to the write quorum: `open` if it is still awaited, `counted` if it
+   * counted toward the quorum, `decides` if it completed the quorum, and `late` if it was not
+   * needed.
    */
   readonly role: 'open' | 'counted' | 'completes-quorum' | 'late';
 }

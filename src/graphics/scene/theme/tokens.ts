@@ -50,8 +50,8 @@ export const colorTokens = {
   pageStroke: { light: '#0658B0', dark: '#4F95FF' },
   pageText: { light: '#0658B0', dark: '#8ABBFF' },
   /**
-   * Used on `pageStroke` rather than `page`, because white has too little contrast on the light
-   * scheme's `page` color.
+   * The color of text drawn on a page. The background must be `pageStroke` rather than `page`,
+   * because white has too little contrast on the light scheme's `page` color.
    */
   onPage: { light: '#FFFFFF', dark: '#08121F' },
   gossip: { light: '#870099', dark: '#B0699A' },

@@ -25,9 +25,12 @@ import { bulkInsertAct } from '../write-acts.ts';
 const PAGES_PER_GROUP = 8;
 /** The number of rows that fills the first protection group. */
 const INITIAL_ROWS = 12;
-/** Inserts enough rows to fill about ten protection groups. `rows` is per statement. */
+/**
+ * The size of an insert that fills about ten protection groups. `rows` is the number of rows per
+ * statement.
+ */
 const LARGE_INSERT = { statements: 10, rows: 24 } as const;
-/** Inserts just enough rows to overflow the last page. */
+/** The size of an insert that is just large enough to overflow the last page. */
 const SMALL_INSERT = { statements: 1, rows: 4 } as const;
 const GROUP_GB = 10;
 

@@ -15,8 +15,8 @@ export interface RaceTimeAxis {
   readonly maxHeightPx: number;
   readonly maxDepthPx: number;
   /**
-   * The baseline of Aurora's latency label, above the axis. `mysqlY` is the baseline of MySQL's,
-   * below it.
+   * The y coordinate of the baseline of Aurora's latency label, above the axis. `mysqlY` is the
+   * same for MySQL's label, below the axis.
    */
   readonly auroraY: number;
   readonly mysqlY: number;

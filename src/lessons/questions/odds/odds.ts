@@ -26,8 +26,8 @@ import {
 const GROUP_TB = 0.01;
 
 /**
- * Opens a run that serves only to record the quorum model, and so the number of copies. This
- * question's numbers are computed, not simulated.
+ * Returns a run whose only purpose is to store the selected quorum model, which determines the
+ * number of copies. This question's numbers are computed, not simulated.
  */
 const openingWithQuorum = (quorumModel: '2/3' | '4/6'): QuestionOpening => ({
   run: {

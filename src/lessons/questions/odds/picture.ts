@@ -123,7 +123,8 @@ function drawYearAxis(
 const MIN_TICK_GAP_PX = 3;
 
 /**
- * Draws a tick for each loss expected with three copies before the first loss expected with six.
+ * Draws a tick at each data loss expected with three copies, up to the time of the first loss
+ * expected with six copies.
  */
 function drawLossTicks(pen: Pen, { markers: [three, six], x, scale }: OddsLayout): void {
   if (!three || !six) return;

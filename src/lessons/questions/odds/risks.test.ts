@@ -5,10 +5,7 @@ const HOURS_PER_YEAR = 365.25 * 24;
 const REPAIRS_PER_YEAR = HOURS_PER_YEAR * 360;
 const GROUPS = 6_400;
 
-/**
- * The mean time between node failures at each slider step, in years. The next list is the same for
- * AZs.
- */
+/** The mean time between failures at each slider step, in years, for nodes and for AZs. */
 const NODE_MTBF_YEARS = [30 / 365.25, 90 / 365.25, 180 / 365.25, 1, 2, 5, 10, 30];
 const ZONE_MTBF_YEARS = [30 / 365.25, 90 / 365.25, 1, 3, 10, 30, 100, 1_000];
 
@@ -19,9 +16,11 @@ const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b
 const isHealthy = (state: State): boolean => state.every(([down, lost]) => !down && lost === 0);
 
 /**
- * Computes the expected data losses per year with `copiesPerZone` copies in each of three AZs.
- * Sums, over each failure of a healthy group, its rate times the probability that data is lost
- * before the group is healthy again. Shares no code with the lab's calculation.
+ * Computes the expected data losses per year with `copiesPerZone` copies in each of three AZs. It
+ * shares no code with the lab's calculation.
+ *
+ * Each way in which a healthy group can fail contributes one term to the result: the rate of that
+ * failure, times the probability that data is lost before the group is healthy again.
  */
 function lossesPerYear(
   copiesPerZone: number,

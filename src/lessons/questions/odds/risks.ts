@@ -16,7 +16,10 @@ export interface AnnualLossRates {
   readonly six: number;
 }
 
-/** The label and quorum experiment setting of each slider, in display order. */
+/**
+ * The sliders in display order. Each has a label and the name of the quorum experiment setting that
+ * it controls.
+ */
 const SLIDERS: readonly (readonly [label: string, setting: 'node' | 'zone'])[] = [
   ['Each node fails', 'node'],
   ['Each AZ fails', 'zone'],

@@ -109,8 +109,8 @@ export const createSandboxRenderer = (measure: MeasureText): QuestionRenderer =>
         ...zoneLabelsAroundHexagon(viewport),
         ...groupDiagramBoxes(group, currentSectors(moment)),
       };
-      // Killing components is the point of the sandbox, so create the buttons immediately instead
-      // of on first interaction.
+      // Hit targets usually get their DOM buttons only on the first interaction. Create them
+      // immediately here, because killing components is the point of the sandbox.
       return powerHitTargets(moment.view, boxes).map((target) => ({
         ...target,
         isDeferred: false,

@@ -27,8 +27,8 @@ export interface PageQuestionState {
   /** The page read caused by the user's last query, or null if there is none. */
   readonly lastRead: PageReadLifecycle | null;
   /**
-   * The suggested next read: among the pages that the replica has not cached, a row on the page
-   * with the most changed rows.
+   * The row that the user is invited to read next. Its page is not in the replica's cache, and has
+   * the most changed rows of all such pages.
    */
   readonly nextRead: NextPageRead | null;
   readonly focus: SegmentFocus;

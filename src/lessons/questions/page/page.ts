@@ -221,8 +221,9 @@ function beforeReadCaption({ page, focus }: PageQuestionState, host: string): Qu
 }
 
 /**
- * Describes the applied records, giving counts only if they match the picture. Several records may
- * change one row, and the node may have coalesced some of them into its stored page since the read.
+ * Returns a sentence about the redo records that were applied. It gives counts only if they match
+ * the picture, which they may not: the node may have coalesced some records into its stored page
+ * since the read. Rows are counted separately, because several records may change one row.
  */
 function describeAppliedRecords(records: number, page: SegmentPageView | null): string {
   const { lines = [], changes = [] } = page ? describePageContents(page, false, ROWS_PER_PAGE) : {};

@@ -64,8 +64,8 @@ function layoutSingleSet(
 }
 
 /**
- * Lays out the repair picture. During a repair, the two sets are placed so that the new segment's
- * slot faces the old set, which supplies its data.
+ * Lays out the repair picture. During a repair it shows the old and new membership sets, placed so
+ * that the new segment faces the old set, from which its data is copied.
  */
 export function layoutRepair(moment: QuestionMoment, viewport: QuestionViewport): RepairLayout {
   const { group } = moment;

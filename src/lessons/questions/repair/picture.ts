@@ -23,7 +23,8 @@ import { lastCompletedRepair } from './last-repair.ts';
 import { layoutRepair, type RepairLayout } from './layout.ts';
 
 /**
- * The simulated time that a page icon takes to move along the ribbon to the next icon's position.
+ * Page icons move along the ribbon from the source segment to the new one. This is the simulated
+ * time that an icon takes to reach the position of the icon ahead of it.
  */
 const PAGE_ANIMATION_PERIOD_US = 2_000_000;
 
@@ -150,8 +151,8 @@ function drawCopyStream(
 }
 
 /**
- * Creates the repair renderer. During a repair it shows the old and new membership sets, with data
- * flowing from a segment in both sets to the new segment.
+ * Creates the repair renderer. During a repair it shows the old and new membership sets. Data flows
+ * to the new segment from a source segment that belongs to both sets.
  */
 export const createRepairRenderer = (measure: MeasureText): QuestionRenderer =>
   createLayeredRenderer(measure, {

@@ -37,8 +37,8 @@ export function layoutRowLocation(
 ): RowLocationLayout {
   const { narrow, scale, toScreen } = viewport;
   const { pageBox, groupCells, zoomedGroup } = narrow ? PHONE_DESIGN : WIDE_DESIGN;
-  // The spacing in radii. In a row (on phones), hexagons are a full width apart; in a column, they
-  // interlock.
+  // The distance between adjacent hexagons, as a multiple of their radius. On phones they form a
+  // row and are a full width apart. On wider screens they form an interlocking column.
   const step = narrow ? 2 * APOTHEM : 1.5;
   const r = Math.min(groupCells.r, groupCells.maxSpan / (step * groups.length + 0.5));
   const hexagons = groups.map((_, i) => {

@@ -76,8 +76,8 @@ const groupSectors = (
   groupView.segments.slice(0, 6).map(({ id, slot, host }) => {
     const node = findHostView(view, host);
     const isDead = node !== undefined && isDownOrDestroyed(node);
-    // Identify sectors by slot, because in this picture the node's id refers to the frame around
-    // the whole segment.
+    // Use the slot as the sector's `host`. In this picture, the node's id already identifies the
+    // frame around the whole segment.
     return {
       slot,
       host: slot,
@@ -96,8 +96,8 @@ function drawActors(pen: Pen, layout: SegmentPictureLayout, moment: QuestionMome
   drawRequester(pen, layout);
   if (focus.page === null) drawPageGrid(pen, visiblePages, layoutPageGrid(contents.pages, pages));
   else drawReconstructedPage(pen, layout);
-  // The grid view shows only the records of leaf pages, because every row change also writes
-  // supporting records, such as undo.
+  // In the grid view, show only the redo records of leaf pages. Otherwise every row change would
+  // also show its supporting records, such as undo.
   const changes = visiblePages.flatMap((page) =>
     focus.page === null && !page.hasRows ? [] : page.changes,
   );

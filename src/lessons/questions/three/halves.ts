@@ -48,9 +48,12 @@ const DESIGN_RADIUS_PX = 190;
 const APOTHEM = 0.866;
 
 /**
- * Dimensions for wide screens, in design pixels: the center between the halves (`cx`, `cy`), the
- * hexagon's radius (`r`), each half's offset from the center (`offsetX`), and an instance's size
- * (`w`, `h`) and vertical position (`top`).
+ * Dimensions for wide screens, in the design's coordinates, before scaling to the viewport.
+ *
+ * - `cx`, `cy`: the center between the halves.
+ * - `r`: the hexagon's radius.
+ * - `offsetX`: each half's offset from the center.
+ * - `w`, `h`, `top`: an instance's size and vertical position.
  */
 const WIDE_DESIGN = {
   cx: 720,

@@ -139,8 +139,9 @@ function committedCaption(moment: QuestionMoment): QuestionCaption {
 }
 
 /**
- * The caption that compares the number of storage nodes an instance can reach with the write
- * quorum. Offers to end the partition if the instance would otherwise wait forever.
+ * Returns a caption that says how many storage nodes an instance can reach, and how many it needs
+ * for a write quorum. If the instance would otherwise wait forever, the caption offers to end the
+ * partition.
  */
 function reachabilityCaption(
   name: string,

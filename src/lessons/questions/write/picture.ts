@@ -20,7 +20,10 @@ function userWriteMoment(moment: QuestionMoment): LandingMoment {
   return { ...toLandingMoment({ ...moment, write, group }), stepping: write !== null };
 }
 
-/** The width that a short writer box grows to when it shows the VDL next to its name. */
+/**
+ * The maximum width of the writer's box. A box that is too short for a second line widens to show
+ * the VDL next to the writer's name.
+ */
 const MAX_WRITER_WIDTH_PX = 172;
 
 /**

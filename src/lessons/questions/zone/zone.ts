@@ -103,8 +103,8 @@ const pastInterventions = ({ run, view }: QuestionMoment) =>
 const isCrashAct = ({ op }: Act): boolean => op === 'crash' || op === 'crash-zone';
 
 /**
- * Returns the caption's action for restarting the node that the stalled write is waiting for, if
- * there is one.
+ * Returns a caption action that restarts the node that the stalled write is waiting for. Returns an
+ * empty object if there is no such node.
  */
 function restartNodeControls({ view, write }: QuestionMoment): Pick<QuestionCaption, 'action'> {
   const suggestion = suggestSegmentRestore(view);

@@ -51,11 +51,14 @@ interface ResultsSource {
 interface MergedResults {
   readonly first: ResultsSource;
   /**
-   * Completed pieces, keyed by their first part, so that a piece found in several files counts
-   * once.
+   * The results line of each completed piece, keyed by the piece's first part number (`from`). A
+   * piece that appears in several files therefore counts once.
    */
   readonly lines: ReadonlyMap<number, ResultsLine>;
-  /** Maps each shard to the file that it can resume, or to null if that file is not resumable. */
+  /**
+   * Maps each shard to the path of its results file, or to null if the shard cannot resume by
+   * appending to that file.
+   */
   readonly files: ReadonlyMap<string, string | null>;
 }
 

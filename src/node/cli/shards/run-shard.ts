@@ -67,7 +67,7 @@ function* pendingRequests(
     if (!completed.has(piece.from)) yield job.requestFor(piece);
 }
 
-/** The pieces already in a results file, keyed by their first part. */
+/** The pieces already in a results file, keyed by each piece's first part number (`from`). */
 type CompletedPieces = ReadonlyMap<number, JobRange>;
 
 const NEWLINE = 0x0a;

@@ -9,8 +9,8 @@ export interface Shard {
 }
 
 /**
- * An inclusive range of parts that runs as one batch. Stopping a machine loses only the pieces in
- * progress.
+ * A piece of a job: an inclusive range of part numbers, such as fuzz seeds, that runs as one batch.
+ * If a machine stops, only its unfinished pieces are lost.
  */
 export interface JobRange {
   readonly from: number;

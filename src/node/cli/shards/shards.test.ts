@@ -12,7 +12,6 @@ import { parseShard, SINGLE_SHARD, shardPieces } from './shard.ts';
 import type { ShardedJob } from './sharded-job.ts';
 import { runBatchInProcess } from './workers.ts';
 
-/** Creates a job from a command line. */
 function jobFromLine(line: string): ShardedJob {
   const job = jobFromArgv(line.split(' '));
   if (!job.ok) throw new Error(job.problem);

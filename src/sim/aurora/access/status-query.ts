@@ -6,8 +6,8 @@ export interface ReplicaStatusQuery {
   readonly session: SessionId;
   readonly probedAtUs: Micros;
   /**
-   * The sequence number of the first redo stream message after the query arrived. A replica that
-   * has received it is in contact with the writer.
+   * The sequence number of the first redo stream message sent after the query arrived. If a replica
+   * has received that message, the replica is in contact with the writer.
    */
   readonly sequence: number;
 }

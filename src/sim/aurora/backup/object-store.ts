@@ -103,9 +103,9 @@ const cloneStore = (store: ObjectStore): Mutable<ObjectStore> => ({
 });
 
 /**
- * The number of records retained after the latest snapshot. Any point within them can be restored.
- * Earlier times have only snapshots, which get sparser with age (protocol choice: the real service
- * keeps both for days).
+ * The number of records retained after the latest snapshot. The volume can be restored to any point
+ * in this log. Earlier times can be restored only from snapshots, which get sparser with age
+ * (protocol choice: the real service keeps both the log and the snapshots for days).
  */
 const RETAINED_RECORDS = 512;
 const COMPACTION_BATCH_RECORDS = 256;
@@ -143,8 +143,8 @@ export function ingestBackup(store: ObjectStore, stage: BackupUploadRequest): Mu
 }
 
 /**
- * Advances `completeLsn` along the volume's log chain until the first missing record. Only up to
- * there is every group backed up.
+ * Advances `completeLsn` along the volume's log chain until the first missing record. The backup
+ * covers every protection group only up to that LSN.
  */
 function advanceCompleteLsn(store: Mutable<ObjectStore>): void {
   for (;;) {
@@ -189,8 +189,9 @@ function recordsAbove({ groups }: ObjectStore, above: Lsn): number {
 }
 
 /**
- * Drops snapshots so that the rest are at least one second apart, or a third of their age if that
- * is longer. Always keeps the oldest and the newest.
+ * Drops snapshots so that the remaining ones get sparser with age. The minimum spacing is one
+ * second or a third of the snapshot's age, whichever is longer. Always keeps the oldest and the
+ * newest.
  */
 function thinSnapshots(older: readonly Snapshot[], nowUs: Micros): readonly Snapshot[] {
   const retained: Snapshot[] = [];

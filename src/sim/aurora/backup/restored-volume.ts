@@ -74,7 +74,10 @@ export const newRestoredVolume = (input: RestoredVolumeInput): RestoredVolume =>
   initialPages: input.initialPages,
 });
 
-/** Copies field by field, because an object spread is about 20 times slower in V8. */
+/**
+ * Returns a shallow copy. The fields are listed because an object spread is about 20 times slower
+ * in V8.
+ */
 export const cloneRestoredVolume = (volume: RestoredVolume): Mutable<RestoredVolume> => ({
   id: volume.id,
   mark: volume.mark,

@@ -79,7 +79,10 @@ export const newClient = ({
   replyTimeoutUs,
 });
 
-/** Copies field by field, because an object spread is about 20 times slower in V8. */
+/**
+ * Returns a shallow copy. The fields are listed because an object spread is about 20 times slower
+ * in V8.
+ */
 export const cloneClient = (client: Client): Mutable<Client> => ({
   id: client.id,
   session: client.session,

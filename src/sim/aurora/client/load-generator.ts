@@ -70,7 +70,10 @@ function tick(load: LoadGenerator, { random }: SignalDelivery<'TICK'>): RuleResu
   return [addToCount(load, 1), [nextTick, startTransaction(load, random)]];
 }
 
-/** Copies field by field, because an object spread is about 20 times slower in V8. */
+/**
+ * Returns a copy with a higher transaction count. The fields are listed because an object spread is
+ * about 20 times slower in V8.
+ */
 const addToCount = (
   { workload, source, connections, replicas, writer, count }: LoadGenerator,
   added: number,
@@ -139,13 +142,13 @@ const onEndpointChanged = (
   { message }: Delivery<EndpointMessage>,
 ): RuleResult<LoadGenerator> => [{ ...load, writer: message.writer }, []];
 
-/** Forwards raw records that the user submitted to the current writer. */
+/** Forwards the user's raw redo records to the current writer. */
 const forwardRawRecords = (
   load: LoadGenerator,
   { message }: Delivery<RawWriteMessage>,
 ): RuleResult<LoadGenerator> => [load, [send(load.writer, message)]];
 
-/** Ignores the writer's reply that raw records are durable, since nothing waits for it. */
+/** Ignores the writer's reply to a raw log write, because nothing waits for that reply. */
 const ignoreReply = (load: LoadGenerator, _: Delivery<QueryReply>): RuleResult<LoadGenerator> => [
   load,
   [],

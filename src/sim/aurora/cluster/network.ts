@@ -10,7 +10,6 @@ import { type ActiveFault, sampleFaultLossOrDelay } from './injected-faults.ts';
 
 /** The current state of the network, including all faults that affect links and hosts. */
 export interface NetworkState {
-  /** The immutable cluster layout. */
   readonly cluster: Cluster;
   /**
    * The isolated nodes, plus the names of zones that were isolated as a whole. Nodes within such a

@@ -18,9 +18,9 @@ import {
 } from './repair-state.ts';
 
 /**
- * Advances the search for a replacement segment's host by one repair round (SIGMOD'18 §4.1). Sends
- * the request to a host if none has been chosen, or if the last one has not responded for
- * `REPAIR_TIMEOUT_ROUNDS` rounds (the timeout is a protocol choice).
+ * Advances the search for a host for a replacement segment by one repair round (SIGMOD'18 §4.1).
+ * Asks a host to create the segment if no host has been asked yet, or if the previous host has not
+ * responded for `REPAIR_TIMEOUT_ROUNDS` rounds (the timeout is a protocol choice).
  */
 export function advanceCandidateSearch(
   repair: RepairState,

@@ -42,8 +42,8 @@ const failoverNote = (step: FailoverStep, { from, target }: FailoverState): Effe
 
 /**
  * Records a heartbeat from an instance's agent (SIGMOD'17 §5). If the instance is still in an old
- * epoch, as writer or replica, sends it the current writer. A heartbeat from the failed writer
- * cancels a failover that has no target yet.
+ * volume epoch, replies with the ID of the current writer. A heartbeat from the writer that was
+ * presumed dead cancels the failover, unless a target has already been chosen.
  */
 export function onHeartbeat(
   control: ControlPlaneState,
@@ -293,8 +293,8 @@ export function enterReconnectingPhase(
 ): RuleResult<ControlPlaneState> {
   const { failover, detection } = control;
   if (failover === null) return [control, effects];
-  // Use `instance` as the target, because an earlier target may have opened the volume before the
-  // latest one could.
+  // Set the target to `instance`, because an earlier failover target may have opened the volume
+  // before the latest target did.
   const next = { ...withPhase(failover, 'reconnecting', atUs), target: instance, isBlocked: false };
   effects.push(
     failoverNote('reconnecting', next),

@@ -24,9 +24,10 @@ import {
 
 /**
  * Starts changing the write quorum from 4 of 6 to 3 of 4 after the extended loss of a zone
- * (SIGMOD'18 §4.1), or back again. Each group first requires both quorums until its remaining
- * members have caught up. Then the geometry changes for all groups at once (this order is a
- * protocol choice). Applies only to volumes with the 4/6 model.
+ * (SIGMOD'18 §4.1), or back again. Applies only to volumes with the 4/6 model.
+ *
+ * Each group first requires both the old and the new quorum, until its remaining members have
+ * caught up. Then the geometry changes for all groups at once. This order is a protocol choice.
  */
 export function onExtendedZoneLoss(
   control: ControlPlaneState,
@@ -72,8 +73,8 @@ const scheduleAllRounds = (groups: number): readonly Effect[] =>
   Array.from({ length: groups }, (_, group) => scheduleRepairRound(group, 0));
 
 /**
- * Sets the target quorum model of every group. A group that is partway through leaving that model
- * cancels its change instead.
+ * Sets the target quorum model of every group. If a group is partway through a change away from
+ * that model, its change is canceled instead.
  */
 function setTargetQuorum(
   repair: RepairState,

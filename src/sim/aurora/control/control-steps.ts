@@ -41,9 +41,11 @@ interface ChangeStep {
 }
 
 /**
- * Checks whether enough members have recorded the current epoch to prevent a write quorum in any
- * older epoch. Normally this takes a write quorum of the stricter, conjunctive quorum set
- * (SIGMOD'18 §4.1; which set to use is a protocol choice), reported as `settled`.
+ * Checks whether enough members have recorded the current membership epoch that no older epoch can
+ * form a write quorum.
+ *
+ * Normally, this requires a write quorum of both the old and the new member set (SIGMOD'18 §4.1;
+ * using this stricter quorum is a protocol choice). `settled` is true in that case.
  *
  * After a timeout, a read quorum is enough, since it also intersects every write quorum. Otherwise
  * a group that has lost its write quorum could never be repaired (SIGMOD'17 §2.1).
@@ -60,10 +62,11 @@ export function checkEpochRecorded(
 }
 
 /**
- * Returns an upper bound on the LSN that can have become durable under `membership`, using the
- * reports that members sent after fencing older epochs. A member that has not reported is assumed
- * to have every record, so the result is infinite until enough have reported. Under the `perRecord`
- * rule, records beyond a gap count too.
+ * Returns an upper bound on the highest LSN that could have become durable under `membership`. The
+ * bound comes from the reports that members sent after they began rejecting older epochs.
+ *
+ * A member that has not reported is assumed to have every record, so the result is infinite until
+ * enough members have reported. Under the `perRecord` rule, records after a gap also count.
  */
 function maxDurableLsn(
   { repair }: ControlPlaneState,
@@ -355,8 +358,8 @@ function nextQuorumChangeStep(
 
 /**
  * True if every member that counts under the new quorum model holds all records that may be
- * durable. Otherwise the smaller read quorum could miss a durable record, in 6 of the 90
- * combinations of write and read quorums.
+ * durable. Without this check, the smaller read quorum could miss a durable record: 6 of the 90
+ * pairs of an old write quorum and a new read quorum do not overlap.
  */
 export function isReadyForQuorumChange(
   control: ControlPlaneState,

@@ -85,10 +85,11 @@ function refuseVolumeClaim(
 }
 
 /**
- * Records a recovery's truncation range, if it is from the current volume epoch. Ranges are
- * recorded here before they are sent to any segment, so a repeated recovery learns of everything
- * that a segment may have discarded (protocol choice; SIGMOD'17 §4.3 versions the ranges with
- * epochs for the same purpose).
+ * Records a recovery's truncation range, if the range is from the current volume epoch.
+ *
+ * The control plane records each range before any segment receives it, so a later recovery finds
+ * every range that a segment may have applied. This is a protocol choice; SIGMOD'17 §4.3 versions
+ * the ranges with epochs for the same purpose.
  */
 export function recordTruncationRange(
   control: ControlPlaneState,

@@ -141,8 +141,9 @@ export function dispatchStatement(
 }
 
 /**
- * Holds a statement until the writer responds to the request `wants`. If that is null, holds it
- * until the replica has applied the session's own writes.
+ * Sends the request `wants` to the writer and holds the statement until the writer responds. If
+ * `wants` is null, sends nothing and holds the statement until the replica has applied the
+ * session's own writes.
  */
 function holdStatement(
   replica: Mutable<Replica>,

@@ -34,9 +34,11 @@ export { abortForwardedTransaction, rollBackAtWriter };
 const NO_PROGRESS_TIMEOUT_US = 5_000_000;
 
 /**
- * How long a statement waits for a writer that is still working on it. This matches InnoDB's lock
- * wait timeout (protocol choice). It also breaks a deadlock that the writer cannot detect: the
- * statement needs undo space, which its own read view on this replica keeps from being purged.
+ * How long a forwarded statement waits while the writer is still running it. The value matches
+ * InnoDB's lock wait timeout (protocol choice).
+ *
+ * The timeout also breaks a deadlock that the writer cannot detect: the statement waits for undo
+ * space, but purge cannot free any because of the session's own read view on this replica.
  */
 const STATEMENT_TIMEOUT_US = 50_000_000;
 

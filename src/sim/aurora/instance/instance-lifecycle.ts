@@ -124,8 +124,8 @@ function clearReplicaState(before: Replica): RuleResult<Instance> {
 }
 
 /**
- * Returns a fresh session in place of one whose transaction was lost, marked so that the loss is
- * still reported.
+ * Returns a fresh session to replace one whose transaction was lost. `txnLost` is set so that the
+ * client's next statement still reports the loss.
  */
 const replaceLostSession = ({ id, database, view }: ReplicaSession): ReplicaSession => ({
   ...newReplicaSession(id, database, view),

@@ -25,8 +25,8 @@ export function updateReplicaMembership(
 }
 
 /**
- * Sends a group's membership to a segment that saw a newer epoch in one of this instance's
- * requests.
+ * Replies to a segment's request for its group's membership. The segment sends that request after
+ * it sees a newer epoch in a request from this instance.
  */
 export function onMembershipRequest<I extends Instance>(
   instance: I,

@@ -112,8 +112,8 @@ class Member {
   #segment: Segment;
   readonly #arrives: Arrival;
   /**
-   * True if the batch arrived before the recovery read and only its disk write is delayed until
-   * `#arrives`.
+   * True if the batch reaches the segment before the recovery read, and `#arrives` determines only
+   * when its disk write completes.
    */
   readonly #waitsForDisk: boolean;
   acks = false;

@@ -35,7 +35,9 @@ export const INSTANCE_TRANSITIONS: Readonly<Record<string, string>> = {
   absent: 'QUERY TAKE_OVER→restarting LAUNCH→restarting',
 };
 
-/** The control plane's events that concern the writer. */
+/**
+ * The control plane events for failover, opening the volume, endpoint lookups and volume growth.
+ */
 export const CONTROL_PLANE_EVENTS =
   'ASK_GEOMETRY HOSTED GROW GROW_AGAIN REGISTER OPEN_VOLUME RECORD_RANGE VOLUME_READY RESOLVE HEARTBEAT WATCH PROMOTE ASK_AGAIN RECONNECTED';
 

@@ -15,8 +15,8 @@ export interface SimulatedFault {
 }
 
 /**
- * Starts or ends a simulated fault. The requesting client runs the fault's timer, because no fault
- * can stop a client.
+ * Starts or ends a simulated fault. The client that requested the fault runs the timer that ends
+ * it, because clients never crash.
  */
 export interface FaultSimulationMessage {
   readonly type: 'SIMULATION';

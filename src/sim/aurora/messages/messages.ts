@@ -214,8 +214,8 @@ export interface ReplicaAttachResponse {
   readonly geometry: GeometryMessage;
   readonly history: CommitHistory;
   /**
-   * Records up to the VDL bring the replica's cache up to date. Records above the VDL are the start
-   * of its redo stream.
+   * Records at or below the VDL update the replica's cached pages. Records above the VDL are the
+   * start of its redo stream.
    */
   readonly records: readonly LogRecord[];
 }
@@ -231,8 +231,8 @@ export interface StreamResumedMessage {
   readonly vdl: Lsn;
   readonly vdlAtUs: Micros;
   /**
-   * True if the writer honored the replica's read point throughout the interruption, so the
-   * replica's read views are still valid.
+   * True if the writer kept holding back garbage collection at the replica's read point throughout
+   * the interruption, so the replica's read views are still valid.
    */
   readonly held: boolean;
 }

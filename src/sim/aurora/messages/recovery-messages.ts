@@ -66,8 +66,8 @@ export interface RecoveryReadRequest {
   readonly epochs: Epochs;
   readonly ranges: readonly TruncationRange[];
   /**
-   * Also requests durable records above this LSN, to update a buffer cache that is current up to
-   * it. Null if there is no such cache.
+   * If the recovering instance has a buffer cache, the LSN up to which that cache is current. The
+   * segment then also returns the durable records above this LSN. Null if there is no such cache.
    */
   readonly above: Lsn | null;
 }

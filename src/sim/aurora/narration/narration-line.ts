@@ -111,5 +111,4 @@ export type NoteNarrators<T extends NoteType> = {
 };
 export type { NoteMap };
 
-/** Returns a range that contains only `lsn`. */
 export const singleLsnRange = (lsn: Lsn): LsnRange => ({ first: lsn, last: lsn });

@@ -5,8 +5,8 @@ import type { NarrationLookups, NarrationRefs } from './narration-line.ts';
 const unique = <T>(items: readonly T[]): readonly T[] => [...new Set(items)];
 
 /**
- * Fills in the references that a narrator's list implies: the storage node and group of each
- * segment, and the group of each page.
+ * Adds the references that are implied by those a narrator listed: each segment's storage node and
+ * protection group, and each page's protection group.
  */
 export function expandNarrationRefs(
   partial: Partial<NarrationRefs>,

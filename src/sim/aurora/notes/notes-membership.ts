@@ -32,7 +32,8 @@ export type MembershipNote =
       readonly by: ActorId;
     }
   /**
-   * The control plane chose a storage node for `segment`, which will replace the segment `instead`.
+   * The control plane chose a storage node for a replacement segment. `segment` is the new segment,
+   * and `instead` is the one being replaced.
    */
   | {
       readonly type: 'host-chosen';
@@ -55,8 +56,8 @@ export type MembershipNote =
       readonly epoch: number;
       readonly step: MembershipStep;
       /**
-       * The segment that is added, takes over the slot, or keeps it. Null if the step concerns a
-       * whole AZ.
+       * The segment that this step adds, moves into the slot, or leaves in the slot. Null if the
+       * step concerns a whole AZ.
        */
       readonly subject: SegmentId | null;
       readonly instead: SegmentId | null;

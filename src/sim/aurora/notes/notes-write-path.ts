@@ -36,8 +36,8 @@ export type WritePathNote =
       readonly bytes: number;
     }
   /**
-   * The writer received an ack whose highest record is `lsn`. Of the group's `members` segments,
-   * `copies` are complete up to that LSN.
+   * The writer received an ack, and `lsn` is the highest LSN that it acknowledges. `copies` is the
+   * number of segments that are complete up to that LSN, and `members` is the size of the group.
    */
   | {
       readonly type: 'acked';

@@ -36,13 +36,15 @@ import { catchUpCache } from './recovery-cache.ts';
 const VOLUME_READY_RETRY_US = 500_000;
 
 /**
- * Starts the last phase of recovery, once every group is complete. It reads the catalog and undo
- * pages to find the interrupted transactions.
+ * Starts the last phase of recovery, once every group is complete. This phase reads the catalog and
+ * undo pages to find the interrupted transactions.
  *
- * The VDL and VCL start at the end of the truncation range, which contains no live records, and new
- * LSNs are allocated above it (protocol choice: otherwise the allocation limit would reject the
- * first new LSN). The volume's backlink chain continues from the last surviving record, which may
- * be below the end of an earlier recovery's range.
+ * The VDL and VCL start at the end of the truncation range, which contains no live records. New
+ * LSNs are allocated above that point. This is a protocol choice: with a lower VDL, the first new
+ * LSN would exceed the allocation limit.
+ *
+ * The volume's backlink chain continues from the last surviving record, which may be below the end
+ * of an earlier recovery's range.
  */
 export function startReadingUndoPages(
   writer: Writer,

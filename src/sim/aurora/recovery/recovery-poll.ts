@@ -128,8 +128,8 @@ export function onRecoveryReadResponse(
     polls,
     ({ members }, { responses }) => responses.length === members.length,
   );
-  // Responses from former members can make the count match the group size without forming a read
-  // quorum.
+  // Responses from former members can make the number of responses equal the group size even though
+  // they do not form a read quorum.
   const mayDecide =
     hasReadQuorums || !engineHasRule(writer.settings.engine, 'recovery polls new members');
   if (allResponded && mayDecide) effects.push(arm('grace', 0, signal('GRACE_OVER')));
@@ -226,8 +226,9 @@ function everyGroupSatisfies(
 }
 
 /**
- * Raises a response's VDL hint to its tail. A segment that was hydrated after the last writer
- * failed has never received a VDL, but everything in its base pages was already durable.
+ * Raises a response's `hint` (the segment's last known VDL) to its `tail` LSN. A segment that was
+ * hydrated after the last writer failed has never received a VDL, but everything in its base pages
+ * was already durable.
  */
 const withHintFromPages = (response: SegmentRecoveryResponse): SegmentRecoveryResponse =>
   response.tail > response.hint ? { ...response, hint: response.tail } : response;

@@ -13,7 +13,9 @@ export interface HeldStatement {
   readonly query: Delivery<QueryMessage>;
   readonly request: ForwardRequest | null;
   readonly requiredLsn: Lsn;
-  /** When the statement arrived, or when the writer last responded about it. */
+  /**
+   * The time at which the statement arrived, or at which the writer last responded to its request.
+   */
   readonly lastProgressUs: Micros;
 }
 

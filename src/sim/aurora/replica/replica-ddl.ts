@@ -1,7 +1,9 @@
 /**
- * DDL on the writer never waits for a replica. Instead, the replica closes the connections that are using the table
- * when it applies the redo record (AWS documentation: Replication). There is no grace period, and an idle transaction
- * counts if it has read the table, as it would hold a metadata lock in MySQL (protocol choice).
+ * DDL on the writer never waits for a replica. Instead, when a replica applies the DDL's redo
+ * record, it closes the connections that are using the table (AWS documentation: Replication).
+ *
+ * Two details are protocol choices. There is no grace period. An idle transaction that has read the
+ * table counts as using it, because in MySQL that transaction would hold a metadata lock.
  */
 import type { PageNo } from '../../database/ids.ts';
 import type { PageDelta } from '../../database/pages/delta.ts';

@@ -119,9 +119,7 @@ export function executeOnReplica(
   return [stepSelect(next, session, atUs, effects), effects];
 }
 
-/**
- * Fails a statement with the reason that the session's transaction was aborted while it was idle.
- */
+/** Fails a statement because the session's transaction was aborted while the session was idle. */
 function reportLostTransaction(
   replica: Replica,
   session: ReplicaSession,

@@ -30,7 +30,6 @@ export interface ReplicaStatus {
   readonly activeTransactions: number;
 }
 
-/** Returns the replica's status at time `nowUs`. */
 export const replicaStatusOf = (replica: Replica, nowUs: Micros): ReplicaStatus => ({
   durableLsn: replica.writerVdl,
   highestReceivedLsn: replica.highestLsn,

@@ -132,9 +132,9 @@ function acceptStreamMessage(
 }
 
 /**
- * Applies queued mini-transactions whole and in order, up to the latest VDL received from the
- * writer (SIGMOD'17 §4.2.4; the 2018 paper says "above" instead). Records for uncached pages are
- * skipped, because storage has them.
+ * Applies queued mini-transactions atomically and in order, up to the latest VDL received from the
+ * writer (SIGMOD'17 §4.2.4). The 2018 paper instead says that replicas apply the records above the
+ * VDL. Records for uncached pages are skipped, because storage has them.
  */
 function applyQueuedRedo(replica: Mutable<Replica>, atUs: Micros, effects: Effect[]): void {
   const from = replica.vdl;
@@ -161,7 +161,8 @@ function applyQueuedRedo(replica: Mutable<Replica>, atUs: Micros, effects: Effec
 
 /**
  * Returns the highest LSN that the replica may apply, which is the writer's VDL. Two protocol
- * mutations deliberately change this: one removes the limit, and the other stops one record short.
+ * mutations (deliberate bugs) change this: one removes the limit, and the other lowers it by one
+ * record.
  */
 function maxApplyLsn({ settings: { mutations }, writerVdl }: Replica): Lsn {
   if (hasMutation(mutations, 'replica-beyond-vdl')) return Number.POSITIVE_INFINITY;

@@ -8,7 +8,10 @@ import type { Replica, ReplicaSession } from './replica.ts';
 /** The replica's DDL handling. It is loaded lazily because the initial render runs no DDL. */
 export const lazyReplicaDdl = new Lazy<typeof import('./replica-ddl.ts')>();
 
-/** Records the table that the session's SELECT is about to open as used by its transaction. */
+/**
+ * Adds the table that the session's SELECT is about to open to the list of tables that its
+ * transaction has read.
+ */
 export function trackOpenedTable(replica: Replica, session: ReplicaSession): ReplicaSession {
   const { txn, work } = session;
   if (txn === null || work?.statement.kind !== 'select' || work.scan !== null) return session;

@@ -35,13 +35,13 @@ const RULE_INTRODUCED_IN = {
    */
   'recovery derives a VDL from base pages': 4,
   /**
-   * A segment that joined and was then replaced is erased only after its removal is recorded, even
-   * if a delayed message from it arrives.
+   * A delayed `JOINED` message from a segment that has since been replaced does not cause that
+   * segment to be erased before its removal is recorded.
    */
   'erasure waits for the recorded removal': 4,
   /**
-   * A suspected segment is cleared only by a new report, because the data that it reported earlier
-   * may since have been lost.
+   * Only a new report clears the suspicion on a segment, because the data that the segment reported
+   * earlier may since have been lost.
    */
   'only a new report clears a suspect': 4,
   /**

@@ -31,9 +31,9 @@ export function isVersionIntact(stored: StoredPage, index: number): boolean {
 }
 
 /**
- * True if every stored version of the page is newer than `lsn`. This happens when a peer repairs
- * the page with an image from above this segment's floor. It does not apply to an unused page,
- * which is stored as a free page.
+ * True if every stored version of the page is newer than `lsn`. This can happen after a repair, if
+ * the peer's copy of the page was newer than this segment's garbage collection floor. It never
+ * happens for an unused page, which is stored as a free page.
  */
 export const hasOnlyNewerVersions = (
   { maintenance }: Segment,

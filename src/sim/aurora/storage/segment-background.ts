@@ -89,8 +89,8 @@ const jitteredDelay = (periodUs: Micros): { readonly fromUs: Micros; readonly to
 });
 
 /**
- * Returns the highest LSN that can be backed up. The segment must be complete up to it, and it must
- * be known to be durable.
+ * Returns the highest LSN that can be backed up. The segment must be complete up to that LSN, and
+ * the LSN must be known to be durable.
  */
 export const maxBackupLsn = ({ scl, vdl }: Segment): number => Math.min(scl, vdl);
 

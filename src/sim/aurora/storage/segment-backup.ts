@@ -117,7 +117,7 @@ export function onBackupAck(
 
 /**
  * Applies consistency points that the writer sent without records. If the sender is a new writer,
- * the segment replies with its SCL, because the writer would otherwise consider it missing
+ * the segment replies with its SCL, so that the writer does not consider the segment unresponsive
  * (protocol choice).
  */
 export function onConsistencyPoints(
@@ -133,8 +133,8 @@ export function onConsistencyPoints(
 }
 
 /**
- * Handles consistency points during hydration. The segment adopts the sender's epoch and sends
- * future acks to it, but ignores the points themselves.
+ * Handles consistency points during hydration. The segment adopts the sender's epoch and records
+ * the sender as its writer, but ignores the points themselves.
  */
 export const onPointsWhileHydrating = (
   segment: Segment,

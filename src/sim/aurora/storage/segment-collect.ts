@@ -26,7 +26,7 @@ import type { StoredPage } from './stored-page.ts';
  * pages instead.
  */
 const LAGGING_PEER_RETENTION_US = 60_000_000;
-/** The salt that derives the choice of a full peer from the event's random number. */
+/** The salt used to derive a random choice of full segment from the event's random number. */
 const FULL_PEER_SALT = 8;
 /** The pause between coalescing two pages, which lets reads and writes use the disk. */
 const COALESCE_PAUSE = { fromUs: 200, toUs: 600 };

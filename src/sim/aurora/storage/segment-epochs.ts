@@ -109,9 +109,10 @@ export const isSenderOutOfDate = (
 
 /**
  * Adopts a newer volume epoch or new truncation ranges from a message. The segment persists both
- * together and drops annulled records before it serves anything (SIGMOD'18 §2.4). Learning of a
- * missed recovery this way is a protocol choice. The recorded SCLs of its peers are reset, because
- * they predate the recovery.
+ * together, and drops annulled records before it serves any request (SIGMOD'18 §2.4). It also
+ * resets its peers' recorded SCLs, which predate the recovery.
+ *
+ * This is how a segment that missed a recovery finds out about it (protocol choice).
  */
 export function adoptEpochAndTruncations(
   segment: Segment,

@@ -34,13 +34,12 @@ import { newStoredPage } from './stored-page.ts';
  */
 const TICKS_BEFORE_BACKOFF = 3;
 const BACKOFF_PERIOD = { fromUs: 500_000, toUs: 1_500_000 };
-/** The salt that derives the choice of peer from the tick's random number. */
+/** The salt used to derive a random choice of peer from the gossip tick's random number. */
 const PEER_CHOICE_SALT = 7;
 
 /**
- * Runs one round of gossip (SIGMOD'17 §4.1). A segment with a gap contacts a random peer. Otherwise
- * it contacts a peer that is not known to have the records that this segment had at the previous
- * tick.
+ * Runs one round of gossip (SIGMOD'17 §4.1). A segment with a gap contacts a random peer. A segment
+ * without a gap contacts a peer that may be behind (see `laggingPeers`).
  */
 export function onGossipTick(
   segment: Segment,
@@ -205,8 +204,8 @@ function withPeerFloor(segment: Segment, floor: Lsn): Segment {
 
 /**
  * Handles a gossip response while catching up. If the peer has nothing newer, the segment has
- * caught up. This does not apply to a replacement that has no base pages yet, because the peer may
- * be an empty replacement too.
+ * caught up. The exception is a replacement segment that has no base pages yet, because its peer
+ * may also be an empty replacement.
  */
 export function onCatchUpGossipFill(
   segment: Segment,

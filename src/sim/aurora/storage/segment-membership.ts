@@ -53,8 +53,8 @@ export function onSegmentMembership(
 }
 
 /**
- * Reports to the control plane if this is a replacement segment that has caught up. Otherwise it
- * would not count toward quorums until the control plane's next round.
+ * Sends the segment's SCL to the control plane if it is a replacement that has caught up. Without
+ * this report, the segment would not count toward quorums until the next repair round.
  */
 export function reportIfReplacement(segment: Segment): readonly Effect[] {
   const { membership, id, maintenance } = segment;

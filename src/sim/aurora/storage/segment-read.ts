@@ -35,9 +35,10 @@ export const leafRowsOf = ({ body }: Page): readonly Row[] =>
 
 /**
  * Serves a page as of a read point (SIGMOD'17 §4.2.3, '18 §3.4). The request must carry current
- * epochs, and the read point must lie between the segment's floor and its SCL. The SCL is compared
- * with the group's last record at the read point, not with the read point itself, so that an idle
- * group can still be read.
+ * epochs, and its read point must not be below the segment's garbage collection floor.
+ *
+ * The segment's SCL must reach the group's last record at or below the read point. It need not
+ * reach the read point itself, so that an idle group can still be read.
  */
 export function onReadPageRequest(
   segment: Segment,
@@ -172,8 +173,8 @@ function refuseCorruptBase(segment: Segment, read: PageRebuild, atUs: Micros): R
 }
 
 /**
- * Rejects a read whose read point was garbage-collected while it waited for the disk. This happens
- * when the writer has stopped honoring the reading instance's read point.
+ * Rejects a read whose read point was garbage-collected while the read waited for the disk. This
+ * happens when the writer has stopped holding back garbage collection for the reading instance.
  */
 function refuseBelowFloor(segment: Segment, read: PageRebuild): RuleResult<Segment> {
   const next = cloneSegment(segment);

@@ -11,8 +11,8 @@ import { withWriterEpochCheck } from './segment-epochs.ts';
 
 /**
  * Replies to a recovering writer with the segment's state. The segment adopts the new epoch before
- * it replies and rejects older epochs afterward, so no record can become durable that the reply
- * omits (protocol choice: promise on read).
+ * it replies, and rejects older epochs afterward (protocol choice). This ensures that the segment
+ * cannot later acknowledge an old writer's record that is missing from the reply.
  */
 export function onRecoveryReadRequest(
   segment: Segment,

@@ -15,8 +15,8 @@ import type { Server } from './server.ts';
 /** Slightly longer than a round trip to another AZ. */
 const INITIAL_WAIT_US = 2_000;
 /**
- * The total wait doubles until it reaches this timeout, which is long enough for a slow replica to
- * respond.
+ * The total wait for probe responses doubles on each retry until it reaches this timeout, which is
+ * long enough for a slow replica to respond.
  */
 const PROBE_TIMEOUT_US = 128_000;
 

@@ -68,7 +68,10 @@ function reportedLagUs({ feedback, silentSinceUs }: ReplicaLink, atUs: Micros): 
   return isFresh ? (feedback?.lagUs ?? null) : atUs - (silentSinceUs ?? atUs);
 }
 
-/** The writer lists every instance; a replica lists itself and the writer. `pending` is the query's probe, if any. */
+/**
+ * Returns the rows of `replica_host_status`. The writer lists every instance, and a replica lists
+ * only itself and the writer. `pending` is the query's probe, if any.
+ */
 function hostStatusRows(
   server: Server,
   atUs: Micros,
@@ -94,9 +97,9 @@ function hostStatusRows(
 }
 
 /**
- * Returns `lagUs`, the lag measured when the replica applied the VDL that the writer reached at
- * `vdlAtUs`. Returns 0 if that measurement is stale, which means that the replica has been idle
- * since.
+ * Returns `lagUs` if it was measured recently, and otherwise 0, because the replica has been idle
+ * since the measurement. `lagUs` was measured when the replica applied the VDL that the writer
+ * reached at `vdlAtUs`.
  */
 const recentLagUs = (lagUs: Micros, vdlAtUs: Micros, atUs: Micros): Micros =>
   atUs - (vdlAtUs + lagUs) < FEEDBACK_STALE_US ? lagUs : 0;

@@ -59,7 +59,7 @@ export interface FlightView {
   readonly txns: readonly TxnId[];
   readonly page: PageNo | null;
   /**
-   * A short display label. For an ack, this is the ack count that the record would reach if the ack
+   * A short display label. For an ack, it shows how many acks the record would have if this one
    * arrived now, such as `4 of 6`.
    */
   readonly label: string;

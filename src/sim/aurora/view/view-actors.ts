@@ -130,8 +130,8 @@ export function getCurrentWriter(world: World): ActorState<Writer> {
 const placeholderWriters = new WeakMap<Instance, Writer>();
 
 /**
- * Returns a stand-in for periods with no writer: the initial writer state that the most up-to-date
- * replica would have if it were promoted.
+ * Returns a placeholder for periods in which there is no writer. It is the state that the most
+ * up-to-date replica would start with if it were promoted.
  */
 function placeholderWriter(world: World): ActorState<Writer> {
   const replicas = instanceIds(world).map((id) => getReplica(world, id));

@@ -88,7 +88,10 @@ export function instanceView(world: World, id: ActorId): InstanceView {
       };
 }
 
-/** An instance's boot counter starts at 1 and is incremented when the instance is launched. */
+/**
+ * The boot count during a launched instance's first boot. The counter starts at 1, and the launch
+ * increments it.
+ */
 const BOOT_COUNT_AT_LAUNCH = 2;
 
 /** True for a writer that a failover created (W2, W3, …), or an added replica that has not registered yet. */
@@ -102,8 +105,8 @@ type CommonInstanceFields = Pick<
 >;
 
 /**
- * Maps the chart states in which an instance does not serve clients. Every other chart state is
- * shown as `open`.
+ * The state to display for each chart state in which an instance does not serve clients. Every
+ * other chart state is shown as `open`.
  */
 const STATE_BY_CHART_STATE: Readonly<Record<string, InstanceView['state']>> = {
   recovering: 'recovering',

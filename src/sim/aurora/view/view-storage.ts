@@ -192,8 +192,8 @@ function contiguousLsnRanges(records: readonly LogRecord[]): readonly LsnRange[]
 }
 
 /**
- * Returns the status, at each segment, of the latest record sent to the group. Returns null if no
- * record has been sent.
+ * Returns each segment's acknowledgment status for the latest record sent to the group, or null if
+ * no record has been sent.
  */
 function quorumMeterView(
   world: World,

@@ -269,7 +269,7 @@ export interface SegmentView {
   readonly ackedScl: Lsn;
   /**
    * The pages that have several stored versions or unapplied redo records. `lsn` is the LSN of the
-   * latest stored version, and `chain` is the length of the page's redo chain.
+   * latest stored version, and `chain` is the number of redo records newer than that version.
    */
   readonly pages: readonly { readonly page: PageNo; readonly lsn: Lsn; readonly chain: number }[];
   /**

@@ -39,8 +39,9 @@ export interface RecoveryView {
     readonly complete: boolean;
   }[];
   /**
-   * True if recovery is stuck because a membership change completed a quorum without a new
-   * response. Occurs only in engine versions before 7.
+   * True if recovery is stuck: a membership change turned the responses already received into a
+   * quorum, but recovery checks for a quorum only when a new response arrives. Occurs only in
+   * engine versions before 7.
    */
   readonly hangs: boolean;
   /** The recovered VCL, or null until the segments' logs have been read. */

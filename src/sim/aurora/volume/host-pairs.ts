@@ -3,8 +3,8 @@ import type { GroupId } from './record.ts';
 const SEGMENTS_PER_ZONE = 2;
 
 /**
- * Returns the zero-based indexes of the two hosts in a zone that store each group's segments, as
- * consecutive pairs. The result is the same for every zone.
+ * Returns the two hosts per zone that store each group's segments. The array holds one pair of
+ * zero-based host indexes per group, in group order. The indexes are the same in every zone.
  *
  * This matches the control plane's placement when a volume grows one group at a time and all hosts
  * are healthy: the least loaded host first, with ties broken round-robin. If a zone has only one

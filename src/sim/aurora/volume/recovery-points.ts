@@ -138,10 +138,12 @@ function followVolumeChain(
 }
 
 /**
- * Returns the range that a recovery annuls: from its VDL up to a bound that no earlier writer can
- * have exceeded (SIGMOD'17 §4.3). An earlier recovered writer may have allocated LSNs above its own
- * range without making any of them durable, so the bound is measured from the end of the highest
- * existing range (protocol choice).
+ * Returns the LSN range that a recovery annuls: from the recovered VDL up to a bound that no
+ * earlier writer can have exceeded (SIGMOD'17 §4.3).
+ *
+ * The bound is `allocationLimit` above the VDL or above the end of the highest existing range,
+ * whichever is higher (protocol choice). The existing ranges matter because an earlier writer may
+ * have allocated LSNs above its own range without making any of them durable.
  */
 export function nextTruncationRange(
   epoch: number,

@@ -9,7 +9,8 @@ import type { Writer } from './writer.ts';
 
 /**
  * Adds a page read from storage to the buffer cache. Only pages whose LSN is at or below the VDL
- * can be evicted to make room (SIGMOD'17 §4.2.3 prints this inequality reversed).
+ * can be evicted to make room. SIGMOD'17 §4.2.3 says "at or above", but only pages at or below the
+ * VDL are durable.
  */
 export function admitPage(writer: Mutable<Writer>, page: Page, effects: Effect[]): void {
   const { vdl } = writer.volume;

@@ -8,9 +8,10 @@ import { cloneWriter, type Writer, type WriterGroup } from './writer.ts';
 import { POINTS_UPDATE_DELAY_US } from './writer-wake.ts';
 
 /**
- * Sends the consistency points to groups that have no more writes. The points normally travel with
- * write batches, so without this message the end of an idle group's log would never be known to be
- * durable, backed up or garbage collected (protocol choice).
+ * Sends the consistency points to groups that have no more writes (protocol choice). The points
+ * normally travel with write batches. Without this message, an idle group's segments would never
+ * find out that their last records are durable, so they could not back up or garbage collect those
+ * records.
  *
  * A group that must keep its log for an ongoing read is added to `pinnedGroups` and is updated
  * again when that read ends.

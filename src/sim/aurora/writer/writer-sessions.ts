@@ -282,8 +282,8 @@ function finishStatement(
   atUs: Micros,
   effects: Effect[],
 ): void {
-  // Negative sessions roll back transactions that a crash interrupted, so there is no client to
-  // reply to.
+  // Sessions with negative IDs roll back transactions that a crash interrupted, so there is no
+  // client to reply to.
   if (session < 0) return;
   if (commit === null) {
     const rows = result.kind === 'rows' ? result.rows.length : result.changed;

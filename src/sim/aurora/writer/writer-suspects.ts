@@ -28,10 +28,11 @@ export function scheduleSuspectCheck(writer: Mutable<Writer>, effects: Effect[])
 }
 
 /**
- * Reports unresponsive segments to the control plane. A segment is suspected if it has sent no ack
- * for a whole period and lacks records that another segment acknowledged before that period
- * (SIGMOD'18 §4.1; the period is a protocol choice). A false suspicion is safe, because the
- * resulting membership change can be canceled.
+ * Reports unresponsive segments to the control plane (SIGMOD'18 §4.1). A segment is suspected if it
+ * has sent no ack since the previous check, and lacks records that another segment had acknowledged
+ * by then. The interval between checks is a protocol choice.
+ *
+ * A false suspicion is safe, because the resulting membership change can be canceled.
  */
 export function reportSuspectSegments(
   writer: Writer,

@@ -52,8 +52,8 @@ export function onReadViewClosed(writer: Mutable<Writer>, effects: Effect[]): vo
 }
 
 /**
- * Schedules one consistency point update for each pinned group whose log no read still needs, so
- * that its segments can garbage collect that log.
+ * Unpins each group whose log is no longer needed by any read, and schedules a consistency point
+ * update for it, so that its segments can garbage collect that log.
  */
 function onMinReadPointAdvanced(writer: Mutable<Writer>, effects: Effect[]): void {
   if (writer.pinnedGroups.length === 0) return;

@@ -107,8 +107,8 @@ export interface ReplicaLink {
   /** The sequence number of the last stream message that the replica acknowledged. */
   readonly sequence: number;
   /**
-   * The time since which the replica has left part of the stream unacknowledged, or null if it has
-   * caught up.
+   * The time since which the writer has been waiting for the replica to acknowledge part of the
+   * redo stream, or null if the replica has caught up.
    */
   readonly silentSinceUs: Micros | null;
   /** False after the replica times out. Its read point is then ignored until it reattaches. */

@@ -95,8 +95,8 @@ export function applyDelta(page: Page | undefined, no: PageNo, lsn: Lsn, delta: 
 }
 
 /**
- * Must be a power of two. It covers about one second of redo records on a busy volume, by which
- * time storage has applied them.
+ * The number of entries in `imageCache`, which must be a power of two. It is enough for about one
+ * second of redo records on a busy volume, and storage applies a record within that time.
  */
 const IMAGE_CACHE_SIZE = 8_192;
 

@@ -5,8 +5,8 @@ import type { VolumeLayout } from './layout.ts';
 import type { Page } from './page.ts';
 
 /**
- * The layouts to prebuild: only that of the runs shown on page load. Other layouts are built at run
- * time.
+ * The layouts to prebuild. Only the layout of the runs shown on page load is listed; other layouts
+ * are built at run time.
  */
 const LAYOUTS: readonly VolumeLayout[] = [{ groups: 1, pagesPerGroup: 31 }];
 

@@ -18,8 +18,8 @@ export interface PageCache {
   readonly uses: number;
   readonly pages: SortedMap<PageNo, CacheEntry>;
   /**
-   * If true, eviction follows the reversed inequality printed in SIGMOD'17, to demonstrate its
-   * effect. See `findEvictionVictim`.
+   * If true, the cache evicts only pages whose LSN is at or above the VDL, to demonstrate the
+   * effect of the reversed inequality printed in SIGMOD'17. See `findEvictionVictim`.
    */
   readonly asPrinted: boolean;
 }

@@ -48,8 +48,8 @@ export function findTable(
 const collatedTables = new WeakMap<Table, Table>();
 
 /**
- * Returns the table with the volume's comparison options set. The result is cached because every
- * statement looks up its table.
+ * Returns a copy of the table that compares text by collation and has the volume's `exactTimes`
+ * option. The copy is cached because every statement looks up its table.
  */
 function asCollated(table: Table, { exactTimes }: ComparisonOptions): Table {
   let cached = collatedTables.get(table);

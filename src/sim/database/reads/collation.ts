@@ -23,8 +23,8 @@ const LETTER_FOLDING: Readonly<Record<string, string>> = {
 };
 
 /**
- * Matches combining accents, except standalone accents and the breve that turns и into the separate
- * letter й.
+ * Matches the combining accents to remove. It skips an accent that follows a space, and the breve
+ * that turns the Cyrillic и into the separate letter й.
  */
 const ACCENTS = /(?<! |[Ии](?=\u0306))[\u0300-\u036f]+/g;
 

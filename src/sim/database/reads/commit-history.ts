@@ -29,9 +29,10 @@ export function commitLsnOf(history: CommitHistory, txn: TxnId): Lsn | null | un
 
 /**
  * Updates the history with one redo record. A transaction's first record makes it active, and its
- * commit record sets its commit LSN. A rolled-back transaction stays in the history, invisible,
- * while any reader is below its last compensation record, because pages at that LSN still contain
- * its writes.
+ * commit record sets its commit LSN.
+ *
+ * A rolled-back transaction stays in the history until every read view has passed its last
+ * compensation record. Earlier page versions still contain its writes, which must remain invisible.
  */
 export function updateCommitHistory(
   history: CommitHistory,

@@ -9,7 +9,10 @@ export function matchesLike(text: string, pattern: string, collated: boolean): b
   const tokens = pattern.normalize('NFC').match(/\\.|./gsu) ?? [];
   let at = 0;
   let part = 0;
-  /** The text and pattern positions of the latest attempt to match what follows the last `%`. */
+  /**
+   * The text and pattern positions at which matching resumed after the latest `%`. On a mismatch,
+   * that `%` consumes one more character and matching restarts from there.
+   */
   let backtrack: { readonly at: number; readonly part: number } | null = null;
   while (at < characters.length) {
     const token = tokens[part];

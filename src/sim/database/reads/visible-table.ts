@@ -15,7 +15,8 @@ export function visibleTable(table: Table, view: ReadView): Result<Table> {
       `Table ${name} was created or truncated after this transaction took its snapshot: start a new transaction.`,
     );
   if (table.columns.every(isVisible)) return ok(table);
-  // Reads use the name only in "no such column" errors, so it can carry an explanation.
+  // Reads use the table name only in "no such column" errors, so extend the name to explain why a
+  // column is hidden.
   const displayName = `${name}, as of this transaction’s snapshot,`;
   return ok({ ...table, name: displayName, columns: table.columns.filter(isVisible) });
 }

@@ -68,9 +68,9 @@ function planFilter(table: Table, condition: WhereCondition): Result<RowFilter> 
 }
 
 /**
- * Formats a date or time literal for comparison with a column. It is cut to the column's precision
- * unless that would drop nonzero digits. Returns null if the column is not a date or time, or if
- * the literal is invalid.
+ * Formats a date or time literal for comparison with a column. The literal is truncated to the
+ * column's precision unless that would drop nonzero digits. Returns null if the column is not a
+ * date or time, or if the literal is invalid.
  */
 function comparableTime(type: ColumnType, value: Key): string | null {
   if (type.kind !== 'date' && type.kind !== 'datetime' && type.kind !== 'timestamp') return null;

@@ -23,8 +23,9 @@ export type OperandResolver = (
 };
 
 /**
- * The extra decimal places of a quotient. `shown` is MySQL's div_precision_increment. `stored` is
- * added on top of it when the quotient is assigned to a column.
+ * The number of extra decimal places in a quotient. A displayed quotient gets `shown` extra places
+ * (MySQL's div_precision_increment). An inexact quotient that is assigned to a column gets `stored`
+ * more.
  */
 const QUOTIENT_EXTRA_DIGITS = { shown: 4, stored: 5 } as const;
 const MAX_SCALE = 30;

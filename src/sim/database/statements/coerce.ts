@@ -9,7 +9,7 @@ const normalizeDateSeparators = (text: string): string =>
   text.replace(/^\s*(\d{4})(?:[/.](\d\d?)[/.](\d\d?)|(\d\d)(\d\d))(?!\d)/, '$1-$2$4-$3$5');
 
 /**
- * Applies MySQL's implicit conversions, such as rounding, which come before the check that the
+ * Applies MySQL's implicit conversions, such as rounding. The caller then checks that the converted
  * value fits the column.
  */
 export function coerceToColumnType({ type }: Column, value: Value): Value {
@@ -21,7 +21,8 @@ export function coerceToColumnType({ type }: Column, value: Value): Value {
         ? value.slice(0, type.length)
         : value;
     case 'date':
-      // Parsing the value as a datetime rejects anything but a time after the date.
+      // Parse the value as a datetime, so that a time may follow the date but any other trailing
+      // text is rejected.
       return roundDateTime(normalizeDateSeparators(text), 0) ?? '';
     case 'datetime':
     case 'timestamp':

@@ -22,7 +22,7 @@ export const toStoredValue = (column: Column, literal: Value, converts = true): 
     : lazyValueConversion.module.toStoredValue(column, literal, converts);
 
 /**
- * Applies MySQL's implicit conversions, such as rounding, which come before the check that the
+ * Applies MySQL's implicit conversions, such as rounding. The caller then checks that the converted
  * value fits the column.
  */
 export const coerceToColumnType = (column: Column, literal: Value): Value =>

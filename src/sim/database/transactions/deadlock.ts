@@ -25,8 +25,10 @@ export function waitForRowLock(db: Database, id: SessionId, wait: SessionWait): 
 /**
  * Returns the cycle of sessions that would deadlock if session `id` started waiting, with `id`
  * first, or null if there is none. Each session waits for one lock and each lock has one holder, so
- * the search follows a single chain. The chain is also a deadlock if its last session waits for
- * undo space that the chain's own transactions pin.
+ * the search follows a single chain.
+ *
+ * A chain without a lock cycle is also a deadlock if its last session waits for undo space that
+ * cannot be purged until the chain's own transactions end.
  */
 function findWaitCycle(
   db: Database,

@@ -96,9 +96,9 @@ function undoEntry(
 }
 
 /**
- * True if the entry is older than the one just undone, as it always is in an intact chain. A writer
- * that evicts an undo page before it is durable reads back a stale copy and reuses slots, so an
- * entry can end up pointing to itself or to a newer entry.
+ * True if the undo entry is older than the one just undone, which always holds in an intact chain.
+ * The order can break if a writer evicts an undo page before it is durable. That writer reads back
+ * a stale copy and reuses its slots, so an entry can point to itself or to a newer entry.
  */
 const isOlderEntry = ({ nth }: UndoEntry, { lastNth }: UndoPhase): boolean =>
   lastNth === undefined || nth < lastNth;

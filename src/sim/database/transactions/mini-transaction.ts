@@ -100,9 +100,9 @@ export function waitStep(db: Database, id: SessionId, wait: SessionWait): Statem
 }
 
 /**
- * Returns an `mtr` outcome for `drafts`, with `after` as the state to apply them to. New pages need
- * space in the cache. If too few pages are evictable, the session instead stays in state `before`
- * and waits for the VDL to advance.
+ * Returns an `mtr` outcome for `drafts`, which will be applied to the state `after`. If the cache
+ * cannot make space for the MTR's new pages, returns a `wait` outcome based on the state `before`
+ * instead, and the session waits for the VDL to advance.
  */
 export function miniTransactionStep(
   before: Database,

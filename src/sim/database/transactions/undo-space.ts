@@ -30,7 +30,7 @@ export const MAX_UNDO_ENTRIES = 1_000_000;
 export const UNDO_LIMIT_ERROR =
   'The undo log has reached its size limit. End the oldest open transaction, on the writer or a replica, so that purge can free space.';
 
-/** True if undo has overflow pages and another would exceed the limit. */
+/** True if undo has overflow pages and adding one more would exceed `undoLimit`. */
 export const isAtUndoLimit = (db: Database): boolean => db.undoOverflow > 0 && !canUndoGrow(db);
 
 const canUndoGrow = (db: Database): boolean => db.undoOverflow + db.undoEntries <= db.undoLimit;

@@ -93,8 +93,8 @@ export function createTable(
   const hasTextKey =
     usesMysqlSemantics(db, session.id) && key !== undefined && isTextType(key.type);
   const message = `Table ${name.table} created.${ignoredOptionsWarning(statement)}${hasTextKey ? TEXT_KEY_WARNING : ''}`;
-  // An open read view may date from when a dropped table had this name, so the new table must be
-  // hidden from older views.
+  // An open read view may still refer to a dropped table with the same name, so the new table must
+  // be hidden from older views.
   const since = catalog.dropped?.length ? { since: db.nextTxn } : {};
   return addTableWithRoot(
     db,

@@ -50,8 +50,8 @@ export function dropOrTruncate(
   const { tables, database, message } = plan.value;
   if (tables.length === 0 && database === null)
     return finishStatement(before, session, messageResult(message));
-  // The statement needs a transaction: any lock that it waits for is granted to it, and is released
-  // when the transaction ends.
+  // The statement needs a transaction to own the row locks that are granted to it after a wait.
+  // They are released when that transaction ends.
   const { db, session: txnSession } = ensureTransaction(before, session, false);
   for (const table of tables) {
     const wait = findTableLockConflict(db, txnSession.id, table);
@@ -153,8 +153,8 @@ function truncateTable(
 }
 
 /**
- * Writes the catalog changes as one MTR, with the last change as the commit record. The following
- * commit phase releases the locks.
+ * Writes the catalog changes as one MTR, with the last change as the commit record. The session
+ * then enters its commit phase, which releases its locks.
  */
 function commitRemoval(
   db: Database,

@@ -19,8 +19,8 @@ import { failStatement } from '../transactions/outcome.ts';
 import { wakeFreePageWaiters } from './volume-growth.ts';
 
 /**
- * After a restart, the allocator stops reading space maps once it has read this many and one of the
- * groups is at least half free.
+ * The minimum number of space maps that the allocator reads after a restart. Beyond this number, it
+ * stops reading as soon as it has found a group that is at least half free.
  */
 const MIN_SPACE_MAPS_TO_READ = 16;
 const UNKNOWN = -1;
@@ -123,9 +123,9 @@ export function allocatePages(
 }
 
 /**
- * True if a free page may have been used before, in which case it must be read so that its log
- * continues from its last LSN. The space map does not track this, so after the first DROP or
- * TRUNCATE it applies to every page of an open group.
+ * True if a free page may have been used before. Such a page must be read before reuse, so that its
+ * redo continues from its last LSN. The space map does not record past use, so after the first DROP
+ * or TRUNCATE this returns true for every page of an open group.
  */
 const mayBeReusedPage = (db: Database, { body }: Page, no: PageNo): boolean =>
   db.readsFreePages &&

@@ -33,7 +33,10 @@ const isFull = ({ body }: TreePage): boolean =>
     ? body.rows.length >= MAX_LEAF_ROWS
     : body.children.length >= MAX_BRANCH_CHILDREN;
 
-/** Performs one page split toward making space for `key` in its full leaf. */
+/**
+ * Splits one page on the path to `key`, whose leaf is full. The insert may need several splits
+ * before the leaf has space.
+ */
 export function splitForInsert(
   db: Database,
   session: Session,

@@ -3,8 +3,9 @@ const CHUNK_SIZE = 1 << CHUNK_BITS;
 
 /**
  * An immutable list that supports appending at the end and dropping from the front in amortized
- * constant time. Versions share their storage. The first `push` from a version appends in place,
- * which is safe because each version has its own length.
+ * constant time. Each operation returns a new version that shares storage with the old one. The
+ * first `push` on a version writes into that shared storage, which is safe because older versions
+ * never read beyond their own length.
  */
 export class AppendLog<T> {
   readonly #chunks: T[][];

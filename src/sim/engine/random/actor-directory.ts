@@ -11,7 +11,8 @@ export interface ActorLink {
   /** The receiver, cached on first use to avoid a lookup by ID for every event. */
   to: ActorEntry | null;
   /**
-   * The type of the last message delivered. `hash` caches its hash combined with the receiver's.
+   * The type of the last message delivered over this link. `hash` caches the combined hash of that
+   * type and the receiver.
    */
   type: string;
   hash: number;

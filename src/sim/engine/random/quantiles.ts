@@ -1,10 +1,12 @@
 import type { Micros } from '../time.ts';
 
 /**
- * A latency distribution, stored as 257 quantiles in integer microseconds. The ranks form 16
- * octaves of 16 equal steps, plus a final value at rank 1. Each octave covers half of the remaining
- * ranks, and the last covers all that remain. The tail is thus resolved up to rank 1 − 1/524288,
- * and p99 is as precise as the median.
+ * A latency distribution, stored as 257 quantiles in integer microseconds.
+ *
+ * The ranks from 0 to 1 are divided into 16 intervals, called octaves: 0 to 1/2, 1/2 to 3/4, and so
+ * on, with the last one extending to 1. Each octave has 16 evenly spaced entries, and a final entry
+ * holds rank 1. The tail is thus resolved up to rank 1 − 1/524288, and p99 is as precise as the
+ * median.
  */
 export type QuantileTable = readonly number[];
 

@@ -71,9 +71,9 @@ function countBlockWrite(
 }
 
 /**
- * Handles the completion of steps 1 and 2, and forwards the block to the standby (step 3) unless
- * the standby is lost. Returns the write if it is now complete, or null if it must wait for an
- * in-sync standby or the ack is a duplicate.
+ * Handles the ack from the local volume and its mirror (steps 1 and 2), and forwards the block to
+ * the standby (step 3) unless the standby is lost. Returns the write if it is now complete. Returns
+ * null if the ack is a duplicate, or if the write must wait for an in-sync standby.
  */
 export function completeLocalWrite(
   mysql: Mutable<MysqlInstance>,

@@ -110,8 +110,9 @@ export function roleRequestEffects({ setup, role, term }: MysqlInstance): readon
 }
 
 /**
- * Replies to a restarted peer with the role it must take. The peer becomes the standby if this
- * instance is active and the peer was a standby or has an older term.
+ * Replies to a restarted peer with the role it must take. The peer becomes the standby only if this
+ * instance is active and outranks it, meaning that the peer was already a standby or has an older
+ * term.
  */
 export function replyToRoleRequest(
   mysql: MysqlInstance,

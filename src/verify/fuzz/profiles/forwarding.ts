@@ -8,8 +8,8 @@ import type { FaultProfile } from './profile.ts';
 const table = { database: 'shop', table: 'orders' } as const;
 
 /**
- * The keys that the sessions write. There are few, so that sessions conflict, and they are negative
- * to avoid rows that other sessions may lock indefinitely.
+ * The range of keys that the sessions write. It is small so that the sessions conflict. The keys
+ * are negative to avoid rows that other sessions may lock indefinitely.
  */
 const KEY_RANGE = [-3, -1] as const;
 

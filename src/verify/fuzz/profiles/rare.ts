@@ -156,8 +156,8 @@ const STALE_MEMBERS_PROFILE: FaultProfile = {
   overrides: (rng) => ({
     hostsPerZone: 3,
     groups: 1,
-    // Automatic repair is off in this profile, so a destroyed storage node must not hold a segment
-    // of a second protection group.
+    // Prevent volume growth. Automatic repair is off in this profile, so a destroyed storage node
+    // must not also hold a segment of a second protection group.
     maxGroups: 1,
     pagesPerGroup: 31,
     replicas: rng.between(1, 2),

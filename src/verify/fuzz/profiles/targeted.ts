@@ -68,8 +68,8 @@ const OPEN_READ_STATEMENTS: readonly Statement[] = [
 ];
 
 /**
- * May delay garbage collection in two ways: by leaving a read transaction open on a replica, and by
- * making the object store unreachable.
+ * Generates up to two faults that delay garbage collection, each with a 50% chance: a read
+ * transaction left open on a replica, and an unreachable object store.
  */
 function delayGcScript(rng: SeededRng, cluster: ClusterConfig): PermilleTimedActs {
   const partitionStore: Act = {

@@ -135,8 +135,8 @@ export class QuestionCaptionBox {
     const hadFocus = this.#actionsForm.contains(document.activeElement);
     const textField = inputs?.find((field) => field.kind === 'text');
     this.#syncInput(textField);
-    // Only one button is filled at a time. Once the question is answered, the filled one is the
-    // next button in the bar.
+    // Only one button at a time has the filled (primary) style. Once the question is answered, that
+    // style moves to the navigation bar's next button.
     const className = `${landingStyles['button']} ${landingStyles[isAnswered ? 'line' : 'filled']} ${styles['action']}`;
     const primary = action && createButton(className, () => this.#submit(), action.label);
     if (primary) primary.dataset['is'] = 'action';

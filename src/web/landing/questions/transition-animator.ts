@@ -16,8 +16,9 @@ import { sceneColors } from '../../../graphics/scene/theme/scene-colors.ts';
 
 const TRANSITION_MS = 760;
 /**
- * The first frames of a new picture are slow, so a transition starts only once a frame takes less
- * than this, or after `MAX_START_DELAY_MS`.
+ * The maximum duration of a frame that counts as smooth. A new picture's first frames are slow, so
+ * a transition waits for a smooth frame before it starts, but for no longer than
+ * `MAX_START_DELAY_MS`.
  */
 const SMOOTH_FRAME_MS = 40;
 const MAX_START_DELAY_MS = 500;

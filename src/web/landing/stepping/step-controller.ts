@@ -77,8 +77,8 @@ export class StepController {
   }
 
   /**
-   * Advances to the next stage. Coming from normal playback, starts with the next write, unless the
-   * current one is stalled.
+   * Advances to the next stage. If the user is not stepping yet, jumps to the start of the next
+   * write, unless the current write is stalled.
    */
   forward(isWriteStalled: boolean): void {
     const { write, page } = this.#tracker.current();
@@ -107,7 +107,7 @@ export class StepController {
   }
 
   /**
-   * Reads the row just written on a replica, after waiting for the commit to reach that replica.
+   * Waits for the commit to reach a replica, then reads the newly written row from that replica.
    */
   async #startPageRead(commit: Lsn): Promise<void> {
     const player = this.#player;

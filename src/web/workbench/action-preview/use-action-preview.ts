@@ -78,8 +78,8 @@ export function useActionPreview(act: Act | null, placement: PreviewPlacement = 
     onPointerLeave: ({ pointerType }) => {
       if (pointerType === 'touch') return;
       clearTimeout(timer.current);
-      // Only the popover needs a delay for the pointer to reach it. The other placements are
-      // cleared at once for the next preview.
+      // Delay closing only for the popover, so that the pointer has time to reach it. Other
+      // previews close immediately to make way for the next one.
       timer.current = window.setTimeout(
         () => isPreviewHovered() || cancelPreview(),
         placement === 'beside' ? CLOSE_DELAY_MS : 0,

@@ -54,9 +54,7 @@ export const toMenuAction = (
   effect: { act },
 });
 
-/**
- * Maps each partition op that a click can produce to the function that builds its action and label.
- */
+/** The action builder for each act type that partitions or reconnects a node or an AZ. */
 const ISOLATION_ACTIONS = {
   isolate: togglePartitionAction,
   'isolate-zone': toggleZonePartitionAction,

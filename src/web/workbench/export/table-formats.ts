@@ -13,9 +13,11 @@ export interface ExportedTable extends ExportableTable {
 }
 
 /**
- * Matches the positions where a spreadsheet would start a formula, including with full-width
- * characters. An apostrophe inserted there makes it plain text. In locales with a decimal comma, a
- * semicolon starts a new cell even inside quotes, so those positions match too.
+ * Matches the positions in a cell at which a spreadsheet would start a formula. Inserting an
+ * apostrophe there makes the formula plain text.
+ *
+ * Full-width operators also start formulas. Positions after a semicolon match too, because in
+ * locales with a decimal comma a semicolon starts a new cell, even inside quotes.
  */
 const FORMULA_START_PATTERN = /^(?=[=+\-@＝＋－＠\t\r\n])|(?<=[;\t\r\n])(?=[=+\-@＝＋－＠])/g;
 

@@ -36,8 +36,8 @@ export async function openUserFile(page: FileOpenContext, file: File): Promise<v
   if (at) player.open(run, at);
   else player.keepPlayingAcross(() => player.open(run));
   showScenarioDescription(store, run.scenario, at);
-  // Switch to the first landing page question, because the text of each other question is only
-  // accurate for that question's run.
+  // Switch to the landing page's first question, which can describe any run. The other questions
+  // have text that is accurate only for their own runs.
   if (store.getState().isLanding) void page.questions.adopt('copies');
   if (lab !== '') {
     store.getState().setLabQuery(lab);

@@ -34,13 +34,14 @@ class SlicedTaskRunner<T> {
     if (!step.done) return false;
     this.#task = null;
     onResult(step.value);
-    // During playback, the next summary update starts a new task.
+    // If the playhead moved while the task ran, the result is stale and the task must run again.
+    // During playback, leave that to the next summary update.
     return this.#count === this.#player.count() || this.#player.state() === 'playing';
   }
 
   /**
-   * Returns the task in progress, or starts a new one. A task is not restarted when the playhead
-   * moves, or it would never finish during playback.
+   * Returns the task in progress, or starts a new one. Moving the playhead does not restart a task,
+   * because the task would then never finish during playback.
    */
   #currentTask(): SlicedTask<T> {
     const run = this.#player.run();

@@ -4,7 +4,6 @@ import type { MenuAction } from '../actions/power-action.ts';
 import { useRunMenuAction } from '../hooks/use-run-action.ts';
 import { Button } from '../kit/button.tsx';
 
-/** The button style for each action group. */
 export const BUTTON_KIND_BY_GROUP = {
   ...({ Fault: 'danger', Heal: 'primary', Change: 'plain' } as const),
   ...({ Workload: 'plain', Inspect: 'plain' } as const),

@@ -23,8 +23,9 @@ export function watchConnection(store: AppStore): () => void {
 }
 
 /**
- * Registers the service worker and watches for updates. The first worker caches the build on
- * screen; a later worker counts as an update only if its build differs from the page's.
+ * Registers the service worker and watches for updates. The first worker to be installed caches the
+ * build that the page is running. A later worker counts as an update only if it caches a different
+ * build.
  */
 export async function registerServiceWorker(store: AppStore): Promise<void> {
   if (!('serviceWorker' in navigator)) return;
@@ -90,8 +91,8 @@ const requestWorkerVersion = (worker: ServiceWorker): Promise<unknown> =>
 const ACTIVATION_TIMEOUT_MS = 4_000;
 
 /**
- * Activates the waiting service worker, if any, and reloads once it controls the page, is replaced,
- * or times out.
+ * Activates the waiting service worker, if any, and reloads the page. The reload waits until that
+ * worker takes control or is replaced by a newer one, for at most `ACTIVATION_TIMEOUT_MS`.
  */
 export async function activateUpdateAndReload(): Promise<void> {
   const { serviceWorker } = navigator;

@@ -129,8 +129,8 @@ export class ClusterPicture {
     this.#fadeOnStepBack();
     const frame = this.#builder.frame(view, this.#player.shownUs(), layout, display);
     const hitTest = (px: number, py: number) => hitTestMessage(frame.scene, view, px, py);
-    // No hit targets are needed here: the interactive elements are a separate grid of buttons,
-    // which also previews each action.
+    // No hit targets are needed here, because `OverlayGrid` provides the buttons and their action
+    // previews.
     this.#picture = { ...frame, hitTargets: [], hitTest };
     return this.#picture;
   }

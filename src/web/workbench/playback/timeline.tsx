@@ -219,8 +219,8 @@ function TimelineCanvas({ container, state }: TimelineCanvasProps) {
  */
 function useScrub(track: React.RefObject<HTMLElement | null>, scale: TimeScale, edgeUs: Micros) {
   const { player } = usePage();
-  // Track the drag as a fraction of the width. A time would get stuck where several key events
-  // share one timestamp.
+  // Track the drag position as a fraction of the width, not as a time. If it were a time, the drag
+  // would get stuck where several key events share one timestamp.
   const last = useRef({ x: 0, fraction: 0 });
   const box = (): DOMRect => track.current?.getBoundingClientRect() ?? new DOMRect(0, 0, 1, 1);
   const clamp = (fraction: number): number => Math.min(1, Math.max(0, fraction));

@@ -12,7 +12,6 @@ import { formatLsn } from '../kit/format.ts';
 import type { PrintContent } from './print-content.ts';
 import styles from './print-sheet.module.css';
 
-/** Renders the sections of the printout. */
 export function PrintSections(content: PrintContent) {
   const { title, facts, caption, link, picture, keyEvents, legend } = content;
   return (

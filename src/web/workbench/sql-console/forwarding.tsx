@@ -64,8 +64,8 @@ function ReplicaWaitList({
   readonly waits: readonly ReplicaWait[];
   readonly text: string;
 }) {
-  // The full bar is at least 2.5 ms (a round trip plus a commit), so that bars are comparable
-  // across results.
+  // A full-width bar represents at least 2.5 ms (a round trip plus a commit), so that bars are
+  // comparable across results.
   const fullUs = Math.max(2_500, ...waits.map(({ waitedUs }) => waitedUs));
   const read = waits.find((each) => each.type === 'read-admitted');
   return (

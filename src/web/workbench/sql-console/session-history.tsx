@@ -60,7 +60,10 @@ export function SessionHistory({ session }: { readonly session: SqlSession }) {
 const isWaiting = (entry: SqlHistoryEntry | undefined): boolean =>
   entry?.outcome.kind === 'waiting';
 
-/** True if the statement was forwarded or held, or was refused by a replica that could forward it. */
+/**
+ * True if the statement waited on a replica because of write forwarding, or if a replica rejected
+ * it and forwarding would have let it run.
+ */
 const involvesForwarding = ({ outcome }: SqlHistoryEntry): boolean =>
   outcome.kind === 'result'
     ? 'waits' in outcome.response
@@ -183,7 +186,10 @@ interface ResultProps {
   readonly isLast: boolean;
 }
 
-/** The most characters that a row of up to two columns can have and still fit in the large font. */
+/**
+ * The maximum row length, in characters, for a result of one or two columns to be shown in the
+ * large font.
+ */
 const MAX_LARGE_TYPE_CHARS = 24;
 
 const isWide = (columns: ResultTable['columns'], rows: ResultTable['rows']): boolean =>

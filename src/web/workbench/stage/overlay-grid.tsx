@@ -110,8 +110,8 @@ function FocusedGroupHighlight({ view, hexagon: { x, y, r } }: FocusedGroupHighl
 }
 
 /**
- * Returns where to show action previews: in the line above the stage, or beside the control if the
- * window is too short for that line.
+ * Returns where to show action previews: normally in the caption bar, but beside the control if the
+ * window is short and kill mode is off.
  */
 function usePreviewPlacement(): PreviewPlacement {
   const killMode = useAppState((state) => state.killMode);

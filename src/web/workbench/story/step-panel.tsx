@@ -140,8 +140,8 @@ function StepActionPrompt({ current, controller }: StepPanelProps) {
   const { progress, step } = current;
   if (progress.hasLeftRun) {
     return (
-      // A distinct key stops React from reusing this button as "Show me", which would silently keep
-      // the focus.
+      // The distinct key stops React from reusing this button's element for "Show me", which would
+      // then inherit keyboard focus without being announced.
       <div key="diverged" className={styles['diverged']} role="status">
         <p className={styles['instruction']}>The simulation no longer matches this step.</p>
         <Button kind="primary" icon={RotateCcw} onClick={() => controller.restartStep()}>

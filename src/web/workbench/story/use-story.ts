@@ -25,8 +25,8 @@ export function useStoryController(): StoryControllerState {
       setFailed(loaded === null);
     });
   }, [story]);
-  // A command or a link may load the story after a failed attempt here, so try again when a step
-  // opens.
+  // Retry when a step opens. Even if loading failed here, a command or a link may have loaded the
+  // story since.
   const isOpen = useAppState((state) => state.story !== null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: an open step implies that the chapters have loaded.
   useEffect(retry, [retry, isOpen]);

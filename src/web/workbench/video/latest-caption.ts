@@ -4,8 +4,8 @@ import type { KeyEventKind } from '../../../sim/aurora/narration/key-events.ts';
 import { narrateEvent } from '../../../sim/aurora/narration/narrate.ts';
 
 /**
- * Event kinds that never become captions. They are routine steps that the picture already shows,
- * and captioning them would crowd out their outcomes.
+ * The kinds of event that are skipped when choosing a caption. They are routine steps that the
+ * picture already shows, and their captions would displace those of more important events.
  */
 const ROUTINE_EVENT_KINDS: ReadonlySet<KeyEventKind | null> = new Set<KeyEventKind | null>([
   ...([null, 'txn-begun', 'mtr-closed', 'ack', 'persisted', 'group-durable'] as const),

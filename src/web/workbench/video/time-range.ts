@@ -59,8 +59,8 @@ const finishedBefore = (write: WriteLifecycle, beforeUs: Micros): boolean =>
   isLifecycleComplete(write) && (write.stages.at(-1)?.timeUs ?? 0) < beforeUs;
 
 /**
- * Returns the time of the next commit, at most `timeoutUs` from now. If no commit follows, returns
- * half the timeout from now.
+ * Returns the time of the next commit, capped at `timeoutUs` after the current time. If no commit
+ * follows, returns the current time plus half of `timeoutUs`.
  */
 async function findNextCommitUs(offscreen: RunPlayer, player: RunPlayer, timeoutUs: Micros) {
   const now = player.position();

@@ -38,7 +38,10 @@ const showsLabels = ({ texts }: RenderedPicture, ...labels: readonly string[]): 
 const RECORD_ID_PATTERN = /^record-\d+\.bar$/;
 const HIGHLIGHTED_ROW_ID_PATTERN = /^line-\d+\.new$/;
 
-/** These patterns are matched against the headline and the detail joined together. */
+/**
+ * Claims that captions make about their pictures. Each pattern is matched against the headline and
+ * the detail line joined together.
+ */
 const PICTURE_CLAIMS: readonly (readonly [
   RegExp,
   (picture: RenderedPicture, match: RegExpMatchArray) => boolean,

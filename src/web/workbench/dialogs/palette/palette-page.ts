@@ -216,8 +216,8 @@ function openSqlConsole({ store }: Pick<PageServices, 'store'>, text = ''): void
 }
 
 /**
- * Inside a transaction, a write returns before it is durable, so an immediate read on the replica
- * does not see it.
+ * An example in which a session fails to read its own write. Inside a transaction, a write returns
+ * before it is durable, so an immediate read on the replica does not see it.
  */
 const READ_OWN_WRITE_SQL = `SET aurora_replica_read_consistency = 'eventual';
 BEGIN; INSERT INTO orders VALUES (902, 'ink');

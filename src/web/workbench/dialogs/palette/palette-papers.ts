@@ -2,7 +2,10 @@ import { RELATED_SYSTEM_COMPARISONS } from '../../../../lessons/papers/compariso
 import { PAPER_GUIDE, type PaperGuideRow } from '../../../../lessons/papers/guide.ts';
 import type { PaletteEntry } from './palette-entries.ts';
 
-/** A claim is a whole sentence, so it matches many words. Lessons and commands on the same subject come first. */
+/**
+ * Ranks claims from the papers below lessons and commands on the same subject. A claim is a whole
+ * sentence, so it matches many queries.
+ */
 const CLAIM_WEIGHT = 0.7;
 
 function claimEntry(row: PaperGuideRow): PaletteEntry {

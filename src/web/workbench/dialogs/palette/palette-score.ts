@@ -1,6 +1,6 @@
 /**
- * Matches a search query against an item. Only whole words and word prefixes match, because no
- * result is better than a loose match.
+ * Matches a search query against an item. Only whole words and word prefixes match, because showing
+ * nothing is better than showing a loose match.
  */
 
 /** A keyword match scores slightly lower than a name match. */
@@ -73,8 +73,9 @@ const containsPrefix = ({ words }: Phrase, token: string): boolean =>
   words.some((word) => matchesPrefix(word, token));
 
 /**
- * Scores a match from 0 to 1. From best to worst, the query equals the whole text, equals its first
- * word, is a prefix of it, or matches its words in any order.
+ * Scores a match from 0 to 1. From highest to lowest score: the query equals the whole phrase,
+ * equals the phrase's first word, is a prefix of the phrase, or matches words of the phrase in any
+ * order.
  */
 function similarity(phrase: Phrase, query: Phrase): number {
   if (phrase.normalized === query.normalized) return 1;

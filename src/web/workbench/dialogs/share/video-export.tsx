@@ -86,7 +86,8 @@ export function FirstFramePreview({ page, exporter, spec }: VideoExportProps) {
 }
 
 /**
- * Returns the progress text for screen readers. It changes once per quarter, not on every frame.
+ * Returns the progress text for screen readers. The text changes only at 25%, 50% and 75%, not on
+ * every frame.
  */
 const progressAnnouncement = ({
   completedCount,

@@ -4,8 +4,8 @@ import { previewableAct } from '../../action-preview/previewable-act.ts';
 import type { MenuAction } from '../../actions/power-action.ts';
 
 /**
- * The maximum number of events to simulate, all within one microsecond, when looking for the event
- * that an act sends.
+ * The maximum number of events to simulate in a dry run that looks for the event an act sends. The
+ * dry run also stops as soon as simulated time would advance.
  */
 const MAX_DRY_RUN_EVENTS = 64;
 

@@ -66,8 +66,8 @@ const ROLE_LABELS: Readonly<Record<InstanceView['role'], string>> = {
 export function instanceDetails(view: ClusterView, id: string): EntityDetails | null {
   const instance = findInstanceView(view, id);
   if (!instance) return null;
-  // A writer that restarts for a patch does not have the volume open while it claims its next
-  // epoch, but it should not be shown as a replica.
+  // Show an instance that is restarting for a patch as the writer, not as a replica, even though it
+  // does not have the volume open while it claims its next epoch.
   const role = instance.patching ? 'writer' : instance.role;
   const writer = role !== 'replica';
   const isFirstWriter = role === 'writer' && id === INITIAL_WRITER_ID;

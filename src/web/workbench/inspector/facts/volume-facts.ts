@@ -30,8 +30,8 @@ function waitOrLagFact(view: ClusterView): InspectorFact {
 }
 
 /**
- * Formats one of the volume's LSNs. During recovery, returns the recovered VDL instead, which is
- * unknown until the segments have replied.
+ * Formats one of the volume's LSNs. During crash recovery, formats the recovered VDL instead, or
+ * returns a dash until the segments' replies have determined that VDL.
  */
 function formatVolumeLsn(
   view: ClusterView,
@@ -47,7 +47,10 @@ export const durableLsnFact = (view: ClusterView): InspectorFact => ({
   value: formatVolumeLsn(view, ({ vdl }) => vdl),
 });
 
-/** Recovery skips LSNs, so the VDL can be higher than the last allocated LSN. */
+/**
+ * The higher of the last allocated LSN and the VDL. The VDL can be the higher one because crash
+ * recovery skips a range of LSNs.
+ */
 export const latestLsnFact = (view: ClusterView): InspectorFact => ({
   label: 'Latest LSN',
   term: 'LSN',

@@ -43,8 +43,8 @@ const doNotOverlap = (a: RulerLabel, b: RulerLabel): boolean => {
 };
 
 /**
- * Lays out the ruler, dropping any label that would overlap an earlier one. `title` identifies the
- * segment if that is ambiguous.
+ * Lays out the ruler, dropping any label that would overlap an earlier one. Pass `title` if the
+ * ruler needs a label that identifies its segment.
  */
 export function layoutLogRuler(
   { ticks, breaks, sclIndex, vdlIndex }: SegmentLogWindow,

@@ -43,8 +43,8 @@ export interface SegmentLogWindow {
 /** The number of ticks that fit legibly in the narrowest panel. */
 const MAX_TICKS = 13;
 /**
- * For a segment that is far behind, how many of its own last records to show before the group's
- * newest records.
+ * For a segment that is far behind, the number of ticks that show its own latest records. The
+ * remaining ticks show the protection group's latest records.
  */
 const LAGGING_SEGMENT_TICKS = 4;
 

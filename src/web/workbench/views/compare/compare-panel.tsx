@@ -20,7 +20,7 @@ interface TransactionSelectProps {
 
 /**
  * The side panel of the compare view: statistics for both systems, fault buttons and the published
- * results. Also publishes the view's caption.
+ * results. It also sets the text of the caption bar.
  */
 export function ComparePanel(
   props: TransactionSelectProps & { readonly comparison: ComparisonPicture },

@@ -38,8 +38,9 @@ interface FleetPanelProps extends FleetControlProps {
 }
 
 /**
- * The side panel of the fleet view: group counts by available segments, search, what-if controls
- * and repair progress. Also publishes the view's caption.
+ * The side panel of the fleet view. It shows how many protection groups have each number of
+ * available segments, a search box, controls that preview node losses, and repair progress. It also
+ * sets the text of the caption bar.
  */
 export function FleetPanel({
   picture: { description, layout },

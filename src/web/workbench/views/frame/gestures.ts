@@ -65,8 +65,8 @@ export function useWheelPanZoom(
 }
 
 /**
- * Calls `onOutside` on a pointer press outside the frame, and on unmount. Touch input has no hover
- * to end, so this is how a touched element's hover state is cleared.
+ * Calls `onOutside` on a pointer press outside the frame, and on unmount. Use it to clear the hover
+ * state after a touch, which otherwise never ends.
  */
 export function usePointerDownOutside(
   frame: RefObject<HTMLElement | null>,

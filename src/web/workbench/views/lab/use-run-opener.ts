@@ -4,8 +4,8 @@ import type { Position } from '../../../../sim/engine/time.ts';
 import { usePage } from '../../hooks/page.ts';
 
 /**
- * The runs opened from the lab. When the user returns from such a run, the experiment still refers
- * to the run it was started with.
+ * The runs that the user has opened from an experiment's results. While one of them is open, the
+ * experiment keeps its original base run instead of switching to the opened run.
  */
 const runsOpenedFromLab = new WeakSet<Run>();
 

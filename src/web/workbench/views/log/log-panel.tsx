@@ -18,7 +18,10 @@ import { ZoomButtons } from '../frame/zoom-buttons.tsx';
  */
 const MAX_LISTED_REPLICAS = 2;
 
-/** The side panel of the log view, listing the key LSNs. Also publishes the view's caption. */
+/**
+ * The side panel of the log view, which lists the key LSNs. It also sets the text of the caption
+ * bar.
+ */
 export function LogViewPanel({
   picture: { description, layout },
 }: {

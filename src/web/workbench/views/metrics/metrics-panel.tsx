@@ -36,7 +36,7 @@ interface MetricsPanelProps extends MetricsChartData {
 
 /**
  * The side panel of the metrics view. Each chart has a button that shows its key metric and expands
- * the chart. Also publishes the view's caption.
+ * the chart. The panel also sets the text of the caption bar.
  */
 export function MetricsPanel(props: MetricsPanelProps) {
   const { caption, plots, range, estimate, retainedFromUs, open, setOpen } = props;

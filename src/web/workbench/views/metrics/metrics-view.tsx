@@ -147,8 +147,8 @@ function useChartCursor(plot: Plot | undefined, nowUs: number) {
 }
 
 /**
- * Moves the cursor by `step` points. If there is no cursor yet, a finite step places it on the
- * point at the current time.
+ * Moves the cursor by `step` points; an infinite step moves it to the first or last point. If there
+ * is no cursor yet, any finite step places the cursor on the point at the current time.
  */
 function moveChartCursor(
   plot: Plot,

@@ -4,8 +4,8 @@ import { IncrementalRunReader } from '../../../../app/selectors/run-reader.ts';
 import { usePage } from '../../hooks/page.ts';
 
 /**
- * The maximum number of past events to read. This many events contain more messages than the
- * history retains.
+ * The maximum number of past events to read. Reading more would be wasted work, because the history
+ * cannot retain that many messages.
  */
 const MAX_LOOKBACK_EVENTS = 10_000;
 

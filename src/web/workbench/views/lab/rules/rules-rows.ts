@@ -25,7 +25,8 @@ const estimateCells = ({ value, low, high }: IntervalEstimate) => [value, low, h
 
 /**
  * Converts the comparison to an exportable table, or returns null if there are no results. A
- * latency cell is empty if there were no commits, or too few to bound that percentile.
+ * latency cell is empty if there were no commits, or too few commits to give a confidence bound for
+ * that percentile.
  */
 export const rulesExportRows = (rows: readonly QuorumRuleOutcomeRow[]): ExportableTable | null =>
   rows.length === 0

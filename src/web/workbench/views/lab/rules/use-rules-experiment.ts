@@ -46,8 +46,8 @@ export interface RulesExperimentState {
 const INITIAL_RUN_COUNT = 20;
 
 /**
- * Nodes initially fail more often than the default, because so few runs would otherwise rarely
- * include a significant failure.
+ * Start with a higher node failure rate than the default. At the default rate, the few initial runs
+ * would rarely include a significant failure.
  */
 const INITIAL_SETTINGS = { node: '3000' };
 

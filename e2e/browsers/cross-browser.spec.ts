@@ -81,7 +81,7 @@ test('a question can be completed and leads to the next question', async ({ visi
   await visitor.expectText('#stage [aria-haspopup=dialog]', 'Where do pages come from?');
 });
 
-test('a shared link opens the same moment in the browser and in Node', async ({
+test('a shared link reproduces the same state in the browser and in Node', async ({
   visitor,
   site,
 }) => {

@@ -42,7 +42,7 @@ for (const [where, parameters] of [
   ['the first screen', '&simple=1'],
   ['an embed', '&embed=1'],
 ])
-  test(`${where} offers to replay an older engine’s fault with the current engine`, async ({
+  test(`${where} warns about a known bug in an older engine version and offers to replay with the current engine`, async ({
     page,
   }) => {
     const preset = findPreset('quiet')!;

@@ -62,7 +62,7 @@ function buildDiagrams(): readonly string[] {
   return [...ordinary, HOSTILE];
 }
 
-test('Mermaid parses the diagram of every run correctly and renders the longest and the hostile one', async ({
+test('Mermaid parses the diagram of every run correctly, and renders the longest diagram and the one with injection strings', async ({
   page,
 }) => {
   test.slow();

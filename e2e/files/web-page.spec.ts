@@ -111,7 +111,7 @@ test('a run saved as a web page plays from disk and can be reopened in the app',
   expect(position.timeUs).toBe(AT_US);
 });
 
-test('a saved page offers to replay an older engine’s fault with the current engine', async ({
+test('a saved page warns about a known bug in an older engine version and offers to replay with the current engine', async ({
   browser,
 }) => {
   const preset = findPreset('quiet')!;

@@ -86,7 +86,7 @@ test('the answer sheet links to the questions, and both the sheet and the questi
   await expectReferenceLinks();
 });
 
-test('Try your own does not show the result of a statement from another question', async ({
+test('the “Try your own” screen does not show the result of a statement from another question', async ({
   page,
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });

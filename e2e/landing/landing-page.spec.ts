@@ -186,7 +186,7 @@ test('K resumes playback after a step, and Undo moves the focus to the caption',
   await expect(caption(page)).toBeFocused();
 });
 
-test('the write quorum selector shows the same moment under a different quorum', async ({
+test('changing the write quorum shows the same simulated time under the new quorum', async ({
   page,
 }) => {
   await page.goto('/');
@@ -231,7 +231,7 @@ test('Share copies a link immediately, and the link opens the same state', async
   await expect(nodeButton(other, 'B2')).toHaveAccessibleName('Restart B2');
 });
 
-test('switching to All tools and back keeps the moment, and the choice survives a reload', async ({
+test('switching to All tools and back keeps the position in the run, and the chosen view survives a reload', async ({
   page,
 }) => {
   await page.goto('/');

@@ -62,7 +62,9 @@ for (const [name, title] of QUESTION_ENTRIES) {
   });
 }
 
-test('Try your own has at most 20 controls, even while writes are blocked', async ({ page }) => {
+test('the “Try your own” screen has at most 20 controls, even while writes are blocked', async ({
+  page,
+}) => {
   await openPage(page, '#q=own');
   await waitUntilSettled(page);
   const controls = page.locator('button:visible, input:visible, select:visible, a:visible');

@@ -17,7 +17,7 @@ test('the guide and the glossary link to each other and fit a phone in both them
   await expectUsable();
 });
 
-test('a link to the former recap leads to the guide, where clicking a row opens its run', async ({
+test('a link to the former recap page opens the guide, where clicking a row opens its run', async ({
   page,
 }) => {
   await page.addInitScript(() =>

@@ -124,7 +124,7 @@ test('changing the rules reruns the experiment and updates the URL', async ({ pa
   await expect(readout(page)).toHaveText(/^Each spike is one percentile/);
 });
 
-test('opening the Lab tab uses a higher failure rate than a link without lab settings', async ({
+test('the Lab defaults to a higher node failure rate when opened from its tab than from a link without Lab settings', async ({
   page,
 }) => {
   const failureRateSelect = page.getByRole('combobox', { name: 'Each node fails' });

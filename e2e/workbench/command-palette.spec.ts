@@ -143,7 +143,7 @@ test('a command for the selected node also previews its effect', async ({ page }
   await expect(preview).toHaveText(/Writes would continue/);
 });
 
-test('Search explains a match, keeps its top result in view, and opens a figure of the papers', async ({
+test('Search keeps its top result in view, shows which keyword matched, and opens the view for a table in the papers', async ({
   page,
 }) => {
   const first = page.getByRole('option').first();

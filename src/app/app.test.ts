@@ -46,7 +46,7 @@ it('keeps a run that the user changes before the link decoder has loaded', async
   expect(modifiedRuns).toContain(app.player.run());
 });
 
-describe('the summary', () => {
+describe('the player summary in the store', () => {
   it('refreshes at most ten times a second while playing, and immediately on pause', async () => {
     const { app, frames } = await createTestApp();
     let refreshCount = 0;
@@ -104,16 +104,19 @@ describe('the writer label', () => {
   });
 });
 
-describe('pause on', () => {
-  it.each(['fourth ack', 'commit'] as const)('%s pauses at the matching event', async (reason) => {
-    const { app, frames } = await createPausedTestApp();
-    app.store.getState().togglePauseOn(reason);
-    app.player.play();
-    frames.advance(20_000);
-    expect(app.player.state()).toBe('paused');
-    const notes = app.player.eventAt(app.player.count())?.notes.map(({ type }) => type);
-    expect(notes).toContain(reason === 'commit' ? 'commit-returned' : 'acked');
-  });
+describe('a “Pause on” breakpoint', () => {
+  it.each(['fourth ack', 'commit'] as const)(
+    'for %s pauses at the matching event',
+    async (reason) => {
+      const { app, frames } = await createPausedTestApp();
+      app.store.getState().togglePauseOn(reason);
+      app.player.play();
+      frames.advance(20_000);
+      expect(app.player.state()).toBe('paused');
+      const notes = app.player.eventAt(app.player.count())?.notes.map(({ type }) => type);
+      expect(notes).toContain(reason === 'commit' ? 'commit-returned' : 'acked');
+    },
+  );
 
   it('also pauses with reduced motion', async () => {
     const { app, frames } = await createPausedTestApp();
@@ -127,7 +130,7 @@ describe('pause on', () => {
     );
   });
 
-  it('quorum lost pauses when writes become blocked', async () => {
+  it('for a lost quorum pauses when writes become blocked', async () => {
     const { app, frames } = await createPausedTestApp();
     app.store.getState().togglePauseOn('quorum lost');
     app.player.play();

@@ -12,7 +12,7 @@ const SLOW_DETECTION_CONFIG = {
   detection: { ...detection, instanceUs: 23_000_000 },
 };
 
-it('guided pace plays a 30-second failover in less than 15 seconds', async () => {
+it('the guided pace, which skips idle time, plays a 30-second failover in less than 15 seconds', async () => {
   const { app, frames } = await createPausedTestApp();
   const { player, store } = app;
   const scenario = { ...player.run().scenario, config: SLOW_DETECTION_CONFIG };

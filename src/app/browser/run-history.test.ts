@@ -26,7 +26,7 @@ describe('leaving a run', () => {
     expect(address.previousRunFragments).toHaveLength(1);
   });
 
-  it('creates a history entry that has the next run and its question', async () => {
+  it('by opening another question updates the URL to that question', async () => {
     const { app, address, frames } = await createPausedTestApp();
     app.store.getState().setLanding(true);
     await app.questions.open('zone', true);
@@ -37,7 +37,7 @@ describe('leaving a run', () => {
     expect(decodeLink(address.hash)).toMatchObject({ value: { link: { ui: { q: 'repair' } } } });
   });
 
-  it('for the story lets the user go back to the run with the story closed', async () => {
+  it('by opening the story lets the user go back to the run, which closes the story', async () => {
     const { app, address, frames } = await createPausedTestApp();
     app.player.intervene({ op: 'crash', target: 'B2' });
     const before = address.hash;

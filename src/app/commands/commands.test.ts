@@ -117,7 +117,7 @@ describe('other faults', () => {
     expect(acts()).toEqual([act]);
   });
 
-  it('slow is a toggle', async () => {
+  it('the slow command toggles its fault on and off', async () => {
     const { api, command, select, acts } = await setUp();
     select('node', 'C1');
     void command('slow').run();
@@ -141,7 +141,7 @@ describe('other faults', () => {
 });
 
 describe('workload commands', () => {
-  it('send a write, a burst, and a read to the selected instance or else a replica', async () => {
+  it('send a write and a burst, and send a read to the selected instance or, by default, to a replica', async () => {
     const { command, select, acts } = await setUp();
     for (const id of ['write', 'read', 'burst']) void command(id).run();
     select('instance', 'R2');

@@ -111,7 +111,7 @@ it('stops waiting early for a row that another session has locked', async () => 
   expect(toasts().at(-1)).toMatch(/Session 1 holds a row lock/);
 });
 
-it('with reduced motion, jumps to the reply after a delay that lets the user step instead', async () => {
+it('with reduced motion, waits briefly so that the user can step, then jumps to the reply', async () => {
   const { player, frames, act, commits } = await setUp({ reduced: true });
   act({ op: 'write', count: 1 });
   frames.advance(1_000);
@@ -228,7 +228,7 @@ it('waits longer when network latency is high', async () => {
   expect([player.state(), commits()]).toEqual(['paused', 1]);
 });
 
-it('redo of an undone request plays to its reply, and does not wait again for a reply that has arrived', async () => {
+it('redoing a request plays until its reply, unless the reply has already arrived', async () => {
   const { app, player, frames, act, commits, pass: playUntilPaused } = await setUp();
   const redo = app.commands.find(({ id }) => id === 'redo')!;
   act({ op: 'write', count: 1 });
@@ -244,7 +244,7 @@ it('redo of an undone request plays to its reply, and does not wait again for a 
   expect([player.state(), player.position().timeUs]).toEqual(['paused', timeUs]);
 });
 
-it('plays to the reply for a request sent at the end of a script or in the past', async () => {
+it('plays until the reply to a request sent at the end of a scripted run or after seeking back', async () => {
   const { player, frames, act, commits, pass: playUntilPaused } = await setUp();
   const { run } = findPresetRun('quiet')!;
   const scenario = { ...run.scenario, lengthUs: 2_000 };

@@ -73,7 +73,7 @@ describe('window.redoscope', () => {
   });
 
   it.each(['paused', 'playing'])(
-    'reflects an intervention in state() and remains %s',
+    'reflects an intervention in state(), and the player remains %s',
     async (state) => {
       const { api } = await createPausedTestApp();
       await api.seek(3_000);

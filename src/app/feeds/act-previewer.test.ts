@@ -81,7 +81,7 @@ it('recomputes the preview when the run changes', async () => {
   );
 });
 
-it('is not postponed during playback by a stale preview of an earlier cluster state', async () => {
+it('computes a new preview during playback when the cached preview is for an earlier cluster state', async () => {
   const { previewer, preview, waitForResult, player } = await setUp();
   previewer.request(REQUEST);
   await waitForResult();

@@ -209,7 +209,7 @@ it('a run opened with an end time pauses there and replays, until the user chang
 });
 
 describe('undo tracking', () => {
-  it('remembers a backward step until the next operation', () => {
+  it('reports which event a backward step undid, until the next command', () => {
     const { player } = createToyPlayer();
     player.seek(positionAt(750));
     const count = player.count();

@@ -81,7 +81,7 @@ describe('intervening', () => {
     expect(player.run().interventions).toHaveLength(1);
   });
 
-  it('in the past keeps the old future as a branch that can be restored', () => {
+  it('at an earlier position saves the original run as a branch that can be restored', () => {
     const { player } = createToyPlayer();
     player.seek(positionAt(600));
     player.intervene(crashAct('B2'));
@@ -119,7 +119,7 @@ describe('intervening', () => {
     expect(player.intervene(crashAct('C1'))).toMatch(/C1 killed/);
   });
 
-  it('undo of an act in the past removes its branch, and redo restores the branch', () => {
+  it('at an earlier position creates a branch that undo removes and redo restores', () => {
     const { player } = createToyPlayer();
     player.seek(positionAt(4_000));
     player.seek(positionAt(1_000));

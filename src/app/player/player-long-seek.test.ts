@@ -100,7 +100,7 @@ describe('a long seek', () => {
     expect(player.hash()).toBe(hashAfterAct);
   });
 
-  it('for a step target does not reveal future events while it searches', () => {
+  it('does not reveal future events while it searches for the target of a step', () => {
     const missing: string[] = [];
     const { player, frames } = slowPlayer({
       eventClassifier: {
@@ -131,7 +131,7 @@ describe('a long seek', () => {
     expect([missing, player.state(), player.count()]).toEqual([['beat'], 'paused', 2_000]);
   });
 
-  it('still advances from one still frame to the next with reduced motion', () => {
+  it('still reaches the next key event in reduced-motion mode', () => {
     const { player, frames } = slowPlayer({
       reducedMotion: () => true,
       eventClassifier: {

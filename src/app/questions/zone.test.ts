@@ -7,7 +7,7 @@ import { openTestQuestion } from './question-controller.testkit.ts';
 const SEEDS = [114, 1, 2, 3, 4, 5];
 
 it.each(SEEDS)(
-  'keeps writing without one zone, and keeps reading without one more node, with seed %i',
+  'keeps writing after losing an AZ, and keeps reading after losing one more node, with seed %i',
   async (seed) => {
     const { caption, runAction, player, questions, openingDurationMs } =
       await openTestQuestion('zone');

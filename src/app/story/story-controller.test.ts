@@ -173,7 +173,7 @@ it('keeps a run that was opened while the step of a link was loading', async () 
   expect(other.player.run().scenario.id).toBe('busy');
 });
 
-it('starts the next step only after the whole condition is met when the checker reports part of it', async () => {
+it("does not start the next step at a checker violation that meets only part of the current step's condition", async () => {
   const { app, api, frames } = await createPausedTestApp({ reducedMotion: true });
   app.api.setReady();
   await api.ready;

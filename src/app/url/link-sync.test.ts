@@ -235,7 +235,7 @@ describe('a link', () => {
     expect(app.player.position()).toEqual({ timeUs: 4_000, n: 0 });
   });
 
-  it('typed during a pending URL update still opens, or is kept and reported if invalid', async () => {
+  it('opens even if typed while a URL update is pending, and if invalid is reported and stays in the address bar', async () => {
     const { app, address, frames } = await createTestApp();
     app.player.pause();
     frames.advance(2_000);

@@ -133,7 +133,7 @@ describe('the display list of', () => {
     expect(diffScenes(idle, sceneOf(frame, [1088, 692]))).toMatchSnapshot();
   });
 
-  it('every reference frame is the same in the light theme, except for these items', () => {
+  it('every reference frame differs in the light theme only by color, except for the items in the snapshot', () => {
     const others = referenceFrames().map((frame) => {
       const light = { ...frame, options: { ...frame.options, theme: 'light' } } as const;
       const ids = findThemeMismatches(sceneOf(frame, [1088, 692]), sceneOf(light, [1088, 692]));

@@ -140,14 +140,14 @@ describe('with many messages in flight', () => {
 
 describe('a page rebuild', () => {
   const rebuild = pageRebuildView().rebuilds[0]!;
-  it('applies its next record monotonically and finishes by the next step', () => {
+  it('animates the next record steadily forward and finishes before the next rebuild step', () => {
     const times = Array.from({ length: 40 }, (_, k) => rebuild.startedUs + k * 10);
     const progress = times.map((at) => rebuildAnimationAt(rebuild, at).applyProgress);
     expect(progress[0]).toBe(0);
     expect(progress).toEqual([...progress].sort((a, b) => a - b));
     expect(rebuildAnimationAt(rebuild, rebuild.nextUs).applyProgress).toBe(1);
   });
-  it('slides the base version out while reading it, and is complete when no records are left', () => {
+  it('slides out the base page while it is being read, and is complete when no records are left to apply', () => {
     const reading = { ...rebuild, phase: 'reading base' as const };
     const middle = (reading.startedUs + reading.nextUs) / 2;
     expect(rebuildAnimationAt(reading, middle)).toEqual({
@@ -157,7 +157,7 @@ describe('a page rebuild', () => {
     });
     expect(rebuildAnimationAt({ ...rebuild, left: [] }, rebuild.nextUs).isComplete).toBe(true);
   });
-  it('is shown for the followed read, or else for the newest', () => {
+  it('is shown for the read that the user follows, or else for the newest read', () => {
     const other = { ...rebuild, page: 9 };
     const both = { ...view, rebuilds: [rebuild, other] };
     expect(featuredRebuild(both, DEFAULT_DISPLAY_OPTIONS)?.page).toBe(9);

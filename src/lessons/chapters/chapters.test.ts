@@ -47,10 +47,13 @@ describe.each(SIMULATED_CHAPTERS.map((each) => [each.chapter.id, each] as const)
     it.each([
       chapter.opening,
       ...chapter.steps.flatMap(({ opening }) => (opening ? [opening] : [])),
-    ])('has an opening that a link can encode without adjustment', ({ run, at }) => {
-      const opened = decodeLink(encodeLink({ ...DEFAULT_LINK, run, at }));
-      expect(opened).toMatchObject({ ok: true, value: { adjusted: [] } });
-    });
+    ])(
+      'has openings that survive a round trip through a link without being adjusted',
+      ({ run, at }) => {
+        const opened = decodeLink(encodeLink({ ...DEFAULT_LINK, run, at }));
+        expect(opened).toMatchObject({ ok: true, value: { adjusted: [] } });
+      },
+    );
 
     it.each(walked.map((one) => [one.step.id, one] as const))(
       '%s reaches its end condition',

@@ -25,7 +25,7 @@ describe('automatic term marking', () => {
     ]);
   });
 
-  it('prefers the longest term, even on a repeated use that is left unmarked', () => {
+  it('prefers the longest matching term, and never marks a shorter term inside a repeat of it', () => {
     expect(marked('The volume durable LSN (VDL), a page version, a page version')).toEqual([
       'volume durable LSN (VDL) → VDL',
       'page version → page version',
@@ -73,7 +73,7 @@ describe.each(LINKED)('the chapter that question "%s" links to', (_, chapter) =>
     expect(texts.flatMap(glossaryTermsUsedIn).filter((term) => !defined.has(term))).toEqual([]);
   });
 
-  it('marks every caption term in each step that uses it', () => {
+  it('links each term that captions recognize to the glossary, in every step that uses the term', () => {
     for (const { intro, outcome } of chapter.steps) {
       const explained = [...glossaryTermsUsedIn(intro), ...glossaryTermsUsedIn(outcome)];
       const used = splitAtTerms(plain(`${intro} ${outcome}`)).flatMap(({ term }) => term ?? []);

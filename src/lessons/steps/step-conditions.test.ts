@@ -73,7 +73,7 @@ it('a duration placeholder has no value until its end note is seen', () => {
   expect(resolvePlaceholders(early.step, early.watch).has('took')).toBe(false);
 });
 
-it('a write must satisfy two write sets while a segment is being replaced', () => {
+it('a write needs a quorum in both the old and the new membership while a segment is being replaced', () => {
   const action = {
     label: '',
     autoplay: true,

@@ -85,7 +85,7 @@ it('at the published load, Aurora sends batches at the published rate, and both 
   expect(mysql.iosPerTransaction).toBeLessThan(2);
 });
 
-it('MySQL’s redo log is scaled to a protection group in the ratio of 256 MB to 10 GB', () => {
+it('MySQL’s redo log capacity is to a protection group’s size as 256 MB is to 10 GB', () => {
   const { config } = findPreset('busy')!;
   const { aurora } = comparePreset('busy', { workload: WRITES }, millis(300));
   // Each transaction writes three records, and each record is sent to six segments.
@@ -118,7 +118,7 @@ it('Aurora needs fewer I/Os than MySQL for multi-page transactions, as published
   expect(small.aurora.iosPerTransaction).toBeGreaterThan(2 * small.mysql.iosPerTransaction);
 });
 
-it('the many-pages result holds over a longer run, and matches an independent count of messages', () => {
+it('Aurora still needs fewer I/Os over a longer multi-page run, and an independent count of messages agrees', () => {
   const run = manyPagesRun({ seed: 1, transactions: 160 });
   const { aurora, mysql } = compareWithMysql(run, run.scenario.lengthUs);
   expect(countIosFromMessages(run, run.scenario.lengthUs)).toEqual({

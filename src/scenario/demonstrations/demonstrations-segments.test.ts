@@ -75,7 +75,7 @@ describe('a segment suspected of failure', () => {
     expect(demo.runToMs(3_000).view.groups[0]?.healthy).toBe(6);
   });
 
-  it('can be followed by a second failure, and writes continue with four quorums at once', () => {
+  it('is replaced even if a second segment fails, and writes continue by meeting four quorums at once', () => {
     const demo = new DemonstrationRunner('second-failure').runToMs(4_000);
     const dual = demo
       .notesOfType('membership')

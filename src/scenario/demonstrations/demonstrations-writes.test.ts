@@ -79,7 +79,7 @@ describe('Figure 3 of the 2018 paper', () => {
 });
 
 describe('a log that is complete but not durable', () => {
-  it('stops the VDL at the last consistency point below the VCL, at the LSNs in its title', () => {
+  it('has a VDL of 1000, the last consistency point below its VCL of 1007', () => {
     const { volume } = new DemonstrationRunner('complete-not-durable').runToMs(20).view;
     expect(volume).toMatchObject({ vcl: 1007, vdl: 1000, allocated: 1100 });
   });

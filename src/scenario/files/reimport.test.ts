@@ -56,7 +56,7 @@ describe('a hand-edited scenario file', () => {
   });
 });
 
-describe('a run can be reopened from an export', () => {
+describe('a run can be reopened from an export in the form of', () => {
   it('a trace of any length', () => {
     const trace = `${formatTraceHeader(RUN)}\r\n${'{"i":1}\n'.repeat(200_000)}`;
     expect(parseScenarioFile(trace)).toMatchObject({ value: { run: RUN, at: null } });

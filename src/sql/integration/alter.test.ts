@@ -140,7 +140,7 @@ describe('a page of an altered table', () => {
     expect(await runAndGetLastOutcome(ADD, sql)).toEqual([[1000, 'book', n]]);
   });
 
-  it('passes its schema version to both halves of a split, and has the latest version after TRUNCATE', async () => {
+  it('passes its schema version to both halves when it splits, and TRUNCATE creates a page at the latest version', async () => {
     const { world, one } = openTwoSessions();
     await one(ADD, 'INSERT INTO orders VALUES (1), (2)', 'ALTER TABLE orders ADD m INT');
     await one('INSERT INTO orders VALUES (3)');

@@ -144,22 +144,25 @@ describe('a read after a write', () => {
   it.each([
     ['session', ownCommit],
     ['global', othersCommit],
-  ])('that skips its wait at level %s is caught by the checker', async (level, steps) => {
-    const rules = lazyReplicaForwarding.module;
-    lazyReplicaForwarding.load({
-      ...rules,
-      onForwardingSessionQuery(replica, ...rest) {
-        const forwardingSessions = replica.forwardingSessions.map((each) => ({
-          ...each,
-          level: 'eventual' as const,
-        }));
-        return rules.onForwardingSessionQuery({ ...replica, forwardingSessions }, ...rest);
-      },
-    });
-    await expect(
-      runSteps(level, steps).finally(() => lazyReplicaForwarding.load(rules)),
-    ).rejects.toThrow('I37');
-  });
+  ])(
+    'is reported by the invariant checker if the replica skips the wait that level %s requires',
+    async (level, steps) => {
+      const rules = lazyReplicaForwarding.module;
+      lazyReplicaForwarding.load({
+        ...rules,
+        onForwardingSessionQuery(replica, ...rest) {
+          const forwardingSessions = replica.forwardingSessions.map((each) => ({
+            ...each,
+            level: 'eventual' as const,
+          }));
+          return rules.onForwardingSessionQuery({ ...replica, forwardingSessions }, ...rest);
+        },
+      });
+      await expect(
+        runSteps(level, steps).finally(() => lazyReplicaForwarding.load(rules)),
+      ).rejects.toThrow('I37');
+    },
+  );
 });
 
 describe('a session with write forwarding', () => {

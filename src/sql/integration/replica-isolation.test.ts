@@ -40,11 +40,11 @@ describe('the isolation level on a replica', () => {
     expect(await afterSetup(setup)).toMatchObject({ secondRead, level });
   });
 
-  it('names the variable when it ignores READ COMMITTED', async () => {
+  it('stays unchanged on a READ COMMITTED request, and the reply names the variable that enables it', async () => {
     expect((await afterSetup(READ_COMMITTED)).replies[1]).toContain(`SET ${VARIABLE} = ON`);
   });
 
-  it('does not depend on the variable in engine 6, which lacks it', async () => {
+  it('can be READ COMMITTED in engine 6, which has no variable to enable it', async () => {
     expect(await afterSetup(READ_COMMITTED, 6)).toMatchObject({ secondRead: 'rum' });
     expect((await afterSetup(ON, 6)).replies[1]).toContain('older version of the simulator');
     expect((await afterSetup(`SELECT @@${VARIABLE}`, 6)).replies[1]).toContain('is not simulated');

@@ -119,7 +119,7 @@ it('stops the timestamp of a dead replica in an idle cluster', async () => {
   ]);
 });
 
-it('a patch waits for a status query', async () => {
+it('patching the writer waits for a running replica_host_status query', async () => {
   const { cluster, replies } = await createScriptedCluster([
     [1, CRASH],
     [100, STATUS],

@@ -21,7 +21,7 @@ describe('a fuzz schedule', () => {
     expect(events.toSorted((a, b) => a - b)[15]).toBeGreaterThan(2_000);
   });
 
-  it('orders its interventions by time, and heals only if its profile does', () => {
+  it('orders its interventions by time, and heals its faults only if its profile has healing enabled', () => {
     for (const { id, heals = true } of FAULT_PROFILES) {
       const { interventions, healedUs, endUs } = scheduleForSeed({ faults: id, mutations: [] }, 3);
       const times = interventions.map(({ at }) => at.timeUs);
@@ -39,7 +39,7 @@ describe('the fault profiles', () => {
     expect(claimed.filter((row) => !rows.has(row))).toEqual([]);
   });
 
-  it('ignore only known invariants, and only if they do not heal', () => {
+  it('ignore only invariant IDs that exist, and only in profiles that never heal their faults', () => {
     const ids: readonly string[] = [...INVARIANTS, ...LIVENESS_PROPERTIES].map(({ id }) => id);
     for (const { ignoredInvariants = [], heals = true } of FAULT_PROFILES) {
       expect(ignoredInvariants.filter((id) => !ids.includes(id) && id !== 'I34')).toEqual([]);

@@ -59,7 +59,7 @@ describe('ThemeVariables.mergeThemes', () => {
     );
   });
 
-  it('makes a weave transparent in the theme that lacks it', () => {
+  it('makes a tiled pattern transparent in the theme that lacks it', () => {
     const weave: DisplayItem = {
       kind: 'weave',
       id: 'a',

@@ -44,7 +44,7 @@ describe('a quorum', () => {
     },
   );
 
-  it('of 2 of 3 is lost after a zone plus one node, which 4 of 6 survives (SIGMOD’17 §2.1)', () => {
+  it('of 2 of 3 is lost when a zone and one more node fail, whereas 4 of 6 keeps its read quorum (SIGMOD’17 §2.1)', () => {
     const reads = (rule: QuorumRuleId) =>
       calculateLossRisks(rule, DEFAULT_FAILURES, 6_400).reads.perYear;
     // One-hour zone outages occur three times in ten years. During an outage, a failure of any of

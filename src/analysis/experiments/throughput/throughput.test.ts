@@ -26,7 +26,7 @@ it.each(['reads', 'writes'])(
   60_000,
 );
 
-it('shows Table 3 only for writes, and names no single bottleneck when both bounds are far off', () => {
+it('shows the paper’s Table 3 only for writes, and names no single bottleneck when throughput is far below both bounds', () => {
   const measured = { perSecond: 1_000, iosPerTransaction: 1 };
   const runs = [50, 200, 500, 5_000].map((x) => ({ x, measured }));
   const report = (load: string) =>

@@ -63,7 +63,7 @@ describe('the fleet of a run', () => {
     expect(histogramOf(fleet)).toEqual([0, 0, 0, 0, 0, 0, view.groups.length]);
   });
 
-  it('predicts the same impact for a host loss as an actual crash has', () => {
+  it('predicts the same impact for a host loss as an actual crash produces', () => {
     const expected = computeHostLossImpact(fleetFromView(runWith()), ({ id }) => id === 'A1');
     const fleet = fleetFromView(runWith([{ op: 'crash', target: 'A1' }]));
     expect(histogramOf(fleet)).toEqual(expected.histogram);
@@ -116,7 +116,7 @@ describe('an extrapolated fleet', () => {
   );
 
   it.each(VOLUME_SIZE_PRESETS.map(({ groups }) => groups))(
-    'computes the impact of host losses on %i groups as a brute-force count does',
+    'computes the same host loss impact on %i groups as a brute-force count',
     (groups) => {
       const fleet = extrapolateFleet(healthyView, groups);
       const losses: readonly ((host: FleetHost) => boolean)[] = [
@@ -184,7 +184,7 @@ describe('repair in an extrapolated fleet', () => {
       fleet.segmentAt(Math.floor(at / SLOTS_PER_GROUP), at % SLOTS_PER_GROUP),
     ).filter((segment) => segment?.status.name === status);
 
-  it('catches up a restored zone at the same pace as the run, lowest groups first', () => {
+  it('shows a restored zone catching up at the same pace as in the run, lowest-numbered groups first', () => {
     const acts = [
       [5, { op: 'crash-zone', az: 'C' }],
       [105, { op: 'restore-zone', az: 'C' }],

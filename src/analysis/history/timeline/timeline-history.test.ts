@@ -78,7 +78,7 @@ describe('availability', () => {
     expect(checkCount).toBeGreaterThan(10);
   });
 
-  it('goes from yes to waits to lost and back as a zone and two nodes fail and recover', () => {
+  it('reports writes as available, blocked, lost, blocked and available again as a zone and two nodes fail and recover', () => {
     const levels = buildHistory(ZONE_AND_NODE_FAILURES, 3_000).availability.map(
       ({ writes }) => writes,
     );

@@ -103,7 +103,7 @@ function crossings(layout: StatechartLayout): readonly string[] {
   );
 }
 
-describe('layoutChart', () => {
+describe('layoutStatechart', () => {
   for (const machine of MACHINES) {
     it(`draws every transition of ${machine.id} as an arrow`, () => {
       const [view] = viewsOfAllStates(machine);

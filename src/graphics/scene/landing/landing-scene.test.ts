@@ -92,14 +92,14 @@ describe('the landing scene', () => {
   });
 
   it.each(Object.entries(MOMENTS))(
-    'with %s differs from a normal write as in the snapshot',
+    'with %s matches the snapshot of its differences from a normal write',
     (_, moment) => {
       expect(diffScenes(sceneOf(writing, SCREEN), sceneOf(moment, SCREEN))).toMatchSnapshot();
     },
   );
 
   it.each([[PHONE], [SCREEN]])(
-    'keeps each tag clear of the nodes and near its message at %j',
+    'keeps each message label clear of the nodes and near its message at %j',
     (size) => {
       const { cards, writer } = layoutLanding(size[0], size[1]);
       const frames = Array.from(

@@ -154,7 +154,7 @@ describe('hit targets', () => {
       hitTargets.length + hitTargets.filter(({ powerButton }) => powerButton).length,
     ).toBeLessThanOrEqual(25);
   });
-  it('include one on the large hexagon that selects the next group on touch screens', () => {
+  it('on touch screens include the large hexagon, which selects the next group', () => {
     const { hitTargets } = layoutOf([390, 508], 2, 2);
     expect(hitTargets.filter(({ entity }) => entity.kind === 'group').map(({ id }) => id)).toEqual([
       '1',

@@ -35,7 +35,7 @@ describe('a transition between two diagrams', () => {
     return box(Math.round(scale * x + dx), Math.round(scale * y + dy), Math.round(scale * w));
   };
 
-  it('starts with each entity at its old position and ends with it at its new one', () => {
+  it('moves each entity from its old position to its new position', () => {
     expect(at(0, 'B1')).toEqual(groupFrame.boxes['B1']);
     expect(at(1, 'B1')).toEqual(nodeFrame.boxes['B1']);
     expect(at(1, 'group')).toEqual(nodeFrame.boxes['group']);

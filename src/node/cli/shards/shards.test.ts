@@ -220,7 +220,7 @@ describe('the CLI process', () => {
   }, 120_000);
 });
 
-describe('a cluster recipe in the docs', () => {
+describe('a recipe in the docs for running shards on a compute cluster', () => {
   /**
    * Reads a recipe and scales it down to four seeds and two shards, with results in the working
    * directory.

@@ -54,9 +54,12 @@ describe.each(['W', 'R1'])('the vCPUs of %s', (target) => {
     return (replies.at(-1)?.atUs ?? 0) - (replies[0]?.atUs ?? 0);
   };
 
-  it.each([1, 2])('each serve 600,000 / 32 reads per second with a vCPU count of %i', (vcpus) => {
-    expect(640e6 / tookUs(vcpus) / vcpus / (600_000 / 32)).toBeCloseTo(1, 1);
-  });
+  it.each([1, 2])(
+    'each serve 1/32 of the published 600,000 reads per second (vCPU count: %i)',
+    (vcpus) => {
+      expect(640e6 / tookUs(vcpus) / vcpus / (600_000 / 32)).toBeCloseTo(1, 1);
+    },
+  );
 
   it('are unlimited in engine version 4', () => {
     expect(tookUs(1, 4)).toBe(tookUs(32, 4));

@@ -200,13 +200,13 @@ describe.each([
 ])('a record from the old writer %s', (_, waitsForDisk) => {
   const orders = arrivalOrders();
 
-  it('is lost in 22 of 216 orders when the epoch is raised after the read', () => {
+  it('is lost in 22 of 216 arrival orders when the epoch is raised after the recovery read', () => {
     const all = orders.map((order) => runRecovery(order, OLD_EPOCHS, waitsForDisk));
     expect(all).toHaveLength(216);
     expect(all.filter(({ lost }) => lost)).toHaveLength(22);
   });
 
-  it('is never lost when the read carries the new epoch, which leaves 64 distinct outcomes', () => {
+  it('is never lost when the recovery read carries the new epoch, under all 64 combinations of acks', () => {
     const all = orders.map((order) => runRecovery(order, NEW_EPOCHS, waitsForDisk));
     expect(all.filter(({ lost }) => lost)).toEqual([]);
     expect(new Set(all.map(({ acks }) => acks)).size).toBe(64);
@@ -266,7 +266,7 @@ describe('the durability rule combined with the recovery rule', () => {
   ] as const;
   const masks = fc.array(fc.nat(63), { minLength: 1, maxLength: 6 });
 
-  it.each(RULES)('durability by %s with recovery by %s is safe: %s', (pgclRule, rule, safe) => {
+  it.each(RULES)('PGCL rule %s with recovery rule %s: safe is %s', (pgclRule, rule, safe) => {
     const cases = fc.sample(masks, { numRuns: 4_000, seed: 1 });
     const unsafeCount = cases
       .map((each) => countUnsafeQuorums(each, pgclRule, rule))
@@ -274,7 +274,7 @@ describe('the durability rule combined with the recovery rule', () => {
     expect(unsafeCount === 0).toBe(safe);
   });
 
-  it('can lose data under the unsafe pair with only two records whose write quorums share two segments', () => {
+  it('loses data with perRecord and max-scl, given just two records whose write quorums share two segments', () => {
     expect(countUnsafeQuorums([0b001111, 0b111100], 'perRecord', 'max-scl')).toBeGreaterThan(0);
     expect(countUnsafeQuorums([0b001111, 0b111100], 'perRecord', 'union')).toBe(0);
   });

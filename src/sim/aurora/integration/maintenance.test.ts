@@ -331,7 +331,7 @@ describe('background work', () => {
         expect(cluster.segment(`0/${slot}`).stepCounts[step]).toBeGreaterThan(0);
   });
 
-  it('that throttles one node barely affects commit latency', () => {
+  it('barely affects commit latency when it throttles one node', () => {
     const medianCommitLatency = (cluster: TestCluster): number => {
       const waits = cluster.notesOf('commit-returned').map(({ waitedUs }) => waitedUs);
       return waits.toSorted((a, b) => a - b)[Math.floor(waits.length / 2)] ?? 0;

@@ -79,7 +79,7 @@ describe('a replica that missed part of the redo stream', () => {
     expect(isCurrent(cluster)).toBe(true);
   });
 
-  it('for longer than the lag limit no longer has the stream buffered for it by the writer', () => {
+  it('for longer than the lag limit is dropped from the writer’s resend buffer', () => {
     const cluster = withPartitionedReplica(200, 20_000, [], { replicaBehindUs: seconds(2) });
     cluster.runTo(2_000);
     expect(cluster.writer.streamParts.length).toBeGreaterThan(100);
@@ -87,7 +87,7 @@ describe('a replica that missed part of the redo stream', () => {
     expect(cluster.writer.streamParts.length).toBeLessThan(50);
   });
 
-  it('needs only a small buffer on the writer while all replicas are up to date', () => {
+  it('relies on the writer’s resend buffer, which stays small while all replicas are up to date', () => {
     const cluster = new TestCluster(testConfig({ replicas: 2, workload: LOAD }));
     cluster.runTo(5_000);
     expect(cluster.writer.streamParts.length).toBeLessThan(60);
@@ -118,7 +118,7 @@ describe('a transaction on a replica that was partitioned from the writer', () =
     expect(snapshots.checkedInReusedView).toBe(1);
   });
 
-  it('fails with an error if the partition outlasts the replica’s read point', () => {
+  it('fails with an error if the partition lasts until the writer releases the replica’s read point', () => {
     const cluster = withPartitionedReplica(200, 6_000, reading);
     const problems = collectProblems(cluster);
     cluster.runTo(5_000);

@@ -216,7 +216,7 @@ describe('a membership change recorded by a write quorum of both member sets', (
 });
 
 describe('counting a read quorum before hydration', () => {
-  it('makes 10 of 450 pairs of old write sets and read sets disjoint if the new member is empty', () => {
+  it('leaves 10 of 450 pairs of an old write set and a new read set without overlap if the new member is empty', () => {
     const write = writeQuorumOf(initialMembershipOf('4/6'));
     const early = readQuorumOf(withReplacement(initialMembershipOf('4/6'), 'f', '0/g@C3', true));
     expect(minimalQuorumSets(write).length * minimalQuorumSets(early).length).toBe(450);
@@ -227,7 +227,7 @@ describe('counting a read quorum before hydration', () => {
     expect(disjointQuorumPairs(write, late)).toEqual([]);
   });
 
-  it('makes 6 of 90 pairs of old write sets and 2/4 read sets disjoint, but none with 3/4 reads', () => {
+  it('leaves 6 of 90 pairs of an old write set and a 2/4 read set without overlap, but none with 3/4 read sets', () => {
     const write = writeQuorumOf(initialMembershipOf('4/6'));
     const survivors = readQuorumOf(
       completeModelChange(beginModelChange(initialMembershipOf('4/6'), '3/4', ZONE_C_SLOTS)),
@@ -294,7 +294,7 @@ describe('full and tail segments', () => {
     }
   });
 
-  it('keep a read quorum in 19 of the 20 three-segment failures, and a write quorum in one', () => {
+  it('keep a read quorum after 19 of the 20 possible three-segment failures, and a write quorum after only one of them', () => {
     const readable = tripleFailures.filter((lost) => survivesLoss(readQuorumOf(membership), lost));
     const writable = tripleFailures.filter((lost) => survivesLoss(writeQuorumOf(membership), lost));
     expect([tripleFailures.length, readable.length]).toEqual([20, 19]);

@@ -75,7 +75,7 @@ describe('recovery from the state of Figure 3', () => {
     expect(countRecoveredVcls('max-scl')).toEqual({ 103: 80, 104: 64, 106: 96, 107: 160 });
   });
 
-  it('never finds a VCL below the one acknowledged under the corresponding PGCL rule', () => {
+  it('never finds a VCL below the one that the old writer reached under the matching PGCL rule', () => {
     expect(Math.min(...Object.keys(countRecoveredVcls('union')).map(Number))).toBe(104);
     expect(Math.min(...Object.keys(countRecoveredVcls('max-scl')).map(Number))).toBe(103);
   });

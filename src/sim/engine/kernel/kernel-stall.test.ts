@@ -44,7 +44,7 @@ describe('an endless loop inside one event', () => {
     expect(stallOf(kernel).at).toEqual(first.at);
   });
 
-  it('still lets an earlier intervention run', () => {
+  it('does not block an intervention that is scheduled before the looping event', () => {
     const kernel = createScriptedKernel(loopsOnTimer);
     stallOf(kernel);
     kernel.reschedule([toyAct(2, 0, 'KILL', 'it')]);

@@ -199,7 +199,7 @@ describe('simulated time', () => {
     expect(runEvents(kernel, 1)[0]).toMatchObject({ timeUs: 10, n: 1, count: 2 });
   });
 
-  it("is compared with the next event's exact position by hasEventBy", () => {
+  it('and the order within a microsecond both determine the result of hasEventBy', () => {
     const kernel = createScriptedKernel(
       respondByType({ GO: [armTimerA(10), arm('b', 10, { type: 'B' })] }),
     );

@@ -51,7 +51,7 @@ export interface Puzzle {
   readonly rules: readonly PuzzleRule[];
   /** Three hints, each more revealing than the last. */
   readonly hints: readonly [string, string, string];
-  /** One valid solution: acts with their times in milliseconds. */
+  /** One valid solution, as a list of `Act`s, each with its time in milliseconds. */
   readonly solution: TimedActs;
   /**
    * Plausible attempts that fail. `violates` is the id of the rule that an attempt breaks, or null

@@ -57,8 +57,9 @@ export function zonePowerClickAction(view: ClusterView, zone: ZoneView): ClickAc
 }
 
 /**
- * Returns the action for a click on a node, an instance or an Availability Zone, in any picture. A
- * click kills a running target, restarts one that is down, and reconnects one that is partitioned.
+ * Returns the action for a click on the power control of a node, an instance or an Availability
+ * Zone. A click kills a running target, restarts one that is down, and reconnects one that is
+ * partitioned.
  */
 export function clickActionFor(view: ClusterView, id: string): ClickAction {
   const zone = findZoneView(view, id);

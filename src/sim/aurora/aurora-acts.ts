@@ -50,10 +50,10 @@ export function applyAct(
   act: Act,
   actorExists: (actor: ActorId) => boolean,
 ): InterventionResult<AuroraSystem> {
-  const reaction = applyActDirectly(network, act, actorExists);
+  const result = applyActDirectly(network, act, actorExists);
   return engineHasRule(network.cluster.config.engine, 'no instance in a failed zone')
-    ? withZoneOutages(network, act, reaction)
-    : reaction;
+    ? withZoneOutages(network, act, result)
+    : result;
 }
 
 function applyActDirectly(
@@ -63,9 +63,9 @@ function applyActDirectly(
 ): InterventionResult<AuroraSystem> {
   switch (act.op) {
     case 'crash':
-      return reactionWithPosts(network, [{ to: act.target, message: signal('CRASH') }]);
+      return resultWithMessages(network, [{ to: act.target, message: signal('CRASH') }]);
     case 'restore':
-      return reactionWithPosts(clearHostFaults(network, [act.target]), [
+      return resultWithMessages(clearHostFaults(network, [act.target]), [
         { to: act.target, message: signal('RESTORE') },
       ]);
     case 'crash-zone':
@@ -75,13 +75,13 @@ function applyActDirectly(
     case 'slow': {
       const slow = (act.on ? withItem : withoutItem)(network.slow, act.target);
       const message = signal(act.on ? 'SLOW' : 'NORMAL');
-      return reactionWithPosts({ ...network, slow }, [{ to: act.target, message }]);
+      return resultWithMessages({ ...network, slow }, [{ to: act.target, message }]);
     }
     case 'isolate': {
       const next = act.on
         ? { ...network, isolated: withItem(network.isolated, act.target) }
         : reconnectHosts(network, [act.target]);
-      return reactionWithPosts(next, [
+      return resultWithMessages(next, [
         { to: act.target, message: signal(act.on ? 'ISOLATE' : 'CONNECT') },
       ]);
     }
@@ -89,15 +89,15 @@ function applyActDirectly(
       return applyZoneIsolation(network, act, actorExists);
     case 'drop-next': {
       const dropNext = withItem(network.dropNext, act.target);
-      return reactionWithNote({ ...network, dropNext }, { type: 'drop-armed', target: act.target });
+      return resultWithNote({ ...network, dropNext }, { type: 'drop-armed', target: act.target });
     }
     case 'loss':
-      return reactionWithNote(
+      return resultWithNote(
         { ...network, lossPpm: act.ppm },
         { type: 'loss-rate', ppm: act.ppm },
       );
     case 'duplicate':
-      return reactionWithNote(
+      return resultWithNote(
         { ...network, duplicatePpm: act.ppm },
         { type: 'duplicate-rate', ppm: act.ppm },
       );
@@ -107,16 +107,16 @@ function applyActDirectly(
     case 'write':
     case 'read':
     case 'workload':
-      return reactionWithPosts(network, [workloadMessage(act)]);
+      return resultWithMessages(network, [workloadMessage(act)]);
     case 'lose': {
       const lost: HostLostMessage = { type: 'HOST_LOST', host: act.target };
-      return reactionWithPosts(network, [
+      return resultWithMessages(network, [
         commandMessage(network, act),
         { to: CONTROL_PLANE_ID, message: lost },
       ]);
     }
     default:
-      return reactionWithPosts(network, [commandMessage(network, act)]);
+      return resultWithMessages(network, [commandMessage(network, act)]);
   }
 }
 
@@ -197,7 +197,7 @@ function applyPartition(
   const others = network.blocked.filter((pair) => !isAffected(pair));
   const blockedPairs = from.flatMap((one) => to.map((other) => ({ from: one, to: other })));
   const note: AuroraNote = { type: 'partition', from, to, state: on ? 'cut' : 'mended' };
-  return reactionWithNote(
+  return resultWithNote(
     { ...network, blocked: on ? [...others, ...blockedPairs] : others },
     note,
   );
@@ -212,7 +212,7 @@ function applyZoneIsolation(
   const all = nodesInZone(network, az, actorExists);
   const isolated = [...new Set([...network.isolated, ...all, az])];
   const message = signal(on ? 'ISOLATE' : 'CONNECT');
-  return reactionWithPosts(
+  return resultWithMessages(
     on ? { ...network, isolated } : reconnectHosts(network, all),
     all.map((to) => ({ to, message })),
   );
@@ -249,7 +249,7 @@ function clearHostFaults(network: NetworkState, hosts: readonly ActorId[]): Netw
   return reconnectHosts({ ...network, slow }, hosts);
 }
 
-const reactionWithPosts = (
+const resultWithMessages = (
   network: NetworkState,
   messages: readonly ExternalMessage[],
 ): InterventionResult<AuroraSystem> => ({
@@ -258,7 +258,7 @@ const reactionWithPosts = (
   notes: [],
 });
 
-const reactionWithNote = (
+const resultWithNote = (
   network: NetworkState,
   note: AuroraNote,
 ): InterventionResult<AuroraSystem> => ({

@@ -11,8 +11,8 @@ type StatusIcon =
   | 'cross'
   | 'ban'
   | 'wrench'
-  // A circular arrow, for a component that is starting or catching up. The name is part of
-  // the IDs of display items.
+  // A circular arrow, for a component that is starting or catching up. Do not rename it: the
+  // console API's `displayList()` returns it as part of an item's ID.
   | 'catching'
   | 'unlink'
   | 'hourglass'

@@ -44,7 +44,7 @@ function knownLsns(group: GroupView): readonly Lsn[] {
  * Returns the highest LSN that has reached a write quorum and that every reachable, complete
  * segment holds.
  */
-export function groupSettledLsn(view: ClusterView, { pgcl, segments }: GroupView): Lsn {
+export function fullyReplicatedLsn(view: ClusterView, { pgcl, segments }: GroupView): Lsn {
   const reachable = segments.filter(({ state, host }) => {
     const node = findHostView(view, host);
     return state === 'complete' && node !== undefined && isNodeReachable(node);

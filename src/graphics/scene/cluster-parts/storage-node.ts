@@ -25,7 +25,7 @@ import { drawPowerButton, drawPowerButtonHighlight } from './power.ts';
 import { drawSegmentBadge } from './segment-badge.ts';
 import {
   drawSegmentTrack,
-  groupSettledLsn,
+  fullyReplicatedLsn,
   recentGroupLsns,
   segmentTrackRect,
 } from './segment-track.ts';
@@ -45,7 +45,7 @@ export interface NodeDrawContext {
 }
 
 interface GroupLogState {
-  /** Records up to this LSN are not highlighted. See `groupSettledLsn`. */
+  /** Records up to this LSN are not highlighted. See `fullyReplicatedLsn`. */
   readonly settledLsn: Lsn;
   /** A cache key that changes when the displayed LSNs or the settled LSN change. */
   readonly key: string;
@@ -65,7 +65,7 @@ export const createNodeDrawContext = (
   segments: new Map(view.groups.flatMap((g) => g.segments).map((s) => [s.id, s] as const)),
   logStateOf: memoizeByGroup((group) => {
     // With no writer running, no record is waiting for an ack, so none is highlighted.
-    const settledLsn = isWriterUp(view) ? groupSettledLsn(view, group) : Number.POSITIVE_INFINITY;
+    const settledLsn = isWriterUp(view) ? fullyReplicatedLsn(view, group) : Number.POSITIVE_INFINITY;
     return { settledLsn, key: `${recentGroupLsns(group, 11).join()} ${settledLsn}` };
   }),
 });

@@ -92,10 +92,7 @@ function applyActDirectly(
       return resultWithNote({ ...network, dropNext }, { type: 'drop-armed', target: act.target });
     }
     case 'loss':
-      return resultWithNote(
-        { ...network, lossPpm: act.ppm },
-        { type: 'loss-rate', ppm: act.ppm },
-      );
+      return resultWithNote({ ...network, lossPpm: act.ppm }, { type: 'loss-rate', ppm: act.ppm });
     case 'duplicate':
       return resultWithNote(
         { ...network, duplicatePpm: act.ppm },
@@ -197,10 +194,7 @@ function applyPartition(
   const others = network.blocked.filter((pair) => !isAffected(pair));
   const blockedPairs = from.flatMap((one) => to.map((other) => ({ from: one, to: other })));
   const note: AuroraNote = { type: 'partition', from, to, state: on ? 'cut' : 'mended' };
-  return resultWithNote(
-    { ...network, blocked: on ? [...others, ...blockedPairs] : others },
-    note,
-  );
+  return resultWithNote({ ...network, blocked: on ? [...others, ...blockedPairs] : others }, note);
 }
 
 /** Partitions a whole Availability Zone from the network, or reconnects it. */

@@ -65,7 +65,9 @@ export const createNodeDrawContext = (
   segments: new Map(view.groups.flatMap((g) => g.segments).map((s) => [s.id, s] as const)),
   logStateOf: memoizeByGroup((group) => {
     // With no writer running, no record is waiting for an ack, so none is highlighted.
-    const settledLsn = isWriterUp(view) ? fullyReplicatedLsn(view, group) : Number.POSITIVE_INFINITY;
+    const settledLsn = isWriterUp(view)
+      ? fullyReplicatedLsn(view, group)
+      : Number.POSITIVE_INFINITY;
     return { settledLsn, key: `${recentGroupLsns(group, 11).join()} ${settledLsn}` };
   }),
 });

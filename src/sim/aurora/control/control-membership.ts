@@ -20,8 +20,8 @@ import { hasMutation } from '../settings/mutations.ts';
 import { findSlotAssignment, type Membership, membersOf } from '../volume/membership.ts';
 import type { GroupId } from '../volume/record.ts';
 import { parseSegmentId, type SegmentId } from '../volume/topology.ts';
-import { advanceCandidateSearch } from './control-candidates.ts';
 import { advanceQuorumChangeIfPending } from './control-geometry.ts';
+import { advanceCandidateSearch } from './control-repair-hosts.ts';
 import type { ControlPlaneState } from './control-state.ts';
 import { checkEpochRecorded, nextMembershipStep } from './control-steps.ts';
 import {

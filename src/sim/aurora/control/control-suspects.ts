@@ -22,9 +22,9 @@ import {
   parseSegmentId,
   type SegmentId,
 } from '../volume/topology.ts';
-import { advanceCandidateSearch } from './control-candidates.ts';
 import { forgetLostHost, removeHostFromGrowth } from './control-geometry.ts';
 import { currentSegmentsOnHost } from './control-hosts.ts';
+import { advanceCandidateSearch } from './control-repair-hosts.ts';
 import type { ControlPlaneState } from './control-state.ts';
 import {
   currentMembership,

@@ -16,6 +16,22 @@ const caption = (page: Page) => page.locator('#headline');
 const nodeButton = (page: Page, name: string) =>
   page.getByRole('button', { name: new RegExp(`^(Kill|Restart|Reconnect) ${name}$`) });
 
+/**
+ * Asserts that the caption names the statement that the writer has just received. The workload
+ * mixes kinds of statement, so the kind depends on how long the run has played.
+ */
+async function expectCaptionOfLatestStatement(page: Page): Promise<void> {
+  await expect(caption(page)).toHaveText(/^A client sends /);
+  await waitUntilSettled(page);
+  const notes = await page.evaluate(() => {
+    const { events, position } = window.redoscope!;
+    return events({ type: 'statement', to: position() }).at(-1)!.notes;
+  });
+  const [verb] = String(notes.find(({ type }) => type === 'statement')!['text']).split(' ');
+  const article = verb === 'DELETE' ? 'a' : 'an';
+  await expect(caption(page)).toHaveText(`A client sends ${article} ${verb} to the writer.`);
+}
+
 test('the first screen labels its picture and stays within 14 controls and 70 words', async ({
   page,
 }) => {
@@ -88,7 +104,7 @@ test('with the mouse, writes continue with five nodes, stop with three, and resu
   await nodeButton(page, 'C1').click();
   await expect(caption(page)).toHaveText('All six nodes are up again.');
   await page.getByRole('button', { name: 'Step through a write' }).click();
-  await expect(caption(page)).toHaveText('A client sends an UPDATE to the writer.');
+  await expectCaptionOfLatestStatement(page);
 });
 
 test('killing a node while paused takes effect immediately', async ({ page }) => {
@@ -340,7 +356,7 @@ test('has no accessibility violations, initially or while stepping', async ({ pa
   await page.evaluate(() => window.redoscope!.ready);
   await expectAccessibleInBothThemes(page);
   await page.getByRole('button', { name: 'Step' }).click();
-  await expect(caption(page)).toHaveText('A client sends an UPDATE to the writer.');
+  await expectCaptionOfLatestStatement(page);
   await expectAccessibleInBothThemes(page);
 });
 

@@ -14,11 +14,11 @@ const summarize = ({
   gaps,
 }: TimelineData) => ({
   commits: [...commits.times],
-  beats: [...keyEvents.times],
+  keyEvents: [...keyEvents.times],
   levels: availability.map(({ fromUs, writes, reads }) => `${fromUs} ${writes} ${reads}`),
-  stretches: incidents,
+  incidents,
   epochs,
-  unread: gaps,
+  gaps,
 });
 
 it('keeps the data before a fork and rereads the rest', async () => {
@@ -27,14 +27,14 @@ it('keeps the data before a fork and rereads the rest', async () => {
   player.seek(positionAt(millis(5)));
   player.intervene({ op: 'crash-zone', az: 'C' });
   player.seek(positionAt(millis(40)));
-  expect(summarize(timelineFeed.data()!).stretches.length).toBeGreaterThan(3);
+  expect(summarize(timelineFeed.data()!).incidents.length).toBeGreaterThan(3);
   player.seek(positionAt(millis(20)));
   player.intervene({ op: 'crash', target: 'B2' });
   player.seek(positionAt(millis(60)));
   const incremental = summarize(timelineFeed.data()!);
   expect(incremental).toEqual(summarize(new TimelineDataReader().readToEdge(player)));
-  expect(incremental.levels.at(-1)).toMatch(/waits yes$/);
-  expect(incremental.stretches).toContainEqual({
+  expect(incremental.levels.at(-1)).toMatch(/blocked available$/);
+  expect(incremental.incidents).toContainEqual({
     kind: 'machine',
     id: 'B2',
     toUs: null,
@@ -42,7 +42,7 @@ it('keeps the data before a fork and rereads the rest', async () => {
   });
 
   player.undo(2);
-  expect(summarize(timelineFeed.data()!).stretches).toEqual([]);
+  expect(summarize(timelineFeed.data()!).incidents).toEqual([]);
 });
 
 it('reads a long seek as it progresses, and reports a gap for events it missed', async () => {
@@ -55,7 +55,7 @@ it('reads a long seek as it progresses, and reports a gap for events it missed',
   while (player.seekProgress()) frames.advance(16);
   frames.costMs = 0;
   expect(player.cachedRange().from).toBeGreaterThan(1);
-  expect(summarize(app.timelineFeed.data()!).unread).toEqual([]);
+  expect(summarize(app.timelineFeed.data()!).gaps).toEqual([]);
   expect(summarize(app.timelineFeed.data()!).commits.length).toBeGreaterThan(500);
 
   const lateReader = new TimelineDataReader();
@@ -69,5 +69,5 @@ it('reads a long seek as it progresses, and reports a gap for events it missed',
   while (player.seekProgress()) frames.advance(16);
   player.intervene({ op: 'crash-zone', az: 'C' });
   player.seek(positionAt(1_010_000));
-  expect(summarize(lateReader.readToEdge(player)).levels.at(-1)).toMatch(/waits yes$/);
+  expect(summarize(lateReader.readToEdge(player)).levels.at(-1)).toMatch(/blocked available$/);
 });

@@ -216,7 +216,7 @@ describe('ALTER SYSTEM SIMULATE', () => {
     cluster.runTo(5_000);
     expect(replyTimesMs[2]).toBeGreaterThan(2_000);
     expect(computeAvailability(status, testConfig())).toMatchObject({
-      writes: 'yes',
+      writes: 'available',
       worst: null,
     });
   });

@@ -147,6 +147,7 @@ it.each([
   LOAD_ALL,
   'src/scenario/acts/acts.ts',
   'src/scenario/presets.ts',
+  'src/web/landing/stepping/stepping.ts',
   'src/web/workbench/start.ts',
 ])(`%s imports ${LOAD_ACTIONS}`, (path) => {
   expect(importClosure(path).has(LOAD_ACTIONS)).toBe(true);
@@ -161,7 +162,6 @@ it('the landing page scenario runs and handles faults with no lazy module loaded
       { at: at(20), act: { op: 'crash', target: 'B1' } },
       { at: at(40), act: { op: 'write', count: 20 } },
       { at: at(60), act: { op: 'crash-zone', az: 'A' } },
-      { at: at(80), act: { op: 'read', target: 'R1' } },
       { at: at(200), act: { op: 'restore-zone', az: 'A' } },
       { at: at(300), act: { op: 'crash', target: 'W' } },
     ];

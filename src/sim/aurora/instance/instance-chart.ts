@@ -73,7 +73,7 @@ import {
 } from '../recovery/recovery-truncate.ts';
 import { newReplica, type ReplicaInput } from '../replica/replica.ts';
 import { lazyReplicaForwarding } from '../replica/replica-forwarding.ts';
-import * as replica from '../replica/replica-sessions.ts';
+import { lazyReplicaQueries } from '../replica/replica-queries.ts';
 import {
   onAttachResponse,
   onRedoStream,
@@ -240,6 +240,12 @@ const RUNNING_TRANSITIONS = {
   CRASH: { target: 'down', actions: ruleAction(withPatchHandling(crashInstance)) },
 } as const;
 
+/** Wrappers for the rules that run queries on a replica, which are loaded lazily. */
+const onReplicaQuery = lazyReplicaQueries.forward('onReplicaQuery');
+const resumeReplicaStatement = lazyReplicaQueries.forward('resumeReplicaStatement');
+const onReplicaPageResponse = lazyReplicaQueries.forward('onReplicaPageResponse');
+const retryReplicaPageRead = lazyReplicaQueries.forward('retryReplicaPageRead');
+
 /** Wrappers for the write forwarding rules, which are loaded lazily. */
 const onForwardRequest = asWriterRule<Delivery<ForwardRequest>>((...args) =>
   lazyWriterForwarding.module.onForwardRequest(...args),
@@ -398,23 +404,21 @@ const FOLLOWING_STATE = {
     QUERY: {
       actions: ruleAction(
         withQuit(
-          asReplicaRule(
-            withConnectionCheck(withSystemStatements(asReplicaRule(replica.onReplicaQuery))),
-          ),
+          asReplicaRule(withConnectionCheck(withSystemStatements(asReplicaRule(onReplicaQuery)))),
         ),
       ),
     },
-    RUN: { actions: ruleAction(asReplicaRule(replica.resumeReplicaStatement)) },
-    PAGE: { actions: ruleAction(asReplicaRule(replica.onReplicaPageResponse)) },
+    RUN: { actions: ruleAction(asReplicaRule(resumeReplicaStatement)) },
+    PAGE: { actions: ruleAction(asReplicaRule(onReplicaPageResponse)) },
     READ_REFUSED: [
       {
         guard: isBelowFloor,
         target: 'attaching',
         actions: ruleAction(asReplicaRule(interruptReadsAndReattach)),
       },
-      { actions: ruleAction(asReplicaRule(replica.retryReplicaPageRead)) },
+      { actions: ruleAction(asReplicaRule(retryReplicaPageRead)) },
     ],
-    OVERDUE: { actions: ruleAction(asReplicaRule(replica.retryReplicaPageRead)) },
+    OVERDUE: { actions: ruleAction(asReplicaRule(retryReplicaPageRead)) },
     FEEDBACK_DUE: { actions: ruleAction(asReplicaRule(sendReplicaFeedback)) },
     FORWARDED: { actions: ruleAction(onForwardResponse) },
     FORWARD_DUE: { actions: ruleAction(resumeHeldStatement) },

@@ -8,7 +8,7 @@ import type {
 import type { EndpointMessage } from '../messages/recovery-messages.ts';
 import { note } from '../notes/note.ts';
 import type { Replica } from '../replica/replica.ts';
-import { abortReplicaTransactions, failRunningStatements } from '../replica/replica-sessions.ts';
+import { abortReplicaTransactions, failRunningStatements } from '../replica/replica-abort.ts';
 import { requestStreamAttach } from '../replica/replica-stream.ts';
 import { scheduleHeartbeat } from './heartbeat.ts';
 import type { Instance } from './instance.ts';

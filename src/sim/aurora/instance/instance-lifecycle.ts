@@ -23,7 +23,7 @@ import type {
 import { replyWithDisconnect, replyWithRefusal } from '../messages/reply.ts';
 import { note } from '../notes/note.ts';
 import { newReplica, type Replica, type ReplicaSession } from '../replica/replica.ts';
-import { abortReplicaTransactions } from '../replica/replica-sessions.ts';
+import { abortReplicaTransactions } from '../replica/replica-abort.ts';
 import { requestStreamAttach } from '../replica/replica-stream.ts';
 import { newReplicaSession } from '../replica/replica-transactions.ts';
 import { CONTROL_PLANE_ID } from '../volume/topology.ts';

@@ -21,7 +21,7 @@ import type {
 import { note } from '../notes/note.ts';
 import { sendRecoveryReads } from '../recovery/recovery-poll.ts';
 import type { Replica } from '../replica/replica.ts';
-import { abortReplicaTransactions } from '../replica/replica-sessions.ts';
+import { abortReplicaTransactions } from '../replica/replica-abort.ts';
 import { CONTROL_PLANE_ID } from '../volume/topology.ts';
 import { newRecoveryState, RECOVERY_RETRY_US, requireRecoveryState } from '../writer/recovery.ts';
 import type { WarmCachePoints } from '../writer/recovery-state.ts';

@@ -4,7 +4,7 @@ import { type Delivery, disarm, type Effect, type RuleResult } from '../../engin
 import type { FallenBehindMessage, StreamResumedMessage } from '../messages/messages.ts';
 import { note } from '../notes/note.ts';
 import { cloneReplica, type Replica } from '../replica/replica.ts';
-import { abortReplicaTransactions } from '../replica/replica-sessions.ts';
+import { abortReplicaTransactions } from '../replica/replica-abort.ts';
 import { replayMissedStream } from '../replica/replica-stream.ts';
 import { abortSessionTransaction } from '../replica/replica-transactions.ts';
 import type { Instance } from './instance.ts';

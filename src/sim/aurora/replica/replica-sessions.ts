@@ -24,7 +24,6 @@ import {
   smoothLatency,
   timedOutSegments,
 } from '../access/page-fetch.ts';
-import { statusQueryTimerName } from '../access/status-query.ts';
 import { reserveVcpu } from '../access/vcpus.ts';
 import type { QueryMessage, ReadPageResponse, ReadRefusedMessage } from '../messages/messages.ts';
 import {
@@ -46,10 +45,10 @@ import {
   type ReplicaPageRead,
   type ReplicaSession,
 } from './replica.ts';
+import { failStatement } from './replica-abort.ts';
 import { lazyReplicaForwarding } from './replica-forwarding.ts';
 import { trackOpenedTable } from './replica-tables.ts';
 import {
-  abortSessionTransaction,
   assignReadView,
   executeTransactionControl,
   LOST_TRANSACTION_ERROR,
@@ -207,19 +206,6 @@ function stepSelect(
   }
 }
 
-function failStatement(
-  replica: Replica,
-  session: SessionId,
-  problem: string,
-  effects: Effect[],
-): Replica {
-  effects.push(
-    note({ type: 'statement-failed', instance: replica.id, session, problem }),
-    replyWithError(session, problem),
-  );
-  return replica;
-}
-
 /**
  * Reads an uncached page from storage as of the replica's VDL, or joins a read of that page that is
  * already in flight.
@@ -374,35 +360,4 @@ function updateLatencyEstimate(
   );
   next.groups = replica.groups.with(id, { ...group, latencyUs });
   return next;
-}
-
-/** Aborts all transactions and fails all running statements with `problem`. */
-export function abortReplicaTransactions(replica: Replica, problem: string): RuleResult<Replica> {
-  const [interrupted, effects] = failRunningStatements(replica, problem);
-  const next = cloneReplica(interrupted);
-  next.sessions = interrupted.sessions.map(abortSessionTransaction);
-  return [
-    next,
-    next.forwardingSessions.length > 0
-      ? [...effects, ...lazyReplicaForwarding.module.abortAllForwarding(next)]
-      : effects,
-  ];
-}
-
-/** Fails all running statements with `problem`, but leaves transactions open. */
-export function failRunningStatements(replica: Replica, problem: string): RuleResult<Replica> {
-  const effects: Effect[] = [];
-  for (const { id, work } of replica.sessions)
-    if (work !== null) failStatement(replica, id, problem, effects);
-  for (const { session } of replica.statusQueries) {
-    effects.push(disarm(statusQueryTimerName(session)));
-    failStatement(replica, session, problem, effects);
-  }
-  const next = cloneReplica(replica);
-  next.statusQueries = [];
-  next.sessions = replica.sessions.map((session) =>
-    session.work === null ? session : { ...session, work: null },
-  );
-  next.reads = [];
-  return [next, effects];
 }

@@ -8,6 +8,8 @@
  * landing page.
  */
 
+// Stepping through a read sends a query to the replica, whose rules are loaded lazily.
+import '../../../scenario/acts/load-rules.ts';
 import type { RunPlayer } from '../../../app/run/run-player.ts';
 import type { LifecycleTracker } from '../../../app/selectors/lifecycle-tracker.ts';
 import { drawPage } from '../../../graphics/scene/landing/page.ts';

@@ -1,0 +1,52 @@
+import type { SessionId } from '../../database/ids.ts';
+import { disarm, type Effect, type RuleResult } from '../../engine/effect.ts';
+import { statusQueryTimerName } from '../access/status-query.ts';
+import { replyWithError } from '../messages/reply.ts';
+import { note } from '../notes/note.ts';
+import { cloneReplica, type Replica } from './replica.ts';
+import { lazyReplicaForwarding } from './replica-forwarding.ts';
+import { abortSessionTransaction } from './replica-transactions.ts';
+
+export function failStatement(
+  replica: Replica,
+  session: SessionId,
+  problem: string,
+  effects: Effect[],
+): Replica {
+  effects.push(
+    note({ type: 'statement-failed', instance: replica.id, session, problem }),
+    replyWithError(session, problem),
+  );
+  return replica;
+}
+
+/** Aborts all transactions and fails all running statements with `problem`. */
+export function abortReplicaTransactions(replica: Replica, problem: string): RuleResult<Replica> {
+  const [interrupted, effects] = failRunningStatements(replica, problem);
+  const next = cloneReplica(interrupted);
+  next.sessions = interrupted.sessions.map(abortSessionTransaction);
+  return [
+    next,
+    next.forwardingSessions.length > 0
+      ? [...effects, ...lazyReplicaForwarding.module.abortAllForwarding(next)]
+      : effects,
+  ];
+}
+
+/** Fails all running statements with `problem`, but leaves transactions open. */
+export function failRunningStatements(replica: Replica, problem: string): RuleResult<Replica> {
+  const effects: Effect[] = [];
+  for (const { id, work } of replica.sessions)
+    if (work !== null) failStatement(replica, id, problem, effects);
+  for (const { session } of replica.statusQueries) {
+    effects.push(disarm(statusQueryTimerName(session)));
+    failStatement(replica, session, problem, effects);
+  }
+  const next = cloneReplica(replica);
+  next.statusQueries = [];
+  next.sessions = replica.sessions.map((session) =>
+    session.work === null ? session : { ...session, work: null },
+  );
+  next.reads = [];
+  return [next, effects];
+}

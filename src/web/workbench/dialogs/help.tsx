@@ -2,6 +2,7 @@ import type { Command, CommandGroup } from '../../../app/commands/command.ts';
 import { useAppState, usePage } from '../hooks/page.ts';
 import { Dialog } from '../kit/dialog.tsx';
 import styles from './help.module.css';
+import { hasKeys, listedCommands } from './listed-commands.ts';
 import { ReferenceLinks } from './reference-links.tsx';
 
 const GROUPS: readonly (readonly [CommandGroup, heading: string])[] = [
@@ -57,7 +58,7 @@ function ShortcutGroup({ name, commands }: ShortcutGroupProps) {
     <section className={styles['group']}>
       <h3>{name}</h3>
       <dl>
-        {commands.filter(isListed).map((command) => (
+        {listedCommands(commands).map((command) => (
           <div key={command.id}>
             <dt>{command.title()}</dt>
             <dd>
@@ -80,16 +81,8 @@ function ShortcutGroup({ name, commands }: ShortcutGroupProps) {
   );
 }
 
-/** True if the command has a shortcut. Other commands are available through Search. */
-const hasKeys = ({ keys, stageKeys = [], timelineKeys = [] }: Command): boolean =>
-  keys.length + stageKeys.length + timelineKeys.length > 0;
-
 /** Filters out timeline keys that are also stage keys, so that each key is listed once. */
 const isTimelineOnly =
   ({ stageKeys = [] }: Command) =>
   (key: string): boolean =>
     !stageKeys.includes(key);
-
-/** Hides the shortcuts for protection groups that this volume does not have. */
-const isListed = ({ id, enabled }: Command): boolean =>
-  !id.startsWith('focus-group-') || enabled() === true;

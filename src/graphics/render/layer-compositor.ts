@@ -1,11 +1,9 @@
-import type {
-  DirtyLayers,
-  DisplayItem,
-  PaintPatch,
-  Rect,
-  Scene,
-} from '../scene/drawing/display-list.ts';
+import type { DirtyLayers, DisplayItem, Rect, Scene } from '../scene/drawing/display-list.ts';
+import { overlaps } from '../scene/drawing/geometry.ts';
+import { areItemListsEqual } from '../scene/drawing/same-items.ts';
+import type { CameraTransform } from './camera.ts';
 import { type CanvasContext, paintItems } from './canvas-painter.ts';
+import { changedItems, coveringRegions, itemBounds } from './damage.ts';
 import { createSpriteCache } from './sprites.ts';
 
 /** A canvas and its 2D context. */
@@ -34,16 +32,17 @@ export function resizeCanvasBuffer(
   return true;
 }
 
-/** Copies one buffer onto another without scaling. */
-function blit(from: CanvasBuffer, { context }: CanvasBuffer): void {
+/** Copies a rectangle of pixels from one buffer to the same place in another. */
+function blit(from: CanvasBuffer, { context }: CanvasBuffer, { x, y, w, h }: Rect): void {
   context.resetTransform();
-  context.drawImage(from.canvas, 0, 0);
+  context.drawImage(from.canvas, x, y, w, h, x, y, w, h);
 }
 
 /**
  * Composites a scene's layers onto one visible canvas. The static layers are cached offscreen, so
- * an animation frame costs one copy plus the `front` layer. Stacked canvases would be slower,
- * because the browser sends each to the display on every frame. A cache is allocated on first use.
+ * an animation frame only copies the regions that the previous `front` layer covered, and paints
+ * the new one. Stacked canvases would be slower, because the browser sends each to the display on
+ * every frame. A cache is allocated on first use.
  */
 export class LayerCompositor {
   readonly #screen: CanvasBuffer;
@@ -54,37 +53,65 @@ export class LayerCompositor {
    */
   readonly #staticCache = createCanvasBuffer(new OffscreenCanvas(1, 1));
   /**
-   * Caches the `ground` layer alone, as the base for patches. It is unused if the scene never has
-   * patches.
+   * Caches the `ground` layer alone, to erase changed actors. It is unused if the `actors` layer
+   * never changes by itself.
    */
   readonly #backgroundCache = createCanvasBuffer(new OffscreenCanvas(1, 1));
-  #isStaticCached = false;
+  /** The `actors` layer in the static cache, or null if that cache is invalid. */
+  #cachedActors: readonly DisplayItem[] | null = null;
+  /** The `front` layer on the screen. */
+  #paintedFront: readonly DisplayItem[] = [];
   #isBackgroundCached = false;
   /** Maps scene coordinates to canvas pixels. */
-  transform = new DOMMatrix();
+  transform: CameraTransform = { k: 1, x: 0, y: 0 };
 
   constructor(screen: CanvasBuffer) {
     this.#screen = screen;
   }
 
-  paint(scene: Scene, { ground, actors, front, patches }: DirtyLayers): void {
-    if (!ground && !actors && !front) return;
-    if (ground) {
-      this.#paintUncached(scene, front);
+  paint(scene: Scene, { ground, actors, front }: DirtyLayers): void {
+    if (ground) this.#paintUncached(scene, front);
+    else if (actors || front) this.#paintFromCache(scene);
+  }
+
+  #paintFromCache(scene: Scene): void {
+    if (this.#cachedActors) {
+      const patched = this.#patchStaticCache(scene, this.#cachedActors);
+      // Any drawing makes the browser send the whole canvas to the display.
+      if (patched.length === 0 && areItemListsEqual(this.#paintedFront, scene.front)) return;
+      for (const region of [...patched, ...coveringRegions(this.#paintedFront)])
+        blit(this.#staticCache, this.#screen, this.#toPixels(region));
     } else {
-      if (actors && patches && this.#isStaticCached) this.#applyPatches(scene, patches);
-      else if (actors || !this.#isStaticCached) this.#updateStaticCache(scene);
-      blit(this.#staticCache, this.#screen);
+      this.#paintBackground(this.#staticCache, scene);
+      this.#paintItems(this.#staticCache, scene.actors);
+      blit(this.#staticCache, this.#screen, this.#wholeCanvas());
     }
-    if (front || !scene.scrollArea) this.#paintItems(this.#screen, scene.front);
+    this.#cachedActors = scene.actors;
+    this.#paintedFront = scene.front;
+    this.#paintItems(this.#screen, scene.front);
+  }
+
+  #wholeCanvas(): Rect {
+    const { width, height } = this.#screen.canvas;
+    return { x: 0, y: 0, w: width, h: height };
   }
 
   /**
-   * Paints the static layers directly to the screen. Caching them would be wasted work, because a
+   * Converts a rectangle from scene coordinates to whole pixels, because old content would show
+   * through a fractional edge.
+   */
+  #toPixels({ x, y, w, h }: Rect): Rect {
+    const { k, x: left, y: top } = this.transform;
+    const { round } = Math;
+    return { x: round(left + x * k), y: round(top + y * k), w: round(w * k), h: round(h * k) };
+  }
+
+  /**
+   * Paints all layers directly to the screen. Caching them would be wasted work, because a
    * moving camera invalidates them on every frame.
    */
   #paintUncached(scene: Scene, isFullRepaint: boolean): void {
-    this.#isStaticCached = false;
+    this.#cachedActors = null;
     this.#isBackgroundCached = false;
     if (scene.scrollArea) {
       // Only the scroll area is painted below, so a full repaint must first paint the background
@@ -97,19 +124,16 @@ export class LayerCompositor {
     this.#paintBackground(this.#screen, scene);
     this.#paintItems(this.#screen, scene.actors);
     this.#screen.context.restore();
+    if (isFullRepaint || !scene.scrollArea) this.#paintItems(this.#screen, scene.front);
   }
 
-  /**
-   * Clips to a rectangle until the caller restores the context. The edges are rounded to whole
-   * pixels, because old content would show through a fractional edge.
-   */
-  #clip({ context }: CanvasBuffer, { x, y, w, h }: Rect): void {
-    const { a: scale, e, f } = this.transform;
-    const [left, top] = [Math.round(e + x * scale), Math.round(f + y * scale)];
+  /** Clips to a rectangle of the scene until the caller restores the context. */
+  #clip({ context }: CanvasBuffer, area: Rect): void {
+    const { x, y, w, h } = this.#toPixels(area);
     context.save();
     context.resetTransform();
     context.beginPath();
-    context.rect(left, top, Math.round(w * scale), Math.round(h * scale));
+    context.rect(x, y, w, h);
     context.clip();
   }
 
@@ -125,7 +149,8 @@ export class LayerCompositor {
   }
 
   #paintItems({ context }: CanvasBuffer, items: readonly DisplayItem[]): void {
-    context.setTransform(this.transform);
+    const { k, x, y } = this.transform;
+    context.setTransform(k, 0, 0, k, x, y);
     paintItems(context, items, this.#sprites);
   }
 
@@ -142,24 +167,23 @@ export class LayerCompositor {
     this.#paintItems(buffer, scene.ground);
   }
 
-  #updateStaticCache(scene: Scene): void {
-    if (this.#isBackgroundCached) blit(this.#backgroundCache, this.#staticCache);
-    else this.#paintBackground(this.#staticCache, scene);
-    this.#paintItems(this.#staticCache, scene.actors);
-    this.#isStaticCached = true;
-  }
-
-  #applyPatches(scene: Scene, patches: readonly PaintPatch[]): void {
+  /** Repaints the regions of the static cache in which actors have changed, and returns them. */
+  #patchStaticCache(scene: Scene, cachedActors: readonly DisplayItem[]): readonly Rect[] {
+    const regions = coveringRegions(changedItems(cachedActors, scene.actors));
+    if (regions.length === 0) return regions;
     if (!this.#isBackgroundCached) {
       this.#paintBackground(this.#backgroundCache, scene);
       this.#isBackgroundCached = true;
     }
-    for (const { area, items } of patches) {
-      this.#clip(this.#staticCache, area);
-      blit(this.#backgroundCache, this.#staticCache);
+    const actors = scene.actors.map((item) => ({ item, bounds: itemBounds(item) }));
+    for (const region of regions) {
+      const items = actors.filter(({ bounds }) => overlaps(bounds, region)).map(({ item }) => item);
+      blit(this.#backgroundCache, this.#staticCache, this.#toPixels(region));
+      this.#clip(this.#staticCache, region);
       this.#paintItems(this.#staticCache, items);
       this.#staticCache.context.restore();
     }
+    return regions;
   }
 
   /** Calls the listener when the browser restores the lost context of any of the canvases. */

@@ -77,15 +77,8 @@ export function createCanvasSurface(container: HTMLElement): CanvasSurface {
   let lastScene: Scene | null = null;
 
   const repaint = (): void => {
-    const scale = pixelRatio * camera.k;
-    layers.transform = new DOMMatrix([
-      scale,
-      0,
-      0,
-      scale,
-      pixelRatio * camera.x,
-      pixelRatio * camera.y,
-    ]);
+    const { k, x, y } = camera;
+    layers.transform = { k: pixelRatio * k, x: pixelRatio * x, y: pixelRatio * y };
     if (lastScene) layers.paint(lastScene, ALL_DIRTY);
   };
   layers.onContextRestored(repaint, listeners.signal);

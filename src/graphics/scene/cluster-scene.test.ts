@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { createClusterSceneBuilder, renderClusterScene } from './cluster/cluster-scene.ts';
 import type { DisplayItem, Rect, Scene, TextItem } from './drawing/display-list.ts';
 import { encloses, insetRect, overlaps, rect } from './drawing/geometry.ts';
+import { isSameItem } from './drawing/same-items.ts';
 import { idleClusterView } from './fixtures.testkit.ts';
 import { layoutCluster, layoutTopologyOf } from './layout/layout.ts';
 import { hexagonShapeFor } from './lesson-diagrams/segments.ts';
@@ -155,21 +156,22 @@ describe('the cluster scene builder', () => {
       ...first.options,
       dashOffsetPx: 3,
     });
-    expect(a.dirty).toEqual({ ground: true, actors: true, front: true, patches: null });
-    expect(b.dirty).toEqual({ ground: false, actors: false, front: true, patches: null });
+    expect(a.dirty).toEqual({ ground: true, actors: true, front: true });
+    expect(b.dirty).toEqual({ ground: false, actors: false, front: true });
     expect(b.scene.actors).toBe(a.scene.actors);
     expect(b.scene.front).not.toEqual(a.scene.front);
   });
 
-  it('repaints only the changed node and the items that overlap it', () => {
+  it('changes only the items of the changed node', () => {
     const builder = createClusterSceneBuilder(estimateTextWidth);
-    builder.frame(first.view, first.shownUs, layout, first.options);
+    const before = builder.frame(first.view, first.shownUs, layout, first.options).scene;
     const hosts = first.view.hosts.map((h) => (h.id === 'B4' ? { ...h, slow: true } : h));
     const { scene, dirty } = builder.frame({ ...first.view, hosts }, 12_900, layout, first.options);
     expect(dirty.ground).toBe(false);
-    expect(dirty.patches).toHaveLength(1);
-    const owners = new Set(dirty.patches?.[0]?.items.map(({ of }) => of));
-    expect([owners.has('B4'), owners.has('B3'), owners.has('A1')]).toEqual([true, true, false]);
+    const changed = scene.actors.filter(
+      (item) => !before.actors.some((old) => isSameItem(old, item)),
+    );
+    expect(new Set(changed.map(({ of }) => of))).toEqual(new Set(['B4']));
     const uncached = renderClusterScene(
       { ...first.view, hosts },
       12_900,
@@ -184,7 +186,7 @@ describe('the cluster scene builder', () => {
     const builder = createClusterSceneBuilder(estimateTextWidth);
     builder.frame(first.view, first.shownUs, layout, first.options);
     const { dirty } = builder.frame({ ...first.view }, 12_900, layout, first.options);
-    expect(dirty).toEqual({ ground: false, actors: false, front: true, patches: [] });
+    expect(dirty).toEqual({ ground: false, actors: false, front: true });
   });
 
   it('never reuses stale items, in any order of views', () => {

@@ -1,6 +1,7 @@
 import type { DisplayItem, MeasureText, Rect } from '../../graphics/scene/drawing/display-list.ts';
 import { Pen } from '../../graphics/scene/drawing/pen.ts';
 import type { HitTarget } from '../../graphics/scene/drawing/picture.ts';
+import { areItemListsEqual } from '../../graphics/scene/drawing/same-items.ts';
 import type { LandingDisplayOptions } from '../../graphics/scene/landing/landing-moment.ts';
 import type { QuestionViewport } from '../../graphics/scene/lesson-diagrams/question-viewport.ts';
 import { sceneColors } from '../../graphics/scene/theme/scene-colors.ts';
@@ -63,7 +64,7 @@ export function createLayeredRenderer<Layout>(
     callbacks.drawActors(actors, layout, moment, viewport);
     // Most events leave a layer unchanged. Reusing the cached array prevents a repaint.
     const reuse = (layer: 'ground' | 'actors', { items }: Pen): readonly DisplayItem[] =>
-      cached && isSameDisplay && isDeepEqual(cached[layer], items) ? cached[layer] : items;
+      cached && isSameDisplay && areItemListsEqual(cached[layer], items) ? cached[layer] : items;
     return {
       moment,
       viewport,
@@ -103,16 +104,4 @@ export function createLayeredRenderer<Layout>(
       description: description ?? '',
     };
   };
-}
-
-/** Compares two values structurally, skipping any parts that are identical by reference. */
-function isDeepEqual(a: unknown, b: unknown): boolean {
-  if (a === b) return true;
-  if (typeof a !== 'object' || typeof b !== 'object' || !a || !b) return false;
-  const entries = Object.entries(a);
-  const others = new Map(Object.entries(b));
-  return (
-    entries.length === others.size &&
-    entries.every(([name, value]) => isDeepEqual(value, others.get(name)))
-  );
 }

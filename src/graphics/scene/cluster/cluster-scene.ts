@@ -10,27 +10,22 @@
  */
 import type { ClusterView, PageRebuildView } from '../../../sim/aurora/view/view.ts';
 import type {
+  DirtyLayers,
   DisplayItem,
-  LayerName,
   MeasureText,
-  PaintPatch,
   Rect,
   Scene,
 } from '../drawing/display-list.ts';
 import type { DisplayOptions } from '../drawing/display-options.ts';
 import { dimUnhighlightedItems, highlightedOwners } from '../drawing/highlight.ts';
 import { Pen } from '../drawing/pen.ts';
+import { areItemListsEqual } from '../drawing/same-items.ts';
 import type { Micros } from '../drawing/view-types.ts';
 import type { ClusterLayout } from '../layout/layout-types.ts';
 import { drawFlightLabels } from '../messages/flight-labels.ts';
 import { drawFlights } from '../messages/flights.ts';
 import { drawHydration } from '../messages/hydration.ts';
-import {
-  diffNodeDrawings,
-  type NodeDrawing,
-  nodePaintArea,
-  reuseIfUnchanged,
-} from '../messages/node-drawings.ts';
+import { type NodeDrawing, reuseIfUnchanged } from '../messages/node-drawings.ts';
 import { drawPageRebuild } from '../messages/rebuild-scene.ts';
 import { drawEdgeTraffic } from '../messages/streams.ts';
 import { sceneColors } from '../theme/scene-colors.ts';
@@ -64,7 +59,7 @@ function actorChunks(
 ): readonly NodeDrawing[] {
   const colors = sceneColors(options.theme);
   const highlighted = highlightedOwners(view, options);
-  return clusterDrawables(view, layout, options).map(({ node, box, inputs, draw }, k) => {
+  return clusterDrawables(view, layout, options).map(({ node, inputs, draw }, k) => {
     // While the user follows a transaction or a read, dimming also depends on the in-flight
     // messages. `inputs` does not include those, so no chunk can be reused.
     const dependencies = highlighted ? null : inputs;
@@ -76,7 +71,7 @@ function actorChunks(
       node === SELECTION_DRAWABLE_ID
         ? pen.items
         : dimUnhighlightedItems(pen.items, highlighted, options, colors);
-    return { node, area: nodePaintArea(box), items, inputs: dependencies };
+    return { node, items, inputs: dependencies };
   });
 }
 
@@ -149,17 +144,9 @@ export function renderClusterScene(
   };
 }
 
-/**
- * The layers that changed since the previous frame. `patches` is set if only parts of the `actors`
- * layer need repainting.
- */
-export interface LayerChanges extends Readonly<Record<LayerName, boolean>> {
-  readonly patches: readonly PaintPatch[] | null;
-}
-
 export interface ClusterFrame {
   readonly scene: Scene;
-  readonly dirty: LayerChanges;
+  readonly dirty: DirtyLayers;
 }
 
 interface FrameCache {
@@ -180,11 +167,11 @@ function updateCachedLayers(
   options: DisplayOptions,
   measure: MeasureText,
   last: FrameCache | null,
-): { readonly cache: FrameCache; readonly dirty: Omit<LayerChanges, 'front'> } {
+): { readonly cache: FrameCache; readonly dirty: Omit<DirtyLayers, 'front'> } {
   const sameLayoutAndOptions =
     last !== null && last.layout === layout && hasSameOptions(last.options, options);
   if (sameLayoutAndOptions && last.view === view && hasSameSelection(last.options, options)) {
-    return { cache: { ...last, options }, dirty: { ground: false, actors: false, patches: null } };
+    return { cache: { ...last, options }, dirty: { ground: false, actors: false } };
   }
   const highlighted = highlightedOwners(view, options) ?? [];
   const backgroundKey = `${backgroundCacheKey(view, options)} ${[...highlighted].join()}`;
@@ -199,37 +186,18 @@ function updateCachedLayers(
     measure,
     sameLayoutAndOptions ? last.chunks : [],
   );
-  if (!sameLayoutAndOptions) {
-    const cache = {
-      view,
-      layout,
-      options,
-      ground,
-      backgroundKey,
-      chunks,
-      actors: flattenChunks(chunks),
-    };
-    return { cache, dirty: { ground: true, actors: true, patches: null } };
-  }
-  const patches = diffNodeDrawings(last.chunks, chunks);
-  const isUnchanged = patches !== null && patches.length === 0;
+  const items = flattenChunks(chunks);
+  const isUnchanged = sameLayoutAndOptions && areItemListsEqual(last.actors, items);
+  const actors = isUnchanged ? last.actors : items;
   return {
-    cache: {
-      view,
-      layout,
-      options,
-      chunks,
-      ground,
-      backgroundKey,
-      actors: isUnchanged ? last.actors : flattenChunks(chunks),
-    },
-    dirty: { ground: !isBackgroundCurrent, actors: !isUnchanged, patches },
+    cache: { view, layout, options, chunks, ground, backgroundKey, actors },
+    dirty: { ground: !isBackgroundCurrent, actors: !isUnchanged },
   };
 }
 
 /**
  * Creates an incremental version of `renderClusterScene`. Between events it rebuilds only the
- * `front` layer, and after an event it reports which parts need repainting. Call `clearCache` after
+ * `front` layer, and after an event it reports which layers need repainting. Call `clearCache` after
  * fonts load.
  */
 export function createClusterSceneBuilder(measure: MeasureText) {

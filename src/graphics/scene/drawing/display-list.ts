@@ -184,21 +184,10 @@ export interface Scene {
   readonly scrollArea?: Rect;
 }
 
-export type LayerName = 'ground' | 'actors' | 'front';
+type LayerName = 'ground' | 'actors' | 'front';
 
-/** A region of the `actors` layer to repaint, and the items in it. */
-export interface PaintPatch {
-  readonly area: Rect;
-  readonly items: readonly DisplayItem[];
-}
-
-/**
- * Flags the layers that changed since the last paint. `patches` is set if only parts of the
- * `actors` layer changed.
- */
-export interface DirtyLayers extends Readonly<Record<LayerName, boolean>> {
-  readonly patches?: readonly PaintPatch[] | null;
-}
+/** Flags the layers that may have changed since the last paint. */
+export type DirtyLayers = Readonly<Record<LayerName, boolean>>;
 
 /** Returns the width of `text` in CSS pixels, given a CSS font. */
 export type MeasureText = (text: string, font: string) => number;

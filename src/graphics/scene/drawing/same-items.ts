@@ -8,15 +8,15 @@ type Fields = Readonly<Record<string, unknown>>;
  */
 function deepEqual(a: unknown, b: unknown): boolean {
   if (a === b) return true;
+  if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
   if (Array.isArray(a))
     return Array.isArray(b) && a.length === b.length && a.every((each, k) => deepEqual(each, b[k]));
-  if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
-  const keys = Object.keys(a);
-  return (
-    keys.length === Object.keys(b).length &&
-    keys.every((key) => deepEqual((a as Fields)[key], (b as Fields)[key]))
-  );
+  for (const key in a) if (!deepEqual((a as Fields)[key], (b as Fields)[key])) return false;
+  return Object.keys(a).length === Object.keys(b).length;
 }
+
+/** True if two items are equal, and so would be painted identically. */
+export const isSameItem: (a: DisplayItem, b: DisplayItem) => boolean = deepEqual;
 
 /** True if two display lists are equal, and so would be painted identically. */
 export const areItemListsEqual: (a: readonly DisplayItem[], b: readonly DisplayItem[]) => boolean =

@@ -1,0 +1,121 @@
+/**
+ * Finds the regions of a canvas that must be repainted. Bounds may be too large, which only costs
+ * time, but never too small, which would leave stale pixels.
+ */
+import type { DisplayItem, Rect } from '../scene/drawing/display-list.ts';
+import { overlaps } from '../scene/drawing/geometry.ts';
+import { isSameItem } from '../scene/drawing/same-items.ts';
+
+/** Covers antialiasing and the default stroke width. */
+const MARGIN_PX = 2;
+/** Beyond this many regions, one large region is cheaper to repaint. */
+const MAX_REGIONS = 16;
+const MAX_CACHED_PATHS = 600;
+
+const pathRadii = new Map<string, number>();
+
+/** Returns an upper bound on how far an SVG path extends from its origin along either axis. */
+function pathRadius(d: string): number {
+  let radius = pathRadii.get(d);
+  if (radius === undefined) {
+    // A line or curve with absolute coordinates stays within its control points. Relative commands
+    // and arcs can extend as far as the sum of their numbers.
+    const isCumulative = /[AST]|[a-df-y]/.test(d);
+    radius = 0;
+    for (const number of d.match(/\d*\.?\d+(e-?\d+)?/g) ?? [])
+      radius = isCumulative ? radius + Number(number) : Math.max(radius, Number(number));
+    if (pathRadii.size > MAX_CACHED_PATHS) pathRadii.clear();
+    pathRadii.set(d, radius);
+  }
+  return radius;
+}
+
+const padded = (x: number, y: number, w: number, h: number, pad: number): Rect => ({
+  x: Math.min(x, x + w) - pad,
+  y: Math.min(y, y + h) - pad,
+  w: Math.abs(w) + 2 * pad,
+  h: Math.abs(h) + 2 * pad,
+});
+
+function pointBounds(points: readonly number[], pad: number): Rect {
+  let left = points[0] ?? 0;
+  let top = points[1] ?? 0;
+  let right = left;
+  let bottom = top;
+  for (let k = 2; k < points.length; k += 2) {
+    const x = points[k] ?? 0;
+    const y = points[k + 1] ?? 0;
+    left = Math.min(left, x);
+    right = Math.max(right, x);
+    top = Math.min(top, y);
+    bottom = Math.max(bottom, y);
+  }
+  return padded(left, top, right - left, bottom - top, pad);
+}
+
+const ALIGN_OFFSETS = { left: 0, center: 0.5, right: 1 };
+
+/** Returns a rectangle that contains everything the item paints. */
+export function itemBounds(item: DisplayItem): Rect {
+  const pad = MARGIN_PX + ('width' in item ? (item.width ?? 0) / 2 : 0);
+  switch (item.kind) {
+    case 'lines':
+    case 'poly':
+    case 'tail':
+      return pointBounds(item.points, pad);
+    case 'circle':
+    case 'glow':
+      return padded(item.x, item.y, 0, 0, item.r + pad);
+    case 'path':
+      return padded(item.x, item.y, 0, 0, pathRadius(item.d) * Math.abs(item.scale) + pad);
+    case 'text': {
+      // Accents, descenders and overhangs extend beyond the em box.
+      const { x, y, w, size, align } = item;
+      return padded(x - w * ALIGN_OFFSETS[align], y - size, w, size, size / 2 + pad);
+    }
+    default:
+      return padded(item.x, item.y, item.w, item.h, pad);
+  }
+}
+
+function union(a: Rect, b: Rect): Rect {
+  const x = Math.min(a.x, b.x);
+  const y = Math.min(a.y, b.y);
+  return { x, y, w: Math.max(a.x + a.w, b.x + b.w) - x, h: Math.max(a.y + a.h, b.y + b.h) - y };
+}
+
+/** Returns a few rectangles that together cover the items. They may overlap. */
+export function coveringRegions(items: readonly DisplayItem[]): readonly Rect[] {
+  let regions: Rect[] = [];
+  for (const item of items) {
+    const bounds = itemBounds(item);
+    const k = regions.findIndex((region) => overlaps(region, bounds));
+    const overlapped = regions[k];
+    if (overlapped) regions[k] = union(overlapped, bounds);
+    else if (regions.push(bounds) > MAX_REGIONS) regions = [regions.reduce(union)];
+  }
+  return regions;
+}
+
+/**
+ * Returns the items that were added, removed, changed or reordered between two display lists. Both
+ * lists paint the same pixels outside the bounds of these items.
+ */
+export function changedItems(
+  before: readonly DisplayItem[],
+  after: readonly DisplayItem[],
+): readonly DisplayItem[] {
+  if (before === after) return [];
+  const changed: DisplayItem[] = [];
+  let next = 0;
+  for (const item of after) {
+    let k = next;
+    while (k < before.length && before[k]?.id !== item.id) k++;
+    const previous = before[k];
+    if (previous && isSameItem(previous, item)) {
+      if (k > next) changed.push(...before.slice(next, k));
+      next = k + 1;
+    } else changed.push(item);
+  }
+  return changed.concat(before.slice(next));
+}

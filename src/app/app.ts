@@ -133,6 +133,15 @@ function createWiredStore(platform: Platform): AppStore {
   return store;
 }
 
+function createChecker(
+  { player, store, frames }: Pick<AppServices, 'player' | 'store' | 'frames'>,
+  onChange: () => void,
+): BackgroundChecker {
+  // An incident shows no verdict, and its fast playback needs all of each frame.
+  const waitsForPause = (): boolean => showsOperationsScreen(store);
+  return new BackgroundChecker({ player, frames, onChange, waitsForPause });
+}
+
 /**
  * Creates and connects the app's services. The caller may pass a player that is already running.
  */
@@ -150,11 +159,7 @@ export function createApp(
     return motion === 'system' ? platform.reducedMotion() : motion === 'reduced';
   };
   const timelineFeed: TimelineDataFeed = new TimelineDataFeed(player);
-  const checker: BackgroundChecker = new BackgroundChecker({
-    player,
-    frames,
-    onChange: () => feed.refresh(),
-  });
+  const checker: BackgroundChecker = createChecker(core, () => feed.refresh());
   const verdict = (): CheckerVerdict => checker.verdict;
   const feed: SummaryFeed = new SummaryFeed({ ...core, verdict });
   const story: StoryLoader = new StoryLoader({ ...core, verdict, reducedMotion, announce });
@@ -224,8 +229,12 @@ export function createApp(
  * reply rereads the run, which would stall an incident's fast playback.
  */
 function refreshSqlConsole(store: AppStore, sqlRunner: SqlRunner): void {
+  if (!showsOperationsScreen(store)) sqlRunner.refresh();
+}
+
+function showsOperationsScreen(store: AppStore): boolean {
   const { isLanding, question } = store.getState();
-  if (!(isLanding && isOperationsScreen(question))) sqlRunner.refresh();
+  return isLanding && isOperationsScreen(question);
 }
 
 /** Starts playback if the workbench was opened without a link, unless reduced motion is on. */
@@ -292,10 +301,9 @@ type EventPredicate = ((event: AuroraEvent) => boolean) | null;
  * Combines predicates with a logical OR. It does not short-circuit, because the predicates are
  * stateful and must see every event.
  */
-function anyOf(...predicates: readonly EventPredicate[]): EventPredicate {
-  const active = predicates.filter((predicate) => predicate !== null);
-  if (active.length === 0) return null;
-  return (event) => active.map((predicate) => predicate(event)).includes(true);
+function anyOf(first: EventPredicate, second: EventPredicate): EventPredicate {
+  if (!first || !second) return first ?? second;
+  return (event) => [first(event), second(event)].includes(true);
 }
 
 interface AnnouncerDeps {
@@ -328,8 +336,6 @@ function createAnnouncer({ player, store, frames, feed, say }: AnnouncerDeps): (
     const result = nextAnnouncement(announcerState, currentInput(), verbosity);
     announcerState = result.nextState;
     // An incident announces its own outcome, which a description of its last event would interrupt.
-    const { isLanding, question } = store.getState();
-    if (result.message !== null && !(isLanding && isOperationsScreen(question)))
-      say(result.message);
+    if (result.message !== null && !showsOperationsScreen(store)) say(result.message);
   };
 }

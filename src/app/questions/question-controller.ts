@@ -249,7 +249,10 @@ export class QuestionController {
   moment(): QuestionMoment {
     const { player } = this.#deps;
     const view = player.view();
-    const { write, page } = this.#lifecycles.current();
+    // An incident shows neither lifecycle, and plays hundreds of events in each frame.
+    const { write, page } = isOperationsScreen(this.#deps.store.getState().question)
+      ? { write: null, page: null }
+      : this.#lifecycles.current();
     const cached = this.#moment;
     if (cached?.view === view && cached.write === write && cached.page === page) return cached;
     const group = view.groups[lastWrittenGroupId(view) ?? 0] ?? view.groups[0];

@@ -19,6 +19,8 @@ interface CheckerDeps {
   readonly frames: FrameScheduler;
   /** Called when the verdict changes in a way that the UI displays. */
   onChange(): void;
+  /** True if checking should wait until playback has stopped. */
+  waitsForPause?(): boolean;
 }
 
 /**
@@ -75,6 +77,7 @@ export class BackgroundChecker {
     this.#cancelTimer = null;
     if (this.#Checker === null || !frames.isVisible()) return;
     const playing = player.state() === 'playing';
+    if (playing && this.#deps.waitsForPause?.()) return;
     const deadlineMs = frames.now() + (playing ? PLAYING_BUDGET_MS : IDLE_BUDGET_MS);
     const run = player.run();
     this.#checker ??= new this.#Checker(run);

@@ -61,10 +61,9 @@ export class PlaybackBounds {
 
   /** Returns the next loop end or script end after `shownUs`, or infinity if there is none. */
   limitUs(run: Run, shownUs: number): number {
-    const ends = [this.#loop?.toUs, this.#scriptEndUs(run)];
-    return Math.min(
-      ...ends.flatMap((end) => (end !== undefined && end - TOLERANCE_US > shownUs ? [end] : [])),
-    );
+    const ifAhead = (endUs = Number.POSITIVE_INFINITY): number =>
+      endUs - TOLERANCE_US > shownUs ? endUs : Number.POSITIVE_INFINITY;
+    return Math.min(ifAhead(this.#loop?.toUs), ifAhead(this.#scriptEndUs(run)));
   }
 
   /** Returns the start of the loop once `shownUs` has reached its end, and null otherwise. */

@@ -16,16 +16,21 @@ interface TextMeasurer {
 export function createTextMeasurer(): TextMeasurer {
   const context = document.createElement('canvas').getContext('2d');
   if (!context) throw new Error('This browser cannot measure text.');
-  const cache = new Map<string, number>();
+  // Nested maps avoid building and hashing a combined key on every call.
+  const widthsByFont = new Map<string, Map<string, number>>();
+  let cachedCount = 0;
+  const clearCache = (): void => {
+    widthsByFont.clear();
+    cachedCount = 0;
+  };
   const measure = (text: string, font: string): number => {
-    const key = `${font}|${text}`;
-    const cached = cache.get(key);
+    const cached = widthsByFont.get(font)?.get(text);
     if (cached !== undefined) return cached;
-    if (cache.size > MAX_CACHED_WIDTHS) cache.clear();
+    if (++cachedCount > MAX_CACHED_WIDTHS) clearCache();
     context.font = font;
     const { width } = context.measureText(text);
-    cache.set(key, width);
+    widthsByFont.set(font, (widthsByFont.get(font) ?? new Map()).set(text, width));
     return width;
   };
-  return { measure, clearCache: () => cache.clear() };
+  return { measure, clearCache };
 }

@@ -20,10 +20,10 @@ const HEADROOM_FACTOR = 1.15;
 const GROWTH_STEP_EVENTS = 100;
 
 /**
- * The minimum interval between clock updates during playback. Each update triggers a layout, and
- * faster updates would be unreadable.
+ * The minimum interval between updates of the clock and the slider during playback. Each update
+ * triggers a layout, and a faster clock would be unreadable.
  */
-const CLOCK_REFRESH_MS = 100;
+const TIME_REFRESH_MS = 100;
 
 const timelineLength = (events: number): number =>
   Math.max(
@@ -60,7 +60,7 @@ export class LandingPlaybackBar {
   #wasPlaying: boolean | null = null;
   #sliderKey = '';
   #marksKey = '';
-  #clockUpdatedMs = 0;
+  #timeRenderedMs = Number.NEGATIVE_INFINITY;
 
   constructor(player: RunPlayer, acts: PlaybackBarCallbacks) {
     this.#player = player;
@@ -143,14 +143,13 @@ export class LandingPlaybackBar {
   }
 
   #renderTime(playing: boolean): void {
+    const nowMs = performance.now();
+    if (playing && nowMs - this.#timeRenderedMs < TIME_REFRESH_MS) return;
+    this.#timeRenderedMs = nowMs;
     const length = timelineLength(this.#player.cachedRange().to);
     const count = this.#player.count();
     const text = formatClockTime(this.#player.shownUs());
-    const nowMs = performance.now();
-    if (!playing || nowMs - this.#clockUpdatedMs >= CLOCK_REFRESH_MS) {
-      this.#clockUpdatedMs = nowMs;
-      setText(this.#clock, text);
-    }
+    setText(this.#clock, text);
     const at = `${count}/${length}`;
     if (this.#sliderKey === at) return;
     this.#sliderKey = at;

@@ -75,13 +75,12 @@ export class Pen {
   }
 
   #baseFields(name: string, role: ItemRole, alpha = 1) {
+    const { owner } = this;
     const opacity = this.alpha * alpha;
-    return {
-      id: this.owner ? `${this.owner}.${name}` : name,
-      role,
-      ...(this.owner ? { of: this.owner } : {}),
-      ...(opacity < 1 ? { alpha: opacity } : {}),
-    };
+    // An absent owner and full opacity are omitted. Literals are much faster than spreads here.
+    if (!owner) return opacity < 1 ? { id: name, role, alpha: opacity } : { id: name, role };
+    const id = `${owner}.${name}`;
+    return opacity < 1 ? { id, role, of: owner, alpha: opacity } : { id, role, of: owner };
   }
 
   rect(

@@ -33,23 +33,27 @@ const preferredAngle = ({ x, y }: Point, { center, r }: LandingLayout): number =
   y > center.y + r / 2 ? (Math.sign(x - center.x) * Math.PI) / 2 : 0;
 
 /**
- * Returns candidate positions for a tag around a message, starting with the preferred one. Small
- * angular steps let a tag slide around obstacles instead of jumping.
+ * Returns the first free position for a tag around a message, starting with the preferred one.
+ * Small angular steps let a tag slide around obstacles instead of jumping.
  */
-const candidateRects = (
+function placeTag(
   mark: Point,
   layout: LandingLayout,
+  occupied: readonly Rect[],
   w: number,
   h: number,
-): readonly Rect[] =>
-  Array.from({ length: DIRECTION_COUNT }, (_, k) => {
+): Rect | null {
+  for (let k = 0; k < DIRECTION_COUNT; k++) {
     const turn = (Math.ceil(k / 2) * (k % 2 ? 2 : -2) * Math.PI) / DIRECTION_COUNT;
     const angle = preferredAngle(mark, layout) + turn;
     const [dx, dy] = pointRadial(angle, 1);
     const edge = Math.max(Math.abs(dx), Math.abs(dy));
     const [offsetX, offsetY] = [(dx / edge) * (w / 2 + GAP_PX), (dy / edge) * (h / 2 + GAP_PX)];
-    return { x: mark.x + offsetX - w / 2, y: mark.y + offsetY - h / 2, w, h };
-  });
+    const box = { x: mark.x + offsetX - w / 2, y: mark.y + offsetY - h / 2, w, h };
+    if (isFree(box, layout, occupied)) return box;
+  }
+  return null;
+}
 
 /**
  * Labels one in-flight redo record and one ack. Each tag goes on the oldest message of its kind
@@ -83,10 +87,7 @@ export function drawMessageTags(
       .sort((a, b) => a.sentUs - b.sentUs || b.dueUs - a.dueUs);
     for (const flight of flights) {
       const route = routeForFlight(flight, hosts, routes, layout);
-      const candidates = route
-        ? candidateRects(flightPosition(route, flight, shownUs), layout, w, h)
-        : [];
-      const box = candidates.find((candidate) => isFree(candidate, layout, occupied));
+      const box = route && placeTag(flightPosition(route, flight, shownUs), layout, occupied, w, h);
       if (!box) continue;
       occupied.push(box);
       pen.withOwner(String(flight.id), 1, () => {

@@ -41,6 +41,7 @@ export class QuestionNavBar {
    */
   #isSkipMode = false;
   #renderedKey = '';
+  #nextButtonKey = '';
   /** The number of events that had been simulated when the question opened. */
   #startCount = 0;
 
@@ -81,11 +82,15 @@ export class QuestionNavBar {
     // A question with sliders shows results that do not depend on time, so it has no timeline.
     const hasTimeline = !inputs.some(({ kind }) => kind === 'slider');
     if (name !== this.#name) this.#setQuestion(name, hasTimeline);
+    this.#renderTime();
+    // Setting an attribute to its current value still invalidates the button's style.
+    const key = `${isAnswered}/${isWaiting}`;
+    if (key === this.#nextButtonKey) return;
+    this.#nextButtonKey = key;
     const filled = isWaiting === true || isAnswered;
     this.#nextButton.dataset['answered'] = String(isAnswered);
     this.#nextButton.ariaDisabled = String(isWaiting === false);
     this.#nextButton.className = `${landingStyles['button']} ${landingStyles[filled ? 'filled' : 'line']} ${styles['next']}`;
-    this.#renderTime();
   }
 
   #setQuestion(name: QuestionScreenName, hasTimeline: boolean): void {

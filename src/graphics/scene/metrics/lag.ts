@@ -50,7 +50,8 @@ export function replicaLagPlot(metrics: RunMetrics, range: TimeRange, nowUs: num
       value: usToMs(lagUs),
       at,
       txn: null,
-      description: `Replica ${replica} advanced its read point, ${formatLatency(lagUs)} behind the writer`,
+      describe: () =>
+        `Replica ${replica} advanced its read point, ${formatLatency(lagUs)} behind the writer`,
     })),
   };
 }

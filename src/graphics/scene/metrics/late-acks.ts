@@ -89,14 +89,18 @@ export function lateAcksPlot(
     ],
     points: sampled.map((commit) => {
       const { returned, queuedUs, txn, waitedUs } = commit;
-      const last = lateAcksOf(commit).at(-1);
-      const lastAckText = last
-        ? `; the last ack, from ${last.host}, took ${formatLatency(ackLatencyUs(last))}`
-        : '';
-      const description = `Transaction ${txn} committed in ${formatLatency(waitedUs)}${lastAckText}`;
-      return { timeUs: queuedUs, value: usToMs(waitedUs), at: returned, txn, description };
+      const describe = () => describeCommit(commit);
+      return { timeUs: queuedUs, value: usToMs(waitedUs), at: returned, txn, describe };
     }),
   };
+}
+
+function describeCommit(commit: AckedCommit): string {
+  const last = lateAcksOf(commit).at(-1);
+  const lastAckText = last
+    ? `; the last ack, from ${last.host}, took ${formatLatency(ackLatencyUs(last))}`
+    : '';
+  return `Transaction ${commit.txn} committed in ${formatLatency(commit.waitedUs)}${lastAckText}`;
 }
 
 const ackPoint = (ack: LateAck): TimeValuePoint => [ack.queuedUs, usToMs(ackLatencyUs(ack))];

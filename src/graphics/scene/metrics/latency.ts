@@ -87,7 +87,8 @@ export function commitLatencyPlot(
         at: returned,
         txn,
         value: usToMs(waitedUs),
-        description: `Transaction ${txn} (commit LSN ${lsn}) committed in ${formatLatency(waitedUs)}`,
+        describe: () =>
+          `Transaction ${txn} (commit LSN ${lsn}) committed in ${formatLatency(waitedUs)}`,
       };
     }),
   };

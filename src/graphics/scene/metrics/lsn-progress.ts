@@ -42,7 +42,7 @@ export function lsnProgressPlot(metrics: RunMetrics, timeRange: TimeRange, nowUs
         value: sample.vdl,
         at: sample.at,
         txn: null,
-        description: describeSample(sample),
+        describe: () => describeSample(sample),
       })),
   };
 }

@@ -177,7 +177,7 @@ function renderCharts(
 }
 
 export const describeReadout = ({ point, timeUs }: ChartReadout): string =>
-  `At ${formatLatency(timeUs)}: ${point.description}`;
+  `At ${formatLatency(timeUs)}: ${point.describe()}`;
 
 function chartHitTarget(
   { plot, x, y, w, h }: MetricsChartLayout,

@@ -83,14 +83,15 @@ describe('the charts of a run without faults', () => {
     for (const { points, name } of Object.values(plots)) {
       expect(points.length, name).toBeGreaterThan(0);
       expect(points.length, name).toBeLessThanOrEqual(300);
-      for (const { description, at, value } of points) {
-        expect(description).toMatch(/\d/);
-        expect(description).not.toMatch(/NaN|undefined|null/);
+      for (const point of points) {
+        const { at, value } = point;
+        expect(point.describe()).toMatch(/\d/);
+        expect(point.describe()).not.toMatch(/NaN|undefined|null/);
         expect(at.timeUs).toBeLessThanOrEqual(UNTIL_US);
         expect(value).toBeGreaterThanOrEqual(0);
       }
     }
-    expect(plots.fan.points[0]!.description).toMatch(
+    expect(plots.fan.points[0]!.describe()).toMatch(
       /quorum after .*then [a-f].[\d.]+ · [a-f].[\d.]+\. The last came from [ABC]\d\.$/,
     );
   });

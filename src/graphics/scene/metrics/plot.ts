@@ -109,7 +109,8 @@ export interface PlotPoint {
   readonly at: RunPosition;
   /** The transaction whose commit this point represents, or null if the point is not a commit. */
   readonly txn: number | null;
-  readonly description: string;
+  /** Builds the point's description on demand, because only one point's is shown at a time. */
+  describe(): string;
 }
 
 /** The data and text of one chart, independent of its size and colors. */

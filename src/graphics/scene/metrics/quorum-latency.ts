@@ -77,7 +77,7 @@ export function quorumLatencyPlot(metrics: RunMetrics, range: TimeRange, nowUs: 
         value: quorumMs(commit),
         at: returned,
         txn,
-        description: describeCommit(commit),
+        describe: () => describeCommit(commit),
       };
     }),
   };

@@ -61,7 +61,8 @@ export function segmentHealthPlot(
       value: sample.healthy,
       at: sample.at,
       txn: null,
-      description: `${summarize(sample, write)}. The write quorum is ${write} and the read quorum is ${read}`,
+      describe: () =>
+        `${summarize(sample, write)}. The write quorum is ${write} and the read quorum is ${read}`,
     })),
   };
 }

@@ -73,7 +73,7 @@ export function trafficPlot(metrics: RunMetrics, range: TimeRange, nowUs: number
         value,
         at: returned,
         txn,
-        description: describeTraffic(cost),
+        describe: () => describeTraffic(cost),
       };
     }),
   };

@@ -44,6 +44,19 @@ export const useRunSummary = <T>(select: (summary: PlayerSummary) => T): T =>
 /** Returns the cluster's state at the playhead, or null before the first run has opened. */
 export const useClusterView = (): ClusterView | null => useRunSummary((summary) => summary.view);
 
+/**
+ * Computes a value from the cluster's state, and re-renders when that value changes. Unlike a store
+ * selector, `compute` does not run again on updates that leave the cluster's state unchanged.
+ */
+export function useClusterValue<T>(compute: (view: ClusterView) => T): T | null {
+  let last: { readonly view: ClusterView; readonly value: T } | null = null;
+  return useRunSummary(({ view }) => {
+    if (!view) return null;
+    if (last?.view !== view) last = { view, value: compute(view) };
+    return last.value;
+  });
+}
+
 /** Returns the registered command with this ID. Throws if there is none. */
 export function useCommand(id: string): Command {
   const command = usePage().commands.find((each) => each.id === id);

@@ -1,4 +1,4 @@
-import { useSyncExternalStore } from 'react';
+import { useCallback, useSyncExternalStore } from 'react';
 import { watchPixelRatio } from '../../../graphics/host/pixel-ratio.ts';
 
 /** Caches each `MediaQueryList`, because React reads the query on every render. */
@@ -12,14 +12,15 @@ function getQueryList(query: string): MediaQueryList {
 
 /** Returns whether a media query matches, and re-renders when that changes. */
 export function useMediaQuery(query: string): boolean {
-  return useSyncExternalStore(
-    (onChange) => {
+  const subscribe = useCallback(
+    (onChange: () => void) => {
       const list = getQueryList(query);
       list.addEventListener('change', onChange);
       return () => list.removeEventListener('change', onChange);
     },
-    () => getQueryList(query).matches,
+    [query],
   );
+  return useSyncExternalStore(subscribe, () => getQueryList(query).matches);
 }
 
 function subscribeToPixelRatio(onChange: () => void): () => void {

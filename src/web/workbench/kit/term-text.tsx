@@ -1,3 +1,4 @@
+import { memo } from 'react';
 import { type CaptionTerm, splitAtTerms } from '../../../text/terms.ts';
 import { Prose } from '../translation/prose.tsx';
 import { Term } from './term.tsx';
@@ -9,7 +10,7 @@ interface TermTextProps {
 }
 
 /** Renders text in which the first occurrence of each glossary term opens its definition. */
-export function TermText({ text, precedingText = '' }: TermTextProps) {
+export const TermText = memo(function TextWithTerms({ text, precedingText = '' }: TermTextProps) {
   const seen = new Set<CaptionTerm>();
   splitAtTerms(precedingText, seen);
   return splitAtTerms(text, seen).map(({ text, term }, i) =>
@@ -22,4 +23,4 @@ export function TermText({ text, precedingText = '' }: TermTextProps) {
       <Prose key={i} text={text} />
     ),
   );
-}
+});

@@ -2,7 +2,7 @@ import { type RefObject, useEffect, useLayoutEffect, useMemo, useRef, useState }
 import type { Camera } from '../../../graphics/render/camera.ts';
 import type { PictureSize } from '../../../graphics/scene/drawing/picture.ts';
 import { type ClusterLayout, layoutTopologyOf } from '../../../graphics/scene/layout/layout.ts';
-import { useAppState, usePage, useRunSummary } from '../hooks/page.ts';
+import { useAppState, useClusterValue, usePage, useRunSummary } from '../hooks/page.ts';
 import { IDENTITY_TRANSFORM, useCamera } from '../hooks/use-camera.ts';
 import { useMediaQuery } from '../hooks/use-media.ts';
 import { useReducedMotion } from '../hooks/use-reduced-motion.ts';
@@ -109,8 +109,7 @@ function useClusterLayout(picture: ClusterPicture | null) {
   );
   // The view changes on every event but its topology rarely does, so memoize on the serialized
   // topology.
-  const view = useRunSummary((summary) => summary.view);
-  const topologyKey = view && JSON.stringify(layoutTopologyOf(view));
+  const topologyKey = useClusterValue((view) => JSON.stringify(layoutTopologyOf(view)));
   return useMemo(() => {
     const options = { coarsePointer, focusGroup, selected };
     return (viewport: PictureSize) =>

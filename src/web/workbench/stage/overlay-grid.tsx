@@ -9,7 +9,7 @@ import { APPLICATION_ID } from '../../../sim/database/statements/connections.ts'
 import { previewableAct } from '../action-preview/previewable-act.ts';
 import { type PreviewPlacement, useActionPreview } from '../action-preview/use-action-preview.ts';
 import { type MenuAction, powerMenuAction } from '../actions/power-action.ts';
-import { useAppState, usePage, useRunSummary } from '../hooks/page.ts';
+import { useAppState, useClusterValue, usePage } from '../hooks/page.ts';
 import { useMediaQuery } from '../hooks/use-media.ts';
 import { useRunMenuAction } from '../hooks/use-run-action.ts';
 import { useThrottledSummary } from '../hooks/use-throttled-summary.ts';
@@ -138,10 +138,8 @@ function groupByRow(hitTargets: readonly GridHitTarget[]): readonly (readonly Gr
  * object's identity changes only when its contents do.
  */
 function usePowerAction(idOf: ((view: ClusterView) => string) | null) {
-  const json = useRunSummary(({ view }) =>
-    view && idOf ? JSON.stringify(powerMenuAction(view, idOf(view))) : 'null',
-  );
-  return useMemo(() => JSON.parse(json) as MenuAction | null, [json]);
+  const json = useClusterValue((view) => idOf && JSON.stringify(powerMenuAction(view, idOf(view))));
+  return useMemo(() => JSON.parse(json ?? 'null') as MenuAction | null, [json]);
 }
 
 interface GridCellProps {

@@ -30,11 +30,12 @@ export function CompareView() {
   const selected = useAppState((state) => selectedTxnId(state.selection));
   const [pinnedTxn, setPinnedTxn] = useState<number | null>(null);
   const [cursor, setCursor] = useState<WaterfallCursor | null>(null);
-  // The picture has no animation, so it is redrawn only when these summary values trigger a
-  // re-render.
-  useRunSummary((summary) => summary.shownUs);
-  useRunSummary((summary) => summary.count);
   const getMoment = useComparedMoment(runs, selected ?? pinnedTxn);
+  // The picture has no animation, so it is redrawn only when this value triggers a re-render.
+  // During playback, a transaction stays on screen for many updates.
+  useRunSummary(({ state, shownUs, count }) =>
+    state === 'playing' ? JSON.stringify(getMoment()) : `${shownUs} ${count}`,
+  );
   const { transaction } = getMoment();
 
   const selectTransaction = (txn: number | undefined): void => {

@@ -52,9 +52,9 @@ test('a view whose chunk was removed by a new build offers a reload that keeps t
   page,
   pageErrors,
 }) => {
+  await page.route(/assets\/log-view-/, (route) => route.fulfill({ status: 404 }));
   await openPage(page, linkWithSeed(11));
   await waitForIdleModules(page);
-  await page.route(/assets\/log-view-/, (route) => route.fulfill({ status: 404 }));
   await page.route(
     ({ pathname }) => pathname === '/',
     (route) => route.fulfill({ body: '<meta name="build" content="newer" />' }),

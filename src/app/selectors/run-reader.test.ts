@@ -49,3 +49,32 @@ describe('IncrementalRunReader.readToPlayhead', () => {
     ).toEqual([1, 20]);
   });
 });
+
+describe('an interrupted IncrementalRunReader', () => {
+  it('reads the same events in slices as in one call', () => {
+    const player = playerAt(1_000, 1);
+    const reader = new IncrementalRunReader(() => new EventRecorder());
+    let slices = 0;
+    do {
+      reader.readToPlayhead(player, () => true);
+      slices++;
+    } while (!reader.isCaughtUp);
+    expect(slices).toBe(8);
+    expect(reader.readToPlayhead(player)).toEqual(
+      new IncrementalRunReader(() => new EventRecorder()).readToPlayhead(player),
+    );
+  });
+
+  it('continues after a short absence, and starts over after one longer than its lookback', () => {
+    const player = playerAt(50, 1);
+    const reader = new IncrementalRunReader(() => new EventRecorder(), 100);
+    const resumeAt = (count: number) => {
+      const later = { ...player, count: () => count };
+      reader.resetIfFarBehind(later);
+      return rangeRead(reader, later);
+    };
+    expect(resumeAt(50)).toEqual([1, 50]);
+    expect(resumeAt(140)).toEqual([1, 140]);
+    expect(resumeAt(900)).toEqual([801, 900]);
+  });
+});

@@ -9,6 +9,7 @@
  */
 import type { Run } from '../../scenario/run.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
+import { EVENTS_PER_CLOCK_CHECK } from '../clock/sliced-task.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 
 /** Accumulates state from a run's events, which it receives in order. */
@@ -33,27 +34,39 @@ export class IncrementalRunReader<R extends EventConsumer> {
   #run: Run | null = null;
   #count = 0;
   #consumer: R | null = null;
+  #isCaughtUp = false;
 
   constructor(createConsumer: (run: Run) => R, maxLookback = Number.POSITIVE_INFINITY) {
     this.#createConsumer = createConsumer;
     this.#maxLookback = maxLookback;
   }
 
-  readToPlayhead(player: RunPlayer): R {
-    return this.#readTo(player, player.count());
+  /** True if the last read reached its end, rather than stopping for `shouldStop`. */
+  get isCaughtUp(): boolean {
+    return this.#isCaughtUp;
+  }
+
+  /** Reads up to the playhead, or until `shouldStop` returns true. */
+  readToPlayhead(player: RunPlayer, shouldStop?: () => boolean): R {
+    return this.#readTo(player, player.count(), shouldStop);
   }
 
   /**
    * Reads up to the furthest position computed, so moving the playhead within that range costs
    * nothing. Starts over if unread events have been evicted from the cache.
    */
-  readToEdge(player: RunPlayer): R {
+  readToEdge(player: RunPlayer, shouldStop?: () => boolean): R {
     const { from, to } = player.cachedRange();
     if (from > this.#count + 1) this.#consumer = null;
-    return this.#readTo(player, to);
+    return this.#readTo(player, to, shouldStop);
   }
 
-  #readTo(player: RunPlayer, end: number): R {
+  /** Makes the next read start over if a new consumer would have fewer events to read. */
+  resetIfFarBehind(player: RunPlayer): void {
+    if (this.#count < this.#startCount(player, player.count())) this.#consumer = null;
+  }
+
+  #readTo(player: RunPlayer, end: number, shouldStop?: () => boolean): R {
     const run = player.run();
     let consumer = this.#consumer;
     if (consumer === null || run !== this.#run || end < this.#count) {
@@ -66,7 +79,9 @@ export class IncrementalRunReader<R extends EventConsumer> {
       this.#count++;
       const event = player.eventAt(this.#count);
       if (event) consumer.read(event);
+      if (this.#count % EVENTS_PER_CLOCK_CHECK === 0 && shouldStop?.()) break;
     }
+    this.#isCaughtUp = this.#count === end;
     return consumer;
   }
 

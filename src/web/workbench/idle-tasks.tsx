@@ -1,12 +1,13 @@
 import { useEffect } from 'react';
-import { usePage } from './hooks/page.ts';
+import { isSaveDataOn } from '../../app/browser/save-data.ts';
+import { useAppState, usePage } from './hooks/page.ts';
 import {
   registerServiceWorker,
   watchConnection,
   watchForNewBuild,
 } from './offline/service-worker.ts';
 import { PrintSheet } from './print/print-sheet.tsx';
-import { prefetchView } from './views/view.tsx';
+import { prefetchView, preloadViewsWhenIdle } from './views/view.tsx';
 
 /**
  * Starts the work that can wait until the page is idle: the print sheet, offline support, update
@@ -27,5 +28,7 @@ export function IdleTasks() {
       }),
     [store],
   );
+  const isLanding = useAppState((state) => state.isLanding);
+  useEffect(() => (isLanding || isSaveDataOn() ? undefined : preloadViewsWhenIdle()), [isLanding]);
   return <PrintSheet />;
 }

@@ -147,8 +147,15 @@ export class MessageHistory {
     if (kind === undefined || envelope.atUs === envelope.sentUs) return;
     const { order, from, to, sentUs, atUs, lost } = envelope;
     const content = messageContent(envelope.message, from);
+    // The fields are listed because extending a spread object is several times slower.
     const message: MutableMessage = {
-      ...content,
+      group: content.group,
+      first: content.first,
+      last: content.last,
+      count: content.count,
+      undoes: content.undoes,
+      page: content.page,
+      label: content.label,
       order,
       kind,
       from,

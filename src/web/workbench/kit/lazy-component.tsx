@@ -1,5 +1,10 @@
 import { type ComponentType, useSyncExternalStore } from 'react';
 
+type LazyComponent<P> = ComponentType<P> & {
+  /** Loads the code ahead of time, so that the first render needs no fallback. Never rejects. */
+  preload(): Promise<void>;
+};
+
 /**
  * Returns a component whose code is loaded when it is first rendered. `Fallback` is shown until
  * then.
@@ -11,42 +16,45 @@ import { type ComponentType, useSyncExternalStore } from 'react';
 export function lazyComponent<P extends object>(
   load: () => Promise<ComponentType<P>>,
   Fallback: ComponentType<P> = () => null,
-): ComponentType<P> {
+): LazyComponent<P> {
   let current = Fallback;
-  let requested = false;
+  let request: Promise<void> | null = null;
   let failed = false;
   const listeners = new Set<() => void>();
   const setComponent = (component: ComponentType<P>): void => {
     current = component;
     for (const listener of listeners) listener();
   };
+  const onLoadError = (error: unknown): void => {
+    if (listeners.size === 0) {
+      request = null;
+      return;
+    }
+    failed = true;
+    // Throw during render so that the error reaches the region's error boundary.
+    setComponent(() => {
+      throw error;
+    });
+  };
+  const preload = (): Promise<void> => {
+    request ??= load().then(setComponent, onLoadError);
+    return request;
+  };
   const subscribe = (listener: () => void): (() => void) => {
     listeners.add(listener);
-    if (!requested) {
-      requested = true;
-      // On failure, throw during render so that the error reaches the region's error boundary.
-      load().then(setComponent, (error: unknown) => {
-        if (listeners.size === 0) {
-          requested = false;
-          return;
-        }
-        failed = true;
-        setComponent(() => {
-          throw error;
-        });
-      });
-    }
+    void preload();
     return () => {
       listeners.delete(listener);
       if (!failed || listeners.size > 0) return;
       // Reset so that the next mount retries the load, in case the network is back.
       current = Fallback;
-      requested = false;
+      request = null;
       failed = false;
     };
   };
-  return function LazyComponent(props: P) {
+  function Lazy(props: P) {
     const Current = useSyncExternalStore(subscribe, () => current);
     return <Current {...props} />;
-  };
+  }
+  return Object.assign(Lazy, { preload });
 }

@@ -5,9 +5,11 @@
  * `grid-navigation.ts`. The stage also hosts an entity's action menu, the legend, and the progress
  * bar of a followed transaction.
  */
-import { useDeferredValue } from 'react';
+import { memo } from 'react';
 import { isClusterDiagramVisible } from '../../../app/store/ui-state.ts';
+import type { ViewTab } from '../../../app/store/views.ts';
 import { useAppState } from '../hooks/page.ts';
+import { useValueAfterPaint } from '../hooks/use-value-after-paint.ts';
 import { lazyComponent } from '../kit/lazy-component.tsx';
 import { ActionMenu } from './action-menu-loader.tsx';
 import { ClusterDiagram } from './cluster-view.tsx';
@@ -29,8 +31,7 @@ const Legend = lazyComponent(async () => (await import('./legend.tsx')).Legend);
 export function ClusterStage() {
   // Building a view can be slow, so defer it and let the clicked tab highlight immediately.
   const selectedTab = useAppState((state) => state.tab);
-  const tab = useDeferredValue(selectedTab);
-  const asTable = useAppState((state) => state.asTable);
+  const tab = useValueAfterPaint(selectedTab);
   const legend = useAppState((state) => state.legend);
   return (
     <div
@@ -40,13 +41,19 @@ export function ClusterStage() {
       aria-labelledby={`views-${tab}-tab`}
       aria-busy={tab !== selectedTab}
     >
-      {isClusterDiagramVisible({ tab, asTable }) ? <ClusterDiagram /> : <ViewContent tab={tab} />}
+      <CurrentView tab={tab} />
       <FollowedTransactionSlot />
       {legend ? <Legend /> : null}
       <ActionMenu />
     </div>
   );
 }
+
+/** Memoized because a view redraws on every render, which is wasted on a view that is closing. */
+const CurrentView = memo(function View({ tab }: { readonly tab: ViewTab }) {
+  const asTable = useAppState((state) => state.asTable);
+  return isClusterDiagramVisible({ tab, asTable }) ? <ClusterDiagram /> : <ViewContent tab={tab} />;
+});
 
 function FollowedTransactionSlot() {
   const txn = useAppState((state) => state.followedTxn);

@@ -4,20 +4,25 @@
  * data table, which `view-table.tsx` renders. The `frame` folder holds the parts that the views
  * share, such as the canvas and the side panel.
  */
-import { useEffect } from 'react';
+import { type ComponentType, useEffect } from 'react';
+import { whenIdle } from '../../../app/browser/browser.ts';
 import type { ViewTab } from '../../../app/store/views.ts';
 import { useAppState, usePage } from '../hooks/page.ts';
 import { lazyComponent } from '../kit/lazy-component.tsx';
 import { RegionErrorBoundary } from '../kit/region-boundary.tsx';
 import styles from './view.module.css';
 
-const VIEW_LOADERS = {
-  log: async () => (await import('./log/log-view.tsx')).LogView,
-  fleet: async () => (await import('./fleet/fleet-view.tsx')).FleetView,
-  spacetime: async () => (await import('./spacetime/spacetime-view.tsx')).SpacetimeView,
-  metrics: async () => (await import('./metrics/metrics-view.tsx')).MetricsView,
-  compare: async () => (await import('./compare/compare-view.tsx')).CompareView,
-  lab: async () => (await import('./lab/lab-view.tsx')).LabView,
+const Placeholder = () => <div className={styles['placeholder']} aria-busy />;
+
+const lazyView = (load: () => Promise<ComponentType>) => lazyComponent(load, Placeholder);
+
+const LAZY_VIEWS = {
+  log: lazyView(async () => (await import('./log/log-view.tsx')).LogView),
+  spacetime: lazyView(async () => (await import('./spacetime/spacetime-view.tsx')).SpacetimeView),
+  fleet: lazyView(async () => (await import('./fleet/fleet-view.tsx')).FleetView),
+  metrics: lazyView(async () => (await import('./metrics/metrics-view.tsx')).MetricsView),
+  compare: lazyView(async () => (await import('./compare/compare-view.tsx')).CompareView),
+  lab: lazyView(async () => (await import('./lab/lab-view.tsx')).LabView),
 } as const;
 
 /**
@@ -25,21 +30,28 @@ const VIEW_LOADERS = {
  * selected tab.
  */
 export function prefetchView(tab: ViewTab): void {
-  // Ignore load errors here, because the view reports them when it renders.
-  if (tab !== 'cluster') VIEW_LOADERS[tab]().catch(() => {});
+  if (tab !== 'cluster') void LAZY_VIEWS[tab].preload();
 }
 
-const Placeholder = () => <div className={styles['placeholder']} aria-busy />;
-
-const PICTURES_BY_VIEW = {
-  cluster: Placeholder,
-  log: lazyComponent(VIEW_LOADERS.log, Placeholder),
-  fleet: lazyComponent(VIEW_LOADERS.fleet, Placeholder),
-  spacetime: lazyComponent(VIEW_LOADERS.spacetime, Placeholder),
-  metrics: lazyComponent(VIEW_LOADERS.metrics, Placeholder),
-  compare: lazyComponent(VIEW_LOADERS.compare, Placeholder),
-  lab: lazyComponent(VIEW_LOADERS.lab, Placeholder),
-} as const;
+/**
+ * Loads the code of every view, one view per idle period. Returns a function that cancels the
+ * remaining loads.
+ */
+export function preloadViewsWhenIdle(): () => void {
+  let isCanceled = false;
+  const preloadAll = async (): Promise<void> => {
+    for (const view of Object.values(LAZY_VIEWS)) {
+      await new Promise<void>((resolve) => whenIdle(resolve));
+      // A browser may remember a failed import, so do not try while offline.
+      if (isCanceled || !navigator.onLine) return;
+      await view.preload();
+    }
+  };
+  void preloadAll();
+  return () => {
+    isCanceled = true;
+  };
+}
 
 const ViewTable = lazyComponent<{ readonly tab: ViewTab }>(
   async () => (await import('./view-table.tsx')).ViewTable,
@@ -56,7 +68,7 @@ export function ViewContent({ tab }: { readonly tab: ViewTab }) {
   // A link can open this view directly, without ever mounting the cluster diagram that normally
   // signals readiness.
   useEffect(() => api.setReady(), [api]);
-  const Picture = PICTURES_BY_VIEW[tab];
+  const Picture = tab === 'cluster' ? Placeholder : LAZY_VIEWS[tab];
   return (
     <div className={styles['view']} key={`${tab} ${asTable}`}>
       <RegionErrorBoundary name="View">

@@ -18,8 +18,9 @@ import { describeLogCursor } from '../../../../graphics/scene/log/log-text.ts';
 import { useAppState, usePage } from '../../hooks/page.ts';
 import { useRegisterZoomTarget } from '../../hooks/use-zoom-target.ts';
 import { ViewCanvas } from '../frame/view-canvas.tsx';
+import { AfterReading } from '../frame/view-history.tsx';
 import { LogViewPanel } from './log-panel.tsx';
-import { useLogHistory } from './use-log-history.ts';
+import { LOG_HISTORY, useLogHistory } from './use-log-history.ts';
 
 const ZOOM_FACTOR = 1.25;
 const PAGE_COLUMNS = 10;
@@ -30,11 +31,17 @@ type LogCursor = NonNullable<LogDisplayOptions['cursor']>;
 const recordLsnOf = (selection: EntityRef | null): number | null =>
   selection?.kind === 'record' ? Number(selection.id) : null;
 
+export const LogView = () => (
+  <AfterReading history={LOG_HISTORY}>
+    <LogGrid />
+  </AfterReading>
+);
+
 /**
  * Draws the redo records that each segment holds. Follows the newest record until the user scrolls
  * back.
  */
-export function LogView() {
+function LogGrid() {
   const { player, store } = usePage();
   const getLog = useLogHistory();
   const group = useAppState((state) => state.focusGroup);

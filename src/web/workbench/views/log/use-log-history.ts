@@ -1,14 +1,11 @@
-import { useState } from 'react';
 import { LogHistory } from '../../../../analysis/history/log-history.ts';
 import { IncrementalRunReader } from '../../../../app/selectors/run-reader.ts';
-import { usePage } from '../../hooks/page.ts';
+import { useViewHistory, type ViewHistory } from '../frame/view-history.tsx';
 
-/**
- * Returns a function that gives the log history up to the current position, updated incrementally
- * as the run advances.
- */
-export function useLogHistory(): () => LogHistory {
-  const { player } = usePage();
-  const [reader] = useState(() => new IncrementalRunReader(() => new LogHistory()));
-  return () => reader.readToPlayhead(player);
-}
+/** The log history up to the current position. */
+export const LOG_HISTORY: ViewHistory<LogHistory> = {
+  createReader: () => new IncrementalRunReader(() => new LogHistory()),
+  read: 'readToPlayhead',
+};
+
+export const useLogHistory = (): (() => LogHistory) => useViewHistory(LOG_HISTORY);

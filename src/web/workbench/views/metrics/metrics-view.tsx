@@ -25,16 +25,23 @@ import { useAppState, usePage } from '../../hooks/page.ts';
 import { useApplyAct } from '../../hooks/use-run-action.ts';
 import { PublishCaption } from '../frame/publish-caption.ts';
 import { ViewCanvas } from '../frame/view-canvas.tsx';
+import { AfterReading } from '../frame/view-history.tsx';
 import { CostSummary } from './cost-summary.tsx';
 import { MetricsPanel } from './metrics-panel.tsx';
 import { useCostEstimate } from './use-cost-estimate.ts';
-import { useMetrics } from './use-metrics.ts';
+import { METRICS_HISTORY, useMetrics } from './use-metrics.ts';
 import { useSeedRuns } from './use-seed-runs.ts';
 
 const KEYBOARD_HINT = 'Arrow keys move between points; Enter jumps to that time.';
 
+export const MetricsView = () => (
+  <AfterReading history={METRICS_HISTORY}>
+    <MetricsCharts />
+  </AfterReading>
+);
+
 /** Draws the charts on a shared time axis, with one chart expanded. */
-export function MetricsView() {
+function MetricsCharts() {
   const [span, setSpan] = useState<TimeRangeLength>('auto');
   const [expanded, setOpen] = useState<MetricsDisplayOptions['expanded']>('answers');
   const isBillOpen = useAppState((state) => state.billOpen);

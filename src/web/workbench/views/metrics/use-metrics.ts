@@ -1,4 +1,3 @@
-import { useState } from 'react';
 import {
   MetricsHistory,
   type RunMetrics,
@@ -14,12 +13,19 @@ import {
 import { comparePositions } from '../../../../sim/engine/time.ts';
 import { usePage } from '../../hooks/page.ts';
 import { useThrottledSummary } from '../../hooks/use-throttled-summary.ts';
+import { useViewHistory, type ViewHistory } from '../frame/view-history.tsx';
 
 /**
  * How often the charts refresh during playback. Each refresh rebuilds every chart, and faster
  * updates would be unreadable.
  */
 const CHART_REFRESH_MS = 500;
+
+export const METRICS_HISTORY: ViewHistory<MetricsHistory> = {
+  createReader: () =>
+    new IncrementalRunReader(({ scenario }) => new MetricsHistory(scenario.config)),
+  read: 'readToEdge',
+};
 
 export interface MetricsSnapshot {
   /** The number of events up to the current position. */
@@ -33,10 +39,8 @@ export interface MetricsSnapshot {
 export function useMetrics(span: TimeRangeLength): MetricsSnapshot {
   const { player } = usePage();
   const { shownUs: nowUs, edge, view, count: eventCount } = useThrottledSummary(CHART_REFRESH_MS);
-  const [reader] = useState(
-    () => new IncrementalRunReader(({ scenario }) => new MetricsHistory(scenario.config)),
-  );
-  const metrics = reader.readToEdge(player);
+  const getMetrics = useViewHistory(METRICS_HISTORY);
+  const metrics = getMetrics();
   if (comparePositions(player.position(), player.edge()) >= 0)
     metrics.syncWithView(player.view(), player.position());
   const times = { nowUs, edgeUs: Math.max(edge.timeUs, nowUs) };

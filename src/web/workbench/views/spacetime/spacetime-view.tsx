@@ -26,10 +26,11 @@ import type { SpacetimeLayout } from '../../../../graphics/scene/spacetime/space
 import { useAppState, usePage, useRunSummary } from '../../hooks/page.ts';
 import { useRegisterZoomTarget } from '../../hooks/use-zoom-target.ts';
 import { ViewCanvas } from '../frame/view-canvas.tsx';
+import { AfterReading } from '../frame/view-history.tsx';
 import { findCursorStop, moveLaneCursor } from './keyboard-navigation.ts';
 import { SpacetimePanel } from './spacetime-panel.tsx';
 import { type SpacetimeReadout, useFindMessagePattern } from './use-find-pattern.ts';
-import { useMessageHistory } from './use-message-history.ts';
+import { MESSAGE_HISTORY, useMessageHistory } from './use-message-history.ts';
 
 const KEYBOARD_HINT =
   'Arrow keys move between events, Enter selects one, Page Up and Page Down scroll, and + and − zoom.';
@@ -42,8 +43,14 @@ const SCROLL_WIDTHS_BY_KEY: Readonly<Record<string, number>> = {
   End: Number.POSITIVE_INFINITY,
 };
 
+export const SpacetimeView = () => (
+  <AfterReading history={MESSAGE_HISTORY}>
+    <MessageDiagram />
+  </AfterReading>
+);
+
 /** Draws the run as a space-time diagram. Follows the current time until the user scrolls back. */
-export function SpacetimeView() {
+function MessageDiagram() {
   const { player } = usePage();
   const history = useMessageHistory();
   const group = useAppState((state) => state.focusGroup);

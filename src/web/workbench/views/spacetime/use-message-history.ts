@@ -1,7 +1,6 @@
-import { useState } from 'react';
 import { MessageHistory } from '../../../../analysis/history/messages/message-history.ts';
 import { IncrementalRunReader } from '../../../../app/selectors/run-reader.ts';
-import { usePage } from '../../hooks/page.ts';
+import { useViewHistory, type ViewHistory } from '../frame/view-history.tsx';
 
 /**
  * The maximum number of past events to read. Reading more would be wasted work, because the history
@@ -9,18 +8,14 @@ import { usePage } from '../../hooks/page.ts';
  */
 const MAX_LOOKBACK_EVENTS = 10_000;
 
-/**
- * Returns a function that gives the message history up to the current position, updated
- * incrementally as the run advances.
- */
-export function useMessageHistory(): () => MessageHistory {
-  const { player } = usePage();
-  const [reader] = useState(
-    () =>
-      new IncrementalRunReader(
-        ({ scenario }) => new MessageHistory(scenario.config.deployment),
-        MAX_LOOKBACK_EVENTS,
-      ),
-  );
-  return () => reader.readToPlayhead(player);
-}
+/** The message history up to the current position. */
+export const MESSAGE_HISTORY: ViewHistory<MessageHistory> = {
+  createReader: () =>
+    new IncrementalRunReader(
+      ({ scenario }) => new MessageHistory(scenario.config.deployment),
+      MAX_LOOKBACK_EVENTS,
+    ),
+  read: 'readToPlayhead',
+};
+
+export const useMessageHistory = (): (() => MessageHistory) => useViewHistory(MESSAGE_HISTORY);

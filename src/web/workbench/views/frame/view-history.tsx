@@ -1,0 +1,66 @@
+/**
+ * A view's history is built from up to tens of thousands of events. To keep the page responsive
+ * when a view opens, the history is read in time slices, and is kept for the next opening.
+ */
+import { type ReactNode, useEffect, useState } from 'react';
+import { nextTask } from '../../../../app/clock/next-task.ts';
+import { TIME_SLICE_MS } from '../../../../app/clock/sliced-task.ts';
+import type { RunPlayer } from '../../../../app/run/run-player.ts';
+import type { EventConsumer, IncrementalRunReader } from '../../../../app/selectors/run-reader.ts';
+import { usePage } from '../../hooks/page.ts';
+import styles from '../view.module.css';
+
+/** Describes a history that a view's picture and its table share. */
+export interface ViewHistory<R extends EventConsumer = EventConsumer> {
+  createReader(): IncrementalRunReader<R>;
+  readonly read: 'readToPlayhead' | 'readToEdge';
+}
+
+const keptReaders = new WeakMap<RunPlayer, Map<ViewHistory, IncrementalRunReader<EventConsumer>>>();
+
+function useReader<R extends EventConsumer>(history: ViewHistory<R>): IncrementalRunReader<R> {
+  const { player } = usePage();
+  const [reader] = useState(() => {
+    const readers = keptReaders.get(player) ?? new Map();
+    const kept: IncrementalRunReader<R> = readers.get(history) ?? history.createReader();
+    keptReaders.set(player, readers.set(history, kept));
+    kept.resetIfFarBehind(player);
+    return kept;
+  });
+  return reader;
+}
+
+/** Returns a function that gives the history, updated incrementally as the run advances. */
+export function useViewHistory<R extends EventConsumer>(history: ViewHistory<R>): () => R {
+  const { player } = usePage();
+  const reader = useReader(history);
+  return () => reader[history.read](player);
+}
+
+interface AfterReadingProps {
+  readonly history: ViewHistory;
+  readonly children: ReactNode;
+}
+
+/** Reads a history in time slices, and then renders its children. */
+export function AfterReading({ history, children }: AfterReadingProps) {
+  const { player, frames } = usePage();
+  const reader = useReader(history);
+  const readSlice = (): { readonly isRead: boolean } => {
+    const deadlineMs = frames.now() + TIME_SLICE_MS;
+    reader[history.read](player, () => frames.now() >= deadlineMs);
+    return { isRead: reader.isCaughtUp };
+  };
+  const [{ isRead }, setProgress] = useState(readSlice);
+  // Each slice returns a new object, which causes a render and so schedules the next slice. Reading
+  // in a state updater lets an error reach the view's error boundary.
+  useEffect(() => {
+    if (isRead) return;
+    let isCanceled = false;
+    void nextTask().then(() => isCanceled || setProgress(readSlice));
+    return () => {
+      isCanceled = true;
+    };
+  });
+  return isRead ? children : <div className={styles['placeholder']} aria-busy />;
+}

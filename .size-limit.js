@@ -36,7 +36,7 @@ function filesOf(...names) {
   return [...files].map((file) => `dist/${file}`);
 }
 
-/** The only chunk that index.html references. See `STARTUP_CHUNKS` in vite.config.ts. */
+/** The entry chunk, which imports the simulator's chunk. See `STARTUP_CHUNKS` in vite.config.ts. */
 const firstChunk = 'first';
 /** The chunks that every visit then loads in the background, in load order. */
 const backgroundChunks = [

@@ -2,6 +2,7 @@ import react from '@vitejs/plugin-react';
 import type { Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
 import { BROWSER_TARGETS } from './scripts/build/browsers.ts';
+import { eagerCompilePlugin } from './scripts/build/eager-compile.ts';
 import { elementIifePlugin } from './scripts/build/element-iife.ts';
 import { ELEMENT_SCRIPT_FILE, SERVICE_WORKER_FILE } from './scripts/build/file-names.ts';
 import { linkPreviewPlugin } from './scripts/build/link-preview.ts';
@@ -12,6 +13,7 @@ import { standalonePagePlugin } from './scripts/build/standalone-page.ts';
 import { staticPagesPlugin } from './scripts/build/static-pages.ts';
 import { stubD3TransitionPlugin } from './scripts/build/stub-d3-transition.ts';
 import { swcCompressPlugin } from './scripts/build/swc-compress.ts';
+import { themeScriptLastPlugin } from './scripts/build/theme-script-last.ts';
 import { translatableReactPlugin } from './scripts/build/translatable-react.ts';
 import { trimXstatePlugin } from './scripts/build/trim-xstate.ts';
 
@@ -35,8 +37,10 @@ const devHtmlPlugin: Plugin = {
  * Code that loads on demand is split by the bundler.
  */
 const STARTUP_CHUNKS: Readonly<Record<string, RegExp>> = {
+  // The first picture needs these two chunks. Splitting them lets two threads compile them.
+  simulator: /src\/scenario\/open\.ts$/,
   first: /src\/main\.ts$/,
-  // An embedded run needs these two chunks in addition to `first`. The workbench can open without
+  // An embedded run needs these two chunks as well. The workbench can open without
   // `links`.
   acts: /src\/(scenario\/(acts\/acts|presets)|app\/console\/console-api)\.ts$/,
   links: /src\/scenario\/links\/link\.ts$/,
@@ -102,6 +106,8 @@ export default defineConfig(({ isSsrBuild }) => ({
     devHtmlPlugin,
     staticPagesPlugin,
     linkPreviewPlugin,
+    themeScriptLastPlugin,
+    eagerCompilePlugin(['simulator', 'first']),
     standalonePagePlugin,
     elementIifePlugin,
     precacheManifestPlugin,

@@ -40,7 +40,10 @@ test.describe('on a first visit', () => {
       () => performance.getEntriesByName('redoscope:first-picture')[0]?.startTime ?? 0,
     );
     const early = files.filter(({ startTime }) => startTime < pictureMs).map(({ file }) => file);
-    expect(early).toContain('first.js');
-    expect(early).not.toContain('workbench.js');
+    expect(early.filter((file) => file.endsWith('.js')).sort()).toEqual([
+      'first.js',
+      'simulator.js',
+      'theme.js',
+    ]);
   });
 });

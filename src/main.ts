@@ -16,13 +16,17 @@ import {
 } from './app/browser/browser.ts';
 import { onDroppedFiles } from './app/browser/dropped-files.ts';
 import { ignoreInputMethodKeys } from './app/browser/input-method.ts';
+import { isSaveDataOn } from './app/browser/save-data.ts';
+import { nextTask } from './app/clock/next-task.ts';
 import type { ConsoleApi } from './app/console/console-api.ts';
 import type { PlayerHandle } from './app/player/create-player.ts';
 import { readRawSettings } from './app/store/raw-settings.ts';
 import { followForcedDarkMode } from './graphics/host/forced-dark.ts';
 import type { HeaderActions } from './web/landing/header.ts';
 import { createLandingPlayer, type LandingApp, mountLandingPage } from './web/landing/start.ts';
+import { loadWorkbenchOnInput } from './web/landing/workbench-triggers.ts';
 import { showLoadFailure } from './web/workbench/notices/load-failure.ts';
+import { cacheUsedFiles } from './web/workbench/offline/used-files.ts';
 import type { WorkbenchHandle } from './web/workbench/start.ts';
 
 const rootElement = document.getElementById('root');
@@ -40,9 +44,33 @@ let resolveReady = (_ready: Promise<void>): void => {};
 const ready = new Promise<void>((resolve) => {
   resolveReady = resolve;
 });
+let onReadyRequested = (): void => {};
+const readyRequested = new Promise<void>((resolve) => {
+  onReadyRequested = resolve;
+});
 // Expose `ready` immediately so that scripts can await it. The rest of the console API is added to
-// this object later.
-window.redoscope = { ready } as ConsoleApi;
+// this object later, which also sets the promise that `ready` follows.
+window.redoscope = {
+  get ready() {
+    onReadyRequested();
+    return ready;
+  },
+  set ready(apiReady) {
+    resolveReady(apiReady);
+  },
+} as ConsoleApi;
+
+/** Runs the callback when the browser is idle after the next frame. A hidden tab has no frames. */
+function whenIdleAfterPaint(callback: () => void): void {
+  if (document.hidden) whenIdle(callback);
+  else requestAnimationFrame(() => whenIdle(callback));
+}
+
+/** Under Save-Data, keeps the files that the page uses available offline. */
+function cacheUsedFilesIfSavingData(): void {
+  // Skip the service worker in development, where it would serve stale code.
+  if (import.meta.env.PROD && isSaveDataOn()) whenIdleAfterPaint(() => void cacheUsedFiles());
+}
 
 /**
  * Loads and starts the workbench, which contains everything that the landing page does not need.
@@ -56,9 +84,9 @@ async function loadWorkbench(landing?: LandingApp): Promise<WorkbenchHandle> {
       chunk.catch(() => {});
   try {
     const { startWorkbench } = await import('./web/workbench/start.ts');
-    const workbench = startWorkbench(root, landing);
-    if (window.redoscope) resolveReady(window.redoscope.ready);
-    return workbench;
+    // Evaluating the chunk takes a while, so let pending input run before starting the workbench.
+    if (landing) await nextTask();
+    return startWorkbench(root, landing);
   } catch (error) {
     showLoadFailure(root);
     throw error;
@@ -75,25 +103,22 @@ const handleDroppedFiles = (getWorkbench: () => Promise<WorkbenchHandle>): void 
 function startWorkbench(): void {
   const workbench = loadWorkbench();
   handleDroppedFiles(() => workbench);
+  void workbench.then(cacheUsedFilesIfSavingData);
 }
 
 /**
  * Mounts the landing page. The workbench is loaded on first use or when the browser is idle,
- * whichever happens first.
+ * whichever happens first. Under Save-Data, only use loads it, which includes reading
+ * `redoscope.ready`.
  */
 function mountLanding(playing: PlayerHandle): void {
   root.replaceChildren();
   let workbench: Promise<WorkbenchHandle> | null = null;
   const ensureWorkbench = (): Promise<WorkbenchHandle> => {
-    workbench ??= loadWorkbench(landing).finally(() => removeEventListener('keydown', replayKey));
+    workbench ??= loadWorkbench(landing).finally(removeTriggers);
     return workbench;
   };
-  // If the user presses a key before the workbench has loaded, dispatch the event again afterward
-  // so that it is not lost.
-  const replayKey = (event: KeyboardEvent): void =>
-    void ensureWorkbench().then(() =>
-      event.target?.dispatchEvent(new KeyboardEvent(event.type, event)),
-    );
+  const removeTriggers = loadWorkbenchOnInput(ensureWorkbench);
   const workbenchActions: HeaderActions = {
     share: () => void ensureWorkbench().then(({ share }) => share()),
     openMenu: (subject) => void ensureWorkbench().then(({ openMenu }) => openMenu(subject)),
@@ -101,9 +126,12 @@ function mountLanding(playing: PlayerHandle): void {
     openTools: () => void ensureWorkbench().then(({ openTools }) => openTools()),
   };
   const landing = mountLandingPage(document.body, playing, workbenchActions);
-  addEventListener('keydown', replayKey);
   handleDroppedFiles(ensureWorkbench);
-  whenIdle(() => void ensureWorkbench());
+  cacheUsedFilesIfSavingData();
+  whenIdleAfterPaint(() => {
+    if (isSaveDataOn()) void readyRequested.then(ensureWorkbench);
+    else void ensureWorkbench();
+  });
 }
 
 /**

@@ -4,6 +4,9 @@
  * A new worker takes over only when the user clicks "Reload", and it keeps the caches of older
  * versions while another tab may still be using them. A service worker library would be larger than
  * this file.
+ *
+ * Under Save-Data, the worker precaches nothing. It caches the files that pages use, and the rest
+ * only when the user asks for them.
  */
 
 /** The URL of a built file, and whether that URL contains a content hash. */
@@ -32,13 +35,17 @@ interface Worker {
       readonly includeUncontrolled: true;
     }): Promise<readonly unknown[]>;
   };
+  readonly navigator?: { readonly connection?: { readonly saveData?: boolean } };
   skipWaiting(): Promise<void>;
   addEventListener(
     type: 'install' | 'activate',
     listener: (event: WorkerExtendableEvent) => void,
   ): void;
   addEventListener(type: 'fetch', listener: (event: WorkerFetchEvent) => void): void;
-  addEventListener(type: 'message', listener: (event: MessageEvent) => void): void;
+  addEventListener(
+    type: 'message',
+    listener: (event: MessageEvent & WorkerExtendableEvent) => void,
+  ): void;
 }
 
 /** Maps the absolute URL of each precached file to whether it contains a content hash. */
@@ -57,11 +64,21 @@ const cacheName = cachePrefix + __VERSION__;
 /** How long to wait for a response to start before falling back to the cache. */
 const NETWORK_TIMEOUT_MS = 4_000;
 
-worker.addEventListener('install', (event) => event.waitUntil(precache()));
+/** The page sets the query. The browser's setting covers a worker that was registered without it. */
+const savesData =
+  new URL(location.href).searchParams.has('save-data') || worker.navigator?.connection?.saveData;
+
+worker.addEventListener('install', (event) => {
+  if (!savesData) event.waitUntil(precache([...precachedFiles.keys()]));
+});
 worker.addEventListener('activate', (event) => event.waitUntil(activate()));
-worker.addEventListener('message', ({ data, ports }) => {
+worker.addEventListener('message', (event) => {
+  const { data, ports } = event;
   if (data === 'take over') void worker.skipWaiting();
   if (data === 'which version') ports[0]?.postMessage(__VERSION__);
+  if (data === 'cache all')
+    event.waitUntil(cacheAll().then((succeeded) => ports[0]?.postMessage(succeeded)));
+  if (data?.version === __VERSION__) event.waitUntil(cacheUsed(data.used));
 });
 worker.addEventListener('fetch', (event) => {
   const { request } = event;
@@ -84,12 +101,41 @@ function pageCacheKey({ mode, url }: Request): string | null {
   return [path, `${path}.html`].find((href) => precachedFiles.get(href) === false) ?? null;
 }
 
-async function precache(): Promise<void> {
+/** Returns the files of this build among `hrefs` that are not cached yet. */
+async function missingFiles(hrefs: Iterable<string>): Promise<readonly string[]> {
+  const cached = await (await caches.open(cacheName)).keys();
+  const cachedHrefs = new Set(cached.map(({ url }) => url));
+  return [...new Set(hrefs)].filter((href) => precachedFiles.has(href) && !cachedHrefs.has(href));
+}
+
+/** Caches the rest of the app. Resolves to false if a download fails. */
+const cacheAll = async (): Promise<boolean> =>
+  precache(await missingFiles(precachedFiles.keys())).then(
+    () => true,
+    () => false,
+  );
+
+/** Copies files that a page has just loaded from the HTTP cache, without downloading them again. */
+const cacheUsed = async (hrefs: readonly string[]): Promise<void> =>
+  precache(await missingFiles(hrefs), 'force-cache');
+
+/** Under Save-Data, caches a file that was fetched on demand. Returns the response. */
+function keepCopy(href: string, response: Response): Response {
+  if (!savesData || !response.ok) return response;
+  const copy = response.clone();
+  void missingFiles([href]).then(async ([missing]) => {
+    if (missing) await (await caches.open(cacheName)).put(missing, copy);
+  });
+  return response;
+}
+
+async function precache(hrefs: readonly string[], httpCache?: RequestCache): Promise<void> {
   const cache = await caches.open(cacheName);
-  // Files without a content hash may be stale in the browser's HTTP cache, so bypass that cache for
-  // them.
-  const requests = [...precachedFiles].map(
-    ([href, hashed]) => new Request(href, { cache: hashed ? 'default' : 'reload' }),
+  // Files without a content hash may be stale in the browser's HTTP cache, so by default bypass that
+  // cache for them.
+  const requests = hrefs.map(
+    (href) =>
+      new Request(href, { cache: httpCache ?? (precachedFiles.get(href) ? 'default' : 'reload') }),
   );
   await cache.addAll(requests);
   // Browsers reject a redirected response for a navigation, so store a copy without the redirect
@@ -120,7 +166,8 @@ async function networkFirst(request: Request, page: string): Promise<Response> {
     // the server.
     const { signal } = controller;
     const response = await fetch(request, { cache: 'no-cache', redirect: 'follow', signal });
-    if (response.ok) return response.redirected ? Response.redirect(response.url) : response;
+    if (response.ok)
+      return response.redirected ? Response.redirect(response.url) : keepCopy(page, response);
     return (await matchCachedPage(page)) ?? response;
   } catch (error) {
     const cached = await matchCachedPage(page);
@@ -145,5 +192,5 @@ async function cacheFirst(request: Request): Promise<Response> {
     const response = await cache.match(request, { ignoreVary: true });
     if (response) return response;
   }
-  return fetch(request);
+  return keepCopy(request.url, await fetch(request));
 }

@@ -3,4 +3,5 @@
  * download only what the user requests, so check this before any prefetch.
  */
 export const isSaveDataOn = (): boolean =>
-  (navigator as { connection?: { saveData?: boolean } }).connection?.saveData === true;
+  (globalThis as { navigator?: { connection?: { saveData?: boolean } } }).navigator?.connection
+    ?.saveData === true;

@@ -8,6 +8,7 @@
  * between pictures, `zoom-input.ts` and `presenter-keys.ts` handle gestures and keys, and
  * `answers-card.ts` is the separate summary screen.
  */
+import { isSaveDataOn } from '../../../app/browser/save-data.ts';
 import type { PlayerHandle } from '../../../app/player/create-player.ts';
 import type { QuestionController } from '../../../app/questions/question-controller.ts';
 import type { SqlRunner } from '../../../app/replies/sql-runner.ts';
@@ -277,7 +278,7 @@ export class QuestionPage {
   /** Prefetches the next question after a delay, so that it opens without waiting. */
   #preloadNext(name: QuestionScreenName): void {
     const next = adjacentQuestionScreen(name, 1);
-    if (this.#preloadedAfter === name || !next) return;
+    if (this.#preloadedAfter === name || !next || isSaveDataOn()) return;
     this.#preloadedAfter = name;
     setTimeout(() => void this.#deps.questions.preload(next), PRELOAD_DELAY_MS);
   }

@@ -1,4 +1,5 @@
 import type { AppServices } from '../../../app/app.ts';
+import { isSaveDataOn } from '../../../app/browser/save-data.ts';
 import type { AppState } from '../../../app/store/app-store.ts';
 import type { Zoomable } from '../../../app/store/ui-state.ts';
 import type { DisplayItem } from '../../../graphics/scene/drawing/display-list.ts';
@@ -169,7 +170,7 @@ export class LandingStageSwitcher {
       openSecondQuestion: () => void this.openSecondQuestion(),
     });
     // Preload the next question.
-    void questions.preload('write');
+    if (!isSaveDataOn()) void questions.preload('write');
   }
 
   #switchTo(next: LandingStageView | null): void {

@@ -6,6 +6,7 @@
  * back to a plain reload.
  */
 import type { AppStore } from '../../../app/store/app-store.ts';
+import { currentBuildVersion, registerWorker } from './used-files.ts';
 
 /**
  * Keeps the store's online flag in sync with the browser. Returns a function that removes the
@@ -31,7 +32,7 @@ export async function registerServiceWorker(store: AppStore): Promise<void> {
   if (!('serviceWorker' in navigator)) return;
   const { serviceWorker } = navigator;
   try {
-    const registration = await serviceWorker.register('./sw.js');
+    const registration = await registerWorker();
     const checkForUpdate = async (): Promise<void> => {
       const { waiting } = registration;
       if (!waiting || !serviceWorker.controller) return;
@@ -68,10 +69,6 @@ export function watchForNewBuild(store: AppStore): () => void {
   addEventListener('vite:preloadError', checkBuild);
   return () => removeEventListener('vite:preloadError', checkBuild);
 }
-
-/** Returns the version that the build wrote into the page's `<meta name="build">` tag. */
-export const currentBuildVersion = (): string | undefined =>
-  document.querySelector<HTMLMetaElement>('meta[name="build"]')?.content;
 
 /**
  * Resolves to the build version that the worker has cached. Never settles if the worker does not

@@ -1,3 +1,4 @@
+import { isSaveDataOn } from '../../../../app/browser/save-data.ts';
 import { nextTask } from '../../../../app/clock/next-task.ts';
 import { switchExperiment } from '../../../../app/experiments/switch-experiment.ts';
 import { sessionNumber } from '../../../../app/store/sql-sessions.ts';
@@ -8,6 +9,7 @@ import { isUp } from '../../../../status/components/nodes.ts';
 import { downloadRunFile, promptOpenFile } from '../../header/scenario-files.ts';
 import type { PageServices } from '../../hooks/page.ts';
 import { focusWhenMounted } from '../../layout/regions.ts';
+import { downloadApp } from '../../offline/download-app.ts';
 import type { PaletteEntry } from './palette-entries.ts';
 
 /** Returns the entries for page-level commands that have no keyboard shortcut. */
@@ -23,6 +25,7 @@ export const pageCommandEntries = (
     onSelect: () => restartRun(page),
   },
   ...sqlEntries(page),
+  ...(isSaveDataOn() ? [downloadAppEntry(page)] : []),
   {
     id: 'page own write',
     name: 'Read your own write',
@@ -102,10 +105,16 @@ export const pageCommandEntries = (
   },
 ];
 
-/**
- * Saves the run as a standalone web page. The export depends on the offline support code, so it is
- * loaded lazily to keep the palette fast to open.
- */
+/** Offered only under Save-Data, because the app is otherwise cached in the background. */
+const downloadAppEntry = ({ store }: Pick<PageServices, 'store'>): PaletteEntry => ({
+  id: 'page download app',
+  name: 'Download Redoscope for offline use',
+  category: 'command',
+  keywords: ['offline', 'save data', 'data saver', 'cache', 'install'],
+  onSelect: () => void downloadApp(store),
+});
+
+/** Saves the run as a standalone web page. The export loads lazily, so the palette opens faster. */
 async function saveWebPage(page: Pick<PageServices, 'player' | 'store'>): Promise<void> {
   try {
     const { saveStandalonePage } = await import('../../export/save-page.ts');

@@ -1,0 +1,95 @@
+import type { BrowserContext, Page } from '@playwright/test';
+import { expect, FIRST_VISIT, test } from '../fixtures.ts';
+
+test.use({ ...FIRST_VISIT, serviceWorkers: 'allow', reuseContext: false });
+
+/** Returns a live list of the files that pages and service workers request, without their hashes. */
+function recordRequests(context: BrowserContext): readonly string[] {
+  const files: string[] = [];
+  context.on('request', (request) => {
+    const { pathname } = new URL(request.url());
+    files.push(pathname.replace(/.*\//, '').replace(/-[\w-]{8}\./, '.') || 'index.html');
+  });
+  return files;
+}
+
+const cachedUrls = (page: Page): Promise<string> =>
+  page.evaluate(async () => {
+    const [name] = await caches.keys();
+    const requests = name ? await (await caches.open(name)).keys() : [];
+    return requests.map(({ url }) => url).join(' ');
+  });
+
+async function killNode(page: Page): Promise<void> {
+  await page.getByRole('button', { name: 'Kill A1' }).click();
+  await expect(page.locator('#headline')).toHaveText('Five nodes left: writes continue.');
+}
+
+test.beforeEach(async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.addInitScript(() =>
+    Object.defineProperty(navigator, 'connection', { value: { saveData: true } }),
+  );
+});
+
+test('under Save-Data, a visit requests only the first screen, which then works offline', async ({
+  page,
+  context,
+}) => {
+  const files = recordRequests(context);
+  await page.goto('./');
+  await killNode(page);
+  await expect.poll(() => cachedUrls(page)).toMatch(/simulator-[\w-]+\.js/);
+  await page.evaluate(() => navigator.serviceWorker.ready);
+  // Whether the icon and the worker's own script are reported depends on the browser.
+  const requested = new Set(files.filter((file) => !['favicon.svg', 'sw.js'].includes(file)));
+  expect([...requested].sort()).toEqual([
+    'first.css',
+    'first.js',
+    'index.html',
+    'inter.woff2',
+    'jetbrains-mono.woff2',
+    'simulator.js',
+    'theme.js',
+  ]);
+  await context.setOffline(true);
+  await page.reload();
+  await killNode(page);
+});
+
+test('under Save-Data, reading `ready` loads the console API but no question or view', async ({
+  page,
+  context,
+}) => {
+  const files = recordRequests(context);
+  await page.goto('./');
+  await page.evaluate(() => window.redoscope!.ready);
+  expect(await page.evaluate(() => window.redoscope!.run().scenario.id)).toBe('six-copies');
+  await expect.poll(() => cachedUrls(page)).toMatch(/idle-[\w-]+\.js/);
+  expect(files.filter((file) => /^(write|.*-view)\.js$/.test(file))).toEqual([]);
+});
+
+test('under Save-Data, a glossary term and the link to the incidents work', async ({ page }) => {
+  await page.goto('./');
+  await page.locator('[data-term]').first().click();
+  await expect(page.locator('[data-term]').first()).toHaveAttribute('aria-expanded', 'true');
+  await page.goto('about:blank');
+  await page.goto('./');
+  await page.getByRole('link', { name: 'Incidents' }).click();
+  await expect(page.getByText(/1290/).first()).toBeVisible();
+});
+
+test('under Save-Data, Search downloads the whole app for offline use', async ({
+  page,
+  context,
+}) => {
+  await page.goto('./');
+  await page.getByRole('button', { name: 'Kill A1' }).waitFor();
+  await page.keyboard.press('Control+K');
+  await page.getByRole('dialog').getByRole('combobox').fill('offline use');
+  await page.getByRole('option', { name: /Download Redoscope for offline use/ }).click();
+  await expect(page.getByText('All of Redoscope now works offline.').first()).toBeVisible();
+  await context.setOffline(true);
+  await page.goto('./glossary.html');
+  await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
+});

@@ -1,0 +1,24 @@
+/**
+ * Loads the workbench when the user does something on the landing page that only the workbench
+ * handles. Returns a function that removes the listeners.
+ */
+export function loadWorkbenchOnInput(load: () => Promise<unknown>): () => void {
+  const listeners = new AbortController();
+  const options = { signal: listeners.signal, passive: true };
+  // Dispatch a key press again afterward, so that it is not lost.
+  const replayKey = (event: KeyboardEvent): void =>
+    void load().then(() => event.target?.dispatchEvent(new KeyboardEvent(event.type, event)));
+  addEventListener('keydown', replayKey, options);
+  // The workbench opens the definition of a glossary term that has the focus.
+  addEventListener(
+    'focusin',
+    () => document.activeElement?.matches('[data-term]') && load(),
+    options,
+  );
+  // The link to the incidents changes only the URL fragment.
+  addEventListener('hashchange', load, options);
+  // The wheel and a pinch zoom the picture.
+  addEventListener('wheel', load, options);
+  addEventListener('touchstart', ({ touches }) => touches.length > 1 && load(), options);
+  return () => listeners.abort();
+}

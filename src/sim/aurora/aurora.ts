@@ -88,6 +88,7 @@ export function createAuroraModel(config: ClusterConfig): SystemModel<AuroraSyst
       { to: LOAD_GENERATOR_ID, message: startWorkload },
     ],
     actorSpec: (id, seed) => actorSpecFor(cluster, id, seed),
+    isLocal: (from, to) => cluster.placeOf(from).host === cluster.placeOf(to).host,
     transmit: (state, envelope) => transmitMessage(state, envelope, cluster.placeOf),
     sampleLatency: (table, actor, state, random) =>
       sampleWorkDurationUs(state, table, cluster.placeOf(actor), random),

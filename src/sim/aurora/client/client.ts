@@ -74,7 +74,9 @@ function enqueue(client: Client, message: SubmitStatementsMessage): Client {
   const { endpoint, statements, text } = message;
   const added = toStatementBatch(statements, text, batch).map((queued) => ({
     endpoint,
-    ...queued,
+    statement: queued.statement,
+    text: queued.text,
+    batch,
   }));
   const next = cloneClient(client);
   next.queue = [...client.queue, ...added];

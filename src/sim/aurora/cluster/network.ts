@@ -157,13 +157,13 @@ function findPartitionReason(
   { host: from, zone }: ActorLocation,
   { host: to, zone: other }: ActorLocation,
 ): string | null {
+  if (isolated.length === 0 && blocked.length === 0) return null;
   const inSameIsolatedZone = zone === other && isolated.includes(zone);
-  if (isolated.length > 0 && !inSameIsolatedZone) {
+  if (!inSameIsolatedZone) {
     if (isolated.includes(from)) return `${from} is partitioned`;
     if (isolated.includes(to)) return `${to} is partitioned`;
   }
-  const isBlocked =
-    blocked.length > 0 && blocked.some((pair) => pair.from === from && pair.to === to);
+  const isBlocked = blocked.some((pair) => pair.from === from && pair.to === to);
   return isBlocked ? `${from} cannot reach ${to}` : null;
 }
 

@@ -1,6 +1,7 @@
 import type { Lsn } from '../../database/ids.ts';
 import { applyDelta } from '../../database/pages/delta.ts';
 import { emptyPage, type Page } from '../../database/pages/page.ts';
+import { appended } from '../../engine/containers/appended.ts';
 import { engineHasRule } from '../settings/engine-version.ts';
 import type { LogRecord } from '../volume/record.ts';
 import { checksumMatches } from './block-checksum.ts';
@@ -71,8 +72,8 @@ export function materializePage(segment: Segment, pageIndex: number, lsn: Lsn): 
 
 /** Appends a new version to a stored page. Versions are written out of place (SIGMOD'17 §3.2). */
 export const appendPageVersion = (stored: StoredPage, image: Page): StoredPage => ({
-  versions: [...stored.versions, image],
-  originals: [...stored.originals, image],
+  versions: appended(stored.versions, image),
+  originals: appended(stored.originals, image),
   headLsn: stored.headLsn,
   chainLength: 0,
 });

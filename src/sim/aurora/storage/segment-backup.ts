@@ -1,4 +1,5 @@
 import type { Page } from '../../database/pages/page.ts';
+import { appended } from '../../engine/containers/appended.ts';
 import { type Delivery, type Effect, type RuleResult, send } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { DiskDoneMessage } from '../messages/messages.ts';
@@ -160,7 +161,7 @@ export function applyConsistencyPoints(
   if (vdl <= segment.vdl) return;
   segment.vdl = vdl;
   segment.vdlAtUs = vdlAtUs;
-  const { vdlTimestamps } = segment.backup;
+  const { upTo, armed, vdlTimestamps, blocksUpTo } = segment.backup;
   const last = vdlTimestamps[vdlTimestamps.length - 1];
   if (segment.maintenance.backupEveryUs === 0) return;
   if (last !== undefined && vdlAtUs - last.atUs < MIN_VDL_TIMESTAMP_GAP_US) return;
@@ -168,5 +169,6 @@ export function applyConsistencyPoints(
     vdlTimestamps.length < MAX_VDL_TIMESTAMPS
       ? vdlTimestamps
       : vdlTimestamps.filter((_, i) => i % 2 === 1);
-  segment.backup = { ...segment.backup, vdlTimestamps: [...retained, { vdl, atUs: vdlAtUs }] };
+  const timestamps = appended(retained, { vdl, atUs: vdlAtUs });
+  segment.backup = { upTo, armed, vdlTimestamps: timestamps, blocksUpTo };
 }

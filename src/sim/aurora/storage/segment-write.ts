@@ -34,7 +34,7 @@ export function onWriteBatch(
   const { records, epochs } = message;
   const reason = findStaleEpochReason(segment, epochs);
   if (reason !== null) return refuseStaleRequest(segment, { from, what: 'WRITE', reason, epochs });
-  const epochEffects: Effect[] = [...requestMembershipIfNewer(segment, from, epochs)];
+  const epochEffects: Effect[] = requestMembershipIfNewer(segment, from, epochs).slice();
   const next = cloneSegment(adoptEpochAndTruncations(segment, message, epochEffects));
   next.writer = from;
   applyConsistencyPoints(next, message);

@@ -1,3 +1,4 @@
+import { appended } from '../../engine/containers/appended.ts';
 import {
   arm,
   type Delivery,
@@ -38,10 +39,10 @@ export function enqueueDiskJob(
   const next = cloneStorageNode(node);
   const waiting: QueuedDiskJob = { request: message, sinceUs: atUs };
   if (message.job.kind === 'background') {
-    next.background = [...node.background, waiting];
+    next.background = appended(node.background, waiting);
     return [next, node.background.length === 0 ? [armBackgroundTimer()] : NO_EFFECTS];
   }
-  next.queue = node.queue.toSpliced(node.queue.length, 0, waiting);
+  next.queue = appended(node.queue, waiting);
   return [next, node.queue.length === 0 ? [armDiskTimer(message, node.throttling)] : NO_EFFECTS];
 }
 

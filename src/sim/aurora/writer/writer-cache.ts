@@ -41,9 +41,7 @@ function notesForEvictedPages(
   instance: string,
   vdl: number,
 ): readonly Effect[] {
-  return cachedPages(before.cache).flatMap(({ no, lsn }) =>
-    peekPage(after.cache, no) === undefined
-      ? [note({ type: 'evicted', instance, page: no, lsn, vdl })]
-      : [],
-  );
+  return cachedPages(before.cache)
+    .filter(({ no }) => peekPage(after.cache, no) === undefined)
+    .map(({ no, lsn }) => note({ type: 'evicted', instance, page: no, lsn, vdl }));
 }

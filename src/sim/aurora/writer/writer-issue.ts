@@ -2,6 +2,7 @@ import type { Lsn, PageNo, SessionId } from '../../database/ids.ts';
 import type { DraftRecord } from '../../database/pages/delta.ts';
 import { groupOf } from '../../database/pages/layout.ts';
 import { peekPage } from '../../database/pages/page-cache.ts';
+import { appended } from '../../engine/containers/appended.ts';
 import { type Delivery, type Effect, type RuleResult, send } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
@@ -105,7 +106,7 @@ function addToBoxcar(
   if (group.boxcar.length === 0) effects.push(scheduleFlush(writer, group.id, atUs));
   const next = cloneWriterGroup(group);
   next.points = trackIssuedRecord(group.points, record.lsn, writer.settings.pgclRule);
-  next.boxcar = [...group.boxcar, record];
+  next.boxcar = appended(group.boxcar, record);
   writer.groups = writer.groups.with(record.group, next);
 }
 

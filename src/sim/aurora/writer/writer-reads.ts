@@ -85,11 +85,12 @@ function eligibleSegments(
   const group = writer.groups.at(id);
   if (group === undefined) return [];
   const { points, latencyUs, members } = group;
-  return members.flatMap((segment, index) =>
-    (points.scl[index] ?? 0) >= tail && isFullSegment(group.membership, segment)
-      ? [{ segment, latencyUs: latencyUs[index] ?? 0 }]
-      : [],
-  );
+  return members
+    .map((segment, index) => ({ segment, latencyUs: latencyUs[index] ?? 0 }))
+    .filter(
+      ({ segment }, index) =>
+        (points.scl[index] ?? 0) >= tail && isFullSegment(group.membership, segment),
+    );
 }
 
 /**

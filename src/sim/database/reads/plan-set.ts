@@ -62,6 +62,7 @@ function onUpdateTimestampSetters(
   setters: readonly PlannedAssignment[],
   { atUs }: EvalContext,
 ): readonly PlannedAssignment[] {
+  if (!table.columns.some(({ renews }) => renews)) return [];
   return table.columns.flatMap((column, at) => {
     if (!column.renews || setters.some((setter) => setter.column === at)) return [];
     const now = toStoredValue(column, lazyValueConversion.module.simTimeToDateTime(atUs));

@@ -24,9 +24,12 @@ export const printTableName = ({ database, table }: TableName): string =>
     ? printIdentifier(table)
     : `${printIdentifier(database)}.${printIdentifier(table)}`;
 
+const NEEDS_ESCAPE = /['\\]/;
+
 export function printLiteral(value: Value): string {
   if (value === null) return 'NULL';
   if (typeof value === 'number') return String(value);
+  if (!NEEDS_ESCAPE.test(value)) return `'${value}'`;
   return `'${value.replaceAll('\\', '\\\\').replaceAll("'", "''")}'`;
 }
 

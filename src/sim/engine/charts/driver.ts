@@ -193,8 +193,8 @@ function applyRule(
   event: EventObject,
 ): TransitionResult {
   if (rule === null) return { snapshot, context, effects: NO_EFFECTS, accepted: true };
-  const [next, effects] = rule(context, event);
-  return { snapshot, context: next, effects, accepted: true };
+  const result = rule(context, event);
+  return { snapshot, context: result[0], effects: result[1], accepted: true };
 }
 
 type Guard = (args: { readonly context: unknown; readonly event: EventObject }) => boolean;

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { AppendLog } from './append-log.ts';
+import { appended } from './appended.ts';
 import { CowArray, type CowArraySnapshot } from './cow-array.ts';
 import { Vector } from './vector.ts';
 
@@ -151,4 +152,9 @@ describe('a vector', () => {
   it('serializes to JSON as an array of its items', () => {
     expect(JSON.stringify(Vector.of(['a', 'b']).with(1, 'c'))).toBe('["a","c"]');
   });
+});
+
+it('appended equals a spread and leaves its input unchanged', () => {
+  for (const items of [[], [[1]], [[1], [2]]])
+    expect(appended(Object.freeze(items), [3])).toEqual([...items, [3]]);
 });

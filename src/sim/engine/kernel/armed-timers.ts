@@ -1,3 +1,5 @@
+import { appended } from '../containers/appended.ts';
+
 /** A running timer of an actor. `order` identifies the queued envelope that will fire it. */
 export interface ArmedTimer {
   readonly name: string;
@@ -22,10 +24,5 @@ export function withoutTimer(timers: readonly ArmedTimer[], name: string): reado
 
 /** Returns the list with `armed` added, replacing any timer of the same name. */
 export function withTimer(timers: readonly ArmedTimer[], armed: ArmedTimer): readonly ArmedTimer[] {
-  if (timers.length === 0) return [armed];
-  const next = timers.slice();
-  const at = indexOf(timers, armed.name);
-  if (at !== -1) next.splice(at, 1);
-  next.push(armed);
-  return next;
+  return appended(withoutTimer(timers, armed.name), armed);
 }

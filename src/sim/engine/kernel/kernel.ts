@@ -263,7 +263,9 @@ export class Kernel<S extends SystemTypes> {
   }
 
   #executeEffects(id: ActorId, self: ActorEntry, effects: readonly Effect[]): void {
-    for (const effect of effects) {
+    // An indexed loop, because V8 cannot optimize away an iterator over arrays of mixed kinds.
+    for (let i = 0; i < effects.length; i++) {
+      const effect = effects[i] as Effect;
       switch (effect.kind) {
         case 'send':
           this.#send(id, self, effect.to, effect.message);
@@ -298,6 +300,11 @@ export class Kernel<S extends SystemTypes> {
   #send(from: ActorId, self: ActorEntry, to: ActorId, message: Message): void {
     const link = this.#directory.link(self, to, message.type);
     const random = this.#nextRandom(link);
+    link.isLocal ??= this.#model.isLocal?.(from, to) ?? false;
+    if (link.isLocal) {
+      this.#post(this.#createEnvelope(from, to, message, this.#nowUs, random, null, null), link);
+      return;
+    }
     const { network, delayUs, lost, duplicateUs } = this.#model.transmit(this.#network, {
       from,
       to,
@@ -306,29 +313,17 @@ export class Kernel<S extends SystemTypes> {
       lossRandom: deriveRandom(random, LOSS_SALT),
     });
     this.#network = network;
-    const envelope = this.#createEnvelope(
-      from,
-      to,
-      message,
-      this.#nowUs + delayUs,
-      random,
-      null,
-      lost,
-    );
+    const atUs = this.#nowUs + delayUs;
+    this.#post(this.#createEnvelope(from, to, message, atUs, random, null, lost), link);
+    if (duplicateUs === null) return;
+    const againUs = this.#nowUs + duplicateUs;
+    this.#post(this.#createEnvelope(from, to, message, againUs, random, null, lost), link);
+  }
+
+  /** Queues a message and adds it to the messages that the current event sent. */
+  #post(envelope: Envelope<Message>, link: ActorLink): void {
     this.#enqueue(envelope, link);
     this.#sent.add(envelope);
-    if (duplicateUs === null) return;
-    const duplicate = this.#createEnvelope(
-      from,
-      to,
-      message,
-      this.#nowUs + duplicateUs,
-      random,
-      null,
-      lost,
-    );
-    this.#enqueue(duplicate, link);
-    this.#sent.add(duplicate);
   }
 
   #sendExternal(to: ActorId, message: Message): void {
@@ -401,7 +396,7 @@ export class Kernel<S extends SystemTypes> {
     if (envelope.timer === null) return true;
     const { index } = this.#directory.receiver(link, envelope.to);
     const timers = this.#actors.get(index)?.timers ?? NO_TIMERS;
-    for (const armed of timers) if (armed.order === order) return true;
+    for (let i = 0; i < timers.length; i++) if (timers[i]?.order === order) return true;
     return false;
   }
 
@@ -409,8 +404,10 @@ export class Kernel<S extends SystemTypes> {
     const notes = this.#notes.take();
     const sent = this.#sent.take();
     let a = mixHash(mixHash(mixHash(this.#hashA, this.#nowUs), eventHash), accepted ? 1 : 0);
-    for (const note of notes)
+    for (let i = 0; i < notes.length; i++) {
+      const note = notes[i] as Note;
       a = mixNoteIntoHash(mixHash(a, this.#directory.hash(note.type)), note);
+    }
     this.#hashA = a;
     this.#hashB = mixHash(mixHash(this.#hashB, envelope.order), sent.length ^ envelope.random);
     // State machines are untyped here, so the cast assumes that they emit only the message and note

@@ -18,23 +18,41 @@ export interface QueuedEnvelope extends Timed {
 /** A binary min-heap of envelopes, ordered by arrival time and then by scheduling order. */
 export class EnvelopeQueue<T extends Timed> {
   #items: T[] = [];
+  /**
+   * An entry that precedes everything in the heap. Many envelopes are delivered right after they
+   * are scheduled, and holding them here avoids sifting them up and down the whole heap.
+   */
+  #front: T | undefined;
 
   get size(): number {
-    return this.#items.length;
+    return this.#items.length + (this.#front === undefined ? 0 : 1);
   }
 
   get first(): T | undefined {
-    return this.#items[0];
+    return this.#front ?? this.#items[0];
   }
 
-  /**
-   * All entries, in no particular order. This is the internal array, so callers must not modify it.
-   */
+  /** A copy of all entries, in no particular order. */
   get all(): readonly T[] {
-    return this.#items;
+    return this.#front === undefined ? this.#items.slice() : [...this.#items, this.#front];
   }
 
   push(item: T): void {
+    const { first } = this;
+    if (first !== undefined && isEarlier(first, item)) {
+      this.#insert(item);
+      return;
+    }
+    this.#moveFrontToHeap();
+    this.#front = item;
+  }
+
+  #moveFrontToHeap(): void {
+    if (this.#front !== undefined) this.#insert(this.#front);
+    this.#front = undefined;
+  }
+
+  #insert(item: T): void {
     const items = this.#items;
     let hole = items.length;
     items.push(item);
@@ -49,6 +67,9 @@ export class EnvelopeQueue<T extends Timed> {
   }
 
   pop(): T | undefined {
+    const front = this.#front;
+    this.#front = undefined;
+    if (front !== undefined) return front;
     const items = this.#items;
     const top = items[0];
     const last = items.pop();
@@ -60,10 +81,8 @@ export class EnvelopeQueue<T extends Timed> {
     const items = this.#items;
     const size = items.length;
     let hole = 0;
-    for (;;) {
-      let child = 2 * hole + 1;
-      let earliest = items[child];
-      if (earliest === undefined) break;
+    for (let child = 1; child < size; child = 2 * hole + 1) {
+      let earliest = items[child] as T;
       const right = child + 1 < size ? items[child + 1] : undefined;
       if (right !== undefined && isEarlier(right, earliest)) {
         earliest = right;
@@ -78,10 +97,12 @@ export class EnvelopeQueue<T extends Timed> {
 
   /** Returns a copy of the entries for `restore`. */
   save(): readonly T[] {
+    this.#moveFrontToHeap();
     return this.#items.slice();
   }
 
   restore(saved: readonly T[]): void {
+    this.#front = undefined;
     this.#items = saved.slice();
   }
 }

@@ -8,6 +8,10 @@ import { hashText, mixHash } from './keyed-random.ts';
 export interface ActorLink {
   readonly index: number;
   readonly key: number;
+  /** The message type or timer name, without a serial number. */
+  readonly family: string;
+  /** The result of `SystemModel.isLocal` for the two actors, cached on first use. */
+  isLocal: boolean | null;
   /** The receiver, cached on first use to avoid a lookup by ID for every event. */
   to: ActorEntry | null;
   /**
@@ -18,14 +22,23 @@ export interface ActorLink {
   hash: number;
 }
 
+/** The links from one actor to another, by message type or timer name. */
+interface Channel {
+  readonly links: Map<string, ActorLink>;
+  /** The link that was used last, which is usually the next one too. */
+  last: ActorLink | null;
+}
+
+const newChannel = (): Channel => ({ links: new Map(), last: null });
+
 /** An actor's index, the hash of its ID, and its outgoing links. */
 export interface ActorEntry {
   readonly index: number;
   readonly hash: number;
-  /** Outgoing links, keyed by receiver and then by message type. */
-  readonly links: Map<ActorId, Map<string, ActorLink>>;
+  /** Outgoing links, keyed by receiver. */
+  readonly channels: Map<ActorId, Channel>;
   /** The links from the actor to itself, which its timers use. */
-  readonly selfLinks: Map<string, ActorLink>;
+  readonly selfChannel: Channel;
 }
 
 /**
@@ -57,12 +70,12 @@ export class ActorDirectory {
   entry(id: ActorId): ActorEntry {
     let entry = this.#entries.get(id);
     if (entry === undefined) {
-      const selfLinks = new Map<string, ActorLink>();
+      const selfChannel = newChannel();
       entry = {
         index: this.#names.length,
         hash: hashText(id),
-        links: new Map([[id, selfLinks]]),
-        selfLinks,
+        channels: new Map([[id, selfChannel]]),
+        selfChannel,
       };
       this.#entries.set(id, entry);
       this.#names.push(id);
@@ -81,19 +94,24 @@ export class ActorDirectory {
   }
 
   link(from: ActorEntry, to: ActorId, kind: string): ActorLink {
-    let kinds = from.links.get(to);
-    if (kinds === undefined) {
-      kinds = new Map();
-      from.links.set(to, kinds);
+    let channel = from.channels.get(to);
+    if (channel === undefined) {
+      channel = newChannel();
+      from.channels.set(to, channel);
     }
-    return kinds.get(kind) ?? this.#getOrCreateLink(kinds, from, to, stripSerialSuffix(kind));
+    return this.#linkIn(channel, from, to, kind);
   }
 
   timerLink(self: ActorEntry, id: ActorId, timer: string): ActorLink {
-    return (
-      self.selfLinks.get(timer) ??
-      this.#getOrCreateLink(self.selfLinks, self, id, stripSerialSuffix(timer))
-    );
+    return this.#linkIn(self.selfChannel, self, id, timer);
+  }
+
+  #linkIn(channel: Channel, from: ActorEntry, to: ActorId, kind: string): ActorLink {
+    const { links, last } = channel;
+    if (last?.family === kind) return last;
+    channel.last =
+      links.get(kind) ?? this.#getOrCreateLink(links, from, to, stripSerialSuffix(kind));
+    return channel.last;
   }
 
   /** Returns the entry of a link's receiver, registering the actor if necessary. */
@@ -123,6 +141,8 @@ export class ActorDirectory {
       link = {
         index: this.#linkCount++,
         key: mixHash(pair, hashText(family)),
+        family,
+        isLocal: null,
         to: null,
         type: '',
         hash: 0,

@@ -11,9 +11,10 @@ import {
   withSession,
 } from './database.ts';
 import type { Lsn, PageNo, SessionId } from './ids.ts';
+import { lazyReads } from './lazy-reads.ts';
 import { usesMysqlSemantics } from './mysql-semantics.ts';
 import { evictToFit, peekPage, touchPages } from './pages/page-cache.ts';
-import { type ReadState, stepRead } from './reads/read.ts';
+import type { ReadState } from './reads/read.ts';
 import { type GetPage, pageMiss, type ReadView } from './reads/read-view.ts';
 import {
   type ActiveStatement,
@@ -191,7 +192,7 @@ function runRead(
   getPage: GetPage,
 ): StatementStep {
   const view: ReadView = { lsn: phase.lsn, ownTxn: session.txn?.id ?? null, history: db.history };
-  const progress = stepRead(phase.read, getPage, view);
+  const progress = lazyReads.module.stepRead(phase.read, getPage, view);
   switch (progress.kind) {
     case 'continue':
       return continueStep(withReadPhase(db, session, phase.lsn, progress.work));

@@ -2,13 +2,14 @@ import { Lazy } from '../engine/lazy.ts';
 import { err, ok, type Result } from '../engine/result.ts';
 import { type Database, ensureTransaction, withPhase, withSession } from './database.ts';
 import { SYSTEM_TXN } from './ids.ts';
+import { lazyQueries, lazyReads } from './lazy-reads.ts';
 import { usesMysqlSemantics } from './mysql-semantics.ts';
 import { CATALOG_PAGE } from './pages/layout.ts';
 import { catalogBodyOf } from './pages/page.ts';
 import { findTable } from './reads/catalog-lookup.ts';
 import { planInsert } from './reads/plan-insert.ts';
 import { planSetClause } from './reads/plan-set.ts';
-import { INSTANCE_ONLY_ERROR, lazyQueries, type ReadStatement, startRead } from './reads/read.ts';
+import type { ReadStatement } from './reads/read.ts';
 import { type GetPage, pageMiss } from './reads/read-view.ts';
 import { planRowSelection } from './reads/selection.ts';
 import type { EvalContext } from './reads/value-expr.ts';
@@ -31,7 +32,12 @@ import {
   pageMissStep,
   type StatementStep,
 } from './transactions/mini-transaction.ts';
-import { failStatement, messageResult, READ_ONLY_TXN_ERROR } from './transactions/outcome.ts';
+import {
+  failStatement,
+  INSTANCE_ONLY_ERROR,
+  messageResult,
+  READ_ONLY_TXN_ERROR,
+} from './transactions/outcome.ts';
 
 /**
  * Statements that the built-in workload never runs, such as DDL, savepoints and ordered updates.
@@ -179,7 +185,7 @@ function startReadStatement(
   return enterPhase(db, updated, {
     kind: 'read',
     lsn,
-    read: startRead(statement, database, { atUs, lastId }),
+    read: lazyReads.module.startRead(statement, database, { atUs, lastId }),
   });
 }
 

@@ -8,8 +8,8 @@ import {
   withSession,
 } from '../database.ts';
 import type { Key, Row, SessionId } from '../ids.ts';
+import { lazyQueries } from '../lazy-reads.ts';
 import { applySetClause } from '../reads/plan-set.ts';
-import { lazyQueries } from '../reads/read.ts';
 import { type GetPage, type PageMiss, visibleVersion } from '../reads/read-view.ts';
 import { isRowSelected, isRowSelectedForWrite } from '../reads/selection.ts';
 import type { KeyRange, LeafPage } from '../reads/tree.ts';

@@ -8,10 +8,11 @@
  * SIGMOD'18 §3.1), and then sorts, aggregates and projects the rows (`result-plan.ts`).
  * `plan-insert.ts` and `plan-set.ts` compute the row values for INSERT and UPDATE.
  */
-import { Lazy } from '../../engine/lazy.ts';
+
 import { err, ok, type Result } from '../../engine/result.ts';
 import { checkLoopLimit } from '../../engine/stall.ts';
 import type { Row, Value } from '../ids.ts';
+import { lazyQueries } from '../lazy-reads.ts';
 import { CATALOG_PAGE } from '../pages/layout.ts';
 import { type CatalogBody, catalogBodyOf } from '../pages/page.ts';
 import { toDisplayValue } from '../statements/column-value.ts';
@@ -19,6 +20,7 @@ import type { ShowStatement } from '../statements/definition.ts';
 import { padRowToSchema } from '../statements/schema.ts';
 import type { QueryResult, Statement } from '../statements/statement.ts';
 import type { Table } from '../statements/table.ts';
+import { INSTANCE_ONLY_ERROR } from '../transactions/outcome.ts';
 import { findDatabase, findTable } from './catalog-lookup.ts';
 import type { ExplainScan } from './explain.ts';
 import {
@@ -38,19 +40,6 @@ type Select = Extract<Statement, { readonly kind: 'select' }>;
 export type ReadStatement =
   | Extract<Statement, { readonly kind: 'select' | 'values' | 'explain' | 'use' }>
   | ShowStatement;
-
-/**
- * Query features that are loaded lazily, because the built-in workload only runs plain `SELECT *`
- * queries.
- */
-export const lazyQueries = new Lazy<
-  typeof import('./result-plan.ts') &
-    typeof import('./explain.ts') &
-    typeof import('./visible-table.ts') &
-    typeof import('./set-expression.ts') &
-    typeof import('./show.ts') &
-    typeof import('./values.ts')
->();
 
 /** The rows found so far, as an immutable linked list with the latest row first. */
 interface FoundRows {
@@ -90,8 +79,6 @@ export type ReadProgress =
   | { readonly kind: 'failed'; readonly problem: string };
 
 type ReadStep = ReadProgress | { readonly kind: 'continue'; readonly work: ReadState };
-
-export const INSTANCE_ONLY_ERROR = 'This statement runs only on the writer or a read replica.';
 
 export function isReadStatement(statement: Statement): statement is ReadStatement {
   return /^(select|values|explain|use|describe|show-.*)$/.test(statement.kind);

@@ -1,29 +1,22 @@
 import { type Browser, type CDPSession, chromium, type Page } from '@playwright/test';
 import { findBrowser } from '../setup/browser.mjs';
-import { formatNumber, type ResultRow } from './table.ts';
+import type { Build } from './benchmark.ts';
 
-/** A production build being served, and the browser to open it in. */
-export interface ServedSite {
-  readonly browser: Browser;
-  readonly url: string;
-  /** The build's output directory. */
-  readonly folder: string;
-  /** The stored settings as JSON, or null for a first visit, which opens the landing page. */
-  readonly settings: string | null;
-}
-
-/** A loaded page and the DevTools Protocol session used to measure it. */
+/** A page and the DevTools Protocol session used to measure it. */
 export interface BenchPage {
   readonly page: Page;
   readonly cdp: CDPSession;
 }
 
-/** Frame count and main-thread time over a sampling interval. */
-export interface PerformanceSample {
-  readonly seconds: number;
-  readonly frames: number;
-  readonly scriptMs: number;
-  readonly taskMs: number;
+export interface PageOptions {
+  /** Opens the workbench. By default, the page opens as on a first visit. */
+  readonly workbench?: boolean;
+  /** A path or fragment, relative to the site. */
+  readonly path?: string;
+  /** Lets the service worker install and download the app for offline use. */
+  readonly serviceWorker?: boolean;
+  /** Runs before the page loads. */
+  readonly prepare?: (benchPage: BenchPage) => Promise<unknown>;
 }
 
 export function launchBrowser(): Promise<Browser> {
@@ -34,150 +27,50 @@ export function launchBrowser(): Promise<Browser> {
   });
 }
 
-/** Opens the app at desktop size in a new browser context with an empty cache. */
-export async function openBenchPage({ browser, url, settings }: ServedSite): Promise<BenchPage> {
-  const stored = settings === null ? [] : [{ name: 'redoscope:settings', value: settings }];
+/** Opens the app at desktop size with an empty cache, runs `measure`, and closes the page. */
+export async function withPage<T>(
+  { browser, url }: Build,
+  { workbench, path = '', serviceWorker, prepare }: PageOptions,
+  measure: (benchPage: BenchPage) => Promise<T>,
+): Promise<T> {
+  // Stored settings that do not select the landing page open the workbench.
+  const localStorage = workbench ? [{ name: 'redoscope:settings', value: '{}' }] : [];
   const context = await browser.newContext({
     viewport: { width: 1440, height: 900 },
-    serviceWorkers: 'block',
-    storageState: {
-      cookies: [],
-      origins: [{ origin: new URL(url).origin, localStorage: stored }],
-    },
+    serviceWorkers: serviceWorker ? 'allow' : 'block',
+    storageState: { cookies: [], origins: [{ origin: new URL(url).origin, localStorage }] },
   });
-  const page = await context.newPage();
-  // tsx wraps functions in a `__name` helper, which must also exist when they are evaluated in the
-  // page.
-  await page.addInitScript('globalThis.__name = (named) => named');
-  await page.addInitScript(recordLoadTimes);
-  // A new window first loads the browser's own UI, which would compete with the page for the CPU.
-  await page.waitForTimeout(1_500);
-  await page.goto(url);
-  await page.waitForFunction(() => window.redoscope !== undefined);
-  await page.evaluate(() => window.redoscope?.ready);
-  const cdp = await context.newCDPSession(page);
-  // Measure thread CPU time, so that other load on the machine does not count against the page.
-  await cdp.send('Performance.enable', { timeDomain: 'threadTicks' });
-  return { page, cdp };
-}
-
-export const closeBenchPage = ({ page }: BenchPage): Promise<void> => page.context().close();
-
-declare global {
-  interface Window {
-    benchTimes?: { liveMs: number; blockedMs: number };
+  try {
+    const page = await context.newPage();
+    const cdp = await context.newCDPSession(page);
+    // tsx wraps functions in a `__name` helper, which must also exist when they run in the page.
+    await page.addInitScript('globalThis.__name = (named) => named');
+    await prepare?.({ page, cdp });
+    await page.goto(new URL(path, url).href, { waitUntil: 'commit' });
+    // Measure thread CPU time, so that other load on the machine does not count against the page.
+    await cdp.send('Performance.enable', { timeDomain: 'threadTicks' });
+    return await measure({ page, cdp });
+  } finally {
+    await context.close();
   }
 }
 
-/**
- * Runs in the page before any other script. Records when the app is ready, and the total blocking
- * time.
- */
-function recordLoadTimes(): void {
-  const times = { liveMs: 0, blockedMs: 0 };
-  window.benchTimes = times;
-  new PerformanceObserver((list) => {
-    for (const { duration } of list.getEntries()) times.blockedMs += Math.max(0, duration - 50);
-  }).observe({ type: 'longtask', buffered: true });
-  const poll = (): void => {
-    if (window.redoscope === undefined) setTimeout(poll, 1);
-    else void window.redoscope.ready.then(() => (times.liveMs = performance.now()));
-  };
-  poll();
-}
+/** Like `withPage`, but first waits until the console API is ready. */
+export const withApp = <T>(
+  build: Build,
+  options: PageOptions,
+  measure: (benchPage: BenchPage) => Promise<T>,
+): Promise<T> =>
+  withPage(build, options, async (benchPage) => {
+    await benchPage.page.waitForFunction(() => window.redoscope?.ready.then(() => true));
+    return measure(benchPage);
+  });
 
 export async function readCdpMetric(cdp: CDPSession, name: string): Promise<number> {
   const { metrics } = await cdp.send('Performance.getMetrics');
   return metrics.find((each) => each.name === name)?.value ?? Number.NaN;
 }
 
-const readFrameCount = (page: Page): Promise<number> =>
-  page.evaluate(() => window.redoscope?.frameStats().frames ?? Number.NaN);
-
-/** Measures frames, script time and task time over `ms` milliseconds of wall time. */
-export async function samplePerformance(
-  { page, cdp }: BenchPage,
-  ms: number,
-): Promise<PerformanceSample> {
-  const read = async () => ({
-    at: performance.now(),
-    frames: await readFrameCount(page),
-    script: await readCdpMetric(cdp, 'ScriptDuration'),
-    task: await readCdpMetric(cdp, 'TaskDuration'),
-  });
-  const before = await read();
-  await page.waitForTimeout(ms);
-  const after = await read();
-  return {
-    seconds: (after.at - before.at) / 1_000,
-    frames: after.frames - before.frames,
-    scriptMs: (after.script - before.script) * 1_000,
-    taskMs: (after.task - before.task) * 1_000,
-  };
-}
-
-export const framesPerSecond = ({ frames, seconds }: PerformanceSample): number => frames / seconds;
-
-/**
- * Builds a table row for one measurement. `passes` is null if the value is not checked against a
- * budget.
- */
-export const resultRow = (
-  label: string,
-  budget: string,
-  value: number,
-  unit: string,
-  passes: boolean | null,
-): ResultRow => ({ label, budget, measured: `${formatNumber(value)} ${unit}`, passes });
-
-const SAMPLE_MS = 5_000;
-
-/**
- * Measures the CPU cost and frame rate of playback, then the frame rate with the CPU throttled 4×.
- */
-export async function benchmarkFrameRate(
-  label: string,
-  benchPage: BenchPage,
-): Promise<readonly ResultRow[]> {
-  const sample = await samplePerformance(benchPage, SAMPLE_MS);
-  await benchPage.cdp.send('Emulation.setCPUThrottlingRate', { rate: 4 });
-  const throttled = await samplePerformance(benchPage, SAMPLE_MS);
-  await benchPage.cdp.send('Emulation.setCPUThrottlingRate', { rate: 1 });
-  const script = sample.scriptMs / sample.frames;
-  const task = sample.taskMs / sample.seconds;
-  const [fast, slow] = [framesPerSecond(sample), framesPerSecond(throttled)];
-  return [
-    resultRow(`${label}: script per frame`, '≤ 1.0 ms mean', script, 'ms', script <= 1),
-    resultRow(`${label}: main thread`, '≤ 150 ms/s', task, 'ms/s', task <= 150),
-    resultRow(`${label}: frames`, '60 frames/s', fast, '/s', fast >= 59),
-    resultRow(`${label}, CPU 4× slower`, '≥ 58 frames/s', slow, '/s', slow >= 58),
-  ];
-}
-
-/** Returns the intervals between animation frames, in milliseconds, while `work` runs. */
-export async function recordFrameIntervals(
-  page: Page,
-  work: () => Promise<void>,
-): Promise<readonly number[]> {
-  await page.evaluate(() => {
-    const intervalsMs: number[] = [];
-    let last = performance.now();
-    let isRecording = true;
-    const frame = (now: number): void => {
-      intervalsMs.push(now - last);
-      last = now;
-      if (isRecording) requestAnimationFrame(frame);
-    };
-    requestAnimationFrame(frame);
-    Object.assign(window, {
-      benchFrames: () => {
-        isRecording = false;
-        return intervalsMs.slice(2);
-      },
-    });
-  });
-  await work();
-  return page.evaluate(() =>
-    (window as unknown as { readonly benchFrames: () => readonly number[] }).benchFrames(),
-  );
-}
+/** Makes the page's main thread `rate` times slower. */
+export const throttleCpu = (cdp: CDPSession, rate: number): Promise<unknown> =>
+  cdp.send('Emulation.setCPUThrottlingRate', { rate });

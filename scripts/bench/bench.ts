@@ -1,52 +1,121 @@
 /**
- * Runs the benchmarks and prints one table of results against their budgets. The results are
- * medians for comparison. They depend on the machine and its load, so no test asserts them.
+ * Compares the speed of the working tree with that of another revision, and prints a table of
+ * ratios. See docs/performance.md.
  *
- * `engine.ts` measures the simulation engine alone. `landing.ts`, `workbench.ts`, `views.ts` and
- * `embeds.ts` measure a production build in Chromium, using the helpers in `bench-page.ts`.
- *
- * `npm run bench -- [--only engine|drivers|page|simple|workbench|views|embeds] [--minutes 30]`
+ * The benchmarks use only interfaces that releases keep stable (the npm package, the console API,
+ * links and keys), so the same code measures both builds.
  */
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { parseArgs } from 'node:util';
-import { benchmarkEmbeds } from './embeds.ts';
-import { benchmarkDrivers, benchmarkEngine } from './engine.ts';
-import { benchmarkLanding } from './landing.ts';
-import { printTable, type ResultRow } from './table.ts';
-import { benchmarkViews } from './views.ts';
-import { benchmarkWorkbench, withServedSite } from './workbench.ts';
+import { join, resolve } from 'node:path';
+import { Command, InvalidArgumentError } from '@commander-js/extra-typings';
+import type { Browser } from '@playwright/test';
+import { type PreviewServer, preview } from 'vite';
+import { launchBrowser } from './bench-page.ts';
+import { type Benchmark, type Build, runAlternating } from './benchmark.ts';
+import { buildCommit, buildWorkingTree, resolveCommit } from './builds.ts';
+import { DRIVERS_BENCHMARK } from './drivers.ts';
+import { EMBED_BENCHMARKS } from './embeds.ts';
+import { ENGINE_BENCHMARKS } from './engine.ts';
+import { heapBenchmarks } from './heap.ts';
+import { LANDING_BENCHMARKS } from './landing.ts';
+import { LESSON_BENCHMARKS } from './lessons.ts';
+import { formatHeader, formatRow } from './report.ts';
+import { VIEW_BENCHMARKS } from './views.ts';
+import { WORKBENCH_BENCHMARKS } from './workbench.ts';
 
-const { values } = parseArgs({
-  options: { only: { type: 'string' }, minutes: { type: 'string', default: '30' } },
-});
-const browserSuites = {
-  simple: benchmarkLanding,
-  workbench: benchmarkWorkbench,
-  views: benchmarkViews,
-  embeds: benchmarkEmbeds,
-};
-const suiteNames = ['engine', 'drivers', ...Object.keys(browserSuites)];
-const { only = 'all' } = values;
-if (!['all', 'page', ...suiteNames].includes(only))
-  throw new Error(`--only must be one of page, ${suiteNames}`);
-/** True if `--only` includes the suite. The value `page` selects every browser suite. */
-const isSelected = (suite: string): boolean =>
-  only === 'all' || only === suite || (only === 'page' && suite in browserSuites);
+/** The revision that the ratio targets refer to. */
+const LAST_RELEASE = '82f3d7db';
 
-const tempDir = mkdtempSync(join(tmpdir(), 'redoscope-bench-'));
-try {
-  const rows: ResultRow[] = [];
-  if (isSelected('engine')) rows.push(...(await benchmarkEngine(tempDir, Number(values.minutes))));
-  if (isSelected('drivers')) rows.push(...(await benchmarkDrivers(tempDir)));
-  const selectedSuites = Object.entries(browserSuites).filter(([suite]) => isSelected(suite));
-  if (selectedSuites.length > 0) {
-    await withServedSite(tempDir, async (site) => {
-      for (const [, measure] of selectedSuites) rows.push(...(await measure(site)));
-    });
+function parseCount(text: string): number {
+  if (!/^[1-9]\d*$/.test(text)) throw new InvalidArgumentError('Use a positive whole number.');
+  return Number(text);
+}
+
+const program = new Command('npm run bench --')
+  .option('--against <revision>', 'the git revision to compare with', LAST_RELEASE)
+  .option('--only <names>', 'suites or benchmarks, separated by commas', 'all')
+  .option('--rounds <count>', 'how many times to measure each build', parseCount, 7)
+  .option('--minutes <count>', 'how long the heap benchmarks play', parseCount, 90)
+  .option('--prebuilt', 'measure the existing dist and lib folders instead of building')
+  .option('--list', 'print the names of the benchmarks')
+  .parse();
+const options = program.opts();
+
+const pageBenchmarks = [
+  ...LANDING_BENCHMARKS,
+  ...WORKBENCH_BENCHMARKS,
+  ...VIEW_BENCHMARKS,
+  ...EMBED_BENCHMARKS,
+  ...LESSON_BENCHMARKS,
+];
+const allBenchmarks = [
+  ...ENGINE_BENCHMARKS,
+  DRIVERS_BENCHMARK,
+  ...pageBenchmarks,
+  ...heapBenchmarks(options.minutes),
+];
+
+function findBenchmarks(name: string): readonly Benchmark[] {
+  if (name === 'all') return allBenchmarks;
+  if (name === 'page') return pageBenchmarks;
+  const found = allBenchmarks.filter(({ id }) => `${id}/`.startsWith(`${name}/`));
+  return found.length > 0 ? found : program.error(`No benchmark is named "${name}". Try --list.`);
+}
+
+const servers: PreviewServer[] = [];
+
+async function serve(outDir: string): Promise<string> {
+  const server = await preview({
+    configFile: false,
+    logLevel: 'error',
+    build: { outDir },
+    preview: { host: '127.0.0.1', port: 4_180 },
+  });
+  servers.push(server);
+  return server.resolvedUrls?.local[0] ?? '';
+}
+
+async function serveBuild(dir: string, browser: Browser): Promise<Build> {
+  const [siteDir, libDir] = [resolve(dir, 'dist'), resolve(dir, 'lib')];
+  return { siteDir, libDir, url: await serve(siteDir), libUrl: await serve(libDir), browser };
+}
+
+async function compare(benchmarks: readonly Benchmark[], commit: string, tempDir: string) {
+  console.error(`Building ${options.against} and the working tree…`);
+  const baselineDir = buildCommit(commit, tempDir);
+  if (!options.prebuilt) await buildWorkingTree(tempDir);
+  // The libraries are ES modules, and they are now outside the package that declares this.
+  for (const dir of [baselineDir, tempDir])
+    writeFileSync(join(dir, 'package.json'), '{ "type": "module" }');
+  const browser = await launchBrowser();
+  try {
+    const builds = {
+      baseline: await serveBuild(baselineDir, browser),
+      current: await serveBuild(options.prebuilt ? '.' : tempDir, browser),
+    };
+    console.log(`Chromium ${browser.version()}, Node ${process.versions.node}\n`);
+    console.log(formatHeader(commit.slice(0, 8)));
+    for (const benchmark of benchmarks)
+      for (const series of await runAlternating(benchmark, builds, options.rounds))
+        console.log(formatRow(series, commit.startsWith(LAST_RELEASE)));
+  } finally {
+    await browser.close();
+    await Promise.all(servers.map((server) => server.close()));
   }
-  printTable(rows);
-} finally {
-  rmSync(tempDir, { recursive: true });
+}
+
+const selected = [
+  ...new Set(options.only.split(',').flatMap((name) => findBenchmarks(name.trim()))),
+];
+if (options.list) console.log(selected.map(({ id }) => id).join('\n'));
+else {
+  const commit =
+    resolveCommit(options.against) ??
+    program.error(
+      `Git cannot find the revision "${options.against}". A shallow clone needs "git fetch --unshallow".`,
+    );
+  const tempDir = mkdtempSync(join(tmpdir(), 'redoscope-bench-'));
+  process.on('exit', () => rmSync(tempDir, { recursive: true, force: true }));
+  await compare(selected, commit, tempDir);
 }

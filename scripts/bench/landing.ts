@@ -1,104 +1,87 @@
-import {
-  type BenchPage,
-  benchmarkFrameRate,
-  closeBenchPage,
-  openBenchPage,
-  resultRow,
-  type ServedSite,
-} from './bench-page.ts';
-import { measureInteractionLatency } from './interactions.ts';
-import { gzippedScriptKb, latencyBudgetRow, measurePageLoads } from './page-loads.ts';
-import type { ResultRow } from './table.ts';
+/** Benchmarks of the first screen, as seen on a first visit. */
+import { type BenchPage, throttleCpu, withApp, withPage } from './bench-page.ts';
+import type { Benchmark, Build, Sample } from './benchmark.ts';
+import { sampleFrameCost, sampleThrottledFrameRate } from './frames.ts';
+import { sampleInteraction } from './interactions.ts';
+import { gzippedScriptKb, samplePageLoads, waitForIdleBrowser } from './page-loads.ts';
 
-const STEP_COUNT = 12;
-/** The step button's label changes with the next step. */
-const STEP_BUTTON_NAME = /^(Step through a write|Next step|Read it back|Resume)$/;
+const NAME = 'First screen';
 
-/** Benchmarks the landing page, as seen on a first visit. */
-export async function benchmarkLanding(site: ServedSite): Promise<readonly ResultRow[]> {
-  const firstVisit = { ...site, settings: null };
-  return [
-    ...(await benchmarkLoad(firstVisit)),
-    ...(await benchmarkPlayback(firstVisit)),
-    ...(await benchmarkStepping(firstVisit)),
-  ];
+/** The step button's label changes with the next step, and has changed between releases. */
+const STEP_BUTTON_NAME = /^(Step( through a write)?|Next step|Read it back|Resume|Go on)$/;
+
+/** Clicks a node from the moment that it appears, while the rest of the app is still loading. */
+async function sampleEarlyClicks({ page }: BenchPage): Promise<readonly Sample[]> {
+  const box = await page.getByRole('button', { name: 'Kill B2' }).boundingBox();
+  if (!box) throw new Error('The first screen does not show node B2.');
+  return sampleInteraction(page, `${NAME}: first clicks, CPU 4× slower`, () =>
+    page.mouse.click(box.x + box.width / 2, box.y + box.height / 2),
+  );
 }
 
-async function benchmarkLoad(site: ServedSite): Promise<readonly ResultRow[]> {
-  const timings = await measurePageLoads(site);
-  const earlyRequests = timings[0]?.earlyRequests ?? [];
-  const requests = earlyRequests.length + 1;
-  const script = gzippedScriptKb(site, earlyRequests);
-  return [
-    latencyBudgetRow(
-      'Landing page: live picture',
-      500,
-      timings.map(({ pictureMs }) => pictureMs),
-    ),
-    latencyBudgetRow(
-      'Landing page: total blocking time',
-      50,
-      timings.map(({ blockedMs }) => blockedMs),
-    ),
-    {
-      label: 'Landing page: requests before the picture',
-      budget: '≤ 12',
-      measured: String(requests),
-      passes: requests <= 12,
+/** Returns the script that an untouched page and its service worker download, in kB. */
+function measureIdleDownloadKb(build: Build, saveData: boolean): Promise<number> {
+  const paths = new Set<string>();
+  const prepare = async ({ page }: BenchPage) => {
+    page.context().on('request', (request) => paths.add(new URL(request.url()).pathname));
+    await page.addInitScript((value) => {
+      Object.defineProperty(Reflect.get(navigator, 'connection'), 'saveData', { value });
+    }, saveData);
+  };
+  return withPage(build, { serviceWorker: true, prepare }, async ({ page }) => {
+    await page.waitForTimeout(15_000);
+    return gzippedScriptKb(build, paths);
+  });
+}
+
+export const LANDING_BENCHMARKS: readonly Benchmark[] = [
+  { id: 'simple/load', measure: (build) => samplePageLoads(build, NAME, {}, { max: 0.8 }) },
+  {
+    id: 'simple/playing',
+    measure: (build) =>
+      withApp(build, {}, async (benchPage) => {
+        // Wait for the modules that load when the browser is idle.
+        await benchPage.page.waitForTimeout(3_000);
+        return [
+          ...(await sampleFrameCost(benchPage, NAME, { max: 0.75 })),
+          await sampleThrottledFrameRate(benchPage, NAME),
+        ];
+      }),
+  },
+  {
+    id: 'simple/first-clicks',
+    measure(build) {
+      const prepare = async (benchPage: BenchPage) => {
+        await waitForIdleBrowser(benchPage);
+        await throttleCpu(benchPage.cdp, 4);
+      };
+      return withPage(build, { serviceWorker: true, prepare }, sampleEarlyClicks);
     },
-    resultRow(
-      'Landing page: script before the picture',
-      '≤ 140 kB gzip',
-      script,
-      'kB',
-      script <= 140,
-    ),
-  ];
-}
-
-async function benchmarkPlayback(site: ServedSite): Promise<readonly ResultRow[]> {
-  const benchPage = await openBenchPage(site);
-  // Playback starts automatically. Wait for the modules that load when the browser is idle.
-  await benchPage.page.waitForTimeout(3_000);
-  const rows = await benchmarkFrameRate('Landing page, playing', benchPage);
-  await closeBenchPage(benchPage);
-  return rows;
-}
-
-async function benchmarkStepping(site: ServedSite): Promise<readonly ResultRow[]> {
-  const benchPage = await openBenchPage(site);
-  const { page } = benchPage;
-  const step = page.getByRole('button', { name: STEP_BUTTON_NAME });
-  await step.click();
-  const paints = await measureInteractionLatency(page, () => step.click());
-  // With reduced motion, a step applies immediately. This measures the time to compute the step,
-  // without its animation.
-  await page.emulateMedia({ reducedMotion: 'reduce' });
-  const states = await measureStepLatency(benchPage);
-  await closeBenchPage(benchPage);
-  return [
-    latencyBudgetRow('Landing page: Step painted', 16, paints),
-    latencyBudgetRow('Landing page: state updated after Step', 8, states),
-  ];
-}
-
-/**
- * Returns the time from each click on the step button until the run's position changes, in
- * milliseconds.
- */
-async function measureStepLatency({ page }: BenchPage): Promise<readonly number[]> {
-  const durationsMs: number[] = [];
-  for (let i = 0; i < STEP_COUNT; i++) {
-    await page.waitForTimeout(250);
-    const ms = await page.getByRole('button', { name: STEP_BUTTON_NAME }).evaluate(async (step) => {
-      const position = (): string => JSON.stringify(window.redoscope?.position());
-      const from = position();
-      const startMs = performance.now();
-      (step as HTMLButtonElement).click();
-      while (position() === from) await new Promise(requestAnimationFrame);
-      return performance.now() - startMs;
-    });
-    durationsMs.push(ms);
-  }
-  return durationsMs;
-}
+  },
+  {
+    id: 'simple/step',
+    measure: (build) =>
+      withApp(build, {}, async ({ page }) => {
+        const step = page.getByRole('button', { name: STEP_BUTTON_NAME });
+        await step.click();
+        return sampleInteraction(page, `${NAME}: step`, () => step.click());
+      }),
+  },
+  {
+    id: 'simple/downloads',
+    soloRounds: 1,
+    measure: async (build) => [
+      {
+        label: `${NAME}: all script, including the offline copy`,
+        unit: 'kB',
+        value: await measureIdleDownloadKb(build, false),
+      },
+      {
+        label: `${NAME}: all script, with Save-Data`,
+        unit: 'kB',
+        value: await measureIdleDownloadKb(build, true),
+        limit: { max: 145 },
+      },
+    ],
+  },
+];

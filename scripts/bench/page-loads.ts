@@ -1,61 +1,91 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { closeBenchPage, openBenchPage, type ServedSite } from './bench-page.ts';
-import { formatWithRange, type ResultRow, summarizeSamples } from './table.ts';
+import { median, sum } from 'd3-array';
+import { type BenchPage, type PageOptions, withPage } from './bench-page.ts';
+import type { Bound, Build, Sample } from './benchmark.ts';
 
-const LOAD_COUNT = 9;
+/** A single load is noisy, so each round uses the median of several. */
+const LOADS_PER_ROUND = 3;
 
-/** The timings of one page load. */
-interface LoadTiming {
-  readonly firstPaintMs: number;
-  readonly pictureMs: number;
-  readonly liveMs: number;
-  readonly blockedMs: number;
-  /** The URL paths requested before the first picture, excluding the document itself. */
-  readonly earlyRequests: readonly string[];
+export const FIRST_PICTURE_MARK = 'redoscope:first-picture';
+
+declare global {
+  interface Window {
+    benchBlockedMs?: number;
+  }
 }
 
-/** Loads the page `LOAD_COUNT` times, each in a new browser context with an empty cache. */
-export async function measurePageLoads(site: ServedSite): Promise<readonly LoadTiming[]> {
-  const timings: LoadTiming[] = [];
-  for (let i = 0; i < LOAD_COUNT; i++) {
-    const benchPage = await openBenchPage(site);
-    await benchPage.page.waitForTimeout(1_000);
-    timings.push(
-      await benchPage.page.evaluate(() => {
-        const startTimeOf = (name: string): number =>
-          performance.getEntriesByName(name)[0]?.startTime ?? Number.NaN;
-        const pictureMs = startTimeOf('redoscope:first-picture');
-        return {
-          firstPaintMs: startTimeOf('first-contentful-paint'),
-          pictureMs,
-          liveMs: window.benchTimes?.liveMs ?? Number.NaN,
-          blockedMs: window.benchTimes?.blockedMs ?? Number.NaN,
-          earlyRequests: performance
-            .getEntriesByType('resource')
-            .filter(({ startTime }) => startTime < pictureMs)
-            .map(({ name }) => new URL(name).pathname),
-        };
-      }),
-    );
-    await closeBenchPage(benchPage);
-  }
-  return timings;
+/** Runs in the page before any other script. */
+function recordBlockingTime(): void {
+  let blockedMs = 0;
+  new PerformanceObserver((list) => {
+    for (const { duration } of list.getEntries()) blockedMs += duration - 50;
+    window.benchBlockedMs = blockedMs;
+  }).observe({ type: 'longtask', buffered: true });
+}
+
+/** A new window first loads the browser's own UI, which would compete with the page for the CPU. */
+export const waitForIdleBrowser = ({ page }: BenchPage): Promise<void> =>
+  page.waitForTimeout(1_000);
+
+/** Runs in the page. */
+function readLoadTimings(mark: string) {
+  const startTimeOf = (name: string): number =>
+    performance.getEntriesByName(name)[0]?.startTime ?? Number.NaN;
+  const pictureMs = startTimeOf(mark);
+  return {
+    firstPaintMs: startTimeOf('first-contentful-paint'),
+    pictureMs,
+    blockedMs: window.benchBlockedMs ?? 0,
+    /** The paths requested before the first picture, excluding the document itself. */
+    earlyPaths: performance
+      .getEntriesByType('resource')
+      .filter(({ startTime }) => startTime < pictureMs)
+      .map(({ name }) => new URL(name).pathname),
+  };
 }
 
 /** Returns the total gzipped size of the scripts among `paths`, in kB. */
-export const gzippedScriptKb = ({ folder }: ServedSite, paths: readonly string[]): number =>
-  paths
-    .filter((path) => path.endsWith('.js'))
-    .reduce((sum, path) => sum + gzipSync(readFileSync(join(folder, path))).length / 1_000, 0);
+export const gzippedScriptKb = ({ siteDir }: Build, paths: Iterable<string>): number =>
+  sum(paths, (path) =>
+    path.endsWith('.js') ? gzipSync(readFileSync(join(siteDir, path))).length / 1_000 : 0,
+  );
 
-export function latencyBudgetRow(
-  label: string,
-  budgetMs: number,
-  values: readonly number[],
-): ResultRow {
-  const spread = summarizeSamples(values);
-  const passes = spread.median <= budgetMs;
-  return { label, budget: `≤ ${budgetMs} ms`, measured: formatWithRange(spread, 'ms'), passes };
+export async function samplePageLoads(
+  build: Build,
+  name: string,
+  options: PageOptions,
+  pictureTarget?: Bound,
+): Promise<readonly Sample[]> {
+  const prepare = async (benchPage: BenchPage) => {
+    await benchPage.page.addInitScript(recordBlockingTime);
+    await waitForIdleBrowser(benchPage);
+  };
+  const loads: ReturnType<typeof readLoadTimings>[] = [];
+  for (let i = 0; i < LOADS_PER_ROUND; i++)
+    await withPage(build, { ...options, prepare }, async ({ page }) => {
+      // Polling would add work to the load that is being measured.
+      await page.waitForTimeout(1_500);
+      await page.waitForFunction(
+        (mark) => performance.getEntriesByName(mark).length > 0,
+        FIRST_PICTURE_MARK,
+      );
+      loads.push(await page.evaluate(readLoadTimings, FIRST_PICTURE_MARK));
+    });
+  const sample = (label: string, unit: string, read: (load: (typeof loads)[0]) => number) => ({
+    label: `${name}: ${label}`,
+    unit,
+    value: median(loads, read) ?? Number.NaN,
+  });
+  return [
+    {
+      ...sample('first live picture', 'ms', ({ pictureMs }) => pictureMs),
+      ...(pictureTarget && { ratioTarget: pictureTarget }),
+    },
+    sample('first contentful paint', 'ms', ({ firstPaintMs }) => firstPaintMs),
+    sample('total blocking time', 'ms', ({ blockedMs }) => blockedMs),
+    sample('requests before the picture', '', ({ earlyPaths }) => earlyPaths.length + 1),
+    sample('script before the picture', 'kB', (load) => gzippedScriptKb(build, load.earlyPaths)),
+  ];
 }

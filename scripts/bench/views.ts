@@ -1,164 +1,102 @@
+/** Benchmarks of the workbench's views, and of the most common interactions with them. */
 import type { Page } from '@playwright/test';
-import { VIEW_TABS } from '../../src/app/store/views.ts';
+import { VIEW_TABS, type ViewTab } from '../../src/app/store/views.ts';
+import { type BenchPage, withApp } from './bench-page.ts';
+import type { Benchmark, Bound, Sample } from './benchmark.ts';
 import {
-  type BenchPage,
-  closeBenchPage,
-  framesPerSecond,
-  openBenchPage,
-  recordFrameIntervals,
-  type ServedSite,
-  samplePerformance,
-} from './bench-page.ts';
-import { measureInteractionLatency } from './interactions.ts';
-import { formatNumber, quantile, type ResultRow } from './table.ts';
+  frameRateSample,
+  measureFrameRate,
+  sampleFrameCost,
+  sampleThrottledFrameRate,
+} from './frames.ts';
+import { sampleInteraction } from './interactions.ts';
 
-const SAMPLE_MS = 4_000;
+const SCRIPT_TARGETS: Partial<Record<ViewTab, Bound>> = {
+  cluster: { max: 0.75 },
+  spacetime: { max: 0.5 },
+};
 
-/** Benchmarks playback in every view, panning the largest fleet, and interaction latency. */
-export async function benchmarkViews(site: ServedSite): Promise<readonly ResultRow[]> {
-  return [
-    ...(await benchmarkPlayback(site)),
-    ...(await benchmarkLargestFleet(site)),
-    ...(await benchmarkInteractions(site)),
-  ];
-}
+/** Defines a benchmark that starts in the workbench, paused 300 ms into `first-write`. */
+const viewBenchmark = (
+  name: string,
+  measure: (benchPage: BenchPage) => Promise<readonly Sample[]>,
+): Benchmark => ({
+  id: `views/${name}`,
+  measure: (build) =>
+    withApp(build, { workbench: true }, async (benchPage) => {
+      await benchPage.page.evaluate(async () => {
+        await window.redoscope?.open('first-write');
+        await window.redoscope?.seek(300_000);
+      });
+      // Wait for the modules that load when the browser is idle.
+      await benchPage.page.waitForTimeout(2_000);
+      return measure(benchPage);
+    }),
+});
 
-async function openScenario(benchPage: BenchPage, source: string): Promise<void> {
-  const { page } = benchPage;
-  await page.evaluate((scenarioId) => window.redoscope?.open(scenarioId), source);
-}
+const pressViewKey = (page: Page, view: ViewTab): Promise<void> =>
+  page.keyboard.press(String(1 + VIEW_TABS.findIndex(({ id }) => id === view)));
 
-async function switchToView(page: Page, index: number): Promise<void> {
-  await page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
-  await page.keyboard.press(String(index + 1));
-  // A view's code is loaded when the view is first shown.
-  await page.waitForTimeout(800);
-}
-
-async function benchmarkPlayback(site: ServedSite): Promise<readonly ResultRow[]> {
-  const benchPage = await openBenchPage(site);
-  await openScenario(benchPage, 'first-write');
-  await benchPage.page.evaluate(() => window.redoscope?.seek(300_000));
-  await benchPage.page.evaluate(() => window.redoscope?.play());
-  const rows: ResultRow[] = [];
-  for (const [index, { title }] of VIEW_TABS.entries()) {
-    await switchToView(benchPage.page, index);
-    const sample = await samplePerformance(benchPage, SAMPLE_MS);
-    const script = sample.scriptMs / sample.frames;
-    rows.push({
-      label: `${title} view, playing: script per frame`,
-      budget: '≤ 1.0 ms mean',
-      measured: `${formatNumber(script)} ms at ${formatNumber(framesPerSecond(sample))} frames/s`,
-      passes: script <= 1,
-    });
-  }
-  await closeBenchPage(benchPage);
-  return rows;
-}
-
-/**
- * Measures frame intervals while dragging the zoomed-in Fleet view at 128 TiB (13,108 groups,
- * 78,648 segments).
- */
-async function benchmarkLargestFleet(site: ServedSite): Promise<readonly ResultRow[]> {
-  const benchPage = await openBenchPage(site);
-  const { page } = benchPage;
-  await openScenario(benchPage, 'first-write');
-  await switchToView(
-    page,
-    VIEW_TABS.findIndex(({ id }) => id === 'fleet'),
-  );
-  const sizes = page.getByLabel('Volume size');
-  const largest = await sizes.locator('option').last().getAttribute('value');
-  await sizes.selectOption(largest);
+/** Measures the frame rate while dragging the zoomed-in Fleet view at 128 TiB (13,108 groups). */
+async function sampleLargestFleet({ page }: BenchPage): Promise<readonly Sample[]> {
+  await pressViewKey(page, 'fleet');
+  const sizes = page.getByLabel(/^(Volume size|Size of the volume)$/);
+  await sizes.selectOption(await sizes.locator('option').last().getAttribute('value'));
   await page.waitForTimeout(500);
   const box = await page.getByRole('group', { name: /^Fleet: one hexagon/ }).boundingBox();
-  if (!box) return [];
+  if (!box) throw new Error('The Fleet view is not visible.');
   const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
   await page.mouse.move(x, y);
   await page.keyboard.down('Control');
   for (let i = 0; i < 4; i++) await page.mouse.wheel(0, -120);
   await page.keyboard.up('Control');
-  const frames = await recordFrameIntervals(page, async () => {
-    await page.mouse.down();
-    for (let i = 0; i < 120; i++)
-      await page.mouse.move(x + 90 * Math.sin(i / 9), y + 60 * Math.cos(i / 7));
-    await page.mouse.up();
-  });
-  await closeBenchPage(benchPage);
-  const medianIntervalMs = quantileOf(frames, 0.5);
-  return [
-    {
-      label: 'Fleet of 13,108 groups, dragged: frame interval',
-      budget: '60 frames/s',
-      measured: `p50 ${formatNumber(medianIntervalMs)} ms, p95 ${formatNumber(quantileOf(frames, 0.95))} ms`,
-      passes: medianIntervalMs <= 17.5,
-    },
-  ];
+  await page.mouse.down();
+  let isMeasuring = true;
+  const frameRate = measureFrameRate(page).finally(() => (isMeasuring = false));
+  for (let i = 0; isMeasuring; i++)
+    await page.mouse.move(x + 90 * Math.sin(i / 9), y + 60 * Math.cos(i / 7));
+  return [frameRateSample('Fleet of 13,108 groups, dragged', await frameRate)];
 }
 
-const quantileOf = (values: readonly number[], rank: number): number =>
-  quantile(
-    values.toSorted((a, b) => a - b),
-    rank,
-  );
-
-/** Measures Interaction to Next Paint for the most common interactions. */
-async function benchmarkInteractions(site: ServedSite): Promise<readonly ResultRow[]> {
-  const benchPage = await openBenchPage(site);
-  const { page } = benchPage;
-  await openScenario(benchPage, 'first-write');
-  await page.evaluate(() => window.redoscope?.seek(400_000));
-  const track = await page.getByRole('slider', { name: 'Time' }).boundingBox();
-  const node = page.getByLabel(/^(Kill|Restart) B2$/);
-  const cases: readonly (readonly [
-    label: string,
-    budgetMs: number,
-    work: (i: number) => Promise<void>,
-  ])[] = [
-    [
-      'kill or restore',
-      50,
-      async () => {
-        await advancePastRestart(page);
-        await node.first().click();
-      },
-    ],
-    ['step', 50, (i) => page.keyboard.press(i % 2 === 0 ? ',' : '.')],
-    ['view change', 50, (i) => page.keyboard.press(String(1 + (i % VIEW_TABS.length)))],
-    [
-      'seek',
-      100,
-      (i) =>
-        track
-          ? page.mouse.click(
-              track.x + (track.width * (1 + (i % 7))) / 12,
-              track.y + track.height / 2,
-            )
-          : Promise.resolve(),
-    ],
-  ];
-  const rows: ResultRow[] = [];
-  for (const [label, budgetMs, work] of cases) {
-    const paints = await measureInteractionLatency(page, work);
-    const p95 = quantileOf(paints, 0.95);
-    rows.push({
-      label: `Interaction to next paint: ${label}`,
-      budget: `p95 ≤ ${budgetMs} ms`,
-      measured: `p50 ${formatNumber(quantileOf(paints, 0.5))} ms, p95 ${formatNumber(p95)} ms`,
-      passes: p95 <= budgetMs,
-    });
-  }
-  await closeBenchPage(benchPage);
-  return rows;
-}
-
-/**
- * Advances time until B2 has finished restarting, because a restarting node cannot be killed or
- * restarted.
- */
-async function advancePastRestart(page: Page): Promise<void> {
-  const restarting = page.getByRole('button', { name: 'Restart B2', disabled: true });
-  while ((await restarting.count()) > 0)
+/** Kills or restarts B2. A node that is restarting accepts neither, so time advances first. */
+async function toggleNode(page: Page): Promise<void> {
+  const name = /^(Kill|Restart|Crash|Restore) B2$/;
+  while ((await page.getByRole('button', { name, disabled: true }).count()) > 0)
     await page.evaluate(() => window.redoscope?.seek(window.redoscope.time() + 200_000));
+  await page.getByLabel(name).or(page.getByRole('button', { name })).first().click();
 }
+
+async function sampleSeeks({ page }: BenchPage): Promise<readonly Sample[]> {
+  const track = await page.getByRole('slider', { name: 'Time' }).boundingBox();
+  if (!track) throw new Error('The timeline is not visible.');
+  return sampleInteraction(page, 'Seek', (i) =>
+    page.mouse.click(track.x + (track.width * (1 + (i % 7))) / 12, track.y + track.height / 2),
+  );
+}
+
+export const VIEW_BENCHMARKS: readonly Benchmark[] = [
+  ...VIEW_TABS.map(({ id, title }) =>
+    viewBenchmark(id, async (benchPage) => {
+      const { page } = benchPage;
+      await page.evaluate(() => window.redoscope?.play());
+      await pressViewKey(page, id);
+      await page.waitForTimeout(1_500);
+      return [
+        ...(await sampleFrameCost(benchPage, `${title} view`, SCRIPT_TARGETS[id])),
+        await sampleThrottledFrameRate(benchPage, `${title} view`),
+      ];
+    }),
+  ),
+  viewBenchmark('largest-fleet', sampleLargestFleet),
+  viewBenchmark('change', ({ page }) => {
+    const pressNextKey = (i: number) => page.keyboard.press(String(1 + (i % VIEW_TABS.length)));
+    return sampleInteraction(page, 'Change of view', pressNextKey, { max: 0.35 });
+  }),
+  viewBenchmark('kill', ({ page }) =>
+    sampleInteraction(page, 'Kill a node', () => toggleNode(page), { max: 0.6 }),
+  ),
+  viewBenchmark('step', ({ page }) =>
+    sampleInteraction(page, 'Step', (i) => page.keyboard.press(i % 2 === 0 ? ',' : '.')),
+  ),
+  viewBenchmark('seek', sampleSeeks),
+];

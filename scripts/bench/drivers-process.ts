@@ -1,6 +1,6 @@
 /**
- * Measures the kernel's events per second of CPU time with compiled and with interpreted state
- * machines, and prints the samples as JSON. `engine.ts` bundles this file and runs it in its own process.
+ * Prints how many times faster the kernel runs with compiled state machines than with interpreted
+ * ones, by CPU time. `drivers.ts` bundles this file and runs it in its own process.
  */
 import '../../src/scenario/load-all-modules.ts';
 import { DEFAULT_RUN } from '../../src/scenario/presets.ts';
@@ -13,7 +13,6 @@ import {
 import { Kernel } from '../../src/sim/engine/kernel/kernel.ts';
 
 const EVENTS = 100_000;
-const RUNS = 7;
 
 const { config } = DEFAULT_RUN.scenario;
 const busyConfig = { ...config, workload: { ...config.workload, perSecond: 2_000 } };
@@ -26,11 +25,11 @@ function eventsPerCpuSecond(driver: ChartDriver): number {
   return (EVENTS * 1_000_000) / (user + system);
 }
 
-const compiled: number[] = [];
-const interpreted: number[] = [];
-// Alternate the drivers, so that background load affects both equally.
-for (let i = 0; i < RUNS; i++) {
-  compiled.push(eventsPerCpuSecond(createCompiledDriver()));
-  interpreted.push(eventsPerCpuSecond(createInterpretedDriver()));
-}
-console.log(JSON.stringify({ compiled, interpreted }));
+// Let the JIT compiler warm up.
+eventsPerCpuSecond(createCompiledDriver());
+eventsPerCpuSecond(createInterpretedDriver());
+console.log(
+  String(
+    eventsPerCpuSecond(createCompiledDriver()) / eventsPerCpuSecond(createInterpretedDriver()),
+  ),
+);

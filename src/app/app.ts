@@ -137,8 +137,12 @@ function createChecker(
   { player, store, frames }: Pick<AppServices, 'player' | 'store' | 'frames'>,
   onChange: () => void,
 ): BackgroundChecker {
-  // An incident shows no verdict, and its fast playback needs all of each frame.
-  const waitsForPause = (): boolean => showsOperationsScreen(store);
+  // A question or an incident plays briefly and fast, and shows no invariants. The first screen and
+  // the sandbox can play indefinitely, so their runs are checked during playback.
+  const waitsForPause = (): boolean => {
+    const { isLanding, question, story } = store.getState();
+    return isLanding && story === null && question !== 'copies' && question !== 'own';
+  };
   return new BackgroundChecker({ player, frames, onChange, waitsForPause });
 }
 

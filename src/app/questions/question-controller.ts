@@ -249,10 +249,11 @@ export class QuestionController {
   moment(): QuestionMoment {
     const { player } = this.#deps;
     const view = player.view();
-    // An incident shows neither lifecycle, and plays hundreds of events in each frame.
-    const { write, page } = isOperationsScreen(this.#deps.store.getState().question)
-      ? { write: null, page: null }
-      : this.#lifecycles.current();
+    // An incident shows nothing that the tracker finds, and plays hundreds of events in each frame.
+    const tracker = isOperationsScreen(this.#deps.store.getState().question)
+      ? null
+      : this.#lifecycles;
+    const { write = null, page = null } = tracker?.current() ?? {};
     const cached = this.#moment;
     if (cached?.view === view && cached.write === write && cached.page === page) return cached;
     const group = view.groups[lastWrittenGroupId(view) ?? 0] ?? view.groups[0];
@@ -263,7 +264,7 @@ export class QuestionController {
       group,
       write,
       page,
-      lostCommitLsn: this.#lifecycles.lostCommitLsn(),
+      lostCommitLsn: tracker?.lostCommitLsn() ?? null,
       sliderSteps: this.#deps.store.getState().sliderSteps,
       eventsNewestFirst: () => this.#lifecycles.eventsNewestFirst(),
       inspect: player.inspect,

@@ -272,7 +272,8 @@ export class QuestionPage {
     this.#bar.render(name, caption);
     if (caption.isAnswered) store.getState().markQuestionSeen(name);
     this.#preloadNext(name);
-    this.#sql.root.hidden = name !== 'own';
+    // Unlike assigning `hidden`, this does not invalidate styles if nothing changes.
+    this.#sql.root.toggleAttribute('hidden', name !== 'own');
   }
 
   /** Prefetches the next question after a delay, so that it opens without waiting. */

@@ -59,6 +59,22 @@ test('the CLI serves the page, whose version matches the package', async ({ page
   }
 });
 
+test('the library also runs in a browser', async ({ page }) => {
+  await page.route('**/lib/*', (route) => {
+    const { pathname } = new URL(route.request().url());
+    return route.fulfill({ path: join(cwd, 'node_modules/redoscope', pathname) });
+  });
+  await page.goto('/lib/redoscope.js');
+  const hash = await page.evaluate(async () => {
+    const run = (await import(location.href)).open('first-write');
+    run.seek(20_000);
+    return run.hash();
+  });
+  expect(JSON.parse(await redoscope('run', 'first-write', '--until', '20ms'))).toMatchObject({
+    hash,
+  });
+});
+
 test('the prepare script is included and does nothing in a built package', async () => {
   const args = ['run', '--silent', 'prepare', '--prefix', 'node_modules/redoscope'];
   expect(await runProgram('npm', args, { cwd })).toBe('');

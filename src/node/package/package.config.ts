@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { defineConfig, type Plugin } from 'vite';
+import { defineConfig, esmExternalRequirePlugin, type Plugin } from 'vite';
 
 const emitDeclarationPlugin: Plugin = {
   name: 'declaration',
@@ -12,7 +12,12 @@ const emitDeclarationPlugin: Plugin = {
 /** Builds the Node side of the package: the CLI and the library, with all dependencies bundled. */
 export default defineConfig({
   publicDir: false,
-  plugins: [emitDeclarationPlugin],
+  plugins: [
+    emitDeclarationPlugin,
+    // Turn Commander's `require` calls into imports. On the `node` platform, the bundler would instead
+    // import `node:module` in a shared chunk, and the library would not load in a browser.
+    esmExternalRequirePlugin({ external: [/^node:/] }),
+  ],
   // Use the browser builds of dependencies. They also run in Node, whereas Node builds would not
   // run in a browser.
   ssr: { noExternal: true, resolve: { conditions: ['module', 'browser', 'default'] } },
@@ -22,6 +27,7 @@ export default defineConfig({
     license: { fileName: 'licenses.md' },
     target: 'node20',
     rolldownOptions: {
+      platform: 'neutral',
       input: { command: 'src/node/cli/sim.ts', redoscope: 'src/node/package/redoscope.ts' },
       output: {
         chunkFileNames: '[name].js',

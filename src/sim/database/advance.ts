@@ -25,6 +25,7 @@ import {
 } from './session.ts';
 import { get, remove } from './sorted-map.ts';
 import { lazyWriteStatements, runStartPhase } from './start-statement.ts';
+import { isDurabilityWaitOver } from './transactions/durability-wait.ts';
 import { runCommit, runUndo } from './transactions/end-transaction.ts';
 import { innodbLockingFor, lazyInnodbLocking } from './transactions/innodb-locking.ts';
 import { wakeSession } from './transactions/locks.ts';
@@ -70,7 +71,7 @@ export function advanceStatement(
   id: SessionId,
   readPoint: ReadPoint,
 ): StatementProgress {
-  const wait = activeWait(start, id);
+  const wait = activeWait(start, id, readPoint.vdl);
   if (wait !== null && !hasWaitTimedOut(start, id, readPoint))
     return { kind: 'wait', db: start, reason: wait.reason, on: wait };
   const current = applyReadPoint(start, readPoint);
@@ -132,10 +133,10 @@ function applyReadPoint(db: Database, { vdl, readable = vdl }: ReadPoint): Datab
  * Returns the session's unfinished wait, or null if the session can run. A wait for cache space
  * also returns null, so that it is retried on every call.
  */
-function activeWait(db: Database, id: SessionId): SessionWait | null {
+function activeWait(db: Database, id: SessionId, vdl: Lsn): SessionWait | null {
   const { waiting } = sessionOf(db, id);
   if (waiting === null || waiting.over || waiting.wait.reason === 'cache-full') return null;
-  return waiting.wait;
+  return isDurabilityWaitOver(waiting.wait, vdl) ? null : waiting.wait;
 }
 
 const hasWaitTimedOut = (db: Database, id: SessionId, { atUs = 0 }: ReadPoint): boolean =>
@@ -261,7 +262,7 @@ function progressWithDb(progress: StatementProgress, db: Database): StatementPro
 export function runnableSessions(db: Database, vdl: Lsn): readonly SessionId[] {
   return db.waiting.filter((id) => {
     const waiting = get(db.sessions, id)?.waiting ?? null;
-    if (waiting === null || waiting.over) return true;
+    if (waiting === null || waiting.over || isDurabilityWaitOver(waiting.wait, vdl)) return true;
     const { wait } = waiting;
     return (
       wait.reason === 'cache-full' && evictToFit(db.cache, wait.pages, vdl, wait.keep) !== null

@@ -64,6 +64,8 @@ export interface Database {
    * against a cycle in the undo chain.
    */
   readonly checksUndoOrder: boolean;
+  /** See `transactions/durability-wait.ts`. */
+  readonly awaitsDurability: boolean;
   readonly cache: PageCache;
   /** The highest VDL passed to this database so far. */
   readonly vdl: Lsn;
@@ -101,6 +103,7 @@ export interface DatabaseOptions extends VolumeLayout {
    */
   readonly evictsAsPrinted?: boolean;
   readonly checksUndoOrder?: boolean;
+  readonly awaitsDurability?: boolean;
   /** The maximum number of protection groups. By default, the volume cannot grow. */
   readonly maxGroups?: number;
   readonly undoEntries?: number;
@@ -146,6 +149,7 @@ export function openDatabase(options: DatabaseOptions, boot: DatabaseBootState):
     innodbLocking: options.innodbLocking ?? false,
     cache: warm.reduce(putPage, emptyCache(cacheCapacityPages, evictsAsPrinted)),
     checksUndoOrder: options.checksUndoOrder ?? false,
+    awaitsDurability: options.awaitsDurability ?? false,
     vdl: boot.vdl,
     readable: boot.vdl,
     sessions: null,
@@ -198,6 +202,7 @@ export const cloneDatabase = (db: Database): Mutable<Database> => ({
   mysqlSemantics: db.mysqlSemantics,
   innodbLocking: db.innodbLocking,
   checksUndoOrder: db.checksUndoOrder,
+  awaitsDurability: db.awaitsDurability,
   cache: db.cache,
   vdl: db.vdl,
   readable: db.readable,

@@ -192,6 +192,8 @@ export type SessionWait =
       readonly holder: SessionId;
       readonly shared: boolean;
     }
+  /** The statement's result depends on the commit at `lsn`, which is above the VDL. */
+  | { readonly reason: 'durability'; readonly lsn: Lsn }
   | { readonly reason: 'undo-full'; readonly group: number }
   /** The volume's `groups` protection groups have no free page, so another group must be added. */
   | { readonly reason: 'volume-growth'; readonly groups: number }

@@ -32,6 +32,7 @@ const TRANSITIONS: readonly (readonly [string, string, string, string])[] = [
   ...['following', 'attaching'].map((state) => ['R1', state, 'TAKE_OVER', 'restarting'] as const),
   ['R1', 'following', 'REPLAY_DONE', 'following'],
   ['R1', 'deleted', 'QUERY', 'deleted'],
+  ['R1', 'deleted', 'STREAM', 'deleted'],
   ...['DEMOTION_DUE', 'REMOVE_INSTANCE', 'SET_TIER'].map(
     (type) => ['control', 'available', type, 'available'] as const,
   ),

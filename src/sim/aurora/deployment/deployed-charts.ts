@@ -43,6 +43,7 @@ import {
 import {
   dropReplicaLink,
   launchWithSize,
+  refuseStream,
   restartForPromotion,
   shutDownWriter,
   terminateInstance,
@@ -99,7 +100,10 @@ function extendInstanceMachine(machine: AnyStateMachine): AnyStateMachine {
   ]);
   return extendMachine(machine, {
     ...Object.fromEntries(states),
-    deleted: { QUERY: { actions: ruleAction(withQuit(refuseQuery)) } },
+    deleted: {
+      QUERY: { actions: ruleAction(withQuit(refuseQuery)) },
+      STREAM: { actions: ruleAction(refuseStream) },
+    },
   });
 }
 

@@ -70,6 +70,16 @@ describe('deleting an instance', () => {
     expect(targetsOf(cluster.runTo(101))).toEqual(['promoting R2']);
   });
 
+  it('reaches a writer that was partitioned from the control plane, with its next write', () => {
+    const cut = (ms: number, on: boolean) =>
+      actAt(ms, { op: 'partition', from: ['control'], to: ['W'], on });
+    const write = actAt(10, { op: 'write', count: 1 });
+    const cluster = deployedCluster(THREE, [cut(1, true), remove(2, 'R1'), cut(5, false), write]);
+    const linksAt = (ms: number) => cluster.runTo(ms).writer.replicas.map(({ id }) => id);
+    expect(linksAt(9)).toEqual(['R1', 'R2']);
+    expect(linksAt(100)).toEqual(['R2']);
+  });
+
   it('moves the workload’s reads to the remaining replicas', () => {
     const { workload } = testConfig({ workload: { readPermille: 1_000 } });
     const reading = deployedCluster(THREE, [

@@ -1,5 +1,5 @@
 /** How an instance of a deployment is launched, restarted for promotion, demoted and deleted. */
-import { type Delivery, disarm, type Effect, type RuleResult } from '../../engine/effect.ts';
+import { type Delivery, disarm, type Effect, type RuleResult, send } from '../../engine/effect.ts';
 import { sendHeartbeat } from '../instance/heartbeat.ts';
 import type { Instance } from '../instance/instance.ts';
 import {
@@ -13,6 +13,7 @@ import type { ReplicaRemovedMessage } from '../messages/messages-deployment.ts';
 import type { LaunchInstanceMessage, TakeoverRequest } from '../messages/recovery-messages.ts';
 import { note } from '../notes/note.ts';
 import type { NoteOf } from '../notes/notes.ts';
+import { engineHasRule } from '../settings/engine-version.ts';
 import type { InstanceSettings } from '../settings/instance-settings.ts';
 import { capacityOfSize } from '../settings/instance-size.ts';
 import { cloneWriter, type Writer } from '../writer/writer.ts';
@@ -82,6 +83,17 @@ const withCause = (
       : effect,
   ),
 ];
+
+/**
+ * Stands in for the connection error that a deleted replica's address returns (protocol choice).
+ * The control plane announces a deletion only once, so a writer that was partitioned or recovering
+ * at that time would otherwise list the replica forever.
+ */
+export function refuseStream(instance: Instance, { from }: Delivery): RuleResult<Instance> {
+  const removed: ReplicaRemovedMessage = { type: 'REPLICA_REMOVED', instance: instance.id };
+  const refuses = engineHasRule(instance.settings.engine, 'deleted replicas refuse the stream');
+  return [instance, refuses ? [send(from, removed)] : []];
+}
 
 /** Stops streaming to a deleted replica, and releases the read point that it held. */
 export function dropReplicaLink(

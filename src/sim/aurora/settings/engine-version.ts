@@ -155,6 +155,15 @@ const RULE_INTRODUCED_IN = {
   'late replies are dropped': 7,
   /** Instances report their CPU use and `read_only`, and `mysql.rds_kill` ends a connection. */
   'operators can inspect instances': 7,
+  /** A writer that missed the deletion of a replica learns of it when its redo stream is refused. */
+  'deleted replicas refuse the stream': 7,
+  /** If no segment that is known to be complete serves a read, the writer tries the others. */
+  'reads fall back to unconfirmed segments': 7,
+  /**
+   * A statement that reads the newest row versions but logs nothing waits until those versions are
+   * durable. See `sim/database/transactions/durability-wait.ts`.
+   */
+  'results rest on durable commits': 7,
 } as const satisfies Readonly<Record<string, EngineVersion>>;
 
 /** True if the engine version includes the given behavior change. */

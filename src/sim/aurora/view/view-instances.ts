@@ -202,6 +202,8 @@ function sessionState(
       detail: `row ${key} of ${table}, held by session ${holder}`,
     };
   }
+  if (waiting?.wait.reason === 'durability')
+    return { state: 'waiting for durability', detail: `commit record at LSN ${waiting.wait.lsn}` };
   if (waiting !== null)
     return { state: 'stalled', detail: STALL_REASONS[waiting.wait.reason] ?? '' };
   return { state: 'running', detail: work.statement.kind };

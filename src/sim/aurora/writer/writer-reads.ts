@@ -16,6 +16,7 @@ import {
 } from '../access/page-fetch.ts';
 import type { ReadPageResponse, ReadRefusedMessage } from '../messages/messages.ts';
 import { note } from '../notes/note.ts';
+import { engineHasRule } from '../settings/engine-version.ts';
 import { INITIAL_EPOCHS } from '../volume/epochs.ts';
 import { isFullSegment } from '../volume/membership.ts';
 import { parseSegmentId, type SegmentId } from '../volume/topology.ts';
@@ -77,20 +78,25 @@ function startPageRead(
 /**
  * Returns the full segments that can serve a read: those whose acknowledged SCL covers the group's
  * last record at the read point.
+ *
+ * Once all of those have been tried, returns every full segment. The writer may have missed an ack,
+ * or gossip may have completed a segment since. A segment that is still behind refuses the read.
  */
 function eligibleSegments(
   writer: Writer,
-  { group: id, tail }: PendingPageRead,
+  { group: id, tail, attempts }: PendingPageRead,
 ): readonly ReadCandidate[] {
   const group = writer.groups.at(id);
   if (group === undefined) return [];
   const { points, latencyUs, members } = group;
-  return members
-    .map((segment, index) => ({ segment, latencyUs: latencyUs[index] ?? 0 }))
-    .filter(
-      ({ segment }, index) =>
-        (points.scl[index] ?? 0) >= tail && isFullSegment(group.membership, segment),
-    );
+  const full = members
+    .map((segment, i) => ({ segment, latencyUs: latencyUs[i] ?? 0, scl: points.scl[i] ?? 0 }))
+    .filter(({ segment }) => isFullSegment(group.membership, segment));
+  const complete = full.filter(({ scl }) => scl >= tail);
+  const fallsBack =
+    engineHasRule(writer.settings.engine, 'reads fall back to unconfirmed segments') &&
+    complete.every(({ segment }) => attempts.some((each) => each.segment === segment));
+  return fallsBack ? full : complete;
 }
 
 /**

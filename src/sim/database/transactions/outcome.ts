@@ -3,12 +3,14 @@ import { type Database, sessionOf, withPhase, withSession } from '../database.ts
 import type { SessionId } from '../ids.ts';
 import type { Session, StatementPhase } from '../session.ts';
 import type { QueryResult } from '../statements/statement.ts';
+import { waitForEarlierCommits } from './durability-wait.ts';
 import { wakeSession } from './locks.ts';
 import { continueStep, type StatementStep } from './mini-transaction.ts';
 
 /**
  * Moves a successful statement to its reply phase. In autocommit mode, the transaction commits
- * first.
+ * first. A write or locking read whose transaction has logged nothing first waits for the commits
+ * that it may have seen.
  */
 export function finishStatement(
   db: Database,
@@ -17,9 +19,10 @@ export function finishStatement(
 ): StatementStep {
   const reply: StatementPhase = { kind: 'reply', result };
   const commits = session.txn !== null && !session.txn.explicit;
-  return continueStep(
-    withSession(db, withPhase(session, commits ? { kind: 'commit', nextPhase: reply } : reply)),
-  );
+  const phase: StatementPhase = commits ? { kind: 'commit', nextPhase: reply } : reply;
+  const next = withSession(db, withPhase(session, phase));
+  const mustWait = session.work?.phase.kind !== 'read' && !session.txn?.id;
+  return (mustWait && waitForEarlierCommits(next, session.id)) || continueStep(next);
 }
 
 /**

@@ -17,6 +17,7 @@ import { type Session, type StatementPhase, sessionWith } from '../session.ts';
 import { padRowToSchema } from '../statements/schema.ts';
 import { primaryKeyOf } from '../statements/table.ts';
 import { waitIfLocked } from '../transactions/deadlock.ts';
+import { waitForCommitOf } from '../transactions/durability-wait.ts';
 import { innodbLockingFor } from '../transactions/innodb-locking.ts';
 import { acquireRowLock } from '../transactions/locks.ts';
 import {
@@ -147,6 +148,8 @@ function onDuplicateKey(
   if (setters === 'replace')
     return writeInsertedRow(db, session, phase, path, row, newValues, getPage);
   if (setters.length === 0) {
+    const wait = waitForCommitOf(db, session.id, row.txn);
+    if (wait !== null) return wait;
     const name = table.columns[table.key]?.name ?? 'key';
     return failStatement(
       db,

@@ -39,6 +39,6 @@ describe('a custom cluster', () => {
     }
     expect(caption().headline).toBe('Writes continue with four segments.');
     expect(currentWriter(player.view())?.id).not.toBe('W');
-    expect(questions.moment().lostCommitLsn).toBeNull();
+    expect(questions.moment().lostCommitCount).toBe(0);
   });
 });

@@ -264,7 +264,7 @@ export class QuestionController {
       group,
       write,
       page,
-      lostCommitLsn: tracker?.lostCommitLsn() ?? null,
+      lostCommitCount: tracker?.lostCommitCount() ?? 0,
       sliderSteps: this.#deps.store.getState().sliderSteps,
       eventsNewestFirst: () => this.#lifecycles.eventsNewestFirst(),
       inspect: player.inspect,

@@ -17,7 +17,7 @@ it('loses no commit when the writer crashes, and continues on the promoted repli
     detail: expect.stringContaining('Writes paused for 7 seconds. R1 raised the epoch to 2'),
     isAnswered: true,
   });
-  expect(questions.moment().lostCommitLsn).toBeNull();
+  expect(questions.moment().lostCommitCount).toBe(0);
   expect(await runAction()).toBeLessThan(5_000);
   expect(caption().headline).toBe('R1 now writes to the same six storage nodes.');
 });

@@ -1,4 +1,4 @@
-import { findLostCommitLsn } from '../../analysis/history/commits/lost-commit.ts';
+import { countLostCommits } from '../../analysis/history/commits/lost-commit.ts';
 import {
   advancePageReadLifecycle,
   type PageReadLifecycle,
@@ -9,7 +9,6 @@ import {
 } from '../../analysis/history/write-lifecycle.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import { findNewWriter } from '../../sim/aurora/narration/writer-change.ts';
-import type { Lsn } from '../../sim/database/ids.ts';
 import { comparePositions, type Position } from '../../sim/engine/time.ts';
 import type { RunPlayer } from '../run/run-player.ts';
 
@@ -41,7 +40,7 @@ export class LifecycleTracker {
   #writerOpenEvent: AuroraEvent | undefined;
   #writerOpenRun: unknown = null;
   #scannedCount = 0;
-  #recoveryResult: { readonly count: number; readonly lostCommitLsn: Lsn | null } | null = null;
+  #recoveryResult: { readonly count: number; readonly lostCommitCount: number } | null = null;
 
   constructor(player: RunPlayer) {
     this.#player = player;
@@ -79,11 +78,8 @@ export class LifecycleTracker {
     return this.#stagePositions.findLast((at) => comparePositions(at, now) < 0) ?? null;
   }
 
-  /**
-   * Returns the LSN of an acknowledged commit that the current writer's recovery did not find, or
-   * null if none was lost.
-   */
-  lostCommitLsn(): Lsn | null {
+  /** Returns the number of acknowledged commits that the current writer's recovery did not find. */
+  lostCommitCount(): number {
     const player = this.#player;
     const run = player.run();
     const openEvent = player.landmarks().findLast((landmark) => findNewWriter(landmark) !== null);
@@ -100,12 +96,12 @@ export class LifecycleTracker {
       if (notes?.some(({ type }) => type === 'recovery-points'))
         this.#recoveryResult = {
           count: this.#scannedCount,
-          lostCommitLsn: findLostCommitLsn(this.eventsNewestFirst(this.#scannedCount)),
+          lostCommitCount: countLostCommits(this.eventsNewestFirst(this.#scannedCount)),
         };
     }
     return this.#recoveryResult && this.#recoveryResult.count <= count
-      ? this.#recoveryResult.lostCommitLsn
-      : null;
+      ? this.#recoveryResult.lostCommitCount
+      : 0;
   }
 
   /** Yields events in reverse order, starting at the playhead by default. */

@@ -20,7 +20,6 @@ import type { Run } from '../../scenario/run.ts';
 import type { AuroraEvent } from '../../sim/aurora/aurora-event.ts';
 import type { ClusterView, GroupView } from '../../sim/aurora/view/view.ts';
 import type { World } from '../../sim/aurora/view/view-actors.ts';
-import type { Lsn } from '../../sim/database/ids.ts';
 import type { Micros } from '../../sim/engine/time.ts';
 
 /** Specifies when automatic playback pauses. */
@@ -106,11 +105,8 @@ export interface QuestionMoment {
   readonly group: GroupView;
   readonly write: WriteLifecycle | null;
   readonly page: PageReadLifecycle | null;
-  /**
-   * The LSN of a committed write that the current writer's recovery did not find, or null if no
-   * commit was lost.
-   */
-  readonly lostCommitLsn: Lsn | null;
+  /** The number of acknowledged commits that the current writer's recovery did not find. */
+  readonly lostCommitCount: number;
   /** The selected step index of each slider. */
   readonly sliderSteps: readonly number[];
   /** Iterates over past simulation events, newest first. */

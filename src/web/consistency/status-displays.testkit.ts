@@ -144,7 +144,7 @@ export const STATUS_DISPLAYS: readonly StatusDisplay[] = [
       const { headline } = landingCaption({
         ...readLandingMoment(view),
         interventions: [],
-        lostCommitLsn: null,
+        lostCommitCount: 0,
       });
       const namePattern = id === 'W' ? /writer|database/i : new RegExp(`\\b${id}\\b`);
       return kind === 'group' || namePattern.test(headline) ? headline : '';

@@ -204,7 +204,7 @@ function* sampleStates(seed: number, script: Script, config?: Partial<ClusterCon
       yield {
         ...landingState,
         interventions: player.run().interventions,
-        lostCommitLsn: tracker.lostCommitLsn(),
+        lostCommitCount: tracker.lostCommitCount(),
       };
     }
   }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { findLostCommitLsn } from '../../analysis/history/commits/lost-commit.ts';
+import { countLostCommits } from '../../analysis/history/commits/lost-commit.ts';
 import { groupQuorumStatus } from '../../analysis/history/group-status.ts';
 import {
   advanceWriteLifecycle,
@@ -64,8 +64,8 @@ function startRun(acts: readonly TimedAct[], settings: QuorumSettings = {}) {
       if (!group) throw new Error('the volume has no protection group');
       const quorumStatus = groupQuorumStatus(view, group, write);
       const applied = interventions.filter(({ at }) => at.timeUs <= world.position.timeUs);
-      const lostCommitLsn = findLostCommitLsn(events.toReversed());
-      return landingCaption({ view, group, quorumStatus, interventions: applied, lostCommitLsn })
+      const lostCommitCount = countLostCommits(events.toReversed());
+      return landingCaption({ view, group, quorumStatus, interventions: applied, lostCommitCount })
         .headline;
     },
   };

@@ -1,7 +1,6 @@
 import type { GroupQuorumStatus } from '../../analysis/history/group-status.ts';
 import type { Intervention } from '../../sim/aurora/intervention.ts';
 import type { ClusterView, GroupView, InstanceView } from '../../sim/aurora/view/view.ts';
-import type { Lsn } from '../../sim/database/ids.ts';
 import {
   classifyStorage,
   classifyWriter,
@@ -65,8 +64,8 @@ export interface CaptionContext {
   readonly quorumStatus: GroupQuorumStatus;
   /** The interventions applied up to the current position. */
   readonly interventions: readonly Intervention[];
-  /** The LSN of an acknowledged commit that was lost, or null if there is none. */
-  readonly lostCommitLsn: Lsn | null;
+  /** The number of acknowledged commits that were lost. */
+  readonly lostCommitCount: number;
   /** If true, prompts say "Tap" instead of "Click". */
   readonly isTouch?: boolean;
 }
@@ -347,7 +346,7 @@ export function landingCaption(context: CaptionContext): LandingCaption {
     partitionCaption(context);
   if (priorityCaption) return priorityCaption;
   if (storage === 'no-quorum') return writesStoppedCaption(context);
-  if (context.lostCommitLsn !== null) return lostCommitCaption(context);
+  if (context.lostCommitCount > 0) return lostCommitCaption(context);
   const problem = view.application?.problem;
   if (problem) return makeCaption('application-failing', problem, 'Storage has a write quorum.');
   if (storage === 'degraded') return degradedCaption(context);

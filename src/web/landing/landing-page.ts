@@ -256,12 +256,12 @@ export class LandingPage {
       const interventions = interventionsUpTo(player.run(), now);
       const canUndo = quorumStatus.reachable < quorumStatus.copies && player.canUndo();
       const undo: CaptionLink | null = canUndo ? ['Undo', () => this.#undo()] : null;
-      const lostCommitLsn = this.#tracker.lostCommitLsn();
+      const lostCommitCount = this.#tracker.lostCommitCount();
       this.#captionBox.render(
         landingCaption({
           ...state,
           interventions,
-          lostCommitLsn,
+          lostCommitCount,
           isTouch: TOUCH_MEDIA_QUERY.matches,
         }),
         undo,

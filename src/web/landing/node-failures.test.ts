@@ -47,7 +47,7 @@ function captionText(player: RunPlayer): string {
   const { headline, detail } = landingCaption({
     ...state,
     interventions,
-    lostCommitLsn: tracker.lostCommitLsn(),
+    lostCommitCount: tracker.lostCommitCount(),
   });
   return `${headline} ${detail}`;
 }

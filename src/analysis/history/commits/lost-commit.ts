@@ -2,21 +2,22 @@ import type { AuroraEvent } from '../../../sim/aurora/aurora-event.ts';
 import type { Lsn } from '../../../sim/database/ids.ts';
 
 /**
- * Searches `events`, which must be ordered newest first, for an acknowledged commit that the most
- * recent recovery did not find. Returns its LSN, or null if no commit was lost or the events do not
- * go back far enough.
+ * Counts the acknowledged commits in `events`, which must be ordered newest first, that the most
+ * recent recovery did not find. Commits are acknowledged in LSN order, so the search ends at the
+ * first one that survived.
  */
-export function findLostCommitLsn(events: Iterable<AuroraEvent>): Lsn | null {
+export function countLostCommits(events: Iterable<AuroraEvent>): number {
   let recoveredVdl: Lsn | null = null;
-  for (const { notes } of events) {
-    const newestFirst = notes.toReversed();
-    recoveredVdl ??=
-      newestFirst.flatMap((note) => (note.type === 'recovery-points' ? [note.vdl] : []))[0] ?? null;
-    if (recoveredVdl === null) continue;
-    const [ackedLsn] = newestFirst.flatMap((note) =>
-      note.type === 'commit-returned' ? [note.lsn] : [],
-    );
-    if (ackedLsn !== undefined) return ackedLsn > recoveredVdl ? ackedLsn : null;
+  let count = 0;
+  for (const note of notesNewestFirst(events)) {
+    if (note.type === 'recovery-points') recoveredVdl ??= note.vdl;
+    if (note.type !== 'commit-returned' || recoveredVdl === null) continue;
+    if (note.lsn <= recoveredVdl) break;
+    count++;
   }
-  return null;
+  return count;
+}
+
+function* notesNewestFirst(events: Iterable<AuroraEvent>) {
+  for (const { notes } of events) yield* notes.toReversed();
 }

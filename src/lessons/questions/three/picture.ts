@@ -152,7 +152,7 @@ function drawActors(
   viewport: QuestionViewport,
 ): void {
   for (const half of halves) drawPartitionSide(pen, half, moment, viewport);
-  if (moment.lostCommitLsn !== null) drawLostRow(pen, viewport);
+  if (moment.lostCommitCount > 0) drawLostRow(pen, viewport);
   if (!intact) return;
   const { length } = segmentsHoldingCommit(moment);
   const hasQuorum = length >= writeQuorumSizeOf(moment.group);

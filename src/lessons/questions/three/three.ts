@@ -171,9 +171,9 @@ function reachabilityCaption(
 /** The caption for when a new writer has opened the volume. */
 function afterFailoverCaption(
   newWriter: string,
-  { lostCommitLsn, write, group }: QuestionMoment,
+  { lostCommitCount, write, group }: QuestionMoment,
 ): QuestionCaption {
-  if (lostCommitLsn !== null) {
+  if (lostCommitCount > 0) {
     return {
       headline: 'A committed row was lost.',
       detail: `Two sets of three nodes need not overlap: ${newWriter} reached only nodes without the row. With a write quorum of four, every read quorum includes the write.`,

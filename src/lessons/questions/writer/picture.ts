@@ -40,7 +40,7 @@ function sectorsAt(moment: QuestionMoment): readonly SegmentSector[] {
 }
 
 function centerLabelOf(moment: QuestionMoment): HexagonCenterLabel {
-  const { view, lostCommitLsn } = moment;
+  const { view, lostCommitCount } = moment;
   const recovery = findRecoveringInstance(view)?.recovery;
   if (recovery) {
     const replies = segmentsReportedToRecovery(moment).length;
@@ -52,7 +52,7 @@ function centerLabelOf(moment: QuestionMoment): HexagonCenterLabel {
   const isBeforeCrash = currentWriter(view)?.id === 'W' && !view.instances.some(isDownOrDestroyed);
   if (isBeforeCrash || healthy < copies)
     return { value: String(healthy), caption: plural(healthy, 'copy', 'copies') };
-  return { value: lostCommitLsn === null ? '0' : '1', caption: 'lost' };
+  return { value: String(lostCommitCount), caption: 'lost' };
 }
 
 /** Labels each read replica with its role, and each current or former writer with its epoch. */

@@ -92,11 +92,15 @@ function afterFailoverCaption(
   { id, epoch }: InstanceView,
   moment: QuestionMoment,
 ): QuestionCaption {
-  const { lostCommitLsn, run } = moment;
-  if (lostCommitLsn !== null) {
+  const { lostCommitCount, run } = moment;
+  if (lostCommitCount > 0) {
     return {
-      headline: 'A committed write was lost.',
-      detail: 'Recovery could not reach any storage node that had it.',
+      headline: plural(
+        lostCommitCount,
+        'A committed write was lost.',
+        `${lostCommitCount} committed writes were lost.`,
+      ),
+      detail: `Recovery could not reach any storage node that had ${plural(lostCommitCount, 'it', 'them')}.`,
     };
   }
   if (run.interventions.some(({ act }) => act.op === 'sql' && act.endpoint === id)) {

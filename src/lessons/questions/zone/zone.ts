@@ -150,7 +150,7 @@ function writeQuorumLostCaption(
 
 /** The caption for when a node has restarted and the write quorum is restored. */
 function nodeRestartedCaption(
-  { write, lostCommitLsn }: QuestionMoment,
+  { write, lostCommitCount }: QuestionMoment,
   host: string,
   sinceUs: Micros,
 ): QuestionCaption {
@@ -162,7 +162,7 @@ function nodeRestartedCaption(
   const waitText = `The write waited ${Math.round((responseStage.timeUs - write.sinceUs) / 1_000)} ms.`;
   return {
     headline: `${host} is back, and the write commits.`,
-    detail: lostCommitLsn === null ? `${waitText} Nothing was lost.` : waitText,
+    detail: lostCommitCount === 0 ? `${waitText} Nothing was lost.` : waitText,
     isAnswered: true,
   };
 }

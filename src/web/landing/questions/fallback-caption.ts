@@ -8,8 +8,8 @@ import { landingCaption } from '../landing-caption.ts';
  * caption of its own.
  */
 export function fallbackCaption(moment: QuestionMoment): QuestionCaption {
-  const { view, group, write, run, lostCommitLsn } = moment;
-  const statusCaption = lostCommitLsn === null ? clusterStatusCaption(moment) : null;
+  const { view, group, write, run, lostCommitCount } = moment;
+  const statusCaption = lostCommitCount === 0 ? clusterStatusCaption(moment) : null;
   if (statusCaption) return statusCaption;
   const quorumStatus = groupQuorumStatus(view, group, write);
   const interventions = run.interventions.filter(({ at }) => at.timeUs <= view.timeUs);
@@ -18,7 +18,7 @@ export function fallbackCaption(moment: QuestionMoment): QuestionCaption {
     group,
     quorumStatus,
     interventions,
-    lostCommitLsn,
+    lostCommitCount,
   });
   return { headline, detail };
 }

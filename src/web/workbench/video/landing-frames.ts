@@ -32,7 +32,7 @@ export function createLandingFrameBuilder(
     const { headline } = landingCaption({
       ...snapshot,
       interventions,
-      lostCommitLsn: tracker.lostCommitLsn(),
+      lostCommitCount: tracker.lostCommitCount(),
     });
     return {
       ...frame(snapshot.moment, layout, display),

@@ -52,7 +52,7 @@ const describeOpenTransaction = ({ state, commitLsn }: TransactionView): string 
  * or in a range stored after a gap.
  */
 export function recordDetails(view: ClusterView, lsn: number): EntityDetails {
-  const group = view.groups.find((each) => groupHasRecord(each, lsn));
+  const group = findGroupOfRecord(view, lsn);
   return {
     kind: 'Redo record',
     name: `LSN ${lsn}`,
@@ -85,8 +85,14 @@ export function recordDetails(view: ClusterView, lsn: number): EntityDetails {
   };
 }
 
-const groupHasRecord = (group: GroupView, lsn: number): boolean =>
-  group.segments.some((segment) => segment.recent.includes(lsn)) || group.tail === lsn;
+/** Returns the protection group of a redo record, or undefined if the record is not recent. */
+export const findGroupOfRecord = ({ groups }: ClusterView, lsn: number): GroupView | undefined =>
+  groups.find(
+    ({ segments, tail }) => tail === lsn || segments.some(({ recent }) => recent.includes(lsn)),
+  );
+
+export const findGroupOfPage = ({ groups }: ClusterView, page: number): GroupView | undefined =>
+  groups.find(({ firstPage, lastPage }) => firstPage <= page && page <= lastPage);
 
 function storedText(segment: SegmentView, lsn: number): string {
   if (segment.scl >= lsn) return 'yes';
@@ -96,7 +102,7 @@ function storedText(segment: SegmentView, lsn: number): string {
 }
 
 export function pageDetails(view: ClusterView, page: number): EntityDetails {
-  const group = view.groups.find((each) => each.firstPage <= page && page <= each.lastPage);
+  const group = findGroupOfPage(view, page);
   const caches = view.instances.flatMap(({ id, cache }) => {
     const entry = cache.find((each) => each.page === page);
     return entry ? [[id, formatLsn(entry.lsn), entry.durable ? 'yes' : 'no']] : [];

@@ -2,30 +2,11 @@ import type { EntityRef } from '../../../../app/store/app-store.ts';
 import type { ClusterView, SegmentView } from '../../../../sim/aurora/view/view.ts';
 import { isDownOrDestroyed } from '../../../../status/components/nodes.ts';
 import { formatCount } from '../../../../text/format.ts';
-import { findSegment, findSegments } from '../../actions/segments.ts';
 import { formatLsn } from '../../kit/format.ts';
 import styles from './log-tab.module.css';
+import { segmentsOfSelection } from './selected-segments.ts';
 
-/**
- * Returns the segments that belong to the selection. Other kinds of entity get the segments of the
- * first protection group.
- */
-function segmentsFor(view: ClusterView, { kind, id }: EntityRef): readonly SegmentView[] {
-  switch (kind) {
-    case 'node':
-      return findSegments(view, view.hosts.find((host) => host.id === id)?.segments ?? []);
-    case 'segment': {
-      const segment = findSegment(view, id);
-      return segment ? [segment] : [];
-    }
-    case 'group':
-      return view.groups[Number(id)]?.segments ?? [];
-    case 'zone':
-      return view.groups.flatMap((group) => group.segments.filter(({ az }) => az === id));
-    default:
-      return view.groups[0]?.segments ?? [];
-  }
-}
+const MAX_ROWS = 24;
 
 interface LogTabProps {
   readonly view: ClusterView;
@@ -37,11 +18,14 @@ interface LogTabProps {
  * gap.
  */
 export function LogTab({ view, selection }: LogTabProps) {
-  const segments = segmentsFor(view, selection).slice(0, 24);
+  const segments = segmentsOfSelection(view, selection);
   return (
     <table className={styles['log']}>
       <caption>
         Latest redo records in each segment. A space between marks means missing records.
+        {segments.length > MAX_ROWS
+          ? ` Showing the first ${MAX_ROWS} of ${formatCount(segments.length, 'segment')}.`
+          : null}
       </caption>
       <thead>
         <tr>
@@ -51,7 +35,7 @@ export function LogTab({ view, selection }: LogTabProps) {
         </tr>
       </thead>
       <tbody>
-        {segments.map((segment) => (
+        {segments.slice(0, MAX_ROWS).map((segment) => (
           <tr key={segment.id} data-down={isDownOrDestroyed(segment) || undefined}>
             <th scope="row">
               PG {segment.group} {segment.slot} <span>{segment.host}</span>

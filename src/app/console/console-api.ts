@@ -80,7 +80,7 @@ export interface ConsoleApiHandle {
 function snapshotState({ player, verdict }: ConsoleApiDeps): object {
   const state: PlayerState = player.state();
   const fault = player.fault()?.message ?? null;
-  const { invariantCount, upTo, violations } = verdict();
+  const { invariantCount, upTo, violations, stopped } = verdict();
   return jsonClone({
     state,
     position: player.position(),
@@ -90,7 +90,7 @@ function snapshotState({ player, verdict }: ConsoleApiDeps): object {
     slowBy: player.slowBy(),
     fault,
     ...player.view(),
-    checker: { rules: invariantCount, upTo, broken: violations.length },
+    checker: { rules: invariantCount, upTo, broken: violations.length, stopped },
   });
 }
 

@@ -90,11 +90,12 @@ export class BackgroundChecker {
     if (!isCaughtUp && !playing) this.#schedule();
     const before = this.#verdict;
     this.#verdict = this.#checker.verdict;
-    const { invariantCount, violations, olderEngineNotice } = this.#verdict;
+    const { invariantCount, violations, olderEngineNotice, stopped } = this.#verdict;
     if (
       invariantCount !== before.invariantCount ||
       violations.length !== before.violations.length ||
-      olderEngineNotice !== before.olderEngineNotice
+      olderEngineNotice !== before.olderEngineNotice ||
+      stopped !== before.stopped
     )
       this.#deps.onChange();
   }

@@ -9,6 +9,12 @@ import { type CheckerVerdict, EMPTY_VERDICT } from './verdict.ts';
 /** The number of events to simulate between calls to `shouldYield`. */
 const CHUNK_SIZE = 64;
 
+/**
+ * The checker remembers every redo record, about 40 bytes per event, so without a limit it would
+ * fill the memory of a tab that plays at high speed.
+ */
+const MAX_CHECKED_EVENTS = 2_000_000;
+
 type InvariantObserver = Pick<InvariantChecker, 'observe' | 'invariantCount' | 'violations'>;
 
 /**
@@ -20,13 +26,19 @@ type InvariantObserver = Pick<InvariantChecker, 'observe' | 'invariantCount' | '
  */
 export class OlderEngineFaultChecker {
   readonly #createChecker: ((kernel: World) => InvariantObserver) | undefined;
+  readonly #maxEvents: number;
   #run: Run;
   #kernel: World;
   #checker: InvariantObserver | undefined;
   #faultDetector = new OlderEngineFaultDetector();
   #upTo: Position = START_POSITION;
 
-  constructor(run: Run, createChecker?: (kernel: World) => InvariantObserver) {
+  constructor(
+    run: Run,
+    createChecker?: (kernel: World) => InvariantObserver,
+    maxEvents = MAX_CHECKED_EVENTS,
+  ) {
+    this.#maxEvents = maxEvents;
     this.#createChecker = createChecker;
     this.#run = run;
     this.#kernel = createWorld(run);
@@ -41,24 +53,29 @@ export class OlderEngineFaultChecker {
       violations,
       olderEngineNotice: fault && olderEngineNotice(fault),
       upTo: this.#upTo,
+      stopped: this.#isAtLimit,
     };
+  }
+
+  get #isAtLimit(): boolean {
+    return this.#kernel.count >= this.#maxEvents;
   }
 
   /**
    * Continues checking until it reaches `upTo` or `shouldYield` returns true. Returns true if it
-   * reached `upTo`.
+   * reached `upTo` or the event limit.
    */
   checkUpTo(run: Run, upTo: Position, shouldYield: () => boolean): boolean {
     this.#syncRun(run, upTo);
     const isCaughtUp = this.#observeUntil(upTo, shouldYield);
     // The state does not change between the last event and `upTo`, so that interval counts as
     // checked.
-    this.#upTo = isCaughtUp ? upTo : this.#kernel.position;
+    this.#upTo = isCaughtUp && !this.#isAtLimit ? upTo : this.#kernel.position;
     return isCaughtUp;
   }
 
   #observeUntil(upTo: Position, shouldYield: () => boolean): boolean {
-    for (let steps = 1; this.#kernel.hasEventBy(upTo); steps++) {
+    for (let steps = 1; !this.#isAtLimit && this.#kernel.hasEventBy(upTo); steps++) {
       const event = this.#kernel.step();
       if (event === null) break;
       this.#checker?.observe(event, this.#kernel);

@@ -3,8 +3,11 @@ import { DEFAULT_RUN } from '../../scenario/presets.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { millis, type Position } from '../../sim/engine/time.ts';
+import { InvariantChecker } from '../../verify/checker.ts';
 import { INVARIANTS } from '../../verify/invariants/catalog.ts';
+import { OlderEngineFaultChecker } from './engine-fault-checker.ts';
 import { RunInvariantChecker } from './run-checker.ts';
+import { noViolationsText } from './verdict-text.ts';
 
 const at = (ms: number): Position => ({ timeUs: millis(ms), n: 1 });
 const withActs = (...acts: readonly (readonly [ms: number, act: Act])[]): Run => ({
@@ -29,6 +32,23 @@ describe('RunInvariantChecker', () => {
     const { upTo } = checker.verdict;
     expect(upTo.timeUs).toBeLessThan(millis(18));
     expect(checker.checkUpTo(DEFAULT_RUN, at(20), never)).toBe(true);
+  });
+
+  it('stops at the event limit, says so, and checks again after the run is shortened', () => {
+    const checker = new OlderEngineFaultChecker(
+      DEFAULT_RUN,
+      (kernel) => new InvariantChecker(kernel),
+      200,
+    );
+    expect(checker.checkUpTo(DEFAULT_RUN, at(50), never)).toBe(true);
+    expect(checker.verdict.upTo.timeUs).toBeLessThan(millis(20));
+    expect(noViolationsText(checker.verdict)).toMatch(
+      /held up to 1\d.* ms, where checking stopped$/,
+    );
+    const killed = withActs([2, { op: 'crash', target: 'B2' }]);
+    checker.checkUpTo(killed, at(5), never);
+    expect(checker.verdict).toMatchObject({ upTo: at(5), stopped: false });
+    expect(noViolationsText(checker.verdict)).toMatch(/invariants hold$/);
   });
 
   it('continues after a later intervention and restarts after an earlier one', () => {

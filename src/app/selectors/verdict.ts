@@ -14,6 +14,8 @@ export interface CheckerVerdict {
   readonly olderEngineNotice: string | null;
   /** The position up to which the run has been checked. It may lag behind the playhead. */
   readonly upTo: Position;
+  /** True if the run is too long to be checked beyond `upTo`. */
+  readonly stopped: boolean;
 }
 
 export const EMPTY_VERDICT: CheckerVerdict = {
@@ -21,4 +23,5 @@ export const EMPTY_VERDICT: CheckerVerdict = {
   violations: [],
   olderEngineNotice: null,
   upTo: START_POSITION,
+  stopped: false,
 };

@@ -1,3 +1,4 @@
+import { noViolationsText } from '../../../app/selectors/verdict-text.ts';
 import { focusedGroup } from '../../../graphics/scene/cluster-parts/quorum-sets.ts';
 import type { ClusterView } from '../../../sim/aurora/view/view.ts';
 import { useAppState, useRunSummary } from '../hooks/page.ts';
@@ -12,7 +13,8 @@ import { QuorumMeter } from './quorum/quorum-meter.tsx';
  */
 export function VolumeDetails({ view }: { readonly view: ClusterView }) {
   const focus = useAppState((state) => state.focusGroup);
-  const { invariantCount, violations } = useRunSummary((summary) => summary.checker);
+  const verdict = useRunSummary((summary) => summary.checker);
+  const { invariantCount, violations } = verdict;
   const group = focusedGroup(view, focus);
   return (
     <div className={styles['expanded']}>
@@ -21,7 +23,7 @@ export function VolumeDetails({ view }: { readonly view: ClusterView }) {
       {invariantCount > 0 ? (
         <p>
           {violations.length === 0
-            ? `All ${invariantCount} invariants hold`
+            ? noViolationsText(verdict)
             : `${violations.length} of ${invariantCount} invariants violated`}
         </p>
       ) : null}

@@ -5,6 +5,7 @@ import {
   parseTxnOrPageRef,
 } from '../../../../app/clock/parse-destination.ts';
 import type { CheckerVerdict } from '../../../../app/selectors/verdict.ts';
+import { noViolationsText } from '../../../../app/selectors/verdict-text.ts';
 import type { EntityRef, EventListRow, PlayerSummary } from '../../../../app/store/app-store.ts';
 import { formatClockTime } from '../../../../sim/aurora/narration/clock-text.ts';
 import type { ClusterView } from '../../../../sim/aurora/view/view.ts';
@@ -211,10 +212,8 @@ function entityEntries(view: ClusterView): readonly EntityEntry[] {
 }
 
 /** Returns an entry that reports whether the protocol's invariants hold in this run. */
-function invariantEntries(
-  page: PaletteContext,
-  { invariantCount, violations }: CheckerVerdict,
-): readonly PaletteEntry[] {
+function invariantEntries(page: PaletteContext, verdict: CheckerVerdict): readonly PaletteEntry[] {
+  const { invariantCount, violations } = verdict;
   const [first] = violations;
   if (invariantCount === 0) return [];
   return [
@@ -222,7 +221,7 @@ function invariantEntries(
       id: 'page rules',
       name: first
         ? formatCount(violations.length, 'invariant violation')
-        : `All ${invariantCount} invariants hold`,
+        : noViolationsText(verdict),
       category: 'checker',
       keywords: ['rules', 'invariants', 'checker', 'is it correct'],
       onSelect: () => {

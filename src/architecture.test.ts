@@ -32,6 +32,8 @@ interface Layer {
   readonly imports: readonly string[];
   /** Layers that may be imported only with `import type`. Every layer may import XState's types. */
   readonly types?: readonly string[];
+  /** Single files of other layers that this layer may import. */
+  readonly files?: readonly string[];
   /** Packages that may be loaded only with a dynamic `import()`. */
   readonly lazy?: readonly string[];
 }
@@ -110,7 +112,12 @@ const layers: Readonly<Record<string, Layer>> = {
     ],
   },
   'lessons/incidents': { imports: ['analysis/operations', 'scenario', ...model, 'd3-array'] },
-  'graphics/render': { imports: ['d3-selection', 'd3-zoom'], types: ['graphics/scene'] },
+  'graphics/render': {
+    imports: ['d3-selection', 'd3-zoom'],
+    types: ['graphics/scene'],
+    // The renderer compares display lists to find the regions to repaint.
+    files: ['graphics/scene/drawing/geometry.ts', 'graphics/scene/drawing/same-items.ts'],
+  },
   'graphics/host': { imports: ['graphics/render', 'graphics/scene'] },
   app: { imports: [...belowRender, 'zustand/vanilla', 'xstate', 'valibot'] },
   'web/landing': {
@@ -302,7 +309,9 @@ function importViolations(
   const { from } = found;
   if (isTest(from)) return [`imports test code, '${from}'`];
   const target = targetOf(path, from);
-  const allowed = target === name || target === 'text' || mayImport(layer, target, found);
+  const isListedFile = layer.files?.includes(posix.join(posix.dirname(path), from));
+  const allowed =
+    target === name || target === 'text' || isListedFile || mayImport(layer, target, found);
   const importKind = found.typeOnly ? 'types of ' : '';
   return [
     ...(allowed ? [] : [`${name} may not import ${importKind}'${from}'`]),

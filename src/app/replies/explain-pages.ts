@@ -1,11 +1,11 @@
 import { reconstructLatestPage } from '../../lessons/questions/latest-page.ts';
 import { getCurrentWriter } from '../../sim/aurora/view/view-actors.ts';
 import type { SessionId } from '../../sim/database/ids.ts';
-import { lazyQueries } from '../../sim/database/lazy-reads.ts';
 import { CATALOG_PAGE } from '../../sim/database/pages/layout.ts';
 import { catalogBodyOf, type Page } from '../../sim/database/pages/page.ts';
 import { peekPage } from '../../sim/database/pages/page-cache.ts';
 import type { ExplainScan, VisitedPage } from '../../sim/database/reads/explain.ts';
+import { lazyQueries } from '../../sim/database/reads/lazy-queries.ts';
 import { get } from '../../sim/database/sorted-map.ts';
 import type { Statement } from '../../sim/database/statements/statement.ts';
 import type { RunPlayer } from '../run/run-player.ts';

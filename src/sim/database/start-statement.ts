@@ -2,12 +2,12 @@ import { Lazy } from '../engine/lazy.ts';
 import { err, ok, type Result } from '../engine/result.ts';
 import { type Database, ensureTransaction, withPhase, withSession } from './database.ts';
 import { SYSTEM_TXN } from './ids.ts';
-import { lazyQueries, lazyReads } from './lazy-reads.ts';
+import { lazyReads } from './lazy-reads.ts';
 import { usesMysqlSemantics } from './mysql-semantics.ts';
 import { CATALOG_PAGE } from './pages/layout.ts';
 import { catalogBodyOf } from './pages/page.ts';
 import { findTable } from './reads/catalog-lookup.ts';
-import { planInsert } from './reads/plan-insert.ts';
+import { lazyQueries } from './reads/lazy-queries.ts';
 import { planSetClause } from './reads/plan-set.ts';
 import type { ReadStatement } from './reads/read.ts';
 import { type GetPage, pageMiss } from './reads/read-view.ts';
@@ -23,7 +23,11 @@ import {
 } from './session.ts';
 import type { DdlStatement } from './statements/definition.ts';
 import { printIsolationLevel } from './statements/print-statement.ts';
-import type { IsolationLevel, Statement } from './statements/statement.ts';
+import {
+  INSTANCE_ONLY_ERROR,
+  type IsolationLevel,
+  type Statement,
+} from './statements/statement.ts';
 import type { Table } from './statements/table.ts';
 import { innodbLockingFor } from './transactions/innodb-locking.ts';
 import {
@@ -32,12 +36,8 @@ import {
   pageMissStep,
   type StatementStep,
 } from './transactions/mini-transaction.ts';
-import {
-  failStatement,
-  INSTANCE_ONLY_ERROR,
-  messageResult,
-  READ_ONLY_TXN_ERROR,
-} from './transactions/outcome.ts';
+import { failStatement, messageResult, READ_ONLY_TXN_ERROR } from './transactions/outcome.ts';
+import { planInsert } from './writes/plan-insert.ts';
 
 /**
  * Statements that the built-in workload never runs, such as DDL, savepoints and ordered updates.

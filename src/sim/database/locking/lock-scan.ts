@@ -8,7 +8,7 @@ import {
   withSession,
 } from '../database.ts';
 import type { Key, Row, SessionId } from '../ids.ts';
-import { lazyQueries } from '../lazy-reads.ts';
+import { lazyQueries } from '../reads/lazy-queries.ts';
 import { applySetClause } from '../reads/plan-set.ts';
 import { type GetPage, type PageMiss, visibleVersion } from '../reads/read-view.ts';
 import { isRowSelected, isRowSelectedForWrite } from '../reads/selection.ts';

@@ -1,6 +1,5 @@
 import { err, ok, type Result } from '../../engine/result.ts';
 import type { Row, Value } from '../ids.ts';
-import { lazyQueries } from '../lazy-reads.ts';
 import { isNumberType } from '../statements/column-type.ts';
 import {
   coerceToColumnType,
@@ -12,6 +11,7 @@ import type { ArithmeticExpr } from '../statements/select.ts';
 import type { Assignment } from '../statements/statement.ts';
 import { type Column, isSameName, type Table } from '../statements/table.ts';
 import { findColumnIndex } from './catalog-lookup.ts';
+import { lazyQueries } from './lazy-queries.ts';
 import { type EvalContext, evaluateForColumn } from './value-expr.ts';
 
 /** An assignment of a SET clause, with column names resolved to indexes. */

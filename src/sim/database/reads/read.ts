@@ -6,23 +6,22 @@
  * A SELECT turns its WHERE clause into key ranges and row filters (`where.ts`), scans the B+tree
  * (`tree.ts`), follows undo records to the row version that its `ReadView` may see (`read-view.ts`,
  * SIGMOD'18 §3.1), and then sorts, aggregates and projects the rows (`result-plan.ts`).
- * `plan-insert.ts` and `plan-set.ts` compute the row values for INSERT and UPDATE.
+ * `plan-set.ts` computes the row values for UPDATE.
  */
 
 import { err, ok, type Result } from '../../engine/result.ts';
 import { checkLoopLimit } from '../../engine/stall.ts';
 import type { Row, Value } from '../ids.ts';
-import { lazyQueries } from '../lazy-reads.ts';
 import { CATALOG_PAGE } from '../pages/layout.ts';
 import { type CatalogBody, catalogBodyOf } from '../pages/page.ts';
 import { toDisplayValue } from '../statements/column-value.ts';
 import type { ShowStatement } from '../statements/definition.ts';
 import { padRowToSchema } from '../statements/schema.ts';
-import type { QueryResult, Statement } from '../statements/statement.ts';
+import { INSTANCE_ONLY_ERROR, type QueryResult, type Statement } from '../statements/statement.ts';
 import type { Table } from '../statements/table.ts';
-import { INSTANCE_ONLY_ERROR } from '../transactions/outcome.ts';
 import { findDatabase, findTable } from './catalog-lookup.ts';
 import type { ExplainScan } from './explain.ts';
+import { lazyQueries } from './lazy-queries.ts';
 import {
   type GetPage,
   type PageCorruption,

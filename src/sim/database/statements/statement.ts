@@ -136,3 +136,5 @@ export type QueryResult =
       /** Describes the parts of a definition that were adapted or ignored, if there are any. */
       readonly warnings?: readonly string[];
     };
+
+export const INSTANCE_ONLY_ERROR = 'This statement runs only on the writer or a read replica.';

@@ -53,8 +53,6 @@ export function abortTransaction(db: Database, id: SessionId, problem: string): 
   return withSession(next, withPhase(sessionOf(next, id), undo));
 }
 
-export const INSTANCE_ONLY_ERROR = 'This statement runs only on the writer or a read replica.';
-
 export const READ_ONLY_TXN_ERROR =
   'Cannot write in a READ ONLY transaction: COMMIT or ROLLBACK first.';
 

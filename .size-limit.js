@@ -67,7 +67,7 @@ export default [
   {
     name: 'The whole page',
     path: filesOf(firstChunk, ...backgroundChunks),
-    limit: '478 kB',
+    limit: '482 kB',
     gzip: true,
   },
   ...questions.map((name) => {

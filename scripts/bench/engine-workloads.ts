@@ -9,7 +9,7 @@ export type Workload = (openRun: typeof open) => readonly Sample[];
 
 /** Runs about 300,000 events with keyframes and the event cache, then seeks and steps in them. */
 export const busyRun: Workload = (openRun) => {
-  const lengthUs = 2_000_000;
+  const lengthUs = 3_300_000;
   const elapsedMs = (work: () => unknown): number => {
     const startMs = performance.now();
     work();

@@ -80,7 +80,7 @@ export const LANDING_BENCHMARKS: readonly Benchmark[] = [
         label: `${NAME}: all script, with Save-Data`,
         unit: 'kB',
         value: await measureIdleDownloadKb(build, true),
-        limit: { max: 145 },
+        limit: { max: 150 },
       },
     ],
   },

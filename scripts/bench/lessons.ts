@@ -10,7 +10,7 @@ const QUESTION_IDS = [
   ...['repair', 'growth', 'row', 'mysql', 'odds', 'three'],
 ];
 
-/** Opens a lesson, and clicks the button that starts its animation. */
+/** Opens a lesson, and presses its first action button. A lesson without one plays by itself. */
 const lessonBenchmark = (kind: string, id: string, buttonSelector: string): Benchmark => ({
   id: `${kind.toLowerCase()}s/${id}`,
   soloRounds: 3,
@@ -18,7 +18,8 @@ const lessonBenchmark = (kind: string, id: string, buttonSelector: string): Benc
     withApp(build, { path: `#q=${id}` }, async (benchPage) => {
       const { page } = benchPage;
       await page.waitForTimeout(2_000);
-      await page.locator(buttonSelector).first().press('Enter');
+      const [button] = await page.locator(buttonSelector).all();
+      await button?.press('Enter');
       return [await sampleThrottledFrameRate(benchPage, `${kind} "${id}"`)];
     }),
 });

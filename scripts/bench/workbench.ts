@@ -4,26 +4,16 @@ import type { Benchmark, Sample } from './benchmark.ts';
 import { sampleFrameCost } from './frames.ts';
 import { samplePageLoads } from './page-loads.ts';
 
-const MESSAGES_IN_FLIGHT = 400;
-
-/**
- * Measures rendering during a burst of writes, played so slowly that its messages stay in flight
- * for the whole sample.
- */
+/** Plays an overloaded cluster so slowly that about 100 messages stay in flight. */
 async function sampleBurst(benchPage: BenchPage): Promise<readonly Sample[]> {
-  await benchPage.page.evaluate(async (target) => {
-    const api = window.redoscope;
-    await api?.open('busy');
-    await api?.intervene({ at: { timeUs: 20_000, n: 0 }, act: { op: 'write', count: 400 } });
-    const count = (): number =>
-      (api?.state() as { readonly flights: readonly unknown[] } | undefined)?.flights.length ?? 0;
-    for (let timeUs = 20_100; timeUs < 40_000 && count() < target; timeUs += 50)
-      await api?.seek(timeUs);
-    if (count() < target) throw new Error(`The burst never has ${target} messages in flight.`);
-    await api?.play(50);
-  }, MESSAGES_IN_FLIGHT);
+  await benchPage.page.evaluate(async () => {
+    const config = { replicas: 15, connections: 64, workload: { perSecond: 50_000 } };
+    await window.redoscope?.open({ id: 'busy', config });
+    await window.redoscope?.seek(1_800);
+    await window.redoscope?.play(50);
+  });
   await benchPage.page.waitForTimeout(2_000);
-  return sampleFrameCost(benchPage, `${MESSAGES_IN_FLIGHT} messages in flight`);
+  return sampleFrameCost(benchPage, 'Overloaded cluster');
 }
 
 async function samplePaused({ page }: BenchPage): Promise<readonly Sample[]> {

@@ -11,6 +11,7 @@ import BY_ENGINE_4 from './engine-4.json' with { type: 'json' };
 import BY_ENGINE_5 from './engine-5.json' with { type: 'json' };
 import ANSWERED_BY_5 from './engine-5-answers.json' with { type: 'json' };
 import ANSWERED_BY_6 from './engine-6-answers.json' with { type: 'json' };
+import BY_ENGINE_7 from './engine-7.json' with { type: 'json' };
 import { decodeLink } from './link.ts';
 
 function runOf(link: string): Run {
@@ -40,6 +41,7 @@ it.each(
     { ...run, engine: 5 as const, hash: BY_ENGINE_5[k] },
     // Engine 6 produces the same hashes as engine 5 for these runs.
     { ...run, engine: 6 as const, hash: BY_ENGINE_5[k] },
+    { ...run, engine: 7 as const, hash: BY_ENGINE_7[k] },
   ]),
 )('engine $engine reproduces the recorded hash of "$says"', ({ link, untilMs, engine, hash }) => {
   const run = runOf(link);

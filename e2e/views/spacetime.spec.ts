@@ -76,6 +76,25 @@ test('the diagram scrolls back by wheel and keyboard, and End returns to the pre
   await expectAccessible(page);
 });
 
+test('a frame reached by playing has the same pixels as a freshly drawn one', async ({ page }) => {
+  const canvas = page.getByRole('group', diagram).locator('canvas');
+  const pixels = () => canvas.evaluate((each: HTMLCanvasElement) => each.toDataURL());
+  // The first write has settled by this time, so it is painted from cached bitmaps.
+  await seek(page, 2_000);
+  await expect(page.getByText(/^durable after/)).toBeVisible();
+  await page.evaluate(async () => {
+    window.redoscope!.play();
+    while (window.redoscope!.time() < 2_100) await new Promise(requestAnimationFrame);
+    window.redoscope!.pause();
+  });
+  await waitUntilSettled(page);
+  const played = await pixels();
+  await page.getByRole('tab', { name: 'Log' }).click();
+  await expect(canvas).toHaveCount(0);
+  await page.getByRole('tab', { name: 'Space-time' }).click();
+  await expect.poll(pixels).toBe(played);
+});
+
 test('the diagram can be shown as a table of messages', async ({ page }) => {
   await page.keyboard.press('Shift+T');
   const table = page.getByRole('region', { name: 'Data table' });

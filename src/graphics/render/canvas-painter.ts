@@ -9,6 +9,7 @@ import type {
   PatternItem,
   PolyItem,
   RectItem,
+  SpriteItem,
   TextItem,
   TrailItem,
 } from '../scene/drawing/display-list.ts';
@@ -95,7 +96,9 @@ function paintLines(context: CanvasContext, item: LinesItem): void {
     context.moveTo(numberAt(points, k), numberAt(points, k + 1));
     context.lineTo(numberAt(points, k + 2), numberAt(points, k + 3));
   }
+  if (item.cap) context.lineCap = item.cap;
   if (applyStrokeStyle(context, item)) context.stroke();
+  if (item.cap) context.lineCap = 'round';
 }
 
 function paintPoly(context: CanvasContext, item: PolyItem): void {
@@ -205,6 +208,16 @@ function paintPattern(
   context.setTransform(transform);
 }
 
+function paintSprite(context: CanvasContext, item: SpriteItem, sprites: SpriteCache): void {
+  const { a: scale, e, f } = context.getTransform();
+  const { canvas, left, top } = sprites.bitmap(item, scale, (target) =>
+    paintItems(target, item.items, sprites),
+  );
+  context.resetTransform();
+  context.drawImage(canvas, left + Math.round(e + item.x * scale), top + Math.round(f));
+  context.setTransform(scale, 0, 0, scale, e, f);
+}
+
 function paintText(context: CanvasContext, item: TextItem): void {
   context.textAlign = item.align;
   context.fillStyle = item.fill;
@@ -239,6 +252,9 @@ function paintItem(context: CanvasContext, item: DisplayItem, sprites: SpriteCac
       break;
     case 'weave':
       paintPattern(context, item);
+      break;
+    case 'sprite':
+      paintSprite(context, item, sprites);
       break;
     case 'text':
       paintText(context, item);

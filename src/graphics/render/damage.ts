@@ -73,6 +73,10 @@ export function itemBounds(item: DisplayItem): Rect {
       const { x, y, w, size, align } = item;
       return padded(x - w * ALIGN_OFFSETS[align], y - size, w, size, size / 2 + pad);
     }
+    case 'sprite': {
+      const { x, y, w, h } = item.items.map(itemBounds).reduce(union);
+      return padded(item.x + x, y, w, h, pad);
+    }
     default:
       return padded(item.x, item.y, item.w, item.h, pad);
   }

@@ -86,7 +86,12 @@ function linesSvg(item: LinesItem): string {
     const [x1, y1, x2, y2] = [0, 1, 2, 3].map((step) => formatNumber(numberAt(points, k + step)));
     d += `M${x1} ${y1}L${x2} ${y2}`;
   }
-  return xmlElement('path', { d, ...paintAttributes(item), ...opacityAttribute(item) });
+  return xmlElement('path', {
+    d,
+    'stroke-linecap': item.cap,
+    ...paintAttributes(item),
+    ...opacityAttribute(item),
+  });
 }
 
 function polySvg(item: PolyItem, definitions: SvgDefinitions): string {
@@ -243,6 +248,12 @@ function itemSvg(item: DisplayItem, definitions: SvgDefinitions): string {
       return hatchSvg(item, definitions);
     case 'weave':
       return patternSvg(item, definitions);
+    case 'sprite':
+      return xmlElement(
+        'g',
+        { transform: `translate(${formatNumber(item.x)})` },
+        item.items.map((each) => itemSvg(each, definitions)).join(''),
+      );
     case 'text':
       return textSvg(item);
   }

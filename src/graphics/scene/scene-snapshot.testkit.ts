@@ -35,6 +35,7 @@ function shapeDigest(item: DisplayItem): string {
 
 /** Formats an item as one readable line that still reveals changes. */
 function formatItem(item: DisplayItem, colors: SceneColors): string {
+  if (item.kind === 'sprite') return item.items.map((each) => formatItem(each, colors)).join('\n');
   const { kind, id, role } = item;
   const position = 'points' in item ? item.points.slice(0, 4) : [item.x, item.y];
   const extent =

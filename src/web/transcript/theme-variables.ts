@@ -121,6 +121,7 @@ const geometryKey = (item: DisplayItem): string =>
   JSON.stringify(item, (key, value) => (isColorKey(key) && value !== undefined ? '' : value));
 
 function makeInvisible(item: DisplayItem): DisplayItem {
+  if (item.kind === 'sprite') return { ...item, items: item.items.map(makeInvisible) };
   if (item.kind !== 'weave') return withTransparentPaint(item);
   return { ...item, parts: item.parts.map(withTransparentPaint) };
 }

@@ -90,6 +90,8 @@ export interface PathItem extends BaseItem, PaintStyle, Point {
 export interface LinesItem extends BaseItem, StrokeStyle {
   readonly kind: 'lines';
   readonly points: readonly number[];
+  /** Ends are round by default. Without a GPU, butt ends are three times as fast to rasterize. */
+  readonly cap?: 'butt';
 }
 
 /** A polyline or polygon. `points` holds x, y for each vertex. */
@@ -154,6 +156,18 @@ export interface TextItem extends BaseItem, Point {
   readonly w: number;
 }
 
+/**
+ * A group of items that only moves sideways, by the offset `x`. The canvas painter rasterizes it
+ * once, and then copies it to the nearest device pixel. It keeps one bitmap per `id`, so the IDs
+ * must come from a small, fixed set.
+ */
+export interface SpriteItem extends BaseItem {
+  readonly kind: 'sprite';
+  readonly x: number;
+  /** Never empty. */
+  readonly items: readonly DisplayItem[];
+}
+
 export type DisplayItem =
   | RectItem
   | CircleItem
@@ -164,6 +178,7 @@ export type DisplayItem =
   | GlowItem
   | HatchItem
   | PatternItem
+  | SpriteItem
   | TextItem;
 
 /**
@@ -178,8 +193,8 @@ export interface Scene {
   readonly actors: readonly DisplayItem[];
   readonly front: readonly DisplayItem[];
   /**
-   * The area in which the `ground` and `actors` layers scroll on every frame. Those layers are
-   * clipped to this area, so the `front` items outside it need no repaint.
+   * The area in which the `ground` and `actors` layers scroll. Those layers are clipped to this
+   * area, so the `front` items outside it need no repaint.
    */
   readonly scrollArea?: Rect;
 }

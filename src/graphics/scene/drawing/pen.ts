@@ -3,6 +3,7 @@ import type { SceneColors } from '../theme/scene-colors.ts';
 import type {
   DisplayItem,
   ItemRole,
+  LinesItem,
   MeasureText,
   PaintStyle,
   PatternItem,
@@ -10,6 +11,8 @@ import type {
   Rect,
   StrokeStyle,
 } from './display-list.ts';
+
+export type LineStyle = StrokeStyle & Pick<LinesItem, 'cap'>;
 
 export interface TextStyle {
   readonly face: CanvasFontName | CanvasFont;
@@ -132,7 +135,7 @@ export class Pen {
     name: string,
     role: ItemRole,
     points: readonly number[],
-    stroke: StrokeStyle,
+    stroke: LineStyle,
     alpha?: number,
   ): void {
     if (points.length > 0) {

@@ -13,7 +13,8 @@ import { rect } from '../drawing/geometry.ts';
 import { createSceneLayers } from '../drawing/layers.ts';
 import type { Picture, Viewport } from '../drawing/picture.ts';
 import { drawLaneCursor } from './cursor.ts';
-import { drawDelayedReads, drawFollowedWrite, drawRoundTripAreas } from './draw-write.ts';
+import { createDiagramCache, type DiagramCache } from './diagram-cache.ts';
+import { drawDelayedReads } from './draw-write.ts';
 import { drawEventMarks, type StreakPill } from './event-marks.ts';
 import { drawExpandedPill, hitTestPills } from './expanded-pill.ts';
 import { drawLaneBackground, drawLaneNames, drawTimeAxis } from './frame.ts';
@@ -26,6 +27,7 @@ import type {
   SpacetimeHistory,
   SpacetimeLayout,
 } from './spacetime-types.ts';
+import { drawWriteLayers, settledWriteSprites } from './write-layers.ts';
 import { spacetimeCaption } from './write-text.ts';
 
 export interface SpacetimeDiagram extends Picture {
@@ -34,21 +36,28 @@ export interface SpacetimeDiagram extends Picture {
   readonly description: string;
 }
 
-/** Lays out and draws the diagram, and returns it with its caption and hit test. */
+/**
+ * Lays out and draws the diagram, and returns it with its caption and hit test. An animation passes
+ * the same `frameCache` on every frame. Without one, the scene has no sprites, as an export needs.
+ */
 export function renderSpacetimeDiagram(
   view: ClusterView,
   history: SpacetimeHistory,
   options: SpacetimeDisplayOptions,
   viewport: Viewport,
+  frameCache?: DiagramCache,
 ): SpacetimeDiagram {
-  const layout = planSpacetimeLayout(view, history, options, viewport);
+  const cache = frameCache ?? createDiagramCache();
+  const layout = planSpacetimeLayout(view, history, options, viewport, cache);
   const { ground, actors, front, scene } = createSceneLayers(viewport);
+  const write =
+    (frameCache && settledWriteSprites(actors, layout, cache)) ?? drawWriteLayers(actors, layout);
   drawLaneBackground(ground, layout);
-  drawRoundTripAreas(actors, layout);
+  actors.items.push(...write.areas);
   drawDelayedReads(actors, layout);
   drawMessageLines(actors, layout);
   const pills = drawEventMarks(actors, layout);
-  drawFollowedWrite(actors, layout);
+  actors.items.push(...write.marks);
   drawMarkLabels(
     actors,
     layout,
@@ -57,16 +66,20 @@ export function renderSpacetimeDiagram(
   drawTimeAxis(actors, layout);
   drawExpandedPill(actors, layout, pills);
   drawLaneCursor(actors, layout);
-  drawLaneNames(front, layout);
+  const { lanes, cone } = layout;
+  const laneNames = cache.laneNames([lanes, cone, options.selected, viewport], () => {
+    drawLaneNames(front, layout);
+    return front.items;
+  });
   const scrollArea = rect(layout.leftPx - 1, 0, viewport.widthPx, viewport.heightPx + 1);
   const hitTest = (px: number, py: number) =>
     hitTestPills(layout, pills, px, py) ?? hitTestDiagram(layout, px, py);
   return {
-    scene: { ...scene, scrollArea },
+    scene: { ...scene, front: laneNames, scrollArea },
     layout,
     pills,
     description: spacetimeCaption(layout),
-    hitTargets: laneHitTargets(layout),
+    hitTargets: cache.hitTargets([lanes, viewport], () => laneHitTargets(layout)),
     hitTest,
   };
 }

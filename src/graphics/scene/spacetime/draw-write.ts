@@ -1,8 +1,7 @@
 import type { SentMessage } from '../../../analysis/history/messages/message.ts';
-import type { StrokeStyle } from '../drawing/display-list.ts';
 import { clamp, rect } from '../drawing/geometry.ts';
 import { drawLostMessageMark } from '../drawing/glyphs.ts';
-import type { Pen } from '../drawing/pen.ts';
+import type { LineStyle, Pen } from '../drawing/pen.ts';
 import { drawQuorumBadge } from '../drawing/quorum-badge.ts';
 import { type MessageLine, messageLineOf } from './message-lines.ts';
 import type { FollowedWrite, SegmentRoundTrip, SpacetimeLayout } from './spacetime-types.ts';
@@ -87,10 +86,10 @@ function drawRoundTrip(
   const { colors } = pen;
   const [outbound, inbound] = [lineUnlessLost(layout, redo), lineUnlessLost(layout, ack)];
   const isLate = role === 'late';
-  const line = (stroke: string): StrokeStyle =>
+  const line = (stroke: string): LineStyle =>
     isLate
-      ? { stroke: colors.lineStrong, width: 1.25, dash: [6, 4] }
-      : { stroke, width: role === 'completes-quorum' ? 3 : 2 };
+      ? { stroke: colors.lineStrong, width: 1.25, dash: [7, 3], cap: 'butt' }
+      : { stroke, width: role === 'completes-quorum' ? 3 : 2, cap: 'butt' };
   const hollow = { fill: colors.surface, stroke: colors.lineStrong, width: 1.5 };
   const half = isLate ? size * 0.8 : size;
   if (outbound) pen.lines('there', 'flight', lineCoords(outbound), line(colors.redoStroke));

@@ -134,13 +134,14 @@ function lostOrSlowLabelRequest(
   visible: VisibleMessage,
 ): LabelRequest | null {
   const { order, lost, sentUs, dueUs } = visible.message;
+  if (lost === null && !layout.history.isSlow(visible.message)) return null;
   const { x0, y0, x1, y1, state } = messageLineOf(layout, visible);
   const id = `m${order}`;
   if (state === 'lost' && lost !== null) {
     const anchors = [{ x: x1, y: y1 }];
     return { id, text: lost, fill: colors.failText, anchors, clearance: 9, priority: 12 };
   }
-  if (state !== 'arrived' || !layout.history.isSlow(visible.message)) return null;
+  if (state !== 'arrived') return null;
   const text = `slow, ${formatShortDuration(dueUs - sentUs)}`;
   const anchors = [{ x: (x0 + x1) / 2, y: (y0 + y1) / 2 }];
   return { id, text, fill: colors.warnText, anchors, clearance: 4, priority: 8 };

@@ -5,6 +5,7 @@ import { clamp } from '../drawing/geometry.ts';
 import { NARROW_VIEWPORT_PX } from '../drawing/layers.ts';
 import type { PictureSize } from '../drawing/picture.ts';
 import type { Micros } from '../drawing/view-types.ts';
+import type { DiagramCache } from './diagram-cache.ts';
 import { findLastMarkForEntity, findMarkById } from './emphasis.ts';
 import { chooseCommitToFollow, traceFollowedWrite } from './followed-write.ts';
 import { type LaneLayout, layoutLanes } from './lanes.ts';
@@ -35,6 +36,7 @@ export function planSpacetimeLayout(
   history: SpacetimeHistory,
   options: SpacetimeDisplayOptions,
   { widthPx, heightPx }: PictureSize,
+  cache: DiagramCache,
 ): SpacetimeLayout {
   const narrow = widthPx < NARROW_VIEWPORT_PX;
   const leftPx = narrow ? 58 : 92;
@@ -52,24 +54,40 @@ export function planSpacetimeLayout(
   );
   const fromUs = axis.usAt(scrollPx);
   const toUs = Math.min(options.nowUs, axis.usAt(scrollPx + plotWidthPx));
-  const visible = {
-    messages: visibleMessages(history, lanes, fromUs, toUs),
-    events: visibleEvents(history, lanes, fromUs, toUs),
-  };
+  const messages = visibleMessages(history, lanes, fromUs, toUs);
+  const events = visibleEvents(history, lanes, fromUs, toUs);
+  const visible = { messages, events };
   const selectedMark =
     findMarkById(visible, options.cursor?.markId ?? null) ??
     findLastMarkForEntity(visible, options.selected);
   const commit = chooseCommitToFollow(history.commits, options, selectedMark, { fromUs, toUs });
+  const traceInputs = [commit, view, history, history.count];
   const returnEvent =
     commit &&
-    history.events.findLast(({ action, lsn }) => action === 'return' && lsn === commit.lsn);
+    cache.returnEvent(traceInputs, () =>
+      history.events.findLast(({ action, lsn }) => action === 'return' && lsn === commit.lsn),
+    );
   const coneApex =
     findMarkById(visible, options.hoveredMarkId) ??
     (commit && !options.cursor ? returnEvent : selectedMark);
   return {
-    ...{ view, history, options, lanes, axis, widthPx, heightPx, leftPx, bottomPx, narrow },
-    ...{ scrollPx, toUs, selectedMark, ...visible },
-    write: commit && traceFollowedWrite(commit, history.messages, view),
+    view,
+    history,
+    options,
+    lanes,
+    axis,
+    widthPx,
+    heightPx,
+    leftPx,
+    bottomPx,
+    narrow,
+    scrollPx,
+    toUs,
+    selectedMark,
+    messages,
+    events,
+    write:
+      commit && cache.write(traceInputs, () => traceFollowedWrite(commit, history.messages, view)),
     cone: coneApex ? history.causalConeOf(coneApex) : null,
     xOf: (us) => leftPx + axis.pxOf(us) - scrollPx,
   };

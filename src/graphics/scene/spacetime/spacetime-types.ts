@@ -12,6 +12,7 @@ import type { TimeAxis } from './time-axis.ts';
 /** The parts of the message history that the diagram uses. */
 export type SpacetimeHistory = Pick<
   MessageHistory,
+  | 'count'
   | 'messages'
   | 'events'
   | 'commits'

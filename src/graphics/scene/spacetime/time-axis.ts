@@ -219,9 +219,12 @@ export function axisIntervalsBetween(
 ): readonly AxisInterval[] {
   const first = Math.max(0, countIntervalsUpTo(axis, pxBisector.right, fromPx) - 1);
   const last = countIntervalsUpTo(axis, pxBisector.right, toPx);
-  return Array.from({ length: Math.max(0, last - first) }, (_, i) =>
-    intervalAtIndex(axis, first + i),
-  ).flatMap((interval) => interval ?? []);
+  const intervals: AxisInterval[] = [];
+  for (let index = first; index < last; index++) {
+    const interval = intervalAtIndex(axis, index);
+    if (interval) intervals.push(interval);
+  }
+  return intervals;
 }
 
 export const axisStartUs = (axis: TimeAxis): Micros => intervalAtIndex(axis, 0)?.fromUs ?? 0;

@@ -40,3 +40,12 @@ it('repaints the front layer of a scrolling scene only when it changes', () => {
     true,
   ]);
 });
+
+it('repaints nothing while a scrolling scene stands still', () => {
+  const scene = { ...sceneOf({}), scrollArea: rect(50, 0, 100, 100) };
+  expect(findDirtyLayers(BASE_SCENE, scene)).toEqual({
+    ground: false,
+    actors: false,
+    front: false,
+  });
+});

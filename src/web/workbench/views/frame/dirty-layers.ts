@@ -4,7 +4,8 @@ import { areItemListsEqual } from '../../../../graphics/scene/drawing/same-items
 /** Returns the layers that must be repainted to turn the previous scene into the current one. */
 export function findDirtyLayers(previous: Scene, current: Scene): DirtyLayers {
   const front = !areItemListsEqual(previous.front, current.front);
-  if (current.scrollArea) return { ground: true, actors: true, front };
+  // The cached layers are not clipped, so a scene with a scroll area must not be painted from them.
+  if (current.scrollArea && front) return { ground: true, actors: true, front };
   // Always repaint the `ground` and `actors` layers together. Repainting `actors` alone requires
   // drawing it offscreen and copying it, which pays off only if the layer is then reused.
   const lowerLayersChanged = !(

@@ -1,4 +1,4 @@
-import { useAppState, useClusterView, usePage } from '../../hooks/page.ts';
+import { useAppState, useClusterValue, usePage } from '../../hooks/page.ts';
 import { SettingRow } from './panel.tsx';
 
 /** The maximum number of groups listed. Others can be reached through search or the fleet view. */
@@ -7,7 +7,10 @@ const MAX_LISTED_GROUPS = 64;
 /** Selects the protection group that a view shows. Hidden if the volume has only one group. */
 export function ProtectionGroupSelect() {
   const { store } = usePage();
-  const groups = useClusterView()?.groups ?? [];
+  // A string compares by value, so the list re-renders only when a group's status changes.
+  const statuses =
+    useClusterValue(({ groups }) => groups.map(({ writesOk }) => Number(writesOk)).join('')) ?? '';
+  const groups = Array.from(statuses, (status, id) => ({ id, writesOk: status === '1' }));
   const focus = useAppState((state) => (state.focusPinned ? state.focusGroup : 'newest'));
   if (groups.length < 2) return null;
   const choose = (value: string): void =>

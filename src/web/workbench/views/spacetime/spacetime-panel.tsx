@@ -1,4 +1,4 @@
-import { useState } from 'react';
+import { useCallback, useMemo, useState } from 'react';
 import {
   MESSAGE_PATTERNS,
   type MessagePattern,
@@ -44,10 +44,40 @@ export function SpacetimePanel({
   const suggestedAction = useSuggestedAction();
   const isBlocked = useRunSummary(({ status }) => status.awaited !== null);
   const { write, options } = layout;
-  const findNext = (each: MessagePattern): void => {
-    setPattern(each);
-    findPattern(each, 1);
-  };
+  const { collapseIdle } = options;
+  const findNext = useCallback(
+    (each: MessagePattern): void => {
+      setPattern(each);
+      findPattern(each, 1);
+    },
+    [findPattern],
+  );
+  // The panel renders ten times a second during playback, but its controls rarely change.
+  const controls = useMemo(
+    () => (
+      <>
+        <PanelNote>Jump to the next:</PanelNote>
+        <ButtonGroup name="Jump to the next">
+          {MESSAGE_PATTERNS.map((each) => (
+            <Button key={each} onClick={() => findNext(each)}>
+              {each}
+            </Button>
+          ))}
+        </ButtonGroup>
+        <ProtectionGroupSelect />
+        <CollapsibleSection name="More">
+          <ButtonGroup name="Time">
+            <Button onClick={() => findPattern(pattern, -1)}>{`Previous: ${pattern}`}</Button>
+            <Button aria-pressed={collapseIdle} onClick={() => onCompressIdleChange(!collapseIdle)}>
+              Compress idle time
+            </Button>
+          </ButtonGroup>
+          <ZoomButtons />
+        </CollapsibleSection>
+      </>
+    ),
+    [pattern, collapseIdle, findNext, findPattern, onCompressIdleChange],
+  );
   const parts = write ? commitLatencyBreakdown(write) : [];
   return (
     <>
@@ -63,27 +93,7 @@ export function SpacetimePanel({
         ) : (
           <PanelTitle>Messages</PanelTitle>
         )}
-        <PanelNote>Jump to the next:</PanelNote>
-        <ButtonGroup name="Jump to the next">
-          {MESSAGE_PATTERNS.map((each) => (
-            <Button key={each} onClick={() => findNext(each)}>
-              {each}
-            </Button>
-          ))}
-        </ButtonGroup>
-        <ProtectionGroupSelect />
-        <CollapsibleSection name="More">
-          <ButtonGroup name="Time">
-            <Button onClick={() => findPattern(pattern, -1)}>{`Previous: ${pattern}`}</Button>
-            <Button
-              aria-pressed={options.collapseIdle}
-              onClick={() => onCompressIdleChange(!options.collapseIdle)}
-            >
-              Compress idle time
-            </Button>
-          </ButtonGroup>
-          <ZoomButtons />
-        </CollapsibleSection>
+        {controls}
         {/* Placed last because these rows appear and disappear with every write. */}
         <KeyFigures
           facts={parts.map(([label, us]) => ({ label, value: `${formatNumber(us)} µs` }))}

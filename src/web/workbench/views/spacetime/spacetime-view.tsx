@@ -7,7 +7,7 @@
  */
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
 import { clamp } from '../../../../graphics/scene/drawing/geometry.ts';
-import type { HitTarget } from '../../../../graphics/scene/drawing/picture.ts';
+import type { HitTarget, Viewport } from '../../../../graphics/scene/drawing/picture.ts';
 import {
   type CursorStop,
   cursorStopEntity,
@@ -17,6 +17,10 @@ import {
   renderSpacetimeDiagram,
   type SpacetimeDiagram,
 } from '../../../../graphics/scene/spacetime/diagram.ts';
+import {
+  createDiagramCache,
+  type DiagramCache,
+} from '../../../../graphics/scene/spacetime/diagram-cache.ts';
 import { streakIdOfTarget } from '../../../../graphics/scene/spacetime/expanded-pill.ts';
 import {
   MAX_PX_PER_MS,
@@ -66,6 +70,22 @@ function MessageDiagram() {
     if (streakId !== null) setExpanded(streakId === expandedStreak ? null : streakId);
     return streakId !== null;
   };
+  const [frameCache] = useState(createDiagramCache);
+  const render = (viewport: Viewport, cache?: DiagramCache): SpacetimeDiagram => {
+    const display = {
+      nowUs: player.shownUs(),
+      group: readout?.group ?? group,
+      cursor: readout?.cursor ?? null,
+      labels,
+      selected,
+      hoveredMarkId,
+      pxPerMs,
+      collapseIdle,
+      endUs,
+      expandedStreak,
+    };
+    return renderSpacetimeDiagram(player.view(), history(), display, viewport, cache);
+  };
   return (
     <ViewCanvas<SpacetimeDiagram>
       label="Space-time: messages between instances and storage nodes over time"
@@ -78,23 +98,11 @@ function MessageDiagram() {
       onPan={scroll}
       onZoom={zoom}
       draw={(viewport) => {
-        const cursor = readout?.cursor ?? null;
-        const now = { nowUs: player.shownUs(), group: readout?.group ?? group };
-        const display = {
-          ...now,
-          labels,
-          selected,
-          hoveredMarkId,
-          cursor,
-          pxPerMs,
-          collapseIdle,
-          endUs,
-          expandedStreak,
-        };
-        const diagram = renderSpacetimeDiagram(player.view(), history(), display, viewport);
+        const diagram = render(viewport, frameCache);
         renderedScale.current = diagram.layout.axis.pxPerUs * 1_000;
         return diagram;
       }}
+      print={(viewport) => render(viewport)}
     >
       {(diagram) => (
         <SpacetimePanel {...{ diagram, findPattern }} onCompressIdleChange={setCompressIdle} />

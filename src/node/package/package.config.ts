@@ -30,6 +30,8 @@ export default defineConfig({
       platform: 'neutral',
       input: { command: 'src/node/cli/sim.ts', redoscope: 'src/node/package/redoscope.ts' },
       output: {
+        // V8 treats a top-level `const` as a constant, but must reload a `var` on every use.
+        topLevelVar: false,
         chunkFileNames: '[name].js',
         codeSplitting: { groups: [{ name: 'engine', minShareCount: 2 }] },
       },

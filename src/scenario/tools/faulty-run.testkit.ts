@@ -44,7 +44,7 @@ export function destinationHost(
   { timeline }: DemonstrationRunner,
   { from, to }: AuroraEnvelope,
 ): string | null {
-  const { placeOf } = timeline.kernel.network.cluster;
-  const { host } = placeOf(to);
-  return from === 'outside' || host === placeOf(from).host ? null : host;
+  const { cluster } = timeline.kernel.network;
+  const { host } = cluster.placeOf(to);
+  return from === 'outside' || host === cluster.placeOf(from).host ? null : host;
 }

@@ -201,15 +201,16 @@ function replacementWriterIds(actorExists: (actor: ActorId) => boolean): readonl
 
 /** Returns all storage hosts and instances in a zone, including instances added during the run. */
 function nodesInZone(
-  { cluster: { hosts, replicas, config, placeOf } }: NetworkState,
+  { cluster }: NetworkState,
   az: string,
   actorExists: (actor: ActorId) => boolean,
 ): readonly ActorId[] {
+  const { hosts, replicas, config } = cluster;
   const added = config.deployment
     ? lazyDeployment.module.POSSIBLE_INSTANCE_IDS.slice(1 + replicas.length)
     : [...REPLICA_IDS.slice(replicas.length), ...replacementWriterIds(actorExists)];
   const allInstances = [INITIAL_WRITER_ID, ...replicas, ...added.filter(actorExists)];
-  const instances = allInstances.filter((id) => placeOf(id).zone === az);
+  const instances = allInstances.filter((id) => cluster.placeOf(id).zone === az);
   return [...hosts.filter((host) => host.startsWith(az)), ...instances];
 }
 

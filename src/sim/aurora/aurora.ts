@@ -10,6 +10,7 @@
  */
 
 import { isApplicationClient, sessionOfClient } from '../database/statements/connections.ts';
+import { packed } from '../engine/containers/arrays.ts';
 import type { ActorId } from '../engine/effect.ts';
 import { Lazy } from '../engine/lazy.ts';
 import type { ActorSpec, ExternalMessage, SystemModel } from '../engine/model.ts';
@@ -31,6 +32,7 @@ import {
   isSegment,
 } from './cluster/cluster.ts';
 import {
+  isOnSameHost,
   lazyInjectedFaults,
   type NetworkState,
   sampleWorkDurationUs,
@@ -88,10 +90,9 @@ export function createAuroraModel(config: ClusterConfig): SystemModel<AuroraSyst
       { to: LOAD_GENERATOR_ID, message: startWorkload },
     ],
     actorSpec: (id, seed) => actorSpecFor(cluster, id, seed),
-    isLocal: (from, to) => cluster.placeOf(from).host === cluster.placeOf(to).host,
-    transmit: (state, envelope) => transmitMessage(state, envelope, cluster.placeOf),
-    sampleLatency: (table, actor, state, random) =>
-      sampleWorkDurationUs(state, table, cluster.placeOf(actor), random),
+    isLocal: isOnSameHost,
+    transmit: transmitMessage,
+    sampleLatency: sampleWorkDurationUs,
     applyIntervention: (state, { act }, actorExists) => applyAct(state, act, actorExists),
     affect: (state, message) => {
       if (message.type === 'TERMINATE') {
@@ -168,7 +169,7 @@ function segmentInput(cluster: Cluster, id: SegmentId): SegmentInput {
     pages: host === null ? initialPagesOfGroup(cluster, group) : [],
     lsn: host === null ? firstLsn : 0,
     pageCacheSize: config.builtPages,
-    mutations: config.mutations,
+    mutations: packed(config.mutations),
     maintenance: cluster.maintenance,
   };
 }

@@ -1,4 +1,5 @@
 import { openDatabase } from '../database/database.ts';
+import { packed } from '../engine/containers/arrays.ts';
 import type { ActorId } from '../engine/effect.ts';
 import type { ActorSpec } from '../engine/model.ts';
 import { type Cluster, initialGroupRouting } from './cluster/cluster.ts';
@@ -40,7 +41,7 @@ function instanceSettings({
     pagesPerGroup,
     hostsPerZone,
     detection,
-    mutations,
+    mutations: packed(mutations),
     replicaBehindUs,
     maxGroups,
     initialGroups: config.groups,

@@ -22,6 +22,7 @@ import {
   type SessionWait,
   type StatementPhase,
   sessionWith,
+  withWork,
 } from './session.ts';
 import { get, remove } from './sorted-map.ts';
 import { lazyWriteStatements, runStartPhase } from './start-statement.ts';
@@ -123,10 +124,10 @@ export function armLockWaitTimeoutIfEnabled(
 
 function applyReadPoint(db: Database, { vdl, readable = vdl }: ReadPoint): Database {
   if (vdl <= db.vdl && readable <= db.readable) return db;
-  return databaseWith(db, {
-    vdl: Math.max(vdl, db.vdl),
-    readable: Math.max(readable, db.readable),
-  });
+  const next = cloneDatabase(db);
+  next.vdl = Math.max(vdl, db.vdl);
+  next.readable = Math.max(readable, db.readable);
+  return next;
 }
 
 /**
@@ -218,7 +219,7 @@ const withReadPhase = (db: Database, session: Session, lsn: Lsn, read: ReadState
 const endStatement = (db: Database, session: Session): Database =>
   session.closing
     ? databaseWith(db, { sessions: remove(db.sessions, session.id) })
-    : withSession(db, sessionWith(session, { work: null }));
+    : withSession(db, withWork(session, null));
 
 /**
  * Marks the pages that the step accessed as recently used. On a cache miss, makes the session wait
@@ -260,6 +261,7 @@ function progressWithDb(progress: StatementProgress, db: Database): StatementPro
  * should call `advanceStatement` for each.
  */
 export function runnableSessions(db: Database, vdl: Lsn): readonly SessionId[] {
+  if (db.waiting.length === 0) return db.waiting;
   return db.waiting.filter((id) => {
     const waiting = get(db.sessions, id)?.waiting ?? null;
     if (waiting === null || waiting.over || isDurabilityWaitOver(waiting.wait, vdl)) return true;

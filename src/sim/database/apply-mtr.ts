@@ -9,7 +9,7 @@ import { type Page, undoBodyOf } from './pages/page.ts';
 import { evictToFit, peekPage, putPage } from './pages/page-cache.ts';
 import { overflowEntryCount } from './pages/undo-chain.ts';
 import { updateCommitHistory } from './reads/commit-history.ts';
-import { sessionWith } from './session.ts';
+import { sessionWith, withWork } from './session.ts';
 import { releaseLocks } from './transactions/locks.ts';
 import { isUndoPageFull, undoPagesToPurge } from './transactions/undo-space.ts';
 
@@ -29,25 +29,27 @@ export const lazyCatalogEffects = new Lazy<
  * durable, because the next lock holder commits at a higher LSN.
  */
 export function applyMtr(start: Database, records: readonly RecordWithLsn[]): Database {
-  let db = start;
+  let db = cloneDatabase(start);
   for (const record of records) db = applyRecord(db, record, start.issuing);
-  const next = cloneDatabase(db);
-  next.issuing = null;
-  return next;
+  db.issuing = null;
+  return db;
 }
 
-function applyRecord(db: Database, record: RecordWithLsn, issuing: SessionId | null): Database {
+function applyRecord(
+  db: Mutable<Database>,
+  record: RecordWithLsn,
+  issuing: SessionId | null,
+): Mutable<Database> {
   const { page: no, lsn, delta, kind, txn } = record;
   const before = peekPage(db.cache, no);
   if (before === undefined && !delta.kind.startsWith('format')) {
     throw new InvariantError(`page ${no} is changed but not in the cache`);
   }
   const page = applyDelta(before, no, lsn, delta);
-  const updated = cloneDatabase(db);
-  updated.history = updateCommitHistory(db.history, record);
-  updated.cache = putPage(db.cache, page);
-  let next: Database = updated;
-  if (delta.kind === 'append-undo') trackUndoAppend(updated, page, delta.newPage === true);
+  db.history = updateCommitHistory(db.history, record);
+  db.cache = putPage(db.cache, page);
+  let next = db;
+  if (delta.kind === 'append-undo') trackUndoAppend(db, page, delta.newPage === true);
   else if (delta.kind === 'reset-undo') next = onUndoPageEmptied(next, before ?? page, page);
   else if (delta.kind === 'free-pages') next = lazyCatalogEffects.module.onPagesFreed(next, page);
   else if (no === CATALOG_PAGE) next = lazyCatalogEffects.module.onDropOrTruncate(next, delta);
@@ -74,7 +76,7 @@ function recordCommit(
   const session = sessionOf(db, id);
   if (session.work === null) return db;
   const { statement, phase, savepoint } = session.work;
-  return withSession(db, sessionWith(session, { work: { statement, phase, savepoint, commit } }));
+  return withSession(db, withWork(session, { statement, phase, savepoint, commit }));
 }
 
 /**

@@ -9,14 +9,23 @@
  * `purge.ts` frees old undo, `recovery.ts` finds the transactions to roll back after a crash, and
  * `volume.ts` builds the initial pages.
  */
+
 import { assert, InvariantError } from '../engine/assert.ts';
+import { EMPTY } from '../engine/containers/arrays.ts';
 import type { Mutable } from '../engine/mutable.ts';
 import type { Key, Lsn, PageNo, SessionId, TxnId } from './ids.ts';
 import type { VolumeLayout } from './pages/layout.ts';
 import { type Page, UNDO_ENTRIES_PER_PAGE } from './pages/page.ts';
 import { emptyCache, type PageCache, putPage } from './pages/page-cache.ts';
 import { type CommitHistory, EMPTY_COMMIT_HISTORY } from './reads/commit-history.ts';
-import { type Session, type StatementPhase, sessionWith, type Transaction } from './session.ts';
+import {
+  cloneSession,
+  type Session,
+  type StatementPhase,
+  type Transaction,
+  withTransaction,
+  withWork,
+} from './session.ts';
 import { get, put, type SortedMap } from './sorted-map.ts';
 import type { IsolationLevel, Statement } from './statements/statement.ts';
 import type { DroppedTree } from './statements/table.ts';
@@ -147,9 +156,9 @@ export function openDatabase(options: DatabaseOptions, boot: DatabaseBootState):
     readsFreePages: options.readsFreePages ?? false,
     mysqlSemantics: options.mysqlSemantics ?? false,
     innodbLocking: options.innodbLocking ?? false,
-    cache: warm.reduce(putPage, emptyCache(cacheCapacityPages, evictsAsPrinted)),
     checksUndoOrder: options.checksUndoOrder ?? false,
     awaitsDurability: options.awaitsDurability ?? false,
+    cache: warm.reduce(putPage, emptyCache(cacheCapacityPages, evictsAsPrinted)),
     vdl: boot.vdl,
     readable: boot.vdl,
     sessions: null,
@@ -160,7 +169,7 @@ export function openDatabase(options: DatabaseOptions, boot: DatabaseBootState):
     nextAge: 1,
     free: [],
     undoPages: null,
-    fullUndo: [],
+    fullUndo: EMPTY,
     undoOverflow: 0,
     purging: null,
     dropped: [],
@@ -170,6 +179,8 @@ export function openDatabase(options: DatabaseOptions, boot: DatabaseBootState):
 
 /** The isolation level of a new session, as in MySQL. */
 export const DEFAULT_ISOLATION: IsolationLevel = 'repeatable-read';
+
+const START_PHASE: StatementPhase = { kind: 'start' };
 
 /** Opens a session with `database` as its current database. */
 export function openSession(db: Database, id: SessionId, database: string | null = null): Database {
@@ -231,7 +242,7 @@ export const databaseWith = (
 ): Database => Object.assign(cloneDatabase(db), overrides);
 
 /** Returns a copy of the database with one session added or replaced. */
-export function withSession(db: Database, session: Session): Database {
+export function withSession(db: Database, session: Session): Mutable<Database> {
   const next = cloneDatabase(db);
   next.sessions = put(db.sessions, session.id, session);
   return next;
@@ -257,11 +268,11 @@ export function submitStatement(
 ): Database {
   const session = sessionOf(db, id);
   if (session.work !== null) throw new InvariantError(`session ${id} is still busy`);
-  const savepoint = session.txn?.last ?? null;
-  const work = { statement, phase: { kind: 'start' } as const, savepoint, commit: null };
-  const statementUs = atUs ?? session.statementUs;
-  const txnUs = session.txn && statement.kind !== 'begin' ? session.txnUs : statementUs;
-  return withSession(db, sessionWith(session, { work, statementUs, txnUs }));
+  const next = cloneSession(session);
+  next.work = { statement, phase: START_PHASE, savepoint: session.txn?.last ?? null, commit: null };
+  next.statementUs = atUs ?? session.statementUs;
+  if (session.txn === null || statement.kind === 'begin') next.txnUs = next.statementUs;
+  return withSession(db, next);
 }
 
 /** Returns the session's open transaction, beginning a new one if there is none. */
@@ -284,17 +295,18 @@ export function ensureTransaction(
     locks: null,
     ledger: null,
     hasRead: false,
-    savepoints: [],
+    savepoints: EMPTY,
     readOnly: false,
   };
-  const opened = sessionWith(session, { txn });
-  const next = databaseWith(db, { nextAge: db.nextAge + 1 });
-  return { db: withSession(next, opened), session: opened, txn };
+  const opened = withTransaction(session, txn);
+  const next = withSession(db, opened);
+  next.nextAge++;
+  return { db: next, session: opened, txn };
 }
 
 /** Returns the session with its active statement moved to `phase`. */
 export function withPhase(session: Session, phase: StatementPhase): Session {
   if (session.work === null) throw new InvariantError(`session ${session.id} is idle`);
   const { statement, savepoint, commit } = session.work;
-  return sessionWith(session, { work: { statement, phase, savepoint, commit } });
+  return withWork(session, { statement, phase, savepoint, commit });
 }

@@ -1,3 +1,4 @@
+import type { Mutable } from '../engine/mutable.ts';
 import type { Key, Lsn, PageNo, SessionId, TxnId, UndoPointer, Value } from './ids.ts';
 import type { PlannedAssignment } from './reads/plan-set.ts';
 import type { ReadState } from './reads/read.ts';
@@ -236,24 +237,35 @@ export interface Session {
 const definedOr = <T>(value: T | undefined, fallback: T): T =>
   value === undefined ? fallback : value;
 
-/**
- * Returns a copy of the session with the given fields replaced. The fields are listed explicitly
- * because this runs several times per row, and an object spread is about 20 times slower.
- */
-export function sessionWith(session: Session, overrides: Partial<Omit<Session, 'id'>>): Session {
-  return {
-    id: session.id,
-    database: definedOr(overrides.database, session.database),
-    isolation: definedOr(overrides.isolation, session.isolation),
-    lastId: definedOr(overrides.lastId, session.lastId),
-    lockWaitS: definedOr(overrides.lockWaitS, session.lockWaitS),
-    txn: definedOr(overrides.txn, session.txn),
-    work: definedOr(overrides.work, session.work),
-    waiting: definedOr(overrides.waiting, session.waiting),
-    statementUs: definedOr(overrides.statementUs, session.statementUs),
-    txnUs: definedOr(overrides.txnUs, session.txnUs),
-    closing: definedOr(overrides.closing, session.closing),
-  };
+/** Copies a session field by field (see `Mutable`). */
+export const cloneSession = (session: Session): Mutable<Session> => ({
+  id: session.id,
+  database: session.database,
+  isolation: session.isolation,
+  lastId: session.lastId,
+  lockWaitS: session.lockWaitS,
+  txn: session.txn,
+  work: session.work,
+  waiting: session.waiting,
+  statementUs: session.statementUs,
+  txnUs: session.txnUs,
+  closing: session.closing,
+});
+
+/** Returns a copy of the session with the given fields replaced. */
+export const sessionWith = (session: Session, overrides: Partial<Omit<Session, 'id'>>): Session =>
+  Object.assign(cloneSession(session), overrides);
+
+export function withWork(session: Session, work: ActiveStatement | null): Session {
+  const next = cloneSession(session);
+  next.work = work;
+  return next;
+}
+
+export function withTransaction(session: Session, txn: Transaction | null): Session {
+  const next = cloneSession(session);
+  next.txn = txn;
+  return next;
 }
 
 /** Returns a copy of the transaction with the given fields replaced. */

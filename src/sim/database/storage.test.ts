@@ -21,7 +21,7 @@ import {
   findEvictionVictim,
   peekPage,
   putPage,
-  touchPage,
+  touchPages,
 } from './pages/page-cache.ts';
 import { EMPTY_COMMIT_HISTORY } from './reads/commit-history.ts';
 import { advanceRead, startReplicaRead } from './reads/read.ts';
@@ -235,7 +235,7 @@ describe('the buffer cache', () => {
 
   it('evicts the least recently used page', () => {
     const cache = [1, 2, 3].reduce((all, no) => putPage(all, page(no, 0)), emptyCache(3));
-    expect(findEvictionVictim(touchPage(cache, 1), 0, [])?.no).toBe(2);
+    expect(findEvictionVictim(touchPages(cache, [1]), 0, [])?.no).toBe(2);
   });
 
   it('evicts only pages whose LSN is at or below the VDL', () => {

@@ -1,3 +1,4 @@
+import { EMPTY } from './containers/arrays.ts';
 import type { Micros } from './time.ts';
 
 /** The ID of an actor, stable for the whole run. Examples: `W`, `R1`, `B2`, `0/c`, `app1`. */
@@ -71,7 +72,7 @@ export type RuleResult<C> = readonly [context: C, effects: readonly Effect[]];
  */
 export type Rule<C, D> = (context: C, delivery: D) => RuleResult<C>;
 
-export const NO_EFFECTS: readonly Effect[] = [];
+export const NO_EFFECTS: readonly Effect[] = EMPTY;
 
 /**
  * Returns an effect that sends a message. The network model decides its delay and whether it is

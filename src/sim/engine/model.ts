@@ -87,7 +87,7 @@ export interface SystemModel<S extends SystemTypes> {
    * True if messages between the two actors never cross the network, for the whole run. The kernel
    * delivers such messages instantly, without calling `transmit`.
    */
-  isLocal?(from: ActorId, to: ActorId): boolean;
+  isLocal?(network: S['network'], from: ActorId, to: ActorId): boolean;
   /** Decides the delay, loss and duplication of one message. Must be pure. */
   transmit(network: S['network'], outgoing: OutgoingMessage): Transmission<S['network']>;
   /** Samples a named latency table for one of the actor's timers. Must be pure. */

@@ -8,7 +8,7 @@
  * demand.
  */
 import { assert } from './assert.ts';
-import { type ChartDriver, createCompiledDriver } from './charts/driver.ts';
+import { type ChartDriver, defaultDriver } from './charts/driver.ts';
 import { EventCache } from './event-cache.ts';
 import { Kernel } from './kernel/kernel.ts';
 import type { Keyframe } from './kernel/keyframe.ts';
@@ -80,7 +80,7 @@ const REPLAY_KEYFRAME_SPACING = 48;
 export class Timeline<S extends SystemTypes> {
   readonly #kernel: Kernel<S>;
   readonly #retention: RetentionPolicy;
-  readonly #recentEvents: SimEvent<S>[] = [];
+  readonly #recentEvents = Array.from<SimEvent<S> | undefined>({ length: RECENT_EVENT_COUNT });
   readonly #eventCache: EventCache<S>;
   readonly #isLandmark: LandmarkPredicate<S>;
   #landmarks: SimEvent<S>[] = [];
@@ -104,7 +104,7 @@ export class Timeline<S extends SystemTypes> {
     model: SystemModel<S>,
     seed: number,
     interventions: readonly S['intervention'][],
-    driver: ChartDriver = createCompiledDriver(),
+    driver: ChartDriver = defaultDriver,
     retention: RetentionPolicy = DEFAULT_RETENTION,
     isLandmark: LandmarkPredicate<S> = () => false,
   ) {

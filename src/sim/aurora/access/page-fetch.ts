@@ -7,7 +7,9 @@
  * other files in this folder hold more state that both roles share: vCPU scheduling and pending
  * status queries.
  */
+
 import type { Lsn, PageNo, SessionId } from '../../database/ids.ts';
+import { mapped } from '../../engine/containers/arrays.ts';
 import { type ActorId, arm, type Effect, send } from '../../engine/effect.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { ReadPageRequest } from '../messages/messages.ts';
@@ -75,7 +77,7 @@ export function sendPageRead(
   members: readonly ReadCandidate[],
   atUs: Micros,
   volumeState: EpochsAndTruncations,
-): { readonly read: PendingPageRead; readonly effects: readonly Effect[] } {
+): { readonly attempts: PendingPageRead['attempts']; readonly effects: readonly Effect[] } {
   const untried = members.filter(
     (m) => !read.attempts.some(({ segment }) => segment === m.segment),
   );
@@ -93,8 +95,8 @@ export function sendPageRead(
     );
   });
   const previous = restartsRound ? [] : read.attempts;
-  const attempts = [...previous, ...targets.map(({ segment }) => ({ segment, atUs }))];
-  return { read: { ...read, attempts }, effects };
+  const attempts = [...previous, ...mapped(targets, ({ segment }) => ({ segment, atUs }))];
+  return { attempts, effects };
 }
 
 function readRequestEffects(
@@ -113,8 +115,10 @@ function readRequestEffects(
     epochs,
     ranges,
   };
-  const details = { instance, page, group, readPoint, segment, hedged };
-  return [send(segment, message), note({ type: 'page-requested', ...details })];
+  return [
+    send(segment, message),
+    note({ type: 'page-requested', instance, page, group, readPoint, segment, hedged }),
+  ];
 }
 
 /**

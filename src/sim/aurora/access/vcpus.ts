@@ -25,8 +25,10 @@ interface VcpuPool {
 }
 
 /** Returns the vCPU time that was reserved in the whole second before `second`. */
-export const usageBefore = (cpu: CpuUsage, second: number): Micros =>
-  [cpu.previousUs, cpu.currentUs][second - cpu.second] ?? 0;
+export function usageBefore(cpu: CpuUsage, second: number): Micros {
+  if (second === cpu.second) return cpu.previousUs;
+  return second === cpu.second + 1 ? cpu.currentUs : 0;
+}
 
 /**
  * Reserves the earliest available vCPU for a statement and returns how long the statement must

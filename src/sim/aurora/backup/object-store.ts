@@ -125,13 +125,15 @@ export function ingestBackup(store: ObjectStore, stage: BackupUploadRequest): Mu
   const stored = get(store.groups, stage.group);
   let upTo = stored?.upTo ?? 0;
   let log = stored?.log ?? AppendLog.empty<LogRecord>();
+  const added: LogRecord[] = [];
   for (const record of stage.records) {
     if (record.lsn <= upTo || (stored !== undefined && record.prevSegmentLsn > upTo)) continue;
     upTo = record.lsn;
     log = log.push(record);
     next.records++;
-    next.nextLsnByPrev = put(next.nextLsnByPrev, record.prevVolumeLsn, record.lsn);
+    added.push(record);
   }
+  linkRecords(next, added);
   next.groups = put(store.groups, stage.group, { group: stage.group, upTo, log });
   for (const block of stage.blocks)
     if ((get(next.blocks, block.no)?.lsn ?? 0) < block.lsn)
@@ -140,6 +142,19 @@ export function ingestBackup(store: ObjectStore, stage: BackupUploadRequest): Mu
   for (const mark of stage.marks) appendMark(next, mark);
   compactLogIfLong(next);
   return next;
+}
+
+/** Indexes records by their backlinks, unless they simply continue the complete part of the log. */
+function linkRecords(store: Mutable<ObjectStore>, records: readonly LogRecord[]): void {
+  const isContinuation = records.every(
+    ({ prevVolumeLsn }, i) => prevVolumeLsn === (records[i - 1]?.lsn ?? store.completeLsn),
+  );
+  if (isContinuation && store.nextLsnByPrev === null) {
+    store.completeLsn = records.at(-1)?.lsn ?? store.completeLsn;
+    return;
+  }
+  for (const { prevVolumeLsn, lsn } of records)
+    store.nextLsnByPrev = put(store.nextLsnByPrev, prevVolumeLsn, lsn);
 }
 
 /**

@@ -1,5 +1,6 @@
 import type { SessionId } from '../../database/ids.ts';
 import type { QueuedStatement } from '../../database/statements/connections.ts';
+import { EMPTY } from '../../engine/containers/arrays.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
@@ -70,7 +71,7 @@ export const newClient = ({
   inTransaction: false,
   unresponsive: [],
   hasReadTimer: false,
-  queue: [],
+  queue: EMPTY,
   current: null,
   sinceUs: null,
   batchCount: 0,

@@ -7,6 +7,7 @@
  * handles endpoint lookups and retries, and `client-read-timeout.ts` handles slow replicas.
  * `load-generator.ts` spreads the workload's transactions over the connections.
  */
+
 import { setup } from 'xstate';
 import {
   MAX_QUEUED_STATEMENTS,
@@ -14,6 +15,7 @@ import {
   toStatementBatch,
 } from '../../database/statements/connections.ts';
 import { protocolActions, ruleAction } from '../../engine/charts/rule-action.ts';
+import { mapped } from '../../engine/containers/arrays.ts';
 import {
   type ActorId,
   arm,
@@ -72,14 +74,14 @@ function enqueue(client: Client, message: SubmitStatementsMessage): Client {
   if (client.isApplication && client.queue.length >= MAX_QUEUED_STATEMENTS) return client;
   const batch = client.batchCount + 1;
   const { endpoint, statements, text } = message;
-  const added = toStatementBatch(statements, text, batch).map((queued) => ({
+  const added = mapped(toStatementBatch(statements, text, batch), (queued) => ({
     endpoint,
     statement: queued.statement,
     text: queued.text,
     batch,
   }));
   const next = cloneClient(client);
-  next.queue = [...client.queue, ...added];
+  next.queue = client.queue.length === 0 ? added : [...client.queue, ...added];
   next.batchCount = batch;
   return next;
 }

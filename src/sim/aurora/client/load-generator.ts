@@ -61,7 +61,8 @@ function setWorkload(
   const effects: Effect[] = [disarm('tick')];
   if (on || load.workload.on !== on) effects.push(note({ type: 'workload', on, perSecond }));
   if (on && perSecond > 0) effects.push(arm('tick', FIRST_TRANSACTION_DELAY_US, signal('TICK')));
-  return [{ ...load, workload }, effects];
+  const { source, connections, replicas, writer, count } = load;
+  return [{ workload, source, connections, replicas, writer, count }, effects];
 }
 
 /** Starts one transaction and schedules the next after a randomized delay. */

@@ -57,7 +57,9 @@ export interface Cluster {
   readonly maintenance: MaintenanceSettings;
   /** The database that new connections start in. */
   readonly defaultDatabase: string | null;
-  readonly placeOf: (id: ActorId) => ActorLocation;
+  /** The results of `placeOf` so far. */
+  readonly places: Map<ActorId, ActorLocation>;
+  placeOf(this: Cluster, id: ActorId): ActorLocation;
 }
 
 /**
@@ -89,7 +91,8 @@ export function buildCluster(config: ClusterConfig): Cluster {
       repairRoundUs: config.repairRoundUs,
     },
     defaultDatabase: volume.databases[0]?.name ?? null,
-    placeOf: createPlaceLookup(config),
+    places: new Map(),
+    placeOf,
   };
 }
 
@@ -126,16 +129,13 @@ function createInitialPageLookup(written: ReadonlyMap<PageNo, Page>): (no: PageN
   };
 }
 
-function createPlaceLookup(config: ClusterConfig): (id: ActorId) => ActorLocation {
-  const cache = new Map<ActorId, ActorLocation>();
-  return (id) => {
-    let place = cache.get(id);
-    if (place === undefined) {
-      place = computePlace(config, id);
-      cache.set(id, place);
-    }
-    return place;
-  };
+function placeOf(this: Cluster, id: ActorId): ActorLocation {
+  let place = this.places.get(id);
+  if (place === undefined) {
+    place = computePlace(this.config, id);
+    this.places.set(id, place);
+  }
+  return place;
 }
 
 function computePlace({ hostsPerZone, deployment }: ClusterConfig, id: ActorId): ActorLocation {

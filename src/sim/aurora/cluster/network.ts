@@ -54,6 +54,9 @@ const DUPLICATE_SALT = 22;
 /** The fraction of its transit time, in thousandths, after which a lost message disappears. */
 export const LOST_MESSAGE_TRAVEL_PERMILLE = 550;
 
+export const isOnSameHost = ({ cluster }: NetworkState, from: ActorId, to: ActorId): boolean =>
+  cluster.placeOf(from).host === cluster.placeOf(to).host;
+
 /**
  * Decides a message's delay and whether it is lost or duplicated. Messages within a host are
  * delivered instantly.
@@ -61,10 +64,9 @@ export const LOST_MESSAGE_TRAVEL_PERMILLE = 550;
 export function transmitMessage(
   network: NetworkState,
   envelope: OutgoingMessage,
-  placeOf: (id: ActorId) => ActorLocation,
 ): Transmission<NetworkState> {
-  const from = placeOf(envelope.from);
-  const to = placeOf(envelope.to);
+  const from = network.cluster.placeOf(envelope.from);
+  const to = network.cluster.placeOf(envelope.to);
   if (from.host === to.host) return { network, delayUs: 0, lost: null, duplicateUs: null };
   const delayUs = sampleLinkDelayUs(network, from, to, envelope.delayRandom);
   if (from.role === 'client' || to.role === 'client')
@@ -188,16 +190,18 @@ export function reconnectHosts(network: NetworkState, hosts: readonly HostId[]):
  * incurs tail latency.
  */
 export function sampleWorkDurationUs(
-  network: NetworkState,
   table: string,
-  place: ActorLocation,
+  actor: ActorId,
+  network: NetworkState,
   random: number,
 ): Micros {
   const sampledUs = scaleLatency(
     network,
     sampleDurationUs(LATENCY_TABLES[table as LatencyTableName] ?? [], random),
   );
-  const tookUs = isSlow(network, place.host) ? sampledUs * SLOW_HOST_FACTOR : sampledUs;
+  const isOnSlowHost =
+    network.slow.length > 0 && isSlow(network, network.cluster.placeOf(actor).host);
+  const tookUs = isOnSlowHost ? sampledUs * SLOW_HOST_FACTOR : sampledUs;
   const isDiskIo = table === 'persist' || table === 'pageRead';
   const hitsTail =
     isDiskIo &&

@@ -100,11 +100,13 @@ describe('a partitioned AZ', () => {
   const isolated = (cluster: TestCluster) =>
     buildClusterView(cluster.kernel).hosts.flatMap((host) => (host.isolated ? [host.id] : []));
   const lossReason = (cluster: TestCluster, from: string, to: string) =>
-    transmitMessage(
-      cluster.kernel.network,
-      { from, to, message: { type: 'X' }, delayRandom: 0, lossRandom: 0 },
-      cluster.kernel.network.cluster.placeOf,
-    ).lost;
+    transmitMessage(cluster.kernel.network, {
+      from,
+      to,
+      message: { type: 'X' },
+      delayRandom: 0,
+      lossRandom: 0,
+    }).lost;
 
   it('keeps its internal connectivity, and reconnects all of its nodes at once', () => {
     const cluster = new TestCluster(idleConfig(), [

@@ -24,10 +24,16 @@ export function replyWithResult(
   result: QueryResult,
   endsTransaction = false,
 ): Effect {
-  return send(
-    clientOfSession(session),
-    withTransactionStatus({ ...EMPTY_REPLY, session, result }, endsTransaction),
-  );
+  const reply: QueryReply = {
+    type: 'REPLY',
+    session,
+    result,
+    problem: null,
+    refused: null,
+    lost: false,
+    commit: null,
+  };
+  return send(clientOfSession(session), withTransactionStatus(reply, endsTransaction));
 }
 
 /**

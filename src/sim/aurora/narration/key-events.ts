@@ -168,8 +168,14 @@ const CLUSTER_STATUS_KINDS: readonly (KeyEventKind | null)[] = [
   'restore',
 ];
 
+const CLUSTER_STATUS_NOTES: ReadonlySet<NoteType> = new Set(
+  (Object.keys(KEY_EVENT_BY_NOTE) as NoteType[]).filter((type) =>
+    CLUSTER_STATUS_KINDS.includes(keyEventKindOfNote(type)),
+  ),
+);
+
 export const changesClusterStatus = ({ notes }: AuroraEvent): boolean =>
-  notes.some(({ type }) => CLUSTER_STATUS_KINDS.includes(keyEventKindOfNote(type)));
+  notes.some(({ type }) => CLUSTER_STATUS_NOTES.has(type));
 
 /**
  * True if the event acknowledged a commit to a client. Stepping by commit stops at these events.

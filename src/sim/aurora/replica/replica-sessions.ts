@@ -7,11 +7,12 @@ import {
   evictToFit,
   peekPage,
   putPage,
-  touchPage,
+  touchPages,
 } from '../../database/pages/page-cache.ts';
 import { advanceRead, startReplicaRead } from '../../database/reads/read.ts';
 import { type RunSessionTimer, scheduleSessionAfter } from '../../database/schedule-session.ts';
 import { FIRST_CONSOLE_SESSION } from '../../database/statements/connections.ts';
+import { appended, EMPTY, mapped } from '../../engine/containers/arrays.ts';
 import { type Delivery, disarm, type Effect, type RuleResult } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
@@ -40,6 +41,8 @@ import { isFullSegment } from '../volume/membership.ts';
 import { parseSegmentId, type SegmentId } from '../volume/topology.ts';
 import {
   cloneReplica,
+  cloneReplicaSession,
+  newReplicaGroup,
   type Replica,
   type ReplicaGroup,
   type ReplicaPageRead,
@@ -84,11 +87,11 @@ export function executeOnReplica(
 ): RuleResult<Replica> {
   const { session: id, statement } = message;
   const { defaultDatabase } = replica.settings;
-  const existing = {
-    ...(replica.sessions.find((each) => each.id === id) ??
-      newReplicaSession(id, defaultDatabase, replica.vdl)),
-    statementUs: atUs,
-  };
+  const existing = cloneReplicaSession(
+    replica.sessions.find((each) => each.id === id) ??
+      newReplicaSession(id, defaultDatabase, replica.vdl),
+  );
+  existing.statementUs = atUs;
   if (existing.txnLost) return reportLostTransaction(replica, existing, effects);
   const step = executeTransactionControl(existing, statement, replica);
   if (step !== null) {
@@ -113,7 +116,8 @@ export function executeOnReplica(
   const base = renewsView
     ? { ...existing, txn: existing.txn && { ...existing.txn, view: null } }
     : existing;
-  const session = { ...assignReadView(base, statement, replica.vdl), work: started.value };
+  const session = assignReadView(base, statement, replica.vdl);
+  session.work = started.value;
   const next = withSession(replica, session);
   const waitUs = reserveVcpu(next, statement, atUs);
   if (waitUs > 0) return [next, [...effects, scheduleSessionAfter(id, waitUs)]];
@@ -149,7 +153,7 @@ export function resumeReplicaStatement(
 function withSession(replica: Replica, session: ReplicaSession): Mutable<Replica> {
   const others = replica.sessions.filter(({ id }) => id !== session.id);
   const next = cloneReplica(replica);
-  next.sessions = [...others, session];
+  next.sessions = appended(others, session);
   return next;
 }
 
@@ -174,7 +178,7 @@ function stepSelect(
   };
   const { statement } = session.work;
   const step = advanceRead(session.work, getPage, view);
-  const cache = used.reduce(touchPage, replica.cache);
+  const cache = touchPages(replica.cache, used);
   const next = cloneReplica(replica);
   next.cache = cache;
   next.hits += used.length;
@@ -195,13 +199,15 @@ function stepSelect(
         effects,
       );
     case 'done': {
-      const database = statement.kind === 'use' ? statement.database : session.database;
+      const idle = cloneReplicaSession(session);
+      idle.work = null;
+      if (statement.kind === 'use') idle.database = statement.database;
       const rows = step.result.kind === 'rows' ? step.result.rows.length : 0;
       effects.push(
         note({ type: 'replied', instance: replica.id, session: session.id, rows }),
         replyWithResult(session.id, step.result),
       );
-      return withSession(next, { ...session, database, work: null });
+      return withSession(next, idle);
     }
   }
 }
@@ -227,7 +233,7 @@ function fetchPage(
     group,
     readPoint: replica.vdl,
     tail: replica.groups.at(group)?.tail ?? 0,
-    attempts: [],
+    attempts: EMPTY,
     sinceUs: atUs,
     sessions: [session],
     redoSinceRequest: [],
@@ -241,7 +247,7 @@ function fetchPage(
 
 function updatePendingRead(replica: Replica, read: ReplicaPageRead): Replica {
   const next = cloneReplica(replica);
-  next.reads = replica.reads.map((each) => (each.request === read.request ? read : each));
+  next.reads = mapped(replica.reads, (each) => (each.request === read.request ? read : each));
   return next;
 }
 
@@ -272,7 +278,7 @@ function sendReplicaPageRead(
     ranges: replica.ranges,
   });
   effects.push(...sent.effects);
-  return updatePendingRead(replica, { ...read, attempts: sent.read.attempts });
+  return updatePendingRead(replica, { ...read, attempts: sent.attempts });
 }
 
 /** Sends a page read to another segment after a timeout or refusal. The first response wins. */
@@ -358,6 +364,8 @@ function updateLatencyEstimate(
     index,
     smoothLatency(group.latencyUs[index] ?? 0, atUs - sentUs),
   );
-  next.groups = replica.groups.with(id, { ...group, latencyUs });
+  const measured: Mutable<ReplicaGroup> = newReplicaGroup(group, group.tail);
+  measured.latencyUs = latencyUs;
+  next.groups = replica.groups.with(id, measured);
   return next;
 }

@@ -4,6 +4,7 @@ import { CATALOG_PAGE, groupOf } from '../../database/pages/layout.ts';
 import { emptyCache, type PageCache, peekPage, putPage } from '../../database/pages/page-cache.ts';
 import { pruneCommitHistory, updateCommitHistory } from '../../database/reads/commit-history.ts';
 import { AppendLog } from '../../engine/containers/append-log.ts';
+import { mapped } from '../../engine/containers/arrays.ts';
 import type { Vector } from '../../engine/containers/vector.ts';
 import {
   arm,
@@ -110,7 +111,7 @@ function acceptStreamMessage(
   const { records, sequence, vdl, vdlAtUs, geometry } = stream;
   if (geometry !== null) updateReplicaGeometry(replica, geometry);
   for (const record of records) replica.queue = replica.queue.push(record);
-  const lastLsn = records[records.length - 1]?.lsn ?? null;
+  const lastLsn = records.at(-1)?.lsn ?? null;
   effects.push(
     note({
       type: 'stream-received',
@@ -142,10 +143,8 @@ export function applyQueuedRedo(replica: Mutable<Replica>, atUs: Micros, effects
   const upTo = maxApplyLsn(replica);
   let appliedCount = 0;
   for (let end = endOfMtr(queue, 0, upTo, settings.mutations); end > appliedCount; ) {
-    for (; appliedCount < end; appliedCount++) {
-      const record = queue.at(appliedCount);
-      if (record !== undefined) applyRecord(replica, record, effects);
-    }
+    applyQueuedRange(replica, appliedCount, end, effects);
+    appliedCount = end;
     replica.vdl = queue.at(appliedCount - 1)?.lsn ?? replica.vdl;
     end = endOfMtr(queue, appliedCount, upTo, settings.mutations);
   }
@@ -157,6 +156,23 @@ export function applyQueuedRedo(replica: Mutable<Replica>, atUs: Micros, effects
   effects.push(note({ type: 'read-view', replica: id, from, to: vdl, lagUs }));
   if (replica.forwardingSessions.length > 0)
     effects.push(...lazyReplicaForwarding.module.wakeReadyReads(replica));
+}
+
+function applyQueuedRange(
+  replica: Mutable<Replica>,
+  begin: number,
+  end: number,
+  effects: Effect[],
+): void {
+  const { queue } = replica;
+  for (let i = begin; i < end; i++) {
+    const record = queue.at(i);
+    if (record === undefined) continue;
+    applyRecord(replica, record, effects);
+    // Of consecutive records in one group, only the last determines its tail.
+    if (i + 1 === end || queue.at(i + 1)?.group !== record.group)
+      replica.groups = withTail(replica.groups, record.group, record.lsn);
+  }
 }
 
 /**
@@ -200,14 +216,13 @@ function endOfMtr(
 }
 
 function applyRecord(replica: Mutable<Replica>, record: LogRecord, effects: Effect[]): void {
-  const { lsn, page, group: id } = record;
-  replica.groups = withTail(replica.groups, id, lsn);
+  const { lsn, page } = record;
   replica.history = updateCommitHistory(replica.history, record);
   if (page === CATALOG_PAGE) lazyReplicaDdl.module.applyDdl(replica, record.delta, effects);
   if (record.kind === 'commit')
     effects.push(note({ type: 'commit-noticed', replica: replica.id, txn: record.txn, lsn }));
   if (replica.reads.some((read) => read.page === page))
-    replica.reads = replica.reads.map((read) =>
+    replica.reads = mapped(replica.reads, (read) =>
       read.page === page ? { ...read, redoSinceRequest: [...read.redoSinceRequest, record] } : read,
     );
   const image = peekPage(replica.cache, page);

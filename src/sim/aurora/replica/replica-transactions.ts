@@ -2,7 +2,9 @@ import { DEFAULT_ISOLATION } from '../../database/database.ts';
 import type { Lsn } from '../../database/ids.ts';
 import type { Statement } from '../../database/statements/statement.ts';
 import { Lazy } from '../../engine/lazy.ts';
+import type { Mutable } from '../../engine/mutable.ts';
 import type { Replica, ReplicaSession } from './replica.ts';
+import { cloneReplicaSession } from './replica.ts';
 import type { TransactionControlResult } from './replica-variables.ts';
 
 /** SET statements. They are loaded lazily because the built-in workload sends none. */
@@ -64,11 +66,14 @@ export function assignReadView(
   session: ReplicaSession,
   statement: Statement,
   vdl: Lsn,
-): ReplicaSession {
+): Mutable<ReplicaSession> {
   const { txn } = session;
   const view = txn?.view ?? vdl;
   const retainsView = statement.kind === 'select' && txn?.isolation === 'repeatable-read';
-  return retainsView ? { ...session, view, txn: { ...txn, view } } : { ...session, view };
+  const next = cloneReplicaSession(session);
+  next.view = view;
+  if (retainsView) next.txn = { ...txn, view };
+  return next;
 }
 
 /**

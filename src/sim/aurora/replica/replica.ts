@@ -6,6 +6,7 @@
  * manages read views. The other files cover DDL, volume growth, write forwarding and status
  * reporting.
  */
+
 import type { Lsn, PageNo, SessionId, TxnId } from '../../database/ids.ts';
 import type { Page } from '../../database/pages/page.ts';
 import { emptyCache, type PageCache, putPage } from '../../database/pages/page-cache.ts';
@@ -13,6 +14,7 @@ import { type CommitHistory, EMPTY_COMMIT_HISTORY } from '../../database/reads/c
 import type { ReadState } from '../../database/reads/read.ts';
 import type { IsolationLevel } from '../../database/statements/statement.ts';
 import { AppendLog } from '../../engine/containers/append-log.ts';
+import { EMPTY } from '../../engine/containers/arrays.ts';
 import { Vector } from '../../engine/containers/vector.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
@@ -171,7 +173,7 @@ export function newReplica(input: ReplicaInput): Replica {
     boot: 1,
     writer,
     epoch: 1,
-    ranges: [],
+    ranges: EMPTY,
     cache: input.warmPages.slice(0, cachePages).reduce(putPage, emptyCache(cachePages)),
     history: EMPTY_COMMIT_HISTORY,
     vdl: lsn,
@@ -179,15 +181,15 @@ export function newReplica(input: ReplicaInput): Replica {
     writerVdlAtUs: 0,
     sequence: 0,
     streamEpoch: 1,
-    outOfOrder: [],
+    outOfOrder: EMPTY,
     queue: AppendLog.empty(),
     highestLsn: lsn,
     groups: Vector.of(groups.map((routing) => newReplicaGroup(routing, lsn))),
-    sessions: [],
+    sessions: EMPTY,
     vcpusFreeUs: [],
     replayFreeUs: 0,
     cpu: ZERO_CPU_USAGE,
-    reads: [],
+    reads: EMPTY,
     nextRequest: 1,
     forwardingSessions: [],
     statusQueries: [],
@@ -259,3 +261,15 @@ export function cloneReplica(replica: Replica): Mutable<Replica> {
     commits: replica.commits,
   };
 }
+
+export const cloneReplicaSession = (session: ReplicaSession): Mutable<ReplicaSession> => ({
+  id: session.id,
+  database: session.database,
+  isolation: session.isolation,
+  allowsReadCommitted: session.allowsReadCommitted,
+  txn: session.txn,
+  txnLost: session.txnLost,
+  work: session.work,
+  view: session.view,
+  statementUs: session.statementUs,
+});

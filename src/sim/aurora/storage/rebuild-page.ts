@@ -1,7 +1,7 @@
 import type { Lsn } from '../../database/ids.ts';
 import { applyDelta } from '../../database/pages/delta.ts';
 import { emptyPage, type Page } from '../../database/pages/page.ts';
-import { appended } from '../../engine/containers/appended.ts';
+import { appended } from '../../engine/containers/arrays.ts';
 import { engineHasRule } from '../settings/engine-version.ts';
 import type { LogRecord } from '../volume/record.ts';
 import { checksumMatches } from './block-checksum.ts';
@@ -84,8 +84,9 @@ export const appendPageVersion = (stored: StoredPage, image: Page): StoredPage =
  */
 function findLogIndex({ log }: Segment, lsn: Lsn, before: number): number {
   // Fast path: the group's LSNs are often consecutive, in which case the index can be computed
-  // directly.
-  let low = Math.max(0, before - 1 - ((log.at(before - 1)?.lsn ?? lsn) - lsn));
+  // from the record that the caller has just read.
+  const from = Math.min(before, log.length - 1);
+  let low = Math.max(0, from - ((log.at(from)?.lsn ?? lsn) - lsn));
   if (log.at(low)?.lsn === lsn) return low;
   let high = before;
   while (low < high) {

@@ -1,3 +1,4 @@
+import { mapped } from '../../engine/containers/arrays.ts';
 import { arm, type Effect, type RuleResult, send } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import { signal } from '../../engine/signal.ts';
@@ -6,6 +7,7 @@ import type { DiskJob, DiskRequest, WriteAckMessage } from '../messages/messages
 import type { BackgroundStep } from '../messages/messages-maintenance.ts';
 import type { LogRecord } from '../volume/record.ts';
 import type { Segment } from './segment.ts';
+import { backupWith } from './segment.ts';
 
 /**
  * A page is coalesced once it has more than this many unapplied records. The threshold is per page,
@@ -42,7 +44,7 @@ export const createWriteAck = (
   segment: segment.id,
   group: segment.group,
   scl: segment.scl,
-  got: records.map(({ lsn }) => lsn),
+  got: mapped(records, ({ lsn }) => lsn),
   epochs: segment.epochs,
 });
 
@@ -74,11 +76,11 @@ function scheduleBackupAndScrub(segment: Mutable<Segment>, effects: Effect[]): v
   const { backup, scrub, maintenance } = segment;
   if (!backup.armed && maintenance.backupEveryUs > 0 && maxBackupLsn(segment) > backup.upTo) {
     effects.push(arm('back up', jitteredDelay(maintenance.backupEveryUs), signal('BACK_UP')));
-    segment.backup = { ...backup, armed: true };
+    segment.backup = backupWith(backup, { armed: true });
   }
   if (!scrub.armed && maintenance.scrubEveryUs > 0 && segment.scl > scrub.verifiedScl) {
     effects.push(arm('scrub', jitteredDelay(maintenance.scrubEveryUs), signal('SCRUB')));
-    segment.scrub = { ...scrub, armed: true };
+    segment.scrub = { armed: true, verifiedScl: scrub.verifiedScl, badBlocks: scrub.badBlocks };
   }
 }
 
@@ -119,8 +121,8 @@ function findPagesToCoalesce({ pages, coalesceQueue }: Segment): readonly number
       coalesceQueue.includes(i)
     )
       continue;
-    if (pageIndexes === null) pageIndexes = [i];
-    else pageIndexes.push(i);
+    pageIndexes ??= [];
+    pageIndexes.push(i);
   }
   return pageIndexes;
 }

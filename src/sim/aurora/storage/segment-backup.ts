@@ -1,5 +1,5 @@
 import type { Page } from '../../database/pages/page.ts';
-import { appended } from '../../engine/containers/appended.ts';
+import { appended } from '../../engine/containers/arrays.ts';
 import { type Delivery, type Effect, type RuleResult, send } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { DiskDoneMessage } from '../messages/messages.ts';
@@ -12,7 +12,13 @@ import type {
 import { note } from '../notes/note.ts';
 import { OBJECT_STORE_ID } from '../volume/topology.ts';
 import { isVersionIntact } from './rebuild-page.ts';
-import { cloneSegment, incrementStepCount, type Segment, STORAGE_STEP } from './segment.ts';
+import {
+  backupWith,
+  cloneSegment,
+  incrementStepCount,
+  type Segment,
+  STORAGE_STEP,
+} from './segment.ts';
 import { createWriteAck, maxBackupLsn, scheduleBackgroundWork } from './segment-background.ts';
 import { withWriterEpochCheck } from './segment-epochs.ts';
 import { startBlockRepair } from './segment-scrub.ts';
@@ -41,7 +47,7 @@ export function backUpSegment(
   const { id, group, log, backup } = segment;
   const next = cloneSegment(segment);
   const effects: Effect[] = [];
-  next.backup = { ...backup, armed: false };
+  next.backup = backupWith(backup, { armed: false });
   const to = maxBackupLsn(segment);
   const begin = log.firstIndex(({ lsn }) => lsn > backup.upTo);
   const end = log.firstIndex(({ lsn }) => lsn > to);
@@ -75,7 +81,7 @@ export function backUpSegment(
       blocks: blocks.length,
     }),
   );
-  next.backup = { ...next.backup, blocksUpTo: last.lsn };
+  next.backup = backupWith(next.backup, { blocksUpTo: last.lsn });
   next.stepCounts = incrementStepCount(segment.stepCounts, STORAGE_STEP.backUp);
   return scheduleBackgroundWork(next, effects);
 }
@@ -112,7 +118,7 @@ export function onBackupAck(
   if (message.upTo <= segment.backup.upTo) return [segment, []];
   const next = cloneSegment(segment);
   const vdlTimestamps = segment.backup.vdlTimestamps.filter(({ vdl }) => vdl > message.upTo);
-  next.backup = { ...segment.backup, upTo: message.upTo, vdlTimestamps };
+  next.backup = backupWith(segment.backup, { upTo: message.upTo, vdlTimestamps });
   return [next, []];
 }
 
@@ -162,7 +168,7 @@ export function applyConsistencyPoints(
   segment.vdl = vdl;
   segment.vdlAtUs = vdlAtUs;
   const { upTo, armed, vdlTimestamps, blocksUpTo } = segment.backup;
-  const last = vdlTimestamps[vdlTimestamps.length - 1];
+  const last = vdlTimestamps.at(-1);
   if (segment.maintenance.backupEveryUs === 0) return;
   if (last !== undefined && vdlAtUs - last.atUs < MIN_VDL_TIMESTAMP_GAP_US) return;
   const retained =

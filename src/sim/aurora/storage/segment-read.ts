@@ -3,6 +3,7 @@ import { applyDelta } from '../../database/pages/delta.ts';
 import { describeDelta } from '../../database/pages/describe-delta.ts';
 import type { Page } from '../../database/pages/page.ts';
 import { withDisplayKey } from '../../database/text-keys.ts';
+import { appended, EMPTY, mapped } from '../../engine/containers/arrays.ts';
 import { arm, type Delivery, type Effect, type RuleResult, send } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
@@ -91,14 +92,14 @@ function startPageRebuild(
     original: hit ? null : (segment.pages[index]?.originals[versionIndex] ?? null),
     image: base,
     remaining: pageRecordsBetween(segment, index, base.lsn, readPoint),
-    applied: [],
+    applied: EMPTY,
     hit,
     phase: hit ? 'applying' : 'reading base',
     startedUs: atUs,
   };
   const next = cloneSegment(segment);
   next.nextReadId++;
-  next.reads = [...segment.reads, read];
+  next.reads = appended(segment.reads, read);
   if (hit) return continueRebuild(next, read, [basePageNote(next, read)]);
   return [next, [send(segment.host, diskRequestFor(segment, { kind: 'read', read: read.id }))]];
 }
@@ -212,7 +213,7 @@ export function applyNextRecord(
   const applied = cloneRebuild(read);
   applied.image = image;
   applied.remaining = read.remaining.slice(1);
-  applied.applied = [...read.applied, record];
+  applied.applied = appended(read.applied, record);
   const appliedNote = note({
     type: 'record-applied',
     segment: segment.id,
@@ -229,7 +230,7 @@ export function applyNextRecord(
 
 function updateRebuild(segment: Segment, read: PageRebuild): Mutable<Segment> {
   const next = cloneSegment(segment);
-  next.reads = segment.reads.map((each) => (each.id === read.id ? read : each));
+  next.reads = mapped(segment.reads, (each) => (each.id === read.id ? read : each));
   return next;
 }
 

@@ -35,7 +35,11 @@ export function scrubSegment(
     }
   });
   next.stepCounts = incrementStepCount(segment.stepCounts, STORAGE_STEP.scrub);
-  next.scrub = { ...next.scrub, armed: false, verifiedScl: bad === 0 ? segment.scl : 0 };
+  next.scrub = {
+    armed: false,
+    verifiedScl: bad === 0 ? segment.scl : 0,
+    badBlocks: next.scrub.badBlocks,
+  };
   effects.push(note({ type: 'scrubbed', segment: segment.id, blocks, bad }));
   return scheduleBackgroundWork(next, effects);
 }

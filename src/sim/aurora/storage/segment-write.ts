@@ -12,7 +12,13 @@ import type { SegmentReadyMessage } from '../messages/messages-membership.ts';
 import { note } from '../notes/note.ts';
 import { hasMutation } from '../settings/mutations.ts';
 import type { LogRecord } from '../volume/record.ts';
-import { cloneSegment, incrementStepCount, type Segment, STORAGE_STEP } from './segment.ts';
+import {
+  backupWith,
+  cloneSegment,
+  incrementStepCount,
+  type Segment,
+  STORAGE_STEP,
+} from './segment.ts';
 import { createWriteAck, diskRequestFor, scheduleBackgroundWork } from './segment-background.ts';
 import { applyConsistencyPoints } from './segment-backup.ts';
 import {
@@ -124,7 +130,7 @@ export function onHostDown(segment: Segment): RuleResult<Segment> {
   next.gcArmed = false;
   next.idleTicks = 0;
   next.gcBlockedSinceUs = null;
-  next.backup = { ...segment.backup, armed: false };
+  next.backup = backupWith(segment.backup, { armed: false });
   next.scrub = { armed: false, verifiedScl: 0, badBlocks: [] };
   return [next, [disarm('*'), note({ type: 'segment-state', segment: segment.id, state: 'down' })]];
 }

@@ -8,9 +8,11 @@
  *
  * A segment's "floor" is the LSN up to which its log has been merged into base pages and discarded.
  */
+
 import type { Lsn, PageNo } from '../../database/ids.ts';
 import type { Page } from '../../database/pages/page.ts';
 import { AppendLog } from '../../engine/containers/append-log.ts';
+import { EMPTY, mapped } from '../../engine/containers/arrays.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
@@ -225,7 +227,7 @@ export function newSegment(input: SegmentInput): Segment {
     membership,
     peers,
     epochs: { volume: 1, membership: membership.epoch, geometry: 1 },
-    ranges: [],
+    ranges: EMPTY,
     mutations: input.mutations,
     writer,
     firstPage,
@@ -234,11 +236,11 @@ export function newSegment(input: SegmentInput): Segment {
     scl: lsn,
     floor: lsn,
     log: AppendLog.empty(),
-    aboveGap: [],
-    pages: pages.map(newStoredPage),
-    pageCache: [],
+    aboveGap: EMPTY,
+    pages: mapped(pages, newStoredPage),
+    pageCache: EMPTY,
     pageCacheSize,
-    reads: [],
+    reads: EMPTY,
     nextReadId: 1,
     pgmrpl: lsn,
     vdl: lsn,
@@ -253,7 +255,7 @@ export function newSegment(input: SegmentInput): Segment {
     gcBlockedSinceUs: null,
     coalesceQueue: [],
     maintenance: input.maintenance,
-    backup: { upTo: lsn, armed: false, vdlTimestamps: [], blocksUpTo: lsn },
+    backup: { upTo: lsn, armed: false, vdlTimestamps: EMPTY, blocksUpTo: lsn },
     scrub: { armed: false, verifiedScl: lsn, badBlocks: [] },
     stepCounts: [0, 0, 0, 0, 0, 0, 0, 0],
   };
@@ -347,3 +349,9 @@ export const isKnownBadBlock = (
   lsn: number,
 ): boolean =>
   badBlocks.length > 0 && badBlocks.some((each) => each.page === page && each.lsn === lsn);
+
+/** Returns `{ ...backup, ...changes }`, but always with the same hidden class, unlike a spread. */
+export const backupWith = (
+  { upTo, armed, vdlTimestamps, blocksUpTo }: SegmentBackupState,
+  changes: Partial<SegmentBackupState>,
+): SegmentBackupState => Object.assign({ upTo, armed, vdlTimestamps, blocksUpTo }, changes);

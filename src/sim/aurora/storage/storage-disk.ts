@@ -1,4 +1,4 @@
-import { appended } from '../../engine/containers/appended.ts';
+import { appended, EMPTY } from '../../engine/containers/arrays.ts';
 import {
   arm,
   type Delivery,
@@ -64,7 +64,7 @@ export function finishDiskJob(
   const following = node.queue[1];
   if (head === undefined) return [node, NO_EFFECTS];
   const next = cloneStorageNode(node);
-  next.queue = node.queue.slice(1);
+  next.queue = following === undefined ? EMPTY : node.queue.slice(1);
   if (following === undefined) return [next, [sendDiskDone(head, atUs)]];
   return [next, [sendDiskDone(head, atUs), armDiskTimer(following.request, node.throttling)]];
 }

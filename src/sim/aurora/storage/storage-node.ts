@@ -1,3 +1,4 @@
+import { EMPTY } from '../../engine/containers/arrays.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
 import type { DiskRequest } from '../messages/messages.ts';
@@ -37,8 +38,8 @@ export type HostFaultSignal = 'SLOW' | 'NORMAL' | 'ISOLATE' | 'CONNECT';
 export const newStorageNode = (id: HostId, segments: readonly SegmentId[]): StorageNode => ({
   id,
   segments,
-  queue: [],
-  background: [],
+  queue: EMPTY,
+  background: EMPTY,
   deferring: false,
   throttling: false,
   deferredSignals: [],

@@ -10,17 +10,19 @@ import { getCurrentWriter, type World } from './view-actors.ts';
 
 /** Returns the messages in flight between different hosts, in the order in which they were sent. */
 export function flightViews(world: World): readonly FlightView[] {
-  const { placeOf, config } = world.network.cluster;
+  const { cluster } = world.network;
   const out: FlightView[] = [];
   for (const envelope of world.pending) {
     const kind = envelope.timer === null ? flightKindOf(envelope.type) : undefined;
     // The workload shares its place in the picture with the application, which is not told about a
     // new writer.
     const isForWorkload =
-      config.application && envelope.type === 'ENDPOINT' && envelope.to === LOAD_GENERATOR_ID;
+      cluster.config.application &&
+      envelope.type === 'ENDPOINT' &&
+      envelope.to === LOAD_GENERATOR_ID;
     if (kind === undefined || isForWorkload) continue;
-    const fromHost = placeOf(envelope.from).host;
-    const toHost = placeOf(envelope.to).host;
+    const fromHost = cluster.placeOf(envelope.from).host;
+    const toHost = cluster.placeOf(envelope.to).host;
     if (fromHost !== toHost) out.push(flightView(world, envelope, kind, fromHost, toHost));
   }
   return out.sort((a, b) => a.id - b.id);

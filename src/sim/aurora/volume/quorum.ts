@@ -40,8 +40,10 @@ function kthLargest<M>(members: readonly M[], k: number, lsnOf: (member: M) => n
   let best = 0;
   for (const member of members) {
     const candidate = lsnOf(member);
-    if (candidate > best && countMatching(members, (other) => lsnOf(other) >= candidate) >= k)
-      best = candidate;
+    if (candidate <= best) continue;
+    let count = 0;
+    for (const other of members) if (lsnOf(other) >= candidate) count++;
+    if (count >= k) best = candidate;
   }
   return best;
 }

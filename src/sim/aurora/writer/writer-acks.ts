@@ -83,7 +83,8 @@ function ackNote(
   ack: WriteAckMessage,
   memberIndex: number,
 ): Effect {
-  const copies = scl.reduce((count, each) => count + (each >= ack.scl ? 1 : 0), 0);
+  let copies = 0;
+  for (const each of scl) if (each >= ack.scl) copies++;
   return note({
     type: 'acked',
     segment: ack.segment,
@@ -165,6 +166,9 @@ function advanceDurableTails(
   for (let i = 0; ; i++) {
     const record = before.pending.at(i);
     if (record === undefined || record.lsn > vdl) return next;
+    // Of consecutive durable records in one group, only the last determines its tail.
+    const following = before.pending.at(i + 1);
+    if (following?.group === record.group && following.lsn <= vdl) continue;
     const group = next.at(record.group);
     if (group === undefined) continue;
     const updated = cloneWriterGroup(group);

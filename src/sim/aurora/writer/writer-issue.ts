@@ -1,8 +1,8 @@
-import type { Lsn, PageNo, SessionId } from '../../database/ids.ts';
+import type { SessionId } from '../../database/ids.ts';
 import type { DraftRecord } from '../../database/pages/delta.ts';
 import { groupOf } from '../../database/pages/layout.ts';
 import { peekPage } from '../../database/pages/page-cache.ts';
-import { appended } from '../../engine/containers/appended.ts';
+import { appended, EMPTY, mapped, newArray } from '../../engine/containers/arrays.ts';
 import { type Delivery, type Effect, type RuleResult, send } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
@@ -58,7 +58,8 @@ export function issueMtr(
   writer.prevVolumeLsn = last?.lsn ?? writer.prevVolumeLsn;
   writer.nextMtr++;
   writer.volume = { vcl, vdl, pending, belowVcl };
-  if (writer.replicas.length > 0) writer.outbox = [...writer.outbox, ...records];
+  if (writer.replicas.length > 0)
+    writer.outbox = writer.outbox.length === 0 ? records : [...writer.outbox, ...records];
   scheduleStreamSend(writer, effects);
   scheduleResend(writer, effects);
   scheduleSuspectCheck(writer, effects);
@@ -67,32 +68,29 @@ export function issueMtr(
 
 function assignLsns(writer: Writer, drafts: readonly DraftRecord[]): readonly LogRecord[] {
   const { layout, cache } = writer.db;
-  const tails = new Map<GroupId, Lsn>();
-  const pageLsns = new Map<PageNo, Lsn>();
   const everyRecordIsCpl = hasMutation(writer.settings.mutations, 'every-record-a-point');
-  let prevVolumeLsn = writer.prevVolumeLsn;
-  return drafts.map((draft, i) => {
-    const lsn = writer.nextLsn + i;
-    const group = groupOf(layout, draft.page);
-    const record: LogRecord = {
-      lsn,
-      page: draft.page,
-      kind: draft.kind,
-      txn: draft.txn,
-      delta: draft.delta,
+  const records = newArray<LogRecord>();
+  for (const { page, kind, txn, delta } of drafts) {
+    const group = groupOf(layout, page);
+    const prevInGroup = records.findLast((record) => record.group === group);
+    const prevOnPage = records.findLast((record) => record.page === page);
+    records.push({
+      lsn: writer.nextLsn + records.length,
+      page,
+      kind,
+      txn,
+      delta,
       group,
       mtr: writer.nextMtr,
-      cpl: everyRecordIsCpl || i === drafts.length - 1,
-      prevVolumeLsn,
-      prevSegmentLsn: tails.get(group) ?? writer.groups.at(group)?.points.tail ?? 0,
-      prevBlockLsn: pageLsns.get(draft.page) ?? peekPage(cache, draft.page)?.lsn ?? 0,
+      cpl: everyRecordIsCpl || records.length === drafts.length - 1,
+      prevVolumeLsn: records.at(-1)?.lsn ?? writer.prevVolumeLsn,
+      prevSegmentLsn: prevInGroup?.lsn ?? writer.groups.at(group)?.points.tail ?? 0,
+      prevBlockLsn: prevOnPage?.lsn ?? peekPage(cache, page)?.lsn ?? 0,
       epoch: writer.epoch,
-    };
-    prevVolumeLsn = lsn;
-    tails.set(group, lsn);
-    pageLsns.set(draft.page, lsn);
-    return record;
-  });
+    });
+  }
+  // Notes and messages keep this array, so drop its spare capacity.
+  return records.slice();
 }
 
 function addToBoxcar(
@@ -150,7 +148,7 @@ export function flushBoxcar(
     pgmrpl: minReadPoint(writer),
     allCompleteTo: Math.min(...group.points.scl),
   };
-  const effects: Effect[] = group.members.map((segment) => send(segment, write));
+  const effects: Effect[] = mapped(group.members, (segment) => send(segment, write));
   effects.push(
     note({
       type: 'batch-sent',
@@ -163,7 +161,7 @@ export function flushBoxcar(
     }),
   );
   const emptied = cloneWriterGroup(group);
-  emptied.boxcar = [];
+  emptied.boxcar = EMPTY;
   emptied.batch = batch;
   emptied.sentAtUs = atUs;
   const next = cloneWriter(writer);

@@ -1,6 +1,7 @@
 import type { PageNo, SessionId } from '../../database/ids.ts';
 import { groupOf } from '../../database/pages/layout.ts';
 import { scheduleSession } from '../../database/schedule-session.ts';
+import { appended, EMPTY, mapped } from '../../engine/containers/arrays.ts';
 import { type Delivery, disarm, type Effect, type RuleResult } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import type { Micros } from '../../engine/time.ts';
@@ -19,7 +20,7 @@ import { note } from '../notes/note.ts';
 import { engineHasRule } from '../settings/engine-version.ts';
 import { INITIAL_EPOCHS } from '../volume/epochs.ts';
 import { isFullSegment } from '../volume/membership.ts';
-import { parseSegmentId, type SegmentId } from '../volume/topology.ts';
+import type { SegmentId } from '../volume/topology.ts';
 import { cloneWriter, cloneWriterGroup, incrementCounter, type Writer } from './writer.ts';
 import { admitPage } from './writer-cache.ts';
 
@@ -48,18 +49,18 @@ export function fetchPage(
     group,
     readPoint: writer.volume.vdl,
     tail: writer.groups.at(group)?.durableTail ?? 0,
-    attempts: [],
+    attempts: EMPTY,
     sinceUs: atUs,
     sessions: session === null ? [] : [session],
   };
   writer.nextRequest++;
-  writer.reads = [...writer.reads, read];
+  writer.reads = appended(writer.reads, read);
   incrementCounter(writer, 'misses', 1);
   startPageRead(writer, read, atUs, effects);
 }
 
 function replaceRead(writer: Mutable<Writer>, read: PendingPageRead): void {
-  writer.reads = writer.reads.map((each) => (each.request === read.request ? read : each));
+  writer.reads = mapped(writer.reads, (each) => (each.request === read.request ? read : each));
 }
 
 function startPageRead(
@@ -72,7 +73,9 @@ function startPageRead(
   const fencing = { epochs, ranges: writer.ranges };
   const sent = sendPageRead(writer.id, read, eligibleSegments(writer, read), atUs, fencing);
   effects.push(...sent.effects);
-  replaceRead(writer, sent.read);
+  const { request, page, group, readPoint, tail, sinceUs, sessions } = read;
+  const { attempts } = sent;
+  replaceRead(writer, { request, page, group, readPoint, tail, attempts, sinceUs, sessions });
 }
 
 /**
@@ -89,9 +92,11 @@ function eligibleSegments(
   const group = writer.groups.at(id);
   if (group === undefined) return [];
   const { points, latencyUs, members } = group;
-  const full = members
-    .map((segment, i) => ({ segment, latencyUs: latencyUs[i] ?? 0, scl: points.scl[i] ?? 0 }))
-    .filter(({ segment }) => isFullSegment(group.membership, segment));
+  const full = mapped(members, (segment, i) => ({
+    segment,
+    latencyUs: latencyUs[i] ?? 0,
+    scl: points.scl[i] ?? 0,
+  })).filter(({ segment }) => isFullSegment(group.membership, segment));
   const complete = full.filter(({ scl }) => scl >= tail);
   const fallsBack =
     engineHasRule(writer.settings.engine, 'reads fall back to unconfirmed segments') &&
@@ -147,7 +152,7 @@ export function onPageResponse(
   const effects = pageReadDoneEffects(writer, read, { message, atUs });
   next.reads = writer.reads.filter(({ request }) => request !== read.request);
   admitPage(next, message.page, effects);
-  effects.push(...read.sessions.map(scheduleSession));
+  for (const session of read.sessions) effects.push(scheduleSession(session));
   return [next, effects];
 }
 
@@ -159,7 +164,7 @@ function updateLatencyEstimate(
   atUs: Micros,
 ): void {
   const sentUs = readSentAtUs(read, segment);
-  const { group: id } = parseSegmentId(segment);
+  const id = read.group;
   const group = writer.groups.at(id);
   const index = group?.members.indexOf(segment) ?? -1;
   if (sentUs === null || group === undefined || index < 0) return;

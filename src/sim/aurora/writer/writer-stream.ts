@@ -1,4 +1,4 @@
-import type { Lsn } from '../../database/ids.ts';
+import { EMPTY, mapped } from '../../engine/containers/arrays.ts';
 import { arm, type Delivery, type Effect, type RuleResult, send } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
 import { type Signal, signal } from '../../engine/signal.ts';
@@ -50,9 +50,7 @@ export function sendStream(
   writer: Writer,
   { atUs }: Delivery<Signal<'SEND_STREAM'>>,
 ): RuleResult<Writer> {
-  const replicas = writer.replicas.map((link) =>
-    hasTimedOut(link, atUs) ? detachLink(link) : link,
-  );
+  const replicas = detachTimedOutLinks(writer.replicas, atUs);
   const recipients = replicas.filter(({ attached }) => attached);
   const next = cloneWriter(writer);
   next.replicas = replicas;
@@ -77,23 +75,23 @@ function sendStreamMessage(
     vdlAtUs,
     geometry: writer.geometryChanged ? geometryOf(writer) : null,
   };
-  const effects: Effect[] = recipients.map(({ id }) => send(id, stream));
+  const effects: Effect[] = mapped(recipients, ({ id }) => send(id, stream));
   effects.push(
     note({
       type: 'stream-sent',
       replicas: recipients.length,
       records: outbox.length,
       first: outbox[0]?.lsn ?? null,
-      last: outbox[outbox.length - 1]?.lsn ?? null,
+      last: outbox.at(-1)?.lsn ?? null,
       vdl: volume.vdl,
     }),
   );
   if (!writer.probeArmed) effects.push(arm('probe', PROBE_INTERVAL_US, signal('PROBE')));
-  writer.replicas = writer.replicas.map((link) =>
-    link.silentSinceUs === null ? updateLink(link, link.readPoint, atUs) : link,
+  writer.replicas = mapped(writer.replicas, (link) =>
+    link.silentSinceUs === null ? markSilent(link, atUs) : link,
   );
   retainStreamMessage(writer, stream, atUs);
-  writer.outbox = [];
+  writer.outbox = EMPTY;
   writer.geometryChanged = false;
   writer.sequence = sequence;
   writer.probeArmed = true;
@@ -127,13 +125,13 @@ const hasTimedOut = ({ silentSinceUs }: ReplicaLink, atUs: Micros): boolean =>
  * Returns the link with a new read point and `silentSinceUs`. The fields are listed instead of
  * spread because this is a hot path.
  */
-const updateLink = (
-  { id, sequence, attached, feedback }: ReplicaLink,
-  readPoint: Lsn,
-  silentSinceUs: Micros | null,
+const markSilent = (
+  { id, readPoint, sequence, attached, feedback }: ReplicaLink,
+  silentSinceUs: Micros,
 ): ReplicaLink => ({ id, readPoint, sequence, silentSinceUs, attached, feedback });
 
-const detachLink = (link: ReplicaLink): ReplicaLink => ({ ...link, attached: false });
+const detachTimedOutLinks = (links: readonly ReplicaLink[], atUs: Micros): readonly ReplicaLink[] =>
+  mapped(links, (link) => (hasTimedOut(link, atUs) ? { ...link, attached: false } : link));
 
 /**
  * Probes replicas that have not acknowledged the whole redo stream for a while, because they may
@@ -144,9 +142,7 @@ export function probeReplicas(
   writer: Writer,
   { atUs }: Delivery<Signal<'PROBE'>>,
 ): RuleResult<Writer> {
-  const replicas = writer.replicas.map((link) =>
-    hasTimedOut(link, atUs) ? detachLink(link) : link,
-  );
+  const replicas = detachTimedOutLinks(writer.replicas, atUs);
   const next = cloneWriter(writer);
   next.probeArmed = false;
   next.replicas = replicas;
@@ -197,7 +193,7 @@ export function onReplicaFeedback(
   const { replica, readPoint, sequence, lagUs, cpu } = message;
   const next = cloneWriter(writer);
   const feedback = { lagUs, cpu, sequence, atUs };
-  next.replicas = writer.replicas.map((link) => {
+  next.replicas = mapped(writer.replicas, (link) => {
     if (link.id !== replica) return link;
     // A detached replica's read point is ignored, but its feedback still shows that it is alive.
     if (!link.attached)
@@ -205,12 +201,11 @@ export function onReplicaFeedback(
         ? { ...link, feedback }
         : link;
     return {
-      ...updateLink(
-        link,
-        Math.max(link.readPoint, readPoint),
-        nextSilentSinceUs(writer, link, sequence, atUs),
-      ),
+      id: link.id,
+      readPoint: Math.max(link.readPoint, readPoint),
       sequence: Math.max(link.sequence, sequence),
+      silentSinceUs: nextSilentSinceUs(writer, link, sequence, atUs),
+      attached: true,
       feedback,
     };
   });

@@ -9,10 +9,12 @@
  * and `writer-stream.ts` streams redo to the replicas. The remaining files cover retries,
  * membership changes, volume growth and recovery state.
  */
+
 import type { Database } from '../../database/database.ts';
 import type { Lsn, SessionId, TxnId } from '../../database/ids.ts';
 import type { QueryResult } from '../../database/statements/statement.ts';
 import { AppendLog } from '../../engine/containers/append-log.ts';
+import { EMPTY, mapped } from '../../engine/containers/arrays.ts';
 import { Vector } from '../../engine/containers/vector.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import type { Mutable } from '../../engine/mutable.ts';
@@ -227,7 +229,7 @@ export function newWriter(input: WriterInput): Writer {
   const { id, lsn, settings, db } = input;
   // The initial replicas count as having sent feedback at time 0.
   const feedback = engineHasRule(settings.engine, 'replica status is probed')
-    ? { lagUs: 0, sequence: 0, atUs: 0 }
+    ? { lagUs: 0, cpu: undefined, sequence: 0, atUs: 0 }
     : undefined;
   return {
     role: 'writer',
@@ -237,7 +239,7 @@ export function newWriter(input: WriterInput): Writer {
     recovery: null,
     patch: null,
     epoch: 1,
-    ranges: [],
+    ranges: EMPTY,
     nextLsn: lsn + 1,
     prevVolumeLsn: lsn,
     nextMtr: 1,
@@ -249,10 +251,10 @@ export function newWriter(input: WriterInput): Writer {
     cpu: ZERO_CPU_USAGE,
     commits: AppendLog.empty(),
     db,
-    reads: [],
+    reads: EMPTY,
     nextRequest: 1,
     stalled: [],
-    replicas: input.replicas.map((replica) => ({
+    replicas: mapped(input.replicas, (replica) => ({
       id: replica,
       readPoint: lsn,
       sequence: 0,
@@ -263,7 +265,7 @@ export function newWriter(input: WriterInput): Writer {
     forwarded: [],
     killed: [],
     statusQueries: [],
-    outbox: [],
+    outbox: EMPTY,
     recoveredRecords: [],
     streamParts: AppendLog.empty(),
     streamArmed: false,
@@ -296,7 +298,7 @@ export function newWriterGroup(
     epochs,
     points: newGroupPoints(lsn, members.length),
     durableTail: lsn,
-    boxcar: [],
+    boxcar: EMPTY,
     batch: 0,
     sentAtUs: 0,
     ackMask: 0,

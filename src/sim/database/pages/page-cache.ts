@@ -38,9 +38,6 @@ export function peekPage(cache: PageCache, no: PageNo): Page | undefined {
   return get(cache.pages, no)?.page;
 }
 
-/** Marks a page as the most recently used. */
-export const touchPage = (cache: PageCache, no: PageNo): PageCache => touchPages(cache, [no]);
-
 /** Marks pages as recently used, in the given order. */
 export function touchPages(cache: PageCache, used: readonly PageNo[]): PageCache {
   let { uses, pages } = cache;

@@ -24,13 +24,13 @@ export function rangeFromBounds(bounds: readonly KeyBound[]): KeyRange {
 export function withLowerBound(range: KeyRange, from: Key, fromOpen: boolean): KeyRange {
   if (range.from !== null && isKeyBefore(from, range.from)) return range;
   const open = fromOpen || (range.from === from && range.fromOpen);
-  return { ...range, from, fromOpen: open };
+  return { from, fromOpen: open, to: range.to, toOpen: range.toOpen, next: range.next };
 }
 
 export function withUpperBound(range: KeyRange, to: Key, toOpen: boolean): KeyRange {
   if (range.to !== null && isKeyBefore(range.to, to)) return range;
   const open = toOpen || (range.to === to && range.toOpen);
-  return { ...range, to, toOpen: open };
+  return { from: range.from, fromOpen: range.fromOpen, to, toOpen: open, next: range.next };
 }
 
 /**

@@ -217,15 +217,29 @@ function scanLeaf(start: Scan, range: KeyRange, getPage: GetPage, view: ReadView
     if (version !== null && 'kind' in version) return { scan, stop: version };
     scan = withRow(scan, row, version && padRowToSchema(version, scan.table.schema));
   }
-  return { scan: { ...scan, rest: leaf.rest }, stop: null };
+  return { scan: advanceScan(scan, leaf.rest, null), stop: null };
 }
 
 function withRow(scan: Scan, row: Row, version: Row | null): Scan {
   const rest = scan.rest === null ? null : rangeAfterKey(scan.rest, row.key);
-  if (version === null || !isRowSelected(version.values, scan.checks)) return { ...scan, rest };
-  const found = { values: version.values, before: scan.found };
-  return { ...scan, rest, count: scan.count + 1, found };
+  const isSelected = version !== null && isRowSelected(version.values, scan.checks);
+  return advanceScan(scan, rest, isSelected ? version.values : null);
 }
+
+/** Moves the scan on to `rest`, adding a row to its result unless `values` is null. */
+const advanceScan = (
+  { table, checks, answer, enough, count, found }: Scan,
+  rest: KeyRange | null,
+  values: readonly Value[] | null,
+): Scan => ({
+  table,
+  checks,
+  answer,
+  rest,
+  enough,
+  count: values === null ? count : count + 1,
+  found: values === null ? found : { values, before: found },
+});
 
 function startScan(
   statement: Select,

@@ -122,6 +122,7 @@ export function readLeafRows(
   const path = descendToLeaf(getPage, root, range.from);
   if (path.kind !== 'path') return path;
   const { upperBound } = path;
+  const { to, toOpen, next } = range;
   const rows = path.leaf.body.rows.filter(
     (row) => meetsLowerBound(range, row.key) && !exceedsUpperBound(range, row.key),
   );
@@ -130,7 +131,7 @@ export function readLeafRows(
     kind: 'rows',
     path,
     rows: schema ? rows.map((row) => padRowToSchema(row, schema)) : rows,
-    rest: ends ? range.next : { ...range, from: upperBound, fromOpen: false },
+    rest: ends ? next : { from: upperBound, fromOpen: false, to, toOpen, next },
   };
 }
 

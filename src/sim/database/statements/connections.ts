@@ -1,3 +1,4 @@
+import { mapped } from '../../engine/containers/arrays.ts';
 import type { ActorId } from '../../engine/effect.ts';
 import type { SessionId } from '../ids.ts';
 import { printStatement } from './print-statement.ts';
@@ -54,7 +55,7 @@ export const toStatementBatch = (
   text: string,
   batch: number,
 ): readonly QueuedStatement[] =>
-  statements.map((statement) => ({
+  mapped(statements, (statement) => ({
     statement,
     text: statements.length === 1 && text !== '' ? text : printStatement(statement),
     batch,

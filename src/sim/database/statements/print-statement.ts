@@ -1,3 +1,4 @@
+import { mapped } from '../../engine/containers/arrays.ts';
 import { Lazy } from '../../engine/lazy.ts';
 import {
   printAliasedValue,
@@ -109,7 +110,7 @@ function printSimpleWhere(statement: RowSelection): string {
   const bounds = where.filter(isComparison);
   if (where.length === 0 || bounds.length < where.length || order || limit !== undefined)
     return lazyStatementPrinters.module.printRowSelection(statement);
-  return ` WHERE ${bounds.map(({ column, is, value }) => `${printIdentifier(column)} ${is} ${printLiteral(value)}`).join(' AND ')}`;
+  return ` WHERE ${mapped(bounds, ({ column, is, value }) => `${printIdentifier(column)} ${is} ${printLiteral(value)}`).join(' AND ')}`;
 }
 
 type StatementOfKind<K extends Statement['kind']> = Extract<Statement, { readonly kind: K }>;
@@ -126,7 +127,7 @@ function printInsert({ table, columns, rows, onDuplicate }: StatementOfKind<'ins
 }
 
 const printAssignments = (set: readonly Assignment[]): string =>
-  set.map(printAssignment).join(', ');
+  mapped(set, printAssignment).join(', ');
 
 function printAssignment(assignment: Assignment): string {
   const column = printIdentifier(assignment.column);

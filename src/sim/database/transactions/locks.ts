@@ -1,6 +1,20 @@
-import { type Database, databaseWith, type RowLock, sessionOf, withSession } from '../database.ts';
+import { appended, EMPTY } from '../../engine/containers/arrays.ts';
+import {
+  cloneDatabase,
+  type Database,
+  databaseWith,
+  type RowLock,
+  sessionOf,
+  withSession,
+} from '../database.ts';
 import type { Key, SessionId } from '../ids.ts';
-import { type Session, type SessionWait, sessionWith, transactionWith } from '../session.ts';
+import {
+  type Session,
+  type SessionWait,
+  sessionWith,
+  transactionWith,
+  withTransaction,
+} from '../session.ts';
 import { get, put, remove } from '../sorted-map.ts';
 import type { Table } from '../statements/table.ts';
 import { displayKey } from '../text-keys.ts';
@@ -76,7 +90,7 @@ export function acquireRowLock(
     db,
     session,
     name,
-    lock ?? { table: table.name, key, holders: [], shared, queue: [] },
+    lock ?? { table: table.name, key, holders: EMPTY, shared, queue: EMPTY },
     shared,
   );
 }
@@ -92,9 +106,9 @@ function grant(
   if (lock.holders.includes(id))
     return lock.shared && !shared ? withLock(db, name, { ...lock, shared }) : db;
   const { table, key, holders, queue } = lock;
-  const next = withLock(db, name, { table, key, holders: [...holders, id], shared, queue });
+  const next = withLock(db, name, { table, key, holders: appended(holders, id), shared, queue });
   const locks = { name, before: txn?.locks ?? null };
-  return withSession(next, sessionWith(session, { txn: txn && transactionWith(txn, { locks }) }));
+  return withSession(next, withTransaction(session, txn && transactionWith(txn, { locks })));
 }
 
 /** Marks a session as waiting. If it waits for a row lock, it also joins that lock's queue. */
@@ -136,7 +150,7 @@ export function endWait(db: Database, id: SessionId): Database {
 /** Clears the session's transaction and releases its locks. */
 export function releaseLocks(db: Database, id: SessionId): Database {
   const session = sessionOf(db, id);
-  let next = withSession(db, sessionWith(session, { txn: null }));
+  let next: Database = withSession(db, withTransaction(session, null));
   for (let each = session.txn?.locks ?? null; each !== null; each = each.before) {
     const lock = get(next.locks, each.name);
     if (lock === undefined) continue;
@@ -149,8 +163,7 @@ export function releaseLocks(db: Database, id: SessionId): Database {
 
 /** Stores a lock that has lost a holder or a waiter, and grants the requests that this unblocks. */
 export function updateLock(db: Database, name: string, lock: RowLock): Database {
-  if (lock.holders.length + lock.queue.length === 0)
-    return databaseWith(db, { locks: remove(db.locks, name) });
+  if (lock.holders.length + lock.queue.length === 0) return withLocks(db, remove(db.locks, name));
   const next = withLock(db, name, lock);
   for (const id of lock.queue) {
     const shared = isSharedRequest(db, id);
@@ -163,4 +176,10 @@ export function updateLock(db: Database, name: string, lock: RowLock): Database 
 }
 
 const withLock = (db: Database, name: string, lock: RowLock): Database =>
-  databaseWith(db, { locks: put(db.locks, name, lock) });
+  withLocks(db, put(db.locks, name, lock));
+
+function withLocks(db: Database, locks: Database['locks']): Database {
+  const next = cloneDatabase(db);
+  next.locks = locks;
+  return next;
+}

@@ -110,18 +110,14 @@ export function miniTransactionStep(
   session: Session,
   drafts: readonly DraftRecord[],
 ): StatementProgress {
-  const pages = drafts.map(({ page }) => page);
-  const newPages = new Set(pages.filter((page) => peekPage(before.cache, page) === undefined));
   const db = cloneDatabase(after);
   db.issuing = session.id;
-  if (newPages.size > 0) {
-    const cache = evictToFit(after.cache, newPages.size, after.vdl, pages);
-    if (cache === null)
-      return waitStep(before, session.id, {
-        reason: 'cache-full',
-        pages: newPages.size,
-        keep: pages,
-      });
+  const isNew = ({ page }: DraftRecord): boolean => peekPage(before.cache, page) === undefined;
+  if (drafts.some(isNew)) {
+    const keep = drafts.map(({ page }) => page);
+    const pages = new Set(drafts.filter(isNew).map(({ page }) => page)).size;
+    const cache = evictToFit(after.cache, pages, after.vdl, keep);
+    if (cache === null) return waitStep(before, session.id, { reason: 'cache-full', pages, keep });
     db.cache = cache;
   }
   return { kind: 'mtr', db, drafts };

@@ -18,9 +18,9 @@ import type { LeafPage } from '../reads/tree.ts';
 import {
   type Session,
   type StatementPhase,
-  sessionWith,
   type Transaction,
   transactionWith,
+  withTransaction,
 } from '../session.ts';
 import { put } from '../sorted-map.ts';
 import { schemaVersionOf } from '../statements/schema.ts';
@@ -81,9 +81,10 @@ export function writeRow(
   };
   const home = txn.home ?? last.page;
   const moved = withPhase(session, change.nextPhase);
-  const written = sessionWith(moved, {
-    txn: transactionWith(txn, { id, home, last, changes: txn.changes + 1 }),
-  });
+  const written = withTransaction(
+    moved,
+    transactionWith(txn, { id, home, last, changes: txn.changes + 1 }),
+  );
   const next = cloneDatabase(db);
   next.sessions = put(db.sessions, session.id, written);
   if (txn.id === null) next.nextTxn++;

@@ -169,10 +169,12 @@ export function createCompiledDriver(
     const branch = selectBranch(plan, context, event);
     if (branch === undefined) return { snapshot, context, effects: NO_EFFECTS, accepted: false };
     if (!branch.hasTarget) return applyRule(snapshot, branch.rule, context, event);
-    if (branch.to !== null) return applyRule(branch.to, branch.rule, context, event);
-    const result = reference(machine, snapshot, context, event);
-    branch.to = result.snapshot;
-    return result;
+    // Drop the context, so that the cache does not keep the state of a finished run alive.
+    branch.to ??= {
+      ...reference(machine, snapshot, context, event).snapshot,
+      context: undefined,
+    } as AnyMachineSnapshot;
+    return applyRule(branch.to, branch.rule, context, event);
   };
 }
 
@@ -219,6 +221,12 @@ type TransitionPlan = readonly Branch[] | 'interpret';
 
 type PlansByEvent = Map<string, TransitionPlan>;
 
+interface FoundPlan {
+  readonly machine: AnyStateMachine;
+  readonly value: unknown;
+  readonly plan: TransitionPlan;
+}
+
 /** Caches transition plans by machine, state value and event type. */
 class PlanCache {
   readonly #byStateValue = new WeakMap<AnyStateMachine, Map<string, PlansByEvent>>();
@@ -228,7 +236,19 @@ class PlanCache {
    */
   readonly #bySnapshot = new WeakMap<AnyMachineSnapshot, PlansByEvent>();
 
+  /** The last plan found for each event type. Most types go to actors that are in one state. */
+  readonly #lastByType = new Map<string, FoundPlan>();
+
   find(machine: AnyStateMachine, snapshot: AnyMachineSnapshot, type: string): TransitionPlan {
+    const { value } = snapshot;
+    const last = this.#lastByType.get(type);
+    if (last?.machine === machine && last.value === value) return last.plan;
+    const plan = this.#lookUp(machine, snapshot, type);
+    this.#lastByType.set(type, { machine, value, plan });
+    return plan;
+  }
+
+  #lookUp(machine: AnyStateMachine, snapshot: AnyMachineSnapshot, type: string): TransitionPlan {
     let row = this.#bySnapshot.get(snapshot);
     if (row === undefined) {
       row = this.#plansForState(machine, JSON.stringify(snapshot.value));
@@ -311,3 +331,6 @@ function hasNoImplicitBehavior(node: AnyStateNode): boolean {
     return false;
   return Object.values(node.states).every(hasNoImplicitBehavior);
 }
+
+/** The driver that all runs share, so that each transition is planned only once. */
+export const defaultDriver: ChartDriver = createCompiledDriver();

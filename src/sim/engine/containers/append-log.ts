@@ -1,3 +1,5 @@
+import { newArray } from './arrays.ts';
+
 const CHUNK_BITS = 6;
 const CHUNK_SIZE = 1 << CHUNK_BITS;
 
@@ -19,7 +21,7 @@ export class AppendLog<T> {
     this.length = length;
   }
 
-  static readonly #EMPTY = new AppendLog<never>([], 0, 0);
+  static readonly #EMPTY = new AppendLog<never>(newArray(), 0, 0);
 
   static empty<T>(): AppendLog<T> {
     return AppendLog.#EMPTY;
@@ -54,7 +56,8 @@ export class AppendLog<T> {
       tail.push(item);
       return new AppendLog(this.#chunks, this.#offset, this.length + 1);
     }
-    const newChunk = tail === undefined ? [item] : [...tail.slice(0, used), item];
+    if (tail === undefined) return new AppendLog([[item]], 0, 1);
+    const newChunk = [...tail.slice(0, used), item];
     return new AppendLog([...this.#chunks.slice(0, at), newChunk], this.#offset, this.length + 1);
   }
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { AppendLog } from './append-log.ts';
-import { appended } from './appended.ts';
+import { appended, EMPTY, mapped, newArray, packed } from './arrays.ts';
 import { CowArray, type CowArraySnapshot } from './cow-array.ts';
 import { Vector } from './vector.ts';
 
@@ -157,4 +157,19 @@ describe('a vector', () => {
 it('appended equals a spread and leaves its input unchanged', () => {
   for (const items of [[], [[1]], [[1], [2]]])
     expect(appended(Object.freeze(items), [3])).toEqual([...items, [3]]);
+});
+
+describe('the array helpers', () => {
+  it('map like `Array.prototype.map` and leave the input unchanged', () => {
+    const items = Object.freeze([1, 2, 3]);
+    expect(mapped(items, (item, i) => `${i}:${item}`)).toEqual(['0:1', '1:2', '2:3']);
+    expect(mapped(EMPTY, String)).toEqual([]);
+  });
+
+  it('share only the empty array that is read-only', () => {
+    expect(newArray()).toEqual([]);
+    expect(newArray()).not.toBe(EMPTY);
+    expect(packed([])).toBe(EMPTY);
+    expect(packed(['a', 'b'])).toEqual(['a', 'b']);
+  });
 });

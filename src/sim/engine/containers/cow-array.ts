@@ -1,3 +1,5 @@
+import { mapped, newArray } from './arrays.ts';
+
 const CHUNK_BITS = 5;
 const CHUNK_SIZE = 1 << CHUNK_BITS;
 
@@ -10,8 +12,8 @@ export type CowArraySnapshot<T> = readonly (readonly (T | undefined)[])[];
  * cluster share their unchanged state.
  */
 export class CowArray<T> {
-  #chunks: (T | undefined)[][] = [];
-  #owned: boolean[] = [];
+  #chunks = newArray<(T | undefined)[]>();
+  #owned = newArray<boolean>();
 
   get(index: number): T | undefined {
     return this.#chunks[index >> CHUNK_BITS]?.[index & (CHUNK_SIZE - 1)];
@@ -22,7 +24,7 @@ export class CowArray<T> {
     let chunk = this.#chunks[at];
     if (chunk === undefined) {
       while (this.#chunks.length <= at) {
-        this.#chunks.push([]);
+        this.#chunks.push(Array.from({ length: CHUNK_SIZE }));
         this.#owned.push(true);
       }
       chunk = this.#chunks[at] ?? [];
@@ -42,6 +44,6 @@ export class CowArray<T> {
 
   restore(saved: CowArraySnapshot<T>): void {
     this.#chunks = saved.slice() as (T | undefined)[][];
-    this.#owned = this.#chunks.map(() => false);
+    this.#owned = mapped(this.#chunks, () => false);
   }
 }

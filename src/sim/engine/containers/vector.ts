@@ -30,6 +30,7 @@ export class Vector<T> {
     if (chunk === undefined || index >= this.length) return this;
     const newChunk = chunk.slice();
     newChunk[index & (CHUNK_SIZE - 1)] = item;
+    if (this.length <= CHUNK_SIZE) return new Vector([newChunk], this.length);
     const chunks = this.#chunks.slice();
     chunks[index >> CHUNK_BITS] = newChunk;
     return new Vector(chunks, this.length);

@@ -1,28 +1,50 @@
-import { appended } from '../containers/appended.ts';
+import type { Mutable } from '../mutable.ts';
 
-/** A running timer of an actor. `order` identifies the queued envelope that will fire it. */
-export interface ArmedTimer {
+/**
+ * An actor's running timers as an immutable linked list, newest first. Most timers fire soon after
+ * they are armed, so removing one rarely copies an entry.
+ */
+export type ArmedTimers = ArmedTimer | null;
+
+/** A running timer. `order` identifies the queued envelope that will fire it. */
+interface ArmedTimer {
   readonly name: string;
   readonly order: number;
+  readonly older: ArmedTimers;
 }
 
-/** A shared empty list for all actors that have no timers. */
-export const NO_TIMERS: readonly ArmedTimer[] = [];
+/** True if the envelope with this `order` belongs to a timer that is still running. */
+export function isArmed(timers: ArmedTimers, order: number): boolean {
+  let timer = timers;
+  while (timer !== null && timer.order > order) timer = timer.older;
+  return timer !== null && timer.order === order;
+}
 
-function indexOf(timers: readonly ArmedTimer[], name: string): number {
-  for (let i = 0; i < timers.length; i++) if (timers[i]?.name === name) return i;
-  return -1;
+/** Returns the list without the timer that has this `order`. */
+export function withoutOrder(timers: ArmedTimers, order: number): ArmedTimers {
+  if (timers === null || timers.order === order) return timers?.older ?? null;
+  // A loop, because an actor with thousands of timers would overflow the stack in a recursion.
+  const first: Mutable<ArmedTimer> = { name: timers.name, order: timers.order, older: null };
+  let last = first;
+  let timer = timers.older;
+  for (; timer !== null && timer.order !== order; timer = timer.older) {
+    last.older = { name: timer.name, order: timer.order, older: null };
+    last = last.older;
+  }
+  last.older = timer?.older ?? null;
+  return first;
 }
 
 /** Returns the list without the named timer, or the same list if there is no such timer. */
-export function withoutTimer(timers: readonly ArmedTimer[], name: string): readonly ArmedTimer[] {
-  const at = indexOf(timers, name);
-  if (at === -1) return timers;
-  if (timers.length === 1) return NO_TIMERS;
-  return timers.toSpliced(at, 1);
+export function withoutTimer(timers: ArmedTimers, name: string): ArmedTimers {
+  for (let timer = timers; timer !== null; timer = timer.older)
+    if (timer.name === name) return withoutOrder(timers, timer.order);
+  return timers;
 }
 
-/** Returns the list with `armed` added, replacing any timer of the same name. */
-export function withTimer(timers: readonly ArmedTimer[], armed: ArmedTimer): readonly ArmedTimer[] {
-  return appended(withoutTimer(timers, armed.name), armed);
-}
+/** Returns the list with a new timer, replacing any timer of the same name. */
+export const withTimer = (timers: ArmedTimers, name: string, order: number): ArmedTimers => ({
+  name,
+  order,
+  older: withoutTimer(timers, name),
+});

@@ -6,12 +6,13 @@ import {
   respondByType,
   runAndListReceived,
   runEvents,
+  timerNamesOf,
 } from './kernel.testkit.ts';
 
 describe('a timer', () => {
   it('fires once when due and is then removed', () => {
     const kernel = createScriptedKernel(respondByType({ GO: [armTimerA(5)] }));
-    const armed = () => kernel.actor('it')?.timers.map(({ name }) => name);
+    const armed = () => timerNamesOf(kernel.actor('it'));
     kernel.step();
     expect(armed()).toEqual(['a']);
     kernel.step();
@@ -19,6 +20,17 @@ describe('a timer', () => {
     expect(runAndListReceived(createScriptedKernel(respondByType({ GO: [armTimerA(5)] })))).toEqual(
       ['GO 0', 'A 5'],
     );
+  });
+
+  it('leaves the other timers running when it fires or is replaced', () => {
+    const timer = (name: string, delayUs: number) => arm(name, delayUs, { type: 'B' });
+    const GO = [timer('a', 9), timer('b', 1), timer('c', 9), timer('d', 9), timer('a', 8)];
+    const kernel = createScriptedKernel(respondByType({ GO }));
+    kernel.step();
+    const before = kernel.actor('it');
+    kernel.step();
+    expect(timerNamesOf(before)).toEqual(['a', 'd', 'c', 'b']);
+    expect(timerNamesOf(kernel.actor('it'))).toEqual(['a', 'd', 'c']);
   });
 
   it('never fires after it is disarmed by name or by wildcard', () => {

@@ -15,6 +15,7 @@ import {
   respondByType,
   runEvents,
   type ScriptedSystem,
+  timerNamesOf,
 } from './kernel.testkit.ts';
 import { Kernel } from './kernel.ts';
 
@@ -142,12 +143,12 @@ describe('a delivery', () => {
     const kernel = new Kernel(model, 1, []);
     const newActor = () => kernel.actor('S2');
     while (newActor() === undefined) kernel.step();
-    expect(newActor()?.timers.map(({ name }) => name)).toEqual(['xstate.after.30.(machine).young']);
+    expect(timerNamesOf(newActor())).toEqual(['xstate.after.30.(machine).young']);
     const createdUs = kernel.position.timeUs;
     while (newActor()?.snapshot.value === 'young') kernel.step();
     expect(kernel.position.timeUs).toBe(createdUs + 30);
-    const { timers } = kernel.actor('S0') ?? { timers: [] };
-    expect(timers.every(({ name }) => /^(persist|gossip)/.test(name))).toBe(true);
+    const names = timerNamesOf(kernel.actor('S0'));
+    expect(names.every((name) => /^(persist|gossip)/.test(name))).toBe(true);
   });
 
   it('carries the network state from one message to the next', () => {

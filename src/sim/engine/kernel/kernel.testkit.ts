@@ -5,6 +5,7 @@ import type { SystemModel, SystemTypes } from '../model.ts';
 import type { SimEvent } from '../sim-event.ts';
 import { freezingDriver, type ToyAct, type ToySystem, toyModel } from '../toy.testkit.ts';
 import { Kernel } from './kernel.ts';
+import type { Actor } from './keyframe.ts';
 
 type ToyKernel = Kernel<ToySystem>;
 
@@ -119,3 +120,10 @@ export const armTimerA = (delay: Parameters<typeof arm>[1]): Effect =>
 export const respondByType =
   (script: Readonly<Record<string, readonly Effect[]>>) => (type: string) =>
     script[type] ?? [];
+
+/** Returns the names of an actor's running timers, newest first. */
+export function timerNamesOf(actor: Actor | undefined): readonly string[] {
+  const names: string[] = [];
+  for (let timer = actor?.timers; timer; timer = timer.older) names.push(timer.name);
+  return names;
+}

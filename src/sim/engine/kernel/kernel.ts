@@ -9,7 +9,7 @@
  * cheap.
  */
 import { assert } from '../assert.ts';
-import { type ChartDriver, createCompiledDriver, startMachine } from '../charts/driver.ts';
+import { type ChartDriver, defaultDriver, startMachine } from '../charts/driver.ts';
 import { CowArray } from '../containers/cow-array.ts';
 import type { ActorId, Effect, Message, Note, TimerDelay } from '../effect.ts';
 import type { InterventionResult, SystemModel, SystemTypes } from '../model.ts';
@@ -18,7 +18,13 @@ import { deriveRandom, mixHash, randomAt, randomIntBelow } from '../random/keyed
 import type { Envelope, SimEvent } from '../sim-event.ts';
 import { LoopLimitError, MAX_EVENTS_PER_INSTANT, StallError } from '../stall.ts';
 import type { Micros, Position } from '../time.ts';
-import { type ArmedTimer, NO_TIMERS, withoutTimer, withTimer } from './armed-timers.ts';
+import {
+  type ArmedTimers,
+  isArmed,
+  withoutOrder,
+  withoutTimer,
+  withTimer,
+} from './armed-timers.ts';
 import type { Actor, Keyframe } from './keyframe.ts';
 import { mixNoteIntoHash } from './note-hash.ts';
 import { EnvelopeQueue, type QueuedEnvelope } from './queue.ts';
@@ -68,7 +74,7 @@ export class Kernel<S extends SystemTypes> {
    */
   readonly #sent = new ReusableBuffer<Envelope<Message>>();
   readonly #notes = new ReusableBuffer<Note>();
-  #timers: readonly ArmedTimer[] = NO_TIMERS;
+  #timers: ArmedTimers = null;
   /**
    * Caches the index of the last event's receiver, because observers look that actor up several
    * times after each event.
@@ -80,7 +86,7 @@ export class Kernel<S extends SystemTypes> {
     model: SystemModel<S>,
     seed: number,
     interventions: readonly S['intervention'][],
-    driver: ChartDriver = createCompiledDriver(),
+    driver: ChartDriver = defaultDriver,
     directory: ActorDirectory = new ActorDirectory(seed),
   ) {
     this.#model = model;
@@ -242,7 +248,7 @@ export class Kernel<S extends SystemTypes> {
     if (envelope.lost !== null) return this.#recordEvent(envelope, eventHash, false);
     const actor = this.#actors.get(self.index) ?? this.#spawnActor(envelope.to, self);
     const { machine, timers } = actor;
-    this.#timers = envelope.timer === null ? timers : withoutTimer(timers, envelope.timer);
+    this.#timers = envelope.timer === null ? timers : withoutOrder(timers, envelope.order);
     const { snapshot, context, effects, accepted } = this.#driver(
       machine,
       actor.snapshot,
@@ -257,7 +263,7 @@ export class Kernel<S extends SystemTypes> {
   #spawnActor(id: ActorId, self: ActorEntry): Actor {
     const { machine, input } = this.#model.actorSpec(id, this.#seed);
     const { snapshot, context, effects } = startMachine(machine, input);
-    this.#timers = NO_TIMERS;
+    this.#timers = null;
     this.#executeEffects(id, self, effects);
     return { machine, snapshot, context, timers: this.#timers };
   }
@@ -274,8 +280,7 @@ export class Kernel<S extends SystemTypes> {
           this.#arm(id, self, effect.timer, effect.delay, effect.message);
           break;
         case 'disarm':
-          this.#timers =
-            effect.timer === '*' ? NO_TIMERS : withoutTimer(this.#timers, effect.timer);
+          this.#timers = effect.timer === '*' ? null : withoutTimer(this.#timers, effect.timer);
           break;
         case 'affect':
           assert(this.#model.affect !== undefined, 'the model does not support affect effects');
@@ -300,7 +305,7 @@ export class Kernel<S extends SystemTypes> {
   #send(from: ActorId, self: ActorEntry, to: ActorId, message: Message): void {
     const link = this.#directory.link(self, to, message.type);
     const random = this.#nextRandom(link);
-    link.isLocal ??= this.#model.isLocal?.(from, to) ?? false;
+    link.isLocal ??= this.#model.isLocal?.(this.#network, from, to) ?? false;
     if (link.isLocal) {
       this.#post(this.#createEnvelope(from, to, message, this.#nowUs, random, null, null), link);
       return;
@@ -341,7 +346,7 @@ export class Kernel<S extends SystemTypes> {
     const atUs = this.#nowUs + this.#delayUs(delay, id, random);
     const envelope = this.#createEnvelope(id, id, message, atUs, random, timer, null);
     this.#enqueue(envelope, link);
-    this.#timers = withTimer(this.#timers, { name: timer, order: envelope.order });
+    this.#timers = withTimer(this.#timers, timer, envelope.order);
   }
 
   #delayUs(delay: TimerDelay, id: ActorId, random: number): Micros {
@@ -395,9 +400,7 @@ export class Kernel<S extends SystemTypes> {
   #isLive({ envelope, link, order }: QueuedEnvelope): boolean {
     if (envelope.timer === null) return true;
     const { index } = this.#directory.receiver(link, envelope.to);
-    const timers = this.#actors.get(index)?.timers ?? NO_TIMERS;
-    for (let i = 0; i < timers.length; i++) if (timers[i]?.order === order) return true;
-    return false;
+    return isArmed(this.#actors.get(index)?.timers ?? null, order);
   }
 
   #recordEvent(envelope: Envelope<Message>, eventHash: number, accepted: boolean): SimEvent<S> {

@@ -1,7 +1,7 @@
 import type { AnyMachineSnapshot, AnyStateMachine } from 'xstate';
 import type { CowArraySnapshot } from '../containers/cow-array.ts';
 import type { Position } from '../time.ts';
-import type { ArmedTimer } from './armed-timers.ts';
+import type { ArmedTimers } from './armed-timers.ts';
 import type { QueuedEnvelope } from './queue.ts';
 
 /** A running actor: its state machine, current state, context and armed timers. */
@@ -9,7 +9,7 @@ export interface Actor {
   readonly machine: AnyStateMachine;
   readonly snapshot: AnyMachineSnapshot;
   readonly context: unknown;
-  readonly timers: readonly ArmedTimer[];
+  readonly timers: ArmedTimers;
 }
 
 /**

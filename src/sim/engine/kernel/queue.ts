@@ -1,3 +1,4 @@
+import { newArray } from '../containers/arrays.ts';
 import type { Message } from '../effect.ts';
 import type { ActorLink } from '../random/actor-directory.ts';
 import type { Envelope } from '../sim-event.ts';
@@ -17,7 +18,7 @@ export interface QueuedEnvelope extends Timed {
 
 /** A binary min-heap of envelopes, ordered by arrival time and then by scheduling order. */
 export class EnvelopeQueue<T extends Timed> {
-  #items: T[] = [];
+  #items = newArray<T>();
   /**
    * An entry that precedes everything in the heap. Many envelopes are delivered right after they
    * are scheduled, and holding them here avoids sifting them up and down the whole heap.

@@ -8,8 +8,6 @@ import { hashText, mixHash } from './keyed-random.ts';
 export interface ActorLink {
   readonly index: number;
   readonly key: number;
-  /** The message type or timer name, without a serial number. */
-  readonly family: string;
   /** The result of `SystemModel.isLocal` for the two actors, cached on first use. */
   isLocal: boolean | null;
   /** The receiver, cached on first use to avoid a lookup by ID for every event. */
@@ -27,9 +25,10 @@ interface Channel {
   readonly links: Map<string, ActorLink>;
   /** The link that was used last, which is usually the next one too. */
   last: ActorLink | null;
+  lastKind: string;
 }
 
-const newChannel = (): Channel => ({ links: new Map(), last: null });
+const newChannel = (): Channel => ({ links: new Map(), last: null, lastKind: '' });
 
 /** An actor's index, the hash of its ID, and its outgoing links. */
 export interface ActorEntry {
@@ -108,7 +107,8 @@ export class ActorDirectory {
 
   #linkIn(channel: Channel, from: ActorEntry, to: ActorId, kind: string): ActorLink {
     const { links, last } = channel;
-    if (last?.family === kind) return last;
+    if (last !== null && channel.lastKind === kind) return last;
+    channel.lastKind = kind;
     channel.last =
       links.get(kind) ?? this.#getOrCreateLink(links, from, to, stripSerialSuffix(kind));
     return channel.last;
@@ -141,7 +141,6 @@ export class ActorDirectory {
       link = {
         index: this.#linkCount++,
         key: mixHash(pair, hashText(family)),
-        family,
         isLocal: null,
         to: null,
         type: '',

@@ -1,0 +1,29 @@
+/**
+ * Array operations for code that runs on every event. V8 gives an array a different hidden class
+ * for each kind of storage (small integers or any values, with or without holes), and discards a
+ * function's optimized code whenever it meets a new one. These helpers always use the same kind.
+ */
+
+/** Returns a new empty array with storage for any values. A `[]` starts with integer storage. */
+export const newArray = <T>(): T[] => [null].slice(1) as T[];
+
+/** A shared empty array with storage for any values. */
+export const EMPTY: readonly never[] = newArray();
+
+/** Returns the same items in the standard storage, for a list that comes from elsewhere. */
+export const packed = <T>(items: readonly T[]): readonly T[] =>
+  items.length === 0 ? EMPTY : [...items];
+
+/** Returns `items.map(transform)`. The storage of `map`'s result changes once it is optimized. */
+export function mapped<T, U>(items: readonly T[], transform: (item: T, index: number) => U): U[] {
+  const results = items.slice() as unknown as U[];
+  for (let i = 0; i < items.length; i++) results[i] = transform(items[i] as T, i);
+  return results;
+}
+
+/**
+ * Returns `[...items, item]` without spare capacity. In V8, the spread copies the array and then
+ * grows the copy, which allocates several times as much memory.
+ */
+export const appended = <T>(items: readonly T[], item: T): readonly T[] =>
+  items.length === 0 ? [item] : items.toSpliced(items.length, 0, item);

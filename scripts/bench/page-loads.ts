@@ -8,7 +8,7 @@ import type { Bound, Build, Sample } from './benchmark.ts';
 /** A single load is noisy, so each round uses the median of several. */
 const LOADS_PER_ROUND = 3;
 
-export const FIRST_PICTURE_MARK = 'redoscope:first-picture';
+const FIRST_PICTURE_MARK = 'redoscope:first-picture';
 
 declare global {
   interface Window {

@@ -44,17 +44,16 @@ import * as definitions from '../sim/database/statements/print-definition.ts';
 import * as questions from '../sim/database/statements/print-select.ts';
 import { lazyStatementPrinters } from '../sim/database/statements/print-statement.ts';
 import * as systemWords from '../sim/database/statements/print-system.ts';
+import * as utilities from '../sim/database/statements/print-utility.ts';
 import * as values from '../sim/database/statements/typed-value.ts';
 import { lazyCollation } from '../sim/database/text-keys.ts';
 import * as lockWait from '../sim/database/transactions/lock-wait.ts';
 import * as savepoint from '../sim/database/transactions/savepoint.ts';
 import { lazyVolumeBuilder } from '../sim/database/volume.ts';
-import * as alteration from '../sim/database/writes/alter.ts';
-import * as creation from '../sim/database/writes/create.ts';
-import * as removal from '../sim/database/writes/drop.ts';
 import * as lock from '../sim/database/writes/locking-read.ts';
 import * as pick from '../sim/database/writes/pick-rows.ts';
 import * as reclaim from '../sim/database/writes/reclaim.ts';
+import { startDdl } from '../sim/database/writes/start-ddl.ts';
 
 lazyQueries.load({ ...answer, ...explain, ...seen, ...terms, ...show, ...constants });
 lazyValueConversion.load({ ...values, ...conversion, ...unconverted });
@@ -62,15 +61,13 @@ lazyConditions.load({ ...where, ...check });
 lazyCollation.load({ spellSortKey, toSortKey });
 lazyPageReclaim.load(reclaim);
 lazyWriteStatements.load({
-  ...creation,
-  ...alteration,
-  ...removal,
+  startDdl,
   ...pick,
   ...lock,
   ...savepoint,
   ...lockWait,
 });
-lazyStatementPrinters.load({ ...definitions, ...questions, ...systemWords });
+lazyStatementPrinters.load({ ...definitions, ...questions, ...systemWords, ...utilities });
 lazyApplication.load(application);
 lazyApplicationView.load(applicationView);
 lazyInstancePatching.load(patch);

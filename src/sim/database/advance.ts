@@ -2,28 +2,13 @@ import { InvariantError } from '../engine/assert.ts';
 import type { Effect } from '../engine/effect.ts';
 import { checkLoopLimit } from '../engine/stall.ts';
 import type { Micros } from '../engine/time.ts';
-import {
-  cloneDatabase,
-  type Database,
-  databaseWith,
-  sessionOf,
-  withPhase,
-  withSession,
-} from './database.ts';
+import { cloneDatabase, type Database, databaseWith, sessionOf, withSession } from './database.ts';
 import type { Lsn, PageNo, SessionId } from './ids.ts';
 import { lazyReads } from './lazy-reads.ts';
 import { usesMysqlSemantics } from './mysql-semantics.ts';
 import { evictToFit, peekPage, touchPages } from './pages/page-cache.ts';
-import type { ReadState } from './reads/read.ts';
-import { type GetPage, pageMiss, type ReadView } from './reads/read-view.ts';
-import {
-  type ActiveStatement,
-  type Session,
-  type SessionWait,
-  type StatementPhase,
-  sessionWith,
-  withWork,
-} from './session.ts';
+import type { GetPage } from './reads/read-view.ts';
+import { type ActiveStatement, type Session, type SessionWait, withWork } from './session.ts';
 import { get, remove } from './sorted-map.ts';
 import { lazyWriteStatements, runStartPhase } from './start-statement.ts';
 import { isDurabilityWaitOver } from './transactions/durability-wait.ts';
@@ -31,13 +16,10 @@ import { runCommit, runUndo } from './transactions/end-transaction.ts';
 import { innodbLockingFor, lazyInnodbLocking } from './transactions/innodb-locking.ts';
 import { wakeSession } from './transactions/locks.ts';
 import {
-  continueStep,
-  pageMissStep,
   type StatementProgress,
   type StatementStep,
   waitStep,
 } from './transactions/mini-transaction.ts';
-import { failStatement, finishStatement } from './transactions/outcome.ts';
 import { runInsert } from './writes/insert.ts';
 import { runUpdateOrDelete } from './writes/update-delete.ts';
 
@@ -155,7 +137,7 @@ function runPhase(
     case 'start':
       return runStartPhase(db, session, work, getPage, atUs);
     case 'read':
-      return runRead(db, session, phase, getPage);
+      return lazyReads.module.runRead(db, session, phase, getPage);
     case 'insert':
       return runInsert(db, session, phase, getPage);
     case 'change':
@@ -186,35 +168,6 @@ function runPhase(
       };
   }
 }
-
-function runRead(
-  db: Database,
-  session: Session,
-  phase: Extract<StatementPhase, { readonly kind: 'read' }>,
-  getPage: GetPage,
-): StatementStep {
-  const view: ReadView = { lsn: phase.lsn, ownTxn: session.txn?.id ?? null, history: db.history };
-  const progress = lazyReads.module.stepRead(phase.read, getPage, view);
-  switch (progress.kind) {
-    case 'continue':
-      return continueStep(withReadPhase(db, session, phase.lsn, progress.work));
-    case 'miss':
-      return pageMissStep(
-        withReadPhase(db, session, phase.lsn, progress.work),
-        pageMiss(progress.page),
-      );
-    case 'failed':
-      return failStatement(db, session, progress.problem);
-    case 'done': {
-      const { statement } = phase.read;
-      const database = statement.kind === 'use' ? statement.database : session.database;
-      return finishStatement(db, sessionWith(session, { database }), progress.result);
-    }
-  }
-}
-
-const withReadPhase = (db: Database, session: Session, lsn: Lsn, read: ReadState): Database =>
-  withSession(db, withPhase(session, { kind: 'read', lsn, read }));
 
 const endStatement = (db: Database, session: Session): Database =>
   session.closing

@@ -1,9 +1,9 @@
 import type { Mutable } from '../engine/mutable.ts';
 import type { Key, Lsn, PageNo, SessionId, TxnId, UndoPointer, Value } from './ids.ts';
-import type { PlannedAssignment } from './reads/plan-set.ts';
 import type { ReadState } from './reads/read.ts';
 import type { ResultPlan, SortKey } from './reads/result-plan.ts';
 import type { RowFilter } from './reads/row-filter.ts';
+import type { PlannedAssignment } from './reads/set-expression.ts';
 import type { KeyRange } from './reads/tree.ts';
 import type { SortedMap } from './sorted-map.ts';
 import type { IsolationLevel, QueryResult, Statement } from './statements/statement.ts';

@@ -9,7 +9,6 @@ import { catalogBodyOf } from './pages/page.ts';
 import { findTable } from './reads/catalog-lookup.ts';
 import { lazyQueries } from './reads/lazy-queries.ts';
 import { planSetClause } from './reads/plan-set.ts';
-import type { ReadStatement } from './reads/read.ts';
 import { type GetPage, pageMiss } from './reads/read-view.ts';
 import { planRowSelection } from './reads/selection.ts';
 import type { EvalContext } from './reads/value-expr.ts';
@@ -21,7 +20,6 @@ import {
   sessionWith,
   transactionWith,
 } from './session.ts';
-import type { DdlStatement } from './statements/definition.ts';
 import { printIsolationLevel } from './statements/print-statement.ts';
 import {
   INSTANCE_ONLY_ERROR,
@@ -44,9 +42,7 @@ import { planInsert } from './writes/plan-insert.ts';
  * They are loaded lazily.
  */
 export const lazyWriteStatements = new Lazy<
-  typeof import('./writes/create.ts') &
-    typeof import('./writes/alter.ts') &
-    typeof import('./writes/drop.ts') &
+  typeof import('./writes/start-ddl.ts') &
     typeof import('./writes/pick-rows.ts') &
     typeof import('./writes/locking-read.ts') &
     typeof import('./transactions/savepoint.ts') &
@@ -105,7 +101,7 @@ export function runStartPhase(
     case 'select':
       if (statement.lock)
         return lazyWriteStatements.module.startLockingRead(db, session, statement, getPage);
-      return startReadStatement(db, session, statement, atUs);
+      return lazyReads.module.startReadStatement(db, session, statement, atUs);
     case 'use':
     case 'values':
     case 'explain':
@@ -113,14 +109,15 @@ export function runStartPhase(
     case 'show-tables':
     case 'describe':
     case 'show-create-table':
-      return startReadStatement(db, session, statement, atUs);
+      return lazyReads.module.startReadStatement(db, session, statement, atUs);
     case 'create-database':
     case 'create-table':
     case 'alter-table':
     case 'drop-database':
     case 'drop-table':
     case 'truncate-table':
-      return startDdl(db, session, statement, getPage, atUs);
+      if (session.txn?.explicit) return commitFirst(db, session);
+      return lazyWriteStatements.module.startDdl(db, session, statement, getPage, atUs);
     case 'insert':
     case 'update':
     case 'delete': {
@@ -163,54 +160,6 @@ function startTransaction(
     txn: transactionWith(txn, { readOnly: readOnly === true, view, hasRead: snapshot === true }),
   });
   return enterPhase(next, opened, replyPhase('Transaction started.'));
-}
-
-/**
- * Starts a read. At REPEATABLE READ, a transaction's first SELECT creates the read view for all
- * later ones. At READ COMMITTED, each SELECT gets its own.
- */
-function startReadStatement(
-  db: Database,
-  session: Session,
-  statement: ReadStatement,
-  atUs: number,
-): StatementStep {
-  const { txn, database, lastId } = session;
-  const lsn = txn?.view ?? Math.max(db.vdl, db.readable);
-  const view = txn?.isolation === 'repeatable-read' ? lsn : null;
-  const updated =
-    statement.kind === 'select' && txn
-      ? sessionWith(session, { txn: transactionWith(txn, { view, hasRead: true }) })
-      : session;
-  return enterPhase(db, updated, {
-    kind: 'read',
-    lsn,
-    read: lazyReads.module.startRead(statement, database, { atUs, lastId }),
-  });
-}
-
-function startDdl(
-  db: Database,
-  session: Session,
-  statement: DdlStatement,
-  getPage: GetPage,
-  atUs: number,
-): StatementStep {
-  if (session.txn?.explicit) return commitFirst(db, session);
-  const page = getPage(CATALOG_PAGE);
-  if (page === undefined) return pageMissStep(db, pageMiss(CATALOG_PAGE));
-  const catalog = catalogBodyOf(page);
-  const { createDatabase, createTable, alterTable, dropOrTruncate } = lazyWriteStatements.module;
-  switch (statement.kind) {
-    case 'create-database':
-      return createDatabase(db, session, catalog, statement);
-    case 'create-table':
-      return createTable(db, session, catalog, statement, getPage);
-    case 'alter-table':
-      return alterTable(db, session, catalog, statement, atUs);
-    default:
-      return dropOrTruncate(db, session, catalog, statement, getPage);
-  }
 }
 
 function startWrite(

@@ -28,6 +28,7 @@ import {
 import type { Mutable } from '../../engine/mutable.ts';
 import { type SignalDelivery, signal } from '../../engine/signal.ts';
 import type { Micros } from '../../engine/time.ts';
+import { lazyInjectedFaults } from '../cluster/network.ts';
 import type { QueryMessage, QueryReply, SubmitStatementsMessage } from '../messages/messages.ts';
 import type { FaultSimulationMessage } from '../messages/messages-faults.ts';
 import type { EndpointMessage } from '../messages/recovery-messages.ts';
@@ -42,7 +43,7 @@ import {
   newClient,
   type PendingStatement,
 } from './client-connection.ts';
-import { endInjectedFault, startInjectedFault } from './client-fault-injection.ts';
+import { endInjectedFault } from './client-fault-injection.ts';
 import {
   dropLateReply,
   rerouteIfUnresponsive,
@@ -163,7 +164,8 @@ function onReply(client: Client, delivery: Delivery<QueryReply>): RuleResult<Cli
   if (message.lost) updated.connectedTo = null;
   if (message.fault === undefined) return withReadTimer(sendNextStatement(updated, atUs));
   const [next, sendEffects] = sendNextStatement(updated, atUs);
-  return [next, [...startInjectedFault(message.fault, atUs), ...sendEffects]];
+  const faultEffects = lazyInjectedFaults.module.startInjectedFault(message.fault, atUs);
+  return [next, [...faultEffects, ...sendEffects]];
 }
 
 /**

@@ -1,7 +1,8 @@
+import { affectNetwork, arm, type Effect } from '../../engine/effect.ts';
 import type { OutgoingMessage } from '../../engine/model.ts';
 import { deriveRandom, randomIntBelow } from '../../engine/random/keyed-random.ts';
 import type { Micros } from '../../engine/time.ts';
-import type { FaultSimulationMessage } from '../messages/messages-faults.ts';
+import type { FaultSimulationMessage, SimulatedFault } from '../messages/messages-faults.ts';
 import type { FaultNote } from '../notes/notes-faults.ts';
 import type { ActiveFault } from './injected-faults.ts';
 
@@ -54,4 +55,19 @@ export function updateActiveFaults(
   );
   const state = on ? 'begun' : 'over';
   return [faults, { type: 'simulated-fault', is, state, targets, forUs, failing }];
+}
+
+/**
+ * Activates a simulated fault that an instance has accepted, and schedules its end. The fault takes
+ * effect before the client sends its next statement.
+ */
+export function startInjectedFault(fault: SimulatedFault, atUs: Micros): readonly Effect[] {
+  const start: FaultSimulationMessage = {
+    type: 'SIMULATION',
+    fault,
+    untilUs: atUs + fault.forUs,
+    on: true,
+  };
+  const end: FaultSimulationMessage = { ...start, on: false };
+  return [affectNetwork(start), arm(`simulation ${atUs}`, fault.forUs, end)];
 }

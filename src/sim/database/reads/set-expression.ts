@@ -1,10 +1,38 @@
-import { ok, type Result } from '../../engine/result.ts';
+import { err, ok, type Result } from '../../engine/result.ts';
 import type { Value } from '../ids.ts';
 import { evaluateArithmetic, type OperandResolver } from '../statements/arithmetic.ts';
+import { isNumberType } from '../statements/column-type.ts';
+import {
+  coerceToColumnType,
+  lazyValueConversion,
+  toDisplayValue,
+  toStoredValue,
+} from '../statements/column-value.ts';
 import type { ArithmeticExpr } from '../statements/select.ts';
+import type { Assignment } from '../statements/statement.ts';
 import { type Column, isSameName, type Table } from '../statements/table.ts';
-import { toDisplayValue } from '../statements/typed-value.ts';
 import { findColumnIndex } from './catalog-lookup.ts';
+import type { EvalContext } from './value-expr.ts';
+
+/** An assignment of a SET clause, with column names resolved to indexes. */
+export interface PlannedAssignment {
+  readonly column: number;
+  /**
+   * The index of the source column, to which `value` is added. Null if `value` is assigned as a
+   * constant.
+   */
+  readonly of: number | null;
+  readonly value: Value;
+  /**
+   * If set, the source column is read from the row that the INSERT tried to add, as with
+   * VALUES(col).
+   */
+  readonly inserted?: true;
+  /** An arithmetic expression to evaluate. If present, it overrides `of` and `value`. */
+  readonly term?: ArithmeticExpr;
+  /** Marks an implicit assignment from ON UPDATE CURRENT_TIMESTAMP. */
+  readonly renews?: true;
+}
 
 /** Checks that every column referenced by a SET expression exists. */
 export function validateSetExpression(table: Table, term: ArithmeticExpr): Result<unknown> {
@@ -26,9 +54,84 @@ export const rowOperands =
   };
 
 /** Evaluates a SET expression for one row. `inserted` is the row that VALUES(col) refers to. */
-export const evaluateSetExpression = (
+const evaluateSetExpression = (
   { columns }: Table,
   term: ArithmeticExpr,
   row: readonly Value[],
   inserted: readonly Value[],
 ): Result<Value> => evaluateArithmetic(term, 'stored', rowOperands(columns, row, inserted));
+
+/**
+ * Returns implicit assignments for the ON UPDATE CURRENT_TIMESTAMP columns that the SET clause
+ * omits.
+ */
+export function onUpdateTimestampSetters(
+  table: Table,
+  setters: readonly PlannedAssignment[],
+  { atUs }: EvalContext,
+): readonly PlannedAssignment[] {
+  return table.columns.flatMap((column, at) => {
+    if (!column.renews || setters.some((setter) => setter.column === at)) return [];
+    const now = toStoredValue(column, lazyValueConversion.module.simTimeToDateTime(atUs));
+    return now.ok ? [{ column: at, of: null, value: now.value, renews: true as const }] : [];
+  });
+}
+
+/** Plans an assignment that reads a column, such as `a = b`, `a = a + 1` or `a = VALUES(a)`. */
+export function planColumnCopy(
+  table: Table,
+  assignment: Exclude<Assignment, { readonly value: unknown } | { readonly term: unknown }>,
+  at: number,
+  column: Column,
+): Result<PlannedAssignment> {
+  const isInserted = 'inserted' in assignment;
+  const name = isInserted ? assignment.inserted : assignment.of;
+  const sourceIndex = findColumnIndex(table, name);
+  if (!sourceIndex.ok) return sourceIndex;
+  if (isInserted) return ok({ column: at, of: sourceIndex.value, value: 0, inserted: true });
+  const { plus } = assignment;
+  const source = table.columns[sourceIndex.value] ?? column;
+  const problem = table.collated
+    ? null
+    : lazyValueConversion.module.validateLegacyColumnCopy(column, source, name);
+  if (problem !== null) return err(problem);
+  const types = [column.type, source.type];
+  if (plus === 0 || types.every(isNumberType))
+    return ok({ column: at, of: sourceIndex.value, value: plus });
+  return err(`Only numbers can be added: ${column.name} and ${name} must be numeric columns.`);
+}
+
+/** Evaluates an assignment that reads the row. */
+export function evaluateSetter(
+  table: Table,
+  setter: PlannedAssignment,
+  mysqlSemantics: boolean,
+  row: readonly Value[],
+  inserted: readonly Value[],
+): Result<Value> {
+  const { column: at, value, term } = setter;
+  const column = table.columns[at];
+  if (column === undefined) return ok(value);
+  const input =
+    term === undefined
+      ? ok(copiedValue(table, setter, setter.inserted ? inserted : row))
+      : evaluateSetExpression(table, term, row, inserted);
+  if (!input.ok) return input;
+  return toStoredValue(
+    column,
+    mysqlSemantics ? coerceToColumnType(column, input.value) : input.value,
+  );
+}
+
+function copiedValue(
+  { columns }: Table,
+  { of, value }: PlannedAssignment,
+  from: readonly Value[],
+): Value {
+  const source = of === null ? undefined : columns[of];
+  if (of === null || source === undefined) return value;
+  const old = from[of] ?? null;
+  return value === 0
+    ? toDisplayValue(source.type, old)
+    : lazyValueConversion.module.addToStoredValue(source.type, old, value);
+}

@@ -1,12 +1,6 @@
 import { mapped } from '../../engine/containers/arrays.ts';
 import { Lazy } from '../../engine/lazy.ts';
-import {
-  printAliasedValue,
-  printIdentifier,
-  printLiteral,
-  printTableName,
-  printValueExpr,
-} from './print-tokens.ts';
+import { printIdentifier, printLiteral, printTableName, printValueExpr } from './print-tokens.ts';
 import type { ComparisonOperator, RowSelection, Select, WhereCondition } from './select.ts';
 import type { Assignment, IsolationLevel, Statement } from './statement.ts';
 
@@ -14,7 +8,8 @@ import type { Assignment, IsolationLevel, Statement } from './statement.ts';
 export const lazyStatementPrinters = new Lazy<
   typeof import('./print-definition.ts') &
     typeof import('./print-select.ts') &
-    typeof import('./print-system.ts')
+    typeof import('./print-system.ts') &
+    typeof import('./print-utility.ts')
 >();
 
 /**
@@ -28,28 +23,24 @@ export function printStatement(statement: Statement): string {
     case 'commit':
     case 'rollback':
       return statement.kind.toUpperCase();
-    case 'savepoint':
-    case 'rollback-to':
-    case 'release-savepoint':
-      return `${statement.kind.replace('-', ' ').toUpperCase()} ${printIdentifier(statement.name)}`;
     case 'set-isolation':
       return `SET SESSION TRANSACTION ISOLATION LEVEL ${printIsolationLevel(statement.level)}`;
     case 'set-consistency':
       return `SET aurora_replica_read_consistency = '${statement.level}'`;
     case 'set-read-committed':
       return `SET aurora_read_replica_read_committed = ${statement.on ? 'ON' : 'OFF'}`;
-    case 'set-lock-wait':
-      return `SET innodb_lock_wait_timeout = ${statement.seconds}`;
     case 'system':
       return lazyStatementPrinters.module.printSystemStatement(statement);
+    case 'savepoint':
+    case 'rollback-to':
+    case 'release-savepoint':
+    case 'set-lock-wait':
     case 'show-databases':
-      return `SHOW DATABASES${printLike(statement.like)}`;
     case 'show-tables':
-      return `SHOW TABLES${statement.database ? ` FROM ${printIdentifier(statement.database)}` : ''}${printLike(statement.like)}`;
     case 'describe':
-      return `SHOW COLUMNS FROM ${printTableName(statement.table)}`;
     case 'show-create-table':
-      return `SHOW CREATE TABLE ${printTableName(statement.table)}`;
+    case 'values':
+      return lazyStatementPrinters.module.printUtilityStatement(statement);
     case 'use':
       return `USE ${printIdentifier(statement.database)}`;
     case 'create-database':
@@ -67,15 +58,10 @@ export function printStatement(statement: Statement): string {
       return `DELETE FROM ${printTableName(statement.table)}${printSimpleWhere(statement)}`;
     case 'select':
       return printSimpleSelect(statement);
-    case 'values':
-      return `SELECT ${statement.columns.map(printAliasedValue).join(', ')}`;
     case 'explain':
       return `EXPLAIN ${printStatement(statement.of)}`;
   }
 }
-
-const printLike = (pattern: string | undefined): string =>
-  pattern === undefined ? '' : ` LIKE ${printLiteral(pattern)}`;
 
 function printBegin({ readOnly, snapshot }: StatementOfKind<'begin'>): string {
   const modes = [
@@ -132,11 +118,5 @@ const printAssignments = (set: readonly Assignment[]): string =>
 function printAssignment(assignment: Assignment): string {
   const column = printIdentifier(assignment.column);
   if ('value' in assignment) return `${column} = ${printValueExpr(assignment.value)}`;
-  if ('inserted' in assignment)
-    return `${column} = VALUES(${printIdentifier(assignment.inserted)})`;
-  if ('term' in assignment)
-    return `${column} = ${lazyStatementPrinters.module.printArithmetic(assignment.term)}`;
-  const { of, plus } = assignment;
-  const amount = String(plus);
-  return `${column} = ${printIdentifier(of)} ${amount.startsWith('-') ? '-' : '+'} ${amount.replace('-', '')}`;
+  return `${column} = ${lazyStatementPrinters.module.printAssignedExpression(assignment)}`;
 }

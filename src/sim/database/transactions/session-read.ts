@@ -1,0 +1,58 @@
+/** Runs a read-only statement in one of the writer's sessions. */
+import { type Database, withPhase, withSession } from '../database.ts';
+import type { Lsn } from '../ids.ts';
+import { type ReadState, type ReadStatement, startRead, stepRead } from '../reads/read.ts';
+import { type GetPage, pageMiss, type ReadView } from '../reads/read-view.ts';
+import { type Session, type StatementPhase, sessionWith, transactionWith } from '../session.ts';
+import { continueStep, pageMissStep, type StatementStep } from './mini-transaction.ts';
+import { failStatement, finishStatement } from './outcome.ts';
+
+/**
+ * Starts a read. At REPEATABLE READ, a transaction's first SELECT creates the read view for all
+ * later ones. At READ COMMITTED, each SELECT gets its own.
+ */
+export function startReadStatement(
+  db: Database,
+  session: Session,
+  statement: ReadStatement,
+  atUs: number,
+): StatementStep {
+  const { txn, database, lastId } = session;
+  const lsn = txn?.view ?? Math.max(db.vdl, db.readable);
+  const view = txn?.isolation === 'repeatable-read' ? lsn : null;
+  const updated =
+    statement.kind === 'select' && txn
+      ? sessionWith(session, { txn: transactionWith(txn, { view, hasRead: true }) })
+      : session;
+  const read = startRead(statement, database, { atUs, lastId });
+  return continueStep(withReadPhase(db, updated, lsn, read));
+}
+
+export function runRead(
+  db: Database,
+  session: Session,
+  phase: Extract<StatementPhase, { readonly kind: 'read' }>,
+  getPage: GetPage,
+): StatementStep {
+  const view: ReadView = { lsn: phase.lsn, ownTxn: session.txn?.id ?? null, history: db.history };
+  const progress = stepRead(phase.read, getPage, view);
+  switch (progress.kind) {
+    case 'continue':
+      return continueStep(withReadPhase(db, session, phase.lsn, progress.work));
+    case 'miss':
+      return pageMissStep(
+        withReadPhase(db, session, phase.lsn, progress.work),
+        pageMiss(progress.page),
+      );
+    case 'failed':
+      return failStatement(db, session, progress.problem);
+    case 'done': {
+      const { statement } = phase.read;
+      const database = statement.kind === 'use' ? statement.database : session.database;
+      return finishStatement(db, sessionWith(session, { database }), progress.result);
+    }
+  }
+}
+
+const withReadPhase = (db: Database, session: Session, lsn: Lsn, read: ReadState): Database =>
+  withSession(db, withPhase(session, { kind: 'read', lsn, read }));

@@ -31,6 +31,7 @@ export class BackgroundChecker {
   readonly #deps: CheckerDeps;
   #Checker: CheckerClass | null = null;
   #checker: OlderEngineFaultChecker | null = null;
+  #checkedRun: Run | null = null;
   #verdict: CheckerVerdict = EMPTY_VERDICT;
   #cancelTimer: (() => void) | null = null;
 
@@ -77,9 +78,11 @@ export class BackgroundChecker {
     this.#cancelTimer = null;
     if (this.#Checker === null || !frames.isVisible()) return;
     const playing = player.state() === 'playing';
-    if (playing && this.#deps.waitsForPause?.()) return;
-    const deadlineMs = frames.now() + (playing ? PLAYING_BUDGET_MS : IDLE_BUDGET_MS);
     const run = player.run();
+    // A new run always gets one slice, which replaces the previous run's verdict.
+    if (playing && run === this.#checkedRun && this.#deps.waitsForPause?.()) return;
+    this.#checkedRun = run;
+    const deadlineMs = frames.now() + (playing ? PLAYING_BUDGET_MS : IDLE_BUDGET_MS);
     this.#checker ??= new this.#Checker(run);
     const isCaughtUp = this.#checker.checkUpTo(
       run,

@@ -1,10 +1,11 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { DEFAULT_RUN } from '../../scenario/presets.ts';
 import type { Run } from '../../scenario/run.ts';
 import type { Act } from '../../sim/aurora/intervention.ts';
 import { millis, type Position } from '../../sim/engine/time.ts';
 import { InvariantChecker } from '../../verify/checker.ts';
 import { INVARIANTS } from '../../verify/invariants/catalog.ts';
+import { createPausedTestApp } from '../app.testkit.ts';
 import { OlderEngineFaultChecker } from './engine-fault-checker.ts';
 import { RunInvariantChecker } from './run-checker.ts';
 import { noViolationsText } from './verdict-text.ts';
@@ -62,4 +63,28 @@ describe('RunInvariantChecker', () => {
     checker.checkUpTo(earlier, at(20), () => true);
     expect(checker.verdict.upTo.timeUs).toBeLessThan(millis(18));
   });
+});
+
+it('a question that is playing shows its own verdict, and is fully checked once it pauses', async () => {
+  const { app, api, frames } = await createPausedTestApp();
+  const checker = () => (api.state() as { checker: { upTo: Position } }).checker;
+  const advanceFrames = (count: number): void => {
+    for (let i = 0; i < count; i++) frames.advance(16);
+  };
+  app.api.setReady();
+  await api.ready;
+  await vi.dynamicImportSettled();
+  app.store.getState().setLanding(true);
+  app.player.seek(at(200));
+  advanceFrames(20);
+  expect(checker().upTo.timeUs).toBe(millis(200));
+  await app.questions.open('writer');
+  advanceFrames(1);
+  const { upTo } = checker();
+  expect(upTo.timeUs).toBeLessThanOrEqual(app.player.edge().timeUs);
+  advanceFrames(10);
+  expect([app.player.state(), checker().upTo]).toEqual(['playing', upTo]);
+  app.player.pause();
+  advanceFrames(20);
+  expect(checker().upTo).toEqual(app.player.edge());
 });

@@ -116,7 +116,7 @@ const cacheAll = async (): Promise<boolean> =>
   );
 
 /** Copies files that a page has just loaded from the HTTP cache, without downloading them again. */
-const cacheUsed = async (hrefs: readonly string[]): Promise<void> =>
+const cacheUsed = async (hrefs: Iterable<string>): Promise<void> =>
   precache(await missingFiles(hrefs), 'force-cache');
 
 /** Under Save-Data, caches a file that was fetched on demand. Returns the response. */

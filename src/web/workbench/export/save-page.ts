@@ -3,7 +3,7 @@ import { buildStandalonePage } from '../../../scenario/files/file.ts';
 import { findPublicBaseUrl } from '../../../scenario/files/run-page.ts';
 import { formatClockTime } from '../../../sim/aurora/narration/clock-text.ts';
 import { err } from '../../../sim/engine/result.ts';
-import { currentBuildVersion } from '../offline/used-files.ts';
+import { currentBuildVersion } from '../offline/registration.ts';
 import { downloadText, exportFileName } from './download.ts';
 
 const LOAD_FAILED_TEXT = 'The web page could not be created. Check your connection and try again.';

@@ -3,6 +3,7 @@ import { type AppStore, createAppStore } from '../../../app/store/app-store.ts';
 import { createSettingsStorage } from '../../../app/store/storage.ts';
 import { reloadPage } from './reload-page.ts';
 import { activateUpdateAndReload, registerServiceWorker } from './service-worker.ts';
+import { cacheUsedFiles } from './used-files.ts';
 
 /**
  * A fake service worker in the waiting state. Records the messages it receives and replies to
@@ -32,7 +33,7 @@ let serviceWorker: EventTarget;
 let store: AppStore;
 
 /** Stubs a browser that displays build 2 while an older service worker still controls the page. */
-function stubBrowser(waiting: FakeWaitingWorker | null): void {
+function stubBrowser(waiting: FakeWaitingWorker | null): EventTarget {
   const registration = Object.assign(new EventTarget(), { waiting, installing: null });
   serviceWorker = Object.assign(new EventTarget(), {
     controller: {},
@@ -42,6 +43,7 @@ function stubBrowser(waiting: FakeWaitingWorker | null): void {
   vi.stubGlobal('navigator', { serviceWorker });
   vi.stubGlobal('location', { reload });
   vi.stubGlobal('document', { querySelector: () => ({ content: '2' }) });
+  return registration;
 }
 
 beforeEach(() => {
@@ -65,6 +67,29 @@ it('reports no update if the waiting worker has the same version as the page', a
   await registerServiceWorker(store);
   expect(waiting.received).toEqual(['which version']);
   expect(store.getState().updateAvailable).toBe(false);
+});
+
+it('under Save-Data, lists the used files for a new worker that is found after they loaded', async () => {
+  const registration = Object.assign(stubBrowser(null), {
+    scope: 'https://example.test/',
+    active: new FakeWaitingWorker('1'),
+  });
+  const getEntries = () => [{ name: 'https://example.test/first.js' }];
+  vi.stubGlobal(
+    'PerformanceObserver',
+    class {
+      observe: () => void;
+      constructor(callback: (list: object) => void) {
+        this.observe = () => callback({ getEntries });
+      }
+    },
+  );
+  await cacheUsedFiles();
+  const installing = new FakeWaitingWorker('2');
+  Object.assign(registration, { installing }).dispatchEvent(new Event('updatefound'));
+  expect(installing.received).toEqual([
+    { used: new Set(['https://example.test/', 'https://example.test/first.js']), version: '2' },
+  ]);
 });
 
 it('reloads immediately if no worker is waiting', async () => {

@@ -6,7 +6,7 @@
  * back to a plain reload.
  */
 import type { AppStore } from '../../../app/store/app-store.ts';
-import { currentBuildVersion, registerWorker } from './used-files.ts';
+import { currentBuildVersion, registerWorker } from './registration.ts';
 
 /**
  * Keeps the store's online flag in sync with the browser. Returns a function that removes the

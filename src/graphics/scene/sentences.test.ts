@@ -10,6 +10,7 @@ import { renderLogPicture } from './log/log-picture.ts';
 import { lateAcksPlot } from './metrics/late-acks.ts';
 import { computeTimeRange } from './metrics/time-range.ts';
 import { renderSpacetimeDiagram } from './spacetime/diagram.ts';
+import { spacetimeOptions } from './spacetime/options.testkit.ts';
 import { testViewport } from './texts.testkit.ts';
 
 const FAULT_SCENARIOS = [
@@ -63,15 +64,7 @@ describe('the caption of each view matches the run, for 60 seeds', () => {
   it('Space-time: a write waits until the fourth ack and is durable in that microsecond', () => {
     const captions = RUNS.flatMap(({ history, view }) =>
       view.groups.flatMap(({ id: group }) => {
-        const axis = { pxPerMs: 30, collapseIdle: true, endUs: null, nowUs: view.timeUs };
-        const options = {
-          ...NO_SELECTION,
-          ...axis,
-          group,
-          labels: 'usual',
-          hoveredMarkId: null,
-          expandedStreak: null,
-        } as const;
+        const options = spacetimeOptions({ group, pxPerMs: 30, nowUs: view.timeUs });
         const { description, layout } = renderSpacetimeDiagram(
           view,
           history,

@@ -14,6 +14,7 @@ import { renderLogPicture } from './log/log-picture.ts';
 import { estimateTextWidth } from './measure.testkit.ts';
 import { serializeScene } from './scene-snapshot.testkit.ts';
 import { renderSpacetimeDiagram } from './spacetime/diagram.ts';
+import { spacetimeOptions } from './spacetime/options.testkit.ts';
 import { testViewport, VIEWPORT_SIZES } from './texts.testkit.ts';
 
 const SIZES = [VIEWPORT_SIZES[0], VIEWPORT_SIZES[2]] as const;
@@ -52,15 +53,7 @@ const SCENES: Readonly<Record<string, (size: Size) => Scene>> = {
       testViewport(size),
     ).scene,
   'space-time': (size) => {
-    const options = {
-      ...baseOptions,
-      pxPerMs: null,
-      collapseIdle: true,
-      endUs: null,
-      nowUs: millis(14),
-      hoveredMarkId: null,
-      expandedStreak: null,
-    };
+    const options = spacetimeOptions({ group: baseOptions.group, nowUs: millis(14) });
     return renderSpacetimeDiagram(view, messages, options, testViewport(size)).scene;
   },
   fleet: (size) => {

@@ -8,20 +8,9 @@ import type { Viewport } from '../drawing/picture.ts';
 import { sceneItems, testViewport, VIEWPORT_SIZES } from '../texts.testkit.ts';
 import { renderSpacetimeDiagram } from './diagram.ts';
 import { createDiagramCache, type DiagramCache } from './diagram-cache.ts';
+import { spacetimeOptions } from './options.testkit.ts';
 import type { SpacetimeDisplayOptions } from './spacetime-types.ts';
 
-const OPTIONS: SpacetimeDisplayOptions = {
-  labels: 'usual',
-  group: 'all',
-  selected: null,
-  hoveredMarkId: null,
-  pxPerMs: null,
-  collapseIdle: true,
-  endUs: null,
-  nowUs: 0,
-  cursor: null,
-  expandedStreak: null,
-};
 const VIEWPORT = testViewport();
 
 function itemsOf(
@@ -30,7 +19,7 @@ function itemsOf(
   viewport: Viewport,
   cache?: DiagramCache,
 ): readonly DisplayItem[] {
-  const display = { ...OPTIONS, ...options };
+  const display = spacetimeOptions({ group: 'all', ...options });
   return sceneItems(renderSpacetimeDiagram(view, history, display, viewport, cache).scene);
 }
 

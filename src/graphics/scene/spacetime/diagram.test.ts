@@ -19,23 +19,11 @@ import { groupEventStreaks } from './event-marks.ts';
 import { streakIdOfTarget } from './expanded-pill.ts';
 import { messageLineOf } from './message-lines.ts';
 import { describePayload } from './message-text.ts';
+import { spacetimeOptions } from './options.testkit.ts';
 import type { SpacetimeDisplayOptions } from './spacetime-types.ts';
 import { commitLatencyBreakdown } from './write-text.ts';
 
 const [DEFAULT_SIZE] = VIEWPORT_SIZES;
-
-const DEFAULT_OPTIONS: SpacetimeDisplayOptions = {
-  labels: 'usual',
-  group: 0,
-  selected: null,
-  hoveredMarkId: null,
-  pxPerMs: null,
-  collapseIdle: true,
-  endUs: null,
-  nowUs: 0,
-  cursor: null,
-  expandedStreak: null,
-};
 
 function diagramAt(
   untilMs: number,
@@ -44,7 +32,7 @@ function diagramAt(
   size: PictureSize = DEFAULT_SIZE,
 ) {
   const { history, view } = recordRun(untilMs, interventions);
-  const options = { ...DEFAULT_OPTIONS, nowUs: view.timeUs, ...overrides };
+  const options = spacetimeOptions({ nowUs: view.timeUs, ...overrides });
   return {
     history,
     view,
